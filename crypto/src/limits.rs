@@ -42,10 +42,7 @@ pub const REPLAY_WINDOW_MESSAGES: u64 = 1024;
 /// 65,535 bytes, and the answer itself needs 48.
 pub const SESSION_PAYLOAD_MAX_BYTES: usize = 32 * 1024;
 
-/// The most addresses in an invitation of version 1.
-pub const INVITATION_V1_ADDRESSES_MAX: usize = 2;
-
-/// The most ways in an invitation of version 2. A name, IPv4 and IPv6 over two transports make six,
+/// The most ways in an invitation. A name, IPv4 and IPv6 over two transports make six,
 /// and the rest is for later kinds.
 pub const INVITATION_WAYS_MAX: usize = 16;
 

@@ -62,8 +62,6 @@ pub struct KeySchedule {
     pub restore_psk: SecretKey,
     /// Seals the names that both sides send with the last messages of a pairing.
     pub profile_key: SecretKey,
-    /// Reserved for requests and answers after the end of the relationship.
-    pub rights_key: SecretKey,
     /// Seals the messages that a market keeps for the peer (`docs/protocol/reach.md` §27.4).
     pub forward_key: SecretKey,
     /// The MAC key with which the inviter proves that it derived the same secret.
@@ -119,7 +117,6 @@ impl RelationshipSecret {
             hint_key: self.0.derive(b"allod/rs/hint/1"),
             restore_psk: self.0.derive(b"allod/rs/restore-psk/1"),
             profile_key: self.0.derive(b"allod/rs/profile/1"),
-            rights_key: self.0.derive(b"allod/rs/rights/1"),
             forward_key: self.0.derive(b"allod/rs/forward/1"),
             confirm_inviter: self.confirm_key(Role::Inviter),
             confirm_scanner: self.confirm_key(Role::Scanner),
@@ -151,7 +148,7 @@ opaque_debug!(RelationshipSecret);
 mod tests {
     use super::*;
 
-    fn bytes_of(keys: &KeySchedule) -> [[u8; 32]; 11] {
+    fn bytes_of(keys: &KeySchedule) -> [[u8; 32]; 10] {
         [
             *keys.session_psk.expose(),
             *keys.rekey_key.expose(),
@@ -160,7 +157,6 @@ mod tests {
             *keys.hint_key.expose(),
             *keys.restore_psk.expose(),
             *keys.profile_key.expose(),
-            *keys.rights_key.expose(),
             *keys.forward_key.expose(),
             *keys.confirm_inviter.expose(),
             *keys.confirm_scanner.expose(),

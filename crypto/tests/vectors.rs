@@ -441,11 +441,8 @@ fn invitations_keep_to_their_vectors() {
         ("no address", vec![]),
         ("IPv4", vec![ip4.clone()]),
         ("IPv6 and a name", vec![ip6.clone(), dns.clone()]),
-        ("version 2: a name alone", vec![dns.clone()]),
-        (
-            "version 2: three addresses",
-            vec![ip4.clone(), ip6, dns.clone()],
-        ),
+        ("a name alone", vec![dns.clone()]),
+        ("three addresses", vec![ip4.clone(), ip6, dns.clone()]),
     ] {
         let shown: Vec<Value> = addresses.iter().map(shown).collect();
         let invitation = made(addresses);
@@ -474,9 +471,9 @@ fn invitations_keep_to_their_vectors() {
         raw
     };
     let count = 73;
-    let address = &raw[count + 1..raw.len() - 4];
+    let address = &raw[count + 4..raw.len() - 4];
     let with_ways = |ways: &[(u8, &[u8])]| {
-        let mut bytes = changed(0, 2)[..count].to_vec();
+        let mut bytes = raw[..count].to_vec();
         bytes.push(u8::try_from(ways.len()).unwrap());
         for (kind, body) in ways {
             bytes.extend(
@@ -559,55 +556,41 @@ fn invitations_keep_to_their_vectors() {
             "Damaged",
         ),
         ("version 0", text(&summed(changed(0, 0))), "Damaged"),
+        ("version 1", text(&summed(changed(0, 1))), "Damaged"),
         ("version 3", text(&summed(changed(0, 3))), "Newer"),
         (
-            "version 3 with the sum of version 1",
+            "version 3 with the sum of version 2",
             text(&changed(0, 3)),
             "Damaged",
         ),
         (
-            "version 2 with unknown ways alone",
+            "with unknown ways alone",
             with_ways(&[(2, b"a box")]),
             "Newer",
         ),
         (
-            "version 2 with seventeen ways",
+            "with seventeen ways",
             with_ways(&[(1, address); 17]),
             "Damaged",
         ),
         (
-            "version 2 with a way too short for its address",
+            "with a way too short for its address",
             with_ways(&[(1, &address[..7])]),
             "Damaged",
         ),
         (
-            "version 2 with a byte after an address",
+            "with a byte after an address",
             with_ways(&[(1, &[address, &[0]].concat())]),
             "Damaged",
         ),
         (
-            "version 2 cut inside a way",
+            "cut inside a way",
             with_ways(&[(1, address)])[..134].to_owned(),
             "CutShort",
         ),
         (
-            "three addresses",
-            text(&summed(changed(count, 3))),
-            "Damaged",
-        ),
-        (
-            "an address of no kind",
-            text(&summed(changed(count + 1, 5))),
-            "Damaged",
-        ),
-        (
-            "a transport of no kind",
-            text(&summed(changed(count + 6, 3))),
-            "Damaged",
-        ),
-        (
             "port 0",
-            text(&summed([&raw[..count + 7], &[0; 6]].concat())),
+            text(&summed([&raw[..count + 10], &[0; 6]].concat())),
             "Damaged",
         ),
         (
@@ -856,7 +839,7 @@ fn schedule(keys: &KeySchedule) -> Value {
         "session_psk": hex(keys.session_psk.expose()), "rekey_key": hex(keys.rekey_key.expose()),
         "chain_inviter": hex(&*keys.chain_inviter.to_bytes()), "chain_scanner": hex(&*keys.chain_scanner.to_bytes()),
         "hint_key": hex(keys.hint_key.expose()), "restore_psk": hex(keys.restore_psk.expose()),
-        "rights_key": hex(keys.rights_key.expose()), "forward_key": hex(keys.forward_key.expose()),
+        "forward_key": hex(keys.forward_key.expose()),
         "profile_key": hex(keys.profile_key.expose()), "confirm_inviter": hex(keys.confirm_inviter.expose()),
         "confirm_scanner": hex(keys.confirm_scanner.expose()),
     })

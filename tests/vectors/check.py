@@ -140,11 +140,10 @@ def crypto_chain(check, file, _):
 def crypto_invitation(check, file, _):
     for case in file["vectors"]:
         ways = [_way(address) for address in case["addresses"]]
-        version = 2 if len(ways) > 2 or ways and all(way[0] == 1 for way in ways) else 1
-        made = bytes([version]) + un(case["secret"]) + un(case["bundle_hash"]) + u64(case["expires_unix_s"])
+        made = b"\2" + un(case["secret"]) + un(case["bundle_hash"]) + u64(case["expires_unix_s"])
         made += bytes([len(ways)])
         for way in ways:
-            made += way if version == 1 else b"\1" + len(way).to_bytes(2, "little") + way
+            made += b"\1" + len(way).to_bytes(2, "little") + way
         made += sha256(made)[:4]
         check.same(case["name"], made, case["raw"])
         number = int.from_bytes(made, "big") << -8 * len(made) % 5
@@ -702,7 +701,7 @@ def protocol_pairing(check, file, _):
                            "padme").hex()
 
     frames = {
-        "first": (PAIR_REQUEST, {"First": {"noise": noise[0]}}),
+        "first": (PAIR_REQUEST, {"First": {"name": read_invitation(file["invitation"])["name"].hex(), "noise": noise[0]}}),
         "second": (PAIR_ANSWER, {"Second": {"attempt": attempt, "noise": noise[1]}}),
         "third": (PAIR_REQUEST, {"Third": {"attempt": attempt, "noise": noise[2]}}),
         "fourth": (PAIR_ANSWER, {"Fourth": {"noise": noise[3]}}),
@@ -742,10 +741,8 @@ def protocol_counter(check, file, _):
     check.same("fetch", encode(PAIR_REQUEST, {"Fetch": {"code": name.hex(), "receiver": receiver.hex()}}), file["fetch"])
 
     invitation = read_invitation(file["invitation"])
-    secret = invitation["secret"]
-    check.same("mark", sha256(b"allod/pair/named/1", secret[:28])[:4], secret[28:].hex())
-    check.same("the invitation's name", sha256(b"allod/pair/name/1", invitation["raw"])[:16], file["invitation_name"])
-    check.same("named", encode(PAIR_REQUEST, {"Named": {"name": file["invitation_name"], "noise": "07" * 80}}), file["named"])
+    check.same("the invitation's name", invitation["name"], file["invitation_name"])
+    check.same("first", encode(PAIR_REQUEST, {"First": {"name": file["invitation_name"], "noise": "07" * 80}}), file["first"])
 
     dice, asked, bound_to = Dice(7), name + sha256(receiver), aad(b"code-invitation", name)
     ciphertext, shared = xwing_encapsulate(receiver, dice.take(64))

@@ -291,9 +291,9 @@ ACKNOWLEDGED = Struct(log=ID, sequence=U64, hash=HASH)
 HEAD = Struct(head=Struct(log=ID, sequence=U64, hash=HASH, at=U64, until=U64), signature=OPEN)
 ENTRY = Struct(header=OPEN, signature=OPEN, body=OPEN, payload=OPEN)
 SYNC = Struct(heads=Many(HEAD), have=Many(ACKNOWLEDGED), entries=Many(ENTRY), proof=OPEN)
-PAIR_REQUEST = Enum(First=Struct(noise=OPEN), Third=Struct(attempt=ID, noise=OPEN),
+PAIR_REQUEST = Enum(First=Struct(name=ID, noise=OPEN), Third=Struct(attempt=ID, noise=OPEN),
                     Fifth=Struct(attempt=ID, noise=OPEN, profile=OPEN), Declined=Struct(attempt=ID),
-                    Named=Struct(name=ID, noise=OPEN), Fetch=Struct(code=ID, receiver=OPEN), Look=Struct(name=ID, receiver=OPEN))
+                    Fetch=Struct(code=ID, receiver=OPEN), Look=Struct(name=ID, receiver=OPEN))
 PAIR_ANSWER = Enum(Second=Struct(attempt=ID, noise=OPEN), Fourth=Struct(noise=OPEN), Done=Struct(profile=OPEN),
                    Used=None, Expired=None, Failed=None, Issued=Struct(ciphertext=OPEN, sealed=OPEN, signature=OPEN),
                    Withdrawn=Struct(signature=OPEN), NoSuchCode=None, Busy=None,

@@ -25,7 +25,7 @@ def hash_at(headers, sequence):
 
 
 def header_layout(log, sequence, previous, body, payload):
-    return b"\2\0" + log + u64(sequence) + previous + sha256(body) + u32(len(body)) + bytes(32) + u32(len(payload))
+    return b"\2\0" + log + u64(sequence) + previous + sha256(body) + u32(len(body)) + u32(len(payload))
 
 
 def entry_aad(kind, tag, log, sequence, previous):
@@ -71,18 +71,17 @@ class Holder:
     def receive(self, now, entry):
         """What becomes of an entry; nothing is kept of one that is refused."""
         header, signature, body, payload = (raw(entry[part]) for part in ("header", "signature", "body", "payload"))
-        if len(header) != 130 or not verifies(self.key, b"allod/entry/1", header, signature):
+        if len(header) != 98 or not verifies(self.key, b"allod/entry/1", header, signature):
             raise Refused("forged")
         sequence = int.from_bytes(header[18:26], "little")
-        body_bytes, payload_bytes = (int.from_bytes(header[at:at + 4], "little") for at in (90, 126))
-        version = int.from_bytes(header[:2], "little")
-        if version not in (1, 2) or (version == 2 and any(header[94:126])):
+        body_bytes, payload_bytes = (int.from_bytes(header[at:at + 4], "little") for at in (90, 94))
+        if header[:2] != b"\2\0":
             raise Refused("forged")
         if sequence == 0 or body_bytes + payload_bytes > 524_288:
             raise Refused("forged")
         if len(body) != body_bytes or sha256(body) != header[58:90]:
             raise Refused("forged")
-        if payload and (len(payload) != payload_bytes or (version == 1 and sha256(payload) != header[94:126])):
+        if payload and len(payload) != payload_bytes:
             raise Refused("forged")
         if header[2:18] != self.log:
             raise Refused("not_allowed")

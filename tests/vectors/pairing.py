@@ -80,27 +80,22 @@ def _address(take):
 
 def _parse_invitation(data):
     summed = len(data) >= 4 and sha256(data[:-4])[:4] == data[-4:]
-    if data and data[0] not in (1, 2):
+    if data and data[0] != 2:
         raise Refused("Newer" if data[0] > 2 and summed else "Damaged")
     take, rest = _taker(data, "CutShort")
-    version = take(1)[0]
+    take(1)
     secret, bundle_hash, expires = take(32), take(32), int.from_bytes(take(8), "little")
     count, addresses, boxes = take(1)[0], [], []
-    if count > (2 if version == 1 else 16):
+    if count > 16:
         raise Refused("Damaged")
     for _ in range(count):
-        if version == 1:
-            address = _address(take)
-            if not address:
-                raise Refused("Damaged")
-        else:
-            kind = take(1)[0]
-            take_of_body, left = _taker(take(int.from_bytes(take(2), "little")), "Damaged")
-            address = _address(take_of_body) if kind == 1 else None
-            if kind == 2 and re.fullmatch(rb"[!-~]{1,255}", left[16:]):
-                boxes.append((bytes(left[:16]), left[16:].decode()))
-            if address and left:
-                raise Refused("Damaged")
+        kind = take(1)[0]
+        take_of_body, left = _taker(take(int.from_bytes(take(2), "little")), "Damaged")
+        address = _address(take_of_body) if kind == 1 else None
+        if kind == 2 and re.fullmatch(rb"[!-~]{1,255}", left[16:]):
+            boxes.append((bytes(left[:16]), left[16:].decode()))
+        if address and left:
+            raise Refused("Damaged")
         addresses += [address] if address else []
     take(4)
     names = [host.decode("utf-8", "replace") for kind, host, _, _ in addresses if kind == 1]
@@ -109,7 +104,7 @@ def _parse_invitation(data):
     if count and not addresses and not boxes:
         raise Refused("Newer")
     return {"raw": data, "secret": secret, "bundle_hash": bundle_hash, "expires": expires, "addresses": addresses, "boxes": boxes,
-            "hash": sha256(data), "psk": derive(secret, b"allod/pair/psk/1")}
+            "hash": sha256(data), "name": sha256(b"allod/pair/name/1", data)[:16], "psk": derive(secret, b"allod/pair/psk/1")}
 
 
 # 6. Pairing

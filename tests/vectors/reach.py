@@ -25,8 +25,7 @@ def _text(case):
     if case["name"] == "a code":
         made = b"\3" + verify_key(_named("code key"))
     else:
-        secret = sha256(b"vector dice secret")[:28]
-        made = b"\2" + secret + sha256(b"allod/pair/named/1", secret)[:4] + _named("bundle hash") + u64(1_795_000_000)
+        made = b"\2" + sha256(b"vector dice secret") + _named("bundle hash") + u64(1_795_000_000)
     made += bytes([len(ways)]) + b"".join(bytes([kind]) + len(body).to_bytes(2, "little") + body for kind, body in ways)
     return "ALLOD:" + base64.b32encode(made + sha256(made)[:4]).decode().rstrip("=")
 

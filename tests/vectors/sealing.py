@@ -106,7 +106,7 @@ def chain_step(chain, log, sequence):
 
 SCHEDULE = {"session_psk": "session-psk", "rekey_key": "rekey", "chain_inviter": "chain-inviter",
             "chain_scanner": "chain-scanner", "hint_key": "hint", "restore_psk": "restore-psk", "profile_key": "profile",
-            "rights_key": "rights", "forward_key": "forward", "confirm_inviter": "confirm-inviter", "confirm_scanner": "confirm-scanner"}
+            "forward_key": "forward", "confirm_inviter": "confirm-inviter", "confirm_scanner": "confirm-scanner"}
 
 
 def schedule(rs):

@@ -66,7 +66,7 @@ class Vendor:
         mine = b"\1" + verify_key(self.seed) + x25519(self.static) + xwing_expand(xwing)[0] + self.route + self.log
         noise = Noise("XXpsk0", 0, self.invitation["hash"] + b"\1\2", self.invitation["psk"], self.static, draw(32))
         nonce = draw(32)
-        second = self.pairs("First", noise=noise.write(sha256(b"allod/sas/1", nonce, mine)))["Second"]
+        second = self.pairs("First", name=self.invitation["name"], noise=noise.write(sha256(b"allod/sas/1", nonce, mine)))["Second"]
         payload = noise.read(second["noise"])
         theirs, their_nonce = payload[:BUNDLE_BYTES], payload[BUNDLE_BYTES:]
         require("the invitation names the bundle", sha256(theirs) == self.invitation["bundle_hash"])

@@ -3,9 +3,8 @@
 //!
 //! ```text
 //! text    = "ALLOD:" ‖ Base32(raw), upper case, no padding
-//! raw     = version:u8 ‖ secret:32 ‖ bundle hash:32 ‖ expires:u64 ‖ count:u8 ‖ way × count ‖ SHA256(all before)[..4]
-//! way     = address                        in version 1
-//!         | kind:u8 ‖ length:u16 ‖ body    in version 2; kind 1 is an address, 2 a box, and others are skipped
+//! raw     = 2:u8 ‖ secret:32 ‖ bundle hash:32 ‖ expires:u64 ‖ count:u8 ‖ way × count ‖ SHA256(all before)[..4]
+//! way     = kind:u8 ‖ length:u16 ‖ body    kind 1 is an address, 2 a box, and others are skipped
 //! box     = name:16 ‖ the market's URL in ASCII
 //! address = host ‖ transport:u8 (1 TCP, 2 QUIC) ‖ port:u16
 //! host    = 4 ‖ IPv4:4  |  6 ‖ IPv6:16  |  1 ‖ length:u8 ‖ name
@@ -26,11 +25,8 @@ use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
 use crate::{
-    key::{SecretKey, ct_eq, sha256},
-    limits::{
-        HOST_NAME_MAX_BYTES, INVITATION_TEXT_MAX_BYTES, INVITATION_V1_ADDRESSES_MAX,
-        INVITATION_WAYS_MAX,
-    },
+    key::{SecretKey, sha256},
+    limits::{HOST_NAME_MAX_BYTES, INVITATION_TEXT_MAX_BYTES, INVITATION_WAYS_MAX},
     reader::Reader,
 };
 
@@ -40,14 +36,11 @@ mod find;
 pub use counter::CounterCode;
 
 const PREFIX: &str = "ALLOD:";
-/// The newest version.
 const VERSION: u8 = 2;
 const WAY_ADDRESS: u8 = 1;
 const WAY_BOX: u8 = 2;
 const RAW_MAX_BYTES: usize = (INVITATION_TEXT_MAX_BYTES - PREFIX.len()) * 5 / 8;
 const CHECKSUM_BYTES: usize = 4;
-/// How many bytes at the end of a secret mark an invitation that its inviter finds by name.
-const MARK_BYTES: usize = 4;
 /// How much of an invalid text is quoted in the error.
 const QUOTED_CHARACTERS: usize = 12;
 
@@ -159,66 +152,17 @@ pub struct Invitation {
 impl Invitation {
     /// Creates an invitation with a fresh secret.
     ///
-    /// It uses version 1 where possible, since older programs refuse version 2. They can't dial
-    /// host names, so an invitation with only names uses version 2, which makes them tell their
-    /// user why it fails. A box needs version 2.
-    ///
     /// # Errors
     /// [`AddressError`] if an address is invalid, or there are too many.
     pub fn new(
-        bundle_hash: [u8; 32],
-        addresses: Vec<DialAddress>,
-        expires_unix_s: u64,
-        rng: &mut dyn CryptoRng,
-    ) -> Result<Invitation, AddressError> {
-        Invitation::with_secret(
-            SecretKey::random(rng),
-            bundle_hash,
-            addresses.into(),
-            expires_unix_s,
-        )
-    }
-
-    /// Like [`Invitation::new`], but the invitation is marked so that its scanner sends its
-    /// [`Invitation::name`] with the first message. The inviter can then look it up among
-    /// thousands.
-    ///
-    /// The mark is a checksum in the last four bytes of the secret, so older programs read it as
-    /// any other invitation.
-    pub fn new_named(
         bundle_hash: [u8; 32],
         ways: impl Into<Ways>,
         expires_unix_s: u64,
         rng: &mut dyn CryptoRng,
     ) -> Result<Invitation, AddressError> {
-        let mut secret = Zeroizing::new([0; 32]);
-        rng.fill_bytes(secret.as_mut_slice());
-        let mark = named_mark(&secret);
-        secret[32 - MARK_BYTES..].copy_from_slice(&mark);
-        Invitation::with_secret(
-            SecretKey::from_bytes(*secret),
-            bundle_hash,
-            ways.into(),
-            expires_unix_s,
-        )
-    }
-
-    /// Encodes an invitation with this secret. It uses version 1, which older programs read, unless
-    /// there is a box, there are too many addresses, or all of them are host names.
-    fn with_secret(
-        secret: SecretKey,
-        bundle_hash: [u8; 32],
-        ways: Ways,
-        expires_unix_s: u64,
-    ) -> Result<Invitation, AddressError> {
-        let addresses = &ways.addresses;
-        let is_name = |address: &DialAddress| matches!(address.host, Host::Dns(_));
-        let has_only_names = !addresses.is_empty() && addresses.iter().all(is_name);
-        let fits_version_1 = addresses.len() <= INVITATION_V1_ADDRESSES_MAX
-            && !has_only_names
-            && ways.boxes.is_empty();
-        let version = if fits_version_1 { 1 } else { VERSION };
-        let encoded = ways.encode(version)?;
+        let secret = SecretKey::random(rng);
+        let ways = ways.into();
+        let encoded = ways.encode()?;
         // These are the version, the secret, the bundle's hash, the expiry, the ways and the
         // checksum.
         let size_bytes = 1 + 32 + 32 + 8 + encoded.len() + CHECKSUM_BYTES;
@@ -228,7 +172,7 @@ impl Invitation {
 
         // The buffer never grows, since reallocating would leave the secret behind.
         let mut raw = Zeroizing::new(Vec::with_capacity(size_bytes));
-        raw.push(version);
+        raw.push(VERSION);
         raw.extend_from_slice(secret.expose());
         raw.extend_from_slice(&bundle_hash);
         raw.extend_from_slice(&expires_unix_s.to_le_bytes());
@@ -258,17 +202,16 @@ impl Invitation {
             return Err(InvitationError::TooLong);
         }
 
-        let (version, count_max) = match raw.first() {
+        match raw.first() {
             None => return Err(InvitationError::Truncated),
-            Some(1) => (1, INVITATION_V1_ADDRESSES_MAX),
-            Some(&VERSION) => (VERSION, INVITATION_WAYS_MAX),
+            Some(&VERSION) => {}
             // Every version ends with the checksum, which distinguishes a newer version from a
             // typing mistake.
             Some(&version) if version > VERSION && has_valid_checksum(raw) => {
                 return Err(InvitationError::Newer { version });
             }
             Some(_) => return Err(InvitationError::Damaged),
-        };
+        }
 
         let mut reader = Reader {
             rest: &raw[1..],
@@ -277,7 +220,7 @@ impl Invitation {
         let secret = SecretKey::from_bytes(reader.array()?);
         let bundle_hash = reader.array()?;
         let expires_unix_s = u64::from_le_bytes(reader.array()?);
-        let ways = reader.read_ways_and_checksum(raw, version, count_max)?;
+        let ways = reader.read_ways_and_checksum(raw, VERSION)?;
         Ok(Invitation {
             raw: Zeroizing::new(raw.to_vec()),
             secret,
@@ -309,12 +252,9 @@ impl Invitation {
         sha256(&[&self.raw])
     }
 
-    /// The name by which its inviter looks it up, if it was made by [`Invitation::new_named`]. The
-    /// name reveals nothing about the invitation.
-    pub fn name(&self) -> Option<[u8; 16]> {
-        let secret = self.secret.expose();
-        let is_named = ct_eq(&named_mark(secret), &secret[32 - MARK_BYTES..]);
-        is_named.then(|| truncate_hash(&sha256(&[b"allod/pair/name/1", &self.raw])))
+    /// The name by which its inviter looks it up. The name reveals nothing about the invitation.
+    pub fn name(&self) -> [u8; 16] {
+        truncate_hash(&sha256(&[b"allod/pair/name/1", &self.raw]))
     }
 
     /// SHA-256 of the inviter's bundle. Only that bundle's owner can answer.
@@ -433,8 +373,8 @@ impl Ways {
         Ok(())
     }
 
-    /// Validates the ways, and encodes them after their count, in the layout of this version.
-    fn encode(&self, version: u8) -> Result<Vec<u8>, AddressError> {
+    /// Validates the ways, and encodes them after their count.
+    fn encode(&self) -> Result<Vec<u8>, AddressError> {
         self.check()?;
         let count = self.addresses.len() + self.boxes.len();
         if count > INVITATION_WAYS_MAX {
@@ -445,24 +385,21 @@ impl Ways {
         for address in &self.addresses {
             let mut body = Vec::new();
             address.encode_into(&mut body);
-            push_way(&mut encoded, version, WAY_ADDRESS, &body);
+            push_way(&mut encoded, WAY_ADDRESS, &body);
         }
         for market_box in &self.boxes {
             let body = [&market_box.name[..], market_box.market.as_bytes()].concat();
-            push_way(&mut encoded, version, WAY_BOX, &body);
+            push_way(&mut encoded, WAY_BOX, &body);
         }
         Ok(encoded)
     }
 }
 
 /// Appends one way to reach the inviter, which is an address or a box, as `kind ‖ length ‖ body`.
-/// Version 1 has only addresses, and writes neither kind nor length.
-fn push_way(encoded: &mut Vec<u8>, version: u8, kind: u8, body: &[u8]) {
-    if version > 1 {
-        let length = u16::try_from(body.len()).expect("a checked way has 271 bytes at most");
-        encoded.push(kind);
-        encoded.extend(length.to_le_bytes());
-    }
+fn push_way(encoded: &mut Vec<u8>, kind: u8, body: &[u8]) {
+    let length = u16::try_from(body.len()).expect("a checked way has 271 bytes at most");
+    encoded.push(kind);
+    encoded.extend(length.to_le_bytes());
     encoded.extend_from_slice(body);
 }
 
@@ -497,15 +434,6 @@ fn truncate_hash<const N: usize>(hash: &[u8; 32]) -> [u8; N] {
     *hash
         .first_chunk()
         .expect("no caller takes more than half of a hash")
-}
-
-/// The checksum of a secret's first 28 bytes. A secret that ends in it marks an invitation whose
-/// scanner has to send the invitation's name.
-fn named_mark(secret: &[u8; 32]) -> [u8; MARK_BYTES] {
-    truncate_hash(&sha256(&[
-        b"allod/pair/named/1",
-        &secret[..32 - MARK_BYTES],
-    ]))
 }
 
 fn checksum(bytes: &[u8]) -> [u8; CHECKSUM_BYTES] {
@@ -569,25 +497,15 @@ fn decode_base32(text: &str) -> Result<(Zeroizing<Vec<u8>>, Tail), InvitationErr
 impl Reader<'_, InvitationError> {
     /// Reads the end of an invitation or a counter code: the count of its ways (addresses and
     /// boxes), the ways, and the checksum. `raw` is the whole encoding, which the checksum covers.
-    fn read_ways_and_checksum(
-        mut self,
-        raw: &[u8],
-        version: u8,
-        count_max: usize,
-    ) -> Result<Ways, InvitationError> {
+    fn read_ways_and_checksum(mut self, raw: &[u8], version: u8) -> Result<Ways, InvitationError> {
         let count = usize::from(self.u8()?);
-        if count > count_max {
+        if count > INVITATION_WAYS_MAX {
             return Err(InvitationError::Damaged);
         }
 
         let mut ways = Ways::default();
         for _ in 0..count {
-            if version == 1 {
-                let address = self.read_address()?.ok_or(InvitationError::Damaged)?;
-                ways.addresses.push(address);
-            } else {
-                self.read_way_into(&mut ways)?;
-            }
+            self.read_way_into(&mut ways)?;
         }
 
         self.array::<CHECKSUM_BYTES>()?;
@@ -604,8 +522,8 @@ impl Reader<'_, InvitationError> {
         Ok(ways)
     }
 
-    /// Reads one way to reach the inviter, in the layout of version 2, and adds the address or box
-    /// to `ways`. A way of an unknown kind or form is skipped.
+    /// Reads one way to reach the inviter, and adds the address or box to `ways`. A way of an
+    /// unknown kind or form is skipped.
     fn read_way_into(&mut self, ways: &mut Ways) -> Result<(), InvitationError> {
         let kind = self.u8()?;
         let length = usize::from(u16::from_le_bytes(self.array()?));

@@ -513,7 +513,7 @@ fn market_error_to_cli(session: &Session, error: MarketError) -> CliError {
             Code::Conflict,
             msg!("market-server-other-url", home, name = url.as_str()),
         ),
-        MarketError::Newer => (Code::Failed, msg!("market-server-newer", home)),
+        MarketError::OtherFormat => (Code::Failed, msg!("market-server-other-format", home)),
         MarketError::Database(why) => (Code::Failed, msg!("market-server-database", home, why)),
         MarketError::Listen { address, error } if error.kind() == ErrorKind::AddrInUse => (
             Code::Conflict,

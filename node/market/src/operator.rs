@@ -24,8 +24,8 @@ pub enum MarketError {
     NoMarket,
     #[error("the home is that of the market {0}")]
     OtherUrl(MarketUrl),
-    #[error("a later version wrote the database")]
-    Newer,
+    #[error("another version wrote the database")]
+    OtherFormat,
     #[error("the database failed: {0}")]
     Database(String),
     #[error("cannot listen on {address}: {error}")]
@@ -194,5 +194,5 @@ pub(crate) fn open_ledger(
 ) -> Result<Ledger, MarketError> {
     Ledger::open(home, url, outside)
         .map_err(|error| MarketError::Database(error.to_string()))?
-        .ok_or(MarketError::Newer)
+        .ok_or(MarketError::OtherFormat)
 }

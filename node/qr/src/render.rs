@@ -225,7 +225,7 @@ mod tests {
             "/ip4/192.168.1.10/tcp/40001",
         ][..addresses]
             .iter();
-        let addresses = addresses
+        let addresses: Vec<_> = addresses
             .map(|address| parse_multiaddr(address).unwrap())
             .collect();
         Invitation::new([0x5a; 32], addresses, 1_800_000_000, &mut rng())

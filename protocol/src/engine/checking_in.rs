@@ -79,9 +79,6 @@ impl EngineState {
         text: &str,
     ) -> StepResult<()> {
         let scanned = parse_scanned(text)?;
-        if scanned.name().is_none() {
-            return Err(Refusal::NoPreview {}.into());
-        }
         self.dial_scanned(tx, &scanned, ScanPurpose::Look(ticket))
     }
 

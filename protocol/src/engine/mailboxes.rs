@@ -284,7 +284,7 @@ impl EngineState {
             (Some(BoxAudience::Counter), _) | (_, PairRequest::Declined { .. }) => true,
             (
                 Some(BoxAudience::Invitation(id)),
-                PairRequest::Named { name, .. } | PairRequest::Look { name, .. },
+                PairRequest::First { name, .. } | PairRequest::Look { name, .. },
             ) => {
                 // The last byte may be a shard's number.
                 tx.invitation_tag(name)[..15] == id.as_bytes()[..15]

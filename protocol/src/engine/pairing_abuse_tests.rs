@@ -70,9 +70,14 @@ impl Stranger {
     /// Scans an invitation of ours and sends all but the last message.
     fn scans(mut self, ours: &mut Ours, invitation: &Invitation) -> Last {
         let (state, noise) = Scanner::start(invitation, self.secrets, &mut self.rng).unwrap();
-        let Some(PairAnswer::Second { attempt, noise }) =
-            asks(ours, self.link, &PairRequest::First { noise })
-        else {
+        let Some(PairAnswer::Second { attempt, noise }) = asks(
+            ours,
+            self.link,
+            &PairRequest::First {
+                name: invitation.name(),
+                noise,
+            },
+        ) else {
             panic!("the second message")
         };
 
@@ -295,7 +300,7 @@ fn an_inviter_cannot_tell_whether_its_log_id_is_known_here() {
             link: Link(77),
             outbound_id,
         }));
-        let PairRequest::First { noise } = first else {
+        let PairRequest::First { noise, .. } = first else {
             panic!("the first message")
         };
 
@@ -434,7 +439,10 @@ fn who_says_first_words_without_end_keeps_nobody_else_from_being_heard() {
             asks(
                 &mut ours,
                 Link(66),
-                &PairRequest::First { noise: vec![7; 80] }
+                &PairRequest::First {
+                    name: invitation.name(),
+                    noise: vec![7; 80]
+                }
             ),
             None
         );
@@ -448,6 +456,7 @@ fn who_says_first_words_without_end_keeps_nobody_else_from_being_heard() {
             &mut ours,
             Link(66),
             &PairRequest::First {
+                name: invitation.name(),
                 noise: noise.clone()
             }
         ),
@@ -455,7 +464,14 @@ fn who_says_first_words_without_end_keeps_nobody_else_from_being_heard() {
         "it said too many"
     );
     assert!(matches!(
-        asks(&mut ours, Link(77), &PairRequest::First { noise }),
+        asks(
+            &mut ours,
+            Link(77),
+            &PairRequest::First {
+                name: invitation.name(),
+                noise
+            }
+        ),
         Some(PairAnswer::Second { .. })
     ));
 }

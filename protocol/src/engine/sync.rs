@@ -20,7 +20,7 @@ use crate::{
         relationship::{PeerRef, Relationship},
         watch_event,
     },
-    sharing::{clauses::sets, delivery, expiry, grant::Grant, usage},
+    sharing::{clauses::sets, delivery, grant::Grant, usage},
     step::{
         command::{Direction, FieldView, NodeKind, PeerState},
         effect::{Effect, SessionRef},
@@ -153,7 +153,6 @@ impl EngineState {
             domain::schedule_check(tx, &relationship)?;
             self.send_profile_if_changed(tx, Relationship::load(tx, id)?)?;
             usage::send_report(tx, &relationship)?;
-            expiry::announce_early_expiries(tx, &relationship)?;
             offers::catch_up(tx, &relationship)?;
             delivery::mark_once_delivered(tx, &relationship)?;
             threads::send_unsent(tx, &relationship)?;

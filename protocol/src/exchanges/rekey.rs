@@ -31,8 +31,7 @@ use crate::{
         entry_handler::{AfterEnd, Authorized, EntryHandler, LogMessages},
         incarnation, log,
         relationship::{
-            KeySet, PeerRef, RekeyStage, RekeyState, Relationship, ReservedKeys, Side,
-            periods_since_pairing,
+            KeySet, PeerRef, RekeyStage, RekeyState, Relationship, Side, periods_since_pairing,
         },
     },
     sharing::{field_keys::rotate_keys, grant::Grant},
@@ -394,9 +393,8 @@ fn install_generation(
 
     relationship.rekey_key = StoredKey::from_key(&keys.rekey_key);
     relationship.former_forward_key = relationship
-        .reserved_keys
-        .replace(ReservedKeys::from_schedule(&keys))
-        .map(|old| old.forward);
+        .forward_key
+        .replace(StoredKey::from_key(&keys.forward_key));
     relationship.change_hint_key(tx, StoredKey::from_key(&keys.hint_key));
     tx.put(&Key::route(my_route), &PeerRef(relationship.id));
 
@@ -548,7 +546,7 @@ mod tests {
         peer.says_entry(&mut ours, start + 1);
         let changed = ours.sees(|tx| Relationship::load(tx, id).unwrap());
         assert_eq!(changed.hello_generation, 1);
-        assert!(changed.reserved_keys == Some(ReservedKeys::from_schedule(&keys)));
+        assert!(changed.forward_key == Some(StoredKey::from_key(&keys.forward_key)));
         assert!(changed.hello_keys().psk == StoredKey::from_key(&keys.session_psk));
     }
 }

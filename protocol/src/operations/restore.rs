@@ -41,9 +41,7 @@ use crate::{
             FormerLog, Incarnation, all_logs, awaits_peer, delete_old_routes, is_peer_log_resumed,
         },
         log,
-        relationship::{
-            Freeze, KeySet, PeerRef, Relationship, ReservedKeys, Side, periods_since_pairing,
-        },
+        relationship::{Freeze, KeySet, PeerRef, Relationship, Side, periods_since_pairing},
         restore_key,
     },
     sharing::{grant::Grant, recalls::Recalls},
@@ -438,7 +436,7 @@ fn derive_session_keys(
     }];
     relationship.hello_generation = 0;
     relationship.rekey_key = StoredKey::from_key(&keys.rekey_key);
-    relationship.reserved_keys = Some(ReservedKeys::from_schedule(&keys));
+    relationship.forward_key = Some(StoredKey::from_key(&keys.forward_key));
     relationship.former_forward_key = None;
 
     // The state of messages kept at markets is about the logs that ended.
@@ -524,7 +522,7 @@ mod tests {
                 "{side:?}"
             );
             assert!(
-                relationship.reserved_keys == Some(ReservedKeys::from_schedule(&keys)),
+                relationship.forward_key == Some(StoredKey::from_key(&keys.forward_key)),
                 "{side:?}"
             );
             assert!(

@@ -463,7 +463,6 @@ fn append_draft(
         previous: own.last_hash,
         body_hash: sha256(&[&sealed_body]),
         body_bytes: length_u32(&sealed_body),
-        payload_hash: None,
         payload_bytes: sealed_payload.as_deref().map_or(0, length_u32),
     };
     if !header.is_within_limits() {

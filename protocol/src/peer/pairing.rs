@@ -857,7 +857,11 @@ mod tests {
         let invitation = Invitation::parse(&text).unwrap();
         let (_, noise) =
             Scanner::start(&invitation, BundleSecrets::generate(&mut rng), &mut rng).unwrap();
-        let bytes = PairRequest::First { noise }.encode();
+        let bytes = PairRequest::First {
+            name: invitation.name(),
+            noise,
+        }
+        .encode();
         ours.takes(Event::Request {
             link: Link(1),
             exchange: Exchange(1),

@@ -10,7 +10,7 @@ mod live;
 use allod_crypto::{AgreementIdentity, Role, Sas, SigningIdentity, VerifyKey, hmac16};
 use serde::{Deserialize, Serialize};
 
-pub(crate) use self::keys::{HintKeyRow, RekeyStage, ReservedKeys};
+pub(crate) use self::keys::{HintKeyRow, RekeyStage};
 pub use self::keys::{KeySet, RekeyState};
 use crate::{
     model::{
@@ -151,8 +151,8 @@ pub struct Relationship {
     pub(crate) hint_key: StoredKey,
     restore_psk: StoredKey,
     pseudonym_key: StoredKey,
-    /// Spare keys of the newest generation, derived before its secret was erased. A backup has none.
-    pub(crate) reserved_keys: Option<ReservedKeys>,
+    /// The newest generation's key for the messages that a market keeps. A backup has none.
+    pub(crate) forward_key: Option<StoredKey>,
     /// The proof in their newest profile, if its signature verifies. Whether the domain lists that
     /// key is checked elsewhere.
     pub their_domain: Option<DomainProof>,
@@ -263,7 +263,7 @@ impl Relationship {
             rekey_key: StoredKey::from_key(&new.keys.rekey_key),
             hint_key: StoredKey::from_key(&new.keys.hint_key),
             restore_psk: StoredKey::from_key(&new.keys.restore_psk),
-            reserved_keys: Some(ReservedKeys::from_schedule(&new.keys)),
+            forward_key: Some(StoredKey::from_key(&new.keys.forward_key)),
             their_domain: None,
             their_terms: AcceptedTerms::default(),
             pseudonym_key: StoredKey::from_key(&allod_crypto::SecretKey::random(tx.rng)),
@@ -718,8 +718,7 @@ impl Relationship {
     /// The keys that seal the messages which a market stores for the other side, each with its
     /// generation, newest first. There are two during a key rotation.
     pub(crate) fn forward_keys(&self) -> impl Iterator<Item = (u32, allod_crypto::SecretKey)> {
-        let newest = self.reserved_keys.as_ref().map(|keys| &keys.forward);
-        let keys = newest.into_iter().chain(&self.former_forward_key);
+        let keys = self.forward_key.iter().chain(&self.former_forward_key);
         self.key_sets
             .iter()
             .rev()

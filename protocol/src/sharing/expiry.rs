@@ -70,21 +70,6 @@ fn notify_holder(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Ste
     Ok(())
 }
 
-/// Notifies a holder of the grants that expired here without it being told, as an earlier release
-/// left them. It covers only grants that expired because our clock was ahead, so that their end is
-/// still in the future.
-pub(crate) fn announce_early_expiries(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-    for mut grant in Grant::load_all_with(tx, peer.id)? {
-        if grant.direction == Direction::Given
-            && grant.revoked_in.is_none()
-            && grant.ended_early(tx.wall())
-        {
-            notify_holder(tx, peer, &mut grant)?;
-        }
-    }
-    Ok(())
-}
-
 /// Handles the grants with one peer that have expired by our clock, but perhaps not by the peer's.
 ///
 /// A grant that we hold is dropped once `trusted_head_at`, the time of the peer's newest verified

@@ -21,7 +21,7 @@ pub const HEAD_DOMAIN: &str = "allod/head/1";
 pub type Hash = [u8; 32];
 
 /// The signed header of an entry: `version:2 ‖ log:16 ‖ sequence:8 ‖ previous:32 ‖ body hash:32 ‖
-/// body length:4 ‖ zeros:32 ‖ payload length:4`.
+/// body length:4 ‖ payload length:4`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Header {
     /// The log that the entry belongs to.
@@ -34,35 +34,26 @@ pub struct Header {
     pub body_hash: Hash,
     /// The length of the sealed body.
     pub body_bytes: u32,
-    /// Only in version 1, which had it in place of the zeros. Older logs still hold such headers,
-    /// but none is written.
-    pub payload_hash: Option<Hash>,
     /// 0 if the entry never had a payload.
     pub payload_bytes: u32,
 }
 
 impl Header {
     /// Bytes of a header.
-    pub const BYTES: usize = 130;
+    pub const BYTES: usize = 98;
     const VERSION: u16 = 2;
 
     /// The bytes that are hashed and signed.
     #[must_use]
     pub fn to_bytes(&self) -> [u8; Self::BYTES] {
         let mut bytes = [0; Self::BYTES];
-        let version = if self.payload_hash.is_some() {
-            1
-        } else {
-            Self::VERSION
-        };
-        bytes[0..2].copy_from_slice(&version.to_le_bytes());
+        bytes[0..2].copy_from_slice(&Self::VERSION.to_le_bytes());
         bytes[2..18].copy_from_slice(self.log.as_bytes());
         bytes[18..26].copy_from_slice(&self.sequence.to_le_bytes());
         bytes[26..58].copy_from_slice(&self.previous);
         bytes[58..90].copy_from_slice(&self.body_hash);
         bytes[90..94].copy_from_slice(&self.body_bytes.to_le_bytes());
-        bytes[94..126].copy_from_slice(&self.payload_hash.unwrap_or_default());
-        bytes[126..130].copy_from_slice(&self.payload_bytes.to_le_bytes());
+        bytes[94..98].copy_from_slice(&self.payload_bytes.to_le_bytes());
         bytes
     }
 
@@ -70,13 +61,9 @@ impl Header {
     /// the limit.
     #[must_use]
     pub fn from_bytes(bytes: &[u8; Self::BYTES]) -> Option<Self> {
-        let version = u16::from_le_bytes(array_at(bytes, 0));
-        let payload_hash: Hash = array_at(bytes, 94);
-        let payload_hash = match version {
-            1 => Some(payload_hash),
-            Self::VERSION if payload_hash == [0; 32] => None,
-            _ => return None,
-        };
+        if u16::from_le_bytes(array_at(bytes, 0)) != Self::VERSION {
+            return None;
+        }
 
         let header = Self {
             log: LogId::from_bytes(array_at(bytes, 2)),
@@ -84,8 +71,7 @@ impl Header {
             previous: array_at(bytes, 26),
             body_hash: array_at(bytes, 58),
             body_bytes: u32::from_le_bytes(array_at(bytes, 90)),
-            payload_hash,
-            payload_bytes: u32::from_le_bytes(array_at(bytes, 126)),
+            payload_bytes: u32::from_le_bytes(array_at(bytes, 94)),
         };
         (header.is_within_limits() && header.sequence > 0).then_some(header)
     }
@@ -145,11 +131,8 @@ impl WireEntry {
 
         let body_matches = self.body.len() == header.body_bytes as usize
             && sha256(&[&self.body]) == header.body_hash;
-        let payload_matches = self.payload.is_empty()
-            || (self.payload.len() == header.payload_bytes as usize
-                && header
-                    .payload_hash
-                    .is_none_or(|hash| sha256(&[&self.payload]) == hash));
+        let payload_matches =
+            self.payload.is_empty() || self.payload.len() == header.payload_bytes as usize;
         (body_matches && payload_matches).then_some(header)
     }
 }
@@ -257,7 +240,6 @@ mod tests {
             previous: [2; 32],
             body_hash: [3; 32],
             body_bytes: 332,
-            payload_hash: None,
             payload_bytes: 0,
         }
     }

@@ -18,6 +18,8 @@ pub type AttemptId = [u8; 16];
 pub enum PairRequest {
     /// Starts an attempt.
     First {
+        /// The invitation's name, by which the inviter finds it among thousands.
+        name: [u8; 16],
         /// Message 1 of the handshake.
         #[serde(with = "serde_bytes")]
         noise: Vec<u8>,
@@ -46,14 +48,6 @@ pub enum PairRequest {
     Declined {
         /// The attempt, or the MAC that stands for it.
         attempt: AttemptId,
-    },
-    /// `First` for an invitation that has a name, by which the inviter finds it among thousands.
-    Named {
-        /// The invitation's name.
-        name: [u8; 16],
-        /// Message 1 of the handshake.
-        #[serde(with = "serde_bytes")]
-        noise: Vec<u8>,
     },
     /// Asks for an invitation by the name of a counter code. `receiver` is a fresh X-Wing key, and
     /// also the nonce.

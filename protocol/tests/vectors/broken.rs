@@ -52,8 +52,7 @@ pub fn broken(log: &Log) -> Vec<Case> {
         ("header changed: previous", 26),
         ("header changed: body hash", 58),
         ("header changed: body length", 90),
-        ("header changed: zeros", 94),
-        ("header changed: payload length", 126),
+        ("header changed: payload length", 94),
     ] {
         changed(name, &move |entry| entry.header[byte] ^= 1);
     }
@@ -84,17 +83,10 @@ pub fn broken(log: &Log) -> Vec<Case> {
         entry.header[0] = 3;
         resign(entry);
     });
-    changed("signed well: something in place of the zeros", &|entry| {
-        entry.header[94] = 1;
+    changed("signed well: version 1", &|entry| {
+        entry.header[0] = 1;
         resign(entry);
     });
-    changed(
-        "signed well: version 1 without its payload's hash",
-        &|entry| {
-            entry.header[0] = 1;
-            resign(entry);
-        },
-    );
     changed("signed well: sequence 0", &|entry| {
         entry.header[18..26].fill(0);
         resign(entry);
@@ -119,11 +111,6 @@ pub fn broken(log: &Log) -> Vec<Case> {
     changed("payload cut", &|entry| {
         entry.payload.truncate(entry.payload.len() - 1)
     });
-    let mut older = good.clone();
-    older.header[0] = 1;
-    older.header[94..126].copy_from_slice(&allod_crypto::sha256(&[&good.payload]));
-    resign(&mut older);
-    cases.push(("a header of version 1", AFTER, now, older, "taken"));
 
     let mut made = |name: &'static str, outcome: &'static str, change: &dyn Fn(&mut Making)| {
         cases.push((name, AFTER, now, log.instead(AFTER, name, change), outcome));

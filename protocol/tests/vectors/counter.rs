@@ -32,7 +32,7 @@ fn a_counter_code_keeps_to_its_vector() {
     let secret = |name| XWingSecret::from_bytes(&bytes32(name));
     let receiver = secret("receiver").public();
     let other_receiver = secret("other receiver").public();
-    let invitation = Invitation::new_named(
+    let invitation = Invitation::new(
         bytes32("bundle hash"),
         Vec::new(),
         1_795_000_000,
@@ -100,7 +100,7 @@ fn a_counter_code_keeps_to_its_vector() {
         );
         json!({ "name": name, "frame": hex(&answer.encode()), "outcome": outcome })
     });
-    let name = invitation.name().unwrap();
+    let name = invitation.name();
     check(
         "counter.json",
         "A counter code, its fetch, and answers to it. The issue draws from stream 7: 64 bytes for \
@@ -110,7 +110,7 @@ fn a_counter_code_keeps_to_its_vector() {
             "receiver_seed": hex(&bytes32("receiver")),
             "fetch": hex(&PairRequest::Fetch { code: code.name(), receiver: receiver.to_vec() }.encode()),
             "invitation": *invitation.to_text(), "invitation_name": hex(&name),
-            "named": hex(&PairRequest::Named { name, noise: vec![7; 80] }.encode()),
+            "first": hex(&PairRequest::First { name, noise: vec![7; 80] }.encode()),
             "answers": answers,
         }),
     );

@@ -414,7 +414,6 @@ impl Making {
             previous: self.previous,
             body_hash: sha256(&[&body]),
             body_bytes: u32::try_from(body.len()).unwrap(),
-            payload_hash: None,
             payload_bytes: u32::try_from(payload.len()).unwrap(),
         };
         let header = header.to_bytes().to_vec();

@@ -165,7 +165,7 @@ fn pairing_on_the_channel_keeps_to_its_vector() {
             "profile_key": hex(profile_key.expose()),
             "scanner_profile": shown(&scanners_profile()), "inviter_profile": shown(&profile("Alice", &[])),
             "frames": {
-                "first": hex(&PairRequest::First { noise: first }.encode()),
+                "first": hex(&PairRequest::First { name: invitation.name(), noise: first }.encode()),
                 "second": hex(&PairAnswer::Second { attempt, noise: second }.encode()),
                 "third": hex(&PairRequest::Third { attempt, noise: third }.encode()),
                 "fourth": hex(&PairAnswer::Fourth { noise: fourth }.encode()),
@@ -225,7 +225,8 @@ impl Invited {
     fn first(&mut self) -> (allod_crypto::pairing::ScannerAwaitsSecond, PairRequest) {
         let secrets = BundleSecrets::generate(&mut self.rng);
         let (scanner, noise) = Scanner::start(&self.invitation, secrets, &mut self.rng).unwrap();
-        (scanner, PairRequest::First { noise })
+        let name = self.invitation.name();
+        (scanner, PairRequest::First { name, noise })
     }
 
     /// Runs the handshake up to the fifth message, which still lacks the scanner's profile.
@@ -285,11 +286,16 @@ fn an_inviter_takes_a_profile_as_the_document_seals_it_and_none_of_the_broken_on
 #[test]
 fn an_inviter_answers_each_first_message_as_the_document_says() {
     let mut invited = Invited::new();
-    assert_eq!(
-        invited.ask(T0, LINK, PairRequest::First { noise: vec![7; 80] }),
-        None,
-        "junk"
-    );
+    let junk = PairRequest::First {
+        name: invited.invitation.name(),
+        noise: vec![7; 80],
+    };
+    assert_eq!(invited.ask(T0, LINK, junk), None, "junk");
+    let (_, mut misnamed) = invited.first();
+    if let PairRequest::First { name, .. } = &mut misnamed {
+        name[0] ^= 1;
+    }
+    assert_eq!(invited.ask(T0, LINK, misnamed), None, "another name");
     let (_, first) = invited.first();
     let (_, another) = invited.first();
     assert_eq!(

@@ -72,7 +72,7 @@ fn texts() -> Vec<Value> {
             .unwrap()
             .to_text()
         } else {
-            let made = Invitation::new_named(
+            let made = Invitation::new(
                 bytes32("bundle hash"),
                 ways,
                 1_795_000_000,

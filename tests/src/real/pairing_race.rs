@@ -341,7 +341,11 @@ async fn scan(text: &str, address: &str, number: usize, goes_on: bool, told: &To
         if let Some(mut asker) =
             Asker::connected(address, own_address(number), ANSWER_DEADLINE).await
         {
-            let first = PairRequest::First { noise }.encode();
+            let first = PairRequest::First {
+                name: invitation.name(),
+                noise,
+            }
+            .encode();
             match asker.ask(Speaks::Pair, &first, ANSWER_DEADLINE).await {
                 Heard::Answer(answer) => {
                     let counter = match PairAnswer::decode(&answer) {

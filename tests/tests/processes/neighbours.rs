@@ -92,7 +92,8 @@ impl Street {
             assert!((0..1_000).take_while(&mut junk).count() < 1_000);
         }
         for (number, size_bytes) in [(0, 4 << 20), (1, 1 << 16), (2, 1)] {
-            assert!(self.call("PUT", number, "/backup", &vec![0; size_bytes]));
+            let path = format!("/backup?expected={:032}&version={:032}", 0, 1);
+            assert!(self.call("PUT", number, &path, &vec![0; size_bytes]));
             while self.call("GET", number, "/backup", b"") {}
         }
     }

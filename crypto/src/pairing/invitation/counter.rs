@@ -6,8 +6,7 @@
 //! raw  = 3:u8 ‖ verify key:32 ‖ count:u8 ‖ way × count ‖ SHA256(all before)[..4]
 //! ```
 //!
-//! A code holds no secret. It looks like an invitation of version 3, so an older program asks for
-//! an update.
+//! A code holds no secret. Its first byte tells it from an invitation.
 
 use data_encoding::BASE32_NOPAD;
 
@@ -15,7 +14,7 @@ use super::{
     AddressError, CHECKSUM_BYTES, DialAddress, InvitationError, MarketBox, PREFIX, RAW_MAX_BYTES,
     Ways, checksum, find, parse_text, truncate_hash,
 };
-use crate::{identity::VerifyKey, key::sha256, limits::INVITATION_WAYS_MAX, reader::Reader};
+use crate::{identity::VerifyKey, key::sha256, reader::Reader};
 
 const VERSION: u8 = 3;
 
@@ -36,7 +35,7 @@ impl CounterCode {
     /// [`AddressError`] if an address is invalid, or there are too many.
     pub fn new(key: VerifyKey, ways: impl Into<Ways>) -> Result<CounterCode, AddressError> {
         let ways = ways.into();
-        let mut raw = [&[VERSION][..], key.as_bytes(), &ways.encode(VERSION)?].concat();
+        let mut raw = [&[VERSION][..], key.as_bytes(), &ways.encode()?].concat();
         if raw.len() + CHECKSUM_BYTES > RAW_MAX_BYTES {
             return Err(AddressError::TooMany);
         }
@@ -65,7 +64,7 @@ impl CounterCode {
         }
 
         let key = VerifyKey::from_bytes(reader.array()?);
-        let ways = reader.read_ways_and_checksum(raw, VERSION, INVITATION_WAYS_MAX)?;
+        let ways = reader.read_ways_and_checksum(raw, VERSION)?;
         if !key.is_usable() {
             return Err(InvitationError::Damaged);
         }

@@ -30,7 +30,6 @@ const IP4: [u8; 8] = [4, 192, 0, 2, 7, 2, 0xa1, 0x0f];
 
 fn with_ways(ways: &[(u8, &[u8])]) -> Vec<u8> {
     let mut raw = invitation(vec![]).to_bytes()[..73].to_vec();
-    raw[0] = 2;
     raw.push(u8::try_from(ways.len()).unwrap());
     for (kind, body) in ways {
         raw.push(*kind);
@@ -88,22 +87,6 @@ fn an_invitation_reads_back_whatever_a_messenger_does_to_it() {
                 (&[5; 32], EXPIRES)
             );
         }
-    }
-}
-
-#[test]
-fn version_1_is_written_wherever_an_older_program_can_use_it() {
-    let name = || dns("node.example.org");
-    for (addresses, version) in [
-        (vec![], 1),
-        (vec![ip4(), ip4()], 1),
-        (vec![name(), ip4()], 1),
-        (vec![name()], 2),
-        (vec![ip4(), ip4(), name()], 2),
-    ] {
-        let raw = invitation(addresses.clone()).to_bytes();
-        assert_eq!(raw[0], version, "{addresses:?}");
-        assert_eq!(Invitation::from_bytes(&raw).unwrap().addresses(), addresses);
     }
 }
 
@@ -338,7 +321,7 @@ fn a_later_version_is_named_if_its_text_is_whole() {
     assert_eq!(
         Invitation::from_bytes(&raw).err(),
         Some(InvitationError::Damaged),
-        "its sum is version 1's"
+        "its sum is version 2's"
     );
 
     raw[end..].copy_from_slice(&sum);
@@ -349,11 +332,15 @@ fn a_later_version_is_named_if_its_text_is_whole() {
 
     let text = format!("{PREFIX}{}", BASE32_NOPAD.encode(&raw));
     assert_eq!(refused(&text), Some(InvitationError::Newer { version: 3 }));
-    raw[0] = 0;
-    assert_eq!(
-        Invitation::from_bytes(&raw).err(),
-        Some(InvitationError::Damaged)
-    );
+    for earlier in [0, 1] {
+        raw[0] = earlier;
+        let sum = checksum(&raw[..end]);
+        raw[end..].copy_from_slice(&sum);
+        assert_eq!(
+            Invitation::from_bytes(&raw).err(),
+            Some(InvitationError::Damaged)
+        );
+    }
 }
 
 #[test]
@@ -438,23 +425,8 @@ fn addresses_that_cannot_be_dialled_stand_in_no_invitation() {
 }
 
 #[test]
-fn raw_bytes_with_an_address_that_cannot_be_are_damaged() {
-    let good = invitation(vec![ip4()]).to_bytes().to_vec();
-    let count = 1 + 32 + 32 + 8;
-    for (place, value) in [(count, 3), (count + 1, 5), (count + 6, 0), (count + 6, 3)] {
-        let mut raw = good.clone();
-        raw[place] = value;
-        let end = raw.len() - CHECKSUM_BYTES;
-        let sum = checksum(&raw[..end]);
-        raw[end..].copy_from_slice(&sum);
-        assert_eq!(
-            Invitation::from_bytes(&raw).err(),
-            Some(InvitationError::Damaged),
-            "byte {place} = {value}"
-        );
-    }
-
-    let mut raw = good;
+fn raw_bytes_with_the_port_0_are_damaged() {
+    let mut raw = invitation(vec![ip4()]).to_bytes().to_vec();
     let port = raw.len() - CHECKSUM_BYTES - 2;
     raw[port..port + 2].fill(0);
     let end = raw.len() - CHECKSUM_BYTES;
@@ -484,12 +456,12 @@ proptest::proptest! {
         let _ = Invitation::parse(&text);
         let _ = Invitation::find(&format!("{text}allod:{tail}{text}"));
         let _ = Invitation::parse(&format!("ALLOD:{text}"));
-        let _ = Invitation::parse(&format!("ALLOD:AE{tail}"));
+        let _ = Invitation::parse(&format!("ALLOD:AI{tail}"));
     }
 
     #[test]
-    fn what_any_bytes_read_as_writes_the_same_bytes(mut bytes: Vec<u8>, version in 1..=VERSION) {
-        bytes.insert(0, version);
+    fn what_any_bytes_read_as_writes_the_same_bytes(mut bytes: Vec<u8>) {
+        bytes.insert(0, VERSION);
         let sum = checksum(&bytes);
         bytes.extend_from_slice(&sum);
         if let Ok(invitation) = Invitation::from_bytes(&bytes) {

@@ -401,26 +401,16 @@ impl MarketClient {
             .await
     }
 
-    /// Fetches the version of the backup that this secret has. A market that runs an earlier
-    /// program knows none.
+    /// Fetches the version of the backup that this secret has.
     pub async fn fetch_backup_version(
         &self,
         secret: &BoxSecret,
     ) -> Result<BackupVersion, MarketError> {
         let path = backup_path(secret) + "/version";
-        match self
+        let StoredVersion { version } = self
             .call(Method::GET, path, Some(secret), Vec::new(), 0)
-            .await
-        {
-            Ok(StoredVersion { version }) => {
-                BackupVersion::parse(&version).ok_or(MarketError::NotAMarket)
-            }
-            Err(MarketError::Refused {
-                code: ProblemCode::NotFound,
-                ..
-            }) => Ok(BackupVersion::NONE),
-            Err(error) => Err(error),
-        }
+            .await?;
+        BackupVersion::parse(&version).ok_or(MarketError::NotAMarket)
     }
 
     /// Stores a backup as `version`, in place of the `expected` one.

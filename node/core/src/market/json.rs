@@ -128,7 +128,7 @@ pub struct Backup {
 pub struct BackupVersion(pub u128);
 
 impl BackupVersion {
-    /// There is no backup, or one that an earlier program stored.
+    /// There is no backup.
     pub const NONE: Self = Self(0);
 
     /// Reads 32 lower-case hexadecimal digits.

@@ -266,7 +266,6 @@ impl Server {
         body: Incoming,
         from: ClientAddress,
     ) -> RequestResult<MeteredBody> {
-        let expected = parse_version_parameter(query, "expected")?;
         let store = &self.context.store;
         let bodies = self.backup_bodies.clone();
         match *method {
@@ -279,7 +278,11 @@ impl Server {
                 .await
             }
             Method::PUT => {
+                let expected = parse_version_parameter(query, "expected")?;
                 let version = parse_version_parameter(query, "version")?;
+                if version == BackupVersion::NONE {
+                    return Err(Refusal::Malformed("A backup's version is not zeros."));
+                }
                 let body = Self::receive_body_in(&bodies, body, BACKUP_MAX_BYTES, from).await?;
                 store
                     .write(move |ledger| {
@@ -289,6 +292,7 @@ impl Server {
                 self.json_body(&json!({}), from)
             }
             Method::DELETE => {
+                let expected = parse_version_parameter(query, "expected")?;
                 store
                     .write(move |ledger| ledger.delete_backup(name, expected))
                     .await?;
@@ -431,13 +435,11 @@ fn query_parameter<'q>(query: &'q str, name: &str) -> Option<&'q str> {
         .find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
 }
 
-/// Parses a backup's version from the query parameter `name`. Older clients send none, which gives
-/// `BackupVersion::NONE`.
+/// Parses a backup's version from the query parameter `name`.
 fn parse_version_parameter(query: &str, name: &str) -> RequestResult<BackupVersion> {
-    let Some(text) = query_parameter(query, name) else {
-        return Ok(BackupVersion::NONE);
-    };
-    BackupVersion::parse(text).ok_or(Refusal::Malformed("A version is 32 hexadecimal digits."))
+    query_parameter(query, name)
+        .and_then(BackupVersion::parse)
+        .ok_or(Refusal::Malformed("A version is 32 hexadecimal digits."))
 }
 
 /// The box whose secret the request bears.

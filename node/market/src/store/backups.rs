@@ -38,7 +38,7 @@ impl Ledger {
     ) -> RequestResult<()> {
         let now = self.now();
         let weight = backup_weight(body.len());
-        let sql = "SELECT weight + ifnull(spare, 0) FROM backups LEFT JOIN backup_terms USING (name) \
+        let sql = "SELECT weight + spare FROM backups JOIN backup_terms USING (name) \
             WHERE name = ?";
         let old_reservation = self.query_number(sql, [name.0])?;
         let new_backups = u64::from(old_reservation == 0);
@@ -131,8 +131,7 @@ impl Ledger {
         Ok(self.backups_bytes()? + self.query_number("SELECT spare FROM backup_spare", [])?)
     }
 
-    /// Refuses if a backup is stored under this name with another version than `expected`. One that
-    /// an older program stored has no version, and anybody with the secret may replace it.
+    /// Refuses if a backup is stored under this name with another version than `expected`.
     fn check_version(&self, name: BoxName, expected: BackupVersion) -> RequestResult<()> {
         let stored = self.backup_version(name)?;
         if stored == BackupVersion::NONE || stored == expected {

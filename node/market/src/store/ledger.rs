@@ -39,7 +39,7 @@ use crate::{
 
 /// The database's name in a home.
 pub(crate) const FILE: &str = "market.sqlite";
-const FORMAT: i64 = 1;
+const FORMAT: i64 = 2;
 /// How long the market and an operator's command wait for each other.
 const BUSY_WAIT: Duration = Duration::from_secs(20);
 /// `secure_delete` overwrites what is removed, so that the file does not keep closed wishes and old
@@ -150,8 +150,8 @@ pub(crate) struct StorageStats {
 }
 
 impl Ledger {
-    /// Opens a home's database, and makes it for `url` if it is new. `None` if a later version
-    /// wrote it.
+    /// Opens a home's database, and makes it for `url` if it is new. `None` if it has another
+    /// format.
     pub(crate) fn open(
         home: &Path,
         url: Option<&MarketUrl>,
@@ -178,7 +178,6 @@ impl Ledger {
         let sql = "SELECT url, seed, disk FROM market";
         let (url, seed, disk): (String, [u8; 32], i64) =
             db.query_row(sql, [], |row| row.try_into())?;
-        db.execute_batch(include_str!("additions.sql"))?;
 
         Ok(Some(Self {
             db,

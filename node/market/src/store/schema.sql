@@ -125,3 +125,85 @@ CREATE TABLE origins (
     key BLOB NOT NULL,
     checked INTEGER NOT NULL
 ) WITHOUT ROWID;
+
+CREATE TABLE backups (name BLOB PRIMARY KEY, until INTEGER NOT NULL, weight INTEGER NOT NULL, body BLOB);
+CREATE INDEX backups_by_until ON backups (until);
+
+-- The weight of all backups, in its only row.
+CREATE TABLE backup_usage (id INTEGER PRIMARY KEY, weight INTEGER NOT NULL);
+CREATE TRIGGER backup_added AFTER INSERT ON backups BEGIN
+    INSERT INTO backup_usage VALUES (0, new.weight) ON CONFLICT DO UPDATE SET weight = weight + new.weight;
+END;
+CREATE TRIGGER backup_removed AFTER DELETE ON backups BEGIN
+    UPDATE backup_usage SET weight = weight - old.weight;
+END;
+
+-- Each backup's version, and the room that it has reserved beyond its weight.
+CREATE TABLE backup_terms (
+    name BLOB PRIMARY KEY REFERENCES backups ON DELETE CASCADE,
+    version BLOB NOT NULL,
+    spare INTEGER NOT NULL
+) WITHOUT ROWID;
+
+-- All of that room, in its only row.
+CREATE TABLE backup_spare (id INTEGER PRIMARY KEY, spare INTEGER NOT NULL);
+CREATE TRIGGER backup_terms_added AFTER INSERT ON backup_terms BEGIN
+    INSERT INTO backup_spare VALUES (0, new.spare) ON CONFLICT DO UPDATE SET spare = spare + new.spare;
+END;
+CREATE TRIGGER backup_terms_removed AFTER DELETE ON backup_terms BEGIN
+    UPDATE backup_spare SET spare = spare - old.spare;
+END;
+
+-- Which kept messages of a box came from the same place. A tag is a hash under a key that is never stored, so it
+-- tells no address, and it differs from box to box.
+CREATE TABLE senders (seq INTEGER PRIMARY KEY REFERENCES messages ON DELETE CASCADE, tag INTEGER NOT NULL);
+
+-- The file that held this database at the last start, in its only row. A column is null where the system does not tell.
+CREATE TABLE own_file (id INTEGER PRIMARY KEY, inode INTEGER, created INTEGER);
+
+-- The boxes that were in a restored copy, and that their owners have not opened since.
+CREATE TABLE restored_boxes (name BLOB PRIMARY KEY REFERENCES boxes ON DELETE CASCADE) WITHOUT ROWID;
+
+-- The key that signs this market's pushes, in its only row.
+CREATE TABLE push_key (id INTEGER PRIMARY KEY, pkcs8 BLOB NOT NULL);
+
+-- Where a box's owner wants to be woken. `due` follows from the other columns, which `store/pushes.rs` explains.
+CREATE TABLE pushes (
+    box BLOB PRIMARY KEY REFERENCES boxes ON DELETE CASCADE,
+    endpoint TEXT,
+    news_at INTEGER,
+    is_pushed INTEGER NOT NULL,
+    remind_at INTEGER,
+    retry_at INTEGER,
+    attempts INTEGER NOT NULL,
+    counted_until INTEGER NOT NULL,
+    count INTEGER NOT NULL,
+    due INTEGER,
+    is_muted INTEGER NOT NULL
+);
+CREATE INDEX pushes_by_due ON pushes (due) WHERE due IS NOT NULL;
+
+-- How often the database was found or declared to be a restored copy, in its only row.
+CREATE TABLE restores (id INTEGER PRIMARY KEY, count INTEGER NOT NULL);
+
+-- The keys of the companies to which the operator has given an allowance.
+CREATE TABLE allowances (key BLOB PRIMARY KEY, customers INTEGER NOT NULL) WITHOUT ROWID;
+
+-- The boxes whose owners are counted under them. `store/passes.rs` explains this table and the next two.
+CREATE TABLE counters (name BLOB PRIMARY KEY REFERENCES boxes ON DELETE CASCADE) WITHOUT ROWID;
+
+-- A pass lasts as long as `box`. Its digest binds it to that box, or to a counter of the same owner.
+CREATE TABLE passes (
+    digest BLOB,
+    box BLOB REFERENCES boxes ON DELETE CASCADE,
+    PRIMARY KEY (digest, box)
+) WITHOUT ROWID;
+CREATE INDEX passes_by_box ON passes (box);
+
+-- A guest box has the `pass` that opened it, or else it is a visitor's and lasts `until` then.
+CREATE TABLE guest_boxes (
+    name BLOB PRIMARY KEY REFERENCES boxes ON DELETE CASCADE,
+    pass BLOB UNIQUE,
+    until INTEGER
+) WITHOUT ROWID;
+CREATE INDEX guest_boxes_by_until ON guest_boxes (until) WHERE until IS NOT NULL;

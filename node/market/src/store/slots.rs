@@ -120,7 +120,7 @@ impl Ledger {
         from: ClientAddress,
         weight_max: i64,
     ) -> RequestResult<Option<i64>> {
-        let sql = "SELECT seq, tag FROM messages LEFT JOIN senders USING (seq)
+        let sql = "SELECT seq, tag FROM messages JOIN senders USING (seq)
             WHERE box = ? AND kind = ? AND until > ? AND weight <= ? ORDER BY seq";
         let values = params![
             name.0,
@@ -128,7 +128,7 @@ impl Ledger {
             to_sql_millis(self.now()),
             weight_max
         ];
-        let messages: Vec<(i64, Option<i64>)> = self.query_rows(sql, values)?;
+        let messages: Vec<(i64, i64)> = self.query_rows(sql, values)?;
 
         // A message that the owner has read goes first.
         let read_through = self.slots.read_through.get(&name).copied().unwrap_or(0);
@@ -142,9 +142,7 @@ impl Ledger {
         // the new one.
         let mut by_sender = HashMap::<i64, Vec<i64>>::new();
         for (seq, tag) in messages {
-            if let Some(tag) = tag {
-                by_sender.entry(tag).or_default().push(seq);
-            }
+            by_sender.entry(tag).or_default().push(seq);
         }
         let own_tag = self.slots.sender_tag(name, from);
         let own_count = by_sender.get(&own_tag).map_or(0, Vec::len) as u64;

@@ -10,9 +10,11 @@ use super::{
 use crate::limits::{BACKUP_GROWTH_A_DAY, BACKUP_LIFE, BACKUPS_A_DAY, DAY};
 
 async fn backup(market: &Stall, method: &str, owner: &BoxSecret, body: &[u8], from: &str) -> Said {
+    let version = BackupVersion(1);
+    let query = format!("expected={version}&version={version}");
     market
         .call(
-            &format!("{method} boxes/{}/backup", name(owner)),
+            &format!("{method} boxes/{}/backup?{query}", name(owner)),
             &headers(Some(owner), from),
             body,
         )
@@ -119,8 +121,9 @@ async fn one_address_stores_a_limited_number_and_size_of_backups_each_day() {
         refused(BACKUP_GROWTH_A_DAY.name)
     );
 
+    let version = BackupVersion(1);
     let head = format!(
-        "PUT /v1/boxes/{}/backup HTTP/1.1\r\n{}",
+        "PUT /v1/boxes/{}/backup?expected={version}&version={version} HTTP/1.1\r\n{}",
         name(&secret(0)),
         headers(Some(&secret(0)), HOME)
     );
@@ -207,7 +210,7 @@ async fn whoever_fills_a_market_by_growing_his_backup_leaves_hers_room_to_grow()
 
 #[tokio::test]
 async fn a_backup_is_replaced_and_deleted_only_by_whoever_names_its_version() {
-    let mut market = Arc::<World>::default().market("one").await;
+    let market = Arc::<World>::default().market("one").await;
     let mine = secret(0);
     let call = async |market: &Stall, method: &str, rest: &str, body: &[u8]| {
         let request = format!("{method} boxes/{}/backup{rest}", name(&mine));
@@ -224,21 +227,22 @@ async fn a_backup_is_replaced_and_deleted_only_by_whoever_names_its_version() {
     };
     let is_at = |version| Ok(json!({ "version": BackupVersion(version).to_string() }));
 
-    // The database and its backup are those of an earlier program.
-    call(&market, "PUT", "", b"unversioned").await.unwrap();
-    market.stop().await;
-    let earlier = "DROP TABLE backup_terms; DROP TABLE backup_spare; DROP TABLE senders";
-    rusqlite::Connection::open(market.config.home.join("market.sqlite"))
-        .unwrap()
-        .execute_batch(earlier)
-        .unwrap();
-    market.start().await;
+    for (method, query) in [
+        ("PUT", String::new()),
+        ("PUT", query(0, 0)),
+        ("DELETE", String::new()),
+    ] {
+        assert_eq!(
+            call(&market, method, &query, b"a").await,
+            refused("malformed")
+        );
+    }
     assert_eq!(call(&market, "GET", "/version", b"").await, is_at(0));
 
     call(&market, "PUT", &query(0, 1), b"first").await.unwrap();
     call(&market, "PUT", &query(1, 2), b"second").await.unwrap();
     for method in ["PUT", "DELETE"] {
-        for stale in [query(1, 3), String::new()] {
+        for stale in [query(1, 3), query(0, 3)] {
             assert_eq!(
                 call(&market, method, &stale, b"older").await,
                 refused("over")

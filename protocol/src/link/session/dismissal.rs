@@ -17,7 +17,7 @@ use crate::{
     wire::{dismissal::Dismissal, session::SessionRequest},
 };
 
-/// A session without a message for this long is idle. A peer with an older program must be
+/// A session without a message for this long is idle. A peer that reads no dismissals must be
 /// disconnected well within the ten seconds below which it counts a connection as brief.
 const IDLE_AFTER: Duration = Duration::from_secs(2);
 

@@ -214,14 +214,13 @@ impl Pairings {
 
         let secrets = Box::new(BundleSecrets::generate(tx.rng));
         let expires_s = tx.wall().after(STEP_DEADLINE).as_millis() / 1_000;
-        let invitation =
-            Invitation::new_named(secrets.bundle().hash(), Vec::new(), expires_s, tx.rng);
+        let invitation = Invitation::new(secrets.bundle().hash(), Vec::new(), expires_s, tx.rng);
         let invitation = Box::new(invitation.expect("only an address can be refused"));
         let Some(answer) = fetch.issue(&row.signing_key(), &invitation, tx.rng) else {
             return Ok(None);
         };
 
-        let id = invitation_index::id_for(tx, &invitation.name().expect("it was made with one"))?;
+        let id = invitation_index::id_for(tx, &invitation.name())?;
         let pairing = Pairing {
             handshake: Handshake::InviterIssued {
                 secrets,

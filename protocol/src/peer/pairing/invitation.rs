@@ -2,9 +2,8 @@
 
 use std::mem::discriminant;
 
-use allod_crypto::{
-    limits::INVITATION_V1_ADDRESSES_MAX,
-    pairing::{CounterCode, DialAddress, Invitation, InvitationError, MarketBox, Transport},
+use allod_crypto::pairing::{
+    CounterCode, DialAddress, Invitation, InvitationError, MarketBox, Transport,
 };
 use serde::{Deserialize, Serialize};
 
@@ -228,8 +227,9 @@ pub(super) fn pick_addresses(addresses: &[String]) -> Vec<DialAddress> {
         }
     }
 
-    others.truncate(INVITATION_V1_ADDRESSES_MAX.saturating_sub(chosen.len()));
-    chosen.extend(others);
+    if chosen.len() == 1 {
+        chosen.extend(others.into_iter().next());
+    }
     // QUIC comes first, because its handshake is hybrid.
     chosen.sort_by_key(|address| address.transport != Transport::Quic);
     chosen

@@ -1,20 +1,12 @@
 //! An index in memory of the stored invitations, so that no step has to read them all.
 //!
-//! It holds no secret. A scanner that names its invitation needs only the store. The first message
-//! of an older scanner names nothing, and has to be tried against one invitation after another: the
-//! newest always, the rest within a budget.
+//! It holds no secret. A scanner names its invitation, so finding that needs only the store.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    time::Duration,
-};
+use std::{collections::BTreeSet, time::Duration};
 
 use allod_crypto::pairing::{Invitation, first_message_is_genuine};
 
-use super::{
-    invitation::{InvitationRow, InvitationState},
-    token_bucket::{Rate, TokenBucket},
-};
+use super::invitation::{InvitationRow, InvitationState};
 use crate::{
     model::{id::InvitationId, limits::STEP_WRITES_MAX, time::Timestamp},
     step::{
@@ -28,59 +20,39 @@ use crate::{
 /// How long an invitation is kept after it expires. Until then a second use can be told from an
 /// unknown secret.
 const RETENTION: Duration = Duration::from_secs(3_600);
-/// The newest invitations, against which every first message without a name is tried.
-const ALWAYS_TRIED: usize = 64;
-/// Further trials. The burst is enough to search all open invitations of a company twice.
-const TRIALS: Rate = Rate {
-    burst: 20_000,
-    every: Duration::from_millis(1),
-};
 
 /// The invitations that the store holds.
 #[derive(Default)]
 pub(super) struct InvitationIndex {
-    /// By the order in which they were made.
-    by_age: BTreeMap<u64, InvitationId>,
-    /// Their positions in that order, by expiry.
-    by_expiry: BTreeSet<(Timestamp, u64)>,
+    /// All of them, by expiry.
+    by_expiry: BTreeSet<(Timestamp, InvitationId)>,
     /// Those that nobody used or cancelled, by expiry.
     open: BTreeSet<(Timestamp, InvitationId)>,
-    /// Limits the trials beyond [`ALWAYS_TRIED`].
-    trials: TokenBucket,
 }
 
 impl InvitationIndex {
     /// Reads the invitations of an earlier run.
     pub(super) fn load(tx: &Tx<'_>) -> StoreResult<Self> {
-        let mut found = Vec::new();
+        let mut index = Self::default();
         let mut after = None;
         loop {
             let mut page =
                 tx.scan::<InvitationRow>(&Key::table(Table::Invitations), after.as_ref(), 1_000)?;
             for (key, row) in &page {
-                let is_open = row.state == InvitationState::Open;
-                found.push((row.expires, key.invitation_id(), is_open));
+                index.add(key.invitation_id(), row.expires);
+                if row.state != InvitationState::Open {
+                    index.mark_spent(key.invitation_id(), row.expires);
+                }
             }
             let Some((last, _)) = page.pop() else { break };
             after = Some(last);
         }
-
-        found.sort_unstable();
-        let mut index = Self::default();
-        for (expires, id, is_open) in found {
-            index.add(id, expires);
-            if !is_open {
-                index.mark_spent(id, expires);
-            }
-        }
         Ok(index)
     }
 
-    /// Adds an open invitation, as the newest.
+    /// Adds an open invitation.
     pub(super) fn add(&mut self, id: InvitationId, expires: Timestamp) {
-        let position = self.by_age.last_key_value().map_or(0, |(last, _)| last + 1);
-        self.by_age.insert(position, id);
-        self.by_expiry.insert((expires, position));
+        self.by_expiry.insert((expires, id));
         self.open.insert((expires, id));
     }
 
@@ -115,32 +87,11 @@ impl InvitationIndex {
             if self.next_deletion_at().is_none_or(|at| at > tx.wall()) {
                 break;
             }
-            if let Some((expires, position)) = self.by_expiry.pop_first()
-                && let Some(id) = self.by_age.remove(&position)
-            {
+            if let Some((expires, id)) = self.by_expiry.pop_first() {
                 self.mark_spent(id, expires);
                 tx.delete(&Key::invitation(id));
             }
         }
-    }
-
-    /// Searches for the invitation of a first handshake message that names none, by trying the
-    /// stored ones, newest first. Beyond the newest few, the trials are rate-limited, so it may
-    /// give up early.
-    pub(super) fn search(
-        &mut self,
-        tx: &Tx<'_>,
-        noise: &[u8],
-    ) -> StoreResult<Option<MatchedInvitation>> {
-        for (tried, id) in self.by_age.values().rev().enumerate() {
-            if tried >= ALWAYS_TRIED && !self.trials.try_take(TRIALS, tx.now.running) {
-                break;
-            }
-            if let Some(found) = match_first_message(tx, *id, noise)? {
-                return Ok(Some(found));
-            }
-        }
-        Ok(None)
     }
 }
 
@@ -161,13 +112,16 @@ pub(super) fn find_id_by_name(tx: &Tx<'_>, name: &[u8; 16]) -> StoreResult<Optio
     Ok(rows.first().map(|(key, _)| key.invitation_id()))
 }
 
-/// Returns the stored invitation `id`, with its row, if the first handshake message `noise` was
-/// made by somebody who holds that invitation.
+/// Returns the stored invitation of this name, with its row, if the first handshake message `noise`
+/// was made by somebody who holds that invitation.
 pub(super) fn match_first_message(
     tx: &Tx<'_>,
-    id: InvitationId,
+    name: &[u8; 16],
     noise: &[u8],
 ) -> StoreResult<Option<MatchedInvitation>> {
+    let Some(id) = find_id_by_name(tx, name)? else {
+        return Ok(None);
+    };
     let Some(row) = tx.get::<InvitationRow>(&Key::invitation(id))? else {
         return Ok(None);
     };

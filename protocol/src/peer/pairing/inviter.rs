@@ -117,9 +117,9 @@ impl Pairings {
         let secrets = BundleSecrets::generate(tx.rng);
         let expires_s = tx.wall().after(lifetime).as_millis() / 1_000;
         let expires = Timestamp::from_millis(expires_s * 1_000);
-        let invitation = Invitation::new_named(secrets.bundle().hash(), ways, expires_s, tx.rng)
+        let invitation = Invitation::new(secrets.bundle().hash(), ways, expires_s, tx.rng)
             .map_err(|_| Refusal::NoAddress {})?;
-        let id = invitation_index::id_for(tx, &invitation.name().expect("it was made with one"))?;
+        let id = invitation_index::id_for(tx, &invitation.name())?;
 
         let row = InvitationRow {
             state: InvitationState::Open,
@@ -153,8 +153,7 @@ impl Pairings {
             PairRequest::Look { name, receiver } => {
                 Ok(self.on_look(tx, link, (name, &receiver), &profile.name, make_preview)?)
             }
-            PairRequest::First { noise } => self.on_first(tx, link, None, &noise),
-            PairRequest::Named { name, noise } => self.on_first(tx, link, Some(name), &noise),
+            PairRequest::First { name, noise } => self.on_first(tx, link, name, &noise),
             PairRequest::Fetch { code, receiver } => {
                 let fetch = FetchRequest {
                     code,
@@ -299,24 +298,19 @@ impl Pairings {
         Ok(Some(PairAnswer::Failed))
     }
 
-    /// Handles the first handshake message of a scanner. `name` names its invitation, unless the
-    /// scanner is of an older release. `None` refuses the request without an answer, if it is over
-    /// the rate limit or fits no invitation.
+    /// Handles the first handshake message of a scanner. `name` names its invitation. `None`
+    /// refuses the request without an answer, if it is over the rate limit or fits no invitation.
     fn on_first(
         &mut self,
         tx: &mut Tx<'_>,
         link: Link,
-        name: Option<[u8; 16]>,
+        name: [u8; 16],
         noise: &[u8],
     ) -> StepResult<Option<PairAnswer>> {
-        let named_id = match &name {
-            Some(name) => Some(invitation_index::id_for(tx, name)?),
-            None => None,
-        };
+        let id = invitation_index::id_for(tx, &name)?;
         // An invitation that the counter issued is in memory only. The counter has limited this
         // attempt already, so a flood of first messages must not hold it up.
-        if let Some(id) = named_id
-            && let Some(pairing) = self.pairings.get_mut(id)
+        if let Some(pairing) = self.pairings.get_mut(id)
             && pairing.link == Some(link)
         {
             match pairing.take_handshake() {
@@ -334,14 +328,9 @@ impl Pairings {
             return Ok(None);
         }
 
-        let found = match name {
-            Some(name) => match invitation_index::find_id_by_name(tx, &name)? {
-                Some(id) => invitation_index::match_first_message(tx, id, noise)?,
-                None => None,
-            },
-            None => self.invitations.search(tx, noise)?,
-        };
-        let Some((id, mut row, invitation)) = found else {
+        let Some((id, mut row, invitation)) =
+            invitation_index::match_first_message(tx, &name, noise)?
+        else {
             return Ok(None);
         };
         if row.state == InvitationState::Used {

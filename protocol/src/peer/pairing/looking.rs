@@ -53,11 +53,11 @@ pub(crate) struct FinishedLook {
 }
 
 impl Scanned {
-    /// The name by which its maker finds it. An invitation of an early release has none.
-    pub(crate) fn name(&self) -> Option<[u8; 16]> {
+    /// The name by which its maker finds it.
+    pub(crate) fn name(&self) -> [u8; 16] {
         match self {
             Self::Invitation(invitation) => invitation.name(),
-            Self::Code(code) => Some(code.name()),
+            Self::Code(code) => code.name(),
         }
     }
 
@@ -72,7 +72,7 @@ impl Scanned {
             Self::Code(code) => (sha256(&[code.as_bytes()]), Some(code.key())),
         };
         let look = LookRequest {
-            name: self.name().ok_or(Refusal::NoPreview {})?,
+            name: self.name(),
             hash,
             receiver: &secret.public(),
         };
@@ -192,7 +192,7 @@ impl Pairings {
         self.finished_links.extend(link);
         self.pairings.remove(id);
         if let Ok((scanned, _)) = &look.outcome {
-            self.last_previewed = scanned.name();
+            self.last_previewed = Some(scanned.name());
             self.last_previewed_at = link.and_then(|link| self.places.get(&link).cloned());
         }
         self.finished_looks.push(look);

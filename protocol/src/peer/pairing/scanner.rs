@@ -64,9 +64,7 @@ fn handshake_for_text(tx: &mut Tx<'_>, text: &str) -> Result<Handshake, Refusal>
 
 /// Refuses an invitation that is our own or has expired.
 fn check_invitation(tx: &Tx<'_>, invitation: &Invitation) -> StepResult<()> {
-    if let Some(name) = invitation.name()
-        && invitation_index::find_id_by_name(tx, &name)?.is_some()
-    {
+    if invitation_index::find_id_by_name(tx, &invitation.name())?.is_some() {
         return Err(Refusal::InvitationOwn {}.into());
     }
     let now_s = tx.wall().as_millis() / 1_000;
@@ -124,7 +122,7 @@ fn begin_look(tx: &mut Tx<'_>, pairing: &mut Pairing, link: Link, scanned: Scann
     await_first_answer(tx, pairing, link);
     let secret = Box::new(XWingSecret::generate(tx.rng));
     let request = PairRequest::Look {
-        name: scanned.name()?,
+        name: scanned.name(),
         receiver: secret.public().to_vec(),
     };
     pairing.handshake = Handshake::ScannerAwaitsPreview {
@@ -282,7 +280,7 @@ impl Pairings {
         let mut pairing = Pairing::new(Role::Scanner, tx.now.running + STEP_DEADLINE);
         pairing.purpose = purpose;
         // Nobody has chosen a phone's name, so it would tell a company nothing.
-        let is_of_company = self.last_previewed.is_some() && self.last_previewed == scanned.name();
+        let is_of_company = self.last_previewed == Some(scanned.name());
         pairing.withholds_name =
             matches!(scanned, Scanned::Code(_)) || (platform == Platform::Phone && is_of_company);
         pairing.named_boxes = scanned.boxes_for(platform);
@@ -374,11 +372,8 @@ impl Pairings {
                 };
 
                 pairing.handshake = Handshake::ScannerAwaitsSecond(Box::new(state));
-                let request = match invitation.name() {
-                    Some(name) => PairRequest::Named { name, noise },
-                    None => PairRequest::First { noise },
-                };
-                Ok(Some((link, request)))
+                let name = invitation.name();
+                Ok(Some((link, PairRequest::First { name, noise })))
             }
             Handshake::ScannerDialsCounter(code) => {
                 await_first_answer(tx, pairing, link);

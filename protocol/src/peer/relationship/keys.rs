@@ -8,22 +8,6 @@ use crate::{
     step::secret::StoredKey,
 };
 
-/// The keys for requests after the end of a relationship, and for the messages that a market keeps.
-#[derive(Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) struct ReservedKeys {
-    rights: StoredKey,
-    pub(crate) forward: StoredKey,
-}
-
-impl ReservedKeys {
-    pub(crate) fn from_schedule(keys: &allod_crypto::KeySchedule) -> Self {
-        Self {
-            rights: StoredKey::from_key(&keys.rights_key),
-            forward: StoredKey::from_key(&keys.forward_key),
-        }
-    }
-}
-
 /// The key that verifies a peer's hints.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct HintKeyRow {

@@ -31,7 +31,7 @@ impl Relationship {
         self.rekey = None;
         self.rekey_key = StoredKey::random(rng);
         self.hint_key = StoredKey::random(rng);
-        self.reserved_keys = None;
+        self.forward_key = None;
         self.former_forward_key = None;
         self.live_seed = StoredKey::random(rng);
     }

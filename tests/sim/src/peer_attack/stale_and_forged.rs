@@ -208,8 +208,12 @@ pub(super) fn junk_pairings(world: &mut World, peer: &MaliciousPeer, rng: &mut T
         let noise = junk(rng, 1_500);
         let profile = junk(rng, 300);
         let attempt = [u8::try_from(rng.below(256)).expect("a byte"); 16];
-        let request = match rng.below(7) {
-            0 => PairRequest::First { noise }.encode(),
+        let request = match rng.below(6) {
+            0 => PairRequest::First {
+                name: attempt,
+                noise,
+            }
+            .encode(),
             1 => PairRequest::Third { attempt, noise }.encode(),
             2 => PairRequest::Fifth {
                 attempt,
@@ -218,12 +222,7 @@ pub(super) fn junk_pairings(world: &mut World, peer: &MaliciousPeer, rng: &mut T
             }
             .encode(),
             3 => PairRequest::Declined { attempt }.encode(),
-            4 => PairRequest::Named {
-                name: attempt,
-                noise,
-            }
-            .encode(),
-            5 => PairRequest::Fetch {
+            4 => PairRequest::Fetch {
                 code: attempt,
                 receiver: noise,
             }

@@ -15,7 +15,11 @@ fn first_messages(text: &str, count: usize, rng: &mut TestRng) -> Vec<Vec<u8>> {
     let first = |rng: &mut TestRng| {
         let secrets = BundleSecrets::generate(rng);
         let (_, noise) = Scanner::start(&invitation, secrets, rng).unwrap();
-        PairRequest::First { noise }.encode()
+        PairRequest::First {
+            name: invitation.name(),
+            noise,
+        }
+        .encode()
     };
     (0..count).map(|_| first(rng)).collect()
 }

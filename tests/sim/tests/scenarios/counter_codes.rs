@@ -234,8 +234,8 @@ fn a_fetched_invitation_serves_only_its_fetcher_once_and_over_its_connection() {
     let invitation = open_fetch_answer(&code, secret(1), &issued).unwrap();
     let (_, noise) =
         Scanner::start(&invitation, BundleSecrets::generate(&mut rng), &mut rng).unwrap();
-    let first = PairRequest::Named {
-        name: invitation.name().unwrap(),
+    let first = PairRequest::First {
+        name: invitation.name(),
         noise,
     };
     assert_eq!(answer(&mut world, shop, other_link, &first), None);
@@ -245,7 +245,11 @@ fn a_fetched_invitation_serves_only_its_fetcher_once_and_over_its_connection() {
             shop,
             other_link,
             Channel::Pair,
-            PairRequest::First { noise: vec![7; 80] }.encode(),
+            PairRequest::First {
+                name: [7; 16],
+                noise: vec![7; 80],
+            }
+            .encode(),
         );
     }
     assert!(matches!(

@@ -199,7 +199,11 @@ fn a_pairing_reads_no_more_among_ten_thousand_invitations_and_an_older_scanner_i
             shop,
             link,
             Channel::Pair,
-            PairRequest::First { noise }.encode(),
+            PairRequest::First {
+                name: invitation.name(),
+                noise,
+            }
+            .encode(),
         );
         matches!(
             answer.map(|bytes| PairAnswer::decode(&bytes)),
@@ -212,12 +216,7 @@ fn a_pairing_reads_no_more_among_ten_thousand_invitations_and_an_older_scanner_i
             world.inject(
                 shop,
                 Channel::Pair,
-                PairRequest::First { noise: vec![7; 80] }.encode(),
-            );
-            world.inject(
-                shop,
-                Channel::Pair,
-                PairRequest::Named {
+                PairRequest::First {
                     name: [7; 16],
                     noise: vec![7; 80],
                 }
@@ -225,6 +224,6 @@ fn a_pairing_reads_no_more_among_ten_thousand_invitations_and_an_older_scanner_i
             );
         }
     });
-    assert!(for_junk < 2 * COMPANY_INVITATIONS_MAX, "{for_junk} rows");
+    assert!(for_junk < COMPANY_INVITATIONS_MAX / 10, "{for_junk} rows");
     assert!(is_begun(&mut world, &newest));
 }
