@@ -138,7 +138,7 @@ listed! {
     /// The unread frames of all boxes. One address gets an eighth of this, and of the four limits
     /// from `requests` on.
     FRAME_BYTES: "frame_bytes" = 48 << 20;
-    /// The unread frames of counters, visitors and passes whose address has used up its part of that.
+    /// The unread frames of counters, visitors and passes whose address has used up its part.
     RESERVE_FRAME_BYTES: "reserve_frame_bytes" = 16 << 20;
     /// The requests that are being answered, without the reads that may wait.
     REQUESTS: "requests" = 4_096;

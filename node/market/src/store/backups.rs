@@ -69,7 +69,7 @@ impl Ledger {
     }
 
     /// Loads a backup, and returns it with whom its sending counts against. That is the backup
-    /// itself for its first fetches of a day, so that no neighbour can keep a person from restoring.
+    /// itself for its first fetches of a day, so that no neighbour can stop a restore.
     pub(crate) fn load_backup(
         &mut self,
         name: BoxName,

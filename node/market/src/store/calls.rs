@@ -129,7 +129,8 @@ impl Ledger {
         reply: BoxName,
         caller: &Caller,
     ) -> RequestResult<(Direction, Call)> {
-        let known = self.calls.get([to, reply]);
+        let mut known = self.calls.get([to, reply]);
+        let answered = self.calls.get([reply, to]);
         let pass = self.find_pass(to, caller)?;
         let is_at_counter = self.is_counter(to)?;
         if pass.is_some() || is_at_counter {
@@ -138,11 +139,13 @@ impl Ledger {
                 pass: pass.or(known.and_then(|call| call.pass)),
             };
             self.calls.insert([to, reply], call);
-            return Ok((Direction::FromCaller, call));
+            known = Some(call);
         }
 
-        Ok(match (known, self.calls.get([reply, to])) {
-            (None, Some(answered)) => (Direction::Answer, answered),
+        // A stranger chooses the box for a counter's answers, and can make them look like calls.
+        let is_from_counter = caller.counters.contains(&reply);
+        Ok(match answered {
+            Some(call) if known.is_none() || is_from_counter => (Direction::Answer, call),
             // Two peers may each have called the other, and each then uses its own pass.
             _ => (Direction::FromCaller, known.unwrap_or_default()),
         })

@@ -159,8 +159,8 @@ impl Ledger {
     }
 
     /// Stores a message as [`Self::post_message`] does. With a pass, a kept message of a recall's
-    /// size also goes into the pass's own slot, and either place is enough. Nobody can evict it from
-    /// the pass's slot, and another holder of the same pass can't replace it in the ordinary one.
+    /// size also goes into the pass's own slot, and either place is enough. Nobody can evict it
+    /// from the pass's slot, and another holder of the pass can't replace it in the ordinary one.
     pub(crate) fn post_as(
         &mut self,
         to: BoxName,

@@ -68,12 +68,14 @@ impl Reservations {
 
     /// Notes that the market has lost a box, and with it what was reserved.
     pub fn on_missing(&mut self, name: BoxName) {
+        self.refused.remove(&name);
         self.told.remove(&name);
     }
 
     /// Notes that a box is open, so that it can be reserved.
     pub fn on_open(&mut self, name: BoxName) {
-        if self.wanted.contains_key(&name) && !self.told.contains(&name) {
+        let is_settled = self.told.contains(&name) || self.refused.contains(&name);
+        if self.wanted.contains_key(&name) && !is_settled {
             self.due.insert(name);
         }
     }

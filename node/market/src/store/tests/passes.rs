@@ -240,7 +240,15 @@ fn a_counters_answers_count_against_the_address_that_has_called() {
     let (world, mut ledger, _home) = shop();
     let strangers = numbered(1);
     ledger.open_boxes(&[strangers, REPLY], TWO).unwrap();
-    send(&mut ledger, [strangers, COUNTER], &TWO.into(), 99).unwrap();
+    // His box is a counter too, so that the answers look like calls.
+    let stranger = Caller {
+        counters: vec![strangers],
+        ..TWO.into()
+    };
+    ledger
+        .reserve_all(&[(strangers, Vec::new())], &stranger)
+        .unwrap();
+    send(&mut ledger, [strangers, COUNTER], &stranger, 99).unwrap();
     for _ in 0..VISITOR_BYTES_A_DAY.max >> 20 {
         send(&mut ledger, [COUNTER, strangers], &owner(), 1 << 20).unwrap();
         world.pass(FRAME_LIFE);
