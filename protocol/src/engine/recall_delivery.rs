@@ -21,11 +21,11 @@ use crate::{
         id::{Exchange, Link, OutboundId, RelationshipId},
     },
     operations::restore::former_keys::FormerKeys,
-    peer::{incarnation, relationship::Relationship},
+    peer::{incarnation, locality::DialPurpose, relationship::Relationship},
     sharing::recalls::{self, OutgoingRecall, Recalls, StoredPost},
     step::{
         command::{Direction, PeerState},
-        effect::{Channel, Effect, MarketAction, Message, Urgency},
+        effect::{Channel, Destination, Effect, MarketAction, Message, Urgency},
         store::StoreResult,
         table::{Key, Table},
         tx::{StepResult, Tx},
@@ -146,7 +146,7 @@ impl EngineState {
             self.send_recall(tx, &peer, session.link)?;
         }
         if peer.is_contested() {
-            self.dial_former_homes(tx, id)?;
+            self.dial_former_homes(tx, &peer)?;
         }
 
         let is_posted = self.post_recall_if_due(tx, &peer, &outgoing, failures)?;
@@ -201,7 +201,8 @@ impl EngineState {
     }
 
     /// Dials the addresses that a peer had before a restore, to send its recall there.
-    fn dial_former_homes(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
+    fn dial_former_homes(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+        let id = peer.id;
         if self
             .recall_sender
             .dials
@@ -223,6 +224,7 @@ impl EngineState {
             tx.push_effect(Effect::Dial {
                 outbound_id,
                 addresses: vec![address],
+                private: peer.private_addresses(DialPurpose::Revocation),
             });
         }
         Ok(())
@@ -277,9 +279,14 @@ impl EngineState {
         self.recall_sender
             .scheduler
             .start_post(outbound_id, flight, failures, tx.now.running);
+        let boxes = boxes.into_iter().map(|(market, name)| Destination {
+            passes: peer.passes_at(&market.url),
+            market,
+            name,
+        });
         tx.push_effect(Effect::Market(MarketAction::Store {
             outbound_id,
-            boxes,
+            boxes: boxes.collect(),
             post,
             urgency: Urgency::Routine,
         }));

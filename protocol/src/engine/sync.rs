@@ -23,7 +23,7 @@ use crate::{
         relationship::{PeerRef, Relationship},
         watch_event,
     },
-    sharing::{clauses::sets, delivery, expiry, grant::Grant, usage},
+    sharing::{clauses::sets, delivery, grant::Grant, usage},
     step::{
         command::{Direction, FieldView, NodeKind, PeerState},
         effect::{Effect, SessionRef},
@@ -93,9 +93,14 @@ impl EngineState {
         };
 
         // An unconfirmed pairing may have been erased in the meantime.
-        let Some(relationship) = Relationship::find(tx, id)? else {
+        let Some(mut relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
+        if self.outbound_links.contains_key(&link)
+            && let Some(place) = self.pairings.places.get(&link)
+        {
+            relationship.set_place(tx, place);
+        }
 
         // Our ordinary dials send the recall as soon as their link is up.
         if !self.outbound_links.contains_key(&link) {
@@ -154,7 +159,6 @@ impl EngineState {
             domain::schedule_check(tx, &relationship)?;
             self.send_profile_if_changed(tx, Relationship::load(tx, id)?)?;
             usage::send_report(tx, &relationship)?;
-            expiry::announce_early_expiries(tx, &relationship)?;
             offers::catch_up(tx, &relationship)?;
             delivery::mark_once_delivered(tx, &relationship)?;
             threads::send_unsent(tx, &relationship)?;

@@ -10,7 +10,7 @@ mod live;
 use allod_crypto::{AgreementIdentity, Role, Sas, SigningIdentity, VerifyKey, hmac16};
 use serde::{Deserialize, Serialize};
 
-pub(crate) use self::keys::{HintKeyRow, RekeyStage, ReservedKeys};
+pub(crate) use self::keys::{HintKeyRow, RekeyStage};
 pub use self::keys::{KeySet, RekeyState};
 use crate::{
     model::{
@@ -18,6 +18,7 @@ use crate::{
         codec::Coded,
         id::{LogId, Pseudonym, RelationshipId, RouteId},
         limits::{CONFIRMED_PENDING_LIFETIME, PENDING_LIFETIME, REKEY_EVERY},
+        local_network::Locality,
         market::{BoxAddress, BoxName, MarketUrl},
         path::RecordPath,
         refusal::Refusal,
@@ -150,8 +151,8 @@ pub struct Relationship {
     pub(crate) hint_key: StoredKey,
     restore_psk: StoredKey,
     pseudonym_key: StoredKey,
-    /// Spare keys of the newest generation, derived before its secret was erased. A backup has none.
-    pub(crate) reserved_keys: Option<ReservedKeys>,
+    /// The newest generation's key for the messages that a market keeps. A backup has none.
+    pub(crate) forward_key: Option<StoredKey>,
     /// The proof in their newest profile, if its signature verifies. Whether the domain lists that
     /// key is checked elsewhere.
     pub their_domain: Option<DomainProof>,
@@ -169,6 +170,8 @@ pub struct Relationship {
     /// A stranger who chose an offer of ours is dialled only at public IP addresses, whatever their
     /// profile names.
     pub(crate) is_public_only: bool,
+    /// Where the peer's private addresses may be dialled.
+    pub(crate) locality: Locality,
     /// The forward key of the older of two generations. It goes together with that generation's
     /// psk.
     pub(crate) former_forward_key: Option<StoredKey>,
@@ -260,7 +263,7 @@ impl Relationship {
             rekey_key: StoredKey::from_key(&new.keys.rekey_key),
             hint_key: StoredKey::from_key(&new.keys.hint_key),
             restore_psk: StoredKey::from_key(&new.keys.restore_psk),
-            reserved_keys: Some(ReservedKeys::from_schedule(&new.keys)),
+            forward_key: Some(StoredKey::from_key(&new.keys.forward_key)),
             their_domain: None,
             their_terms: AcceptedTerms::default(),
             pseudonym_key: StoredKey::from_key(&allod_crypto::SecretKey::random(tx.rng)),
@@ -269,6 +272,7 @@ impl Relationship {
             met_older_copy: false,
             boxes: RelationshipBoxes::default(),
             is_public_only: false,
+            locality: Locality::Unrestricted,
             former_forward_key: None,
             live_seed: StoredKey::random(tx.rng),
             their_live: None,
@@ -354,7 +358,8 @@ impl Relationship {
     #[must_use]
     pub fn can_be_dialled(&self) -> bool {
         let has_address = !self.their_profile.addresses.is_empty()
-            || self.fallback_addresses != FallbackAddresses::default();
+            || self.fallback_addresses != FallbackAddresses::default()
+            || self.local_address().is_some();
         let has_counter = self
             .listed_counter
             .iter()
@@ -704,8 +709,7 @@ impl Relationship {
     /// The keys that seal the messages which a market stores for the other side, each with its
     /// generation, newest first. There are two during a key rotation.
     pub(crate) fn forward_keys(&self) -> impl Iterator<Item = (u32, allod_crypto::SecretKey)> {
-        let newest = self.reserved_keys.as_ref().map(|keys| &keys.forward);
-        let keys = newest.into_iter().chain(&self.former_forward_key);
+        let keys = self.forward_key.iter().chain(&self.former_forward_key);
         self.key_sets
             .iter()
             .rev()

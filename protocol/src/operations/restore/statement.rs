@@ -119,7 +119,7 @@ pub(crate) fn resume_grants(
 /// Stores the live key and the market boxes that the peer announced in the first entry of its new
 /// log.
 fn adopt_new_home(tx: &mut Tx<'_>, peer: &mut Relationship, extras: &Extras) {
-    peer.their_live = extras.get();
+    peer.set_their_live(tx, extras.get());
     if let Some(BoxList(mailboxes)) = extras.get() {
         peer.replace_their_boxes(mailboxes, tx.wall());
     }

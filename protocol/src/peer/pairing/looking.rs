@@ -16,6 +16,7 @@ use super::{
 use crate::{
     model::{
         id::{InvitationId, Link},
+        local_network::LocalPlace,
         refusal::Refusal,
     },
     peer::{arrival::PlannedAsk, subject, unreviewed::Unreviewed},
@@ -52,11 +53,11 @@ pub(crate) struct FinishedLook {
 }
 
 impl Scanned {
-    /// The name by which its maker finds it. An invitation of an early release has none.
-    pub(crate) fn name(&self) -> Option<[u8; 16]> {
+    /// The name by which its maker finds it.
+    pub(crate) fn name(&self) -> [u8; 16] {
         match self {
             Self::Invitation(invitation) => invitation.name(),
-            Self::Code(code) => Some(code.name()),
+            Self::Code(code) => code.name(),
         }
     }
 
@@ -71,7 +72,7 @@ impl Scanned {
             Self::Code(code) => (sha256(&[code.as_bytes()]), Some(code.key())),
         };
         let look = LookRequest {
-            name: self.name().ok_or(Refusal::NoPreview {})?,
+            name: self.name(),
             hash,
             receiver: &secret.public(),
         };
@@ -191,9 +192,16 @@ impl Pairings {
         self.finished_links.extend(link);
         self.pairings.remove(id);
         if let Ok((scanned, _)) = &look.outcome {
-            self.last_previewed = scanned.name();
+            self.last_previewed = Some(scanned.name());
+            self.last_previewed_at = link.and_then(|link| self.places.get(&link).cloned());
         }
         self.finished_looks.push(look);
+    }
+
+    /// The private address at which the code or invitation of this name showed the last preview.
+    pub(crate) fn place_of_preview(&self, name: [u8; 16]) -> Option<&LocalPlace> {
+        let place = self.last_previewed_at.as_ref();
+        place.filter(|_| self.last_previewed == Some(name))
     }
 
     /// Takes the looks of ours that are over.
