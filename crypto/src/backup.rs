@@ -173,7 +173,14 @@ impl BackupHeader {
     /// # Errors
     /// [`OpenError`] if the phrase belongs to another home.
     pub fn open(&self, phrase: &Phrase) -> Result<BackupOpener, OpenError> {
-        let key = phrase.backup_key();
+        self.open_with_key(phrase.backup_key())
+    }
+
+    /// Opens what [`BackupSealer::begin`] has sealed under this key.
+    ///
+    /// # Errors
+    /// [`OpenError`] if it was sealed under another.
+    pub fn open_with_key(&self, key: SecretKey) -> Result<BackupOpener, OpenError> {
         open(
             &key,
             Domain::Backup,

@@ -6,7 +6,7 @@
 use std::{env, fs, io, path::Path};
 
 /// The catalogues of features that no screen of a phone names. A test checks that.
-const OF_COMPUTERS: [&str; 30] = [
+const OF_COMPUTERS: [&str; 31] = [
     "buying",
     "buying.page",
     "collect",
@@ -28,6 +28,7 @@ const OF_COMPUTERS: [&str; 30] = [
     "payments",
     "reach",
     "recipients.shop",
+    "relocation.computer",
     "restore_key",
     "review",
     "selling",

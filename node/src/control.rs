@@ -6,6 +6,7 @@ use std::sync::{Arc, OnceLock, Weak};
 use allod_api::ShowOpenApi;
 use allod_app::{
     books, domain, files, markets, pairing,
+    relocation::{self, Device},
     server::{Api, Reply, Routes, openapi, path_excerpt},
 };
 use allod_company::{
@@ -44,6 +45,7 @@ fn all_routes() -> Routes {
         allod_company::routes(),
         crate::lifecycle::routes(),
         crate::limits::routes(),
+        crate::relocation::routes(),
         routes!("node", [document]),
     ])
 }
@@ -69,6 +71,7 @@ pub fn build_router(node: Arc<Node>, page: Page) -> (Router, Api) {
     }
 
     extensions.insert::<Arc<dyn Preferences>>(Arc::new(PagePreferences(page.clone())));
+    extensions.insert::<&'static dyn Device>(&crate::relocation::Computer);
     let hooks = allod_person::with_hooks(allod_daemon::hooks::HOOKS);
     let hooks = shards::returning::with_hooks(hooks);
     let api = allod_daemon::build_api(node, hooks, extensions);
@@ -103,6 +106,7 @@ fn background_tasks(api: &Api) -> Vec<BoxFuture<'static, ()>> {
         Box::pin(pairing::retrying::retry_forever(api.clone())),
         Box::pin(allod_app::devices::sync_devices_forever(api.clone())),
         Box::pin(allod_app::market_backup::renew_forever(api.clone())),
+        Box::pin(relocation::follow_forever(api.clone())),
         Box::pin(daily_backups::schedule::run_daily_backups(api.clone())),
         Box::pin(collect::watcher::watch_folders(api.clone())),
         Box::pin(files::clean_up_forever(api.clone())),
@@ -198,6 +202,11 @@ mod contract {
             "post /v1/unlock",
             "post /v1/passphrase",
             "post /v1/open",
+            "get /v1/relocation",
+            "post /v1/relocation",
+            "get /v1/relocation/file",
+            "post /v1/relocation/cancel",
+            "post /v1/relocation/erase",
             "get /v1/search",
             "post /v1/query",
             "get /v1/insights",

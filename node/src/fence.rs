@@ -7,10 +7,10 @@
 use std::sync::{Arc, Mutex};
 
 use allod_api::{
-    AcceptInvitation, AddKey, AddMailbox, AddMarket, AddSystem, ChangeWebhook, CheckDomain,
-    FindMailServers, LetOthersReach, OpenStaffPage, Operation, PreviewCode, ProveDomain,
-    ReportMove, RetryCode, RevokeWithSheet, Route, ScheduleBackups, SetMarketBackup, SetMirror,
-    SetReach, Unsubscribe, UpdateDirectory,
+    AcceptInvitation, AddKey, AddMailbox, AddMarket, AddSystem, BeginRelocation, ChangeWebhook,
+    CheckDomain, FindMailServers, LetOthersReach, OpenStaffPage, Operation, PreviewCode,
+    ProveDomain, ReportMove, RetryCode, RevokeWithSheet, Route, ScheduleBackups, SetMarketBackup,
+    SetMirror, SetReach, Unsubscribe, UpdateDirectory,
 };
 use allod_app::server::{ApiError, input::BufferedBody};
 use allod_core::{failure::NodeRefusal, system::locked};
@@ -23,11 +23,12 @@ use axum::{
 };
 
 /// The operations that reach beyond the demo, open a port or need one, or write outside the home.
-const REFUSED: [Route; 19] = [
+const REFUSED: [Route; 20] = [
     AddKey::ROUTE,
     AddMailbox::ROUTE,
     AddMarket::ROUTE,
     AddSystem::ROUTE,
+    BeginRelocation::ROUTE,
     ChangeWebhook::ROUTE,
     CheckDomain::ROUTE,
     FindMailServers::ROUTE,

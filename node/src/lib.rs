@@ -16,4 +16,5 @@ mod fixtures;
 mod lifecycle;
 mod limits;
 pub mod program;
+mod relocation;
 pub mod run;

@@ -115,6 +115,7 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
         }),
         due: counts.map(|counts| counts.due),
         quiet: false,
+        moving: api.is_retired(),
         older_than: counts
             .map(|counts| counts.older_than.clone())
             .unwrap_or_default(),
@@ -293,22 +294,25 @@ async fn unlock(
         .run_to_completion(|node| async move { node.unlock(key).await })
         .await?;
 
-    // These features rest while the node is locked.
-    allod_person::collect::watcher::wake(&api);
-    allod_person::letters::move_plan::wake_watcher(&api);
-    allod_person::mailboxes::notify_change(&api);
-    allod_daemon::daily_backups::schedule::wake(&api);
-    allod_app::files::wake_cleanup(&api);
-    allod_app::pairing::retrying::wake(&api);
+    wake_features(&api);
+    Ok(VaultJson {
+        vault: VaultState::Open.into(),
+    })
+}
+
+/// Wakes the features that rest while the node is locked or retired.
+pub(crate) fn wake_features(api: &Api) {
+    allod_person::collect::watcher::wake(api);
+    allod_person::letters::move_plan::wake_watcher(api);
+    allod_person::mailboxes::notify_change(api);
+    allod_daemon::daily_backups::schedule::wake(api);
+    allod_app::files::wake_cleanup(api);
+    allod_app::pairing::retrying::wake(api);
     tokio::spawn(allod_company::customers::roster::update(api.clone()));
     tokio::spawn(allod_daemon::assistants::summary::remove_unused(
         api.clone(),
     ));
-    tokio::spawn(allod_app::books::warm_up(api));
-
-    Ok(VaultJson {
-        vault: VaultState::Open.into(),
-    })
+    tokio::spawn(allod_app::books::warm_up(api.clone()));
 }
 
 /// Changes the vault's passphrase, or removes it if the request has no new one. If the page keeps
@@ -387,7 +391,7 @@ async fn check_shared_rows(api: &Api) -> Option<Check> {
 }
 
 /// The page of the node that serves this API.
-fn page_of(api: &Api) -> Page {
+pub(crate) fn page_of(api: &Api) -> Page {
     api.state::<OnceLock<Page>>()
         .get()
         .cloned()

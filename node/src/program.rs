@@ -217,7 +217,7 @@ fn handles_secrets(verb: &Feature) -> bool {
             command,
             backup::CliCommand::Restore(_) | backup::CliCommand::Passphrase(_)
         ),
-        Feature::store(_) => true,
+        Feature::relocation(_) | Feature::store(_) => true,
         _ => false,
     }
 }

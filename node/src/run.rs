@@ -17,7 +17,7 @@ mod store;
 use std::{
     io::{self, IsTerminal, Write},
     path::{Path, PathBuf},
-    sync::Arc,
+    sync::{Arc, atomic::Ordering},
     time::Duration,
 };
 
@@ -52,6 +52,7 @@ use allod_home::{
     config::{GatewaySettings, Settings, normalize_announced},
     init, logging,
     passphrase::PassphraseSources,
+    relocation,
 };
 use allod_messages::{Lang, Messages};
 use allod_network::NetworkCommand;
@@ -144,6 +145,7 @@ impl Daemon {
     /// Starts a node, and returns when it can answer callers. After a failure nothing is left
     /// running.
     pub async fn start(parts: DaemonConfig) -> Result<Self, Failure> {
+        relocation::refuse_if_moved(&parts.home)?;
         if init::is_unfinished(&parts.home) {
             return Err(NodeRefusal::HomeIncomplete {
                 home: display_path(&parts.home),
@@ -166,6 +168,7 @@ impl Daemon {
         let make_opener = (parts.make_opener)(&settings);
 
         let home = lock_home(&dir).await?;
+        relocation::finish_arrival(&home).await?;
         let gateway = bind_gateway(&dir, &settings, parts.gateway).await?;
         let Storage {
             store,
@@ -402,6 +405,12 @@ impl Daemon {
         tokio::join!(released, couriers_ended);
 
         let stages = &self.node.shutdown;
+        if stages.erases_home.load(Ordering::Relaxed)
+            && let Err(failure) = relocation::erase(&self.home_watch.home)
+        {
+            log_fatal(&failure);
+            outcome = Err(failure);
+        }
         stages
             .engine_stopped
             .send_replace(Some(outcome.clone().map(|_| ())));

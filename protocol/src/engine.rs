@@ -45,6 +45,7 @@ mod pending_replies;
 mod presence;
 mod recall_delivery;
 mod resuming;
+mod retirement;
 mod starting;
 mod sync;
 #[cfg(test)]
@@ -84,7 +85,7 @@ use crate::{
         limit::Limit,
         time::{Now, Timestamp},
     },
-    operations::{feed_updates, shared},
+    operations::{feed_updates, relocation::Departure, shared},
     peer::{
         backlog::Backlog, pairing::Pairings, platform::Platform, quiet_start::StartCause,
         relationship::Relationship,
@@ -180,6 +181,8 @@ pub struct Engine {
 /// stored.
 struct EngineState {
     settings: Settings,
+    /// Whether the home is moving. After a cancelled move it stays set until the next start.
+    is_retired: bool,
     sessions: Sessions,
     dialler: Dialler,
     /// When the quiet start ends. `None` if there is none.
@@ -282,6 +285,7 @@ impl Engine {
         let live = EngineState {
             sessions: Sessions::new(settings.kind),
             settings,
+            is_retired: Departure::exists(view)?,
             dialler,
             quiet_until: None,
             denials: denials::Denials::default(),
@@ -348,6 +352,7 @@ impl Engine {
         view: &dyn View,
     ) -> StoreResult<Step> {
         if matches!(event, Event::Tick | Event::VaultReplaced)
+            && !self.state.is_retired
             && let Some(step) = self.rotate_key_if_due(&event, now, rng, view)?
         {
             return Ok(step);
@@ -355,7 +360,11 @@ impl Engine {
 
         let source = EventSource::from_event(&event, &self.state.sessions);
         let mut tx = Tx::new(view, &self.vault, &mut *rng, now);
-        let outcome = self.state.run_step(event, &mut tx);
+        let outcome = if self.state.is_retired {
+            self.state.run_retired_step(event, &mut tx)
+        } else {
+            self.state.run_step(event, &mut tx)
+        };
         self.state.wait_events.clear();
 
         match outcome {
@@ -363,6 +372,7 @@ impl Engine {
                 self.state.may_have_jobs |= tx.started_job();
                 invariants::check_step(&tx)?;
                 let step = Step::from_tx(tx)?;
+                self.state.is_retired |= step.writes.written(Departure::key().as_bytes()).is_some();
                 self.state.cache.invalidate(&step.writes);
                 self.state.track_protected_links(&step.effects);
                 Ok(step)
@@ -403,6 +413,8 @@ impl Engine {
         let mut tx = Tx::new(view, &self.vault, rng, now);
         let (session, answers, outbound_id) = match message {
             Message::Bytes(bytes) => return Ok(Some(bytes)),
+            // An earlier step of the batch that retired the home may have planned this message.
+            _ if self.state.is_retired => return Ok(None),
             Message::Sync {
                 session,
                 outbound_id,
@@ -433,6 +445,12 @@ impl Engine {
             return None;
         }
         self.state.next_timer(now)
+    }
+
+    /// Whether the home is moving to another device, so that the engine only reads and revokes.
+    #[must_use]
+    pub fn is_retired(&self) -> bool {
+        self.state.is_retired
     }
 
     /// How many keys of held grants are in the read cache.
@@ -504,6 +522,10 @@ impl EngineState {
     /// boxes and invitations. A person's peers are scheduled for dialling here. A company reads the
     /// peers to dial later, a page at a time.
     fn resume_work(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        if self.is_retired {
+            return Ok(self.recall_sender.resume(tx)?);
+        }
+
         // Records whether this home lends as a company or as a person. If that has changed, the
         // grants with a `*` are suspended.
         reassign::adopt_rule(tx, self.settings.kind)?;

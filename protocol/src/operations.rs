@@ -12,6 +12,7 @@ pub mod older_grants;
 pub mod peer_overview;
 pub mod pruning;
 pub mod push;
+pub mod relocation;
 pub mod restore;
 pub mod review;
 pub mod revision;

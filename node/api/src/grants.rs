@@ -390,6 +390,9 @@ json_structs! {
         /// Another copy of this home may have sent the peer what this one has not. Absent
         /// otherwise.
         may_hold_unlisted?: bool,
+        /// This home is moving to another device. If that has taken over already, the revocation
+        /// must be repeated there. Absent otherwise.
+        moving?: bool,
         /// Those who were allowed to get any of it. Taking back does not reach them.
         recipients?: Vec<RecipientJson>,
     }

@@ -69,6 +69,7 @@ mod peers;
 mod reach;
 mod recipients;
 mod records;
+mod relocation;
 mod reply;
 mod review;
 mod rights;
@@ -93,6 +94,7 @@ pub use self::{
     domain::*, error::*, field::*, files::*, gateway::*, gifts::*, grants::*, imports::*,
     insights::*, keys::*, letters::*, log::*, mail::*, markets::*, mirror::*, node::*,
     operation::*, or_text::*, pairing::*, payments::*, peers::*, reach::*, recipients::*,
-    records::*, reply::*, review::*, rights::*, route::*, rules::*, selling::*, senders::*,
-    staff::*, suggestions::*, terms::*, text::*, threads::*, time::*, today::*, url::*, word::*,
+    records::*, relocation::*, reply::*, review::*, rights::*, route::*, rules::*, selling::*,
+    senders::*, staff::*, suggestions::*, terms::*, text::*, threads::*, time::*, today::*, url::*,
+    word::*,
 };

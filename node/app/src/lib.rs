@@ -39,6 +39,7 @@ pub mod pairing;
 pub mod peers;
 pub mod records;
 pub mod relationships;
+pub mod relocation;
 pub mod rights;
 mod rules;
 #[cfg(not(target_arch = "wasm32"))]
@@ -76,6 +77,7 @@ pub fn routes() -> Routes {
         records::routes::routes(),
         addresses::routes(),
         relationships::routes::routes(),
+        relocation::routes(),
         rights::routes::routes(),
         rules::routes(),
         terms::routes::routes(),

@@ -100,6 +100,8 @@ pub struct Api {
     /// Extra writes that are committed together with each change of this request. The reference is
     /// weak, since work that the request starts may outlast it.
     rider: Option<Weak<dyn Rider>>,
+    /// Whether it serves a caller or a move. To all other work, a retired home is a locked one.
+    is_attended: bool,
 }
 
 impl Api {
@@ -109,6 +111,7 @@ impl Api {
             feature_states: Arc::default(),
             actor: None,
             rider: None,
+            is_attended: false,
         }
     }
 
@@ -116,7 +119,13 @@ impl Api {
     /// whom it wrote entries.
     pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
         let command = self.attribute(command.into_any());
-        downcast_answer(self.system().run_erased(command).await?)
+        let outcome = self.system().run_erased(command).await;
+
+        // Background work must not act on the outside, such as a mirror, beside the new home's.
+        if !self.is_attended && self.is_retired() {
+            return Err(Refusal::Locked {}.into());
+        }
+        downcast_answer(outcome?)
     }
 
     /// Attaches to a command the employee or key that gives it, and the request's [`Rider`], whose
@@ -136,8 +145,23 @@ impl Api {
         Self {
             actor: None,
             rider: None,
+            is_attended: false,
             ..self.clone()
         }
+    }
+
+    /// Returns this API for work that goes on while the home is retired.
+    #[must_use]
+    pub fn attended(self) -> Self {
+        Self {
+            is_attended: true,
+            ..self
+        }
+    }
+
+    /// Whether the home is moving to another device.
+    pub fn is_retired(&self) -> bool {
+        self.host.event_buffer.changes.is_retired()
     }
 
     /// The id of the login whose request this is.
@@ -265,6 +289,7 @@ impl FromRequestParts<Self> for Api {
         Ok(Self {
             actor,
             rider: parts.extensions.get().cloned(),
+            is_attended: true,
             ..api.clone()
         })
     }

@@ -90,6 +90,7 @@ mod reach;
 mod recipients;
 mod records;
 mod relationships;
+pub mod relocation;
 mod review;
 mod rights;
 mod rules;
@@ -179,6 +180,7 @@ features! {
     events,
     backup,
     daily_backups,
+    relocation,
     devices,
     review,
 }

@@ -263,6 +263,9 @@ fn print_status_summary(status: &StatusJson) -> CliResult {
         print_message("status-sealed")?;
     }
 
+    if status.moving {
+        print_with_hint("relocation-under-way")?;
+    }
     if !status.older_than.is_empty() {
         print_with_hint(msg!(
             "doctor-peers-older",

@@ -151,6 +151,9 @@ impl Session {
         let home = self.home.display();
         let (code, message) = match error {
             ClientError::Rejected(error) => return Failure::from(*error).into(),
+            ClientError::NotRunning if allod_home::init::has_moved_away(&self.home) => {
+                (Code::NotRunning, msg!("node-relocation-home-gone", home))
+            }
             ClientError::NotRunning if self.has_home() => {
                 (Code::NotRunning, msg!("cli-not-running", home))
             }

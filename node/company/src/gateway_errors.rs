@@ -80,6 +80,7 @@ fn is_node_unavailable(failure: &Failure) -> bool {
     let ids = [
         Refusal::Locked {}.id(),
         Refusal::Busy {}.id(),
+        Refusal::Moving {}.id(),
         NodeRefusal::Stopping {}.id(),
     ];
     ids.contains(&failure.id)

@@ -15,7 +15,7 @@ use std::io::{self, Read, Write};
 
 use allod_crypto::{
     BackupError, BackupHeader, BackupOpener, BackupSealer, CryptoRng, OpenError, PartPosition,
-    Phrase, Vault,
+    Phrase, SecretKey, Vault,
     backup::{BACKUP_HEADER_BYTES, BACKUP_SEALED_MAX_BYTES},
     limits::BACKUP_PART_MAX_BYTES,
     seal::SEAL_OVERHEAD_BYTES,
@@ -94,8 +94,8 @@ pub struct BackupWriter<W, R> {
     out: W,
     rng: R,
     /// A snapshot of the vault, since the home's own vault may change its keys while the rows are
-    /// copied.
-    vault: Vault,
+    /// copied. Without it, rows are written as they are.
+    vault: Option<Vault>,
     sealer: BackupSealer,
     part: Zeroizing<Vec<u8>>,
     row_count: u64,
@@ -114,19 +114,30 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
 
     /// Like [`Self::begin`], with the bytes of the vault's file as they go into the backup.
     fn begin_with_file(
-        mut out: W,
+        out: W,
         metadata: &BackupMetadata,
         vault: &Vault,
         vault_file: &[u8],
         mut rng: R,
     ) -> io::Result<Self> {
-        // A vault is not `Clone`, so it is copied by serialising it and unlocking the result.
-        let snapshot = Vault::read(&vault.to_bytes(&mut rng))
-            .ok()
-            .and_then(|file| file.unlock_phrase(vault.phrase()).ok())
-            .expect("a vault's own phrase opens its file");
+        let snapshot = crate::vault::duplicate(vault, &mut rng);
+        let writer = Self::begin_unredacted(out, metadata, vault.backup_key(), vault_file, rng)?;
+        Ok(Self {
+            vault: Some(snapshot),
+            ..writer
+        })
+    }
 
-        let (sealer, header) = BackupSealer::begin(vault.backup_key(), &mut rng);
+    /// Begins the copy of a home that moves. It is sealed under `key`, and holds all rows as they
+    /// are.
+    pub(crate) fn begin_unredacted(
+        mut out: W,
+        metadata: &BackupMetadata,
+        key: SecretKey,
+        vault_file: &[u8],
+        mut rng: R,
+    ) -> io::Result<Self> {
+        let (sealer, header) = BackupSealer::begin(key, &mut rng);
         out.write_all(&header)?;
 
         // The buffer never grows, since reallocating would leave plaintext behind.
@@ -134,7 +145,7 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         let mut writer = Self {
             out,
             rng,
-            vault: snapshot,
+            vault: None,
             sealer,
             part,
             row_count: 0,
@@ -178,8 +189,12 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
     /// # Panics
     /// If the key is longer than 255 bytes.
     pub fn write_row(&mut self, key: &[u8], value: &[u8]) -> io::Result<()> {
-        let exported =
-            export_row(&self.vault, key, value, &mut self.rng).map_err(io::Error::other)?;
+        let exported = match &self.vault {
+            Some(vault) => {
+                export_row(vault, key, value, &mut self.rng).map_err(io::Error::other)?
+            }
+            None => Some(value.into()),
+        };
         let Some(value) = exported else { return Ok(()) };
 
         let key_length = u8::try_from(key.len()).expect("keys have 128 bytes at most");
@@ -339,9 +354,14 @@ impl<R: Read> ClosedBackup<R> {
     /// [`ReadError::WrongPhrase`] if `phrase` belongs to another home, and the other variants if
     /// the content is damaged or has a version that this program does not read.
     pub fn open(self, phrase: &Phrase) -> Result<OpenBackup<R>, ReadError> {
+        self.open_with_key(phrase.backup_key())
+    }
+
+    /// Like [`Self::open`], with the key under which it was sealed.
+    pub(crate) fn open_with_key(self, key: SecretKey) -> Result<OpenBackup<R>, ReadError> {
         let opener = self
             .header
-            .open(phrase)
+            .open_with_key(key)
             .map_err(|OpenError| ReadError::WrongPhrase)?;
         let mut rows = RowReader {
             input: self.input,

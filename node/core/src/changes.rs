@@ -3,7 +3,10 @@
 
 use std::{
     collections::{BTreeSet, VecDeque},
-    sync::Mutex,
+    sync::{
+        Mutex,
+        atomic::{AtomicBool, Ordering},
+    },
 };
 
 use allod_protocol::{
@@ -48,6 +51,7 @@ pub struct Changes {
     shared: watch::Sender<()>,
     own: watch::Sender<()>,
     deliveries: watch::Sender<()>,
+    is_retired: AtomicBool,
 }
 
 #[derive(Default)]
@@ -109,6 +113,17 @@ impl Changes {
     pub fn record_commit(&self, batch: &Batch) {
         self.wake_subscribers(batch);
         self.record_relationships(batch);
+    }
+
+    /// Records whether the home is moving to another device. A driver calls this whenever it opens
+    /// an engine, before any command runs.
+    pub fn set_retired(&self, is_retired: bool) {
+        self.is_retired.store(is_retired, Ordering::SeqCst);
+    }
+
+    /// Whether the home was moving to another device when its engine was last opened.
+    pub fn is_retired(&self) -> bool {
+        self.is_retired.load(Ordering::SeqCst)
     }
 
     fn wake_subscribers(&self, batch: &Batch) {

@@ -430,12 +430,45 @@ allod_protocol::refusals! {
     MarketBackupOfCompany { } = "node-market-backup-of-company", Usage;
     /// A company's backup was to be restored on a phone.
     CompanyOnPhone { } = "node-company-on-phone", Usage;
-    PassphraseOnPhone { } = "node-passphrase-on-phone", Usage;
     SheetWithoutMarket { } = "node-sheet-without-market", Usage;
     /// A lost device's loans were to be ended with this home's own sheet, or with a company's.
     NotAnotherDevice { } = "node-not-another-device", Usage;
     DevicesOfCompany { } = "node-devices-of-company", Usage;
     BackupUnread { path: Text, detail: Text } = "node-backup-unread", Failed;
+
+    // Moving a home away. None of these has a part of the code.
+    RelocationOfShard { } = "node-relocation-of-shard", Conflict;
+    RelocationByLogin { } = "node-relocation-by-login", Forbidden;
+    RelocationBadKey { } = "node-relocation-bad-key", Invalid;
+    RelocationTooLarge { mib: Number } = "node-relocation-too-large", TooLarge;
+    /// The market shows neither our copy nor an authentic mark.
+    RelocationUndecided { market: Text } = "node-relocation-undecided", Conflict;
+    /// A move was to be cancelled after its file was made.
+    RelocationByFile { } = "node-relocation-by-file", Conflict;
+    /// A home was to be erased although nothing shows that the new one runs.
+    RelocationNotArrived { } = "node-relocation-not-arrived", Conflict;
+    /// The home has moved away and is erased.
+    HomeRelocated { home: Text } = "node-relocation-home-gone", NotFound;
+
+    // Moving a home in.
+    RelocationBadCode { } = "node-relocation-bad-code", Invalid;
+    RelocationNotFound { market: Text } = "node-relocation-not-found", NotFound;
+    /// Another device has taken the copy.
+    RelocationUsed { } = "node-relocation-used", Conflict;
+    RelocationCancelled { } = "node-relocation-cancelled", Declined;
+    /// The market has a newer copy than the staged one.
+    RelocationOutdated { } = "node-relocation-outdated", Conflict;
+    /// The market shows neither the staged copy nor an authentic mark.
+    RelocationUnconfirmed { market: Text } = "node-relocation-unconfirmed", Conflict;
+    /// Another home is staged here.
+    RelocationOfAnother { } = "node-relocation-of-another", AlreadyExists;
+    RelocationOfCompany { } = "node-relocation-of-company", Usage;
+    RelocationNoFile { } = "node-relocation-no-file", Invalid;
+    /// The file is sealed to a key that this device does not have.
+    RelocationOtherKey { } = "node-relocation-other-key", Invalid;
+    RelocationOtherVersion { } = "node-relocation-other-version", Failed;
+    RelocationDamaged { } = "node-relocation-damaged", Damaged;
+    RelocationUnread { detail: Text } = "node-relocation-unread", Failed;
 
     Internal { what: Text } = "node-internal", Failed;
 }

@@ -10,7 +10,7 @@
 //! - **Access.** [`vault`] and [`passphrase`] open and protect the keys. [`gate`] and [`lease`]
 //!   decide whether a caller may be answered.
 //! - **Backups.** [`backup`] reads and writes their format, and [`restore`] fills a store from one.
-//!   [`recovery_sheet`] finds one at a market.
+//!   [`recovery_sheet`] finds one at a market. [`relocation`] moves a home to another device.
 //! - **The web.** [`market`] calls markets and carries links through them, and [`domain_file`]
 //!   checks a domain's keys.
 //!
@@ -42,6 +42,7 @@ pub mod open_metrics;
 pub mod own_name;
 pub mod passphrase;
 pub mod recovery_sheet;
+pub mod relocation;
 pub mod restore;
 pub mod system;
 pub mod vault;

@@ -131,7 +131,9 @@ impl<R: Read> UnlockedBackup<R> {
         clock: impl FnOnce() -> Now,
         rng: &mut dyn CryptoRng,
     ) -> Result<PendingReview, Failure> {
-        self.copy_rows(store)?;
+        copy_rows(&mut self.rows, store, |error| {
+            read_failure(&self.path, error)
+        })?;
         store.check()?;
 
         let vault = &self.vault;
@@ -150,21 +152,24 @@ impl<R: Read> UnlockedBackup<R> {
 
         Ok(review::load_pending(&Tx::new(store, vault, rng, now))?)
     }
+}
 
-    /// Commits the backup's rows in batches of bounded size.
-    fn copy_rows(&mut self, store: &mut dyn Store) -> Result<(), Failure> {
-        let to_failure = |error| read_failure(&self.path, error);
-        let mut batch = Batch::new();
-        while let Some((key, value)) = self.rows.next_row().map_err(to_failure)? {
-            let size_bytes = batch.size_bytes() + key.len() + value.len();
-            let is_full = size_bytes > BATCH_MAX_BYTES || batch.len() == RESTORE_WRITES_MAX;
-            if is_full && !batch.is_empty() {
-                store.commit(&std::mem::take(&mut batch))?;
-            }
-            batch.put(key, value);
+/// Commits all rows in batches of bounded size.
+pub(crate) fn copy_rows(
+    rows: &mut RowReader<impl Read>,
+    store: &mut dyn Store,
+    to_failure: impl Fn(ReadError) -> Failure,
+) -> Result<(), Failure> {
+    let mut batch = Batch::new();
+    while let Some((key, value)) = rows.next_row().map_err(&to_failure)? {
+        let size_bytes = batch.size_bytes() + key.len() + value.len();
+        let is_full = size_bytes > BATCH_MAX_BYTES || batch.len() == RESTORE_WRITES_MAX;
+        if is_full && !batch.is_empty() {
+            store.commit(&std::mem::take(&mut batch))?;
         }
-        Ok(store.commit(&batch)?)
+        batch.put(key, value);
     }
+    Ok(store.commit(&batch)?)
 }
 
 /// Commits one step after another, until a step returns no cursor.

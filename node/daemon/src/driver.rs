@@ -49,6 +49,7 @@ use allod_network::{NetworkCommand, NetworkEvent};
 use allod_platform::process;
 use allod_protocol::{
     model::refusal::Refusal,
+    operations::relocation::Departure,
     step::{
         command::{Answer, AnyCommand, AnyOutput, Ticket},
         effect::{Effect, Message},
@@ -69,7 +70,7 @@ pub use self::exit::ThreadExit;
 use self::{fair_queue::FairQueue, input::Input, snapshot::Snapshot};
 use super::{
     bridge::Bridge,
-    engine::{Machine, Opener},
+    engine::{Machine, MakeOpener, Opener},
     handle::{EngineHandle, Order, Reply, StoreState},
 };
 
@@ -525,6 +526,11 @@ impl EngineThread {
                 self.driver.event_buffer.changes.wake_own_data();
                 return send_outcome(done, opened.map(Ok));
             }
+            Order::Restart { make_opener, done } => {
+                let restarted = self.restart(&make_opener);
+                process::clear_stack();
+                return send_outcome(done, restarted.map(Ok));
+            }
             Order::ChangePassphrase { passphrase, done } => {
                 return send_outcome(done, self.change_passphrase(passphrase.as_ref()));
             }
@@ -590,6 +596,20 @@ impl EngineThread {
         Ok(())
     }
 
+    /// Locks the node, and unlocks it with the same keys. A node that is locked stays so.
+    fn restart(&mut self, make_opener: &MakeOpener) -> Result<(), ThreadExit> {
+        let Some(machine) = &mut self.machine else {
+            return Ok(());
+        };
+        let vault = allod_core::vault::duplicate(machine.vault(), &mut *self.driver.rng);
+
+        self.lock()?;
+        self.open_engine(make_opener(vault))?;
+        self.driver.event_buffer.changes.wake_feed();
+        self.driver.event_buffer.changes.wake_own_data();
+        Ok(())
+    }
+
     /// Changes the passphrase. The inner error goes to the caller, and the outer one ends the
     /// thread.
     fn change_passphrase(
@@ -621,10 +641,12 @@ impl EngineThread {
             rng,
             bridge,
             disk_watch: room,
+            event_buffer,
             ..
         } = &mut self.driver;
         let store: &dyn View = &**store;
         let (machine, first_step) = open(store, clock.now(), &mut **rng)?;
+        event_buffer.changes.set_retired(Departure::exists(store)?);
 
         bridge.attach_engine();
         room.reset();

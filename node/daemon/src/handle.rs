@@ -21,7 +21,7 @@ use tokio::sync::{
 };
 use zeroize::Zeroizing;
 
-use super::engine::Opener;
+use super::engine::{MakeOpener, Opener};
 
 /// The channel on which a caller waits for the outcome of its order.
 pub type Reply<T> = oneshot::Sender<Result<T, Failure>>;
@@ -37,6 +37,11 @@ pub enum Order {
     Lock { done: Reply<()> },
     /// Starts an engine, unless one runs.
     Unlock { open: Opener, done: Reply<()> },
+    /// Drops the engine and closes all links, and then starts another with the same keys.
+    Restart {
+        make_opener: MakeOpener,
+        done: Reply<()>,
+    },
     /// Changes the passphrase, durably.
     ChangePassphrase {
         passphrase: Option<Zeroizing<String>>,
@@ -135,6 +140,12 @@ impl EngineHandle {
     /// If `open` fails, the engine can't start from the store, or its thread has ended.
     pub async fn unlock(&self, open: Opener) -> Result<(), Failure> {
         self.try_request(|done| Order::Unlock { open, done }).await
+    }
+
+    /// Replaces the running engine by a new one. No caller finds the node locked in between.
+    pub(crate) async fn restart(&self, make_opener: MakeOpener) -> Result<(), Failure> {
+        self.try_request(|done| Order::Restart { make_opener, done })
+            .await
     }
 
     /// Changes the passphrase.

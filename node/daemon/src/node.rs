@@ -71,6 +71,8 @@ pub struct Node {
 pub struct Shutdown {
     /// A caller has asked the node to stop.
     pub requested: watch::Sender<bool>,
+    /// The home has moved to another device, and is erased once its store is closed.
+    pub erases_home: AtomicBool,
     /// The outcome, once the store and the links are closed.
     pub engine_stopped: watch::Sender<Option<Result<(), Failure>>>,
     /// The control socket accepts no more connections.
@@ -142,6 +144,18 @@ impl Node {
             .vault_fingerprint
             .get_or_init(|| vault_fingerprint);
         // This drops no client. It only tells the pool's subscribers that the node is unlocked.
+        self.markets.retain(|_| true);
+        Ok(())
+    }
+
+    /// Ends the engine with all its connections, and opens it again. A locked node stays locked.
+    ///
+    /// # Errors
+    /// If the engine's thread has ended, or the engine can't start from the store.
+    pub async fn restart_engine(&self) -> Result<(), Failure> {
+        let _guard = self.vault_lock.lock().await;
+        self.engine.restart(Arc::clone(&self.make_opener)).await?;
+        // This drops no client. It only wakes the pool's subscribers, as unlocking does.
         self.markets.retain(|_| true);
         Ok(())
     }

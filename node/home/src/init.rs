@@ -33,8 +33,14 @@ use crate::config::{self, Settings};
 
 /// The marker file of an unfinished home.
 const MARKER: &str = "unfinished";
+/// The file of a home that has moved here, and waits for its market's answer.
+pub(crate) const ARRIVING: &str = "arriving";
+/// The secret key of an empty folder, to which the file of a move is sealed.
+pub(crate) const MOVE_KEY: &str = "move-key";
+/// The note that is left of a home that has moved away.
+pub(crate) const MOVED: &str = "moved";
 /// The other files of a new home.
-const FILES: [&str; 2] = [vault_file::FILE, config::FILE];
+const FILES: [&str; 3] = [vault_file::FILE, config::FILE, ARRIVING];
 const DIRECTORIES: [&str; 2] = [STORE, LOG];
 /// The lock file, which is held while the home is made.
 const LOCK: &str = "lock";
@@ -123,11 +129,16 @@ impl Unfinished {
         // Another process may have finished a home here in the meantime.
         require_available(dir)?;
         delete_unfinished(dir).with_path(dir)?;
-        replace_file(&dir.join(MARKER), b"").with_path(dir)?;
+        Self::mark(&home).with_path(dir)?;
         Ok(Self {
             home,
             existed_before,
         })
+    }
+
+    /// Marks a home as unfinished, so that it never runs and the next one replaces it.
+    pub(super) fn mark(home: &Home) -> io::Result<()> {
+        replace_file(&home.dir().join(MARKER), b"")
     }
 
     /// Writes the settings and makes the directories.
@@ -143,6 +154,9 @@ impl Unfinished {
     /// If the marker can't be removed durably.
     pub fn finish(self) -> Result<(), Failure> {
         let dir = self.home.dir();
+        if dir.join(vault_file::FILE).exists() {
+            home::remove(&dir.join(MOVED)).with_path(dir)?;
+        }
         fs::remove_file(dir.join(MARKER)).with_path(dir)?;
         Ok(sync_directory(dir).with_path(dir)?)
     }
@@ -190,13 +204,14 @@ fn create_home(
     })
 }
 
-/// Checks that the directory is missing, is empty, or holds an unfinished home.
+/// Checks that the directory is missing, is empty, or holds a home that is unfinished or has moved
+/// away.
 ///
 /// # Errors
 /// `NodeRefusal::HomeExists` if it holds a home, and `NodeRefusal::HomeNotEmpty` if it holds
 /// anything else. It also fails if the directory can't be listed.
 pub fn require_available(dir: &Path) -> Result<(), Failure> {
-    if is_unfinished(dir) {
+    if is_unfinished(dir) || has_moved_away(dir) {
         return Ok(());
     }
     if dir.join(vault_file::FILE).exists() || dir.join(config::FILE).exists() {
@@ -206,8 +221,12 @@ pub fn require_available(dir: &Path) -> Result<(), Failure> {
         .into());
     }
 
-    // A process that was killed before it wrote the marker may have left these two.
-    let leftovers = [dir.join(LOCK), home::temporary_path(&dir.join(MARKER))];
+    // A process that was killed before it wrote the marker may have left the first two.
+    let leftovers = [
+        dir.join(LOCK),
+        home::temporary_path(&dir.join(MARKER)),
+        dir.join(MOVE_KEY),
+    ];
     match list_entries(dir) {
         Ok(entries)
             if entries
@@ -231,6 +250,13 @@ pub fn is_unfinished(dir: &Path) -> bool {
     dir.join(MARKER).exists()
 }
 
+/// Whether the home that was here has moved to another device, and is erased or being erased.
+#[must_use]
+pub fn has_moved_away(dir: &Path) -> bool {
+    let is_gone = is_unfinished(dir) || !dir.join(vault_file::FILE).exists();
+    dir.join(MOVED).exists() && is_gone
+}
+
 fn list_entries(dir: &Path) -> io::Result<Vec<String>> {
     fs::read_dir(dir)?
         .map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned()))
@@ -238,7 +264,7 @@ fn list_entries(dir: &Path) -> io::Result<Vec<String>> {
 }
 
 /// Deletes the files of an unfinished home.
-fn delete_unfinished(dir: &Path) -> io::Result<()> {
+pub(crate) fn delete_unfinished(dir: &Path) -> io::Result<()> {
     for path in new_home_paths(dir) {
         home::remove(&path)?;
     }

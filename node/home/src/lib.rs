@@ -1,6 +1,7 @@
 //! A node's home on disk, and all that is done to it while no node runs.
 //!
 //! - [`init()`] creates a home, and [`restore()`] creates one from a [`backup`].
+//! - [`relocation`] makes one that has moved here, and erases one that has moved away.
 //! - [`config`] reads and writes its settings.
 //! - [`vault_file`] holds its keys, under a [`passphrase`] that the system's [`keyring`] may
 //!   remember.
@@ -39,6 +40,7 @@ pub mod init;
 pub mod keyring;
 pub mod logging;
 pub mod passphrase;
+pub mod relocation;
 pub mod restore;
 pub mod vault_file;
 

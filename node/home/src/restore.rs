@@ -15,12 +15,13 @@ use allod_core::{
     failure::Failure,
     restore::UnlockedBackup,
 };
+use allod_crypto::Vault;
 use allod_network::ports;
 use allod_platform::{
     home::{WithPath, replace_file},
     rng,
 };
-use allod_protocol::operations::review::PendingReview;
+use allod_protocol::{operations::review::PendingReview, step::store::Store};
 use allod_store::{EngineName, IfMissing};
 use zeroize::Zeroizing;
 
@@ -85,19 +86,39 @@ fn write_home(
     backup: &mut UnlockedBackup<impl Read>,
     passphrase: Option<&Zeroizing<String>>,
 ) -> Result<PendingReview, Failure> {
-    let rng = &mut rng();
-    Unfinished::write_skeleton(dir, &settings_from_backup(&backup.about, engine)).with_path(dir)?;
-    GatewaySettings::restore(dir, &backup.about.gateway)?;
-
-    let mut store = allod_store::open(engine, &dir.join(STORE), IfMissing::Create)?;
-    let waiting = backup.restore_into(&mut *store, || Clock::start().now(), rng)?;
+    let mut store = create_store(dir, &backup.about, engine)?;
+    let waiting = backup.restore_into(&mut *store, || Clock::start().now(), &mut rng())?;
     drop(store);
 
-    let vault = &mut backup.vault;
+    write_vault(dir, &mut backup.vault, passphrase)?;
+    Ok(waiting)
+}
+
+/// Writes the settings that a backup or a move brings, and creates an empty store.
+pub(crate) fn create_store(
+    dir: &Path,
+    about: &BackupMetadata,
+    engine: EngineName,
+) -> Result<Box<dyn Store>, Failure> {
+    Unfinished::write_skeleton(dir, &settings_from_backup(about, engine)).with_path(dir)?;
+    GatewaySettings::restore(dir, &about.gateway)?;
+    Ok(allod_store::open(
+        engine,
+        &dir.join(STORE),
+        IfMissing::Create,
+    )?)
+}
+
+/// Writes the vault of a home whose store is filled, under a new passphrase.
+pub(crate) fn write_vault(
+    dir: &Path,
+    vault: &mut Vault,
+    passphrase: Option<&Zeroizing<String>>,
+) -> Result<(), Failure> {
+    let rng = &mut rng();
     set_passphrase(vault, passphrase, rng);
     vault.set_store_created();
-    replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(rng)).with_path(dir)?;
-    Ok(waiting)
+    Ok(replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(rng)).with_path(dir)?)
 }
 
 /// The settings from the backup, with this machine's store engine.

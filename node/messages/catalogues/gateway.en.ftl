@@ -57,6 +57,7 @@ node-gateway-no-route = The gateway has nothing at { $path }.
 node-gateway-away = { $cause ->
         [locked] Allod is locked, so it can’t check keys or respond.
         [busy] Allod is handling too many calls right now.
+        [relocation-under-way] Allod is moving to another computer.
        *[other] Allod is stopping.
     }
     .try = { $cause ->

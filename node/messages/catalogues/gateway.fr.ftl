@@ -57,6 +57,7 @@ node-gateway-no-route = La passerelle n’a rien à l’adresse { $path }.
 node-gateway-away = { $cause ->
         [locked] Allod est verrouillé : il ne peut ni vérifier une clé ni répondre.
         [busy] Allod reçoit trop d’appels en ce moment.
+        [relocation-under-way] Allod est en cours de transfert vers un autre ordinateur.
        *[other] Allod est en train de s’arrêter.
     }
     .try = { $cause ->

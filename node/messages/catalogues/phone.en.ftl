@@ -6,8 +6,6 @@ node-markets-code-not-for-phones = This code doesn’t work on a phone, because 
     .try = Allod on a computer
 node-company-on-phone = This is a company’s backup. It can only be restored on a computer.
     .try = allod restore FILE
-node-passphrase-on-phone = A passphrase can’t protect the data that a browser stores, so you can’t set one on a phone.
-    .try = your phone’s screen lock
 
 ## The page.
 
@@ -19,9 +17,6 @@ phone-shared-domain = This app’s site, { $host }, shares its domain with this 
 phone-no-backup = If you lose this phone or its browser is cleared, you can’t take them back.
 phone-no-backup-title = Loans not backed up
 phone-checked = Your history with each company is intact
-phone-passphrase-what = It locks the app’s screens, but not the data that your browser stores. Only your phone’s screen lock protects that.
-phone-passphrase-remove = Remove the passphrase
-phone-passphrase-removed = Your passphrase has been removed.
 phone-restored-open = On a phone, Allod has no passphrase. Keep your screen lock on.
 phone-own-code = To show a code, this phone needs a market of its own.
 markets-reach-phone = Your phone only needs its own market to show a code.

@@ -6,8 +6,6 @@ node-markets-code-not-for-phones = Ce code ne fonctionne pas sur un téléphone,
     .try = Allod sur un ordinateur
 node-company-on-phone = C’est la sauvegarde d’une entreprise. Elle ne peut être restaurée que sur un ordinateur.
     .try = allod restore FICHIER
-node-passphrase-on-phone = Une phrase de passe ne protège pas les données que garde un navigateur. Vous ne pouvez donc pas en choisir sur un téléphone.
-    .try = le verrouillage de votre téléphone
 
 ## La page.
 
@@ -19,9 +17,6 @@ phone-shared-domain = Le site de cette application, { $host }, partage son domai
 phone-no-backup = Si vous perdez ce téléphone ou les données de son navigateur, vous ne pourrez pas les reprendre.
 phone-no-backup-title = Prêts non sauvegardés
 phone-checked = Votre historique avec chaque entreprise est intact
-phone-passphrase-what = Elle verrouille les écrans de l’application, pas les données que garde votre navigateur. Seul le verrouillage du téléphone les protège.
-phone-passphrase-remove = Retirer la phrase de passe
-phone-passphrase-removed = Votre phrase de passe a été retirée.
 phone-restored-open = Sur un téléphone, Allod n’a pas de phrase de passe. Gardez le verrouillage de l’écran activé.
 phone-own-code = Pour afficher un code, ce téléphone a besoin de son propre marché.
 markets-reach-phone = Votre téléphone n’a besoin de son propre marché que pour montrer un code.

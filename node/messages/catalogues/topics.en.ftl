@@ -36,7 +36,7 @@ topic-phone-text =
     Your details are kept in this browser. Whoever runs the app’s site can change the app and read them, so it shouldn’t be a shop’s site.
     A phone always talks through a market, a website that passes on sealed messages. Nothing is sent or received while Allod is closed.
     Open Allod at least every 90 days. After that, companies can’t read what you keep updated until you’re back.
-    A browser can clear its data, so make a backup. On an iPhone, add Allod to your Home Screen.
+    A browser can clear its data, so make a backup. On an iPhone, move Allod to your Home Screen in Settings.
     Only your phone’s screen lock protects what Allod stores.
 
 topic-bills = How bills are read

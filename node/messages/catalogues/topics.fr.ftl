@@ -36,7 +36,7 @@ topic-phone-text =
     Vos informations sont gardées dans ce navigateur. Qui gère le site de l’application peut la modifier et les lire : ce ne doit pas être le site d’un commerce.
     Un téléphone passe toujours par un marché, un site qui transmet des messages scellés. Rien ne part ni n’arrive quand Allod est fermé.
     Ouvrez Allod au moins tous les 90 jours. Au-delà, les entreprises ne peuvent plus lire ce que vous tenez à jour, jusqu’à votre retour.
-    Un navigateur peut effacer ses données : faites une sauvegarde. Sur iPhone, ajoutez Allod à l’écran d’accueil.
+    Un navigateur peut effacer ses données : faites une sauvegarde. Sur iPhone, passez sur l’écran d’accueil depuis les réglages d’Allod.
     Seul le verrouillage du téléphone protège ce qu’Allod enregistre.
 
 topic-bills = La lecture des factures

@@ -38,6 +38,7 @@ mod setup;
 mod staff;
 mod suggestions;
 mod tabs;
+mod unlocking;
 mod webhooks;
 
 use allod_api::{
@@ -96,6 +97,7 @@ impl Features for Computer {
             private_mail::routes,
             reachability::routes,
             restart::routes,
+            unlocking::routes,
             restore_review::routes,
             search::routes,
             selling::routes,

@@ -40,7 +40,7 @@ use std::sync::{
 };
 
 use allod_client::Client;
-pub use allod_core::system::locked;
+pub use allod_core::{relocation::Confirmation, system::locked};
 use allod_messages::Lang;
 pub use allod_messages::{
     fields::as_strs,
@@ -68,9 +68,10 @@ pub use self::{
     },
     help::Topic,
     history::{list_held_details, list_own_details, list_peer_details},
-    host::{BrowserInfo, Host, Notifications, Permission, PhoneHost, Visit},
+    host::{BrowserInfo, Host, MoveSource, Notifications, Permission, PhoneHost, Visit},
     navigation::{
-        company_path, customer_path, payee_company_path, record_path, removal_path, revoke_path,
+        RELOCATION_PATH, company_path, customer_path, payee_company_path, record_path,
+        removal_path, revoke_path,
     },
     news::{NEAR_DEADLINE, NewsContext, NewsItem, Rank},
     open_grants::{Holding, OpenGrants, selector_covers},

@@ -37,6 +37,7 @@ mod peers;
 mod phone;
 mod recipients;
 mod recovery;
+mod relocation;
 mod resume;
 mod rights;
 mod rules;

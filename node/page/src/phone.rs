@@ -1,5 +1,6 @@
 //! The features of a phone, which has the shared screens and knows only connected companies.
 
+mod arrival;
 mod bills;
 mod browser_warnings;
 mod install;
@@ -33,7 +34,7 @@ pub struct Phone;
 impl Features for Phone {
     fn routes(&self) -> Routes {
         screens::routes()
-            .merge([install::routes, bills::routes])
+            .merge([install::routes, bills::routes, arrival::routes])
             .merge([setup::routes, recovery_sheet::routes, restore::routes])
             .post("/requests", send_request)
             .get("/requests/new", new_request)

@@ -28,6 +28,7 @@ pub fn routes() -> Routes {
         crate::markets::routes,
         crate::pairing::routes,
         crate::peers::routes,
+        crate::relocation::routes,
         crate::resume::routes,
         crate::rights::routes,
         crate::rules::routes,

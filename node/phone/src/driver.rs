@@ -24,7 +24,7 @@ use allod_core::{
     },
     memory_store::MemoryStore,
     system::Instant,
-    vault::set_passphrase,
+    vault,
 };
 use allod_crypto::Vault;
 use allod_formats::time_text;
@@ -56,16 +56,14 @@ pub type Reply<T> = oneshot::Sender<Result<T, Failure>>;
 /// A request to the driver.
 pub enum Order {
     Command(AnyCommand, Reply<Answer<AnyOutput>>),
-    /// Starts an engine, unless one runs.
-    Unlock(Box<Vault>, Reply<()>),
-    Lock(Reply<()>),
-    RemovePassphrase(Reply<()>),
+    /// Ends the engine with its courier, and opens it again.
+    Restart(Reply<()>),
     /// The app is in sight again, or back online.
     Wake,
 }
 
-/// The part of a phone's node that lasts from the app's start to its end, while an engine exists
-/// only between unlocking and locking.
+/// The part of a phone's node that lasts from the app's start to its end, while a move replaces
+/// the engine.
 pub struct Driver {
     pub home: Home,
     pub store: MemoryStore,
@@ -96,49 +94,47 @@ pub fn now(began: Instant) -> Now {
 }
 
 impl Driver {
-    /// Serves orders until the store fails, and then tells the shell.
-    pub async fn run(mut self, mut orders: mpsc::Receiver<Order>) {
-        while let Some(order) = orders.recv().await {
-            match order {
-                Order::Unlock(vault, done) => {
-                    if self.run_engine(*vault, done, &mut orders).await.is_err() {
-                        break;
-                    }
+    /// Serves orders until the store fails, and then tells the shell. `opened` is answered as soon
+    /// as the first engine runs, or with the fault if it can't be opened.
+    pub async fn run(mut self, vault: Vault, opened: Reply<()>, mut orders: mpsc::Receiver<Order>) {
+        let mut next = Some((vault, opened));
+        while let Some((vault, opened)) = next {
+            next = match self.run_engine(vault, opened, &mut orders).await {
+                Ok(next) => next,
+                Err(_) => {
+                    browser::notify_stopped();
+                    None
                 }
-                Order::Command(_, reply) => drop(reply.send(Err(Refusal::Locked {}.into()))),
-                Order::RemovePassphrase(done) => drop(done.send(Err(Refusal::Locked {}.into()))),
-                Order::Lock(done) => drop(done.send(Ok(()))),
-                Order::Wake => {}
-            }
+            };
         }
-
         self.markets.shut_down();
-        browser::notify_stopped();
     }
 
-    /// Opens an engine and its courier with this vault, and serves `orders` until one locks the
-    /// node. `done` is answered as soon as the engine runs, or with the fault if it can't be
-    /// opened. An error means that the store failed, and ends the driver.
+    /// Opens an engine and its courier with this vault, and serves `orders` until one restarts it.
+    /// Returns the vault for the next engine and the caller who waits for that, or `None` if this
+    /// one can't be opened. An error means that the store failed.
     async fn run_engine(
         &mut self,
         vault: Vault,
         done: Reply<()>,
         orders: &mut mpsc::Receiver<Order>,
-    ) -> StoreResult<()> {
+    ) -> StoreResult<Option<(Vault, Reply<()>)>> {
         let settings = Settings::new(self.home.settings().name, NodeKind::Person);
         let settings = Settings {
             platform: Platform::Phone,
             started_by: self.started_by,
             ..settings
         };
-        let (engine, first) =
+        let (mut engine, first) =
             match Host::open(&self.store, vault, settings, now(self.began), &mut rng()) {
                 Ok(opened) => opened,
                 Err(fault) => {
                     let _ = done.send(Err(fault.into()));
-                    return Ok(());
+                    return Ok(None);
                 }
             };
+        let changes = &self.event_buffer.changes;
+        changes.set_retired(engine.person().is_retired());
 
         let (courier, courier_orders) = mpsc::unbounded_channel();
         let (event_sender, mut events) = mpsc::channel(PENDING_EVENTS_MAX);
@@ -162,17 +158,12 @@ impl Driver {
         let _ = done.send(Ok(()));
         running.driver.event_buffer.changes.wake_own_data();
 
-        let lock_reply = running.run_until_locked(orders, &mut events).await?;
+        let restarted = running.run_until_restart(orders, &mut events).await?;
         for (_, reply) in running.tickets.drain() {
-            let _ = reply.send(Err(Refusal::Locked {}.into()));
+            let _ = reply.send(Err(Refusal::Busy {}.into()));
         }
-        drop(running);
-
-        // The recent events name fields and peers, which a locked node must not reveal.
-        self.event_buffer.clear();
-        self.event_buffer.changes.clear_record_changes();
-        let _ = lock_reply.send(Ok(()));
-        Ok(())
+        let vault = vault::duplicate(running.engine.person().vault_mut(), &mut rng());
+        Ok(Some((vault, restarted)))
     }
 }
 
@@ -183,9 +174,9 @@ fn batch_of_one(step: Step) -> Uncommitted {
 }
 
 impl RunningEngine<'_> {
-    /// Serves orders and the courier's events until an order to lock. Returns the channel on which
+    /// Serves orders and the courier's events until an order to restart. Returns the channel on which
     /// its caller waits.
-    async fn run_until_locked(
+    async fn run_until_restart(
         &mut self,
         orders: &mut mpsc::Receiver<Order>,
         events: &mut mpsc::Receiver<Event>,
@@ -220,20 +211,11 @@ impl RunningEngine<'_> {
             match order {
                 None => {}
                 Some(Order::Command(command, reply)) => self.enqueue_command(command, reply),
-                Some(Order::Unlock(_, done)) => drop(done.send(Ok(()))),
-                Some(Order::RemovePassphrase(done)) => {
-                    set_passphrase(self.engine.person().vault_mut(), None, &mut rng());
-                    self.driver
-                        .home
-                        .replace_vault(self.engine.person().vault_mut())
-                        .await?;
-                    let _ = done.send(Ok(()));
-                }
                 Some(Order::Wake) => {
                     self.send_to_courier(courier::Order::NetworkChanged);
                     self.inbox.push_back(Event::NetworkChanged);
                 }
-                Some(Order::Lock(done)) => {
+                Some(Order::Restart(done)) => {
                     self.inbox.push_back(Event::Closing);
                     self.drain_inbox().await?;
                     return Ok(done);

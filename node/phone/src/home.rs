@@ -1,6 +1,7 @@
 //! A phone's home: the engine's rows, the vault and the settings, all in one table of IndexedDB.
 //!
-//! One transaction makes or restores a whole home, so there is no half-made one.
+//! One transaction makes or restores a whole home, so there is no half-made one. A home that has
+//! moved here through a market is stored with its arrival, and does not run until that is removed.
 
 use std::sync::{Arc, Mutex};
 
@@ -8,13 +9,14 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
     limits::RESERVED_TABLE,
     memory_store::MemoryStore,
+    relocation::arrival::Arrival,
     system::{BoxFuture, locked},
-    vault,
+    vault::{self, VaultSecret},
 };
-use allod_crypto::{LockedVault, Vault};
+use allod_crypto::{Vault, XWingSecret};
 use allod_platform::rng;
 use allod_protocol::{
-    model::time::Timestamp,
+    model::{codec::Coded, time::Timestamp},
     step::store::{Batch, Row, Store, StoreFault, View},
 };
 use serde::{Deserialize, Serialize};
@@ -24,6 +26,9 @@ use crate::browser;
 
 const SETTINGS_KEY: [u8; 2] = [RESERVED_TABLE, b's'];
 const VAULT_KEY: [u8; 2] = [RESERVED_TABLE, b'v'];
+const ARRIVAL_KEY: [u8; 2] = [RESERVED_TABLE, b'a'];
+/// The row of the secret key to which the file of a move is sealed. No home has it.
+const MOVE_KEY: [u8; 2] = [RESERVED_TABLE, b'k'];
 /// The layout of the home's rows. An app that finds another one leaves the home alone.
 const FORMAT: u64 = 2;
 
@@ -73,22 +78,113 @@ pub struct Home {
     vault: Arc<Mutex<Zeroizing<Vec<u8>>>>,
 }
 
-impl Home {
-    /// Reads the rows from IndexedDB. Returns the settings and the vault as a `Home`, with the
-    /// engine's rows in a store in memory, or `None` if nothing is stored yet.
-    pub fn load(rows: impl Iterator<Item = Row>) -> Result<Option<(Self, MemoryStore)>, Failure> {
+/// What IndexedDB holds while no node runs.
+#[derive(Default)]
+pub struct Stored {
+    pub home: Option<(Home, MemoryStore)>,
+    /// It is present while the home must not run.
+    pub arrival: Option<Arrival>,
+    move_key: Option<Zeroizing<[u8; 32]>>,
+}
+
+impl Stored {
+    /// Reads the rows from IndexedDB.
+    pub fn load(rows: impl Iterator<Item = Row>) -> Result<Self, Failure> {
+        let mut stored = Self::default();
         let mut batch = Batch::new();
         let mut settings = None;
         let mut vault = None;
+        let mut arrival = None;
         for (key, value) in rows {
             match key.first() {
                 _ if key == SETTINGS_KEY => settings = Some(value),
                 _ if key == VAULT_KEY => vault = Some(Zeroizing::new(value)),
+                _ if key == ARRIVAL_KEY => arrival = Some(value),
+                _ if key == MOVE_KEY => stored.move_key = value.try_into().ok().map(Zeroizing::new),
                 Some(&RESERVED_TABLE) => {}
                 _ => batch.put(key, value),
             }
         }
 
+        stored.home = Home::load(settings, vault, &batch)?;
+        if let Some(bytes) = arrival {
+            let arrival = Arrival::decode(&bytes).map_err(|_| NodeRefusal::RelocationDamaged {})?;
+            stored.arrival = Some(arrival);
+        }
+        Ok(stored)
+    }
+
+    /// Stores a home with these rows, in place of a staged one and of the key for a move. With an
+    /// `arrival`, it is staged itself.
+    pub async fn put_home(
+        &mut self,
+        settings: Settings,
+        mut vault: Vault,
+        store: MemoryStore,
+        arrival: Option<Arrival>,
+    ) -> Result<(), StoreFault> {
+        let mut batch = Batch::new();
+        if let Some((_, staged)) = &self.home {
+            for (key, _) in staged.scan(&[], None, usize::MAX)? {
+                batch.delete(key);
+            }
+        }
+        batch.delete(MOVE_KEY.to_vec());
+        batch.delete(ARRIVAL_KEY.to_vec());
+
+        for (key, value) in store.scan(&[], None, usize::MAX)? {
+            batch.put(key, value);
+        }
+        settings.write_to(&mut batch);
+        vault.set_store_created();
+        let vault = vault.to_bytes(&mut rng());
+        batch.put(VAULT_KEY.to_vec(), vault.to_vec());
+        if let Some(arrival) = &arrival {
+            batch.put(ARRIVAL_KEY.to_vec(), arrival.encode());
+        }
+
+        browser::commit(&batch).await?;
+        *self = Self {
+            home: Some((Home::new(settings, vault), store)),
+            arrival,
+            move_key: None,
+        };
+        Ok(())
+    }
+
+    /// Lets the staged home run.
+    pub async fn remove_arrival(&mut self) -> Result<(), StoreFault> {
+        let mut batch = Batch::new();
+        batch.delete(ARRIVAL_KEY.to_vec());
+        browser::commit(&batch).await?;
+        self.arrival = None;
+        Ok(())
+    }
+
+    /// The secret key for a move by file, if one was made.
+    pub fn move_key(&self) -> Option<XWingSecret> {
+        self.move_key.as_deref().map(XWingSecret::from_bytes)
+    }
+
+    /// Draws the secret key for a move by file, and stores it durably.
+    pub async fn make_move_key(&mut self) -> Result<XWingSecret, StoreFault> {
+        let secret = XWingSecret::generate(&mut rng());
+        let mut batch = Batch::new();
+        batch.put(MOVE_KEY.to_vec(), secret.to_bytes().to_vec());
+        browser::commit(&batch).await?;
+        self.move_key = Some(secret.to_bytes());
+        Ok(secret)
+    }
+}
+
+impl Home {
+    /// Returns the settings and the vault as a `Home`, with the engine's rows in a store in memory,
+    /// or `None` if nothing is stored yet.
+    fn load(
+        settings: Option<Vec<u8>>,
+        vault: Option<Zeroizing<Vec<u8>>>,
+        batch: &Batch,
+    ) -> Result<Option<(Self, MemoryStore)>, Failure> {
         if batch.is_empty() && settings.is_none() && vault.is_none() {
             return Ok(None);
         }
@@ -110,25 +206,8 @@ impl Home {
 
         let vault = vault.ok_or(NodeRefusal::VaultDamaged {})?;
         let mut store = MemoryStore::new();
-        store.commit(&batch)?;
+        store.commit(batch)?;
         Ok(Some((Self::new(settings, vault), store)))
-    }
-
-    /// Stores a new home with these rows.
-    pub async fn create(
-        settings: Settings,
-        vault: Zeroizing<Vec<u8>>,
-        store: &MemoryStore,
-    ) -> Result<Self, StoreFault> {
-        let mut batch = Batch::new();
-        for (key, value) in store.scan(&[], None, usize::MAX)? {
-            batch.put(key, value);
-        }
-        settings.write_to(&mut batch);
-        batch.put(VAULT_KEY.to_vec(), vault.to_vec());
-
-        browser::commit(&batch).await?;
-        Ok(Self::new(settings, vault))
     }
 
     fn new(settings: Settings, vault: Zeroizing<Vec<u8>>) -> Self {
@@ -154,9 +233,9 @@ impl Home {
         browser::commit(&batch)
     }
 
-    /// Parses the stored vault, which is still locked.
-    pub fn locked_vault(&self) -> Result<LockedVault, Failure> {
-        vault::read(&locked(&self.vault))
+    /// Opens the stored vault, which has no passphrase.
+    pub fn open_vault(&self) -> Result<Vault, Failure> {
+        VaultSecret::None.unlock(&vault::read(&locked(&self.vault))?)
     }
 
     /// Stores the vault in place of the old one, durably.

@@ -3,7 +3,7 @@
 //! Only the shell can send a request, so there is one session and it needs no cookie.
 
 use std::{
-    io::Cursor,
+    io::{Cursor, Read},
     sync::{Mutex, OnceLock},
 };
 
@@ -15,27 +15,35 @@ use allod_core::{
     market::client_pool::Collection,
     memory_store::MemoryStore,
     own_name::generate_node_id,
+    relocation::{
+        Confirmation,
+        arrival::{self, Arrival, NewHome},
+        copy::{FetchedCopy, OpenCopy},
+    },
     restore::UnlockedBackup,
     system::{BoxFuture, Instant, locked},
-    vault::{VaultSecret, set_passphrase},
+    vault::set_passphrase,
 };
-use allod_crypto::{Protection, ProtectionKind, Vault};
-use allod_formats::time_text;
+use allod_crypto::{Protection, Vault};
 use allod_messages::{Lang, Messages, msg};
 use allod_page::{
     Phone,
-    framework::{BrowserInfo, Host, Notifications, Page, PhoneHost, Visit, context::IDLE_MAX},
+    framework::{BrowserInfo, Host, MoveSource, Notifications, Page, PhoneHost, Visit},
 };
 use allod_platform::{rng, sandbox::Stopped};
-use allod_protocol::{model::time::Timestamp, peer::quiet_start::StartCause, step::store::Row};
+use allod_protocol::{
+    model::time::Timestamp, operations::relocation::MoveKey, peer::quiet_start::StartCause,
+    step::store::Row,
+};
 use axum::{Router, body::Bytes, http::HeaderMap};
 use maud::Markup;
+use tokio::sync::{Mutex as AsyncMutex, MutexGuard};
 use zeroize::Zeroizing;
 
 use crate::{
     browser::{self, BROWSER},
     driver,
-    home::{Home, Settings},
+    home::{Settings, Stored},
     node, push,
 };
 
@@ -46,17 +54,15 @@ static API: OnceLock<Api> = OnceLock::new();
 struct App {
     session: Mutex<Session>,
     /// Held while a home is made, so that a second tap makes no second one.
-    creation_lock: tokio::sync::Mutex<()>,
+    creation_lock: AsyncMutex<()>,
+    /// What is stored, until a node takes the home.
+    stored: AsyncMutex<Stored>,
 }
 
 struct Session {
     lang: Lang,
     /// The message that the next screen shows.
     pending_message: Option<Markup>,
-    /// The last tap, by the wall clock, since the other one stops while a phone sleeps.
-    last_tap: Timestamp,
-    /// Whether the screens ask for the passphrase, because the last tap is too long ago.
-    is_asleep: bool,
 }
 
 /// Opens the stored home, if there is one, and returns the router of all screens.
@@ -68,8 +74,8 @@ pub async fn serve(
     lang: &str,
     started_by: StartCause,
 ) -> Result<Router, String> {
-    let stored = Home::load(rows);
-    let chosen_lang = match &stored {
+    let stored = Stored::load(rows);
+    let chosen_lang = match stored.as_ref().map(|stored| &stored.home) {
         Ok(Some((home, _))) => Some(home.settings().lang),
         _ => None,
     };
@@ -81,51 +87,31 @@ pub async fn serve(
     let explain =
         |failure: Failure| Messages::of(lang).text(msg!(failure.id, ..failure.facts.into()));
 
+    let mut stored = stored.map_err(explain)?;
+    if let Some(arrival) = &stored.arrival
+        && arrival.settle(BROWSER).await.is_ok()
+    {
+        let removed = stored.remove_arrival().await;
+        removed.map_err(|fault| explain(fault.into()))?;
+    }
+    let ready = stored.home.take_if(|_| stored.arrival.is_none());
+
     let app = App {
         session: Mutex::new(Session {
             lang,
             pending_message: None,
-            last_tap: time_text::now(),
-            is_asleep: false,
         }),
-        creation_lock: Default::default(),
+        creation_lock: AsyncMutex::default(),
+        stored: AsyncMutex::new(stored),
     };
     let page = PAGE.get_or_init(|| Page::new(Client::detached(BROWSER), Box::new(app), &Phone));
 
-    if let Some((home, store)) = stored.map_err(explain)? {
-        let locked_vault = home.locked_vault().map_err(explain)?;
-        let vault = if locked_vault.protection() == ProtectionKind::None {
-            Some(
-                VaultSecret::None
-                    .unlock(&locked_vault)
-                    .map(Box::new)
-                    .map_err(explain)?,
-            )
-        } else {
-            None
-        };
-        start_node(home, store, vault, started_by)
-            .await
-            .map_err(explain)?;
+    if let Some((home, store)) = ready {
+        let started = node::start(home, store, page, started_by).await;
+        let api = started.map_err(explain)?;
+        API.get_or_init(|| api);
     }
     Ok(page.router())
-}
-
-/// Starts the node of a home, and unlocks it if its vault is open.
-async fn start_node(
-    home: Home,
-    store: MemoryStore,
-    vault: Option<Box<Vault>>,
-    started_by: StartCause,
-) -> Result<(), Failure> {
-    let page = PAGE.get().expect("`serve` makes the page first");
-    let (node, api) = node::start(home, store, page, started_by);
-    API.get_or_init(|| api);
-
-    if let Some(vault) = vault {
-        node.unlock(vault).await?;
-    }
-    Ok(())
 }
 
 /// Makes the node ask its markets again whether they still have the person's backup. It does
@@ -137,26 +123,82 @@ pub fn check_backup() {
 }
 
 impl App {
-    /// Stores a home and starts it, unless there is one already.
+    /// Waits until no other home is being made. It is refused if one runs.
+    async fn begin_creation(&self) -> Result<MutexGuard<'_, ()>, Failure> {
+        let guard = self.creation_lock.lock().await;
+        if self.is_first_visit() {
+            return Ok(guard);
+        }
+        let home = self.browser().host;
+        Err(NodeRefusal::HomeExists { home }.into())
+    }
+
+    /// Stores a new or restored home and starts it, unless there is one already.
     async fn create_and_start(
         &self,
         settings: Settings,
-        mut vault: Box<Vault>,
+        vault: Vault,
         store: MemoryStore,
     ) -> Result<(), Failure> {
-        let _guard = self.creation_lock.lock().await;
-        if !self.is_first_visit() {
-            return Err(NodeRefusal::HomeExists {
-                home: self.browser().host,
-            }
-            .into());
+        let _guard = self.begin_creation().await?;
+        let mut stored = self.stored.lock().await;
+        if stored.arrival.is_some() {
+            return Err(NodeRefusal::RelocationOfAnother {}.into());
         }
 
-        vault.set_store_created();
-        let bytes = vault.to_bytes(&mut rng());
-        let home = Home::create(settings, bytes, &store).await?;
-        start_node(home, store, Some(vault), StartCause::Owner).await
+        stored.put_home(settings, vault, store, None).await?;
+        start_stored(&mut stored).await
     }
+
+    /// Stores the home of a copy. With an `arrival`, it is staged.
+    async fn store_copy(
+        &self,
+        mut copy: OpenCopy<impl Read>,
+        arrival: Option<Arrival>,
+    ) -> Result<(), Failure> {
+        if copy.about.kind != ConfiguredKind::Person {
+            return Err(NodeRefusal::RelocationOfCompany {}.into());
+        }
+
+        let mut store = MemoryStore::new();
+        let departure = copy.store_into(&mut store, driver::now(Instant::now()), &mut rng())?;
+        let mut settings = Settings::new(
+            copy.about.node_id,
+            copy.about.name,
+            self.lang().as_str(),
+            None,
+        );
+        settings.has_words = departure.has_words;
+
+        let mut stored = self.stored.lock().await;
+        Ok(stored
+            .put_home(settings, copy.vault, store, arrival)
+            .await?)
+    }
+}
+
+impl NewHome for App {
+    fn stage<'a>(
+        &'a self,
+        copy: FetchedCopy,
+        arrival: &'a Arrival,
+        _: Option<&'a Arrival>,
+    ) -> BoxFuture<'a, Result<(), Failure>> {
+        Box::pin(self.store_copy(copy, Some(arrival.duplicate())))
+    }
+}
+
+/// Lets the stored home run, also if it is staged, and starts its node.
+async fn start_stored(stored: &mut Stored) -> Result<(), Failure> {
+    if stored.arrival.is_some() {
+        stored.remove_arrival().await?;
+    }
+    let (home, store) = stored.home.take().ok_or(NodeRefusal::Stopping {})?;
+
+    let page = PAGE.get().expect("`serve` makes the page first");
+    let api = node::start(home, store, page, StartCause::Owner).await?;
+    API.get_or_init(|| api);
+    Ok(())
 }
 
 impl Host for App {
@@ -176,27 +218,14 @@ impl Host for App {
         }
     }
 
-    /// Updates the phone's one session for a request. With a passphrase, the session falls asleep
-    /// after [`IDLE_MAX`] without a tap, and then needs the passphrase. A request that is no
-    /// automatic refresh counts as a tap while it is awake, and takes the pending status message.
+    /// A request that is no automatic refresh takes the pending status message.
     fn record_visit(&self, _: &HeaderMap, is_refresh: bool) -> Option<Visit> {
-        let mut session = locked(&self.session);
-        let now = time_text::now();
-
-        // A clock that is set back must not wake a session.
-        let is_idle = now.since(session.last_tap).max(session.last_tap.since(now)) > IDLE_MAX;
-        session.is_asleep = (session.is_asleep || is_idle) && self.has_passphrase();
-
-        let is_asleep = session.is_asleep;
-        let is_tap = !is_refresh && !is_asleep;
-        if is_tap {
-            session.last_tap = now;
-        }
-
         Some(Visit {
             token: String::new(),
-            flash: session.pending_message.take_if(|_| is_tap),
-            needs_passphrase: is_asleep,
+            flash: locked(&self.session)
+                .pending_message
+                .take_if(|_| !is_refresh),
+            needs_passphrase: false,
         })
     }
 
@@ -208,11 +237,7 @@ impl Host for App {
         locked(&self.session).pending_message = Some(message);
     }
 
-    fn unlock_session(&self, _: &HeaderMap) {
-        let mut session = locked(&self.session);
-        session.last_tap = time_text::now();
-        session.is_asleep = false;
-    }
+    fn unlock_session(&self, _: &HeaderMap) {}
 
     fn clear_session_state(&self) {
         locked(&self.session).pending_message = None;
@@ -223,13 +248,7 @@ impl Host for App {
     }
 
     fn has_passphrase(&self) -> bool {
-        let Some(node) = node::running() else {
-            return false;
-        };
-        match node.home.locked_vault() {
-            Ok(vault) => vault.protection() != ProtectionKind::None,
-            Err(_) => true,
-        }
+        false
     }
 
     fn is_assistant_connected(&self) -> bool {
@@ -288,7 +307,7 @@ impl PhoneHost for App {
             None,
         );
         let (vault, _) = Vault::create(Protection::None, &mut rng());
-        Box::pin(self.create_and_start(settings, Box::new(vault), MemoryStore::new()))
+        Box::pin(self.create_and_start(settings, vault, MemoryStore::new()))
     }
 
     fn restore_home(
@@ -310,8 +329,62 @@ impl PhoneHost for App {
                 self.lang().as_str(),
                 Some(backup.about.created_at),
             );
-            self.create_and_start(settings, Box::new(backup.vault), store)
-                .await
+            self.create_and_start(settings, backup.vault, store).await
+        })
+    }
+
+    fn move_in(&self, source: MoveSource) -> BoxFuture<'_, Result<(), Failure>> {
+        Box::pin(async move {
+            let _guard = self.begin_creation().await?;
+            let stored = self.stored.lock().await;
+            let staged = stored.arrival.as_ref().map(Arrival::duplicate);
+            let secret = stored.move_key();
+            drop(stored);
+
+            match source {
+                MoveSource::Code(code) => arrival::receive(BROWSER, &code, staged, self).await?,
+                MoveSource::File(bytes) => {
+                    // A phone with a staged home has no key.
+                    let secret = secret.ok_or(NodeRefusal::RelocationOtherKey {})?;
+                    let copy = OpenCopy::from_file(Cursor::new(bytes), secret)?;
+                    self.store_copy(copy, None).await?;
+                }
+            }
+            start_stored(&mut *self.stored.lock().await).await
+        })
+    }
+
+    fn move_key(&self) -> BoxFuture<'_, Result<MoveKey, Failure>> {
+        Box::pin(async {
+            let _guard = self.begin_creation().await?;
+            let mut stored = self.stored.lock().await;
+            if stored.arrival.is_some() {
+                return Err(NodeRefusal::RelocationOfAnother {}.into());
+            }
+
+            let secret = match stored.move_key() {
+                Some(secret) => secret,
+                None => stored.make_move_key().await?,
+            };
+            Ok(MoveKey::of(&secret))
+        })
+    }
+
+    fn has_staged_home(&self) -> bool {
+        let stored = self.stored.try_lock();
+        stored.is_ok_and(|stored| stored.arrival.is_some())
+    }
+
+    fn start_staged_home(&self, confirmation: Confirmation) -> BoxFuture<'_, Result<(), Failure>> {
+        Box::pin(async move {
+            let _guard = self.begin_creation().await?;
+            let mut stored = self.stored.lock().await;
+            if let Some(arrival) = &stored.arrival
+                && confirmation == Confirmation::Market
+            {
+                arrival.settle(BROWSER).await?;
+            }
+            start_stored(&mut stored).await
         })
     }
 

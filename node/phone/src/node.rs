@@ -4,14 +4,14 @@
 use std::sync::{Arc, OnceLock};
 
 use allod_api::{
-    ChangePassphrase, DoctorJson, DownloadBackup, GrantCounts, Lock, NodeReach, NodeRole,
-    PeerCounts, ProtectionJson, RunDoctor, Secret, ShowStatus, StatusJson, Unlock, VaultJson,
-    VaultProtection, VaultState,
+    DoctorJson, DownloadBackup, DownloadRelocation, GrantCounts, NodeReach, NodeRole, PeerCounts,
+    RunDoctor, Secret, ShowStatus, StatusJson, VaultState,
 };
 use allod_app::{
     devices, domain,
     market_backup::{self, snapshot},
-    pairing::{check_ins::Previews, retrying, routes::LastViews},
+    pairing::retrying,
+    relocation::{self, Device},
     server::{Api, ApiError, Hooks, Host, Reply, Routes, input, internal_failure, path_excerpt},
 };
 use allod_client::Direct;
@@ -26,12 +26,10 @@ use allod_core::{
     market::client_pool::ClientPool,
     memory_store::MemoryStore,
     system::{BoxFuture, Environment, Instant, System},
-    vault::VaultSecret,
 };
-use allod_crypto::Vault;
 use allod_page::framework::{Page, random_token};
 use allod_protocol::{
-    model::{refusal::Code, time::Now},
+    model::time::Now,
     operations::view,
     peer::{
         markets::ManageMarkets,
@@ -53,7 +51,7 @@ use tower::ServiceExt;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::{
-    browser::BROWSER,
+    browser::{self, BROWSER},
     driver::{self, Driver, Order},
     home::Home,
     push,
@@ -65,7 +63,6 @@ static NODE: OnceLock<Arc<Node>> = OnceLock::new();
 /// The running node, which is the handlers' [`System`].
 pub struct Node {
     pub home: Home,
-    page: Page,
     orders: mpsc::Sender<Order>,
     began: Instant,
     /// It never changes, since a phone's node ends with its document.
@@ -89,14 +86,15 @@ pub fn wake() {
     }
 }
 
-/// Starts the node of a home, still locked: its driver, its control API, to which it connects the
-/// page, and its background tasks. Returns the node and the handlers' shared state.
-pub fn start(
+/// Starts the node of a home: its driver, its control API, to which it connects the page, and its
+/// background tasks. Returns the handlers' shared state once the engine runs.
+pub async fn start(
     home: Home,
     store: MemoryStore,
     page: &Page,
     started_by: StartCause,
-) -> (&'static Node, Api) {
+) -> Reply<Api> {
+    let vault = home.open_vault()?;
     let event_buffer = Arc::new(EventBuffer::new(random_token()));
     let markets = ClientPool::new(BROWSER, Lease::default());
     let (orders, order_receiver) = mpsc::channel(ORDERS_MAX);
@@ -110,18 +108,21 @@ pub fn start(
         began,
         started_by,
     };
-    spawn_local(driver.run(order_receiver));
+    let (opened, outcome) = oneshot::channel();
+    spawn_local(driver.run(vault, opened, order_receiver));
+    outcome.await.map_err(|_| driver::outcome_unknown())??;
 
     let node = NODE.get_or_init(|| {
         Arc::new(Node {
             home,
-            page: page.clone(),
             orders,
             began,
             stopping: Default::default(),
         })
     });
 
+    let mut extensions = Extensions::new();
+    extensions.insert::<&'static dyn Device>(&**node);
     let api = Api::new(Host {
         system: node.clone(),
         platform: Platform::Phone,
@@ -134,13 +135,10 @@ pub fn start(
         markets,
         stopping: node.stopping.subscribe(),
         hooks: Hooks::default(),
-        extensions: Extensions::new(),
+        extensions,
     });
 
-    let node_routes = routes!(
-        "node",
-        [status, lock, unlock, change_passphrase, examine, backup]
-    );
+    let node_routes = routes!("node", [status, examine, backup, download_relocation]);
     let Routes { router, entries } = Routes::from([allod_app::routes(), node_routes]);
     let no_route = |uri: Uri| async move {
         ApiError::from(NodeRefusal::NoRoute {
@@ -158,8 +156,9 @@ pub fn start(
     spawn_local(retrying::retry_forever(api.clone()));
     spawn_local(devices::sync_devices_forever(api.clone()));
     spawn_local(market_backup::renew_forever(api.clone()));
+    spawn_local(relocation::follow_forever(api.clone()));
     push::start(api.clone(), node.home.clone());
-    (node, api)
+    Ok(api)
 }
 
 /// Passes a request of the page to the control API's router, with its whole body as the extension
@@ -178,11 +177,6 @@ async fn handle_request(router: Router, request: Request) -> Response {
 }
 
 impl Node {
-    /// Starts the engine with this open vault, unless it runs.
-    pub async fn unlock(&self, vault: Box<Vault>) -> Reply<()> {
-        self.request(|done| Order::Unlock(vault, done)).await
-    }
-
     /// Sends an order to the driver, and waits for its reply.
     async fn request<T>(&self, order: impl FnOnce(driver::Reply<T>) -> Order) -> Reply<T> {
         let (reply, answer) = oneshot::channel();
@@ -192,15 +186,29 @@ impl Node {
             .map_err(|_| NodeRefusal::Stopping {})?;
         answer.await.map_err(|_| driver::outcome_unknown())?
     }
+}
 
-    /// Opens the stored vault with the 24 words, or else with the passphrase.
-    fn open_vault(&self, passphrase: Option<Secret>, phrase: Option<Secret>) -> Reply<Box<Vault>> {
-        let key = match (passphrase, phrase) {
-            (_, Some(phrase)) => VaultSecret::Phrase(phrase.into_zeroizing()),
-            (Some(passphrase), None) => VaultSecret::Passphrase(passphrase.into_zeroizing()),
-            (None, None) => VaultSecret::None,
-        };
-        key.unlock(&self.home.locked_vault()?).map(Box::new)
+impl Device for Node {
+    fn check_passphrase<'a>(&self, _: &'a Api, _: Option<Secret>) -> BoxFuture<'a, Reply<()>> {
+        // Only the phone's own lock protects what a browser stores.
+        Box::pin(async { Ok(()) })
+    }
+
+    fn has_words(&self) -> bool {
+        self.home.settings().has_words
+    }
+
+    fn restart<'a>(&self, api: &'a Api) -> BoxFuture<'a, Reply<()>> {
+        Box::pin(async {
+            node().request(Order::Restart).await?;
+            retrying::wake(api);
+            Ok(())
+        })
+    }
+
+    fn erase<'a>(&self, _: &'a Api) -> BoxFuture<'a, Reply<()>> {
+        let erased = browser::erase("/first?moved=yes");
+        Box::pin(async { Ok(erased.await?) })
     }
 }
 
@@ -225,23 +233,8 @@ impl System for Node {
     }
 }
 
-/// Reports the node's state. While it is locked, the counts are left out.
 async fn status(api: Api, _: ShowStatus) -> Reply<StatusJson> {
-    let sealed = StatusJson {
-        name: node().home.settings().name,
-        kind: NodeKind::Person.into(),
-        version: env!("CARGO_PKG_VERSION").into(),
-        uptime_s: api.system().now().running.as_secs(),
-        reach: NodeReach::None.into(),
-        vault: VaultState::Sealed.into(),
-        role: NodeRole::Writer.into(),
-        ..StatusJson::default()
-    };
-
-    let counts = match api.output(command::Status {}).await {
-        Err(failure) if failure.code == Code::Locked => return Ok(sealed),
-        counts => counts?,
-    };
+    let counts = api.output(command::Status {}).await?;
     let has_market = !api.output(ManageMarkets::List).await?.is_empty();
     let reach = if has_market {
         NodeReach::Market
@@ -250,6 +243,11 @@ async fn status(api: Api, _: ShowStatus) -> Reply<StatusJson> {
     };
 
     Ok(StatusJson {
+        name: node().home.settings().name,
+        kind: NodeKind::Person.into(),
+        version: env!("CARGO_PKG_VERSION").into(),
+        uptime_s: api.system().now().running.as_secs(),
+        role: NodeRole::Writer.into(),
         reach: reach.into(),
         peers: Some(PeerCounts {
             paired: counts.peers_paired,
@@ -264,46 +262,9 @@ async fn status(api: Api, _: ShowStatus) -> Reply<StatusJson> {
         due: Some(counts.due),
         older_than: counts.older_than,
         quiet: api.output(IsQuiet).await?,
+        moving: api.is_retired(),
         vault: VaultState::Open.into(),
-        ..sealed
-    })
-}
-
-/// Locks the node: stops the engine, and wipes the personal data that pairings, the index and the
-/// page hold in memory.
-async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
-    node().request(Order::Lock).await?;
-    api.state::<LastViews>().clear();
-    api.state::<Previews>().clear();
-    allod_app::books::wipe(&api).await;
-    node().page.clear_personal_data().await;
-    Ok(VaultJson {
-        vault: VaultState::Sealed.into(),
-    })
-}
-
-async fn unlock(api: Api, request: Unlock) -> Reply<VaultJson> {
-    let vault = node().open_vault(request.passphrase, request.phrase)?;
-    node().unlock(vault).await?;
-    retrying::wake(&api);
-    Ok(VaultJson {
-        vault: VaultState::Open.into(),
-    })
-}
-
-/// Removes the vault's passphrase, after checking the old one or the 24 words. Setting a new one is
-/// refused: it would protect no file, since the browser's files can keep the vault as it was
-/// without one.
-async fn change_passphrase(_: Api, request: ChangePassphrase) -> Reply<ProtectionJson> {
-    if request.next.is_some() {
-        return Err(NodeRefusal::PassphraseOnPhone {}.into());
-    }
-
-    // Opening the vault checks the old passphrase.
-    drop(node().open_vault(request.old, request.phrase)?);
-    node().request(Order::RemovePassphrase).await?;
-    Ok(ProtectionJson {
-        protection: VaultProtection::None.into(),
+        ..StatusJson::default()
     })
 }
 
@@ -323,4 +284,11 @@ async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
         .change_settings(|settings| settings.copied = Some(api.now()))
         .await?;
     Ok(backup.into_response())
+}
+
+async fn download_relocation(api: Api, _: DownloadRelocation) -> Reply<Response> {
+    let written = relocation::write_file(&api, Vec::new()).await?;
+    Ok(written
+        .map_err(|_| internal_failure("move"))?
+        .into_response())
 }

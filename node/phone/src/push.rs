@@ -178,7 +178,7 @@ impl Push {
     /// Sends each market what it lacks. Returns whether all have it.
     async fn update(&self) -> bool {
         let mut sent = self.sent.lock().await;
-        // A locked node has no boxes to list, and is woken when it is unlocked.
+        // A home that is moving lists no boxes, and this is woken if the move is cancelled.
         let Ok(boxes) = self.api.output(ListPushBoxes).await else {
             return true;
         };

@@ -66,7 +66,7 @@ const HEADINGS: [Group; 11] = [
     ("help-group-trade", "intent offer"),
     (
         "help-group-safe",
-        "backup backups restore resume devices passphrase",
+        "backup backups restore resume move devices passphrase",
     ),
     ("help-group-tools", "agent mcp completions man"),
     (

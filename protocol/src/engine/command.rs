@@ -654,9 +654,13 @@ impl EngineState {
         task: Box<dyn AnyTask>,
     ) -> StepResult<()> {
         let may_write = !self.is_disk_full || task.may_use_reserve();
+        let is_read_only = !self.may_task_write(&*task);
         let written_before = tx.write_totals();
         let awaits_delivery = task.awaits_delivery();
         let output = task.run_boxed(tx)?;
+        if is_read_only && tx.write_totals() != written_before {
+            return Err(Refusal::Moving {}.into());
+        }
         if !may_write && tx.write_totals() != written_before {
             return Err(Refusal::DiskFull {}.into());
         }

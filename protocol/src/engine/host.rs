@@ -119,6 +119,10 @@ impl Host {
             last_internal_id: FIRST_INTERNAL_ID,
             may_have_orphaned_rows: true,
         };
+        if host.person.is_retired() {
+            return Ok((host, step));
+        }
+
         let mut host_step = HostStep::new(&mut host, view, rng, now);
         host_step.step = step;
         let agents = host_step.read(Agent::load_all)?;
@@ -177,7 +181,10 @@ impl Host {
                 ..
             }
         );
-        if self.assistants.is_empty() && !self.may_have_orphaned_rows && !is_host_command {
+        let is_alone =
+            self.assistants.is_empty() && !self.may_have_orphaned_rows && !is_host_command;
+        // The assistants move with the person, so their engines rest too.
+        if is_alone || self.person.is_retired() {
             return self.person.handle(event, now, rng, view);
         }
 
@@ -194,6 +201,9 @@ impl Host {
     /// [`Engine::wake_in`] of all engines.
     #[must_use]
     pub fn wake_in(&self, now: Now) -> Option<Duration> {
+        if self.person.is_retired() {
+            return self.person.wake_in(now);
+        }
         if self.may_have_orphaned_rows {
             return Some(Duration::ZERO);
         }

@@ -83,6 +83,11 @@ impl RecallSender {
         Ok(())
     }
 
+    /// Records a dial whose link is for this peer's recall alone.
+    pub(super) fn start_dial(&mut self, outbound_id: OutboundId, peer: RelationshipId) {
+        self.dials.insert(outbound_id, peer);
+    }
+
     /// Forgets the recalls that waited for a receipt over a link that has closed.
     pub(super) fn on_link_down(&mut self, link: Link) {
         self.requests.retain(|_, request| request.link != link);
@@ -149,6 +154,9 @@ impl EngineState {
         }
         if peer.is_doubted() {
             self.dial_former_homes(tx, id)?;
+        }
+        if self.is_retired {
+            self.dial_for_recall(tx, &peer);
         }
 
         let is_posted = self.post_recall_if_due(tx, &peer, &outgoing, failures)?;

@@ -36,11 +36,7 @@ enum Runs {
 /// A tick goes through these in order. Counting is first, since it must not see what the others
 /// write. Dialling is last, since they can give it something to do.
 const TIMERS: &[Timer] = &[
-    Timer {
-        runs: Runs::WhenDue,
-        due_in: |state, _| immediately_if(state.is_counting()),
-        work: |state, tx| Ok(state.continue_census(tx)?),
-    },
+    CENSUS,
     Timer {
         runs: Runs::EveryTick,
         due_in: |state, now| state.pairings.time_until_tick(now),
@@ -51,11 +47,7 @@ const TIMERS: &[Timer] = &[
         due_in: |state, now| until_monotonic(state.check_in_timers.next_at(), now),
         work: EngineState::try_due_check_ins,
     },
-    Timer {
-        runs: Runs::EveryTick,
-        due_in: |state, now| until_monotonic(state.replies.next_at(), now),
-        work: EngineState::expire_replies,
-    },
+    REPLIES,
     Timer {
         runs: Runs::EveryTick,
         due_in: |state, now| until_monotonic(state.delayed_reads.next_at(), now),
@@ -136,11 +128,7 @@ const TIMERS: &[Timer] = &[
         due_in: |state, _| immediately_if(state.mailbox_review.is_some()),
         work: EngineState::review_mailboxes,
     },
-    Timer {
-        runs: Runs::WhenDue,
-        due_in: |state, now| until_monotonic(state.recall_sender.scheduler.next_at(), now),
-        work: EngineState::attempt_recall,
-    },
+    RECALLS,
     Timer {
         runs: Runs::WhenDue,
         due_in: |state, now| until_monotonic(state.post_scheduler.next_at(), now),
@@ -152,6 +140,25 @@ const TIMERS: &[Timer] = &[
         work: EngineState::dial_due_peers,
     },
 ];
+
+/// The timers of a retired home, which only answers commands and sends recalls.
+const RETIRED_TIMERS: &[Timer] = &[CENSUS, REPLIES, RECALLS];
+
+const CENSUS: Timer = Timer {
+    runs: Runs::WhenDue,
+    due_in: |state, _| immediately_if(state.is_counting()),
+    work: |state, tx| Ok(state.continue_census(tx)?),
+};
+const REPLIES: Timer = Timer {
+    runs: Runs::EveryTick,
+    due_in: |state, now| until_monotonic(state.replies.next_at(), now),
+    work: EngineState::expire_replies,
+};
+const RECALLS: Timer = Timer {
+    runs: Runs::WhenDue,
+    due_in: |state, now| until_monotonic(state.recall_sender.scheduler.next_at(), now),
+    work: EngineState::attempt_recall,
+};
 
 /// The time left until a moment on the monotonic clock.
 fn until_monotonic(at: Option<Duration>, now: Now) -> Option<Duration> {
@@ -171,7 +178,7 @@ fn immediately_if(has_work: bool) -> Option<Duration> {
 impl EngineState {
     /// The time until the first timer is due. `None` if none is set.
     pub(super) fn next_timer(&self, now: Now) -> Option<Duration> {
-        TIMERS
+        self.timers()
             .iter()
             .filter_map(|timer| (timer.due_in)(self, now))
             .min()
@@ -179,13 +186,21 @@ impl EngineState {
 
     /// Runs the work of every timer that is due.
     pub(super) fn tick(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        for timer in TIMERS {
+        for timer in self.timers() {
             if timer.runs == Runs::EveryTick || (timer.due_in)(self, tx.now) == Some(Duration::ZERO)
             {
                 (timer.work)(self, tx)?;
             }
         }
         Ok(())
+    }
+
+    fn timers(&self) -> &'static [Timer] {
+        if self.is_retired {
+            RETIRED_TIMERS
+        } else {
+            TIMERS
+        }
     }
 
     fn expire_pairings(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {

@@ -679,6 +679,12 @@ refusals! {
     CounterBusy { } = "code-busy", Unreachable;
     /// Our person scanned a counter code, and then chose not to connect.
     CodeDeclined { } = "code-declined", Declined;
+    /// The home is retired for a move, and only reads and revokes.
+    Moving { } = "relocation-under-way", Conflict;
+    /// The home is not retired.
+    NotMoving { } = "relocation-none", Conflict;
+    /// The home that replaces this one runs.
+    HasMoved { } = "relocation-over", Conflict;
     /// The disk is full, and nothing of the command was written.
     DiskFull { } = "disk-full", Failed;
     /// The store failed before the command was handled, and the node stops.

@@ -11,7 +11,7 @@ use allod_crypto::{CryptoRng, Vault, Zeroizing};
 
 use crate::{
     model::codec::Coded,
-    operations::restore::former_keys::FormerKeys,
+    operations::{relocation::Departure, restore::former_keys::FormerKeys},
     peer::{
         incarnation::Incarnation,
         log::{OwnLog, PeerLog},
@@ -58,6 +58,7 @@ pub fn export_row<'row>(
         Table::HintKeys | Table::Invitations | Table::Postings => false,
         Table::OwnCheckIns => false,
         Table::Cells | Table::FieldKeys | Table::BacklogPayloads => false,
+        Table::Meta => key != Departure::key().as_bytes(),
         Table::Entries => key.last() != Some(&(EntryPart::Payload as u8)),
         Table::PairingBoxes => invitation_boxes::COUNTERS
             .iter()
@@ -67,7 +68,6 @@ pub fn export_row<'row>(
         | Table::Versions
         | Table::LongValues
         | Table::Tombstones
-        | Table::Meta
         | Table::Petnames
         | Table::ChosenNames
         | Table::NumbersToLink

@@ -10,6 +10,7 @@ type Target = fn(&[u8]);
 const TARGETS: &[(&str, Target)] = &[
     ("invitation", wire::invitation),
     ("counter_code", wire::counter_code),
+    ("relocation", crate::relocation::relocation),
     ("preview", wire::preview),
     ("pairing", wire::pairing),
     ("session", wire::session),

@@ -16,4 +16,6 @@ pub mod frames;
 pub mod gossip;
 #[cfg(feature = "node")]
 pub mod provider;
+#[cfg(feature = "node")]
+pub mod relocation;
 pub mod wire;

@@ -15,6 +15,7 @@ mod pipelined;
 mod postal_addresses;
 mod rare;
 mod recipients;
+mod relocation;
 mod rights;
 mod systems;
 mod terms;
@@ -146,6 +147,7 @@ pub const SIDE_ACTIONS: &[SideAction] = &[
     ("vouching", 3, domain_files::act),
     ("addressing", 8, postal_addresses::act),
     ("resuming", 2, early_resume::act),
+    ("relocating", 30, relocation::act),
 ];
 
 /// The context in which actions run.

@@ -49,6 +49,7 @@ pub mod network;
 pub mod node;
 pub mod offer_fixtures;
 pub mod peer_attack;
+mod relocation;
 pub mod rng;
 pub mod scenario;
 pub mod subjects;

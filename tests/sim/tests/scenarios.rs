@@ -43,6 +43,7 @@ mod scenarios {
     mod recipients;
     mod record_subjects;
     mod relationships_after_restore;
+    mod relocation;
     mod removal;
     mod replays_and_forks;
     mod restore;

@@ -57,6 +57,7 @@ mod phone;
 mod reachability;
 mod reader_process;
 mod register;
+mod relocation;
 mod resource_limits;
 mod revocation_delivery;
 mod rights_answers;

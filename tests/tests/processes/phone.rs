@@ -9,6 +9,7 @@ mod interruptions;
 mod new_phone;
 mod notifications;
 mod push_service;
+mod relocation;
 mod returning;
 mod shipped;
 

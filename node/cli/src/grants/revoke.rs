@@ -70,6 +70,9 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> CliResult {
             .await?
     };
     print_revoked(&answer)?;
+    if answer.moving {
+        return print_with_hint("relocation-revoked");
+    }
 
     if is_partial && let Some(status) = answer.told.first() {
         // A locked home may refuse to show the peer.

@@ -122,6 +122,8 @@ async fn start_unless_running(session: &Session, options: &[String]) -> CliResul
         Err(error) => return Err(session.to_cli_error(error)),
     }
 
+    allod_home::relocation::refuse_if_moved(&session.home)?;
+
     // Without a finished home, the node would wait for a browser to create one.
     if init::is_unfinished(&session.home) {
         let refusal = NodeRefusal::HomeIncomplete {

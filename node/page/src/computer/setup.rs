@@ -4,6 +4,7 @@
 //! marked as unfinished until three of the 24 words are typed back, and the words are in memory
 //! only until then. The node then starts in the same process, with the chosen passphrase.
 
+mod arrival;
 mod statement_preview;
 mod word_check;
 
@@ -38,10 +39,11 @@ use crate::{
         parts::*, redirect,
     },
     recovery::{self, SheetForm, why_failed},
+    relocation,
     server::first_visit::Stage,
 };
 
-/// The largest backup that can be uploaded here.
+/// The largest backup, or file of a move, that can be uploaded here.
 const BACKUP_MAX_BYTES: usize = 512 * 1024 * 1024;
 
 /// The step at which the folder for daily backups is chosen.
@@ -64,6 +66,13 @@ pub fn routes() -> Routes {
         .get_post("/first/check", ask_words, check_words)
         .get_post(BACKUP_PATH, ask_backup_folder, save_backup_folder)
         .get("/first/details", ask_details)
+        .route(
+            relocation::arrival::HERE,
+            get(arrival::ask)
+                .post(arrival::move_in)
+                .layer(DefaultBodyLimit::max(BACKUP_MAX_BYTES)),
+        )
+        .get(relocation::arrival::KEY, arrival::download_key)
         .route(
             "/first/restore",
             get(ask_to_restore)
@@ -95,6 +104,7 @@ async fn show_welcome(context: PageContext) -> Response {
         (headline(html! { span lang="en" { "Hello." } " " span lang="fr" { "Bonjour." } }))
         (context.form("/first", html! { @for language in Lang::iter() { (render_welcome(language)) } }))
         form #before method="post" action=(context.form_action("/first")) { (hidden_field("restore", "yes")) }
+        form #moving method="post" action=(context.form_action("/first")) { (hidden_field("move", "yes")) }
     };
     screen("Allod".to_owned(), &content)
 }
@@ -111,6 +121,8 @@ fn render_welcome(language: Lang) -> Markup {
         }
         p.hint {
             (locale.say("page-first-before")) " "
+            button.plain form="moving" name="lang" value=(code) { (locale.say("relocation-in")) }
+            " · "
             button.plain form="before" name="lang" value=(code) { (locale.say("page-first-use-words")) }
         }
     };
@@ -121,6 +133,8 @@ async fn save_language(context: PageContext, sent: FormData) -> Response {
     context.page.host().set_lang(sent.lang());
     redirect(if sent.has("restore") {
         "/first/restore"
+    } else if sent.has("move") {
+        relocation::arrival::HERE
     } else {
         "/first/who"
     })

@@ -132,14 +132,10 @@ impl PageContext {
             .expect("only a phone's app routes these screens")
     }
 
-    /// Whether locking would protect anything. A shard has no vault of its own, and a phone may
-    /// have no passphrase.
+    /// Whether locking would protect anything. A shard has no vault of its own, and a phone has no
+    /// passphrase.
     pub fn can_lock(&self) -> bool {
-        let host = self.page.host();
-        if host.is_shard() {
-            return false;
-        }
-        !self.is_phone() || host.has_passphrase()
+        !self.page.host().is_shard() && !self.is_phone()
     }
 
     /// Whether the script sent this request to refresh an open screen. Such a request must not

@@ -1,6 +1,6 @@
 //! The frame around each screen, error screens, and small pieces of shared markup.
 
-use allod_api::ErrorBody;
+use allod_api::{ErrorBody, RELOCATION_UNDER_WAY};
 use allod_client::ClientError;
 use allod_messages::{Facts, locale::bdi};
 use allod_protocol::model::refusal::Code;
@@ -17,7 +17,7 @@ use super::{
     context::{IDLE_MAX, PageContext},
     document::{LOGO, html_document},
     employee::SIGN_OUT_PATH,
-    navigation::company_path,
+    navigation::{RELOCATION_PATH, company_path},
     parts::*,
     shards::{SHARD_AWAY_ERROR, rewrite_links_for_shard},
     warning_span,
@@ -289,11 +289,18 @@ impl PageContext {
     }
 
     /// Renders an error screen that says what went wrong, what is safe, and what to do. If the node
-    /// is locked or has no home yet, it redirects to the screen that resolves that.
+    /// is locked, is moving or has no home yet, it redirects to the screen that resolves that.
     pub fn error_screen(&self, error: &ClientError) -> PageError {
         let (title, status) = match error {
             ClientError::Rejected(error) if error.code == Code::Locked => {
                 return redirect(self.unlock_path()).into();
+            }
+            ClientError::Rejected(error)
+                if error.id == RELOCATION_UNDER_WAY
+                    && self.employee.is_none()
+                    && self.current_uri.path() != RELOCATION_PATH =>
+            {
+                return redirect(RELOCATION_PATH).into();
             }
             ClientError::Rejected(error) if error.id == SHARD_AWAY_ERROR => {
                 return self.shard_unavailable_screen(error);

@@ -2,10 +2,16 @@
 
 use std::{any::Any, io::Cursor};
 
-use allod_core::{failure::Failure, market::client_pool::Collection, restore::UnlockedBackup};
+use allod_core::{
+    failure::Failure, market::client_pool::Collection, relocation::Confirmation,
+    restore::UnlockedBackup,
+};
 use allod_messages::Lang;
 use allod_platform::sandbox::Stopped;
-use allod_protocol::model::time::Timestamp;
+use allod_protocol::{
+    model::time::Timestamp,
+    operations::relocation::{MoveCode, MoveKey},
+};
 use axum::{body::Bytes, http::HeaderMap};
 use futures::future::BoxFuture;
 use maud::Markup;
@@ -101,6 +107,18 @@ pub trait PhoneHost: Sync {
         backup: UnlockedBackup<Cursor<Bytes>>,
     ) -> BoxFuture<'_, Result<(), Failure>>;
 
+    /// Takes a home from another device, and starts its node. After a failure it may be staged.
+    fn move_in(&self, source: MoveSource) -> BoxFuture<'_, Result<(), Failure>>;
+
+    /// The key to which the file of a move to this phone is sealed. The first call makes it.
+    fn move_key(&self) -> BoxFuture<'_, Result<MoveKey, Failure>>;
+
+    /// Whether a home has moved here, and does not run since its market has not confirmed that.
+    fn has_staged_home(&self) -> bool;
+
+    /// Finishes the move of the staged home, and starts its node.
+    fn start_staged_home(&self, confirmation: Confirmation) -> BoxFuture<'_, Result<(), Failure>>;
+
     /// Removes the home from the browser, and starts the app again at the screen `then`. Backups at
     /// markets stay, and no company is told.
     fn erase_home(&self, then: &str) -> BoxFuture<'_, Result<(), Failure>>;
@@ -113,6 +131,14 @@ pub trait PhoneHost: Sync {
 
     /// Records that the person has her recovery sheet.
     fn confirm_sheet(&self) -> BoxFuture<'_, Result<(), Failure>>;
+}
+
+/// Where a home that moves here comes from.
+pub enum MoveSource {
+    /// It waits at the market of this code.
+    Code(MoveCode),
+    /// It is this file, which is sealed to the device's key.
+    File(Bytes),
 }
 
 /// What a phone's browser says about the app.

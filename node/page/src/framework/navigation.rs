@@ -6,6 +6,9 @@ use maud::Markup;
 
 use super::{context::PageContext, frame::PageError, parts::*};
 
+/// The screen on which Allod moves to another device.
+pub const RELOCATION_PATH: &str = "/settings/move";
+
 /// The tabs within Companies: each one's path, and the id of its text.
 const COMPANIES_TABS: [(&str, &str); 2] = [
     ("/companies", "page-companies-all"),

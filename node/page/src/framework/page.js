@@ -151,7 +151,7 @@ function enhance(browser) {
     });
   }
   // A picture of a new company's code is read at once, as the camera's is.
-  camera?.querySelector("#photo").addEventListener("change", ({ target }) => {
+  camera?.querySelector("#photo")?.addEventListener("change", ({ target }) => {
     if (target.files.length && !target.form.elements.moved) target.form.requestSubmit();
   });
   // Links of companies' web sites open here, once the person has said so to the browser.

@@ -1,20 +1,13 @@
-//! Offers to install the app and to notify the person, and leads an iPhone's tab through its move
-//! to the Home Screen.
+//! Offers to install the app and to notify the person.
 //!
 //! An iPhone keeps a tab's storage apart from the installed app's, and notifies only the latter. So
-//! there the home moves as it does to a new phone, by a backup and its recovery sheet. The tab's
-//! copy goes first: the camera opens Safari, and a second copy would make each shop doubt her.
+//! its tab offers to move the home there, as to a new phone.
 
-use allod_api::{ShowMarketBackup, Url};
 use maud::{Markup, Render, html};
 
-use super::restore::START_AGAIN;
-use crate::{
-    framework::{
-        BrowserInfo, FormData, Notifications, PageContext, PageResult, Routes, parts::*, redirect,
-    },
-    market_backup,
-    recovery::SHEET,
+use crate::framework::{
+    BrowserInfo, FormData, Notifications, PageContext, PageResult, RELOCATION_PATH, Routes,
+    parts::*, redirect,
 };
 
 const HERE: &str = "/install";
@@ -29,7 +22,7 @@ pub fn offer(context: &PageContext) -> Markup {
     let notifications = context.phone().notifications();
     let can_notify = notifications == Notifications::Off;
     let link = match (can_notify, browser.is_installed) {
-        _ if browser.is_iphone_tab => Some("install-offer-move"),
+        _ if browser.is_iphone_tab => Some("relocation-iphone"),
         (true, false) => Some("install-offer-both"),
         (true, true) => Some("install-notify"),
         (false, false) => Some("install-do"),
@@ -53,17 +46,12 @@ pub fn before_lending(context: &PageContext) -> Markup {
     html! { @if context.phone().browser().is_iphone_tab { (footnote("install-iphone-before")) } }
 }
 
-/// Tells the first visit of an iPhone's installed app how to get what she left in Safari.
-pub fn moving_in(context: &PageContext) -> Markup {
-    html! {
-        @if context.phone().browser().is_iphone_app {
-            (Notice::new(Icon::Phone, "install-moving-in").title("install-moving-in-title"))
-        }
-    }
-}
-
-/// The row in Settings.
+/// The row in Settings. An iPhone's tab has only that of the move.
 pub fn setting(context: &PageContext) -> Markup {
+    if context.phone().browser().is_iphone_tab {
+        return Markup::default();
+    }
+
     let row =
         Row::new(link_to(HERE, "install-title")).badge(icon_badge(Tone::Plain, Icon::Message));
     card(rows([match context.phone().notifications() {
@@ -73,11 +61,10 @@ pub fn setting(context: &PageContext) -> Markup {
 }
 
 async fn show(context: PageContext) -> PageResult {
-    // A locked app asks for the passphrase first.
     context.load_overview().await?;
     let browser = context.phone().browser();
     if browser.is_iphone_tab {
-        return show_move(&context).await;
+        return Ok(redirect(RELOCATION_PATH));
     }
 
     context.sheet("install-title").show(html! {
@@ -147,42 +134,5 @@ async fn choose(context: PageContext, sent: FormData) -> PageResult {
     Ok(match context.phone().notifications() {
         Notifications::Off => context.redirect_with_message(HERE, "install-is-off"),
         _ => redirect(HERE),
-    })
-}
-
-/// Shows the steps from an iPhone's tab to its installed app.
-async fn show_move(context: &PageContext) -> PageResult {
-    let is_stored = context.call(ShowMarketBackup::new()).await?.is_healthy();
-    let is_backed_up = is_stored && context.phone().has_sheet();
-    let backup = Url::new(market_backup::HERE).with_param("then", HERE);
-    let sheet = Url::new(SHEET).with_param("then", HERE);
-    let step = |number: &str, title: &'static str, how: &'static str| {
-        Row::new(title).badge(letter_badge(number)).line(how)
-    };
-    let mut first = step("1", "install-move-backup", "install-move-backup-how");
-    if is_backed_up {
-        first = first.tag(Tone::Good, "install-move-backed-up");
-    }
-
-    context.sheet("install-move-title").show(html! {
-        (back_link("/", "page-place-today"))
-        (heading("install-move-title", "install-move-why"))
-        (card(rows([
-            first,
-            step("2", "install-move-add", "install-move-add-how"),
-            step("3", "install-move-remove", "install-move-remove-how"),
-            step("4", "install-move-restore", "install-move-restore-how"),
-        ])))
-        (footnote("install-move-scan"))
-        @if is_backed_up {
-            div.actions {
-                (secondary_button_to(sheet, "install-move-sheet"))
-                (button_to(START_AGAIN, "install-move-remove"))
-            }
-        } @else if is_stored {
-            (action_row_to(sheet, "install-move-sheet"))
-        } @else {
-            (action_row_to(backup, "label-back-up"))
-        }
     })
 }

@@ -4,7 +4,7 @@
 //! counter. Anybody can make a link, so opening one contacts no market that she has not accepted,
 //! and connects her with nobody.
 
-use allod_api::{Url, invitation_markets};
+use allod_api::{ShowStatus, Url, invitation_markets};
 use allod_core::failure::NodeRefusal;
 use allod_messages::{Lang, fields::as_strs};
 use allod_protocol::peer::{pairing::invitation::parse_scanned, platform::Platform};
@@ -14,7 +14,7 @@ use maud::{Markup, PreEscaped, Render, html};
 use super::browser_warnings;
 use crate::{
     framework::{
-        FormData, Locale, PageContext, PageResult, Routes,
+        FormData, Locale, PageContext, PageResult, RELOCATION_PATH, Routes,
         document::{LOGO, bare_screen},
         marked,
         parts::*,
@@ -25,6 +25,7 @@ use crate::{
         scan::{self, Source},
     },
     recovery::{RESTORE, why_failed},
+    relocation::arrival,
 };
 
 pub fn routes() -> Routes {
@@ -51,8 +52,9 @@ async fn scanned(context: PageContext, given: FormData) -> PageResult {
         return Ok(redirect(Url::new("/first").with_param("text", code)));
     }
 
-    // A locked app asks for the passphrase now, and then comes back here with the code.
-    context.load_overview().await?;
+    if context.call(ShowStatus::new().brief(true)).await?.moving {
+        return Ok(redirect(RELOCATION_PATH));
+    }
     match markets_of(code) {
         Ok(_) => scan::open(&context, code, Source::Link, &[]).await,
         Err(why) => pairing::refuse(&context, "", Aim::Company, why).await,
@@ -66,6 +68,10 @@ async fn welcome(context: PageContext, given: FormData) -> PageResult {
             Some(code) => redirect(Url::new("/scanned").with_param("text", code)),
             None => redirect("/"),
         });
+    }
+
+    if context.phone().has_staged_home() {
+        return Ok(context.redirect_keeping_message(arrival::HERE));
     }
 
     let fields = match code.map(|code| (code, markets_of(code))) {
@@ -89,11 +95,25 @@ async fn welcome(context: PageContext, given: FormData) -> PageResult {
     let content = html! {
         (render_cover(&context, code))
         (context.said_first())
-        @if may_restore { (super::install::moving_in(&context)) }
+        @if given.has("moved") { (render_moved(&context)) }
+        @if may_restore { (super::arrival::on_welcome(&context)) }
         (context.form("/first", fields))
-        @if may_restore { p.centred { (link_to(RESTORE, "phone-restore")) } }
+        @if may_restore {
+            p.centred { (link_to(arrival::HERE, "relocation-in")) }
+            p.centred { (link_to(RESTORE, "phone-restore")) }
+        }
     };
     Ok(bare_screen(StatusCode::OK, "phone-welcome", &content))
+}
+
+/// Says that the home which was here has moved away.
+fn render_moved(context: &PageContext) -> Markup {
+    let text = if context.phone().browser().is_iphone_tab {
+        "relocation-erased-iphone"
+    } else {
+        "relocation-erased"
+    };
+    html! { div #erased role="status" { (Notice::new(Icon::Check, text)) } }
 }
 
 /// Renders the logo, the other language, and what Allod is for.

@@ -1,11 +1,10 @@
-//! The Settings screens (status, passphrase, language, backup and export) and the unlock screen.
+//! The Settings screens: status, passphrase, language, backup and export.
 
 use std::time::Duration;
 
 use allod_api::{
-    ChangePassphrase, CheckJson, DownloadBackup, ExportPageJson, ExportRecords, ListDevices, Lock,
-    MarketBackupJson, NodeReach, RunDoctor, Secret, ShowMarketBackup, ShowStatus, StatusJson,
-    Unlock, Url, VaultState,
+    CheckJson, DownloadBackup, ExportPageJson, ExportRecords, ListDevices, MarketBackupJson,
+    NodeReach, RunDoctor, ShowMarketBackup, ShowStatus, StatusJson, Url,
 };
 use allod_client::ClientError;
 use allod_formats::{
@@ -13,12 +12,11 @@ use allod_formats::{
     time_text,
 };
 use allod_messages::{Facts, Lang};
-use allod_protocol::model::{refusal::Code, time::Timestamp};
+use allod_protocol::model::time::Timestamp;
 use axum::{
     body::Body,
     http::{StatusCode, header::CONTENT_LENGTH},
     response::{IntoResponse, Response},
-    routing,
 };
 use maud::{Markup, Render, html};
 use serde_json::json;
@@ -26,8 +24,7 @@ use serde_json::json;
 use crate::{
     framework::{
         Field, FormData, PageContext, PageError, PageResult, ReplaceableScreen, Routes, Section,
-        Tab, Topic, context::MaybeLockedContext, document::bare_screen, labelled_control,
-        parse_choice, parts::*, redirect, timestamp_of, warning_span,
+        Tab, Topic, parse_choice, parts::*, redirect, timestamp_of,
     },
     market_backup,
     recovery::{SHEET, words_field},
@@ -51,11 +48,7 @@ pub fn routes() -> Routes {
         .get("/settings/check", run_checks)
         .post("/settings/copy", download_backup)
         .get("/settings/everything", download_export)
-        .post("/settings/passphrase", change_passphrase)
-        .post("/settings/words", check_words)
         .post("/settings/language", set_language)
-        .post("/lock", lock)
-        .route("/open", routing::get(ask_to_unlock).post(unlock))
 }
 
 async fn show_settings(context: PageContext) -> PageResult {
@@ -74,6 +67,7 @@ async fn show_settings(context: PageContext) -> PageResult {
         (render_this_device(&context, &status).await?)
         (context.section(Section::Settings).await?)
         @if !context.is_company() { (crate::devices::setting()) }
+        (crate::relocation::setting(&context))
         (crate::markets::setting(if context.is_phone() { "phone" } else { status.reach.as_str() }))
     };
 
@@ -169,9 +163,7 @@ pub fn export_row(query: &str, name: &'static str) -> Row {
 async fn render_unlocking(context: &PageContext) -> Result<Card, PageError> {
     let host = context.page.host();
     let mut card = Card::new("page-settings-in");
-    if context.is_phone() && host.has_passphrase() {
-        card = card.part(render_passphrase_removal(context));
-    } else if !context.is_phone() && !host.is_shard() {
+    if !context.is_phone() && !host.is_shard() {
         card = card.part(render_passphrase_form(context));
     }
 
@@ -194,20 +186,6 @@ fn render_passphrase_form(context: &PageContext) -> Markup {
         "page-passphrase-set"
     };
     context.folded_form(summary, "/settings/passphrase", "page-save", fields)
-}
-
-/// A phone can't set a passphrase, but may have one from an earlier version.
-fn render_passphrase_removal(context: &PageContext) -> Markup {
-    let fields = html! {
-        (footnote("phone-passphrase-what"))
-        (Field::passphrase("old", "page-passphrase-now"))
-    };
-    context.folded_form(
-        "phone-passphrase-remove",
-        "/settings/passphrase",
-        "page-remove",
-        fields,
-    )
 }
 
 /// Renders the form that checks a computer's 24 words, or the way to a phone's recovery sheet.
@@ -281,44 +259,6 @@ fn render_language(context: &PageContext) -> Row {
     Row::new("page-first-language-word")
         .line(current_name.render())
         .action(context.post_form("/settings/language", button))
-}
-
-async fn change_passphrase(context: PageContext, sent: FormData) -> PageResult {
-    let mut request = ChangePassphrase::new().old(sent.secret("old"));
-    let mut done = "phone-passphrase-removed";
-    if !context.is_phone() {
-        let new = sent.new_passphrase().map_err(|wrong| {
-            context.redirect_with_message("/settings", warning_span(say(wrong)))
-        })?;
-        request = request.next(Secret::new(new));
-        done = if context.page.host().has_passphrase() {
-            "page-passphrase-changed"
-        } else {
-            "page-passphrase-is-set"
-        };
-    }
-
-    match context.try_call(request).await {
-        Ok(_) => Ok(context.redirect_with_success("/settings", done)),
-        Err(ClientError::Rejected(error)) => Ok(
-            context.redirect_with_message("/settings", warning_span(context.error_text(&error)))
-        ),
-        Err(error) => Err(context.error_screen(&error)),
-    }
-}
-
-/// Checks the 24 words. The node does not keep them, so it can't say which one is wrong.
-async fn check_words(context: PageContext, sent: FormData) -> PageResult {
-    match context
-        .try_call(Unlock::new().phrase(Secret::new(sent.value("words"))))
-        .await
-    {
-        Ok(_) => Ok(context.redirect_with_success("/settings", "page-words-right")),
-        Err(ClientError::Rejected(_)) => {
-            Ok(context.redirect_with_message("/settings", failure_text("page-locked-wrong-words")))
-        }
-        Err(error) => Err(context.error_screen(&error)),
-    }
 }
 
 async fn set_language(context: PageContext, sent: FormData) -> PageResult {
@@ -419,102 +359,4 @@ async fn download_export(context: PageContext, wanted: FormData) -> PageResult {
     let (written, _) = document.finish().map_err(broken)?;
     let (extension, media_type) = format.extension_and_media_type();
     Ok(attached(extension, media_type, written.into()))
-}
-
-async fn lock(context: PageContext) -> PageResult {
-    context.call(Lock::new()).await?;
-    Ok(redirect("/open"))
-}
-
-async fn ask_to_unlock(MaybeLockedContext(context): MaybeLockedContext) -> PageResult {
-    if context.page.host().is_first_visit() {
-        return Ok(redirect("/first"));
-    }
-    Ok(unlock_screen(&context, "", None).await)
-}
-
-/// Asks for the passphrase or the 24 words. The title says whether the node is locked or only the
-/// session.
-async fn unlock_screen(context: &PageContext, words: &str, wrong: Option<&str>) -> Response {
-    let status = context.try_call(ShowStatus::new().brief(true)).await;
-    let sealed = !status.is_ok_and(|status| status.vault == VaultState::Open);
-    let (title, lead) = match (sealed, context.page.host().is_assistant_connected()) {
-        (true, _) => ("page-locked-title", "page-locked-lead"),
-        (false, true) => ("agent-door", "agent-door-why"),
-        (false, false) => ("page-closed-title", "page-closed-lead"),
-    };
-    let action =
-        context.form_action(Url::new("/open").with_param("then", &context.query.return_path()));
-    let by_words = !words.is_empty();
-    let is_passphrase_wrong = wrong.is_some() && !by_words;
-    let has_passphrase = context.page.host().has_passphrase();
-    let passphrase = html! {
-        input #pass type="password" name="pass" autocomplete="current-password" autofocus[!by_words]
-            aria-invalid=[is_passphrase_wrong.then_some("true")]
-            aria-describedby=[is_passphrase_wrong.then_some("said")];
-    };
-
-    let content = html! {
-        (PageHeader::new(title).badge(icon_badge(Tone::Plain, Icon::Lock)).line(lead))
-        @if let Some(wrong) = wrong { div.note #said { span.late { (say(wrong)) } } }
-        form.stack method="post" action=(action) {
-            @if has_passphrase { (labelled_control("pass", &say("page-passphrase"), passphrase)) }
-            (submit("page-open"))
-        }
-        @if has_passphrase && context.may_ask_for_words() {
-            details.fold open[by_words] {
-                summary { (say("page-forgotten")) }
-                form.part method="post" action=(action) {
-                    (words_field(words, by_words))
-                    @if !context.is_phone() { (Field::new_passphrase("page-passphrase-new", false)) }
-                    (secondary_submit("page-open"))
-                }
-            }
-        }
-    };
-    bare_screen(StatusCode::OK, title, &content)
-}
-
-async fn unlock(MaybeLockedContext(context): MaybeLockedContext, sent: FormData) -> PageResult {
-    let words = sent.value("words");
-    let (request, wrong) = match sent.new_passphrase() {
-        _ if words.is_empty() => (
-            Unlock::new().passphrase(sent.secret("pass")),
-            "page-locked-wrong",
-        ),
-        Err(wrong) if !context.is_phone() => {
-            return Ok(unlock_screen(&context, words, Some(wrong)).await);
-        }
-        _ => (
-            Unlock::new().phrase(Secret::new(words)),
-            "page-locked-wrong-words",
-        ),
-    };
-
-    match context.try_call(request).await {
-        Ok(_) => context.unlock_session(),
-        Err(ClientError::Rejected(error))
-            if matches!(
-                error.code.known(),
-                Some(Code::Locked | Code::Invalid | Code::Usage)
-            ) =>
-        {
-            return Ok(unlock_screen(&context, words, Some(wrong)).await);
-        }
-        Err(error) => return Err(context.error_screen(&error)),
-    }
-
-    if !words.is_empty() {
-        let request = ChangePassphrase::new().phrase(Secret::new(words));
-        if context.is_phone() {
-            context.call(request).await?;
-            context.set_flash(success_text("phone-passphrase-removed"));
-        } else {
-            context
-                .call(request.next(Secret::new(sent.untrimmed("p1"))))
-                .await?;
-            context.set_flash(success_text("page-passphrase-changed"));
-        }
-    }
-    Ok(redirect(context.query.return_path()))
 }

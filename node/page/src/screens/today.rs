@@ -15,9 +15,9 @@ use crate::{
     domain::load_unverified,
     framework::{
         Holding, NewsContext, NewsItem, OpenGrants, PageContext, PageError, PageResult,
-        ReplaceableScreen, Routes, Section, Tab, address::AddressForm, agenda::Agenda, bdi,
-        company_page_link, frame, history, lapse, load_own_details, parts::*, redirect,
-        revoke_path,
+        RELOCATION_PATH, ReplaceableScreen, Routes, Section, Tab, address::AddressForm,
+        agenda::Agenda, bdi, company_page_link, frame, history, lapse, load_own_details, parts::*,
+        redirect, revoke_path,
     },
 };
 
@@ -38,6 +38,11 @@ pub fn routes() -> Routes {
 }
 
 async fn today_screen(context: PageContext) -> PageResult {
+    let status = context.call(ShowStatus::new().brief(true)).await?;
+    if status.moving && context.employee.is_none() {
+        return Ok(context.redirect_keeping_message(RELOCATION_PATH));
+    }
+
     context.allow_replacement(ReplaceableScreen::Today).await?;
     let collection_before = collection_of(&context);
     let street_path = format!("{ME}/street");

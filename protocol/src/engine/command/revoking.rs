@@ -316,6 +316,7 @@ impl EngineState {
             lease_until,
             downloaded,
             may_hold_unlisted,
+            moving: self.is_retired,
         });
         let deliveries = vec![self.revocation_delivery(tx, relationship)?];
         self.replies
@@ -353,9 +354,9 @@ impl EngineState {
             return Ok(delivery);
         }
 
-        if recalls::may_lack_grants(tx, peer)? {
-            // The log says nothing of the grants that another copy of this home made, and its
-            // newest entry may be acknowledged already.
+        if self.is_retired || recalls::may_lack_grants(tx, peer)? {
+            // A retired home sends no log. Nor does the log say anything of the grants that another
+            // copy of this home made, and its newest entry may be acknowledged already.
             delivery.sequence = None;
             delivery.post_stage = PostStage::Skipped;
         }
@@ -374,7 +375,8 @@ impl EngineState {
             } else {
                 PostStage::Skipped
             },
-            awaits_receipt: relies_on_recall && (!is_away || peer.doubts.objection.is_some()),
+            awaits_receipt: self.is_retired
+                || (relies_on_recall && (!is_away || peer.doubts.objection.is_some())),
         });
         Ok(delivery)
     }

@@ -354,6 +354,8 @@ pub struct RevokedView {
     pub downloaded: bool,
     /// Whether another copy of our home may have sent the holder what this one has not.
     pub may_hold_unlisted: bool,
+    /// The home is retired, and the one that replaces it may not learn of this revocation.
+    pub moving: bool,
 }
 
 /// One line of a use report, as it is listed.

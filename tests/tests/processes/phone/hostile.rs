@@ -1,9 +1,5 @@
 //! Hostile links, markets and hosts, and browsers that lack something.
 
-use allod_core::limits::RESERVED_TABLE;
-use allod_crypto::{Protection, Vault};
-use allod_platform::rng;
-
 use super::*;
 
 #[test]
@@ -115,71 +111,6 @@ fn a_loan_that_cannot_be_stored_never_leaves() {
     counter
         .shop
         .wait_for_value(STREET, &counter.customer(), ADDRESS[0].1);
-}
-
-#[test]
-#[ignore = "it needs the app: cargo xtask full phone"]
-fn an_earlier_passphrase_keeps_an_idle_app_closed_even_if_the_clock_is_set_back_and_can_only_be_removed()
- {
-    let counter = Counter::new();
-    let phone = counter.phone(0);
-    phone.devtools(
-        "Page.addScriptToEvaluateOnNewDocument",
-        json!({ "source": shifted_clock(0) }),
-    );
-    counter.lend(&phone);
-    jump(&phone, "/sheet");
-    phone.follow("form[action^='/sheet'] button");
-    jump(&phone, "/settings");
-    assert!(!phone.texts("main")[0].contains("assphrase"));
-
-    protect_as_an_earlier_version(&phone, "four words of mine");
-    phone.go("about:blank");
-    phone.go(&counter.site.url);
-    phone.fill("[type=password]", "four words of mine");
-    phone.follow(BUTTON);
-    for hours in [3, 0] {
-        phone.run_script(&format!("shift = {hours} * 36e5"));
-        jump(&phone, "/data/contact/me");
-        assert!(!phone.texts("main")[0].contains("Perrache"));
-    }
-    phone.fill("[type=password]", "four words of mine");
-    phone.follow(BUTTON);
-    phone.wait_for_text("main", "Perrache");
-
-    jump(&phone, "/settings");
-    assert_eq!(
-        phone.run_script("return document.querySelector('#p1')"),
-        json!(null)
-    );
-    phone.click("details:has([name=old]) summary");
-    phone.fill("[name=old]", "four words of mine");
-    phone.follow("details:has([name=old]) button");
-    phone.wait_for_text("#said", "has been removed");
-    counter.open(&phone);
-    jump(&phone, "/data/contact/me");
-    phone.wait_for_text("main", "Perrache");
-}
-
-/// Puts a passphrase on the stored vault.
-fn protect_as_an_earlier_version(phone: &Browser, passphrase: &str) {
-    let with_rows = |request: &str| {
-        phone.run_script(&format!(
-            "const key = new Uint8Array([{RESERVED_TABLE}, 118]);
-             return new Promise(done => indexedDB.open('allod').onsuccess = ({{ target }}) => {{
-               const rows = target.result.transaction('rows', 'readwrite').objectStore('rows');
-               const request = {request};
-               rows.transaction.oncomplete = () => done(Array.from(new Uint8Array(request.result)));
-             }})"
-        ))
-    };
-    let stored: Vec<u8> = serde_json::from_value(with_rows("rows.get(key)")).unwrap();
-    let mut vault = Vault::read(&stored).unwrap().unlock_unprotected().unwrap();
-    vault.set_passphrase(Protection::Passphrase(passphrase.as_bytes()), &mut rng());
-    with_rows(&format!(
-        "rows.put(new Uint8Array({}), key)",
-        json!(*vault.to_bytes(&mut rng()))
-    ));
 }
 
 #[test]

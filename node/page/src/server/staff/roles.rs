@@ -66,6 +66,7 @@ const LOCAL_ONLY_PATHS: &[&str] = &[
     "/first",
     "/link",
     "/settings/passphrase",
+    "/settings/move",
     "/settings/words",
     "/settings/restart",
     "/settings/copies",

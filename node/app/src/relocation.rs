@@ -1,0 +1,460 @@
+//! The old home's side of a move to another device: `/v1/relocation`, and the task that follows it.
+//!
+//! Each step is recorded by the engine before the next begins, and [`follow_forever`] goes on from
+//! whatever is recorded. So a move that a crash or a closed app has interrupted continues at the
+//! next start. The home is erased only on an authentic mark, or on its owner's word.
+
+use std::{
+    io::{self, Write},
+    sync::Mutex,
+    time::Duration,
+};
+
+use allod_api::{
+    BeginRelocation, CancelRelocation, EraseRelocated, RelocationJson, RelocationState, Secret,
+    ShowMarketBackup, ShowRelocation,
+};
+use allod_core::{
+    backup::{BackupMetadata, WriteError},
+    failure::{Failure, NodeRefusal},
+    market::{client::MarketClient, json::BACKUP_MAX_BYTES},
+    relocation::{
+        Confirmation, copy,
+        slot::{Content, Slot, Swap},
+    },
+    system::{BoxFuture, locked},
+};
+use allod_platform::rng;
+use allod_protocol::{
+    model::{
+        market::{MarketAccess, MarketUrl, NamedBy},
+        refusal::Refusal,
+    },
+    operations::relocation::{Departure, Mark, MoveCode, MoveKey, Relocate, Stage, Way},
+    peer::markets::ManageMarkets,
+    step::command::{self, PeerState},
+};
+use tokio::sync::Notify;
+
+use crate::{
+    market_backup::market_backup,
+    server::{Api, Reply, Routes, bad_parameter},
+};
+
+/// The shortest time between two looks at the market, which is that of a screen that waits.
+const LOOK_EVERY_MIN: Duration = Duration::from_secs(1);
+/// The longest time between two looks.
+const LOOK_EVERY_MAX: Duration = Duration::from_secs(10);
+/// An open screen gets this long to say that the home has moved, before its node stops.
+const FAREWELL: Duration = Duration::from_secs(2);
+/// The first copy leaves this much of the market's limit free, so that later revocations fit.
+const HEADROOM_BYTES: usize = 64 << 10;
+/// How many peers are asked for a market to propose.
+const PEERS_SCANNED_MAX: usize = 64;
+
+/// What a move needs of the computer or the phone. It is one of the [`Api`]'s extensions, as a
+/// `&'static dyn Device`.
+pub trait Device: Sync {
+    /// Refuses unless this is the home's passphrase, or the home has none.
+    fn check_passphrase<'a>(&self, api: &'a Api, typed: Option<Secret>)
+    -> BoxFuture<'a, Reply<()>>;
+
+    /// Whether the owner has written down her 24 words.
+    fn has_words(&self) -> bool;
+
+    /// Ends the engine with all its connections, and opens it again.
+    fn restart<'a>(&self, api: &'a Api) -> BoxFuture<'a, Reply<()>>;
+
+    /// Stops the node, and erases the home.
+    fn erase<'a>(&self, api: &'a Api) -> BoxFuture<'a, Reply<()>>;
+}
+
+/// What the routes share with the task.
+#[derive(Default)]
+struct Progress {
+    /// Held while the move is changed, or its market is called.
+    lock: tokio::sync::Mutex<()>,
+    /// The state to show if the last look at the market went wrong.
+    trouble: Mutex<Option<RelocationState>>,
+    wakeup: Notify,
+}
+
+pub fn routes() -> Routes {
+    routes!(
+        "node",
+        [
+            show_relocation,
+            begin_relocation,
+            cancel_relocation,
+            erase_relocated
+        ]
+    )
+}
+
+async fn show_relocation(api: Api, _: ShowRelocation) -> Reply<RelocationJson> {
+    require_owner(&api)?;
+    let mut answer = RelocationJson {
+        state: RelocationState::Off.into(),
+        market: None,
+        code: None,
+        key: None,
+        repeat: Vec::new(),
+    };
+    let Some(departure) = api.output(Relocate::Show).await? else {
+        answer.market = propose_market(&api).await?;
+        return Ok(answer);
+    };
+
+    let progress = api.state::<Progress>();
+    progress.wakeup.notify_one();
+    let state = match (departure.stage, &departure.way) {
+        (Stage::Sealing, _) => RelocationState::Preparing,
+        (Stage::Offered, Way::File(_)) => RelocationState::File,
+        (Stage::Offered, Way::Market(_)) => {
+            locked(&progress.trouble).unwrap_or(RelocationState::Waiting)
+        }
+        (Stage::Arrived { .. }, _) => RelocationState::Arrived,
+        (Stage::Erasing, _) => RelocationState::Erasing,
+    };
+    answer.state = state.into();
+    answer.repeat = departure.missed_revocations();
+
+    match &departure.way {
+        Way::Market(code) => {
+            answer.market = Some(code.market().to_string());
+            if departure.stage == Stage::Offered {
+                answer.code = Some(code.to_text().to_string());
+            }
+        }
+        Way::File(key) => answer.key = Some(key.fingerprint()),
+    }
+    Ok(answer)
+}
+
+/// Finds a market that this home uses already. That of a peer comes last, since the peer may run it.
+async fn propose_market(api: &Api) -> Reply<Option<String>> {
+    if let Some(own) = api.output(ManageMarkets::List).await?.first() {
+        return Ok(Some(own.url.to_string()));
+    }
+    if api.is_company() {
+        return Ok(None);
+    }
+    if let Some(market) = market_backup(api.clone(), ShowMarketBackup::new())
+        .await?
+        .market
+    {
+        return Ok(Some(market));
+    }
+
+    let peers = command::SomePeers {
+        after: None,
+        limit: PEERS_SCANNED_MAX,
+    };
+    let mut peers = api.output(peers).await?;
+    peers.retain(|peer| peer.state != PeerState::Closed);
+    let mut markets = peers.iter().flat_map(|peer| &peer.markets);
+    Ok(markets.next().map(ToString::to_string))
+}
+
+async fn begin_relocation(api: Api, request: BeginRelocation) -> Reply<RelocationJson> {
+    require_owner(&api)?;
+    if api.host.shard.is_some() {
+        return Err(NodeRefusal::RelocationOfShard {}.into());
+    }
+
+    let way = match (request.market, request.key) {
+        (Some(market), None) => {
+            let market = MarketUrl::parse(&market).ok_or(NodeRefusal::BadMarket {})?;
+            Way::Market(MoveCode::random(market, &mut rng()))
+        }
+        (None, Some(key)) => {
+            Way::File(MoveKey::parse(&key).ok_or(NodeRefusal::RelocationBadKey {})?)
+        }
+        _ => return Err(bad_parameter("market", "or else a key is needed")),
+    };
+    // A copy holds every key, so an unlocked screen must not be enough to get one.
+    device(&api)
+        .check_passphrase(&api, request.passphrase)
+        .await?;
+
+    api.run_to_completion(|api| async move { begin(&api, way).await })
+        .await?;
+    show_relocation(api, ShowRelocation::new()).await
+}
+
+/// Retires the home and stores its copy. If that fails, the home runs again.
+async fn begin(api: &Api, way: Way) -> Reply<()> {
+    let progress = api.state::<Progress>();
+    let _guard = progress.lock.lock().await;
+    *locked(&progress.trouble) = None;
+
+    let has_words = device(api).has_words();
+    api.run(Relocate::Begin { way, has_words }).await?;
+    device(api).restart(api).await?;
+
+    let outcome = follow(api).await;
+    if outcome.is_err() {
+        cancel(api, Confirmation::Market).await?;
+    }
+    outcome
+}
+
+async fn cancel_relocation(api: Api, request: CancelRelocation) -> Reply<RelocationJson> {
+    require_owner(&api)?;
+    let confirmation = if request.force {
+        Confirmation::Owner
+    } else {
+        Confirmation::Market
+    };
+
+    api.run_to_completion(|api| async move {
+        let progress = api.state::<Progress>();
+        let _guard = progress.lock.lock().await;
+        cancel(&api, confirmation).await
+    })
+    .await?;
+    show_relocation(api, ShowRelocation::new()).await
+}
+
+/// Ends the retirement, unless a new home may run. The caller holds [`Progress::lock`].
+async fn cancel(api: &Api, confirmation: Confirmation) -> Reply<()> {
+    let departure = load(api).await?;
+    if departure.stage == Stage::Offered {
+        let refusal = match &departure.way {
+            Way::Market(code) => put_cancelled_mark(api, code).await.err(),
+            Way::File(_) => Some(NodeRefusal::RelocationByFile {}.into()),
+        };
+        if let Some(refusal) = refusal
+            && confirmation == Confirmation::Market
+        {
+            return Err(refusal);
+        }
+    }
+    resume(api).await
+}
+
+/// Competes with the new home for the slot. If that has won, its arrival is recorded, and so the
+/// engine refuses to cancel.
+async fn put_cancelled_mark(api: &Api, code: &MoveCode) -> Reply<()> {
+    let key = code.mark_key();
+    let slot = Slot::new(client_for(api, code.market()).await?, &key);
+
+    let mut content = slot.look().await?;
+    if let Content::Copy(number) = content {
+        if slot.put_mark(number, Mark::Cancelled).await? == Swap::Won {
+            return Ok(());
+        }
+        content = slot.look().await?;
+    }
+
+    match content {
+        Content::Marked(Mark::Cancelled) => Ok(()),
+        Content::Marked(Mark::Arrived { copy, .. }) => {
+            api.run(Relocate::Arrive(copy)).await?;
+            Err(Refusal::HasMoved {}.into())
+        }
+        Content::Copy(_) | Content::Empty | Content::Forged => {
+            let market = code.market().to_string();
+            Err(NodeRefusal::RelocationUndecided { market }.into())
+        }
+    }
+}
+
+async fn resume(api: &Api) -> Reply<()> {
+    api.run(Relocate::Cancel).await?;
+    device(api).restart(api).await
+}
+
+async fn erase_relocated(api: Api, request: EraseRelocated) -> Reply<RelocationJson> {
+    require_owner(&api)?;
+    let progress = api.state::<Progress>();
+    let guard = progress.lock.lock().await;
+
+    let may_erase = match load(&api).await?.stage {
+        Stage::Sealing => false,
+        Stage::Offered => request.force,
+        Stage::Arrived { .. } | Stage::Erasing => true,
+    };
+    if !may_erase {
+        return Err(NodeRefusal::RelocationNotArrived {}.into());
+    }
+
+    api.run(Relocate::Erase).await?;
+    drop(guard);
+    show_relocation(api, ShowRelocation::new()).await
+}
+
+/// Writes the file of a move by file, and returns the writer, or what went wrong with it.
+///
+/// # Errors
+/// `Refusal::NotMoving` unless the home is moving by file, and `Refusal::HasMoved` once that is over.
+pub async fn write_file<W>(api: &Api, out: W) -> Reply<io::Result<W>>
+where
+    W: Write + Send + Sync + 'static,
+{
+    require_owner(api)?;
+    let progress = api.state::<Progress>();
+    let _guard = progress.lock.lock().await;
+    if !matches!(load(api).await?.way, Way::File(_)) {
+        return Err(Refusal::NotMoving {}.into());
+    }
+
+    api.run(Relocate::Offer).await?;
+    let (_, written) = write_copy(api, out).await?;
+    Ok(written)
+}
+
+/// Follows the move at its market, and erases the home when it is over. It does nothing while the
+/// home is not retired.
+pub async fn follow_forever(api: Api) {
+    let api = api.attended();
+    let event_buffer = api.event_buffer();
+    let mut changes = event_buffer.changes.subscribe_own_data();
+    let progress = api.state::<Progress>();
+
+    let following = async {
+        loop {
+            // The node wakes these subscribers whenever it opens an engine.
+            while !event_buffer.changes.is_retired() {
+                let _ = changes.changed().await;
+            }
+
+            let guard = progress.lock.lock().await;
+            let trouble = match follow(&api).await {
+                Ok(()) => None,
+                Err(failure) if failure.id == UNDECIDED => Some(RelocationState::Unconfirmed),
+                Err(_) => Some(RelocationState::Unreachable),
+            };
+            *locked(&progress.trouble) = trouble;
+            drop(guard);
+
+            if load(&api)
+                .await
+                .is_ok_and(|now| now.stage == Stage::Erasing)
+            {
+                api.system().sleep(FAREWELL).await;
+                if device(&api).erase(&api).await.is_ok() {
+                    return;
+                }
+            }
+
+            api.system().sleep(LOOK_EVERY_MIN).await;
+            tokio::select! {
+                () = api.system().sleep(LOOK_EVERY_MAX - LOOK_EVERY_MIN) => {}
+                () = progress.wakeup.notified() => {}
+                _ = changes.changed() => {}
+            }
+        }
+    };
+    api.until_stopped(following).await;
+}
+
+const UNDECIDED: &str = "node-relocation-undecided";
+
+/// Looks at the market once, and acts on what it shows. The caller holds [`Progress::lock`].
+async fn follow(api: &Api) -> Reply<()> {
+    let departure = load(api).await?;
+    let (Way::Market(code), Stage::Sealing | Stage::Offered) = (&departure.way, departure.stage)
+    else {
+        return Ok(());
+    };
+    let key = code.mark_key();
+    let slot = Slot::new(client_for(api, code.market()).await?, &key);
+    let undecided = || NodeRefusal::RelocationUndecided {
+        market: code.market().to_string(),
+    };
+
+    let stored = match slot.look().await? {
+        Content::Marked(Mark::Arrived { copy, .. }) => {
+            return api.run(Relocate::Arrive(copy)).await.map(drop);
+        }
+        // Our own cancellation was interrupted.
+        Content::Marked(Mark::Cancelled) => return resume(api).await,
+        Content::Copy(number) if number <= departure.copy => number,
+        Content::Empty if departure.stage == Stage::Sealing => 0,
+        // The market may have lost a mark. Sending the copy again would let a second home run.
+        Content::Empty | Content::Copy(_) | Content::Forged => return Err(undecided().into()),
+    };
+
+    if stored < departure.copy {
+        let max_bytes = match departure.stage {
+            Stage::Sealing => BACKUP_MAX_BYTES - HEADROOM_BYTES,
+            _ => BACKUP_MAX_BYTES,
+        };
+        let (number, copy) = seal_within(api, max_bytes).await?;
+        // If a new home has won meanwhile, the next look finds its mark.
+        let swap = slot.put_copy(stored, number, copy).await?;
+        if swap == Swap::Lost && departure.stage == Stage::Sealing {
+            return Err(undecided().into());
+        }
+    }
+    if departure.stage == Stage::Sealing {
+        api.run(Relocate::Offer).await?;
+    }
+    Ok(())
+}
+
+/// Seals a copy of at most `max_bytes`, and returns it with its number.
+async fn seal_within(api: &Api, max_bytes: usize) -> Reply<(u64, Vec<u8>)> {
+    // A cursor over a slice refuses to grow, so a large home is not read to its end.
+    let buffer = io::Cursor::new(vec![0; max_bytes].into_boxed_slice());
+    let (number, written) = write_copy(api, buffer).await?;
+    let buffer = written.map_err(|_| NodeRefusal::RelocationTooLarge {
+        mib: BACKUP_MAX_BYTES as u64 >> 20,
+    })?;
+
+    let length = usize::try_from(buffer.position()).expect("it is within the buffer");
+    let mut copy = buffer.into_inner().into_vec();
+    copy.truncate(length);
+    Ok((number, copy))
+}
+
+/// Writes a copy in one step of the engine, so that it is of one moment. Returns its number.
+async fn write_copy<W>(api: &Api, out: W) -> Reply<(u64, io::Result<W>)>
+where
+    W: Write + Send + Sync + 'static,
+{
+    let about = BackupMetadata {
+        created_at: api.now(),
+        ..api.host.about.clone()
+    };
+    api.step(move |tx| {
+        let departure = Departure::load(tx)?;
+        match copy::write(out, &departure, &about, tx.snapshot(), tx.rng) {
+            Ok(out) => Ok((departure.copy, Ok(out))),
+            Err(WriteError::File(error)) => Ok((departure.copy, Err(error))),
+            Err(WriteError::Store(fault)) => Err(fault.into()),
+        }
+    })
+    .await
+}
+
+async fn load(api: &Api) -> Reply<Departure> {
+    let departure = api.output(Relocate::Show).await?;
+    Ok(departure.ok_or(Refusal::NotMoving {})?)
+}
+
+/// The client for the market that the owner chose, with its proxy if it is one of ours.
+async fn client_for(api: &Api, market: &MarketUrl) -> Reply<MarketClient> {
+    let own_markets = api.output(ManageMarkets::List).await?;
+    let own_market = own_markets.into_iter().find(|own| own.url == *market);
+    Ok(api.markets().get(&MarketAccess {
+        url: market.clone(),
+        named_by: NamedBy::Us {
+            proxy: own_market.and_then(|own| own.proxy),
+        },
+    }))
+}
+
+/// Refuses an employee's login, whatever its role, since a code takes the whole company.
+fn require_owner(api: &Api) -> Result<(), Failure> {
+    match api.login() {
+        Some(_) => Err(NodeRefusal::RelocationByLogin {}.into()),
+        None => Ok(()),
+    }
+}
+
+fn device(api: &Api) -> &'static dyn Device {
+    *api.extension::<&'static dyn Device>()
+        .expect("a node that serves these routes names its device")
+}

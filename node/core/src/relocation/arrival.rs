@@ -1,0 +1,188 @@
+//! The new home's side of a move through a market (`docs/protocol/move.md` §34.3).
+//!
+//! The new home stores the copy durably, together with an [`Arrival`]. It is then *staged*: it
+//! must not run until [`Arrival::settle`] has succeeded. A staged home is never deleted on a
+//! market's word, since the old home may have seen its mark and erased itself.
+
+use allod_platform::rng;
+use allod_protocol::{
+    model::{
+        codec::Coded,
+        market::{MarketAccess, MarketUrl, NamedBy},
+    },
+    operations::relocation::{Mark, MarkKey, MoveCode},
+};
+use rand_core::Rng;
+use serde::{Deserialize, Serialize};
+use zeroize::Zeroizing;
+
+use super::{
+    copy::FetchedCopy,
+    slot::{Content, Slot, Swap},
+};
+use crate::{
+    failure::{Failure, NodeRefusal},
+    market::client::MarketClient,
+    system::{BoxFuture, Environment},
+};
+
+/// How many copies are fetched for one code. Only a revocation on the old device makes another.
+const COPIES_MAX: usize = 3;
+
+/// What a staged home needs to finish its move. It opens no copy, so it is stored unsealed.
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Arrival {
+    market: MarketUrl,
+    key: MarkKey,
+    /// The number of the staged copy.
+    copy: u64,
+    writer: [u8; 16],
+    /// The id of the staged home.
+    node: String,
+}
+
+impl Coded for Arrival {}
+
+/// The storage of a device that has no running home.
+pub trait NewHome: Sync {
+    /// Stores a copy and its arrival, durably. `replaced` is the arrival of the staged copy that
+    /// gives way to it, if there is one.
+    fn stage<'a>(
+        &'a self,
+        copy: FetchedCopy,
+        arrival: &'a Arrival,
+        replaced: Option<&'a Arrival>,
+    ) -> BoxFuture<'a, Result<(), Failure>>;
+}
+
+/// Fetches the home that waits under this code, stages it, and wins its slot. On success the caller
+/// removes the arrival and may run the home. `staged` is what an earlier attempt has left.
+///
+/// # Errors
+/// If the market has no copy, the code is used or cancelled, the copy is unreadable, another home
+/// is staged, or as [`Arrival::settle`]. The home may be staged then, and the call can be repeated.
+pub async fn receive(
+    environment: &'static dyn Environment,
+    code: &MoveCode,
+    mut staged: Option<Arrival>,
+    home: &dyn NewHome,
+) -> Result<(), Failure> {
+    let key = code.mark_key();
+    let outdated = Failure::from(NodeRefusal::RelocationOutdated {});
+    let mut fetched_copies = 0;
+
+    loop {
+        if let Some(arrival) = staged.as_ref().filter(|arrival| arrival.key == key) {
+            match arrival.settle(environment).await {
+                Err(failure) if failure == outdated && fetched_copies < COPIES_MAX => {}
+                outcome => return outcome,
+            }
+        }
+
+        let (number, copy) = fetch_copy(environment, code).await?;
+        fetched_copies += 1;
+        let node = copy.about.node_id.clone();
+        if staged.as_ref().is_some_and(|arrival| arrival.node != node) {
+            return Err(NodeRefusal::RelocationOfAnother {}.into());
+        }
+
+        let mut writer = [0; 16];
+        rng().fill_bytes(&mut writer);
+        let arrival = Arrival {
+            market: code.market().clone(),
+            key: code.mark_key(),
+            copy: number,
+            writer,
+            node,
+        };
+        home.stage(copy, &arrival, staged.as_ref()).await?;
+        staged = Some(arrival);
+    }
+}
+
+impl Arrival {
+    /// An explicit copy, since it holds a key.
+    ///
+    /// # Panics
+    /// Never, since it decodes what it has encoded.
+    #[must_use]
+    pub fn duplicate(&self) -> Self {
+        Self::decode(&Zeroizing::new(self.encode())).expect("it was encoded just now")
+    }
+
+    /// Replaces the staged copy at the market by this home's mark, unless that is done. Success
+    /// means that this home may run.
+    ///
+    /// # Errors
+    /// If the market does not answer, shows another mark or a newer copy, or shows neither a copy
+    /// nor a mark.
+    pub async fn settle(&self, environment: &'static dyn Environment) -> Result<(), Failure> {
+        let slot = Slot::new(client_for(environment, &self.market), &self.key);
+        let own_mark = Mark::Arrived {
+            copy: self.copy,
+            writer: self.writer,
+        };
+
+        let mut content = slot.look().await?;
+        if content == Content::Copy(self.copy) {
+            if slot.put_mark(self.copy, own_mark).await? == Swap::Won {
+                return Ok(());
+            }
+            content = slot.look().await?;
+        }
+
+        let refusal = match content {
+            Content::Marked(mark) if mark == own_mark => return Ok(()),
+            Content::Marked(mark) => refusal_for(mark),
+            Content::Copy(number) if number > self.copy => NodeRefusal::RelocationOutdated {},
+            Content::Copy(_) | Content::Empty | Content::Forged => {
+                NodeRefusal::RelocationUnconfirmed {
+                    market: self.market.to_string(),
+                }
+            }
+        };
+        Err(refusal.into())
+    }
+}
+
+/// Reads a code as it was pasted or typed.
+///
+/// # Errors
+/// `NodeRefusal::RelocationBadCode`, which does not repeat the text.
+pub fn parse_code(text: &str) -> Result<MoveCode, Failure> {
+    Ok(MoveCode::parse(text).ok_or(NodeRefusal::RelocationBadCode {})?)
+}
+
+async fn fetch_copy(
+    environment: &'static dyn Environment,
+    code: &MoveCode,
+) -> Result<(u64, FetchedCopy), Failure> {
+    let key = code.mark_key();
+    let slot = Slot::new(client_for(environment, code.market()), &key);
+    let Some(bytes) = slot.fetch().await? else {
+        let market = code.market().to_string();
+        return Err(NodeRefusal::RelocationNotFound { market }.into());
+    };
+
+    match key.verify(&bytes) {
+        Some(mark) => Err(refusal_for(mark).into()),
+        None => FetchedCopy::from_market(bytes, code),
+    }
+}
+
+/// The refusal for a home that finds this mark, and did not write it.
+fn refusal_for(mark: Mark) -> NodeRefusal {
+    match mark {
+        Mark::Arrived { .. } => NodeRefusal::RelocationUsed {},
+        Mark::Cancelled => NodeRefusal::RelocationCancelled {},
+    }
+}
+
+/// The owner has entered this market's address herself, as a part of the code.
+fn client_for(environment: &'static dyn Environment, market: &MarketUrl) -> MarketClient {
+    let access = MarketAccess {
+        url: market.clone(),
+        named_by: NamedBy::Us { proxy: None },
+    };
+    MarketClient::new(environment, &access)
+}

@@ -1,0 +1,53 @@
+## Moving Allod to another device, in the terminal: errors.
+
+cli-relocation-no-market = Allod doesn’t know a market to send your data through. Name one, or move it as a file.
+    .try = allod move out --market URL
+cli-relocation-code-typed = Don’t put the code in the command, where other programs can read it. Allod asks for it.
+    .try = allod move in
+cli-relocation-staged = Your data is here, but the market didn’t respond before the move was finished. Nothing is lost.
+    .try = allod start
+cli-relocation-not-staged = No data is waiting here to finish its move.
+    .try = allod move in
+
+## Output.
+
+relocation-ask-market = Allod will stop working here and send all your data, sealed, through { $market }. It’s erased here once your new device has it. Start the move?
+relocation-ask-file = Allod will stop working here and seal all your data for the key { $key }. Does your new device show the same key?
+relocation-ask-erase = Erase all your data on this computer? Only do this if Allod is running on your new device.
+relocation-ask-code = The code from your old device:{" "}
+relocation-state-preparing = Allod has stopped working here, and your data isn’t ready for your new device yet.
+    .try = wait a moment, or: allod move cancel
+relocation-state-waiting = Allod has stopped working here, and is waiting for your new device.
+relocation-state-file = Allod has stopped working here. Take the file to your new device.
+    .try = once Allod is running there: allod move erase
+relocation-state-arrived = Your new device has taken over.
+    .try = when you’ve done the following: allod move erase
+relocation-state-erasing = Allod has moved to your new device. It will now stop and erase your data here.
+relocation-code-how = On the new computer, type allod move in and enter this code. On a phone, choose “Move from another device”. Don’t share it: anyone with this code can take all your data.
+relocation-code-no-room = Make this window larger and type allod move to see a QR code too.
+relocation-file-written = Allod has stopped working here. Take { $file } to your new device, and open it there with allod move in FILE. Once Allod is running there, erase it here with: allod move erase
+relocation-key-written = This device’s key is { $key }. Take { $file } to your old device, and type there: allod move out FILE --key KEYFILE
+relocation-revoked = Allod is moving. If your new device has already taken over, take this back there too.
+    .try = allod move
+relocation-arrived = { $name } has moved to { $home }, with all data and loans.
+relocation-arrived-company = Customers reach you through your markets, or at your old address if this computer takes it over. Set up your employees’ page and the gateway’s certificate again, if you use them.
+relocation-arrived-next = Next, type allod start. If you made daily backups, choose their folder again with allod backups set FOLDER.
+
+## Help.
+
+help-move = Moves Allod to another computer or phone without pausing anything
+help-move-more = Type allod move out on the old computer, then allod move in and allod start on the new one. On its own, this command shows how far the move has got. Without a market, or with more than 4 MiB of data, start with allod move key on the new computer.
+help-move-out = On the old computer: stops working here, and shows a code or saves a file
+help-move-out-file = The file to create, for a move without a market
+help-move-out-key = The file that allod move key saved on the new computer
+help-move-out-market = The market to send your sealed data through [default: one that you use already]
+help-move-in = On the new computer: asks for the code, or opens the file
+help-move-in-file = The file that allod move out saved [default: ask for the code, or read it from stdin]
+help-move-in-passphrase-file = Read the new passphrase from this file
+help-move-in-no-passphrase = Don’t use a passphrase: anyone who can read the folder can read your data
+help-move-in-force = Finish a move that the market can’t confirm; only if Allod has been erased on the old device
+help-move-key = On the new computer: saves the key that a move by file needs
+help-move-key-file = The file to create; it holds no secret
+help-move-cancel = On the old computer: lets Allod work here again, unless the new device has taken over
+help-move-cancel-force = Cancel even though that can’t be checked; only if Allod never started on the new device
+help-move-erase = On the old computer: erases your data once Allod is running on the new device

@@ -1,0 +1,53 @@
+## Transférer Allod sur un autre appareil, dans le terminal : erreurs.
+
+cli-relocation-no-market = Allod ne connaît aucun marché par lequel envoyer vos données. Indiquez-en un, ou transférez-les par fichier.
+    .try = allod move out --market URL
+cli-relocation-code-typed = Ne mettez pas le code dans la commande, où d’autres programmes peuvent le lire. Allod vous le demandera.
+    .try = allod move in
+cli-relocation-staged = Vos données sont ici, mais le marché n’a pas répondu avant la fin du transfert. Rien n’est perdu.
+    .try = allod start
+cli-relocation-not-staged = Aucune donnée n’attend ici la fin de son transfert.
+    .try = allod move in
+
+## Sortie.
+
+relocation-ask-market = Allod va cesser de fonctionner ici et envoyer toutes vos données, scellées, par { $market }. Elles seront effacées ici dès que votre nouvel appareil les aura. Lancer le transfert ?
+relocation-ask-file = Allod va cesser de fonctionner ici et sceller toutes vos données pour la clé { $key }. Votre nouvel appareil affiche-t-il la même clé ?
+relocation-ask-erase = Effacer toutes vos données de cet ordinateur ? Ne le faites que si Allod fonctionne sur votre nouvel appareil.
+relocation-ask-code = Le code de votre ancien appareil :{" "}
+relocation-state-preparing = Allod ne fonctionne plus ici, et vos données ne sont pas encore prêtes pour votre nouvel appareil.
+    .try = patientez un instant, ou : allod move cancel
+relocation-state-waiting = Allod ne fonctionne plus ici et attend votre nouvel appareil.
+relocation-state-file = Allod ne fonctionne plus ici. Apportez le fichier à votre nouvel appareil.
+    .try = une fois Allod lancé là-bas : allod move erase
+relocation-state-arrived = Votre nouvel appareil a pris le relais.
+    .try = quand vous aurez fait ce qui suit : allod move erase
+relocation-state-erasing = Allod a été transféré sur votre nouvel appareil. Il va s’arrêter et effacer vos données ici.
+relocation-code-how = Sur le nouvel ordinateur, tapez allod move in et saisissez ce code. Sur un téléphone, choisissez « Transférer depuis un autre appareil ». Ne le donnez à personne : ce code permet de prendre toutes vos données.
+relocation-code-no-room = Agrandissez cette fenêtre et tapez allod move pour voir aussi un code QR.
+relocation-file-written = Allod ne fonctionne plus ici. Apportez { $file } à votre nouvel appareil, et ouvrez-le avec allod move in FICHIER. Une fois Allod lancé là-bas, effacez-le ici avec : allod move erase
+relocation-key-written = La clé de cet appareil est { $key }. Apportez { $file } à votre ancien appareil, et tapez-y : allod move out FICHIER --key CLÉ
+relocation-revoked = Allod est en cours de transfert. Si votre nouvel appareil a déjà pris le relais, reprenez aussi ce prêt là-bas.
+    .try = allod move
+relocation-arrived = Le transfert de { $name } vers { $home } est terminé, avec toutes les données et tous les prêts.
+relocation-arrived-company = Vos clients vous joignent par vos marchés, ou à votre ancienne adresse si cet ordinateur la reprend. Réglez de nouveau la page de vos employés et le certificat de la passerelle, si vous les utilisez.
+relocation-arrived-next = Tapez ensuite allod start. Si vous faisiez des sauvegardes quotidiennes, choisissez de nouveau leur dossier avec allod backups set DOSSIER.
+
+## Aide.
+
+help-move = Transfère Allod sur un autre ordinateur ou un téléphone, sans rien mettre en pause
+help-move-more = Tapez allod move out sur l’ancien ordinateur, puis allod move in et allod start sur le nouveau. Seule, cette commande montre où en est le transfert. Sans marché, ou avec plus de 4 Mio de données, commencez par allod move key sur le nouvel ordinateur.
+help-move-out = Sur l’ancien ordinateur : cesse de fonctionner ici, et affiche un code ou enregistre un fichier
+help-move-out-file = Le fichier à créer, pour un transfert sans marché
+help-move-out-key = Le fichier enregistré par allod move key sur le nouvel ordinateur
+help-move-out-market = Le marché par lequel envoyer vos données scellées [par défaut : un de ceux que vous utilisez]
+help-move-in = Sur le nouvel ordinateur : demande le code, ou ouvre le fichier
+help-move-in-file = Le fichier enregistré par allod move out [par défaut : demander le code, ou le lire sur stdin]
+help-move-in-passphrase-file = Lire la nouvelle phrase de passe dans ce fichier
+help-move-in-no-passphrase = Ne pas utiliser de phrase de passe : qui peut lire le dossier peut lire vos données
+help-move-in-force = Terminer un transfert que le marché ne peut pas confirmer ; seulement si Allod a été effacé de l’ancien appareil
+help-move-key = Sur le nouvel ordinateur : enregistre la clé nécessaire à un transfert par fichier
+help-move-key-file = Le fichier à créer ; il ne contient aucun secret
+help-move-cancel = Sur l’ancien ordinateur : remet Allod en marche ici, sauf si le nouvel appareil a pris le relais
+help-move-cancel-force = Annuler même sans pouvoir le vérifier ; seulement si Allod n’a jamais démarré sur le nouvel appareil
+help-move-erase = Sur l’ancien ordinateur : efface vos données une fois Allod lancé sur le nouvel appareil

@@ -1,0 +1,123 @@
+## Transférer Allod sur un autre appareil : erreurs sur l’ancien.
+
+relocation-under-way = Allod est en cours de transfert vers un autre appareil. Ici, vous pouvez seulement consulter vos données et reprendre des prêts.
+    .try = allod move
+relocation-none = Aucun transfert vers un autre appareil n’est en cours.
+    .try = allod move out
+relocation-over = Votre nouvel appareil a déjà pris le relais : cela ne peut se faire que là-bas.
+    .try = la même chose sur votre nouvel appareil
+node-relocation-of-shard = Les données de cette entreprise sont dans PostgreSQL : il n’y a rien à transférer. La nouvelle machine n’a qu’à rejoindre cette base.
+    .try = allod store join --help
+node-relocation-by-login = Allod ne se transfère que depuis l’ordinateur sur lequel il tourne.
+    .try = allod move out
+node-relocation-bad-key = Ce n’est pas une clé de votre nouvel appareil.
+    .try = sur le nouvel appareil : allod move key FICHIER
+node-relocation-too-large = Vos données dépassent les { $mib } Mio qu’un marché accepte. Rien n’a changé. Transférez-les plutôt par fichier.
+    .try = sur le nouvel appareil : allod move key FICHIER
+node-relocation-undecided = { $market } n’a plus vos données et ne peut pas montrer si votre nouvel appareil les a reçues. Regardez sur cet appareil.
+    .try = si Allod y tourne : allod move erase ; s’il n’y a jamais démarré : allod move cancel --force
+node-relocation-by-file = Allod ne sait pas si votre nouvel appareil a utilisé le fichier. Il n’a donc pas annulé le transfert.
+    .try = seulement si Allod n’y a jamais démarré : allod move cancel --force
+node-relocation-not-arrived = Rien ne montre que votre nouvel appareil a vos données. Allod ne les a donc pas effacées ici.
+    .try = allod move
+node-relocation-home-gone = Les données de { $home } ont été transférées sur un autre appareil, puis effacées ici.
+    .try = Allod sur votre nouvel appareil
+
+## Erreurs sur le nouvel appareil.
+
+node-relocation-bad-code = Ce n’est pas un code de transfert complet. Il commence par « move » et finit par l’adresse d’un marché.
+    .try = copiez-le de nouveau depuis votre ancien appareil
+node-relocation-not-found = { $market } n’a rien sous ce code.
+    .try = vérifiez le code, et que votre ancien appareil l’affiche toujours
+node-relocation-used = Un autre appareil a déjà utilisé ce code.
+    .try = Allod sur cet appareil
+node-relocation-cancelled = Ce transfert a été annulé sur votre ancien appareil.
+    .try = lancez-y un nouveau transfert, puis saisissez son code avec : allod move in
+node-relocation-outdated = Vous avez repris un prêt sur votre ancien appareil pendant le transfert. Saisissez de nouveau le code pour recevoir les données à jour.
+    .try = allod move in
+node-relocation-unconfirmed = Vos données sont ici, mais { $market } ne peut pas confirmer que votre ancien appareil s’est arrêté pour de bon. Regardez sur cet appareil.
+    .try = seulement si Allod y a été effacé : allod move in --force
+node-relocation-of-another = D’autres données attendent déjà ici la fin de leur transfert.
+    .try = allod start
+node-relocation-of-company = Une entreprise ne se transfère que sur un ordinateur. Rien n’a changé.
+    .try = allod move in
+node-relocation-no-file = Ce n’est pas un fichier de transfert.
+    .try = le fichier enregistré par allod move out sur votre ancien appareil
+node-relocation-other-key = Ce fichier a été créé pour la clé d’un autre appareil, ou il a déjà servi.
+    .try = l’appareil et le dossier qui ont créé la clé
+node-relocation-other-version = Vos deux appareils n’ont pas la même version d’Allod. Rien n’a été transféré.
+    .try = la même version sur les deux
+node-relocation-damaged = Vos données sont arrivées incomplètes ou modifiées. Rien n’a été transféré.
+    .try = copiez de nouveau le fichier, ou annulez le transfert et lancez-en un autre
+node-relocation-unread = Impossible de lire le fichier : { $detail }.
+    .try = copiez de nouveau le fichier
+
+## Le terminal et la page.
+
+relocation-cancelled = Le transfert est annulé. Allod fonctionne de nouveau ici.
+relocation-repeat = Votre nouvel appareil ignore peut-être ce que vous avez repris à { $peers } pendant le transfert. Reprenez-le aussi là-bas.
+relocation-state-unreachable = { $market } ne répond pas. Allod continue d’essayer.
+
+## La page de l’ancien appareil.
+
+relocation-setting = Transférer sur un autre appareil
+relocation-setting-how = Pour un nouveau téléphone, ordinateur ou serveur
+relocation-question = Transférer Allod sur un autre appareil ?
+relocation-lead = Vos données et vos prêts vous suivent. Rien n’est mis en pause, et personne n’a à confirmer.
+relocation-iphone = Passer sur l’écran d’accueil
+relocation-iphone-lead = Allod y garde vos données et peut vous prévenir. Vos prêts continuent.
+relocation-through = Envoi scellé par
+relocation-other-way = Utiliser un autre marché ou un fichier
+relocation-market = Adresse du marché
+relocation-key-file = Ou la clé de votre nouvel appareil
+relocation-key-file-how = Un fichier se passe de marché, et convient aux données volumineuses.
+relocation-no-way = Saisissez l’adresse d’un marché, ou choisissez la clé de votre nouvel appareil.
+relocation-line = Allod s’arrête ici, puis s’efface une fois le transfert terminé.
+relocation-begin = Lancer le transfert
+relocation-preparing = Préparation du transfert
+relocation-code-title = Saisissez ce code sur votre nouvel appareil
+relocation-code-how-page = Ouvrez-y Allod et choisissez « Transférer depuis un autre appareil ».
+relocation-code = Votre code
+relocation-code-secret = Ne le donnez à personne. Ce code permet de prendre toutes vos données.
+relocation-copy = Copier
+relocation-copied = Copié
+relocation-iphone-copy = Copiez ce code
+relocation-iphone-add = Touchez Partager, puis Sur l’écran d’accueil
+relocation-iphone-paste = Ouvrez Allod par son icône et collez le code
+relocation-cancel = Annuler le transfert
+relocation-file-title = Apportez ce fichier à votre nouvel appareil
+relocation-file-key = Vérifiez qu’il affiche la même clé : { $key }
+relocation-take-back = Reprendre un prêt maintenant
+relocation-runs-there = Allod fonctionne sur mon nouvel appareil
+relocation-erase-line = Toutes vos données seront effacées de cet appareil, sans retour possible.
+relocation-erase = Effacer ici
+relocation-never-ran = Allod n’a jamais démarré sur mon nouvel appareil
+relocation-force-line = Si Allod tourne quand même sur les deux appareils, les autres cesseront de partager avec les deux.
+relocation-force = Garder cet appareil
+relocation-moved = Transfert terminé
+relocation-erasing = Allod est maintenant sur votre nouvel appareil, et s’efface d’ici.
+relocation-erased = Allod a été transféré, puis effacé ici.
+relocation-erased-iphone = Allod a été transféré. Ouvrez-le par son icône, et scannez-y les codes.
+
+## La page du nouvel appareil.
+
+relocation-in = Transférer depuis un autre appareil
+relocation-in-how = Sur votre ancien appareil, ouvrez Réglages et choisissez « Transférer sur un autre appareil ».
+relocation-in-own = N’utilisez qu’un code affiché par votre propre appareil.
+relocation-in-do = Transférer ici
+relocation-in-file = Utiliser plutôt un fichier
+relocation-in-key = Donnez la clé de cet appareil à l’ancien. Choisissez ensuite le fichier qu’il enregistre.
+relocation-in-key-is = La clé de cet appareil est { $key }.
+relocation-in-key-save = Enregistrer la clé
+relocation-in-choose = Le fichier de votre ancien appareil
+relocation-in-safari = Vous utilisiez Allod dans Safari ?
+relocation-in-safari-how = Dans Safari, ouvrez les réglages d’Allod et choisissez « Passer sur l’écran d’accueil ».
+relocation-in-done = Allod est maintenant ici, avec toutes vos données et tous vos prêts.
+relocation-in-done-iphone = Désormais, scannez les codes dans Allod. L’appareil photo ouvrirait Safari.
+relocation-staged = Votre transfert n’est pas terminé
+relocation-staged-how = Vos données sont ici. Allod démarrera quand le marché aura confirmé l’arrêt de votre ancien appareil.
+relocation-staged-again = Réessayer
+relocation-staged-erased = Allod a été effacé de mon ancien appareil
+relocation-staged-force = Démarrer ici quand même
+relocation-staged-kept = J’utilise toujours Allod sur un autre appareil
+relocation-staged-remove = Retirer cette copie

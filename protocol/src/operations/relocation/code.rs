@@ -1,0 +1,179 @@
+//! The code of a move through a market, which the owner copies or scans into the new home.
+
+use std::fmt;
+
+use allod_crypto::{CryptoRng, SecretKey, Zeroizing, hkdf};
+use data_encoding::BASE32_NOPAD;
+use serde::{Deserialize, Serialize};
+use zeroize::Zeroize;
+
+use super::mark::MarkKey;
+use crate::model::market::MarketUrl;
+
+/// A code is no link, so that a stranger can't make one open in her app.
+const PREFIX: &str = "move:";
+/// It takes 32 characters, which a person can still type.
+const SECRET_BYTES: usize = 20;
+const GROUP_CHARS: usize = 4;
+
+/// A one-time secret, and the market at which the copy waits. Whoever has it can take the home.
+#[derive(Serialize, Deserialize)]
+pub struct MoveCode {
+    secret: Box<[u8; SECRET_BYTES]>,
+    market: MarketUrl,
+}
+
+impl MoveCode {
+    /// Draws a code for this market.
+    pub fn random(market: MarketUrl, rng: &mut dyn CryptoRng) -> Self {
+        let mut secret = Box::new([0; SECRET_BYTES]);
+        rng.fill_bytes(secret.as_mut_slice());
+        Self { secret, market }
+    }
+
+    /// Reads a code as it was pasted or typed. Case, white space and the hyphens between the groups
+    /// do not count.
+    #[must_use]
+    pub fn parse(text: &str) -> Option<Self> {
+        let (head, market) = text.trim().split_once('@')?;
+        let (prefix, groups) = head.split_at_checked(PREFIX.len())?;
+        if !prefix.eq_ignore_ascii_case(PREFIX) {
+            return None;
+        }
+
+        let mut digits = Zeroizing::new(groups.to_ascii_uppercase());
+        digits.retain(|letter| letter != '-' && !letter.is_whitespace());
+        let secret = Zeroizing::new(BASE32_NOPAD.decode(digits.as_bytes()).ok()?);
+        Some(Self {
+            secret: Box::new(secret.as_slice().try_into().ok()?),
+            market: MarketUrl::parse(market)?,
+        })
+    }
+
+    /// The text that [`Self::parse`] reads.
+    #[must_use]
+    pub fn to_text(&self) -> Zeroizing<String> {
+        let market = self.market.as_str();
+        let market = market.strip_prefix("https://").unwrap_or(market);
+        let digits = Zeroizing::new(BASE32_NOPAD.encode(self.secret.as_slice()));
+
+        // The text never grows, since reallocating would leave the secret behind.
+        let capacity = PREFIX.len() + 2 * digits.len() + market.len();
+        let mut text = Zeroizing::new(String::with_capacity(capacity));
+        text.push_str(PREFIX);
+        for (index, digit) in digits.chars().enumerate() {
+            if index > 0 && index.is_multiple_of(GROUP_CHARS) {
+                text.push('-');
+            }
+            text.push(digit.to_ascii_lowercase());
+        }
+        text.push('@');
+        text.push_str(market);
+        text
+    }
+
+    /// The market at which the copy waits.
+    #[must_use]
+    pub fn market(&self) -> &MarketUrl {
+        &self.market
+    }
+
+    /// The key of the copy with this number. A market therefore can't pass one copy off as another.
+    #[must_use]
+    pub fn copy_key(&self, copy: u64) -> SecretKey {
+        self.root()
+            .derive_parts(&[b"allod/move-copy/1", &copy.to_be_bytes()])
+    }
+
+    /// The key that finds the copy at the market and decides the move. It opens no copy.
+    #[must_use]
+    pub fn mark_key(&self) -> MarkKey {
+        MarkKey::new(&self.root().derive(b"allod/move-mark/1"))
+    }
+
+    fn root(&self) -> SecretKey {
+        let mut root = Zeroizing::new([0; 32]);
+        let market = self.market.as_str().as_bytes();
+        hkdf(
+            b"allod/move/1",
+            &[self.secret.as_slice()],
+            &[market],
+            root.as_mut_slice(),
+        );
+        SecretKey::from_bytes(*root)
+    }
+}
+
+impl Drop for MoveCode {
+    fn drop(&mut self) {
+        self.secret.zeroize();
+    }
+}
+
+impl fmt::Debug for MoveCode {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("MoveCode(..)")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use data_encoding::HEXLOWER;
+
+    use super::*;
+    use crate::operations::relocation::Mark;
+
+    /// Its secret is the bytes 0 to 19.
+    const CODE: &str = "move:aaaq-eaye-auda-ocaj-bifq-ydio-b4ib-ceqt@market.example";
+
+    #[test]
+    fn a_code_is_read_however_it_was_typed() {
+        for typed in [
+            CODE,
+            " MOVE:AAAQEAYEAUDAOCAJBIFQYDIOB4IBCEQT@https://Market.example/\n",
+            "move: aaaq eaye auda ocaj\nbifq ydio b4ib ceqt @ market.example",
+        ] {
+            assert_eq!(*MoveCode::parse(typed).unwrap().to_text(), CODE);
+        }
+    }
+
+    #[test]
+    fn what_is_no_whole_code_is_refused() {
+        for typed in [
+            "",
+            "move:@market.example",
+            "mové:@é",
+            &CODE.replace("-ceqt", ""),
+            &CODE.replace("-ceqt", "-ceqt-aaaa-aaaa"),
+            &CODE.replace("move:", "mode:"),
+            &CODE.replace("@market", "@http://market"),
+            &format!("https://app.example/#{CODE}"),
+        ] {
+            assert!(MoveCode::parse(typed).is_none(), "{typed}");
+        }
+    }
+
+    /// The expected values were computed with Python's `hmac`, from `docs/protocol/move.md`.
+    #[test]
+    fn the_keys_and_the_mark_are_those_of_the_specification() {
+        let code = MoveCode::parse(CODE).unwrap();
+        let box_secret = code.mark_key().box_secret(code.market());
+        let mark = Mark::Arrived {
+            copy: 2,
+            writer: [7; 16],
+        };
+
+        assert_eq!(
+            HEXLOWER.encode(code.copy_key(2).expose()),
+            "2d4bcaa974d7aa86bcd2d822182fabc91249bee809ba84382897533f544d4f5c"
+        );
+        assert_eq!(
+            HEXLOWER.encode(box_secret.expose()),
+            "d9b47c10afa89e7f88efb771109f09a7ff097d919a7cacb21c864481563fc31a"
+        );
+        assert_eq!(
+            HEXLOWER.encode(&code.mark_key().sign(mark)[25..]),
+            "7f5048d42d90fd6967497227a3dc717799a8328f0cf39dec7978c11f405d4dbc"
+        );
+    }
+}

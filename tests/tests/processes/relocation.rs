@@ -1,0 +1,587 @@
+//! Moves homes between real nodes, through a real market that a test can interrupt or make lie.
+
+use std::{
+    fs,
+    io::{self, BufRead, BufReader, Read, Write},
+    net::{TcpListener, TcpStream},
+    process::Stdio,
+    sync::{Arc, Mutex},
+    thread,
+    time::Duration,
+};
+
+use allod_harness::{
+    BackgroundCommand, Engine, Node, Refused, World, free_port, http, pair, until,
+};
+use allod_protocol::operations::relocation::MoveCode;
+use data_encoding::HEXLOWER;
+use serde_json::{Value, json};
+
+use crate::{
+    insights::{enter, read},
+    market_backup::give_megabytes,
+};
+
+const CITY: &str = "contact/me/city";
+const PHONE: &str = "contact/me/phone";
+const MARK_VERSION: &str = "ffffffffffffffffffffffffffffffff";
+
+/// Where a write to a move's slot is cut off.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Cut {
+    /// The market never gets it.
+    Request,
+    /// The market stores it, and its answer never comes.
+    Answer,
+}
+
+/// What the proxy does to writes.
+#[derive(Default)]
+struct Line {
+    /// The next write is cut off like this.
+    next_cut: Option<Cut>,
+    /// The connections of writes that were cut off. Their callers wait until these are dropped.
+    held: Vec<TcpStream>,
+    refuses_writes: bool,
+}
+
+/// A market behind a proxy.
+struct Market {
+    url: String,
+    address: String,
+    line: Arc<Mutex<Line>>,
+    _server: BackgroundCommand,
+}
+
+impl Market {
+    fn start(world: &World) -> Self {
+        let front = TcpListener::bind("127.0.0.1:0").unwrap();
+        let url = format!("http://{}", front.local_addr().unwrap());
+        let address = format!("127.0.0.1:{}", free_port());
+        let serve = format!("market serve --json --url {url} --listen {address}");
+        let mut server = world.uninitialised_node("market").spawn(&serve);
+        server.next_json();
+
+        let market = Self {
+            url,
+            address: address.clone(),
+            line: Arc::default(),
+            _server: server,
+        };
+        let line = Arc::clone(&market.line);
+        thread::spawn(move || {
+            for caller in front.incoming().flatten() {
+                let (address, line) = (address.clone(), Arc::clone(&line));
+                thread::spawn(move || pass_on(caller, &address, &line));
+            }
+        });
+        market
+    }
+
+    /// Runs a command until its next write is cut off, and kills it there.
+    fn kill_at(&self, cut: Cut, node: &Node, line: &str, stdin: &str) {
+        self.line.lock().unwrap().next_cut = Some(cut);
+        let mut command = node.command(&Vec::from_iter(line.split(' ')));
+        let mut child = command.stdin(Stdio::piped()).spawn().unwrap();
+        child
+            .stdin
+            .take()
+            .unwrap()
+            .write_all(stdin.as_bytes())
+            .unwrap();
+
+        until("the write is cut off", 90, || {
+            self.line.lock().unwrap().next_cut.is_none()
+        });
+        child.kill().unwrap();
+        child.wait().unwrap();
+    }
+
+    /// Deletes what the slot of this code holds under this version, as the market itself could.
+    fn lose(&self, code: &str, version: &str) {
+        self.call("DELETE", code, &format!("?expected={version}"), b"");
+    }
+
+    /// Calls the slot of this code, past the proxy. `rest` follows its path.
+    fn call(&self, method: &str, code: &str, rest: &str, body: &[u8]) -> String {
+        let code = MoveCode::parse(code).unwrap();
+        let secret = code.mark_key().box_secret(code.market());
+        let name = HEXLOWER.encode(&secret.name().0);
+        let bearer = format!("authorization: Bearer {}", HEXLOWER.encode(secret.expose()));
+
+        let client = http::Client::tcp(&self.address, Duration::from_secs(60)).unwrap();
+        let call = format!("{method} /v1/boxes/{name}/backup{rest}");
+        let answer = client.call(&call, &bearer, body).unwrap();
+        assert_eq!(answer.status, 200, "{}", answer.body);
+        answer.body
+    }
+}
+
+/// Passes one request on to the market, and its answer back, unless `line` says otherwise.
+fn pass_on(mut caller: TcpStream, market: &str, line: &Mutex<Line>) -> io::Result<()> {
+    let mut reader = BufReader::new(caller.try_clone()?);
+    let mut head = String::new();
+    while reader.read_line(&mut head)? > 2 {}
+    let length = head
+        .to_lowercase()
+        .lines()
+        .find_map(|header| header.strip_prefix("content-length: ")?.parse().ok());
+    let mut body = vec![0; length.unwrap_or(0)];
+    reader.read_exact(&mut body)?;
+
+    let is_write = head.starts_with("PUT") && head.contains("/backup?");
+    let (cut, refuses_writes) = {
+        let line = line.lock().unwrap();
+        (line.next_cut.filter(|_| is_write), line.refuses_writes)
+    };
+    if is_write && refuses_writes {
+        return Ok(());
+    }
+
+    let mut answer = Vec::new();
+    if cut != Some(Cut::Request) {
+        let mut server = TcpStream::connect(market)?;
+        let head = format!("{}\r\nconnection: close\r\n\r\n", head.trim_end());
+        server.write_all(&[head.as_bytes(), &body].concat())?;
+        server.read_to_end(&mut answer)?;
+    }
+    if cut.is_none() {
+        return caller.write_all(&answer);
+    }
+
+    let mut line = line.lock().unwrap();
+    line.held.push(caller);
+    line.next_cut = None;
+    Ok(())
+}
+
+/// Ana, who lends her city and her phone number to the shop, and a market that only her move uses.
+struct Story {
+    ana: Node,
+    shop: Node,
+    market: Market,
+    world: World,
+}
+
+impl Story {
+    fn new() -> Self {
+        let world = World::new(Engine::Sled);
+        let ana = world.person("ana");
+        let shop = world.company("shop");
+        pair(&shop, &ana);
+        ana.run(&format!("set {CITY}=Valparaiso {PHONE}=0639981234"));
+        for field in [CITY, PHONE] {
+            ana.run(&format!("grant shop {field} --purpose care --yes"));
+        }
+        shop.wait_for_value(PHONE, "ana", "0639981234");
+
+        let market = Market::start(&world);
+        Self {
+            ana,
+            shop,
+            market,
+            world,
+        }
+    }
+
+    fn out_command(&self) -> String {
+        format!("move out --market {} --yes", self.market.url)
+    }
+
+    /// Begins Ana's move, and returns its code.
+    fn move_out(&self) -> String {
+        code_of(&self.ana.run(&self.out_command()))
+    }
+
+    /// Checks that this node runs Ana's home, and that the shop follows it without a doubt.
+    fn assert_runs(&self, node: &Node, city: &str) {
+        node.run(&format!("set {CITY}={city} --yes"));
+        self.shop.wait_for_value(CITY, "ana", city);
+        for side in [node, &self.shop] {
+            let peers = side.items("peers");
+            assert!(
+                peers.len() == 1 && peers[0]["state"] == "paired",
+                "{peers:?}"
+            );
+            assert!(
+                peers[0]["doubts"].as_array().is_none_or(Vec::is_empty),
+                "{peers:?}"
+            );
+        }
+    }
+
+    fn assert_retired(&self) {
+        let refused = self.ana.expect_refusal(&format!("set {CITY}=Nice --yes"));
+        assert!(refused.message.contains("is moving"), "{refused:?}");
+        assert_eq!(self.ana.get(PHONE), "0639981234");
+    }
+}
+
+fn code_of(answer: &Value) -> String {
+    answer["code"].as_str().unwrap().to_owned()
+}
+
+fn move_in(node: &Node, code: &str) -> Result<Value, Refused> {
+    node.run_with_stdin("move in --no-passphrase --json", code)
+        .json()
+}
+
+fn await_state(node: &Node, state: &str) {
+    until(state, 90, || node.run("move")["state"] == state);
+}
+
+fn await_erased(node: &mut Node) {
+    let (exit, log) = node.wait_for_exit();
+    assert_eq!(exit, 0, "{log}");
+    for part in ["vault", "store", "config.toml"] {
+        assert!(!node.home.join(part).exists(), "{part}");
+    }
+    for command in ["status", "start", "run"] {
+        assert!(node.expect_refusal(command).message.contains("has moved"));
+    }
+}
+
+#[test]
+fn three_commands_move_a_home_and_its_code_works_once() {
+    let mut story = Story::new();
+    let new = story.world.uninitialised_node("new");
+
+    let code = story.move_out();
+    assert_eq!(story.move_out(), code);
+    story.assert_retired();
+    assert!(read(&mut enter(&story.ana), "/settings/move").contains(&code));
+    assert_eq!(move_in(&new, "move:nonsense").unwrap_err().code, "invalid");
+    let mistyped = format!("move:aaaa-aaaa{}", &code[14..]);
+    assert_eq!(move_in(&new, &mistyped).unwrap_err().code, "not_found");
+    assert_eq!(
+        move_in(&story.shop, &code).unwrap_err().code,
+        "already_exists"
+    );
+
+    assert_eq!(move_in(&new, &code).unwrap()["name"], "ana");
+    let new = new.started();
+    story.assert_runs(&new, "Lyon");
+    await_erased(&mut story.ana);
+
+    let second = story.world.uninitialised_node("second");
+    assert!(
+        move_in(&second, &code)
+            .unwrap_err()
+            .message
+            .contains("already used")
+    );
+    assert!(!second.home.exists());
+
+    // She moves back into the folder that she left.
+    let code = code_of(&new.run(&story.out_command()));
+    move_in(&story.ana, &code).unwrap();
+    story.ana.start();
+    story.assert_runs(&story.ana, "Metz");
+}
+
+#[test]
+fn a_move_needs_the_passphrase_and_goes_on_under_a_new_one() {
+    let world = World::new(Engine::Sled);
+    let market = Market::start(&world);
+    let passphrase_file = |name: &str, text: &str| {
+        let file = world.directory().join(name);
+        fs::write(&file, text).unwrap();
+        file.display().to_string()
+    };
+    let old_file = passphrase_file("old.pass", "five quiet herons wade");
+    let new_file = passphrase_file("new.pass", "seven loud badgers dig");
+    let mut ana = world.uninitialised_node("ana");
+    ana.init(&["--passphrase-file", &old_file]);
+    ana.run_with = vec!["--passphrase-file".to_owned(), old_file.clone()];
+    ana.start();
+
+    let out = format!("move out --market {} --yes --passphrase-file", market.url);
+    assert_eq!(
+        ana.expect_refusal(&format!("{out} {new_file}")).code,
+        "locked"
+    );
+    let control = http::Client::unix(&ana.home.join("control.sock"), Duration::from_secs(60));
+    let body = json!({ "market": market.url }).to_string();
+    assert_ne!(
+        control
+            .unwrap()
+            .call("POST /v1/relocation", "", body)
+            .unwrap()
+            .status,
+        200
+    );
+    assert_eq!(ana.run("move")["state"], "off");
+    let code = code_of(&ana.run(&format!("{out} {old_file}")));
+
+    let mut new = world.uninitialised_node("new");
+    new.run_with_stdin(&format!("move in --passphrase-file {new_file}"), &code)
+        .expect_success();
+    assert_eq!(
+        new.expect_refusal(&format!("run --passphrase-file {old_file}"))
+            .code,
+        "locked"
+    );
+    new.run_with = vec!["--passphrase-file".to_owned(), new_file];
+    new.start();
+    new.run_with_stdin("unlock --from-phrase", &ana.phrase)
+        .expect_success();
+}
+
+#[test]
+fn an_old_device_that_is_killed_at_any_write_goes_on_with_the_move_or_its_cancellation() {
+    let mut story = Story::new();
+    let new = story.world.uninitialised_node("new");
+    for cut in [Cut::Request, Cut::Answer] {
+        story
+            .market
+            .kill_at(cut, &story.ana, &story.out_command(), "");
+        story.ana.kill_and_restart();
+        story.assert_retired();
+        await_state(&story.ana, "waiting");
+        let code = code_of(&story.ana.run("move"));
+
+        story.market.kill_at(cut, &story.ana, "move cancel", "");
+        story.ana.kill_and_restart();
+        if cut == Cut::Request {
+            story.assert_retired();
+            story.ana.run("move cancel");
+        }
+        await_state(&story.ana, "off");
+        assert_eq!(move_in(&new, &code).unwrap_err().code, "declined");
+        story.assert_runs(&story.ana, &format!("{cut:?}"));
+    }
+
+    // It is off while the new device takes over, and can't cancel afterwards.
+    let code = story.move_out();
+    story.ana.kill();
+    move_in(&new, &code).unwrap();
+    story.ana.start();
+    assert!(story.ana.try_run("move cancel --force").is_err());
+    story.ana.kill();
+    if story.ana.home.join("vault").exists() {
+        story.ana.start();
+        await_erased(&mut story.ana);
+    }
+    story.assert_runs(&new.started(), "Lyon");
+}
+
+#[test]
+fn a_new_device_that_is_killed_at_its_write_finishes_at_its_next_start() {
+    for cut in [Cut::Request, Cut::Answer] {
+        let mut story = Story::new();
+        let new = story.world.uninitialised_node("new");
+        let code = story.move_out();
+        story
+            .market
+            .kill_at(cut, &new, "move in --no-passphrase", &code);
+        if cut == Cut::Answer {
+            await_erased(&mut story.ana);
+        }
+
+        // It may hold the only copy, which nothing replaces.
+        assert_eq!(
+            new.expect_refusal("init --name x --no-passphrase").code,
+            "already_exists"
+        );
+        story.assert_runs(&new.started(), "Lyon");
+    }
+}
+
+#[test]
+fn of_those_who_compete_for_one_copy_only_the_first_runs() {
+    let story = Story::new();
+    let slow = story.world.uninitialised_node("slow");
+    let refusal_to_run = || slow.expect_refusal("run").message;
+
+    let code = story.move_out();
+    story
+        .market
+        .kill_at(Cut::Request, &slow, "move in --no-passphrase", &code);
+    story.ana.run("move cancel");
+    assert!(refusal_to_run().contains("was cancelled"));
+    story.assert_runs(&story.ana, "Lyon");
+
+    let code = story.move_out();
+    story
+        .market
+        .kill_at(Cut::Request, &slow, "move in --no-passphrase", &code);
+    let quick = story.world.uninitialised_node("quick");
+    move_in(&quick, &code).unwrap();
+    assert!(refusal_to_run().contains("already used"));
+    assert!(
+        move_in(&slow, &code)
+            .unwrap_err()
+            .message
+            .contains("already used")
+    );
+    story.assert_runs(&quick.started(), "Metz");
+}
+
+#[test]
+fn a_market_that_forges_or_loses_what_it_holds_erases_no_home_and_starts_none() {
+    let mut story = Story::new();
+    let new = story.world.uninitialised_node("new");
+    let first_copy = format!("{:032x}", 1);
+
+    // It forges a mark, which is as long as a true one.
+    let code = story.move_out();
+    let forged = [[1, 0, 0, 0, 0, 0, 0, 0, 1].as_slice(), &[7; 48]].concat();
+    let query = format!("?expected={first_copy}&version={MARK_VERSION}");
+    story.market.call("PUT", &code, &query, &forged);
+    await_state(&story.ana, "unconfirmed");
+    assert_eq!(move_in(&new, &code).unwrap_err().code, "damaged");
+    assert_eq!(story.ana.expect_refusal("move cancel").code, "conflict");
+    story.assert_retired();
+    story.ana.run("move cancel --force");
+    story.assert_runs(&story.ana, "Lyon");
+
+    // It loses the new device's mark before either side has seen that.
+    let code = story.move_out();
+    story.ana.kill();
+    story
+        .market
+        .kill_at(Cut::Answer, &new, "move in --no-passphrase", &code);
+    story.market.lose(&code, MARK_VERSION);
+    story.ana.start();
+    await_state(&story.ana, "unconfirmed");
+    assert_eq!(story.ana.expect_refusal("move cancel").code, "conflict");
+    assert!(new.expect_refusal("run").message.contains("can’t confirm"));
+    story.assert_retired();
+
+    story.ana.run("move erase --yes");
+    await_erased(&mut story.ana);
+    new.run("move in --force");
+    story.assert_runs(&new.started(), "Metz");
+}
+
+#[test]
+fn a_revocation_during_the_move_reaches_the_shop_and_the_new_device() {
+    let mut story = Story::new();
+    let new = story.world.uninitialised_node("new");
+    let code = story.move_out();
+    story
+        .market
+        .kill_at(Cut::Request, &new, "move in --no-passphrase", &code);
+
+    assert_eq!(
+        story.ana.run(&format!("revoke shop {PHONE} --yes"))["moving"],
+        true
+    );
+    story.shop.wait_for_refusal(PHONE, "ana", "revoked");
+    // The staged copy must not take the slot before the newer one is there.
+    until("the copy is sealed again", 90, || {
+        story
+            .market
+            .call("GET", &code, "/version", b"")
+            .contains(&format!("{:032x}", 2))
+    });
+
+    assert!(
+        new.expect_refusal("run")
+            .message
+            .contains("took something back")
+    );
+    move_in(&new, &code).unwrap();
+    let new = new.started();
+    let states = Vec::from_iter(
+        new.items("grants --given")
+            .iter()
+            .map(|it| it["state"].clone()),
+    );
+    assert!(states.contains(&json!("revoked")), "{states:?}");
+    story.assert_runs(&new, "Lyon");
+    await_erased(&mut story.ana);
+}
+
+#[test]
+fn a_revocation_that_comes_too_late_keeps_the_old_device_until_she_has_read_that() {
+    let mut story = Story::new();
+    let new = story.world.uninitialised_node("new");
+    let code = story.move_out();
+    story.market.line.lock().unwrap().refuses_writes = true;
+    story.ana.run(&format!("revoke shop {PHONE} --yes"));
+    story.shop.wait_for_refusal(PHONE, "ana", "revoked");
+    story.ana.kill();
+    story.market.line.lock().unwrap().refuses_writes = false;
+
+    move_in(&new, &code).unwrap();
+    story.ana.start();
+    await_state(&story.ana, "arrived");
+    assert!(
+        story
+            .ana
+            .run_text("move")
+            .stdout_text()
+            .contains("took back from shop")
+    );
+    assert!(read(&mut enter(&story.ana), "/settings/move").contains("Take it back there too"));
+
+    let new = new.started();
+    new.run(&format!("revoke shop {PHONE} --yes"));
+    story.assert_runs(&new, "Lyon");
+    story.ana.run("move erase --yes");
+    await_erased(&mut story.ana);
+}
+
+#[test]
+fn a_home_that_no_market_takes_runs_on_and_moves_as_a_file_that_opens_once() {
+    let mut story = Story::new();
+    let unreachable = story
+        .ana
+        .expect_refusal("move out --market http://127.0.0.1:1 --yes");
+    assert_eq!(unreachable.code, "unreachable");
+    assert_eq!(story.ana.expect_refusal("move out --yes").code, "usage");
+    give_megabytes(&story.shop, "ana", 3);
+    assert_eq!(
+        story.shop.expect_refusal(&story.out_command()).code,
+        "too_large"
+    );
+    story.assert_runs(&story.ana, "Lyon");
+
+    // The shop goes to a server, which takes over its address.
+    story
+        .shop
+        .run("systems add crm --webhook https://crm.invalid/hook?token=marmotte");
+    let path = |name: &str| story.world.directory().join(name).display().to_string();
+    let (key, file) = (path("server.key"), path("shop.move"));
+    let mut server = story.world.uninitialised_node("server");
+    server.listen.clone_from(&story.shop.listen);
+    let stranger = story.world.uninitialised_node("stranger");
+    stranger.run(&format!("move key {}", path("stranger.key")));
+    let fingerprint = server.run(&format!("move key {key}"))["key"].clone();
+    assert_eq!(
+        story
+            .shop
+            .run(&format!("move out {file} --key {key} --yes"))["key"],
+        fingerprint
+    );
+    assert_eq!(story.shop.expect_refusal("move cancel").code, "conflict");
+
+    let move_in = format!("move in {file} --no-passphrase");
+    assert!(
+        stranger
+            .expect_refusal(&move_in)
+            .message
+            .contains("another device’s key")
+    );
+    let whole = fs::read(&file).unwrap();
+    fs::write(&file, &whole[..whole.len() / 2]).unwrap();
+    assert_eq!(server.expect_refusal(&move_in).code, "damaged");
+    fs::write(&file, &whole).unwrap();
+    server.run(&move_in);
+    assert!(!server.home.join("move-key").exists());
+
+    story.shop.run("move erase --yes");
+    await_erased(&mut story.shop);
+    assert!(
+        story
+            .shop
+            .expect_refusal(&move_in)
+            .message
+            .contains("already been used")
+    );
+    story.shop = server.started();
+    assert_ne!(story.shop.items("systems")[0]["needs_webhook"], true);
+    story.shop.wait_for_value(PHONE, "ana", "0639981234");
+    story.assert_runs(&story.ana, "Metz");
+}
