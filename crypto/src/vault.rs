@@ -197,6 +197,31 @@ impl Vault {
         VaultFile::decode(bytes).map(LockedVault)
     }
 
+    /// An explicit copy, which later changes of either vault do not reach.
+    #[must_use]
+    pub fn duplicate(&self) -> Vault {
+        let duplicate_bucket = |bucket: &Bucket| Bucket {
+            generation: bucket.generation,
+            key: bucket.key.duplicate(),
+            previous: bucket
+                .previous()
+                .map(|(generation, key)| (generation, key.duplicate())),
+        };
+        Vault {
+            vault_key: self.vault_key.duplicate(),
+            passphrase: self.passphrase.as_ref().map(|passphrase| PassphraseKey {
+                cost: passphrase.cost,
+                salt: passphrase.salt,
+                key: passphrase.key.duplicate(),
+            }),
+            root: Phrase::from_root(self.root.root().expose()),
+            index_key: self.index_key.duplicate(),
+            store_created: self.store_created,
+            buckets: self.buckets.iter().map(duplicate_bucket).collect(),
+            signers: RefCell::default(),
+        }
+    }
+
     /// Changes or removes the passphrase, and replaces the vault key. The recovery phrase stays the
     /// same.
     ///

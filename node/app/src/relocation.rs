@@ -27,18 +27,20 @@ use allod_core::{
 use allod_platform::rng;
 use allod_protocol::{
     model::{
+        codec::Coded,
         market::{MarketAccess, MarketUrl, NamedBy},
         refusal::Refusal,
     },
-    operations::relocation::{Departure, Mark, MoveCode, MoveKey, Relocate, Stage, Way},
+    operations::relocation::{Departure, Mark, MarkKey, MoveCode, MoveKey, Relocate, Stage, Way},
     peer::markets::ManageMarkets,
     step::command::{self, PeerState},
 };
+use serde::{Deserialize, Serialize};
 use tokio::sync::Notify;
 
 use crate::{
     market_backup::market_backup,
-    server::{Api, Reply, Routes, bad_parameter},
+    server::{Api, Reply, Routes, bad_parameter, rows::SingletonRow},
 };
 
 /// The shortest time between two looks at the market, which is that of a screen that waits.
@@ -51,6 +53,10 @@ const FAREWELL: Duration = Duration::from_secs(2);
 const HEADROOM_BYTES: usize = 64 << 10;
 /// How many peers are asked for a market to propose.
 const PEERS_SCANNED_MAX: usize = 64;
+/// The longest pause between two attempts to cancel an abandoned move.
+const ABANDONED_PAUSE_MAX: Duration = Duration::from_secs(600);
+/// The id of `NodeRefusal::RelocationUndecided`.
+const UNDECIDED: &str = "node-relocation-undecided";
 
 /// What a move needs of the computer or the phone. It is one of the [`Api`]'s extensions, as a
 /// `&'static dyn Device`.
@@ -77,6 +83,18 @@ struct Progress {
     /// The state to show if the last look at the market went wrong.
     trouble: Mutex<Option<RelocationState>>,
     wakeup: Notify,
+    /// Notified when a move is added to [`Abandoned`].
+    abandoned: Notify,
+}
+
+/// The moves that were cancelled by force. Their codes may still open a copy at these markets.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+struct Abandoned(Vec<(MarketUrl, MarkKey)>);
+
+impl Coded for Abandoned {}
+
+impl SingletonRow for Abandoned {
+    const NAME: &'static str = "abandoned-moves";
 }
 
 pub fn routes() -> Routes {
@@ -219,45 +237,82 @@ async fn cancel_relocation(api: Api, request: CancelRelocation) -> Reply<Relocat
 /// Ends the retirement, unless a new home may run. The caller holds [`Progress::lock`].
 async fn cancel(api: &Api, confirmation: Confirmation) -> Reply<()> {
     let departure = load(api).await?;
-    if departure.stage == Stage::Offered {
-        let refusal = match &departure.way {
-            Way::Market(code) => put_cancelled_mark(api, code).await.err(),
-            Way::File(_) => Some(NodeRefusal::RelocationByFile {}.into()),
-        };
-        if let Some(refusal) = refusal
-            && confirmation == Confirmation::Market
-        {
-            return Err(refusal);
+    let code = match (&departure.way, departure.stage) {
+        (Way::Market(code), Stage::Offered) => code,
+        (Way::File(_), Stage::Offered) if confirmation == Confirmation::Market => {
+            return Err(NodeRefusal::RelocationByFile {}.into());
         }
+        _ => return resume(api).await,
+    };
+
+    let market = code.market().clone();
+    let key = code.mark_key();
+    let refusal = match put_cancelled_mark(api, &market, &key).await {
+        Ok(Content::Marked(Mark::Cancelled)) => return resume(api).await,
+        Ok(Content::Marked(Mark::Arrived { copy, .. })) => {
+            api.run(Relocate::Arrive(copy)).await?;
+            return Err(Refusal::HasMoved {}.into());
+        }
+        Ok(Content::Copy(_) | Content::Empty | Content::Forged) => undecided(&market),
+        Err(failure) => failure,
+    };
+    if confirmation == Confirmation::Market {
+        return Err(refusal);
     }
-    resume(api).await
+
+    resume(api).await?;
+    api.change_row(move |row: &mut Abandoned| row.0.push((market, key)))
+        .await?;
+    api.state::<Progress>().abandoned.notify_one();
+    Ok(())
 }
 
-/// Competes with the new home for the slot. If that has won, its arrival is recorded, and so the
-/// engine refuses to cancel.
-async fn put_cancelled_mark(api: &Api, code: &MoveCode) -> Reply<()> {
-    let key = code.mark_key();
-    let slot = Slot::new(client_for(api, code.market()).await?, &key);
+/// Competes with the new home for the slot, and returns what that holds afterwards.
+async fn put_cancelled_mark(api: &Api, market: &MarketUrl, key: &MarkKey) -> Reply<Content> {
+    let slot = Slot::new(client_for(api, market).await?, key);
+    let content = slot.look().await?;
+    let Content::Copy(number) = content else {
+        return Ok(content);
+    };
 
-    let mut content = slot.look().await?;
-    if let Content::Copy(number) = content {
-        if slot.put_mark(number, Mark::Cancelled).await? == Swap::Won {
-            return Ok(());
-        }
-        content = slot.look().await?;
+    match slot.put_mark(number, Mark::Cancelled).await? {
+        Swap::Won => Ok(Content::Marked(Mark::Cancelled)),
+        Swap::Lost => slot.look().await,
     }
+}
 
-    match content {
-        Content::Marked(Mark::Cancelled) => Ok(()),
-        Content::Marked(Mark::Arrived { copy, .. }) => {
-            api.run(Relocate::Arrive(copy)).await?;
-            Err(Refusal::HasMoved {}.into())
+/// Cancels the abandoned moves at their markets, as soon as these answer.
+async fn cancel_abandoned_forever(api: &Api) {
+    let progress = api.state::<Progress>();
+    let mut changes = api.event_buffer().changes.subscribe_own_data();
+    let mut pause = LOOK_EVERY_MIN;
+    loop {
+        // A locked node can't read its row, and is woken when it is unlocked.
+        let Ok(Abandoned(moves)) = api.load_row().await else {
+            let _ = changes.changed().await;
+            continue;
+        };
+        if moves.is_empty() {
+            progress.abandoned.notified().await;
+            pause = LOOK_EVERY_MIN;
+            continue;
         }
-        Content::Copy(_) | Content::Empty | Content::Forged => {
-            let market = code.market().to_string();
-            Err(NodeRefusal::RelocationUndecided { market }.into())
+
+        for (market, key) in moves {
+            if put_cancelled_mark(api, &market, &key).await.is_ok() {
+                let forget = move |row: &mut Abandoned| row.0.retain(|(_, other)| *other != key);
+                // If this fails, the next round finds the mark and tries again.
+                let _ = api.change_row(forget).await;
+            }
         }
+        api.system().sleep(pause).await;
+        pause = (2 * pause).min(ABANDONED_PAUSE_MAX);
     }
+}
+
+fn undecided(market: &MarketUrl) -> Failure {
+    let market = market.to_string();
+    NodeRefusal::RelocationUndecided { market }.into()
 }
 
 async fn resume(api: &Api) -> Reply<()> {
@@ -304,8 +359,8 @@ where
     Ok(written)
 }
 
-/// Follows the move at its market, and erases the home when it is over. It does nothing while the
-/// home is not retired.
+/// Follows the move at its market, and erases the home when it is over. It also cancels abandoned
+/// moves.
 pub async fn follow_forever(api: Api) {
     let api = api.attended();
     let event_buffer = api.event_buffer();
@@ -346,10 +401,11 @@ pub async fn follow_forever(api: Api) {
             }
         }
     };
-    api.until_stopped(following).await;
+    let both = async {
+        tokio::join!(following, cancel_abandoned_forever(&api));
+    };
+    api.until_stopped(both).await;
 }
-
-const UNDECIDED: &str = "node-relocation-undecided";
 
 /// Looks at the market once, and acts on what it shows. The caller holds [`Progress::lock`].
 async fn follow(api: &Api) -> Reply<()> {
@@ -360,9 +416,6 @@ async fn follow(api: &Api) -> Reply<()> {
     };
     let key = code.mark_key();
     let slot = Slot::new(client_for(api, code.market()).await?, &key);
-    let undecided = || NodeRefusal::RelocationUndecided {
-        market: code.market().to_string(),
-    };
 
     let stored = match slot.look().await? {
         Content::Marked(Mark::Arrived { copy, .. }) => {
@@ -373,7 +426,9 @@ async fn follow(api: &Api) -> Reply<()> {
         Content::Copy(number) if number <= departure.copy => number,
         Content::Empty if departure.stage == Stage::Sealing => 0,
         // The market may have lost a mark. Sending the copy again would let a second home run.
-        Content::Empty | Content::Copy(_) | Content::Forged => return Err(undecided().into()),
+        Content::Empty | Content::Copy(_) | Content::Forged => {
+            return Err(undecided(code.market()));
+        }
     };
 
     if stored < departure.copy {
@@ -385,7 +440,7 @@ async fn follow(api: &Api) -> Reply<()> {
         // If a new home has won meanwhile, the next look finds its mark.
         let swap = slot.put_copy(stored, number, copy).await?;
         if swap == Swap::Lost && departure.stage == Stage::Sealing {
-            return Err(undecided().into());
+            return Err(undecided(code.market()));
         }
     }
     if departure.stage == Stage::Sealing {

@@ -118,12 +118,11 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         metadata: &BackupMetadata,
         vault: &Vault,
         vault_file: &[u8],
-        mut rng: R,
+        rng: R,
     ) -> io::Result<Self> {
-        let snapshot = crate::vault::duplicate(vault, &mut rng);
         let writer = Self::begin_unredacted(out, metadata, vault.backup_key(), vault_file, rng)?;
         Ok(Self {
-            vault: Some(snapshot),
+            vault: Some(vault.duplicate()),
             ..writer
         })
     }

@@ -460,6 +460,8 @@ allod_protocol::refusals! {
     RelocationOutdated { } = "node-relocation-outdated", Conflict;
     /// The market shows neither the staged copy nor an authentic mark.
     RelocationUnconfirmed { market: Text } = "node-relocation-unconfirmed", Conflict;
+    /// The staged copy still waits at the market.
+    RelocationUnfinished { } = "node-relocation-unfinished", Conflict;
     /// Another home is staged here.
     RelocationOfAnother { } = "node-relocation-of-another", AlreadyExists;
     RelocationOfCompany { } = "node-relocation-of-company", Usage;

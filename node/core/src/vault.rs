@@ -88,17 +88,6 @@ pub fn set_passphrase(
     vault.set_passphrase(protection, rng);
 }
 
-/// Copies an open vault, which is not `Clone`, by serialising it and unlocking the result.
-///
-/// # Panics
-/// Never, since a vault's own phrase opens its file.
-pub fn duplicate(vault: &Vault, rng: &mut dyn CryptoRng) -> Vault {
-    Vault::read(&vault.to_bytes(rng))
-        .ok()
-        .and_then(|file| file.unlock_phrase(vault.phrase()).ok())
-        .expect("a vault's own phrase opens its file")
-}
-
 /// Normalises a passphrase to NFC, so that every keyboard gives the same bytes.
 #[must_use]
 pub fn normalized(passphrase: &Zeroizing<String>) -> Zeroizing<String> {

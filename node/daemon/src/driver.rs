@@ -601,7 +601,7 @@ impl EngineThread {
         let Some(machine) = &mut self.machine else {
             return Ok(());
         };
-        let vault = allod_core::vault::duplicate(machine.vault(), &mut *self.driver.rng);
+        let vault = machine.vault().duplicate();
 
         self.lock()?;
         self.open_engine(make_opener(vault))?;

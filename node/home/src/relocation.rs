@@ -194,11 +194,11 @@ pub fn offer_key(dir: &Path) -> Result<MoveKey, Failure> {
 /// Finishes what a move has left undone in a home that is about to run. The caller has locked it.
 ///
 /// # Errors
-/// As [`Arrival::settle`] if the home is staged. It must not run then.
+/// As [`Arrival::confirm`] if the home is staged. It must not run then.
 pub async fn finish_arrival(home: &Home) -> Result<(), Failure> {
     let dir = home.dir();
     match load_arrival(dir)? {
-        Some(arrival) => arrival.settle(COMPUTER).await?,
+        Some(arrival) => arrival.confirm(COMPUTER).await?,
         None if dir.join(MOVE_KEY).exists() => {}
         None => return Ok(()),
     }

@@ -5,7 +5,7 @@ cli-relocation-no-market = Allod doesn’t know a market to send your data throu
 cli-relocation-code-typed = Don’t put the code in the command, where other programs can read it. Allod asks for it.
     .try = allod move in
 cli-relocation-staged = Your data is here, but the market didn’t respond before the move was finished. Nothing is lost.
-    .try = allod start
+    .try = allod move in
 cli-relocation-not-staged = No data is waiting here to finish its move.
     .try = allod move in
 

@@ -5,7 +5,7 @@ cli-relocation-no-market = Allod ne connaît aucun marché par lequel envoyer vo
 cli-relocation-code-typed = Ne mettez pas le code dans la commande, où d’autres programmes peuvent le lire. Allod vous le demandera.
     .try = allod move in
 cli-relocation-staged = Vos données sont ici, mais le marché n’a pas répondu avant la fin du transfert. Rien n’est perdu.
-    .try = allod start
+    .try = allod move in
 cli-relocation-not-staged = Aucune donnée n’attend ici la fin de son transfert.
     .try = allod move in
 

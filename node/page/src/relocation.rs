@@ -222,8 +222,8 @@ fn render_copy_field(code: &str) -> Markup {
 fn render_file(context: &PageContext, key: &str) -> Markup {
     html! {
         (heading("relocation-file-title", msg!("relocation-file-key", key)))
-        form.actions method="post" action=(context.form_action(FILE)) data-download {
-            (main_button("label-download"))
+        form.stack method="post" action=(context.form_action(FILE)) data-download {
+            (submit("label-download"))
         }
     }
 }

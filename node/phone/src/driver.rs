@@ -24,7 +24,6 @@ use allod_core::{
     },
     memory_store::MemoryStore,
     system::Instant,
-    vault,
 };
 use allod_crypto::Vault;
 use allod_formats::time_text;
@@ -162,7 +161,7 @@ impl Driver {
         for (_, reply) in running.tickets.drain() {
             let _ = reply.send(Err(Refusal::Busy {}.into()));
         }
-        let vault = vault::duplicate(running.engine.person().vault_mut(), &mut rng());
+        let vault = running.engine.person().vault_mut().duplicate();
         Ok(Some((vault, restarted)))
     }
 }

@@ -89,7 +89,7 @@ pub async fn serve(
 
     let mut stored = stored.map_err(explain)?;
     if let Some(arrival) = &stored.arrival
-        && arrival.settle(BROWSER).await.is_ok()
+        && arrival.confirm(BROWSER).await.is_ok()
     {
         let removed = stored.remove_arrival().await;
         removed.map_err(|fault| explain(fault.into()))?;
@@ -184,7 +184,7 @@ impl NewHome for App {
         arrival: &'a Arrival,
         _: Option<&'a Arrival>,
     ) -> BoxFuture<'a, Result<(), Failure>> {
-        Box::pin(self.store_copy(copy, Some(arrival.duplicate())))
+        Box::pin(self.store_copy(copy, Some(arrival.clone())))
     }
 }
 
@@ -337,7 +337,7 @@ impl PhoneHost for App {
         Box::pin(async move {
             let _guard = self.begin_creation().await?;
             let stored = self.stored.lock().await;
-            let staged = stored.arrival.as_ref().map(Arrival::duplicate);
+            let staged = stored.arrival.clone();
             let secret = stored.move_key();
             drop(stored);
 

@@ -21,6 +21,7 @@ mod moved_company;
 mod older_loans;
 mod other_screens;
 mod register;
+mod relocation;
 mod rights_answers;
 mod rules;
 mod selling;

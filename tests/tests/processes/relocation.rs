@@ -195,7 +195,7 @@ impl Story {
 
     /// Checks that this node runs Ana's home, and that the shop follows it without a doubt.
     fn assert_runs(&self, node: &Node, city: &str) {
-        node.run(&format!("set {CITY}={city} --yes"));
+        node.run(&format!("set {CITY}={city}"));
         self.shop.wait_for_value(CITY, "ana", city);
         for side in [node, &self.shop] {
             let peers = side.items("peers");
@@ -211,7 +211,7 @@ impl Story {
     }
 
     fn assert_retired(&self) {
-        let refused = self.ana.expect_refusal(&format!("set {CITY}=Nice --yes"));
+        let refused = self.ana.expect_refusal(&format!("set {CITY}=Nice"));
         assert!(refused.message.contains("is moving"), "{refused:?}");
         assert_eq!(self.ana.get(PHONE), "0639981234");
     }
@@ -366,7 +366,7 @@ fn an_old_device_that_is_killed_at_any_write_goes_on_with_the_move_or_its_cancel
 }
 
 #[test]
-fn a_new_device_that_is_killed_at_its_write_finishes_at_its_next_start() {
+fn a_new_device_that_is_killed_at_its_write_loses_nothing_and_finishes_later() {
     for cut in [Cut::Request, Cut::Answer] {
         let mut story = Story::new();
         let new = story.world.uninitialised_node("new");
@@ -376,6 +376,14 @@ fn a_new_device_that_is_killed_at_its_write_finishes_at_its_next_start() {
             .kill_at(cut, &new, "move in --no-passphrase", &code);
         if cut == Cut::Answer {
             await_erased(&mut story.ana);
+        } else {
+            // A start alone does not take the home, since she may have gone back to the old device.
+            assert!(
+                new.expect_refusal("run")
+                    .message
+                    .contains("was interrupted")
+            );
+            move_in(&new, &code).unwrap();
         }
 
         // It may hold the only copy, which nothing replaces.
@@ -415,6 +423,28 @@ fn of_those_who_compete_for_one_copy_only_the_first_runs() {
             .contains("already used")
     );
     story.assert_runs(&quick.started(), "Metz");
+}
+
+#[test]
+fn a_move_that_is_cancelled_by_force_is_cancelled_at_its_market_once_that_is_back() {
+    let mut story = Story::new();
+    let code = story.move_out();
+    story.market.line.lock().unwrap().refuses_writes = true;
+    assert_eq!(story.ana.expect_refusal("move cancel").code, "unreachable");
+    story.ana.run("move cancel --force");
+    story.assert_runs(&story.ana, "Lyon");
+    story.ana.kill();
+
+    story.market.line.lock().unwrap().refuses_writes = false;
+    story.ana.start();
+    until("the market has the mark", 90, || {
+        story
+            .market
+            .call("GET", &code, "/version", b"")
+            .contains(MARK_VERSION)
+    });
+    let new = story.world.uninitialised_node("new");
+    assert_eq!(move_in(&new, &code).unwrap_err().code, "declined");
 }
 
 #[test]
@@ -531,7 +561,7 @@ fn a_home_that_no_market_takes_runs_on_and_moves_as_a_file_that_opens_once() {
         .expect_refusal("move out --market http://127.0.0.1:1 --yes");
     assert_eq!(unreachable.code, "unreachable");
     assert_eq!(story.ana.expect_refusal("move out --yes").code, "usage");
-    give_megabytes(&story.shop, "ana", 3);
+    give_megabytes(&story.shop, "ana", 5);
     assert_eq!(
         story.shop.expect_refusal(&story.out_command()).code,
         "too_large"

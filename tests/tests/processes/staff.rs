@@ -39,7 +39,7 @@ const SERVE: &str = "GET /customers/{id}/ask, POST /customers/{id}/ask, POST /cu
     POST /customers/{id}/age, GET /messages, GET /messages/{id}, POST /messages/{id}, \
     POST /messages/{id}/done, POST /messages/{id}/mute, POST /messages/{id}/unmute";
 const NOT_EVEN_THE_OWNER: &str = "/lock /first /link /settings/passphrase /settings/words /settings/restart \
-    /settings/copies /collect /assistant /staff/page";
+    /settings/move /settings/copies /collect /assistant /staff/page";
 const PUBLIC: [&str; 4] = ["/style.css", "/page.js", "/icon.svg", "/allod.crt"];
 
 /// A browser at the port for employees. Each request has a connection of its own.

@@ -1,7 +1,7 @@
 //! The new home's side of a move through a market (`docs/protocol/move.md` §34.3).
 //!
 //! The new home stores the copy durably, together with an [`Arrival`]. It is then *staged*: it
-//! must not run until [`Arrival::settle`] has succeeded. A staged home is never deleted on a
+//! must not run until the market has taken its mark. A staged home is never deleted on a
 //! market's word, since the old home may have seen its mark and erased itself.
 
 use allod_platform::rng;
@@ -14,7 +14,6 @@ use allod_protocol::{
 };
 use rand_core::Rng;
 use serde::{Deserialize, Serialize};
-use zeroize::Zeroizing;
 
 use super::{
     copy::FetchedCopy,
@@ -30,7 +29,7 @@ use crate::{
 const COPIES_MAX: usize = 3;
 
 /// What a staged home needs to finish its move. It opens no copy, so it is stored unsealed.
-#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Arrival {
     market: MarketUrl,
     key: MarkKey,
@@ -90,7 +89,7 @@ pub async fn receive(
         rng().fill_bytes(&mut writer);
         let arrival = Arrival {
             market: code.market().clone(),
-            key: code.mark_key(),
+            key: key.clone(),
             copy: number,
             writer,
             node,
@@ -101,15 +100,6 @@ pub async fn receive(
 }
 
 impl Arrival {
-    /// An explicit copy, since it holds a key.
-    ///
-    /// # Panics
-    /// Never, since it decodes what it has encoded.
-    #[must_use]
-    pub fn duplicate(&self) -> Self {
-        Self::decode(&Zeroizing::new(self.encode())).expect("it was encoded just now")
-    }
-
     /// Replaces the staged copy at the market by this home's mark, unless that is done. Success
     /// means that this home may run.
     ///
@@ -117,22 +107,34 @@ impl Arrival {
     /// If the market does not answer, shows another mark or a newer copy, or shows neither a copy
     /// nor a mark.
     pub async fn settle(&self, environment: &'static dyn Environment) -> Result<(), Failure> {
-        let slot = Slot::new(client_for(environment, &self.market), &self.key);
-        let own_mark = Mark::Arrived {
-            copy: self.copy,
-            writer: self.writer,
-        };
-
+        let slot = self.slot(environment);
         let mut content = slot.look().await?;
         if content == Content::Copy(self.copy) {
-            if slot.put_mark(self.copy, own_mark).await? == Swap::Won {
+            if slot.put_mark(self.copy, self.mark()).await? == Swap::Won {
                 return Ok(());
             }
             content = slot.look().await?;
         }
+        self.require_own_mark(content)
+    }
 
+    /// Checks that the market has this home's mark already, so that it may run. It writes nothing,
+    /// since the owner may have gone back to the old device while the market was down.
+    ///
+    /// # Errors
+    /// As [`Self::settle`], and `NodeRefusal::RelocationUnfinished` if the copy still waits.
+    pub async fn confirm(&self, environment: &'static dyn Environment) -> Result<(), Failure> {
+        match self.slot(environment).look().await? {
+            Content::Copy(number) if number == self.copy => {
+                Err(NodeRefusal::RelocationUnfinished {}.into())
+            }
+            content => self.require_own_mark(content),
+        }
+    }
+
+    fn require_own_mark(&self, content: Content) -> Result<(), Failure> {
         let refusal = match content {
-            Content::Marked(mark) if mark == own_mark => return Ok(()),
+            Content::Marked(mark) if mark == self.mark() => return Ok(()),
             Content::Marked(mark) => refusal_for(mark),
             Content::Copy(number) if number > self.copy => NodeRefusal::RelocationOutdated {},
             Content::Copy(_) | Content::Empty | Content::Forged => {
@@ -142,6 +144,17 @@ impl Arrival {
             }
         };
         Err(refusal.into())
+    }
+
+    fn slot(&self, environment: &'static dyn Environment) -> Slot<'_> {
+        Slot::new(client_for(environment, &self.market), &self.key)
+    }
+
+    fn mark(&self) -> Mark {
+        Mark::Arrived {
+            copy: self.copy,
+            writer: self.writer,
+        }
     }
 }
 

@@ -54,7 +54,7 @@ pub fn write<W: Write>(
         }
     };
 
-    let mut open_vault = vault::duplicate(vault, rng);
+    let mut open_vault = vault.duplicate();
     vault::set_passphrase(&mut open_vault, None, rng);
     let vault_file = open_vault.to_bytes(rng);
 

@@ -33,6 +33,12 @@ pub enum Mark {
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MarkKey(StoredKey);
 
+impl Clone for MarkKey {
+    fn clone(&self) -> Self {
+        Self(self.0.duplicate())
+    }
+}
+
 impl MarkKey {
     pub(super) fn new(key: &SecretKey) -> Self {
         Self(StoredKey::from_key(key))

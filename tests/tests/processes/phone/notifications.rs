@@ -2,9 +2,8 @@
 
 use allod_harness::{browser::Browser, until};
 use rusqlite::Connection;
-use serde_json::json;
 
-use super::{BUTTON, Counter, FRENCH, SHOP, jump, push_service::PushService, visit};
+use super::{Counter, jump, push_service::PushService, visit};
 
 /// The boxes for which the market has an endpoint.
 fn subscribed_boxes(counter: &Counter) -> i64 {

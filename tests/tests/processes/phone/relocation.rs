@@ -140,7 +140,7 @@ fn a_phone_moves_to_a_computer_by_a_code_and_back_by_a_file() {
         .run_with_stdin("move in --no-passphrase", &code)
         .expect_success();
     let computer = computer.started();
-    computer.run("set contact/me/city=Valparaiso --yes");
+    computer.run("set contact/me/city=Valparaiso");
     counter
         .shop
         .wait_for_value("contact/me/city", &customer, "Valparaiso");
