@@ -249,7 +249,7 @@ fn three_commands_move_a_home_and_its_code_works_once() {
     let code = story.move_out();
     assert_eq!(story.move_out(), code);
     story.assert_retired();
-    assert!(read(&mut enter(&story.ana), "/settings/move").contains(&code));
+    assert!(enter(&story.ana).get("/settings/move").body.contains(&code));
     assert_eq!(move_in(&new, "move:nonsense").unwrap_err().code, "invalid");
     let mistyped = format!("move:aaaa-aaaa{}", &code[14..]);
     assert_eq!(move_in(&new, &mistyped).unwrap_err().code, "not_found");
@@ -546,9 +546,10 @@ fn a_revocation_that_comes_too_late_keeps_the_old_device_until_she_has_read_that
     );
     assert!(read(&mut enter(&story.ana), "/settings/move").contains("Take it back there too"));
 
+    // The new home lacks the revocation, and still lends nothing again.
     let new = new.started();
-    new.run(&format!("revoke shop {PHONE} --yes"));
     story.assert_runs(&new, "Lyon");
+    story.shop.wait_for_refusal(PHONE, "ana", "revoked");
     story.ana.run("move erase --yes");
     await_erased(&mut story.ana);
 }
