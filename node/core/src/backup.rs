@@ -711,7 +711,7 @@ mod tests {
             let mut writer = BackupWriter {
                 out,
                 rng,
-                vault,
+                vault: Some(vault),
                 sealer,
                 part: Zeroizing::default(),
                 row_count: 0,
@@ -742,7 +742,7 @@ mod tests {
         let mut writer = BackupWriter {
             out,
             rng,
-            vault,
+            vault: Some(vault),
             sealer,
             part: Zeroizing::default(),
             row_count: 0,
