@@ -114,12 +114,19 @@ mod tests {
         step::command::Status,
     };
 
-    use crate::fixtures::TestHome;
+    use crate::{
+        fixtures::TestHome,
+        run::{Daemon, DaemonConfig},
+    };
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     async fn a_retired_home_looks_locked_to_background_work_and_not_to_its_owner() {
         let home = TestHome::new(None);
-        let daemon = home.start(&Default::default(), None).await;
+        let config = DaemonConfig {
+            make_opener: Box::new(allod_daemon::engine::make_opener),
+            ..home.parts(&Default::default(), None)
+        };
+        let daemon = Daemon::start(config).await.unwrap();
         let node = Arc::clone(daemon.node());
         let api = allod_daemon::build_api(node, allod_daemon::hooks::HOOKS, Default::default());
 

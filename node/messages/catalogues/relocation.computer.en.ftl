@@ -11,7 +11,7 @@ cli-relocation-not-staged = No data is waiting here to finish its move.
 
 ## Output.
 
-relocation-ask-market = Allod will stop working here and send all your data, sealed, through { $market }. It’s erased here once your new device has it. Start the move?
+relocation-ask-market = Allod will stop working here and send all your data, sealed, through { $market }. Once your new device has it, Allod removes it from here. Start the move?
 relocation-ask-file = Allod will stop working here and seal all your data for the key { $key }. Does your new device show the same key?
 relocation-ask-erase = Erase all your data on this computer? Only do this if Allod is running on your new device.
 relocation-ask-code = The code from your old device:{" "}
@@ -45,7 +45,7 @@ help-move-in = On the new computer: asks for the code, or opens the file
 help-move-in-file = The file that allod move out saved [default: ask for the code, or read it from stdin]
 help-move-in-passphrase-file = Read the new passphrase from this file
 help-move-in-no-passphrase = Don’t use a passphrase: anyone who can read the folder can read your data
-help-move-in-force = Finish a move that the market can’t confirm; only if Allod has been erased on the old device
+help-move-in-force = Finish a move that the market can’t confirm; only if Allod is gone from the old device
 help-move-key = On the new computer: saves the key that a move by file needs
 help-move-key-file = The file to create; it holds no secret
 help-move-cancel = On the old computer: lets Allod work here again, unless the new device has taken over

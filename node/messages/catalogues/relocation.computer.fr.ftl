@@ -11,7 +11,7 @@ cli-relocation-not-staged = Aucune donnée n’attend ici la fin de son transfer
 
 ## Sortie.
 
-relocation-ask-market = Allod va cesser de fonctionner ici et envoyer toutes vos données, scellées, par { $market }. Elles seront effacées ici dès que votre nouvel appareil les aura. Lancer le transfert ?
+relocation-ask-market = Allod va cesser de fonctionner ici et envoyer toutes vos données, scellées, par { $market }. Il les effacera ici dès que votre nouvel appareil les aura. Lancer le transfert ?
 relocation-ask-file = Allod va cesser de fonctionner ici et sceller toutes vos données pour la clé { $key }. Votre nouvel appareil affiche-t-il la même clé ?
 relocation-ask-erase = Effacer toutes vos données de cet ordinateur ? Ne le faites que si Allod fonctionne sur votre nouvel appareil.
 relocation-ask-code = Le code de votre ancien appareil :{" "}
@@ -45,7 +45,7 @@ help-move-in = Sur le nouvel ordinateur : demande le code, ou ouvre le fichier
 help-move-in-file = Le fichier enregistré par allod move out [par défaut : demander le code, ou le lire sur stdin]
 help-move-in-passphrase-file = Lire la nouvelle phrase de passe dans ce fichier
 help-move-in-no-passphrase = Ne pas utiliser de phrase de passe : qui peut lire le dossier peut lire vos données
-help-move-in-force = Terminer un transfert que le marché ne peut pas confirmer ; seulement si Allod a été effacé de l’ancien appareil
+help-move-in-force = Terminer un transfert que le marché ne peut pas confirmer ; seulement si Allod n’est plus sur l’ancien appareil
 help-move-key = Sur le nouvel ordinateur : enregistre la clé nécessaire à un transfert par fichier
 help-move-key-file = Le fichier à créer ; il ne contient aucun secret
 help-move-cancel = Sur l’ancien ordinateur : remet Allod en marche ici, sauf si le nouvel appareil a pris le relais

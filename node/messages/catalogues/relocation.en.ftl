@@ -18,9 +18,9 @@ node-relocation-undecided = { $market } no longer has your data, and can’t sho
     .try = if Allod runs there: allod move erase; if it never started: allod move cancel --force
 node-relocation-by-file = Allod can’t tell whether your new device has used the file, so it hasn’t cancelled the move.
     .try = only if Allod never started there: allod move cancel --force
-node-relocation-not-arrived = Nothing shows that your new device has your data, so Allod hasn’t erased it here.
+node-relocation-not-arrived = Nothing shows that your new device has your data, so Allod is keeping it here.
     .try = allod move
-node-relocation-home-gone = The data in { $home } has moved to another device, and was erased here.
+node-relocation-home-gone = The data in { $home } has moved to another device, and is no longer here.
     .try = Allod on your new device
 
 ## Errors on the new device.
@@ -36,7 +36,7 @@ node-relocation-cancelled = This move was cancelled on your old device.
 node-relocation-outdated = You took something back on your old device during the move. Enter the code again to get the latest data.
     .try = allod move in
 node-relocation-unconfirmed = Your data is here, but { $market } can’t confirm that your old device has stopped for good. Check that device.
-    .try = only if Allod has been erased there: allod move in --force
+    .try = only if Allod is gone from there: allod move in --force
 node-relocation-of-another = Different data is already waiting here to finish its move.
     .try = allod move in, with the code of that move
 node-relocation-unfinished = Your move was interrupted, and nothing is lost. Enter the code again, unless you’ve gone back to your old device.
@@ -74,7 +74,7 @@ relocation-market = Market’s address
 relocation-key-file = Or the key from your new device
 relocation-key-file-how = A file works without a market, and for large amounts of data.
 relocation-no-way = Enter a market’s address, or choose the key from your new device.
-relocation-line = Allod stops here, and is erased once you’ve moved.
+relocation-line = Allod stops here, and erases itself once you’ve moved.
 relocation-begin = Start the move
 relocation-preparing = Preparing your move
 relocation-code-title = Enter this code on your new device
@@ -97,9 +97,9 @@ relocation-never-ran = Allod never started on my new device
 relocation-force-line = If Allod does run on both devices, others will stop sharing with both.
 relocation-force = Keep using this device
 relocation-moved = Moved
-relocation-erasing = Allod is now on your new device, and is being erased here.
-relocation-erased = Allod has moved, and was erased here.
-relocation-erased-iphone = Allod has moved. Open it from its icon, and scan codes there.
+relocation-erasing = Allod is now on your new device, and is erasing itself here.
+relocation-gone = Allod has moved. Your data is no longer here.
+relocation-gone-iphone = Allod has moved. Open it from its icon, and scan codes there.
 
 ## The new device’s page.
 
@@ -119,7 +119,7 @@ relocation-in-done-iphone = From now on, scan codes inside Allod. The camera wou
 relocation-staged = Your move isn’t finished
 relocation-staged-how = Your data is here. Try again, unless you’ve gone back to your old device.
 relocation-staged-again = Try again
-relocation-staged-erased = Allod has been erased on my old device
+relocation-staged-gone = Allod is gone from my old device
 relocation-staged-force = Start here anyway
 relocation-staged-kept = I still use Allod on another device
 relocation-staged-remove = Remove this copy

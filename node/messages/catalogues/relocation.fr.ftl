@@ -18,9 +18,9 @@ node-relocation-undecided = { $market } n’a plus vos données et ne peut pas m
     .try = si Allod y tourne : allod move erase ; s’il n’y a jamais démarré : allod move cancel --force
 node-relocation-by-file = Allod ne sait pas si votre nouvel appareil a utilisé le fichier. Il n’a donc pas annulé le transfert.
     .try = seulement si Allod n’y a jamais démarré : allod move cancel --force
-node-relocation-not-arrived = Rien ne montre que votre nouvel appareil a vos données. Allod ne les a donc pas effacées ici.
+node-relocation-not-arrived = Rien ne montre que votre nouvel appareil a vos données. Allod les garde donc ici.
     .try = allod move
-node-relocation-home-gone = Les données de { $home } ont été transférées sur un autre appareil, puis effacées ici.
+node-relocation-home-gone = Les données de { $home } ont été transférées sur un autre appareil, et ne sont plus ici.
     .try = Allod sur votre nouvel appareil
 
 ## Erreurs sur le nouvel appareil.
@@ -36,7 +36,7 @@ node-relocation-cancelled = Ce transfert a été annulé sur votre ancien appare
 node-relocation-outdated = Vous avez repris un prêt sur votre ancien appareil pendant le transfert. Saisissez de nouveau le code pour recevoir les données à jour.
     .try = allod move in
 node-relocation-unconfirmed = Vos données sont ici, mais { $market } ne peut pas confirmer que votre ancien appareil s’est arrêté pour de bon. Regardez sur cet appareil.
-    .try = seulement si Allod y a été effacé : allod move in --force
+    .try = seulement si Allod n’y est plus : allod move in --force
 node-relocation-of-another = D’autres données attendent déjà ici la fin de leur transfert.
     .try = allod move in, avec le code de ce transfert
 node-relocation-unfinished = Votre transfert a été interrompu, et rien n’est perdu. Saisissez de nouveau le code, sauf si vous avez repris votre ancien appareil.
@@ -91,15 +91,15 @@ relocation-file-title = Apportez ce fichier à votre nouvel appareil
 relocation-file-key = Vérifiez qu’il affiche la même clé : { $key }
 relocation-take-back = Reprendre un prêt maintenant
 relocation-runs-there = Allod fonctionne sur mon nouvel appareil
-relocation-erase-line = Toutes vos données seront effacées de cet appareil, sans retour possible.
+relocation-erase-line = Allod effacera toutes vos données de cet appareil, sans retour possible.
 relocation-erase = Effacer ici
 relocation-never-ran = Allod n’a jamais démarré sur mon nouvel appareil
 relocation-force-line = Si Allod tourne quand même sur les deux appareils, les autres cesseront de partager avec les deux.
 relocation-force = Garder cet appareil
 relocation-moved = Transfert terminé
 relocation-erasing = Allod est maintenant sur votre nouvel appareil, et s’efface d’ici.
-relocation-erased = Allod a été transféré, puis effacé ici.
-relocation-erased-iphone = Allod a été transféré. Ouvrez-le par son icône, et scannez-y les codes.
+relocation-gone = Allod a été transféré. Vos données ne sont plus ici.
+relocation-gone-iphone = Allod a été transféré. Ouvrez-le par son icône, et scannez-y les codes.
 
 ## La page du nouvel appareil.
 
@@ -119,7 +119,7 @@ relocation-in-done-iphone = Désormais, scannez les codes dans Allod. L’appare
 relocation-staged = Votre transfert n’est pas terminé
 relocation-staged-how = Vos données sont ici. Réessayez, sauf si vous avez repris votre ancien appareil.
 relocation-staged-again = Réessayer
-relocation-staged-erased = Allod a été effacé de mon ancien appareil
+relocation-staged-gone = Allod n’est plus sur mon ancien appareil
 relocation-staged-force = Démarrer ici quand même
 relocation-staged-kept = J’utilise toujours Allod sur un autre appareil
 relocation-staged-remove = Retirer cette copie

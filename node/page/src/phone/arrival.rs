@@ -80,7 +80,7 @@ fn staged_screen(context: &PageContext, form: &ArrivalForm) -> Response {
             arrival::render_form(context, new_code),
         ))
         .part(choice(
-            "relocation-staged-erased",
+            "relocation-staged-gone",
             "force",
             "relocation-staged-force",
             "relocation-force-line",

@@ -109,9 +109,9 @@ async fn welcome(context: PageContext, given: FormData) -> PageResult {
 /// Says that the home which was here has moved away.
 fn render_moved(context: &PageContext) -> Markup {
     let text = if context.phone().browser().is_iphone_tab {
-        "relocation-erased-iphone"
+        "relocation-gone-iphone"
     } else {
-        "relocation-erased"
+        "relocation-gone"
     };
     html! { div #erased role="status" { (Notice::new(Icon::Check, text)) } }
 }
