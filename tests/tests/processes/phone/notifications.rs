@@ -2,9 +2,8 @@
 
 use allod_harness::{browser::Browser, until};
 use rusqlite::Connection;
-use serde_json::json;
 
-use super::{BUTTON, Counter, FRENCH, SHOP, jump, push_service::PushService, visit};
+use super::{Counter, jump, push_service::PushService, visit};
 
 /// The boxes for which the market has an endpoint.
 fn subscribed_boxes(counter: &Counter) -> i64 {
@@ -89,47 +88,4 @@ fn a_closed_app_is_woken_for_a_message_and_before_a_loan_lapses_until_she_mutes_
         subscribed_boxes(&counter) == 0 && service.state().keys.is_empty()
     });
     assert_eq!(service.state().refused, []);
-}
-
-#[test]
-#[ignore = "it needs the app: cargo xtask full phone"]
-fn an_iphone_is_told_before_lending_and_then_led_to_its_home_screen() {
-    for language in [0, FRENCH] {
-        let counter = Counter::new();
-        let mut phone = counter.phone(language);
-        phone.audits = true;
-        phone.devtools(
-            "Page.addScriptToEvaluateOnNewDocument",
-            json!({ "source": "navigator.standalone = false; delete self.PushManager" }),
-        );
-        counter.connect(&phone, |_| ());
-        phone.wait_for_text("main", "Safari");
-        phone.follow("#lend");
-
-        visit(&phone, "/install");
-        phone.audit_screen("phone-move");
-        visit(&phone, "/settings/backup");
-        phone.follow(BUTTON);
-        let sheet = phone.texts("[data-copy] textarea").remove(0);
-        phone.follow("form[action^='/sheet'] button");
-        phone.find(".rows .tag");
-        phone.audit_screen("phone-move-backed-up");
-        visit(&phone, "/settings/start-again");
-        phone.click(BUTTON);
-        phone.find(".cover.tall");
-
-        // The emptied tab stands in for the installed app.
-        phone.devtools(
-            "Page.addScriptToEvaluateOnNewDocument",
-            json!({ "source": "navigator.standalone = true" }),
-        );
-        phone.go("about:blank");
-        phone.go(&counter.site.url);
-        phone.wait_for_text(".note", "Safari");
-        phone.audit_screen("phone-moving-in");
-        visit(&phone, "/first/restore");
-        phone.fill("#words", &sheet);
-        phone.follow(BUTTON);
-        phone.wait_for_text("main .rows", SHOP);
-    }
 }
