@@ -25,8 +25,8 @@ use crate::{
         refusal::Refusal,
         time::Now,
     },
-    peer::relationship::Relationship,
-    sharing::agent::{Agent, AgentChange, AgentId, PERSON, VaultRow},
+    peer::{incarnation, relationship::Relationship},
+    sharing::agent::{Agent, AgentChange, AgentId, BelievePerson, PERSON, VaultRow},
     step::{
         command::{
             self, AnyCommand, Command, NodeKind, Outcome, PeerState, Ticket, WordsComparison,
@@ -141,18 +141,16 @@ impl Host {
 
         for agent in agents {
             let id = AgentId::from_name(&agent.name);
+            let own_offer = host_step.read(|tx| {
+                incarnation::open_offer(tx, &Relationship::load(tx, agent.relationship)?)
+            })?;
+            if let Some(claim) = own_offer {
+                let yes = command_event(IGNORED, BelievePerson(claim));
+                host_step.run_to_completion(Side::Agent(id), yes)?;
+            }
             host_step.connect(id)?;
 
             let is_restored = host_step.peer_state(agent.relationship)? == PeerState::Restored;
-            if is_restored {
-                // The assistant comes from the same backup, so it has no reason to doubt the person.
-                let yes = command::AcceptBackup {
-                    peer: PERSON.to_owned(),
-                    words: String::new(),
-                };
-                host_step.run_to_completion(Side::Agent(id), command_event(IGNORED, yes))?;
-                host_step.connect(id)?;
-            }
             if is_restored || !is_protected {
                 host_step.command_person(command::Forget {
                     peer: agent.relationship.to_full_string(),

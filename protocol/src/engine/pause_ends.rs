@@ -18,7 +18,7 @@ use crate::{
     operations::restore::claim::PresentHome,
     peer::{boxes::derive_slot, relationship::Relationship},
     step::{
-        effect::{Effect, MarketAction, Urgency},
+        effect::{Destination, Effect, MarketAction, Urgency},
         tx::{Note, Tx},
     },
     wire::post::Post,
@@ -127,10 +127,14 @@ impl EngineState {
             .encode();
             awaited.push(post.clone());
 
-            let own_box = BoxSecret::derive(&seed, &market.url).name();
+            let own_box = Destination {
+                market: market.clone(),
+                name: BoxSecret::derive(&seed, &market.url).name(),
+                passes: Vec::new(),
+            };
             tx.push_effect(Effect::Market(MarketAction::Store {
                 outbound_id: self.new_outbound_id(),
-                boxes: vec![(market.clone(), own_box)],
+                boxes: vec![own_box],
                 post,
                 urgency: Urgency::Routine,
             }));

@@ -10,7 +10,7 @@ use super::EngineState;
 use crate::{
     model::refusal::Refusal,
     operations::relocation::{Departure, Relocate},
-    peer::{case::Case, relationship::Relationship},
+    peer::{case::Case, locality::DialPurpose, relationship::Relationship},
     sharing::grant::Grant,
     step::{
         command::AnyCommand,
@@ -77,6 +77,7 @@ impl EngineState {
         tx.push_effect(Effect::Dial {
             outbound_id,
             addresses,
+            private: peer.private_addresses(DialPurpose::Revocation),
         });
     }
 

@@ -23,6 +23,7 @@ use crate::{
     },
     peer::{
         case::Case,
+        doubts::{Approval, ClaimId},
         petname::{find_free_petname, is_valid_node_name},
         relationship::{PeerRef, Relationship},
     },
@@ -237,6 +238,28 @@ impl Task for ListAsksAndFields {
 
         let asks = asks.iter().map(|ask| ask.view(PERSON)).collect();
         Ok((asks, fields))
+    }
+}
+
+/// Has an assistant say yes to the person's restore in advance. It comes from the same backup, so it
+/// has no reason to doubt her.
+#[derive(Debug)]
+pub(crate) struct BelievePerson(pub(crate) ClaimId);
+
+impl Task for BelievePerson {
+    type Output = ();
+    const MAY_USE_RESERVE: bool = true;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        let Self(claim) = self;
+        let mut person = Relationship::resolve(tx, PERSON)?;
+        person.doubts.approval = Some(Approval {
+            words: claim.words(),
+            claim: Some(claim),
+            at: tx.wall(),
+        });
+        person.save(tx);
+        Ok(())
     }
 }
 
