@@ -562,16 +562,9 @@ fn read_up_to(input: &mut dyn Read, length: usize) -> io::Result<Vec<u8>> {
 mod tests {
     use allod_crypto::Protection;
     use allod_platform::rng;
-    use allod_protocol::{
-        model::limits::ENTRY_MAX_BYTES,
-        step::{
-            store::{Batch, Store},
-            table::Table,
-        },
-    };
+    use allod_protocol::model::limits::ENTRY_MAX_BYTES;
 
     use super::*;
-    use crate::memory_store::MemoryStore;
 
     fn about() -> BackupMetadata {
         BackupMetadata {

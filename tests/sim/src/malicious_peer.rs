@@ -116,9 +116,7 @@ impl MaliciousPeer {
             let (log, chain) = self.offer?;
             let tag = self.read(world, |_, relationship| Ok(relationship.tag));
             let words = ClaimId::of(&tag, &LogOffer { log, chain }).words();
-            let peers = world
-                .inspect(self.victim, |tx| Relationship::load_all(tx))
-                .ok()?;
+            let peers = world.inspect(self.victim, Relationship::load_all).ok()?;
             let yes = AcceptBackup {
                 peer: peers.into_iter().find(|peer| peer.tag == tag)?.petname,
                 words: words.join(" "),

@@ -276,7 +276,7 @@ impl MarketState {
             {
                 mailbox.open_for_call_at = now + REOPEN_AFTER;
                 mailbox.begin_opening(now);
-                let call = Call::OpenForCall(route.clone());
+                let call = Call::OpenForDial(route.clone());
                 out.calls.push((self.access.clone(), call));
             }
             BoxState::Missing | BoxState::Opening => {}

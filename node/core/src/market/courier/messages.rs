@@ -76,7 +76,7 @@ pub enum Call {
     },
     Open(Vec<BoxSecret>),
     /// Opens the box for the answers to a dial.
-    OpenForCall(MarketRoute),
+    OpenForDial(MarketRoute),
     Reserve(Vec<(BoxSecret, Vec<PassId>)>),
     Close(BoxSecret),
     Post {
@@ -92,7 +92,7 @@ impl Call {
     /// The passes that it shows.
     pub fn passes(&self) -> &[Pass] {
         match self {
-            Self::OpenForCall(MarketRoute { passes, .. }) | Self::Post { passes, .. } => passes,
+            Self::OpenForDial(MarketRoute { passes, .. }) | Self::Post { passes, .. } => passes,
             Self::Read { .. } | Self::Open(_) | Self::Reserve(_) | Self::Close(_) => &[],
         }
     }

@@ -160,7 +160,7 @@ async fn perform(client: &MarketClient, call: Call) -> Outcome {
             names: secrets.iter().map(|secret| secret.name()).collect(),
             refused: client.open_boxes(&secrets).await,
         },
-        Call::OpenForCall(route) => Outcome::OpenedForCall {
+        Call::OpenForDial(route) => Outcome::OpenedForCall {
             name: route.reply.name(),
             is_open: client
                 .open_box_for_call(&route.reply, route.to)

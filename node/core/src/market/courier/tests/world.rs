@@ -330,7 +330,7 @@ impl World {
                     limit: None,
                 }),
             },
-            Call::OpenForCall(route) => {
+            Call::OpenForDial(route) => {
                 let name = route.reply.name();
                 self.boxes.entry((market.clone(), name)).or_default();
                 let is_open = alive.is_ok();
