@@ -109,19 +109,17 @@ async fn resume(session: &Session, args: ResumeArgs) -> CliResult {
     }
 }
 
-/// Shows who claims to be the peer, asks, and says yes to that very claim.
+/// Shows who claims to be the peer, asks, and says yes. That needs typed words if the claim is
+/// contested by then.
 async fn accept_backup(session: &Session, args: &ResumeArgs) -> CliResult {
     let peer = &args.peer;
-    let mut words = args.words.clone().unwrap_or_default();
+    let words = args.words.clone().unwrap_or_default();
     if !args.consent.yes {
         let details = session.call(ShowPeer::new(peer)).await?;
         let Some(claim) = details.open_claim() else {
             return Err(Refusal::NoBackupWaits { peer: peer.clone() }.into());
         };
-        if words.is_empty() {
-            words = claim.words.join(" ");
-        }
-        if words.is_empty() {
+        if words.is_empty() && claim.words.is_empty() {
             return Err(Refusal::ClaimNeedsWords { peer: peer.clone() }.into());
         }
 

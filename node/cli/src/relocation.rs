@@ -273,7 +273,7 @@ async fn arrive(session: &Session, args: InArgs) -> CliResult {
                 "cli-relocation-not-staged",
             ));
         }
-        relocation::let_run(home)?;
+        relocation::force_arrival(home).await?;
         return print_arrival(home);
     }
 

@@ -205,12 +205,20 @@ pub async fn finish_arrival(home: &Home) -> Result<(), Failure> {
     let_run(dir)
 }
 
-/// Lets a staged home run. Unless a market has confirmed that, the owner must know that the old
-/// device runs no more.
+/// Lets a staged home run although its market can't confirm the move, because its owner says that
+/// the old device runs no more.
 ///
 /// # Errors
-/// If the folder can't be written.
-pub fn let_run(dir: &Path) -> Result<(), Failure> {
+/// As [`Arrival::settle_by_force`], or if the folder can't be written.
+pub async fn force_arrival(dir: &Path) -> Result<(), Failure> {
+    if let Some(arrival) = load_arrival(dir)? {
+        arrival.settle_by_force(COMPUTER).await?;
+    }
+    let_run(dir)
+}
+
+/// Removes the files that keep a home that has arrived from running.
+fn let_run(dir: &Path) -> Result<(), Failure> {
     for name in [ARRIVING, MOVE_KEY] {
         home::remove(&dir.join(name)).with_path(dir)?;
     }

@@ -682,7 +682,7 @@ fn render_comparison(
     html! {
         (header)
         @if !view.by_code {
-            (render_words(&view.words))
+            (word_list(&view.words))
             @if let (Some(account), Some(_)) = (&view.account, &view.customer) {
                 (Notice::new(Icon::Person, msg!("page-words-account", account)))
             }
@@ -728,16 +728,12 @@ fn render_returning(context: &PageContext, id: &str, view: &PairingJson, peer: &
     let yes = html! { button name="same" value="yes" { (say("page-words-same")) } };
     html! {
         (heading(say_about("page-words-title", peer), "page-returning"))
-        (render_words(&view.words))
+        (word_list(&view.words))
         (context.form(format!("/connect/{id}/words"), html! {
             (no_default_button())
             (decision("page-words-how", value_button("same", "no", "page-words-differ"), yes))
         }))
     }
-}
-
-pub(crate) fn render_words(words: &[String]) -> Markup {
-    html! { ol.words lang="en" { @for word in words { li { (word) } } } }
 }
 
 async fn answer_words(context: PageContext, id: String, sent: FormData) -> PageResult {

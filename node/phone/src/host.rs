@@ -379,10 +379,11 @@ impl PhoneHost for App {
         Box::pin(async move {
             let _guard = self.begin_creation().await?;
             let mut stored = self.stored.lock().await;
-            if let Some(arrival) = &stored.arrival
-                && confirmation == Confirmation::Market
-            {
-                arrival.settle(BROWSER).await?;
+            if let Some(arrival) = &stored.arrival {
+                match confirmation {
+                    Confirmation::Market => arrival.settle(BROWSER).await?,
+                    Confirmation::Owner => arrival.settle_by_force(BROWSER).await?,
+                }
             }
             start_stored(&mut stored).await
         })

@@ -26,6 +26,7 @@ use crate::{
     model::{
         id::{OutboundId, RelationshipId},
         limits::{CLOCK_AHEAD_MAX, KEPT_AHEAD_MAX, KEPT_AHEAD_MAX_BYTES, KEPT_MAX_BYTES},
+        market::MarketAccess,
     },
     operations::{
         push,
@@ -54,6 +55,7 @@ use crate::{
         extras::Extras,
         header::{Hash, WireEntry},
         kept::{KeptBinding, KeptMessage},
+        post::to_answer_slot,
     },
 };
 
@@ -308,7 +310,13 @@ impl EngineState {
             writers_log: own_log.log,
             readers_log: their_log.log,
         };
-        let post = kept.seal(key, &binding, derive_slot(&relationship.box_seed()), tx.rng);
+        // This post contests a claim, so no neighbour on our IP address may keep it out.
+        let is_answer = relationship.doubts.is_warned(tx.wall());
+        let mut slot = derive_slot(&relationship.box_seed());
+        if is_answer {
+            slot = to_answer_slot(slot);
+        }
+        let post = kept.seal(key, &binding, slot, tx.rng);
         let outbound_id = self.new_outbound_id();
 
         let flight = PostInFlight {
@@ -323,10 +331,14 @@ impl EngineState {
 
         self.post_scheduler
             .start_post(outbound_id, flight, failures, tx.now.running);
-        let to_destination = |(market, name)| Destination {
+        let to_destination = |(market, name): (MarketAccess, _)| Destination {
+            passes: if is_answer {
+                relationship.passes_at(&market.url)
+            } else {
+                Vec::new()
+            },
             market,
             name,
-            passes: Vec::new(),
         };
         let boxes = relationship.boxes.shared_boxes().map(to_destination);
         tx.push_effect(Effect::Market(MarketAction::Store {

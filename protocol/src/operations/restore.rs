@@ -36,7 +36,6 @@ use crate::{
     peer::{
         backlog::Backlog,
         case::Case,
-        doubts::Doubts,
         incarnation::{
             FormerLog, Incarnation, all_logs, awaits_peer, delete_old_routes, is_peer_log_resumed,
         },
@@ -275,7 +274,7 @@ fn prepare_relationship(
         relationship.set_their_live(tx, None);
     }
     relationship.frozen = None;
-    relationship.doubts = Doubts::default();
+    relationship.doubts.clear();
     // `NEVER` is later than any expiry, so this drops all of the peer's former keys.
     former_keys::FormerKeys::load_or_default(tx, relationship.id)?.expire(
         tx,

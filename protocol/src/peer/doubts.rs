@@ -28,6 +28,9 @@ pub struct Doubts {
     pub(crate) claims: Vec<Claim>,
     /// Our person's yes to one offer.
     pub(crate) approval: Option<Approval>,
+    /// Our person has said no to a claim. Somebody else then has a backup of the peer, so every later
+    /// claim begins as declined.
+    pub(crate) has_declined: bool,
     /// When we last told the peer that a second node claims to be it.
     pub(crate) rival_at: Option<Timestamp>,
     /// When our loans to the peer ended because neither side could prove its live key.
@@ -142,6 +145,19 @@ impl Claim {
 }
 
 impl Doubts {
+    /// Forgets everything but our person's no.
+    pub(crate) fn clear(&mut self) {
+        *self = Self {
+            has_declined: self.has_declined,
+            ..Self::default()
+        };
+    }
+
+    /// Whether the peer has lately warned us that another node claims to be us.
+    pub(crate) fn is_warned(&self, now: Timestamp) -> bool {
+        matches!(self.peer_doubt, Some((Doubt::Rival, at)) if now.since(at) < FORMER_KEYS_RETENTION)
+    }
+
     /// The claims that have not lapsed, oldest first.
     pub(crate) fn open_claims(&self, now: Timestamp) -> impl Iterator<Item = &Claim> {
         self.claims
@@ -233,7 +249,9 @@ impl Doubts {
     /// One view for all open claims.
     fn claim_view(&self, now: Timestamp) -> Option<DoubtView> {
         let newest = self.open_claims(now).last()?;
-        if let Some(approval) = self.open_approval(now) {
+        if let Some(approval) = self.open_approval(now)
+            && approval.claim.is_some()
+        {
             return Some(DoubtView::new("doubt-claim-approved", Some(approval.at)));
         }
 

@@ -208,8 +208,8 @@ pub struct Destination {
     pub market: MarketAccess,
     /// The box.
     pub name: BoxName,
-    /// Our passes at that market if the message is a recall. Anything else would replace the recall
-    /// in their slot, and so has none.
+    /// Our passes at that market if the message is a recall, or answers a warning of a rival.
+    /// Anything else would replace the recall in their slot, and so has none.
     pub passes: Vec<Pass>,
 }
 

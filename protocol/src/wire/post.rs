@@ -72,7 +72,24 @@ enum PostHead {
     Kept { slot: [u8; 16] },
 }
 
+/// The slot of a post that answers a warning of a rival begins with these bytes. A pass holds one
+/// such post beside its recall.
+const ANSWER_SLOT_PREFIX: [u8; 4] = [0; 4];
+
+/// The slot in which the writer of `slot` answers a warning of a rival.
+#[must_use]
+pub fn to_answer_slot(mut slot: [u8; 16]) -> [u8; 16] {
+    slot[..ANSWER_SLOT_PREFIX.len()].copy_from_slice(&ANSWER_SLOT_PREFIX);
+    slot
+}
+
 impl Post {
+    /// Whether it is a kept message in a slot of [`to_answer_slot`].
+    #[must_use]
+    pub fn answers_warning(&self) -> bool {
+        matches!(self, Self::Kept { slot, .. } if slot.starts_with(&ANSWER_SLOT_PREFIX))
+    }
+
     /// Encodes the post, and pads a wish, a quote or a choice to its fixed size. It checks no
     /// limits, so [`Self::decode`] may refuse the result.
     #[must_use]

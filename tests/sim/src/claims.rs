@@ -48,12 +48,13 @@ impl World {
             return;
         }
 
-        for (peer, tag) in self.peers_with_claims(node) {
+        for (peer, tag, shown) in self.peers_with_claims(node) {
             let Some(words) = self.unconfirmed_words(node, restored, &tag) else {
                 continue;
             };
             let process = self.nodes[node.0].process();
-            if self.said_yes.insert((process, words.clone())) {
+            // A contest ends an earlier yes, so she answers again when her node shows something else.
+            if self.said_yes.insert((process, format!("{words} {shown}"))) {
                 self.submit(node, AcceptBackup { peer, words });
             }
         }
@@ -63,16 +64,20 @@ impl World {
     pub(crate) fn is_claimed_at(&self, node: NodeId, restored: NodeId) -> bool {
         self.peers_with_claims(node)
             .iter()
-            .any(|(_, tag)| self.unconfirmed_words(node, restored, tag).is_some())
+            .any(|(_, tag, _)| self.unconfirmed_words(node, restored, tag).is_some())
     }
 
-    fn peers_with_claims(&self, node: NodeId) -> Vec<(String, Hash)> {
+    /// Each peer's id and tag, and the message that shows its claims.
+    fn peers_with_claims(&self, node: NodeId) -> Vec<(String, Hash, &'static str)> {
         self.inspect(node, |tx| {
             let mut peers = intact(Relationship::load_all(tx));
             peers.retain(|peer| peer.doubts.has_claim(tx.wall()));
             peers
                 .into_iter()
-                .map(|peer| (peer.id.to_full_string(), peer.tag))
+                .map(|peer| {
+                    let shown = peer.doubts.views(None, tx.wall())[0].id;
+                    (peer.id.to_full_string(), peer.tag, shown)
+                })
                 .collect()
         })
     }

@@ -485,6 +485,21 @@ fn a_market_that_forges_or_loses_what_it_holds_erases_no_home_and_starts_none() 
 }
 
 #[test]
+fn force_does_not_start_a_home_whose_move_was_cancelled() {
+    let story = Story::new();
+    let new = story.world.uninitialised_node("new");
+    let code = story.move_out();
+    story
+        .market
+        .kill_at(Cut::Request, &new, "move in --no-passphrase", &code);
+    story.ana.run("move cancel");
+
+    assert_eq!(new.expect_refusal("move in --force").code, "declined");
+    assert!(new.try_run("run").is_err());
+    story.assert_runs(&story.ana, "Lyon");
+}
+
+#[test]
 fn a_revocation_during_the_move_reaches_the_shop_and_the_new_device() {
     let mut story = Story::new();
     let new = story.world.uninitialised_node("new");

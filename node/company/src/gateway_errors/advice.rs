@@ -77,8 +77,9 @@ fn specific_advice(id: &str) -> Option<&'static str> {
         "no-grant" | "taken-back" | "grant-expired" | "recipient-not-named" => {
             "ask for it with POST /v1/people/{person}/asks"
         }
-        "lease-over" | "lent-not-heard" | "not-arrived" | "not-heard-yet" | "peer-paused"
-        | "peer-restored" => "call again when GET /v1/feed lists this person",
+        "lease-over" | "lent-not-heard" | "not-arrived" | "not-heard-yet" | "peer-restored" => {
+            "call again when GET /v1/feed lists this person"
+        }
         "too-many-asks" => "ask again once the customer has answered",
         "too-many-open" => {
             "cancel one by sending {\"same\":false} to POST /v1/pairings/{id}/confirm, or let it \

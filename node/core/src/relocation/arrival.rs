@@ -132,6 +132,27 @@ impl Arrival {
         }
     }
 
+    /// Like [`Self::settle`], for an owner who says that the old device runs no more. That stands in
+    /// for a market that says nothing, and never against what a market shows.
+    ///
+    /// # Errors
+    /// If the market shows that the move was cancelled or used, or has a newer copy.
+    pub async fn settle_by_force(
+        &self,
+        environment: &'static dyn Environment,
+    ) -> Result<(), Failure> {
+        let decided = [
+            NodeRefusal::RelocationCancelled {},
+            NodeRefusal::RelocationUsed {},
+            NodeRefusal::RelocationOutdated {},
+        ]
+        .map(Failure::from);
+        match self.settle(environment).await {
+            Err(failure) if decided.contains(&failure) => Err(failure),
+            _ => Ok(()),
+        }
+    }
+
     fn require_own_mark(&self, content: Content) -> Result<(), Failure> {
         let refusal = match content {
             Content::Marked(mark) if mark == self.mark() => return Ok(()),

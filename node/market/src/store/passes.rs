@@ -1,7 +1,7 @@
 //! The room that does not depend on an IP address, which a neighbour may share and use up.
 //!
-//! - A *pass* is room that a box's owner has reserved for one peer. It holds one recall, opens one
-//!   box for answers, and carries a few frames.
+//! - A *pass* is room that a box's owner has reserved for one peer. It holds one recall and one
+//!   answer to a warning, opens one box for answers, and carries a few frames.
 //! - A *counter* is a box whose owner is counted under it, and not under its address.
 //! - A *visitor* is an address that calls a counter. It has room at that counter alone.
 //!
@@ -176,25 +176,31 @@ impl Ledger {
         };
 
         match self.with_savepoint(|ledger| ledger.post_message(to, account, post, body)) {
-            Ok(()) => match self.store_recall(pass, account, body) {
+            Ok(()) => match self.store_with_pass(pass, account, post, body) {
                 Err(Refusal::Limit(_)) => Ok(()),
                 outcome => outcome,
             },
-            Err(Refusal::Limit(_)) => self.store_recall(pass, account, body),
+            Err(Refusal::Limit(_)) => self.store_with_pass(pass, account, post, body),
             Err(refusal) => Err(refusal),
         }
     }
 
-    /// Replaces the message in a pass's slot. The pass pays only once its holder's account can't.
-    fn store_recall(
+    /// Replaces the message in one of a pass's two slots. The pass pays only once its holder's account can't.
+    fn store_with_pass(
         &mut self,
         pass: BoxPass,
         account: ClientAddress,
+        post: &Post,
         body: &[u8],
     ) -> RequestResult<()> {
         let now = self.now();
+        let slot = if post.answers_warning() {
+            "answer"
+        } else {
+            "recall"
+        };
         if self.daily.bytes.charge(account, weight(body), now).is_err() {
-            self.daily.pass_uses.charge((pass, "recall"), 1, now)?;
+            self.daily.pass_uses.charge((pass, slot), 1, now)?;
         }
 
         let row = params![
@@ -202,7 +208,7 @@ impl Ledger {
             pass.name.0,
             Post::id(body),
             MessageKind::Recall.to_sql(),
-            pass.digest("messages"),
+            pass.digest(slot),
             weight(body).cast_signed(),
             to_sql_millis(now.after(KEPT_LIFE)),
             body

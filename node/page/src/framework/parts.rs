@@ -293,3 +293,8 @@ pub fn join_all_names(names: impl IntoIterator<Item = impl AsRef<str>>) -> Marku
 pub fn quoted(words: &str) -> Markup {
     html! { q { (bdi(words)) } }
 }
+
+/// Renders the words that two people compare.
+pub fn word_list(words: &[String]) -> Markup {
+    html! { ol.words lang="en" { @for word in words { li { (word) } } } }
+}

@@ -15,7 +15,6 @@ use allod_messages::{
 use allod_protocol::step::command::{Delivery, GrantState, NodeKind, PeerState};
 use maud::{Markup, html};
 
-use super::render_words;
 use crate::{
     asks::{ask_path, loan_form::purpose_fact},
     framework::{
@@ -255,7 +254,7 @@ impl Receipt<'_> {
                         @if let Some(name) = &self.loans.name { " " (marked(bdi(name))) }
                     }
                 }
-                (render_words(&self.company.receipt_words))
+                (word_list(&self.company.receipt_words))
             }
         };
         let done = button_to("/", "page-taken-done");

@@ -56,7 +56,8 @@ async fn claim_sheet(context: PageContext, name: String) -> PageResult {
         })
 }
 
-/// Renders the claim's words to compare, or the field for them if the claim is contested.
+/// Renders the claim's words to compare, or the field for them if the claim is contested. Words that
+/// are only shown are not sent, so a yes is refused if the claim has been contested meanwhile.
 fn render_words_part(claim: &DoubtJson, name: &str) -> Markup {
     if claim.words.is_empty() {
         return html! {
@@ -67,9 +68,7 @@ fn render_words_part(claim: &DoubtJson, name: &str) -> Markup {
 
     card(html! {
         (paragraph(say_about("page-claim-compare", name)))
-        (crate::pairing::render_words(&claim.words))
-        // The yes goes to the claim that she has seen.
-        (hidden_field("words", claim.words.join(" ")))
+        (word_list(&claim.words))
     })
 }
 

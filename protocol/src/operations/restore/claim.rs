@@ -112,7 +112,7 @@ impl Belief {
             };
             peer.frozen = None;
         }
-        peer.doubts = Doubts::default();
+        peer.doubts.clear();
         peer.save(tx);
 
         if self.reason == Reason::Domain {
@@ -235,7 +235,7 @@ fn add_claim(
         contest,
         pause: initial_pause(tx, peer, backup_at)?,
         // She is asked once, however often a thief restores his backup.
-        is_declined: peer.doubts.claims.iter().any(|other| other.is_declined),
+        is_declined: peer.doubts.has_declined,
         is_expected: false,
     };
 
@@ -332,6 +332,10 @@ pub(crate) fn contest(tx: &mut Tx<'_>, peer: &mut Relationship, sign: SignOfLife
         if is_after_claim && claim.contest != Some(Contest::PresentHome) {
             claim.contest = Some(Contest::PresentHome);
             claim.is_expected = false;
+            // She gave her yes without knowing of this.
+            peer.doubts
+                .approval
+                .take_if(|yes| yes.claim == Some(claim.id));
             is_news = true;
         }
     }
@@ -429,6 +433,7 @@ pub(crate) fn decline(tx: &mut Tx<'_>, peer: &mut Relationship) -> StepResult<()
         claim.is_declined = true;
         claim.is_expected = false;
     }
+    peer.doubts.has_declined = true;
     peer.doubts.approval = None;
     peer.save(tx);
     Ok(())
@@ -488,7 +493,7 @@ pub(crate) fn on_objection(
 ) -> StoreResult<()> {
     if objection == Objection::Replaced {
         if relationship.may_notify() {
-            relationship.doubts = Doubts::default();
+            relationship.doubts.clear();
             relationship.freeze(tx, Freeze::Replaced);
             emit_doubt_event(tx, relationship);
         }

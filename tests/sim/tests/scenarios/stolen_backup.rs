@@ -429,6 +429,24 @@ fn a_flood_of_claims_does_not_keep_out_the_one_that_a_yes_names() {
 }
 
 #[test]
+fn a_contest_ends_a_yes_that_was_given_before_it() {
+    let (mut world, alice, shop, _) = lent(4_431);
+    let stolen = backup(&world, alice);
+    world.stop(alice);
+    let thief = thief_with(&mut world, stolen);
+    world.stop(thief);
+    say_yes(&mut world, shop, "alice", "").unwrap();
+
+    world.start(alice);
+    world.run_for(A_WHILE);
+    world.start(thief);
+    world.run_for(A_WHILE);
+    assert_eq!(doubts(&mut world, shop, alice), ["doubt-claim-home-runs"]);
+    let refused = say_yes(&mut world, shop, "alice", "").unwrap_err();
+    assert_eq!(refused.id(), "claim-needs-words");
+}
+
+#[test]
 fn a_no_stops_the_pause_and_a_claim_that_is_not_repeated_lapses() {
     let (mut world, alice, shop, _) = lent(4_417);
     let stolen = backup(&world, alice);
@@ -442,6 +460,15 @@ fn a_no_stops_the_pause_and_a_claim_that_is_not_repeated_lapses() {
 
     much_later(&mut world, CLAIM_LIFETIME, shop);
     assert_eq!(doubts(&mut world, shop, alice), NONE);
+
+    // The no outlasts the claim, and her own restore.
+    world.stop_and_restore(alice, backup(&world, alice));
+    world.run_for(A_WHILE);
+    assert_eq!(doubts(&mut world, shop, alice), NONE);
+    world.stop(alice);
+    world.start(thief);
+    world.run_for(RESTORE_PAUSE + A_WHILE);
+    assert_eq!(doubts(&mut world, shop, alice), ["doubt-claim-declined"]);
 }
 
 #[test]

@@ -1,7 +1,10 @@
 //! What passes, counters and visitors get after a neighbour has used up their address's limits.
 
 use allod_core::market::json::BackupVersion;
-use allod_protocol::{model::pass::PassId, wire::frame::Part};
+use allod_protocol::{
+    model::pass::PassId,
+    wire::{frame::Part, post::to_answer_slot},
+};
 
 use super::*;
 use crate::{
@@ -104,6 +107,24 @@ fn a_recall_passes_a_neighbour_and_a_thief_who_has_spent_the_backups_pass() {
 
     let large = kept(1, &[0; RECALL_POST_MAX_BYTES]);
     assert!(post_as(&mut ledger, BOX, &holder(&[LIVE]), &large).is_err());
+}
+
+#[test]
+fn an_answer_to_a_warning_passes_a_neighbour_and_stays_beside_later_recalls() {
+    let (_, mut ledger, _home) = shop();
+    use_up(&mut ledger, ONE);
+    let answer = Post::Kept {
+        slot: to_answer_slot([7; 16]),
+        sealed: b"this home still runs".to_vec(),
+    }
+    .encode();
+    let recall = kept(2, b"taken back");
+
+    for body in [&kept(1, b"earlier"), &answer, &recall] {
+        post_as(&mut ledger, BOX, &holder(&[LIVE, BACKUP]), body).unwrap();
+    }
+    assert!(holds(&ledger, BOX, &answer) && holds(&ledger, BOX, &recall));
+    assert_eq!(ledger.storage_stats().unwrap().messages, 2);
 }
 
 #[test]
