@@ -127,6 +127,12 @@ async fn accept_backup(session: &Session, args: &ResumeArgs) -> CliResult {
             eprint_message(doubts::doubt_message(peer, claim));
         }
         args.consent.confirm(msg!("resume-ask-sure", peer)).await?;
+
+        // Another claim may have taken this one's place while she was asked.
+        let later = session.call(ShowPeer::new(peer)).await?;
+        if words.is_empty() && later.open_claim().map(|now| &now.words) != Some(&claim.words) {
+            return Err(Refusal::ClaimNeedsWords { peer: peer.clone() }.into());
+        }
     }
 
     let done = msg!("resume-backup-done", peer);

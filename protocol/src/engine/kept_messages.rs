@@ -26,7 +26,6 @@ use crate::{
     model::{
         id::{OutboundId, RelationshipId},
         limits::{CLOCK_AHEAD_MAX, KEPT_AHEAD_MAX, KEPT_AHEAD_MAX_BYTES, KEPT_MAX_BYTES},
-        market::MarketAccess,
     },
     operations::{
         push,
@@ -56,6 +55,7 @@ use crate::{
         header::{Hash, WireEntry},
         kept::{KeptBinding, KeptMessage},
         post::to_answer_slot,
+        session::SyncMessage,
     },
 };
 
@@ -310,13 +310,10 @@ impl EngineState {
             writers_log: own_log.log,
             readers_log: their_log.log,
         };
-        // This post contests a claim, so no neighbour on our IP address may keep it out.
-        let is_answer = relationship.doubts.is_warned(tx.wall());
-        let mut slot = derive_slot(&relationship.box_seed());
-        if is_answer {
-            slot = to_answer_slot(slot);
+        if relationship.doubts.is_warned(tx.wall()) {
+            self.post_contest(tx, relationship, key, &binding, &kept);
         }
-        let post = kept.seal(key, &binding, slot, tx.rng);
+        let post = kept.seal(key, &binding, derive_slot(&relationship.box_seed()), tx.rng);
         let outbound_id = self.new_outbound_id();
 
         let flight = PostInFlight {
@@ -331,14 +328,10 @@ impl EngineState {
 
         self.post_scheduler
             .start_post(outbound_id, flight, failures, tx.now.running);
-        let to_destination = |(market, name): (MarketAccess, _)| Destination {
-            passes: if is_answer {
-                relationship.passes_at(&market.url)
-            } else {
-                Vec::new()
-            },
+        let to_destination = |(market, name)| Destination {
             market,
             name,
+            passes: Vec::new(),
         };
         let boxes = relationship.boxes.shared_boxes().map(to_destination);
         tx.push_effect(Effect::Market(MarketAction::Store {
@@ -348,6 +341,42 @@ impl EngineState {
             urgency,
         }));
         Ok(())
+    }
+
+    /// Posts the acknowledgements of `kept` alone, which contests a claim to be us. So short a post
+    /// fits into our pass, and no neighbour on our IP address can keep it out.
+    fn post_contest(
+        &mut self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        key: &SecretKey,
+        binding: &KeptBinding,
+        kept: &KeptMessage,
+    ) {
+        let contest = KeptMessage {
+            // The whole message follows, and must not look like a replay.
+            at: kept.at.before(Duration::from_millis(1)),
+            sync: SyncMessage {
+                heads: Vec::new(),
+                have: kept.sync.have.clone(),
+                entries: Vec::new(),
+                proof: kept.sync.proof.clone(),
+            },
+        };
+        let slot = to_answer_slot(derive_slot(&peer.box_seed()));
+        let post = contest.seal(key, binding, slot, tx.rng);
+
+        let boxes = peer.boxes.shared_boxes().map(|(market, name)| Destination {
+            passes: peer.passes_at(&market.url),
+            market,
+            name,
+        });
+        tx.push_effect(Effect::Market(MarketAction::Store {
+            outbound_id: self.new_outbound_id(),
+            boxes: boxes.collect(),
+            post,
+            urgency: Urgency::Routine,
+        }));
     }
 
     /// Handles the result of posting a kept message. It tells the waiting replies, and records what

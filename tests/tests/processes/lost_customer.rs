@@ -49,7 +49,8 @@ fn a_customer_whom_the_backup_does_not_know_connects_again_only_after_disconnect
     assert!(said.contains("allod forget shop"), "{said}");
 
     // A thief of the backup shows the same code, so the code alone makes no second relationship.
-    assert_eq!(ana.expect_refusal(&accept).code, "conflict");
+    assert_eq!(ana.run(&accept)["delivery"], "queued");
+    assert_eq!(ana.items("peers").len(), 1);
     assert_eq!(ana.run("peers show shop")["state"], "paired");
 
     let again = "/companies/shop/again";

@@ -57,7 +57,7 @@ async fn claim_sheet(context: PageContext, name: String) -> PageResult {
 }
 
 /// Renders the claim's words to compare, or the field for them if the claim is contested. Words that
-/// are only shown are not sent, so a yes is refused if the claim has been contested meanwhile.
+/// are only shown never count as typed, since the claim may be contested before she answers.
 fn render_words_part(claim: &DoubtJson, name: &str) -> Markup {
     if claim.words.is_empty() {
         return html! {
@@ -69,14 +69,20 @@ fn render_words_part(claim: &DoubtJson, name: &str) -> Markup {
     card(html! {
         (paragraph(say_about("page-claim-compare", name)))
         (word_list(&claim.words))
+        (hidden_field("shown", claim.words.join(" ")))
     })
 }
 
 async fn decide(context: PageContext, name: String, sent: FormData) -> PageResult {
     let peer = context.load_peer(&name).await?;
     let message = if sent.value("answer") == "yes" {
+        let shown = peer.open_claim().map(|claim| claim.words.join(" "));
+        if shown.as_deref() != Some(sent.value("shown")) {
+            return Ok(context.redirect_with_message(claim_path(&peer), "page-claim-changed"));
+        }
+
         let request = AcceptBackup::new(&name).words(sent.value("words"));
-        context.call(request).await?;
+        context.call_or_redirect(request, claim_path(&peer)).await?;
         "page-claim-accepted"
     } else {
         context.call(DeclineBackup::new(&name)).await?;

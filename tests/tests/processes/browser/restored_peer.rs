@@ -52,6 +52,11 @@ fn she_says_no_to_a_restored_shop_and_later_yes_with_its_words() {
     browser.audit_screen("claim-today");
     browser.follow("#todo a[href$='/restore']");
     browser.audit_screen("claim-sheet");
+
+    // A yes counts only for the claim whose words the sheet shows.
+    browser.run_script("document.querySelector('[name=shown]').value = 'of an earlier claim'");
+    browser.follow("button[value=yes]");
+    browser.wait_for_text("#said", "Nothing was confirmed");
     browser.follow("button[value=no]");
     browser.wait_for_text("#said", "You said no");
     browser.audit_screen("claim-declined");
