@@ -16,7 +16,10 @@ use crate::{
     },
     peer::{case::Case, subject},
     record,
-    sharing::{gift, grant::Grant},
+    sharing::{
+        gift,
+        grant::{FollowerRow, Grant},
+    },
     step::{
         command::Mode,
         store::StoreResult,
@@ -111,14 +114,28 @@ pub(crate) fn detach_removed(tx: &mut Tx<'_>, records: &[RecordPath]) -> StoreRe
         let Some(stand_in) = stand_ins.get(&grant.address_record()).cloned() else {
             continue;
         };
-        for lent in &grant.selectors {
-            if postal::selects_home_line(&lent.selector) {
-                let followed = grant.source_selector(&lent.selector);
-                tx.delete(&Key::follower(tx.selector_tag(&followed), grant.id));
-            }
-        }
+        let lines = grant.live_indexes().into_iter();
+        let lines = lines.filter(|index| postal::selects_home_line(grant.selector(*index)));
+        let before: Vec<_> = lines
+            .map(|index| (index, grant.followed_selector(index)))
+            .collect();
+
         grant.address = Some(stand_in);
+        for (index, followed) in before {
+            move_follower(tx, &grant, index, &followed)?;
+        }
         grant.save(tx);
+    }
+    Ok(())
+}
+
+/// Registers a grant's selector at `index` under what it follows now, if it followed `before`.
+fn move_follower(tx: &mut Tx<'_>, grant: &Grant, index: u16, before: &Selector) -> StoreResult<()> {
+    let former = Key::follower(tx.selector_tag(before), grant.id);
+    if let Some(row) = tx.get::<FollowerRow>(&former)? {
+        tx.delete(&former);
+        let followed = grant.followed_selector(index);
+        tx.put(&Key::follower(tx.selector_tag(&followed), grant.id), &row);
     }
     Ok(())
 }

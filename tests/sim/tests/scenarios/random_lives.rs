@@ -38,6 +38,7 @@ fn lives_that_failed_once_do_not_fail_again() {
         1_823,
         1_911,
         2_623,
+        94_056,
         101_175,
         31_000_514,
         91_230_551,
