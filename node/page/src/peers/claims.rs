@@ -66,11 +66,11 @@ fn render_words_part(claim: &DoubtJson, name: &str) -> Markup {
         };
     }
 
-    card(html! {
+    html! {
         (paragraph(say_about("page-claim-compare", name)))
         (word_list(&claim.words))
         (hidden_field("shown", claim.words.join(" ")))
-    })
+    }
 }
 
 async fn decide(context: PageContext, name: String, sent: FormData) -> PageResult {
