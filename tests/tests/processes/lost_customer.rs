@@ -61,5 +61,9 @@ fn a_customer_whom_the_backup_does_not_know_connects_again_only_after_disconnect
         "grant {peer} contact/me/city --purpose delivery --yes"
     ));
     shop.wait_for_value("contact/me/city", &name_at_shop(&peer), "Lyon");
-    assert!(read(&mut page, "/").contains("write to it as well"));
+
+    // The shop never heard that her first loan has ended.
+    let grants = ana.items("grants --given");
+    let first = grants.iter().find(|grant| grant["state"] == "revoked");
+    assert_ne!(first.unwrap()["purge"], "confirmed");
 }
