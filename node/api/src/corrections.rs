@@ -90,7 +90,7 @@ json_structs! {
     pub struct CorrectionJson {
         /// Its id.
         correction: String,
-        /// Unknown for the corrections of an older Allod.
+        /// Unknown if its record was written by hand.
         at: Option<Time>,
         /// What the company or the payee was called then.
         company: String,

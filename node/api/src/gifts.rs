@@ -106,7 +106,7 @@ impl GiftJson {
         !self.accepted && !self.refused && !self.is_reserved()
     }
 
-    /// Whether an earlier version stored it under a kind that can't be accepted.
+    /// Whether Allod reserves its kind, so that it can't be accepted.
     #[must_use]
     pub fn is_reserved(&self) -> bool {
         Kind::parse(&self.kind).is_ok_and(|kind| kind.is_reserved())

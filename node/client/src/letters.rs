@@ -16,12 +16,8 @@ use allod_api::{
 use allod_formats::import::opening::{Opened, Opener};
 use allod_messages::letters::coverage::covered_questions;
 use allod_platform::sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped};
-use allod_protocol::{
-    model::{refusal::Code, value::Type},
-    record::files,
-};
+use allod_protocol::{model::refusal::Code, record::files};
 use axum::body::Bytes;
-use data_encoding::BASE64;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use unicode_normalization::UnicodeNormalization;
@@ -331,26 +327,7 @@ pub async fn download_answer_file(
         field.map(|field| field.value.as_text())
     };
 
-    let bytes = match text_of(files::ORIGINAL) {
-        Some(fingerprint) => download_original(client, fingerprint).await?,
-        None => join_inline_parts(&fields.items),
-    };
+    let fingerprint = text_of(files::ORIGINAL).unwrap_or_default();
+    let bytes = download_original(client, fingerprint).await?;
     Ok((safe_name(text_of("name").unwrap_or_default()), bytes))
-}
-
-/// Joins the parts of a file that an earlier release stored in the record itself.
-fn join_inline_parts(fields: &[allod_api::FieldJson]) -> Vec<u8> {
-    let mut parts: Vec<_> = fields
-        .iter()
-        .filter(|field| field.r#type == Type::Bytes)
-        .collect();
-    parts.sort_by_key(|part| &part.path);
-
-    let mut bytes = Vec::new();
-    for part in parts {
-        if let Ok(decoded) = BASE64.decode(part.value.as_text().as_bytes()) {
-            bytes.extend(decoded);
-        }
-    }
-    bytes
 }

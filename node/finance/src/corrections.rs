@@ -109,8 +109,6 @@ pub struct Corrections {
     companies: Vec<CorrectedCompany>,
     /// Indexes into `companies` by key and by `c-` id.
     index_by_id: HashMap<String, usize>,
-    /// The same for payees that an older Allod named differently when they were corrected.
-    index_by_legacy_key: HashMap<String, usize>,
 }
 
 impl Corrections {
@@ -219,7 +217,6 @@ impl Corrections {
     pub fn find(&self, id: &str) -> Option<&CorrectedCompany> {
         self.index_by_id
             .get(id)
-            .or_else(|| self.index_by_legacy_key.get(id))
             .map(|index| &self.companies[*index])
     }
 
@@ -231,7 +228,7 @@ impl Corrections {
     }
 
     /// The index in `companies` of a payee's corrections. The payee is looked up by its name, by
-    /// its key, by its name without a suffix such as "SAS", and last among the legacy keys.
+    /// its key, and by its name without a suffix such as "SAS".
     fn index_of_payee(&self, payee: &Payee) -> Option<usize> {
         if self.all.is_empty() {
             return None;
@@ -243,7 +240,6 @@ impl Corrections {
         ];
         keys.iter()
             .find_map(|key| self.index_by_id.get(key))
-            .or_else(|| self.index_by_legacy_key.get(&keys[0]))
             .copied()
     }
 

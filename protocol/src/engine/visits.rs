@@ -56,7 +56,7 @@ impl EngineState {
         }
 
         for (session, peer, guest) in leaving {
-            if guest == GuestKind::Legacy {
+            if guest == GuestKind::ReadsNoDismissals {
                 self.disconnect(peer);
             } else {
                 self.send_dismissal(tx, session, peer)?;
@@ -147,7 +147,7 @@ fn classify_guest(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<GuestKind> {
         return Ok(GuestKind::Pairing);
     }
     if !capabilities::peer_reads(tx, peer, (Dismissal::KIND, 1), &Extras::default())? {
-        return Ok(GuestKind::Legacy);
+        return Ok(GuestKind::ReadsNoDismissals);
     }
 
     let is_read_live = |grant: &Grant| grant.mode == Mode::Reference && grant.is_active(tx.wall());

@@ -485,27 +485,12 @@ impl Relationship {
     /// The relationship of a petname, of an account, or of an id or its beginning, in any state.
     ///
     /// # Errors
-    /// [`Refusal::AboutNotChosen`] in a company's home, if the name looks like a customer number
-    /// and is only what a peer called itself. An older program gave out such petnames.
+    /// If no relationship has this name, or several ids begin with it.
     pub fn resolve(tx: &Tx<'_>, petname: &str) -> StepResult<Self> {
-        let Some(PeerRef(id)) = tx.get(&Key::petname(tx.petname_tag(petname)))? else {
-            return Self::resolve_label_or_id(tx, petname);
-        };
-
-        if super::petname::looks_like_customer_number(petname) && super::home_kind::is_company(tx)?
-        {
-            let labels = ChosenLabels::load_or_default(tx, id)?;
-            if labels.labels().all(|label| label != petname) {
-                let account = labels.account.unwrap_or_default();
-                return Err(Refusal::AboutNotChosen {
-                    name: petname.to_owned(),
-                    id: id.to_full_string(),
-                    account,
-                }
-                .into());
-            }
+        match tx.get(&Key::petname(tx.petname_tag(petname)))? {
+            Some(PeerRef(id)) => Ok(Self::load(tx, id)?),
+            None => Self::resolve_label_or_id(tx, petname),
         }
-        Ok(Self::load(tx, id)?)
     }
 
     /// The relationships whose ids start with this text.

@@ -99,7 +99,7 @@ impl Ask {
         relationship: RelationshipId,
         mut planned: PlannedAsk,
     ) -> StoreResult<Self> {
-        // A code of an earlier release may name only some lines of an address.
+        // A plan may name only some lines of an address.
         postal::widen_ask(&mut planned.required, &mut planned.optional);
         let id = AskId::random(tx.rng);
         let our_recipients = recipients::load_for_purpose(tx, planned.purpose.as_str())?;
@@ -662,7 +662,7 @@ impl EntryHandler for Asked {
             terms: entry.extras().get(),
         };
 
-        // An older release asks for a computed answer as for any field. The person is shown the
+        // A peer may ask for a computed answer as for any field. The person is shown the
         // mode in which it would really be lent.
         if Mode::default_for(ask.selectors()) == Mode::Once
             && peer.their_profile.kind != NodeKind::Agent

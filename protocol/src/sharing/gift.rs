@@ -380,10 +380,10 @@ pub(crate) fn remove_page(
     grant: &Grant,
     after: Option<&RecordPath>,
 ) -> StepResult<(Vec<RecordRemoval>, Option<RecordPath>)> {
-    // An earlier release stored some kinds that are now reserved under their own name.
-    let kinds = grant.selectors.iter().map(|lent| lent.selector.kind());
-    let kinds: BTreeSet<Kind> = kinds
-        .flat_map(|kind| [kind.clone(), stored_kind(kind)])
+    let kinds: BTreeSet<Kind> = grant
+        .selectors
+        .iter()
+        .map(|lent| stored_kind(lent.selector.kind()))
         .collect();
 
     let mut gone = Vec::new();

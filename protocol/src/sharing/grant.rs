@@ -109,12 +109,11 @@ pub struct Grant {
     /// Whether its `*` covers only the fields that were given one by one, each with its record and
     /// recipient.
     pub is_record_by_record: bool,
-    /// Orders the grants that we hold as their lender's log does. It is 0 in the rows of earlier
-    /// releases.
+    /// Orders the grants that we hold as their lender's log does.
     pub order: u64,
     /// The third parties to which the holder may pass some of it.
     pub recipients: Vec<Recipient>,
-    /// The position of its `Granted` entry in our log. The rows of earlier releases have none.
+    /// For a grant of ours: the position of its `Granted` entry in our log.
     pub granted_in: Option<(LogId, u64)>,
     /// For a grant of ours: the record that fills its lines of `contact/me`, if that is another
     /// one. It changes only when that record is removed, to one that never has a value.

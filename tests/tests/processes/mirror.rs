@@ -114,7 +114,7 @@ fn a_purge_waits_for_a_locked_row_and_for_a_database_that_is_down() {
     let lock = database.lock("allod.lent WHERE fields->>'city' = 'Albi'");
     ana.run(&format!("revoke {anas}"));
     awaits(&shop, "locked", 1);
-    // An older program's schema lacks this view, and gets it at the next start.
+    // A view that is missing is created at the next start.
     database.sql("DROP VIEW allod.paused");
     shop.kill_and_restart();
     ben.run(&format!("revoke {bens}"));

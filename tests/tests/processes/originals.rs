@@ -118,13 +118,6 @@ fn an_original_comes_back_from_the_page_an_export_and_a_backup_and_leaves_with_i
         "a correction outlasts each import"
     );
 
-    ben.run("set answer_file/old/name=a.txt answer_file/old/part.00:bytes=YQ== answer_file/old/part.01:bytes=Yg==");
-    assert_eq!(
-        page(&ben).get("/requests/file/old").body,
-        "ab",
-        "an earlier release kept the parts in the record"
-    );
-
     ana.run(&format!("backup {here}/backup"));
     let mut again = world.uninitialised_node("again");
     super::backup::restored(

@@ -175,7 +175,7 @@ impl Database {
         tx.commit().await
     }
 
-    /// Creates the views that an older program did not have. Tables and indexes are left alone,
+    /// Creates the views that are missing, as after an update. Tables and indexes are left alone,
     /// since building one would hold up purges.
     pub(super) async fn add_views(&mut self) -> Result<(), Fault> {
         let tx = self.begin().await?;

@@ -8,7 +8,7 @@ use std::{
 };
 
 use allod_formats::{
-    import::mail::{is_filler, name_key},
+    import::mail::name_key,
     payee::{
         self, Payee, brands,
         category::{OTHER, TRANSFERS},
@@ -16,16 +16,12 @@ use allod_formats::{
 };
 use rust_decimal::Decimal;
 
-use super::{Change, Correction, Corrections};
+use super::{Change, Corrections};
 use crate::{
     INCOME, OWN_TRANSFER, Payment,
     contracts::Contract,
     movement::{Movement, Role},
 };
-
-/// A payee takes over the correction of an older name only if at least this many letters are the
-/// same.
-const LEGACY_MATCH_MIN_BYTES: usize = 5;
 
 /// What the corrections mean for the payments to one payee.
 struct PayeeCorrection {
@@ -120,13 +116,12 @@ pub(crate) fn assign_corrected_roles(movements: &mut [Movement]) {
 
 impl Corrections {
     /// Gives each movement the payee and the category that the person chose.
-    pub(crate) fn apply(&mut self, movements: &mut [Movement]) {
+    pub(crate) fn apply(&self, movements: &mut [Movement]) {
         if self.all.is_empty() {
             return;
         }
 
         let guessed = guessed_payees(movements);
-        self.match_legacy_corrections(&guessed);
         let effects = self.corrections_by_payee(&guessed);
         let category_by_record = self.categories_by_record();
 
@@ -225,36 +220,6 @@ impl Corrections {
             .filter(|category| *category != OWN_TRANSFER)
     }
 
-    /// Fills `index_by_legacy_key`, so that corrections without a time still find their payees. An
-    /// older Allod wrote them, and its payee names included towns and the bank's own words, so
-    /// their keys may match no present payee.
-    fn match_legacy_corrections(&mut self, payees: &[GuessedPayee]) {
-        let present: HashMap<String, &Payee> = payees
-            .iter()
-            .map(|guessed| (name_key(&guessed.payee.name), &*guessed.payee))
-            .collect();
-
-        for correction in self
-            .all
-            .iter()
-            .filter(|correction| correction.made_at.is_none())
-        {
-            for former in &correction.keys {
-                if present.contains_key(former) {
-                    continue;
-                }
-
-                let current = key_from_merged_name(correction, former)
-                    .filter(|current| present.contains_key(current))
-                    .or_else(|| find_shortened_key(former, &present));
-                if let Some(current) = current {
-                    self.index_by_legacy_key
-                        .insert(current, self.index_by_id[former]);
-                }
-            }
-        }
-    }
-
     /// Whether the person marked the payee with this key as a contract, or as none.
     pub(crate) fn is_contract(&self, payee_key: &str) -> Option<bool> {
         self.find(&name_key(payee_key))?.is_contract
@@ -296,39 +261,6 @@ fn guess_merged_category(members: &[&GuessedPayee], name: &str) -> Option<&'stat
         .iter()
         .find_map(|member| member.most_common_category())
         .or_else(|| brands::find(name, None)?.category)
-}
-
-/// Derives today's key from the name that a merge recorded for the key `former`.
-fn key_from_merged_name(correction: &Correction, former: &str) -> Option<String> {
-    let Change::Merge(names) = &correction.change else {
-        return None;
-    };
-    let name = names.iter().find(|name| name_key(name) == former)?;
-    Some(name_key(&payee::from_label("", name)?.name))
-}
-
-/// Finds the present payee that the legacy key `former` meant: the longest prefix of `former` that
-/// is a key in `present`, or else the longest such suffix. A known brand matches only if the rest
-/// of `former` is a word such as "SAS".
-fn find_shortened_key(former: &str, present: &HashMap<String, &Payee>) -> Option<String> {
-    let splits = || {
-        former
-            .char_indices()
-            .map(|(index, _)| former.split_at(index))
-    };
-    let prefixes = splits().rev();
-    let suffixes = splits().map(|(rest, name)| (name, rest));
-
-    for (name, rest) in prefixes.chain(suffixes) {
-        // A removal of "Orange Pressée" must not take Orange off the list.
-        if name.len() >= LEGACY_MATCH_MIN_BYTES
-            && let Some(payee) = present.get(name)
-            && (is_filler(rest) || brands::find(&payee.name, None).is_none())
-        {
-            return Some(name.to_owned());
-        }
-    }
-    None
 }
 
 /// How far a contract's price is from `price`. It is zero if that was the price before its rise.

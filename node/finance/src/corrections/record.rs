@@ -9,9 +9,6 @@
 //!
 //! `payees` comes with `renamed`, `category` and maybe `payment`, `contract`, `no_contract`, or
 //! with none of them.
-//!
-//! Older homes have merges and removals without `called` and `at`, and their removals list `c-` ids
-//! among the keys.
 
 use allod_formats::time_text::{format_sortable, parse_rfc3339};
 use allod_protocol::model::{
@@ -55,7 +52,7 @@ pub enum Change {
 pub struct Correction {
     /// The id of its record.
     pub id: String,
-    /// Unique in a home, since it orders the corrections. Those of an older Allod have none.
+    /// Unique in a home, since it orders the corrections. It is set when it is stored.
     pub made_at: Option<Timestamp>,
     /// The name that Allod gave the company.
     pub name: String,
@@ -75,7 +72,7 @@ impl Correction {
             return None;
         }
 
-        let (marker, ids) = MARKER_FIELDS
+        let (marker, keys) = MARKER_FIELDS
             .into_iter()
             .find_map(|marker| Some((marker, list_field(row, marker)?)))?;
         let change = match marker {
@@ -84,14 +81,8 @@ impl Correction {
             _ => read_payee_change(row)?,
         };
 
-        let (mut peers, keys): (Vec<String>, _) =
-            ids.into_iter().partition(|id| id.starts_with("c-"));
-        peers.extend(list_field(row, "relationships").unwrap_or_default());
-
-        // A removal without a `name` field has the name in its record id.
-        let name = text_field(row, "name")
-            .or_else(|| Some(row.id.strip_suffix("_removed")?.replace('-', " ")))
-            .unwrap_or_default();
+        let peers = list_field(row, "relationships").unwrap_or_default();
+        let name = text_field(row, "name").unwrap_or_default();
         Some(Self {
             id: row.id.clone(),
             made_at: parse_rfc3339(row.short_text("at")),

@@ -288,35 +288,3 @@ fn one_of_two_contracts_can_be_denied() {
     ];
     assert_eq!(changes.map(prices), ["9 41", "41", ""]);
 }
-
-#[test]
-fn the_corrections_of_an_older_allod_find_payees_whose_names_have_become_shorter() {
-    let lines = "03-01;-10;CB ZORVAL\n03-02;-20;CB QUINEL\n03-03;-30;PRLV SEPA ORANGE\n03-04;-40;CB BRANTOME";
-    let removal = |name| said(&[name], Change::NoCompany);
-    let older = [
-        merge("Quinel", "Zorval Ecully"),
-        removal("Orange Pressee"),
-        removal("Tassin Brantome"),
-    ];
-    let books = books(lines, &older);
-    let payees: Vec<&Payee> = books
-        .payments
-        .iter()
-        .filter_map(|paid| paid.payee.as_deref())
-        .collect();
-
-    let is_removed = |payee| {
-        books
-            .corrections
-            .find_by_payee(payee)
-            .is_some_and(|said| said.is_removed)
-    };
-    assert_eq!(
-        (
-            &*payees[0].name,
-            is_removed(payees[2]),
-            is_removed(payees[3])
-        ),
-        ("Quinel", false, true)
-    );
-}

@@ -28,10 +28,7 @@ use self::author::Author;
 pub use self::summary::{HEADERS_JOB, HeaderReader, HeaderSummary};
 pub use self::{
     authentication::{Provider, ResultsHeader},
-    author::{
-        first_label, is_filler, is_mailing_service, is_no_reply, is_provider, name_key,
-        short_name_key,
-    },
+    author::{first_label, is_mailing_service, is_no_reply, is_provider, name_key, short_name_key},
 };
 use super::limits::{MAIL_BLOCK_BYTES, MAIL_HEAD_MAX_BYTES, SENDERS_MAX};
 

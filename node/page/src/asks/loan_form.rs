@@ -356,7 +356,7 @@ impl<'f> LoanForm<'f> {
         }
     }
 
-    /// Renders the choice of an address, of which `lines` are lent. A request of an earlier release
+    /// Renders the choice of an address, of which `lines` are lent. A request of another program
     /// may lack some, and then those that it has are named.
     fn render_address(&self, lines: &[String], sent: Option<&FormData>) -> Markup {
         let label = |line: &String| selector_label(&locale(), line);

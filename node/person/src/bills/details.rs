@@ -4,34 +4,23 @@ use allod_app::{
     index::with_index,
     server::{Api, Reply},
 };
-use allod_core::computer::blocking;
 use allod_formats::import::paper::Details;
 use allod_protocol::model::value::{Date, Decimal};
 
 use super::document::Document;
 
-/// Loads the details of a paper. If its record has none, as one from an earlier version, they are
-/// guessed from its stored text.
+/// Loads the details of a paper from its record.
 pub async fn load_details(api: &Api, paper: &Document) -> Reply<Details> {
     let record = paper.record_path();
-    let (stored, text) = with_index(api, move |index| {
+    with_index(api, move |index| {
         let field = |name: &str| index.field_text(&record, name);
-        let stored = Details {
+        Details {
             customer_number: field("customer_number"),
             author_address: field("author_address"),
             author_email: field("author_email"),
             yearly_kwh: field("yearly_kwh").and_then(|kwh| Decimal::parse(&kwh)),
             renews_on: field("renews_on").and_then(|day| Date::parse(&day)),
-        };
-        (stored, field("text"))
-    })
-    .await?;
-
-    match text {
-        Some(text) if stored == Details::default() => {
-            let author = crate::non_empty(&paper.author);
-            blocking(move || Ok(Details::guess(&text, author.as_deref()))).await
         }
-        _ => Ok(stored),
-    }
+    })
+    .await
 }

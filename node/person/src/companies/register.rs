@@ -22,7 +22,7 @@ use allod_app::{
 use allod_core::{failure::NodeRefusal, system::locked};
 use allod_finance::{
     Books,
-    corrections::{Change, CorrectedCompany, Correction, Corrections},
+    corrections::{CorrectedCompany, Corrections},
 };
 pub use allod_formats::import::mail::short_name_key;
 use allod_formats::{
@@ -389,7 +389,7 @@ impl Register {
 
         let is_visible = match peer.state {
             PeerState::Pending => false,
-            PeerState::Closed => !is_peer_removed(&peer, corrections),
+            PeerState::Closed => !corrections.is_removed(&peer.id.to_full_string()),
             _ => true,
         };
         let entry = &mut self.entries[entry_index];
@@ -809,17 +809,4 @@ impl Register {
             .map(|candidate| self.entries[candidate.entry_index].id())
             .collect()
     }
-}
-
-/// Whether the person took this peer off the list.
-fn is_peer_removed(peer: &PeerView, corrections: &Corrections) -> bool {
-    // Older versions stored such a removal without a time, and under the peer's name.
-    let key = name_key(&peer.peer);
-    let is_old_removal = |correction: &Correction| {
-        correction.made_at.is_none()
-            && correction.change == Change::NoCompany
-            && correction.keys.contains(&key)
-    };
-    corrections.is_removed(&peer.id.to_full_string())
-        || corrections.all().iter().any(is_old_removal)
 }

@@ -8,7 +8,6 @@
 //! | `corner-shop.fr` | what the mail of one sender shows |
 //! | `corner-shop_1798286400000` | one correction; see [`allod_finance::corrections`] |
 //! | `sender_…` | one answer about a sender of bills; see [`super::sender_answers`] |
-//! | `corner-shop_merged`, `corner-shop_removed` | the corrections of an older Allod |
 
 use std::{collections::BTreeMap, sync::Arc};
 

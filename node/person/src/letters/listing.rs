@@ -101,8 +101,8 @@ fn describe_explanation(step: &LetterStep) -> ExplanationJson {
     }
 }
 
-/// Removes a guessed recipient from an unsent letter that reveals personal data. Older versions of
-/// Allod wrote such letters.
+/// Removes a guessed recipient from an unsent letter that reveals personal data. A request that
+/// came from a file may have one.
 fn clear_guessed_recipient(proceeding: &mut Proceeding) {
     let reveals_personal_data = proceeding.reveals_personal_data();
     let Some(step) = proceeding.steps.last_mut() else {

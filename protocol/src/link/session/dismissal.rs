@@ -30,7 +30,7 @@ pub(crate) enum GuestKind {
     ReadLive,
     /// Its program does not read dismissals. It dials again at once, unless its connection was
     /// brief.
-    Legacy,
+    ReadsNoDismissals,
     /// It is pairing, and is never dismissed.
     Pairing,
 }
@@ -147,7 +147,8 @@ impl Sessions {
                 id,
                 peer,
                 guest,
-                newest_first: (guest == GuestKind::Legacy).then_some(Reverse(session.since)),
+                newest_first: (guest == GuestKind::ReadsNoDismissals)
+                    .then_some(Reverse(session.since)),
                 renewed_at: session.renewed_at,
                 is_idle,
             });

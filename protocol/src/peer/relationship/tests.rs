@@ -219,7 +219,7 @@ fn only_the_number_of_the_relationship_itself_is_shown_for_a_name() {
 
 #[test]
 fn a_name_that_a_stranger_chose_never_stands_for_a_customer_number() {
-    let (mut ours, peers) = Ours::with(Side::Inviter, &["10043", "Ana"], PeerState::Paired);
+    let (mut ours, _) = Ours::with(Side::Inviter, &["Ana"], PeerState::Paired);
     for (wished, given) in [
         ("10044", "peer-10044"),
         ("K-42", "peer-K-42"),
@@ -237,24 +237,5 @@ fn a_name_that_a_stranger_chose_never_stands_for_a_customer_number() {
     assert!(
         longest.starts_with("peer-1") && longest.len() <= 56,
         "{longest}"
-    );
-
-    // The fixture gave out this petname as an older program did.
-    let refusal = ours
-        .does(command::Peer {
-            name: "10043".to_owned(),
-        })
-        .unwrap_err();
-    assert_eq!(refusal.id(), "about-not-chosen");
-    ours.does(command::Rename {
-        old: peers[0].ours.to_full_string(),
-        new: "10043".to_owned(),
-    })
-    .unwrap();
-    assert!(
-        ours.does(command::Peer {
-            name: "10043".to_owned()
-        })
-        .is_ok()
     );
 }

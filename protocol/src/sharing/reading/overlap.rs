@@ -29,8 +29,7 @@ use crate::{
 /// number of that address.
 type FieldGroup<'a> = (&'a str, Option<&'a RecordId>, Option<&'a str>, u32);
 
-/// A grant's position in its lender's log, and its start for those that an older release stored
-/// without one.
+/// A grant's position in its lender's log, and then its start.
 type Rank = (u64, Timestamp);
 
 pub(crate) fn is_address_part(path: &FieldPath) -> bool {

@@ -4,16 +4,12 @@
 
 use std::cmp::Reverse;
 
-use allod_api::{ContractJson, ListOfKind, PriceSource, ShowInsights, SumJson};
+use allod_api::{ContractJson, PriceSource, ShowInsights, SumJson};
 use allod_client::ClientError;
-use allod_messages::{
-    fields::type_and_value,
-    insights::{
-        figures::{days_until, full_name, parse_day, price, price_at, rose_within, yearly_rise},
-        found::ContractSummary,
-    },
+use allod_messages::insights::{
+    figures::{days_until, full_name, parse_day, price, price_at, rose_within, yearly_rise},
+    found::ContractSummary,
 };
-use allod_protocol::sharing::gift::is_given;
 use itertools::Itertools;
 use maud::html;
 use rust_decimal::Decimal;
@@ -38,23 +34,9 @@ const URGENT_DAYS: i64 = 14;
 const RISE_DAYS: i64 = 92;
 /// After this many days without a payment, Today asks for a newer statement.
 const STALE_DAYS: i64 = 14;
-/// The kind of the records in which earlier versions noted the renewals that the user wants.
-const KEPT_KIND: &str = "renewal";
 
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let insights = reader.call(ShowInsights::new()).await?;
-    let mut kept = reader
-        .list_first_page(ListOfKind::new(KEPT_KIND).limit(1000))
-        .await?;
-    // An earlier version let a company give records of this kind.
-    kept.retain(|note| note.record.parse().is_ok_and(|record| !is_given(&record)));
-    let is_kept = |contract: &ContractJson| {
-        kept.iter().any(|note| {
-            *type_and_value(&note.fields, "name").1 == contract.group
-                && *type_and_value(&note.fields, "date").1 == contract.to
-        })
-    };
-
     let locale = locale();
     let contracts = &insights.contracts;
     let running = contracts
@@ -66,16 +48,11 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     for contract in running {
         let renewal = match near_notice_day(contract) {
             Some(last_day) => build_notice_deadline(reader, contract, last_day),
-            None if is_kept(contract) => None,
             None => build_renewal(reader, contract),
         };
 
         // The row of a payment names its new price already.
-        let payment = if is_kept(contract) {
-            None
-        } else {
-            build_payment(reader, contract)
-        };
+        let payment = build_payment(reader, contract);
         if payment.is_none() && contract.replaced_by.is_none() {
             items.extend(
                 build_announcement(reader, contract).or_else(|| build_rise(reader, contract)),
