@@ -206,15 +206,31 @@ async fn begin(api: &Api, way: Way) -> Reply<()> {
     let _guard = progress.lock.lock().await;
     *locked(&progress.trouble) = None;
 
+    let market = match &way {
+        Way::Market(code) => Some(code.market().to_string()),
+        Way::File(_) => None,
+    };
     let has_words = device(api).has_words();
     api.run(Relocate::Begin { way, has_words }).await?;
     device(api).restart(api).await?;
 
-    let outcome = follow(api).await;
-    if outcome.is_err() {
-        cancel(api, Confirmation::Market).await?;
+    let Err(failure) = follow(api).await else {
+        return Ok(());
+    };
+    cancel(api, Confirmation::Market).await?;
+
+    match market {
+        Some(market)
+            if failure
+                == NodeRefusal::MarketLimit {
+                    market: market.clone(),
+                }
+                .into() =>
+        {
+            Err(NodeRefusal::RelocationOverLimit { market }.into())
+        }
+        _ => Err(failure),
     }
-    outcome
 }
 
 async fn cancel_relocation(api: Api, request: CancelRelocation) -> Reply<RelocationJson> {

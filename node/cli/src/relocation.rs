@@ -10,8 +10,8 @@ use std::{
 };
 
 use allod_api::{
-    BeginRelocation, CancelRelocation, DownloadRelocation, EraseRelocated, RelocationJson,
-    RelocationState, Request, Secret, ShowRelocation, Text,
+    BeginRelocation, CancelRelocation, DoneJson, DownloadRelocation, EraseRelocated,
+    RelocationJson, RelocationState, Request, Secret, ShowRelocation, Text,
 };
 use allod_core::{
     computer::blocking,
@@ -199,6 +199,13 @@ async fn read_passphrase(session: &Session, args: &OutArgs) -> CliResult<Option<
 }
 
 async fn erase(session: &Session, consent: Consent) -> CliResult {
+    if relocation::is_staged(&session.home) {
+        consent.confirm("relocation-ask-discard").await?;
+        relocation::discard_staged(&session.home).await?;
+        end_if_json(&DoneJson::done())?;
+        return print_message("relocation-discarded");
+    }
+
     let present = session.call(ShowRelocation::new()).await?;
     if present.state != RelocationState::Off {
         consent.preview(&Vec::from_iter(describe_repeats(&present)))?;
@@ -317,7 +324,7 @@ async fn read_code() -> CliResult<MoveCode> {
 /// Says that the data is here already, if only the market's answer is missing.
 fn explain_staged(home: &Path, failure: Failure) -> CliError {
     if failure.code == Code::Unreachable && relocation::is_staged(home) {
-        return CliError::failed(Code::Unreachable, "cli-relocation-staged");
+        return Failure::from(NodeRefusal::RelocationStaged {}).into();
     }
     failure.into()
 }

@@ -441,6 +441,12 @@ allod_protocol::refusals! {
     RelocationByLogin { } = "node-relocation-by-login", Forbidden;
     RelocationBadKey { } = "node-relocation-bad-key", Invalid;
     RelocationTooLarge { mib: Number } = "node-relocation-too-large", TooLarge;
+    /// A limit of the market keeps it from storing the copy today.
+    RelocationOverLimit { market: Text } = "node-relocation-over-limit", Declined;
+    /// The home is staged, and its market does not answer.
+    RelocationStaged {} = "node-relocation-staged", Unreachable;
+    /// The staged home has taken over, so it may be the only copy.
+    RelocationWon {} = "node-relocation-won", Conflict;
     /// The market shows neither our copy nor an authentic mark.
     RelocationUndecided { market: Text } = "node-relocation-undecided", Conflict;
     /// A move was to be cancelled after its file was made.

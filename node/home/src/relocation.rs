@@ -27,7 +27,7 @@ use allod_platform::{
     rng,
 };
 use allod_protocol::{
-    model::codec::Coded,
+    model::{codec::Coded, refusal::Code},
     operations::relocation::{MoveCode, MoveKey},
 };
 use allod_store::EngineName;
@@ -198,7 +198,12 @@ pub fn offer_key(dir: &Path) -> Result<MoveKey, Failure> {
 pub async fn finish_arrival(home: &Home) -> Result<(), Failure> {
     let dir = home.dir();
     match load_arrival(dir)? {
-        Some(arrival) => arrival.confirm(COMPUTER).await?,
+        Some(arrival) => match arrival.confirm(COMPUTER).await {
+            Err(failure) if failure.code == Code::Unreachable => {
+                return Err(NodeRefusal::RelocationStaged {}.into());
+            }
+            outcome => outcome?,
+        },
         None if dir.join(MOVE_KEY).exists() => {}
         None => return Ok(()),
     }
@@ -215,6 +220,24 @@ pub async fn force_arrival(dir: &Path) -> Result<(), Failure> {
         arrival.settle_by_force(COMPUTER).await?;
     }
     let_run(dir)
+}
+
+/// Deletes a staged home, because its owner says that Allod runs on another device.
+///
+/// # Errors
+/// `NodeRefusal::RelocationWon` if the market shows that this copy has taken over, since the old
+/// home then erases itself. Otherwise if the folder can't be written.
+pub async fn discard_staged(dir: &Path) -> Result<(), Failure> {
+    let home = Home::open(dir)?;
+    let Some(arrival) = load_arrival(dir)? else {
+        return Ok(());
+    };
+    if arrival.confirm(COMPUTER).await.is_ok() {
+        return Err(NodeRefusal::RelocationWon {}.into());
+    }
+
+    Unfinished::mark(&home).with_path(dir)?;
+    Ok(init::delete_unfinished(dir).with_path(dir)?)
 }
 
 /// Removes the files that keep a home that has arrived from running.

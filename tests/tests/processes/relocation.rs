@@ -376,6 +376,7 @@ fn a_new_device_that_is_killed_at_its_write_loses_nothing_and_finishes_later() {
             .kill_at(cut, &new, "move in --no-passphrase", &code);
         if cut == Cut::Answer {
             await_erased(&mut story.ana);
+            assert_eq!(new.expect_refusal("move erase --yes").code, "conflict");
         } else {
             // A start alone does not take the home, since she may have gone back to the old device.
             assert!(
@@ -423,6 +424,9 @@ fn of_those_who_compete_for_one_copy_only_the_first_runs() {
             .contains("already used")
     );
     story.assert_runs(&quick.started(), "Metz");
+
+    slow.run("move erase --yes");
+    slow.run("init --name other --no-passphrase");
 }
 
 #[test]
