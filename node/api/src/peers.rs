@@ -99,7 +99,10 @@ operations! {
         /// The six words that the claimant shows, with spaces between them. They are required if
         /// the claim is contested or was declined.
         words: String,
-    } -> DoneJson;
+        /// The `words` of the doubt that the user was shown. Without `words`, the yes is refused if
+        /// another claim has taken that one's place.
+        shown: String,
+    } -> AcceptedBackupJson;
 
     /// Says no to all nodes that claim to be this peer. Only the peer's domain, or a yes with the
     /// claimant's words, can then let one in.
@@ -302,6 +305,15 @@ impl PeerJson {
     #[must_use]
     pub fn is_unreachable_company(&self) -> bool {
         self.kind.is(NodeKind::Company) && !self.online && self.last_problem.is_some()
+    }
+}
+
+json_structs! {
+    /// The outcome of a yes to a restored peer.
+    pub struct AcceptedBackupJson {
+        /// False if no stored claim has these words. A flood may have pushed that claim out, so the
+        /// yes waits for it for 30 days.
+        is_listed: bool,
     }
 }
 

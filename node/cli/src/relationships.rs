@@ -114,6 +114,7 @@ async fn resume(session: &Session, args: ResumeArgs) -> CliResult {
 async fn accept_backup(session: &Session, args: &ResumeArgs) -> CliResult {
     let peer = &args.peer;
     let words = args.words.clone().unwrap_or_default();
+    let mut shown = String::new();
     if !args.consent.yes {
         let details = session.call(ShowPeer::new(peer)).await?;
         let Some(claim) = details.open_claim() else {
@@ -127,18 +128,15 @@ async fn accept_backup(session: &Session, args: &ResumeArgs) -> CliResult {
             eprint_message(doubts::doubt_message(peer, claim));
         }
         args.consent.confirm(msg!("resume-ask-sure", peer)).await?;
-
-        // Another claim may have taken this one's place while she was asked.
-        let later = session.call(ShowPeer::new(peer)).await?;
-        if words.is_empty() && later.open_claim().map(|now| &now.words) != Some(&claim.words) {
-            return Err(Refusal::ClaimNeedsWords { peer: peer.clone() }.into());
-        }
+        shown = claim.words.join(" ");
     }
 
-    let done = msg!("resume-backup-done", peer);
-    session
-        .call_and_report(AcceptBackup::new(peer).words(words), done)
-        .await
+    let request = AcceptBackup::new(peer).words(words).shown(shown);
+    if session.call_or_print_json(request).await?.is_listed {
+        print_message(msg!("resume-backup-done", peer))
+    } else {
+        print_message(msg!("claim-unlisted", peer))
+    }
 }
 
 #[derive(Args)]

@@ -413,7 +413,6 @@ page-claim-words = Six words
 page-claim-what = A thief could restore that backup too. If you say yes, this copy gets everything you lend { $peer }.
 page-claim-no = Say no
 page-claim-yes = Yes, it is
-page-claim-changed = This has changed since you opened it. Nothing was confirmed.
 page-claim-accepted = You confirmed { $peer }. It’s back the next time its Allod connects.
 page-claim-declined = You said no. The restored copy of { $peer } gets nothing.
 page-again-ask = No answer. Connect again?

@@ -413,7 +413,6 @@ page-claim-words = Six mots
 page-claim-what = Un voleur peut aussi restaurer cette sauvegarde. Si vous acceptez, cette copie reçoit tout ce que vous prêtez à { $peer }.
 page-claim-no = Refuser
 page-claim-yes = Oui, confirmer
-page-claim-changed = La situation a changé depuis l’ouverture de cette page. Rien n’a été confirmé.
 page-claim-accepted = Vous avez confirmé { $peer }. Tout reprend à la prochaine connexion de son Allod.
 page-claim-declined = Vous avez refusé. La copie restaurée de { $peer } ne reçoit rien.
 page-again-ask = Pas de réponse. Se relier de nouveau ?

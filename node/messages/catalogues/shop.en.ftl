@@ -46,6 +46,7 @@ page-doubt-paused-shop = { $peer } says they restored a backup. You can still re
 page-doubt-backup-waits-shop = { $peer } says they restored a backup. Their changes and messages wait until you confirm it’s them.
 page-doubt-we-need-a-yes-shop = Because you restored your data, { $peer } lends you nothing until they or your verified website confirm it.
 page-doubt-we-need-words-shop = { $peer } isn’t sure this restored copy is you, and needs your six words.
+page-doubt-we-have-a-rival-shop = Someone has a copy of your data. It told { $peer } that it is you, as you learned on { $at }. If it’s yours, stop it. If not, replace your website’s key and all your counter codes.
 page-claim-compare-shop = Ask { $peer }. Their Allod shows these six words:
 page-claim-ask-words-shop = If { $peer } did restore a backup, ask for the six words that their Allod shows.
 page-claim-what-shop = A thief could restore that backup too. If you say yes, this device can change their details, and gets their invoices and messages.

@@ -46,6 +46,7 @@ page-doubt-paused-shop = { $peer } dit avoir restauré une sauvegarde. Ce qui é
 page-doubt-backup-waits-shop = { $peer } dit avoir restauré une sauvegarde. Ses changements et ses messages attendent que vous confirmiez son identité.
 page-doubt-we-need-a-yes-shop = Comme vous avez restauré vos données, { $peer } ne vous prête rien sans son accord ou la confirmation de votre site vérifié.
 page-doubt-we-need-words-shop = { $peer } doute que cette copie restaurée soit la vôtre, et demande vos six mots.
+page-doubt-we-have-a-rival-shop = Quelqu’un a une copie de vos données. Elle s’est présentée en votre nom à { $peer }, comme vous l’avez appris le { $at }. Si elle est à vous, arrêtez-la. Sinon, remplacez la clé de votre site et tous vos codes de comptoir.
 page-claim-compare-shop = Posez la question à { $peer }. Son Allod affiche ces six mots :
 page-claim-ask-words-shop = Si { $peer } a bien restauré une sauvegarde, demandez-lui les six mots qu’affiche son Allod.
 page-claim-what-shop = Un voleur peut aussi restaurer cette sauvegarde. Si vous acceptez, cet appareil peut modifier ses informations, et reçoit ses factures et ses messages.

@@ -298,9 +298,10 @@ impl EngineState {
             AnyCommand::Resume { peer } => {
                 command::Resume::box_output(self.resume_grants(tx, &peer)?)
             }
-            AnyCommand::AcceptBackup { peer, words } => {
-                restore::claim::approve(tx, &mut Relationship::resolve(tx, &peer)?, &words)?;
-                command::AcceptBackup::box_output(())
+            AnyCommand::AcceptBackup { peer, words, shown } => {
+                let mut peer = Relationship::resolve(tx, &peer)?;
+                let found = restore::claim::approve(tx, &mut peer, &words, &shown)?;
+                command::AcceptBackup::box_output(found)
             }
             AnyCommand::DeclineBackup { peer } => {
                 restore::claim::decline(tx, &mut Relationship::resolve(tx, &peer)?)?;

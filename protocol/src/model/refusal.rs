@@ -638,6 +638,8 @@ refusals! {
     NoBackupWaits { peer: Text } = "no-backup-waits", Conflict;
     /// The claim to be this peer is contested, so a yes must name its six words.
     ClaimNeedsWords { peer: Text } = "claim-needs-words", Conflict;
+    /// Another claim to be this peer has taken the place of the one that the user was shown.
+    ClaimChanged { peer: Text } = "claim-changed", Conflict;
     /// No claim to be this peer has these words.
     ClaimWordsDiffer { peer: Text } = "claim-words-differ", Conflict;
     /// This home was restored, and the peer has not synced since.

@@ -152,8 +152,8 @@ pub struct RecordIdentity {
 }
 
 impl RecordIdentity {
-    /// The prefix of a natural key that older programs stored. The key behind it is looked up, and
-    /// not stored again.
+    /// The prefix of a natural key under which the row was stored if its amount was not read. The
+    /// key behind it is looked up, and not stored again.
     pub const FORMER_PREFIX: &str = "former:";
     /// The prefix of a natural key made of all cells of a row, which stays the same however the row
     /// is parsed.
@@ -618,7 +618,10 @@ commands! {
         peer: String,
         /// The six words that the claimant shows. They may be empty unless the claim is contested.
         words: String,
-    } -> ();
+        /// The words that the user was shown for an uncontested claim, if she saw any. Without
+        /// `words`, the yes counts only while that claim is still the one that waits.
+        shown: String,
+    } -> ClaimMatch;
     /// Says no to all nodes that claim to be this peer. Only the peer's domain, or a yes with the
     /// claimant's words, can then let one in.
     DeclineBackup {

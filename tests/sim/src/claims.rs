@@ -55,7 +55,8 @@ impl World {
             let process = self.nodes[node.0].process();
             // A contest ends an earlier yes, so she answers again when her node shows something else.
             if self.said_yes.insert((process, format!("{words} {shown}"))) {
-                self.submit(node, AcceptBackup { peer, words });
+                let shown = String::new();
+                self.submit(node, AcceptBackup { peer, words, shown });
             }
         }
     }

@@ -120,6 +120,7 @@ impl MaliciousPeer {
             let yes = AcceptBackup {
                 peer: peers.into_iter().find(|peer| peer.tag == tag)?.petname,
                 words: words.join(" "),
+                shown: String::new(),
             };
             world.submit(self.victim, yes);
         }

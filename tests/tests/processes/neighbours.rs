@@ -73,6 +73,14 @@ impl Street {
         status == "200"
     }
 
+    /// The number of the newest message that the market has stored.
+    fn newest_message(&self) -> i64 {
+        let file = self.world.directory().join("market/market.sqlite");
+        let database = rusqlite::Connection::open(file).unwrap();
+        let query = "SELECT coalesce(max(seq), 0) FROM messages";
+        database.query_row(query, [], |row| row.get(0)).unwrap()
+    }
+
     /// Uses up the address's boxes, posted bytes and fetches of backups for the day.
     fn use_up_the_address(&self) {
         let mut number = 0;
@@ -132,5 +140,38 @@ fn a_neighbour_stops_neither_a_revocation_nor_a_restore_nor_the_counter() {
     // A receipt comes only over a connection, for which he needs a new box.
     until("he has the shop's receipt", 120, || {
         again.items("grants --given")[0]["purge"] == "confirmed"
+    });
+}
+
+#[test]
+fn a_neighbour_does_not_keep_her_from_contesting_a_thief() {
+    let mut street = Street::new();
+    let (mut ana, anas_id) = street.customer("ana", "Lyon");
+    let stolen = street.world.directory().join("stolen");
+    ana.run(&format!("backup {}", stolen.display()));
+    ana.stop();
+
+    let thief = street.world.uninitialised_node("thief");
+    let restore = format!("restore {} --no-passphrase --json", stolen.display());
+    thief.run_with_stdin(&restore, &ana.phrase).expect_success();
+    let mut thief = thief.only_dialling().started();
+    let doubt = |shop: &Node| shop.run(&format!("peers show {anas_id}"))["doubts"][0]["id"].clone();
+    until("the market has stored the warning to her", 120, || {
+        doubt(&street.shop) == "doubt-paused"
+    });
+    thief.kill();
+    street.use_up_the_address();
+
+    // No session can contest him, since she is gone again when the shop opens.
+    street.shop.stop();
+    let newest_before = street.newest_message();
+    ana.start();
+    until("the market has stored her answer", 90, || {
+        street.newest_message() > newest_before
+    });
+    ana.kill();
+    street.shop.start();
+    until("her answer contests him", 90, || {
+        doubt(&street.shop) == "doubt-claim-home-runs"
     });
 }

@@ -1,8 +1,8 @@
 //! The routes that end or resume everything that is lent to a peer.
 
 use allod_api::{
-    AcceptBackup, DeclineBackup, DoneJson, ForgetPeer, ForgottenJson, GrantJson, RecipientJson,
-    ResumePeer, ResumedJson, RevokePeer, convert_all, deliveries_json,
+    AcceptBackup, AcceptedBackupJson, DeclineBackup, DoneJson, ForgetPeer, ForgottenJson,
+    GrantJson, RecipientJson, ResumePeer, ResumedJson, RevokePeer, convert_all, deliveries_json,
 };
 use allod_protocol::{operations::restore::early_resume::ResumeWhenHeard, step::command};
 
@@ -59,9 +59,15 @@ async fn resume(api: Api, ResumePeer { name }: ResumePeer) -> Reply<ResumedJson>
 }
 
 /// Handles `POST /v1/peers/{name}/accept-backup`.
-async fn accept_backup(api: Api, AcceptBackup { name, words }: AcceptBackup) -> Reply<DoneJson> {
-    api.run(command::AcceptBackup { peer: name, words }).await?;
-    Ok(DoneJson::done())
+async fn accept_backup(api: Api, request: AcceptBackup) -> Reply<AcceptedBackupJson> {
+    let yes = command::AcceptBackup {
+        peer: request.name,
+        words: request.words,
+        shown: request.shown,
+    };
+    Ok(AcceptedBackupJson {
+        is_listed: api.output(yes).await? == command::ClaimMatch::Listed,
+    })
 }
 
 /// Handles `POST /v1/peers/{name}/decline-backup`.

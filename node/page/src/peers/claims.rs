@@ -76,13 +76,14 @@ fn render_words_part(claim: &DoubtJson, name: &str) -> Markup {
 async fn decide(context: PageContext, name: String, sent: FormData) -> PageResult {
     let peer = context.load_peer(&name).await?;
     let message = if sent.value("answer") == "yes" {
-        let shown = peer.open_claim().map(|claim| claim.words.join(" "));
-        if shown.as_deref() != Some(sent.value("shown")) {
-            return Ok(context.redirect_with_message(claim_path(&peer), "page-claim-changed"));
+        let request = AcceptBackup::new(&name)
+            .words(sent.value("words"))
+            .shown(sent.value("shown"));
+        let answer = context.call_or_redirect(request, claim_path(&peer)).await?;
+        if !answer.is_listed {
+            let message = say_about("claim-unlisted", &petname_text(&peer));
+            return Ok(context.redirect_with_message(claim_path(&peer), message));
         }
-
-        let request = AcceptBackup::new(&name).words(sent.value("words"));
-        context.call_or_redirect(request, claim_path(&peer)).await?;
         "page-claim-accepted"
     } else {
         context.call(DeclineBackup::new(&name)).await?;

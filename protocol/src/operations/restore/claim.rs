@@ -37,7 +37,7 @@ use crate::{
         restore_key, watch_event,
     },
     step::{
-        command::{NodeKind, PeerState},
+        command::{ClaimMatch, NodeKind, PeerState},
         store::StoreResult,
         tx::{Note, StepResult, Tx},
     },
@@ -375,8 +375,13 @@ pub(crate) fn begin_pauses(tx: &mut Tx<'_>, peer: &mut Relationship, through: u6
 /// Records our person's yes to a claim. It takes effect when that offer is repeated.
 ///
 /// `words` are the six words that the claimant shows. They may be left out for a claim that
-/// nobody contests.
-pub(crate) fn approve(tx: &mut Tx<'_>, peer: &mut Relationship, words: &str) -> StepResult<()> {
+/// nobody contests. `shown` are then the words that she saw, unless she answers unseen.
+pub(crate) fn approve(
+    tx: &mut Tx<'_>,
+    peer: &mut Relationship,
+    words: &str,
+    shown: &str,
+) -> StepResult<ClaimMatch> {
     let now = tx.wall();
     let name = peer.petname.clone();
     peer.doubts.drop_lapsed_claims(now);
@@ -391,6 +396,9 @@ pub(crate) fn approve(tx: &mut Tx<'_>, peer: &mut Relationship, words: &str) -> 
             return Err(Refusal::ClaimNeedsWords { peer: name }.into());
         }
         words = newest.id.words();
+        if !shown.is_empty() && parse_words(shown) != words {
+            return Err(Refusal::ClaimChanged { peer: name }.into());
+        }
     }
 
     let named = claims.iter().find(|claim| claim.id.words() == words);
@@ -411,7 +419,7 @@ pub(crate) fn approve(tx: &mut Tx<'_>, peer: &mut Relationship, words: &str) -> 
     });
     peer.save(tx);
     tx.note(Note::ClaimantExpected(peer.id));
-    Ok(())
+    Ok(named.map_or(ClaimMatch::Unlisted, |_| ClaimMatch::Listed))
 }
 
 /// Splits what a person has typed into lower-case words.

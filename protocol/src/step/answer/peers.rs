@@ -549,6 +549,15 @@ pub struct RestoreCheckView {
     pub confirmed: Option<Timestamp>,
 }
 
+/// Whether the words of a yes belong to a claim that is stored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ClaimMatch {
+    /// They do.
+    Listed,
+    /// They don't, but the list is full, so newer claims may have pushed theirs out.
+    Unlisted,
+}
+
 /// One doubt as a person is shown it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DoubtView {

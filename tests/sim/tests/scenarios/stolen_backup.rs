@@ -14,7 +14,7 @@ use allod_protocol::{
     operations::restore::early_resume::ResumeWhenHeard,
     peer::{log, relationship::Relationship},
     step::{
-        command::{self, GrantState, PeerState, PurgeState},
+        command::{self, ClaimMatch, GrantState, PeerState, PurgeState},
         effect::Urgency,
         table::{Key, Table},
     },
@@ -101,10 +101,16 @@ fn much_later(world: &mut World, span: Duration, starts: NodeId) {
     world.start(starts);
 }
 
-fn say_yes(world: &mut World, node: NodeId, peer: &str, words: &str) -> Result<(), Refusal> {
+fn say_yes(
+    world: &mut World,
+    node: NodeId,
+    peer: &str,
+    words: &str,
+) -> Result<ClaimMatch, Refusal> {
     let yes = command::AcceptBackup {
         peer: peer.to_owned(),
         words: words.to_owned(),
+        shown: String::new(),
     };
     world.try_run(node, yes)
 }
@@ -418,7 +424,10 @@ fn a_flood_of_claims_does_not_keep_out_the_one_that_a_yes_names() {
         }
     };
     flood(&mut world);
-    say_yes(&mut world, shop, "alice", &words).unwrap();
+    assert_eq!(
+        say_yes(&mut world, shop, "alice", &words),
+        Ok(ClaimMatch::Unlisted)
+    );
     flood(&mut world);
     assert_eq!(world.peer(thief, shop).state, PeerState::Restored);
 
@@ -426,6 +435,30 @@ fn a_flood_of_claims_does_not_keep_out_the_one_that_a_yes_names() {
     world.set(alice, CITY, "Lyon");
     world.run_for(A_WHILE);
     assert_eq!(world.text(shop, alice, CITY), "Lyon");
+}
+
+#[test]
+fn a_yes_counts_only_for_the_claim_that_was_shown() {
+    let (mut world, alice, shop, _) = lent(4_432);
+    let home = backup(&world, alice);
+    world.stop_and_restore_unannounced(alice, home.clone());
+    world.run_for(GLANCE);
+    let hers = own_words(&mut world, alice, shop);
+
+    // Her claim lapses while the sheet stays open, and the thief's is then the only one.
+    much_later(&mut world, CLAIM_LIFETIME + A_WHILE, shop);
+    let thief = thief_with(&mut world, home);
+    let his = own_words(&mut world, thief, shop);
+    let yes_to = |shown: &str| command::AcceptBackup {
+        peer: "alice".to_owned(),
+        words: String::new(),
+        shown: shown.to_owned(),
+    };
+    assert!(matches!(
+        world.try_run(shop, yes_to(&hers)),
+        Err(Refusal::ClaimChanged { .. })
+    ));
+    assert_eq!(world.try_run(shop, yes_to(&his)), Ok(ClaimMatch::Listed));
 }
 
 #[test]
