@@ -253,6 +253,33 @@ fn her_phone_is_woken_and_contests_a_thief_by_a_post_while_the_shop_sleeps() {
 }
 
 #[test]
+fn a_post_that_a_market_holds_back_until_after_a_claim_contests_nothing() {
+    let (mut world, alice, shop, _) = phone_and_shop(4_433);
+    world.stop(shop);
+    let posted_before = world.markets.posted.len();
+    world.set(alice, CITY, "Lyon");
+    world.run_for(A_WHILE);
+    let hers = backup(&world, alice);
+    world.stop(alice);
+    let held_back = posted_before..world.markets.posted.len();
+    for slots in world.markets.boxes.values_mut() {
+        slots.clear();
+    }
+
+    world.start(shop);
+    world.run_for(A_WHILE);
+    claiming_phone(&mut world, "new phone", hers);
+    for (place, _) in world.markets.boxes_of(shop) {
+        for index in held_back.clone() {
+            world.deliver_post(&place, index, None);
+        }
+    }
+    world.run_for(GLANCE);
+    assert_eq!(world.text(shop, alice, CITY), "Lyon");
+    assert_eq!(doubts(&mut world, shop, alice), ["doubt-paused"]);
+}
+
+#[test]
 fn a_replayed_post_contests_nothing() {
     let (mut world, alice, shop, _) = phone_and_shop(4_413);
     world.stop(shop);
@@ -404,6 +431,10 @@ fn two_restored_backups_contest_each_other() {
     for claimant in [alice, thief] {
         assert_eq!(doubts(&mut world, claimant, shop), ["doubt-we-need-words"]);
     }
+    assert!(matches!(
+        say_yes(&mut world, shop, "alice", ""),
+        Err(Refusal::ClaimNeedsWords { .. })
+    ));
 }
 
 #[test]
