@@ -66,8 +66,8 @@ pub enum Domain {
     /// A part of a backup file.
     Backup,
     /// A quote or a choice, under a secret that was encapsulated for its reader.
-    MarketMessage,
-    /// A message that a market keeps for a peer, under a key from the forward key.
+    RelayMessage,
+    /// A message that a relay keeps for a peer, under a key from the forward key.
     KeptMessage,
 }
 
@@ -84,7 +84,7 @@ impl Domain {
         Domain::SessionMessage,
         Domain::PairingMessage,
         Domain::Backup,
-        Domain::MarketMessage,
+        Domain::RelayMessage,
         Domain::KeptMessage,
     ];
 
@@ -102,7 +102,7 @@ impl Domain {
             Domain::SessionMessage => "allod/session-message/1",
             Domain::PairingMessage => "allod/pairing-message/1",
             Domain::Backup => "allod/backup/1",
-            Domain::MarketMessage => "allod/market-message/1",
+            Domain::RelayMessage => "allod/market-message/1",
             Domain::KeptMessage => "allod/kept/1",
         }
     }

@@ -20,7 +20,7 @@ const OF_COMPUTERS: [&str; 31] = [
     "limits",
     "mail",
     "mailboxes",
-    "market_server",
+    "relay_server",
     "mirror",
     "moving",
     "offer_file",

@@ -7,10 +7,10 @@
 use std::sync::{Arc, Mutex};
 
 use allod_api::{
-    AcceptInvitation, AddKey, AddMailbox, AddMarket, AddSystem, BeginRelocation, ChangeWebhook,
+    AcceptInvitation, AddKey, AddMailbox, AddRelay, AddSystem, BeginRelocation, ChangeWebhook,
     CheckDomain, FindMailServers, LetOthersReach, OpenStaffPage, Operation, PreviewCode,
-    ProveDomain, ReportMove, RetryCode, RevokeWithSheet, Route, ScheduleBackups, SetMarketBackup,
-    SetMirror, SetReach, Unsubscribe, UpdateDirectory,
+    ProveDomain, ReportMove, RetryCode, RevokeWithSheet, Route, ScheduleBackups, SetMirror,
+    SetReach, SetRelayBackup, Unsubscribe, UpdateDirectory,
 };
 use allod_app::server::{ApiError, input::BufferedBody};
 use allod_core::{failure::NodeRefusal, system::locked};
@@ -26,7 +26,7 @@ use axum::{
 const REFUSED: [Route; 20] = [
     AddKey::ROUTE,
     AddMailbox::ROUTE,
-    AddMarket::ROUTE,
+    AddRelay::ROUTE,
     AddSystem::ROUTE,
     BeginRelocation::ROUTE,
     ChangeWebhook::ROUTE,
@@ -39,7 +39,7 @@ const REFUSED: [Route; 20] = [
     RetryCode::ROUTE,
     RevokeWithSheet::ROUTE,
     ScheduleBackups::ROUTE,
-    SetMarketBackup::ROUTE,
+    SetRelayBackup::ROUTE,
     SetMirror::ROUTE,
     SetReach::ROUTE,
     Unsubscribe::ROUTE,
@@ -89,12 +89,12 @@ impl Fence {
         };
 
         let members = locked(&self.member_addresses);
-        let names_market = !invitation.named_boxes().is_empty();
+        let names_relay = !invitation.named_boxes().is_empty();
         let names_stranger = invitation
             .addresses()
             .iter()
             .any(|address| !members.contains(address));
-        names_market || names_stranger
+        names_relay || names_stranger
     }
 }
 

@@ -188,7 +188,7 @@ async fn query_engine_status(api: &Api, is_brief: bool) -> Result<EngineStatus, 
         None => None,
     };
 
-    let (reach, _silent_markets) = node.reach().await;
+    let (reach, _silent_relays) = node.reach().await;
     Ok(EngineStatus {
         counts,
         store,

@@ -1,4 +1,4 @@
-//! The route `/v1/limits`, which collects the limits that were reached from the engine, markets,
+//! The route `/v1/limits`, which collects the limits that were reached from the engine, relays,
 //! mail and the index.
 
 use std::time::Duration;
@@ -36,8 +36,8 @@ async fn collect_reached_limits(api: &Api) -> Result<Vec<LimitJson>, Failure> {
     for reached in api.output(command::LimitsReached {}).await? {
         add(reached.limit.into(), reached.peer.unwrap_or_default());
     }
-    for market in api.node().limited_markets().await {
-        add(LimitKind::Market, market.to_string());
+    for relay in api.node().limited_relays().await {
+        add(LimitKind::Relay, relay.to_string());
     }
 
     let now = api.now();

@@ -7,8 +7,9 @@ mod usage;
 use std::{cell::RefCell, ffi::OsString, path::PathBuf, process::ExitCode, time::Duration};
 
 use allod_cli::{
-    CliCommand as Feature, asks, assistants, backup, demo, markets,
+    CliCommand as Feature, asks, assistants, backup, demo,
     node::{self, DemoAction, DemoArgs, RunArgs},
+    relays,
     terminal::{
         Session, cancel_interrupted_command,
         error::{CliError, CliResult},
@@ -194,10 +195,10 @@ fn parse_and_run(typed: Vec<OsString>) -> CliResult {
 
     match verb {
         Feature::node(node::CliCommand::Run(args)) => run_daemon(&session, args),
-        // A market watches for signals itself. Its fetches of sellers' files are not waited for.
-        Feature::markets(markets::CliCommand::Market(args)) if args.is_serve() => {
+        // A relay watches for signals itself. Its fetches of sellers' files are not waited for.
+        Feature::relays(relays::CliCommand::Relay(args)) if args.is_serve() => {
             let runtime = multi_thread_runtime()?;
-            let outcome = runtime.block_on(markets::market(&session, args));
+            let outcome = runtime.block_on(relays::relay(&session, args));
             runtime.shutdown_background();
             outcome
         }

@@ -109,7 +109,7 @@ mod tests {
     use std::sync::Arc;
 
     use allod_protocol::{
-        model::{market::MarketUrl, refusal::Code},
+        model::{refusal::Code, relay::RelayUrl},
         operations::relocation::{MoveCode, Relocate, Way},
         step::command::Status,
     };
@@ -130,9 +130,9 @@ mod tests {
         let node = Arc::clone(daemon.node());
         let api = allod_daemon::build_api(node, allod_daemon::hooks::HOOKS, Default::default());
 
-        let market = MarketUrl::parse("http://127.0.0.1:1").unwrap();
+        let relay = RelayUrl::parse("http://127.0.0.1:1").unwrap();
         let begin = Relocate::Begin {
-            way: Way::Market(MoveCode::random(market, &mut allod_platform::rng())),
+            way: Way::Relay(MoveCode::random(relay, &mut allod_platform::rng())),
             has_words: true,
         };
         api.run(begin).await.unwrap();

@@ -33,7 +33,7 @@ use allod_core::{
     kind::ConfiguredKind,
     lease::{Lease, ShardEnd},
     limits::{NETWORK_EVENTS_MAX, PREDECESSOR_TIMEOUT, SHUTDOWN_TIMEOUT, SOCKET},
-    market::client_pool::ClientPool,
+    relay::client_pool::ClientPool,
     system::wait_for_flag,
 };
 use allod_daemon::{
@@ -220,8 +220,8 @@ impl Daemon {
         });
         let run_id = format!("{:x}", clock.now().wall.as_millis());
         let event_buffer = Arc::new(EventBuffer::new(run_id));
-        let markets = ClientPool::new(COMPUTER, lease.clone());
-        let couriers = Couriers::new(background.handle().clone(), markets.clone());
+        let relays = ClientPool::new(COMPUTER, lease.clone());
+        let couriers = Couriers::new(background.handle().clone(), relays.clone());
         let driver = Driver {
             gate: Arc::clone(&gate),
             store,
@@ -253,7 +253,7 @@ impl Daemon {
             listening,
             outside,
             network: network.clone(),
-            markets,
+            relays,
             couriers,
             engine,
             gate,

@@ -119,14 +119,14 @@ pub struct Step {
 }
 
 impl Step {
-    /// Ends a step. The markets in its effects get their proxies' logins here, since the rows that
+    /// Ends a step. The relays in its effects get their proxies' logins here, since the rows that
     /// named them hold none.
     fn from_tx(mut tx: Tx<'_>) -> StoreResult<Self> {
         let mut effects = tx.take_effects();
         for effect in &mut effects {
-            if let Effect::Market(action) = effect {
-                for market in action.markets_mut() {
-                    crate::peer::markets::add_proxy_login(&tx, market)?;
+            if let Effect::Relay(action) = effect {
+                for relay in action.relays_mut() {
+                    crate::peer::relays::add_proxy_login(&tx, relay)?;
                 }
             }
         }
@@ -213,9 +213,9 @@ struct EngineState {
     protected_links: BTreeSet<Link>,
     /// The links that we opened, and the peers to which we sent a hello over each.
     outbound_links: BTreeMap<Link, BTreeSet<RelationshipId>>,
-    /// The links that came in through one of our boxes at a market, each with whom that box is for.
+    /// The links that came in through one of our boxes at a relay, each with whom that box is for.
     mailbox_links: BTreeMap<Link, BoxAudience>,
-    /// The running pass that updates the market boxes of all relationships. `None` once it is done.
+    /// The running pass that updates the relay boxes of all relationships. `None` once it is done.
     mailbox_review: Option<MailboxReview>,
     /// The outbound requests that decline a pairing, and their links.
     declines: BTreeMap<OutboundId, Link>,
@@ -248,7 +248,7 @@ struct EngineState {
     next_reseal: Option<Duration>,
     /// No session is dismissed before this time, because the candidates were busy.
     dismissals_resume_at: Duration,
-    /// The bytes that each peer has made us send through markets, in sessions and as receipts.
+    /// The bytes that each peer has made us send through relays, in sessions and as receipts.
     /// They are rate-limited.
     frame_shares: Shares,
     /// When each of our limits was last reached, and by whom.
@@ -424,7 +424,7 @@ impl Engine {
             .sessions
             .build_message(&mut tx, session, answers, outbound_id)?;
         if let Some(bytes) = bytes.as_ref()
-            && session.link.is_through_market()
+            && session.link.is_through_relay()
             && let Some(peer) = self.state.sessions.peer_of(session)
         {
             self.state
@@ -515,7 +515,7 @@ impl Engine {
 }
 
 impl EngineState {
-    /// Resumes the work of an earlier run when the engine opens: background jobs, recalls, market
+    /// Resumes the work of an earlier run when the engine opens: background jobs, recalls, relay
     /// boxes and invitations. A person's peers are scheduled for dialling here. A company reads the
     /// peers to dial later, a page at a time.
     fn resume_work(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
@@ -682,7 +682,7 @@ impl EngineState {
 
     /// Stores the uses of lent values that were counted in memory, and reports them to their
     /// lenders. A connected lender gets the report at once, unless it has had too many lately. For
-    /// an offline one, a post to its market boxes is scheduled.
+    /// an offline one, a post to its relay boxes is scheduled.
     fn flush_uses(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for id in self.uses.flush(tx)? {
             if self.sessions.admit_report(id)
@@ -760,12 +760,12 @@ impl EngineState {
     }
 
     /// Gets a step's changes to a peer. A connected peer gets them over its session. For any other,
-    /// this schedules a post to its market boxes and a dial, and publishes a gossip hint that asks
+    /// this schedules a post to its relay boxes and a dial, and publishes a gossip hint that asks
     /// it to call.
     fn notify_peer(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         if let Some(session) = self.sessions.newest(id) {
             self.sessions.request_sync(session);
-            if session.link.is_through_market() {
+            if session.link.is_through_relay() {
                 self.post_scheduler
                     .schedule(id, tx.now.running + POST_DELAY);
             }

@@ -53,8 +53,8 @@ def file(lab, name, text):
     return lab.base / name
 
 
-def person(lab, *markets, name="anastasia"):
-    node = lab.person(name, *markets)
+def person(lab, *relays, name="anastasia"):
+    node = lab.person(name, *relays)
     node.do("set", *(f"{k}={v}" for k, v in ME.items()))
     return node
 
@@ -199,7 +199,7 @@ def customers_voice(lab):
 
 def life_management(lab):
     "Tariffs are judged at home, to the cent and with their criteria; a company learns nothing until it is chosen."
-    m = lab.market()
+    m = lab.relay()
     volt, watt = (lab.company(name, m, sells="energy") for name in ("volt", "watt"))
     prices = {"Flat": FLAT, "Night": NIGHT, "Lure": LURE, "Large": FLAT | {"kwh": "0.05"}}
     volt.do("offer", "publish", tariff(lab, "Flat", FLAT))
@@ -222,14 +222,14 @@ def life_management(lab):
             (r["answer"], r["met"]) for r in found[3]["requires"]
         ] == [(YEARLY, False)]
         assert node.refused("offer", "accept", found[3]["offer"], "--yes").exit == 5 and lab.visited(node) == {
-            "market.example"
+            "relay.example"
         }
     volt.start()
     watt.start()
     assert not m.board("wishes/energy/FR") and not watt.do("peers")
     choose(node, found[0], watt)
     assert not volt.do("peers")
-    lab.markets_never_saw(*PRIVATE)
+    lab.relays_never_saw(*PRIVATE)
 
 
 def midata(lab):
@@ -286,7 +286,7 @@ def alone(lab):
 
 def strangers(lab):
     "Three strangers at two markets answer once each; the chosen one is behind a router itself."
-    one, two = lab.market(), lab.market("second")
+    one, two = lab.relay(), lab.relay("second")
     ana = person(lab, one, two)
     volt, watt, ohm = (
         lab.company("volt", one, two, sells="moving"),
@@ -298,7 +298,7 @@ def strangers(lab):
         quote(company, price)
     found = offers(ana, mine, 3)
     assert [(o["from"], o["checked_by"], o["asks"]) for o in found] == [
-        (c.domain, "market", [NAME]) for c in (ohm, watt, volt)
+        (c.domain, "relay", [NAME]) for c in (ohm, watt, volt)
     ] and len(volt.do("intents")) == 1, found
     assert "closed" not in volt.do("offers")[0]
     choose(ana, found[0], ohm)
@@ -328,13 +328,13 @@ def two_shards(lab, first):
 def shards(lab):
     "Two shards post an offer once, tell their followers, list all wishes, and are found again after a move."
     assert "ALLOD_DATABASE" in os.environ, "this story needs the URL of a database in ALLOD_DATABASE"
-    m, price = lab.market(), lambda once: {"currency": "EUR", "once": once}
+    m, price = lab.relay(), lambda once: {"currency": "EUR", "once": once}
     volt = lab.company("volt")
     volt.do("offer", "publish", tariff(lab, "Cart", price("90.00"), category="moving"))
     second = two_shards(lab, volt)
     assert second.do("domain")["is_outdated"]
     lab.sites[volt.domain] = second.do("domain")["file"]
-    second.do("market", "add", m.url, "--sell", "moving", "--area", "FR", "--yes")
+    second.do("relay", "add", m.url, "--sell", "moving", "--area", "FR", "--yes")
     key = second.do("keys", "add", "pricing", "--scope", "offers")["secret"]
 
     def call(node, path, body=None):
@@ -382,10 +382,10 @@ def shards(lab):
 
 
 def gossip(lab):
-    "Their markets are two links apart, and the middle one is killed. A one-sided link brings nothing in."
-    one, two, three, alien = (lab.market(name, gossip=True) for name in ("market", "second", "third", "fourth"))
+    "Their relays are two links apart, and the middle one is killed. A one-sided link brings nothing in."
+    one, two, three, alien = (lab.relay(name, gossip=True) for name in ("relay", "second", "third", "fourth"))
     for here, there in ((one, two), (two, one), (two, three), (three, two), (alien, two)):
-        here.do("market", "link", there.url)
+        here.do("relay", "link", there.url)
     ana, volt = person(lab, one), lab.company("volt", three, sells="moving")
     published(person(lab, alien, name="bonaventure"), "moving", "--say", "from outside")
     two.kill()
@@ -398,17 +398,17 @@ def gossip(lab):
     found = offers(ana, mine, 2)
     assert (
         [o["price"] for o in found] == ["720.00 EUR", "810.00 EUR"]
-        and lab.visited(ana) == {"market.example"}
+        and lab.visited(ana) == {"relay.example"}
         and len(volt.do("intents")) == 1
     ), found
     choose(ana, found[0], volt)
     soon(lambda: not any(m.board("wishes/moving/FR") for m in (one, two, three)), "the end of the wish everywhere")
-    lab.markets_never_saw(*PRIVATE)
+    lab.relays_never_saw(*PRIVATE)
 
 
 def asleep(lab):
     "The person sleeps, companies come and go, the market is killed: quotes and the choice wait."
-    m = lab.market()
+    m = lab.relay()
     ana = person(lab, m)
     mine = published(ana, "moving")
     ana.kill()
@@ -431,7 +431,7 @@ def asleep(lab):
 
 def unchosen(lab):
     "Her present supplier and a stranger lose: they get no name, visit or log entry, and no mark of hers."
-    m, theirs = lab.market(), lab.market("market.volt")
+    m, theirs = lab.relay(), lab.relay("relay.volt")
     volt, watt, ohm = (lab.company(name, m, sells="energy") for name in ("volt", "watt", "ohm"))
     ana = person(lab, m, theirs)
     a, v, invitation = pair(volt, ana)
@@ -452,7 +452,7 @@ def unchosen(lab):
         *(
             sent.decode("latin-1")
             for caller, host, sent in lab.heard
-            if (caller, host) == (ana.ip, "market.volt.example")
+            if (caller, host) == (ana.ip, "relay.volt.example")
         ),
     ]
     hers = marks(" ".join(known))
@@ -464,7 +464,7 @@ def unchosen(lab):
     for company, price in ((volt, "10812.34"), (watt, "10756.78"), (ohm, "10690.12")):
         quote(company, price)
     found = offers(ana, mine, 3)
-    assert not theirs.board("wishes/energy/FR"), "the wish went to her supplier's market"
+    assert not theirs.board("wishes/energy/FR"), "the wish went to her supplier's relay"
     choose(ana, found[0], ohm)
     soon(lambda: not watt.do("intents"), "the end of the wish")
     assert watt.domain not in lab.visited(ana), "her node visited an unchosen company's site"
@@ -477,8 +477,8 @@ def unchosen(lab):
         f"her wish has her marks {found}"
     )
     assert hers & marks(her_id), "the search would not have found an id of hers"
-    at_theirs = b"".join(sent for _, host, sent in lab.heard if host == "market.volt.example")
-    assert b"/v1/boards/" not in at_theirs, "her supplier's market saw what she looks for"
+    at_theirs = b"".join(sent for _, host, sent in lab.heard if host == "relay.volt.example")
+    assert b"/v1/boards/" not in at_theirs, "her supplier's relay saw what she looks for"
     board = lambda count: soon(
         lambda: len(bodies := m.board("wishes/travel/FR")) == count and bodies, f"{count} wishes"
     )
@@ -491,12 +491,12 @@ def unchosen(lab):
     assert {len(body) for body in bodies} == {2048} and not set.intersection(*map(runs, bodies)) - runs(his), (
         "her wishes can be told from his"
     )
-    lab.markets_never_saw(*PRIVATE, "10756.78")
+    lab.relays_never_saw(*PRIVATE, "10756.78")
 
 
 def rounds(lab):
     "Wishes that were posted one by one appear together."
-    m = lab.market(round="15s")
+    m = lab.relay(round="15s")
     ana = person(lab, m)
     board = lambda: len(m.board("wishes/travel/FR"))
     published(ana, "travel")
@@ -511,11 +511,11 @@ def rounds(lab):
 
 def liars(lab):
     "A false domain can't sell, floods end at their limits, and a seller whose site denies it gets no name."
-    m = lab.market()
+    m = lab.relay()
     ana, fake = person(lab, m), lab.company("ohm")
     volt, watt = (lab.company(name, m, sells="moving") for name in ("volt", "watt"))
     fake.do("domain", "prove", volt.domain)
-    assert fake.refused("market", "add", m.url, "--sell", "moving", "--area", "FR", "--yes").exit == 5
+    assert fake.refused("relay", "add", m.url, "--sell", "moving", "--area", "FR", "--yes").exit == 5
     mine = published(ana, "moving")
     quote(watt, "640.00")
     theirs = seen(volt)["intent"]
@@ -545,9 +545,9 @@ def state(node, mine):
     return next(one for one in node.do("intent", "list") if one["intent"] == mine)["state"]
 
 
-def market_fails(lab):
+def relay_fails(lab):
     "Posting and closing wait for a market, also over a restart. What the market loses is posted again."
-    m = lab.market()
+    m = lab.relay()
     ana = person(lab, m)
     mine = wish(ana, "moving")
     board = lambda: m.board("wishes/moving/FR")
@@ -564,7 +564,7 @@ def market_fails(lab):
     ana.do("offer", "list", mine)
     assert soon(board, "the second post") == first
     m.kill()
-    assert ana.do("intent", "close", mine)["markets"] == [m.url]
+    assert ana.do("intent", "close", mine)["relays"] == [m.url]
     ana.kill()
     m.start()
     assert board()
@@ -574,7 +574,7 @@ def market_fails(lab):
 
 def false_board(lab):
     "A board that never ends, replays and forges holds nothing up, hides no real offer, and borrows no company's trust."
-    m, other = lab.market(), lab.market("second")
+    m, other = lab.relay(), lab.relay("second")
     volt = lab.company("volt", m, sells="moving")
     real = lab.sites[volt.domain]
     van = lambda once: tariff(lab, "Van", {"currency": "EUR", "once": once}, category="moving")
@@ -586,7 +586,7 @@ def false_board(lab):
     # The second market is made to believe that a stranger's key is that of Volt's domain.
     fake = lab.company("ohm")
     lab.sites[volt.domain] = fake.do("domain", "prove", volt.domain)["file"]
-    fake.do("market", "add", other.url, "--sell", "moving", "--area", "FR", "--yes")
+    fake.do("relay", "add", other.url, "--sell", "moving", "--area", "FR", "--yes")
     fake.do("offer", "publish", van("1"))
     forged = soon(lambda: board(other), "the forgery")
     lab.sites[volt.domain] = real
@@ -608,14 +608,14 @@ def false_board(lab):
 
     server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Endless)
     threading.Thread(target=server.serve_forever, daemon=True).start()
-    lab.markets["second.example"] = types.SimpleNamespace(port=server.server_port)
+    lab.relays["second.example"] = types.SimpleNamespace(port=server.server_port)
     answer = json.loads(ana.raw("offer", "list", wish(ana, "moving"), "--json").stdout)
     found = answer["items"]
     assert [(o["price"], o["checked_by"], o.get("peer")) for o in found] == [
-        ("1.00 EUR", "market", None),
+        ("1.00 EUR", "relay", None),
         ("810.00 EUR", "me", None),
     ], found
-    assert [one.get("problem") for one in answer["markets"]] == [None, "partly"], answer["markets"]
+    assert [one.get("problem") for one in answer["relays"]] == [None, "partly"], answer["relays"]
     assert (
         ana.refused("offer", "accept", found[0]["offer"], "--yes").exit == 5
         and not fake.do("peers")
@@ -638,7 +638,7 @@ if __name__ == "__main__":
             unchosen,
             rounds,
             liars,
-            market_fails,
+            relay_fails,
             false_board,
         ]
     )

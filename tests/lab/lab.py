@@ -1,4 +1,4 @@
-"""A small internet: homes behind real routers, and web sites and markets behind one HTTPS proxy.
+"""A small internet: homes behind real routers, and web sites and relays behind one HTTPS proxy.
 
 It needs root, ip, nft and openssl. It lives in namespaces of its own, which end with it.
 """
@@ -26,7 +26,7 @@ import time
 from nodes import Node, eventually, free_port
 
 EXE, WEB, NUMBERS = pathlib.Path(os.environ["ALLOD_BIN"]).resolve(), "203.0.113.1", itertools.count(10)
-HOSTS = [f"{name}.example" for name in ("market", "second", "third", "fourth", "volt", "watt", "ohm", "market.volt")]
+HOSTS = [f"{name}.example" for name in ("relay", "second", "third", "fourth", "volt", "watt", "ohm", "relay.volt")]
 
 
 def sh(script, stdin=None):
@@ -52,7 +52,7 @@ def shows(blob, text):
 
 
 class Web(http.server.BaseHTTPRequestHandler):
-    """Port 443 of every host: the companies' sites, and the proxy in front of each market. It notes all that passes."""
+    """Port 443 of every host: the companies' sites, and the proxy in front of each relay. It notes all that passes."""
 
     protocol_version, disable_nagle_algorithm, lab = "HTTP/1.1", True, None
 
@@ -74,9 +74,9 @@ class Web(http.server.BaseHTTPRequestHandler):
             if k.lower() not in ("connection", "content-length", "transfer-encoding", "x-forwarded-for")
         }
         status, headers, answer = (200, {}, lab.sites[host].encode()) if host in lab.sites else (404, {}, b"")
-        if host in lab.markets:
+        if host in lab.relays:
             with contextlib.closing(
-                http.client.HTTPConnection("127.0.0.1", lab.markets[host].port, timeout=60)
+                http.client.HTTPConnection("127.0.0.1", lab.relays[host].port, timeout=60)
             ) as behind:
                 try:
                     behind.request(self.command, self.path, body, passed(self.headers) | {"X-Forwarded-For": caller})
@@ -93,11 +93,11 @@ class Web(http.server.BaseHTTPRequestHandler):
     do_POST = do_PUT = do_DELETE = do_GET
 
 
-class Market(Node):
+class Relay(Node):
     def start(self):
         self.process = subprocess.Popen(
             self.argv(
-                "market",
+                "relay",
                 "serve",
                 "--url",
                 self.url,
@@ -113,7 +113,7 @@ class Market(Node):
             text=True,
         )
         assert self.process.stdout.readline(), (
-            f"market serve -> exit {self.process.wait()} {open(f'{self.home}.log').read()}"
+            f"relay serve -> exit {self.process.wait()} {open(f'{self.home}.log').read()}"
         )
         return self
 
@@ -156,10 +156,10 @@ class Home(Node):
 
 
 class Lab:
-    """The nodes, markets and sites of one story."""
+    """The nodes, relays and sites of one story."""
 
     def __init__(self):
-        self.base, self.nodes, self.markets, self.sites, self.heard, Web.lab = (
+        self.base, self.nodes, self.relays, self.sites, self.heard, Web.lab = (
             pathlib.Path(tempfile.mkdtemp(dir=BASE)),
             [],
             {},
@@ -168,8 +168,8 @@ class Lab:
             self,
         )
 
-    def market(self, name="market", round="1s", gossip=False):
-        m = self.markets[f"{name}.example"] = Market(EXE, self.base, name)
+    def relay(self, name="relay", round="1s", gossip=False):
+        m = self.relays[f"{name}.example"] = Relay(EXE, self.base, name)
         m.url, m.port, m.round = f"https://{name}.example", free_port(), round
         m.more = ["--gossip", f"/ip4/{WEB}/tcp/{free_port()}"] * gossip
         self.nodes.append(m)
@@ -181,20 +181,20 @@ class Lab:
         node.listen = [address.replace("127.0.0.1", listen) for address in node.listen]
         return (node.behind(router) if router else node).init(kind).start()
 
-    def person(self, name, *markets, router="ordinary", listen="127.0.0.1"):
+    def person(self, name, *relays, router="ordinary", listen="127.0.0.1"):
         node = self.node(name, "person", router, listen)
-        for m in markets:
-            node.do("market", "add", m.url, "--yes")
+        for m in relays:
+            node.do("relay", "add", m.url, "--yes")
         return node
 
-    def company(self, name, *markets, sells=None, router=None):
+    def company(self, name, *relays, sells=None, router=None):
         node = self.node(name, "vendor", router, "0.0.0.0" if router else WEB)
         node.domain = f"{name}.example"
         self.sites[node.domain] = node.do("domain", "prove", node.domain)["file"]
         assert node.do("domain", "prove", node.domain)["state"] == "proven"
         node.do("terms", "accept", "SD-BASE-DP")
-        for m in markets:
-            node.do("market", "add", m.url, "--sell", sells, "--area", "FR", "--yes")
+        for m in relays:
+            node.do("relay", "add", m.url, "--sell", sells, "--area", "FR", "--yes")
         return node
 
     @contextlib.contextmanager
@@ -210,10 +210,10 @@ class Lab:
     def visited(self, node):
         return {host for caller, host, _ in self.heard if caller == node.ip}
 
-    def markets_never_saw(self, *texts):
-        blob = b"".join(sent for _, host, sent in self.heard if host in self.markets)
-        assert blob, "nothing went through a market"
-        assert not (seen := [text for text in texts if shows(blob, text)]), f"a market saw {seen}"
+    def relays_never_saw(self, *texts):
+        blob = b"".join(sent for _, host, sent in self.heard if host in self.relays)
+        assert blob, "nothing went through a relay"
+        assert not (seen := [text for text in texts if shows(blob, text)]), f"a relay saw {seen}"
 
 
 class Server(socketserver.ThreadingTCPServer):

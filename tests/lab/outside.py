@@ -117,7 +117,7 @@ def forwarded_port(lab):
 
 
 def providers_nat(lab):
-    "A router that has no public address is recognised, also later on, and a market then brings the first customer."
+    "A router that has no public address is recognised, also later on, and a relay then brings the first customer."
     shop = lab.node("cellar", "vendor", "ordinary", "0.0.0.0")
     router = Router(shop).start("100.64.0.7")
     refusal = shop.refused("reach", "router")
@@ -133,7 +133,7 @@ def providers_nat(lab):
     eventually(lambda: shop.do("status")["reach"] == "none", what="the end of its reach")
     assert "node-not-forwarded" in findings(shop)
 
-    shop.do("market", "add", lab.market().url, "--yes")
+    shop.do("relay", "add", lab.relay().url, "--yes")
     assert outside(shop)["reached"] is None
     connect(lab.person("ana"), shop)
     eventually(lambda: outside(shop)["reached"], what="the note of her call")

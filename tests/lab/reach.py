@@ -1,4 +1,4 @@
-"""Stories of nodes behind routers that meet through markets: `ALLOD_BIN=target/debug/allod reach.py [STORY…]`."""
+"""Stories of nodes behind routers that meet through relays: `ALLOD_BIN=target/debug/allod reach.py [STORY…]`."""
 
 import contextlib
 import http.client
@@ -72,33 +72,33 @@ def findings(node):
     return {check["id"] for check in json.loads(node.raw("doctor", "--json").stdout)["checks"]}
 
 
-def no_market(lab):
-    "Without a market two homes can't pair, and are told that they need one. This also shows that the routers work."
+def no_relay(lab):
+    "Without a relay two homes can't pair, and are told that they need one. This also shows that the routers work."
     ana, bo = lab.person("ana", listen="0.0.0.0"), lab.person("bo", listen="0.0.0.0")
     with invitation(ana) as text:
         refusal = bo.refused("accept", text, "--yes")
-    assert refusal.exit == 8 and "need a market" in refusal.error["message"], refusal
+    assert refusal.exit == 8 and "need a relay" in refusal.error["message"], refusal
 
 
 def hard_routers(lab):
-    "They pair, lend both ways and take back where no hole can be punched. The inviter's market reads nothing."
-    ana, bo, b, a = friends(lab, [lab.market()], [], ("strict", "office"))
-    assert ana.do("peers")[0]["via"] == bo.do("peers")[0]["via"] == "market"
+    "They pair, lend both ways and take back where no hole can be punched. The inviter's relay reads nothing."
+    ana, bo, b, a = friends(lab, [lab.relay()], [], ("strict", "office"))
+    assert ana.do("peers")[0]["via"] == bo.do("peers")[0]["via"] == "relay"
     lend(bo, ana, a, b)
     change_and_take_back(ana, bo, b, a)
     assert ana.do("log", b, "--verify")["ok"]
-    lab.markets_never_saw("Villeurbanne", "Carcassonne", CITY, ana.name, bo.name)
+    lab.relays_never_saw("Villeurbanne", "Carcassonne", CITY, ana.name, bo.name)
 
 
 def counter_code(lab):
-    "A small shop's counter code works through its market, which the customer contacts only after she has agreed."
-    m, shop, ana = lab.market(), lab.node("bakery", "vendor", "ordinary", "0.0.0.0"), lab.person("ana")
+    "A small shop's counter code works through its relay, which the customer contacts only after she has agreed."
+    m, shop, ana = lab.relay(), lab.node("bakery", "vendor", "ordinary", "0.0.0.0"), lab.person("ana")
     assert "doctor-listen-private" in findings(shop)
-    shop.do("market", "add", m.url, "--yes")
+    shop.do("relay", "add", m.url, "--yes")
     code = shop.do("code", "add", "--ask", CITY, "--purpose", "CustomerCare")
-    assert code["reach"] == "market" and "doctor-listen-market" in findings(shop)
+    assert code["reach"] == "relay" and "doctor-listen-relay" in findings(shop)
     refusal = post(ana, "/v1/accept", {"text": code["code"]})["error"]
-    assert refusal["facts"] == {"markets": m.url} and not lab.visited(ana), refusal
+    assert refusal["facts"] == {"relays": m.url} and not lab.visited(ana), refusal
     ana.do("set", f"{CITY}=Villeurbanne")
     s = ana.do("accept", code["code"], "--yes")["peer"]
     ana.do("answer", eventually(lambda: ana.do("asks")[0]["ask"], what="the ask"), "--yes")
@@ -107,17 +107,17 @@ def counter_code(lab):
     shop.stop()
     shop.start()
     change_and_take_back(ana, shop, s, a)
-    lab.markets_never_saw("Villeurbanne", shop.name)
+    lab.relays_never_saw("Villeurbanne", shop.name)
 
 
 def proxy_and_lock(lab):
-    "A market that is used through a proxy never sees her address, nobody sees its password, and locking ends contact."
-    m, ana, bo = lab.market(), lab.person("ana"), lab.person("bo")
-    said = ana.raw("market", "add", m.url, "--proxy", socks_proxy("ana", "open-sesame"), "--yes")
+    "A relay that is used through a proxy never sees her address, nobody sees its password, and locking ends contact."
+    m, ana, bo = lab.relay(), lab.person("ana"), lab.person("bo")
+    said = ana.raw("relay", "add", m.url, "--proxy", socks_proxy("ana", "open-sesame"), "--yes")
     b, a, _ = pair(ana, bo)
     lend(ana, bo, b, a)
     assert said.returncode == 0 and not lab.visited(ana)
-    shown = [said, ana.raw("markets"), ana.raw("markets", "--json"), ana.raw("doctor", "--json"), ana.raw("export")]
+    shown = [said, ana.raw("relays"), ana.raw("relays", "--json"), ana.raw("doctor", "--json"), ana.raw("export")]
     files = b"".join(file.read_bytes() for file in ana.home.rglob("*") if file.is_file())
     assert "open-sesame" not in "".join(one.stdout + one.stderr for one in shown) and b"open-sesame" not in files
 
@@ -125,14 +125,14 @@ def proxy_and_lock(lab):
     eventually(lambda: bo.do("peers")[0]["via"] is None, what="the end of the link")
     lab.heard.clear()
     eventually(lambda: bo.do("peers")[0]["last_problem"], seconds=45, every=0.5, what="a call in vain")
-    assert {caller for caller, _, _ in lab.heard} <= {bo.ip}, "a locked node called the market"
+    assert {caller for caller, _, _ in lab.heard} <= {bo.ip}, "a locked node called the relay"
     ana.do("unlock")
     change_and_take_back(ana, bo, b, a)
 
 
 def asleep(lab):
-    "A change and a taking back arrive although the two are never online together and the market is killed."
-    m = lab.market()
+    "A change and a taking back arrive although the two are never online together and the relay is killed."
+    m = lab.relay()
     ana, bo, b, a = friends(lab, [m], [m])
     bo.stop()
     eventually(lambda: not ana.do("peers")[0]["online"], what="the end of the link")
@@ -155,12 +155,12 @@ def asleep(lab):
     bo.stop()
     ana.start()
     purged(ana)
-    lab.markets_never_saw("Carcassonne", CITY)
+    lab.relays_never_saw("Carcassonne", CITY)
 
 
 def both_move(lab):
-    "Both start again in other networks, and the market has lost its disk."
-    m = lab.market()
+    "Both start again in other networks, and the relay has lost its disk."
+    m = lab.relay()
     ana, bo, b, a = friends(lab, [m], [m])
     ana.stop()
     bo.stop()
@@ -172,9 +172,9 @@ def both_move(lab):
     change_and_take_back(ana, bo, b, a)
 
 
-def market_dies(lab):
-    "Either of two markets is enough."
-    one, two = both = lab.market(), lab.market("second")
+def relay_dies(lab):
+    "Either of two relays is enough."
+    one, two = both = lab.relay(), lab.relay("second")
     ana, bo, b, a = friends(lab, both, both)
     one.kill()
     ana.do("set", f"{CITY}=Montpellier")
@@ -189,14 +189,14 @@ def says_how(lab):
     ana, volt = lab.person("ana", listen="0.0.0.0"), lab.company("volt")
     reach = lambda node: node.do("status").get("reach")
     assert (reach(ana), reach(volt)) == ("none", "direct"), f"status names no true reach: {reach(ana)}, {reach(volt)}"
-    m = lab.market()
-    ana.do("market", "add", m.url, "--yes")
-    eventually(lambda: reach(ana) == "market", what="reach by the market")
+    m = lab.relay()
+    ana.do("relay", "add", m.url, "--yes")
+    eventually(lambda: reach(ana) == "relay", what="reach by the relay")
     pair(volt, ana)
     eventually(lambda: ana.do("peers")[0]["via"] == "direct", what="a direct link")
     m.kill()
-    eventually(lambda: not ana.do("markets")[0]["online"] and reach(ana) == "none", seconds=45, what="no reach")
+    eventually(lambda: not ana.do("relays")[0]["online"] and reach(ana) == "none", seconds=45, what="no reach")
 
 
 if __name__ == "__main__":
-    run([no_market, hard_routers, counter_code, proxy_and_lock, asleep, both_move, market_dies, says_how])
+    run([no_relay, hard_routers, counter_code, proxy_and_lock, asleep, both_move, relay_dies, says_how])

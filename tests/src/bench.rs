@@ -19,7 +19,6 @@ pub mod health;
 pub mod import;
 pub mod machine;
 pub mod mail;
-pub mod market;
 pub mod measure;
 pub mod memory;
 pub mod memory_pair;
@@ -27,6 +26,7 @@ pub mod mirror;
 pub mod node;
 pub mod page;
 pub mod read;
+pub mod relay;
 pub mod revoke;
 pub mod shards;
 pub mod start;
@@ -34,7 +34,7 @@ pub mod storage_and_traffic;
 pub mod table;
 pub mod tariffs;
 pub mod tcp_pair;
-pub mod through_market;
+pub mod through_relay;
 pub mod unlock;
 
 use allod_store::EngineName;
@@ -55,7 +55,7 @@ const WORKLOADS: [Workload; 15] = [
     ("W3", revoke::run),
     ("W2", change::run),
     ("E2E", end_to_end::run),
-    ("REACH", through_market::run),
+    ("REACH", through_relay::run),
     ("W8", column::run),
     ("W6", memory::run),
     ("W5", import::run),
@@ -78,7 +78,7 @@ pub fn run(names: &[String]) -> Result<(), String> {
         return Err(format!(
             "no workload is called {stranger}: there are {}",
             known.join(", ")
-                + ", and CUSTOMERS, SHARDS, HEALTH, MAIL, MARKET, BOXES and LINKED alone"
+                + ", and CUSTOMERS, SHARDS, HEALTH, MAIL, RELAY, BOXES and LINKED alone"
         ));
     }
 

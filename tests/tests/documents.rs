@@ -62,13 +62,13 @@ fn each_page_of_the_reference_runs_and_prints_what_it_shows() {
 }
 
 #[test]
-fn the_proxy_that_the_reference_gives_a_market_carries_the_largest_backup() {
-    let page = read(&root().join("docs/reference/run-a-market.md"));
+fn the_proxy_that_the_reference_gives_a_relay_carries_the_largest_backup() {
+    let page = read(&root().join("docs/reference/run-a-relay.md"));
     for setting in ["client_max_body_size ", "client_body_buffer_size "] {
         let (_, rest) = page.split_once(setting).unwrap();
         let mebibytes: usize = rest.split_once("m;").unwrap().0.parse().unwrap();
         assert!(
-            mebibytes << 20 >= allod_core::market::json::BACKUP_MAX_BYTES,
+            mebibytes << 20 >= allod_core::relay::json::BACKUP_MAX_BYTES,
             "{setting}"
         );
     }

@@ -39,7 +39,7 @@ fn a_second_implementation_pairs_reads_and_is_revoked() {
 }
 
 fn folders() -> Vec<PathBuf> {
-    ["crypto/vectors", "protocol/vectors", "node/market/vectors"]
+    ["crypto/vectors", "protocol/vectors", "node/relay/vectors"]
         .map(|folder| root().join(folder))
         .to_vec()
 }

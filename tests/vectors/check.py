@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Computes every vector of crypto, protocol and node/market again, from docs/protocol/, and compares.
+"""Computes every vector of crypto, protocol and node/relay again, from docs/protocol/, and compares.
 
     check.py [--only NAME.json] [--slow] [FOLDER…]
 
@@ -848,7 +848,7 @@ def protocol_posts(check, file, _):
     for case, owner in (("Wish", "person"), ("Offer", "shop")):
         inbox = taken[case][0]["inbox"]
         check.same("the inbox's key", xwing_expand(seeds[owner])[0], inbox["receiver"].hex())
-        check.same("its box", posts.box_name(seeds[owner], inbox["boxes"][0]["market"]), inbox["boxes"][0]["name"].hex())
+        check.same("its box", posts.box_name(seeds[owner], inbox["boxes"][0]["relay"]), inbox["boxes"][0]["name"].hex())
     check.same("the domain's key", verify_key(seeds["domain"]), taken["Offer"][0]["seller"]["key"].hex())
     check.same("the quoted wish", taken["Wish"][1], taken["Quote"][0]["wish"].hex())
     check.same("the chosen offer", taken["Offer"][1], taken["Choice"][0]["offer"].hex())
@@ -886,7 +886,7 @@ def protocol_rekey(check, file, _):
 
 
 CHECKS = {name.replace("_", "/", 1): act for name, act in globals().items()
-          if name.startswith(("crypto_", "protocol_", "market_")) and callable(act)}
+          if name.startswith(("crypto_", "protocol_", "relay_")) and callable(act)}
 
 
 def main():
@@ -895,7 +895,7 @@ def main():
     parser.add_argument("--slow", action="store_true", help="compute Argon2id too")
     parser.add_argument("folders", nargs="*", type=pathlib.Path)
     arguments = parser.parse_args()
-    folders = arguments.folders or [ROOT / "crypto/vectors", ROOT / "protocol/vectors", ROOT / "node/market/vectors"]
+    folders = arguments.folders or [ROOT / "crypto/vectors", ROOT / "protocol/vectors", ROOT / "node/relay/vectors"]
     files = [file for folder in folders for file in sorted(folder.glob("*.json"))
              if arguments.only in (None, file.name)]
     failed, agreed, refusals = 0, 0, 0

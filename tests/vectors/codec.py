@@ -593,7 +593,7 @@ def _is_covered(covered):
 
 SYSTEM_OUTCOME = Struct(name=STRING, given=Many(Tuple(NAME, U32)), erased=Many(Tuple(NAME, U32)),
                         kept=Many(Struct(kind=NAME, records=U32, until=Maybe(U64), ground=STRING)))
-def is_market(url):
+def is_relay(url):
     found = re.fullmatch(r"(https?)://([a-z0-9-]+(?:\.[a-z0-9-]+)*)(?::([1-9][0-9]*))?", url)
     if not found or len(url) > 100 or int(found[3] or 1) > 65_535:
         return False
@@ -601,8 +601,8 @@ def is_market(url):
 
 
 def _is_box_list(boxes):
-    markets = [one["market"] for one in boxes]
-    return 1 <= len(boxes) <= 6 and _ascends(markets) and all(map(is_market, markets))
+    relays = [one["relay"] for one in boxes]
+    return 1 <= len(boxes) <= 6 and _ascends(relays) and all(map(is_relay, relays))
 
 
 Extra = collections.namedtuple("Extra", "on type within_limits")
@@ -637,12 +637,12 @@ EXTRAS = {
                   len(tallies) <= 256 and all(len(one["fields"]) <= 512 for one in tallies) for tallies in (outcome["done"], outcome["kept"]))),
     19: Extra((16,), Struct(systems=Many(SYSTEM_OUTCOME), given_back=TALLIES), _is_covered),
     21: Extra((14,), Many(U16), lambda lines: len(lines) <= 256 and all(one < other for one, other in zip(lines, lines[1:]))),
-    23: Extra((1, 2, 21), Many(Struct(market=STRING, name=ID)), _is_box_list),
+    23: Extra((1, 2, 21), Many(Struct(relay=STRING, name=ID)), _is_box_list),
     25: Extra((5, 7), RECIPIENTS, _are_recipients),
     27: Extra((14,), STRING, _is_recipient_name),
     29: Extra((21,), Struct(key=HASH, signature=OPEN), lambda proof: len(proof["signature"]) == 64),
     31: Extra((1, 2, 21), HASH, lambda key: True),
-    33: Extra((1, 2, 21), Many(Struct(market=STRING, name=ID)), lambda boxes: _is_box_list(boxes) and len(boxes) <= 3),
+    33: Extra((1, 2, 21), Many(Struct(relay=STRING, name=ID)), lambda boxes: _is_box_list(boxes) and len(boxes) <= 3),
     35: Extra((21,), OPEN, lambda signature: len(signature) == 64),
     37: Extra((7, 21), Many(SWEEP), lambda sweeps: 1 <= len(sweeps) <= 8),
     39: Extra((34,), Many(Struct(grant=ID, is_taken_back=Bool(), is_kept=Bool())), lambda loans: 1 <= len(loans) <= 6_144),

@@ -1,4 +1,4 @@
-"""Section 28 of docs/protocol/reach.md: the frames that carry a link through a market."""
+"""Section 28 of docs/protocol/reach.md: the frames that carry a link through a relay."""
 
 from codec import ID, U64, VERSION, Enum, Reader, Struct
 from primitives import Refused

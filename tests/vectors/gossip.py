@@ -1,4 +1,4 @@
-"""Section 26 of docs/protocol/market.md: what markets say to each other. And a company's proof of section 25."""
+"""Section 26 of docs/protocol/relay.md: what markets say to each other. And a company's proof of section 25."""
 
 import re
 
@@ -10,7 +10,7 @@ STATEMENT = Struct(origin=STRING, key=HASH, board=STRING, content=Enum(Post=OPEN
 NOTICE = Struct(statement=STATEMENT, signature=OPEN)
 READ = Struct(after=STRING, origin=Maybe(STRING), countries=Many(STRING), categories=Many(Enum(**dict.fromkeys(CATEGORIES))))
 REQUEST = Enum(Read=READ, News=None)
-PAGE = Struct(market=STRING, notices=Many(OPEN), next=STRING, more=Bool())
+PAGE = Struct(relay=STRING, notices=Many(OPEN), next=STRING, more=Bool())
 SIGNED_AS = b"allod/notice/1"
 
 
@@ -39,7 +39,7 @@ def market_gossip(check, file, _):
     read = {"after": "5.2a", "origin": "https://two.example", "countries": ["FR"], "categories": ["phone"]}
     check.same("a read", encode(REQUEST, {"Read": read}), file["read"])
     check.same("news", encode(REQUEST, "News"), file["news"])
-    page = {"market": "https://one.example", "notices": [bytes.fromhex(cases[1]["bytes"])], "next": "5.2b", "more": True}
+    page = {"relay": "https://one.example", "notices": [bytes.fromhex(cases[1]["bytes"])], "next": "5.2b", "more": True}
     check.same("a page", encode(PAGE, page), file["page"])
     signature = sign(seed, b"allod/market/company/1", (20_800).to_bytes(8, "big") + b"https://two.example")
     check.same("a company's proof", f"20800.{verify_key(seed).hex()}.{signature.hex()}", file["allowance_proof"])

@@ -1,4 +1,4 @@
-"""Section 24 of docs/protocol/offers.md: what is posted at a market about wishes and offers."""
+"""Section 24 of docs/protocol/offers.md: what is posted at a relay about wishes and offers."""
 
 import re
 
@@ -8,7 +8,7 @@ from primitives import Refused, hmac, sha256, verifies, xwing_decapsulate
 from sealing import aad, unseal
 
 
-def _is_market(url):
+def _is_relay(url):
     parts = re.fullmatch(r"(https?)://([a-z0-9-]+(?:\.[a-z0-9-]+)*)(?::([1-9][0-9]*))?", url)
     if not parts or len(url) > 100 or int(parts[3] or 1) > 65_535:
         return False
@@ -16,7 +16,7 @@ def _is_market(url):
 
 
 NEED = Struct(category=CATEGORY, area=AREA, last_day=U16, tells=Many(Tuple(ANSWER, SCALAR)), says=STRING)
-INBOX = Struct(receiver=OPEN, boxes=Many(Struct(market=Text(_is_market), name=ID)))
+INBOX = Struct(receiver=OPEN, boxes=Many(Struct(relay=Text(_is_relay), name=ID)))
 SELLER = Struct(domain=STRING, key=HASH, signature=OPEN)
 ENVELOPE = Struct(ciphertext=OPEN, sealed=OPEN)
 SIGNED_OFFER = Struct(offer=OFFER, inbox=INBOX, wish=Maybe(HASH), seller=SELLER)
@@ -31,8 +31,8 @@ def post_hash(data):
     return sha256(b"allod/post/1", data)
 
 
-def box_name(seed, market):
-    return sha256(b"allod/box/1", hmac(seed, b"allod/box-secret/1", market.encode()))[:16]
+def box_name(seed, relay):
+    return sha256(b"allod/box/1", hmac(seed, b"allod/box-secret/1", relay.encode()))[:16]
 
 
 def _is_domain(name):
@@ -50,8 +50,8 @@ def _is_signed(kind, message, signed_as):
 
 
 def _is_inbox(inbox):
-    markets = [one["market"] for one in inbox["boxes"]]
-    return len(inbox["receiver"]) == 1216 and 1 <= len(markets) <= 3 and _ascends(markets)
+    relays = [one["relay"] for one in inbox["boxes"]]
+    return len(inbox["receiver"]) == 1216 and 1 <= len(relays) <= 3 and _ascends(relays)
 
 
 def _is_told(scalar):

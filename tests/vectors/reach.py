@@ -2,7 +2,7 @@
 
 import base64
 
-from codec import BODIES, OPEN, SWEEP, SYNC, U64, Enum, Many, Maybe, Struct, decode, encode, is_market, raw
+from codec import BODIES, OPEN, SWEEP, SYNC, U64, Enum, Many, Maybe, Struct, decode, encode, is_relay, raw
 from pairing import read_invitation
 from primitives import Refused, derive, hmac, sha256, sign, verifies, verify_key
 from sealing import aad, sealed_with, u64, unseal
@@ -21,7 +21,7 @@ def _named(name):
 
 def _text(case):
     ways = [(1, bytes([4, 192, 168, 1, 2, 1]) + (4001).to_bytes(2, "little"))] * case["has_address"]
-    ways += [(2, _named(market)[:16] + market.encode()) for market in case["markets"]]
+    ways += [(2, _named(relay)[:16] + relay.encode()) for relay in case["relays"]]
     if case["name"] == "a code":
         made = b"\3" + verify_key(_named("code key"))
     else:
@@ -31,12 +31,12 @@ def _text(case):
 
 
 def used_boxes(boxes):
-    """The first box at each of the first three markets."""
+    """The first box at each of the first three relays."""
     used = {}
-    for name, market in boxes:
-        if is_market(market):
-            used.setdefault(market, name)
-    return [{"market": market, "name": name.hex()} for market, name in list(used.items())[:3]]
+    for name, relay in boxes:
+        if is_relay(relay):
+            used.setdefault(relay, name)
+    return [{"relay": relay, "name": name.hex()} for relay, name in list(used.items())[:3]]
 
 
 def open_kept(post, key, bound_to):
@@ -96,42 +96,42 @@ def _check_recall(check, recall):
         check.refused(case["name"], case["outcome"], open_receipt, un(case["bytes"]), key, bound_to, opened, holder)
 
 
-def pass_id(text, market):
-    """The id of a pass that is signed for this market."""
+def pass_id(text, relay):
+    """The id of a pass that is signed for this relay."""
     key, signature = map(bytes.fromhex, text.split("."))
-    if not verifies(key, b"allod/pass/1", market, signature):
+    if not verifies(key, b"allod/pass/1", relay, signature):
         raise Refused("dropped")
-    return sha256(b"allod/pass-id/1", key, market)[:16]
+    return sha256(b"allod/pass-id/1", key, relay)[:16]
 
 
 def _check_passes(check, passes):
-    market = passes["market"].encode()
+    relay = passes["relay"].encode()
     seeds = {
         "live": bytes.fromhex(passes["live_key_seed"]),
         "backup": derive(bytes.fromhex(passes["restore_psk"]), b"allod/pass-key/1" + b"\1"),
     }
     for name, seed in seeds.items():
-        text = verify_key(seed).hex() + "." + sign(seed, b"allod/pass/1", market).hex()
+        text = verify_key(seed).hex() + "." + sign(seed, b"allod/pass/1", relay).hex()
         check.same(f"{name} pass", text, passes[name]["pass"])
-        check.same(f"{name} pass's id", pass_id(text, market), passes[name]["id"])
+        check.same(f"{name} pass's id", pass_id(text, relay), passes[name]["id"])
     for case in passes["refused"]:
-        check.refused(case["name"], case["outcome"], pass_id, case["pass"], market)
+        check.refused(case["name"], case["outcome"], pass_id, case["pass"], relay)
 
 
 def protocol_reach(check, file, _):
     box, kept, un = file["box"], file["kept"], bytes.fromhex
     seed = derive(un(box["live_seed"]), b"allod/box-seed/1")
-    secret, slot = hmac(seed, b"allod/box-secret/1", box["market"].encode()), hmac(seed, b"allod/kept-slot/1")[:16]
+    secret, slot = hmac(seed, b"allod/box-secret/1", box["relay"].encode()), hmac(seed, b"allod/kept-slot/1")[:16]
     check.same("secret", secret, box["secret"])
     check.same("name", sha256(b"allod/box/1", secret)[:16], box["name"])
     check.same("slot", slot, box["slot"])
     backup = file["backup"]
     of_backup = derive(un(backup["backup_key"]), b"allod/backup-box/1")
-    check.same("backup", hmac(of_backup, b"allod/box-secret/1", backup["market"].encode()), backup["secret"])
+    check.same("backup", hmac(of_backup, b"allod/box-secret/1", backup["relay"].encode()), backup["secret"])
     for case in file["texts"]:
         check.same(case["name"], _text(case), case["text"])
         is_code = case["name"] == "a code"
-        boxes = [(_named(one)[:16], one) for one in case["markets"]] if is_code else read_invitation(case["text"])["boxes"]
+        boxes = [(_named(one)[:16], one) for one in case["relays"]] if is_code else read_invitation(case["text"])["boxes"]
         check.same(case["name"], used_boxes(boxes), case["used"])
     key = derive(un(kept["forward_key"]), b"allod/kept-key/1")
     bound_to = aad(b"kept", un(kept["tag"]), b"\1", un(kept["writers_log"]), un(kept["readers_log"]))

@@ -5,7 +5,7 @@
 //! text    = "ALLOD:" ‖ Base32(raw), upper case, no padding
 //! raw     = 2:u8 ‖ secret:32 ‖ bundle hash:32 ‖ expires:u64 ‖ count:u8 ‖ way × count ‖ SHA256(all before)[..4]
 //! way     = kind:u8 ‖ length:u16 ‖ body    kind 1 is an address, 2 a box, and others are skipped
-//! box     = name:16 ‖ the market's URL in ASCII
+//! box     = name:16 ‖ the relay's URL in ASCII
 //! address = host ‖ transport:u8 (1 TCP, 2 QUIC) ‖ port:u16
 //! host    = 4 ‖ IPv4:4  |  6 ‖ IPv6:16  |  1 ‖ length:u8 ‖ name
 //! ```
@@ -85,9 +85,9 @@ pub enum AddressError {
     /// The host name is not a valid DNS name in lower case.
     #[error("a host name has letters, digits, hyphens and dots, and at most 253 of them")]
     HostName,
-    /// A market's URL is empty, longer than 255 bytes, or not printable ASCII.
-    #[error("a market's address has 1 to 255 printable ASCII characters")]
-    Market,
+    /// A relay's URL is empty, longer than 255 bytes, or not printable ASCII.
+    #[error("a relay's address has 1 to 255 printable ASCII characters")]
+    Relay,
 }
 
 /// All the ways to reach a node that a text names.
@@ -95,16 +95,16 @@ pub enum AddressError {
 pub struct Ways {
     /// The addresses at which the node can be dialled directly.
     pub addresses: Vec<DialAddress>,
-    /// Its boxes at markets.
-    pub boxes: Vec<MarketBox>,
+    /// Its boxes at relays.
+    pub boxes: Vec<RelayBox>,
 }
 
-/// A box at a market, at which a node can be called.
+/// A box at a relay, at which a node can be called.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MarketBox {
-    /// The market's URL. Whoever contacts it checks that it is one.
-    pub market: String,
-    /// The name of the box at that market.
+pub struct RelayBox {
+    /// The relay's URL. Whoever contacts it checks that it is one.
+    pub relay: String,
+    /// The name of the box at that relay.
     pub name: [u8; 16],
 }
 
@@ -267,8 +267,8 @@ impl Invitation {
         &self.ways.addresses
     }
 
-    /// The inviter's boxes at markets.
-    pub fn boxes(&self) -> &[MarketBox] {
+    /// The inviter's boxes at relays.
+    pub fn boxes(&self) -> &[RelayBox] {
         &self.ways.boxes
     }
 
@@ -342,9 +342,9 @@ fn is_host_name(name: &str) -> bool {
     name.len() <= HOST_NAME_MAX_BYTES && name.split('.').all(is_label)
 }
 
-/// Whether a market's URL fits in an invitation: 1 to 255 printable ASCII characters. Its syntax is
+/// Whether a relay's URL fits in an invitation: 1 to 255 printable ASCII characters. Its syntax is
 /// not checked.
-fn is_market_url(url: &[u8]) -> bool {
+fn is_relay_url(url: &[u8]) -> bool {
     (1..=255).contains(&url.len()) && url.iter().all(u8::is_ascii_graphic)
 }
 
@@ -365,9 +365,9 @@ impl Ways {
 
     fn check(&self) -> Result<(), AddressError> {
         self.addresses.iter().try_for_each(DialAddress::check)?;
-        for market_box in &self.boxes {
-            if !is_market_url(market_box.market.as_bytes()) {
-                return Err(AddressError::Market);
+        for relay_box in &self.boxes {
+            if !is_relay_url(relay_box.relay.as_bytes()) {
+                return Err(AddressError::Relay);
             }
         }
         Ok(())
@@ -387,8 +387,8 @@ impl Ways {
             address.encode_into(&mut body);
             push_way(&mut encoded, WAY_ADDRESS, &body);
         }
-        for market_box in &self.boxes {
-            let body = [&market_box.name[..], market_box.market.as_bytes()].concat();
+        for relay_box in &self.boxes {
+            let body = [&relay_box.name[..], relay_box.relay.as_bytes()].concat();
             push_way(&mut encoded, WAY_BOX, &body);
         }
         Ok(encoded)
@@ -538,10 +538,10 @@ impl Reader<'_, InvitationError> {
 
         if kind == WAY_BOX {
             if let Some((name, url)) = body.rest.split_first_chunk()
-                && is_market_url(url)
+                && is_relay_url(url)
             {
-                ways.boxes.push(MarketBox {
-                    market: String::from_utf8_lossy(url).into(),
+                ways.boxes.push(RelayBox {
+                    relay: String::from_utf8_lossy(url).into(),
                     name: *name,
                 });
             }

@@ -1,4 +1,4 @@
-//! Downloading a backup, the daily backups to a folder, and the backup at a market.
+//! Downloading a backup, the daily backups to a folder, and the backup at a relay.
 
 use crate::{Raw, Time, Word, placeholder_id};
 
@@ -39,26 +39,26 @@ operations! {
     /// Makes no more daily backups. Those in the folder stay until the person removes them.
     POST "/v1/backups/stop" StopBackups -> BackupsJson;
 
-    /// The backup that a market keeps.
-    GET "/v1/backups/market" ShowMarketBackup -> MarketBackupJson;
+    /// The backup that a relay keeps.
+    GET "/v1/backups/relay" ShowRelayBackup -> RelayBackupJson;
 
-    /// Stores a backup at this market and at the person's own markets, now and after each change.
+    /// Stores a backup at this relay and at the person's own relays, now and after each change.
     /// Whoever has the 24 words can fetch and open it. It replaces that of any other device with
-    /// these words. If this one fails, nothing changes. Otherwise those at other markets are
+    /// these words. If this one fails, nothing changes. Otherwise those at other relays are
     /// deleted. It is refused for a company.
-    POST "/v1/backups/market" SetMarketBackup(market: String) {
-        /// Up to two further markets that keep it too.
+    POST "/v1/backups/relay" SetRelayBackup(relay: String) {
+        /// Up to two further relays that keep it too.
         also: Option<Vec<String>>,
-    } -> MarketBackupJson;
+    } -> RelayBackupJson;
 
-    /// Stops that, and deletes the backups as soon as their markets answer. A newer one of another
+    /// Stops that, and deletes the backups as soon as their relays answer. A newer one of another
     /// device stays.
-    POST "/v1/backups/market/stop" StopMarketBackup -> MarketBackupJson;
+    POST "/v1/backups/relay/stop" StopRelayBackup -> RelayBackupJson;
 }
 
 states! {
-    /// How the backup at a market compares with the home.
-    pub enum MarketBackupState {
+    /// How the backup at a relay compares with the home.
+    pub enum RelayBackupState {
         Off = "off",
         Checking = "checking",
         Current = "current",
@@ -94,27 +94,27 @@ json_structs! {
         /// The folder that was used until this home was restored. No backups are made until one is
         /// chosen again.
         before_restore: Option<String>,
-        /// The backup at a market, unless there is none.
-        market?: Option<MarketBackupJson>,
+        /// The backup at a relay, unless there is none.
+        relay?: Option<RelayBackupJson>,
     }
 
-    /// The backup at a market. With several markets, it is about the one that is worst off.
-    pub struct MarketBackupJson {
-        /// `off`; `checking` until the market has answered after a start; `current`; `behind` while
-        /// a change is on its way; `failing` if the market does not take it; `too_large`;
+    /// The backup at a relay. With several relays, it is about the one that is worst off.
+    pub struct RelayBackupJson {
+        /// `off`; `checking` until the relay has answered after a start; `current`; `behind` while
+        /// a change is on its way; `failing` if the relay does not take it; `too_large`;
         /// `superseded` if another device has stored a newer one; or `restored`: this home was
-        /// restored. The last two renew nothing until a market is chosen again.
-        state: Word<MarketBackupState> as String,
-        market: Option<String>,
+        /// restored. The last two renew nothing until a relay is chosen again.
+        state: Word<RelayBackupState> as String,
+        relay: Option<String>,
         /// The time of the backup that is there. It is absent if this home does not know it, or has
         /// deleted it.
         last: Option<Time>,
-        /// The other markets that have a current backup.
+        /// The other relays that have a current backup.
         also: Vec<String>,
         /// The peers of whose history, messages or gifts the backup leaves some out, so that it
         /// fits.
         shortened: Vec<String>,
-        /// The markets that have not yet confirmed the deletion of an earlier backup.
+        /// The relays that have not yet confirmed the deletion of an earlier backup.
         deleting: Vec<String>,
     }
 
@@ -127,27 +127,27 @@ json_structs! {
     }
 }
 
-impl MarketBackupJson {
+impl RelayBackupJson {
     /// Whether it holds the home as it is, or nothing is known that prevents its renewal.
     #[must_use]
     pub fn is_healthy(&self) -> bool {
-        use MarketBackupState::{Behind, Checking, Current};
+        use RelayBackupState::{Behind, Checking, Current};
         matches!(self.state.known(), Some(Checking | Current | Behind))
     }
 
-    /// The id of the sentence about it, which takes the facts `market` and `kept`.
+    /// The id of the sentence about it, which takes the facts `relay` and `kept`.
     #[must_use]
     pub fn message_id(&self) -> String {
         let id = match &self.state {
-            Word::Known(MarketBackupState::Off) => "market-backup-off",
-            Word::Known(MarketBackupState::Checking) => "market-backup-checking",
-            Word::Known(MarketBackupState::Current) => "market-backup-current",
-            Word::Known(MarketBackupState::Behind) => "market-backup-behind",
-            Word::Known(MarketBackupState::Failing) => "market-backup-failing",
-            Word::Known(MarketBackupState::TooLarge) => "market-backup-too-large",
-            Word::Known(MarketBackupState::Superseded) => "market-backup-superseded",
-            Word::Known(MarketBackupState::Restored) => "market-backup-restored",
-            Word::Unknown(word) => return placeholder_id("market-backup", &word.replace('_', "-")),
+            Word::Known(RelayBackupState::Off) => "relay-backup-off",
+            Word::Known(RelayBackupState::Checking) => "relay-backup-checking",
+            Word::Known(RelayBackupState::Current) => "relay-backup-current",
+            Word::Known(RelayBackupState::Behind) => "relay-backup-behind",
+            Word::Known(RelayBackupState::Failing) => "relay-backup-failing",
+            Word::Known(RelayBackupState::TooLarge) => "relay-backup-too-large",
+            Word::Known(RelayBackupState::Superseded) => "relay-backup-superseded",
+            Word::Known(RelayBackupState::Restored) => "relay-backup-restored",
+            Word::Unknown(word) => return placeholder_id("relay-backup", &word.replace('_', "-")),
         };
         id.to_owned()
     }

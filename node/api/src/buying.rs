@@ -11,7 +11,7 @@ use std::{collections::BTreeMap, ops::RangeInclusive};
 use allod_protocol::{
     exchanges::wishes::{FollowView, WishState},
     model::{
-        market::{Category, MarketUrl},
+        relay::{Category, RelayUrl},
         time::Timestamp,
     },
 };
@@ -47,7 +47,7 @@ operations! {
     /// One wish.
     GET "/v1/wishes/{id}" ShowWish[id] -> WishJson;
 
-    /// Ends a wish everywhere, and cancels a choice that still waits. `markets` are those that may
+    /// Ends a wish everywhere, and cancels a choice that still waits. `relays` are those that may
     /// still have it.
     POST "/v1/wishes/{id}/close" CloseWish[id] -> WishJson;
 
@@ -143,13 +143,13 @@ pub const READING_DAYS_ENOUGH: u16 = 90;
 
 states! {
     /// How a wish reaches companies.
-    pub enum WishChannel { Market = "market", Allod = "allod", Letter = "letter" }
+    pub enum WishChannel { Relay = "relay", Allod = "allod", Letter = "letter" }
 
     /// Where an offer came from.
-    pub enum OfferSource { Typed = "typed", Peer = "peer", Market = "market" }
+    pub enum OfferSource { Typed = "typed", Peer = "peer", Relay = "relay" }
 
     /// Who checked that a domain is the seller's.
-    pub enum CheckedBy { Market = "market", Me = "me" }
+    pub enum CheckedBy { Relay = "relay", Me = "me" }
 
     /// How far a choice has come.
     pub enum ChoiceState { Lent = "lent", Queued = "queued", Failed = "failed", Noted = "noted" }
@@ -185,9 +185,9 @@ json_structs! {
         /// The code or name of the terms that it goes under.
         terms: Option<String>,
         /// The markets that have it. Once it has ended, those that could not be told yet.
-        markets: Vec<String>,
+        relays: Vec<String>,
         /// The markets that it is meant for and that don't have it yet, each with the reason.
-        waits_for?: Vec<MarketUseJson>,
+        waits_for?: Vec<RelayUseJson>,
         /// The peers that it was sent to in the user's name.
         sent_to: Vec<String>,
         /// The user's last choice, also if that failed. The wish is then open again until its end.
@@ -256,7 +256,7 @@ json_structs! {
     /// All that would leave with a wish, and where it would go.
     #[derive(Default)]
     pub struct WishPreviewJson {
-        /// `market`, `allod` or `letter`.
+        /// `relay`, `allod` or `letter`.
         via: Word<WishChannel> as String,
         category: String,
         area: String,
@@ -265,9 +265,9 @@ json_structs! {
         /// The values of the answers, by path.
         tells: BTreeMap<String, Value> as Object,
         says: Option<String>,
-        /// With `market`: each market in use. Those without a `problem` get the wish and see the
+        /// With `relay`: each market in use. Those without a `problem` get the wish and see the
         /// user's IP address.
-        markets: Vec<MarketUseJson>,
+        relays: Vec<RelayUseJson>,
         /// With `allod` and `letter`: the company, which knows whom the wish is from.
         to: Option<String>,
         /// With `allod` and `letter`: the terms that go along.
@@ -282,8 +282,8 @@ json_structs! {
 
     /// One market, and what kept it from being used.
     #[derive(Clone, Debug, PartialEq, Eq)]
-    pub struct MarketUseJson {
-        market: String,
+    pub struct RelayUseJson {
+        relay: String,
         /// `of_peer`, `unreachable`, `refused`, `limit` or `partly`. In this order: a company that
         /// knows the user runs it, so it gets no new wish and its board is not read; it did not
         /// answer; it said no; one of its limits is reached; it was only read in part.
@@ -293,11 +293,11 @@ json_structs! {
     }
 }
 
-impl MarketUseJson {
+impl RelayUseJson {
     #[must_use]
-    pub fn new(market: &MarketUrl, problem: Option<&str>) -> Self {
+    pub fn new(relay: &RelayUrl, problem: Option<&str>) -> Self {
         Self {
-            market: market.to_string(),
+            relay: relay.to_string(),
             problem: problem.map(str::to_owned),
             peer: None,
         }
@@ -337,7 +337,7 @@ json_structs! {
         billed_kwh?: Option<crate::SuggestionJson>,
         /// Each market in use. One that was asked saw the user's IP address, and the wish's
         /// category and country.
-        markets: Vec<MarketUseJson>,
+        relays: Vec<RelayUseJson>,
         /// How many standing offers of markets are left out since the user blocked their domain.
         blocked: u64,
     }
@@ -369,13 +369,13 @@ json_structs! {
         from: String,
         /// The peer that sent it. An offer from a market never has one, whichever domain it names.
         peer?: Option<String>,
-        /// `typed`, `peer` or `market`.
+        /// `typed`, `peer` or `relay`.
         via: Word<OfferSource> as String,
         /// It was made for this wish, and is no standing offer.
         quote: bool,
         /// It is what the user has now.
         current: bool,
-        /// `market` or `me`: who checked that the domain is the seller's. Null if nobody did.
+        /// `relay` or `me`: who checked that the domain is the seller's. Null if nobody did.
         checked_by: Option<Word<CheckedBy>> as Option<String>,
         /// The cost of the first year, with taxes. Null if it can't be computed.
         price: Option<OfferAmount> as Option<String>,
@@ -544,10 +544,10 @@ json_structs! {
         /// The web site that is asked whether the offer is its own. It sees the user's IP address.
         site: Option<String>,
         /// The seller's markets, at which the choice is left. They see the user's IP address.
-        markets: Vec<String>,
+        relays: Vec<String>,
         /// The markets that the choice can't avoid, although another company that knows the user
         /// runs them.
-        watched: Vec<MarketUseJson>,
+        watched: Vec<RelayUseJson>,
         /// The running loans to the seller that share a field with this one and outlast it.
         older_loans?: Vec<crate::GrantJson>,
         digest: String,

@@ -15,25 +15,26 @@ use crate::{
 pub const NO_PREVIEW: &str = "no-preview";
 
 operations! {
-    /// On a person's node: fetches what a company's code or invitation asks for, and checks the site
-    /// that it names. The company does not learn who asks, and nothing is connected. The invitation
-    /// of a person or a device is refused with the id `no-preview`.
+    /// On a person's node: fetches what a company's code or invitation asks for, and checks the
+    /// site that it names. The company does not learn who asks, and nothing is connected. The
+    /// invitation of a person or a device is refused with the id `no-preview`.
     POST "/v1/previews" PreviewCode(
         /// The counter code or invitation, `ALLOD:…`, or a link or a message that holds it.
         text: String,
     ) {
-        /// The markets that may be contacted, as for `POST /v1/accept`. They then count as accepted
+        /// The relays that may be contacted, as for `POST /v1/accept`. They then count as accepted
         /// for later codes.
-        markets: Vec<String>,
+        relays: Vec<String>,
     } -> PreviewJson;
 
     /// One of the last 8 previews since the node was unlocked, with the values that would leave
     /// now. Nobody is contacted.
     GET "/v1/previews/{id}" ShowPreview[id] -> PreviewJson;
 
-    /// Connects with the company of a preview unless it is known, tells it that the person is there,
-    /// and lends. It answers once that is stored, and the node then tries to send it for three days.
-    /// The invitation of an unknown company is refused, since its words must be compared.
+    /// Connects with the company of a preview unless it is known, tells it that the person is
+    /// there, and lends. It answers once that is stored, and the node then tries to send it for
+    /// three days. The invitation of an unknown company is refused, since its words must be
+    /// compared.
     POST "/v1/previews/{id}/check-in" CheckIn[id] {
         /// The selectors of the request that are lent. Without any, nothing is.
         lend: Vec<String>,
@@ -46,7 +47,8 @@ operations! {
         /// The record whose address this loan lends, such as `address/office`; the one that
         /// `GET /v1/addresses` proposes unless given.
         address: Option<String>,
-        /// The ids of older loans that end in the same step, such as those of `POST /v1/older-loans`.
+        /// The ids of older loans that end in the same step, such as those of
+        /// `POST /v1/older-loans`.
         end: Vec<String>,
         /// The terms to lend under; the person's default unless given.
         terms: Option<String>,
@@ -67,11 +69,11 @@ operations! {
     /// be revoked instead.
     DELETE "/v1/own-check-ins/{person}" CancelCheckIn[person] -> DoneJson;
 
-    /// The markets that codes may name without a further question, besides the node's own.
-    GET "/v1/accepted-markets" ListAcceptedMarkets -> Items<AcceptedMarketJson>;
+    /// The relays that codes may name without a further question, besides the node's own.
+    GET "/v1/accepted-relays" ListAcceptedRelays -> Items<AcceptedRelayJson>;
 
-    /// Asks again before a code contacts this market. Relationships that use it go on.
-    POST "/v1/accepted-markets/remove" RemoveAcceptedMarket(market: String) -> DoneJson;
+    /// Asks again before a code contacts this relay. Relationships that use it go on.
+    POST "/v1/accepted-relays/remove" RemoveAcceptedRelay(relay: String) -> DoneJson;
 }
 
 json_structs! {
@@ -93,7 +95,7 @@ json_structs! {
         /// The site that it names, as checked when it was fetched.
         domain?: Option<DomainJson>,
         addresses: Vec<String>,
-        markets: Vec<String>,
+        relays: Vec<String>,
         /// What it asks for, and the values that would leave.
         request?: Option<AskDetailJson>,
         /// The selectors of `request` that it has already, for that purpose and those recipients.
@@ -114,7 +116,7 @@ json_structs! {
         at: Time,
         /// `connecting`, `awaiting_proof`, `awaiting_terms`, `sent` or `failed`.
         state: Word<CheckInState> as String,
-        /// `queued` (not sent yet), `kept` (waiting at a market) or `delivered`.
+        /// `queued` (not sent yet), `kept` (waiting at a relay) or `delivered`.
         delivery: Word<Delivery> as String,
         /// The request that it answers.
         ask?: Option<AskJson> = check_in.ask.map(Into::into),
@@ -126,17 +128,17 @@ json_structs! {
         error?: Option<serde_json::Value> as Option<ErrorBody> = None,
     }
 
-    /// A market that the person accepted for a code.
-    pub struct AcceptedMarketJson {
-        market: String,
+    /// A relay that the person accepted for a code.
+    pub struct AcceptedRelayJson {
+        relay: String,
     }
 }
 
 impl PreviewJson {
-    /// The company's addresses and markets, and the domain that it names.
+    /// The company's addresses and relays, and the domain that it names.
     #[must_use]
     pub fn hosts(&self) -> Vec<String> {
-        list_hosts(&self.addresses, &self.markets, self.domain.as_ref())
+        list_hosts(&self.addresses, &self.relays, self.domain.as_ref())
     }
 
     /// Whether the person must compare six words before she can lend, as with a first invitation.

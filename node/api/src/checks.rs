@@ -1,7 +1,7 @@
 //! The results of a company's own checks of a customer's age.
 
 pub use allod_protocol::operations::checks::CHECK_KIND;
-use allod_protocol::{model::market::ComputedAnswer, operations::checks::Check};
+use allod_protocol::{model::relay::ComputedAnswer, operations::checks::Check};
 
 use crate::{Items, RequestJson, RightWord};
 

@@ -19,7 +19,7 @@ operations! {
 
     /// Withdraws all counter codes, whose keys every earlier backup holds, and moves the counter to
     /// new boxes. Each gets a successor with the same ask and addresses, and with the present
-    /// markets. The answer lists these.
+    /// relays. The answer lists these.
     POST "/v1/codes/replace" ReplaceCodes -> Items<CodeJson>;
 
     /// Withdraws a counter code. Those who came by it stay connected.
@@ -30,7 +30,7 @@ states! {
     /// From where a counter code works.
     pub enum CodeReach {
         Internet = "internet",
-        Market = "market",
+        Relay = "relay",
         Network = "network",
         Computer = "computer",
         Nowhere = "nowhere",
@@ -41,7 +41,7 @@ states! {
         Down = "down",
         OneShard = "one-shard",
         OneComputer = "one-computer",
-        Market = "market",
+        Relay = "relay",
     }
 }
 
@@ -58,9 +58,9 @@ json_structs! {
         made: Time,
         /// Where its scanner calls.
         addresses: Vec<String>,
-        /// The markets that it names and that are still ours. Without one, no phone can use it.
-        markets?: Vec<String>,
-        /// Present if it names markets and none of them is still ours, so that phones can no longer
+        /// The relays that it names and that are still ours. Without one, no phone can use it.
+        relays?: Vec<String>,
+        /// Present if it names relays and none of them is still ours, so that phones can no longer
         /// use it.
         dead_for_phones?: bool,
         /// Present if it asks for something that a phone can't answer, as a code of an earlier
@@ -68,8 +68,8 @@ json_structs! {
         too_much_for_phones?: bool,
         /// The id of the code that it has just replaced.
         replaces?: Option<String>,
-        /// `internet`, `market`, `network` (the local one), `computer` or `nowhere`: how those of
-        /// its addresses and markets that are still ours can be called, by their form. Nothing was
+        /// `internet`, `relay`, `network` (the local one), `computer` or `nowhere`: how those of
+        /// its addresses and relays that are still ours can be called, by their form. Nothing was
         /// tried.
         reach: Word<CodeReach> as String,
         /// Present if its addresses were given as the company's front. Allod does not know where
@@ -79,7 +79,7 @@ json_structs! {
         shards?: Vec<u8>,
         /// Why a failure can stop it, although other nodes of the company serve: `down` (all these
         /// shards are down now), `one-shard`, `one-computer` (it lacks the address of its shard's
-        /// standby) or `market` (one shard reads its box).
+        /// standby) or `relay` (one shard reads its box).
         risk?: Option<Word<CodeRisk>> as Option<String>,
         /// Its `terms` are the code of a standard set, or `own`.
         ask?: Option<PlannedAskJson>,
@@ -103,7 +103,7 @@ impl CodeJson {
     pub fn phones_message_id(&self) -> Option<&'static str> {
         if self.dead_for_phones {
             Some("code-dead-for-phones")
-        } else if self.markets.is_empty() {
+        } else if self.relays.is_empty() {
             Some("code-no-phones")
         } else if self.too_much_for_phones {
             Some("code-too-much-for-phones")

@@ -19,11 +19,11 @@ operations! {
     /// Asks the linked device that lists this loan to take it back. It does so when it next runs.
     POST "/v1/device-loans/{grant}/revoke" RevokeOnDevice[grant] -> DeviceRequestJson;
 
-    /// Ends all loans of a lost phone, with the backup that its recovery sheet finds at a market.
+    /// Ends all loans of a lost phone, with the backup that its recovery sheet finds at a relay.
     /// It waits a few seconds for the companies' receipts. Nothing is tried again afterwards, and
     /// neither this home's loans nor that backup change.
     POST "/v1/lost-device/revoke" RevokeWithSheet(
-        /// The text of the sheet, or the phone's 24 words and then its markets.
+        /// The text of the sheet, or the phone's 24 words and then its relays.
         #[schema(value_type = String)]
         sheet: Secret,
     ) -> SheetRevocationJson;
@@ -69,11 +69,11 @@ json_structs! {
         requested: bool,
         /// Whether that device has taken it back, and the holder has not heard that yet.
         taken_back?: bool,
-        /// Whether it was ended with that device's recovery sheet, and that waits at a market. Once
+        /// Whether it was ended with that device's recovery sheet, and that waits at a relay. Once
         /// the holder has signed that it knows, the loan is not listed.
         ended_with_sheet?: bool,
         /// How far the loan has come, or else its end: `queued` (not sent yet), `kept` (waiting at
-        /// a market) or `delivered`.
+        /// a relay) or `delivered`.
         delivery?: Option<Word<Delivery>> as Option<String>,
     }
 
@@ -101,16 +101,16 @@ json_structs! {
     pub struct SweptCompanyJson {
         /// Its name on the lost phone.
         peer: String,
-        /// `delivered` if it has signed a receipt, `kept` (waiting at a market), or `queued`: it was
+        /// `delivered` if it has signed a receipt, `kept` (waiting at a relay), or `queued`: it was
         /// not sent, and won't be.
         delivery: Word<Delivery> as String,
-        /// The markets that were offered it, if none of them took it.
-        failing_markets?: Vec<String>,
+        /// The relays that were offered it, if none of them took it.
+        failing_relays?: Vec<String>,
     }
 }
 
 impl SheetRevocationJson {
-    /// Whether it has reached every company, or that company's market.
+    /// Whether it has reached every company, or that company's relay.
     #[must_use]
     pub fn is_sent(&self) -> bool {
         self.companies

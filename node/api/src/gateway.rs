@@ -21,8 +21,8 @@ operations! {
     POST "/v1/invitations" GatewayInvite(
         /// The company's own number for the customer, which is never sent: 128 bytes at most.
         customer: String,
-        /// The account as its user knows it, such as a verified email address: 128 bytes at most. The
-        /// customer must recognise it as their own before they are linked to it.
+        /// The account as its user knows it, such as a verified email address: 128 bytes at most.
+        /// The customer must recognise it as their own before they are linked to it.
         account: String,
     ) {
         /// What is asked of them once both sides are paired.
@@ -87,8 +87,8 @@ operations! {
     GET "/v1/people/{person}" GatewayReadPerson[person] {
         /// A few words that the person reads with the use
         reason: Option<String>,
-        /// Only the loan with this id. Other loans for its purpose add the name, phone and email that
-        /// it lacks.
+        /// Only the loan with this id. Other loans for its purpose add the name, phone and email
+        /// that it lacks.
         grant: Option<String>,
     } -> PersonJson, routing = Customer;
 
@@ -110,8 +110,8 @@ operations! {
     ) {
         /// A few words that the person reads.
         reason: String,
-        /// The id of the loan under which they were used. It is needed to count a use of any address
-        /// but the latest.
+        /// The id of the loan under which they were used. It is needed to count a use of any
+        /// address but the latest.
         grant: Option<String>,
     } -> GivenJson, routing = Customer;
 
@@ -124,7 +124,8 @@ operations! {
     ) {
         /// A few words that the person reads.
         reason: String,
-        /// The id of the loan to read. It is needed if the loans lend the recipient different addresses.
+        /// The id of the loan to read. It is needed if the loans lend the recipient different
+        /// addresses.
         grant: Option<String>,
     } -> PassedJson, routing = Customer;
 
@@ -168,13 +169,13 @@ operations! {
         body: RightPartRequest,
     ) -> WaitingForJson, routing = Customer;
 
-    /// The open wishes of customers and markets, in the order in which they came. Markets are read
+    /// The open wishes of customers and relays, in the order in which they came. Relays are read
     /// in the background.
     GET "/v1/intents" GatewayListIntents {
         category: Option<String>,
         /// Only wishes that overlap this area, such as `FR` or `FR-69`.
         area: Option<String>,
-        /// `customers` or `markets`.
+        /// `customers` or `relays`.
         from: Option<String>,
         limit: Option<usize>,
         after: Option<String>,

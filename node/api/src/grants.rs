@@ -38,7 +38,8 @@ operations! {
         /// The record whose address this loan lends, such as `address/office`; the one that
         /// `GET /v1/addresses` proposes unless given.
         address: Option<String>,
-        /// The ids of older loans that end in the same step, such as those of `POST /v1/older-loans`.
+        /// The ids of older loans that end in the same step, such as those of
+        /// `POST /v1/older-loans`.
         end: Vec<String>,
     } -> GrantedJson;
 
@@ -176,7 +177,7 @@ json_structs! {
         /// `lost` if the holder has no record of the grant since a restore.
         unconfirmed?: Option<Word<UnconfirmedPurge>> as Option<String>,
         /// For a grant of ours: how far it has come, or its end once any of it was taken back.
-        /// `queued` (not sent yet), `kept` (waiting at a market), `delivered`, or `confirmed` (the
+        /// `queued` (not sent yet), `kept` (waiting at a relay), `delivered`, or `confirmed` (the
         /// holder says that it removed its copy).
         delivery?: Option<Word<Delivery>> as Option<String>,
         /// Hex of the agreement's hash.

@@ -59,7 +59,6 @@ mod keys;
 mod letters;
 mod log;
 mod mail;
-mod markets;
 mod mirror;
 mod node;
 mod or_text;
@@ -69,6 +68,7 @@ mod peers;
 mod reach;
 mod recipients;
 mod records;
+mod relays;
 mod relocation;
 mod reply;
 mod review;
@@ -92,9 +92,8 @@ pub use self::{
     breaches::*, buying::*, call::*, check_ins::*, checks::*, codes::*, collect::*, companies::*,
     corrections::*, counter::*, customer_list::*, customers::*, described::*, devices::*,
     domain::*, error::*, field::*, files::*, gateway::*, gifts::*, grants::*, imports::*,
-    insights::*, keys::*, letters::*, log::*, mail::*, markets::*, mirror::*, node::*,
-    operation::*, or_text::*, pairing::*, payments::*, peers::*, reach::*, recipients::*,
-    records::*, relocation::*, reply::*, review::*, rights::*, route::*, rules::*, selling::*,
-    senders::*, staff::*, suggestions::*, terms::*, text::*, threads::*, time::*, today::*, url::*,
-    word::*,
+    insights::*, keys::*, letters::*, log::*, mail::*, mirror::*, node::*, operation::*,
+    or_text::*, pairing::*, payments::*, peers::*, reach::*, recipients::*, records::*, relays::*,
+    relocation::*, reply::*, review::*, rights::*, route::*, rules::*, selling::*, senders::*,
+    staff::*, suggestions::*, terms::*, text::*, threads::*, time::*, today::*, url::*, word::*,
 };

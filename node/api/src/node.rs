@@ -24,7 +24,7 @@ operations! {
     GET "/v1/limits" ListLimits -> Items<LimitJson>;
 
     /// On a company's node: the checks that Today, `doctor` and the metrics share, with those that
-    /// fail on another shard. It calls no market.
+    /// fail on another shard. It calls no relay.
     GET "/v1/checks" ListChecks -> Items<CheckJson>;
 
     /// Is it up, where, with whom, how much is in it.
@@ -77,7 +77,7 @@ operations! {
 
 states! {
     /// How a node can be called from another network.
-    pub enum NodeReach { Direct = "direct", Market = "market", None = "none" }
+    pub enum NodeReach { Direct = "direct", Relay = "relay", None = "none" }
 
     /// Whether the keys are in memory.
     pub enum VaultState { Open = "open", Sealed = "sealed" }
@@ -94,10 +94,10 @@ states! {
 json_structs! {
     /// A limit of this node that was reached lately.
     pub struct LimitJson {
-        /// `peer-budget`, `peer-log`, `market-share`, `counter`, `sessions`, `market`, `mail` or
+        /// `peer-budget`, `peer-log`, `relay-share`, `counter`, `sessions`, `relay`, `mail` or
         /// `search`.
         limit: Word<LimitKind> as String,
-        /// The peer that reached it, or the market that has it. Empty for the others.
+        /// The peer that reached it, or the relay that has it. Empty for the others.
         name: String,
     }
 }
@@ -108,15 +108,15 @@ json_structs! {
 pub enum LimitKind {
     PeerBudget,
     PeerLog,
-    MarketShare,
+    RelayShare,
     Counter,
     Sessions,
-    Market,
+    Relay,
     Mail,
     Search,
 }
 
-same_cases!(Limit => LimitKind: PeerBudget, PeerLog, MarketShare, Counter, Sessions);
+same_cases!(Limit => LimitKind: PeerBudget, PeerLog, RelayShare, Counter, Sessions);
 
 impl LimitJson {
     /// The id of the message that explains it.
@@ -125,10 +125,10 @@ impl LimitJson {
         match self.limit.known() {
             Some(LimitKind::PeerBudget) => "limit-peer-budget",
             Some(LimitKind::PeerLog) => "limit-peer-log",
-            Some(LimitKind::MarketShare) => "limit-market-share",
+            Some(LimitKind::RelayShare) => "limit-relay-share",
             Some(LimitKind::Counter) => "limit-counter",
             Some(LimitKind::Sessions) => "limit-sessions",
-            Some(LimitKind::Market) => "limit-market",
+            Some(LimitKind::Relay) => "limit-relay",
             Some(LimitKind::Mail) => "limit-mail",
             Some(LimitKind::Search) | None => "limit-search",
         }
@@ -149,8 +149,8 @@ json_structs! {
         /// Whether others are told an address beyond this machine. The address may be a private
         /// one: `doctor` tells.
         reachable: bool,
-        /// `direct`, `market` or `none`: how it can be called from another network. The first needs
-        /// a public address, which may not lead here, and the second a market that answered within
+        /// `direct`, `relay` or `none`: how it can be called from another network. The first needs
+        /// a public address, which may not lead here, and the second a relay that answered within
         /// half a minute.
         reach: Word<NodeReach> as String,
         /// For a company: whether a customer has really reached it from there, and what its router
@@ -165,8 +165,8 @@ json_structs! {
         /// Peers that know more of this home than it does itself: it is an older copy, and nothing
         /// more is exchanged with them.
         older_than?: Vec<String>,
-        /// A code has opened a phone's app, which has not called all its companies since. Their news
-        /// may be waiting, and `POST /v1/sync` fetches it.
+        /// A code has opened a phone's app, which has not called all its companies since. Their
+        /// news may be waiting, and `POST /v1/sync` fetches it.
         quiet?: bool,
         /// The home is moving to another device, and only reads and revokes. Absent otherwise.
         moving?: bool,
@@ -200,7 +200,7 @@ impl StatusJson {
     /// Whether a new invitation would work from some other computer.
     #[must_use]
     pub fn can_be_reached(&self) -> bool {
-        self.reachable || self.reach == NodeReach::Market
+        self.reachable || self.reach == NodeReach::Relay
     }
 }
 

@@ -14,8 +14,8 @@ use crate::{
     word::PairingStageSchema,
 };
 
-/// The id of the refusal that asks for consent to a code's markets.
-pub const MARKETS_NOT_AGREED: &str = "node-markets-not-agreed";
+/// The id of the refusal that asks for consent to a code's relays.
+pub const RELAYS_NOT_AGREED: &str = "node-relays-not-agreed";
 /// How long a client waits for a call that reads a code and reaches its node.
 pub const PAIRING_DEADLINE: Duration = ACCEPT_WITHIN.saturating_add(Duration::from_secs(10));
 
@@ -50,10 +50,10 @@ operations! {
     ) {
         /// What the peer is to be called here.
         name: Option<String>,
-        /// The markets that may be contacted for it. If it names one that is neither here nor ours,
-        /// the request is refused with the id `node-markets-not-agreed`, whose fact `markets` lists
+        /// The relays that may be contacted for it. If it names one that is neither here nor ours,
+        /// the request is refused with the id `node-relays-not-agreed`, whose fact `relays` lists
         /// them, and nobody is contacted.
-        markets: Vec<String>,
+        relays: Vec<String>,
         /// It links another device of the same person, which must have invited with `device` too.
         device: bool,
     } -> PairingJson;
@@ -64,8 +64,8 @@ operations! {
         /// An invitation that is said to be this peer's. It may be used or expired.
         text: String,
     ) {
-        /// The markets that may be contacted for it, as for `POST /v1/accept`.
-        markets: Vec<String>,
+        /// The relays that may be contacted for it, as for `POST /v1/accept`.
+        relays: Vec<String>,
     } -> MovedJson;
 
     /// Waits until a pairing has gone past the stage that was seen last, or for 25 seconds.
@@ -85,8 +85,8 @@ operations! {
         /// A counter code. An invitation is refused, since its words must be compared.
         text: String,
     ) {
-        /// The markets that may be contacted for it, as for `POST /v1/accept`.
-        markets: Vec<String>,
+        /// The relays that may be contacted for it, as for `POST /v1/accept`.
+        relays: Vec<String>,
     } -> DoneJson;
 
     /// The codes that are tried, and those that ended in the last week.
@@ -219,10 +219,10 @@ json_structs! {
     }
 }
 
-/// The markets that this platform contacts for a code, as requests and sentences write them.
+/// The relays that this platform contacts for a code, as requests and sentences write them.
 #[must_use]
-pub fn invitation_markets(scanned: &Scanned, platform: Platform) -> Vec<String> {
-    to_texts(scanned.markets_for(platform))
+pub fn invitation_relays(scanned: &Scanned, platform: Platform) -> Vec<String> {
+    to_texts(scanned.relays_for(platform))
 }
 
 impl ConfirmRequest {

@@ -74,8 +74,8 @@ operations! {
         /// It is for a screen. Without a reason, each field then counts once for each employee and
         /// day.
         shown: bool,
-        /// Only the loan with this id. Other loans for its purpose add the name, phone and email that
-        /// it lacks.
+        /// Only the loan with this id. Other loans for its purpose add the name, phone and email
+        /// that it lacks.
         grant: Option<String>,
     } -> ReadLentJson;
 
@@ -108,13 +108,13 @@ operations! {
     /// claimant's words, can then let one in.
     POST "/v1/peers/{name}/decline-backup" DeclineBackup[name] -> DoneJson;
 
-    /// Lets this one relationship use markets that the peer has named. This request is the consent
+    /// Lets this one relationship use relays that the peer has named. This request is the consent
     /// to contact them.
-    POST "/v1/peers/{name}/markets" FollowMarkets[name](
-        /// Some of its `unaccepted_markets`. Only the first three count. One without a public
-        /// address is left out, and stays among `unaccepted_markets`. If that leaves none, the
+    POST "/v1/peers/{name}/relays" FollowRelays[name](
+        /// Some of its `unaccepted_relays`. Only the first three count. One without a public
+        /// address is left out, and stays among `unaccepted_relays`. If that leaves none, the
         /// request is refused.
-        markets: Vec<String>,
+        relays: Vec<String>,
     ) -> PeerJson;
 
     /// Takes back what is lent to a peer, all of it or some selectors, durably, before it answers.
@@ -153,8 +153,8 @@ json_structs! {
         /// With `by_code`: the six words that both sides keep, to compare before the company links
         /// an account.
         words?: Vec<String>,
-        /// Four digits that both sides show at the counter. Several customers may have the same, and
-        /// it proves nothing.
+        /// Four digits that both sides show at the counter. Several customers may have the same,
+        /// and it proves nothing.
         number: u16,
         /// The six words that both sides show with `number`.
         receipt_words: Vec<String>,
@@ -162,17 +162,17 @@ json_structs! {
         restore_check?: Option<RestoreCheckJson>,
         since: Time,
         online: bool,
-        /// `direct` or `market`: the way that its connection takes. It is null while there is none.
+        /// `direct` or `relay`: the way that its connection takes. It is null while there is none.
         via: Option<Word<Via>> as Option<String>,
-        /// The markets at which both sides have a box.
-        markets?: Vec<String>,
-        /// The other markets that it has signed or lists at its proven domain, which this node does
+        /// The relays at which both sides have a box.
+        relays?: Vec<String>,
+        /// The other relays that it has signed or lists at its proven domain, which this node does
         /// not contact.
-        other_markets?: Vec<String>,
+        other_relays?: Vec<String>,
         /// Up to three of those that are worth following, because no direct connection works.
-        offered_markets?: Vec<String> = Vec::new(),
-        /// It is offline, and only a market that this node does not use yet could reach it.
-        needs_market?: bool = false,
+        offered_relays?: Vec<String> = Vec::new(),
+        /// It is offline, and only a relay that this node does not use yet could reach it.
+        needs_relay?: bool = false,
         /// It has many customers, and asked this node to come back by then. It is not connected,
         /// but news goes to it at once.
         next_visit?: Option<Time>,
@@ -184,7 +184,8 @@ json_structs! {
         /// `paired`, `pending`, `frozen`, `closed`, or `restored`: this node was restored from a
         /// backup, and what it lends is suspended.
         state: Word<PeerState> as String,
-        /// On a company's node: it has not been heard since the restore, so it can't be resumed yet.
+        /// On a company's node: it has not been heard since the restore, so it can't be resumed
+        /// yet.
         away?: bool = peer.is_away,
         /// It is frozen since this home is an older copy than the peer knows.
         knows_newer?: bool,
@@ -194,7 +195,7 @@ json_structs! {
         /// With `may_hold_unlisted`: when everything was taken back, if it has signed that it has
         /// heard of that. What another copy has lent since is not covered.
         all_taken_back?: Option<Time> = peer.all_revoked_at.into_field(),
-        /// The market that has lost its messages to us. It has not been heard since, and may have
+        /// The relay that has lost its messages to us. It has not been heard since, and may have
         /// taken something back.
         lost_box_at?: Option<String>,
         /// It is a company that has not said that it reads requests.
@@ -218,11 +219,11 @@ json_structs! {
 /// All hosts that a company names.
 pub(crate) fn list_hosts(
     addresses: &[String],
-    markets: &[String],
+    relays: &[String],
     domain: Option<&DomainJson>,
 ) -> Vec<String> {
     let domain = domain.map(|domain| &domain.name);
-    let hosts = addresses.iter().chain(markets).chain(domain);
+    let hosts = addresses.iter().chain(relays).chain(domain);
     hosts.cloned().collect()
 }
 
@@ -234,10 +235,10 @@ impl PeerJson {
         self.online || self.next_visit.is_some()
     }
 
-    /// Its addresses, its markets and the domain that it names.
+    /// Its addresses, its relays and the domain that it names.
     #[must_use]
     pub fn hosts(&self) -> Vec<String> {
-        list_hosts(&self.addresses, &self.markets, self.domain.as_ref())
+        list_hosts(&self.addresses, &self.relays, self.domain.as_ref())
     }
 
     /// Whether it has the doubt with this id.
@@ -413,13 +414,13 @@ json_structs! {
         /// All was taken back, and the peer may hold more than `selectors` from another copy of
         /// this home.
         everything?: bool = untold.is_everything,
-        /// `queued` (not sent yet) or `kept` (waiting at a market), for the one that has come least
+        /// `queued` (not sent yet) or `kept` (waiting at a relay), for the one that has come least
         /// far.
         delivery?: Option<Word<Delivery>> as Option<String> = Some(untold.delivery.into()),
-        /// The markets that were offered the last post, if none of them took it.
-        failing_markets?: Vec<String> = crate::to_texts(untold.failing_markets),
-        /// The markets through which it can't leave until their proxy has its login again.
-        needs_login?: Vec<String> = crate::to_texts(untold.markets_lacking_login),
+        /// The relays that were offered the last post, if none of them took it.
+        failing_relays?: Vec<String> = crate::to_texts(untold.failing_relays),
+        /// The relays through which it can't leave until their proxy has its login again.
+        needs_login?: Vec<String> = crate::to_texts(untold.relays_lacking_login),
         /// A node says that it is the peer, restored. Its answer counts only once it is believed.
         paused?: bool = untold.is_paused,
         /// It follows another copy of this home, which may get its answer.

@@ -4,7 +4,7 @@ use crate::{Time, Word};
 
 operations! {
     /// Chooses the address that a company's customers are given, at once and from now on. It
-    /// replaces the former choice, and with neither field there is none. Markets stay as they are.
+    /// replaces the former choice, and with neither field there is none. Relays stay as they are.
     /// If this is refused, nothing changes.
     POST "/v1/reach" SetReach {
         /// Asks the router, with UPnP, to forward the port that customers dial, and to keep doing
@@ -43,8 +43,8 @@ json_structs! {
         /// When a customer last reached it from there, to within ten minutes, in a way that it
         /// still offers.
         reached: Option<Time>,
-        /// Whether they all came through a market, although it gives out a public address.
-        only_by_market: bool,
+        /// Whether they all came through a relay, although it gives out a public address.
+        only_by_relay: bool,
         /// `off`, `forwarding`, or why the router has stopped forwarding: `silent`,
         /// `no_public_address` (as behind a provider's NAT), `listen_failure`, `port_taken` or
         /// `refused`.
@@ -60,7 +60,7 @@ impl OutsideJson {
     pub fn message_id(&self) -> &'static str {
         match self.reached {
             None => "reach-not-yet",
-            Some(_) if self.only_by_market => "reach-only-by-market",
+            Some(_) if self.only_by_relay => "reach-only-by-relay",
             Some(_) => "reach-reached",
         }
     }

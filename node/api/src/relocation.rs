@@ -6,15 +6,15 @@ use crate::{Raw, Secret, Word};
 pub const RELOCATION_UNDER_WAY: &str = "relocation-under-way";
 
 operations! {
-    /// How far the move to another device has come. It contacts no market.
+    /// How far the move to another device has come. It contacts no relay.
     GET "/v1/relocation" ShowRelocation -> RelocationJson;
 
     /// Retires this home, so that another device can go on with it. Until the move ends, the home
-    /// contacts nobody, and refuses all changes except revocations. It takes either `market` or
-    /// `key`. If the market does not take the copy, nothing changes. It is refused for a shard.
+    /// contacts nobody, and refuses all changes except revocations. It takes either `relay` or
+    /// `key`. If the relay does not take the copy, nothing changes. It is refused for a shard.
     POST "/v1/relocation" BeginRelocation {
-        /// The market at which the sealed copy waits. The copy may have about 4 MiB.
-        market: Option<String>,
+        /// The relay at which the sealed copy waits. The copy may have about 4 MiB.
+        relay: Option<String>,
         /// The text of the new home's key, for a move by file.
         key: Option<String>,
         /// The home's passphrase, if it has one.
@@ -27,7 +27,7 @@ operations! {
     GET "/v1/relocation/file" DownloadRelocation -> Raw,
         media_type = "application/octet-stream";
 
-    /// Lets this home run again, if the market confirms that no other device has taken it.
+    /// Lets this home run again, if the relay confirms that no other device has taken it.
     POST "/v1/relocation/cancel" CancelRelocation {
         /// Cancels although nothing confirms that. If another device runs the home all the same,
         /// its peers stop sharing with both.
@@ -35,9 +35,9 @@ operations! {
     } -> RelocationJson;
 
     /// Erases this home a moment after the answer, and stops its node. A home does so by itself
-    /// once its market shows that the new device has everything.
+    /// once its relay shows that the new device has everything.
     POST "/v1/relocation/erase" EraseRelocated {
-        /// Erases although no market has shown that the new device runs, as after a move by file.
+        /// Erases although no relay has shown that the new device runs, as after a move by file.
         force: bool,
     } -> RelocationJson;
 }
@@ -59,13 +59,13 @@ states! {
 json_structs! {
     /// A move to another device.
     pub struct RelocationJson {
-        /// `off`; `preparing` until the market has the copy or the file is downloaded; `waiting`
-        /// for the new device; `unreachable` while the market does not answer; `unconfirmed` if it
+        /// `off`; `preparing` until the relay has the copy or the file is downloaded; `waiting`
+        /// for the new device; `unreachable` while the relay does not answer; `unconfirmed` if it
         /// shows neither the copy nor who took it; `file` once that is downloaded; `arrived` if the
         /// new device runs without a revocation; or `erasing`.
         state: Word<RelocationState> as String,
-        /// The market of the move. Without a move it is the proposed one, if any is known.
-        market: Option<String>,
+        /// The relay of the move. Without a move it is the proposed one, if any is known.
+        relay: Option<String>,
         /// What to enter on the new device. Whoever has it can take the home.
         code?: Option<String>,
         /// The fingerprint of the key to which the file is sealed.

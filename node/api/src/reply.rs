@@ -70,16 +70,16 @@ json_structs! {
     #[derive(Debug)]
     pub struct ToldJson from told: DeliveryStatus {
         peer: String,
-        /// `queued` (not sent yet), `kept` (waiting at a market) or `delivered`.
+        /// `queued` (not sent yet), `kept` (waiting at a relay) or `delivered`.
         state: Word<Delivery> as String,
-        /// Why it is not delivered: `offline`, `market` (no market took it), `unanswered`,
+        /// Why it is not delivered: `offline`, `relay` (no relay took it), `unanswered`,
         /// `suspended`, `paused`, `paused_there`, `contested`, `older_copy` or
         /// `forked`. The last three let only revocations out.
         because?: Option<Word<DeliveryObstacle>> as Option<String> = told.obstacle.into_field(),
-        /// The markets that were offered it, if none took it.
-        failing_markets?: Vec<String> = crate::to_texts(told.failing_markets),
-        /// The markets through which it can't leave until their proxy has its login again.
-        needs_login?: Vec<String> = crate::to_texts(told.markets_lacking_login),
+        /// The relays that were offered it, if none took it.
+        failing_relays?: Vec<String> = crate::to_texts(told.failing_relays),
+        /// The relays through which it can't leave until their proxy has its login again.
+        needs_login?: Vec<String> = crate::to_texts(told.relays_lacking_login),
     }
 }
 

@@ -124,7 +124,7 @@ json_structs! {
     pub struct MissingSecretJson from slot: SecretSlot {
         /// `mirror`, `proxy`, `mail` or `webhook`.
         kind: Word<MissingSecret> as String = Word::parse(slot.kind.as_str()),
-        /// The market, the mail account or the system. It is empty for the mirror.
+        /// The relay, the mail account or the system. It is empty for the mirror.
         name: String,
     }
 

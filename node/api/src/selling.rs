@@ -16,7 +16,7 @@ operations! {
         category: Option<String>,
         /// Only wishes that overlap this area, such as `FR` or `FR-69`.
         area: Option<String>,
-        /// `customers` or `markets`.
+        /// `customers` or `relays`.
         from: Option<String>,
         limit: Option<usize>,
         after: Option<String>,
@@ -167,7 +167,7 @@ json_structs! {
         /// Present if the company signs that customer's terms when they choose it.
         takes_terms?: bool,
         /// The markets that it is for. Once it has ended, they are those of its withdrawal.
-        markets: Vec<OfferPlaceJson>,
+        relays: Vec<OfferPlaceJson>,
         /// How many customers follow the category of a running standing offer.
         followers?: Option<u64>,
         /// Up to a thousand customers who chose it, newest first. At the gateway they are `c-` ids.
@@ -199,10 +199,10 @@ json_structs! {
     /// One market that an offer is for.
     #[derive(Clone)]
     pub struct OfferPlaceJson {
-        market: String,
+        relay: String,
         /// `sent` or `queued`
         state: Word<OfferDelivery> as String,
-        /// The id of the error that the last attempt met, such as `node-markets-unreachable`.
+        /// The id of the error that the last attempt met, such as `node-relays-unreachable`.
         problem?: Option<String>,
     }
 
@@ -222,7 +222,7 @@ json_structs! {
         /// Whether the company has named its web site.
         has_domain: bool,
         /// The markets at which it sells.
-        markets: Vec<String>,
+        relays: Vec<String>,
         /// The open wishes of customers that have no quote.
         unanswered: usize,
         /// The open wishes on boards.

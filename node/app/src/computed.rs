@@ -10,9 +10,9 @@ use allod_finance::computed::{self, AsOf, MissingData};
 use allod_protocol::{
     model::{
         answer::{MonthlyAnswers, SOURCE_COMPUTED},
-        market::ComputedAnswer,
         path::{Path, RecordPath, Selector},
         refusal::Refusal,
+        relay::ComputedAnswer,
         time::Timestamp,
         value::{Scalar, Value},
     },

@@ -32,13 +32,13 @@ pub mod index;
 #[cfg(not(target_arch = "wasm32"))]
 mod listings;
 mod log;
-pub mod market_backup;
-pub mod markets;
 mod namesakes;
 pub mod pairing;
 pub mod peers;
 pub mod records;
 pub mod relationships;
+pub mod relay_backup;
+pub mod relays;
 pub mod relocation;
 pub mod rights;
 mod rules;
@@ -66,11 +66,11 @@ pub fn routes() -> Routes {
         grants::routes(),
         index::routes(),
         log::routes(),
-        market_backup::routes(),
-        markets::routes::routes(),
+        relay_backup::routes(),
+        relays::routes::routes(),
         pairing::links::routes(),
         pairing::check_ins::routes(),
-        pairing::market_consent::routes(),
+        pairing::relay_consent::routes(),
         pairing::retrying::routes(),
         pairing::routes::routes(),
         peers::routes(),

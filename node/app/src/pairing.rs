@@ -2,7 +2,7 @@
 
 pub mod check_ins;
 pub mod links;
-pub(crate) mod market_consent;
+pub(crate) mod relay_consent;
 mod retry_list;
 pub mod retrying;
 pub mod routes;

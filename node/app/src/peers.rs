@@ -1,15 +1,15 @@
 //! Routes that list, rename and sync paired peers: `/v1/peers` and `/v1/sync`.
 
 use allod_api::{
-    ChangesJson, DomainJson, FollowMarkets, Items, ListChanges, ListPeers, ListUnreachable,
+    ChangesJson, DomainJson, FollowRelays, Items, ListChanges, ListPeers, ListUnreachable,
     ListUntold, PeerJson, ProblemJson, RenamePeer, SetPeerAccount, SetPeerCustomer, ShowPeer,
     SyncPeers, Time, UntoldPeerJson, to_texts,
 };
-use allod_core::{domain_file::format_key, failure::NodeRefusal, market::client::MarketError};
+use allod_core::{domain_file::format_key, failure::NodeRefusal, relay::client::RelayError};
 use allod_protocol::{
     model::{
-        address::any_is_open_to_all, id::RelationshipId, limits::MARKETS_MAX, market::MarketUrl,
-        refusal::Refusal, time::Timestamp,
+        address::any_is_open_to_all, id::RelationshipId, limits::RELAYS_MAX, refusal::Refusal,
+        relay::RelayUrl, time::Timestamp,
     },
     operations::{
         customer_list::Label,
@@ -22,7 +22,7 @@ use futures::future::join_all;
 
 use crate::{
     index::customer_numbers::renumber,
-    markets::own_markets,
+    relays::own_relays,
     server::{Api, Reply, Routes, parse_page},
 };
 
@@ -41,7 +41,7 @@ pub fn routes() -> Routes {
             rename = |RenamePeer { name, to }| Ok(command::Rename { old: name, new: to }),
             peer_account,
             peer_customer,
-            follow_markets,
+            follow_relays,
             sync
         ]
     )
@@ -57,31 +57,31 @@ pub fn problem_json(id: &str, at: Timestamp) -> ProblemJson {
     }
 }
 
-/// Whether we must reach this peer but can't, and only a market that we don't use for it yet could
-/// help. The peer's `other_markets` are those that it has named, and that our user has not agreed
+/// Whether we must reach this peer but can't, and only a relay that we don't use for it yet could
+/// help. The peer's `other_relays` are those that it has named, and that our user has not agreed
 /// to contact.
 ///
 /// `is_local` says that the peer gives out only this machine's own addresses. It then runs here, or
 /// never wanted to be called.
 #[must_use]
-pub fn needs_market(peer: &PeerView, is_local: bool) -> bool {
-    let has_other_markets = !peer.other_markets.is_empty();
+pub fn needs_relay(peer: &PeerView, is_local: bool) -> bool {
+    let has_other_relays = !peer.other_relays.is_empty();
     // A peer that we have left still has to be notified of that.
-    let awaits_farewell = peer.state == PeerState::Closed && peer.queued > 0 && has_other_markets;
+    let awaits_farewell = peer.state == PeerState::Closed && peer.queued > 0 && has_other_relays;
     let must_be_reached = peer.state == PeerState::Paired || awaits_farewell;
     if !must_be_reached || peer.online {
         return false;
     }
 
-    // A company is meant to be online, so an address or a market at which it does not answer is no
+    // A company is meant to be online, so an address or a relay at which it does not answer is no
     // route to it.
     let is_failing = peer.last_problem.is_some();
-    if is_failing && has_other_markets && peer.kind == Some(NodeKind::Company) {
+    if is_failing && has_other_relays && peer.kind == Some(NodeKind::Company) {
         return true;
     }
 
-    let has_route = !peer.markets.is_empty() || any_is_open_to_all(&peer.addresses);
-    !has_route && (has_other_markets || (is_failing && !is_local))
+    let has_route = !peer.relays.is_empty() || any_is_open_to_all(&peer.addresses);
+    !has_route && (has_other_relays || (is_failing && !is_local))
 }
 
 /// What this node can call.
@@ -89,15 +89,15 @@ pub fn needs_market(peer: &PeerView, is_local: bool) -> bool {
 pub enum DialAbility {
     Addresses,
     /// A phone can't call an address.
-    OnlyMarkets,
+    OnlyRelays,
 }
 
-/// Whether the person should be offered the markets that a company has named and that she has not
+/// Whether the person should be offered the relays that a company has named and that she has not
 /// agreed to yet. That is so if she still needs to reach the company, and does not reach it
 /// directly. She is asked while the old route still works, since a phone's app may be closed when
 /// that ends.
 #[must_use]
-pub fn offers_markets(peer: &PeerView, dials: DialAbility) -> bool {
+pub fn offers_relays(peer: &PeerView, dials: DialAbility) -> bool {
     let is_needed = match peer.state {
         PeerState::Pending => false,
         PeerState::Closed => peer.queued > 0 || peer.undelivered_revocations.is_some(),
@@ -107,10 +107,7 @@ pub fn offers_markets(peer: &PeerView, dials: DialAbility) -> bool {
         Some(via) => via == Via::Direct,
         None => dials == DialAbility::Addresses && peer.last_problem.is_none(),
     };
-    is_needed
-        && !is_direct
-        && peer.kind == Some(NodeKind::Company)
-        && !peer.other_markets.is_empty()
+    is_needed && !is_direct && peer.kind == Some(NodeKind::Company) && !peer.other_relays.is_empty()
 }
 
 /// The domain that a peer names, and how its check went.
@@ -124,20 +121,20 @@ pub fn domain_json(standing: Standing) -> DomainJson {
 }
 
 /// Converts a peer to JSON, and adds what the plain `From` conversion leaves empty: its domain, its
-/// last problem, whether it needs a market, and the markets to offer for it.
+/// last problem, whether it needs a relay, and the relays to offer for it.
 pub fn peer_json(api: &Api, mut peer: PeerView) -> PeerJson {
     let only_here = api.host.hooks.are_addresses_local;
     let is_local = only_here.is_some_and(|only_here| only_here(&peer.addresses));
-    let needs_market = needs_market(&peer, is_local);
+    let needs_relay = needs_relay(&peer, is_local);
 
     // A phone, which can't dial addresses, does not set the hook `are_addresses_local`.
     let dials = if only_here.is_some() {
         DialAbility::Addresses
     } else {
-        DialAbility::OnlyMarkets
+        DialAbility::OnlyRelays
     };
-    let offered_markets = if needs_market || offers_markets(&peer, dials) {
-        to_texts(peer.other_markets.iter().take(MARKETS_MAX))
+    let offered_relays = if needs_relay || offers_relays(&peer, dials) {
+        to_texts(peer.other_relays.iter().take(RELAYS_MAX))
     } else {
         Vec::new()
     };
@@ -145,8 +142,8 @@ pub fn peer_json(api: &Api, mut peer: PeerView) -> PeerJson {
     let last_problem = peer.last_problem.map(|(id, at)| problem_json(id, at));
     PeerJson {
         domain: peer.domain.take().map(domain_json),
-        needs_market,
-        offered_markets,
+        needs_relay,
+        offered_relays,
         last_problem,
         ..peer.into()
     }
@@ -260,31 +257,25 @@ async fn peer_customer(
     peer(api, ShowPeer::new(id.to_full_string())).await
 }
 
-/// Handles `POST /v1/peers/{name}/markets`, by which the user agrees to reach one peer through
-/// markets that the peer has named. The peer is then tried at once.
-async fn follow_markets(
-    api: Api,
-    FollowMarkets { name, markets }: FollowMarkets,
-) -> Reply<PeerJson> {
-    let markets: Option<Vec<MarketUrl>> = markets
-        .iter()
-        .map(|market| MarketUrl::parse(market))
-        .collect();
-    let markets = markets.ok_or(NodeRefusal::BadMarket {})?;
+/// Handles `POST /v1/peers/{name}/relays`, by which the user agrees to reach one peer through
+/// relays that the peer has named. The peer is then tried at once.
+async fn follow_relays(api: Api, FollowRelays { name, relays }: FollowRelays) -> Reply<PeerJson> {
+    let relays: Option<Vec<RelayUrl>> = relays.iter().map(|relay| RelayUrl::parse(relay)).collect();
+    let relays = relays.ok_or(NodeRefusal::BadRelay {})?;
 
     let peer_view = api.output(command::Peer { name: name.clone() }).await?;
-    let offered = peer_view.other_markets;
-    if let Some(other) = markets.iter().find(|market| !offered.contains(market)) {
-        return Err(Refusal::NoSuchMarket {
-            market: other.to_string(),
+    let offered = peer_view.other_relays;
+    if let Some(other) = relays.iter().find(|relay| !offered.contains(relay)) {
+        return Err(Refusal::NoSuchRelay {
+            relay: other.to_string(),
         }
         .into());
     }
 
-    let markets = filter_allowed_markets(&api, markets).await?;
-    api.output(routes::FollowMarkets {
+    let relays = filter_allowed_relays(&api, relays).await?;
+    api.output(routes::FollowRelays {
         peer: name.clone(),
-        markets,
+        relays,
     })
     .await?;
 
@@ -296,32 +287,32 @@ async fn follow_markets(
     peer(api, ShowPeer::new(name)).await
 }
 
-/// Returns the markets that this node may contact, among the first [`MARKETS_MAX`] of `markets`.
-/// Each is called to find out, since its name may resolve to a private address. A market that is
+/// Returns the relays that this node may contact, among the first [`RELAYS_MAX`] of `relays`.
+/// Each is called to find out, since its name may resolve to a private address. A relay that is
 /// merely down stays in the list.
 ///
 /// # Errors
-/// [`NodeRefusal::MarketNotAllowed`] if it may contact none of them.
-async fn filter_allowed_markets(api: &Api, mut markets: Vec<MarketUrl>) -> Reply<Vec<MarketUrl>> {
-    markets.truncate(MARKETS_MAX);
+/// [`NodeRefusal::RelayNotAllowed`] if it may contact none of them.
+async fn filter_allowed_relays(api: &Api, mut relays: Vec<RelayUrl>) -> Reply<Vec<RelayUrl>> {
+    relays.truncate(RELAYS_MAX);
     let mut clients = Vec::new();
-    for market in &markets {
-        clients.push(own_markets::client(api, market).await?);
+    for relay in &relays {
+        clients.push(own_relays::client(api, relay).await?);
     }
 
     let calls: Vec<_> = clients
         .iter()
-        .map(|client| client.fetch_info_within(own_markets::WAIT_MAX))
+        .map(|client| client.fetch_info_within(own_relays::WAIT_MAX))
         .collect();
     let mut allowed = Vec::new();
-    for (market, answer) in markets.iter().zip(join_all(calls).await) {
-        if !matches!(answer, Err(MarketError::NotAllowed)) {
-            allowed.push(market.clone());
+    for (relay, answer) in relays.iter().zip(join_all(calls).await) {
+        if !matches!(answer, Err(RelayError::NotAllowed)) {
+            allowed.push(relay.clone());
         }
     }
 
-    match markets.first() {
-        Some(first) if allowed.is_empty() => Err(MarketError::NotAllowed.to_failure(first)),
+    match relays.first() {
+        Some(first) if allowed.is_empty() => Err(RelayError::NotAllowed.to_failure(first)),
         _ => Ok(allowed),
     }
 }

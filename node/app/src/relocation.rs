@@ -12,12 +12,12 @@ use std::{
 
 use allod_api::{
     BeginRelocation, CancelRelocation, EraseRelocated, RelocationJson, RelocationState, Secret,
-    ShowMarketBackup, ShowRelocation,
+    ShowRelayBackup, ShowRelocation,
 };
 use allod_core::{
     backup::{BackupMetadata, WriteError},
     failure::{Failure, NodeRefusal},
-    market::{client::MarketClient, json::BACKUP_MAX_BYTES},
+    relay::{client::RelayClient, json::BACKUP_MAX_BYTES},
     relocation::{
         Confirmation, copy,
         slot::{Content, Slot, Swap},
@@ -28,30 +28,30 @@ use allod_platform::rng;
 use allod_protocol::{
     model::{
         codec::Coded,
-        market::{MarketAccess, MarketUrl, NamedBy},
         refusal::Refusal,
+        relay::{NamedBy, RelayAccess, RelayUrl},
     },
     operations::relocation::{Departure, Mark, MarkKey, MoveCode, MoveKey, Relocate, Stage, Way},
-    peer::markets::ManageMarkets,
+    peer::relays::ManageRelays,
     step::command::{self, PeerState},
 };
 use serde::{Deserialize, Serialize};
 use tokio::sync::Notify;
 
 use crate::{
-    market_backup::market_backup,
+    relay_backup::relay_backup,
     server::{Api, Reply, Routes, bad_parameter, rows::SingletonRow},
 };
 
-/// The shortest time between two looks at the market, which is that of a screen that waits.
+/// The shortest time between two looks at the relay, which is that of a screen that waits.
 const LOOK_EVERY_MIN: Duration = Duration::from_secs(1);
 /// The longest time between two looks.
 const LOOK_EVERY_MAX: Duration = Duration::from_secs(10);
 /// An open screen gets this long to say that the home has moved, before its node stops.
 const FAREWELL: Duration = Duration::from_secs(2);
-/// The first copy leaves this much of the market's limit free, so that later revocations fit.
+/// The first copy leaves this much of the relay's limit free, so that later revocations fit.
 const HEADROOM_BYTES: usize = 64 << 10;
-/// How many peers are asked for a market to propose.
+/// How many peers are asked for a relay to propose.
 const PEERS_SCANNED_MAX: usize = 64;
 /// The longest pause between two attempts to cancel an abandoned move.
 const ABANDONED_PAUSE_MAX: Duration = Duration::from_secs(600);
@@ -78,18 +78,18 @@ pub trait Device: Sync {
 /// What the routes share with the task.
 #[derive(Default)]
 struct Progress {
-    /// Held while the move is changed, or its market is called.
+    /// Held while the move is changed, or its relay is called.
     lock: tokio::sync::Mutex<()>,
-    /// The state to show if the last look at the market went wrong.
+    /// The state to show if the last look at the relay went wrong.
     trouble: Mutex<Option<RelocationState>>,
     wakeup: Notify,
     /// Notified when a move is added to [`Abandoned`].
     abandoned: Notify,
 }
 
-/// The moves that were cancelled by force. Their codes may still open a copy at these markets.
+/// The moves that were cancelled by force. Their codes may still open a copy at these relays.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-struct Abandoned(Vec<(MarketUrl, MarkKey)>);
+struct Abandoned(Vec<(RelayUrl, MarkKey)>);
 
 impl Coded for Abandoned {}
 
@@ -113,13 +113,13 @@ async fn show_relocation(api: Api, _: ShowRelocation) -> Reply<RelocationJson> {
     require_owner(&api)?;
     let mut answer = RelocationJson {
         state: RelocationState::Off.into(),
-        market: None,
+        relay: None,
         code: None,
         key: None,
         repeat: Vec::new(),
     };
     let Some(departure) = api.output(Relocate::Show).await? else {
-        answer.market = propose_market(&api).await?;
+        answer.relay = propose_relay(&api).await?;
         return Ok(answer);
     };
 
@@ -128,7 +128,7 @@ async fn show_relocation(api: Api, _: ShowRelocation) -> Reply<RelocationJson> {
     let state = match (departure.stage, &departure.way) {
         (Stage::Sealing, _) => RelocationState::Preparing,
         (Stage::Offered, Way::File(_)) => RelocationState::File,
-        (Stage::Offered, Way::Market(_)) => {
+        (Stage::Offered, Way::Relay(_)) => {
             locked(&progress.trouble).unwrap_or(RelocationState::Waiting)
         }
         (Stage::Arrived { .. }, _) => RelocationState::Arrived,
@@ -138,8 +138,8 @@ async fn show_relocation(api: Api, _: ShowRelocation) -> Reply<RelocationJson> {
     answer.repeat = departure.missed_revocations();
 
     match &departure.way {
-        Way::Market(code) => {
-            answer.market = Some(code.market().to_string());
+        Way::Relay(code) => {
+            answer.relay = Some(code.relay().to_string());
             if departure.stage == Stage::Offered {
                 answer.code = Some(code.to_text().to_string());
             }
@@ -149,19 +149,19 @@ async fn show_relocation(api: Api, _: ShowRelocation) -> Reply<RelocationJson> {
     Ok(answer)
 }
 
-/// Finds a market that this home uses already. That of a peer comes last, since the peer may run it.
-async fn propose_market(api: &Api) -> Reply<Option<String>> {
-    if let Some(own) = api.output(ManageMarkets::List).await?.first() {
+/// Finds a relay that this home uses already. That of a peer comes last, since the peer may run it.
+async fn propose_relay(api: &Api) -> Reply<Option<String>> {
+    if let Some(own) = api.output(ManageRelays::List).await?.first() {
         return Ok(Some(own.url.to_string()));
     }
     if api.is_company() {
         return Ok(None);
     }
-    if let Some(market) = market_backup(api.clone(), ShowMarketBackup::new())
+    if let Some(relay) = relay_backup(api.clone(), ShowRelayBackup::new())
         .await?
-        .market
+        .relay
     {
-        return Ok(Some(market));
+        return Ok(Some(relay));
     }
 
     let peers = command::SomePeers {
@@ -170,8 +170,8 @@ async fn propose_market(api: &Api) -> Reply<Option<String>> {
     };
     let mut peers = api.output(peers).await?;
     peers.retain(|peer| peer.state != PeerState::Closed);
-    let mut markets = peers.iter().flat_map(|peer| &peer.markets);
-    Ok(markets.next().map(ToString::to_string))
+    let mut relays = peers.iter().flat_map(|peer| &peer.relays);
+    Ok(relays.next().map(ToString::to_string))
 }
 
 async fn begin_relocation(api: Api, request: BeginRelocation) -> Reply<RelocationJson> {
@@ -180,15 +180,15 @@ async fn begin_relocation(api: Api, request: BeginRelocation) -> Reply<Relocatio
         return Err(NodeRefusal::RelocationOfShard {}.into());
     }
 
-    let way = match (request.market, request.key) {
-        (Some(market), None) => {
-            let market = MarketUrl::parse(&market).ok_or(NodeRefusal::BadMarket {})?;
-            Way::Market(MoveCode::random(market, &mut rng()))
+    let way = match (request.relay, request.key) {
+        (Some(relay), None) => {
+            let relay = RelayUrl::parse(&relay).ok_or(NodeRefusal::BadRelay {})?;
+            Way::Relay(MoveCode::random(relay, &mut rng()))
         }
         (None, Some(key)) => {
             Way::File(MoveKey::parse(&key).ok_or(NodeRefusal::RelocationBadKey {})?)
         }
-        _ => return Err(bad_parameter("market", "or else a key is needed")),
+        _ => return Err(bad_parameter("relay", "or else a key is needed")),
     };
     // A copy holds every key, so an unlocked screen must not be enough to get one.
     device(&api)
@@ -206,8 +206,8 @@ async fn begin(api: &Api, way: Way) -> Reply<()> {
     let _guard = progress.lock.lock().await;
     *locked(&progress.trouble) = None;
 
-    let market = match &way {
-        Way::Market(code) => Some(code.market().to_string()),
+    let relay = match &way {
+        Way::Relay(code) => Some(code.relay().to_string()),
         Way::File(_) => None,
     };
     let has_words = device(api).has_words();
@@ -217,17 +217,17 @@ async fn begin(api: &Api, way: Way) -> Reply<()> {
     let Err(failure) = follow(api).await else {
         return Ok(());
     };
-    cancel(api, Confirmation::Market).await?;
+    cancel(api, Confirmation::Relay).await?;
 
-    match market {
-        Some(market)
+    match relay {
+        Some(relay)
             if failure
-                == NodeRefusal::MarketLimit {
-                    market: market.clone(),
+                == NodeRefusal::RelayLimit {
+                    relay: relay.clone(),
                 }
                 .into() =>
         {
-            Err(NodeRefusal::RelocationOverLimit { market }.into())
+            Err(NodeRefusal::RelocationOverLimit { relay }.into())
         }
         _ => Err(failure),
     }
@@ -238,7 +238,7 @@ async fn cancel_relocation(api: Api, request: CancelRelocation) -> Reply<Relocat
     let confirmation = if request.force {
         Confirmation::Owner
     } else {
-        Confirmation::Market
+        Confirmation::Relay
     };
 
     api.run_to_completion(|api| async move {
@@ -254,38 +254,38 @@ async fn cancel_relocation(api: Api, request: CancelRelocation) -> Reply<Relocat
 async fn cancel(api: &Api, confirmation: Confirmation) -> Reply<()> {
     let departure = load(api).await?;
     let code = match (&departure.way, departure.stage) {
-        (Way::Market(code), Stage::Offered) => code,
-        (Way::File(_), Stage::Offered) if confirmation == Confirmation::Market => {
+        (Way::Relay(code), Stage::Offered) => code,
+        (Way::File(_), Stage::Offered) if confirmation == Confirmation::Relay => {
             return Err(NodeRefusal::RelocationByFile {}.into());
         }
         _ => return resume(api).await,
     };
 
-    let market = code.market().clone();
+    let relay = code.relay().clone();
     let key = code.mark_key();
-    let refusal = match put_cancelled_mark(api, &market, &key).await {
+    let refusal = match put_cancelled_mark(api, &relay, &key).await {
         Ok(Content::Marked(Mark::Cancelled)) => return resume(api).await,
         Ok(Content::Marked(Mark::Arrived { copy, .. })) => {
             api.run(Relocate::Arrive(copy)).await?;
             return Err(Refusal::HasMoved {}.into());
         }
-        Ok(Content::Copy(_) | Content::Empty | Content::Forged) => undecided(&market),
+        Ok(Content::Copy(_) | Content::Empty | Content::Forged) => undecided(&relay),
         Err(failure) => failure,
     };
-    if confirmation == Confirmation::Market {
+    if confirmation == Confirmation::Relay {
         return Err(refusal);
     }
 
     resume(api).await?;
-    api.change_row(move |row: &mut Abandoned| row.0.push((market, key)))
+    api.change_row(move |row: &mut Abandoned| row.0.push((relay, key)))
         .await?;
     api.state::<Progress>().abandoned.notify_one();
     Ok(())
 }
 
 /// Competes with the new home for the slot, and returns what that holds afterwards.
-async fn put_cancelled_mark(api: &Api, market: &MarketUrl, key: &MarkKey) -> Reply<Content> {
-    let slot = Slot::new(client_for(api, market).await?, key);
+async fn put_cancelled_mark(api: &Api, relay: &RelayUrl, key: &MarkKey) -> Reply<Content> {
+    let slot = Slot::new(client_for(api, relay).await?, key);
     let content = slot.look().await?;
     let Content::Copy(number) = content else {
         return Ok(content);
@@ -297,7 +297,7 @@ async fn put_cancelled_mark(api: &Api, market: &MarketUrl, key: &MarkKey) -> Rep
     }
 }
 
-/// Cancels the abandoned moves at their markets, as soon as these answer.
+/// Cancels the abandoned moves at their relays, as soon as these answer.
 async fn cancel_abandoned_forever(api: &Api) {
     let progress = api.state::<Progress>();
     let mut changes = api.event_buffer().changes.subscribe_own_data();
@@ -314,8 +314,8 @@ async fn cancel_abandoned_forever(api: &Api) {
             continue;
         }
 
-        for (market, key) in moves {
-            if put_cancelled_mark(api, &market, &key).await.is_ok() {
+        for (relay, key) in moves {
+            if put_cancelled_mark(api, &relay, &key).await.is_ok() {
                 let forget = move |row: &mut Abandoned| row.0.retain(|(_, other)| *other != key);
                 // If this fails, the next round finds the mark and tries again.
                 let _ = api.change_row(forget).await;
@@ -326,9 +326,9 @@ async fn cancel_abandoned_forever(api: &Api) {
     }
 }
 
-fn undecided(market: &MarketUrl) -> Failure {
-    let market = market.to_string();
-    NodeRefusal::RelocationUndecided { market }.into()
+fn undecided(relay: &RelayUrl) -> Failure {
+    let relay = relay.to_string();
+    NodeRefusal::RelocationUndecided { relay }.into()
 }
 
 async fn resume(api: &Api) -> Reply<()> {
@@ -358,7 +358,8 @@ async fn erase_relocated(api: Api, request: EraseRelocated) -> Reply<RelocationJ
 /// Writes the file of a move by file, and returns the writer, or what went wrong with it.
 ///
 /// # Errors
-/// `Refusal::NotMoving` unless the home is moving by file, and `Refusal::HasMoved` once that is over.
+/// `Refusal::NotMoving` unless the home is moving by file, and `Refusal::HasMoved` once that is
+/// over.
 pub async fn write_file<W>(api: &Api, out: W) -> Reply<io::Result<W>>
 where
     W: Write + Send + Sync + 'static,
@@ -375,7 +376,7 @@ where
     Ok(written)
 }
 
-/// Follows the move at its market, and erases the home when it is over. It also cancels abandoned
+/// Follows the move at its relay, and erases the home when it is over. It also cancels abandoned
 /// moves.
 pub async fn follow_forever(api: Api) {
     let api = api.attended();
@@ -423,15 +424,15 @@ pub async fn follow_forever(api: Api) {
     api.until_stopped(both).await;
 }
 
-/// Looks at the market once, and acts on what it shows. The caller holds [`Progress::lock`].
+/// Looks at the relay once, and acts on what it shows. The caller holds [`Progress::lock`].
 async fn follow(api: &Api) -> Reply<()> {
     let departure = load(api).await?;
-    let (Way::Market(code), Stage::Sealing | Stage::Offered) = (&departure.way, departure.stage)
+    let (Way::Relay(code), Stage::Sealing | Stage::Offered) = (&departure.way, departure.stage)
     else {
         return Ok(());
     };
     let key = code.mark_key();
-    let slot = Slot::new(client_for(api, code.market()).await?, &key);
+    let slot = Slot::new(client_for(api, code.relay()).await?, &key);
 
     let stored = match slot.look().await? {
         Content::Marked(Mark::Arrived { copy, .. }) => {
@@ -441,9 +442,9 @@ async fn follow(api: &Api) -> Reply<()> {
         Content::Marked(Mark::Cancelled) => return resume(api).await,
         Content::Copy(number) if number <= departure.copy => number,
         Content::Empty if departure.stage == Stage::Sealing => 0,
-        // The market may have lost a mark. Sending the copy again would let a second home run.
+        // The relay may have lost a mark. Sending the copy again would let a second home run.
         Content::Empty | Content::Copy(_) | Content::Forged => {
-            return Err(undecided(code.market()));
+            return Err(undecided(code.relay()));
         }
     };
 
@@ -456,7 +457,7 @@ async fn follow(api: &Api) -> Reply<()> {
         // If a new home has won meanwhile, the next look finds its mark.
         let swap = slot.put_copy(stored, number, copy).await?;
         if swap == Swap::Lost && departure.stage == Stage::Sealing {
-            return Err(undecided(code.market()));
+            return Err(undecided(code.relay()));
         }
     }
     if departure.stage == Stage::Sealing {
@@ -505,14 +506,14 @@ async fn load(api: &Api) -> Reply<Departure> {
     Ok(departure.ok_or(Refusal::NotMoving {})?)
 }
 
-/// The client for the market that the owner chose, with its proxy if it is one of ours.
-async fn client_for(api: &Api, market: &MarketUrl) -> Reply<MarketClient> {
-    let own_markets = api.output(ManageMarkets::List).await?;
-    let own_market = own_markets.into_iter().find(|own| own.url == *market);
-    Ok(api.markets().get(&MarketAccess {
-        url: market.clone(),
+/// The client for the relay that the owner chose, with its proxy if it is one of ours.
+async fn client_for(api: &Api, relay: &RelayUrl) -> Reply<RelayClient> {
+    let own_relays = api.output(ManageRelays::List).await?;
+    let own_relay = own_relays.into_iter().find(|own| own.url == *relay);
+    Ok(api.relays().get(&RelayAccess {
+        url: relay.clone(),
         named_by: NamedBy::Us {
-            proxy: own_market.and_then(|own| own.proxy),
+            proxy: own_relay.and_then(|own| own.proxy),
         },
     }))
 }

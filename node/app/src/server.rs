@@ -29,7 +29,7 @@ use allod_core::{
     failure::Failure,
     kind::ConfiguredKind,
     limits::PAGE_MAX,
-    market::client_pool::ClientPool,
+    relay::client_pool::ClientPool,
     system::{System, downcast_answer, locked, run_until_flag},
 };
 use allod_protocol::{
@@ -81,7 +81,7 @@ pub struct Host {
     /// The number of this node's shard, if the store is in PostgreSQL.
     pub shard: Option<u8>,
     pub event_buffer: Arc<EventBuffer>,
-    pub markets: ClientPool,
+    pub relays: ClientPool,
     /// Becomes true when the node stops.
     pub stopping: Receiver<bool>,
     pub hooks: Hooks,
@@ -245,9 +245,9 @@ impl Api {
         &self.host.home
     }
 
-    /// The cached clients of markets.
-    pub fn markets(&self) -> &ClientPool {
-        &self.host.markets
+    /// The cached clients of relays.
+    pub fn relays(&self) -> &ClientPool {
+        &self.host.relays
     }
 
     pub fn event_buffer(&self) -> Arc<EventBuffer> {

@@ -3,7 +3,7 @@
 
 use allod_api::{ComputedAnswerJson, ListComputedAnswers};
 use allod_messages::{answers, letter_format::long_date};
-use allod_protocol::model::market::ComputedAnswer;
+use allod_protocol::model::relay::ComputedAnswer;
 use itertools::Itertools;
 
 use crate::terminal::{

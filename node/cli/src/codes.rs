@@ -125,7 +125,7 @@ async fn show_code(session: &Session, answer: &Value, args: &CodeArgs) -> CliRes
 fn reach_sentence_id(reach: &Word<CodeReach>) -> String {
     let id = match reach {
         Word::Known(CodeReach::Internet) => "code-reach-internet",
-        Word::Known(CodeReach::Market) => "code-reach-market",
+        Word::Known(CodeReach::Relay) => "code-reach-relay",
         Word::Known(CodeReach::Network) => "code-reach-network",
         Word::Known(CodeReach::Computer) => "code-reach-computer",
         Word::Known(CodeReach::Nowhere) => "code-reach-nowhere",
@@ -139,7 +139,7 @@ fn risk_sentence_id(risk: &Word<CodeRisk>) -> String {
         Word::Known(CodeRisk::Down) => "code-risk-down",
         Word::Known(CodeRisk::OneShard) => "code-risk-one-shard",
         Word::Known(CodeRisk::OneComputer) => "code-risk-one-computer",
-        Word::Known(CodeRisk::Market) => "code-risk-market",
+        Word::Known(CodeRisk::Relay) => "code-risk-relay",
         Word::Unknown(word) => return placeholder_id("code-risk", word),
     };
     id.to_owned()
@@ -243,7 +243,7 @@ fn code_row(code: &CodeJson) -> Row {
 const fn reach_label_id(reach: CodeReach) -> &'static str {
     match reach {
         CodeReach::Internet => "code-from-internet",
-        CodeReach::Market => "code-from-market",
+        CodeReach::Relay => "code-from-relay",
         CodeReach::Network => "code-from-network",
         CodeReach::Computer => "code-from-computer",
         CodeReach::Nowhere => "code-from-nowhere",
@@ -255,6 +255,6 @@ const fn risk_label_id(risk: CodeRisk) -> &'static str {
         CodeRisk::Down => "code-only-down",
         CodeRisk::OneShard => "code-only-one-shard",
         CodeRisk::OneComputer => "code-only-one-computer",
-        CodeRisk::Market => "code-only-market",
+        CodeRisk::Relay => "code-only-relay",
     }
 }

@@ -16,7 +16,7 @@ use allod_messages::{
     customers::{labels, recorded_name},
     fields, plain,
 };
-use allod_protocol::{model::market::ComputedAnswer, step::command::PeerState};
+use allod_protocol::{model::relay::ComputedAnswer, step::command::PeerState};
 use clap::{Args, Subcommand};
 use itertools::Itertools;
 

@@ -1,11 +1,11 @@
 //! The `backups` command, which starts, shows and stops the daily backups and the backup at a
-//! market.
+//! relay.
 
 use std::path::PathBuf;
 
 use allod_api::{
-    BACKUP_KEEP_DAYS_MAX, BackupsJson, MarketBackupJson, Request, ScheduleBackups, SetMarketBackup,
-    ShowBackups, StopBackups, StopMarketBackup, Text,
+    BACKUP_KEEP_DAYS_MAX, BackupsJson, RelayBackupJson, Request, ScheduleBackups, SetRelayBackup,
+    ShowBackups, StopBackups, StopRelayBackup, Text,
 };
 use clap::Subcommand;
 
@@ -28,10 +28,10 @@ commands! {
 #[derive(Subcommand)]
 pub enum Action {
     Set {
-        #[arg(required_unless_present = "market")]
+        #[arg(required_unless_present = "relay")]
         folder: Option<PathBuf>,
         #[arg(long, value_name = "URL", conflicts_with_all = ["folder", "keep"])]
-        market: Option<String>,
+        relay: Option<String>,
         #[command(flatten)]
         consent: Consent,
         #[arg(long, value_name = "DAYS")]
@@ -40,28 +40,26 @@ pub enum Action {
     },
     Stop {
         #[arg(long)]
-        market: bool,
+        relay: bool,
     },
 }
 
 async fn backups(session: &Session, args: ActionArgs<Action>) -> CliResult {
     let call = match args.action {
         None => ShowBackups::new().to_call(),
-        Some(Action::Stop { market: false }) => {
+        Some(Action::Stop { relay: false }) => {
             return session
                 .call_and_report(StopBackups::new(), "backups-stopped")
                 .await;
         }
-        Some(Action::Stop { market: true }) => {
-            return print_market_backup(
-                &session.call_or_print_json(StopMarketBackup::new()).await?,
-            );
+        Some(Action::Stop { relay: true }) => {
+            return print_relay_backup(&session.call_or_print_json(StopRelayBackup::new()).await?);
         }
         Some(Action::Set {
-            market: Some(market),
+            relay: Some(relay),
             consent,
             ..
-        }) => return enable_market_backup(session, &market, consent).await,
+        }) => return enable_relay_backup(session, &relay, consent).await,
         Some(Action::Set { folder, keep, .. }) => ScheduleBackups {
             folder: absolute_path(&folder.unwrap_or_default())?,
             keep,
@@ -71,17 +69,17 @@ async fn backups(session: &Session, args: ActionArgs<Action>) -> CliResult {
     print_backups(&session.call_or_print_json(call).await?)
 }
 
-/// Prints the state of the market backup and the daily backups, with their files and problems.
+/// Prints the state of the relay backup and the daily backups, with their files and problems.
 fn print_backups(backups: &BackupsJson) -> CliResult {
-    if let Some(market_backup) = &backups.market {
-        print_market_backup(market_backup)?;
+    if let Some(relay_backup) = &backups.relay {
+        print_relay_backup(relay_backup)?;
     }
     if let Some(folder) = &backups.before_restore {
         print_message(msg!("backups-restored", folder))?;
     }
 
     let Some(folder) = &backups.folder else {
-        return if backups.market.is_some() {
+        return if backups.relay.is_some() {
             Ok(())
         } else {
             print_message("backups-none")
@@ -118,42 +116,42 @@ fn print_backups(backups: &BackupsJson) -> CliResult {
     print_message("backup-words")
 }
 
-async fn enable_market_backup(session: &Session, url: &str, consent: Consent) -> CliResult {
-    let market = crate::market_server::parse_market_url(url)?;
+async fn enable_relay_backup(session: &Session, url: &str, consent: Consent) -> CliResult {
+    let relay = crate::relay_server::parse_relay_url(url)?;
     let consent = consent.require_node_and_obtainable(session).await?;
     if consent.has_human_reader() {
-        eprint_message(msg!("market-backup-who", host = market.host()));
-        eprint_message("market-backup-words");
+        eprint_message(msg!("relay-backup-who", host = relay.host()));
+        eprint_message("relay-backup-words");
     }
 
-    consent.confirm("market-backup-ask").await?;
+    consent.confirm("relay-backup-ask").await?;
     let backup = session
-        .call_or_print_json(SetMarketBackup::new(market.as_str()))
+        .call_or_print_json(SetRelayBackup::new(relay.as_str()))
         .await?;
-    print_market_backup(&backup)?;
-    print_message(msg!("market-backup-restore-how", market = market.as_str()))
+    print_relay_backup(&backup)?;
+    print_message(msg!("relay-backup-restore-how", relay = relay.as_str()))
 }
 
-fn print_market_backup(backup: &MarketBackupJson) -> CliResult {
-    if backup.market.is_some() || backup.deleting.is_empty() {
+fn print_relay_backup(backup: &RelayBackupJson) -> CliResult {
+    if backup.relay.is_some() || backup.deleting.is_empty() {
         print_message(msg!(
             backup.message_id(),
-            market = backup.market.as_text(),
+            relay = backup.relay.as_text(),
             kept = u64::from(backup.last.is_some())
         ))?;
     }
 
-    for market in &backup.also {
-        print_message(msg!("market-backup-also", market))?;
+    for relay in &backup.also {
+        print_message(msg!("relay-backup-also", relay))?;
     }
     if !backup.shortened.is_empty() {
         print_message(msg!(
-            "market-backup-shortened",
+            "relay-backup-shortened",
             peers = backup.shortened.join(", ")
         ))?;
     }
-    for market in &backup.deleting {
-        print_message(msg!("market-backup-deleting", market))?;
+    for relay in &backup.deleting {
+        print_message(msg!("relay-backup-deleting", relay))?;
     }
     Ok(())
 }

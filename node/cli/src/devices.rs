@@ -43,7 +43,7 @@ pub enum Action {
     Lost {
         sheet: Option<PathBuf>,
         #[arg(long, value_name = "URL")]
-        market: Option<String>,
+        relay: Option<String>,
     },
 }
 
@@ -55,7 +55,7 @@ async fn devices(session: &Session, args: ListingArgs<Action>) -> CliResult {
             print_message(msg!("devices-blocked", peer = &blocked.device))?;
             print_message("devices-blocked-loans")
         }
-        Some(Action::Lost { sheet, market }) => end_lost_loans(session, sheet, market).await,
+        Some(Action::Lost { sheet, relay }) => end_lost_loans(session, sheet, relay).await,
         Some(Action::Revoke { id }) => {
             let requested = session
                 .call_or_print_json(RevokeOnDevice { grant: id })
@@ -73,16 +73,16 @@ async fn devices(session: &Session, args: ListingArgs<Action>) -> CliResult {
     }
 }
 
-/// Ends a lost phone's loans with its recovery sheet, or with its 24 words and a market.
+/// Ends a lost phone's loans with its recovery sheet, or with its 24 words and a relay.
 async fn end_lost_loans(
     session: &Session,
     sheet: Option<PathBuf>,
-    market: Option<String>,
+    relay: Option<String>,
 ) -> CliResult {
     let mut text = prompt::read_recovery_phrase(sheet.as_deref()).await?;
-    if let Some(market) = market {
+    if let Some(relay) = relay {
         text.push(' ');
-        text.push_str(crate::market_server::parse_market_url(&market)?.as_str());
+        text.push_str(crate::relay_server::parse_relay_url(&relay)?.as_str());
     }
 
     let revocation = session
@@ -90,7 +90,7 @@ async fn end_lost_loans(
         .await?;
     for company in &revocation.companies {
         print_message(msg!(company.message_id(), peer = &company.peer))?;
-        if let Some(cause) = delivery::failing_markets_message(company) {
+        if let Some(cause) = delivery::failing_relays_message(company) {
             print_message(cause)?;
         }
     }

@@ -79,8 +79,6 @@ mod insights;
 mod letters;
 mod log;
 mod mail;
-mod market_server;
-pub mod markets;
 mod mirror;
 pub mod node;
 mod pairing;
@@ -90,6 +88,8 @@ mod reach;
 mod recipients;
 mod records;
 mod relationships;
+mod relay_server;
+pub mod relays;
 pub mod relocation;
 mod review;
 mod rights;
@@ -156,7 +156,7 @@ features! {
     peers,
     relationships,
     domain,
-    markets,
+    relays,
     asks,
     grants,
     addresses,

@@ -62,7 +62,7 @@ async fn log(session: &Session, args: LogArgs) -> CliResult {
         .await
 }
 
-/// This entry is written at each start, and when a market or a proof changes. It means nothing to a
+/// This entry is written at each start, and when a relay or a proof changes. It means nothing to a
 /// person, so it is hidden.
 const HIDDEN_SUMMARY_ID: &str = "log-mailbox";
 

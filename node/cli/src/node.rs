@@ -326,7 +326,7 @@ fn status_properties(status: &StatusJson) -> Row {
 const fn reach_id(reach: NodeReach) -> &'static str {
     match reach {
         NodeReach::Direct => "status-reach-direct",
-        NodeReach::Market => "status-reach-market",
+        NodeReach::Relay => "status-reach-relay",
         NodeReach::None => "status-reach-none",
     }
 }

@@ -12,7 +12,7 @@ use allod_api::{
     AcceptInvitation, CancelInvitations, ConfirmPairing, ConfirmRequest, InvitationJson,
     InvitationState, Invite, InvitedJson, LetOthersReach, ListInvitations, ListPeers, MovedJson,
     NodeReach, OrText, PAIRING_DEADLINE, PairingJson, PairingState, PlannedAskJson, ReportMove,
-    Request, ShowPairing, ShowPeer, ShowStatus, Text, Time, Word, invitation_markets,
+    Request, ShowPairing, ShowPeer, ShowStatus, Text, Time, Word, invitation_relays,
 };
 use allod_crypto::limits::INVITATION_SEARCHED_MAX_BYTES;
 use allod_formats::qr;
@@ -313,12 +313,12 @@ fn show_invitation(
         lines.push(translate("invite-here"));
     }
     match reach {
-        Some(NodeReach::Market) => lines.push(translate("invite-reach-market")),
+        Some(NodeReach::Relay) => lines.push(translate("invite-reach-relay")),
         Some(NodeReach::None) => lines.push(translate("invite-reach-none")),
         Some(NodeReach::Direct) | None => {}
     }
 
-    // A phone can only connect through a mailbox at a market.
+    // A phone can only connect through a mailbox at a relay.
     let is_for_phones = link.is_some() || args.is_device;
     if is_for_phones
         && parse_scanned(invitation).is_ok_and(|parsed| parsed.named_boxes().is_empty())
@@ -371,11 +371,11 @@ async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
     }
 
     let consent = consent.require_node_and_obtainable(session).await?;
-    let markets = confirm_markets(&text, consent).await?;
+    let relays = confirm_relays(&text, consent).await?;
 
     // With another name, the person asks for a second connection.
     if !args.is_device && args.name.is_none() {
-        let preview = check_in::fetch_preview(session, &text, &markets).await?;
+        let preview = check_in::fetch_preview(session, &text, &relays).await?;
         if let Some(preview) = &preview
             && consent.has_human_reader()
         {
@@ -393,7 +393,7 @@ async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
 
     let request = AcceptInvitation::new(text.trim())
         .name(args.name)
-        .markets(markets)
+        .relays(relays)
         .device(args.is_device);
     let pairing = session.call_within(request, PAIRING_DEADLINE).await?;
     eprint_unless_json("accept-calling");
@@ -410,25 +410,25 @@ async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
     complete_pairing(session, &id, pairing, side, consent).await
 }
 
-/// Names the markets of an invitation, if it has any, and asks before they are contacted.
-async fn confirm_markets(text: &str, consent: Consent) -> CliResult<Vec<String>> {
-    let markets = parse_scanned(text)
-        .map(|scanned| invitation_markets(&scanned, Platform::Computer))
+/// Names the relays of an invitation, if it has any, and asks before they are contacted.
+async fn confirm_relays(text: &str, consent: Consent) -> CliResult<Vec<String>> {
+    let relays = parse_scanned(text)
+        .map(|scanned| invitation_relays(&scanned, Platform::Computer))
         .unwrap_or_default();
-    if markets.is_empty() {
-        return Ok(markets);
+    if relays.is_empty() {
+        return Ok(relays);
     }
 
     if consent.has_human_reader() {
         eprint_message(msg!(
-            "markets-accept-names",
-            markets = markets.join(", "),
-            count = markets.len()
+            "relays-accept-names",
+            relays = relays.join(", "),
+            count = relays.len()
         ));
     }
 
-    consent.confirm("markets-accept-ask").await?;
-    Ok(markets)
+    consent.confirm("relays-accept-ask").await?;
+    Ok(relays)
 }
 
 /// Lists the companies that are unreachable. The list is the same whoever invites, so an inviter's
@@ -465,8 +465,8 @@ async fn reconnect_moved_peer(
     }
 
     consent.confirm(msg!("moved-ask", ..facts)).await?;
-    let markets = confirm_markets(text, consent).await?;
-    let request = ReportMove::new(name, text).markets(markets);
+    let relays = confirm_relays(text, consent).await?;
+    let request = ReportMove::new(name, text).relays(relays);
     let answer = session.call_raw_within(request, PAIRING_DEADLINE).await?;
     let moved: MovedJson = parse_or_print_json(&answer)?;
     print_message(msg!("moved-done", ..facts))?;

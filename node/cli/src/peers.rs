@@ -111,8 +111,8 @@ async fn set_customer_number(
 
 fn describe_last_seen(peer: &PeerJson) -> String {
     if peer.online {
-        let id = if peer.via.is(Via::Market) {
-            "markets-online"
+        let id = if peer.via.is(Via::Relay) {
+            "relays-online"
         } else {
             "online"
         };
@@ -221,11 +221,11 @@ async fn show_peer(session: &Session, name: &str) -> CliResult {
         "column-log-mine" => peer.mine.seq,
         "column-log-theirs" => peer.theirs.seq,
         "column-addresses" => peer.addresses,
-        "markets-column-shared" => peer.markets,
+        "relays-column-shared" => peer.relays,
         "column-last-problem" => descriptions::describe_problem(peer.last_problem.as_ref()),
     })?;
 
-    print_market_advice(&peer)?;
+    print_relay_advice(&peer)?;
     if peer.by_code {
         print_message(msg!("peer-by-code", words = peer.words.join(" ")))?;
     }
@@ -247,24 +247,24 @@ async fn show_peer(session: &Session, name: &str) -> CliResult {
     Ok(())
 }
 
-/// Says if a market is needed or offered to reach the peer, or if its mailbox there is lost.
-fn print_market_advice(peer: &PeerJson) -> CliResult {
-    if peer.needs_market {
-        let (id, market) = match peer.other_markets.first() {
-            Some(market) => ("doctor-market-theirs", market.as_str()),
-            None => ("doctor-market-needed", ""),
+/// Says if a relay is needed or offered to reach the peer, or if its mailbox there is lost.
+fn print_relay_advice(peer: &PeerJson) -> CliResult {
+    if peer.needs_relay {
+        let (id, relay) = match peer.other_relays.first() {
+            Some(relay) => ("doctor-relay-theirs", relay.as_str()),
+            None => ("doctor-relay-needed", ""),
         };
-        print_with_hint(msg!(id, peer = &peer.peer, market))?;
-    } else if !peer.offered_markets.is_empty() {
+        print_with_hint(msg!(id, peer = &peer.peer, relay))?;
+    } else if !peer.offered_relays.is_empty() {
         print_with_hint(msg!(
-            "markets-offered-line",
+            "relays-offered-line",
             peer = &peer.peer,
-            market = peer.offered_markets.join(", ")
+            relay = peer.offered_relays.join(", ")
         ))?;
     }
 
-    if let Some(market) = &peer.lost_box_at {
-        print_with_hint(msg!("markets-lost-peer", peer = &peer.peer, market))?;
+    if let Some(relay) = &peer.lost_box_at {
+        print_with_hint(msg!("relays-lost-peer", peer = &peer.peer, relay))?;
     }
     Ok(())
 }

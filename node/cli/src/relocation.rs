@@ -80,7 +80,7 @@ pub struct OutArgs {
     #[arg(long, value_name = "FILE", requires = "file")]
     key: Option<PathBuf>,
     #[arg(long, value_name = "URL", conflicts_with = "file")]
-    market: Option<String>,
+    relay: Option<String>,
     #[arg(long, value_name = "FILE")]
     passphrase_file: Option<PathBuf>,
     #[command(flatten)]
@@ -114,7 +114,7 @@ async fn relocate(session: &Session, args: ActionArgs<Action>) -> CliResult {
         None => print_state(&session.call_or_print_json(ShowRelocation::new()).await?),
         Some(Action::Out(args)) => match (&args.file, &args.key) {
             (Some(file), Some(key)) => leave_by_file(session, &args, file, key).await,
-            _ => leave_by_market(session, &args).await,
+            _ => leave_by_relay(session, &args).await,
         },
         Some(Action::In(args)) => arrive(session, args).await,
         Some(Action::Key { file }) => write_key(session, &file),
@@ -128,22 +128,22 @@ async fn relocate(session: &Session, args: ActionArgs<Action>) -> CliResult {
     }
 }
 
-async fn leave_by_market(session: &Session, args: &OutArgs) -> CliResult {
+async fn leave_by_relay(session: &Session, args: &OutArgs) -> CliResult {
     let present = session.call(ShowRelocation::new()).await?;
     if present.code.is_some() {
         end_if_json(&present)?;
         return print_state(&present);
     }
 
-    let market = args.market.clone().or(present.market);
-    let market = market.ok_or_else(|| CliError::usage("cli-relocation-no-market"))?;
-    let market = crate::market_server::parse_market_url(&market)?.to_string();
+    let relay = args.relay.clone().or(present.relay);
+    let relay = relay.ok_or_else(|| CliError::usage("cli-relocation-no-relay"))?;
+    let relay = crate::relay_server::parse_relay_url(&relay)?.to_string();
     args.consent
-        .confirm(msg!("relocation-ask-market", market = &market))
+        .confirm(msg!("relocation-ask-relay", relay = &relay))
         .await?;
 
     let request = BeginRelocation::new()
-        .market(market)
+        .relay(relay)
         .passphrase(read_passphrase(session, args).await?);
     // A slow line needs minutes for the largest copy.
     let deadline = allod_client::IMPORT_DEADLINE;
@@ -219,16 +219,16 @@ async fn erase(session: &Session, consent: Consent) -> CliResult {
 }
 
 fn print_state(relocation: &RelocationJson) -> CliResult {
-    let market = relocation.market.as_text();
+    let relay = relocation.relay.as_text();
     match relocation.state.known() {
         Some(RelocationState::Off) | None => print_with_hint("relocation-none"),
         Some(RelocationState::Preparing) => print_with_hint("relocation-state-preparing"),
         Some(RelocationState::Waiting) => print_message("relocation-state-waiting"),
         Some(RelocationState::Unreachable) => {
-            print_message(msg!("relocation-state-unreachable", market))
+            print_message(msg!("relocation-state-unreachable", relay))
         }
         Some(RelocationState::Unconfirmed) => {
-            return print_with_hint(msg!("node-relocation-undecided", market));
+            return print_with_hint(msg!("node-relocation-undecided", relay));
         }
         Some(RelocationState::File) => print_with_hint("relocation-state-file"),
         Some(RelocationState::Arrived) => print_with_hint("relocation-state-arrived"),
@@ -321,7 +321,7 @@ async fn read_code() -> CliResult<MoveCode> {
     Ok(parse_code(&text)?)
 }
 
-/// Says that the data is here already, if only the market's answer is missing.
+/// Says that the data is here already, if only the relay's answer is missing.
 fn explain_staged(home: &Path, failure: Failure) -> CliError {
     if failure.code == Code::Unreachable && relocation::is_staged(home) {
         return Failure::from(NodeRefusal::RelocationStaged {}).into();

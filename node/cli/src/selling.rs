@@ -42,7 +42,7 @@ pub struct IntentsArgs {
     category: Option<String>,
     #[arg(long)]
     area: Option<String>,
-    #[arg(long, value_name = "SOURCE", value_parser = ["customers", "markets"])]
+    #[arg(long, value_name = "SOURCE", value_parser = ["customers", "relays"])]
     from: Option<String>,
     #[arg(long)]
     offline: bool,
@@ -94,8 +94,8 @@ async fn intents(session: &Session, args: IntentsArgs) -> CliResult {
     }
 
     let IntentsJson { behind, cut, .. } = response::parse(pages.metadata())?;
-    for market in behind {
-        eprint_unless_json(msg!("offers-behind", market));
+    for relay in behind {
+        eprint_unless_json(msg!("offers-behind", relay));
     }
     if cut {
         eprint_unless_json("offers-cut");

@@ -1,7 +1,7 @@
 //! The health checks of a company, which the Today screen, `doctor` and the metrics all show, and
 //! the routes under `/v1/checks`.
 //!
-//! No check calls a market. Each reads what the node already knows, so that a scrape or a screen
+//! No check calls a relay. Each reads what the node already knows, so that a scrape or a screen
 //! causes no traffic.
 
 use std::{
@@ -11,7 +11,7 @@ use std::{
 
 use allod_api::{CheckJson, Items, ListChecks, ListLostBoxes, LostBoxJson, Time};
 use allod_app::{
-    markets::own_markets,
+    relays::own_relays,
     server::{Api, Reply, Routes},
     shards::OtherShards,
 };
@@ -19,8 +19,8 @@ use allod_core::{computer::tls::Certificate, doctor::Check};
 use allod_daemon::daily_backups;
 use allod_messages::doctor::report;
 use allod_protocol::{
-    model::market::MarketUrl,
-    sharing::lost_boxes::{ListLostBoxes as ListLostBoxesTask, ListRemovedMarkets, LostBoxView},
+    model::relay::RelayUrl,
+    sharing::lost_boxes::{ListLostBoxes as ListLostBoxesTask, ListRemovedRelays, LostBoxView},
     step::command,
 };
 
@@ -30,7 +30,7 @@ pub(crate) struct GatewayCertificate(pub(crate) OnceLock<Arc<Certificate>>);
 
 /// The names that the checks have. They are the labels of a metric.
 pub const CHECK_NAMES: [&str; 6] = [
-    "markets",
+    "relays",
     "boxes",
     "redundancy",
     "codes",
@@ -38,12 +38,12 @@ pub const CHECK_NAMES: [&str; 6] = [
     "certificate",
 ];
 
-/// Each market is asked for its limits every ten minutes, so the last call is never older than
+/// Each relay is asked for its limits every ten minutes, so the last call is never older than
 /// this.
 const LAST_CALL_AGE_MAX: Duration = Duration::from_secs(15 * 60);
 /// The most customers that one finding names. `/v1/checks/lost-boxes` lists them all.
 const NAMED_CUSTOMERS_MAX: usize = 10;
-/// The customers that are read to see whether any depend on a market. Reading all would take
+/// The customers that are read to see whether any depend on a relay. Reading all would take
 /// minutes.
 const CUSTOMER_SAMPLE_SIZE: usize = 20;
 /// The lost boxes that one step lists. The engine serves nobody else during a step.
@@ -63,22 +63,22 @@ pub fn routes() -> Routes {
 pub async fn run_checks(api: &Api) -> Reply<Vec<Check>> {
     let mut checks = Vec::new();
 
-    let markets = own_markets::clients(api).await?;
-    for (market, client) in &markets {
+    let relays = own_relays::clients(api).await?;
+    for (relay, client) in &relays {
         // A login that a restore left out is reported with the other such secrets.
-        let needs_login = market
+        let needs_login = relay
             .proxy
             .as_ref()
             .is_some_and(|proxy| proxy.url().is_none());
         if !needs_login && client.answered_within(LAST_CALL_AGE_MAX) == Some(false) {
             checks.push(
-                Check::problem("markets", "doctor-market-silent")
-                    .with_text("market", market.url.as_str()),
+                Check::problem("relays", "doctor-relay-silent")
+                    .with_text("relay", relay.url.as_str()),
             );
         }
     }
 
-    give_up_silent_markets(api).await?;
+    give_up_silent_relays(api).await?;
     let first_lost = ListLostBoxesTask {
         after: None,
         limit: NAMED_CUSTOMERS_MAX + 1,
@@ -86,8 +86,8 @@ pub async fn run_checks(api: &Api) -> Reply<Vec<Check>> {
     let lost = api.output(first_lost).await?;
     checks.extend(check_lost_boxes(&lost));
 
-    if let [(only_market, _)] = markets.as_slice() {
-        checks.extend(check_redundancy(api, &only_market.url).await?);
+    if let [(only_relay, _)] = relays.as_slice() {
+        checks.extend(check_redundancy(api, &only_relay.url).await?);
     }
 
     checks.extend(check_codes(api).await?);
@@ -99,8 +99,8 @@ pub async fn run_checks(api: &Api) -> Reply<Vec<Check>> {
     Ok(checks)
 }
 
-/// Reports a problem if customers can be reached only through the company's single market.
-async fn check_redundancy(api: &Api, only_market: &MarketUrl) -> Reply<Option<Check>> {
+/// Reports a problem if customers can be reached only through the company's single relay.
+async fn check_redundancy(api: &Api, only_relay: &RelayUrl) -> Reply<Option<Check>> {
     let sample = command::SomePeers {
         after: None,
         limit: CUSTOMER_SAMPLE_SIZE,
@@ -108,13 +108,13 @@ async fn check_redundancy(api: &Api, only_market: &MarketUrl) -> Reply<Option<Ch
     let customers = api.output(sample).await?;
     let is_relied_on = customers
         .iter()
-        .any(|customer| customer.markets == [only_market.clone()]);
+        .any(|customer| customer.relays == [only_relay.clone()]);
     if !is_relied_on {
         return Ok(None);
     }
 
-    let check = Check::problem("redundancy", "doctor-market-single");
-    Ok(Some(check.with_text("market", only_market.as_str())))
+    let check = Check::problem("redundancy", "doctor-relay-single");
+    Ok(Some(check.with_text("relay", only_relay.as_str())))
 }
 
 /// Reports a problem if phones can't use some of the counter codes.
@@ -132,13 +132,13 @@ async fn check_codes(api: &Api) -> Reply<Option<Check>> {
     Ok(Some(check.with_number("count", unusable as u64)))
 }
 
-/// Gives up the boxes at each removed market that no longer answers.
+/// Gives up the boxes at each removed relay that no longer answers.
 ///
-/// A market may shut down after its removal, and only the shard that removed it checked it then.
-async fn give_up_silent_markets(api: &Api) -> Reply<()> {
-    for market in api.output(ListRemovedMarkets).await? {
-        if api.markets().is_silent(&market, LAST_CALL_AGE_MAX) {
-            own_markets::give_up(api, &market).await?;
+/// A relay may shut down after its removal, and only the shard that removed it checked it then.
+async fn give_up_silent_relays(api: &Api) -> Reply<()> {
+    for relay in api.output(ListRemovedRelays).await? {
+        if api.relays().is_silent(&relay, LAST_CALL_AGE_MAX) {
+            own_relays::give_up(api, &relay).await?;
         }
     }
     Ok(())
@@ -156,8 +156,8 @@ fn check_lost_boxes(lost: &[LostBoxView]) -> Option<Check> {
         names.push("…");
     }
 
-    let check = Check::problem("boxes", "doctor-boxes-lost")
-        .with_text("market", first.lost.market.as_str());
+    let check =
+        Check::problem("boxes", "doctor-boxes-lost").with_text("relay", first.lost.relay.as_str());
     Some(check.with_text("peers", names.join(", ")))
 }
 
@@ -201,7 +201,7 @@ async fn list_lost_boxes(
     others: OtherShards,
     _: ListLostBoxes,
 ) -> Reply<Items<LostBoxJson>> {
-    give_up_silent_markets(&api).await?;
+    give_up_silent_relays(&api).await?;
 
     let mut boxes = Vec::new();
     let mut after = None;
@@ -227,7 +227,7 @@ fn lost_box_json(view: LostBoxView) -> LostBoxJson {
     LostBoxJson {
         id: view.id.to_full_string(),
         peer: view.peer,
-        market: view.lost.market.to_string(),
+        relay: view.lost.relay.to_string(),
         found: Time(view.lost.found_at),
     }
 }
@@ -235,7 +235,7 @@ fn lost_box_json(view: LostBoxView) -> LostBoxJson {
 #[cfg(test)]
 mod tests {
     use allod_protocol::{
-        model::{id::RelationshipId, market::MarketUrl, refusal::Fact, time::Timestamp},
+        model::{id::RelationshipId, refusal::Fact, relay::RelayUrl, time::Timestamp},
         sharing::lost_boxes::LostBox,
     };
 
@@ -243,12 +243,12 @@ mod tests {
 
     #[test]
     fn the_customers_of_lost_boxes_are_named_and_a_longer_list_says_that_it_goes_on() {
-        let market = MarketUrl::parse("market.example").unwrap();
+        let relay = RelayUrl::parse("relay.example").unwrap();
         let lost = Vec::from_iter((0..=NAMED_CUSTOMERS_MAX).map(|number| LostBoxView {
             id: RelationshipId::from_bytes([7; 16]),
             peer: format!("c{number}"),
             lost: LostBox {
-                market: market.clone(),
+                relay: relay.clone(),
                 found_at: Timestamp::from_millis(0),
             },
         }));

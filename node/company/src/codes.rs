@@ -9,8 +9,8 @@ use allod_api::{
     WithdrawnCodeJson, to_texts,
 };
 use allod_app::{
-    markets::own_markets,
     pairing::{links::app_link, routes::parse_planned_ask},
+    relays::own_relays,
     server::{Api, Reply, Routes},
 };
 use allod_core::failure::NodeRefusal;
@@ -21,8 +21,8 @@ use allod_protocol::{
     model::{
         address::{any_is_open_to_all, group_by_host_and_port},
         limits::BOXES_A_DAY,
-        market::ComputedAnswer,
         path::{ONLY_FOR, Selector},
+        relay::ComputedAnswer,
     },
     peer::pairing::{code, counter::BoxesADay},
     step::command::{self, CodeAddresses, CodeView, Mode, PairingAsk},
@@ -30,7 +30,7 @@ use allod_protocol::{
 use allod_store::postgres::Member;
 use futures::future::{join, join_all};
 
-/// How often the markets are asked for their limits, so that an operator's change soon takes
+/// How often the relays are asked for their limits, so that an operator's change soon takes
 /// effect.
 const LIMITS_REFRESH_INTERVAL: Duration = Duration::from_secs(600);
 
@@ -58,7 +58,7 @@ fn code_json(code: CodeView, members: &[Member]) -> CodeJson {
         code: code.text,
         made: Time(code.made),
         addresses: code.addresses,
-        markets: to_texts(&code.markets),
+        relays: to_texts(&code.relays),
         reach: reach.into(),
         ask: code.ask.map(Into::into),
     }
@@ -100,12 +100,12 @@ fn code_reach(code: &CodeView, members: &[Member]) -> CodeReach {
         .cloned()
         .collect();
 
-    if !code.markets.is_empty() && !any_is_open_to_all(&addresses) {
+    if !code.relays.is_empty() && !any_is_open_to_all(&addresses) {
         // A computer ignores the box beside a public address, even if that is no longer ours.
         if any_is_open_to_all(&code.addresses) {
             CodeReach::Nowhere
         } else {
-            CodeReach::Market
+            CodeReach::Relay
         }
     } else if addresses.is_empty() {
         CodeReach::Nowhere
@@ -126,7 +126,7 @@ fn code_risk(
     shard_count: usize,
 ) -> Option<CodeRisk> {
     match named_shards {
-        _ if *reach == CodeReach::Market && shard_count > 1 => Some(CodeRisk::Market),
+        _ if *reach == CodeReach::Relay && shard_count > 1 => Some(CodeRisk::Relay),
         [] => None,
         _ if named_shards.iter().all(|member| !member.is_up) => Some(CodeRisk::Down),
         [_] if shard_count > 1 => Some(CodeRisk::OneShard),
@@ -222,10 +222,10 @@ pub async fn remove_code(
     })
 }
 
-/// Limits the daily pairings by counter code to the boxes that each of the company's markets
+/// Limits the daily pairings by counter code to the boxes that each of the company's relays
 /// allows. It runs until the node stops.
-pub async fn follow_market_limits(api: Api) {
-    let mut changes = own_markets::changes(&api);
+pub async fn follow_relay_limits(api: Api) {
+    let mut changes = own_relays::changes(&api);
     let following = async {
         while api.is_company() {
             changes.mark_unchanged();
@@ -243,13 +243,13 @@ pub async fn follow_market_limits(api: Api) {
 }
 
 /// Renews the proofs of the company's key, and gives the engine the lowest daily limit of boxes
-/// among its markets. A market that does not answer is assumed to have the default limit.
+/// among its relays. A relay that does not answer is assumed to have the default limit.
 async fn refresh_daily_limit(api: &Api) -> Reply<()> {
-    let markets = own_markets::clients(api).await?;
-    let limits = markets.into_iter().map(|(_, client)| async move {
+    let relays = own_relays::clients(api).await?;
+    let limits = relays.into_iter().map(|(_, client)| async move {
         // Without a proof the usual limits apply, until the next refresh.
-        let _ = own_markets::prove_company(api, &client).await;
-        let info = client.fetch_info_within(own_markets::WAIT_MAX).await.ok();
+        let _ = own_relays::prove_company(api, &client).await;
+        let info = client.fetch_info_within(own_relays::WAIT_MAX).await.ok();
         info.and_then(|info| info.limits.get("boxes_a_day").copied())
             .unwrap_or(BOXES_A_DAY)
     });

@@ -196,7 +196,7 @@ impl Changes {
     }
 
     /// Subscribes to each commit that may have changed a record, a grant, a relationship or
-    /// anything else that a backup at a market should hold, and to the node being unlocked.
+    /// anything else that a backup at a relay should hold, and to the node being unlocked.
     pub fn subscribe_own_data(&self) -> watch::Receiver<()> {
         self.own.subscribe()
     }

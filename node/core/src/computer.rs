@@ -1,4 +1,4 @@
-//! The [`Environment`] of a computer, which is tokio and ureq. The daemon and a market's server
+//! The [`Environment`] of a computer, which is tokio and ureq. The daemon and a relay's server
 //! share it.
 
 mod connection;

@@ -6,7 +6,7 @@ use std::time::Duration;
 use allod_protocol::{
     model::{
         limits::ADDRESSES_MAX,
-        market::{BoxAddress, BoxName, MarketUrl},
+        relay::{BoxAddress, BoxName, RelayUrl},
     },
     peer::domain::{CheckResult, DomainClaim, ListedAddresses, usable_addresses},
     sharing::grant::hex,
@@ -16,7 +16,7 @@ use serde_json::Value;
 
 use crate::{
     http_client::{Reach, WebError},
-    market::json::from_hex,
+    relay::json::from_hex,
     system::Environment,
 };
 
@@ -33,13 +33,13 @@ struct DomainFile<'l> {
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     shards: &'l [Vec<String>],
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    markets: Vec<ListedBox>,
+    relays: Vec<ListedBox>,
 }
 
-/// The box of the company's counter at one market.
+/// The box of the company's counter at one relay.
 #[derive(Serialize)]
 struct ListedBox {
-    market: String,
+    relay: String,
     #[serde(rename = "box")]
     name: String,
 }
@@ -136,7 +136,7 @@ pub fn render(
 
 fn to_json(key: &[u8; 32], restores: &[String], listed: &ListedAddresses) -> String {
     let listed_box = |address: &BoxAddress| ListedBox {
-        market: address.market.to_string(),
+        relay: address.relay.to_string(),
         name: hex(&address.name.0),
     };
     let file = DomainFile {
@@ -145,13 +145,13 @@ fn to_json(key: &[u8; 32], restores: &[String], listed: &ListedAddresses) -> Str
         restores,
         addresses: &listed.addresses,
         shards: &listed.shards,
-        markets: listed.counter.iter().map(listed_box).collect(),
+        relays: listed.counter.iter().map(listed_box).collect(),
     };
     serde_json::to_string(&file).expect("it is plain data")
 }
 
 /// Whether a domain's `published` file lists all the addresses in `required`, for the company and
-/// for each shard, and all its counter's boxes at markets.
+/// for each shard, and all its counter's boxes at relays.
 #[must_use]
 pub fn covers(published: &ListedAddresses, required: &ListedAddresses) -> bool {
     let has_mailboxes = required
@@ -240,7 +240,7 @@ fn parse_listed(file: &Value) -> ListedAddresses {
         .flatten()
         .map(parse_strings)
         .collect();
-    let counter = file["markets"]
+    let counter = file["relays"]
         .as_array()
         .into_iter()
         .flatten()
@@ -254,9 +254,9 @@ fn parse_listed(file: &Value) -> ListedAddresses {
 }
 
 fn parse_box_address(item: &Value) -> Option<BoxAddress> {
-    let market = MarketUrl::parse(item["market"].as_str()?)?;
+    let relay = RelayUrl::parse(item["relay"].as_str()?)?;
     Some(BoxAddress {
-        market,
+        relay,
         name: BoxName(from_hex(item["box"].as_str()?)?),
     })
 }

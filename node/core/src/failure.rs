@@ -219,47 +219,47 @@ allod_protocol::refusals! {
     CompanyUnread { } = "node-company-unread", Unreachable;
     CompanyUnconfirmed { } = "node-company-unconfirmed", Unreachable;
 
-    // Choosing and calling a market.
+    // Choosing and calling a relay.
     BadApp { } = "node-bad-app", Usage;
     CodeBeyondPhones { what: Text } = "node-code-beyond-phones", Usage;
-    BadMarket { } = "node-markets-bad-address", Usage;
+    BadRelay { } = "node-relays-bad-address", Usage;
     /// It has no facts, since a proxy's address may hold a password.
-    BadProxy { } = "node-markets-bad-proxy", Usage;
+    BadProxy { } = "node-relays-bad-proxy", Usage;
     /// `what` is `category`, `area`, or `both` if one of the two is missing.
-    BadSelling { what: Text } = "node-markets-bad-selling", Usage;
+    BadSelling { what: Text } = "node-relays-bad-selling", Usage;
     /// Selling needs a domain whose file names our key.
-    SellerUnproven { } = "node-markets-needs-domain", Declined;
-    /// The market calls itself `own`, and takes no message that names it otherwise.
-    MarketElsewhere { market: Text, own: Text } = "node-markets-elsewhere", Conflict;
-    /// An invitation names these markets, which are not ours, and the caller has not agreed to
+    SellerUnproven { } = "node-relays-needs-domain", Declined;
+    /// The relay calls itself `own`, and takes no message that names it otherwise.
+    RelayElsewhere { relay: Text, own: Text } = "node-relays-elsewhere", Conflict;
+    /// An invitation names these relays, which are not ours, and the caller has not agreed to
     /// them.
-    MarketsNotAgreed { markets: Text } = "node-markets-not-agreed", Declined;
-    /// An inviter answered neither at its addresses nor at these markets.
-    SilentAtMarkets { markets: Text } = "node-markets-inviter-silent", Unreachable;
+    RelaysNotAgreed { relays: Text } = "node-relays-not-agreed", Declined;
+    /// An inviter answered neither at its addresses nor at these relays.
+    SilentAtRelays { relays: Text } = "node-relays-inviter-silent", Unreachable;
     /// A replaced code names boxes that are closed, so its company can't say that it is withdrawn.
-    CodeSilentAtMarkets { markets: Text } = "node-markets-code-silent", Unreachable;
-    /// With this and `CodeNeedsMarket`, nobody answered, and the invitation or code names neither a
-    /// public address nor a market.
-    InviterNeedsMarket { } = "node-markets-inviter-needs", Unreachable;
-    /// A phone was given a code that names no market.
-    CodeNotForPhones { } = "node-markets-code-not-for-phones", Unreachable;
-    CodeNeedsMarket { } = "node-markets-code-needs", Unreachable;
-    MarketNotAllowed { market: Text } = "node-markets-not-allowed", Declined;
-    MarketUnreachable { market: Text } = "node-markets-unreachable", Unreachable;
-    MarketOrProxySilent { market: Text } = "node-markets-proxy-silent", Unreachable;
-    NotAMarket { market: Text } = "node-markets-not-one", Unreachable;
-    MarketLimit { market: Text } = "node-markets-limit", Declined;
-    MarketUnproven { market: Text } = "node-markets-unproven", Declined;
-    MarketBanned { market: Text } = "node-markets-banned", Declined;
-    /// The market has no such box, or does not carry that board.
-    MarketLacks { market: Text } = "node-markets-lacks", NotFound;
-    MarketOver { market: Text } = "node-markets-over", Expired;
-    MarketRefused { market: Text } = "node-markets-refused", Declined;
-    MarketFailed { market: Text } = "node-markets-failed", Failed;
+    CodeSilentAtRelays { relays: Text } = "node-relays-code-silent", Unreachable;
+    /// With this and `CodeNeedsRelay`, nobody answered, and the invitation or code names neither a
+    /// public address nor a relay.
+    InviterNeedsRelay { } = "node-relays-inviter-needs", Unreachable;
+    /// A phone was given a code that names no relay.
+    CodeNotForPhones { } = "node-relays-code-not-for-phones", Unreachable;
+    CodeNeedsRelay { } = "node-relays-code-needs", Unreachable;
+    RelayNotAllowed { relay: Text } = "node-relays-not-allowed", Declined;
+    RelayUnreachable { relay: Text } = "node-relays-unreachable", Unreachable;
+    RelayOrProxySilent { relay: Text } = "node-relays-proxy-silent", Unreachable;
+    NotARelay { relay: Text } = "node-relays-not-one", Unreachable;
+    RelayLimit { relay: Text } = "node-relays-limit", Declined;
+    RelayUnproven { relay: Text } = "node-relays-unproven", Declined;
+    RelayBanned { relay: Text } = "node-relays-banned", Declined;
+    /// The relay has no such box, or does not carry that board.
+    RelayLacks { relay: Text } = "node-relays-lacks", NotFound;
+    RelayOver { relay: Text } = "node-relays-over", Expired;
+    RelayRefused { relay: Text } = "node-relays-refused", Declined;
+    RelayFailed { relay: Text } = "node-relays-failed", Failed;
 
     // Selling.
     OnlySellers { } = "node-offers-only-companies", Usage;
-    /// No customer and no market has this wish open.
+    /// No customer and no relay has this wish open.
     WishNotOpen { id: Text } = "node-offers-wish-over", Expired;
     /// The categories of a quote and of its wish.
     OtherCategory { offer: Text, wish: Text } = "node-offers-other-category", Usage;
@@ -344,16 +344,16 @@ allod_protocol::refusals! {
     BadCategory { } = "node-wishes-bad-category", Usage;
     /// The area is malformed, or is missing and no country is known.
     BadArea { } = "node-wishes-bad-area", Usage;
-    /// Each market is under the domain of a peer.
-    MarketOfPeer { market: Text, peer: Text } = "node-wishes-market-of-peer", Declined;
-    /// Every market refused a wish. `problem` is `limit` or `refused`.
-    WishRefused { market: Text, problem: Text } = "node-wishes-refused", Declined;
+    /// Each relay is under the domain of a peer.
+    RelayOfPeer { relay: Text, peer: Text } = "node-wishes-relay-of-peer", Declined;
+    /// Every relay refused a wish. `problem` is `limit` or `refused`.
+    WishRefused { relay: Text, problem: Text } = "node-wishes-refused", Declined;
     PreviewChanged { } = "node-wishes-preview-changed", Conflict;
     OfferFitsSeveral { id: Text, wish: Text } = "node-wishes-fits-several", Usage;
     NotEligible { answer: Text, wish: Text } = "node-wishes-not-eligible", Declined;
     /// An offer asks for a path without a value. `how` is `typed` or `computed`.
     OfferAsksMissing { path: Text, how: Text } = "node-wishes-asks-missing", NotFound;
-    /// No market lists the offer any longer.
+    /// No relay lists the offer any longer.
     OfferGone { wish: Text } = "node-wishes-offer-gone", Expired;
     SellerDenied { domain: Text } = "node-wishes-seller-denied", Declined;
     SellerSilent { domain: Text } = "node-wishes-seller-silent", Unreachable;
@@ -422,15 +422,15 @@ allod_protocol::refusals! {
     BackupOlder { path: Text } = "node-backup-older", Failed;
     BackupDamaged { path: Text } = "node-backup-damaged", Damaged;
     BackupWrongPhrase { path: Text } = "node-backup-wrong-phrase", Locked;
-    NoMarketBackup { market: Text } = "node-no-market-backup", NotFound;
-    /// The market's program is too old to keep backups.
-    MarketKeepsNoBackups { market: Text } = "node-market-keeps-no-backups", Declined;
-    MarketBackupTooLarge { market: Text, mib: Number } = "node-market-backup-too-large", TooLarge;
+    NoRelayBackup { relay: Text } = "node-no-relay-backup", NotFound;
+    /// The relay's program is too old to keep backups.
+    RelayKeepsNoBackups { relay: Text } = "node-relay-keeps-no-backups", Declined;
+    RelayBackupTooLarge { relay: Text, mib: Number } = "node-relay-backup-too-large", TooLarge;
     /// A company's backup holds what its customers lend.
-    MarketBackupOfCompany { } = "node-market-backup-of-company", Usage;
+    RelayBackupOfCompany { } = "node-relay-backup-of-company", Usage;
     /// A company's backup was to be restored on a phone.
     CompanyOnPhone { } = "node-company-on-phone", Usage;
-    SheetWithoutMarket { } = "node-sheet-without-market", Usage;
+    SheetWithoutRelay { } = "node-sheet-without-relay", Usage;
     /// A lost device's loans were to be ended with this home's own sheet, or with a company's.
     NotAnotherDevice { } = "node-not-another-device", Usage;
     DevicesOfCompany { } = "node-devices-of-company", Usage;
@@ -441,14 +441,14 @@ allod_protocol::refusals! {
     RelocationByLogin { } = "node-relocation-by-login", Forbidden;
     RelocationBadKey { } = "node-relocation-bad-key", Invalid;
     RelocationTooLarge { mib: Number } = "node-relocation-too-large", TooLarge;
-    /// A limit of the market keeps it from storing the copy today.
-    RelocationOverLimit { market: Text } = "node-relocation-over-limit", Declined;
-    /// The home is staged, and its market does not answer.
+    /// A limit of the relay keeps it from storing the copy today.
+    RelocationOverLimit { relay: Text } = "node-relocation-over-limit", Declined;
+    /// The home is staged, and its relay does not answer.
     RelocationStaged {} = "node-relocation-staged", Unreachable;
     /// The staged home has taken over, so it may be the only copy.
     RelocationWon {} = "node-relocation-won", Conflict;
-    /// The market shows neither our copy nor an authentic mark.
-    RelocationUndecided { market: Text } = "node-relocation-undecided", Conflict;
+    /// The relay shows neither our copy nor an authentic mark.
+    RelocationUndecided { relay: Text } = "node-relocation-undecided", Conflict;
     /// A move was to be cancelled after its file was made.
     RelocationByFile { } = "node-relocation-by-file", Conflict;
     /// A home was to be erased although nothing shows that the new one runs.
@@ -458,15 +458,15 @@ allod_protocol::refusals! {
 
     // Moving a home in.
     RelocationBadCode { } = "node-relocation-bad-code", Invalid;
-    RelocationNotFound { market: Text } = "node-relocation-not-found", NotFound;
+    RelocationNotFound { relay: Text } = "node-relocation-not-found", NotFound;
     /// Another device has taken the copy.
     RelocationUsed { } = "node-relocation-used", Conflict;
     RelocationCancelled { } = "node-relocation-cancelled", Declined;
-    /// The market has a newer copy than the staged one.
+    /// The relay has a newer copy than the staged one.
     RelocationOutdated { } = "node-relocation-outdated", Conflict;
-    /// The market shows neither the staged copy nor an authentic mark.
-    RelocationUnconfirmed { market: Text } = "node-relocation-unconfirmed", Conflict;
-    /// The staged copy still waits at the market.
+    /// The relay shows neither the staged copy nor an authentic mark.
+    RelocationUnconfirmed { relay: Text } = "node-relocation-unconfirmed", Conflict;
+    /// The staged copy still waits at the relay.
     RelocationUnfinished { } = "node-relocation-unfinished", Conflict;
     /// Another home is staged here.
     RelocationOfAnother { } = "node-relocation-of-another", AlreadyExists;

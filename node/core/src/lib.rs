@@ -10,8 +10,8 @@
 //! - **Access.** [`vault`] and [`passphrase`] open and protect the keys. [`gate`] and [`lease`]
 //!   decide whether a caller may be answered.
 //! - **Backups.** [`backup`] reads and writes their format, and [`restore`] fills a store from one.
-//!   [`recovery_sheet`] finds one at a market. [`relocation`] moves a home to another device.
-//! - **The web.** [`market`] calls markets and carries links through them, and [`domain_file`]
+//!   [`recovery_sheet`] finds one at a relay. [`relocation`] moves a home to another device.
+//! - **The web.** [`relay`] calls relays and carries links through them, and [`domain_file`]
 //!   checks a domain's keys.
 //!
 //! WebAssembly gets none of [`computer`], [`assistant_folders`] and [`open_metrics`].
@@ -35,13 +35,13 @@ pub mod kind;
 pub mod lease;
 pub mod limits;
 pub mod log_limiter;
-pub mod market;
 pub mod memory_store;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod open_metrics;
 pub mod own_name;
 pub mod passphrase;
 pub mod recovery_sheet;
+pub mod relay;
 pub mod relocation;
 pub mod restore;
 pub mod system;

@@ -1,15 +1,15 @@
-//! Reads a recovery sheet, which has a home's 24 words and the markets that keep its backup.
+//! Reads a recovery sheet, which has a home's 24 words and the relays that keep its backup.
 //!
 //! A sheet is plain text in any language, as it was saved, copied from a printout or typed:
 //!
 //! - If most of the numbers 1 to 24 stand before a word, those are the words, in whatever order
-//!   they come. Each URL is a market, and the rest is ignored.
-//! - Otherwise everything is a word, except numbers and the addresses of markets, which then need
+//!   they come. Each URL is a relay, and the rest is ignored.
+//! - Otherwise everything is a word, except numbers and the addresses of relays, which then need
 //!   no scheme.
 
 use std::collections::BTreeMap;
 
-use allod_protocol::model::market::MarketUrl;
+use allod_protocol::model::relay::RelayUrl;
 use futures::future::join_all;
 use itertools::Itertools;
 use zeroize::Zeroizing;
@@ -21,28 +21,28 @@ use crate::{
 };
 
 const WORD_COUNT: usize = 24;
-/// A home keeps its backup at three chosen markets and three of its own, at most.
-const SHEET_MARKETS_MAX: usize = 6;
+/// A home keeps its backup at three chosen relays and three of its own, at most.
+const SHEET_RELAYS_MAX: usize = 6;
 
 /// What a sheet says. Its words are checked only when they are used.
 pub struct RecoverySheet {
     /// Separated by spaces.
     pub words: Zeroizing<String>,
     /// In the sheet's order.
-    pub markets: Vec<MarketUrl>,
+    pub relays: Vec<RelayUrl>,
 }
 
-/// The newest backup that the markets of a sheet have.
+/// The newest backup that the relays of a sheet have.
 pub struct FetchedBackup {
     pub bytes: Vec<u8>,
-    /// The market that it comes from.
-    pub market: String,
-    /// All markets that had a backup which these words open, in the sheet's order.
+    /// The relay that it comes from.
+    pub relay: String,
+    /// All relays that had a backup which these words open, in the sheet's order.
     pub holders: Vec<String>,
 }
 
 impl RecoverySheet {
-    /// Finds the words and the markets in a text.
+    /// Finds the words and the relays in a text.
     #[must_use]
     pub fn parse(text: &str) -> Self {
         let mut numbered = BTreeMap::new();
@@ -76,23 +76,23 @@ impl RecoverySheet {
             all_words = numbered.into_values().collect();
             addresses.retain(|address| address.contains("://"));
         }
-        let markets = addresses.into_iter().filter_map(MarketUrl::parse).unique();
+        let relays = addresses.into_iter().filter_map(RelayUrl::parse).unique();
         Self {
             words: Zeroizing::new(all_words.join(" ")),
-            markets: markets.take(SHEET_MARKETS_MAX).collect(),
+            relays: relays.take(SHEET_RELAYS_MAX).collect(),
         }
     }
 
-    /// The words and the markets on one line, which [`Self::parse`] reads.
+    /// The words and the relays on one line, which [`Self::parse`] reads.
     #[must_use]
     pub fn to_line(&self) -> Zeroizing<String> {
-        Zeroizing::new(format!("{} {}", *self.words, self.markets.iter().join(" ")))
+        Zeroizing::new(format!("{} {}", *self.words, self.relays.iter().join(" ")))
     }
 
-    /// Asks all its markets for the backup, and returns the newest that its words open.
+    /// Asks all its relays for the backup, and returns the newest that its words open.
     ///
     /// # Errors
-    /// If the words are malformed or it names no market. If no market has such a backup, the
+    /// If the words are malformed or it names no relay. If no relay has such a backup, the
     /// failure at the first one.
     pub async fn fetch_backup(
         &self,
@@ -100,20 +100,20 @@ impl RecoverySheet {
     ) -> Result<FetchedBackup, Failure> {
         allod_crypto::Phrase::parse(&self.words).map_err(NodeRefusal::bad_phrase)?;
         let fetches = self
-            .markets
+            .relays
             .iter()
-            .map(|market| fetch_backup(environment, market.as_str(), &self.words))
+            .map(|relay| fetch_backup(environment, relay.as_str(), &self.words))
             .collect_vec();
 
         let mut found = Vec::new();
         let mut first_failure = None;
         for fetched in join_all(fetches).await {
-            let dated = fetched.and_then(|(bytes, market)| {
-                let closed = read_backup(bytes.as_slice(), &market)?;
-                let opened = UnlockedBackup::new(closed, market.clone(), &self.words)?;
+            let dated = fetched.and_then(|(bytes, relay)| {
+                let closed = read_backup(bytes.as_slice(), &relay)?;
+                let opened = UnlockedBackup::new(closed, relay.clone(), &self.words)?;
                 let created_at = opened.about.created_at;
                 drop(opened);
-                Ok((created_at, bytes, market))
+                Ok((created_at, bytes, relay))
             });
             match dated {
                 Ok(backup) => found.push(backup),
@@ -121,14 +121,14 @@ impl RecoverySheet {
             }
         }
 
-        let holders = found.iter().map(|(.., market)| market.clone()).collect();
+        let holders = found.iter().map(|(.., relay)| relay.clone()).collect();
         match found.into_iter().max_by_key(|(created_at, ..)| *created_at) {
-            Some((_, bytes, market)) => Ok(FetchedBackup {
+            Some((_, bytes, relay)) => Ok(FetchedBackup {
                 bytes,
-                market,
+                relay,
                 holders,
             }),
-            None => Err(first_failure.unwrap_or_else(|| NodeRefusal::SheetWithoutMarket {}.into())),
+            None => Err(first_failure.unwrap_or_else(|| NodeRefusal::SheetWithoutRelay {}.into())),
         }
     }
 }
@@ -142,12 +142,12 @@ mod tests {
     }
 
     #[track_caller]
-    fn assert_reads(text: &str, markets: &[&str]) {
+    fn assert_reads(text: &str, relays: &[&str]) {
         let sheet = RecoverySheet::parse(text);
         assert_eq!(*sheet.words, words().join(" "));
         assert_eq!(
-            sheet.markets.iter().map(MarketUrl::as_str).collect_vec(),
-            markets
+            sheet.relays.iter().map(RelayUrl::as_str).collect_vec(),
+            relays
         );
     }
 
@@ -182,7 +182,7 @@ mod tests {
     }
 
     #[test]
-    fn typed_words_need_no_numbers_and_their_market_no_scheme() {
+    fn typed_words_need_no_numbers_and_their_relay_no_scheme() {
         let typed = words().join(", ");
         assert_reads(&typed, &[]);
         assert_reads(&format!("{typed}. 1st.example"), &["https://1st.example"]);
@@ -193,8 +193,8 @@ mod tests {
     }
 
     #[test]
-    fn a_sheet_makes_only_a_few_markets_be_called() {
+    fn a_sheet_makes_only_a_few_relays_be_called() {
         let many = (0..100).map(|n| format!("https://m{n}.example")).join(" ");
-        assert_eq!(RecoverySheet::parse(&many).markets.len(), SHEET_MARKETS_MAX);
+        assert_eq!(RecoverySheet::parse(&many).relays.len(), SHEET_RELAYS_MAX);
     }
 }

@@ -6,7 +6,7 @@ use std::io::Read;
 use allod_crypto::{Phrase, UnlockError, Vault, VaultError};
 use allod_protocol::{
     model::{
-        market::{BoxSecret, MarketAccess, MarketUrl, NamedBy},
+        relay::{BoxSecret, NamedBy, RelayAccess, RelayUrl},
         time::Now,
     },
     operations::{
@@ -25,17 +25,17 @@ use crate::{
     backup::{BackupMetadata, ClosedBackup, OpenBackup, ReadError, RowReader},
     failure::{Failure, NodeRefusal},
     limits::{BATCH_MAX_BYTES, RESTORE_WRITES_MAX},
-    market::client::MarketClient,
+    relay::client::RelayClient,
     system::Environment,
 };
 
-/// The row without which a home leaves its backup at a market alone. The first home may still renew
+/// The row without which a home leaves its backup at a relay alone. The first home may still renew
 /// that backup, and whoever has stolen the first home could open a newer one.
-pub const RENEWS_MARKET_BACKUP: &str = "market-backup/renewed";
+pub const RENEWS_RELAY_BACKUP: &str = "relay-backup/renewed";
 /// The rows that hold a decision which must be made again after a restore. Without the first,
 /// counter codes are no longer tried. The second is the agreement to a move, which may have been
 /// cancelled since.
-const DROPPED_ROWS: [&str; 3] = ["retries/not-restored", "move_agreed", RENEWS_MARKET_BACKUP];
+const DROPPED_ROWS: [&str; 3] = ["retries/not-restored", "move_agreed", RENEWS_RELAY_BACKUP];
 
 /// Reads a backup's header. `path` names the input in error messages.
 ///
@@ -45,36 +45,36 @@ pub fn read_backup<R: Read>(input: R, path: &str) -> Result<ClosedBackup<R>, Fai
     ClosedBackup::read(input).map_err(|error| read_failure(path, error))
 }
 
-/// Fetches the backup that a market stores for this recovery phrase. Returns it with that market's
+/// Fetches the backup that a relay stores for this recovery phrase. Returns it with that relay's
 /// address.
 ///
 /// # Errors
-/// If the address or the phrase is malformed, or the call fails. `NodeRefusal::NoMarketBackup` if
-/// the market has no backup for this phrase.
+/// If the address or the phrase is malformed, or the call fails. `NodeRefusal::NoRelayBackup` if
+/// the relay has no backup for this phrase.
 pub async fn fetch_backup(
     environment: &'static dyn Environment,
-    market: &str,
+    relay: &str,
     words: &str,
 ) -> Result<(Vec<u8>, String), Failure> {
-    let url = MarketUrl::parse(market).ok_or(NodeRefusal::BadMarket {})?;
+    let url = RelayUrl::parse(relay).ok_or(NodeRefusal::BadRelay {})?;
     let key = Phrase::parse(words)
         .map_err(NodeRefusal::bad_phrase)?
         .backup_key();
-    let access = MarketAccess {
+    let access = RelayAccess {
         url: url.clone(),
         named_by: NamedBy::Us { proxy: None },
     };
-    let client = MarketClient::new(environment, &access);
+    let client = RelayClient::new(environment, &access);
 
     let fetched = client
         .fetch_backup(&BoxSecret::for_backup(&key, &url))
         .await
         .map_err(|error| error.to_failure(&url))?;
 
-    let market = url.to_string();
+    let relay = url.to_string();
     match fetched {
-        Some(backup) => Ok((backup, market)),
-        None => Err(NodeRefusal::NoMarketBackup { market }.into()),
+        Some(backup) => Ok((backup, relay)),
+        None => Err(NodeRefusal::NoRelayBackup { relay }.into()),
     }
 }
 

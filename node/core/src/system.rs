@@ -1,7 +1,7 @@
 //! All that portable code asks of the computer or phone that it runs on.
 //!
 //! A [`System`] is a running engine in an [`Environment`]. What exists before the engine or without
-//! one, such as the client of a market, holds only the environment.
+//! one, such as the client of a relay, holds only the environment.
 
 use std::{self, ops::Deref, time::Duration};
 
@@ -88,7 +88,7 @@ pub trait Environment: Send + Sync + 'static {
     fn connect(&self, route: Route) -> Option<Box<dyn Connection>>;
 
     /// Whether this is the phone's app as a server on the same machine provides it. Only then may a
-    /// code name a market on this machine.
+    /// code name a relay on this machine.
     fn is_served_locally(&self) -> bool {
         false
     }

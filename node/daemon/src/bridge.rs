@@ -1,10 +1,10 @@
 //! Translates between the engine and its two carriers: the network, and the courier for all that
-//! goes through markets.
+//! goes through relays.
 //!
 //! Each [`OutboundId`] is tagged with the number of the engine that created it, so a reply that
 //! arrives after `lock` never reaches the next engine. While no engine runs, new links are closed
 //! and requests are refused. A courier starts with an engine's first errand and ends with that
-//! engine, so a node without markets has none.
+//! engine, so a node without relays has none.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -14,12 +14,12 @@ use std::{
 
 use allod_core::{
     log_limiter::LogLimiter,
-    market::courier::{LinkCommand, Order},
+    relay::courier::{LinkCommand, Order},
 };
 use allod_network::{Link, NetworkCommand, NetworkEvent, OutboundId};
 use allod_protocol::{
-    model::id::{RelationshipId, THROUGH_MARKET},
-    step::{effect::MarketAction, event::Event},
+    model::id::{RelationshipId, THROUGH_RELAY},
+    step::{effect::RelayAction, event::Event},
 };
 use tokio::sync::{mpsc, watch};
 
@@ -38,8 +38,8 @@ pub struct NodeAddresses {
     announced: watch::Sender<Announced>,
     /// The public address from which a peer last called.
     pub(crate) called_from: watch::Sender<Option<IpAddr>>,
-    /// Changes when a peer has called through a market.
-    pub(crate) called_by_market: watch::Sender<()>,
+    /// Changes when a peer has called through a relay.
+    pub(crate) called_by_relay: watch::Sender<()>,
 }
 
 /// The addresses at which others see the node.
@@ -118,7 +118,7 @@ impl NodeAddresses {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Lane {
     Link(Link),
-    /// The posts that were collected from one peer's box at a market.
+    /// The posts that were collected from one peer's box at a relay.
     Posts(RelationshipId),
     /// Failed dials. After one, the engine serves lent values without the lender, so it must not
     /// overtake a post that may revoke those values.
@@ -140,8 +140,8 @@ pub struct Bridge {
     courier: Option<Courier>,
     listening: NodeAddresses,
     links: HashSet<Link>,
-    /// The links that others opened through a market, until the caller proves to be a peer.
-    market_callers: HashSet<Link>,
+    /// The links that others opened through a relay, until the caller proves to be a peer.
+    relay_callers: HashSet<Link>,
     /// The link of each request of ours that has no outcome yet.
     requests: HashMap<OutboundId, Link>,
     /// The number of the current engine within this process.
@@ -164,7 +164,7 @@ impl Bridge {
             courier: None,
             listening,
             links: HashSet::new(),
-            market_callers: HashSet::new(),
+            relay_callers: HashSet::new(),
             requests: HashMap::new(),
             engine_number: 0,
             oversize_warnings: LogLimiter::default(),
@@ -230,8 +230,8 @@ impl Bridge {
             Event::Answered { outbound_id, .. } | Event::Failed { outbound_id } => {
                 self.requests.remove(outbound_id);
             }
-            Event::CalledAtBox { link, .. } => _ = self.market_callers.insert(*link),
-            Event::LinkDown { link } => _ = self.market_callers.remove(link),
+            Event::CalledAtBox { link, .. } => _ = self.relay_callers.insert(*link),
+            Event::LinkDown { link } => _ = self.relay_callers.remove(link),
             _ => {}
         }
         event
@@ -294,7 +294,7 @@ impl Bridge {
             } => {
                 tracing::debug!(?reason, "a dial came to nothing");
                 let outbound_id = self.untag_if_current(outbound_id)?;
-                // A courier may still reach the peer through a market, so it reports the outcome.
+                // A courier may still reach the peer through a relay, so it reports the outcome.
                 let has_courier = self.send_to_courier(Order::Dialled {
                     outbound_id,
                     is_up: false,
@@ -358,10 +358,10 @@ impl Bridge {
         engine_runs.then_some(event)
     }
 
-    /// Hands the engine's `errand` at a market to the courier, which is started if none runs. If
+    /// Hands the engine's `errand` at a relay to the courier, which is started if none runs. If
     /// the errand is a dial with direct addresses, the network dials those too.
-    pub(crate) fn dispatch_errand(&mut self, errand: MarketAction) {
-        if let MarketAction::Dial {
+    pub(crate) fn dispatch_errand(&mut self, errand: RelayAction) {
+        if let RelayAction::Dial {
             outbound_id,
             addresses,
             private,
@@ -407,7 +407,7 @@ impl Bridge {
     pub(crate) fn close_all(&mut self) {
         self.courier = None;
         self.requests.clear();
-        self.market_callers.clear();
+        self.relay_callers.clear();
         for link in std::mem::take(&mut self.links) {
             self.send(NetworkCommand::Close { link });
         }
@@ -423,7 +423,7 @@ impl Bridge {
         Some(OutboundId(outbound_id.0 & OUTBOUND_MASK))
     }
 
-    /// Sends a command to the courier if its link or exchange goes through a market, and otherwise
+    /// Sends a command to the courier if its link or exchange goes through a relay, and otherwise
     /// to the network.
     pub fn send(&mut self, command: NetworkCommand) {
         let command = match command {
@@ -432,7 +432,7 @@ impl Bridge {
                 link,
                 channel,
                 bytes,
-            } if link.is_through_market() => {
+            } if link.is_through_relay() => {
                 self.requests.insert(outbound_id, link);
                 LinkCommand::Request {
                     outbound_id,
@@ -441,20 +441,20 @@ impl Bridge {
                     bytes,
                 }
             }
-            NetworkCommand::Answer { exchange, bytes } if exchange.0 & THROUGH_MARKET != 0 => {
+            NetworkCommand::Answer { exchange, bytes } if exchange.0 & THROUGH_RELAY != 0 => {
                 LinkCommand::Answer { exchange, bytes }
             }
-            NetworkCommand::Refuse { exchange } if exchange.0 & THROUGH_MARKET != 0 => {
+            NetworkCommand::Refuse { exchange } if exchange.0 & THROUGH_RELAY != 0 => {
                 LinkCommand::Refuse { exchange }
             }
-            NetworkCommand::Close { link } if link.is_through_market() => {
-                self.market_callers.remove(&link);
+            NetworkCommand::Close { link } if link.is_through_relay() => {
+                self.relay_callers.remove(&link);
                 LinkCommand::Close { link }
             }
-            NetworkCommand::Protect { link } if link.is_through_market() => {
+            NetworkCommand::Protect { link } if link.is_through_relay() => {
                 // `Protect` means that the other side has proved to be a paired peer.
-                if self.market_callers.remove(&link) {
-                    self.listening.called_by_market.send_replace(());
+                if self.relay_callers.remove(&link) {
+                    self.listening.called_by_relay.send_replace(());
                 }
                 LinkCommand::Protect { link }
             }
@@ -486,7 +486,7 @@ impl Bridge {
 
 #[cfg(test)]
 mod tests {
-    use allod_core::market::client_pool::ClientPool;
+    use allod_core::relay::client_pool::ClientPool;
 
     use super::*;
 

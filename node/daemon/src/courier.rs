@@ -2,7 +2,7 @@
 
 use allod_core::{
     computer::COMPUTER,
-    market::{
+    relay::{
         client_pool::ClientPool,
         courier::{Order, PENDING_EVENTS_MAX, SHUTDOWN_TIMEOUT, serve},
     },

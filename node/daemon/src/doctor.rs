@@ -12,12 +12,12 @@ use allod_network::{any_public, is_unreachable_from_outside, ports};
 use allod_platform::{process, rng};
 use allod_protocol::{
     model::{
-        market::MarketUrl,
         refusal::{Code, Fact},
+        relay::RelayUrl,
         time::Timestamp,
     },
     operations::view,
-    peer::markets::ManageMarkets,
+    peer::relays::ManageRelays,
     step::{
         command::{self, Concern, Delivery, NodeKind, PeerState, PeerView},
         store::StoreFault,
@@ -105,23 +105,23 @@ async fn examine_serving(
     };
     let known_peers = peers.as_deref().unwrap_or_default();
     let bound = node.bound_addresses();
-    let (reach, mut silent_markets) = node.reach().await;
-    let reachability = check_reachability(node, known_peers, bound, reach, &silent_markets);
+    let (reach, mut silent_relays) = node.reach().await;
+    let reachability = check_reachability(node, known_peers, bound, reach, &silent_relays);
 
-    // A company's markets that don't answer are reported by the checks that it shares with Today
+    // A company's relays that don't answer are reported by the checks that it shares with Today
     // and the metrics, so they are left out here.
     if node.settings.kind == ConfiguredKind::Company {
-        silent_markets.clear();
+        silent_relays.clear();
     }
-    // A market is not called while its proxy's login is missing, which has a check of its own.
-    for market in node
+    // A relay is not called while its proxy's login is missing, which has a check of its own.
+    for relay in node
         .engine
-        .output(ManageMarkets::List)
+        .output(ManageRelays::List)
         .await
         .unwrap_or_default()
     {
-        if market.needs_login() {
-            silent_markets.retain(|url| *url != market.url);
+        if relay.needs_login() {
+            silent_relays.retain(|url| *url != relay.url);
         }
     }
 
@@ -130,7 +130,7 @@ async fn examine_serving(
     checks.push(check_logs(node, sample).await);
     checks.push(check_clock(&node.home));
     checks.extend(reachability);
-    checks.extend(check_markets(&silent_markets, known_peers, reach));
+    checks.extend(check_relays(&silent_relays, known_peers, reach));
     checks.push(check_peers(peers.as_deref()));
     checks.push(check_memory());
 
@@ -149,13 +149,13 @@ async fn examine_serving(
     checks
 }
 
-/// Checks whether peers can reach this node, at its `bound` addresses or through a market.
+/// Checks whether peers can reach this node, at its `bound` addresses or through a relay.
 fn check_reachability(
     node: &Node,
     peers: &[PeerView],
     bound: Vec<String>,
     reach: NodeReach,
-    silent_markets: &[MarketUrl],
+    silent_relays: &[RelayUrl],
 ) -> Vec<Check> {
     let kind = node.settings.kind;
 
@@ -166,19 +166,19 @@ fn check_reachability(
         .or_else(|| preferred_port(advertised))
         .unwrap_or_else(|| ports::choose_free(&mut rng()));
     let mut finding = match reach {
-        NodeReach::Market => Check::passed("reachability", "doctor-listen-market"),
+        NodeReach::Relay => Check::passed("reachability", "doctor-listen-relay"),
         NodeReach::Direct | NodeReach::None => {
             check_addresses(&bound, &node.announced(), kind, port)
         }
     };
 
-    // The findings `here` and `nearby` mean that no market of ours answers. If we share another
-    // market with a peer, an invitation named it, and that peer can reach us through it.
-    let shares_other_market = peers
+    // The findings `here` and `nearby` mean that no relay of ours answers. If we share another
+    // relay with a peer, an invitation named it, and that peer can reach us through it.
+    let shares_other_relay = peers
         .iter()
-        .flat_map(|peer| &peer.markets)
-        .any(|market| !silent_markets.contains(market));
-    if shares_other_market && matches!(finding.id, "doctor-listen-here" | "doctor-listen-nearby") {
+        .flat_map(|peer| &peer.relays)
+        .any(|relay| !silent_relays.contains(relay));
+    if shares_other_relay && matches!(finding.id, "doctor-listen-here" | "doctor-listen-nearby") {
         finding = Check::passed("reachability", "doctor-listen-named");
     }
 
@@ -222,8 +222,8 @@ fn with_evidence(finding: Option<Check>, outside: Option<OutsideJson>) -> Vec<Ch
 
     // A finding that passes says that the address is untested, which it is not once a customer has
     // used it.
-    let is_tested = outside.reached.is_some() && !outside.only_by_market;
-    if !is_tested || finding.id == "doctor-listen-market" {
+    let is_tested = outside.reached.is_some() && !outside.only_by_relay;
+    if !is_tested || finding.id == "doctor-listen-relay" {
         checks.push(finding);
     }
 
@@ -362,10 +362,10 @@ fn check_addresses(
 /// Reports the offline customers who know none of our `present` addresses, and so can't dial us.
 /// Returns `None` if there are none.
 fn check_moved(peers: &[PeerView], present: &[String]) -> Option<Check> {
-    // Those who share a market with us need no address.
+    // Those who share a relay with us need no address.
     let outdated: Vec<&String> = peers
         .iter()
-        .filter(|peer| peer.state == PeerState::Paired && !peer.online && peer.markets.is_empty())
+        .filter(|peer| peer.state == PeerState::Paired && !peer.online && peer.relays.is_empty())
         .filter_map(|peer| outdated_address(peer, present))
         .collect();
 
@@ -391,18 +391,16 @@ fn outdated_address<'a>(peer: &'a PeerView, present: &[String]) -> Option<&'a St
     if knows_present { None } else { Some(first) }
 }
 
-/// Reports each of our markets that does not answer (`silent`), and up to ten peers that only a
-/// shared market could reach. After the first such peer, only those who have named a market of
+/// Reports each of our relays that does not answer (`silent`), and up to ten peers that only a
+/// shared relay could reach. After the first such peer, only those who have named a relay of
 /// their own are listed.
-fn check_markets(silent: &[MarketUrl], peers: &[PeerView], reach: NodeReach) -> Vec<Check> {
-    const NAME: &str = "markets";
+fn check_relays(silent: &[RelayUrl], peers: &[PeerView], reach: NodeReach) -> Vec<Check> {
+    const NAME: &str = "relays";
     const PEERS_MAX: usize = 10;
 
     let mut checks: Vec<Check> = silent
         .iter()
-        .map(|market| {
-            Check::problem(NAME, "doctor-market-silent").with_text("market", market.as_str())
-        })
+        .map(|relay| Check::problem(NAME, "doctor-relay-silent").with_text("relay", relay.as_str()))
         .collect();
 
     // With a public address of ours, the peer calls us.
@@ -413,19 +411,19 @@ fn check_markets(silent: &[MarketUrl], peers: &[PeerView], reach: NodeReach) -> 
     let unreachable = peers
         .iter()
         .filter(|peer| {
-            allod_app::peers::needs_market(peer, is_unreachable_from_outside(&peer.addresses))
+            allod_app::peers::needs_relay(peer, is_unreachable_from_outside(&peer.addresses))
         })
         .enumerate()
-        .filter(|(index, peer)| *index == 0 || !peer.other_markets.is_empty());
+        .filter(|(index, peer)| *index == 0 || !peer.other_relays.is_empty());
     for (_, peer) in unreachable.take(PEERS_MAX) {
-        let (id, market) = match peer.other_markets.first() {
-            Some(market) => ("doctor-market-theirs", market.as_str()),
-            None => ("doctor-market-needed", ""),
+        let (id, relay) = match peer.other_relays.first() {
+            Some(relay) => ("doctor-relay-theirs", relay.as_str()),
+            None => ("doctor-relay-needed", ""),
         };
         checks.push(
             Check::problem(NAME, id)
                 .with_text("peer", &peer.peer)
-                .with_text("market", market),
+                .with_text("relay", relay),
         );
     }
     checks
@@ -503,7 +501,8 @@ fn report_peers(
 /// A failed check that names the peers whose loans are paused since our restore from a backup, if
 /// there are any. The first of them is named in the advice.
 ///
-/// Customers who are still away are left out. They resume by themselves, and the review counts them.
+/// Customers who are still away are left out. They resume by themselves, and the review counts
+/// them.
 fn report_restored(peers: &[PeerView]) -> Option<Check> {
     let is_restored = |peer: &PeerView| peer.state == PeerState::Restored && !peer.is_away;
     let first = peers.iter().find(|peer| is_restored(peer))?;
@@ -512,9 +511,9 @@ fn report_restored(peers: &[PeerView]) -> Option<Check> {
 }
 
 /// Whether a peer seems to be a person's phone, which has no address and is reached only through a
-/// market. A phone is offline most of the time, so that is no problem to report.
+/// relay. A phone is offline most of the time, so that is no problem to report.
 fn is_phone(peer: &PeerView) -> bool {
-    peer.addresses.is_empty() && !peer.markets.is_empty() && peer.kind != Some(NodeKind::Company)
+    peer.addresses.is_empty() && !peer.relays.is_empty() && peer.kind != Some(NodeKind::Company)
 }
 
 /// Reports the offline peers that may still read what was revoked, also after the relationship has
@@ -524,7 +523,7 @@ fn check_undelivered_revocations(peers: &[PeerView], now: Timestamp) -> Option<C
         let Some(untold) = &peer.undelivered_revocations else {
             return false;
         };
-        // `Kept` means that the revocation waits at a market, where the phone will collect it.
+        // `Kept` means that the revocation waits at a relay, where the phone will collect it.
         let awaits_phone = is_phone(peer) && untold.delivery == Delivery::Kept;
         !peer.online && !awaits_phone && now < untold.readable_until
     };
@@ -536,14 +535,14 @@ fn check_undelivered_revocations(peers: &[PeerView], now: Timestamp) -> Option<C
         .map(|peer| &peer.peer)
         .join(", ");
     let waiting = first.undelivered_revocations.as_ref()?;
-    let failing_markets = &waiting.failing_markets;
-    let check = if let Some(market) = waiting.markets_lacking_login.first() {
-        Check::problem("peers", "doctor-peers-untold-login").with_text("market", market.as_str())
-    } else if failing_markets.is_empty() {
+    let failing_relays = &waiting.failing_relays;
+    let check = if let Some(relay) = waiting.relays_lacking_login.first() {
+        Check::problem("peers", "doctor-peers-untold-login").with_text("relay", relay.as_str())
+    } else if failing_relays.is_empty() {
         Check::problem("peers", "doctor-peers-untold")
     } else {
-        Check::problem("peers", "doctor-peers-untold-market")
-            .with_text("market", failing_markets.iter().join(", "))
+        Check::problem("peers", "doctor-peers-untold-relay")
+            .with_text("relay", failing_relays.iter().join(", "))
     };
     Some(
         check
@@ -674,8 +673,8 @@ mod tests {
             since: at(0),
             readable_until: at(10),
             delivery: Delivery::Queued,
-            failing_markets: Vec::new(),
-            markets_lacking_login: Vec::new(),
+            failing_relays: Vec::new(),
+            relays_lacking_login: Vec::new(),
             is_paused: false,
             is_superseded: false,
             is_everything: false,
@@ -704,24 +703,24 @@ mod tests {
         let phone = PeerView {
             online: false,
             last_problem: Some(("peer-unreachable", Timestamp::from_millis(0))),
-            markets: vec![MarketUrl::parse("market.example").unwrap()],
+            relays: vec![RelayUrl::parse("relay.example").unwrap()],
             ..peer("Ana", PeerState::Paired)
         };
         assert!(check_peers(Some(&[phone])).ok);
     }
 
     #[test]
-    fn the_new_market_of_a_company_is_offered_unless_a_direct_connection_works() {
-        use allod_app::peers::{DialAbility, needs_market, offers_markets};
+    fn the_new_relay_of_a_company_is_offered_unless_a_direct_connection_works() {
+        use allod_app::peers::{DialAbility, needs_relay, offers_relays};
 
         let shop = PeerView {
             kind: Some(NodeKind::Company),
             addresses: vec!["/dns/shop.example/tcp/1".to_owned()],
-            markets: vec![MarketUrl::parse("old.example").unwrap()],
-            other_markets: vec![MarketUrl::parse("new.example").unwrap()],
+            relays: vec![RelayUrl::parse("old.example").unwrap()],
+            other_relays: vec![RelayUrl::parse("new.example").unwrap()],
             ..peer("shop", PeerState::Paired)
         };
-        assert!(!offers_markets(&shop, DialAbility::Addresses));
+        assert!(!offers_relays(&shop, DialAbility::Addresses));
 
         let away = PeerView {
             online: false,
@@ -729,15 +728,15 @@ mod tests {
             ..shop
         };
         assert!(
-            offers_markets(&away, DialAbility::OnlyMarkets)
-                && !offers_markets(&away, DialAbility::Addresses)
+            offers_relays(&away, DialAbility::OnlyRelays)
+                && !offers_relays(&away, DialAbility::Addresses)
         );
 
         let missed = PeerView {
             last_problem: Some(("peer-unreachable", Timestamp::from_millis(0))),
             ..away
         };
-        assert!(offers_markets(&missed, DialAbility::Addresses) && needs_market(&missed, false));
+        assert!(offers_relays(&missed, DialAbility::Addresses) && needs_relay(&missed, false));
     }
 
     #[test]

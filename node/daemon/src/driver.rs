@@ -469,7 +469,7 @@ impl EngineThread {
                 .driver
                 .bridge
                 .send(NetworkCommand::Subscribe { topics }),
-            Effect::Market(errand) => self.driver.bridge.dispatch_errand(errand),
+            Effect::Relay(errand) => self.driver.bridge.dispatch_errand(errand),
             Effect::ReplaceVault => {
                 self.replace_vault()?;
                 self.step_and_commit(Event::VaultReplaced)?;

@@ -5,7 +5,7 @@
 //!
 //! - [`driver`] runs the engine on its own thread, which callers reach through a [`handle`].
 //! - [`bridge`] connects that thread to the network, and to the [`courier`] for all that goes
-//!   through markets.
+//!   through relays.
 //! - [`company`] keeps the shards of a company in agreement.
 //! - [`build_api`] offers the node to the handlers as their `System`. Those that need more of it
 //!   use [`HasNode`].

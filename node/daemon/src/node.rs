@@ -17,7 +17,7 @@ use allod_core::{
     gate::{Gate, fingerprint},
     kind::ConfiguredKind,
     lease::Lease,
-    market::client_pool::ClientPool,
+    relay::client_pool::ClientPool,
 };
 use allod_crypto::Vault;
 use allod_home::{
@@ -48,7 +48,7 @@ pub struct Node {
     pub listening: NodeAddresses,
     pub outside: OutsideState,
     pub network: mpsc::Sender<NetworkCommand>,
-    pub markets: ClientPool,
+    pub relays: ClientPool,
     pub couriers: Couriers,
     pub engine: EngineHandle,
     pub gate: Arc<Gate>,
@@ -122,7 +122,7 @@ impl Node {
         let _guard = self.vault_lock.lock().await;
         let result = self.engine.lock().await;
         self.couriers.wait_until_ended().await;
-        self.markets.shut_down();
+        self.relays.shut_down();
         result
     }
 
@@ -144,7 +144,7 @@ impl Node {
             .vault_fingerprint
             .get_or_init(|| vault_fingerprint);
         // This drops no client. It only tells the pool's subscribers that the node is unlocked.
-        self.markets.retain(|_| true);
+        self.relays.retain(|_| true);
         Ok(())
     }
 
@@ -156,7 +156,7 @@ impl Node {
         let _guard = self.vault_lock.lock().await;
         self.engine.restart(Arc::clone(&self.make_opener)).await?;
         // This drops no client. It only wakes the pool's subscribers, as unlocking does.
-        self.markets.retain(|_| true);
+        self.relays.retain(|_| true);
         Ok(())
     }
 

@@ -92,7 +92,7 @@ impl Node {
         let reached = if reach == NodeReach::None {
             None
         } else {
-            direct_ms.max(file.reached_by_market_ms)
+            direct_ms.max(file.reached_by_relay_ms)
         };
 
         let router = match *locked(&self.outside.problem) {
@@ -102,7 +102,7 @@ impl Node {
 
         (self.settings.kind == ConfiguredKind::Company).then(|| OutsideJson {
             reached: reached.map(|at| Time(Timestamp::from_millis(at))),
-            only_by_market: reach == NodeReach::Direct && reached.is_some() && direct_ms.is_none(),
+            only_by_relay: reach == NodeReach::Direct && reached.is_some() && direct_ms.is_none(),
             router: router.into(),
             port: preferred_port(&self.bound_addresses()),
         })
@@ -227,11 +227,11 @@ impl Node {
     /// the next call is recorded instead.
     async fn record_calls(&self) {
         let mut direct = self.listening.called_from.subscribe();
-        let mut by_market = self.listening.called_by_market.subscribe();
+        let mut by_relay = self.listening.called_by_relay.subscribe();
         loop {
             let is_direct = tokio::select! {
                 _ = direct.changed() => true,
-                _ = by_market.changed() => false,
+                _ = by_relay.changed() => false,
             };
 
             if is_direct {
@@ -240,19 +240,19 @@ impl Node {
                     self.record_direct_call(caller).await;
                 }
             } else {
-                self.record_market_call().await;
+                self.record_relay_call().await;
             }
         }
     }
 
-    /// Saves the current time as that of a peer's last call through a market, at most once in
+    /// Saves the current time as that of a peer's last call through a relay, at most once in
     /// `RECORDED_EVERY`.
-    async fn record_market_call(&self) {
+    async fn record_relay_call(&self) {
         let now_ms = self.clock.now().wall.as_millis();
-        if is_record_due(self.outside.file().reached_by_market_ms, now_ms) {
+        if is_record_due(self.outside.file().reached_by_relay_ms, now_ms) {
             let _ = self
                 .outside
-                .change(|file| file.reached_by_market_ms = Some(now_ms))
+                .change(|file| file.reached_by_relay_ms = Some(now_ms))
                 .await;
         }
     }

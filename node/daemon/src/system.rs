@@ -32,7 +32,7 @@ pub fn build_api(node: Arc<Node>, hooks: Hooks, mut extensions: Extensions) -> A
         home: node.home.clone(),
         shard: node.shard.as_ref().map(|shard| shard.number()),
         event_buffer: Arc::clone(&node.event_buffer),
-        markets: node.markets.clone(),
+        relays: node.relays.clone(),
         stopping: node.stopping(),
         hooks,
         extensions,

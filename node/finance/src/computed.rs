@@ -17,7 +17,7 @@ use allod_core::country;
 use allod_formats::time_text::{from_jiff, to_jiff};
 use allod_protocol::model::{
     answer::Month,
-    market::{Area, ComputedAnswer},
+    relay::{Area, ComputedAnswer},
     time::Timestamp,
     value::Scalar,
 };

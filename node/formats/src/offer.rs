@@ -18,10 +18,10 @@ use std::time::Duration;
 use allod_protocol::{
     model::{
         limits::{OFFER_LIFETIME_MAX, SHORT_TEXT_MAX_BYTES},
-        market::{Area, Category, ComputedAnswer},
         path::FieldPath,
         postal::{self, Line},
         purpose::Purpose,
+        relay::{Area, Category, ComputedAnswer},
         time::Timestamp,
         value::{Scalar, Type, Value},
     },

@@ -33,7 +33,7 @@ use crate::config::{self, Settings};
 
 /// The marker file of an unfinished home.
 const MARKER: &str = "unfinished";
-/// The file of a home that has moved here, and waits for its market's answer.
+/// The file of a home that has moved here, and waits for its relay's answer.
 pub(crate) const ARRIVING: &str = "arriving";
 /// The secret key of an empty folder, to which the file of a move is sealed.
 pub(crate) const MOVE_KEY: &str = "move-key";

@@ -1,6 +1,6 @@
 //! Makes a home of one that has moved from another device, and erases one that has moved away.
 //!
-//! A home that came through a market has the file `arriving` until the market has taken its mark,
+//! A home that came through a relay has the file `arriving` until the relay has taken its mark,
 //! and does not run before. Unlike an unfinished home, it is deleted by no other command, since it
 //! may be the only copy. A home that came as a file was sealed to the folder's `move-key`, which
 //! is deleted once it has served.
@@ -101,7 +101,7 @@ impl Destination {
         let_run(&self.dir)
     }
 
-    /// Writes the whole home, with the bytes of its arrival if it has to wait for a market.
+    /// Writes the whole home, with the bytes of its arrival if it has to wait for a relay.
     fn write_home(
         &self,
         unfinished: Unfinished,
@@ -167,7 +167,7 @@ pub fn require_available(dir: &Path) -> Result<(), Failure> {
     init::require_available(dir)
 }
 
-/// Whether the folder holds a whole home that waits for its market's answer.
+/// Whether the folder holds a whole home that waits for its relay's answer.
 #[must_use]
 pub fn is_staged(dir: &Path) -> bool {
     dir.join(ARRIVING).exists() && !init::is_unfinished(dir)
@@ -210,7 +210,7 @@ pub async fn finish_arrival(home: &Home) -> Result<(), Failure> {
     let_run(dir)
 }
 
-/// Lets a staged home run although its market can't confirm the move, because its owner says that
+/// Lets a staged home run although its relay can't confirm the move, because its owner says that
 /// the old device runs no more.
 ///
 /// # Errors
@@ -225,7 +225,7 @@ pub async fn force_arrival(dir: &Path) -> Result<(), Failure> {
 /// Deletes a staged home, because its owner says that Allod runs on another device.
 ///
 /// # Errors
-/// `NodeRefusal::RelocationWon` if the market shows that this copy has taken over, since the old
+/// `NodeRefusal::RelocationWon` if the relay shows that this copy has taken over, since the old
 /// home then erases itself. Otherwise if the folder can't be written.
 pub async fn discard_staged(dir: &Path) -> Result<(), Failure> {
     let home = Home::open(dir)?;

@@ -40,18 +40,18 @@ wishes-next-type = To enter an offer: allod offer add { $id } --from NAME --pric
 wishes-next-choose = To see an offer in full, then choose it: allod offer accept OFFER
 wishes-none = You don’t have any quote requests yet. To create one: allod intent add "Cheaper electricity" --category energy
 wishes-closed = The quote request is closed.
-wishes-closing = { $markets } may still show your quote request. Allod will keep asking for it to be taken down.
-wishes-leaves-market = This will be sent to { $markets }, where anyone can read it:
-wishes-stays-market = Your name, the title of your quote request, your maximum price, your terms and your readings stay on this computer.
-wishes-market-sees = The market sees your IP address. You could be identified if your quote request is unusual, the market is quiet, or you also send it in your name.
+wishes-closing = { $relays } may still show your quote request. Allod will keep asking for it to be taken down.
+wishes-leaves-relay = This will be sent to { $relays }, where anyone can read it:
+wishes-stays-relay = Your name, the title of your quote request, your maximum price, your terms and your readings stay on this computer.
+wishes-relay-sees = The market sees your IP address. You could be identified if your quote request is unusual, the market is quiet, or you also send it in your name.
 wishes-ask-publish = Publish this quote request?
-wishes-now-at = Your quote request is published at { $markets }.
+wishes-now-at = Your quote request is published at { $relays }.
 wishes-queued = Your quote request hasn’t reached a market yet. Allod will keep trying while it’s running.
-wishes-market-partly = Only some of the offers at { $market } could be read.
+wishes-relay-partly = Only some of the offers at { $relay } could be read.
 wishes-leaves-peer = This will be sent to { $peer } in your name:
 wishes-under = Under these terms:
 wishes-stays-peer = The title of your quote request, your maximum price and your readings stay on this computer.
-wishes-also-published = This quote request is also published at { $markets }. { $peer } could match the two and work out that the published one is yours.
+wishes-also-published = This quote request is also published at { $relays }. { $peer } could match the two and work out that the published one is yours.
 wishes-ask-send = Ask { $peer } for an offer?
 
 ## The letter.
@@ -97,7 +97,7 @@ wishes-offer-adds = The company adds: “{ $name }”: { $value }
 wishes-offer-typed = You entered it yourself.
 wishes-offer-of-peer = It’s from { $peer }. You’re connected to them, and your Allod has checked their website.
 wishes-offer-unchecked = It’s from { $peer }. You’re connected to them, but no website confirms that name.
-wishes-offer-by-market = A market says it’s from this website. Your Allod only checks that when you choose it.
+wishes-offer-by-relay = A market says it’s from this website. Your Allod only checks that when you choose it.
 wishes-offer-by-me = It was found at a market and is signed by a company whose website your Allod has checked.
 wishes-follows = You’ve asked to see standing offers from { $peer }: { $categories }.
 wishes-unfollowed = You’ll no longer see the standing offers that { $peer } sends its customers.
@@ -117,8 +117,8 @@ wishes-introduced = You’ll be connected to { $from }. It will see the name you
 wishes-learns-met = { $from } will also know that you meet its requirements.
 wishes-reveals = Choosing this tells { $from } that your answer to “{ $label }” is { $wanted }. This is sensitive. It isn’t a loan, so you can’t take it back.
 wishes-asks-site = Allod will first check with { $site } that this offer is its own. That website will see your IP address.
-wishes-asks-markets = Your choice will be sealed and left for the company at { $markets }, which sees your IP address. The new connection will continue through it.
-wishes-watched = Your choice has to go through { $market }, which is part of { $peer }’s website. { $peer } knows you, and could find out that you chose another company and which one.
+wishes-asks-relays = Your choice will be sealed and left for the company at { $relays }, which sees your IP address. The new connection will continue through it.
+wishes-watched = Your choice has to go through { $relay }, which is part of { $peer }’s website. { $peer } knows you, and could find out that you chose another company and which one.
 wishes-waits = If the company is offline, Allod will keep trying for up to three days. You can cancel as long as nothing has been lent.
 wishes-cancelled = There’s no longer a pending choice for this quote request. Its offers have been kept.
 wishes-ask-choose = Choose the offer from { $from }?
@@ -148,10 +148,10 @@ node-wishes-bad-category = The categories are energy, phone, insurance, bank, ho
 node-wishes-bad-area = Allod needs to know your area: a country such as FR, or a region such as FR-69.
     .try = add --area FR, with your own country
 node-wishes-refused = Your quote request wasn’t published: { $problem ->
-        [limit] { $market } refused it because one of its limits has been reached.
-       *[refused] { $market } refused it.
+        [limit] { $relay } refused it because one of its limits has been reached.
+       *[refused] { $relay } refused it.
     }
-    .try = try again tomorrow, or add another market: allod market add URL
+    .try = try again tomorrow, or add another market: allod relay add URL
 node-wishes-preview-changed = The information to be sent has changed since you saw it, so it wasn’t sent.
     .try = start again, and check what will be sent
 node-wishes-fits-several = Offer { $id } matches more than one of your quote requests.

@@ -40,18 +40,18 @@ wishes-next-type = Pour saisir une offre : allod offer add { $id } --from NOM --
 wishes-next-choose = Pour voir une offre en détail, puis la choisir : allod offer accept OFFRE
 wishes-none = Vous n’avez pas encore de demande de devis. Pour en créer une : allod intent add "Électricité moins chère" --category energy
 wishes-closed = La demande de devis est close.
-wishes-closing = { $markets } affiche peut-être encore votre demande de devis. Allod continue de demander son retrait.
-wishes-leaves-market = Ceci part vers { $markets }, où tout le monde peut le lire :
-wishes-stays-market = Votre nom, le titre de votre demande de devis, votre prix maximal, vos conditions et vos relevés restent sur cet ordinateur.
-wishes-market-sees = Le marché voit votre adresse IP. Une demande de devis inhabituelle, un marché peu fréquenté ou la même demande envoyée en votre nom peuvent révéler qui vous êtes.
+wishes-closing = { $relays } affiche peut-être encore votre demande de devis. Allod continue de demander son retrait.
+wishes-leaves-relay = Ceci part vers { $relays }, où tout le monde peut le lire :
+wishes-stays-relay = Votre nom, le titre de votre demande de devis, votre prix maximal, vos conditions et vos relevés restent sur cet ordinateur.
+wishes-relay-sees = Le marché voit votre adresse IP. Une demande de devis inhabituelle, un marché peu fréquenté ou la même demande envoyée en votre nom peuvent révéler qui vous êtes.
 wishes-ask-publish = Publier cette demande de devis ?
-wishes-now-at = Votre demande de devis est publiée sur { $markets }.
+wishes-now-at = Votre demande de devis est publiée sur { $relays }.
 wishes-queued = Aucun marché n’a encore votre demande de devis. Allod réessaie tant qu’il est en marche.
-wishes-market-partly = Seule une partie des offres sur { $market } a pu être lue.
+wishes-relay-partly = Seule une partie des offres sur { $relay } a pu être lue.
 wishes-leaves-peer = Ceci part vers { $peer }, en votre nom :
 wishes-under = À ces conditions :
 wishes-stays-peer = Le titre de votre demande de devis, votre prix maximal et vos relevés restent sur cet ordinateur.
-wishes-also-published = Cette demande de devis est aussi publiée sur { $markets }. { $peer } peut faire le rapprochement, et savoir ainsi que la demande publiée est la vôtre.
+wishes-also-published = Cette demande de devis est aussi publiée sur { $relays }. { $peer } peut faire le rapprochement, et savoir ainsi que la demande publiée est la vôtre.
 wishes-ask-send = Demander une offre à { $peer } ?
 
 ## The letter.
@@ -97,7 +97,7 @@ wishes-offer-adds = L’entreprise ajoute : « { $name } » : { $value }
 wishes-offer-typed = C’est vous qui l’avez saisie.
 wishes-offer-of-peer = Elle est proposée par { $peer }, une de vos relations, dont votre Allod a vérifié le site web.
 wishes-offer-unchecked = Elle est proposée par { $peer }, une de vos relations. Aucun site web ne confirme ce nom.
-wishes-offer-by-market = Un marché affirme qu’elle vient de ce site web. Votre Allod ne le vérifie que si vous la choisissez.
+wishes-offer-by-relay = Un marché affirme qu’elle vient de ce site web. Votre Allod ne le vérifie que si vous la choisissez.
 wishes-offer-by-me = Trouvée sur un marché, elle est signée par une entreprise dont votre Allod a vérifié le site web.
 wishes-follows = Vous demandez à { $peer } de vous montrer ses offres permanentes : { $categories }.
 wishes-unfollowed = Vous ne verrez plus les offres permanentes envoyées par { $peer } à ses clients.
@@ -117,8 +117,8 @@ wishes-introduced = Allod vous reliera à { $from }, qui apprendra que votre All
 wishes-learns-met = { $from } apprend aussi que vous remplissez ses critères.
 wishes-reveals = En choisissant, vous apprenez à { $from } que votre réponse à « { $label } » est { $wanted }. C’est une information sensible. Ce n’est pas un prêt, et vous ne pourrez pas la reprendre.
 wishes-asks-site = Allod demande d’abord au site { $site } si cette offre est bien la sienne. Ce site voit votre adresse IP.
-wishes-asks-markets = Votre choix est scellé, puis déposé pour l’entreprise chez { $markets }, qui voit votre adresse IP. La nouvelle connexion continuera de passer par là.
-wishes-watched = Votre choix doit passer par { $market }, qui dépend d’un site appartenant à { $peer }. { $peer } vous connaît, et pourrait apprendre que vous choisissez une autre entreprise, et laquelle.
+wishes-asks-relays = Votre choix est scellé, puis déposé pour l’entreprise chez { $relays }, qui voit votre adresse IP. La nouvelle connexion continuera de passer par là.
+wishes-watched = Votre choix doit passer par { $relay }, qui dépend d’un site appartenant à { $peer }. { $peer } vous connaît, et pourrait apprendre que vous choisissez une autre entreprise, et laquelle.
 wishes-waits = Si l’entreprise est hors ligne, Allod réessaie pendant trois jours au plus. Vous pouvez annuler tant que rien n’est prêté.
 wishes-cancelled = Il n’y a plus de choix en attente pour cette demande de devis. Ses offres sont conservées.
 wishes-ask-choose = Choisir l’offre faite par { $from } ?
@@ -148,10 +148,10 @@ node-wishes-bad-category = Les catégories sont energy, phone, insurance, bank, 
 node-wishes-bad-area = Allod doit connaître votre zone : un pays comme FR, ou un département comme FR-69.
     .try = ajoutez --area FR, avec votre pays
 node-wishes-refused = Votre demande de devis n’a pas été publiée : { $problem ->
-        [limit] { $market } l’a refusée, car l’une de ses limites est atteinte.
-       *[refused] { $market } l’a refusée.
+        [limit] { $relay } l’a refusée, car l’une de ses limites est atteinte.
+       *[refused] { $relay } l’a refusée.
     }
-    .try = réessayez demain, ou ajoutez un autre marché : allod market add URL
+    .try = réessayez demain, ou ajoutez un autre marché : allod relay add URL
 node-wishes-preview-changed = Ce qui partirait a changé depuis que vous l’avez vu, et n’a donc pas été envoyé.
     .try = recommencez, et regardez ce qui partirait maintenant
 node-wishes-fits-several = L’offre { $id } convient à plusieurs de vos demandes de devis.

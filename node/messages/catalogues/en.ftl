@@ -328,7 +328,7 @@ things-and = { $things } and { $last }
 
 told-delivered = { told-word-delivered } to { $peers }.
 told-word-queued = Not sent yet
-told-word-kept = Waiting at the market
+told-word-kept = Waiting at the relay
 told-word-delivered = Delivered
 told-word-confirmed = Confirmed
 told-keep-open = { told-word-queued }. Keep Allod open.

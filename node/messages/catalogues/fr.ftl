@@ -329,7 +329,7 @@ things-and = { $things } et { $last }
 
 told-delivered = { told-word-delivered } à { $peers }.
 told-word-queued = Pas encore envoyé
-told-word-kept = En attente au marché
+told-word-kept = En attente au relais
 told-word-delivered = Remis
 told-word-confirmed = Confirmé
 told-keep-open = { told-word-queued }. Laissez Allod ouvert.

@@ -130,8 +130,8 @@ revoke-still-lent = { $peer } can still read { $thing } because you lent it twic
 revoke-heard = { told-word-delivered }. { $peer } hasn’t yet said it has removed its copy.
 revoke-purge-confirmed = { told-word-confirmed }. { $peer } says it has removed its copy.
 revoke-away = { told-keep-open } { $peer } will be told as soon as they can be reached.
-revoke-kept = { told-word-kept }. A market can lose a message, so open Allod and look again until { $peer } has confirmed.
-revoke-kept-failing = { told-word-kept }, but { $market } { $market_count ->
+revoke-kept = { told-word-kept }. A relay can lose a message, so open Allod and look again until { $peer } has confirmed.
+revoke-kept-failing = { told-word-kept }, but { $relay } { $relay_count ->
     [1] isn’t
    *[other] aren’t
  } working now. { $peer } may not get it from there.

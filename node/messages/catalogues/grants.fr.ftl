@@ -130,8 +130,8 @@ revoke-still-lent = { $peer } peut encore lire { $thing }, que vous aviez prêt�
 revoke-heard = { told-word-delivered }. { $peer } n’a pas encore dit avoir supprimé sa copie.
 revoke-purge-confirmed = { told-word-confirmed }. { $peer } dit avoir supprimé sa copie.
 revoke-away = { told-keep-open } { $peer } l’apprendra dès que la liaison reprendra.
-revoke-kept = { told-word-kept }. Un marché peut perdre un message : rouvrez Allod et vérifiez, jusqu’à ce que ce soit confirmé par { $peer }.
-revoke-kept-failing = { told-word-kept }, mais { $market } { $market_count ->
+revoke-kept = { told-word-kept }. Un relais peut perdre un message : rouvrez Allod et vérifiez, jusqu’à ce que ce soit confirmé par { $peer }.
+revoke-kept-failing = { told-word-kept }, mais { $relay } { $relay_count ->
     [1] ne fonctionne
    *[other] ne fonctionnent
  } plus. { $peer } risque de ne pas le recevoir par là.

@@ -71,8 +71,8 @@ invite-unseen = The invitation couldn’t be shown because the output is closed.
     .try = allod invite, with its output on the screen or in a file
 invite-too-small = This window is too small for the QR code: allod invite --png FILE
 invite-here = This code only works on this computer.
-invite-reach-none = To invite someone in another home, you need a market that’s online: allod market add URL
-invite-reach-market = Your code includes your market, so it works from any network.
+invite-reach-none = To invite someone in another home, you need a relay that’s online: allod relay add URL
+invite-reach-relay = Your code includes your relay, so it works from any network.
 invite-ways = Do you want to
       1  let other computers reach this one from now on, and show them the code
       2  enter the company’s code instead
@@ -188,7 +188,7 @@ page-receipt-to = To
 page-receipt-lent-to = Lent to { $peer }
 page-receipt-at = Your receipt for { $peer }
 page-receipt-received = Received. Scanned: { $when }
-page-receipt-kept = Waiting at the market. Not received yet.
+page-receipt-kept = Waiting at the relay. Not received yet.
 page-receipt-show = Show this at the counter
 page-unsent = Not sent yet
 page-unsent-open = Keep Allod open.
@@ -212,7 +212,7 @@ customer-needs-account = An invitation with a customer number must also name an 
 help-accept-account = Your account at the company, if the invitation names one
 check-in-here = { $peer } knows that you’re here. Nothing new was lent.
 check-in-lent = { $peer } has received what you lent.
-check-in-kept = Waiting at the market. { $peer } hasn’t received it yet.
+check-in-kept = Waiting at the relay. { $peer } hasn’t received it yet.
 check-in-unsent = Not sent to { $peer } yet. Allod keeps trying while it’s running.
 check-in-receipt = Show this at the counter: No. { $number }
       { $words }

@@ -71,8 +71,8 @@ invite-unseen = L’invitation n’a pas pu s’afficher : la sortie est fermée
     .try = allod invite, avec sa sortie à l’écran ou dans un fichier
 invite-too-small = Cette fenêtre est trop petite pour le code QR : allod invite --png FICHIER
 invite-here = Personne ne peut utiliser ce code depuis un autre ordinateur.
-invite-reach-none = Pour quelqu’un dans un autre domicile, il faut un marché qui répond : allod market add URL
-invite-reach-market = Votre code indique votre marché : il fonctionne donc depuis n’importe quel réseau.
+invite-reach-none = Pour quelqu’un dans un autre domicile, il faut un relais qui répond : allod relay add URL
+invite-reach-relay = Votre code indique votre relais : il fonctionne donc depuis n’importe quel réseau.
 invite-ways = Voulez-vous
       1  laisser désormais les autres ordinateurs joindre celui-ci, et leur montrer le code
       2  taper plutôt le code de l’entreprise
@@ -188,7 +188,7 @@ page-receipt-to = Pour
 page-receipt-lent-to = Prêté à { $peer }
 page-receipt-at = Votre reçu pour { $peer }
 page-receipt-received = Bien reçu. Scanné : { $when }
-page-receipt-kept = En attente au marché. Pas encore reçu.
+page-receipt-kept = En attente au relais. Pas encore reçu.
 page-receipt-show = À montrer au comptoir
 page-unsent = Pas encore envoyé
 page-unsent-open = Laissez Allod ouvert.
@@ -212,7 +212,7 @@ customer-needs-account = Une invitation avec un numéro de client doit aussi nom
 help-accept-account = Votre compte chez l’entreprise, si l’invitation en nomme un
 check-in-here = { $peer } sait que vous êtes là. Rien de plus n’a été prêté.
 check-in-lent = { $peer } a bien reçu ce que vous avez prêté.
-check-in-kept = En attente au marché. { $peer } ne l’a pas encore reçu.
+check-in-kept = En attente au relais. { $peer } ne l’a pas encore reçu.
 check-in-unsent = Pas encore envoyé à { $peer }. Allod réessaie tant qu’il est en marche.
 check-in-receipt = À montrer au comptoir : n° { $number }
       { $words }

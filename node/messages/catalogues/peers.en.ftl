@@ -51,15 +51,15 @@ told-contested = { $peer } won’t get this because its data or yours is in use 
     .try = allod peers show { $peer }
 told-paused-there = { told-word-queued }. { $peer } will accept this once it has confirmed your restore.
     .try = allod peers show { $peer }
-told-market = { told-keep-open } { $market_count ->
-    [0] No market through which you reach { $peer } is working.
-    [1] You reach { $peer } through { $market }, which isn’t working.
-   *[other] You reach { $peer } through { $market }, which aren’t working.
+told-relay = { told-keep-open } { $relay_count ->
+    [0] No relay through which you reach { $peer } is working.
+    [1] You reach { $peer } through { $relay }, which isn’t working.
+   *[other] You reach { $peer } through { $relay }, which aren’t working.
  }
     .try = allod peers show { $peer }
-told-login = { told-word-queued }. You reach { $peer } through { $market }, whose proxy needs its password again.
-    .try = allod market login { $market }
-told-failing-markets = Allod can’t reach { $peer } through { $market }.
+told-login = { told-word-queued }. You reach { $peer } through { $relay }, whose proxy needs its password again.
+    .try = allod relay login { $relay }
+told-failing-relays = Allod can’t reach { $peer } through { $relay }.
 peer-state-paused = says it restored a backup
 peer-state-contested = stopped: two computers using one name
 event-doubt = a second computer says it is { $peer }, or you; for details, see allod peers show
@@ -148,10 +148,10 @@ peer-untold = { $peer } hasn’t been told that it no longer gets { $things }. {
    *[open] It can read its copy until it hears about this.
  }
     .try = leave Allod running so it can keep trying; if they have moved, ask them for a new invitation, then: allod accept --moved { $peer }
-peer-untold-market = { peer-untold }
-    .try = leave Allod running in case the market comes back; if { $peer } has a new one: allod market follow { $peer }
+peer-untold-relay = { peer-untold }
+    .try = leave Allod running in case the relay comes back; if { $peer } has a new one: allod relay follow { $peer }
 peer-untold-login = { peer-untold }
-    .try = enter that password; allod markets shows the command
+    .try = enter that password; allod relays shows the command
 peer-untold-paused = { peer-untold }
     .try = ask { $peer } whether it restored a backup, then: allod resume { $peer } --backup
 peer-untold-online = { peer-untold }

@@ -51,15 +51,15 @@ told-contested = { $peer } ne reçoit pas ceci : ses données ou les vôtres ser
     .try = allod peers show { $peer }
 told-paused-there = { told-word-queued }. { $peer } le recevra après avoir confirmé votre restauration.
     .try = allod peers show { $peer }
-told-market = { told-keep-open } { $market_count ->
-    [0] Aucun marché par lequel vous joignez { $peer } ne fonctionne.
-    [1] Vous joignez { $peer } par { $market }, qui ne fonctionne pas.
-   *[other] Vous joignez { $peer } par { $market }, qui ne fonctionnent pas.
+told-relay = { told-keep-open } { $relay_count ->
+    [0] Aucun relais par lequel vous joignez { $peer } ne fonctionne.
+    [1] Vous joignez { $peer } par { $relay }, qui ne fonctionne pas.
+   *[other] Vous joignez { $peer } par { $relay }, qui ne fonctionnent pas.
  }
     .try = allod peers show { $peer }
-told-login = { told-word-queued }. Vous joignez { $peer } par { $market }, dont le proxy a de nouveau besoin de son mot de passe.
-    .try = allod market login { $market }
-told-failing-markets = Allod ne peut pas joindre { $peer } par { $market }.
+told-login = { told-word-queued }. Vous joignez { $peer } par { $relay }, dont le proxy a de nouveau besoin de son mot de passe.
+    .try = allod relay login { $relay }
+told-failing-relays = Allod ne peut pas joindre { $peer } par { $relay }.
 peer-state-paused = dit avoir restauré une sauvegarde
 peer-state-contested = arrêté : deux ordinateurs sous un même nom
 event-doubt = un deuxième ordinateur dit être { $peer }, ou vous ; allod peers show en dit plus
@@ -148,10 +148,10 @@ peer-untold = { $peer } ne sait pas encore que vous ne lui prêtez plus { $thing
    *[open] Sa copie reste lisible tant que la nouvelle n’est pas arrivée.
  }
     .try = laissez Allod tourner, il réessaie ; en cas de déménagement, demandez une nouvelle invitation, puis : allod accept --moved { $peer }
-peer-untold-market = { peer-untold }
-    .try = laissez Allod tourner, le marché peut revenir ; si { $peer } en a un nouveau : allod market follow { $peer }
+peer-untold-relay = { peer-untold }
+    .try = laissez Allod tourner, le relais peut revenir ; si { $peer } en a un nouveau : allod relay follow { $peer }
 peer-untold-login = { peer-untold }
-    .try = saisir ce mot de passe ; allod markets indique la commande
+    .try = saisir ce mot de passe ; allod relays indique la commande
 peer-untold-paused = { peer-untold }
     .try = vérifiez la restauration auprès de { $peer }, puis : allod resume { $peer } --backup
 peer-untold-online = { peer-untold }

@@ -2,7 +2,7 @@
 
 reference-on-phone = This company wants to look up your details each time instead of keeping a copy. That needs a computer that stays on, so you can’t lend this from a phone.
     .try = Allod on a computer
-node-markets-code-not-for-phones = This code doesn’t work on a phone, because it names no market. Use it on a computer, or ask for a new code that has one.
+node-relays-code-not-for-phones = This code doesn’t work on a phone, because it names no relay. Use it on a computer, or ask for a new code that has one.
     .try = Allod on a computer
 node-company-on-phone = This is a company’s backup. It can only be restored on a computer.
     .try = allod restore FILE
@@ -13,13 +13,13 @@ phone-welcome = Welcome to Allod
 phone-welcome-line = Nothing is lent until you agree.
 phone-restore = Restore a backup
 phone-trust = Hosts this app, so could read your details.
-phone-shared-domain = This app’s site, { $host }, shares its domain with this company or its market. They could read everything in it. Get Allod from an independent site.
+phone-shared-domain = This app’s site, { $host }, shares its domain with this company or its relay. They could read everything in it. Get Allod from an independent site.
 phone-no-backup = If you lose this phone or its browser is cleared, you can’t take them back.
 phone-no-backup-title = Loans not backed up
 phone-checked = Your history with each company is intact
 phone-restored-open = On a phone, Allod has no passphrase. Keep your screen lock on.
-phone-own-code = To show a code, this phone needs a market of its own.
-markets-reach-phone = Your phone only needs its own market to show a code.
+phone-own-code = To show a code, this phone needs a relay of its own.
+relays-reach-phone = Your phone only needs its own relay to show a code.
 
 ## What the app says without its engine. `cargo xtask web` puts these into index.html, so they are plain single lines.
 
@@ -39,7 +39,7 @@ phone-quiet-check = Check now
 phone-not-checked = Allod couldn’t check for messages. Some may be waiting.
 phone-lend-line = Taking back needs this browser or a backup. It can’t undo what was read or passed on.
 phone-app-from = App from { $host }
-phone-sent-through = Sent sealed through { $markets }
+phone-sent-through = Sent sealed through { $relays }
 phone-welcome-lend = Lend { $details }.
 phone-welcome-details = your details
 phone-welcome-take-back = Take them back.

@@ -2,7 +2,7 @@
 
 reference-on-phone = Cette entreprise veut consulter vos informations à chaque fois au lieu d’en garder une copie. Il faut pour cela un ordinateur qui reste allumé : vous ne pouvez donc pas les prêter depuis un téléphone.
     .try = Allod sur un ordinateur
-node-markets-code-not-for-phones = Ce code ne fonctionne pas sur un téléphone, car il ne nomme aucun marché. Utilisez-le sur un ordinateur, ou demandez un nouveau code qui en a un.
+node-relays-code-not-for-phones = Ce code ne fonctionne pas sur un téléphone, car il ne nomme aucun relais. Utilisez-le sur un ordinateur, ou demandez un nouveau code qui en a un.
     .try = Allod sur un ordinateur
 node-company-on-phone = C’est la sauvegarde d’une entreprise. Elle ne peut être restaurée que sur un ordinateur.
     .try = allod restore FICHIER
@@ -13,13 +13,13 @@ phone-welcome = Bienvenue dans Allod
 phone-welcome-line = Rien n’est prêté sans votre accord.
 phone-restore = Restaurer une sauvegarde
 phone-trust = Fournit l’application, et pourrait donc tout y lire.
-phone-shared-domain = Le site de cette application, { $host }, partage son domaine avec cette entreprise ou son marché, qui pourraient tout y lire. Prenez Allod sur un site indépendant.
+phone-shared-domain = Le site de cette application, { $host }, partage son domaine avec cette entreprise ou son relais, qui pourraient tout y lire. Prenez Allod sur un site indépendant.
 phone-no-backup = Si vous perdez ce téléphone ou les données de son navigateur, vous ne pourrez pas les reprendre.
 phone-no-backup-title = Prêts non sauvegardés
 phone-checked = Votre historique avec chaque entreprise est intact
 phone-restored-open = Sur un téléphone, Allod n’a pas de phrase de passe. Gardez le verrouillage de l’écran activé.
-phone-own-code = Pour afficher un code, ce téléphone a besoin de son propre marché.
-markets-reach-phone = Votre téléphone n’a besoin de son propre marché que pour montrer un code.
+phone-own-code = Pour afficher un code, ce téléphone a besoin de son propre relais.
+relays-reach-phone = Votre téléphone n’a besoin de son propre relais que pour montrer un code.
 
 ## Ce que dit l’application sans son moteur. `cargo xtask web` le met dans index.html, donc en simples lignes.
 
@@ -39,7 +39,7 @@ phone-quiet-check = Relever maintenant
 phone-not-checked = Allod n’a pas pu relever vos messages. Certains attendent peut-être.
 phone-lend-line = Pour les reprendre, il faut ce navigateur ou une sauvegarde. Ce qui a été lu ou transmis le reste.
 phone-app-from = Application fournie par { $host }
-phone-sent-through = Envoi scellé par { $markets }
+phone-sent-through = Envoi scellé par { $relays }
 phone-welcome-lend = Prêtez { $details }.
 phone-welcome-details = vos informations
 phone-welcome-take-back = Reprenez-les.

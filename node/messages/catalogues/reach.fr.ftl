@@ -7,22 +7,22 @@ help-reach-address-host = Un nom ou une adresse IP, avec le port vu par vos clie
 help-reach-off = Cesse de donner cette adresse, et fait refermer le port par la box
 
 reach-reached = Un client vous a joint de l’extérieur le { $at }.
-reach-only-by-market = Un client vous a joint par un marché le { $at }. Aucun n’est encore passé par votre adresse publique.
+reach-only-by-relay = Un client vous a joint par un relais le { $at }. Aucun n’est encore passé par votre adresse publique.
 reach-not-yet = Aucun client ne vous a encore joint de l’extérieur. Pour faire l’essai, utilisez votre code de comptoir depuis un autre réseau.
 reach-chosen = Vos clients reçoivent désormais l’adresse { $address }. Créez un nouveau code de comptoir pour qu’il la contienne.
 reach-stopped = Cette adresse n’est plus donnée à vos clients. Les codes de comptoir qui la contiennent risquent de ne plus fonctionner.
 reach-left-open = Votre box n’a pas confirmé la fermeture du port. La plupart le referment dans l’heure. Vous pouvez le vérifier dans ses réglages.
 
-node-no-public-address = « { $address } » n’est pas une adresse publique. Indiquez un nom ou une adresse IP joignable depuis Internet, comme boutique.example ou boutique.example:4001. Si vous n’en avez pas, utilisez un marché.
-    .try = allod reach address boutique.example:4001 ; ou allod market add URL
+node-no-public-address = « { $address } » n’est pas une adresse publique. Indiquez un nom ou une adresse IP joignable depuis Internet, comme boutique.example ou boutique.example:4001. Si vous n’en avez pas, utilisez un relais.
+    .try = allod reach address boutique.example:4001 ; ou allod relay add URL
 node-not-forwarded = { $why ->
-        [silent] Votre box n’a pas répondu : le port d’Allod n’est pas redirigé. Activez l’UPnP dans ses réglages, ou utilisez un marché.
-        [no_public_address] Votre box n’a pas d’adresse publique : rediriger un port ne servirait à rien. Votre fournisseur d’accès partage sans doute une même adresse entre plusieurs abonnés (CGNAT), ou un second routeur se trouve devant le vôtre. Utilisez un marché, ou demandez-lui une adresse IPv4 publique.
+        [silent] Votre box n’a pas répondu : le port d’Allod n’est pas redirigé. Activez l’UPnP dans ses réglages, ou utilisez un relais.
+        [no_public_address] Votre box n’a pas d’adresse publique : rediriger un port ne servirait à rien. Votre fournisseur d’accès partage sans doute une même adresse entre plusieurs abonnés (CGNAT), ou un second routeur se trouve devant le vôtre. Utilisez un relais, ou demandez-lui une adresse IPv4 publique.
         [not_listening] Allod n’accepte pas de connexions depuis le réseau de votre box : il n’y a aucun port à rediriger. Vérifiez ses réglages réseau.
-        [port_taken] Votre box redirige déjà le port d’Allod vers un autre appareil. Retirez cette règle dans ses réglages, ou utilisez un marché.
-       *[refused] Votre box a refusé de rediriger le port d’Allod. Autorisez l’UPnP pour cet ordinateur dans ses réglages, ou utilisez un marché.
+        [port_taken] Votre box redirige déjà le port d’Allod vers un autre appareil. Retirez cette règle dans ses réglages, ou utilisez un relais.
+       *[refused] Votre box a refusé de rediriger le port d’Allod. Autorisez l’UPnP pour cet ordinateur dans ses réglages, ou utilisez un relais.
     }
-    .try = allod market add URL ; ou, une fois cela réglé : allod reach router
+    .try = allod relay add URL ; ou, une fois cela réglé : allod reach router
 
 ## La page.
 
@@ -32,9 +32,9 @@ reach-set-up = Régler
 reach-nobody = Hors de votre réseau, vos clients ne peuvent ni vous joindre ni vous prévenir quand ils reprennent leurs informations.
 reach-one-shard = La box, l’adresse et ce que l’on en sait ne concernent que le groupe de clients { $shard }.
 reach-first-title = Comment vos clients vous joindront-ils ?
-reach-market = Passer par un marché (recommandé)
-reach-market-how = Indispensable pour vos clients sur téléphone. Demandez son adresse à quelqu’un de confiance.
-reach-market-second = Ajoutez un second marché. Si le seul que vous avez tombe en panne, vous ne saurez pas ce que vos clients reprennent.
+reach-relay = Passer par un relais (recommandé)
+reach-relay-how = Indispensable pour vos clients sur téléphone. Demandez son adresse à quelqu’un de confiance.
+reach-relay-second = Ajoutez un second relais. Si le seul que vous avez tombe en panne, vous ne saurez pas ce que vos clients reprennent.
 reach-router = Faire rediriger le port par votre box
 reach-router-how = N’importe qui sur internet pourra alors contacter Allod sur le port { $port }. Cette page et le reste de l’ordinateur restent fermés.
 reach-router-moves = Si votre fournisseur d’accès change votre adresse, il faudra imprimer un nouveau code de comptoir.

@@ -1,7 +1,7 @@
 ## Moving Allod to another device, in the terminal: errors.
 
-cli-relocation-no-market = Allod doesn’t know a market to send your data through. Name one, or move it as a file.
-    .try = allod move out --market URL
+cli-relocation-no-relay = Allod doesn’t know a relay to send your data through. Name one, or move it as a file.
+    .try = allod move out --relay URL
 cli-relocation-code-typed = Don’t put the code in the command, where other programs can read it. Allod asks for it.
     .try = allod move in
 cli-relocation-not-staged = No data is waiting here to finish its move.
@@ -9,7 +9,7 @@ cli-relocation-not-staged = No data is waiting here to finish its move.
 
 ## Output.
 
-relocation-ask-market = Allod will stop working here and send all your data, sealed, through { $market }. Once your new device has it, Allod removes it from here. Start the move?
+relocation-ask-relay = Allod will stop working here and send all your data, sealed, through { $relay }. Once your new device has it, Allod removes it from here. Start the move?
 relocation-ask-file = Allod will stop working here and seal all your data for the key { $key }. Does your new device show the same key?
 relocation-ask-erase = Erase all your data on this computer? Only do this if Allod is running on your new device.
 relocation-ask-discard = The move to this computer wasn’t finished. Erase the copy of your data that is here? Only do this if Allod is running on another device.
@@ -30,22 +30,22 @@ relocation-revoked = Allod is moving, and your new device may not learn of this.
     .try = allod move
 relocation-arrived = { $name } has moved to { $home }, with all data and loans.
 relocation-discarded = The copy on this computer has been removed.
-relocation-arrived-company = Customers reach you through your markets, or at your old address if this computer takes it over. Set up your employees’ page and the gateway’s certificate again, if you use them.
+relocation-arrived-company = Customers reach you through your relays, or at your old address if this computer takes it over. Set up your employees’ page and the gateway’s certificate again, if you use them.
 relocation-arrived-next = Next, type allod start. If you made daily backups, choose their folder again with allod backups set FOLDER.
 
 ## Help.
 
 help-move = Moves Allod to another computer or phone without pausing anything
-help-move-more = Type allod move out on the old computer, then allod move in and allod start on the new one. On its own, this command shows how far the move has got. Without a market, or with more than 4 MiB of data, start with allod move key on the new computer.
+help-move-more = Type allod move out on the old computer, then allod move in and allod start on the new one. On its own, this command shows how far the move has got. Without a relay, or with more than 4 MiB of data, start with allod move key on the new computer.
 help-move-out = On the old computer: stops working here, and shows a code or saves a file
-help-move-out-file = The file to create, for a move without a market
+help-move-out-file = The file to create, for a move without a relay
 help-move-out-key = The file that allod move key saved on the new computer
-help-move-out-market = The market to send your sealed data through [default: one that you use already]
+help-move-out-relay = The relay to send your sealed data through [default: one that you use already]
 help-move-in = On the new computer: asks for the code, or opens the file
 help-move-in-file = The file that allod move out saved [default: ask for the code, or read it from stdin]
 help-move-in-passphrase-file = Read the new passphrase from this file
 help-move-in-no-passphrase = Don’t use a passphrase: anyone who can read the folder can read your data
-help-move-in-force = Finish a move that the market can’t confirm; only if Allod is gone from the old device
+help-move-in-force = Finish a move that the relay can’t confirm; only if Allod is gone from the old device
 help-move-key = On the new computer: saves the key that a move by file needs
 help-move-key-file = The file to create; it holds no secret
 help-move-cancel = On the old computer: lets Allod work here again, unless the new device has taken over

@@ -1,7 +1,7 @@
 ## Transférer Allod sur un autre appareil, dans le terminal : erreurs.
 
-cli-relocation-no-market = Allod ne connaît aucun marché par lequel envoyer vos données. Indiquez-en un, ou transférez-les par fichier.
-    .try = allod move out --market URL
+cli-relocation-no-relay = Allod ne connaît aucun relais par lequel envoyer vos données. Indiquez-en un, ou transférez-les par fichier.
+    .try = allod move out --relay URL
 cli-relocation-code-typed = Ne mettez pas le code dans la commande, où d’autres programmes peuvent le lire. Allod vous le demandera.
     .try = allod move in
 cli-relocation-not-staged = Aucune donnée n’attend ici la fin de son transfert.
@@ -9,7 +9,7 @@ cli-relocation-not-staged = Aucune donnée n’attend ici la fin de son transfer
 
 ## Sortie.
 
-relocation-ask-market = Allod va cesser de fonctionner ici et envoyer toutes vos données, scellées, par { $market }. Il les effacera ici dès que votre nouvel appareil les aura. Lancer le transfert ?
+relocation-ask-relay = Allod va cesser de fonctionner ici et envoyer toutes vos données, scellées, par { $relay }. Il les effacera ici dès que votre nouvel appareil les aura. Lancer le transfert ?
 relocation-ask-file = Allod va cesser de fonctionner ici et sceller toutes vos données pour la clé { $key }. Votre nouvel appareil affiche-t-il la même clé ?
 relocation-ask-erase = Effacer toutes vos données de cet ordinateur ? Ne le faites que si Allod fonctionne sur votre nouvel appareil.
 relocation-ask-discard = Le transfert vers cet ordinateur n’a pas abouti. Effacer la copie de vos données qui s’y trouve ? Ne le faites que si Allod fonctionne sur un autre appareil.
@@ -30,22 +30,22 @@ relocation-revoked = Allod est en cours de transfert, et votre nouvel appareil r
     .try = allod move
 relocation-arrived = Le transfert de { $name } vers { $home } est terminé, avec toutes les données et tous les prêts.
 relocation-discarded = La copie qui se trouvait sur cet ordinateur a été retirée.
-relocation-arrived-company = Vos clients vous joignent par vos marchés, ou à votre ancienne adresse si cet ordinateur la reprend. Réglez de nouveau la page de vos employés et le certificat de la passerelle, si vous les utilisez.
+relocation-arrived-company = Vos clients vous joignent par vos relais, ou à votre ancienne adresse si cet ordinateur la reprend. Réglez de nouveau la page de vos employés et le certificat de la passerelle, si vous les utilisez.
 relocation-arrived-next = Tapez ensuite allod start. Si vous faisiez des sauvegardes quotidiennes, choisissez de nouveau leur dossier avec allod backups set DOSSIER.
 
 ## Aide.
 
 help-move = Transfère Allod sur un autre ordinateur ou un téléphone, sans rien mettre en pause
-help-move-more = Tapez allod move out sur l’ancien ordinateur, puis allod move in et allod start sur le nouveau. Seule, cette commande montre où en est le transfert. Sans marché, ou avec plus de 4 Mio de données, commencez par allod move key sur le nouvel ordinateur.
+help-move-more = Tapez allod move out sur l’ancien ordinateur, puis allod move in et allod start sur le nouveau. Seule, cette commande montre où en est le transfert. Sans relais, ou avec plus de 4 Mio de données, commencez par allod move key sur le nouvel ordinateur.
 help-move-out = Sur l’ancien ordinateur : cesse de fonctionner ici, et affiche un code ou enregistre un fichier
-help-move-out-file = Le fichier à créer, pour un transfert sans marché
+help-move-out-file = Le fichier à créer, pour un transfert sans relais
 help-move-out-key = Le fichier enregistré par allod move key sur le nouvel ordinateur
-help-move-out-market = Le marché par lequel envoyer vos données scellées [par défaut : un de ceux que vous utilisez]
+help-move-out-relay = Le relais par lequel envoyer vos données scellées [par défaut : un de ceux que vous utilisez]
 help-move-in = Sur le nouvel ordinateur : demande le code, ou ouvre le fichier
 help-move-in-file = Le fichier enregistré par allod move out [par défaut : demander le code, ou le lire sur stdin]
 help-move-in-passphrase-file = Lire la nouvelle phrase de passe dans ce fichier
 help-move-in-no-passphrase = Ne pas utiliser de phrase de passe : qui peut lire le dossier peut lire vos données
-help-move-in-force = Terminer un transfert que le marché ne peut pas confirmer ; seulement si Allod n’est plus sur l’ancien appareil
+help-move-in-force = Terminer un transfert que le relais ne peut pas confirmer ; seulement si Allod n’est plus sur l’ancien appareil
 help-move-key = Sur le nouvel ordinateur : enregistre la clé nécessaire à un transfert par fichier
 help-move-key-file = Le fichier à créer ; il ne contient aucun secret
 help-move-cancel = Sur l’ancien ordinateur : remet Allod en marche ici, sauf si le nouvel appareil a pris le relais

@@ -12,11 +12,11 @@ node-relocation-by-login = Allod can only be moved from the computer that it run
     .try = allod move out
 node-relocation-bad-key = This isn’t a key from your new device.
     .try = on the new device: allod move key FILE
-node-relocation-too-large = Your data is larger than the { $mib } MiB that a market accepts. Nothing has changed. Move it as a file instead.
+node-relocation-too-large = Your data is larger than the { $mib } MiB that a relay accepts. Nothing has changed. Move it as a file instead.
     .try = on the new device: allod move key FILE
-node-relocation-over-limit = { $market } has reached one of its limits, and can’t take your data today. Nothing has changed. Move it as a file instead.
+node-relocation-over-limit = { $relay } has reached one of its limits, and can’t take your data today. Nothing has changed. Move it as a file instead.
     .try = on the new device: allod move key FILE
-node-relocation-undecided = { $market } no longer has your data, and can’t show whether your new device took it. Check that device.
+node-relocation-undecided = { $relay } no longer has your data, and can’t show whether your new device took it. Check that device.
     .try = if Allod runs there: allod move erase; if it never started: allod move cancel --force
 node-relocation-by-file = Allod can’t tell whether your new device has used the file, so it hasn’t cancelled the move.
     .try = only if Allod never started there: allod move cancel --force
@@ -27,9 +27,9 @@ node-relocation-home-gone = The data in { $home } has moved to another device, a
 
 ## Errors on the new device.
 
-node-relocation-bad-code = This isn’t a complete code for a move. It starts with “move:” and ends with a market’s address.
+node-relocation-bad-code = This isn’t a complete code for a move. It starts with “move:” and ends with a relay’s address.
     .try = copy it again from your old device
-node-relocation-not-found = { $market } has nothing under this code.
+node-relocation-not-found = { $relay } has nothing under this code.
     .try = check the code, and that your old device still shows it
 node-relocation-used = Another device has already used this code.
     .try = Allod on that device; if a copy was left here: allod move erase
@@ -37,13 +37,13 @@ node-relocation-cancelled = This move was cancelled on your old device.
     .try = start a new move there, and enter its code with: allod move in
 node-relocation-outdated = You took something back on your old device during the move. Enter the code again to get the latest data.
     .try = allod move in
-node-relocation-unconfirmed = Your data is here, but { $market } can’t confirm that your old device has stopped for good. Check that device.
+node-relocation-unconfirmed = Your data is here, but { $relay } can’t confirm that your old device has stopped for good. Check that device.
     .try = only if Allod is gone from there: allod move in --force
 node-relocation-of-another = Different data is already waiting here to finish its move.
     .try = allod move in, with the code of that move
 node-relocation-unfinished = Your move was interrupted, and nothing is lost. Enter the code again, unless you’ve gone back to your old device.
     .try = allod move in
-node-relocation-staged = Your data is here, but the market didn’t respond before the move was finished. Nothing is lost.
+node-relocation-staged = Your data is here, but the relay didn’t respond before the move was finished. Nothing is lost.
     .try = allod move in
 node-relocation-won = This device has taken over, so this may be the only copy of your data. Allod is keeping it.
     .try = allod start
@@ -64,7 +64,7 @@ node-relocation-unread = The file couldn’t be read: { $detail }.
 
 relocation-cancelled = The move has been cancelled. Allod is running here again.
 relocation-repeat = Your new device may not know what you took back from { $peers } during the move. Take it back there too.
-relocation-state-unreachable = { $market } isn’t responding. Allod will keep trying.
+relocation-state-unreachable = { $relay } isn’t responding. Allod will keep trying.
 
 ## The old device’s page.
 
@@ -75,11 +75,11 @@ relocation-lead = Your data and loans go with you. Nothing is paused, and no one
 relocation-iphone = Move to your Home Screen
 relocation-iphone-lead = There, Allod keeps your data and can notify you. Your loans keep running.
 relocation-through = Sent sealed through
-relocation-other-way = Choose a market or a file
-relocation-market = Market’s address
+relocation-other-way = Choose a relay or a file
+relocation-relay = Relay’s address
 relocation-key-file = Or the key from your new device
-relocation-key-file-how = A file works without a market, and for large amounts of data.
-relocation-no-way = Enter a market’s address, or choose the key from your new device.
+relocation-key-file-how = A file works without a relay, and for large amounts of data.
+relocation-no-way = Enter a relay’s address, or choose the key from your new device.
 relocation-line = Allod stops here, and erases itself once you’ve moved.
 relocation-begin = Start the move
 relocation-preparing = Preparing your move

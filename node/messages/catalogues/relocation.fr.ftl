@@ -12,11 +12,11 @@ node-relocation-by-login = Allod ne se transfère que depuis l’ordinateur sur 
     .try = allod move out
 node-relocation-bad-key = Ce n’est pas une clé de votre nouvel appareil.
     .try = sur le nouvel appareil : allod move key FICHIER
-node-relocation-too-large = Vos données dépassent les { $mib } Mio qu’un marché accepte. Rien n’a changé. Transférez-les plutôt par fichier.
+node-relocation-too-large = Vos données dépassent les { $mib } Mio qu’un relais accepte. Rien n’a changé. Transférez-les plutôt par fichier.
     .try = sur le nouvel appareil : allod move key FICHIER
-node-relocation-over-limit = { $market } a atteint une de ses limites, et ne peut pas prendre vos données aujourd’hui. Rien n’a changé. Transférez-les plutôt par fichier.
+node-relocation-over-limit = { $relay } a atteint une de ses limites, et ne peut pas prendre vos données aujourd’hui. Rien n’a changé. Transférez-les plutôt par fichier.
     .try = sur le nouvel appareil : allod move key FICHIER
-node-relocation-undecided = { $market } n’a plus vos données et ne peut pas montrer si votre nouvel appareil les a reçues. Regardez sur cet appareil.
+node-relocation-undecided = { $relay } n’a plus vos données et ne peut pas montrer si votre nouvel appareil les a reçues. Regardez sur cet appareil.
     .try = si Allod y tourne : allod move erase ; s’il n’y a jamais démarré : allod move cancel --force
 node-relocation-by-file = Allod ne sait pas si votre nouvel appareil a utilisé le fichier. Il n’a donc pas annulé le transfert.
     .try = seulement si Allod n’y a jamais démarré : allod move cancel --force
@@ -27,9 +27,9 @@ node-relocation-home-gone = Les données de { $home } ont été transférées su
 
 ## Erreurs sur le nouvel appareil.
 
-node-relocation-bad-code = Ce n’est pas un code de transfert complet. Il commence par « move » et finit par l’adresse d’un marché.
+node-relocation-bad-code = Ce n’est pas un code de transfert complet. Il commence par « move » et finit par l’adresse d’un relais.
     .try = copiez-le de nouveau depuis votre ancien appareil
-node-relocation-not-found = { $market } n’a rien sous ce code.
+node-relocation-not-found = { $relay } n’a rien sous ce code.
     .try = vérifiez le code, et que votre ancien appareil l’affiche toujours
 node-relocation-used = Un autre appareil a déjà utilisé ce code.
     .try = Allod sur cet appareil ; s’il reste une copie ici : allod move erase
@@ -37,13 +37,13 @@ node-relocation-cancelled = Ce transfert a été annulé sur votre ancien appare
     .try = lancez-y un nouveau transfert, puis saisissez son code avec : allod move in
 node-relocation-outdated = Vous avez repris un prêt sur votre ancien appareil pendant le transfert. Saisissez de nouveau le code pour recevoir les données à jour.
     .try = allod move in
-node-relocation-unconfirmed = Vos données sont ici, mais { $market } ne peut pas confirmer que votre ancien appareil s’est arrêté pour de bon. Regardez sur cet appareil.
+node-relocation-unconfirmed = Vos données sont ici, mais { $relay } ne peut pas confirmer que votre ancien appareil s’est arrêté pour de bon. Regardez sur cet appareil.
     .try = seulement si Allod n’y est plus : allod move in --force
 node-relocation-of-another = D’autres données attendent déjà ici la fin de leur transfert.
     .try = allod move in, avec le code de ce transfert
 node-relocation-unfinished = Votre transfert a été interrompu, et rien n’est perdu. Saisissez de nouveau le code, sauf si vous avez repris votre ancien appareil.
     .try = allod move in
-node-relocation-staged = Vos données sont ici, mais le marché n’a pas répondu avant la fin du transfert. Rien n’est perdu.
+node-relocation-staged = Vos données sont ici, mais le relais n’a pas répondu avant la fin du transfert. Rien n’est perdu.
     .try = allod move in
 node-relocation-won = Cet appareil a pris le relais : c’est peut-être la seule copie de vos données. Allod la garde.
     .try = allod start
@@ -64,7 +64,7 @@ node-relocation-unread = Impossible de lire le fichier : { $detail }.
 
 relocation-cancelled = Le transfert est annulé. Allod fonctionne de nouveau ici.
 relocation-repeat = Votre nouvel appareil ignore peut-être ce que vous avez repris à { $peers } pendant le transfert. Reprenez-le aussi là-bas.
-relocation-state-unreachable = { $market } ne répond pas. Allod continue d’essayer.
+relocation-state-unreachable = { $relay } ne répond pas. Allod continue d’essayer.
 
 ## La page de l’ancien appareil.
 
@@ -75,11 +75,11 @@ relocation-lead = Vos données et vos prêts vous suivent. Rien n’est mis en p
 relocation-iphone = Passer sur l’écran d’accueil
 relocation-iphone-lead = Allod y garde vos données et peut vous prévenir. Vos prêts continuent.
 relocation-through = Envoi scellé par
-relocation-other-way = Choisir un marché ou un fichier
-relocation-market = Adresse du marché
+relocation-other-way = Choisir un relais ou un fichier
+relocation-relay = Adresse du relais
 relocation-key-file = Ou la clé de votre nouvel appareil
-relocation-key-file-how = Un fichier se passe de marché, et convient aux données volumineuses.
-relocation-no-way = Saisissez l’adresse d’un marché, ou choisissez la clé de votre nouvel appareil.
+relocation-key-file-how = Un fichier se passe de relais, et convient aux données volumineuses.
+relocation-no-way = Saisissez l’adresse d’un relais, ou choisissez la clé de votre nouvel appareil.
 relocation-line = Allod s’arrête ici, puis s’efface une fois le transfert terminé.
 relocation-begin = Lancer le transfert
 relocation-preparing = Préparation du transfert

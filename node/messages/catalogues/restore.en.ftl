@@ -1,15 +1,15 @@
 ## The recovery sheet, restoring with it, resuming loans, and starting again.
 
-node-sheet-without-market = Enter the address of the market that keeps the backup. It’s on your recovery sheet.
-    .try = the same command with --market URL
+node-sheet-without-relay = Enter the address of the relay that keeps the backup. It’s on your recovery sheet.
+    .try = the same command with --relay URL
 node-not-another-device = That isn’t the sheet of another of your devices, so nothing was taken back.
     .try = the lost phone’s own recovery sheet
 restore-sheet = Your recovery sheet
 restore-sheet-file-title = Allod recovery sheet
 restore-sheet-off = Keep it off this phone
 restore-sheet-off-how = Print it, or move it to your computer. Anyone who has it can read your data and pose as you.
-restore-sheet-market = Market
-restore-sheet-no-market = No market keeps your backup, so you also need its file.
+restore-sheet-relay = Relay
+restore-sheet-no-relay = No relay keeps your backup, so you also need its file.
 restore-sheet-where = Only enter these words at { $host }, after typing that address yourself, or in Allod on your computer. Never after scanning a code or following a link.
 restore-words-where = Only ever type them into Allod on your own computer. No company, website or code needs them.
 restore-sheet-print = Print
@@ -21,11 +21,11 @@ restore-check-host = You’re at <b>{ $host }</b>. Check that your sheet names t
 restore-not-after-code = Not after scanning a code. Close this, then open Allod from its icon or type its address yourself.
 restore-choose = Choose your saved recovery sheet
 restore-text = Or paste it, or type its 24 words
-restore-market = Its market, if you typed the words
+restore-relay = Its relay, if you typed the words
 restore-no-sheet = Choose your recovery sheet, paste it, or type its 24 words.
 restore-from-file = My backup is a file
 restore-file-again = Choose the file again.
-restore-renew = Keep backing up at this market
+restore-renew = Keep backing up at this relay
 restore-renew-how = Untick if someone else can unlock your old phone. They could read new backups.
 restore-resume-title = Resume your loans?
 restore-resume-line = Each loan then waits until the company confirms it’s you, or for three days. Taking back works at once.
@@ -45,6 +45,6 @@ restore-again-data = { $count ->
 }
 restore-again-loans = Loans that would go on
 restore-again-no-take-back = You couldn’t take these back afterwards. Take them back or back up first.
-restore-again-with-sheet = Your backup stays at the market. Only your recovery sheet can bring it back.
+restore-again-with-sheet = Your backup stays at the relay. Only your recovery sheet can bring it back.
 restore-again-for-good = This can’t be undone.
 restore-again-do = Remove my data

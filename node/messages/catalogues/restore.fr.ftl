@@ -1,15 +1,15 @@
 ## The recovery sheet, restoring with it, resuming loans, and starting again.
 
-node-sheet-without-market = Saisissez l’adresse du marché qui garde la sauvegarde. Elle figure sur votre fiche de secours.
-    .try = la même commande avec --market URL
+node-sheet-without-relay = Saisissez l’adresse du relais qui garde la sauvegarde. Elle figure sur votre fiche de secours.
+    .try = la même commande avec --relay URL
 node-not-another-device = Ce n’est pas la fiche d’un autre de vos appareils : rien n’a été repris.
     .try = la fiche de secours du téléphone perdu
 restore-sheet = Votre fiche de secours
 restore-sheet-file-title = Fiche de secours Allod
 restore-sheet-off = Ne la gardez pas sur ce téléphone
 restore-sheet-off-how = Imprimez-la, ou rangez-la sur votre ordinateur. Quiconque l’a peut lire vos données et se faire passer pour vous.
-restore-sheet-market = Marché
-restore-sheet-no-market = Aucun marché ne garde votre sauvegarde : il vous faut aussi son fichier.
+restore-sheet-relay = Relais
+restore-sheet-no-relay = Aucun relais ne garde votre sauvegarde : il vous faut aussi son fichier.
 restore-sheet-where = Ne saisissez ces mots que sur { $host }, en tapant vous-même cette adresse, ou dans Allod sur votre ordinateur. Jamais après un code ou un lien.
 restore-words-where = Ne les tapez que dans Allod, sur votre propre ordinateur. Aucune entreprise, aucun site, aucun code n’en a besoin.
 restore-sheet-print = Imprimer
@@ -21,11 +21,11 @@ restore-check-host = Vous êtes sur <b>{ $host }</b>. Vérifiez que votre fiche 
 restore-not-after-code = Pas après un code. Fermez cette page, puis ouvrez Allod par son icône ou tapez vous-même son adresse.
 restore-choose = Choisissez votre fiche de secours enregistrée
 restore-text = Ou collez-la, ou tapez ses 24 mots
-restore-market = Son marché, si vous avez tapé les mots
+restore-relay = Son relais, si vous avez tapé les mots
 restore-no-sheet = Choisissez votre fiche de secours, collez-la ou tapez ses 24 mots.
 restore-from-file = Ma sauvegarde est un fichier
 restore-file-again = Choisissez de nouveau le fichier.
-restore-renew = Continuer à sauvegarder sur ce marché
+restore-renew = Continuer à sauvegarder sur ce relais
 restore-renew-how = Décochez si quelqu’un peut déverrouiller votre ancien téléphone : il lirait vos nouvelles sauvegardes.
 restore-resume-title = Relancer vos prêts ?
 restore-resume-line = Chaque prêt attend ensuite que l’entreprise confirme que c’est vous, ou trois jours. Vous pouvez reprendre tout de suite.
@@ -45,6 +45,6 @@ restore-again-data = { $count ->
 }
 restore-again-loans = Prêts qui continueraient
 restore-again-no-take-back = Vous ne pourriez plus les reprendre ensuite. Reprenez-les ou sauvegardez d’abord.
-restore-again-with-sheet = Votre sauvegarde reste au marché. Seule votre fiche de secours permet de la retrouver.
+restore-again-with-sheet = Votre sauvegarde reste au relais. Seule votre fiche de secours permet de la retrouver.
 restore-again-for-good = C’est irréversible.
 restore-again-do = Retirer mes données

@@ -27,12 +27,12 @@ offers-state-leaving = ended; some may not know yet
 offers-state-chosen = chosen
 offers-state-closed = quote request closed
 offers-closed = This offer can no longer be chosen. Allod isn’t told why a quote request ends.
-offers-closed-at-markets = Your markets no longer list the quote request. Allod isn’t told why.
-offers-offer-sent = { $market } has it.
-offers-offer-queued = { $market } doesn’t have it yet. Allod will keep trying.
+offers-closed-at-relays = Your markets no longer list the quote request. Allod isn’t told why.
+offers-offer-sent = { $relay } has it.
+offers-offer-queued = { $relay } doesn’t have it yet. Allod will keep trying.
 offers-offer-unsent = No market has it. Either the quote request has ended or its markets refused this offer.
-offers-withdrawal-sent = { $market } no longer shows it.
-offers-withdrawal-queued = { $market } may still show it. Allod will keep trying to get through.
+offers-withdrawal-sent = { $relay } no longer shows it.
+offers-withdrawal-queued = { $relay } may still show it. Allod will keep trying to get through.
 offers-withdrawal-unsent = The person may still see it, but they’ll be turned down if they choose it.
 offers-customer-offer-sent = { $peer } has it.
 offers-customer-offer-queued = { $peer } may not have it yet. It will be sent next time you’re in contact.
@@ -44,13 +44,13 @@ offers-followers = { $count ->
    *[other] { $count } customers follow your offers in this category and will get it when you’re in contact.
  }
 offers-followers-later = Customers who have it will be told next time you’re in contact.
-offers-at-no-market = It isn’t listed at any market. For that, you need a verified website and a market where you sell.
-offers-behind = The quote requests from { $market } may be out of date. Either it didn’t respond or Allod is still reading them.
+offers-at-no-relay = It isn’t listed at any market. For that, you need a verified website and a market where you sell.
+offers-behind = The quote requests from { $relay } may be out of date. Either it didn’t respond or Allod is still reading them.
 offers-cut = Your markets have more quote requests than Allod can store, so the oldest are missing. Sell in fewer areas or categories to see them all.
 
 ## Output.
 
-offers-no-wishes = No open quote requests found. Customers send theirs directly to you. To see other people’s: allod market add URL --sell CATEGORY --area FR
+offers-no-wishes = No open quote requests found. Customers send theirs directly to you. To see other people’s: allod relay add URL --sell CATEGORY --area FR
 offers-wishes-how = To reply to one: allod offer make { $id } --price "620.00 EUR"
 offers-none = You haven’t made any offers. To publish one: allod offer publish FILE
 offers-published = “{ $name }” is now one of your offers ({ $id }): { $price }.

@@ -27,12 +27,12 @@ offers-state-leaving = terminée ; certains l’ignorent peut-être encore
 offers-state-chosen = choisie
 offers-state-closed = demande de devis close
 offers-closed = Cette offre ne peut plus être choisie. Allod ne sait pas pourquoi une demande de devis prend fin.
-offers-closed-at-markets = Vos marchés n’affichent plus cette demande de devis. Allod ne sait pas pourquoi.
-offers-offer-sent = { $market } l’a reçue.
-offers-offer-queued = { $market } ne l’a pas encore. Allod continue d’essayer.
+offers-closed-at-relays = Vos marchés n’affichent plus cette demande de devis. Allod ne sait pas pourquoi.
+offers-offer-sent = { $relay } l’a reçue.
+offers-offer-queued = { $relay } ne l’a pas encore. Allod continue d’essayer.
 offers-offer-unsent = Aucun marché ne la détient. La demande de devis a pris fin, ou ses marchés ont refusé cette offre.
-offers-withdrawal-sent = { $market } ne l’affiche plus.
-offers-withdrawal-queued = { $market } l’affiche peut-être encore. Allod continue d’essayer de le prévenir.
+offers-withdrawal-sent = { $relay } ne l’affiche plus.
+offers-withdrawal-queued = { $relay } l’affiche peut-être encore. Allod continue d’essayer de le prévenir.
 offers-withdrawal-unsent = La personne la voit peut-être encore, mais son choix serait refusé.
 offers-customer-offer-sent = { $peer } l’a reçue.
 offers-customer-offer-queued = { $peer } ne l’a peut-être pas encore. Elle partira à votre prochain contact.
@@ -44,13 +44,13 @@ offers-followers = { $count ->
    *[other] { $count } clients suivent vos offres de cette catégorie, et la reçoivent dès qu’ils sont en contact avec vous.
  }
 offers-followers-later = Les clients qui l’ont reçue seront prévenus à votre prochain contact.
-offers-at-no-market = Elle n’est sur aucun marché. Il vous faut pour cela un site web vérifié, et un marché où vous vendez.
-offers-behind = Les demandes de devis sur { $market } ne sont peut-être pas à jour. Ce marché n’a pas répondu, ou Allod est encore en train de les lire.
+offers-at-no-relay = Elle n’est sur aucun marché. Il vous faut pour cela un site web vérifié, et un marché où vous vendez.
+offers-behind = Les demandes de devis sur { $relay } ne sont peut-être pas à jour. Ce marché n’a pas répondu, ou Allod est encore en train de les lire.
 offers-cut = Vos marchés ont plus de demandes de devis qu’Allod n’en garde : les plus anciennes manquent. Vendez dans moins de zones ou de catégories pour les voir toutes.
 
 ## Affichage.
 
-offers-no-wishes = Aucune demande de devis ouverte n’a été trouvée. Vos clients vous envoient les leurs. Pour celles d’autres personnes : allod market add URL --sell CATÉGORIE --area FR
+offers-no-wishes = Aucune demande de devis ouverte n’a été trouvée. Vos clients vous envoient les leurs. Pour celles d’autres personnes : allod relay add URL --sell CATÉGORIE --area FR
 offers-wishes-how = Pour répondre : allod offer make { $id } --price "620.00 EUR"
 offers-none = Vous n’avez fait aucune offre. Pour en publier une : allod offer publish FICHIER
 offers-published = « { $name } » fait maintenant partie de vos offres ({ $id }) : { $price }.

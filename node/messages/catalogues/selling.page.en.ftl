@@ -91,7 +91,7 @@ offers-take-terms = Sign this customer’s terms if the offer is chosen
 offers-reuse-title = Existing offer
 offers-answer = Send the offer
 offers-answer-how = Only this customer will get it.
-offers-answer-market-how = Only this person can read it. Their markets see your website and IP address. If they choose it, you’re connected.
+offers-answer-relay-how = Only this person can read it. Their markets see your website and IP address. If they choose it, you’re connected.
 
 ## Today.
 
@@ -99,7 +99,7 @@ offers-today-wishes = { $count ->
         [one] One is waiting for your offer
        *[other] { $count } are waiting for your offer
     }
-offers-today-markets = Quote requests at your markets
+offers-today-relays = Quote requests at your markets
 offers-today-chosen = Chose “{ $offer }”: send the contract
 offers-today-chosen-many = { $count ->
         [1000] Chosen by at least { $count } customers

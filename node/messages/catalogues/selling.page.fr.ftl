@@ -91,7 +91,7 @@ offers-take-terms = Signer les conditions de ce client si l’offre est choisie
 offers-reuse-title = Offre existante
 offers-answer = Envoyer l’offre
 offers-answer-how = Seul ce client la reçoit.
-offers-answer-market-how = Seule cette personne peut la lire. Ses marchés voient votre site et votre adresse IP. Si elle la choisit, Allod vous relie.
+offers-answer-relay-how = Seule cette personne peut la lire. Ses marchés voient votre site et votre adresse IP. Si elle la choisit, Allod vous relie.
 
 ## Aujourd’hui.
 
@@ -99,7 +99,7 @@ offers-today-wishes = { $count ->
         [one] Une demande attend votre offre
        *[other] { $count } demandes attendent votre offre
     }
-offers-today-markets = Demandes de devis sur vos marchés
+offers-today-relays = Demandes de devis sur vos marchés
 offers-today-chosen = A choisi « { $offer } » : envoyez le contrat
 offers-today-chosen-many = { $count ->
         [1000] Choisie par au moins { $count } clients

@@ -26,7 +26,7 @@ topic-terms-text =
 topic-app = Who sees what
 topic-app-text =
     A company sees only what you lend or write to it. Your other data stays on your device.
-    A market carries messages and backups, and can’t read them. It sees your IP address, when you’re online, who you contact and a backup’s size. It can delay or lose a message.
+    A relay carries messages and backups, and can’t read them. It sees your IP address, when you’re online, who you contact and a backup’s size. It can delay or lose a message.
     On a phone, Allod comes from a website. Whoever runs it can change the app, and could then read everything in it.
     A linked device sees your own details and your loans.
     Notifications never show a detail or the text of a message. Hiding a row on Today changes nothing else.
@@ -34,7 +34,7 @@ topic-app-text =
 topic-phone = Allod on a phone
 topic-phone-text =
     Your details are kept in this browser. Whoever runs the app’s site can change the app and read them, so it shouldn’t be a shop’s site.
-    A phone always talks through a market, a website that passes on sealed messages. Nothing is sent or received while Allod is closed.
+    A phone always talks through a relay, a website that passes on sealed messages. Nothing is sent or received while Allod is closed.
     Open Allod at least every 90 days. After that, companies can’t read what you keep updated until you’re back.
     A browser can clear its data, so make a backup. On an iPhone, move Allod to your Home Screen in Settings.
     Only your phone’s screen lock protects what Allod stores.
@@ -75,7 +75,7 @@ topic-letters-text =
 topic-quotes = Quotes and offers
 topic-quotes-text =
     Offers are compared on this computer. Your title, maximum price and readings are never sent. Energy costs come from past usage, and next year may differ.
-    Anyone can run a market, so get its address from someone you trust. It only claims which website an offer is from. Allod checks that when you choose.
+    Anyone can run a relay, so get its address from someone you trust. It only claims which website an offer is from. Allod checks that when you choose.
     Choosing lends what the offer asks for, until its end date or until you take it back. Rounded answers are lent once. Other companies only learn that your request has ended.
     If the company is offline, Allod tries for up to three days, and you can cancel until something is lent. The contract and payment happen outside Allod.
 
@@ -100,11 +100,11 @@ topic-customers-text =
     Anyone can scan your code and lend any name. Nobody has checked a highlighted or quoted name. Compare the six words before you link a customer number.
     Allod never copies lent details into your own records, since customers couldn’t take them back from there. When a loan ends, Allod deletes its copy. You must delete yours, and the counter names any download concerned.
     What customers lend about their age is only their word, until you check their ID.
-    A code that uses a market works only while that market is online.
+    A code that uses a relay works only while that relay is online.
 
 topic-selling = Your offers
 topic-selling-text =
-    A public offer goes to customers who follow you, and to your markets. To sell at a market, verify your website, then add the market in Settings.
+    A public offer goes to customers who follow you, and to your relays. To sell at a relay, verify your website, then add the relay in Settings.
     People see the first year’s cost, what you ask for, and whether you accept their terms. They lend nothing until they choose. Without a price per kWh, an energy offer shows no saving.
     You can reply three times to a quote request. Its answers are rounded and not proven, so check what matters before you sign.
     An offer that has ended stays listed for at least a week, or a year if it was chosen.

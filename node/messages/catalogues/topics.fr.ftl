@@ -26,7 +26,7 @@ topic-terms-text =
 topic-app = Qui voit quoi
 topic-app-text =
     Une entreprise ne voit que ce que vous lui prêtez ou lui écrivez. Vos autres données restent sur votre appareil.
-    Un marché transporte messages et sauvegardes sans pouvoir les lire. Il voit votre adresse IP, quand vous êtes en ligne, qui vous contactez et la taille d’une sauvegarde. Il peut retarder ou perdre un message.
+    Un relais transporte messages et sauvegardes sans pouvoir les lire. Il voit votre adresse IP, quand vous êtes en ligne, qui vous contactez et la taille d’une sauvegarde. Il peut retarder ou perdre un message.
     Sur un téléphone, Allod vient d’un site web. Qui gère ce site peut modifier l’application, et pourrait alors tout y lire.
     Un appareil associé voit vos informations personnelles et vos prêts.
     Les notifications ne montrent jamais une information ni le texte d’un message. Masquer une ligne d’Aujourd’hui ne change rien d’autre.
@@ -34,7 +34,7 @@ topic-app-text =
 topic-phone = Allod sur un téléphone
 topic-phone-text =
     Vos informations sont gardées dans ce navigateur. Qui gère le site de l’application peut la modifier et les lire : ce ne doit pas être le site d’un commerce.
-    Un téléphone passe toujours par un marché, un site qui transmet des messages scellés. Rien ne part ni n’arrive quand Allod est fermé.
+    Un téléphone passe toujours par un relais, un site qui transmet des messages scellés. Rien ne part ni n’arrive quand Allod est fermé.
     Ouvrez Allod au moins tous les 90 jours. Au-delà, les entreprises ne peuvent plus lire ce que vous tenez à jour, jusqu’à votre retour.
     Un navigateur peut effacer ses données : faites une sauvegarde. Sur iPhone, passez sur l’écran d’accueil depuis les réglages d’Allod.
     Seul le verrouillage du téléphone protège ce qu’Allod enregistre.
@@ -75,7 +75,7 @@ topic-letters-text =
 topic-quotes = Devis et offres
 topic-quotes-text =
     Les offres sont comparées sur cet ordinateur. Votre titre, votre prix maximal et vos relevés ne sont jamais envoyés. Le coût de l’énergie vient de votre consommation passée, qui peut changer.
-    Tout le monde peut tenir un marché : demandez une adresse à quelqu’un de confiance. Un marché ne fait qu’indiquer le site d’une offre. Allod le vérifie quand vous choisissez.
+    Tout le monde peut tenir un relais : demandez une adresse à quelqu’un de confiance. Un relais ne fait qu’indiquer le site d’une offre. Allod le vérifie quand vous choisissez.
     Choisir prête ce que l’offre demande, jusqu’à la date de fin ou jusqu’à votre reprise. Une réponse arrondie est prêtée une seule fois. Les autres entreprises apprennent seulement que votre demande a pris fin.
     Si l’entreprise est hors ligne, Allod réessaie jusqu’à trois jours, et vous pouvez annuler tant que rien n’est prêté. Le contrat et le paiement se font hors d’Allod.
 
@@ -100,11 +100,11 @@ topic-customers-text =
     N’importe qui peut scanner votre code et prêter n’importe quel nom. Un nom surligné ou entre guillemets n’a été vérifié par personne. Comparez les six mots avant de rattacher un numéro de client.
     Allod ne copie jamais ce qui est prêté dans vos fiches : vos clients ne pourraient plus l’y reprendre. À la fin d’un prêt, Allod supprime sa copie. À vous de supprimer les vôtres ; le comptoir signale les téléchargements concernés.
     L’âge qu’un client vous prête n’est que sa parole, tant que vous n’avez pas vu sa pièce d’identité.
-    Un code qui passe par un marché ne marche que si ce marché est en ligne.
+    Un code qui passe par un relais ne marche que si ce relais est en ligne.
 
 topic-selling = Vos offres
 topic-selling-text =
-    Une offre pour tous part vers les clients qui vous suivent et vers vos marchés. Pour vendre sur un marché, faites vérifier votre site, puis ajoutez le marché dans les Réglages.
+    Une offre pour tous part vers les clients qui vous suivent et vers vos relais. Pour vendre sur un relais, faites vérifier votre site, puis ajoutez le relais dans les Réglages.
     Chacun voit le coût de la première année, ce que vous demandez, et si vous acceptez ses conditions. Rien n’est prêté avant son choix. Sans prix du kWh, une offre d’énergie n’affiche aucune économie.
     Vous pouvez répondre trois fois à une demande de devis. Ses réponses sont arrondies et non prouvées : vérifiez ce qui compte avant de signer.
     Une offre terminée reste dans la liste au moins une semaine, ou un an si elle a été choisie.

@@ -3,7 +3,7 @@
 use allod_finance::computed::{AGE_BANDS, MONTHLY_MAX, NO_CURRENCY, YEARLY_MAX_KWH};
 use allod_formats::json::scalar_to_json;
 use allod_protocol::model::{
-    market::{Area, ComputedAnswer},
+    relay::{Area, ComputedAnswer},
     value::Scalar,
 };
 use serde_json::Value as Json;

@@ -3,10 +3,10 @@
 use std::fmt::Display;
 
 use allod_api::{
-    ChoiceJson, ChoiceState, ComparedJson, EstimateReason, FieldJson, MarketUseJson, Word,
+    ChoiceJson, ChoiceState, ComparedJson, EstimateReason, FieldJson, RelayUseJson, Word,
     placeholder_id, value_text,
 };
-use allod_protocol::model::market::ComputedAnswer;
+use allod_protocol::model::relay::ComputedAnswer;
 use itertools::Itertools;
 use serde_json::Value;
 
@@ -30,15 +30,15 @@ pub fn format_number(lang: Lang, number: impl Display) -> String {
     number.to_string().replace('.', lang.pick(".", ","))
 }
 
-/// The id of the message about a market's problem, if it has one. The message takes `market` and
+/// The id of the message about a market's problem, if it has one. The message takes `relay` and
 /// `peer`.
-pub fn market_problem_id(usage: &MarketUseJson) -> Option<&'static str> {
+pub fn relay_problem_id(usage: &RelayUseJson) -> Option<&'static str> {
     Some(match usage.problem.as_deref()? {
-        "of_peer" => "wishes-market-of-peer",
-        "unreachable" => "wishes-market-unreachable",
-        "limit" => "wishes-market-limit",
-        "partly" => "wishes-market-partly",
-        _ => "wishes-market-refused",
+        "of_peer" => "wishes-relay-of-peer",
+        "unreachable" => "wishes-relay-unreachable",
+        "limit" => "wishes-relay-limit",
+        "partly" => "wishes-relay-partly",
+        _ => "wishes-relay-refused",
     })
 }
 

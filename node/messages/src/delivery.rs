@@ -1,7 +1,7 @@
 //! Chooses the sentence that says how far a grant, a change or a revocation has come, for every
 //! interface.
 //!
-//! Each begins with one of four statuses: not sent yet, waiting at the market, delivered or
+//! Each begins with one of four statuses: not sent yet, waiting at the relay, delivered or
 //! confirmed. The engine derives them (`docs/protocol/core.md` §15.5), and a word that this release
 //! does not know counts as not sent.
 
@@ -22,7 +22,7 @@ pub const GROUPED: [&str; 4] = [
     "told-offline",
 ];
 
-/// The sentence about what waits for the login of a market's proxy.
+/// The sentence about what waits for the login of a relay's proxy.
 const LOGIN_ID: &str = "told-login";
 
 /// The delivery status of a grant, a change or a revocation, and what delays it.
@@ -30,9 +30,9 @@ const LOGIN_ID: &str = "told-login";
 pub struct Progress {
     pub delivery: Delivery,
     pub because: Option<DeliveryObstacle>,
-    /// The markets that are at fault, if any are.
-    failing_markets: Vec<String>,
-    /// The markets whose proxy lacks its login.
+    /// The relays that are at fault, if any are.
+    failing_relays: Vec<String>,
+    /// The relays whose proxy lacks its login.
     needs_login: Vec<String>,
 }
 
@@ -43,7 +43,7 @@ impl Progress {
         Self {
             delivery: told.state.known().unwrap_or(Delivery::Queued),
             because: told.because.as_ref().and_then(Word::known),
-            failing_markets: told.failing_markets.clone(),
+            failing_relays: told.failing_relays.clone(),
             needs_login: told.needs_login.clone(),
         }
     }
@@ -53,8 +53,8 @@ impl Progress {
     pub fn from_undelivered(untold: &UntoldJson) -> Self {
         let because = if untold.paused {
             Some(DeliveryObstacle::Paused)
-        } else if !untold.failing_markets.is_empty() {
-            Some(DeliveryObstacle::Market)
+        } else if !untold.failing_relays.is_empty() {
+            Some(DeliveryObstacle::Relay)
         } else if untold.superseded {
             Some(DeliveryObstacle::OlderCopy)
         } else {
@@ -63,7 +63,7 @@ impl Progress {
         Self {
             delivery: known_or_queued(untold.delivery.as_ref()),
             because,
-            failing_markets: untold.failing_markets.clone(),
+            failing_relays: untold.failing_relays.clone(),
             needs_login: untold.needs_login.clone(),
         }
     }
@@ -83,7 +83,7 @@ impl Progress {
             Some(Self {
                 delivery,
                 because: None,
-                failing_markets: Vec::new(),
+                failing_relays: Vec::new(),
                 needs_login: Vec::new(),
             })
         } else {
@@ -112,7 +112,7 @@ impl Progress {
             None => Self {
                 delivery,
                 because: None,
-                failing_markets: Vec::new(),
+                failing_relays: Vec::new(),
                 needs_login: Vec::new(),
             },
         };
@@ -141,25 +141,25 @@ impl Progress {
             && !self.waits_for_login()
     }
 
-    /// Whether it can't leave until she enters the login of a market's proxy.
+    /// Whether it can't leave until she enters the login of a relay's proxy.
     #[must_use]
     pub fn waits_for_login(&self) -> bool {
         !self.needs_login.is_empty() && self.lacks_route()
     }
 
     /// Whether it has not left, and no connection to the peer could carry it. No pause stops a
-    /// revocation, so the state of the markets then matters most.
+    /// revocation, so the state of the relays then matters most.
     fn lacks_route(&self) -> bool {
         self.delivery == Delivery::Queued && self.because != Some(DeliveryObstacle::Unanswered)
     }
 
-    /// Whether no market has taken it, and nothing else can carry it.
-    fn waits_for_market(&self) -> bool {
-        !self.failing_markets.is_empty() && self.lacks_route()
+    /// Whether no relay has taken it, and nothing else can carry it.
+    fn waits_for_relay(&self) -> bool {
+        !self.failing_relays.is_empty() && self.lacks_route()
     }
 
     /// Whether another copy of this home may collect the answer to a revocation that waits at a
-    /// market.
+    /// relay.
     #[must_use]
     pub fn may_go_to_copy(&self) -> bool {
         self.delivery == Delivery::Kept && self.because == Some(DeliveryObstacle::OlderCopy)
@@ -172,8 +172,8 @@ impl Progress {
         match self.because {
             _ if self.may_go_to_copy() => "peer-untold-copy",
             _ if self.waits_for_login() => "peer-untold-login",
-            _ if self.waits_for_market() => "peer-untold-market",
-            Some(DeliveryObstacle::Market) => "peer-untold-market",
+            _ if self.waits_for_relay() => "peer-untold-relay",
+            Some(DeliveryObstacle::Relay) => "peer-untold-relay",
             Some(DeliveryObstacle::Paused) => "peer-untold-paused",
             Some(DeliveryObstacle::Unanswered) => "peer-untold-online",
             _ => "peer-untold",
@@ -189,11 +189,11 @@ impl Progress {
             (Delivery::Kept, _) => "told-kept",
             (
                 Delivery::Queued,
-                None | Some(DeliveryObstacle::Offline | DeliveryObstacle::Market),
+                None | Some(DeliveryObstacle::Offline | DeliveryObstacle::Relay),
             ) if self.waits_for_login() => LOGIN_ID,
             (Delivery::Queued, None | Some(DeliveryObstacle::Offline)) => "told-offline",
             (Delivery::Queued, Some(DeliveryObstacle::Unanswered)) => "told-unanswered",
-            (Delivery::Queued, Some(DeliveryObstacle::Market)) => "told-market",
+            (Delivery::Queued, Some(DeliveryObstacle::Relay)) => "told-relay",
             (Delivery::Queued, Some(DeliveryObstacle::Suspended)) => "told-suspended",
             (Delivery::Queued, Some(DeliveryObstacle::Paused)) => "told-paused",
             (Delivery::Queued, Some(DeliveryObstacle::PausedThere)) => "told-paused-there",
@@ -216,12 +216,12 @@ impl Progress {
             (Delivery::Confirmed, _) => "revoke-purge-confirmed",
             (Delivery::Delivered, _) => "revoke-heard",
             _ if self.may_go_to_copy() => "revoke-kept-copy",
-            (Delivery::Kept, Some(DeliveryObstacle::Market)) => "revoke-kept-failing",
+            (Delivery::Kept, Some(DeliveryObstacle::Relay)) => "revoke-kept-failing",
             (Delivery::Kept, _) => "revoke-kept",
             _ if self.waits_for_login() => LOGIN_ID,
-            _ if self.waits_for_market() => "told-market",
+            _ if self.waits_for_relay() => "told-relay",
             (Delivery::Queued, Some(DeliveryObstacle::Paused)) => "revoke-doubted",
-            (Delivery::Queued, Some(DeliveryObstacle::Market | DeliveryObstacle::Unanswered)) => {
+            (Delivery::Queued, Some(DeliveryObstacle::Relay | DeliveryObstacle::Unanswered)) => {
                 self.change_id()
             }
             (Delivery::Queued, _) => "revoke-away",
@@ -229,12 +229,12 @@ impl Progress {
         self.message(id, peer)
     }
 
-    /// The message `id`, with the markets that it is about.
+    /// The message `id`, with the relays that it is about.
     fn message(&self, id: &str, peer: &str) -> Message {
         if id == LOGIN_ID {
             message_about_peer(id, peer, &self.needs_login[..1])
         } else {
-            message_about_peer(id, peer, &self.failing_markets)
+            message_about_peer(id, peer, &self.failing_relays)
         }
     }
 }
@@ -251,12 +251,11 @@ pub fn device_grant_id(loan: &DeviceLoanJson) -> Option<&'static str> {
     }
 }
 
-/// The sentence that names the markets which did not take a lost device's revocation, if any.
+/// The sentence that names the relays which did not take a lost device's revocation, if any.
 #[must_use]
-pub fn failing_markets_message(company: &SweptCompanyJson) -> Option<Message> {
-    let markets = &company.failing_markets;
-    (!markets.is_empty())
-        .then(|| message_about_peer("told-failing-markets", &company.peer, markets))
+pub fn failing_relays_message(company: &SweptCompanyJson) -> Option<Message> {
+    let relays = &company.failing_relays;
+    (!relays.is_empty()).then(|| message_about_peer("told-failing-relays", &company.peer, relays))
 }
 
 /// The delivery status of this grant's revocation. It is `Delivered` if the holder has no copy to
@@ -280,14 +279,14 @@ fn known_or_queued(delivery: Option<&Word<Delivery>>) -> Delivery {
 
 /// Builds a delivery message about one peer. It also sets `peers` and `count`, since some of these
 /// messages can name several.
-fn message_about_peer(id: &str, peer: &str, markets: &[String]) -> Message {
+fn message_about_peer(id: &str, peer: &str, relays: &[String]) -> Message {
     msg!(
         id,
         peer,
         peers = peer,
         count = 1_u64,
-        market = markets.join(", "),
-        market_count = markets.len()
+        relay = relays.join(", "),
+        relay_count = relays.len()
     )
 }
 
@@ -302,12 +301,12 @@ mod tests {
     fn progress(
         delivery: Delivery,
         because: Option<DeliveryObstacle>,
-        markets: &[&str],
+        relays: &[&str],
     ) -> Progress {
         Progress {
             delivery,
             because,
-            failing_markets: allod_api::to_texts(markets),
+            failing_relays: allod_api::to_texts(relays),
             needs_login: Vec::new(),
         }
     }
@@ -330,10 +329,10 @@ mod tests {
     }
 
     #[test]
-    fn a_market_that_takes_nothing_is_named_as_the_cause() {
+    fn a_relay_that_takes_nothing_is_named_as_the_cause() {
         let progress = progress(
             Delivery::Queued,
-            Some(DeliveryObstacle::Market),
+            Some(DeliveryObstacle::Relay),
             &["https://one.example"],
         );
         let said = Messages::of(Lang::English).text(progress.revocation_message("shop"));
@@ -344,10 +343,10 @@ mod tests {
     }
 
     #[test]
-    fn a_market_that_fails_while_a_revocation_waits_there_is_named() {
+    fn a_relay_that_fails_while_a_revocation_waits_there_is_named() {
         let progress = progress(
             Delivery::Kept,
-            Some(DeliveryObstacle::Market),
+            Some(DeliveryObstacle::Relay),
             &["https://one.example"],
         );
         let said = Messages::of(Lang::English).text(progress.revocation_message("shop"));
@@ -358,7 +357,7 @@ mod tests {
     }
 
     #[test]
-    fn no_pause_hides_a_market_that_is_down_or_lacks_its_login() {
+    fn no_pause_hides_a_relay_that_is_down_or_lacks_its_login() {
         let say = |progress: &Progress| {
             Messages::of(Lang::English).text(progress.revocation_message("shop"))
         };
@@ -380,10 +379,10 @@ mod tests {
     }
 
     #[test]
-    fn several_markets_are_named_in_the_plural() {
+    fn several_relays_are_named_in_the_plural() {
         let progress = progress(
             Delivery::Queued,
-            Some(DeliveryObstacle::Market),
+            Some(DeliveryObstacle::Relay),
             &["one", "two"],
         );
         for (lang, words) in [
@@ -399,11 +398,7 @@ mod tests {
     fn the_advice_about_a_revocation_that_has_not_arrived_fits_its_cause() {
         for (cause, value, wanted) in [
             ("everything", json!(true), "allod accept --moved shop"),
-            (
-                "failing_markets",
-                json!(["one"]),
-                "allod market follow shop",
-            ),
+            ("failing_relays", json!(["one"]), "allod relay follow shop"),
             ("paused", json!(true), "allod resume shop --backup"),
             ("superseded", json!(true), "allod stop"),
         ] {

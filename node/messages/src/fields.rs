@@ -14,9 +14,9 @@ use allod_protocol::{
     exchanges::rights::{CONCLUDED, FORMER_VALUE, LENT_COPY},
     model::{
         id::RelationshipId,
-        market::ComputedAnswer,
         path::{FieldName, Kind, ONLY_FOR, Selector},
         postal,
+        relay::ComputedAnswer,
         schema::Schema,
         value::{Date, Type},
     },

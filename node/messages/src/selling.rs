@@ -4,7 +4,7 @@ use allod_api::{
     IntentJson, OfferDelivery, OfferEnding, OfferPlaceJson, OptionalWord, OwnOfferJson, Word,
     placeholder_id,
 };
-use allod_protocol::model::market::{Category, ComputedAnswer};
+use allod_protocol::model::relay::{Category, ComputedAnswer};
 use serde_json::Value;
 
 use crate::{Facts, Lang, Messages, answers, locale::Locale, plain};
@@ -115,7 +115,7 @@ pub fn delivery_sentences(lang: Lang, offer: &OwnOfferJson) -> Vec<String> {
         let id = if offer.peer.is_some() {
             "offers-closed"
         } else {
-            "offers-closed-at-markets"
+            "offers-closed-at-relays"
         };
         return vec![messages.text(id)];
     }
@@ -128,13 +128,13 @@ pub fn delivery_sentences(lang: Lang, offer: &OwnOfferJson) -> Vec<String> {
     let is_live = !offer.ended.is(OfferEnding::Expired);
     let mut sentences = Vec::new();
     if is_live {
-        for place in &offer.markets {
-            sentences.push(market_sentence(messages, sent, place));
+        for place in &offer.relays {
+            sentences.push(relay_sentence(messages, sent, place));
         }
     }
 
-    let is_at_all_markets = offer
-        .markets
+    let is_at_all_relays = offer
+        .relays
         .iter()
         .all(|place| place.state == OfferDelivery::Sent);
     match (&offer.peer, offer.followers) {
@@ -143,14 +143,14 @@ pub fn delivery_sentences(lang: Lang, offer: &OwnOfferJson) -> Vec<String> {
         }
         (None, Some(count)) => {
             sentences.push(messages.text(msg!("offers-followers", count)));
-            if offer.markets.is_empty() {
-                sentences.push(messages.text("offers-at-no-market"));
+            if offer.relays.is_empty() {
+                sentences.push(messages.text("offers-at-no-relay"));
             }
         }
         (None, None) if is_live && offer.state == OfferDelivery::Unsent => {
-            sentences.push(messages.text(sent.market_id(&offer.state)));
+            sentences.push(messages.text(sent.relay_id(&offer.state)));
         }
-        (None, None) if is_live && offer.state == OfferDelivery::Queued && is_at_all_markets => {
+        (None, None) if is_live && offer.state == OfferDelivery::Queued && is_at_all_relays => {
             sentences.push(messages.text("offers-followers-later"));
         }
         _ => {}
@@ -160,12 +160,12 @@ pub fn delivery_sentences(lang: Lang, offer: &OwnOfferJson) -> Vec<String> {
 
 /// Says whether an offer or its withdrawal has reached one market, and why the last attempt failed,
 /// if it did.
-fn market_sentence(messages: &Messages, sent: Sent, place: &OfferPlaceJson) -> String {
-    let market = &place.market;
-    let state = messages.text(msg!(sent.market_id(&place.state), market));
+fn relay_sentence(messages: &Messages, sent: Sent, place: &OfferPlaceJson) -> String {
+    let relay = &place.relay;
+    let state = messages.text(msg!(sent.relay_id(&place.state), relay));
     match &place.problem {
         Some(id) if messages.has(id) => {
-            let (problem, _) = messages.two_lines(msg!(id, market));
+            let (problem, _) = messages.two_lines(msg!(id, relay));
             format!("{state} {problem}")
         }
         _ => state,
@@ -181,7 +181,7 @@ enum Sent {
 
 impl Sent {
     /// The id of the sentence about the delivery of the offer or its withdrawal to a market.
-    fn market_id(self, state: &Word<OfferDelivery>) -> String {
+    fn relay_id(self, state: &Word<OfferDelivery>) -> String {
         let id = match (self, state.known()) {
             (Self::Offer, Some(OfferDelivery::Sent)) => "offers-offer-sent",
             (Self::Offer, Some(OfferDelivery::Queued)) => "offers-offer-queued",

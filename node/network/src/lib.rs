@@ -1,5 +1,5 @@
-//! Connections between nodes over QUIC and TCP. Only `allod-market` also uses libp2p, between
-//! markets.
+//! Connections between nodes over QUIC and TCP. Only `allod-relay` also uses libp2p, between
+//! relays.
 //!
 //! [`start`] binds the addresses of a [`NetworkConfig`] and runs the swarm on the current tokio
 //! runtime. The engine's thread then sends [`NetworkCommand`]s and receives [`NetworkEvent`]s over

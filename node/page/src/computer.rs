@@ -264,7 +264,7 @@ async fn render_section(context: &PageContext, section: Section<'_>) -> Result<M
         Section::Exports => settings::render_export_row(),
         Section::AboveRecords
         | Section::BelowFields(_)
-        | Section::MarketConsent(_)
+        | Section::RelayConsent(_)
         | Section::BeforeLending(_)
         | Section::BeforeAccepting(_)
         | Section::OnReceipt(_) => Markup::default(),

@@ -23,7 +23,7 @@ use crate::{
         bdi, company_path, concerns::describe_unconfirmed_purge, list_held_details,
         list_own_details, marked, parts::*, redirect, revoke_path, selector_covers, timestamp_of,
     },
-    markets, other_devices, recipients,
+    other_devices, recipients, relays,
 };
 
 /// How many values the question shows. Its title counts the others.
@@ -352,7 +352,7 @@ async fn show_progress(context: PageContext, query: FormData) -> PageResult {
             (Notice::new(Icon::TakeBack, say_about("loans-unlisted", peer))
                 .link(revoke_path(peer, &[]), "page-take-back-all"))
         }
-        @if !revocation.is_delivered() && let Some(offer) = markets::offer(&context, &company) { (offer) }
+        @if !revocation.is_delivered() && let Some(offer) = relays::offer(&context, &company) { (offer) }
         (card(rows(leftovers)))
         div.actions {
             @if !revocation.is_confirmed() {

@@ -13,9 +13,9 @@ use std::time::Duration;
 
 use allod_api::{
     AcceptInvitation, ConfirmPairing, ConfirmRequest, Invite, InvitedJson, LetOthersReach,
-    ListDevices, ListMarkets, ListUnreachable, MARKETS_NOT_AGREED, NodeReach, PAIRING_DEADLINE,
-    PairingJson, PairingState, PeerJson, RenamePeer, ReportMove, ShowPairing, ShowStatus, Text,
-    Url,
+    ListDevices, ListRelays, ListUnreachable, NodeReach, PAIRING_DEADLINE, PairingJson,
+    PairingState, PeerJson, RELAYS_NOT_AGREED, RenamePeer, ReportMove, ShowPairing, ShowStatus,
+    Text, Url,
 };
 use allod_client::ClientError;
 use allod_formats::qr;
@@ -39,9 +39,9 @@ use crate::{
         customer_path, document::bare_screen, get, labelled_control, locked, parts::*, redirect,
         warning_span,
     },
-    markets,
     other_devices::DEVICES,
     peers::undelivered_revocations::moved_path,
+    relays,
 };
 
 /// How many of this node's codes can be shown at once.
@@ -228,22 +228,19 @@ pub async fn show_form(context: &PageContext, aim: Aim<'_>) -> Result<Markup, Pa
         } else {
             "phone-own-code"
         };
-        return Ok(html! { div.part { (footnote(markets::suggestion(id))) } });
+        return Ok(html! { div.part { (footnote(relays::suggestion(id))) } });
     }
 
     let is_device = aim == Aim::Device;
-    let needs_market = if is_device {
-        context
-            .list_first_page(ListMarkets::new())
-            .await?
-            .is_empty()
+    let needs_relay = if is_device {
+        context.list_first_page(ListRelays::new()).await?.is_empty()
     } else {
         status.reach == NodeReach::None
     };
     let fields = html! {
         @if is_device { (hidden_field("device", "yes")) }
-        @if needs_market {
-            (footnote(markets::suggestion(if is_device { "devices-market" } else { "page-markets-needed" })))
+        @if needs_relay {
+            (footnote(relays::suggestion(if is_device { "devices-relay" } else { "page-relays-needed" })))
         }
         @if !status.can_be_reached() && context.is_owner() {
             (Choice::checkbox("reach", "reach", "yes")
@@ -259,8 +256,8 @@ pub async fn show_form(context: &PageContext, aim: Aim<'_>) -> Result<Markup, Pa
 async fn read_code(context: PageContext, form: Multipart) -> PageResult {
     let (sent, mut files) = FormData::from_multipart(form).await.unwrap_or_default();
     let Some((name, picture)) = files.pop().filter(|(_, bytes)| !bytes.is_empty()) else {
-        let markets = sent.values("market");
-        return use_code(&context, sent.untrimmed("text"), &sent, &markets).await;
+        let relays = sent.values("relay");
+        return use_code(&context, sent.untrimmed("text"), &sent, &relays).await;
     };
 
     let why = match context.page.host().scan_qr_code(picture).await {
@@ -277,13 +274,13 @@ async fn use_code(
     context: &PageContext,
     code: &str,
     sent: &FormData,
-    markets: &[&str],
+    relays: &[&str],
 ) -> PageResult {
     let aim = Aim::of(sent);
     if aim == Aim::Company && !context.is_company() && !sent.has("connect") {
-        scan::open(context, code, Source::Form, markets).await
+        scan::open(context, code, Source::Form, relays).await
     } else {
-        accept(context, code, aim, markets).await
+        accept(context, code, aim, relays).await
     }
 }
 
@@ -296,17 +293,17 @@ pub async fn refuse(context: &PageContext, typed: &str, aim: Aim<'_>, why: Strin
     }
 }
 
-/// Names the markets of a code that are not ours, and asks before they are contacted.
-async fn markets_question(
+/// Names the relays of a code that are not ours, and asks before they are contacted.
+async fn relays_question(
     context: &PageContext,
     typed: &str,
     aim: Aim<'_>,
-    markets: &[&str],
+    relays: &[&str],
 ) -> PageResult {
-    let title = msg!("page-markets-accept-title", count = markets.len());
+    let title = msg!("page-relays-accept-title", count = relays.len());
     let (_, back_path) = beginning(aim == Aim::Device);
     let form = html! {
-        (named_markets(context, typed, markets, Markup::default()).await?)
+        (named_relays(context, typed, relays, Markup::default()).await?)
         @if let Aim::Moved(peer) = aim { (hidden_field("moved", peer)) }
         @if aim == Aim::Device { (hidden_field("device", "yes")) }
         (submit_or("page-go-on", back_path, "page-not-now"))
@@ -316,12 +313,12 @@ async fn markets_question(
         .show(html! { (headline(title)) (render_code_form(context, form)) })
 }
 
-/// Renders the markets of a code, what they learn, and the hidden fields that agree to them.
+/// Renders the relays of a code, what they learn, and the hidden fields that agree to them.
 /// `first_row` stands above them.
-pub async fn named_markets(
+pub async fn named_relays(
     context: &PageContext,
     typed: &str,
-    markets: &[&str],
+    relays: &[&str],
     first_row: Markup,
 ) -> Result<Markup, PageError> {
     let addresses = parse_scanned(typed)
@@ -330,34 +327,34 @@ pub async fn named_markets(
     let hosts = Vec::from_iter(
         addresses
             .into_iter()
-            .chain(markets.iter().map(|&market| market.to_owned())),
+            .chain(relays.iter().map(|&relay| relay.to_owned())),
     );
-    let row = |market: &&str| {
-        Row::new(bdi(scan::market_name(market)))
+    let row = |relay: &&str| {
+        Row::new(bdi(scan::relay_name(relay)))
             .badge(icon_badge(Tone::Plain, Icon::Mail))
-            .line("page-markets-accept-lead")
+            .line("page-relays-accept-lead")
             .render()
     };
-    let all_rows = rows(std::iter::once(first_row).chain(markets.iter().map(row)));
+    let all_rows = rows(std::iter::once(first_row).chain(relays.iter().map(row)));
     let more =
-        html! { (paragraph("page-markets-accept-more")) p { (help_link(Topic::WhoSeesWhat)) } };
+        html! { (paragraph("page-relays-accept-more")) p { (help_link(Topic::WhoSeesWhat)) } };
 
     Ok(html! {
-        (Card::untitled().id("markets").part(all_rows).part(fold("page-learn-more", more)))
-        (context.section(Section::MarketConsent(&hosts)).await?)
+        (Card::untitled().id("relays").part(all_rows).part(fold("page-learn-more", more)))
+        (context.section(Section::RelayConsent(&hosts)).await?)
         (hidden_field("text", typed))
-        @for market in markets { (hidden_field("market", market)) }
+        @for relay in relays { (hidden_field("relay", relay)) }
     })
 }
 
 /// Pairs with a code, or looks for a company that has moved at its addresses. The person has agreed
-/// to these `markets`.
-async fn accept(context: &PageContext, typed: &str, aim: Aim<'_>, markets: &[&str]) -> PageResult {
+/// to these `relays`.
+async fn accept(context: &PageContext, typed: &str, aim: Aim<'_>, relays: &[&str]) -> PageResult {
     let client = context.page.client();
     let accepted = if let Aim::Moved(peer) = aim {
         let found = client
             .call_within(
-                ReportMove::new(peer, typed).markets(markets),
+                ReportMove::new(peer, typed).relays(relays),
                 PAIRING_DEADLINE,
             )
             .await;
@@ -368,7 +365,7 @@ async fn accept(context: &PageContext, typed: &str, aim: Aim<'_>, markets: &[&st
     } else {
         let client = client.clone().with_lang(lang());
         let request = AcceptInvitation::new(typed)
-            .markets(markets)
+            .relays(relays)
             .device(aim == Aim::Device);
         let begun = client.call_within(request, PAIRING_DEADLINE).await;
         begun.map(|view| redirect(format!("/connect/{}", view.id)))
@@ -380,12 +377,12 @@ async fn accept(context: &PageContext, typed: &str, aim: Aim<'_>, markets: &[&st
     };
     let is_new = !matches!(aim, Aim::Moved(_));
     let why = match (error.id.as_str(), error.code.known()) {
-        (MARKETS_NOT_AGREED, _) => {
-            return markets_question(
+        (RELAYS_NOT_AGREED, _) => {
+            return relays_question(
                 context,
                 typed,
                 aim,
-                &Vec::from_iter(error.fact("markets").split(", ")),
+                &Vec::from_iter(error.fact("relays").split(", ")),
             )
             .await;
         }
@@ -397,9 +394,7 @@ async fn accept(context: &PageContext, typed: &str, aim: Aim<'_>, markets: &[&st
         }
         ("invitation-newer" | "not-a-device", _) if is_new => context.error_text(&error),
         (_, Some(Code::Usage | Code::Invalid)) => say_text("page-connect-not-a-code"),
-        (id, Some(Code::Unreachable))
-            if aim == Aim::Company && !id.starts_with("node-markets-") =>
-        {
+        (id, Some(Code::Unreachable)) if aim == Aim::Company && !id.starts_with("node-relays-") => {
             say_text("page-connect-no-answer")
         }
         _ => context.error_text(&error),
@@ -486,11 +481,11 @@ async fn show_code(context: PageContext, id: String) -> PageResult {
     } else {
         ("page-connect-ours", msg!("page-connect-until", time))
     };
-    let has_no_market = parse_scanned(invitation).is_ok_and(|ours| ours.named_boxes().is_empty());
+    let has_no_relay = parse_scanned(invitation).is_ok_and(|ours| ours.named_boxes().is_empty());
 
     context.sheet(title).show(html! {
         (heading(title, line))
-        @if invited.device && has_no_market { (Notice::warning(markets::suggestion("code-no-phones"))) }
+        @if invited.device && has_no_relay { (Notice::warning(relays::suggestion("code-no-phones"))) }
         @if context.is_company() && invited.link.is_none() { (footnote("app-page-none")) }
         div.qr role="img" aria-label=(say_text("page-connect-ours")) data-wait { (drawn(invitation)) }
         (card(fold("page-connect-as-text", html! { p.code { (invitation) } })))
@@ -698,8 +693,8 @@ fn render_comparison(
     }
 }
 
-/// Renders the box with which she says that the account of an invitation is hers. Only the side that
-/// invited has a `customer`, and is not asked.
+/// Renders the box with which she says that the account of an invitation is hers. Only the side
+/// that invited has a `customer`, and is not asked.
 fn render_account_choice(view: &PairingJson) -> Markup {
     let (Some(account), None) = (&view.account, &view.customer) else {
         return Markup::default();

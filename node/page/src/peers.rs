@@ -88,7 +88,7 @@ pub enum Place {
 pub fn doubt_notice(context: &PageContext, peer: &PeerJson, place: Place) -> Option<Notice> {
     let name = &peer.peer;
     let problems = html! {
-        @if let Some(market) = &peer.lost_box_at { (msg!("markets-lost-peer", peer = name, market)) " " }
+        @if let Some(relay) = &peer.lost_box_at { (msg!("relays-lost-peer", peer = name, relay)) " " }
         (describe_doubts(peer))
     };
     if problems.0.is_empty() {

@@ -60,9 +60,7 @@ impl Features for Phone {
     ) -> FeatureFuture<'c, Markup> {
         Box::pin(async move {
             match section {
-                Section::MarketConsent(hosts) => {
-                    Ok(browser_warnings::shared_domain(context, hosts))
-                }
+                Section::RelayConsent(hosts) => Ok(browser_warnings::shared_domain(context, hosts)),
                 Section::BeforeLending(hosts) => {
                     let warnings = browser_warnings::before_lending(context, hosts).await?;
                     Ok(html! { (warnings) (install::before_lending(context)) })

@@ -9,7 +9,7 @@ use allod_core::{
     restore::read_backup,
 };
 use allod_messages::Messages;
-use allod_protocol::model::{market::MarketUrl, time::Timestamp};
+use allod_protocol::model::{relay::RelayUrl, time::Timestamp};
 use axum::{body::Bytes, extract::Multipart, http::StatusCode, response::Response};
 use maud::{Markup, html};
 use zeroize::Zeroizing;
@@ -26,7 +26,8 @@ pub const SHEET: &str = "/sheet";
 const SHEET_MAX_BYTES: usize = 8 * 1024;
 
 impl PageContext {
-    /// Whether a screen may ask for the 24 words, which it may not in an app that a code has opened.
+    /// Whether a screen may ask for the 24 words, which it may not in an app that a code has
+    /// opened.
     pub fn may_ask_for_words(&self) -> bool {
         let phone = self.page.host().phone();
         phone.is_none_or(|phone| !phone.browser().is_opened_by_code)
@@ -72,10 +73,10 @@ pub struct SheetForm {
 /// The backup that a [`SheetForm`] holds or names.
 pub struct FoundBackup {
     pub backup: ClosedBackup<Cursor<Bytes>>,
-    /// The name of its file or market.
+    /// The name of its file or relay.
     pub origin: String,
     pub sheet: RecoverySheet,
-    /// The markets that have a backup for this sheet. There are none if it came as a file.
+    /// The relays that have a backup for this sheet. There are none if it came as a file.
     pub holders: Vec<String>,
 }
 
@@ -98,43 +99,43 @@ impl SheetForm {
         }
     }
 
-    /// Renders the fields for the sheet's text, its market and its file.
+    /// Renders the fields for the sheet's text, its relay and its file.
     pub fn render_fields(&self) -> Markup {
         let text = html! {
             textarea #words name="words" rows="4" autocomplete="off" autocapitalize="none" spellcheck="false" {
                 (*self.text)
             }
         };
-        let market = Field::text("market", "restore-market", self.fields.value("market"));
+        let relay = Field::text("relay", "restore-relay", self.fields.value("relay"));
         let file = html! { input #sheet type="file" name="sheet" accept=".txt,text/plain"; };
 
         html! {
             div.fields {
                 (labelled_control("sheet", &say("restore-choose"), file))
                 (labelled_control("words", &say("restore-text"), text))
-                (market)
+                (relay)
             }
         }
     }
 
-    /// What the sheet says. A market that was typed beside it replaces the sheet's own.
+    /// What the sheet says. A relay that was typed beside it replaces the sheet's own.
     ///
     /// # Errors
-    /// The sentence that says that this is no market's address, or that there is no sheet.
+    /// The sentence that says that this is no relay's address, or that there is no sheet.
     pub fn sheet(&self) -> Result<RecoverySheet, Markup> {
         if self.text.trim().is_empty() {
             return Err(failure_text("restore-no-sheet"));
         }
 
         let mut sheet = RecoverySheet::parse(&self.text);
-        if let Some(typed) = self.fields.non_empty("market") {
-            let bad_market = || why_failed(NodeRefusal::BadMarket {}.into());
-            sheet.markets = vec![MarketUrl::parse(typed).ok_or_else(bad_market)?];
+        if let Some(typed) = self.fields.non_empty("relay") {
+            let bad_relay = || why_failed(NodeRefusal::BadRelay {}.into());
+            sheet.relays = vec![RelayUrl::parse(typed).ok_or_else(bad_relay)?];
         }
         Ok(sheet)
     }
 
-    /// Takes the backup from its file, or else fetches it from the sheet's markets.
+    /// Takes the backup from its file, or else fetches it from the sheet's relays.
     ///
     /// # Errors
     /// The sentence that says why there is none.
@@ -145,7 +146,7 @@ impl SheetForm {
             None => {
                 let fetched = sheet.fetch_backup(context.client.environment()).await;
                 let fetched = fetched.map_err(why_failed)?;
-                (fetched.market, fetched.bytes.into(), fetched.holders)
+                (fetched.relay, fetched.bytes.into(), fetched.holders)
             }
         };
 
@@ -158,7 +159,7 @@ impl SheetForm {
     }
 }
 
-/// Asks for a recovery sheet, for a backup file unless a market has the backup, and for whatever
+/// Asks for a recovery sheet, for a backup file unless a relay has the backup, and for whatever
 /// `more_fields` has.
 pub fn restore_screen(context: &PageContext, form: &SheetForm, more_fields: Markup) -> Response {
     let file = html! { input #file type="file" name="file"; };
@@ -186,7 +187,7 @@ pub fn restore_screen(context: &PageContext, form: &SheetForm, more_fields: Mark
     bare_screen(StatusCode::OK, "page-restore-title", &content)
 }
 
-/// Says that a backup of this time was restored. Only the person can tell whether a market gave her
+/// Says that a backup of this time was restored. Only the person can tell whether a relay gave her
 /// the newest.
 pub fn restored(at: Timestamp) -> Markup {
     html! { (say("page-restored")) " " (msg!("page-restored-at", day = at, time = locale().time_of_day(at))) }

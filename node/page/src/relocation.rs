@@ -23,7 +23,7 @@ use crate::{
         Field, FormData, OpenGrants, PageContext, PageError, PageResult, RELOCATION_PATH as HERE,
         Routes, bdi, get, labelled_control, parts::*, redirect, revoke_path, warning_span,
     },
-    pairing::{drawn, scan::market_name},
+    pairing::{drawn, scan::relay_name},
 };
 
 const CANCEL: &str = "/settings/move/cancel";
@@ -67,7 +67,7 @@ fn is_iphone_tab(context: &PageContext) -> bool {
 async fn show(context: PageContext) -> PageResult {
     let relocation = context.call(ShowRelocation::new()).await?;
     match relocation.state.known() {
-        Some(RelocationState::Off) | None => question(&context, relocation.market.as_text()),
+        Some(RelocationState::Off) | None => question(&context, relocation.relay.as_text()),
         Some(RelocationState::Erasing) => context.sheet("relocation-moved").show(html! {
             div #moved data-still { (heading("relocation-moved", "relocation-erasing")) }
         }),
@@ -80,8 +80,8 @@ async fn show(context: PageContext) -> PageResult {
     }
 }
 
-/// Asks whether to move, through this market unless the person names another way.
-fn question(context: &PageContext, market: &str) -> PageResult {
+/// Asks whether to move, through this relay unless the person names another way.
+fn question(context: &PageContext, relay: &str) -> PageResult {
     let (title, lead) = if is_iphone_tab(context) {
         ("relocation-iphone", "relocation-iphone-lead")
     } else {
@@ -90,17 +90,17 @@ fn question(context: &PageContext, market: &str) -> PageResult {
     let key = html! { input #key type="file" name="key"; };
     let ways = html! {
         div.fields {
-            (Field::text("market", "relocation-market", market_name(market)))
+            (Field::text("relay", "relocation-relay", relay_name(relay)))
             (labelled_control("key", &say("relocation-key-file"), key))
         }
         (footnote("relocation-key-file-how"))
     };
 
     let mut way = Card::untitled();
-    if !market.is_empty() {
-        way = way.part(facts(fact("relocation-through", bdi(market_name(market)))));
+    if !relay.is_empty() {
+        way = way.part(facts(fact("relocation-through", bdi(relay_name(relay)))));
     }
-    let is_open = market.is_empty() || context.flash.is_some();
+    let is_open = relay.is_empty() || context.flash.is_some();
     way = way.part(fold_open_if("relocation-other-way", is_open, ways));
 
     let no = secondary_button_to("/settings", "page-not-now");
@@ -118,12 +118,12 @@ fn question(context: &PageContext, market: &str) -> PageResult {
 async fn begin(mut context: PageContext, form: Multipart) -> PageResult {
     let (sent, files) = FormData::from_multipart(form).await.unwrap_or_default();
     let request = BeginRelocation::new().passphrase(sent.secret("pass"));
-    let outcome = match (files.first(), sent.non_empty("market")) {
+    let outcome = match (files.first(), sent.non_empty("relay")) {
         (Some((_, key)), _) => {
             let key = String::from_utf8_lossy(key).into_owned();
             context.try_call(request.key(key)).await
         }
-        (None, Some(market)) => context.try_call(request.market(market)).await,
+        (None, Some(relay)) => context.try_call(request.relay(relay)).await,
         (None, None) => {
             context.flash = Some(failure_text("relocation-no-way"));
             return question(&context, "");
@@ -140,15 +140,15 @@ async fn begin(mut context: PageContext, form: Multipart) -> PageResult {
         }
         Err(error) => return Err(context.error_screen(&error)),
     });
-    question(&context, sent.value("market"))
+    question(&context, sent.value("relay"))
 }
 
 /// Shows what the new device needs, and the ways out.
 async fn under_way(context: &PageContext, relocation: &RelocationJson) -> PageResult {
-    let market = market_name(relocation.market.as_text());
+    let relay = relay_name(relocation.relay.as_text());
     let (title, content) = match (&relocation.code, &relocation.key) {
         _ if relocation.state == RelocationState::Unconfirmed => {
-            let why = locale().terminal_line(msg!("node-relocation-undecided", market));
+            let why = locale().terminal_line(msg!("node-relocation-undecided", relay));
             let notice = Notice::warning(why.unwrap_or_default().render());
             (
                 "relocation-staged",
@@ -178,7 +178,7 @@ async fn under_way(context: &PageContext, relocation: &RelocationJson) -> PageRe
     context.sheet(title).show(html! {
         div.stack #moving data-wait data-refresh=(changed.as_str()) { (content) }
         @if relocation.state == RelocationState::Unreachable {
-            (Notice::warning(msg!("relocation-state-unreachable", market)))
+            (Notice::warning(msg!("relocation-state-unreachable", relay)))
         }
         (render_repeats(relocation))
         (ways_out)
@@ -253,7 +253,7 @@ async fn render_loans(context: &PageContext) -> Result<Markup, PageError> {
     Ok(html! { @if !holdings.is_empty() { (fold("relocation-take-back", list)) } })
 }
 
-/// The two ends that rest on the person's word, where no market can tell which device has the home.
+/// The two ends that rest on the person's word, where no relay can tell which device has the home.
 fn render_forced_ends(context: &PageContext) -> Markup {
     let form = |summary: &'static str, path: &str, button: &'static str, line: &'static str| {
         let fields = html! { (hidden_field("force", "yes")) (paragraph(line)) };

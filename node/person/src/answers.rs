@@ -6,7 +6,7 @@ use allod_app::{
     server::{Api, Reply, Routes},
 };
 use allod_formats::json::scalar_to_json;
-use allod_protocol::model::{market::ComputedAnswer, value::Scalar};
+use allod_protocol::model::{relay::ComputedAnswer, value::Scalar};
 use jiff::civil::Date;
 use strum::IntoEnumIterator;
 

@@ -1,5 +1,5 @@
 //! The mail accounts that the person connected, with their passwords and their status. The API
-//! calls them mailboxes. They have nothing to do with the boxes at a market.
+//! calls them mailboxes. They have nothing to do with the boxes at a relay.
 //!
 //! They are stored in one sealed row, and each password as an outside secret, so none is searched,
 //! exported, granted or backed up. No route returns one. [`crate::mail`] reads their mail.

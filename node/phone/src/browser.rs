@@ -12,7 +12,7 @@ use allod_core::{
 };
 use allod_page::framework::{BrowserInfo, Permission};
 use allod_protocol::{
-    model::market::MarketUrl,
+    model::relay::RelayUrl,
     step::store::{Batch, StoreFault},
 };
 use axum::http::{Request, Uri};
@@ -68,13 +68,13 @@ extern "C" {
     #[wasm_bindgen(method)]
     fn permission(this: &Shell) -> Promise;
 
-    /// Takes JSON with a `market`, its `key` and what the worker shows, and gives the endpoint.
+    /// Takes JSON with a `relay`, its `key` and what the worker shows, and gives the endpoint.
     #[wasm_bindgen(method)]
     fn subscribe(this: &Shell, request: &str) -> Promise;
 
-    /// Ends the subscriptions of all markets but these.
+    /// Ends the subscriptions of all relays but these.
     #[wasm_bindgen(method)]
-    fn keep_subscriptions(this: &Shell, markets: Array) -> Promise;
+    fn keep_subscriptions(this: &Shell, relays: Array) -> Promise;
 
     /// Shows a notification, if the app is out of sight.
     #[wasm_bindgen(method)]
@@ -210,7 +210,7 @@ pub async fn await_permission() -> Permission {
     describe().permission
 }
 
-/// The browser's endpoint for the market of this request, or `None` if it gives none.
+/// The browser's endpoint for the relay of this request, or `None` if it gives none.
 pub fn subscribe(request: &str) -> BoxFuture<'static, Option<String>> {
     call_shell(
         |shell, _| shell.subscribe(request),
@@ -218,9 +218,9 @@ pub fn subscribe(request: &str) -> BoxFuture<'static, Option<String>> {
     )
 }
 
-/// Ends the browser's subscriptions for all other markets.
-pub fn keep_subscriptions(markets: &[&MarketUrl]) -> BoxFuture<'static, Option<()>> {
-    let urls = markets.iter().map(|url| JsValue::from(url.as_str()));
+/// Ends the browser's subscriptions for all other relays.
+pub fn keep_subscriptions(relays: &[&RelayUrl]) -> BoxFuture<'static, Option<()>> {
+    let urls = relays.iter().map(|url| JsValue::from(url.as_str()));
     call_shell(
         |shell, _| shell.keep_subscriptions(urls.collect()),
         |_| Some(()),

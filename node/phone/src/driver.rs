@@ -2,7 +2,7 @@
 //! effects.
 //!
 //! Rows are read from a copy in memory, which is changed after each commit. If a commit fails, the
-//! engine is dropped with its effects, since its memory may be ahead of what is stored. Markets are
+//! engine is dropped with its effects, since its memory may be ahead of what is stored. Relays are
 //! the only way out, so every dial of an address fails at once. While the browser has little space
 //! left, peers are held to a small quota, so that the person can still revoke.
 
@@ -18,11 +18,11 @@ use allod_core::{
     event_buffer::EventBuffer,
     failure::{Failure, NodeRefusal, UnknownOutcomeCause},
     limits::BATCH_EVENTS_MAX,
-    market::{
+    memory_store::MemoryStore,
+    relay::{
         client_pool::ClientPool,
         courier::{self, LinkCommand, PENDING_EVENTS_MAX},
     },
-    memory_store::MemoryStore,
     system::Instant,
 };
 use allod_crypto::Vault;
@@ -34,7 +34,7 @@ use allod_protocol::{
     peer::{platform::Platform, quiet_start::StartCause},
     step::{
         command::{Answer, AnyCommand, AnyOutput, NodeKind, Ticket},
-        effect::{Effect, MarketAction},
+        effect::{Effect, RelayAction},
         event::Event,
         store::{Batch, Store, StoreResult},
     },
@@ -67,7 +67,7 @@ pub struct Driver {
     pub home: Home,
     pub store: MemoryStore,
     pub event_buffer: Arc<EventBuffer>,
-    pub markets: ClientPool,
+    pub relays: ClientPool,
     pub began: Instant,
     pub started_by: StartCause,
 }
@@ -106,7 +106,7 @@ impl Driver {
                 }
             };
         }
-        self.markets.shut_down();
+        self.relays.shut_down();
     }
 
     /// Opens an engine and its courier with this vault, and serves `orders` until one restarts it.
@@ -137,7 +137,7 @@ impl Driver {
 
         let (courier, courier_orders) = mpsc::unbounded_channel();
         let (event_sender, mut events) = mpsc::channel(PENDING_EVENTS_MAX);
-        let serving = courier::serve(BROWSER, self.markets.clone(), courier_orders, event_sender);
+        let serving = courier::serve(BROWSER, self.relays.clone(), courier_orders, event_sender);
         BROWSER.spawn(Box::pin(serving));
 
         let inbox = VecDeque::from([Event::Listening {
@@ -173,8 +173,8 @@ fn batch_of_one(step: Step) -> Uncommitted {
 }
 
 impl RunningEngine<'_> {
-    /// Serves orders and the courier's events until an order to restart. Returns the channel on which
-    /// its caller waits.
+    /// Serves orders and the courier's events until an order to restart. Returns the channel on
+    /// which its caller waits.
     async fn run_until_restart(
         &mut self,
         orders: &mut mpsc::Receiver<Order>,
@@ -349,20 +349,20 @@ impl RunningEngine<'_> {
             Effect::Dial { outbound_id, .. } => {
                 self.inbox.push_back(Event::DialFailed { outbound_id })
             }
-            Effect::Market(MarketAction::Dial {
+            Effect::Relay(RelayAction::Dial {
                 outbound_id,
                 private,
                 boxes,
                 ..
             }) => {
-                self.send_to_courier(courier::Order::Errand(MarketAction::Dial {
+                self.send_to_courier(courier::Order::Errand(RelayAction::Dial {
                     outbound_id,
                     addresses: Vec::new(),
                     private,
                     boxes,
                 }));
             }
-            Effect::Market(errand) => self.send_to_courier(courier::Order::Errand(errand)),
+            Effect::Relay(errand) => self.send_to_courier(courier::Order::Errand(errand)),
             Effect::Publish { .. } | Effect::Subscribe { .. } => {}
             Effect::ReplaceVault => {
                 home.replace_vault(self.engine.person().vault_mut()).await?;

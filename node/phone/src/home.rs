@@ -1,7 +1,7 @@
 //! A phone's home: the engine's rows, the vault and the settings, all in one table of IndexedDB.
 //!
 //! One transaction makes or restores a whole home, so there is no half-made one. A home that has
-//! moved here through a market is stored with its arrival, and does not run until that is removed.
+//! moved here through a relay is stored with its arrival, and does not run until that is removed.
 
 use std::sync::{Arc, Mutex};
 

@@ -7,14 +7,14 @@ use std::{
     sync::{Mutex, OnceLock},
 };
 
-use allod_app::{market_backup, server::Api};
+use allod_app::{relay_backup, server::Api};
 use allod_client::Client;
 use allod_core::{
     failure::{Failure, NodeRefusal},
     kind::ConfiguredKind,
-    market::client_pool::Collection,
     memory_store::MemoryStore,
     own_name::generate_node_id,
+    relay::client_pool::Collection,
     relocation::{
         Confirmation,
         arrival::{self, Arrival, NewHome},
@@ -114,11 +114,11 @@ pub async fn serve(
     Ok(page.router())
 }
 
-/// Makes the node ask its markets again whether they still have the person's backup. It does
+/// Makes the node ask its relays again whether they still have the person's backup. It does
 /// nothing before there is a home.
 pub fn check_backup() {
     if let Some(api) = API.get() {
-        market_backup::check_again(api);
+        relay_backup::check_again(api);
     }
 }
 
@@ -280,7 +280,7 @@ impl PhoneHost for App {
 
     fn collection(&self) -> Collection {
         API.get()
-            .map_or(Collection::Done, |api| api.markets().collection())
+            .map_or(Collection::Done, |api| api.relays().collection())
     }
 
     fn browser(&self) -> BrowserInfo {
@@ -291,8 +291,8 @@ impl PhoneHost for App {
         push::state()
     }
 
-    fn silent_markets(&self) -> Vec<String> {
-        push::silent_markets()
+    fn silent_relays(&self) -> Vec<String> {
+        push::silent_relays()
     }
 
     fn set_notifications(&self, is_wanted: bool) -> BoxFuture<'_, Result<(), Failure>> {
@@ -381,7 +381,7 @@ impl PhoneHost for App {
             let mut stored = self.stored.lock().await;
             if let Some(arrival) = &stored.arrival {
                 match confirmation {
-                    Confirmation::Market => arrival.settle(BROWSER).await?,
+                    Confirmation::Relay => arrival.settle(BROWSER).await?,
                     Confirmation::Owner => arrival.settle_by_force(BROWSER).await?,
                 }
             }

@@ -2,7 +2,7 @@
 //! browser.
 //!
 //! ```text
-//! web/shell.js ─ request ─▶ page ─▶ control API ─▶ driver ─▶ IndexedDB, then the courier ─▶ markets
+//! web/shell.js ─ request ─▶ page ─▶ control API ─▶ driver ─▶ IndexedDB, then the courier ─▶ relays
 //! ```
 //!
 //! The shell in `web` is the one document. It calls [`start`] once, and [`request`] for each
@@ -119,7 +119,7 @@ pub async fn request(
 }
 
 /// The shell calls this when the app is visible again or back online. A browser ends the
-/// connections of a hidden app, so the node reconnects, and checks its backups at markets.
+/// connections of a hidden app, so the node reconnects, and checks its backups at relays.
 #[wasm_bindgen]
 pub fn wake() {
     node::wake();

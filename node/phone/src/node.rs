@@ -9,8 +9,8 @@ use allod_api::{
 };
 use allod_app::{
     devices, domain,
-    market_backup::{self, snapshot},
     pairing::retrying,
+    relay_backup::{self, snapshot},
     relocation::{self, Device},
     server::{Api, ApiError, Hooks, Host, Reply, Routes, input, internal_failure, path_excerpt},
 };
@@ -23,8 +23,8 @@ use allod_core::{
     kind::ConfiguredKind,
     lease::Lease,
     limits::ORDERS_MAX,
-    market::client_pool::ClientPool,
     memory_store::MemoryStore,
+    relay::client_pool::ClientPool,
     system::{BoxFuture, Environment, Instant, System},
 };
 use allod_page::framework::{Page, random_token};
@@ -32,9 +32,9 @@ use allod_protocol::{
     model::time::Now,
     operations::view,
     peer::{
-        markets::ManageMarkets,
         platform::Platform,
         quiet_start::{IsQuiet, StartCause},
+        relays::ManageRelays,
     },
     step::command::{self, Answer, AnyCommand, AnyOutput, NodeKind},
 };
@@ -96,7 +96,7 @@ pub async fn start(
 ) -> Reply<Api> {
     let vault = home.open_vault()?;
     let event_buffer = Arc::new(EventBuffer::new(random_token()));
-    let markets = ClientPool::new(BROWSER, Lease::default());
+    let relays = ClientPool::new(BROWSER, Lease::default());
     let (orders, order_receiver) = mpsc::channel(ORDERS_MAX);
     let began = Instant::now();
     let settings = home.settings();
@@ -104,7 +104,7 @@ pub async fn start(
         home: home.clone(),
         store,
         event_buffer: event_buffer.clone(),
-        markets: markets.clone(),
+        relays: relays.clone(),
         began,
         started_by,
     };
@@ -132,7 +132,7 @@ pub async fn start(
         home: Default::default(),
         shard: None,
         event_buffer,
-        markets,
+        relays,
         stopping: node.stopping.subscribe(),
         hooks: Hooks::default(),
         extensions,
@@ -155,7 +155,7 @@ pub async fn start(
     spawn_local(domain::check::check_domains_forever(api.clone()));
     spawn_local(retrying::retry_forever(api.clone()));
     spawn_local(devices::sync_devices_forever(api.clone()));
-    spawn_local(market_backup::renew_forever(api.clone()));
+    spawn_local(relay_backup::renew_forever(api.clone()));
     spawn_local(relocation::follow_forever(api.clone()));
     push::start(api.clone(), node.home.clone());
     Ok(api)
@@ -235,9 +235,9 @@ impl System for Node {
 
 async fn status(api: Api, _: ShowStatus) -> Reply<StatusJson> {
     let counts = api.output(command::Status {}).await?;
-    let has_market = !api.output(ManageMarkets::List).await?.is_empty();
-    let reach = if has_market {
-        NodeReach::Market
+    let has_relay = !api.output(ManageRelays::List).await?.is_empty();
+    let reach = if has_relay {
+        NodeReach::Relay
     } else {
         NodeReach::None
     };

@@ -1,12 +1,12 @@
-//! Keeps the markets' subscriptions in step with our boxes, once the person has asked to be
+//! Keeps the relays' subscriptions in step with our boxes, once the person has asked to be
 //! notified (`docs/protocol/reach.md` §27.5).
 //!
-//! Each market gets an endpoint of its own, at the box of each peer that is not muted. A closed app
-//! can't remind her of a loan that will lapse, so the box of the first gets the time for that. If its
-//! peer is muted, it gets the endpoint for that alone.
+//! Each relay gets an endpoint of its own, at the box of each peer that is not muted. A closed app
+//! can't remind her of a loan that will lapse, so the box of the first gets the time for that. If
+//! its peer is muted, it gets the endpoint for that alone.
 //!
 //! All are sent again whenever she looks at the app and whenever news has arrived, which tells the
-//! market that she needs no push for what it holds.
+//! relay that she needs no push for what it holds.
 
 use std::{
     collections::{BTreeMap, HashMap},
@@ -17,13 +17,13 @@ use std::{
 use allod_app::server::Api;
 use allod_core::{
     failure::{Failure, NodeRefusal},
-    market::json::PushSubscription,
+    relay::json::PushSubscription,
     system::locked,
 };
 use allod_messages::{Lang, Messages};
 use allod_page::framework::{Notifications, Permission};
 use allod_protocol::{
-    model::market::{BoxName, MarketAccess, MarketUrl},
+    model::relay::{BoxName, RelayAccess, RelayUrl},
     operations::push::{IsNews, ListPushBoxes, PushBox},
     step::command::WatchEvent,
 };
@@ -34,7 +34,7 @@ use wasm_bindgen_futures::spawn_local;
 
 use crate::{browser, home::Home};
 
-/// Lets a burst of commits end, and a new box be opened at its market.
+/// Lets a burst of commits end, and a new box be opened at its relay.
 const DEBOUNCE: Duration = Duration::from_millis(500);
 /// The pause after a failure doubles from the first to the second, which is also the usual one.
 const PAUSE_MIN: Duration = Duration::from_secs(2);
@@ -47,16 +47,16 @@ static PUSH: OnceLock<Push> = OnceLock::new();
 struct Push {
     api: Api,
     home: Home,
-    /// What each market has taken since the last renewal. It is held while they are called.
-    sent: tokio::sync::Mutex<HashMap<MarketUrl, MarketState>>,
-    /// The markets that will not notify her, as of the last attempt.
-    silent: Mutex<Vec<MarketUrl>>,
+    /// What each relay has taken since the last renewal. It is held while they are called.
+    sent: tokio::sync::Mutex<HashMap<RelayUrl, RelayState>>,
+    /// The relays that will not notify her, as of the last attempt.
+    silent: Mutex<Vec<RelayUrl>>,
     renewal: Notify,
 }
 
-/// What one market has told us and taken from us.
+/// What one relay has told us and taken from us.
 #[derive(Default)]
-struct MarketState {
+struct RelayState {
     key: Option<String>,
     boxes: HashMap<BoxName, BoxSetting>,
 }
@@ -117,17 +117,17 @@ pub fn state() -> Notifications {
     }
 }
 
-/// The hosts of the markets that will not notify her.
-pub fn silent_markets() -> Vec<String> {
+/// The hosts of the relays that will not notify her.
+pub fn silent_relays() -> Vec<String> {
     let silent = PUSH.get().map(|push| locked(&push.silent).clone());
     silent
         .iter()
         .flatten()
-        .map(|market| market.host().to_owned())
+        .map(|relay| relay.host().to_owned())
         .collect()
 }
 
-/// Stores her choice, and returns when the markets were told or have failed. A yes counts only if
+/// Stores her choice, and returns when the relays were told or have failed. A yes counts only if
 /// she also gives it to her browser.
 pub async fn choose(is_wanted: bool) -> Result<(), Failure> {
     let push = PUSH.get().ok_or(NodeRefusal::Stopping {})?;
@@ -175,7 +175,7 @@ impl Push {
         }
     }
 
-    /// Sends each market what it lacks. Returns whether all have it.
+    /// Sends each relay what it lacks. Returns whether all have it.
     async fn update(&self) -> bool {
         let mut sent = self.sent.lock().await;
         // A home that is moving lists no boxes, and this is woken if the move is cancelled.
@@ -184,58 +184,58 @@ impl Push {
         };
 
         let is_on = state() == Notifications::On;
-        let mut by_market: BTreeMap<MarketAccess, Vec<PushBox>> = BTreeMap::new();
+        let mut by_relay: BTreeMap<RelayAccess, Vec<PushBox>> = BTreeMap::new();
         for mut own in boxes {
             if !is_on {
                 own.is_muted = true;
                 own.remind_at = None;
             }
-            by_market.entry(own.market.clone()).or_default().push(own);
+            by_relay.entry(own.relay.clone()).or_default().push(own);
         }
 
-        let wanted: Vec<&MarketUrl> = by_market
+        let wanted: Vec<&RelayUrl> = by_relay
             .iter()
             .filter(|(_, boxes)| {
                 boxes
                     .iter()
                     .any(|own| !own.is_muted || own.remind_at.is_some())
             })
-            .map(|(market, _)| &market.url)
+            .map(|(relay, _)| &relay.url)
             .collect();
         let dropping = browser::keep_subscriptions(&wanted);
         self.api.system().timeout(SUBSCRIBE_WITHIN, dropping).await;
 
-        let updates = by_market.iter().map(|(market, boxes)| {
-            let mut state = sent.remove(&market.url).unwrap_or_default();
+        let updates = by_relay.iter().map(|(relay, boxes)| {
+            let mut state = sent.remove(&relay.url).unwrap_or_default();
             async move {
-                let outcome = self.update_market(market, boxes, &mut state).await;
-                (market.url.clone(), state, outcome.is_some())
+                let outcome = self.update_relay(relay, boxes, &mut state).await;
+                (relay.url.clone(), state, outcome.is_some())
             }
         });
         let outcomes = join_all(updates).await;
 
         sent.clear();
         let mut silent = Vec::new();
-        for (market, state, is_done) in outcomes {
-            if !is_done && wanted.contains(&&market) {
-                silent.push(market.clone());
+        for (relay, state, is_done) in outcomes {
+            if !is_done && wanted.contains(&&relay) {
+                silent.push(relay.clone());
             }
-            sent.insert(market, state);
+            sent.insert(relay, state);
         }
         let is_complete = silent.is_empty();
         *locked(&self.silent) = silent;
         is_complete
     }
 
-    /// Sends one market the subscriptions that differ from those in `state`. `None` if that failed
+    /// Sends one relay the subscriptions that differ from those in `state`. `None` if that failed
     /// for any box.
-    async fn update_market(
+    async fn update_relay(
         &self,
-        market: &MarketAccess,
+        relay: &RelayAccess,
         boxes: &[PushBox],
-        state: &mut MarketState,
+        state: &mut RelayState,
     ) -> Option<()> {
-        let client = self.api.markets().get(market);
+        let client = self.api.relays().get(relay);
         // Opening the app renews all loans, so the first reminder is enough.
         let reminder = boxes
             .iter()
@@ -265,7 +265,7 @@ impl Push {
                 if endpoint.is_none() {
                     let first_at_s = reminder.map(|(at_s, _)| at_s);
                     endpoint = self
-                        .subscribe(&market.url, state.key.as_deref()?, first_at_s)
+                        .subscribe(&relay.url, state.key.as_deref()?, first_at_s)
                         .await;
                 }
                 subscription = Some(PushSubscription {
@@ -283,15 +283,15 @@ impl Push {
         outcome
     }
 
-    /// Returns the browser's endpoint for a market's key, and leaves the worker its texts.
+    /// Returns the browser's endpoint for a relay's key, and leaves the worker its texts.
     async fn subscribe(
         &self,
-        market: &MarketUrl,
+        relay: &RelayUrl,
         key: &str,
         remind_at_s: Option<u64>,
     ) -> Option<String> {
         let request = json!({
-            "market": market.as_str(),
+            "relay": relay.as_str(),
             "key": key,
             "news": messages().text("push-news"),
             "reminder": messages().text("push-reminder"),

@@ -1,6 +1,6 @@
-// Installs the app, and subscribes it to the pushes of markets.
+// Installs the app, and subscribes it to the pushes of relays.
 //
-// A worker's registration takes one market's key. So each market has a scope of its own, and gets another endpoint.
+// A worker's registration takes one relay's key. So each relay has a scope of its own, and gets another endpoint.
 
 const SCOPES = "/push/";
 // The cache from which push.js reads its texts.
@@ -13,8 +13,8 @@ let wasInstalled = false;
 // Ends when she has answered the browser's question about notifications.
 let permission = Promise.resolve();
 
-async function scopeOf(market) {
-  const hash = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(market)));
+async function scopeOf(relay) {
+  const hash = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(relay)));
   const name = Array.from(hash.subarray(0, 12), (byte) => byte.toString(16).padStart(2, "0")).join("");
   return `${location.origin}${SCOPES}${name}/`;
 }
@@ -30,10 +30,10 @@ function activated(registration) {
   });
 }
 
-// Gives the market's endpoint. A market that has lost its disk has a new key, which needs a new subscription.
+// Gives the relay's endpoint. A relay that has lost its disk has a new key, which needs a new subscription.
 async function subscribe(request) {
-  const { market, key, ...texts } = JSON.parse(request);
-  const scope = await scopeOf(market);
+  const { relay, key, ...texts } = JSON.parse(request);
+  const scope = await scopeOf(relay);
   const registration = await navigator.serviceWorker.register("/push.js", { scope });
   await activated(registration);
   await (await caches.open(TEXTS)).put(scope, new Response(JSON.stringify(texts)));
@@ -45,9 +45,9 @@ async function subscribe(request) {
   return (await registration.pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: bytes })).endpoint;
 }
 
-// Ends the subscriptions of all other markets, so that none of them can wake the phone, whatever it remembers.
-async function keepSubscriptions(markets) {
-  const kept = await Promise.all(markets.map(scopeOf));
+// Ends the subscriptions of all other relays, so that none of them can wake the phone, whatever it remembers.
+async function keepSubscriptions(relays) {
+  const kept = await Promise.all(relays.map(scopeOf));
   for (const registration of await navigator.serviceWorker.getRegistrations()) {
     const { scope } = registration;
     if (!scope.startsWith(location.origin + SCOPES) || kept.includes(scope)) continue;
@@ -57,7 +57,7 @@ async function keepSubscriptions(markets) {
   }
 }
 
-// An app that runs out of sight collects its news itself, so no market would push.
+// An app that runs out of sight collects its news itself, so no relay would push.
 async function announce(body) {
   if (!document.hidden) return;
   const registrations = await navigator.serviceWorker.getRegistrations();

@@ -1,7 +1,7 @@
-// Shows a notification for each push of one market. A push is empty, and this worker never opens the home.
+// Shows a notification for each push of one relay. A push is empty, and this worker never opens the home.
 "use strict";
 
-// A market's clock may be a little ahead of the phone's.
+// A relay's clock may be a little ahead of the phone's.
 const CLOCK_SKEW_S = 300;
 
 // Every push must show a notification, or an iPhone ends the subscription. So this works without its texts too.

@@ -56,7 +56,7 @@ impl Signals {
         self.begin_shutdown(signal)
     }
 
-    /// Like [`Self::wait_for_shutdown`], for a company's node or a market. Each SIGHUP calls
+    /// Like [`Self::wait_for_shutdown`], for a company's node or a relay. Each SIGHUP calls
     /// `reload`, also under `nohup`. It stops the server only if the terminal that the server has
     /// now is closed.
     ///

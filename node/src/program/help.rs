@@ -52,7 +52,7 @@ const HEADINGS: [Group; 11] = [
     ("help-group-files", "import imports collect mail export"),
     (
         "help-group-connect",
-        "pair invite accept invitations peers message messages sync forget domain market markets",
+        "pair invite accept invitations peers message messages sync forget domain relay relays",
     ),
     (
         "help-group-lend",

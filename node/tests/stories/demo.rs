@@ -62,7 +62,7 @@ fn a_demo_reaches_nobody_and_no_real_node_reaches_it() {
         (&demo.ana, format!("pair {} --yes", code.as_str().unwrap())),
         (
             &demo.ana,
-            "market add https://market.example --yes".to_owned(),
+            "relay add https://relay.example --yes".to_owned(),
         ),
         (&demo.ana, format!("backups set {folder}")),
         (&demo.shop, "domain prove shop.example".to_owned()),

@@ -451,14 +451,14 @@ impl EngineState {
                 offer,
                 only,
                 terms,
-                avoided_markets: shunned,
+                avoided_relays: shunned,
             } => {
                 let choice = command::ChooseOffer {
                     wish,
                     offer,
                     only,
                     terms,
-                    avoided_markets: shunned,
+                    avoided_relays: shunned,
                 };
                 return self.choose_offer(tx, ticket, choice);
             }
@@ -736,7 +736,7 @@ impl EngineState {
             sequence,
             hindrance: because,
             post_stage: posting,
-            markets: relationship.boxes.shared_markets(),
+            relays: relationship.boxes.shared_relays(),
             recall: None,
         }
     }
@@ -775,7 +775,8 @@ impl EngineState {
     }
 
     /// Lets values flow to a peer again, and returns the views of the resumed grants. It ends the
-    /// suspension after our own restore, and grants again what was suspended because a `*` changed its meaning.
+    /// suspension after our own restore, and grants again what was suspended because a `*` changed
+    /// its meaning.
     fn resume_grants(&mut self, tx: &mut Tx<'_>, peer: &str) -> StepResult<Vec<GrantView>> {
         let mut relationship = Relationship::resolve(tx, peer)?;
         let is_restored = relationship.state == PeerState::Restored;

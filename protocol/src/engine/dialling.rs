@@ -22,7 +22,7 @@ use crate::{
     sharing::recalls,
     step::{
         command::{NodeKind, PeerState},
-        effect::{Effect, MarketRoute},
+        effect::{Effect, RelayRoute},
         store::StoreResult,
         table::{Key, Table},
         tx::{StepResult, Tx},
@@ -30,7 +30,7 @@ use crate::{
 };
 
 /// A company's counter gets the second turn of dials, and then one in this many, which is about
-/// every four hours. A market limits how often an address may dial it, and the person may need
+/// every four hours. A relay limits how often an address may dial it, and the person may need
 /// those dials to pair again.
 const COUNTER_EVERY: usize = 32;
 /// The same while only the counter can lead to the company: both sides were restored, or a check-in
@@ -84,7 +84,7 @@ impl EngineState {
         Ok(())
     }
 
-    /// Dials a peer at its addresses and its market boxes. `turn` counts the attempts, and rotates
+    /// Dials a peer at its addresses and its relay boxes. `turn` counts the attempts, and rotates
     /// the addresses. Once a stranger has answered at one of the addresses, every second turn goes
     /// to the boxes alone, since the stranger would always answer first.
     fn dial_peer(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
@@ -132,15 +132,15 @@ impl EngineState {
         tx: &Tx<'_>,
         peer: &Relationship,
         turn: usize,
-    ) -> StoreResult<Option<Vec<MarketRoute>>> {
+    ) -> StoreResult<Option<Vec<RelayRoute>>> {
         let now = tx.wall();
         let mut routes = Vec::new();
         if let Some(claim) = peer.doubts.expected_claim(now)
             && turn.is_multiple_of(2)
         {
             for address in &claim.boxes {
-                let market = peer.boxes.access_to(&address.market);
-                routes.extend(market.map(|market| peer.route_to(market.clone(), address.name)));
+                let relay = peer.boxes.access_to(&address.relay);
+                routes.extend(relay.map(|relay| peer.route_to(relay.clone(), address.name)));
             }
         } else if self.settings.kind == NodeKind::Person {
             let are_both_restored =
@@ -181,10 +181,10 @@ impl EngineState {
         }
     }
 
-    /// Dials the public address of a peer that is connected only through a market.
+    /// Dials the public address of a peer that is connected only through a relay.
     pub(super) fn try_direct_dial(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) {
         let id = relationship.id;
-        if self.is_through_market(id)
+        if self.is_through_relay(id)
             && relationship.state != PeerState::Pending
             && any_is_public(&relationship.addresses())
             && !self.sessions.has_direct(id)
@@ -208,8 +208,8 @@ impl EngineState {
         outbound_id: OutboundId,
     ) -> StepResult<()> {
         if let Some(id) = self.dialler.finish_dial(outbound_id) {
-            // Only the attempt at a direct link has failed. The session through the market goes on.
-            if self.is_through_market(id) {
+            // Only the attempt at a direct link has failed. The session through the relay goes on.
+            if self.is_through_relay(id) {
                 return Ok(());
             }
             self.dialler

@@ -335,8 +335,8 @@ impl Ours {
         step
     }
 
-    /// Counts these bytes against a peer's share at markets, as if we had sent them.
-    pub fn has_sent_through_markets(&mut self, peer: &Peer, bytes: usize) {
+    /// Counts these bytes against a peer's share at relays, as if we had sent them.
+    pub fn has_sent_through_relays(&mut self, peer: &Peer, bytes: usize) {
         let running = self.now().running;
         self.engine
             .state

@@ -92,7 +92,7 @@ impl EngineState {
     }
 
     /// Continues a pairing with the inviter's answer. If the answer is a refusal or malformed, the
-    /// pairing first tries the market boxes or the other addresses that it has left.
+    /// pairing first tries the relay boxes or the other addresses that it has left.
     fn on_pair_answer(
         &mut self,
         tx: &mut Tx<'_>,
@@ -202,7 +202,7 @@ impl EngineState {
             self.detect_older_copy(tx, session, sequence)?;
         }
 
-        // A direct session replaces those through a market.
+        // A direct session replaces those through a relay.
         self.sessions.drop_detours(session);
         self.disconnect_if_settled(tx, session)?;
         self.disconnect_if_dismissed(session);
@@ -210,11 +210,11 @@ impl EngineState {
         Ok(())
     }
 
-    /// Ends a session through a market if its peer has exceeded the rate limit on traffic through
-    /// markets.
+    /// Ends a session through a relay if its peer has exceeded the rate limit on traffic through
+    /// relays.
     fn end_session_if_over_share(&mut self, tx: &mut Tx<'_>, session: SessionRef) {
         if let Some(peer) = self.sessions.peer_of(session)
-            && !self.check_market_share(tx, session.link, peer)
+            && !self.check_relay_share(tx, session.link, peer)
         {
             self.sessions.remove(session);
         }
@@ -301,7 +301,7 @@ impl EngineState {
             && self.accepts_hello(tx, link, peer.id)?
             && !is_assistant_on_network(tx, &peer, link)?
         {
-            if !self.check_market_share(tx, link, peer.id) {
+            if !self.check_relay_share(tx, link, peer.id) {
                 return Ok(None);
             }
 
@@ -346,11 +346,11 @@ impl EngineState {
     }
 
     /// Whether we answer `Unknown` to a hello that we do not recognise, instead of refusing the
-    /// request. Only a company does, over a direct link or at its counter's market box. It depends
+    /// request. Only a company does, over a direct link or at its counter's relay box. It depends
     /// on the link alone, so that nobody learns which routes exist.
     fn answers_unknown_hellos(&self, link: Link) -> bool {
         self.settings.kind == NodeKind::Company
-            && (!link.is_through_market()
+            && (!link.is_through_relay()
                 || self.mailbox_links.get(&link) == Some(&BoxAudience::Counter))
     }
 

@@ -40,7 +40,7 @@ use crate::{
 #[derive(Clone, Copy)]
 pub(super) enum Source {
     Session(SessionRef),
-    /// A market kept it, perhaps for weeks. It is fresh if it is newer than all that came that way
+    /// A relay kept it, perhaps for weeks. It is fresh if it is newer than all that came that way
     /// before.
     Kept {
         peer: RelationshipId,
@@ -49,7 +49,7 @@ pub(super) enum Source {
 }
 
 impl EngineState {
-    /// Processes one sync message of a peer, from a session or from a market. It verifies the
+    /// Processes one sync message of a peer, from a session or from a relay. It verifies the
     /// message's `have`, which says how far the peer has our log. Then it applies the entries,
     /// records the `have`, and last processes the signed heads.
     pub(super) fn receive_sync(
@@ -279,7 +279,7 @@ impl EngineState {
             HeadReceived::Fork => self.freeze(tx, relationship, Freeze::Forked)?,
             // A peer that is ahead sends the missing entries once it sees our `have`. A lower head
             // is late, or from a restored home. The head of a kept message releases no waiting
-            // read, since another market may hold a newer one.
+            // read, since another relay may hold a newer one.
             _ => {}
         }
         Ok(())

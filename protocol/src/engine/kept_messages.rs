@@ -1,10 +1,10 @@
 //! Posts kept messages for peers that are offline, and receives theirs (`docs/protocol/reach.md`
 //! §27.4).
 //!
-//! A *kept message* is a sync message that a market stores until its peer collects it. The code
-//! calls a box at a market a *mailbox*.
+//! A *kept message* is a sync message that a relay stores until its peer collects it. The code
+//! calls a box at a relay a *mailbox*.
 //!
-//! A post can't be withdrawn: a market may deliver any that it has ever seen, at any time. So what
+//! A post can't be withdrawn: a relay may deliver any that it has ever seen, at any time. So what
 //! a post carries counts as delivered in the step that writes it. A received post is a `Sync` like
 //! any other, which is safe to repeat, except that it never counts as a sign that the peer is
 //! online now.
@@ -45,7 +45,7 @@ use crate::{
     sharing::{delivery, grant::Grant, usage},
     step::{
         command::{DeliveryObstacle, PeerState},
-        effect::{Destination, Effect, MarketAction, Urgency},
+        effect::{Destination, Effect, RelayAction, Urgency},
         store::StoreResult,
         table::Key,
         tx::{StepResult, Tx},
@@ -71,7 +71,7 @@ const ANSWER_ATTEMPTS_MAX: u32 = 10;
 /// A kept message that is ready to be sealed.
 struct Draft {
     kept: KeptMessage,
-    /// A hash of its contents, which shows whether a market has the same message already.
+    /// A hash of its contents, which shows whether a relay has the same message already.
     digest: Hash,
     /// The sequence of the last entry of our log that it carries.
     through: u64,
@@ -79,26 +79,26 @@ struct Draft {
 }
 
 impl EngineState {
-    /// Schedules a check of whether a message has to be posted to a peer's market boxes. It does
-    /// nothing if we share no market with the peer.
+    /// Schedules a check of whether a message has to be posted to a peer's relay boxes. It does
+    /// nothing if we share no relay with the peer.
     pub(super) fn schedule_post(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
-        if relationship.boxes.has_shared_market() {
+        if relationship.boxes.has_shared_relay() {
             self.post_scheduler
                 .schedule(relationship.id, tx.now.running);
         }
     }
 
-    /// Schedules an urgent post to a peer's market boxes, which replaces the one stored there. It
+    /// Schedules an urgent post to a peer's relay boxes, which replaces the one stored there. It
     /// is called when something was revoked or removed.
     pub(super) fn replace_post(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
-        if relationship.boxes.has_shared_market() {
+        if relationship.boxes.has_shared_relay() {
             self.post_scheduler
                 .schedule_urgently(relationship.id, tx.now.running);
         }
     }
 
-    /// Whether a command's reply should wait for a post to a market (`Scheduled`) or not
-    /// (`Skipped`). A post helps only if the peer is offline and shares a market with us.
+    /// Whether a command's reply should wait for a post to a relay (`Scheduled`) or not
+    /// (`Skipped`). A post helps only if the peer is offline and shares a relay with us.
     pub(super) fn initial_post_stage(
         relationship: &Relationship,
         hindrance: DeliveryObstacle,
@@ -107,14 +107,14 @@ impl EngineState {
             hindrance,
             DeliveryObstacle::Offline | DeliveryObstacle::Paused
         );
-        if is_away && relationship.boxes.has_shared_market() {
+        if is_away && relationship.boxes.has_shared_relay() {
             PostStage::Scheduled
         } else {
             PostStage::Skipped
         }
     }
 
-    /// Stops commands' replies from waiting for market posts that are not due yet.
+    /// Stops commands' replies from waiting for relay posts that are not due yet.
     pub(super) fn skip_delayed_posts(&mut self, tx: &mut Tx<'_>) {
         for id in self.replies.peers_awaiting_posts() {
             if !self.post_scheduler.is_due(id, tx.now.running) {
@@ -124,7 +124,7 @@ impl EngineState {
         }
     }
 
-    /// Takes the next peer whose check is due, and posts a message to its market boxes if it needs
+    /// Takes the next peer whose check is due, and posts a message to its relay boxes if it needs
     /// one. A peer that answers in a session gets none. Replies that wait for the post go on
     /// waiting only if it carries all that the peer lacks.
     pub(super) fn post_next_kept_message(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
@@ -153,7 +153,7 @@ impl EngineState {
         Ok(())
     }
 
-    /// Posts our unacknowledged entries and our head to a peer's market boxes if a post is due, and
+    /// Posts our unacknowledged entries and our head to a peer's relay boxes if a post is due, and
     /// otherwise schedules the next check. `failures` counts the posts that failed before. Returns
     /// whether it made a post that carries all that the peer lacks.
     fn post_if_due(
@@ -328,13 +328,13 @@ impl EngineState {
 
         self.post_scheduler
             .start_post(outbound_id, flight, failures, tx.now.running);
-        let to_destination = |(market, name)| Destination {
-            market,
+        let to_destination = |(relay, name)| Destination {
+            relay,
             name,
             passes: Vec::new(),
         };
         let boxes = relationship.boxes.shared_boxes().map(to_destination);
-        tx.push_effect(Effect::Market(MarketAction::Store {
+        tx.push_effect(Effect::Relay(RelayAction::Store {
             outbound_id,
             boxes: boxes.collect(),
             post,
@@ -366,12 +366,12 @@ impl EngineState {
         let slot = to_answer_slot(derive_slot(&peer.box_seed()));
         let post = contest.seal(key, binding, slot, tx.rng);
 
-        let boxes = peer.boxes.shared_boxes().map(|(market, name)| Destination {
-            passes: peer.passes_at(&market.url),
-            market,
+        let boxes = peer.boxes.shared_boxes().map(|(relay, name)| Destination {
+            passes: peer.passes_at(&relay.url),
+            relay,
             name,
         });
-        tx.push_effect(Effect::Market(MarketAction::Store {
+        tx.push_effect(Effect::Relay(RelayAction::Store {
             outbound_id: self.new_outbound_id(),
             boxes: boxes.collect(),
             post,
@@ -380,7 +380,7 @@ impl EngineState {
     }
 
     /// Handles the result of posting a kept message. It tells the waiting replies, and records what
-    /// the market has stored. We stop owing the peer an answer if the post acknowledged all its
+    /// the relay has stored. We stop owing the peer an answer if the post acknowledged all its
     /// entries, or too many posts have failed.
     pub(super) fn on_post_ended(
         &mut self,
@@ -421,7 +421,7 @@ impl EngineState {
         Ok(mailboxes::update_mailboxes(tx, &mut relationship)?)
     }
 
-    /// Receives a post from the market box that we have for a peer: a kept sync message, or else a
+    /// Receives a post from the relay box that we have for a peer: a kept sync message, or else a
     /// recall. Anybody may have put it there, so one that does not decrypt is dropped. If the
     /// message calls for an answer, a sync or a post of ours is scheduled.
     pub(super) fn on_post_collected(
@@ -514,10 +514,10 @@ impl EngineState {
     }
 }
 
-/// The key that seals a market post to this peer, or `None` if we can't post to it. The key is of
+/// The key that seals a relay post to this peer, or `None` if we can't post to it. The key is of
 /// the generation that our hellos use, which the peer has even in the middle of a change of keys.
 fn find_post_key(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<SecretKey>> {
-    let Some(peer) = Relationship::find(tx, id)?.filter(|peer| peer.boxes.has_shared_market())
+    let Some(peer) = Relationship::find(tx, id)?.filter(|peer| peer.boxes.has_shared_relay())
     else {
         return Ok(None);
     };

@@ -1,4 +1,4 @@
-//! Holds peers to their share of a market, and remembers which limits were reached.
+//! Holds peers to their share of a relay, and remembers which limits were reached.
 
 use std::time::Duration;
 
@@ -20,20 +20,20 @@ use crate::{
 const REPORTED_FOR: Duration = Duration::from_secs(86_400);
 
 impl EngineState {
-    /// Whether this peer may get a session or a receipt over this link. Over a direct link it always
-    /// may, and through a market only while the peer is within its rate limit. Otherwise this reports that
-    /// the limit was reached. The two then use kept messages, which carry revocations regardless of
-    /// the limit.
-    pub(super) fn check_market_share(
+    /// Whether this peer may get a session or a receipt over this link. Over a direct link it
+    /// always may, and through a relay only while the peer is within its rate limit. Otherwise this
+    /// reports that the limit was reached. The two then use kept messages, which carry revocations
+    /// regardless of the limit.
+    pub(super) fn check_relay_share(
         &self,
         tx: &mut Tx<'_>,
         link: Link,
         peer: RelationshipId,
     ) -> bool {
         let has_share =
-            !link.is_through_market() || self.frame_shares.free_at(peer) <= tx.now.running;
+            !link.is_through_relay() || self.frame_shares.free_at(peer) <= tx.now.running;
         if !has_share {
-            tx.note(Note::LimitReached(Limit::MarketShare, Some(peer)));
+            tx.note(Note::LimitReached(Limit::RelayShare, Some(peer)));
         }
         has_share
     }

@@ -55,7 +55,7 @@ impl EngineState {
         }
 
         if let Some(id) = self.dialler.finish_dial(outbound_id) {
-            if !self.check_market_share(tx, link, id) {
+            if !self.check_relay_share(tx, link, id) {
                 return self.on_hello_failed(tx, id, link);
             }
             if let Some(relationship) = Relationship::find(tx, id)? {
@@ -128,7 +128,7 @@ impl EngineState {
         }
 
         let is_direct_to_company =
-            self.settings.kind == NodeKind::Company && !link.is_through_market();
+            self.settings.kind == NodeKind::Company && !link.is_through_relay();
         let is_dialled_for_others = self
             .outbound_links
             .get(&link)
@@ -163,7 +163,7 @@ impl EngineState {
         id: RelationshipId,
         link: Link,
     ) -> StepResult<()> {
-        if self.is_through_market(id) {
+        if self.is_through_relay(id) {
             // The session goes on, perhaps over this very link.
             self.close_link_if_unused(tx, link, None);
             return Ok(());
@@ -178,15 +178,15 @@ impl EngineState {
         self.release_delayed_reads(tx, id)
     }
 
-    /// Backs off from a peer after a failed hello. One through a market is no refusal, since the
-    /// market may be at fault.
+    /// Backs off from a peer after a failed hello. One through a relay is no refusal, since the
+    /// relay may be at fault.
     pub(super) fn record_failed_hello(
         &mut self,
         tx: &mut Tx<'_>,
         id: RelationshipId,
         link: Link,
     ) -> StoreResult<()> {
-        if link.is_through_market() {
+        if link.is_through_relay() {
             self.dialler.record_unanswered_hello(id, tx.now, tx.rng);
             return Ok(());
         }
@@ -210,7 +210,7 @@ impl EngineState {
         };
 
         // At a private address, whoever refuses us may be a stranger, while the peer waits behind a
-        // silent market.
+        // silent relay.
         if !peer.boxes.peer_boxes.is_empty() && !any_is_open_to_all(&peer.their_profile.addresses) {
             return Ok(None);
         }
@@ -327,7 +327,7 @@ impl EngineState {
         };
 
         mailboxes::update_mailboxes(tx, &mut relationship)?;
-        if relationship.boxes.has_shared_market() {
+        if relationship.boxes.has_shared_relay() {
             self.post_scheduler.record_disconnect(id, tx.now.running);
         }
 

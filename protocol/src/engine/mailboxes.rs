@@ -1,10 +1,10 @@
-//! Reaches peers through markets, and keeps our boxes there open (`docs/protocol/reach.md` §27).
+//! Reaches peers through relays, and keeps our boxes there open (`docs/protocol/reach.md` §27).
 //!
-//! The names here call a box at a market a *mailbox*. It has nothing to do with email.
+//! The names here call a box at a relay a *mailbox*. It has nothing to do with email.
 //!
 //! A link through a box is an ordinary link, with two differences. It serves only the peer that
 //! its box is for, or two peers could find out that they know the same node. And a failure on
-//! it may be the market's, so it never counts as a refusal by the peer.
+//! it may be the relay's, so it never counts as a refusal by the peer.
 
 use super::EngineState;
 use crate::{
@@ -13,18 +13,18 @@ use crate::{
         address::any_is_open_to_all,
         id::{InvitationId, Link, OutboundId, RelationshipId},
         local_network::PrivateAddresses,
-        market::MarketAccess,
+        relay::RelayAccess,
     },
     peer::{
         boxes::{self, BoxNeed},
-        markets,
         pairing::{invitation::Scanned, invitation_boxes},
         platform::Platform,
         postings::{PendingReply, Postings},
         relationship::{PeerRef, Relationship},
+        relays,
     },
     step::{
-        effect::{BoxAudience, Effect, MarketAction, MarketRoute},
+        effect::{BoxAudience, Effect, RelayAction, RelayRoute},
         store::StoreResult,
         table::{Key, Table},
         tx::{StepResult, Tx},
@@ -35,7 +35,7 @@ use crate::{
 /// How many relationships one step of a review looks at.
 const REVIEW_PAGE_SIZE: usize = 100;
 
-/// A pass over all relationships with boxes, after a start or a change of our markets.
+/// A pass over all relationships with boxes, after a start or a change of our relays.
 #[derive(Clone, Copy)]
 pub(super) struct MailboxReview {
     after: Option<RelationshipId>,
@@ -50,12 +50,12 @@ impl MailboxReview {
     };
 }
 
-/// The effect that dials these addresses and, if there are any, these market boxes.
+/// The effect that dials these addresses and, if there are any, these relay boxes.
 pub(super) fn dial_effect(
     outbound_id: OutboundId,
     addresses: Vec<String>,
     private: PrivateAddresses,
-    boxes: Vec<MarketRoute>,
+    boxes: Vec<RelayRoute>,
 ) -> Effect {
     if boxes.is_empty() {
         Effect::Dial {
@@ -64,7 +64,7 @@ pub(super) fn dial_effect(
             private,
         }
     } else {
-        Effect::Market(MarketAction::Dial {
+        Effect::Relay(RelayAction::Dial {
             outbound_id,
             addresses,
             private,
@@ -80,9 +80,9 @@ pub(super) fn dial_inviter(
     addresses: Vec<String>,
     scanned: &Scanned,
 ) -> StoreResult<()> {
-    let our_markets = markets::load_ours(tx)?;
+    let our_relays = relays::load_ours(tx)?;
     let mailboxes = scanned.boxes_for(Platform::load(tx)?);
-    let routes = boxes::routes_to(tx, &our_markets, &mailboxes);
+    let routes = boxes::routes_to(tx, &our_relays, &mailboxes);
     tx.push_effect(dial_effect(
         outbound_id,
         addresses,
@@ -93,20 +93,16 @@ pub(super) fn dial_inviter(
 }
 
 /// Dials a person who chose an offer. Anybody can choose, so only their boxes at our own
-/// markets are dialled.
+/// relays are dialled.
 pub(super) fn dial_chooser(
     tx: &mut Tx<'_>,
     outbound_id: OutboundId,
     scanned: &Scanned,
 ) -> StoreResult<()> {
-    let our_markets = markets::load_ours(tx)?;
+    let our_relays = relays::load_ours(tx)?;
     let mut mailboxes = scanned.boxes_for(Platform::load(tx)?);
-    mailboxes.retain(|mailbox| {
-        our_markets
-            .iter()
-            .any(|market| market.url == mailbox.market)
-    });
-    let routes = boxes::routes_to(tx, &our_markets, &mailboxes);
+    mailboxes.retain(|mailbox| our_relays.iter().any(|relay| relay.url == mailbox.relay));
+    let routes = boxes::routes_to(tx, &our_relays, &mailboxes);
     tx.push_effect(dial_effect(
         outbound_id,
         Vec::new(),
@@ -116,8 +112,8 @@ pub(super) fn dial_chooser(
     Ok(())
 }
 
-/// Opens and closes our market boxes for one relationship, so that they match our markets and its
-/// state. Boxes at removed markets stay open while we hold grants of the peer, who may leave a
+/// Opens and closes our relay boxes for one relationship, so that they match our relays and its
+/// state. Boxes at removed relays stay open while we hold grants of the peer, who may leave a
 /// revocation there.
 pub(super) fn update_mailboxes(
     tx: &mut Tx<'_>,
@@ -127,10 +123,10 @@ pub(super) fn update_mailboxes(
         return Ok(());
     }
 
-    let our_markets = markets::load_ours(tx)?;
+    let our_relays = relays::load_ours(tx)?;
     let has_old_mailboxes = relationship
         .boxes
-        .at_former_markets(&our_markets)
+        .at_former_relays(&our_relays)
         .next()
         .is_some();
     let usage = if has_old_mailboxes && relationship.is_lending_to_us(tx)? {
@@ -144,24 +140,24 @@ pub(super) fn update_mailboxes(
     };
 
     let mut mailboxes = relationship.boxes.clone();
-    mailboxes.update_own_markets(&our_markets, usage);
+    mailboxes.update_own_relays(&our_relays, usage);
     relationship.set_boxes(tx, mailboxes);
     Ok(())
 }
 
-/// Has the driver open a relationship's market boxes again after a start: those at the `previous`
-/// markets that it still uses. Boxes at new markets have been opened already.
-fn reopen_mailboxes(tx: &mut Tx<'_>, relationship: &Relationship, mut previous: Vec<MarketAccess>) {
+/// Has the driver open a relationship's relay boxes again after a start: those at the `previous`
+/// relays that it still uses. Boxes at new relays have been opened already.
+fn reopen_mailboxes(tx: &mut Tx<'_>, relationship: &Relationship, mut previous: Vec<RelayAccess>) {
     let serves = BoxAudience::Peer(relationship.id);
-    previous.retain(|mailbox| relationship.boxes.own_markets.contains(mailbox));
+    previous.retain(|mailbox| relationship.boxes.own_relays.contains(mailbox));
     boxes::move_boxes(tx, &relationship.box_seed(), serves, &[], &previous);
     relationship.reserve_passes(tx);
 }
 
 impl EngineState {
-    /// Gives a relationship market boxes if it needs them, before this profile is sent to the peer.
+    /// Gives a relationship relay boxes if it needs them, before this profile is sent to the peer.
     /// It needs them if neither side has an address that everybody can dial, or if its session goes
-    /// through a market.
+    /// through a relay.
     pub(super) fn provide_mailboxes(
         &self,
         tx: &mut Tx<'_>,
@@ -170,19 +166,18 @@ impl EngineState {
     ) -> StoreResult<()> {
         let is_public = any_is_open_to_all(&our_profile.addresses)
             || any_is_open_to_all(&relationship.their_profile.addresses);
-        if !relationship.boxes.is_needed && (!is_public || self.is_through_market(relationship.id))
-        {
+        if !relationship.boxes.is_needed && (!is_public || self.is_through_relay(relationship.id)) {
             let mut mailboxes = relationship.boxes.clone();
-            mailboxes.mark_needed(&markets::load_ours(tx)?);
+            mailboxes.mark_needed(&relays::load_ours(tx)?);
             relationship.set_boxes(tx, mailboxes);
         }
         update_mailboxes(tx, relationship)
     }
 
-    /// Moves the boxes of invitations and of the counter to our present markets, and restarts the
+    /// Moves the boxes of invitations and of the counter to our present relays, and restarts the
     /// pass that does the same for all relationships.
-    pub(super) fn on_markets_changed(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        invitation_boxes::apply_market_changes(tx)?;
+    pub(super) fn on_relays_changed(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        invitation_boxes::apply_relay_changes(tx)?;
         self.mailbox_review = Some(MailboxReview {
             after: None,
             is_first: self.mailbox_review.is_some_and(|review| review.is_first),
@@ -190,8 +185,8 @@ impl EngineState {
         self.review_mailboxes(tx)
     }
 
-    /// Updates the market boxes of the next page of relationships, in the pass that follows a start
-    /// or a change of our markets. It does nothing if no pass is running.
+    /// Updates the relay boxes of the next page of relationships, in the pass that follows a start
+    /// or a change of our relays. It does nothing if no pass is running.
     pub(super) fn review_mailboxes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some(MailboxReview { after, is_first }) = self.mailbox_review.take() else {
             return Ok(());
@@ -223,10 +218,10 @@ impl EngineState {
                 continue;
             }
 
-            let previous = relationship.boxes.own_markets.clone();
+            let previous = relationship.boxes.own_relays.clone();
             update_mailboxes(tx, &mut relationship)?;
             self.schedule_post(tx, &relationship);
-            if previous != relationship.boxes.own_markets {
+            if previous != relationship.boxes.own_relays {
                 // The peer may be reachable now, and has to learn our new boxes.
                 tx.note_has_news(id);
             }
@@ -234,28 +229,28 @@ impl EngineState {
         Ok(())
     }
 
-    /// Brings a relationship's market boxes up to date after a start, has the driver read them, and
+    /// Brings a relationship's relay boxes up to date after a start, has the driver read them, and
     /// schedules a post to the peer's.
     pub(super) fn resume_mailboxes(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &mut Relationship,
     ) -> StoreResult<()> {
-        let previous = relationship.boxes.own_markets.clone();
+        let previous = relationship.boxes.own_relays.clone();
         update_mailboxes(tx, relationship)?;
         self.schedule_post(tx, relationship);
         reopen_mailboxes(tx, relationship, previous);
         Ok(())
     }
 
-    /// Whether the session that we use with a peer goes through a market.
-    pub(super) fn is_through_market(&self, peer: RelationshipId) -> bool {
+    /// Whether the session that we use with a peer goes through a relay.
+    pub(super) fn is_through_relay(&self, peer: RelationshipId) -> bool {
         self.sessions
             .newest(peer)
-            .is_some_and(|session| session.link.is_through_market())
+            .is_some_and(|session| session.link.is_through_relay())
     }
 
-    /// Whether we answer this peer's hello over a link that came through one of our market boxes. A
+    /// Whether we answer this peer's hello over a link that came through one of our relay boxes. A
     /// relationship's box admits only its own peer, and the counter's box admits all. `None` if the
     /// link came through no box of ours.
     pub(super) fn mailbox_admits(
@@ -275,7 +270,7 @@ impl EngineState {
         })
     }
 
-    /// Whether a link may carry this pairing request. A direct link and the counter's market box
+    /// Whether a link may carry this pairing request. A direct link and the counter's relay box
     /// carry any, and a relationship's box carries none. An invitation's box serves no other
     /// invitation.
     pub(super) fn may_pair(&self, tx: &Tx<'_>, link: Link, request: &PairRequest) -> bool {
@@ -295,11 +290,11 @@ impl EngineState {
                     PairRequest::Third { .. } | PairRequest::Fifth { .. }
                 )
             }
-            (None, _) => !link.is_through_market(),
+            (None, _) => !link.is_through_relay(),
         }
     }
 
-    /// Starts a scanner's pairing over through the market boxes that its invitation names, because
+    /// Starts a scanner's pairing over through the relay boxes that its invitation names, because
     /// a stranger may have answered at its address. Returns `false` if there are no boxes left to
     /// try.
     pub(super) fn retry_pairing_through_mailboxes(

@@ -16,8 +16,8 @@ use crate::{
         id::{Link, OutboundId, RelationshipId},
         limits::ADDRESSES_MAX,
         local_network::PrivateAddresses,
-        market::MarketUrl,
         refusal::Refusal,
+        relay::RelayUrl,
     },
     operations::{restore, view},
     peer::{domain, log, pairing::invitation::parse_scanned, relationship::Relationship},
@@ -38,7 +38,7 @@ pub(super) struct Search {
     ticket: Ticket,
     peer: RelationshipId,
     addresses: Vec<String>,
-    markets: Vec<MarketUrl>,
+    relays: Vec<RelayUrl>,
     /// The link of our hello and when it was sent. `None` during the dial.
     hello: Option<(Link, Duration)>,
     /// Whether the hello uses the restore keys, because the current ones were refused.
@@ -78,7 +78,7 @@ impl EngineState {
         let scanned = parse_scanned(text)?;
         let platform = self.settings.platform;
         let mut addresses = scanned.addresses_for(platform);
-        let markets = scanned.markets_for(platform);
+        let relays = scanned.relays_for(platform);
         addresses.truncate(ADDRESSES_MAX);
         if self.searches.len() >= SEARCHES_MAX {
             return Err(Refusal::Busy {}.into());
@@ -95,7 +95,7 @@ impl EngineState {
             ticket,
             peer: relationship.id,
             addresses,
-            markets,
+            relays,
             hello: None,
             uses_restore_keys: false,
             untried_endpoints: endpoints,
@@ -173,11 +173,11 @@ impl EngineState {
             return self.send_search_hello(tx, search, link);
         }
 
-        search.was_refused |= is_refused && !link.is_through_market();
+        search.was_refused |= is_refused && !link.is_through_relay();
         self.retry_or_fail_search(tx, search)
     }
 
-    /// Stores the addresses and markets at which the peer has answered, and replies to the command.
+    /// Stores the addresses and relays at which the peer has answered, and replies to the command.
     fn on_moved_peer_found(
         &mut self,
         tx: &mut Tx<'_>,
@@ -187,7 +187,7 @@ impl EngineState {
         self.on_session_authenticated(tx, session, Requester::Us)?;
         let mut relationship = Relationship::load(tx, search.peer)?;
         relationship.fallback_addresses.from_invitation = search.addresses.clone();
-        relationship.boxes.allow_markets(&search.markets);
+        relationship.boxes.allow_relays(&search.relays);
         relationship.save(tx);
         self.send_profile_if_changed(tx, Relationship::load(tx, search.peer)?)?;
 

@@ -12,13 +12,13 @@ use super::EngineState;
 use crate::{
     model::{
         id::RelationshipId,
-        market::BoxSecret,
+        relay::BoxSecret,
         time::{Now, Timestamp},
     },
     operations::restore::claim::PresentHome,
     peer::{boxes::derive_slot, relationship::Relationship},
     step::{
-        effect::{Destination, Effect, MarketAction, Urgency},
+        effect::{Destination, Effect, RelayAction, Urgency},
         tx::{Note, Tx},
     },
     wire::post::Post,
@@ -27,7 +27,7 @@ use crate::{
 /// How long a round of markers counts, and how long it is until a failed one is repeated. A
 /// claimant repeats its offer within five minutes.
 const ROUND_LIFETIME: Duration = Duration::from_secs(900);
-/// How long we must have listened if we share no market. A node dials at least every five minutes.
+/// How long we must have listened if we share no relay. A node dials at least every five minutes.
 const LISTENING_MIN: Duration = Duration::from_secs(600);
 
 /// The rounds of markers. They are in memory only, so each start reads the boxes anew.
@@ -58,7 +58,7 @@ impl PauseEnds {
     }
 
     fn has_read_everything(&self, peer: &Relationship, now: Now) -> bool {
-        if peer.boxes.own_markets.is_empty() {
+        if peer.boxes.own_relays.is_empty() {
             return now.running >= self.listening_since + LISTENING_MIN;
         }
         self.rounds
@@ -118,7 +118,7 @@ impl EngineState {
 
         let seed = peer.box_seed();
         let mut awaited = Vec::new();
-        for market in &peer.boxes.own_markets {
+        for relay in &peer.boxes.own_relays {
             let marker: [u8; 32] = tx.random_bytes();
             let post = Post::Kept {
                 slot: derive_slot(&seed),
@@ -128,11 +128,11 @@ impl EngineState {
             awaited.push(post.clone());
 
             let own_box = Destination {
-                market: market.clone(),
-                name: BoxSecret::derive(&seed, &market.url).name(),
+                relay: relay.clone(),
+                name: BoxSecret::derive(&seed, &relay.url).name(),
                 passes: Vec::new(),
             };
-            tx.push_effect(Effect::Market(MarketAction::Store {
+            tx.push_effect(Effect::Relay(RelayAction::Store {
                 outbound_id: self.new_outbound_id(),
                 boxes: vec![own_box],
                 post,

@@ -9,11 +9,11 @@ use crate::{
     link::post_scheduler::PostOutcome,
     model::{
         id::{GrantId, Pseudonym, RelationshipId},
-        market::MarketUrl,
         refusal::Refusal,
+        relay::RelayUrl,
         time::Timestamp,
     },
-    peer::markets,
+    peer::relays,
     step::{
         command::{
             self, AnyOutput, Command, Delivery, DeliveryObstacle, DeliveryStatus, FieldView, Ticket,
@@ -38,8 +38,8 @@ pub struct PendingDelivery {
     /// The reason to report if the entry is not acknowledged in time.
     pub hindrance: DeliveryObstacle,
     pub post_stage: PostStage,
-    /// The markets to name if its post is refused.
-    pub markets: Vec<MarketUrl>,
+    /// The relays to name if its post is refused.
+    pub relays: Vec<RelayUrl>,
     /// Set if a recall carries the same revocations.
     pub recall: Option<RecallProgress>,
 }
@@ -52,7 +52,7 @@ pub struct RecallProgress {
     pub awaits_receipt: bool,
 }
 
-/// How far the market post that carries a command's entries has come.
+/// How far the relay post that carries a command's entries has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PostStage {
     /// None will be stored in time.
@@ -61,7 +61,7 @@ pub enum PostStage {
     Scheduled,
     InFlight,
     Stored,
-    /// No market took it.
+    /// No relay took it.
     Refused,
 }
 
@@ -186,7 +186,7 @@ impl PendingReplies {
             .collect()
     }
 
-    /// Moves each awaited market post to this peer from the stage `from` to `to`, and sends the
+    /// Moves each awaited relay post to this peer from the stage `from` to `to`, and sends the
     /// replies that are then ready. A stored post raises its delivery's status to `Kept`.
     pub fn advance_post(
         &mut self,
@@ -430,28 +430,28 @@ impl PendingDelivery {
             Some(recall) => recall.post_stage,
             None => self.post_stage,
         };
-        let is_market_at_fault =
+        let is_relay_at_fault =
             post_stage == PostStage::Refused && self.hindrance == DeliveryObstacle::Offline;
         let because = match state {
-            Delivery::Queued if is_market_at_fault => Some(DeliveryObstacle::Market),
+            Delivery::Queued if is_relay_at_fault => Some(DeliveryObstacle::Relay),
             Delivery::Queued | Delivery::Kept => Some(self.hindrance),
             Delivery::Delivered | Delivery::Confirmed => None,
         };
-        let mut failing_markets = Vec::new();
-        let mut markets_lacking_login = Vec::new();
+        let mut failing_relays = Vec::new();
+        let mut relays_lacking_login = Vec::new();
         if state == Delivery::Queued {
             // What was done is durable, so a fault in reading this hint must not fail its reply.
-            markets_lacking_login = markets::lacking_login(tx, &self.markets).unwrap_or_default();
+            relays_lacking_login = relays::lacking_login(tx, &self.relays).unwrap_or_default();
             if post_stage == PostStage::Refused {
-                failing_markets = self.markets;
+                failing_relays = self.relays;
             }
         }
         DeliveryStatus {
             peer: self.petname,
             state,
             obstacle: because,
-            failing_markets,
-            markets_lacking_login,
+            failing_relays,
+            relays_lacking_login,
         }
     }
 }
@@ -491,7 +491,7 @@ mod tests {
             sequence: Some(sequence),
             hindrance: DeliveryObstacle::Unanswered,
             post_stage: PostStage::Skipped,
-            markets: Vec::new(),
+            relays: Vec::new(),
             recall: None,
         };
         let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);

@@ -25,7 +25,7 @@ use crate::{
     sharing::recalls::{self, OutgoingRecall, Recalls, StoredPost},
     step::{
         command::{Direction, PeerState},
-        effect::{Channel, Destination, Effect, MarketAction, Message, Urgency},
+        effect::{Channel, Destination, Effect, Message, RelayAction, Urgency},
         store::StoreResult,
         table::{Key, Table},
         tx::{StepResult, Tx},
@@ -47,7 +47,7 @@ pub(super) struct RecallSender {
     pub(super) scheduler: PostScheduler,
     /// The peers whose recalls changed in this step.
     pub(super) changed: BTreeSet<RelationshipId>,
-    /// The peers whose recall has not been posted since the start. A market may have lost the last
+    /// The peers whose recall has not been posted since the start. A relay may have lost the last
     /// post unnoticed.
     unposted: BTreeSet<RelationshipId>,
     /// The running dials to peers' addresses from before a restore.
@@ -131,7 +131,7 @@ impl EngineState {
     }
 
     /// Sends the recall of the next peer that is due by every route: its session, its addresses
-    /// from before a restore if it is contested, and its market boxes. If nothing was posted, it
+    /// from before a restore if it is contested, and its relay boxes. If nothing was posted, it
     /// schedules the next attempt.
     pub(super) fn attempt_recall(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some((id, failures)) = self.recall_sender.scheduler.take_due(tx.now.running) else {
@@ -238,7 +238,7 @@ impl EngineState {
         Ok(())
     }
 
-    /// Posts a recall to the peer's market boxes if that is needed and due. `failures` counts the
+    /// Posts a recall to the peer's relay boxes if that is needed and due. `failures` counts the
     /// posts that failed before. Returns whether it posted.
     fn post_recall_if_due(
         &mut self,
@@ -287,12 +287,12 @@ impl EngineState {
         self.recall_sender
             .scheduler
             .start_post(outbound_id, flight, failures, tx.now.running);
-        let boxes = boxes.into_iter().map(|(market, name)| Destination {
-            passes: peer.passes_at(&market.url),
-            market,
+        let boxes = boxes.into_iter().map(|(relay, name)| Destination {
+            passes: peer.passes_at(&relay.url),
+            relay,
             name,
         });
-        tx.push_effect(Effect::Market(MarketAction::Store {
+        tx.push_effect(Effect::Relay(RelayAction::Store {
             outbound_id,
             boxes: boxes.collect(),
             post,
@@ -317,7 +317,7 @@ impl EngineState {
         Ok(())
     }
 
-    /// Handles a market's answer to the post of a recall.
+    /// Handles a relay's answer to the post of a recall.
     pub(super) fn on_recall_post_ended(
         &mut self,
         tx: &mut Tx<'_>,
@@ -393,8 +393,8 @@ impl EngineState {
     }
 
     /// Applies a recall that came over a link, and answers with a signed receipt. All failures are
-    /// answered with `Unknown`, so that nobody learns which routes exist. So is a peer that has spent
-    /// its share at markets, although its recall is applied.
+    /// answered with `Unknown`, so that nobody learns which routes exist. So is a peer that has
+    /// spent its share at relays, although its recall is applied.
     pub(super) fn answer_recall(
         &mut self,
         tx: &mut Tx<'_>,
@@ -407,12 +407,12 @@ impl EngineState {
             && self.accepts_hello(tx, link, peer.id)?
         {
             let outcomes = recalls::apply(tx, &peer, &recall)?;
-            if self.check_market_share(tx, link, peer.id) {
+            if self.check_relay_share(tx, link, peer.id) {
                 let binding = peer.recall_binding(Direction::Held);
                 let receipt =
                     RecallReceipt::new(outcomes, &recall, &binding, &peer.live_identity());
                 let sealed = receipt.seal(&binding, tx.rng);
-                if link.is_through_market() {
+                if link.is_through_relay() {
                     self.frame_shares
                         .charge(peer.id, sealed.len(), tx.now.running);
                 }
@@ -426,7 +426,7 @@ impl EngineState {
         Ok(())
     }
 
-    /// Applies a market post if it is a valid recall. `only_from` is the peer whose box the post
+    /// Applies a relay post if it is a valid recall. `only_from` is the peer whose box the post
     /// came from, and no other peer's recall is accepted there. It is `None` for the counter's box,
     /// which accepts the recall of any peer.
     pub(super) fn receive_posted_recall(

@@ -14,7 +14,7 @@ use crate::{
     sharing::grant::Grant,
     step::{
         command::AnyCommand,
-        effect::{Effect, MarketAction},
+        effect::{Effect, RelayAction},
         event::Event,
         task::AnyTask,
         tx::{StepResult, Tx},
@@ -49,7 +49,8 @@ impl EngineState {
             return Ok(());
         }
 
-        // A dropped effect is like one that a crash has prevented, which the next start makes up for.
+        // A dropped effect is like one that a crash has prevented, which the next start makes up
+        // for.
         self.run_step(event, tx)?;
         for effect in tx.take_effects() {
             if self.may_perform(&effect) {
@@ -87,7 +88,7 @@ impl EngineState {
             Effect::Reply { .. } | Effect::Notify(_) | Effect::Close { .. } => true,
             Effect::Dial { outbound_id, .. }
             | Effect::Send { outbound_id, .. }
-            | Effect::Market(MarketAction::Store { outbound_id, .. }) => {
+            | Effect::Relay(RelayAction::Store { outbound_id, .. }) => {
                 self.recall_sender.contains(*outbound_id)
             }
             _ => false,

@@ -241,7 +241,7 @@ impl EngineState {
     }
 
     /// Appends our profile to a peer's log if anything in it has changed since we last sent it,
-    /// including our market boxes, our domain and the terms that we accept.
+    /// including our relay boxes, our domain and the terms that we accept.
     pub(super) fn send_profile_if_changed(
         &mut self,
         tx: &mut Tx<'_>,
@@ -422,7 +422,7 @@ impl EngineState {
                 }
                 Note::ClaimantExpected(id) => self.dial_claimant(tx, id),
                 Note::ProfileChanged => self.announce_profile(tx)?,
-                Note::MarketsChanged => self.on_markets_changed(tx)?,
+                Note::RelaysChanged => self.on_relays_changed(tx)?,
                 Note::WishDue(id) => {
                     wishes::handle_due(tx, self, id)?;
                     self.apply_notes(tx)?;
@@ -591,7 +591,7 @@ impl EngineState {
 }
 
 /// Does the upkeep that has to wait for a message from the peer, which it wrote at `written_at`. It
-/// clears the record that our market box for the peer was lost.
+/// clears the record that our relay box for the peer was lost.
 pub(super) fn on_peer_alive(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,

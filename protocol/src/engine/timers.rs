@@ -239,7 +239,7 @@ impl EngineState {
     }
 
     /// For each connected peer, changes keys if that is due, sends the delayed reports of use, and
-    /// tries again to replace a session through a market by a direct one. It also deletes the
+    /// tries again to replace a session through a relay by a direct one. It also deletes the
     /// former keys that have expired.
     fn rekey_and_report(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.next_rekey = tx.now.running + rekey::CHECK_INTERVAL;

@@ -36,8 +36,8 @@ pub(crate) use standing::SHARED;
 use crate::{
     model::{
         id::RelationshipId,
-        market::{MarketUrl, OfferId, WishId},
         refusal::Refusal,
+        relay::{OfferId, RelayUrl, WishId},
         time::Timestamp,
     },
     peer::{case::Case, log, relationship::Relationship},
@@ -76,7 +76,7 @@ pub struct OwnOfferView {
     pub ended: Option<Ending>,
     /// The markets that it is posted to, each with whether the market has received the current
     /// post. That is the offer, or its withdrawal once it was withdrawn.
-    pub markets: Vec<(MarketUrl, bool)>,
+    pub relays: Vec<(RelayUrl, bool)>,
     /// Up to a thousand of those who chose it, newest first.
     pub chosen_by: Vec<ChosenBy>,
 }
@@ -121,7 +121,7 @@ fn to_view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnOfferView> {
         Some(peer) => following::has_acknowledged_all(tx, peer)?,
         None => false,
     };
-    let markets = posted_by_market(&own);
+    let relays = posted_by_relay(&own);
     let (person, peer) = peer.map(|peer| (peer.id, peer.petname)).unzip();
     let ended = own.ending(tx.wall());
     let takes_terms = matches!(own.audience, Audience::Peer { terms: Some(_), .. });
@@ -134,7 +134,7 @@ fn to_view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnOfferView> {
         peer,
         person,
         is_delivered,
-        markets,
+        relays,
         chosen_by,
     })
 }
@@ -144,22 +144,22 @@ fn to_views(tx: &Tx<'_>, offers: Vec<OwnOffer>) -> StoreResult<Vec<OwnOfferView>
 }
 
 /// The markets that an offer's post is for, each with whether all its postings there are done.
-fn posted_by_market(own: &OwnOffer) -> Vec<(MarketUrl, bool)> {
-    let mut markets: Vec<(MarketUrl, bool)> = Vec::new();
+fn posted_by_relay(own: &OwnOffer) -> Vec<(RelayUrl, bool)> {
+    let mut relays: Vec<(RelayUrl, bool)> = Vec::new();
     for destination in own
         .outgoing
         .iter()
         .flat_map(|outgoing| &outgoing.destinations)
     {
-        match markets
+        match relays
             .iter_mut()
-            .find(|(market, _)| *market == destination.market)
+            .find(|(relay, _)| *relay == destination.relay)
         {
             Some((_, is_posted)) => *is_posted &= destination.is_posted,
-            None => markets.push((destination.market.clone(), destination.is_posted)),
+            None => relays.push((destination.relay.clone(), destination.is_posted)),
         }
     }
-    markets
+    relays
 }
 
 /// Publishes a standing offer to followers, and at the markets where we sell. It replaces the one

@@ -169,7 +169,7 @@ fn handle_closed_by_peer(
         crate::exchanges::devices::handle_closed_by_peer(tx, relationship)?;
     }
 
-    // `Note::Ended` can cause a post at a market, which the peer's quota does not limit. So a
+    // `Note::Ended` can cause a post at a relay, which the peer's quota does not limit. So a
     // repeated `Closed` causes one only if we have appended entries.
     if !was_closed || log::load_own(tx, relationship)?.next_sequence > next_sequence_before {
         tx.note(Note::Ended(relationship.id));

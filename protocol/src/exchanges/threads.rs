@@ -83,7 +83,7 @@ pub enum MessageState {
     /// Our own restore or the end of the relationship came before its acknowledgement, and it is
     /// not resent.
     Unconfirmed,
-    /// It is waiting at a market.
+    /// It is waiting at a relay.
     Kept,
 }
 

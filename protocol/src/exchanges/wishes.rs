@@ -3,7 +3,7 @@
 //!
 //! A wish stays at home until the user publishes it at markets or sends it to a company. Their own
 //! text, highest price and typed-in offers never leave. The node judges prices and criteria, and
-//! does all HTTP: it asks [`ListMarketWork`] what to do, and answers with [`MarketReport`] and
+//! does all HTTP: it asks [`ListRelayWork`] what to do, and answers with [`RelayReport`] and
 //! [`StoreQuotes`]. An offer is chosen with [`crate::step::command::ChooseOffer`].
 
 mod comparison;
@@ -26,7 +26,7 @@ pub(crate) use deal::{
 pub(crate) use exported::add_to_export;
 pub use plan::{Plan, PreviewChoice};
 pub use publication::{
-    BoxState, ChoicePost, ListMarketWork, MarketReport, PublishWish, StoreQuotes, WishBox,
+    BoxState, ChoicePost, ListRelayWork, PublishWish, RelayReport, StoreQuotes, WishBox,
 };
 pub use row::{Amount, DealFailure, DealState, Route};
 use row::{Deal, WishRow};
@@ -37,9 +37,9 @@ use crate::{
     exchanges::offers::PeerWish,
     model::{
         limits::{TEXT_MAX_BYTES, WISH_LIFETIME_MAX},
-        market::{Area, Category, MarketUrl, WishId},
         path::FieldPath,
         refusal::Refusal,
+        relay::{Area, Category, RelayUrl, WishId},
         time::Timestamp,
     },
     peer::{log, relationship::Relationship, subject},
@@ -107,7 +107,7 @@ pub struct WishView {
     pub published: Option<Need>,
     /// The markets that it is for, each with whether it has the wish. Empty once the wish has
     /// ended.
-    pub markets: Vec<(MarketUrl, bool)>,
+    pub relays: Vec<(RelayUrl, bool)>,
     /// The companies at which it is open.
     pub sent: Vec<SentView>,
     /// The user's newest choice, also if it failed.
@@ -159,11 +159,11 @@ fn to_view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
         });
     }
 
-    let markets = match &wish.publication {
+    let relays = match &wish.publication {
         Some(publication) if wish.is_open(tx.wall()) => publication
             .boxes
             .iter()
-            .map(|wish_box| (wish_box.market.clone(), wish_box.is_posted))
+            .map(|wish_box| (wish_box.relay.clone(), wish_box.is_posted))
             .collect::<Vec<_>>(),
         _ => Vec::new(),
     };
@@ -171,12 +171,12 @@ fn to_view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
     let state = match &wish.deal {
         Some(deal) if !matches!(deal.state, DealState::Failed(_)) => WishState::Chosen,
         _ if !wish.is_open(tx.wall()) => WishState::Closed,
-        _ if markets.iter().any(|(_, is_posted)| *is_posted)
+        _ if relays.iter().any(|(_, is_posted)| *is_posted)
             || sent.iter().any(|sent| sent.has_arrived) =>
         {
             WishState::Published
         }
-        _ if markets.is_empty() && sent.is_empty() => WishState::Private,
+        _ if relays.is_empty() && sent.is_empty() => WishState::Private,
         _ => WishState::Queued,
     };
 
@@ -197,7 +197,7 @@ fn to_view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
         state,
         ended: wish.ended,
         published: wish.published,
-        markets,
+        relays,
         sent,
         deal,
     })

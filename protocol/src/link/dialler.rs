@@ -76,8 +76,8 @@ struct Contact {
     failures: u32,
     /// Consecutive hellos that it refused.
     refusals: u32,
-    /// Hellos through a market that failed since the last sync. They are not refusals, since the
-    /// market may be at fault.
+    /// Hellos through a relay that failed since the last sync. They are not refusals, since the
+    /// relay may be at fault.
     unanswered: u32,
     /// When it refused the first hello.
     refused_since: Option<Duration>,
@@ -364,8 +364,8 @@ impl Dialler {
         }
     }
 
-    /// Records a hello through a market that failed. It is a failed dial but not a refusal, since
-    /// the market may be at fault.
+    /// Records a hello through a relay that failed. It is a failed dial but not a refusal, since
+    /// the relay may be at fault.
     pub(crate) fn record_unanswered_hello(
         &mut self,
         peer: RelationshipId,
@@ -378,7 +378,7 @@ impl Dialler {
         }
     }
 
-    /// How many hellos in a row have failed, directly or through a market.
+    /// How many hellos in a row have failed, directly or through a relay.
     #[must_use]
     pub(crate) fn failed_hellos(&self, peer: RelationshipId) -> u32 {
         self.contacts.get(&peer).map_or(0, |contact| {

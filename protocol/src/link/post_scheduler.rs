@@ -1,5 +1,5 @@
 //! Decides when to check whether a peer needs a kept message (`docs/protocol/reach.md` §27.4). That
-//! is a sync message which we post to the box of an offline peer, and which the market stores for
+//! is a sync message which we post to the box of an offline peer, and which the relay stores for
 //! it.
 //!
 //! A peer has one post in flight at a time. Posts are five seconds apart, and the first comes five
@@ -45,7 +45,7 @@ pub(crate) struct PostInFlight {
 /// How a post ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum PostOutcome {
-    /// A market stored it.
+    /// A relay stored it.
     Stored,
     Failed,
 }
@@ -189,7 +189,7 @@ impl PostScheduler {
         }
     }
 
-    /// The earliest time that the delays and the peer's share of the market allow for a post.
+    /// The earliest time that the delays and the peer's share of the relay allow for a post.
     fn earliest_post(&self, peer: RelationshipId) -> Duration {
         let peers_delay = self
             .plans

@@ -216,13 +216,13 @@ impl Sessions {
         })
     }
 
-    /// Whether a peer is connected without a market.
+    /// Whether a peer is connected without a relay.
     pub(crate) fn has_direct(&mut self, peer: RelationshipId) -> bool {
         self.established(peer)
-            .any(|(id, _)| !id.link.is_through_market())
+            .any(|(id, _)| !id.link.is_through_relay())
     }
 
-    /// Drops a peer's established sessions through a market, if `id` is a direct session and the
+    /// Drops a peer's established sessions through a relay, if `id` is a direct session and the
     /// one that we use. The caller calls this after an answer, when both sides have authenticated
     /// `id`.
     pub(crate) fn drop_detours(&mut self, id: SessionRef) {
@@ -230,9 +230,9 @@ impl Sessions {
             return;
         };
         let peer = session.relationship;
-        if !id.link.is_through_market() && self.newest(peer) == Some(id) {
+        if !id.link.is_through_relay() && self.newest(peer) == Some(id) {
             let is_detour = |other: &Session| {
-                other.link.is_through_market() && other.is_authenticated && !other.is_resuming
+                other.link.is_through_relay() && other.is_authenticated && !other.is_resuming
             };
             self.remove_where(|_, other| other.relationship == peer && is_detour(other));
         }

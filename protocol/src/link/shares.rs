@@ -1,4 +1,4 @@
-//! Divides the bytes that a market lets our address post among our peers (`docs/protocol/reach.md`
+//! Divides the bytes that a relay lets our address post among our peers (`docs/protocol/reach.md`
 //! §27.4 and §28).
 //!
 //! A peer decides how much we send it, by asking again and acknowledging nothing. So each peer has
@@ -36,8 +36,8 @@ pub(crate) struct Rates {
     total: Rate,
 }
 
-/// Sessions and receipts, of the 192 MiB of frames that a market allows a day. Ten years of a bank's records fit
-/// at once.
+/// Sessions and receipts, of the 192 MiB of frames that a relay allows a day. Ten years of a bank's
+/// records fit at once.
 pub(crate) const FRAME_RATES: Rates = Rates {
     per_peer: Rate {
         burst_bytes: 32 * MIB,
@@ -114,7 +114,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn fifty_greedy_peers_stay_within_a_markets_day_and_a_modest_one_is_still_served() {
+    fn fifty_greedy_peers_stay_within_a_relays_day_and_a_modest_one_is_still_served() {
         for (rates, message_bytes, allowed_bytes) in [
             (FRAME_RATES, 256 << 10, 192 << 20),
             (KEPT_MESSAGE_RATES, 128 << 10, 64 << 20),

@@ -5,9 +5,9 @@
 use serde::{Deserialize, Serialize};
 
 use crate::model::{
-    market::ComputedAnswer,
     path::{FieldPath, Kind, Selector},
     refusal::Refusal,
+    relay::ComputedAnswer,
     time::Timestamp,
     value::Scalar,
 };

@@ -167,14 +167,14 @@ number!(
     /// A request or a dial of ours. The engine numbers them.
     OutboundId);
 
-/// Set in the numbers of links and exchanges that go through a market.
-pub const THROUGH_MARKET: u64 = 1 << 62;
+/// Set in the numbers of links and exchanges that go through a relay.
+pub const THROUGH_RELAY: u64 = 1 << 62;
 
 impl Link {
-    /// Whether its frames go through a market's boxes.
+    /// Whether its frames go through a relay's boxes.
     #[must_use]
-    pub const fn is_through_market(self) -> bool {
-        self.0 & THROUGH_MARKET != 0
+    pub const fn is_through_relay(self) -> bool {
+        self.0 & THROUGH_RELAY != 0
     }
 }
 

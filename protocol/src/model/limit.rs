@@ -11,8 +11,8 @@ pub enum Limit {
     PeerBudget,
     /// The size of a peer's log.
     PeerLog,
-    /// A peer's share of what we may send through markets.
-    MarketShare,
+    /// A peer's share of what we may send through relays.
+    RelayShare,
     /// The rate of a counter code.
     Counter,
     /// The number of sessions.

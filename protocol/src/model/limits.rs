@@ -75,7 +75,7 @@ pub const INVITATIONS_MAX: usize = 32;
 pub const COMPANY_INVITATIONS_MAX: usize = 10_000;
 /// Most counter codes that are not withdrawn: one for each counter and each kind of letter.
 pub const CODES_MAX: usize = 32;
-/// The new boxes that a market allows one address in a day, unless the caller has an allowance.
+/// The new boxes that a relay allows one address in a day, unless the caller has an allowance.
 pub const BOXES_A_DAY: u64 = 500;
 /// Most open asks from one peer. More are refused, so that nobody can flood a person.
 pub const OPEN_ASKS_MAX: usize = 32;
@@ -237,7 +237,8 @@ pub const FORMER_KEYS_RETENTION: Duration = Duration::from_secs(30 * 86_400);
 pub(crate) const FORMER_HOMES_MAX: usize = 8;
 /// A backup older than this needs a person's approval. Thirteen months let a yearly backup pass.
 pub const BACKUP_AGE_MAX: Duration = Duration::from_secs(396 * 86_400);
-/// How long a claim to be a restored peer lasts without being repeated, and a yes without its claim.
+/// How long a claim to be a restored peer lasts without being repeated, and a yes without its
+/// claim.
 pub const CLAIM_LIFETIME: Duration = Duration::from_secs(30 * 86_400);
 /// Most claims that are stored for one peer. A yes also reaches one that others have pushed out.
 pub const CLAIMS_MAX: usize = 4;
@@ -247,20 +248,20 @@ pub(crate) const RIVAL_NOTICE_INTERVAL: Duration = Duration::from_secs(86_400);
 /// five years, the usual limitation period.
 pub const PROOF_RETENTION: Duration = Duration::from_secs(1_827 * 86_400);
 
-/// The most markets that a node uses, and the most boxes that a wish, an offer or an invitation
+/// The most relays that a node uses, and the most boxes that a wish, an offer or an invitation
 /// names.
-pub const MARKETS_MAX: usize = 3;
-/// The most boxes of one side of a relationship: at its own markets, and at those that the
+pub const RELAYS_MAX: usize = 3;
+/// The most boxes of one side of a relationship: at its own relays, and at those that the
 /// invitation named.
-pub const PEER_BOXES_MAX: usize = 2 * MARKETS_MAX;
-/// Longest address of a market. Three of them must fit into a wish.
-pub const MARKET_URL_MAX_BYTES: usize = 100;
-/// Largest post at a market: a frame that holds a whole message of a session.
+pub const PEER_BOXES_MAX: usize = 2 * RELAYS_MAX;
+/// Longest address of a relay. Three of them must fit into a wish.
+pub const RELAY_URL_MAX_BYTES: usize = 100;
+/// Largest post at a relay: a frame that holds a whole message of a session.
 pub const POST_MAX_BYTES: usize = MESSAGE_MAX_BYTES + 8 * 1_024;
 /// Total size of the entries in one kept message. It fits [`KEPT_AHEAD_MAX_BYTES`], one more entry
 /// of the largest size, and an entry that ends a grant.
 pub(crate) const KEPT_MAX_BYTES: usize = 768 * 1024;
-/// The largest post that a full market still keeps in a box.
+/// The largest post that a full relay still keeps in a box.
 pub const KEPT_SMALL_BYTES: usize = 32 * 1024;
 /// The plaintext of a recall, about 500 grants of an address. Its padding makes it 16 KiB, so its
 /// post is a small one.

@@ -356,8 +356,8 @@ refusals! {
     BadTells { most: Number } = "trade-bad-tells", Usage;
     /// The wish was sent already, with other answers or another sentence.
     WishIsOut { id: Text } = "trade-wish-is-out", Conflict;
-    /// None of our markets can serve for this.
-    NoMarketToUse { } = "trade-no-market", Declined;
+    /// None of our relays can serve for this.
+    NoRelayToUse { } = "trade-no-relay", Declined;
     /// An offer was chosen for the wish, and that choice has not ended.
     ChoiceWaits { id: Text } = "trade-choice-waits", Conflict;
     /// No offer has this id.
@@ -392,10 +392,10 @@ refusals! {
     OnlyCompaniesProve { } = "domain-only-companies", Usage;
     /// The text is no host name.
     BadDomain { name: Text } = "domain-bad", Usage;
-    /// The limit of markets is reached.
-    TooManyMarkets { most: Number } = "markets-too-many", Conflict;
-    /// Our person has not added this market.
-    NoSuchMarket { market: Text } = "markets-no-such", NotFound;
+    /// The limit of relays is reached.
+    TooManyRelays { most: Number } = "relays-too-many", Conflict;
+    /// Our person has not added this relay.
+    NoSuchRelay { relay: Text } = "relays-no-such", NotFound;
     /// This node has named no domain.
     NoDomain { } = "domain-none", NotFound;
     /// The rule would apply to everybody and everything, or lend to anybody.

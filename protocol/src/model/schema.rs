@@ -12,8 +12,8 @@ use std::sync::LazyLock;
 use serde::{Deserialize, Deserializer, de::Error};
 
 use crate::model::{
-    market::ComputedAnswer,
     path::{FieldName, Kind, Selector},
+    relay::ComputedAnswer,
     value::Type,
 };
 

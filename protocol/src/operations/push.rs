@@ -7,7 +7,7 @@ use crate::{
     dispatch::kinds::{self, Body},
     exchanges::threads,
     model::{
-        market::{BoxSecret, MarketAccess},
+        relay::{BoxSecret, RelayAccess},
         time::Timestamp,
     },
     peer::{case::Case, log, relationship::Relationship},
@@ -25,11 +25,11 @@ use crate::{
 /// How long before a loan lapses its lender is reminded. The first that is still ahead counts.
 const REMINDER_LEADS: [Duration; 2] =
     [Duration::from_secs(7 * 86_400), Duration::from_secs(86_400)];
-/// A reminder is on the hour, so that it does not tell a market the second of a contact.
+/// A reminder is on the hour, so that it does not tell a relay the second of a contact.
 const HOUR_MS: u64 = 3_600_000;
 
 /// How urgent a post is that carries these entries of our log for the first time. No company is
-/// woken, so a market does not learn which posts to one are news.
+/// woken, so a relay does not learn which posts to one are news.
 pub(crate) fn urgency_of(
     tx: &Tx<'_>,
     peer: &Relationship,
@@ -104,8 +104,8 @@ impl Task for IsNews {
 /// One of our boxes for a peer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PushBox {
-    /// The market that has it.
-    pub market: MarketAccess,
+    /// The relay that has it.
+    pub relay: RelayAccess,
     /// The secret that opens it.
     pub secret: BoxSecret,
     /// Whether our person has muted the peer.
@@ -127,9 +127,9 @@ impl Task for ListPushBoxes {
         for peer in Relationship::load_all(tx)? {
             let is_muted = threads::is_muted(tx, peer.id)?;
             let remind_at = first_lapse(tx, &peer)?.and_then(|at| reminder_for(at, tx.wall()));
-            boxes.extend(peer.boxes.own_markets.iter().map(|market| PushBox {
-                market: market.clone(),
-                secret: BoxSecret::derive(&peer.box_seed(), &market.url),
+            boxes.extend(peer.boxes.own_relays.iter().map(|relay| PushBox {
+                relay: relay.clone(),
+                secret: BoxSecret::derive(&peer.box_seed(), &relay.url),
                 is_muted,
                 remind_at,
             }));

@@ -55,8 +55,8 @@ impl Coded for Departure {}
 /// How a copy reaches the new home.
 #[derive(Debug, Serialize, Deserialize)]
 pub enum Way {
-    /// It waits at the market of this code.
-    Market(MoveCode),
+    /// It waits at the relay of this code.
+    Relay(MoveCode),
     /// It is a file, which is sealed to this key of the new home.
     File(MoveKey),
 }
@@ -138,7 +138,7 @@ impl Departure {
         }
     }
 
-    /// Deletes the row, and shreds it, since its secret opens a copy that a market may have kept.
+    /// Deletes the row, and shreds it, since its secret opens a copy that a relay may have kept.
     fn delete(tx: &mut Tx<'_>) -> StoreResult<()> {
         tx.delete(&Self::key());
         Job::schedule_reseal(tx, Self::key().bucket())

@@ -4,8 +4,9 @@
 use crate::{
     model::{id::CodeId, refusal::Refusal, time::Timestamp},
     peer::{
-        domain, markets,
+        domain,
         pairing::code::CodeRow,
+        relays,
         unreviewed::{SharingReview, Unreviewed},
     },
     sharing::{
@@ -136,15 +137,15 @@ pub fn load_pending(tx: &Tx<'_>) -> StoreResult<PendingReview> {
 
 /// The outside secrets that a restore left out, and that the owner has a reason to enter.
 fn list_missing_secrets(tx: &Tx<'_>) -> StoreResult<Vec<SecretSlot>> {
-    let own_markets = markets::load_ours(tx)?;
+    let own_relays = relays::load_ours(tx)?;
     let mut missing = SecretSlot::list_missing(tx)?;
     missing.retain(|slot| match slot.kind {
         // It is made again from the mirror's URL.
         SecretKind::MirrorSetting => false,
-        // A removed market keeps its login only for the boxes that are left there.
-        SecretKind::Proxy => own_markets
+        // A removed relay keeps its login only for the boxes that are left there.
+        SecretKind::Proxy => own_relays
             .iter()
-            .any(|market| market.url.as_str() == slot.name),
+            .any(|relay| relay.url.as_str() == slot.name),
         SecretKind::Mirror | SecretKind::Mail | SecretKind::Webhook => true,
     });
     Ok(missing)

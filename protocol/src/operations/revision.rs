@@ -16,8 +16,8 @@ use crate::{
     },
 };
 
-/// The prefix of the names of the rows about a backup at a market. Writing only these is no change.
-const BOOKKEEPING_PREFIX: &str = "market-backup";
+/// The prefix of the names of the rows about a backup at a relay. Writing only these is no change.
+const BOOKKEEPING_PREFIX: &str = "relay-backup";
 /// The tables that a command writes only when the person has done something, beside those of her
 /// records.
 const EDITED_TABLES: [Table; 5] = [
@@ -45,10 +45,10 @@ impl Revision {
     /// The key of its row.
     #[must_use]
     pub fn key() -> Key {
-        Key::meta("market-backup/revision")
+        Key::meta("relay-backup/revision")
     }
 
-    /// Starts counting, unless that has begun. A home that has no backup at a market pays for no
+    /// Starts counting, unless that has begun. A home that has no backup at a relay pays for no
     /// row.
     ///
     /// # Errors

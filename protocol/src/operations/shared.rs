@@ -18,9 +18,9 @@ use crate::{
     exchanges::offers,
     model::{codec::Coded, limits::STEP_MAX_BYTES},
     peer::{
-        company_key, domain, markets,
+        company_key, domain,
         pairing::{app_address, code, invitation_boxes},
-        restore_key, subject,
+        relays, restore_key, subject,
     },
     sharing::{api_keys, mirror, recipients, staff, systems},
     step::{
@@ -42,7 +42,7 @@ const SORTS: &[SharedKind] = &[
     company_key::SHARED,
     restore_key::SHARED,
     mirror::SHARED,
-    markets::SHARED,
+    relays::SHARED,
     app_address::SHARED,
     invitation_boxes::SHARED,
     code::SHARED,

@@ -36,10 +36,10 @@ use crate::{
         chosen_labels::ChosenLabels,
         concern, domain,
         entry_handler::{LogContext, LogLine, LogMessages},
-        incarnation, log, markets,
+        incarnation, log,
         postings::Postings,
         relationship::{Freeze, Relationship},
-        restore_key,
+        relays, restore_key,
         subject::{self, load_home_kind},
     },
     record,
@@ -204,8 +204,8 @@ pub fn peer_view(
         via: sessions
             .newest(relationship.id)
             .map(|session| via(session.link)),
-        markets: relationship.boxes.shared_markets(),
-        other_markets: relationship.unaccepted_markets(),
+        relays: relationship.boxes.shared_relays(),
+        other_relays: relationship.unaccepted_relays(),
         next_visit: dialler.next_visit(relationship.id),
         last_seen: their_log.last_seen,
         lease_until,
@@ -223,7 +223,7 @@ pub fn peer_view(
         knows_newer: relationship.frozen == Some(Freeze::WeAreOlder),
         may_hold_unlisted,
         all_revoked_at: all_taken_back,
-        lost_box_at: relationship.market_of_lost_box(tx)?,
+        lost_box_at: relationship.relay_of_lost_box(tx)?,
         needs_letters: is_confirmed && needs_letters(tx, relationship)?,
         doubts: doubt_views(tx, relationship, &given)?,
         addresses: relationship.addresses(),
@@ -239,8 +239,8 @@ pub fn peer_view(
 }
 
 fn via(link: Link) -> Via {
-    if link.is_through_market() {
-        Via::Market
+    if link.is_through_relay() {
+        Via::Relay
     } else {
         Via::Direct
     }
@@ -311,20 +311,20 @@ pub fn undelivered_ends(
     let Some(summary) = summary else {
         return Ok(None);
     };
-    let offered = relationship.recall_markets(tx.wall());
-    let markets_lacking_login = if summary.delivery == Delivery::Queued {
-        markets::lacking_login(tx, &offered)?
+    let offered = relationship.recall_relays(tx.wall());
+    let relays_lacking_login = if summary.delivery == Delivery::Queued {
+        relays::lacking_login(tx, &offered)?
     } else {
         Vec::new()
     };
-    let failing_markets = if evidence.recalls.is_refused {
+    let failing_relays = if evidence.recalls.is_refused {
         offered
     } else {
         Vec::new()
     };
     Ok(Some(UndeliveredRevocations {
-        failing_markets,
-        markets_lacking_login,
+        failing_relays,
+        relays_lacking_login,
         is_paused: relationship.doubts.may_be_restored(),
         is_superseded: relationship.is_superseded(),
         ..summary
@@ -392,8 +392,8 @@ impl UndeliveredRevocations {
             since,
             readable_until: Timestamp::default(),
             delivery: Delivery::Kept,
-            failing_markets: Vec::new(),
-            markets_lacking_login: Vec::new(),
+            failing_relays: Vec::new(),
+            relays_lacking_login: Vec::new(),
             is_paused: false,
             is_superseded: false,
             is_everything: false,
@@ -442,8 +442,8 @@ impl Task for ListUndeliveredEnds {
     }
 }
 
-/// The doubts to show about a peer. The reason for a freeze comes first. `given` are our open grants
-/// to it.
+/// The doubts to show about a peer. The reason for a freeze comes first. `given` are our open
+/// grants to it.
 fn doubt_views(tx: &Tx<'_>, peer: &Relationship, given: &[Grant]) -> StoreResult<Vec<DoubtView>> {
     let freeze_message = match peer.state {
         // Only a claim still matters after the end.
@@ -545,7 +545,7 @@ impl<'a, 'tx> PeerCache<'a, 'tx> {
             self.add_status(grant, &mut view)?;
         }
 
-        // `lease_until` counts every post that may have reached the holder. Only one that a market
+        // `lease_until` counts every post that may have reached the holder. Only one that a relay
         // is known to have stored puts the lapse off.
         if grant.direction == Direction::Given && grant.posted_at.is_some() {
             let stored_at = Postings::load_or_default(self.tx, grant.relationship)?.stored_at;

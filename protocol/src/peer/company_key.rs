@@ -28,8 +28,8 @@ use crate::{
     },
 };
 
-/// The signature domain in which a company answers a market's challenge.
-pub const MARKET_DOMAIN: &str = "allod/market/company/1";
+/// The signature domain in which a company answers a relay's challenge.
+pub const RELAY_DOMAIN: &str = "allod/market/company/1";
 
 /// The bucket of [`Table::Domains`] with the key that each peer has proven.
 const PROVEN_KEYS: u8 = 5;
@@ -117,7 +117,8 @@ pub(crate) const SHARED: SharedKind = SharedKind {
     read: |tx, _| Ok(OwnKeys::load(tx)?.map(|keys| keys.encode())),
     adopt: |tx, _, bytes| {
         let mut keys: OwnKeys = shared::decode(bytes.ok_or(shared::UNREADABLE)?)?;
-        // This shard may have drawn and announced a key while another did. It stays as a former one.
+        // This shard may have drawn and announced a key while another did. It stays as a former
+        // one.
         for own in OwnKeys::load(tx)?.unwrap_or_default().0 {
             if keys.0.iter().all(|pair| pair.public != own.public) {
                 keys.0.push(own);
@@ -293,18 +294,18 @@ impl Task for ShowCompanyKey {
     }
 }
 
-/// Signs a market's challenge in [`MARKET_DOMAIN`]. The output has each public key of this company
+/// Signs a relay's challenge in [`RELAY_DOMAIN`]. The output has each public key of this company
 /// with its signature of 64 bytes, the present key first. It is empty on a person's node.
 #[derive(Debug)]
-pub struct SignMarketChallenge(pub Vec<u8>);
+pub struct SignRelayChallenge(pub Vec<u8>);
 
-impl Task for SignMarketChallenge {
+impl Task for SignRelayChallenge {
     type Output = Vec<([u8; 32], Vec<u8>)>;
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let OwnKeys(pairs) = OwnKeys::load_or_create(tx)?;
-        let sign = |pair: &KeyPair| tx.sign(pair.seed.bytes(), MARKET_DOMAIN, &self.0).to_vec();
+        let sign = |pair: &KeyPair| tx.sign(pair.seed.bytes(), RELAY_DOMAIN, &self.0).to_vec();
         Ok(pairs.iter().map(|pair| (pair.public, sign(pair))).collect())
     }
 }

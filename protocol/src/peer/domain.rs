@@ -15,9 +15,9 @@ use crate::{
         address::{is_domain, parse_domain, parse_multiaddr, to_multiaddr},
         codec::Coded,
         id::RelationshipId,
-        limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX, MARKETS_MAX},
-        market::BoxAddress,
+        limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX, RELAYS_MAX},
         refusal::Refusal,
+        relay::BoxAddress,
         time::Timestamp,
     },
     peer::{
@@ -533,7 +533,7 @@ pub struct ListedAddresses {
     /// Those of each shard, by its number. If there are any, `addresses` is only for readers that
     /// know no shards.
     pub shards: Vec<Vec<String>>,
-    /// The boxes of the company's counter. Only the first [`MARKETS_MAX`] count.
+    /// The boxes of the company's counter. Only the first [`RELAYS_MAX`] count.
     pub counter: Vec<BoxAddress>,
 }
 
@@ -588,7 +588,7 @@ fn store_listed_addresses(
         peer.save(tx);
     }
 
-    let counter = &file.counter[..file.counter.len().min(MARKETS_MAX)];
+    let counter = &file.counter[..file.counter.len().min(RELAYS_MAX)];
     if peer.listed_counter != counter {
         peer.listed_counter = counter.to_vec();
         peer.save(tx);

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     model::{
         limits::{CLAIM_LIFETIME, FORMER_KEYS_RETENTION},
-        market::BoxAddress,
+        relay::BoxAddress,
         time::Timestamp,
     },
     step::answer::DoubtView,
@@ -28,8 +28,8 @@ pub struct Doubts {
     pub(crate) claims: Vec<Claim>,
     /// Our person's yes to one offer.
     pub(crate) approval: Option<Approval>,
-    /// Our person has said no to a claim. Somebody else then has a backup of the peer, so every later
-    /// claim begins as declined.
+    /// Our person has said no to a claim. Somebody else then has a backup of the peer, so every
+    /// later claim begins as declined.
     pub(crate) has_declined: bool,
     /// When we last told the peer that a second node claims to be it.
     pub(crate) rival_at: Option<Timestamp>,
@@ -78,7 +78,7 @@ pub(crate) struct Claim {
     pub(crate) next_entry: u64,
     /// The key of a company's restore, if one has signed the offer.
     pub(crate) restore_key: Option<[u8; 32]>,
-    /// The claimant's boxes, at markets that we already use.
+    /// The claimant's boxes, at relays that we already use.
     pub(crate) boxes: Vec<BoxAddress>,
     pub(crate) contest: Option<Contest>,
     pub(crate) pause: Pause,
@@ -102,7 +102,7 @@ pub(crate) enum Contest {
 pub(crate) enum Pause {
     /// There is no such time.
     Endless,
-    /// It begins when a market has stored our warning to the present home.
+    /// It begins when a relay has stored our warning to the present home.
     AwaitsWarning,
     Until(Timestamp),
 }
@@ -193,7 +193,7 @@ impl Doubts {
         self.claims.retain(|claim| !claim.has_lapsed(now));
     }
 
-    /// Has the pauses begin anew with the next warning, because a market has lost our box, and with
+    /// Has the pauses begin anew with the next warning, because a relay has lost our box, and with
     /// it any contest that waited there.
     pub(crate) fn restart_pauses(&mut self) {
         for claim in &mut self.claims {

@@ -57,7 +57,7 @@ impl Relationship {
         Ok(relationship)
     }
 
-    /// Replaces the relationship's market boxes and saves it, and has the driver open and close
+    /// Replaces the relationship's relay boxes and saves it, and has the driver open and close
     /// ours accordingly.
     pub(crate) fn set_boxes(&mut self, tx: &mut Tx<'_>, boxes: RelationshipBoxes) {
         if boxes == self.boxes {
@@ -68,15 +68,15 @@ impl Relationship {
             tx,
             &self.box_seed(),
             BoxAudience::Peer(self.id),
-            &self.boxes.own_markets,
-            &boxes.own_markets,
+            &self.boxes.own_relays,
+            &boxes.own_relays,
         );
         if boxes.is_needed && !self.boxes.is_needed {
             tx.put(&Key::peer_with_boxes(self.id), &PeerRef(self.id));
         }
 
-        self.opened_markets
-            .retain(|market| boxes.access_to(market).is_some());
+        self.opened_relays
+            .retain(|relay| boxes.access_to(relay).is_some());
         self.boxes = boxes;
         self.reserve_passes(tx);
         self.save(tx);
@@ -96,7 +96,7 @@ impl Relationship {
             && have_one_entry_each)
     }
 
-    /// Deletes a relationship and its rows, and closes its market boxes. It is only for a
+    /// Deletes a relationship and its rows, and closes its relay boxes. It is only for a
     /// relationship that is pending, or that may be paired on our side alone.
     pub fn erase(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if self.state == PeerState::Paired {
@@ -121,7 +121,7 @@ impl Relationship {
                 tx,
                 &self.box_seed(),
                 BoxAudience::Peer(self.id),
-                &self.boxes.own_markets,
+                &self.boxes.own_relays,
                 &[],
             );
             tx.delete(&Key::peer_with_boxes(self.id));

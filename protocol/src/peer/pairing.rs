@@ -94,7 +94,7 @@ pub struct Pairings {
     invitations: InvitationIndex,
     counter: CounterLimiter,
     choices: by_offer::Choices,
-    /// The invitations whose market boxes are open.
+    /// The invitations whose relay boxes are open.
     entrances: OpenInvitationBoxes,
     outbound_ids: BTreeMap<OutboundId, InvitationId>,
     /// Limits the first messages of links that have sent none before.
@@ -203,7 +203,7 @@ fn rebuild_pairing(tx: &Tx<'_>, row: &InvitationRow, peer: Option<Relationship>)
     pairing.by_offer = row.awaited_seller.is_some();
     pairing.account = row.account.clone();
     pairing.customer = row.customer.clone();
-    pairing.markets = row.markets();
+    pairing.relays = row.relays();
     if let Some(peer) = peer {
         pairing.relationship = Some(peer.id);
         pairing.petname = Some(peer.petname);
@@ -268,7 +268,7 @@ fn record_arrival(
     let is_company = relationship.their_profile.kind == NodeKind::Company;
     if is_company
         && !pairing.named_boxes.is_empty()
-        && pairing.link.is_some_and(|link| link.is_through_market())
+        && pairing.link.is_some_and(|link| link.is_through_relay())
     {
         relationship.their_counter = std::mem::take(&mut pairing.named_boxes);
         relationship.save(tx);
@@ -561,9 +561,9 @@ impl Pairings {
         Ok(())
     }
 
-    /// Refuses to confirm an accepted invitation whose account she has not recognised. Whoever asked
-    /// the company for it can pass it on, and confirms its words without her. A check-in has had her
-    /// answer at its tap.
+    /// Refuses to confirm an accepted invitation whose account she has not recognised. Whoever
+    /// asked the company for it can pass it on, and confirms its words without her. A check-in has
+    /// had her answer at its tap.
     pub(crate) fn require_agreed_account(
         &mut self,
         tx: &Tx<'_>,
@@ -698,7 +698,7 @@ impl Pairings {
         std::mem::take(&mut self.finished_links)
     }
 
-    /// Closes the market boxes of invitations that are used, cancelled or expired, unless a pairing
+    /// Closes the relay boxes of invitations that are used, cancelled or expired, unless a pairing
     /// or a session still runs through them.
     pub(crate) fn close_spent_boxes(
         &mut self,

@@ -7,12 +7,12 @@ use allod_crypto::{Role, SecretKey, SigningIdentity};
 
 use crate::{
     model::{
-        market::{BoxSecret, MarketUrl},
         pass::{Pass, PassId},
+        relay::{BoxSecret, RelayUrl},
     },
     peer::relationship::Relationship,
     step::{
-        effect::{Effect, MarketAction},
+        effect::{Effect, RelayAction},
         tx::Tx,
     },
     wire::extras::LiveKey,
@@ -26,13 +26,13 @@ pub fn derive_backup_key(restore_psk: &SecretKey, role: Role) -> SigningIdentity
 }
 
 impl Relationship {
-    /// Our passes at a market, the live one first. We show both, since we can't be sure which live
+    /// Our passes at a relay, the live one first. We show both, since we can't be sure which live
     /// key a restored peer knows.
-    pub(crate) fn passes_at(&self, market: &MarketUrl) -> Vec<Pass> {
+    pub(crate) fn passes_at(&self, relay: &RelayUrl) -> Vec<Pass> {
         let backup_key = derive_backup_key(&self.restore_psk().key(), self.side.role());
         vec![
-            Pass::new(&self.live_identity(), market),
-            Pass::new(&backup_key, market),
+            Pass::new(&self.live_identity(), relay),
+            Pass::new(&backup_key, relay),
         ]
     }
 
@@ -44,7 +44,7 @@ impl Relationship {
 
     /// Has the driver reserve the peer's passes at each of our boxes for it.
     pub(crate) fn reserve_passes(&self, tx: &mut Tx<'_>) {
-        if self.boxes.own_markets.is_empty() {
+        if self.boxes.own_relays.is_empty() {
             return;
         }
 
@@ -53,11 +53,11 @@ impl Relationship {
         keys.push(backup_key.public());
 
         let seed = self.box_seed();
-        for market in &self.boxes.own_markets {
-            let passes = keys.iter().map(|key| PassId::new(key, &market.url));
-            tx.push_effect(Effect::Market(MarketAction::Reserve {
-                market: market.url.clone(),
-                name: BoxSecret::derive(&seed, &market.url).name(),
+        for relay in &self.boxes.own_relays {
+            let passes = keys.iter().map(|key| PassId::new(key, &relay.url));
+            tx.push_effect(Effect::Relay(RelayAction::Reserve {
+                relay: relay.url.clone(),
+                name: BoxSecret::derive(&seed, &relay.url).name(),
                 passes: passes.collect(),
             }));
         }

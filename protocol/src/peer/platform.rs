@@ -1,7 +1,7 @@
 //! Whether this node runs on a computer or on a phone (`docs/protocol/devices.md` §29.1).
 //!
 //! A phone runs only while its app is open, and dials no address. So it lends under the longest
-//! lease, answers no live reads, and reaches everybody through markets. Peers do not learn of it.
+//! lease, answers no live reads, and reaches everybody through relays. Peers do not learn of it.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! What we last left at a market for a peer, and when the next kept message is due
+//! What we last left at a relay for a peer, and when the next kept message is due
 //! (`docs/protocol/reach.md` §27.4).
 
 use std::time::Duration;
@@ -11,7 +11,7 @@ use crate::{
     wire::header::Hash,
 };
 
-/// The first repetition of unacknowledged entries, in case a market lost them. Each further wait is
+/// The first repetition of unacknowledged entries, in case a relay lost them. Each further wait is
 /// twice as long.
 const FIRST_REPEAT_WAIT: Duration = Duration::from_secs(600);
 /// The longest wait, so that a laptop that runs once a day renews its leases each time.
@@ -22,12 +22,12 @@ const RENEWAL_WAIT_MIN: Duration = Duration::from_secs(60);
 /// each other fall nearly silent.
 const REMINDER_WAIT: Duration = Duration::from_secs(3_600);
 
-/// The state of the messages that one relationship exchanges through markets, in both directions.
+/// The state of the messages that one relationship exchanges through relays, in both directions.
 /// The row is first written when it differs from the default, and is deleted when the relationship
 /// is erased.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Postings {
-    /// The digest of the last post that a market stored.
+    /// The digest of the last post that a relay stored.
     digest: Hash,
     /// When that post was written.
     pub(crate) stored_at: Timestamp,
@@ -78,7 +78,7 @@ impl Postings {
         Ok(())
     }
 
-    /// Records that a market stored our post with this digest, which was written at `at` and
+    /// Records that a relay stored our post with this digest, which was written at `at` and
     /// carries our log up to the sequence `through`.
     pub(crate) fn mark_stored(&mut self, digest: Hash, at: Timestamp, through: u64) {
         if self.digest != digest {
@@ -89,13 +89,13 @@ impl Postings {
         self.stored_through = through;
     }
 
-    /// Forgets that a market has our last post.
+    /// Forgets that a relay has our last post.
     pub(crate) fn mark_not_stored(&mut self) {
         self.digest = Hash::default();
         self.stored_through = 0;
     }
 
-    /// The time until our next market post to the peer is due, or `None` if there is nothing to
+    /// The time until our next relay post to the peer is due, or `None` if there is nothing to
     /// send. A post is due to carry entries, to renew leases, or to answer the peer. `digest` is
     /// that of the post if it would carry entries, and `lease` is the shortest that it would renew.
     pub(crate) fn time_until_due(
@@ -104,7 +104,7 @@ impl Postings {
         digest: Option<Hash>,
         lease: Option<Duration>,
     ) -> Option<Duration> {
-        // New entries go out at once, and those that a market has are repeated after a while.
+        // New entries go out at once, and those that a relay has are repeated after a while.
         let entries = match digest {
             Some(digest) if digest == self.digest => {
                 Some(repeat_wait(self.stored_at.since(self.changed_at)))

@@ -19,9 +19,9 @@ use crate::{
         id::{LogId, Pseudonym, RelationshipId, RouteId},
         limits::{CONFIRMED_PENDING_LIFETIME, PENDING_LIFETIME, REKEY_EVERY},
         local_network::Locality,
-        market::{BoxAddress, BoxName, MarketUrl},
         path::RecordPath,
         refusal::Refusal,
+        relay::{BoxAddress, BoxName, RelayUrl},
         suggest,
         time::Timestamp,
     },
@@ -151,7 +151,7 @@ pub struct Relationship {
     pub(crate) hint_key: StoredKey,
     restore_psk: StoredKey,
     pseudonym_key: StoredKey,
-    /// The newest generation's key for the messages that a market keeps. A backup has none.
+    /// The newest generation's key for the messages that a relay keeps. A backup has none.
     pub(crate) forward_key: Option<StoredKey>,
     /// The proof in their newest profile, if its signature verifies. Whether the domain lists that
     /// key is checked elsewhere.
@@ -187,8 +187,8 @@ pub struct Relationship {
     pub(crate) their_former_boxes: Vec<FormerBox>,
     /// The first box of our own counter, as we last announced it.
     pub(crate) announced_counter: Option<BoxName>,
-    /// The markets that have opened our box, so that its loss is noticed.
-    pub(crate) opened_markets: Vec<MarketUrl>,
+    /// The relays that have opened our box, so that its loss is noticed.
+    pub(crate) opened_relays: Vec<RelayUrl>,
 }
 
 impl Coded for Relationship {}
@@ -280,7 +280,7 @@ impl Relationship {
             listed_counter: Vec::new(),
             their_former_boxes: Vec::new(),
             announced_counter: None,
-            opened_markets: Vec::new(),
+            opened_relays: Vec::new(),
         }
     }
 
@@ -301,7 +301,7 @@ impl Relationship {
     }
 
     /// Replaces the peer's profile, and what its extras carry: the proof of its domain, the terms
-    /// that it accepts, and its market boxes. The caller saves the row.
+    /// that it accepts, and its relay boxes. The caller saves the row.
     pub(crate) fn set_their_profile(
         &mut self,
         mut profile: Profile,
@@ -363,8 +363,8 @@ impl Relationship {
         let has_counter = self
             .listed_counter
             .iter()
-            .any(|counter| self.boxes.access_to(&counter.market).is_some());
-        has_address || has_counter || self.boxes.has_shared_market()
+            .any(|counter| self.boxes.access_to(&counter.relay).is_some());
+        has_address || has_counter || self.boxes.has_shared_relay()
     }
 
     /// Whether the peer has met two nodes in our name, and accepts nothing new from either.
@@ -691,7 +691,7 @@ impl Relationship {
             .unwrap_or(&self.key_sets[0])
     }
 
-    /// The keys that seal the messages which a market stores for the other side, each with its
+    /// The keys that seal the messages which a relay stores for the other side, each with its
     /// generation, newest first. There are two during a key rotation.
     pub(crate) fn forward_keys(&self) -> impl Iterator<Item = (u32, allod_crypto::SecretKey)> {
         let keys = self.forward_key.iter().chain(&self.former_forward_key);

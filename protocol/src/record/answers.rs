@@ -14,9 +14,9 @@ use crate::{
     model::{
         answer::{Month, MonthlyAnswers},
         codec::Coded,
-        market::ComputedAnswer,
         path::Kind,
         refusal::Refusal,
+        relay::ComputedAnswer,
         time::Timestamp,
         value::{Scalar, Value},
     },

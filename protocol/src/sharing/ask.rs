@@ -12,11 +12,11 @@ use crate::{
         codec::Coded,
         id::{AskId, GrantId, RelationshipId},
         limits::{OPEN_ASKS_MAX, TEXT_MAX_BYTES},
-        market::ComputedAnswer,
         path::Selector,
         postal,
         purpose::Purpose,
         refusal::Refusal,
+        relay::ComputedAnswer,
         time::Timestamp,
     },
     peer::{

@@ -16,11 +16,11 @@ use crate::{
         codec::Coded,
         id::{AskId, GrantId, LogId, Pseudonym, RelationshipId, Scoped},
         limits::{EPOCH_MAX, LEASE_MAX, LEASE_MIN, SELECTORS_MAX},
-        market::ComputedAnswer,
         path::{FieldPath, RecordPath, Selector},
         postal,
         purpose::Purpose,
         refusal::Refusal,
+        relay::ComputedAnswer,
         time::Timestamp,
     },
     peer::{case::Case, relationship::Relationship},
@@ -103,7 +103,7 @@ pub struct Grant {
     pub given_back: bool,
     /// Whether a system of the holder retains its values.
     pub retention: SystemRetention,
-    /// When we last posted a head that renews its lease at a market. The holder may have fetched it
+    /// When we last posted a head that renews its lease at a relay. The holder may have fetched it
     /// without replying.
     pub posted_at: Option<Timestamp>,
     /// Whether its `*` covers only the fields that were given one by one, each with its record and
@@ -676,7 +676,7 @@ impl Grant {
     pub fn lease_until(&self, newest_head: Option<(Timestamp, Timestamp)>) -> Option<Timestamp> {
         let lease = self.lease()?;
         let (at, until) = newest_head?;
-        // The holder may have fetched a newer head that we posted at a market.
+        // The holder may have fetched a newer head that we posted at a relay.
         let at = self.posted_at.map_or(at, |posted| posted.max(at));
         let end = at.after(lease).min(until);
         Some(self.not_after.map_or(end, |not_after| end.min(not_after)))

@@ -8,8 +8,8 @@ use crate::{
     model::{
         codec::Coded,
         id::{GrantId, Pseudonym},
-        market::ComputedAnswer,
         path::Selector,
+        relay::ComputedAnswer,
     },
     peer::{
         case::Case,

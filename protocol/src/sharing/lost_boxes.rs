@@ -1,4 +1,4 @@
-//! Notices that a market has lost a box of ours, in which a revocation may have waited
+//! Notices that a relay has lost a box of ours, in which a revocation may have waited
 //! (`docs/protocol/reach.md` §27.2).
 
 use serde::{Deserialize, Serialize};
@@ -7,14 +7,14 @@ use crate::{
     model::{
         codec::Coded,
         id::RelationshipId,
-        market::{BoxAddress, BoxSecret, MarketUrl},
+        relay::{BoxAddress, BoxSecret, RelayUrl},
         time::Timestamp,
     },
     peer::{
         case::Case,
-        markets::Removed,
         postings::Postings,
         relationship::{PeerRef, Relationship},
+        relays::Removed,
         watch_event,
     },
     sharing::{grant::Grant, recalls::Recalls},
@@ -27,7 +27,7 @@ use crate::{
     },
 };
 
-/// How many relationships one step of [`GiveUpMarket`] looks at, so that others are served in
+/// How many relationships one step of [`GiveUpRelay`] looks at, so that others are served in
 /// between.
 const PEERS_PER_STEP: usize = 100;
 
@@ -39,26 +39,25 @@ impl Relationship {
         Ok(Grant::load_open_with(tx, self.id)?.iter().any(is_held))
     }
 
-    /// Notes that a market has opened our box for this peer.
+    /// Notes that a relay has opened our box for this peer.
     pub(crate) fn mark_box_opened(&mut self, tx: &mut Tx<'_>, address: &BoxAddress) {
-        if self.is_own_box(address) && !self.opened_markets.contains(&address.market) {
-            self.opened_markets.push(address.market.clone());
+        if self.is_own_box(address) && !self.opened_relays.contains(&address.relay) {
+            self.opened_relays.push(address.relay.clone());
             self.save(tx);
         }
     }
 
-    /// Handles a market's reply that our box for this peer does not exist. If it once did, the
-    /// market has lost its data, and with it whatever either side had left there.
+    /// Handles a relay's reply that our box for this peer does not exist. If it once did, the
+    /// relay has lost its data, and with it whatever either side had left there.
     pub(crate) fn handle_missing_box(
         &mut self,
         tx: &mut Tx<'_>,
         address: &BoxAddress,
     ) -> StoreResult<()> {
-        if !self.is_own_box(address) || !self.opened_markets.contains(&address.market) {
+        if !self.is_own_box(address) || !self.opened_relays.contains(&address.relay) {
             return Ok(());
         }
-        self.opened_markets
-            .retain(|market| *market != address.market);
+        self.opened_relays.retain(|relay| *relay != address.relay);
         self.doubts.restart_pauses();
         self.save(tx);
 
@@ -66,27 +65,27 @@ impl Relationship {
         Recalls::update(tx, self.id, Recalls::forget_post)?;
         tx.note(Note::RecallChanged(self.id));
 
-        self.record_lost_box(tx, &address.market)
+        self.record_lost_box(tx, &address.relay)
     }
 
-    /// Stores a warning that `market` has lost our box for this peer, and notifies watchers. It
+    /// Stores a warning that `relay` has lost our box for this peer, and notifies watchers. It
     /// does so only if the peer lends us something, since only then can a revocation have been
     /// lost.
-    fn record_lost_box(&self, tx: &mut Tx<'_>, market: &MarketUrl) -> StoreResult<()> {
+    fn record_lost_box(&self, tx: &mut Tx<'_>, relay: &RelayUrl) -> StoreResult<()> {
         if self.is_lending_to_us(tx)? {
             let lost = LostBox {
-                market: market.clone(),
+                relay: relay.clone(),
                 found_at: tx.wall(),
             };
             tx.put(&Key::lost_box(self.id), &lost);
-            watch_event::emit_for_case(tx, self, "box_lost", market);
+            watch_event::emit_for_case(tx, self, "box_lost", relay);
         }
         Ok(())
     }
 
     /// Clears the warning about a lost box, given a message that the peer wrote at `written_at`.
     ///
-    /// A message from before we noticed the loss does not clear it: a restored market hands out
+    /// A message from before we noticed the loss does not clear it: a restored relay hands out
     /// posts that are older than the revocation that it lost.
     pub(crate) fn clear_lost_box(&self, tx: &mut Tx<'_>, written_at: Timestamp) -> StoreResult<()> {
         if self.boxes.is_needed
@@ -98,70 +97,70 @@ impl Relationship {
         Ok(())
     }
 
-    /// The market that has lost our box for this peer, for as long as [`ListLostBoxes`] lists the
+    /// The relay that has lost our box for this peer, for as long as [`ListLostBoxes`] lists the
     /// peer.
-    pub(crate) fn market_of_lost_box(&self, tx: &Tx<'_>) -> StoreResult<Option<MarketUrl>> {
+    pub(crate) fn relay_of_lost_box(&self, tx: &Tx<'_>) -> StoreResult<Option<RelayUrl>> {
         if self.boxes.is_needed
             && let Some(lost) = tx.get::<LostBox>(&Key::lost_box(self.id))?
             && self.is_lending_to_us(tx)?
         {
-            return Ok(Some(lost.market));
+            return Ok(Some(lost.relay));
         }
         Ok(None)
     }
 
     /// Whether this is the address of the box in which we receive this peer's posts at one of our
-    /// markets.
+    /// relays.
     fn is_own_box(&self, address: &BoxAddress) -> bool {
-        self.boxes.access_to(&address.market).is_some()
-            && BoxSecret::derive(&self.box_seed(), &address.market).name() == address.name
+        self.boxes.access_to(&address.relay).is_some()
+            && BoxSecret::derive(&self.box_seed(), &address.relay).name() == address.name
     }
 }
 
-/// A box of ours that its market has lost. The peer has not been in contact since, and may have
+/// A box of ours that its relay has lost. The peer has not been in contact since, and may have
 /// left a revocation in it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LostBox {
-    /// The market that lost it.
-    pub market: MarketUrl,
+    /// The relay that lost it.
+    pub relay: RelayUrl,
     /// When we noticed the loss.
     pub found_at: Timestamp,
 }
 
 impl Coded for LostBox {}
 
-/// Lists the markets that were removed and not given up. Boxes stay there while loans run, so their
+/// Lists the relays that were removed and not given up. Boxes stay there while loans run, so their
 /// silence matters.
 #[derive(Debug)]
-pub struct ListRemovedMarkets;
+pub struct ListRemovedRelays;
 
-impl Task for ListRemovedMarkets {
-    type Output = Vec<MarketUrl>;
+impl Task for ListRemovedRelays {
+    type Output = Vec<RelayUrl>;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<MarketUrl>> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<RelayUrl>> {
         Ok(Removed::load(tx)?.0)
     }
 }
 
-/// Treats our boxes at a removed market (see [`ListRemovedMarkets`]) as lost, because the market
+/// Treats our boxes at a removed relay (see [`ListRemovedRelays`]) as lost, because the relay
 /// does not answer. The boxes are still read.
 ///
 /// One step handles one page of peers. Its output is the `after` of the next step, or `None` when
 /// all is done.
 #[derive(Debug)]
-pub struct GiveUpMarket {
-    /// The market that does not answer.
-    pub market: MarketUrl,
+pub struct GiveUpRelay {
+    /// The relay that does not answer.
+    pub relay: RelayUrl,
     /// The cursor that the previous step returned.
     pub after: Option<RelationshipId>,
 }
 
-impl Task for GiveUpMarket {
+impl Task for GiveUpRelay {
     type Output = Option<RelationshipId>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<RelationshipId>> {
         let mut removed = Removed::load(tx)?;
-        if !removed.0.contains(&self.market) {
+        if !removed.0.contains(&self.relay) {
             return Ok(None);
         }
 
@@ -173,15 +172,15 @@ impl Task for GiveUpMarket {
         )?;
         for (_, PeerRef(id)) in &page {
             if let Some(peer) = Relationship::find(tx, *id)?
-                && peer.boxes.access_to(&self.market).is_some()
+                && peer.boxes.access_to(&self.relay).is_some()
             {
-                peer.record_lost_box(tx, &self.market)?;
+                peer.record_lost_box(tx, &self.relay)?;
             }
         }
 
         let next = page.get(PEERS_PER_STEP - 1).map(|(_, PeerRef(id))| *id);
         if next.is_none() {
-            removed.0.retain(|market| *market != self.market);
+            removed.0.retain(|relay| *relay != self.relay);
             removed.save(tx)?;
         }
         Ok(next)

@@ -45,7 +45,7 @@ pub(crate) struct Recalls {
     sweep: Option<OpenSweep>,
     pub(crate) changed_at: Timestamp,
     stored: Option<StoredPost>,
-    /// No market took the last post.
+    /// No relay took the last post.
     pub(crate) is_refused: bool,
 }
 
@@ -71,7 +71,7 @@ struct OpenSweep {
     next_entry: (LogId, u64),
 }
 
-/// The last post that a market stored.
+/// The last post that a relay stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct StoredPost {
     /// It has all revocations up to this version.
@@ -161,7 +161,7 @@ impl Recalls {
         self.version
     }
 
-    /// Draws a new slot for the recall's post at a market, so that this copy of our home does not
+    /// Draws a new slot for the recall's post at a relay, so that this copy of our home does not
     /// replace the post of another copy.
     pub(crate) fn change_slot(&mut self, rng: &mut dyn CryptoRng) {
         rng.fill_bytes(&mut self.slot);
@@ -177,19 +177,19 @@ impl Recalls {
         Ok(())
     }
 
-    /// Forgets that a market has stored the recall, so that it is posted again.
+    /// Forgets that a relay has stored the recall, so that it is posted again.
     pub(crate) fn forget_post(&mut self) {
         self.stored = None;
     }
 
-    /// Records a market's answer to a post. `None` means that no market stored it.
+    /// Records a relay's answer to a post. `None` means that no relay stored it.
     pub(crate) fn record_post_result(&mut self, stored: Option<StoredPost>) {
         self.is_refused = stored.is_none();
         self.stored = stored.or(self.stored);
     }
 
-    /// How long to wait before posting the recall with this digest to a market. It is zero unless a
-    /// market has already stored the same post, which is repeated at growing intervals.
+    /// How long to wait before posting the recall with this digest to a relay. It is zero unless a
+    /// relay has already stored the same post, which is repeated at growing intervals.
     pub(crate) fn post_due_in(&self, digest: Hash, now: Timestamp) -> Duration {
         match self.stored {
             Some(stored) if stored.digest == digest && stored.at <= now => {
@@ -222,7 +222,7 @@ impl Recalls {
         Ok(open.map(|open| (self.version_delivery(open.version), open.sweep.at)))
     }
 
-    /// Returns `Kept` if a market stores a post with the revocation of this version, and otherwise
+    /// Returns `Kept` if a relay stores a post with the revocation of this version, and otherwise
     /// `Queued`.
     fn version_delivery(&self, version: u64) -> Delivery {
         if self.stored.is_some_and(|stored| version <= stored.version) {

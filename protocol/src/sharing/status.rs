@@ -1,4 +1,4 @@
-//! Derives how far a grant, its end or a message has come, from what the peer and the markets have
+//! Derives how far a grant, its end or a message has come, from what the peer and the relays have
 //! acknowledged (`docs/protocol/core.md` §15.5). Every status that a user reads comes from here.
 
 use crate::{
@@ -23,7 +23,7 @@ use crate::{
 /// What is known about what has reached one peer.
 pub(crate) struct DeliveryEvidence {
     own_log: OwnLog,
-    /// The sequence up to which a market stores our present log for the peer.
+    /// The sequence up to which a relay stores our present log for the peer.
     stored_through: u64,
     is_contested: bool,
     pub(crate) recalls: Recalls,
@@ -32,7 +32,7 @@ pub(crate) struct DeliveryEvidence {
 }
 
 impl DeliveryEvidence {
-    /// Loads what the peer and the markets have acknowledged of our log and our recalls.
+    /// Loads what the peer and the relays have acknowledged of our log and our recalls.
     pub(crate) fn load(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
         let mut own_log = log::load_own(tx, peer)?;
         if peer.is_contested() {
@@ -40,11 +40,11 @@ impl DeliveryEvidence {
             own_log.acknowledged = 0;
         }
 
-        let uses_market = own_log.has_unacknowledged()
-            && peer.boxes.has_shared_market()
+        let uses_relay = own_log.has_unacknowledged()
+            && peer.boxes.has_shared_relay()
             && !peer.is_contested()
             && !peer.is_superseded();
-        let stored_through = if uses_market {
+        let stored_through = if uses_relay {
             Postings::load_or_default(tx, peer.id)?.stored_through
         } else {
             0
@@ -60,7 +60,7 @@ impl DeliveryEvidence {
     }
 
     /// Returns the delivery status of an entry of our log: acknowledged by the peer, stored at a
-    /// market, or still queued.
+    /// relay, or still queued.
     pub(crate) fn entry_delivery(&self, entry: (LogId, u64)) -> Delivery {
         if self.own_log.is_acknowledged(entry) {
             Delivery::Delivered

@@ -17,10 +17,10 @@ use crate::{
         answer::MonthlyAnswers,
         audit::{Actor, AuditLineView},
         id::{AgentId, InvitationId, RelationshipId},
-        market::{MarketUrl, OfferId, WishId},
         path::{FieldName, FieldPath, Kind, Path, RecordPath, Selector},
         postal::Line,
         purpose::Purpose,
+        relay::{OfferId, RelayUrl, WishId},
         time::Timestamp,
         value::{Type, Value},
     },
@@ -492,8 +492,9 @@ commands! {
         /// A text that contains it.
         text: String,
     } -> PreviewView;
-    /// Acts on a preview: connects if need be, tells the company that our person is here, and lends.
-    /// It is stored before it answers, and tried for three days. Repeating it changes nothing.
+    /// Acts on a preview: connects if need be, tells the company that our person is here, and
+    /// lends. It is stored before it answers, and tried for three days. Repeating it changes
+    /// nothing.
     CheckIn {
         /// The `token` of the preview.
         token: String,
@@ -786,9 +787,9 @@ commands! {
         only: Option<Vec<FieldPath>>,
         /// Defaults to the wish's terms.
         terms: Option<String>,
-        /// The markets that the user's other companies run. One is used only where either side has
+        /// The relays that the user's other companies run. One is used only where either side has
         /// no other.
-        avoided_markets: Vec<MarketUrl>,
+        avoided_relays: Vec<RelayUrl>,
     } -> bool;
     /// Acts on a post from one of a seller's boxes for choices. Repeating it is harmless.
     TakeChoice {

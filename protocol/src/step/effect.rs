@@ -5,8 +5,8 @@ use crate::{
     model::{
         id::{Exchange, InvitationId, Link, OutboundId, RelationshipId},
         local_network::PrivateAddresses,
-        market::{BoxName, BoxSecret, MarketAccess, MarketUrl},
         pass::{Pass, PassId},
+        relay::{BoxName, BoxSecret, RelayAccess, RelayUrl},
     },
     step::answer::{Outcome, Ticket, WatchEvent},
     wire::session::SessionId,
@@ -120,13 +120,13 @@ pub enum Effect {
     },
     /// Replace the vault file durably, then report [`crate::step::event::Event::VaultReplaced`].
     ReplaceVault,
-    /// Do something at a market.
-    Market(MarketAction),
+    /// Do something at a relay.
+    Relay(RelayAction),
 }
 
-/// Work at a market. Links through boxes are used like any other once they are up.
+/// Work at a relay. Links through boxes are used like any other once they are up.
 #[derive(Debug)]
-pub enum MarketAction {
+pub enum RelayAction {
     /// Like [`Effect::Dial`], but tries these boxes too unless an address answers soon.
     Dial {
         /// The id that the resulting event repeats.
@@ -136,23 +136,23 @@ pub enum MarketAction {
         /// The private ones among them that may be tried.
         private: PrivateAddresses,
         /// The boxes to try.
-        boxes: Vec<MarketRoute>,
+        boxes: Vec<RelayRoute>,
     },
     /// Opens a box unless it is open, and reads it until it is closed or the engine ends.
     Open(OwnBox),
-    /// Stops reading a box, and closes it at its market.
+    /// Stops reading a box, and closes it at its relay.
     Close(OwnBox),
     /// Keeps a peer's passes reserved at a box that we have opened for it, and at our counters.
     Reserve {
-        /// The box's market.
-        market: MarketUrl,
+        /// The box's relay.
+        relay: RelayUrl,
         /// The box.
         name: BoxName,
         /// The passes.
         passes: Vec<PassId>,
     },
     /// Posts these bytes to each box, once and without a retry.
-    /// [`crate::step::event::Event::PostStored`] follows if any market took them, and else
+    /// [`crate::step::event::Event::PostStored`] follows if any relay took them, and else
     /// `Failed`.
     Store {
         /// The id that the resulting event repeats.
@@ -161,19 +161,19 @@ pub enum MarketAction {
         boxes: Vec<Destination>,
         /// The bytes of the post.
         post: Vec<u8>,
-        /// Whether the markets should wake the boxes' owner.
+        /// Whether the relays should wake the boxes' owner.
         urgency: Urgency,
     },
 }
 
-impl MarketAction {
-    /// The markets that it contacts.
-    pub fn markets_mut(&mut self) -> Vec<&mut MarketAccess> {
+impl RelayAction {
+    /// The relays that it contacts.
+    pub fn relays_mut(&mut self) -> Vec<&mut RelayAccess> {
         match self {
-            Self::Dial { boxes, .. } => boxes.iter_mut().map(|route| &mut route.market).collect(),
-            Self::Open(own_box) | Self::Close(own_box) => vec![&mut own_box.market],
+            Self::Dial { boxes, .. } => boxes.iter_mut().map(|route| &mut route.relay).collect(),
+            Self::Open(own_box) | Self::Close(own_box) => vec![&mut own_box.relay],
             Self::Reserve { .. } => Vec::new(),
-            Self::Store { boxes, .. } => boxes.iter_mut().map(|to| &mut to.market).collect(),
+            Self::Store { boxes, .. } => boxes.iter_mut().map(|to| &mut to.relay).collect(),
         }
     }
 }
@@ -187,28 +187,28 @@ pub enum Urgency {
     News,
 }
 
-/// A way to call somebody through a market.
+/// A way to call somebody through a relay.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MarketRoute {
-    /// The market.
-    pub market: MarketAccess,
+pub struct RelayRoute {
+    /// The relay.
+    pub relay: RelayAccess,
     /// The box of whoever is called.
     pub to: BoxName,
-    /// Our box at that market for the answers. Unless the engine has it open, it lasts as long as
+    /// Our box at that relay for the answers. Unless the engine has it open, it lasts as long as
     /// the link.
     pub reply: BoxSecret,
-    /// Our passes at that market. A stranger has none.
+    /// Our passes at that relay. A stranger has none.
     pub passes: Vec<Pass>,
 }
 
 /// A box to which a message is posted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Destination {
-    /// The market that has it.
-    pub market: MarketAccess,
+    /// The relay that has it.
+    pub relay: RelayAccess,
     /// The box.
     pub name: BoxName,
-    /// Our passes at that market if the message is a recall, or answers a warning of a rival.
+    /// Our passes at that relay if the message is a recall, or answers a warning of a rival.
     /// Anything else would replace the recall in their slot, and so has none.
     pub passes: Vec<Pass>,
 }
@@ -216,8 +216,8 @@ pub struct Destination {
 /// One of our boxes, at which others call us.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OwnBox {
-    /// The market that has it.
-    pub market: MarketAccess,
+    /// The relay that has it.
+    pub relay: RelayAccess,
     /// The secret that opens and reads it.
     pub secret: BoxSecret,
     /// Whom it is for.

@@ -4,7 +4,7 @@ use crate::{
     model::{
         id::{Exchange, Link, Origin, OutboundId, RelationshipId},
         local_network::LocalPlace,
-        market::BoxAddress,
+        relay::BoxAddress,
     },
     step::{
         command::{AnyCommand, Ticket},
@@ -59,7 +59,7 @@ pub enum Event {
         /// Whom the box is for.
         serves: BoxAudience,
     },
-    /// A market has stored the post of [`crate::step::effect::MarketAction::Store`].
+    /// A relay has stored the post of [`crate::step::effect::RelayAction::Store`].
     PostStored {
         /// The id of the request to store it.
         outbound_id: OutboundId,
@@ -76,14 +76,14 @@ pub enum Event {
         /// The bytes of the post.
         post: Vec<u8>,
     },
-    /// A market has opened our box for this peer.
+    /// A relay has opened our box for this peer.
     BoxOpened {
         /// The peer.
         peer: RelationshipId,
         /// The box.
         address: BoxAddress,
     },
-    /// A market says that our box for this peer is not there.
+    /// A relay says that our box for this peer is not there.
     BoxMissing {
         /// The peer.
         peer: RelationshipId,

@@ -32,7 +32,7 @@ pub enum SecretKind {
     Mirror,
     /// The mirror's setting that a company's shards share, with its URL. It has no name.
     MirrorSetting,
-    /// The URL of a proxy that needs a login. It is named by the market's address.
+    /// The URL of a proxy that needs a login. It is named by the relay's address.
     Proxy,
     /// The password of a mail account. It is named by the account's address.
     Mail,

@@ -230,7 +230,7 @@ tables! {
     PairingBoxes = b';', Unpadded;
     /// A person's wishes.
     Wishes = b'(', Padded;
-    /// The offers that the user typed in for each, and its quotes from markets.
+    /// The offers that the user typed in for each, and its quotes from relays.
     WishOffers = b'*', Padded;
     /// The standing offers of the companies that the user follows.
     FollowedOffers = b'.', Padded;
@@ -238,7 +238,7 @@ tables! {
     Offers = b',', Unpadded;
     /// The indexes of these offers, and who chose them.
     OfferIndex = b'/', Unpadded;
-    /// What we last left at a market for each peer, and what we took from it there.
+    /// What we last left at a relay for each peer, and what we took from it there.
     Postings = b'{', Unpadded;
     /// The records of one kind with neighbouring tags, under the last tag that the pack covers.
     RecordPacks = b'&', Padded;
@@ -282,7 +282,7 @@ tables! {
     OutsideSecrets = 0xa8, Padded;
     /// The revocations that each peer has not confirmed.
     Recalls = 0xb0, Unpadded;
-    /// The peers that have not synced since a market lost our box for them.
+    /// The peers that have not synced since a relay lost our box for them.
     LostBoxes = 0xb1, Unpadded;
     /// The totals of the uses that each peer has reported.
     UseTotals = 0xb8, Unpadded;

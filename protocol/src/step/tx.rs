@@ -25,9 +25,9 @@ use crate::{
         id::{AskId, GrantId, InvitationId, RelationshipId},
         limit::Limit,
         limits::LIGHT_ROWS_BYTES,
-        market::WishId,
         path::{FieldName, Kind, RecordPath, Selector},
         refusal::Refusal,
+        relay::WishId,
         time::{Now, Timestamp},
         value::Value,
     },
@@ -115,8 +115,8 @@ pub enum Note {
     ClaimantExpected(RelationshipId),
     /// The profile that we announce to peers has changed.
     ProfileChanged,
-    /// A market of ours was added, changed or removed.
-    MarketsChanged,
+    /// A relay of ours was added, changed or removed.
+    RelaysChanged,
     /// The relationship or a grant of ours has ended, and the peer is to be dialled until it has
     /// our entries.
     Ended(RelationshipId),

@@ -17,13 +17,13 @@ use crate::{
         id::{GrantId, LogId},
         limits::{
             CAPABILITY_KINDS_MAX, CLAUSES_MAX, DEVICE_GRANTS_MAX_BYTES, DOMAIN_MAX_BYTES,
-            EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, MARKETS_MAX, NAME_MAX_BYTES,
+            EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, NAME_MAX_BYTES,
             PART_GROUND_MAX_BYTES, PART_KINDS_MAX, PARTS_MAX, PEER_BOXES_MAX,
-            RECIPIENT_SELECTORS_MAX, RECIPIENTS_MAX, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES,
-            SYSTEMS_MAX, TEXT_MAX_BYTES,
+            RECIPIENT_SELECTORS_MAX, RECIPIENTS_MAX, RELAYS_MAX, SELECTORS_MAX,
+            SHORT_TEXT_MAX_BYTES, SYSTEMS_MAX, TEXT_MAX_BYTES,
         },
-        market::BoxAddress,
         path::{FieldName, Kind},
+        relay::BoxAddress,
         time::Timestamp,
     },
     wire::{header::Hash, recall::SpentSweeps, session::LogOffer},
@@ -474,16 +474,16 @@ impl WithinLimits for LiveProof {
     }
 }
 
-/// The boxes of a company's counter, in strictly ascending order of market.
+/// The boxes of a company's counter, in strictly ascending order of relay.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CounterList(pub Vec<BoxAddress>);
 
 impl WithinLimits for CounterList {
     fn is_within_limits(&self) -> bool {
-        (1..=MARKETS_MAX).contains(&self.0.len())
+        (1..=RELAYS_MAX).contains(&self.0.len())
             && self
                 .0
-                .is_sorted_by(|previous, next| previous.market < next.market)
+                .is_sorted_by(|previous, next| previous.relay < next.relay)
     }
 }
 
@@ -499,7 +499,7 @@ pub struct UndeliveredGrant {
     pub grant: GrantId,
     /// Whether it is the revocation of the whole grant that has not arrived.
     pub is_taken_back: bool,
-    /// Whether a market keeps it.
+    /// Whether a relay keeps it.
     pub is_kept: bool,
 }
 
@@ -529,7 +529,7 @@ impl WithinLimits for AcceptedTerms {
 }
 
 /// The boxes at which the writer of a profile can be called by this peer, in strictly ascending
-/// order of market.
+/// order of relay.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BoxList(pub Vec<BoxAddress>);
 
@@ -538,7 +538,7 @@ impl WithinLimits for BoxList {
         (1..=PEER_BOXES_MAX).contains(&self.0.len())
             && self
                 .0
-                .is_sorted_by(|previous, next| previous.market < next.market)
+                .is_sorted_by(|previous, next| previous.relay < next.relay)
     }
 }
 

@@ -1,10 +1,10 @@
-//! The frames by which two boxes at one market carry a link (`docs/protocol/reach.md` §28).
+//! The frames by which two boxes at one relay carry a link (`docs/protocol/reach.md` §28).
 //!
 //! ```text
 //! frame = version:u16 = 1 ‖ to:[16] ‖ from:[16] ‖ reply:[16] ‖ part ‖ body
 //! ```
 //!
-//! A frame proves nothing: the market can read, forge and repeat it. Only the pairing and session
+//! A frame proves nothing: the relay can read, forge and repeat it. Only the pairing and session
 //! messages in its body are believed, as on any other wire.
 
 use serde::{Deserialize, Serialize};
@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use crate::model::{
     codec::{self, DecodeError},
     limits::MESSAGE_MAX_BYTES,
-    market::BoxName,
+    relay::BoxName,
 };
 
 const VERSION: u16 = 1;
@@ -61,7 +61,7 @@ pub struct Frame {
     pub to: LinkEnd,
     /// The sender's name for the link.
     pub from: LinkEnd,
-    /// The sender's box at the same market.
+    /// The sender's box at the same relay.
     pub reply: BoxName,
     /// What the frame does.
     pub part: Part,

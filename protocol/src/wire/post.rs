@@ -1,4 +1,4 @@
-//! The messages that are posted to a market's boxes and boards (`docs/protocol/offers.md` §24).
+//! The messages that are posted to a relay's boxes and boards (`docs/protocol/offers.md` §24).
 //!
 //! ```text
 //! post = version:u16 = 1 ‖ head ‖ tail
@@ -18,11 +18,11 @@ use crate::{
     model::{
         codec::{self, DecodeError},
         limits::{
-            CHOICE_BYTES, MARKETS_MAX, NAME_MAX_BYTES, OFFER_ITEMS_MAX, OFFER_LIFETIME_MAX,
-            OFFER_MAX_BYTES, POST_MAX_BYTES, QUOTE_BYTES, WISH_ANSWERS_MAX, WISH_BYTES,
+            CHOICE_BYTES, NAME_MAX_BYTES, OFFER_ITEMS_MAX, OFFER_LIFETIME_MAX, OFFER_MAX_BYTES,
+            POST_MAX_BYTES, QUOTE_BYTES, RELAYS_MAX, WISH_ANSWERS_MAX, WISH_BYTES,
             WISH_SENTENCE_MAX_BYTES,
         },
-        market::{Area, BoxAddress, Category, ComputedAnswer, OfferId, WishId, truncate_hash},
+        relay::{Area, BoxAddress, Category, ComputedAnswer, OfferId, WishId, truncate_hash},
         time::Timestamp,
         value::Scalar,
     },
@@ -36,7 +36,7 @@ const ANSWER_TEXT_MAX_BYTES: usize = 12;
 const QUOTE_PLAIN_BYTES: usize = OFFER_MAX_BYTES + 256;
 const CHOICE_PLAIN_BYTES: usize = 2_048;
 
-/// One message at a market.
+/// One message at a relay.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Post {
     /// A person's wish, on a board.
@@ -49,7 +49,7 @@ pub enum Post {
     Quote(Quote),
     /// A sealed [`Choice`], in its seller's box.
     Choice(Envelope),
-    /// A part of a live connection between two nodes. A market does not look inside.
+    /// A part of a live connection between two nodes. A relay does not look inside.
     Frame(Vec<u8>),
     /// What a node leaves for a peer that is away. It replaces the earlier one with the same slot.
     Kept {
@@ -173,7 +173,7 @@ impl Post {
         sha256(&[b"allod/post/1", bytes])
     }
 
-    /// The id under which every market lists these bytes.
+    /// The id under which every relay lists these bytes.
     #[must_use]
     pub fn id(bytes: &[u8]) -> [u8; 16] {
         truncate_hash(Self::hash(bytes))
@@ -250,17 +250,17 @@ pub struct Inbox {
     /// The X-Wing public key that they are sealed to.
     #[serde(with = "serde_bytes")]
     pub receiver: Vec<u8>,
-    /// One to three, in strictly ascending order of market.
+    /// One to three, in strictly ascending order of relay.
     pub boxes: Vec<BoxAddress>,
 }
 
 impl WithinLimits for Inbox {
     fn is_within_limits(&self) -> bool {
         self.receiver.len() == xwing::PUBLIC_BYTES
-            && (1..=MARKETS_MAX).contains(&self.boxes.len())
+            && (1..=RELAYS_MAX).contains(&self.boxes.len())
             && self
                 .boxes
-                .is_sorted_by(|previous, next| previous.market < next.market)
+                .is_sorted_by(|previous, next| previous.relay < next.relay)
     }
 }
 
@@ -280,7 +280,7 @@ impl Wish {
         Post::hash(&Post::Wish(self.clone()).encode())
     }
 
-    /// The id under which markets and sellers know it.
+    /// The id under which relays and sellers know it.
     #[must_use]
     pub fn id(&self) -> WishId {
         truncate_hash(self.hash()).into()
@@ -356,7 +356,7 @@ impl SignedOffer {
         Post::hash(&Post::Offer(Box::new(self.clone())).encode())
     }
 
-    /// The id under which markets and people know it.
+    /// The id under which relays and people know it.
     #[must_use]
     pub fn id(&self) -> OfferId {
         truncate_hash(self.hash()).into()
@@ -384,7 +384,7 @@ pub struct Withdrawal {
     pub countries: Vec<Area>,
     /// When they were withdrawn.
     pub at: Timestamp,
-    /// When the last of those offers would have ended. A market keeps it until then.
+    /// When the last of those offers would have ended. A relay keeps it until then.
     pub until: Timestamp,
     /// Signs `(name, category, countries, at, until)`.
     pub seller: SellerSignature,
@@ -409,7 +409,7 @@ impl Withdrawal {
     }
 }
 
-/// A [`SignedOffer`] for one wish, which only that wish's owner can read. A market sees who quoted,
+/// A [`SignedOffer`] for one wish, which only that wish's owner can read. A relay sees who quoted,
 /// and no price.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quote {
@@ -438,7 +438,7 @@ impl Quote {
     }
 
     /// Decrypts the offer with the wish's `secret` key. `None` unless the offer is valid, answers
-    /// this quote's wish, and has the seller who signed the quote, whom the market checked.
+    /// this quote's wish, and has the seller who signed the quote, whom the relay checked.
     #[must_use]
     pub fn open(&self, secret: XWingSecret) -> Option<SignedOffer> {
         let offer: SignedOffer = self.envelope.open(b"quote", secret, QUOTE_PLAIN_BYTES)?;
@@ -514,7 +514,7 @@ impl Envelope {
         plain.resize(size, 0);
         let sealed = seal(
             &shared,
-            Domain::MarketMessage,
+            Domain::RelayMessage,
             &Aad::new(kind).finish(),
             &plain,
             Padding::None,
@@ -540,7 +540,7 @@ impl Envelope {
             .ok()?;
         let plain = open(
             &shared,
-            Domain::MarketMessage,
+            Domain::RelayMessage,
             &Aad::new(kind).finish(),
             &self.sealed,
             Padding::None,

@@ -6,8 +6,8 @@ use allod_protocol::{
     exchanges::rights::{AnswerKey, Covered, Outcome, SystemKeeps, SystemOutcome, Tally},
     model::{
         id::LogId,
-        market::{BoxAddress, BoxName, MarketUrl},
         path::{FieldName, Kind},
+        relay::{BoxAddress, BoxName, RelayUrl},
     },
     wire::extras::{
         AcceptedTerms, Account, AskTerms, BoxList, Clause, DomainProof, DownloadedLines, Extra,
@@ -183,12 +183,12 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         }
     };
 
-    let boxes = |markets: &[&str]| {
-        let at = |market: &&str| BoxAddress {
-            market: MarketUrl::parse(market).unwrap(),
-            name: BoxName(bytes16(market)),
+    let boxes = |relays: &[&str]| {
+        let at = |relay: &&str| BoxAddress {
+            relay: RelayUrl::parse(relay).unwrap(),
+            name: BoxName(bytes16(relay)),
         };
-        BoxList(markets.iter().map(at).collect())
+        BoxList(relays.iter().map(at).collect())
     };
     let named = |all: &[(&str, &str, &[u16])]| {
         let one = |(name, site, places): &(&str, &str, &[u16])| NamedRecipient {

@@ -1,7 +1,7 @@
-//! Vectors for the frames that carry a link through a market.
+//! Vectors for the frames that carry a link through a relay.
 
 use allod_protocol::{
-    model::{codec::DecodeError, market::BoxName},
+    model::{codec::DecodeError, relay::BoxName},
     wire::frame::{Frame, LinkEnd, PAIR_BODY_MAX_BYTES, Part},
 };
 use serde_json::{Value, json};
@@ -112,7 +112,7 @@ fn every_part_of_a_frame_has_one_encoding() {
         json!({ "frames": frames.each_ref().map(accepted), "refused": broken.map(refused) });
     check(
         "frames.json",
-        "The frames of a link through a market (section 28).",
+        "The frames of a link through a relay (section 28).",
         parts,
     );
 }

@@ -1,11 +1,11 @@
-//! Vectors for what is posted at a market about wishes and offers. Most of them are broken.
+//! Vectors for what is posted at a relay about wishes and offers. Most of them are broken.
 
 use allod_crypto::{SigningIdentity, XWingSecret};
 use allod_protocol::{
     model::{
         codec::DecodeError,
         limits::{OFFER_CONTENT_MAX_BYTES, OFFER_MAX_BYTES},
-        market::{Area, BoxAddress, BoxSecret, Category, ComputedAnswer, MarketUrl},
+        relay::{Area, BoxAddress, BoxSecret, Category, ComputedAnswer, RelayUrl},
         value::{Decimal, Scalar},
     },
     wire::{
@@ -25,7 +25,7 @@ use crate::{
 };
 
 const DOMAIN: &str = "shop.example";
-const MARKET: &str = "https://market.example";
+const RELAY: &str = "https://market.example";
 
 pub fn area(text: &str) -> Area {
     Area::parse(text).unwrap()
@@ -80,17 +80,17 @@ fn receiver(name: &str) -> XWingSecret {
     XWingSecret::from_bytes(&bytes32(name))
 }
 
-fn inbox(name: &str, markets: &[&str]) -> Inbox {
+fn inbox(name: &str, relays: &[&str]) -> Inbox {
     let address = |url: &&str| {
-        let market = MarketUrl::parse(url).unwrap();
+        let relay = RelayUrl::parse(url).unwrap();
         BoxAddress {
-            name: BoxSecret::derive(&key(name), &market).name(),
-            market,
+            name: BoxSecret::derive(&key(name), &relay).name(),
+            relay,
         }
     };
     Inbox {
         receiver: receiver(name).public().to_vec(),
-        boxes: markets.iter().map(address).collect(),
+        boxes: relays.iter().map(address).collect(),
     }
 }
 
@@ -108,7 +108,7 @@ fn wish() -> Wish {
     };
     Wish {
         need,
-        inbox: inbox("person", &[MARKET]),
+        inbox: inbox("person", &[RELAY]),
     }
 }
 
@@ -138,7 +138,7 @@ fn signed_by(domain: &str, offer: Offer, inbox: Inbox, wish: Option<Hash>) -> Si
 }
 
 fn signed(offer: Offer, wish: Option<Hash>) -> SignedOffer {
-    signed_by(DOMAIN, offer, inbox("shop", &[MARKET]), wish)
+    signed_by(DOMAIN, offer, inbox("shop", &[RELAY]), wish)
 }
 
 fn quote(domain: &str, inside: &SignedOffer, to: &Wish) -> Quote {
@@ -178,7 +178,7 @@ fn choice(to: &str) -> Vec<u8> {
     };
     Post::Choice(
         choice
-            .seal(&inbox(to, &[MARKET]), &mut TestRng::seeded(8))
+            .seal(&inbox(to, &[RELAY]), &mut TestRng::seeded(8))
             .unwrap(),
     )
     .encode()
@@ -240,8 +240,8 @@ fn broken() -> Vec<(&'static str, Vec<u8>)> {
             wish_with(|wish| wish.inbox.boxes.clear()),
         ),
         (
-            "a wish with two boxes at one market",
-            wish_with(|wish| wish.inbox = inbox("person", &[MARKET, MARKET])),
+            "a wish with two boxes at one relay",
+            wish_with(|wish| wish.inbox = inbox("person", &[RELAY, RELAY])),
         ),
         (
             "a wish without a key",
@@ -268,7 +268,7 @@ fn broken() -> Vec<(&'static str, Vec<u8>)> {
             posted(signed_by(
                 "192.0.2.7",
                 offer(),
-                inbox("shop", &[MARKET]),
+                inbox("shop", &[RELAY]),
                 None,
             )),
         ),
@@ -380,8 +380,8 @@ fn posts_keep_to_their_vectors() {
 
 #[test]
 fn the_largest_wish_offer_quote_and_choice_fit_their_sizes() {
-    let markets = ["a", "b", "c"].map(|letter| format!("https://{}", letter.repeat(92)));
-    let far = |name| inbox(name, &markets.each_ref().map(String::as_str));
+    let relays = ["a", "b", "c"].map(|letter| format!("https://{}", letter.repeat(92)));
+    let far = |name| inbox(name, &relays.each_ref().map(String::as_str));
     let answers = [
         ComputedAnswer::HomeArea,
         ComputedAnswer::NightShare,

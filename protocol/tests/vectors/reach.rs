@@ -2,15 +2,15 @@
 
 use allod_crypto::{
     Invitation, Role, SigningIdentity,
-    pairing::{CounterCode, MarketBox, Ways},
+    pairing::{CounterCode, RelayBox, Ways},
 };
 use allod_protocol::{
     model::{
         address::parse_multiaddr,
         id::{GrantId, LogId, RouteId},
         limits::KEPT_SMALL_BYTES,
-        market::{BoxSecret, MarketUrl},
         pass::{Pass, PassId},
+        relay::{BoxSecret, RelayUrl},
     },
     peer::platform::Platform,
     peer::{boxes, pairing::invitation::parse_scanned, passes},
@@ -46,19 +46,19 @@ fn texts() -> Vec<Value> {
             &["https://market.example", "https://other.example:8443"],
         ),
         (
-            "a market twice, no market's address, and a fourth market",
+            "a relay twice, no relay's address, and a fourth relay",
             false,
             &many,
         ),
         ("a code", true, &["https://market.example"]),
     ];
 
-    let case = |(name, has_address, markets): (&str, bool, &[&str])| {
-        let named = |market: &&str| MarketBox {
-            market: (*market).to_owned(),
-            name: bytes16(market),
+    let case = |(name, has_address, relays): (&str, bool, &[&str])| {
+        let named = |relay: &&str| RelayBox {
+            relay: (*relay).to_owned(),
+            name: bytes16(relay),
         };
-        let boxes = markets.iter().map(named).collect();
+        let boxes = relays.iter().map(named).collect();
         let ways = Ways {
             addresses: Vec::from_iter(has_address.then(|| address.clone())),
             boxes,
@@ -81,38 +81,38 @@ fn texts() -> Vec<Value> {
             made.unwrap().to_text().to_string()
         };
         let used = shown(&parse_scanned(&text).unwrap().boxes_for(Platform::Computer));
-        json!({ "name": name, "has_address": has_address, "markets": markets, "text": text, "used": used })
+        json!({ "name": name, "has_address": has_address, "relays": relays, "text": text, "used": used })
     };
     cases.into_iter().map(case).collect()
 }
 
-/// The inviter's two passes, and those that a market passes over.
-fn pass_vectors(market: &MarketUrl) -> Value {
+/// The inviter's two passes, and those that a relay passes over.
+fn pass_vectors(relay: &RelayUrl) -> Value {
     let live = SigningIdentity::from_bytes(&bytes32("live"));
     let backup = passes::derive_backup_key(&key("restore psk"), Role::Inviter);
     let text = |pass: &Pass| format!("{}.{}", hex(&pass.key), hex(&pass.signature));
     let valid = [&live, &backup].map(|signer| {
-        let pass = Pass::new(signer, market);
-        let id = PassId::new(&signer.public(), market);
-        assert_eq!(pass.verify(market), Some(id));
+        let pass = Pass::new(signer, relay);
+        let id = PassId::new(&signer.public(), relay);
+        assert_eq!(pass.verify(relay), Some(id));
         json!({ "pass": text(&pass), "id": hex(&id.0) })
     });
 
-    let elsewhere = MarketUrl::parse("other.example").unwrap();
+    let elsewhere = RelayUrl::parse("other.example").unwrap();
     let forged = Pass {
         key: live.public().to_bytes(),
-        ..Pass::new(&backup, market)
+        ..Pass::new(&backup, relay)
     };
     let refused = [
-        ("signed for another market", Pass::new(&live, &elsewhere)),
+        ("signed for another relay", Pass::new(&live, &elsewhere)),
         ("signed by another key", forged),
     ];
     let refused = refused.map(|(name, pass)| {
-        assert_eq!(pass.verify(market), None, "{name}");
+        assert_eq!(pass.verify(relay), None, "{name}");
         json!({ "name": name, "pass": text(&pass), "outcome": "dropped" })
     });
     json!({
-        "market": market, "live_key_seed": hex(&bytes32("live")),
+        "relay": relay, "live_key_seed": hex(&bytes32("live")),
         "restore_psk": hex(&bytes32("restore psk")), "live": valid[0], "backup": valid[1],
         "refused": refused,
     })
@@ -227,8 +227,8 @@ fn recalls() -> Value {
 #[test]
 fn boxes_and_kept_messages_keep_to_their_vectors() {
     let seed = boxes::derive_seed(&bytes32("signing"));
-    let market = MarketUrl::parse("market.example").unwrap();
-    let secret = BoxSecret::derive(&seed, &market);
+    let relay = RelayUrl::parse("market.example").unwrap();
+    let secret = BoxSecret::derive(&seed, &relay);
     let [writers_log, readers_log] =
         ["writer's log", "reader's log"].map(|name| LogId::from_bytes(bytes16(name)));
     let binding = KeptBinding {
@@ -331,18 +331,18 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
     check(
         "reach.json",
         "A relationship's box, invitations and a code with boxes, and a kept message of the inviter. In the texts, the \
-         address is 192.168.1.2, TCP port 4001, and a box's name is the id named like its market. The seals draw the \
+         address is 192.168.1.2, TCP port 4001, and a box's name is the id named like its relay. The seals draw the \
          dice `kept`. The recall and the passes are the inviter's. The recall's seals draw the dice `recall`, and \
          those of its receipt `receipt`. Each list `refused` is read with the keys, tag, logs, route and \
-         market of the section around it.",
+         relay of the section around it.",
         json!({
             "box": {
-                "live_seed": hex(&bytes32("signing")), "market": market, "secret": hex(secret.expose()),
+                "live_seed": hex(&bytes32("signing")), "relay": relay, "secret": hex(secret.expose()),
                 "name": hex(&secret.name().0), "slot": hex(&boxes::derive_slot(&seed)),
             },
             "backup": {
-                "backup_key": hex(&bytes32("backup")), "market": market,
-                "secret": hex(BoxSecret::for_backup(&key("backup"), &market).expose()),
+                "backup_key": hex(&bytes32("backup")), "relay": relay,
+                "secret": hex(BoxSecret::for_backup(&key("backup"), &relay).expose()),
             },
             "texts": texts(),
             "kept": {
@@ -351,7 +351,7 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
                 "refused": refused,
             },
             "recall": recalls(),
-            "passes": pass_vectors(&market),
+            "passes": pass_vectors(&relay),
         }),
     );
 }

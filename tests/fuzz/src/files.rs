@@ -83,11 +83,11 @@ pub fn label(bytes: &[u8]) {
     }
 }
 
-/// A recovery sheet. It names only a few markets, whatever its size.
+/// A recovery sheet. It names only a few relays, whatever its size.
 pub fn sheet(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     let sheet = allod_core::recovery_sheet::RecoverySheet::parse(&text);
-    assert!(sheet.markets.len() <= 6 && sheet.words.len() <= text.len());
+    assert!(sheet.relays.len() <= 6 && sheet.words.len() <= text.len());
 }
 
 /// Contacts.

@@ -1,11 +1,11 @@
 //! The fuzz target for what linked markets send each other.
 
-use allod_core::market::{allowance_proof::AllowanceProof, credentials::Credentials};
-use allod_market::{
+use allod_core::relay::{allowance_proof::AllowanceProof, credentials::Credentials};
+use allod_protocol::model::{codec::Coded, relay::RelayUrl};
+use allod_relay::{
     catch_up::{NoticePage, Request},
     notice::Notice,
 };
-use allod_protocol::model::{codec::Coded, market::MarketUrl};
 
 /// A notice, a request or a page: each has one encoding, and a notice's signature binds its origin.
 /// The headers with proofs, counters and passes are the other texts that only a market parses.
@@ -32,7 +32,7 @@ fn credentials(text: &str) {
     assert_eq!(Credentials::parse(&counters, &passes), credentials);
 
     let [one, other] =
-        ["market.example", "other.example"].map(|host| MarketUrl::parse(host).expect("an address"));
+        ["relay.example", "other.example"].map(|host| RelayUrl::parse(host).expect("an address"));
     for pass in credentials.passes {
         let holds_at_both = pass.verify(&one).is_some() && pass.verify(&other).is_some();
         assert!(!holds_at_both, "a pass holds at two markets");
@@ -44,7 +44,7 @@ fn notice(bytes: &[u8]) {
         return;
     };
     assert_eq!(notice.encode(), bytes);
-    let other = MarketUrl::parse("other.example").expect("an address");
+    let other = RelayUrl::parse("other.example").expect("an address");
     if notice.is_valid() && std::mem::replace(&mut notice.statement.origin, other.clone()) != other
     {
         assert!(!notice.is_valid(), "a notice holds under two origins");

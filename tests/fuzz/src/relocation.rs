@@ -3,7 +3,7 @@
 use allod_core::relocation::copy::FetchedCopy;
 use allod_protocol::operations::relocation::{MoveCode, MoveKey};
 
-/// The code and the key of a move, and whatever its market may hand out as a mark or a copy.
+/// The code and the key of a move, and whatever its relay may hand out as a mark or a copy.
 pub fn relocation(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     if let Some(code) = MoveCode::parse(&text) {
@@ -14,11 +14,11 @@ pub fn relocation(bytes: &[u8]) {
         assert_eq!(MoveKey::parse(&key.to_text()), Some(key));
     }
 
-    let code = MoveCode::parse("move:77777777777777777777777777777777@market.example");
+    let code = MoveCode::parse("move:77777777777777777777777777777777@relay.example");
     let code = code.expect("it is a code");
     assert_eq!(code.mark_key().verify(bytes), None, "no mark is forged");
     assert!(
-        FetchedCopy::from_market(bytes.to_vec(), &code).is_err(),
+        FetchedCopy::from_relay(bytes.to_vec(), &code).is_err(),
         "no copy is forged"
     );
 }

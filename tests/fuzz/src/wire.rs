@@ -89,7 +89,7 @@ pub fn counter_code(bytes: &[u8]) {
     }
 }
 
-/// A message at a market. It is also tried with zeros up to each fixed size, which a fuzzer would
+/// A message at a relay. It is also tried with zeros up to each fixed size, which a fuzzer would
 /// not find.
 pub fn post(bytes: &[u8]) {
     for size in [0, WISH_BYTES, CHOICE_BYTES, QUOTE_BYTES] {
@@ -187,7 +187,7 @@ pub fn head(bytes: &[u8]) {
     }
 }
 
-/// The frames of a link through a market.
+/// The frames of a link through a relay.
 pub fn box_frame(bytes: &[u8]) {
     if let Ok(frame) = Frame::decode(bytes) {
         assert_eq!(frame.encode(), bytes, "two encodings mean the same");

@@ -2,8 +2,8 @@
 //!
 //! A [`World`] has its own directory and loopback address, so that tests can run in parallel. It
 //! makes [`Node`]s, which run commands (`run`, `items`, `expect_refusal`) and are started, stopped
-//! and killed. A background command, such as a waiting invitation, is a [`BackgroundCommand`]. Everything
-//! ends with the world.
+//! and killed. A background command, such as a waiting invitation, is a [`BackgroundCommand`].
+//! Everything ends with the world.
 
 use std::{
     path::{Path, PathBuf},
@@ -22,7 +22,6 @@ pub mod desktop;
 pub mod http;
 pub mod mail;
 mod marionette;
-pub mod market;
 pub mod memory;
 pub mod namespace;
 pub mod node;
@@ -31,6 +30,7 @@ pub mod pairing;
 mod port;
 pub mod postgres;
 pub mod raw_store;
+pub mod relay;
 pub mod shell_words;
 pub mod terminal;
 pub mod world;

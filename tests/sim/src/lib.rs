@@ -3,7 +3,7 @@
 //! Each node is the daemon's real engine. Its clocks, random source, disk and network are simulated
 //! and fixed by one seed, so every failure replays exactly. `docs/SIMULATOR.md` is the guide.
 //!
-//! - [`World`] holds the [`node`]s, their [`disk`]s, the [`network`], the [`market`]s and the time.
+//! - [`World`] holds the [`node`]s, their [`disk`]s, the [`network`], the [`relay`]s and the time.
 //! - [`scenario`] adds the methods that scenarios are written in, and [`inspect`] reads a node's
 //!   home.
 //! - [`life`] is one random run, made of [`action`]s, [`fault`]s and [`peer_attack`]s by a
@@ -44,12 +44,12 @@ pub mod invariant;
 pub mod life;
 pub mod listing_check;
 pub mod malicious_peer;
-pub mod market;
 pub mod model;
 pub mod network;
 pub mod node;
 pub mod offer_fixtures;
 pub mod peer_attack;
+pub mod relay;
 mod relocation;
 pub mod rng;
 pub mod scenario;

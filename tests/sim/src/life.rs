@@ -7,7 +7,7 @@
 
 mod convergence;
 mod gifts;
-mod markets;
+mod relays;
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -25,7 +25,7 @@ use allod_protocol::{
     wire::header::Hash,
 };
 
-pub use self::markets::market_faults_for_seed;
+pub use self::relays::relay_faults_for_seed;
 use crate::{
     action::{Action, Actors, SIDE_ACTIONS},
     disk::{SimDisk, WriteFailure},
@@ -66,7 +66,7 @@ pub struct Life {
     model: Model,
     rng: TestRng,
     room_rng: TestRng,
-    market_rng: TestRng,
+    relay_rng: TestRng,
     weather: FaultProfile,
     next_text: u64,
     pace: u32,
@@ -95,9 +95,9 @@ impl Life {
         let most = if seed % 50 == 49 { 10 } else { 3 };
         let persons = rng.between(1, most);
         let vendors = rng.between(1, most);
-        let mut market_rng = TestRng::stream(seed, "markets");
+        let mut relay_rng = TestRng::stream(seed, "markets");
         let mut reach = |usual, number| {
-            market_faults_for_seed(seed).map_or(usual, |_| markets::reach(&mut market_rng, number))
+            relay_faults_for_seed(seed).map_or(usual, |_| relays::reach(&mut relay_rng, number))
         };
         for number in 0..persons {
             let reach = reach(
@@ -124,7 +124,7 @@ impl Life {
             model: Model::default(),
             rng,
             room_rng: TestRng::stream(seed, "room"),
-            market_rng,
+            relay_rng,
             weather,
             next_text: 0,
             // One run in nine is of weeks, so that keys are changed in it.
@@ -147,15 +147,15 @@ impl Life {
     /// # Panics
     /// If an invariant or a final check fails.
     pub fn run(&mut self) -> Report {
-        let temper = market_faults_for_seed(self.world.seed);
+        let temper = relay_faults_for_seed(self.world.seed);
         if temper.is_some() {
-            self.choose_markets();
+            self.choose_relays();
         }
 
         self.meet();
         if let Some(temper) = temper {
             self.part_two();
-            self.world.markets.temper = temper;
+            self.world.relays.temper = temper;
         }
 
         let actions = 140;
@@ -203,7 +203,7 @@ impl Life {
         events.insert("keys changed", changed);
         events.insert(
             "kept messages posted",
-            self.world.markets.posted.len() as u64,
+            self.world.relays.posted.len() as u64,
         );
         events
     }
@@ -298,8 +298,8 @@ impl Life {
         }
 
         self.fill_and_empty_disks(weather.short_of_room);
-        if market_faults_for_seed(self.world.seed).is_some() {
-            self.trouble_markets(victim);
+        if relay_faults_for_seed(self.world.seed).is_some() {
+            self.trouble_relays(victim);
         }
 
         if self.rng.happens(weather.cut) {
@@ -521,7 +521,7 @@ impl Life {
 
         self.world.network.lines = LinkQuality::CALM;
         self.world.heal();
-        self.calm_markets();
+        self.calm_relays();
         for id in self.ids() {
             if self.world.nodes[id.0].clock_ahead_ms != 0 {
                 self.world.set_clock_ahead(id, 0);
@@ -538,7 +538,7 @@ impl Life {
         self.world
             .run_for(Duration::from_millis(self.wrong_by_ms) + Duration::from_secs(2_700));
         self.resume_all();
-        if market_faults_for_seed(self.world.seed).is_some() {
+        if relay_faults_for_seed(self.world.seed).is_some() {
             self.wait_for_posts();
             // Two restored peers may meet only during that wait, and have loans to resume.
             self.resume_all();

@@ -137,7 +137,7 @@ pub struct Model {
     pub abouts: SubjectHistory,
     /// The newest version that ever was in its holder's home, by grant.
     pub held_through: BTreeMap<GrantId, u64>,
-    /// The newest version that a revocation said was handed over, by grant and selector. No market
+    /// The newest version that a revocation said was handed over, by grant and selector. No relay
     /// brings a newer one.
     pub said_through: BTreeMap<(GrantId, u16), u64>,
     /// Grants that their holder was told to give back.
@@ -395,7 +395,7 @@ impl Model {
         ids.into_iter().collect()
     }
 
-    /// Notes how a node's peers know its records, before a restore loses that. A market may still
+    /// Notes how a node's peers know its records, before a restore loses that. A relay may still
     /// deliver their cells.
     pub fn learn_pseudonyms(&mut self, world: &World, owner: NodeId) {
         let paths = self.fields.keys().filter(|(node, _)| *node == owner);

@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use allod_protocol::model::id::{Exchange, Link, OutboundId, THROUGH_MARKET};
+use allod_protocol::model::id::{Exchange, Link, OutboundId, THROUGH_RELAY};
 
 use crate::rng::TestRng;
 
@@ -149,9 +149,9 @@ impl Network {
         number
     }
 
-    /// Links two processes through a market.
-    pub fn link_through_market(&mut self, one: Process, other: Process) -> Link {
-        let number = Link(self.number() | THROUGH_MARKET);
+    /// Links two processes through a relay.
+    pub fn link_through_relay(&mut self, one: Process, other: Process) -> Link {
+        let number = Link(self.number() | THROUGH_RELAY);
         self.links.insert(number, Connection { ends: [one, other] });
         number
     }

@@ -5,8 +5,8 @@ use std::time::Duration;
 use allod_protocol::{
     exchanges::wishes,
     model::{
-        market::{Area, Category},
         purpose::Purpose,
+        relay::{Area, Category},
         time::Timestamp,
         value::Decimal,
     },

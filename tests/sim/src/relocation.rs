@@ -1,18 +1,18 @@
-//! Moves a simulated home, as a daemon does. The market that decides a move is not simulated.
+//! Moves a simulated home, as a daemon does. The relay that decides a move is not simulated.
 
 use allod_protocol::{
     operations::relocation::{self, Departure, MoveCode, Relocate, Way},
     step::tx::Tx,
 };
 
-use crate::{disk::SimDisk, market::url, network::NodeId, world::World};
+use crate::{disk::SimDisk, network::NodeId, relay::url, world::World};
 
 impl World {
     /// The command that retires a node's home.
     pub fn begin_move_command(&mut self, id: NodeId) -> Relocate {
         let code = MoveCode::random(url("mover"), &mut self.nodes[id.0].rng);
         Relocate::Begin {
-            way: Way::Market(code),
+            way: Way::Relay(code),
             has_words: true,
         }
     }

@@ -15,7 +15,7 @@ use allod_protocol::{
         value::{Scalar, Value},
     },
     operations::view,
-    peer::markets::{ManageMarkets, Market},
+    peer::relays::{ManageRelays, Relay},
     sharing::grant::hex,
     step::command::{
         self, AskView, Command, Direction, FieldView, GrantView, GrantedView, Input, Lending, Mode,
@@ -26,9 +26,9 @@ use allod_protocol::{
 
 use crate::{
     disk::SimDisk,
-    market::url,
     network::NodeId,
     node::Reach,
+    relay::url,
     world::{CommandResult, World},
 };
 
@@ -61,20 +61,18 @@ impl World {
         self.node(name, NodeKind::Person, Reach::Nobody)
     }
 
-    /// A person behind a router, who uses the markets of these names.
-    pub fn person_at_home(&mut self, name: &str, markets: &[&str]) -> NodeId {
+    /// A person behind a router, who uses the relays of these names.
+    pub fn person_at_home(&mut self, name: &str, relays: &[&str]) -> NodeId {
         let node = self.node(name, NodeKind::Person, Reach::Private);
-        markets
-            .iter()
-            .for_each(|market| self.add_market(node, market));
+        relays.iter().for_each(|relay| self.add_relay(node, relay));
         node
     }
 
-    /// A node's person adds the market of this name.
-    pub fn add_market(&mut self, node: NodeId, name: &str) {
+    /// A node's person adds the relay of this name.
+    pub fn add_relay(&mut self, node: NodeId, name: &str) {
         self.run_ok(
             node,
-            ManageMarkets::Add(Market {
+            ManageRelays::Add(Relay {
                 url: url(name),
                 proxy: None,
                 sells: Vec::new(),

@@ -1,5 +1,5 @@
 //! A life of one customer and one shop, with a thief of either's backups, a phone that stays
-//! closed, and markets that lose their data or end.
+//! closed, and relays that lose their data or end.
 //!
 //! After every step:
 //!
@@ -7,7 +7,8 @@
 //! - No device of hers believes the shop's thief, whom neither she nor the domain confirms.
 //! - The shop believes her thief only by its yes, or after 72 hours in which her device that it
 //!   believed has not answered the warning.
-//! - A thief who is not believed has at most the first entry of a log, which a restored side offers.
+//! - A thief who is not believed has at most the first entry of a log, which a restored side
+//!   offers.
 //!
 //! At the end, when the faults have stopped:
 //!
@@ -26,12 +27,12 @@ use allod_protocol::{
     operations::{restore::early_resume::ResumeWhenHeard, view},
     peer::{
         domain::{self, CheckResult, ListedAddresses, ManageDomain, RecordCheck},
-        markets::ManageMarkets,
         pairing::invitation_boxes::ListCounterBoxes,
         platform::Platform,
         relationship::Relationship,
+        relays::ManageRelays,
         restore_key::{self, RecordKeyCheck},
-        routes::FollowMarkets,
+        routes::FollowRelays,
     },
     step::{
         command::{self, Delivery, Direction, Lending, Mode, NodeKind, PeerState},
@@ -45,9 +46,9 @@ use crate::{
     disk::SimDisk,
     inspect::intact,
     life::Report,
-    market::{MarketFaults, url},
     network::NodeId,
     node::Reach,
+    relay::{RelayFaults, url},
     rng::TestRng,
     scenario::{full_page, set},
     world::{World, micros},
@@ -57,7 +58,7 @@ use crate::{
 const GLANCE: Duration = Duration::from_secs(60);
 const ACTIONS: u64 = 40;
 const FIELDS: [&str; 3] = ["contact/me/city", "contact/me/street", "contact/me/phone"];
-const MARKETS: [&str; 2] = ["one", "two"];
+const RELAYS: [&str; 2] = ["one", "two"];
 /// Enough for a lost post to be repeated, and for the counter to get its turn of dials.
 const CALM: Duration = Duration::from_secs(15 * 3_600);
 
@@ -71,7 +72,7 @@ pub struct Theft {
     thief: Option<NodeId>,
     her_backups: Vec<SimDisk>,
     shop_backups: Vec<SimDisk>,
-    has_first_market_ended: bool,
+    has_first_relay_ended: bool,
     /// The loans that the shop held when a device took them back.
     revoked: Vec<(NodeId, GrantId)>,
     /// The loans that nobody has taken back.
@@ -80,7 +81,8 @@ pub struct Theft {
     /// Whether she closes the app a minute after each use.
     is_glancing: bool,
     beliefs: Beliefs,
-    /// The loans that were taken back before a restore of the shop, whose backup may still have them.
+    /// The loans that were taken back before a restore of the shop, whose backup may still have
+    /// them.
     revoked_before_restore: BTreeSet<GrantId>,
     /// Those of them that a copy of her home has lent on, since it never heard of their end.
     lent_on: BTreeSet<GrantId>,
@@ -118,7 +120,7 @@ impl Theft {
             thief: None,
             her_backups: Vec::new(),
             shop_backups: Vec::new(),
-            has_first_market_ended: false,
+            has_first_relay_ended: false,
             revoked: Vec::new(),
             running: BTreeSet::new(),
             confirmed: BTreeSet::new(),
@@ -135,10 +137,10 @@ impl Theft {
     /// If an invariant or a final check fails.
     pub fn run(&mut self) -> Report {
         self.meet();
-        self.world.markets.temper = if self.rng.below(2) == 0 {
-            MarketFaults::LYING
+        self.world.relays.temper = if self.rng.below(2) == 0 {
+            RelayFaults::LYING
         } else {
-            MarketFaults::default()
+            RelayFaults::default()
         };
         if self.rng.below(3) == 0 {
             self.restore_both();
@@ -166,7 +168,7 @@ impl Theft {
             actions: ACTIONS,
             faults: self.world.faults.clone(),
             events: [(
-                "revocations confirmed beside a thief or a lost market",
+                "revocations confirmed beside a thief or a lost relay",
                 self.confirmed.len() as u64,
             )]
             .into(),
@@ -176,7 +178,7 @@ impl Theft {
 
     fn meet(&mut self) {
         let ana = self.devices[0];
-        self.world.add_market(self.shop, MARKETS[0]);
+        self.world.add_relay(self.shop, RELAYS[0]);
         self.world
             .run_ok(self.shop, ManageDomain::Prove("shop.example".to_owned()));
         self.world.pair(self.shop, ana);
@@ -211,9 +213,9 @@ impl Theft {
             }
             26..=28 => self.world.stop(self.shop),
             29..=31 => drop(self.world.recover(self.shop)),
-            32 | 33 => self.world.wipe_markets(),
-            34 => self.end_first_market(),
-            35 | 36 => self.follow_markets(device),
+            32 | 33 => self.world.wipe_relays(),
+            34 => self.end_first_relay(),
+            35 | 36 => self.follow_relays(device),
             37 => self.resume(device),
             38 | 39 => self.confirm_shop(device),
             40 | 41 => self.read_restore_keys(device),
@@ -495,8 +497,8 @@ impl Theft {
             .extend(revoked.map(|(_, grant)| *grant));
 
         self.world.stop_and_restore_unannounced(self.shop, backup);
-        if self.has_first_market_ended {
-            self.world.add_market(self.shop, MARKETS[1]);
+        if self.has_first_relay_ended {
+            self.world.add_relay(self.shop, RELAYS[1]);
         }
     }
 
@@ -511,30 +513,30 @@ impl Theft {
         }
     }
 
-    fn end_first_market(&mut self) {
-        self.world.note_fault("a market ends");
-        self.world.set_market_down(MARKETS[0], true);
-        self.has_first_market_ended = true;
+    fn end_first_relay(&mut self) {
+        self.world.note_fault("a relay ends");
+        self.world.set_relay_down(RELAYS[0], true);
+        self.has_first_relay_ended = true;
 
         self.world.recover(self.shop);
-        self.world.add_market(self.shop, MARKETS[1]);
+        self.world.add_relay(self.shop, RELAYS[1]);
         if self.rng.below(2) == 0 {
             self.world
-                .command(self.shop, ManageMarkets::Remove(url(MARKETS[0])));
+                .command(self.shop, ManageRelays::Remove(url(RELAYS[0])));
         }
     }
 
-    /// Her app reads the shop's file, and she taps on each new market.
-    fn follow_markets(&mut self, device: NodeId) {
+    /// Her app reads the shop's file, and she taps on each new relay.
+    fn follow_relays(&mut self, device: NodeId) {
         self.open(device);
         self.read_domain(device);
-        let markets = self.world.peer(device, self.shop).other_markets;
-        if !markets.is_empty() {
+        let relays = self.world.peer(device, self.shop).other_relays;
+        if !relays.is_empty() {
             self.world.run_ok(
                 device,
-                FollowMarkets {
+                FollowRelays {
                     peer: "shop".to_owned(),
-                    markets,
+                    relays,
                 },
             );
         }
@@ -601,8 +603,8 @@ impl Theft {
         }
     }
 
-    /// Whether the shop has this loan again because its restore lost the revocation, and the copy of
-    /// her home that it follows has proved its live key and never heard of it.
+    /// Whether the shop has this loan again because its restore lost the revocation, and the copy
+    /// of her home that it follows has proved its live key and never heard of it.
     fn is_lent_on(&mut self, grant: GrantId) -> bool {
         if self.revoked_before_restore.contains(&grant)
             && let Some(lender) = self.followed_by_shop()
@@ -644,7 +646,7 @@ impl Theft {
     }
 
     fn calm_down(&mut self) {
-        self.world.markets.temper = MarketFaults::default();
+        self.world.relays.temper = RelayFaults::default();
         if let Some(thief) = self.thief {
             self.world.stop(thief);
             self.world.nodes[thief.0].took_over.clear();
@@ -655,7 +657,7 @@ impl Theft {
         self.world.start(self.shop);
         self.world.announce_restore(self.shop);
         for device in self.devices.clone() {
-            self.follow_markets(device);
+            self.follow_relays(device);
         }
         self.run_for(CALM);
     }

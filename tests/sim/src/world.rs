@@ -5,7 +5,7 @@
 //! then performs the effects. It can crash between any two of these ([`World::crash_after`]), which
 //! loses uncommitted writes and remaining effects.
 
-mod market_calls;
+mod relay_calls;
 mod transport;
 mod turn;
 
@@ -39,9 +39,9 @@ use crate::{
     disk::{SimDisk, SyncBehaviour},
     invariant::ObservedChange,
     malicious_peer::StrayAnswers,
-    market::{BoxLocation, SimMarkets},
     network::{Connection, Network, NodeId, OpenRequest, Process},
     node::{Reach, SimNode},
+    relay::{BoxLocation, SimRelays},
     rng::TestRng,
     trace::Trace,
 };
@@ -63,7 +63,7 @@ enum Coming {
         places: Vec<BoxLocation>,
         outbound_id: OutboundId,
     },
-    /// A market hands out a post, by its index, perhaps with one bit flipped.
+    /// A relay hands out a post, by its index, perhaps with one bit flipped.
     Collect {
         place: BoxLocation,
         index: usize,
@@ -155,7 +155,7 @@ pub struct World {
     pub now_us: u64,
     pub nodes: Vec<SimNode>,
     pub network: Network,
-    pub markets: SimMarkets,
+    pub relays: SimRelays,
     pub trace: Trace,
     /// What watchers were told.
     pub happened: Vec<(NodeId, WatchEvent)>,
@@ -202,7 +202,7 @@ impl World {
             now_us: 0,
             nodes: Vec::new(),
             network: Network::new(),
-            markets: SimMarkets::default(),
+            relays: SimRelays::default(),
             trace: Trace::default(),
             happened: Vec::new(),
             stops: Vec::new(),
@@ -235,7 +235,7 @@ impl World {
         copy.sequence = self.sequence;
         copy.nodes = self.nodes.iter().map(SimNode::stopped_copy).collect();
         copy.chance = self.chance.clone();
-        copy.markets = self.markets.clone();
+        copy.relays = self.relays.clone();
         copy.known = self.known.clone();
         copy.scanners = self.scanners.clone();
         copy

@@ -27,7 +27,6 @@ mod scenarios {
     mod invitations;
     mod lost_customer;
     mod malicious_peers;
-    mod market_relay;
     mod message_threads;
     mod network_faults;
     mod one_time_grants;
@@ -44,6 +43,7 @@ mod scenarios {
     mod recipients;
     mod record_subjects;
     mod relationships_after_restore;
+    mod relayed_links;
     mod relocation;
     mod removal;
     mod replays_and_forks;

@@ -358,7 +358,7 @@ impl Pair {
             Effect::Refuse { exchange } => self.refuse(exchange),
             Effect::ReplaceVault => self.inbox.push_front((who, Event::VaultReplaced)),
             Effect::Notify(_)
-            | Effect::Market(_)
+            | Effect::Relay(_)
             | Effect::Protect { .. }
             | Effect::Publish { .. }
             | Effect::Subscribe { .. } => {}

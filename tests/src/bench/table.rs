@@ -8,7 +8,7 @@ use super::{
     end_to_end::{self, binary},
     machine, mail,
     measure::{Comparison, Seconds, verdict},
-    page, through_market, unlock,
+    page, through_relay, unlock,
 };
 
 /// Each customer really pairs, so the 10,000 of the workload CUSTOMERS would double the run's time.
@@ -85,7 +85,7 @@ pub fn run() -> Result<(), String> {
 
     // The quick ones come first, since long imports use up the disk's allowance.
     let changed = change::measure(&change::lent(), engine);
-    let market = through_market::measure(engine, &binary);
+    let relay = through_relay::measure(engine, &binary);
     let rest = end_to_end::rest(engine.as_str(), &binary);
     let (import, import_mib) = bank::measure(&binary, engine, bank::SIZES[0]);
     let home = page::measure(&binary);
@@ -105,15 +105,15 @@ pub fn run() -> Result<(), String> {
             Goal::None,
         ),
         Row::timed(
-            "A change through a market, until it is confirmed",
+            "A change through a relay, until it is confirmed",
             "two commits and two posts",
-            market.change,
-            Goal::Ratio(through_market::GOAL_RATIO),
+            relay.change,
+            Goal::Ratio(through_relay::GOAL_RATIO),
         ),
         Row::timed(
-            "Taking back through a market, until it is confirmed",
+            "Taking back through a relay, until it is confirmed",
             "two commits and two posts",
-            market.revocation,
+            relay.revocation,
             Goal::None,
         ),
         Row::timed(

@@ -11,7 +11,7 @@ use allod_finance::{
 };
 use allod_formats::{offer, time_text};
 use allod_protocol::{
-    model::{market::ComputedAnswer, value::Scalar},
+    model::{relay::ComputedAnswer, value::Scalar},
     wire::offer::Offer,
 };
 use serde_json::json;

@@ -325,7 +325,7 @@ impl End {
                 Effect::ReplaceVault => self.step(Event::VaultReplaced),
                 Effect::Close { .. } => panic!("nodes that trust each other keep the link"),
                 Effect::Notify(_)
-                | Effect::Market(_)
+                | Effect::Relay(_)
                 | Effect::Protect { .. }
                 | Effect::Publish { .. }
                 | Effect::Subscribe { .. } => {}

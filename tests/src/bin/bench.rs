@@ -33,8 +33,8 @@ fn main() -> ExitCode {
         Some((first, rest)) if first == allod_tests::bench::mail::NAME => {
             allod_tests::bench::mail::run(rest)
         }
-        Some((first, rest)) if allod_tests::bench::market::NAMES.contains(&first.as_str()) => {
-            allod_tests::bench::market::run(first, rest)
+        Some((first, rest)) if allod_tests::bench::relay::NAMES.contains(&first.as_str()) => {
+            allod_tests::bench::relay::run(first, rest)
         }
         Some(_) => allod_tests::bench::run(&arguments),
         None => allod_tests::bench::table::run(),

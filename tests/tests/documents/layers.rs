@@ -44,7 +44,7 @@ pub const CRATES: [&str; 23] = [
     "node/formats",
     "node/home",
     "node/mail",
-    "node/market",
+    "node/relay",
     "node/messages",
     "node/network",
     "node/page",

@@ -429,12 +429,12 @@ fn her_own_readings_say_what_another_tariff_saves() {
 }
 
 #[test]
-fn strangers_at_two_markets_answer_once_each() {
+fn strangers_at_two_relays_answer_once_each() {
     holds_in("buying.py", "strangers");
 }
 
 #[test]
-fn a_wish_is_answered_by_a_company_that_knows_only_another_market() {
+fn a_wish_is_answered_by_a_company_that_knows_only_another_relay() {
     holds_in("buying.py", "gossip");
 }
 
@@ -459,8 +459,8 @@ fn false_domains_and_floods_get_nowhere() {
 }
 
 #[test]
-fn a_wish_is_posted_and_closed_although_its_market_fails() {
-    holds_in("buying.py", "market_fails");
+fn a_wish_is_posted_and_closed_although_its_relay_fails() {
+    holds_in("buying.py", "relay_fails");
 }
 
 #[test]

@@ -247,44 +247,42 @@ fn a_code_asks_for_nothing_that_a_phone_cannot_answer() {
 }
 
 #[test]
-fn a_shop_learns_that_its_own_market_allows_more_customers() {
+fn a_shop_learns_that_its_own_relay_allows_more_customers() {
     let world = World::new(Engine::Sled);
     let mut shop = world.company("shop");
     let address = format!("127.0.0.1:{}", free_port());
-    let operator = world.uninitialised_node("market");
-    let serve = format!("market serve --url http://{address} --listen {address} --json");
-    let mut market = operator.spawn(&serve);
-    market.next_json();
-    let added = shop.run(&format!("market add http://{address} --yes"));
+    let operator = world.uninitialised_node("relay");
+    let serve = format!("relay serve --url http://{address} --listen {address} --json");
+    let mut relay = operator.spawn(&serve);
+    relay.next_json();
+    let added = shop.run(&format!("relay add http://{address} --yes"));
     assert!(added["items"][0]["allowance"].is_null());
     let key = added["items"][0]["company_key"].as_str().unwrap();
-    assert!(shop.run_text("markets").stdout_text().contains(key));
+    assert!(shop.run_text("relays").stdout_text().contains(key));
 
     for wrong in [
         "shop.example --customers 5",
         &format!("{key} --customers 0"),
         key,
     ] {
-        let refused = operator.run_text(&format!("market allow {wrong}"));
+        let refused = operator.run_text(&format!("relay allow {wrong}"));
         assert_eq!(refused.exit, 2, "{wrong}");
     }
     assert_ne!(
-        operator
-            .run_text(&format!("market allow {key} --undo"))
-            .exit,
+        operator.run_text(&format!("relay allow {key} --undo")).exit,
         0
     );
-    operator.run(&format!("market allow {key} --customers 2000"));
-    assert_eq!(operator.run("market allow")["items"][0]["key"], key);
-    assert_eq!(shop.run("markets")["items"][0]["allowance"], 2_000);
+    operator.run(&format!("relay allow {key} --customers 2000"));
+    assert_eq!(operator.run("relay allow")["items"][0]["key"], key);
+    assert_eq!(shop.run("relays")["items"][0]["allowance"], 2_000);
 
     let ana = world.person("ana");
-    let added = ana.run(&format!("market add http://{address} --yes"));
+    let added = ana.run(&format!("relay add http://{address} --yes"));
     assert!(added["items"][0]["company_key"].is_null());
 
     // Its former key goes on proving the allowance.
     shop.run("code replace --yes");
-    let listed = shop.run("markets");
+    let listed = shop.run("relays");
     assert_ne!(listed["items"][0]["company_key"], key);
     assert_eq!(listed["items"][0]["allowance"], 2_000);
     assert!(
@@ -301,7 +299,7 @@ fn a_shop_learns_that_its_own_market_allows_more_customers() {
             .get(Key::meta("boxes-a-day").as_bytes())
             .unwrap();
         shop.start();
-        shop.run("markets");
+        shop.run("relays");
         stored.is_some()
     });
 }
@@ -415,7 +413,7 @@ fn a_code_of_a_shop_that_is_off_is_tried_for_three_days_and_today_tells_how_it_e
 }
 
 #[test]
-fn trying_again_skips_neither_the_words_of_an_invitation_nor_the_consent_to_a_market() {
+fn trying_again_skips_neither_the_words_of_an_invitation_nor_the_consent_to_a_relay() {
     let world = World::new(Engine::Sled);
     let shop = world.company("shop");
     let ana = world.person("ana");
@@ -426,28 +424,28 @@ fn trying_again_skips_neither_the_words_of_an_invitation_nor_the_consent_to_a_ma
         400
     );
 
-    let (_market, url) = market_of(&world, &shop);
+    let (_relay, url) = relay_of(&world, &shop);
     let code = shop.run("code add");
     assert_eq!(
         retry(json!({ "text": code["code"] })).json()["error"]["id"],
-        "node-markets-not-agreed"
+        "node-relays-not-agreed"
     );
     assert_eq!(
-        retry(json!({ "text": code["code"], "markets": [url] })).status,
+        retry(json!({ "text": code["code"], "relays": [url] })).status,
         200
     );
 }
 
-/// Starts a market, adds it to the shop's, and returns it with its address.
-pub fn market_of(world: &World, shop: &Node) -> (BackgroundCommand, String) {
+/// Starts a relay, adds it to the shop's, and returns it with its address.
+pub fn relay_of(world: &World, shop: &Node) -> (BackgroundCommand, String) {
     let listen = format!("127.0.0.1:{}", free_port());
     let url = format!("http://{listen}");
-    let mut market = world.uninitialised_node("market").spawn(&format!(
-        "market serve --json --url {url} --listen {listen}"
-    ));
-    market.next_json();
-    shop.run(&format!("market add {url} --yes"));
-    (market, url)
+    let mut relay = world
+        .uninitialised_node("relay")
+        .spawn(&format!("relay serve --json --url {url} --listen {listen}"));
+    relay.next_json();
+    shop.run(&format!("relay add {url} --yes"));
+    (relay, url)
 }
 
 fn keep_trying(node: &Node, code: &str) {

@@ -226,7 +226,7 @@ fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
             .starts_with("allod")
     );
     assert_eq!(shell("stat -c %a unpacked").trim(), "700");
-    // Without the system's roots, no market and no website can be reached.
+    // Without the system's roots, no relay and no website can be reached.
     assert!(shell("dpkg-deb -f package/*.deb Depends").contains("ca-certificates"));
 
     let dpkg = |order: &str| {
@@ -254,7 +254,7 @@ fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
         );
     }
     require_tools(&["systemd-analyze"]);
-    for unit in ["allod-company.service", "allod-market.service"] {
+    for unit in ["allod-company.service", "allod-relay.service"] {
         let elsewhere = "s|/usr/bin/allod|$PWD/system&|";
         shell(&format!(
             "sed \"{elsewhere}\" system/usr/lib/systemd/system/{unit} > {unit}"

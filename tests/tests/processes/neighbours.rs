@@ -1,4 +1,4 @@
-//! Tests that a neighbour who uses up an IP address's limits at a market stops no revocation, no
+//! Tests that a neighbour who uses up an IP address's limits at a relay stops no revocation, no
 //! restore and no counter. All processes here call from the same address, and meet only there.
 
 use std::{
@@ -7,41 +7,41 @@ use std::{
 };
 
 use allod_harness::{BackgroundCommand, Engine, Node, World, until};
-use allod_protocol::{model::market::BoxSecret, wire::post::Post};
+use allod_protocol::{model::relay::BoxSecret, wire::post::Post};
 use data_encoding::HEXLOWER;
 
-use crate::counter_codes::market_of;
+use crate::counter_codes::relay_of;
 
 const CITY: &str = "contact/me/city";
 
-/// A shop that nobody can dial, with its market and its code.
+/// A shop that nobody can dial, with its relay and its code.
 struct Street {
     world: World,
     shop: Node,
     url: String,
     code: String,
-    _market: BackgroundCommand,
+    _relay: BackgroundCommand,
 }
 
 impl Street {
     fn new() -> Self {
         let world = World::new(Engine::Sled);
         let shop = world.home("shop", "vendor").only_dialling().started();
-        let (market, url) = market_of(&world, &shop);
+        let (relay, url) = relay_of(&world, &shop);
         let code = shop.run(&format!("code add --ask {CITY} --purpose delivery"));
         Self {
             code: code["code"].as_str().unwrap().to_owned(),
             world,
             shop,
             url,
-            _market: market,
+            _relay: relay,
         }
     }
 
     /// A person who has scanned the code and lent her city, with her id at the shop.
     fn customer(&self, name: &str, city: &str) -> (Node, String) {
         let person = self.world.home(name, "person").only_dialling().started();
-        person.run(&format!("market add {} --yes", self.url));
+        person.run(&format!("relay add {} --yes", self.url));
         person.run(&format!("set {CITY}={city}"));
         let number = person.run(&format!("accept {} --lend --yes", self.code))["number"].clone();
 
@@ -52,7 +52,7 @@ impl Street {
         (person, id)
     }
 
-    /// Makes one request about the neighbour's box with this number. Returns whether the market
+    /// Makes one request about the neighbour's box with this number. Returns whether the relay
     /// took it, and panics on any refusal but a limit.
     fn call(&self, method: &str, number: u32, suffix: &str, body: &[u8]) -> bool {
         let secret = BoxSecret::from_bytes(allod_crypto::sha256(&[&number.to_le_bytes()]));
@@ -73,9 +73,9 @@ impl Street {
         status == "200"
     }
 
-    /// The number of the newest message that the market has stored.
+    /// The number of the newest message that the relay has stored.
     fn newest_message(&self) -> i64 {
-        let file = self.world.directory().join("market/market.sqlite");
+        let file = self.world.directory().join("relay/relay.sqlite");
         let database = rusqlite::Connection::open(file).unwrap();
         let query = "SELECT coalesce(max(seq), 0) FROM messages";
         database.query_row(query, [], |row| row.get(0)).unwrap()
@@ -112,9 +112,9 @@ fn a_neighbour_stops_neither_a_revocation_nor_a_restore_nor_the_counter() {
     let mut street = Street::new();
     let (mut ana, anas_id) = street.customer("ana", "Lyon");
     let (mut ben, bens_id) = street.customer("ben", "Brest");
-    ben.run(&format!("backups set --market {} --yes", street.url));
-    until("his backup is at the market", 90, || {
-        ben.run("backups")["market"]["state"] == "current"
+    ben.run(&format!("backups set --relay {} --yes", street.url));
+    until("his backup is at the relay", 90, || {
+        ben.run("backups")["relay"]["state"] == "current"
     });
     ben.kill();
     street.use_up_the_address();
@@ -122,7 +122,7 @@ fn a_neighbour_stops_neither_a_revocation_nor_a_restore_nor_the_counter() {
     // She takes back while the shop is closed, and is gone when it opens.
     street.shop.stop();
     ana.run("revoke shop --yes");
-    until("the market keeps her revocation", 90, || {
+    until("the relay keeps her revocation", 90, || {
         ana.items("grants --given")[0]["delivery"] == "kept"
     });
     ana.kill();
@@ -132,7 +132,7 @@ fn a_neighbour_stops_neither_a_revocation_nor_a_restore_nor_the_counter() {
     street.customer("cleo", "Nantes");
 
     let again = street.world.uninitialised_node("again");
-    let restore = format!("restore --market {} --no-passphrase --json", street.url);
+    let restore = format!("restore --relay {} --no-passphrase --json", street.url);
     again.run_with_stdin(&restore, &ben.phrase).expect_success();
     let again = again.only_dialling().started();
     again.run("revoke shop --yes");
@@ -156,7 +156,7 @@ fn a_neighbour_does_not_keep_her_from_contesting_a_thief() {
     thief.run_with_stdin(&restore, &ana.phrase).expect_success();
     let mut thief = thief.only_dialling().started();
     let doubt = |shop: &Node| shop.run(&format!("peers show {anas_id}"))["doubts"][0]["id"].clone();
-    until("the market has stored the warning to her", 120, || {
+    until("the relay has stored the warning to her", 120, || {
         doubt(&street.shop) == "doubt-paused"
     });
     thief.kill();
@@ -166,7 +166,7 @@ fn a_neighbour_does_not_keep_her_from_contesting_a_thief() {
     street.shop.stop();
     let newest_before = street.newest_message();
     ana.start();
-    until("the market has stored her answer", 90, || {
+    until("the relay has stored her answer", 90, || {
         street.newest_message() > newest_before
     });
     ana.kill();

@@ -154,31 +154,31 @@ fn sighup_renews_the_certificates_of_a_company_even_under_nohup_and_a_bad_one_ch
 }
 
 #[test]
-fn a_market_answers_probes_speaks_tls_and_renews_its_certificate() {
+fn a_relay_answers_probes_speaks_tls_and_renews_its_certificate() {
     let world = World::new(Engine::Sled);
-    let home = world.uninitialised_node("market");
+    let home = world.uninitialised_node("relay");
     let folder = world.directory();
-    let serve = "market serve --json --url market.example --listen 127.0.0.1:0";
-    let mut market = home.spawn(serve);
-    let address = market.next_json()["listen"].as_str().unwrap().to_owned();
-    market.signal("HUP");
+    let serve = "relay serve --json --url relay.example --listen 127.0.0.1:0";
+    let mut relay = home.spawn(serve);
+    let address = relay.next_json()["listen"].as_str().unwrap().to_owned();
+    relay.signal("HUP");
     assert_eq!(probes(&address), [200, 200]);
-    market.signal("TERM");
-    assert_eq!(market.wait_for_exit().0, 0);
+    relay.signal("TERM");
+    assert_eq!(relay.wait_for_exit().0, 0);
 
     require_tools(&["openssl", "curl"]);
-    let file = folder.join("market.pem");
+    let file = folder.join("relay.pem");
     make(folder, "old");
     join(folder, &["old.crt", "old.key"], &file);
-    let mut market = home.spawn(&format!(
+    let mut relay = home.spawn(&format!(
         "{serve} --tls-cert {0} --tls-key {0}",
         file.display()
     ));
     let url = format!(
-        "https://{}/v1/market",
-        market.next_json()["listen"].as_str().unwrap()
+        "https://{}/v1/relay",
+        relay.next_json()["listen"].as_str().unwrap()
     );
-    renews(&market, "market", &url, folder, &file);
+    renews(&relay, "relay", &url, folder, &file);
 }
 
 #[test]

@@ -31,42 +31,42 @@ const PROXY_PASSWORD: &str = "opensesame";
 /// The two in Base64, as an HTTP proxy gets them.
 const PROXY_AUTHORIZATION: &str = "YWxhZGRpbjpvcGVuc2VzYW1l";
 
-/// A market that answers only through a proxy, which needs a login.
-struct ProxiedMarket {
+/// A relay that answers only through a proxy, which needs a login.
+struct ProxiedRelay {
     url: String,
     proxy: String,
-    /// The connections that went to the market's address directly, or to the proxy without its
+    /// The connections that went to the relay's address directly, or to the proxy without its
     /// login.
     stray_calls: Arc<AtomicUsize>,
     _server: BackgroundCommand,
 }
 
-impl ProxiedMarket {
+impl ProxiedRelay {
     fn start(world: &World) -> Self {
         let front = TcpListener::bind("127.0.0.1:0").unwrap();
         let proxy = TcpListener::bind("127.0.0.1:0").unwrap();
         let url = format!("http://{}", front.local_addr().unwrap());
         let listen = format!("127.0.0.1:{}", free_port());
-        let mut server = world.uninitialised_node("market").spawn(&format!(
-            "market serve --json --url {url} --listen {listen}"
-        ));
+        let mut server = world
+            .uninitialised_node("relay")
+            .spawn(&format!("relay serve --json --url {url} --listen {listen}"));
         server.next_json();
 
-        let market = Self {
+        let relay = Self {
             url,
             proxy: proxy.local_addr().unwrap().to_string(),
             stray_calls: Arc::default(),
             _server: server,
         };
 
-        let stray_calls = Arc::clone(&market.stray_calls);
+        let stray_calls = Arc::clone(&relay.stray_calls);
         thread::spawn(move || {
             for _ in front.incoming() {
                 stray_calls.fetch_add(1, Ordering::SeqCst);
             }
         });
 
-        let stray_calls = Arc::clone(&market.stray_calls);
+        let stray_calls = Arc::clone(&relay.stray_calls);
         thread::spawn(move || {
             for caller in proxy.incoming().flatten() {
                 let listen = listen.clone();
@@ -74,13 +74,13 @@ impl ProxiedMarket {
                 thread::spawn(move || tunnel(caller, &listen, &stray_calls));
             }
         });
-        market
+        relay
     }
 
     fn add_to(&self, node: &Node) {
         let Self { url, proxy, .. } = self;
         node.run(&format!(
-            "market add {url} --proxy http://{PROXY_USER}:{PROXY_PASSWORD}@{proxy} --yes"
+            "relay add {url} --proxy http://{PROXY_USER}:{PROXY_PASSWORD}@{proxy} --yes"
         ));
     }
 
@@ -90,7 +90,7 @@ impl ProxiedMarket {
 }
 
 /// Serves one `CONNECT`.
-fn tunnel(mut caller: TcpStream, market: &str, stray_calls: &AtomicUsize) -> io::Result<()> {
+fn tunnel(mut caller: TcpStream, relay: &str, stray_calls: &AtomicUsize) -> io::Result<()> {
     let mut from_caller = BufReader::new(caller.try_clone()?);
     let mut head = String::new();
     while !head.ends_with("\r\n\r\n") {
@@ -103,14 +103,14 @@ fn tunnel(mut caller: TcpStream, market: &str, stray_calls: &AtomicUsize) -> io:
         return Ok(());
     }
 
-    let mut from_market = TcpStream::connect(market)?;
-    let mut to_market = from_market.try_clone()?;
+    let mut from_relay = TcpStream::connect(relay)?;
+    let mut to_relay = from_relay.try_clone()?;
     caller.write_all(b"HTTP/1.1 200 OK\r\n\r\n")?;
     thread::spawn(move || {
-        let _ = io::copy(&mut from_caller, &mut to_market);
-        to_market.shutdown(Shutdown::Both)
+        let _ = io::copy(&mut from_caller, &mut to_relay);
+        to_relay.shutdown(Shutdown::Both)
     });
-    io::copy(&mut from_market, &mut caller)?;
+    io::copy(&mut from_relay, &mut caller)?;
     caller.shutdown(Shutdown::Both)
 }
 
@@ -183,34 +183,34 @@ fn assert_asks_for(node: &Node, said_at_restore: &str, commands: &[String]) {
 #[test]
 fn her_backup_opens_neither_her_mail_nor_her_proxy_and_the_restored_home_asks_for_both() {
     let world = World::new(Engine::Sled);
-    let market = ProxiedMarket::start(&world);
+    let relay = ProxiedRelay::start(&world);
     let server = MailServer::start(&[ANA]);
     let password = server.password(ANA);
     let mut ana = world.person("ana");
     let mut shop = world.company("shop");
-    market.add_to(&shop);
-    market.add_to(&ana);
+    relay.add_to(&shop);
+    relay.add_to(&ana);
     server.connect(&ana, ANA);
     pair(&shop, &ana);
     ana.run("set contact/me/city=Arles");
     ana.run("grant shop contact/me/city --purpose delivery --yes");
-    until("they share the market", 60, || {
-        ana.run("peers show shop")["markets"][0] == market.url
+    until("they share the relay", 60, || {
+        ana.run("peers show shop")["relays"][0] == relay.url
     });
     shop.stop();
 
     let backup = back_up(&world, &ana, "backup");
-    let texts = [ANA, &market.proxy, &password, PROXY_USER, PROXY_PASSWORD];
-    assert_eq!(found_in(&backup, &ana.phrase, &texts), [ANA, &market.proxy]);
+    let texts = [ANA, &relay.proxy, &password, PROXY_USER, PROXY_PASSWORD];
+    assert_eq!(found_in(&backup, &ana.phrase, &texts), [ANA, &relay.proxy]);
 
     ana.kill();
     let logins = || server.log().matches("imap-login").count();
     let (back, said) = restore(&world, &backup, &ana.phrase);
     let logins_before = logins();
     assert!(logins_before > 0);
-    let url = &market.url;
+    let url = &relay.url;
     let commands = [
-        format!("allod market login {url}"),
+        format!("allod relay login {url}"),
         format!("allod mail add {ANA}"),
     ];
     assert_asks_for(&back, &said, &commands);
@@ -220,12 +220,12 @@ fn her_backup_opens_neither_her_mail_nor_her_proxy_and_the_restored_home_asks_fo
     browser.wait_for_text("main", "re-enter its proxy’s password");
     browser.audit_screen("restored-person");
     follow_from_today(&browser, "/mail", "Backups hold no passwords");
-    follow_from_today(&browser, "/settings/markets", "Backups hold no passwords");
+    follow_from_today(&browser, "/settings/relays", "Backups hold no passwords");
 
     assert_eq!(back.items("mail")[0]["state"], "needs_password");
     let refused = back.expect_refusal(&format!("mail sync {ANA}"));
     assert!(refused.message.contains("re-enter"), "{refused:?}");
-    let listed = &back.items("markets")[0];
+    let listed = &back.items("relays")[0];
     assert_eq!(
         (&listed["needs_login"], &listed["online"]),
         (&json!(true), &json!(false))
@@ -235,7 +235,7 @@ fn her_backup_opens_neither_her_mail_nor_her_proxy_and_the_restored_home_asks_fo
     back.run("take-back shop --yes");
     let revocation = || back.run("peers show shop")["untold"].clone();
     assert_eq!(revocation()["delivery"], "queued");
-    assert_eq!((market.stray_calls(), logins()), (0, logins_before));
+    assert_eq!((relay.stray_calls(), logins()), (0, logins_before));
 
     let file = world.directory().join("secret");
     fs::write(&file, &password).unwrap();
@@ -248,23 +248,23 @@ fn her_backup_opens_neither_her_mail_nor_her_proxy_and_the_restored_home_asks_fo
     });
 
     browser.fill("[type=password]", &format!("{PROXY_USER}:{PROXY_PASSWORD}"));
-    browser.follow("form[action*='/markets/login'] button");
+    browser.follow("form[action*='/relays/login'] button");
     browser.wait_for_text("#said", "through its proxy");
-    until("the revocation is at the market", 60, || {
+    until("the revocation is at the relay", 60, || {
         revocation()["delivery"] == "kept"
     });
     assert_eq!(back.run("review")["missing_secrets"], Value::Null);
-    assert_eq!(market.stray_calls(), 0);
+    assert_eq!(relay.stray_calls(), 0);
 }
 
 #[test]
 fn a_shops_backup_opens_no_mirror_webhook_or_proxy_and_moving_its_store_keeps_them() {
     let world = World::new(Engine::Sled);
-    let market = ProxiedMarket::start(&world);
+    let relay = ProxiedRelay::start(&world);
     let database = Postgres::start();
     let mut shop = world.company("shop");
     let words = shop.phrase.clone();
-    market.add_to(&shop);
+    relay.add_to(&shop);
 
     let url_file = world.directory().join("mirror.url");
     fs::write(&url_file, database.url().replace('@', ":zibeline@")).unwrap();
@@ -301,7 +301,7 @@ fn a_shops_backup_opens_no_mirror_webhook_or_proxy_and_moving_its_store_keeps_th
     back.run("review --approve all");
     let commands = [
         "allod mirror set --url-file".to_owned(),
-        format!("allod market login {}", market.url),
+        format!("allod relay login {}", relay.url),
         "allod systems webhook crm --url".to_owned(),
     ];
     assert_asks_for(&back, &said, &commands);
@@ -317,28 +317,28 @@ fn a_shops_backup_opens_no_mirror_webhook_or_proxy_and_moving_its_store_keeps_th
     let login_file = world.directory().join("login");
     fs::write(&login_file, format!("{PROXY_USER}:{PROXY_PASSWORD}\n")).unwrap();
     back.run(&format!(
-        "market login {} --login-file {}",
-        market.url,
+        "relay login {} --login-file {}",
+        relay.url,
         login_file.display()
     ));
     back.run(&set_mirror);
     let again = back.run("systems webhook crm --url https://crm.invalid/hook");
     assert!(!texts.contains(&again["webhook_secret"].as_str().unwrap()));
     assert_works(&back);
-    assert_eq!(market.stray_calls(), 0);
+    assert_eq!(relay.stray_calls(), 0);
 }
 
-/// A person who has lent her city through this market to a shop that is away, and was then restored.
-fn restored_behind_proxy(world: &World, market: &ProxiedMarket) -> Node {
+/// A person who has lent her city through this relay to a shop that is away, and was then restored.
+fn restored_behind_proxy(world: &World, relay: &ProxiedRelay) -> Node {
     let mut ana = world.person("ana");
     let mut shop = world.company("shop");
-    market.add_to(&shop);
-    market.add_to(&ana);
+    relay.add_to(&shop);
+    relay.add_to(&ana);
     pair(&shop, &ana);
     ana.run("set contact/me/city=Arles");
     ana.run("grant shop contact/me/city --purpose delivery --yes");
-    until("they share the market", 60, || {
-        ana.run("peers show shop")["markets"][0] == market.url
+    until("they share the relay", 60, || {
+        ana.run("peers show shop")["relays"][0] == relay.url
     });
     shop.stop();
 
@@ -348,21 +348,21 @@ fn restored_behind_proxy(world: &World, market: &ProxiedMarket) -> Node {
 }
 
 #[test]
-fn doctor_asks_for_a_proxys_login_and_does_not_call_its_market_silent() {
+fn doctor_asks_for_a_proxys_login_and_does_not_call_its_relay_silent() {
     let world = World::new(Engine::Sled);
-    let market = ProxiedMarket::start(&world);
-    let back = restored_behind_proxy(&world, &market);
+    let relay = ProxiedRelay::start(&world);
+    let back = restored_behind_proxy(&world, &relay);
 
     let said = back.run_text("doctor").stdout_text();
-    assert!(said.contains("allod market login"), "{said}");
+    assert!(said.contains("allod relay login"), "{said}");
     assert!(!said.contains("isn’t responding"), "{said}");
 }
 
 #[test]
 fn a_revocation_that_waits_for_a_proxys_login_asks_for_that_login() {
     let world = World::new(Engine::Sled);
-    let market = ProxiedMarket::start(&world);
-    let back = restored_behind_proxy(&world, &market);
+    let relay = ProxiedRelay::start(&world);
+    let back = restored_behind_proxy(&world, &relay);
 
     let mut outputs = Vec::new();
     for line in ["take-back shop --yes", "peers show shop", "doctor"] {
@@ -378,27 +378,27 @@ fn a_revocation_that_waits_for_a_proxys_login_asks_for_that_login() {
 }
 
 #[test]
-fn adding_a_market_again_keeps_its_proxy_with_or_without_its_login() {
+fn adding_a_relay_again_keeps_its_proxy_with_or_without_its_login() {
     let world = World::new(Engine::Sled);
-    let market = ProxiedMarket::start(&world);
-    let back = restored_behind_proxy(&world, &market);
-    let add = format!("market add {} --yes", market.url);
+    let relay = ProxiedRelay::start(&world);
+    let back = restored_behind_proxy(&world, &relay);
+    let add = format!("relay add {} --yes", relay.url);
 
     let said = back.run_text(&add).expect_success().stdout_text();
     assert!(
-        said.contains("keeps its proxy") && said.contains("allod market login"),
+        said.contains("keeps its proxy") && said.contains("allod relay login"),
         "{said}"
     );
-    assert_eq!(back.items("markets")[0]["needs_login"], true);
+    assert_eq!(back.items("relays")[0]["needs_login"], true);
 
-    market.add_to(&back);
+    relay.add_to(&back);
     back.run(&add);
-    assert_eq!(back.items("markets")[0]["online"], true);
-    assert_eq!(market.stray_calls(), 0);
+    assert_eq!(back.items("relays")[0]["online"], true);
+    assert_eq!(relay.stray_calls(), 0);
 
-    // This market answers nobody at its own address.
+    // This relay answers nobody at its own address.
     back.expect_refusal(&format!("{add} --no-proxy"));
-    assert!(market.stray_calls() > 0);
+    assert!(relay.stray_calls() > 0);
 }
 
 #[track_caller]
@@ -406,7 +406,7 @@ fn assert_works(shop: &Node) {
     until("the mirror is current", 60, || {
         shop.run("mirror")["state"] == "current"
     });
-    assert_eq!(shop.items("markets")[0]["online"], true);
+    assert_eq!(shop.items("relays")[0]["online"], true);
     assert_eq!(shop.items("systems")[0]["webhook"], true);
     assert_eq!(shop.run("review")["missing_secrets"], Value::Null);
 }

@@ -1,4 +1,4 @@
-//! The phone's app in Chromium, 390 pixels wide, with real shops and markets.
+//! The phone's app in Chromium, 390 pixels wide, with real shops and relays.
 //!
 //! The app needs a compiler for WebAssembly, so `cargo xtask full phone` builds it and runs these
 //! tests.
@@ -45,17 +45,17 @@ const EXPORT: &str = "/settings/everything";
 const NARROW: u8 = 0b00100;
 const FRENCH: u8 = 0b00010;
 
-/// A shop with a public address and a market, and the site of the app.
+/// A shop with a public address and a relay, and the site of the app.
 struct Counter {
     shop: Node,
     code: String,
     site: Site,
-    market_url: String,
-    /// All bytes that went to the market or came from it.
+    relay_url: String,
+    /// All bytes that went to the relay or came from it.
     traffic: Arc<Mutex<Vec<u8>>>,
-    /// The clock of the shop and of the market.
+    /// The clock of the shop and of the relay.
     clock: Clock,
-    _market: BackgroundCommand,
+    _relay: BackgroundCommand,
     world: World,
 }
 
@@ -96,41 +96,41 @@ fn tap(port: u16, traffic: Arc<Mutex<Vec<u8>>>) -> String {
 
 impl Counter {
     fn new() -> Self {
-        Self::with_market_options(&[])
+        Self::with_relay_options(&[])
     }
 
-    fn with_market_options(options: &[&str]) -> Self {
+    fn with_relay_options(options: &[&str]) -> Self {
         let world = World::new(Engine::Sled);
         let port = free_port();
         let traffic = Arc::<Mutex<Vec<u8>>>::default();
-        let market_url = tap(port, traffic.clone());
+        let relay_url = tap(port, traffic.clone());
         let mut shop = world.home(SHOP, "vendor");
         let (clock, environment) = Clock::beside(&shop.home);
         let serve = [
-            "market",
+            "relay",
             "serve",
             "--json",
             "--url",
-            &market_url,
+            &relay_url,
             "--listen",
             &format!("127.0.0.1:{port}"),
         ];
 
-        let mut market = BackgroundCommand::start(
+        let mut relay = BackgroundCommand::start(
             world
-                .uninitialised_node("market")
+                .uninitialised_node("relay")
                 .command(&serve)
                 .args(options)
                 .envs(environment.clone()),
         );
-        market.next_json();
+        relay.next_json();
         shop.environment = environment;
         shop.run_with = vec![
             "--announce".to_owned(),
             "/dns4/shop.example.org/tcp/4001".to_owned(),
         ];
         shop.start();
-        shop.run(&format!("market add {market_url} --yes"));
+        shop.run(&format!("relay add {relay_url} --yes"));
         let code = code_of(&shop, "");
         let site = Site::serve(&app()).unwrap();
 
@@ -138,10 +138,10 @@ impl Counter {
             shop,
             code,
             site,
-            market_url,
+            relay_url,
             traffic,
             clock,
-            _market: market,
+            _relay: relay,
             world,
         }
     }
@@ -186,7 +186,7 @@ impl Counter {
     /// Goes from the link to the shop's request, and fills it in.
     fn connect(&self, phone: &Browser, look: impl Fn(&str)) {
         phone.go(&self.link());
-        phone.find("#markets");
+        phone.find("#relays");
         look("phone-first");
         phone.follow(BUTTON);
         fill_in_the_sheet(phone);
@@ -373,9 +373,9 @@ fn a_new_customer_lends_in_two_taps_and_takes_back_while_the_shop_is_off() {
         phone.wait_for_text(
             "#steps",
             if language == FRENCH {
-                "marché"
+                "relais"
             } else {
-                "market"
+                "relay"
             },
         );
         phone.kill(&counter.profile());
@@ -446,7 +446,7 @@ fn the_app_reads_a_code_with_its_camera_and_from_a_photo() {
     phone.follow("form[action^='/first?'] button");
     visit(&phone, "/connect");
     phone.choose_file(&picture);
-    phone.wait_for_text("#markets", &counter.market_url);
+    phone.wait_for_text("#relays", &counter.relay_url);
     visit(&phone, "/connect");
     phone.follow("[data-camera] button");
     phone.follow(BUTTON);

@@ -1,4 +1,4 @@
-//! Moves homes between real nodes, through a real market that a test can interrupt or make lie.
+//! Moves homes between real nodes, through a real relay that a test can interrupt or make lie.
 
 use std::{
     fs,
@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 
 use crate::{
     insights::{enter, read},
-    market_backup::give_megabytes,
+    relay_backup::give_megabytes,
 };
 
 const CITY: &str = "contact/me/city";
@@ -29,9 +29,9 @@ const MARK_VERSION: &str = "ffffffffffffffffffffffffffffffff";
 /// Where a write to a move's slot is cut off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Cut {
-    /// The market never gets it.
+    /// The relay never gets it.
     Request,
-    /// The market stores it, and its answer never comes.
+    /// The relay stores it, and its answer never comes.
     Answer,
 }
 
@@ -45,37 +45,37 @@ struct Line {
     refuses_writes: bool,
 }
 
-/// A market behind a proxy.
-struct Market {
+/// A relay behind a proxy.
+struct Relay {
     url: String,
     address: String,
     line: Arc<Mutex<Line>>,
     _server: BackgroundCommand,
 }
 
-impl Market {
+impl Relay {
     fn start(world: &World) -> Self {
         let front = TcpListener::bind("127.0.0.1:0").unwrap();
         let url = format!("http://{}", front.local_addr().unwrap());
         let address = format!("127.0.0.1:{}", free_port());
-        let serve = format!("market serve --json --url {url} --listen {address}");
-        let mut server = world.uninitialised_node("market").spawn(&serve);
+        let serve = format!("relay serve --json --url {url} --listen {address}");
+        let mut server = world.uninitialised_node("relay").spawn(&serve);
         server.next_json();
 
-        let market = Self {
+        let relay = Self {
             url,
             address: address.clone(),
             line: Arc::default(),
             _server: server,
         };
-        let line = Arc::clone(&market.line);
+        let line = Arc::clone(&relay.line);
         thread::spawn(move || {
             for caller in front.incoming().flatten() {
                 let (address, line) = (address.clone(), Arc::clone(&line));
                 thread::spawn(move || pass_on(caller, &address, &line));
             }
         });
-        market
+        relay
     }
 
     /// Runs a command until its next write is cut off, and kills it there.
@@ -97,7 +97,7 @@ impl Market {
         child.wait().unwrap();
     }
 
-    /// Deletes what the slot of this code holds under this version, as the market itself could.
+    /// Deletes what the slot of this code holds under this version, as the relay itself could.
     fn lose(&self, code: &str, version: &str) {
         self.call("DELETE", code, &format!("?expected={version}"), b"");
     }
@@ -105,7 +105,7 @@ impl Market {
     /// Calls the slot of this code, past the proxy. `rest` follows its path.
     fn call(&self, method: &str, code: &str, rest: &str, body: &[u8]) -> String {
         let code = MoveCode::parse(code).unwrap();
-        let secret = code.mark_key().box_secret(code.market());
+        let secret = code.mark_key().box_secret(code.relay());
         let name = HEXLOWER.encode(&secret.name().0);
         let bearer = format!("authorization: Bearer {}", HEXLOWER.encode(secret.expose()));
 
@@ -117,8 +117,8 @@ impl Market {
     }
 }
 
-/// Passes one request on to the market, and its answer back, unless `line` says otherwise.
-fn pass_on(mut caller: TcpStream, market: &str, line: &Mutex<Line>) -> io::Result<()> {
+/// Passes one request on to the relay, and its answer back, unless `line` says otherwise.
+fn pass_on(mut caller: TcpStream, relay: &str, line: &Mutex<Line>) -> io::Result<()> {
     let mut reader = BufReader::new(caller.try_clone()?);
     let mut head = String::new();
     while reader.read_line(&mut head)? > 2 {}
@@ -140,7 +140,7 @@ fn pass_on(mut caller: TcpStream, market: &str, line: &Mutex<Line>) -> io::Resul
 
     let mut answer = Vec::new();
     if cut != Some(Cut::Request) {
-        let mut server = TcpStream::connect(market)?;
+        let mut server = TcpStream::connect(relay)?;
         let head = format!("{}\r\nconnection: close\r\n\r\n", head.trim_end());
         server.write_all(&[head.as_bytes(), &body].concat())?;
         server.read_to_end(&mut answer)?;
@@ -155,11 +155,11 @@ fn pass_on(mut caller: TcpStream, market: &str, line: &Mutex<Line>) -> io::Resul
     Ok(())
 }
 
-/// Ana, who lends her city and her phone number to the shop, and a market that only her move uses.
+/// Ana, who lends her city and her phone number to the shop, and a relay that only her move uses.
 struct Story {
     ana: Node,
     shop: Node,
-    market: Market,
+    relay: Relay,
     world: World,
 }
 
@@ -175,17 +175,17 @@ impl Story {
         }
         shop.wait_for_value(PHONE, "ana", "0639981234");
 
-        let market = Market::start(&world);
+        let relay = Relay::start(&world);
         Self {
             ana,
             shop,
-            market,
+            relay,
             world,
         }
     }
 
     fn out_command(&self) -> String {
-        format!("move out --market {} --yes", self.market.url)
+        format!("move out --relay {} --yes", self.relay.url)
     }
 
     /// Begins Ana's move, and returns its code.
@@ -282,7 +282,7 @@ fn three_commands_move_a_home_and_its_code_works_once() {
 #[test]
 fn a_move_needs_the_passphrase_and_goes_on_under_a_new_one() {
     let world = World::new(Engine::Sled);
-    let market = Market::start(&world);
+    let relay = Relay::start(&world);
     let passphrase_file = |name: &str, text: &str| {
         let file = world.directory().join(name);
         fs::write(&file, text).unwrap();
@@ -295,13 +295,13 @@ fn a_move_needs_the_passphrase_and_goes_on_under_a_new_one() {
     ana.run_with = vec!["--passphrase-file".to_owned(), old_file.clone()];
     ana.start();
 
-    let out = format!("move out --market {} --yes --passphrase-file", market.url);
+    let out = format!("move out --relay {} --yes --passphrase-file", relay.url);
     assert_eq!(
         ana.expect_refusal(&format!("{out} {new_file}")).code,
         "locked"
     );
     let control = http::Client::unix(&ana.home.join("control.sock"), Duration::from_secs(60));
-    let body = json!({ "market": market.url }).to_string();
+    let body = json!({ "relay": relay.url }).to_string();
     assert_ne!(
         control
             .unwrap()
@@ -333,14 +333,14 @@ fn an_old_device_that_is_killed_at_any_write_goes_on_with_the_move_or_its_cancel
     let new = story.world.uninitialised_node("new");
     for cut in [Cut::Request, Cut::Answer] {
         story
-            .market
+            .relay
             .kill_at(cut, &story.ana, &story.out_command(), "");
         story.ana.kill_and_restart();
         story.assert_retired();
         await_state(&story.ana, "waiting");
         let code = code_of(&story.ana.run("move"));
 
-        story.market.kill_at(cut, &story.ana, "move cancel", "");
+        story.relay.kill_at(cut, &story.ana, "move cancel", "");
         story.ana.kill_and_restart();
         if cut == Cut::Request {
             story.assert_retired();
@@ -372,7 +372,7 @@ fn a_new_device_that_is_killed_at_its_write_loses_nothing_and_finishes_later() {
         let new = story.world.uninitialised_node("new");
         let code = story.move_out();
         story
-            .market
+            .relay
             .kill_at(cut, &new, "move in --no-passphrase", &code);
         if cut == Cut::Answer {
             await_erased(&mut story.ana);
@@ -404,7 +404,7 @@ fn of_those_who_compete_for_one_copy_only_the_first_runs() {
 
     let code = story.move_out();
     story
-        .market
+        .relay
         .kill_at(Cut::Request, &slow, "move in --no-passphrase", &code);
     story.ana.run("move cancel");
     assert!(refusal_to_run().contains("was cancelled"));
@@ -412,7 +412,7 @@ fn of_those_who_compete_for_one_copy_only_the_first_runs() {
 
     let code = story.move_out();
     story
-        .market
+        .relay
         .kill_at(Cut::Request, &slow, "move in --no-passphrase", &code);
     let quick = story.world.uninitialised_node("quick");
     move_in(&quick, &code).unwrap();
@@ -430,20 +430,20 @@ fn of_those_who_compete_for_one_copy_only_the_first_runs() {
 }
 
 #[test]
-fn a_move_that_is_cancelled_by_force_is_cancelled_at_its_market_once_that_is_back() {
+fn a_move_that_is_cancelled_by_force_is_cancelled_at_its_relay_once_that_is_back() {
     let mut story = Story::new();
     let code = story.move_out();
-    story.market.line.lock().unwrap().refuses_writes = true;
+    story.relay.line.lock().unwrap().refuses_writes = true;
     assert_eq!(story.ana.expect_refusal("move cancel").code, "unreachable");
     story.ana.run("move cancel --force");
     story.assert_runs(&story.ana, "Lyon");
     story.ana.kill();
 
-    story.market.line.lock().unwrap().refuses_writes = false;
+    story.relay.line.lock().unwrap().refuses_writes = false;
     story.ana.start();
-    until("the market has the mark", 90, || {
+    until("the relay has the mark", 90, || {
         story
-            .market
+            .relay
             .call("GET", &code, "/version", b"")
             .contains(MARK_VERSION)
     });
@@ -452,7 +452,7 @@ fn a_move_that_is_cancelled_by_force_is_cancelled_at_its_market_once_that_is_bac
 }
 
 #[test]
-fn a_market_that_forges_or_loses_what_it_holds_erases_no_home_and_starts_none() {
+fn a_relay_that_forges_or_loses_what_it_holds_erases_no_home_and_starts_none() {
     let mut story = Story::new();
     let new = story.world.uninitialised_node("new");
     let first_copy = format!("{:032x}", 1);
@@ -461,7 +461,7 @@ fn a_market_that_forges_or_loses_what_it_holds_erases_no_home_and_starts_none() 
     let code = story.move_out();
     let forged = [[1, 0, 0, 0, 0, 0, 0, 0, 1].as_slice(), &[7; 48]].concat();
     let query = format!("?expected={first_copy}&version={MARK_VERSION}");
-    story.market.call("PUT", &code, &query, &forged);
+    story.relay.call("PUT", &code, &query, &forged);
     await_state(&story.ana, "unconfirmed");
     assert_eq!(move_in(&new, &code).unwrap_err().code, "damaged");
     assert_eq!(story.ana.expect_refusal("move cancel").code, "conflict");
@@ -473,9 +473,9 @@ fn a_market_that_forges_or_loses_what_it_holds_erases_no_home_and_starts_none() 
     let code = story.move_out();
     story.ana.kill();
     story
-        .market
+        .relay
         .kill_at(Cut::Answer, &new, "move in --no-passphrase", &code);
-    story.market.lose(&code, MARK_VERSION);
+    story.relay.lose(&code, MARK_VERSION);
     story.ana.start();
     await_state(&story.ana, "unconfirmed");
     assert_eq!(story.ana.expect_refusal("move cancel").code, "conflict");
@@ -494,7 +494,7 @@ fn force_does_not_start_a_home_whose_move_was_cancelled() {
     let new = story.world.uninitialised_node("new");
     let code = story.move_out();
     story
-        .market
+        .relay
         .kill_at(Cut::Request, &new, "move in --no-passphrase", &code);
     story.ana.run("move cancel");
 
@@ -509,7 +509,7 @@ fn a_revocation_during_the_move_reaches_the_shop_and_the_new_device() {
     let new = story.world.uninitialised_node("new");
     let code = story.move_out();
     story
-        .market
+        .relay
         .kill_at(Cut::Request, &new, "move in --no-passphrase", &code);
 
     assert_eq!(
@@ -520,7 +520,7 @@ fn a_revocation_during_the_move_reaches_the_shop_and_the_new_device() {
     // The staged copy must not take the slot before the newer one is there.
     until("the copy is sealed again", 90, || {
         story
-            .market
+            .relay
             .call("GET", &code, "/version", b"")
             .contains(&format!("{:032x}", 2))
     });
@@ -547,11 +547,11 @@ fn a_revocation_that_comes_too_late_keeps_the_old_device_until_she_has_read_that
     let mut story = Story::new();
     let new = story.world.uninitialised_node("new");
     let code = story.move_out();
-    story.market.line.lock().unwrap().refuses_writes = true;
+    story.relay.line.lock().unwrap().refuses_writes = true;
     story.ana.run(&format!("revoke shop {PHONE} --yes"));
     story.shop.wait_for_refusal(PHONE, "ana", "revoked");
     story.ana.kill();
-    story.market.line.lock().unwrap().refuses_writes = false;
+    story.relay.line.lock().unwrap().refuses_writes = false;
 
     move_in(&new, &code).unwrap();
     story.ana.start();
@@ -574,11 +574,11 @@ fn a_revocation_that_comes_too_late_keeps_the_old_device_until_she_has_read_that
 }
 
 #[test]
-fn a_home_that_no_market_takes_runs_on_and_moves_as_a_file_that_opens_once() {
+fn a_home_that_no_relay_takes_runs_on_and_moves_as_a_file_that_opens_once() {
     let mut story = Story::new();
     let unreachable = story
         .ana
-        .expect_refusal("move out --market http://127.0.0.1:1 --yes");
+        .expect_refusal("move out --relay http://127.0.0.1:1 --yes");
     assert_eq!(unreachable.code, "unreachable");
     assert_eq!(story.ana.expect_refusal("move out --yes").code, "usage");
     give_megabytes(&story.shop, "ana", 5);

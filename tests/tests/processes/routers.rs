@@ -1,4 +1,4 @@
-//! Runs the stories of `tests/lab` in which nodes behind real routers meet, through markets or a
+//! Runs the stories of `tests/lab` in which nodes behind real routers meet, through relays or a
 //! forwarded port.
 
 use std::process::Command;
@@ -40,8 +40,8 @@ pub fn holds_with(file: &str, story: &str, environment: &[(&str, &str)]) {
 }
 
 #[test]
-fn two_homes_without_a_market_are_told_that_they_need_one() {
-    holds("no_market");
+fn two_homes_without_a_relay_are_told_that_they_need_one() {
+    holds("no_relay");
 }
 
 #[test]
@@ -50,7 +50,7 @@ fn two_homes_behind_the_hardest_routers_pair_lend_and_take_back() {
 }
 
 #[test]
-fn a_small_shops_counter_code_works_through_a_market_that_the_customer_agreed_to() {
+fn a_small_shops_counter_code_works_through_a_relay_that_the_customer_agreed_to() {
     holds("counter_code");
 }
 
@@ -65,13 +65,13 @@ fn a_change_and_a_taking_back_arrive_although_the_two_are_never_online_together(
 }
 
 #[test]
-fn both_move_and_meet_again_at_a_market_that_lost_its_disk() {
+fn both_move_and_meet_again_at_a_relay_that_lost_its_disk() {
     holds("both_move");
 }
 
 #[test]
-fn either_of_two_markets_is_enough() {
-    holds("market_dies");
+fn either_of_two_relays_is_enough() {
+    holds("relay_dies");
 }
 
 #[test]
@@ -94,6 +94,6 @@ fn a_router_forwards_the_port_only_while_the_owner_wants_it_and_a_call_from_outs
 }
 
 #[test]
-fn a_providers_nat_is_recognised_and_a_market_works_behind_it() {
+fn a_providers_nat_is_recognised_and_a_relay_works_behind_it() {
     holds_with_miniupnpd("providers_nat");
 }

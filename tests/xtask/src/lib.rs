@@ -30,7 +30,7 @@ Usage: cargo xtask TASK
   full [GROUP…]     Runs all other tests, or these groups of them. `.ci/tools full` installs what they need.
   list ci|GROUP     Prints the tests that CI adds, or those of a group.
   lint              Checks the format, the width of lines, the dependencies, and clippy's lints, also for WebAssembly.
-  phone             Serves the phone's app, a market and an invented shop on this computer, and prints the link.
+  phone             Serves the phone's app, a relay and an invented shop on this computer, and prints the link.
   web               Builds the phone's app as static files with checksums, in target/web.
   planted [WORD…]   Checks that the tests catch each planted bug, or those with one of these words in their names.
   long [PART…]      Runs the checks that take too long for every change. All of them take many hours.
@@ -107,7 +107,8 @@ fn print_help() {
     }
 }
 
-/// The benchmark measures the program that lies beside it. That one is built alone, as for a package.
+/// The benchmark measures the program that lies beside it. That one is built alone, as for a
+/// package.
 fn bench(words: &[&str]) -> Done {
     shell::build_shipped()?;
     shell::run(&mut shell::cargo("build --release --workspace --bin bench"))?;

@@ -19,8 +19,8 @@ const SHIPPED: [(&str, &str); 9] = [
         "lib/systemd/system/allod-company.service",
     ),
     (
-        "node/package/allod-market.service",
-        "lib/systemd/system/allod-market.service",
+        "node/package/allod-relay.service",
+        "lib/systemd/system/allod-relay.service",
     ),
     ("node/package/sysusers.conf", "lib/sysusers.d/allod.conf"),
     ("node/package/tmpfiles.conf", "lib/tmpfiles.d/allod.conf"),

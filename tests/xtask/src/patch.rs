@@ -24,7 +24,7 @@ const SOURCES: [&str; 21] = [
     "node/finance/src",
     "node/formats/src",
     "node/home/src",
-    "node/market/src",
+    "node/relay/src",
     "node/messages/src",
     "node/network/src",
     "node/page/src",

@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// What `cargo test` runs.
-const DEFAULT_MEMBERS: &str = "package(/^allod-(crypto|protocol|node|api|app|cli|client|company|core|daemon|finance|formats|market|page|person|search)$/)";
+const DEFAULT_MEMBERS: &str = "package(/^allod-(crypto|protocol|node|api|app|cli|client|company|core|daemon|finance|formats|relay|page|person|search)$/)";
 
 /// The tests of the default members that `cargo test` ignores, since they need more than cargo.
 const IGNORED: [&str; 3] = [TRACED_EXPORT, SAMPLES, SWAP];
@@ -154,9 +154,9 @@ pub static FULL: &[Group] = &[
     },
     Group {
         name: "network",
-        about: "Addresses, routers, domains, markets and offers.",
+        about: "Addresses, routers, domains, relays and offers.",
         tests: &[
-            "test(/^(buying|domain|market|market_backup|network_paths|reachability)::/)",
+            "test(/^(buying|domain|relay|relay_backup|network_paths|reachability)::/)",
             "test(/^(neighbours|revocation_delivery|routers|session_limits)::/)",
         ],
         run: run_tests,

@@ -1,4 +1,4 @@
-//! `phone` serves the app, a market and an invented shop on loopback, so that anybody can try them
+//! `phone` serves the app, a relay and an invented shop on loopback, so that anybody can try them
 //! in a browser.
 
 use std::{
@@ -55,15 +55,15 @@ pub fn run() -> Done {
     };
     let site = Site::serve(&app)?;
     let address = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?;
-    let _market = Started::new(&mut allod(
-        "market",
-        &format!("market serve --url http://{address} --listen {address}"),
+    let _relay = Started::new(&mut allod(
+        "relay",
+        &format!("relay serve --url http://{address} --listen {address}"),
     ))?;
     output(allod("shop", "init --kind company --no-passphrase --name").arg("Corner Shop"))?;
     let _shop = Started::new(&mut allod("shop", "run --listen /ip4/127.0.0.1/tcp/0"))?;
     output(&mut allod(
         "shop",
-        &format!("market add http://{address} --yes"),
+        &format!("relay add http://{address} --yes"),
     ))?;
     output(&mut allod("shop", &format!("app {}", site.url)))?;
     let code = output(&mut allod("shop", &format!("code add {ASK}")))?;
@@ -80,7 +80,7 @@ pub fn run() -> Done {
         json_text(&page, "url").unwrap_or_default()
     );
     println!(
-        "The market is http://{address}. Only this computer can reach any of them. Press Enter to stop."
+        "The relay is http://{address}. Only this computer can reach any of them. Press Enter to stop."
     );
 
     // Without a terminal, it runs until it is killed.

@@ -11,7 +11,7 @@
 use data_encoding::BASE32_NOPAD;
 
 use super::{
-    AddressError, CHECKSUM_BYTES, DialAddress, InvitationError, MarketBox, PREFIX, RAW_MAX_BYTES,
+    AddressError, CHECKSUM_BYTES, DialAddress, InvitationError, PREFIX, RAW_MAX_BYTES, RelayBox,
     Ways, checksum, find, parse_text, truncate_hash,
 };
 use crate::{identity::VerifyKey, key::sha256, reader::Reader};
@@ -102,8 +102,8 @@ impl CounterCode {
         &self.ways.addresses
     }
 
-    /// The company's boxes at markets.
-    pub fn boxes(&self) -> &[MarketBox] {
+    /// The company's boxes at relays.
+    pub fn boxes(&self) -> &[RelayBox] {
         &self.ways.boxes
     }
 }

@@ -16,12 +16,12 @@ use allod_core::{
     failure::NodeRefusal,
     kind::ConfiguredKind,
     lease::Lease,
-    market::{
+    memory_store::MemoryStore,
+    recovery_sheet::{FetchedBackup, RecoverySheet},
+    relay::{
         client_pool::ClientPool,
         courier::{self, LinkCommand, Order, PENDING_EVENTS_MAX},
     },
-    memory_store::MemoryStore,
-    recovery_sheet::{FetchedBackup, RecoverySheet},
     restore::{UnlockedBackup, read_backup},
     system::{System, downcast_answer},
 };
@@ -29,7 +29,7 @@ use allod_platform::rng;
 use allod_protocol::{
     engine::{Engine, Settings, Step},
     exchanges::devices::ListDevices,
-    model::{codec::Coded, market::NamedBy, time::Timestamp},
+    model::{codec::Coded, relay::NamedBy, time::Timestamp},
     operations::view,
     peer::platform::Platform,
     step::{
@@ -37,7 +37,7 @@ use allod_protocol::{
             self, Command, Delivery, Direction, NodeKind, Outcome, Page, PeerState, PeerView,
             Ticket,
         },
-        effect::{Channel, Effect, MarketAction, Message},
+        effect::{Channel, Effect, Message, RelayAction},
         event::Event,
         store::{Store, StoreResult},
     },
@@ -48,7 +48,7 @@ use tokio::sync::mpsc;
 
 use crate::server::{Api, Reply, internal_failure, rows::SingletonRow};
 
-/// How long the companies' receipts are awaited. A dial through a market fails after 10 s.
+/// How long the companies' receipts are awaited. A dial through a relay fails after 10 s.
 const RECEIPTS_WITHIN: Duration = Duration::from_secs(12);
 /// The ticket of a command whose reply is read.
 const AWAITED: Ticket = Ticket(1);
@@ -56,7 +56,7 @@ const AWAITED: Ticket = Ticket(1);
 const IGNORED: Ticket = Ticket(2);
 
 /// The loans that a device still lists, and that were ended with its sheet. The value says whether
-/// the holder has signed that it knows. Otherwise the end waits at a market.
+/// the holder has signed that it knows. Otherwise the end waits at a relay.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct EndedLoans(BTreeMap<String, bool>);
 
@@ -115,10 +115,10 @@ async fn revoke(api: &Api, sheet: &RecoverySheet) -> Reply<SheetRevocationJson> 
     let companies = peers.iter().map(|peer| SweptCompanyJson {
         peer: peer.peer.clone(),
         delivery: sweep_delivery(peer).into(),
-        failing_markets: allod_api::to_texts(
+        failing_relays: allod_api::to_texts(
             peer.undelivered_revocations
                 .iter()
-                .flat_map(|waiting| &waiting.failing_markets),
+                .flat_map(|waiting| &waiting.failing_relays),
         ),
     });
     Ok(SheetRevocationJson {
@@ -169,8 +169,8 @@ struct RecallingHome {
     courier: mpsc::UnboundedSender<Order>,
     events: mpsc::Receiver<Event>,
     inbox: VecDeque<Event>,
-    /// The markets of the sheet that had its backup.
-    sheet_markets: Vec<String>,
+    /// The relays of the sheet that had its backup.
+    sheet_relays: Vec<String>,
     /// The reply to the last command with the ticket [`AWAITED`].
     reply: Option<Outcome>,
 }
@@ -178,8 +178,8 @@ struct RecallingHome {
 impl RecallingHome {
     /// Restores a backup and starts its engine. Also returns when the backup was made.
     fn start(api: &Api, fetched: &FetchedBackup, words: &str) -> Reply<(Self, Timestamp)> {
-        let closed = read_backup(fetched.bytes.as_slice(), &fetched.market)?;
-        let mut backup = UnlockedBackup::new(closed, fetched.market.clone(), words)?;
+        let closed = read_backup(fetched.bytes.as_slice(), &fetched.relay)?;
+        let mut backup = UnlockedBackup::new(closed, fetched.relay.clone(), words)?;
         let is_own = backup.about.node_id == api.host.about.node_id;
         if is_own || backup.about.kind != ConfiguredKind::Person {
             return Err(NodeRefusal::NotAnotherDevice {}.into());
@@ -214,7 +214,7 @@ impl RecallingHome {
             courier,
             events,
             inbox: VecDeque::from([listening]),
-            sheet_markets: fetched.holders.clone(),
+            sheet_relays: fetched.holders.clone(),
             reply: None,
         };
         home.commit_and_perform(first)?;
@@ -305,7 +305,7 @@ impl RecallingHome {
                     bytes,
                 }),
                 Effect::Close { link } => Order::Command(LinkCommand::Close { link }),
-                Effect::Market(errand) => match self.adapt(errand) {
+                Effect::Relay(errand) => match self.adapt(errand) {
                     Some(errand) => Order::Errand(errand),
                     None => continue,
                 },
@@ -318,24 +318,24 @@ impl RecallingHome {
         Ok(())
     }
 
-    /// Adapts an errand at a market to this device, or returns `None` if no recall needs it.
+    /// Adapts an errand at a relay to this device, or returns `None` if no recall needs it.
     ///
-    /// The backup knows a shop's market as one that a stranger named, which is contacted only at a
+    /// The backup knows a shop's relay as one that a stranger named, which is contacted only at a
     /// public address. One that is on the sheet was named by the person herself.
-    fn adapt(&self, mut errand: MarketAction) -> Option<MarketAction> {
+    fn adapt(&self, mut errand: RelayAction) -> Option<RelayAction> {
         match &mut errand {
-            MarketAction::Dial { addresses, .. } => addresses.clear(),
-            MarketAction::Open(_) | MarketAction::Store { .. } => {}
-            MarketAction::Close(_) | MarketAction::Reserve { .. } => return None,
+            RelayAction::Dial { addresses, .. } => addresses.clear(),
+            RelayAction::Open(_) | RelayAction::Store { .. } => {}
+            RelayAction::Close(_) | RelayAction::Reserve { .. } => return None,
         }
 
-        for market in errand.markets_mut() {
+        for relay in errand.relays_mut() {
             if self
-                .sheet_markets
+                .sheet_relays
                 .iter()
-                .any(|url| url == market.url.as_str())
+                .any(|url| url == relay.url.as_str())
             {
-                market.named_by = NamedBy::Us { proxy: None };
+                relay.named_by = NamedBy::Us { proxy: None };
             }
         }
         Some(errand)

@@ -8,7 +8,7 @@ use std::{collections::VecDeque, sync::Mutex};
 use allod_api::{
     AskDetailJson, AskFlagJson, CancelCheckIn, CheckIn, DomainJson, DomainState, DoneJson, Items,
     ListOwnCheckIns, OwnCheckInJson, PreviewCode, PreviewJson, RetryCheckIns, ShowPreview,
-    TermsChoiceJson, Time, convert_all, invitation_markets, to_texts,
+    TermsChoiceJson, Time, convert_all, invitation_relays, to_texts,
 };
 use allod_core::{domain_file, failure::Failure, own_name::generate_node_id, system::locked};
 use allod_platform::rng;
@@ -35,7 +35,7 @@ use allod_protocol::{
 };
 
 use super::{
-    market_consent::{accept_markets, allow_dialling, explain_silence},
+    relay_consent::{accept_relays, allow_dialling, explain_silence},
     retry_list::retry_id,
     retrying,
     routes::error_body,
@@ -75,7 +75,7 @@ struct Fetched {
     token: String,
     domain: Option<DomainJson>,
     addresses: Vec<String>,
-    markets: Vec<String>,
+    relays: Vec<String>,
 }
 
 /// The latest previews, newest first.
@@ -107,8 +107,8 @@ async fn preview_code(api: Api, request: PreviewCode) -> Reply<PreviewJson> {
     if api.is_company() {
         return Err(Refusal::NoPreview {}.into());
     }
-    allow_dialling(&api, &scanned, &request.markets).await?;
-    accept_markets(&api, &scanned, &request.markets).await?;
+    allow_dialling(&api, &scanned, &request.relays).await?;
+    accept_relays(&api, &scanned, &request.relays).await?;
 
     let text = scanned.to_text();
     let preview = api
@@ -128,7 +128,7 @@ async fn preview_code(api: Api, request: PreviewCode) -> Reply<PreviewJson> {
         token: preview.token.clone(),
         domain,
         addresses: scanned.addresses(),
-        markets: invitation_markets(&scanned, api.platform()),
+        relays: invitation_relays(&scanned, api.platform()),
     };
     api.state::<Previews>().remember(fetched.clone());
     describe(&api, fetched, preview).await
@@ -183,7 +183,7 @@ async fn describe(api: &Api, fetched: Fetched, preview: PreviewView) -> Reply<Pr
         account: preview.account,
         domain: fetched.domain,
         addresses: fetched.addresses,
-        markets: fetched.markets,
+        relays: fetched.relays,
         request,
         lent: to_texts(preview.lent),
     })

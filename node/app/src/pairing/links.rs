@@ -6,7 +6,7 @@
 use allod_api::{AppJson, RemoveApp, SetApp, ShowApp};
 use allod_core::failure::NodeRefusal;
 use allod_protocol::{
-    model::market::MarketUrl,
+    model::relay::RelayUrl,
     peer::pairing::app_address::{SetAppAddress, ShowAppAddress},
 };
 
@@ -36,14 +36,14 @@ async fn remove_app(api: Api, _: RemoveApp) -> Reply<AppJson> {
     Ok(AppJson { url: None })
 }
 
-/// Reads the app's URL. Its scheme and host are those that a market may have. It has no path, since
+/// Reads the app's URL. Its scheme and host are those that a relay may have. It has no path, since
 /// the app refuses to start on a host that it shares with other pages.
 ///
 /// # Errors
 /// If it is not `https`, is too long, or has a login, a path, a query or a fragment.
 fn parse_app_url(typed: &str) -> Reply<String> {
     let typed = typed.trim().trim_end_matches('/');
-    let origin = MarketUrl::parse(typed).ok_or(NodeRefusal::BadApp {})?;
+    let origin = RelayUrl::parse(typed).ok_or(NodeRefusal::BadApp {})?;
     let has_usable_host = origin.host().contains('.') || origin.host() == "localhost";
 
     let url = format!("{origin}/");

@@ -62,11 +62,11 @@ pub enum RetryStatus {
     Restored,
 }
 
-/// A code, with the markets that she agreed to for it.
+/// A code, with the relays that she agreed to for it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct AgreedCode {
     pub text: String,
-    pub markets: Vec<String>,
+    pub relays: Vec<String>,
 }
 
 /// A marker row that is written with the list, and that a restore deletes. Its absence ends all
@@ -240,7 +240,7 @@ mod tests {
     fn code(number: usize) -> AgreedCode {
         AgreedCode {
             text: number.to_string(),
-            markets: Vec::new(),
+            relays: Vec::new(),
         }
     }
 

@@ -19,7 +19,7 @@ use allod_protocol::{
 use tokio::sync::{Mutex, Notify};
 
 use super::{
-    market_consent::{allow_dialling, require_consent},
+    relay_consent::{allow_dialling, require_consent},
     retry_list::{AgreedCode, RETRIES_MAX, Retries, Retry, RetryStatus, retry_id},
 };
 use crate::server::{Api, Reply, Routes, bad_parameter};
@@ -41,7 +41,7 @@ pub fn routes() -> Routes {
 }
 
 /// Handles `POST /v1/retries`.
-async fn retry_code(api: Api, RetryCode { text, markets }: RetryCode) -> Reply<DoneJson> {
+async fn retry_code(api: Api, RetryCode { text, relays }: RetryCode) -> Reply<DoneJson> {
     let scanned = parse_scanned(&text)?;
     if api.is_company() || !matches!(scanned, Scanned::Code(_)) {
         return Err(bad_parameter(
@@ -50,10 +50,10 @@ async fn retry_code(api: Api, RetryCode { text, markets }: RetryCode) -> Reply<D
         ));
     }
 
-    require_consent(&api, &scanned, &markets).await?;
+    require_consent(&api, &scanned, &relays).await?;
     let code = AgreedCode {
         text: scanned.to_text(),
-        markets,
+        relays,
     };
     if !Retries::update(&api, |retries, now| retries.add(code, now)).await? {
         return Err(Refusal::TooManyOpen {
@@ -176,9 +176,9 @@ async fn try_all_due(api: &Api) -> Reply<bool> {
 }
 
 /// Dials the company of a code. Consent is checked at each try, since the person may have removed a
-/// market of her own.
+/// relay of her own.
 async fn try_code(api: &Api, code: AgreedCode) -> Reply<PairingView> {
-    allow_dialling(api, &parse_scanned(&code.text)?, &code.markets).await?;
+    allow_dialling(api, &parse_scanned(&code.text)?, &code.relays).await?;
     let mut pairing = api
         .output(command::Accept {
             text: code.text,

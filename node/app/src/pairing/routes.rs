@@ -31,7 +31,7 @@ use allod_protocol::{
 
 use super::{
     links::app_link,
-    market_consent::{allow_dialling, explain_silence},
+    relay_consent::{allow_dialling, explain_silence},
     retry_list::retry_id,
     retrying,
 };
@@ -200,7 +200,7 @@ async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
         }
     }
     if let Some(scanned) = &scanned {
-        allow_dialling(&api, scanned, &request.markets).await?;
+        allow_dialling(&api, scanned, &request.relays).await?;
     }
 
     let explain = |failure| match &scanned {
@@ -237,7 +237,7 @@ async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
 /// invitation. Nothing changes unless the peer proves itself there.
 async fn moved(api: Api, request: ReportMove) -> Reply<MovedJson> {
     let scanned = parse_scanned(&request.text)?;
-    allow_dialling(&api, &scanned, &request.markets).await?;
+    allow_dialling(&api, &scanned, &request.relays).await?;
     let ((peer, addresses), deliveries) = api
         .run(command::Moved {
             text: request.text,
@@ -350,7 +350,7 @@ mod tests {
             customer: None,
             by_code: false,
             is_returning: false,
-            markets: Vec::new(),
+            relays: Vec::new(),
         };
         assert_eq!(pairing_json(view).others_tried, 2);
     }

@@ -37,10 +37,10 @@ use crate::terminal::{
 
 #[derive(Args)]
 pub struct RestoreArgs {
-    #[arg(required_unless_present = "market")]
+    #[arg(required_unless_present = "relay")]
     file: Option<PathBuf>,
     #[arg(long, value_name = "URL", conflicts_with = "file")]
-    market: Option<String>,
+    relay: Option<String>,
     #[arg(long, value_name = "FILE")]
     phrase_file: Option<PathBuf>,
     #[command(flatten)]
@@ -68,7 +68,7 @@ struct RestoredJson<'a> {
     review: Option<&'a ReviewJson>,
 }
 
-/// Restores a home from a backup file, or from the backup that a market stores.
+/// Restores a home from a backup file, or from the backup that a relay stores.
 pub async fn restore(session: &Session, args: RestoreArgs) -> CliResult {
     // This is checked before any prompt.
     allod_home::init::require_available(&session.home)?;
@@ -78,10 +78,10 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> CliResult {
         Some(path) => Some(open_file(path, Arc::clone(&read_bytes)).await?),
         None => None,
     };
-    let market = args
-        .market
+    let relay = args
+        .relay
         .as_deref()
-        .map(crate::market_server::parse_market_url)
+        .map(crate::relay_server::parse_relay_url)
         .transpose()?;
     let new_passphrase = args.passphrase.source()?;
     let phrase = prompt::read_recovery_phrase(args.phrase_file.as_deref()).await?;
@@ -89,8 +89,8 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> CliResult {
     let input = match from_file {
         Some(input) => input,
         None => {
-            let url = market.as_ref().map_or("", |url| url.as_str());
-            download_from_market(url, &phrase).await?
+            let url = relay.as_ref().map_or("", |url| url.as_str());
+            download_from_relay(url, &phrase).await?
         }
     };
     let passphrase = prompt::read_new_passphrase(new_passphrase.as_ref()).await?;
@@ -183,7 +183,7 @@ type BackupReader = Box<dyn Read + Send>;
 /// A backup whose header has been read.
 struct BackupInput {
     backup: ClosedBackup<BackupReader>,
-    /// The file or market that it comes from, as errors name it.
+    /// The file or relay that it comes from, as errors name it.
     origin: String,
     /// The total for the progress bar. It is 0 for a backup that is in memory already.
     size_bytes: u64,
@@ -211,7 +211,7 @@ async fn open_file(path: PathBuf, read_bytes: Arc<AtomicU64>) -> CliResult<Backu
 }
 
 /// Downloads the backup that belongs to this recovery phrase, and reads its header.
-async fn download_from_market(url: &str, phrase: &str) -> CliResult<BackupInput> {
+async fn download_from_relay(url: &str, phrase: &str) -> CliResult<BackupInput> {
     let (bytes, origin) = fetch_backup(COMPUTER, url, phrase).await?;
     let reader: BackupReader = Box::new(Cursor::new(bytes));
     Ok(BackupInput {

@@ -13,7 +13,7 @@ use clap::{Args, Subcommand};
 use itertools::Itertools;
 
 use super::{
-    lines::{clause_lines, confirm_preview, market_problems, preview_line},
+    lines::{clause_lines, confirm_preview, preview_line, relay_problems},
     normalise_amount,
 };
 use crate::{
@@ -108,21 +108,21 @@ async fn add(session: &Session, args: AddArgs) -> CliResult {
 async fn close(session: &Session, id: String) -> CliResult {
     let wish = session.call_or_print_json(CloseWish::new(id)).await?;
     print_message("wishes-closed")?;
-    if !wish.markets.is_empty() {
-        print_message(msg!("wishes-closing", markets = wish.markets.join(", ")))?;
+    if !wish.relays.is_empty() {
+        print_message(msg!("wishes-closing", relays = wish.relays.join(", ")))?;
     }
     Ok(())
 }
 
 fn wish_row(wish: &WishJson) -> Row {
     let is_only_sent =
-        wish.state == WishState::Published && wish.markets.is_empty() && !wish.sent_to.is_empty();
+        wish.state == WishState::Published && wish.relays.is_empty() && !wish.sent_to.is_empty();
     let state = if is_only_sent {
         translate("wishes-state-sent")
     } else {
         translate_term("wishes-state", &wish.state)
     };
-    let pending_markets = wish.waits_for.iter().map(|usage| &usage.market).join(", ");
+    let pending_relays = wish.waits_for.iter().map(|usage| &usage.relay).join(", ");
 
     row! {
         "wishes-column-wish" => short_id(&wish.intent),
@@ -131,8 +131,8 @@ fn wish_row(wish: &WishJson) -> Row {
         "column-where" => wish.area,
         "column-until" => wish.until,
         "column-state" => state,
-        "wishes-column-sent" => wish.markets.iter().chain(&wish.sent_to).join(", "),
-        "wishes-column-unsent" => pending_markets,
+        "wishes-column-sent" => wish.relays.iter().chain(&wish.sent_to).join(", "),
+        "wishes-column-unsent" => pending_relays,
         "wishes-column-choice" => wish.choice.as_ref().map(choice_cell),
     }
 }
@@ -170,29 +170,29 @@ async fn fetch_preview(
 
 async fn publish(session: &Session, args: TellArgs) -> CliResult {
     let (preview, request) = fetch_preview(session, &args, None).await?;
-    let markets = preview
-        .markets
+    let relays = preview
+        .relays
         .iter()
         .filter(|usage| usage.problem.is_none())
-        .map(|usage| &usage.market)
+        .map(|usage| &usage.relay)
         .join(", ");
 
-    let mut lines = vec![translate(msg!("wishes-leaves-market", markets))];
+    let mut lines = vec![translate(msg!("wishes-leaves-relay", relays))];
     lines.extend(disclosure_lines(&preview));
-    lines.push(translate("wishes-stays-market"));
-    lines.push(translate("wishes-market-sees"));
-    lines.extend(market_problems(&preview.markets));
+    lines.push(translate("wishes-stays-relay"));
+    lines.push(translate("wishes-relay-sees"));
+    lines.extend(relay_problems(&preview.relays));
     confirm_preview(args.consent, &lines, "wishes-ask-publish".into()).await?;
 
     let wish = session
         .call_or_print_json(PublishWish::new(args.intent, request))
         .await?;
-    if wish.markets.is_empty() {
+    if wish.relays.is_empty() {
         print_message("wishes-queued")?;
     } else {
-        print_message(msg!("wishes-now-at", markets = wish.markets.join(", ")))?;
+        print_message(msg!("wishes-now-at", relays = wish.relays.join(", ")))?;
     }
-    print_lines(market_problems(&wish.waits_for))
+    print_lines(relay_problems(&wish.waits_for))
 }
 
 /// One indented line for each detail that a wish discloses.
@@ -222,8 +222,8 @@ fn disclosure_lines(preview: &WishPreviewJson) -> Vec<String> {
 async fn send(session: &Session, args: SendArgs) -> CliResult {
     let (preview, request) = fetch_preview(session, &args.telling, Some(args.who.clone())).await?;
     let peer = preview.to.as_text();
-    let markets = preview.published_at.join(", ");
-    let warning = (!markets.is_empty()).then(|| msg!("wishes-also-published", markets, peer));
+    let relays = preview.published_at.join(", ");
+    let warning = (!relays.is_empty()).then(|| msg!("wishes-also-published", relays, peer));
 
     // A letter leaves only when the user sends it, so nothing has to be asked.
     if preview.letter.is_none() {

@@ -1,6 +1,6 @@
 //! The previews and warnings that the commands `intent` and `offer` share.
 
-use allod_api::{ChoiceJson, ClauseJson, MarketUseJson, Text};
+use allod_api::{ChoiceJson, ClauseJson, RelayUseJson, Text};
 use allod_messages::{Message, buying};
 use itertools::Itertools;
 
@@ -34,15 +34,15 @@ pub fn clause_lines(clauses: &[ClauseJson]) -> Vec<String> {
 }
 
 /// One warning for each market that has a problem.
-pub fn market_problems(markets: &[MarketUseJson]) -> impl Iterator<Item = String> {
-    markets.iter().filter_map(market_problem)
+pub fn relay_problems(relays: &[RelayUseJson]) -> impl Iterator<Item = String> {
+    relays.iter().filter_map(relay_problem)
 }
 
-fn market_problem(usage: &MarketUseJson) -> Option<String> {
-    let id = buying::market_problem_id(usage)?;
+fn relay_problem(usage: &RelayUseJson) -> Option<String> {
+    let id = buying::relay_problem_id(usage)?;
     Some(translate(msg!(
         id,
-        market = &usage.market,
+        relay = &usage.relay,
         peer = usage.peer.as_text()
     )))
 }

@@ -15,7 +15,7 @@ use clap::{Args, Subcommand};
 use itertools::Itertools;
 
 use super::{
-    lines::{choice_status, clause_lines, market_problems, preview_line},
+    lines::{choice_status, clause_lines, preview_line, relay_problems},
     normalise_amount,
     offer_row::{company_name, criterion_facts, offer_details, offer_row, price_notes},
 };
@@ -245,7 +245,7 @@ fn comparison_notes(comparison: &ComparisonJson) -> Vec<String> {
             document = &billed.document
         )));
     }
-    notes.extend(market_problems(&comparison.markets));
+    notes.extend(relay_problems(&comparison.relays));
     if comparison.blocked > 0 {
         notes.push(translate(msg!(
             "wishes-left-out",
@@ -400,12 +400,12 @@ fn disclosure_lines(preview: &ChoicePreviewJson) -> Vec<String> {
     let notes = [
         ("wishes-learns-met", !preview.offer.requires.is_empty()),
         ("wishes-asks-site", preview.site.is_some()),
-        ("wishes-asks-markets", !preview.markets.is_empty()),
+        ("wishes-asks-relays", !preview.relays.is_empty()),
     ];
     let facts = facts!(
         from,
         site = preview.site.as_text(),
-        markets = preview.markets.join(", ")
+        relays = preview.relays.join(", ")
     );
     lines.extend(translate_applicable(&notes, &facts));
 
@@ -420,7 +420,7 @@ fn disclosure_lines(preview: &ChoicePreviewJson) -> Vec<String> {
         let peer = usage.peer.as_text();
         lines.push(translate(msg!(
             "wishes-watched",
-            market = &usage.market,
+            relay = &usage.relay,
             peer
         )));
     }

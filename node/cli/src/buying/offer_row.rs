@@ -10,7 +10,7 @@ use allod_messages::{
     buying::{describe_answer, estimate_reasons, format_number, with_zone},
     plain, quotable,
 };
-use allod_protocol::model::{market::Category, value::Type};
+use allod_protocol::model::{relay::Category, value::Type};
 use itertools::Itertools;
 use serde_json::Value;
 use strum::IntoEnumIterator;
@@ -134,8 +134,8 @@ fn origin_note(offer: &ComparedJson) -> Vec<String> {
             is_from_peer && offer.checked_by.is_none(),
         ),
         (
-            "wishes-offer-by-market",
-            offer.checked_by.is(CheckedBy::Market),
+            "wishes-offer-by-relay",
+            offer.checked_by.is(CheckedBy::Relay),
         ),
         (
             "wishes-offer-by-me",

@@ -48,9 +48,9 @@ pub struct LendArgs {
 pub async fn fetch_preview(
     session: &Session,
     text: &str,
-    markets: &[String],
+    relays: &[String],
 ) -> CliResult<Option<PreviewJson>> {
-    let request = PreviewCode::new(text).markets(markets);
+    let request = PreviewCode::new(text).relays(relays);
     match session.call_within(request, PAIRING_DEADLINE).await {
         Err(CliError::Failed(failure)) if failure.id == NO_PREVIEW => Ok(None),
         other => other.map(Some),

@@ -13,10 +13,10 @@ use allod_protocol::{
     model::{
         answer::SOURCE_COMPUTED,
         id::abbreviate_ids,
-        market::ComputedAnswer,
         path::{FieldPath, Path, Selector},
         purpose::Purpose,
         refusal::Refusal,
+        relay::ComputedAnswer,
         schema::Schema,
         time::Timestamp,
     },

@@ -140,7 +140,7 @@ mod tests {
             HelpNotes::items::<ToldJson>()
                 .with_option::<DoneJson>("--undo")
                 .json_keys(),
-            r#"{"items":[{"because"?,"failing_markets"?:[],"needs_login"?:[],"peer","state":"queued"|"kept"|"delivered"}],"next"?}; --undo {"done"}"#
+            r#"{"items":[{"because"?,"failing_relays"?:[],"needs_login"?:[],"peer","state":"queued"|"kept"|"delivered"}],"next"?}; --undo {"done"}"#
         );
     }
 }

@@ -24,9 +24,9 @@ use allod_protocol::{
             FIELDS_PER_RECORD_MAX, ITEMS_PER_VALUE_MAX, NAME_MAX_BYTES, OFFER_ITEMS_MAX,
             SELECTORS_MAX, VALUE_MAX_BYTES,
         },
-        market::{Category, ComputedAnswer},
         purpose::Purpose,
         refusal::Code,
+        relay::{Category, ComputedAnswer},
     },
     peer::petname::EVERYBODY,
     sharing::clauses::sets::PREDEFINED,
@@ -134,7 +134,7 @@ fn parameter_limits(name: &str, path: &str) -> Option<Value> {
         "kind" if is_record => string_matching(NAME_PATTERN),
         "id" if is_record => string_matching(ID_PATTERN),
         "category" => one_of_or_empty(Category::iter().map(Category::as_str).collect()),
-        "from" => one_of_or_empty(vec!["customers", "markets"]),
+        "from" => one_of_or_empty(vec!["customers", "relays"]),
         _ => return None,
     })
 }

@@ -8,7 +8,7 @@ use allod_api::{
 use allod_app::server::{Api, Reply, parse_page};
 use allod_core::failure::Failure;
 use allod_protocol::{
-    model::market::{OfferId, WishId},
+    model::relay::{OfferId, WishId},
     sharing::api_keys::UseKey,
 };
 use tokio::time::Instant;

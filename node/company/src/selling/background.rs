@@ -1,6 +1,6 @@
 //! The background task that reads boards, posts offers and takes choices at a company's markets.
 
-use allod_app::{markets, server::Api};
+use allod_app::{relays, server::Api};
 use allod_core::system::wait_for_flag;
 use futures::future::join_all;
 
@@ -10,15 +10,15 @@ use crate::selling::{board_sync, outbox};
 /// Works at a company's markets until the node stops. It restarts when they change, and pauses
 /// while the node is locked.
 pub async fn sell_forever(api: Api) {
-    if !api.is_company() || !board_sync::works_at_markets(&api) {
+    if !api.is_company() || !board_sync::works_at_relays(&api) {
         return;
     }
 
-    let mut changes = markets::own_markets::changes(&api);
+    let mut changes = relays::own_relays::changes(&api);
     loop {
         changes.mark_unchanged();
         tokio::select! {
-            () = work_at_markets(&api) => {}
+            () = work_at_relays(&api) => {}
             _ = changes.changed() => {}
             () = wait_for_flag(api.stopping()) => return,
         }
@@ -26,9 +26,9 @@ pub async fn sell_forever(api: Api) {
 }
 
 /// Reads boards, takes choices and posts offers at the markets where the company sells.
-async fn work_at_markets(api: &Api) {
+async fn work_at_relays(api: &Api) {
     api.state::<outbox::Outbox>().clear();
-    let Ok(mut clients) = markets::own_markets::clients(api).await else {
+    let Ok(mut clients) = relays::own_relays::clients(api).await else {
         wishes::clear_cache(api).await;
         api.state::<board_sync::BoardSync>().follow(&[]);
         // An unlock cancels this pause. It runs to its end only if the engine was busy.
@@ -36,13 +36,13 @@ async fn work_at_markets(api: &Api) {
         return;
     };
 
-    clients.retain(|(market, _)| !market.sells.is_empty());
+    clients.retain(|(relay, _)| !relay.sells.is_empty());
     api.state::<board_sync::BoardSync>().follow(&clients);
-    let at_markets = clients.iter().map(|(_, client)| async {
+    let at_relays = clients.iter().map(|(_, client)| async {
         tokio::join!(
             board_sync::sync_forever(api, client),
             choices::take_choices_forever(api, client)
         )
     });
-    tokio::join!(join_all(at_markets), outbox::post_forever(api));
+    tokio::join!(join_all(at_relays), outbox::post_forever(api));
 }

@@ -7,15 +7,15 @@ use std::{
 };
 
 use allod_app::{
-    markets::{self, own_markets::WAIT_MAX},
+    relays::{self, own_relays::WAIT_MAX},
     server::Api,
 };
-use allod_core::{failure::Failure, market::client::MarketClient, system::locked};
+use allod_core::{failure::Failure, relay::client::RelayClient, system::locked};
 use allod_formats::time_text::now;
 use allod_protocol::{
     exchanges::offers::SELLING_SHARD,
-    model::market::{Board, Category, MarketUrl, WishId},
-    peer::markets::Market,
+    model::relay::{Board, Category, RelayUrl, WishId},
+    peer::relays::Relay,
     step::command::WatchEvent,
     wire::post::Wish,
 };
@@ -42,7 +42,7 @@ const PAGE_INTERVAL: Duration = Duration::from_secs(1);
 #[derive(Default)]
 pub struct BoardSync {
     boards: Mutex<Boards>,
-    markets: Mutex<BTreeMap<MarketUrl, Arc<MarketSync>>>,
+    relays: Mutex<BTreeMap<RelayUrl, Arc<MarketSync>>>,
 }
 
 /// The state of reading one market.
@@ -79,26 +79,26 @@ impl BoardSync {
     }
 
     /// Follows these markets from now on, and forgets what all others listed.
-    pub fn follow(&self, clients: &[(Market, MarketClient)]) {
+    pub fn follow(&self, clients: &[(Relay, RelayClient)]) {
         let selling: Vec<_> = clients
             .iter()
-            .map(|(market, _)| market.clone())
-            .filter(|market| !market.sells.is_empty())
+            .map(|(relay, _)| relay.clone())
+            .filter(|relay| !relay.sells.is_empty())
             .collect();
         self.boards().follow(&selling);
 
-        let mut states = locked(&self.markets);
+        let mut states = locked(&self.relays);
         let mut followed = BTreeMap::new();
-        for market in selling {
-            let state = states.get(&market.url).cloned().unwrap_or_default();
-            followed.insert(market.url, state);
+        for relay in selling {
+            let state = states.get(&relay.url).cloned().unwrap_or_default();
+            followed.insert(relay.url, state);
         }
         *states = followed;
     }
 
     /// The markets whose boards are not read to their end.
-    pub fn lagging_markets(&self) -> Vec<MarketUrl> {
-        let states = locked(&self.markets);
+    pub fn lagging_relays(&self) -> Vec<RelayUrl> {
+        let states = locked(&self.relays);
         states
             .iter()
             .filter(|(_, state)| !*locked(&state.is_current))
@@ -109,8 +109,8 @@ impl BoardSync {
     /// Whether a wish has left the boards of its category. That is known only while all of them are
     /// read to their end.
     pub fn is_wish_gone(&self, wish: WishId, category: Category) -> bool {
-        let urls: Vec<_> = locked(&self.markets).keys().cloned().collect();
-        let is_current = self.lagging_markets().is_empty();
+        let urls: Vec<_> = locked(&self.relays).keys().cloned().collect();
+        let is_current = self.lagging_relays().is_empty();
         let boards = self.boards();
         let is_followed = urls
             .iter()
@@ -120,8 +120,8 @@ impl BoardSync {
     }
 
     /// Reads what is new at one market. Returns whether all of it was read.
-    async fn sync_market(&self, api: &Api, client: &MarketClient) -> bool {
-        let Some(state) = locked(&self.markets).get(client.url()).cloned() else {
+    async fn sync_relay(&self, api: &Api, client: &RelayClient) -> bool {
+        let Some(state) = locked(&self.relays).get(client.url()).cloned() else {
             return true;
         };
 
@@ -156,7 +156,7 @@ impl BoardSync {
     async fn read_page(
         &self,
         api: &Api,
-        client: &MarketClient,
+        client: &RelayClient,
         board: &Board,
         rate_limit: &mut PageRateLimit,
     ) -> Option<bool> {
@@ -188,12 +188,12 @@ impl MarketSync {
 }
 
 /// Follows the boards of one market. It never returns.
-pub async fn sync_forever(api: &Api, client: &MarketClient) {
+pub async fn sync_forever(api: &Api, client: &RelayClient) {
     let sync = api.state::<BoardSync>();
     let mut round = None;
     loop {
         sync.boards().expire(now());
-        let is_current = sync.sync_market(api, client).await;
+        let is_current = sync.sync_relay(api, client).await;
         if round.is_none() || !is_current {
             round = client
                 .fetch_info()
@@ -212,20 +212,20 @@ pub async fn sync_forever(api: &Api, client: &MarketClient) {
 
 /// Reads what is new at all our markets, for at most [`WAIT_MAX`].
 pub async fn sync_now(api: &Api) -> Result<(), Failure> {
-    if !works_at_markets(api) {
+    if !works_at_relays(api) {
         return Ok(());
     }
 
     let sync = api.state::<BoardSync>();
-    let clients = markets::own_markets::clients(api).await?;
+    let clients = relays::own_relays::clients(api).await?;
     sync.follow(&clients);
     sync.boards().expire(now());
 
     let looks = clients.iter().map(|(_, client)| async {
-        let timed_out = timeout(WAIT_MAX, sync.sync_market(api, client))
+        let timed_out = timeout(WAIT_MAX, sync.sync_relay(api, client))
             .await
             .is_err();
-        if timed_out && let Some(state) = locked(&sync.markets).get(client.url()) {
+        if timed_out && let Some(state) = locked(&sync.relays).get(client.url()) {
             state.set_current(false);
         }
     });
@@ -244,15 +244,15 @@ pub async fn fetch_wish(api: &Api, id: WishId) -> Result<Option<Wish>, Failure> 
     };
 
     let mut failure = None;
-    for (market, after) in pages {
-        let client = markets::own_markets::client(api, &market).await?;
+    for (relay, after) in pages {
+        let client = relays::own_relays::client(api, &relay).await?;
         match client.read_board(&board, Some(&after)).await {
             Ok(page) => {
                 if let Some((_, wish)) = decode_wishes(&page).find(|(listed, _)| *listed == id) {
                     return Ok(Some(wish));
                 }
             }
-            Err(error) => failure = Some(error.to_failure(&market)),
+            Err(error) => failure = Some(error.to_failure(&relay)),
         }
     }
 
@@ -263,7 +263,7 @@ pub async fn fetch_wish(api: &Api, id: WishId) -> Result<Option<Wish>, Failure> 
 }
 
 /// Whether this node reads boards, posts and takes choices. Of a company's shards only one does.
-pub fn works_at_markets(api: &Api) -> bool {
+pub fn works_at_relays(api: &Api) -> bool {
     api.shards()
         .is_none_or(|shards| shards.own_shard() == SELLING_SHARD)
 }

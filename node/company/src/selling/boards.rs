@@ -10,14 +10,14 @@
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
-use allod_core::market::json::{BoardPage, PAGE_MAX, is_cursor};
+use allod_core::relay::json::{BoardPage, PAGE_MAX, is_cursor};
 use allod_protocol::{
     model::{
         limits::WISH_LIFETIME_MAX,
-        market::{Area, Board, BoardKind, MarketUrl, WishId},
+        relay::{Area, Board, BoardKind, RelayUrl, WishId},
         time::Timestamp,
     },
-    peer::markets::Market,
+    peer::relays::Relay,
     wire::post::{Inbox, Need, Post, Wish},
 };
 use data_encoding::HEXLOWER;
@@ -33,14 +33,14 @@ const LIFETIME_SLACK: Duration = Duration::from_secs(2 * 86_400);
 
 /// The open wishes on the boards that we follow.
 pub struct Boards {
-    markets: BTreeMap<MarketUrl, FollowedMarket>,
+    relays: BTreeMap<RelayUrl, FollowedRelay>,
     merged: MergedWishes,
     bytes_max: usize,
 }
 
 /// What we follow at one market.
 #[derive(Default)]
-struct FollowedMarket {
+struct FollowedRelay {
     areas: Vec<Area>,
     boards: BTreeMap<Board, BoardListing>,
 }
@@ -79,7 +79,7 @@ pub struct BoardWish {
 pub enum WishLocation {
     Cached(Wish),
     /// On the page after this cursor, at each of these markets.
-    OnPage(Board, Vec<(MarketUrl, Arc<str>)>),
+    OnPage(Board, Vec<(RelayUrl, Arc<str>)>),
 }
 
 /// A page that no honest market sends. Nothing of it was applied.
@@ -89,7 +89,7 @@ pub struct BadPage;
 impl Default for Boards {
     fn default() -> Self {
         Self {
-            markets: BTreeMap::new(),
+            relays: BTreeMap::new(),
             merged: MergedWishes::default(),
             bytes_max: BYTES_MAX,
         }
@@ -99,16 +99,16 @@ impl Default for Boards {
 impl Boards {
     /// Follows the boards of the categories and areas that we sell in at these markets, and drops
     /// all others.
-    pub fn follow(&mut self, markets: &[Market]) {
-        let mut previous = std::mem::take(&mut self.markets);
-        for market in markets {
+    pub fn follow(&mut self, relays: &[Relay]) {
+        let mut previous = std::mem::take(&mut self.relays);
+        for relay in relays {
             // Wishes outside our areas were skipped, so other areas need the boards from their
             // start.
             let reusable = previous
-                .get_mut(&market.url)
-                .filter(|known| known.areas == market.areas);
-            self.markets
-                .insert(market.url.clone(), FollowedMarket::new(market, reusable));
+                .get_mut(&relay.url)
+                .filter(|known| known.areas == relay.areas);
+            self.relays
+                .insert(relay.url.clone(), FollowedRelay::new(relay, reusable));
         }
 
         for followed in previous.into_values() {
@@ -122,7 +122,7 @@ impl Boards {
     /// page for a cursor or a board that is no longer followed changes nothing.
     pub fn apply_page(
         &mut self,
-        (market, board): (&MarketUrl, &Board),
+        (relay, board): (&RelayUrl, &Board),
         after: &str,
         page: &BoardPage,
         now: Timestamp,
@@ -132,7 +132,7 @@ impl Boards {
             return Err(BadPage);
         }
 
-        let Some(FollowedMarket { areas, boards }) = self.markets.get_mut(market) else {
+        let Some(FollowedRelay { areas, boards }) = self.relays.get_mut(relay) else {
             return Ok(Vec::new());
         };
         let listing = match boards.get_mut(board) {
@@ -180,7 +180,7 @@ impl Boards {
             }
         }
 
-        for followed in self.markets.values_mut() {
+        for followed in self.relays.values_mut() {
             for listing in followed.boards.values_mut() {
                 for number in &expired {
                     listing.remove(&mut self.merged, *number);
@@ -202,17 +202,17 @@ impl Boards {
     }
 
     /// The boards that we follow at a market.
-    pub fn boards_at(&self, market: &MarketUrl) -> Vec<Board> {
-        self.markets
-            .get(market)
+    pub fn boards_at(&self, relay: &RelayUrl) -> Vec<Board> {
+        self.relays
+            .get(relay)
             .into_iter()
             .flat_map(|followed| followed.boards.keys().cloned())
             .collect()
     }
 
     /// The cursor from which a board's next page is read.
-    pub fn cursor(&self, market: &MarketUrl, board: &Board) -> Option<Arc<str>> {
-        let listing = self.markets.get(market)?.boards.get(board)?;
+    pub fn cursor(&self, relay: &RelayUrl, board: &Board) -> Option<Arc<str>> {
+        let listing = self.relays.get(relay)?.boards.get(board)?;
         Some(Arc::clone(&listing.cursor))
     }
 
@@ -256,7 +256,7 @@ impl Boards {
 
         let board = Board::new(BoardKind::Wishes, need.category, &need.area);
         let mut pages = Vec::new();
-        for (url, followed) in &self.markets {
+        for (url, followed) in &self.relays {
             if let Some(listing) = followed.boards.get(&board)
                 && let Some(cursor) = listing.wishes.get(number)
             {
@@ -268,7 +268,7 @@ impl Boards {
 
     /// Whether wishes that may still be open were evicted because the cache was full.
     pub fn is_truncated(&self) -> bool {
-        self.markets
+        self.relays
             .values()
             .flat_map(|followed| followed.boards.values())
             .any(|listing| listing.truncated_until.is_some())
@@ -278,17 +278,17 @@ impl Boards {
     /// within its limit.
     fn evict_to_limit(&mut self) {
         while self
-            .markets
+            .relays
             .values()
-            .map(FollowedMarket::bytes)
+            .map(FollowedRelay::bytes)
             .sum::<usize>()
             > self.bytes_max
         {
-            let markets = self.markets.values_mut();
-            let Some(market) = markets.max_by_key(|market| market.bytes()) else {
+            let relays = self.relays.values_mut();
+            let Some(relay) = relays.max_by_key(|relay| relay.bytes()) else {
                 return;
             };
-            let listings = market.boards.values_mut();
+            let listings = relay.boards.values_mut();
             let Some(listing) = listings.max_by_key(|listing| listing.bytes) else {
                 return;
             };
@@ -302,13 +302,13 @@ impl Boards {
     }
 }
 
-impl FollowedMarket {
+impl FollowedRelay {
     /// The boards to follow at a market. Those that `previous` has are moved out of it, with their
     /// wishes.
-    fn new(market: &Market, mut previous: Option<&mut Self>) -> Self {
+    fn new(relay: &Relay, mut previous: Option<&mut Self>) -> Self {
         let mut boards = BTreeMap::new();
-        for category in &market.sells {
-            for area in &market.areas {
+        for category in &relay.sells {
+            for area in &relay.areas {
                 let board = Board::new(BoardKind::Wishes, *category, area);
                 let known = previous
                     .as_mut()
@@ -318,7 +318,7 @@ impl FollowedMarket {
         }
 
         Self {
-            areas: market.areas.clone(),
+            areas: relay.areas.clone(),
             boards,
         }
     }

@@ -7,13 +7,13 @@
 use std::{collections::VecDeque, time::Duration};
 
 use allod_app::server::Api;
-use allod_core::market::{
-    client::MarketClient,
+use allod_core::relay::{
+    client::RelayClient,
     json::{WAIT_MAX_S, is_cursor},
 };
 use allod_protocol::{
     exchanges::offers::ListChoiceBoxes,
-    model::{limits::CHOICE_BYTES, market::BoxSecret},
+    model::{limits::CHOICE_BYTES, relay::BoxSecret},
     step::command::{ChoiceStatus, TakeChoice},
 };
 use tokio::{
@@ -57,7 +57,7 @@ impl PendingChoice {
 }
 
 /// Takes the choices at one market. It never returns.
-pub async fn take_choices_forever(api: &Api, client: &MarketClient) {
+pub async fn take_choices_forever(api: &Api, client: &RelayClient) {
     let secret = wait_for_own_box(api, client).await;
     let (sender, arrivals) = mpsc::channel(1);
     tokio::join!(
@@ -69,7 +69,7 @@ pub async fn take_choices_forever(api: &Api, client: &MarketClient) {
 /// Opens and reads the box, and does so again after each failure and at each renewal.
 async fn read_box_forever(
     api: &Api,
-    client: &MarketClient,
+    client: &RelayClient,
     secret: &BoxSecret,
     arrivals: mpsc::Sender<Vec<u8>>,
 ) {
@@ -95,12 +95,12 @@ async fn read_box_forever(
 }
 
 /// Waits until we have a box at this market, which is from our first signed offer on.
-async fn wait_for_own_box(api: &Api, client: &MarketClient) -> BoxSecret {
+async fn wait_for_own_box(api: &Api, client: &RelayClient) -> BoxSecret {
     let mut signed = api.state::<Outbox>().offer_signed.subscribe();
     loop {
         let boxes = api.output(ListChoiceBoxes).await.unwrap_or_default();
-        for (market, secret) in boxes {
-            if market.url == *client.url() {
+        for (relay, secret) in boxes {
+            if relay.url == *client.url() {
                 return secret;
             }
         }
@@ -111,7 +111,7 @@ async fn wait_for_own_box(api: &Api, client: &MarketClient) -> BoxSecret {
 /// Sends the choices in the box to `arrivals`, until the market fails or has lost the box, or it is
 /// time to renew the box.
 async fn read_until_renewal(
-    client: &MarketClient,
+    client: &RelayClient,
     secret: &BoxSecret,
     after: &mut Option<String>,
     arrivals: &mpsc::Sender<Vec<u8>>,

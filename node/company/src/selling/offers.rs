@@ -17,8 +17,8 @@ use allod_protocol::{
         CountFollowers, Ending, FollowerCounts, ListOffers, ListStandingOffers, OwnOfferView,
         PublishOffer, QuoteBoard, QuotePeer, ShowOffer, WithdrawOffer,
     },
-    model::{id::RelationshipId, market::MarketUrl},
-    peer::{domain::ManageDomain, markets::ManageMarkets},
+    model::{id::RelationshipId, relay::RelayUrl},
+    peer::{domain::ManageDomain, relays::ManageRelays},
     step::command::Page,
 };
 use serde_json::Value;
@@ -218,7 +218,7 @@ pub async fn overview(api: &Api) -> Result<SellingJson, Failure> {
     let wishes = wishes::count(api).await?;
     let standing = api.output(ListStandingOffers).await?;
     let followers = api.output(CountFollowers).await?;
-    let markets = api.output(ManageMarkets::List).await?;
+    let relays = api.output(ManageRelays::List).await?;
     let domain = api.output(ManageDomain::Show).await?;
     let roster = roster::lock_including(api, choosers(&standing)).await?;
 
@@ -229,10 +229,10 @@ pub async fn overview(api: &Api) -> Result<SellingJson, Failure> {
             .collect(),
         followers: followers.total,
         has_domain: domain.is_some(),
-        markets: markets
+        relays: relays
             .iter()
-            .filter(|market| !market.sells.is_empty())
-            .map(|market| market.url.to_string())
+            .filter(|relay| !relay.sells.is_empty())
+            .map(|relay| relay.url.to_string())
             .collect(),
         unanswered: wishes.unanswered,
         on_boards: wishes.on_boards,
@@ -263,17 +263,17 @@ fn delivery_state(view: &OwnOfferView, followers: &FollowerCounts) -> OfferDeliv
         return OfferDelivery::Unsent;
     }
 
-    let mut markets = view.markets.iter();
+    let mut relays = view.relays.iter();
     match view.ended {
         Some(Ending::Expired) => OfferDelivery::Sent,
         Some(_) => {
             let follower_may_hold_it = followers.sent.contains(&view.id)
                 || followers.behind.contains(&view.offer.category);
-            sent_if(markets.all(|(_, is_posted)| *is_posted) && !follower_may_hold_it)
+            sent_if(relays.all(|(_, is_posted)| *is_posted) && !follower_may_hold_it)
         }
         None => {
             let follower_has_it = followers.received.contains(&view.id);
-            sent_if(markets.any(|(_, is_posted)| *is_posted) || follower_has_it)
+            sent_if(relays.any(|(_, is_posted)| *is_posted) || follower_has_it)
         }
     }
 }
@@ -287,20 +287,20 @@ fn sent_if(is_sent: bool) -> OfferDelivery {
 }
 
 /// For each market of an offer, whether it has the offer, and why not.
-fn describe_markets(outbox: &Outbox, view: &OwnOfferView) -> Vec<OfferPlaceJson> {
-    let describe_market = |(market, is_posted): &(MarketUrl, bool)| {
+fn describe_relays(outbox: &Outbox, view: &OwnOfferView) -> Vec<OfferPlaceJson> {
+    let describe_relay = |(relay, is_posted): &(RelayUrl, bool)| {
         let problem = if *is_posted {
             None
         } else {
-            outbox.blocking_error(view.id, market)
+            outbox.blocking_error(view.id, relay)
         };
         OfferPlaceJson {
             problem: problem.map(str::to_owned),
-            market: market.to_string(),
+            relay: relay.to_string(),
             state: sent_if(*is_posted).into(),
         }
     };
-    view.markets.iter().map(describe_market).collect()
+    view.relays.iter().map(describe_relay).collect()
 }
 
 /// Describes an offer or a quote. A program gets ids instead of the names of customers.
@@ -345,7 +345,7 @@ fn offer_json(
         closed: false,
         peer,
         takes_terms: view.takes_terms,
-        markets: describe_markets(&api.state::<Outbox>(), &view),
+        relays: describe_relays(&api.state::<Outbox>(), &view),
         followers: is_standing.then(|| follower_count.unwrap_or(0)),
         chosen_by,
         choices,

@@ -10,11 +10,11 @@ use std::{
     time::Duration,
 };
 
-use allod_app::{markets::own_markets::WAIT_MAX, server::Api};
+use allod_app::{relays::own_relays::WAIT_MAX, server::Api};
 use allod_core::{
     failure::Failure,
-    market::{
-        client::{MarketClient, MarketError},
+    relay::{
+        client::{RelayClient, RelayError},
         json::ProblemCode,
     },
     system::locked,
@@ -23,7 +23,7 @@ use allod_protocol::{
     exchanges::offers::{
         ListChoiceBoxes, ListPostings, ListPostingsOf, PostAgain, Posting, RecordPostResult, Target,
     },
-    model::market::{Board, BoardKind, BoxSecret, MarketAccess, MarketUrl, NamedBy, OfferId},
+    model::relay::{Board, BoardKind, BoxSecret, NamedBy, OfferId, RelayAccess, RelayUrl},
 };
 use futures::{StreamExt, stream};
 use tokio::{
@@ -36,12 +36,12 @@ pub const POLL_INTERVAL: Duration = Duration::from_secs(60);
 /// The pause after a first failure. It doubles with each further one.
 const RETRY_FIRST: Duration = Duration::from_secs(2);
 /// The longest pause for a silent market of our own, and for any other error.
-const RETRY_OWN_MARKET_MAX: Duration = Duration::from_secs(30);
+const RETRY_OWN_RELAY_MAX: Duration = Duration::from_secs(30);
 const RETRY_MAX: Duration = Duration::from_secs(900);
 /// All is posted again this often, in case a market went back to a backup that has our box.
 const REPOST_INTERVAL: Duration = Duration::from_secs(86_400);
 /// The markets that are called at once. Each call takes a thread.
-const CONCURRENT_MARKETS_MAX: usize = 16;
+const CONCURRENT_RELAYS_MAX: usize = 16;
 /// The most retries that are remembered.
 const RETRIES_MAX: usize = 4_096;
 
@@ -49,9 +49,9 @@ const RETRIES_MAX: usize = 4_096;
 #[derive(Default)]
 pub struct Outbox {
     /// The failures by market and offer. Without an offer, the whole market is silent.
-    retries: Mutex<HashMap<(MarketUrl, Option<OfferId>), Retry>>,
+    retries: Mutex<HashMap<(RelayUrl, Option<OfferId>), Retry>>,
     /// Our box for choices at each market where we sell.
-    boxes: Mutex<BTreeMap<MarketUrl, Arc<tokio::sync::Mutex<OwnBox>>>>,
+    boxes: Mutex<BTreeMap<RelayUrl, Arc<tokio::sync::Mutex<OwnBox>>>>,
     /// Wakes the background when there may be something new to post.
     wake_up: watch::Sender<()>,
     /// Wakes those who wait for our first box, which comes with the first signed offer.
@@ -91,17 +91,16 @@ impl Outbox {
     }
 
     /// The id of the error that keeps an offer from a market.
-    pub fn blocking_error(&self, offer: OfferId, market: &MarketUrl) -> Option<&'static str> {
-        self.pending_retry(offer, market)
-            .map(|retry| retry.error_id)
+    pub fn blocking_error(&self, offer: OfferId, relay: &RelayUrl) -> Option<&'static str> {
+        self.pending_retry(offer, relay).map(|retry| retry.error_id)
     }
 
     /// The failure of the whole market or of this offer, whichever delays the offer longer.
-    fn pending_retry(&self, offer: OfferId, market: &MarketUrl) -> Option<Retry> {
+    fn pending_retry(&self, offer: OfferId, relay: &RelayUrl) -> Option<Retry> {
         let retries = locked(&self.retries);
-        let of_market = retries.get(&(market.clone(), None));
-        let of_offer = retries.get(&(market.clone(), Some(offer)));
-        of_market
+        let of_relay = retries.get(&(relay.clone(), None));
+        let of_offer = retries.get(&(relay.clone(), Some(offer)));
+        of_relay
             .into_iter()
             .chain(of_offer)
             .max_by_key(|retry| retry.retry_at)
@@ -109,7 +108,7 @@ impl Outbox {
     }
 
     /// Records a failure, and doubles the pause before the next try up to `pause_max`.
-    fn back_off(&self, key: (MarketUrl, Option<OfferId>), id: &'static str, pause_max: Duration) {
+    fn back_off(&self, key: (RelayUrl, Option<OfferId>), id: &'static str, pause_max: Duration) {
         let mut retries = locked(&self.retries);
         let now = Instant::now();
         let pause = retries
@@ -133,10 +132,10 @@ impl Outbox {
     }
 
     /// Forgets the failures of a market as a whole, and those of this offer there.
-    fn clear_retries(&self, market: MarketUrl, offer: OfferId) {
+    fn clear_retries(&self, relay: RelayUrl, offer: OfferId) {
         let mut retries = locked(&self.retries);
-        retries.remove(&(market.clone(), None));
-        retries.remove(&(market, Some(offer)));
+        retries.remove(&(relay.clone(), None));
+        retries.remove(&(relay, Some(offer)));
     }
 
     /// Opens our box for choices.
@@ -145,10 +144,10 @@ impl Outbox {
     pub async fn open_box(
         &self,
         api: &Api,
-        client: &MarketClient,
+        client: &RelayClient,
         secret: &BoxSecret,
         check: BoxCheck,
-    ) -> Result<(), MarketError> {
+    ) -> Result<(), RelayError> {
         let own_box = Arc::clone(locked(&self.boxes).entry(client.url().clone()).or_default());
         let mut own_box = own_box.lock().await;
         if own_box.is_open && check == BoxCheck::UnlessOpen {
@@ -163,7 +162,7 @@ impl Outbox {
         if was_lost || is_repost_due {
             api.run(PostAgain(client.url().clone()))
                 .await
-                .map_err(|_| MarketError::Unreachable)?;
+                .map_err(|_| RelayError::Unreachable)?;
             own_box.reposted_at = Some(Instant::now());
         }
 
@@ -181,22 +180,22 @@ impl Outbox {
 
         self.offer_signed.send_replace(());
         let boxes = api.output(ListChoiceBoxes).await.ok()?;
-        let mut by_market = BTreeMap::<MarketAccess, Vec<Posting>>::new();
+        let mut by_relay = BTreeMap::<RelayAccess, Vec<Posting>>::new();
         for posting in postings {
-            by_market
-                .entry(posting.market.clone())
+            by_relay
+                .entry(posting.relay.clone())
                 .or_default()
                 .push(posting);
         }
 
         let mut calls = Vec::new();
         let mut foreign_calls = Vec::new();
-        for (market, postings) in by_market {
+        for (relay, postings) in by_relay {
             let own_box = boxes
                 .iter()
-                .find(|(own_market, _)| *own_market == market)
+                .find(|(own_relay, _)| *own_relay == relay)
                 .map(|(_, secret)| secret);
-            let call = self.post_to_market(api, api.markets().get(&market), own_box, postings);
+            let call = self.post_to_relay(api, api.relays().get(&relay), own_box, postings);
             match own_box {
                 Some(_) => calls.push(call),
                 None => foreign_calls.push(call),
@@ -206,7 +205,7 @@ impl Outbox {
         // Our own markets go first, so that those which wishes name can't delay them.
         calls.append(&mut foreign_calls);
         let refusals: Vec<_> = stream::iter(calls)
-            .buffer_unordered(CONCURRENT_MARKETS_MAX)
+            .buffer_unordered(CONCURRENT_RELAYS_MAX)
             .collect()
             .await;
         refusals.into_iter().flatten().next()
@@ -214,17 +213,17 @@ impl Outbox {
 
     /// Posts to one market, in order. `own_box` is our box there, if we sell there. Returns a
     /// refusal that is final, if there was one.
-    async fn post_to_market(
+    async fn post_to_relay(
         &self,
         api: &Api,
-        client: MarketClient,
+        client: RelayClient,
         own_box: Option<&BoxSecret>,
         postings: Vec<Posting>,
     ) -> Option<Failure> {
-        let market = client.url();
+        let relay = client.url();
         let mut refusal = None;
         for posting in postings {
-            let retry = self.pending_retry(posting.offer, market);
+            let retry = self.pending_retry(posting.offer, relay);
             if retry.is_some_and(|retry| retry.retry_at > Instant::now()) {
                 continue;
             }
@@ -235,8 +234,8 @@ impl Outbox {
                     .open_box(api, &client, secret, BoxCheck::UnlessOpen)
                     .await
             {
-                let error_id = error.to_failure(market).id;
-                self.back_off((market.clone(), None), error_id, RETRY_OWN_MARKET_MAX);
+                let error_id = error.to_failure(relay).id;
+                self.back_off((relay.clone(), None), error_id, RETRY_OWN_RELAY_MAX);
                 break;
             }
 
@@ -252,12 +251,12 @@ impl Outbox {
         &self,
         api: &Api,
         posting: Posting,
-        outcome: Result<(), MarketError>,
+        outcome: Result<(), RelayError>,
     ) -> Option<Failure> {
-        let market = posting.market.url.clone();
+        let relay = posting.relay.url.clone();
         let offer = posting.offer;
         let Err(error) = outcome else {
-            self.clear_retries(market, offer);
+            self.clear_retries(relay, offer);
             // If this is refused, the same bytes are posted again, which changes nothing.
             let _ = api.run(RecordPostResult::Stored(posting)).await;
             return None;
@@ -267,28 +266,28 @@ impl Outbox {
             let _ = api.run(RecordPostResult::Refused(posting)).await;
             // A wish's box is closed with it, so a missing box means that the wish is over.
             let error = match error {
-                MarketError::Refused {
+                RelayError::Refused {
                     code: ProblemCode::NotFound,
                     ..
-                } => MarketError::Refused {
+                } => RelayError::Refused {
                     code: ProblemCode::Over,
                     limit: None,
                 },
                 other => other,
             };
-            return Some(error.to_failure(&market));
+            return Some(error.to_failure(&relay));
         }
 
         // A refusal delays only this offer, and any other error the whole market.
-        let refused_offer = matches!(error, MarketError::Refused { .. }).then_some(offer);
-        let is_own_market = posting.market.named_by != NamedBy::Others;
-        let pause_max = if refused_offer.is_none() && is_own_market {
-            RETRY_OWN_MARKET_MAX
+        let refused_offer = matches!(error, RelayError::Refused { .. }).then_some(offer);
+        let is_own_relay = posting.relay.named_by != NamedBy::Others;
+        let pause_max = if refused_offer.is_none() && is_own_relay {
+            RETRY_OWN_RELAY_MAX
         } else {
             RETRY_MAX
         };
-        let error_id = error.to_failure(&market).id;
-        self.back_off((market, refused_offer), error_id, pause_max);
+        let error_id = error.to_failure(&relay).id;
+        self.back_off((relay, refused_offer), error_id, pause_max);
         None
     }
 
@@ -302,7 +301,7 @@ impl Outbox {
     }
 }
 
-async fn send_posting(client: &MarketClient, posting: &Posting) -> Result<(), MarketError> {
+async fn send_posting(client: &RelayClient, posting: &Posting) -> Result<(), RelayError> {
     let post = posting.post.clone();
     let posted = match &posting.to {
         Target::Board(category, area) => {
@@ -316,19 +315,19 @@ async fn send_posting(client: &MarketClient, posting: &Posting) -> Result<(), Ma
 
 /// Whether trying again is of no use. A standing offer keeps waiting for its market, so that its
 /// screen can say why.
-fn is_final(to: &Target, error: &MarketError) -> bool {
+fn is_final(to: &Target, error: &RelayError) -> bool {
     match error {
-        MarketError::Refused {
+        RelayError::Refused {
             code: ProblemCode::Over,
             ..
         } => true,
-        MarketError::Refused {
+        RelayError::Refused {
             code: ProblemCode::Unproven | ProblemCode::Failed,
             ..
         }
-        | MarketError::Unreachable
-        | MarketError::NotAMarket => false,
-        MarketError::Refused { .. } | MarketError::NotAllowed => matches!(to, Target::Box(_)),
+        | RelayError::Unreachable
+        | RelayError::NotARelay => false,
+        RelayError::Refused { .. } | RelayError::NotAllowed => matches!(to, Target::Box(_)),
     }
 }
 

@@ -30,7 +30,7 @@ async fn list_intents(api: Api, request: ListIntents) -> Reply<IntentsJson> {
     wishes::require_company(&api)?;
     let is_offline = request.offline;
     let filter = WishFilter::parse(request)?;
-    if !is_offline && filter.begins_with_markets() {
+    if !is_offline && filter.begins_with_relays() {
         board_sync::sync_now(&api).await?;
     }
     wishes::list(&api, &filter).await

@@ -22,8 +22,8 @@ use allod_protocol::{
     model::{
         id::join_first_ids,
         limits::QUOTES_PER_SELLER_MAX,
-        market::{Area, Category, WishId},
         refusal::Refusal,
+        relay::{Area, Category, WishId},
         time::Timestamp,
         value::Value,
     },
@@ -94,7 +94,7 @@ impl From<PeerWishView> for WishSummary {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Source {
     Customers,
-    Markets,
+    Relays,
 }
 
 /// Which wishes are listed.
@@ -125,8 +125,8 @@ impl WishFilter {
             source: match request.from.as_deref() {
                 None => None,
                 Some("customers") => Some(Source::Customers),
-                Some("markets") => Some(Source::Markets),
-                Some(_) => return Err(bad_parameter("from", "is not customers or markets")),
+                Some("relays") => Some(Source::Relays),
+                Some(_) => return Err(bad_parameter("from", "is not customers or relays")),
             },
             page: parse_page(request.limit, request.after)?,
             is_newest_first: request.newest,
@@ -134,7 +134,7 @@ impl WishFilter {
     }
 
     /// Whether this is the first page of a listing that includes the wishes at markets.
-    pub fn begins_with_markets(&self) -> bool {
+    pub fn begins_with_relays(&self) -> bool {
         self.page.after.is_none() && self.source != Some(Source::Customers)
     }
 
@@ -315,7 +315,7 @@ fn find_candidates<'a>(
 
     for (&number, wish) in boards.wishes() {
         let need = &wish.need;
-        if now < need.until() && filter.matches(Source::Markets, need.category, &need.area) {
+        if now < need.until() && filter.matches(Source::Relays, need.category, &need.area) {
             candidates.push(Candidate {
                 number,
                 id: wish.id,
@@ -332,7 +332,7 @@ fn select_page(
     cache: &CustomerWishes,
     filter: &WishFilter,
 ) -> Result<(IntentsJson, PageIds), Failure> {
-    let behind = sync.lagging_markets();
+    let behind = sync.lagging_relays();
     let after = filter.parse_cursor(cache.epoch)?;
     let now = now();
     let boards = sync.boards();
@@ -532,7 +532,7 @@ pub async fn describe_wishes(api: &Api, wishes: Vec<OpenWish>) -> Result<Vec<Int
 
 /// Whether a stranger has this quote or will get it, and may choose it.
 pub fn can_be_chosen(quote: &OwnOfferView) -> bool {
-    quote.ended.is_none() && !quote.markets.is_empty()
+    quote.ended.is_none() && !quote.relays.is_empty()
 }
 
 /// Whether this is a running quote that was not chosen, and whose wish is no longer open.

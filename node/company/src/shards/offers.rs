@@ -57,7 +57,7 @@ fn add_view(known: &mut OwnOfferJson, view: OwnOfferJson) {
     if let Some(count) = &mut known.followers {
         *count += view.followers.unwrap_or_default();
     }
-    known.markets.extend(view.markets);
+    known.relays.extend(view.relays);
     known.chosen_by.extend(view.chosen_by);
     known.choices.extend(view.choices);
 

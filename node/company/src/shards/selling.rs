@@ -116,8 +116,8 @@ async fn merge_offer(
 
         let is_settled = views
             .values()
-            .flat_map(|view| &view.markets)
-            .all(|market| market.state == OfferDelivery::Sent || market.problem.is_some());
+            .flat_map(|view| &view.relays)
+            .all(|relay| relay.state == OfferDelivery::Sent || relay.problem.is_some());
         if is_settled || polls_left == 0 {
             views.insert(first_shard, first_view);
             return json_response(offers::merge_views(views.into_values(), coverage(call)).pop());

@@ -1,4 +1,4 @@
-//! Runs each call to a market on a thread of its own, so that a read that still waits never holds
+//! Runs each call to a relay on a thread of its own, so that a read that still waits never holds
 //! up a shutdown.
 
 use std::{io::Read as _, sync::Mutex, time::Duration};
@@ -15,7 +15,7 @@ use crate::{
 /// An agent's own time limit. Each call replaces it.
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(15);
 
-/// The HTTP clients for one route to the markets.
+/// The HTTP clients for one route to the relays.
 pub(super) struct AgentPool {
     route: Route,
     shared: Agent,
@@ -65,7 +65,7 @@ impl Connection for AgentPool {
             };
 
             std::thread::Builder::new()
-                .name("market".to_owned())
+                .name("relay".to_owned())
                 .spawn(call)
                 .map_err(|_| WebError::Unreachable)?;
 

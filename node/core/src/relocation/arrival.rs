@@ -1,14 +1,14 @@
-//! The new home's side of a move through a market (`docs/protocol/move.md` §34.3).
+//! The new home's side of a move through a relay (`docs/protocol/move.md` §34.3).
 //!
 //! The new home stores the copy durably, together with an [`Arrival`]. It is then *staged*: it
-//! must not run until the market has taken its mark. A staged home is never deleted on a
-//! market's word, since the old home may have seen its mark and erased itself.
+//! must not run until the relay has taken its mark. A staged home is never deleted on a
+//! relay's word, since the old home may have seen its mark and erased itself.
 
 use allod_platform::rng;
 use allod_protocol::{
     model::{
         codec::Coded,
-        market::{MarketAccess, MarketUrl, NamedBy},
+        relay::{NamedBy, RelayAccess, RelayUrl},
     },
     operations::relocation::{Mark, MarkKey, MoveCode},
 };
@@ -21,7 +21,7 @@ use super::{
 };
 use crate::{
     failure::{Failure, NodeRefusal},
-    market::client::MarketClient,
+    relay::client::RelayClient,
     system::{BoxFuture, Environment},
 };
 
@@ -31,7 +31,7 @@ const COPIES_MAX: usize = 3;
 /// What a staged home needs to finish its move. It opens no copy, so it is stored unsealed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Arrival {
-    market: MarketUrl,
+    relay: RelayUrl,
     key: MarkKey,
     /// The number of the staged copy.
     copy: u64,
@@ -58,7 +58,7 @@ pub trait NewHome: Sync {
 /// removes the arrival and may run the home. `staged` is what an earlier attempt has left.
 ///
 /// # Errors
-/// If the market has no copy, the code is used or cancelled, the copy is unreadable, another home
+/// If the relay has no copy, the code is used or cancelled, the copy is unreadable, another home
 /// is staged, or as [`Arrival::settle`]. The home may be staged then, and the call can be repeated.
 pub async fn receive(
     environment: &'static dyn Environment,
@@ -88,7 +88,7 @@ pub async fn receive(
         let mut writer = [0; 16];
         rng().fill_bytes(&mut writer);
         let arrival = Arrival {
-            market: code.market().clone(),
+            relay: code.relay().clone(),
             key: key.clone(),
             copy: number,
             writer,
@@ -100,11 +100,11 @@ pub async fn receive(
 }
 
 impl Arrival {
-    /// Replaces the staged copy at the market by this home's mark, unless that is done. Success
+    /// Replaces the staged copy at the relay by this home's mark, unless that is done. Success
     /// means that this home may run.
     ///
     /// # Errors
-    /// If the market does not answer, shows another mark or a newer copy, or shows neither a copy
+    /// If the relay does not answer, shows another mark or a newer copy, or shows neither a copy
     /// nor a mark.
     pub async fn settle(&self, environment: &'static dyn Environment) -> Result<(), Failure> {
         let slot = self.slot(environment);
@@ -118,8 +118,8 @@ impl Arrival {
         self.require_own_mark(content)
     }
 
-    /// Checks that the market has this home's mark already, so that it may run. It writes nothing,
-    /// since the owner may have gone back to the old device while the market was down.
+    /// Checks that the relay has this home's mark already, so that it may run. It writes nothing,
+    /// since the owner may have gone back to the old device while the relay was down.
     ///
     /// # Errors
     /// As [`Self::settle`], and `NodeRefusal::RelocationUnfinished` if the copy still waits.
@@ -132,11 +132,11 @@ impl Arrival {
         }
     }
 
-    /// Like [`Self::settle`], for an owner who says that the old device runs no more. That stands in
-    /// for a market that says nothing, and never against what a market shows.
+    /// Like [`Self::settle`], for an owner who says that the old device runs no more. That stands
+    /// in for a relay that says nothing, and never against what a relay shows.
     ///
     /// # Errors
-    /// If the market shows that the move was cancelled or used, or has a newer copy.
+    /// If the relay shows that the move was cancelled or used, or has a newer copy.
     pub async fn settle_by_force(
         &self,
         environment: &'static dyn Environment,
@@ -160,7 +160,7 @@ impl Arrival {
             Content::Copy(number) if number > self.copy => NodeRefusal::RelocationOutdated {},
             Content::Copy(_) | Content::Empty | Content::Forged => {
                 NodeRefusal::RelocationUnconfirmed {
-                    market: self.market.to_string(),
+                    relay: self.relay.to_string(),
                 }
             }
         };
@@ -168,7 +168,7 @@ impl Arrival {
     }
 
     fn slot(&self, environment: &'static dyn Environment) -> Slot<'_> {
-        Slot::new(client_for(environment, &self.market), &self.key)
+        Slot::new(client_for(environment, &self.relay), &self.key)
     }
 
     fn mark(&self) -> Mark {
@@ -192,15 +192,15 @@ async fn fetch_copy(
     code: &MoveCode,
 ) -> Result<(u64, FetchedCopy), Failure> {
     let key = code.mark_key();
-    let slot = Slot::new(client_for(environment, code.market()), &key);
+    let slot = Slot::new(client_for(environment, code.relay()), &key);
     let Some(bytes) = slot.fetch().await? else {
-        let market = code.market().to_string();
-        return Err(NodeRefusal::RelocationNotFound { market }.into());
+        let relay = code.relay().to_string();
+        return Err(NodeRefusal::RelocationNotFound { relay }.into());
     };
 
     match key.verify(&bytes) {
         Some(mark) => Err(refusal_for(mark).into()),
-        None => FetchedCopy::from_market(bytes, code),
+        None => FetchedCopy::from_relay(bytes, code),
     }
 }
 
@@ -212,11 +212,11 @@ fn refusal_for(mark: Mark) -> NodeRefusal {
     }
 }
 
-/// The owner has entered this market's address herself, as a part of the code.
-fn client_for(environment: &'static dyn Environment, market: &MarketUrl) -> MarketClient {
-    let access = MarketAccess {
-        url: market.clone(),
+/// The owner has entered this relay's address herself, as a part of the code.
+fn client_for(environment: &'static dyn Environment, relay: &RelayUrl) -> RelayClient {
+    let access = RelayAccess {
+        url: relay.clone(),
         named_by: NamedBy::Us { proxy: None },
     };
-    MarketClient::new(environment, &access)
+    RelayClient::new(environment, &access)
 }

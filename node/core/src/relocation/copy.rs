@@ -26,7 +26,7 @@ use crate::{
 };
 
 const FILE_MAGIC: &[u8; 8] = b"ALLODMOV";
-/// The first byte of a copy at a market. A mark has another.
+/// The first byte of a copy at a relay. A mark has another.
 const COPY_TAG: u8 = 0;
 
 /// Writes the copy of a retired home, in the form that its way needs, and returns the writer.
@@ -41,7 +41,7 @@ pub fn write<W: Write>(
     rng: &mut dyn CryptoRng,
 ) -> Result<W, WriteError> {
     let key = match &departure.way {
-        Way::Market(code) => {
+        Way::Relay(code) => {
             out.write_all(&[COPY_TAG])?;
             out.write_all(&departure.copy.to_be_bytes())?;
             code.copy_key(departure.copy)
@@ -74,15 +74,15 @@ pub struct OpenCopy<R> {
     rows: RowReader<R>,
 }
 
-/// A copy that came from a market.
+/// A copy that came from a relay.
 pub type FetchedCopy = OpenCopy<Cursor<Vec<u8>>>;
 
 impl FetchedCopy {
-    /// Opens what a market keeps for this code. Returns the copy's number too.
+    /// Opens what a relay keeps for this code. Returns the copy's number too.
     ///
     /// # Errors
     /// If the bytes are no copy of this move, or come from another version of the program.
-    pub fn from_market(bytes: Vec<u8>, code: &MoveCode) -> Result<(u64, Self), Failure> {
+    pub fn from_relay(bytes: Vec<u8>, code: &MoveCode) -> Result<(u64, Self), Failure> {
         let mut input = Cursor::new(bytes);
         let [COPY_TAG, number @ ..] = read_array::<9>(&mut input)? else {
             return Err(NodeRefusal::RelocationDamaged {}.into());
@@ -177,7 +177,7 @@ mod tests {
     use allod_crypto::Protection;
     use allod_platform::rng;
     use allod_protocol::{
-        model::market::MarketUrl,
+        model::relay::RelayUrl,
         operations::relocation::Relocate,
         step::{store::Batch, table::Table, task::Task},
     };
@@ -233,7 +233,7 @@ mod tests {
     }
 
     fn code() -> MoveCode {
-        MoveCode::random(MarketUrl::parse("market.example").unwrap(), &mut rng())
+        MoveCode::random(RelayUrl::parse("relay.example").unwrap(), &mut rng())
     }
 
     #[test]
@@ -266,21 +266,21 @@ mod tests {
     }
 
     #[test]
-    fn a_market_cannot_pass_one_copy_off_as_a_later_one() {
+    fn a_relay_cannot_pass_one_copy_off_as_a_later_one() {
         let text = code().to_text();
         let same_code = || MoveCode::parse(&text).unwrap();
-        let mut bytes = RetiredHome::new(Way::Market(same_code())).sealed();
-        let opened = FetchedCopy::from_market(bytes.clone(), &same_code());
+        let mut bytes = RetiredHome::new(Way::Relay(same_code())).sealed();
+        let opened = FetchedCopy::from_relay(bytes.clone(), &same_code());
         assert_eq!(opened.unwrap().0, 1);
-        assert!(FetchedCopy::from_market(bytes.clone(), &code()).is_err());
+        assert!(FetchedCopy::from_relay(bytes.clone(), &code()).is_err());
 
         bytes[8] = 2;
-        assert!(FetchedCopy::from_market(bytes, &same_code()).is_err());
+        assert!(FetchedCopy::from_relay(bytes, &same_code()).is_err());
     }
 
     #[test]
     fn the_backup_of_a_retired_home_does_not_hold_its_move() {
-        let home = RetiredHome::new(Way::Market(code()));
+        let home = RetiredHome::new(Way::Relay(code()));
         let (file, _) =
             backup::write(Vec::new(), &about(), &home.store, &home.vault, &mut rng()).unwrap();
 

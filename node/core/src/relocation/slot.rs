@@ -1,18 +1,18 @@
-//! The place at a market that holds a move's copy, and then its mark (`docs/protocol/move.md`
+//! The place at a relay that holds a move's copy, and then its mark (`docs/protocol/move.md`
 //! §34.3).
 //!
-//! To the market it is a backup. A copy's version is its number, and every mark has
+//! To the relay it is a backup. A copy's version is its number, and every mark has
 //! [`MARK_VERSION`]. Each write names the copy that it replaces, so only one mark can succeed.
 
 use allod_protocol::{
-    model::market::BoxSecret,
+    model::relay::BoxSecret,
     operations::relocation::{Mark, MarkKey},
 };
 
 use crate::{
     failure::Failure,
-    market::{
-        client::{MarketClient, MarketError},
+    relay::{
+        client::{RelayClient, RelayError},
         json::{BackupVersion, ProblemCode},
     },
 };
@@ -23,18 +23,18 @@ const MARK_VERSION: BackupVersion = BackupVersion(u128::MAX);
 /// One move's slot.
 ///
 /// # Errors
-/// Each call fails if the market does not answer, or refuses it. A write may have taken effect all
+/// Each call fails if the relay does not answer, or refuses it. A write may have taken effect all
 /// the same.
 pub struct Slot<'a> {
-    client: MarketClient,
+    client: RelayClient,
     secret: BoxSecret,
     key: &'a MarkKey,
 }
 
-/// What a market says that a slot holds.
+/// What a relay says that a slot holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Content {
-    /// Nothing. The market may have lost a copy, or a mark.
+    /// Nothing. The relay may have lost a copy, or a mark.
     Empty,
     /// The copy with this number.
     Copy(u64),
@@ -44,7 +44,7 @@ pub enum Content {
     Forged,
 }
 
-/// The result of a write that the market has answered.
+/// The result of a write that the relay has answered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Swap {
     /// The slot holds our bytes.
@@ -54,9 +54,9 @@ pub enum Swap {
 }
 
 impl<'a> Slot<'a> {
-    /// The slot of the move with this key, at the client's market. It contacts nobody yet.
+    /// The slot of the move with this key, at the client's relay. It contacts nobody yet.
     #[must_use]
-    pub fn new(client: MarketClient, key: &'a MarkKey) -> Self {
+    pub fn new(client: RelayClient, key: &'a MarkKey) -> Self {
         Self {
             secret: key.box_secret(client.url()),
             client,
@@ -88,7 +88,8 @@ impl<'a> Slot<'a> {
         bytes.map_err(|error| self.failure(&error))
     }
 
-    /// Stores the copy with this `number` in place of an earlier one. `replaced` is 0 for the first.
+    /// Stores the copy with this `number` in place of an earlier one. `replaced` is 0 for the
+    /// first.
     pub async fn put_copy(
         &self,
         replaced: u64,
@@ -99,7 +100,7 @@ impl<'a> Slot<'a> {
             .await
     }
 
-    /// Stores a mark in place of the copy with this number. A market takes any write into an empty
+    /// Stores a mark in place of the copy with this number. A relay takes any write into an empty
     /// slot, so the caller must just have seen that copy there.
     pub async fn put_mark(&self, replaced: u64, mark: Mark) -> Result<Swap, Failure> {
         self.swap(replaced, MARK_VERSION, self.key.sign(mark)).await
@@ -118,7 +119,7 @@ impl<'a> Slot<'a> {
             .await
         {
             Ok(()) => Ok(Swap::Won),
-            Err(MarketError::Refused {
+            Err(RelayError::Refused {
                 code: ProblemCode::Over,
                 ..
             }) => Ok(Swap::Lost),
@@ -126,7 +127,7 @@ impl<'a> Slot<'a> {
         }
     }
 
-    fn failure(&self, error: &MarketError) -> Failure {
+    fn failure(&self, error: &RelayError) -> Failure {
         error.to_failure(self.client.url())
     }
 }

@@ -4,11 +4,11 @@ use std::path::{Path, PathBuf};
 
 use allod_api::{
     BACKUP_KEEP_DAYS, BACKUP_KEEP_DAYS_MAX, BACKUP_RECENT_DAYS, BackupFileJson, BackupsJson,
-    MarketBackupJson, MarketBackupState, ScheduleBackups, ShowBackups, ShowMarketBackup,
-    StopBackups, Time,
+    RelayBackupJson, RelayBackupState, ScheduleBackups, ShowBackups, ShowRelayBackup, StopBackups,
+    Time,
 };
 use allod_app::{
-    market_backup::market_backup,
+    relay_backup::relay_backup,
     server::{Api, Reply, Routes, bad_parameter},
 };
 use allod_core::{
@@ -32,18 +32,18 @@ pub fn routes() -> Routes {
     routes!("node", [backups_show, backups_set, backups_stop])
 }
 
-/// Shows the state of backups: the time of the last one, the backup at a market, and the folder for
+/// Shows the state of backups: the time of the last one, the backup at a relay, and the folder for
 /// daily backups with its files and its problem, if any.
 async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
     let schedule: Schedule = api.load_row().await?;
     let holds_lent = api.is_company();
-    let market = market_backup(api.clone(), ShowMarketBackup::new()).await?;
-    let uses_market = market.market.is_some() || !market.deleting.is_empty();
-    let market = uses_market.then_some(market);
+    let relay = relay_backup(api.clone(), ShowRelayBackup::new()).await?;
+    let uses_relay = relay.relay.is_some() || !relay.deleting.is_empty();
+    let relay = uses_relay.then_some(relay);
     let mut shown = BackupsJson {
         last: schedule.last.map(Time),
         holds_lent,
-        market,
+        relay,
         ..BackupsJson::default()
     };
 
@@ -102,14 +102,14 @@ pub async fn check_backups(api: &Api) -> Option<Check> {
         );
     }
 
-    if let Some(backup) = shown.market.filter(MarketBackupJson::is_healthy) {
-        let id = if backup.state == MarketBackupState::Current {
-            "doctor-backup-market"
+    if let Some(backup) = shown.relay.filter(RelayBackupJson::is_healthy) {
+        let id = if backup.state == RelayBackupState::Current {
+            "doctor-backup-relay"
         } else {
             "doctor-backup-pending"
         };
         return Some(
-            Check::passed("backup", id).with_text("market", backup.market.unwrap_or_default()),
+            Check::passed("backup", id).with_text("relay", backup.relay.unwrap_or_default()),
         );
     }
 

@@ -2,7 +2,7 @@
 //! requests are not.
 //!
 //! This is start-time fair queueing between addresses, and round robin between the links of one
-//! address. A market hides addresses, so there all large messages share one turn. While no step is
+//! address. A relay hides addresses, so there all large messages share one turn. While no step is
 //! slow, events are handled in the order in which they came. The events of one link always are.
 
 use std::{

@@ -13,7 +13,7 @@ use crate::handle::Order;
 
 /// The longest sleep. It bounds how late a clock change or a resume from suspend is noticed.
 const SLEEP_MAX: Duration = Duration::from_secs(30);
-/// While so much that came through markets waits for its turn, no more is taken from the courier.
+/// While so much that came through relays waits for its turn, no more is taken from the courier.
 const COURIER_WAITING_BYTES: usize = 32 << 20;
 /// How often a shard that is behind its company looks whether it has caught up.
 const BEHIND_PAUSE: Duration = Duration::from_millis(50);

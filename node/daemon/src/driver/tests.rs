@@ -12,7 +12,7 @@ use std::{
     },
 };
 
-use allod_core::{disk_space::DiskSpace, limits::BATCH_MAX_BYTES, market::client_pool::ClientPool};
+use allod_core::{disk_space::DiskSpace, limits::BATCH_MAX_BYTES, relay::client_pool::ClientPool};
 use allod_network::{Exchange, Link, NetworkCommand, OutboundId};
 use allod_platform::rng;
 use allod_protocol::{

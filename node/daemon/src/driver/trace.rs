@@ -97,7 +97,7 @@ impl fmt::Display for Effect<'_> {
             Effect::Refuse { exchange } => write!(f, "exchange {exchange}: refuse"),
             Effect::Publish { topic, .. } => write!(f, "publish in topic {topic}"),
             Effect::Subscribe { topics } => write!(f, "subscribe to {} topics", topics.len()),
-            Effect::Market(_) => f.write_str("go to a market"),
+            Effect::Relay(_) => f.write_str("go to a relay"),
             Effect::ReplaceVault => f.write_str("replace the vault"),
         }
     }

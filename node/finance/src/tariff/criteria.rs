@@ -2,7 +2,7 @@
 
 use allod_protocol::{
     model::{
-        market::ComputedAnswer,
+        relay::ComputedAnswer,
         value::{Decimal, Scalar},
     },
     wire::offer::Criterion,

@@ -3,7 +3,7 @@
 use allod_formats::{offer, time_text};
 use allod_protocol::{
     model::{
-        market::{Category, ComputedAnswer},
+        relay::{Category, ComputedAnswer},
         value::Scalar,
     },
     wire::offer::{Criterion, Rate},

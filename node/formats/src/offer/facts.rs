@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use allod_protocol::model::{market::Category, value::Type};
+use allod_protocol::model::{relay::Category, value::Type};
 use serde::{Deserialize, Deserializer, de::Error};
 use strum::EnumCount;
 

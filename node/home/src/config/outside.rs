@@ -24,8 +24,8 @@ pub struct OutsideFile {
     pub reached_ms: Option<u64>,
     /// The public address that was given out at that time.
     pub reached_address: Option<String>,
-    /// When a customer last called through a market.
-    pub reached_by_market_ms: Option<u64>,
+    /// When a customer last called through a relay.
+    pub reached_by_relay_ms: Option<u64>,
 }
 
 impl OutsideFile {

@@ -3,7 +3,7 @@
 
 use allod_api::{ComputedAnswerJson, GrantJson, ListComputedAnswers, Text};
 use allod_messages::{answers, fields::ME, insights::figures::format_month};
-use allod_protocol::model::market::ComputedAnswer;
+use allod_protocol::model::relay::ComputedAnswer;
 use jiff::civil::Date;
 use maud::{Markup, html};
 

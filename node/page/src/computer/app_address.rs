@@ -58,7 +58,7 @@ async fn show(context: &PageContext, here: &str, refused: Option<&str>) -> PageR
         (question)
         div.actions {
             (main_button("page-save"))
-            @if current.is_some() { (value_button("remove", "yes", "page-markets-remove")) }
+            @if current.is_some() { (value_button("remove", "yes", "page-relays-remove")) }
         }
     };
     context

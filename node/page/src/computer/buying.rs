@@ -96,7 +96,7 @@ async fn cancel_choice(context: PageContext, id: String) -> PageResult {
 
 async fn ask_to_close(context: PageContext, id: String) -> PageResult {
     let wish = context.call(ShowWish::new(&id)).await?;
-    let is_shared = !wish.sent_to.is_empty() || !wish.markets.is_empty();
+    let is_shared = !wish.sent_to.is_empty() || !wish.relays.is_empty();
     let consequences = html! {
         (say("wishes-page-close-what"))
         @if is_shared { " " (say("wishes-page-close-told")) }

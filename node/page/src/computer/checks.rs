@@ -1,4 +1,4 @@
-//! Shows a company's checks on Today, and lists the customers whose box a market has lost.
+//! Shows a company's checks on Today, and lists the customers whose box a relay has lost.
 
 use allod_api::{CheckJson, ListChecks, ListLostBoxes};
 use allod_messages::{Facts, Message};
@@ -9,14 +9,14 @@ use crate::framework::{
     NewsItem, PageContext, PageError, PageResult, Rank, Routes, Tab, bdi, customer_path, parts::*,
 };
 
-const LOST_PATH: &str = "/settings/markets/lost";
+const LOST_PATH: &str = "/settings/relays/lost";
 
 pub fn routes() -> Routes {
     Routes::new().get(LOST_PATH, lost_messages_screen)
 }
 
 /// The items for the checks that fail, and the notice about the backup. Only an owner can act on
-/// them, and a demo needs neither a second market nor a backup.
+/// them, and a demo needs neither a second relay nor a backup.
 pub async fn on_today(context: &PageContext) -> Result<(Vec<NewsItem>, Option<Notice>), PageError> {
     if !context.is_owner() || context.page.host().is_demo() {
         return Ok((Vec::new(), None));
@@ -43,11 +43,11 @@ fn backup_notice(check: &CheckJson) -> Option<Notice> {
 
 fn check_item(check: &CheckJson) -> Option<NewsItem> {
     let (rank, name, link) = match check.name.as_str() {
-        "markets" => (Rank::Overdue, "markets-check-silent", "/settings/markets"),
-        "boxes" => (Rank::Overdue, "markets-check-lost", LOST_PATH),
-        "redundancy" => (Rank::Waits, "markets-check-single", "/settings/markets"),
-        "codes" => (Rank::Waits, "markets-check-codes", "/code"),
-        "certificate" => (Rank::Waits, "markets-check-certificate", "/settings/check"),
+        "relays" => (Rank::Overdue, "relays-check-silent", "/settings/relays"),
+        "boxes" => (Rank::Overdue, "relays-check-lost", LOST_PATH),
+        "redundancy" => (Rank::Waits, "relays-check-single", "/settings/relays"),
+        "codes" => (Rank::Waits, "relays-check-codes", "/code"),
+        "certificate" => (Rank::Waits, "relays-check-certificate", "/settings/check"),
         // The backup has a notice of its own.
         _ => return None,
     };
@@ -56,7 +56,7 @@ fn check_item(check: &CheckJson) -> Option<NewsItem> {
     let item = NewsItem::new(rank, name, link, line.render())
         .icon(Icon::Settings)
         .cause(&check.detail);
-    // A company may decide to do without a second market.
+    // A company may decide to do without a second relay.
     if check.name == "redundancy" {
         Some(item)
     } else {
@@ -68,23 +68,21 @@ async fn lost_messages_screen(context: PageContext) -> PageResult {
     let customers = context.list_first_page(ListLostBoxes::new()).await?;
     let lines = context.current_page(&customers).iter().map(|customer| {
         TableLine::new(name_link(customer_path(&customer.id), &customer.peer))
-            .cell(bdi(&customer.market))
+            .cell(bdi(&customer.relay))
     });
-    let table = Table::new("markets-lost-title", "page-place-customers")
-        .column("markets-lost-market")
+    let table = Table::new("relays-lost-title", "page-place-customers")
+        .column("relays-lost-relay")
         .lines(lines);
 
-    context
-        .screen(Tab::Today, "markets-lost-title")
-        .show(html! {
-            (back_link("/", "page-place-today"))
-            (headline("markets-lost-title"))
-            @if customers.is_empty() {
-                (card(empty_state(Icon::Check, "markets-lost-none", Markup::default())))
-            } @else {
-                (Notice::warning("markets-lost-lead"))
-                (card(table))
-            }
-            (context.pager(customers.len()))
-        })
+    context.screen(Tab::Today, "relays-lost-title").show(html! {
+        (back_link("/", "page-place-today"))
+        (headline("relays-lost-title"))
+        @if customers.is_empty() {
+            (card(empty_state(Icon::Check, "relays-lost-none", Markup::default())))
+        } @else {
+            (Notice::warning("relays-lost-lead"))
+            (card(table))
+        }
+        (context.pager(customers.len()))
+    })
 }

@@ -111,8 +111,8 @@ fn render_reach_tag(code: &CodeJson) -> Markup {
     match code.reach.known() {
         _ if code.risk.is(CodeRisk::Down) => tag(Tone::Bad, "systems-webhook-failing"),
         Some(CodeReach::Internet) => tag(Tone::Doubt, "page-code-untested"),
-        Some(CodeReach::Market) if code.link.is_none() => tag(Tone::Doubt, "page-code-no-camera"),
-        Some(CodeReach::Market) => tag(Tone::Good, "page-code-reach-market"),
+        Some(CodeReach::Relay) if code.link.is_none() => tag(Tone::Doubt, "page-code-no-camera"),
+        Some(CodeReach::Relay) => tag(Tone::Good, "page-code-reach-relay"),
         Some(CodeReach::Network) => tag(Tone::Plain, "page-code-local"),
         Some(CodeReach::Computer) => tag(Tone::Bad, "page-code-local"),
         Some(CodeReach::Nowhere) | None => tag(Tone::Bad, "page-code-outdated"),
@@ -124,7 +124,7 @@ fn render_problems(code: &CodeJson) -> Markup {
     let line = |id: &'static str, is_broken: bool| html! { p.hint.late[is_broken] { (say(id)) } };
     html! {
         @match code.reach.known() {
-            Some(CodeReach::Market) => {},
+            Some(CodeReach::Relay) => {},
             Some(CodeReach::Internet) => (line("page-code-reach-internet", false)),
             Some(CodeReach::Network) => (line("page-code-reach-network", false)),
             Some(CodeReach::Computer) => (line("page-code-reach-computer", true)),
@@ -134,7 +134,7 @@ fn render_problems(code: &CodeJson) -> Markup {
             Some(CodeRisk::Down) => (line("page-code-risk-down", true)),
             Some(CodeRisk::OneShard) => (line("page-code-risk-one-group", false)),
             Some(CodeRisk::OneComputer) => (line("code-risk-one-computer", false)),
-            Some(CodeRisk::Market) => (line("page-code-risk-market", false)),
+            Some(CodeRisk::Relay) => (line("page-code-risk-relay", false)),
             None => {},
         }
         @if let Some(id) = code.phones_message_id() {

@@ -42,9 +42,8 @@ use crate::{
         open_grants::is_grant_open,
         parts::*,
     },
-    markets,
     peers::{Place, doubt_notice},
-    threads,
+    relays, threads,
 };
 
 pub fn routes() -> Routes {
@@ -277,7 +276,7 @@ fn render_connection(
     };
     let remarks = html! {
         @if sharing_number > 0 { (footnote(msg!("page-serve-shared", count = sharing_number))) }
-        @if peer.via.is(Via::Market) { (markets::way(peer)) }
+        @if peer.via.is(Via::Relay) { (relays::way(peer)) }
     };
 
     Card::new("customers-column-name")

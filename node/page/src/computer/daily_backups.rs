@@ -145,11 +145,7 @@ pub async fn reminder(context: &PageContext) -> Markup {
     let Ok(backups) = context.try_call(ShowBackups::new()).await else {
         return Markup::default();
     };
-    if backups
-        .market
-        .as_ref()
-        .is_some_and(|kept| kept.is_healthy())
-    {
+    if backups.relay.as_ref().is_some_and(|kept| kept.is_healthy()) {
         return Markup::default();
     }
 

@@ -2,10 +2,10 @@
 //! Settings.
 
 use allod_api::{
-    AddMarket, ListMarkets, MarketJson, NodeReach, RouterState, SetReach, ShowStatus, StatusJson,
+    AddRelay, ListRelays, NodeReach, RelayJson, RouterState, SetReach, ShowStatus, StatusJson,
 };
-use allod_messages::{markets, reach::host_and_port};
-use allod_protocol::model::market::MarketUrl;
+use allod_messages::{reach::host_and_port, relays};
+use allod_protocol::model::relay::RelayUrl;
 use axum::http::StatusCode;
 use maud::{Markup, Render, html};
 
@@ -90,7 +90,7 @@ async fn show_ways(context: &PageContext, here: &str, typed: &FormData) -> PageR
         return Ok(redirect("/settings"));
     };
 
-    let ours = context.list_first_page(ListMarkets::new()).await?;
+    let ours = context.list_first_page(ListRelays::new()).await?;
     let address = host_and_port(&status.announce);
     let port = outside
         .port
@@ -103,7 +103,7 @@ async fn show_ways(context: &PageContext, here: &str, typed: &FormData) -> PageR
         port,
     };
     let is_by_router = outside.router != RouterState::Off;
-    let market = ways.render_market(&ours);
+    let relay = ways.render_relay(&ours);
     let others = Card::new("reach-other-ways")
         .part(ways.render_router(&status, is_by_router))
         .part(ways.render_address(if is_by_router {
@@ -117,7 +117,7 @@ async fn show_ways(context: &PageContext, here: &str, typed: &FormData) -> PageR
         let content = html! {
             (context.said_first())
             (heading("reach-first-title", msg!("page-first-step", number = 5_u64)))
-            div.stack data-still { (market) (others) }
+            div.stack data-still { (relay) (others) }
             (footnote("restore-key-setup"))
             (secondary_action_row_to("/", "page-ask-later"))
         };
@@ -128,7 +128,7 @@ async fn show_ways(context: &PageContext, here: &str, typed: &FormData) -> PageR
         (back_link("/settings", "page-place-settings"))
         (heading("reach-title", render_last_reached(&status)))
         (context.one_shard_note("reach-one-shard"))
-        div data-still { (even_sides(market, others)) }
+        div data-still { (even_sides(relay, others)) }
     })
 }
 
@@ -144,27 +144,27 @@ struct Ways<'w> {
 }
 
 impl Ways<'_> {
-    fn render_market(&self, ours: &[MarketJson]) -> Markup {
-        let market_rows = ours.iter().map(|market| {
-            let row = Row::new(html! { (market.market) });
-            if market.online {
+    fn render_relay(&self, ours: &[RelayJson]) -> Markup {
+        let relay_rows = ours.iter().map(|relay| {
+            let row = Row::new(html! { (relay.relay) });
+            if relay.online {
                 row.tag(Tone::Good, "page-serve-on")
             } else {
                 row.tag(Tone::Bad, "systems-webhook-failing")
             }
         });
 
-        let mut card = Card::new("reach-market").part(rows(market_rows));
+        let mut card = Card::new("reach-relay").part(rows(relay_rows));
         if !ours.is_empty() {
-            card = card.link("/settings/markets", "label-edit");
+            card = card.link("/settings/relays", "label-edit");
         }
         if ours.len() < 2 {
             card = card.part(self.context.part_form(self.here, html! {
-                (paragraph(if ours.is_empty() { "reach-market-how" } else { "reach-market-second" }))
-                @for market in markets::shipped() { (footnote(msg!("markets-suggested", market = market.as_str()))) }
-                (Field::text("market", "page-markets-address", self.typed.value("market")))
-                (footnote("page-markets-sees"))
-                div.actions { button name="way" value="market" { (say("page-markets-do")) } }
+                (paragraph(if ours.is_empty() { "reach-relay-how" } else { "reach-relay-second" }))
+                @for relay in relays::shipped() { (footnote(msg!("relays-suggested", relay = relay.as_str()))) }
+                (Field::text("relay", "page-relays-address", self.typed.value("relay")))
+                (footnote("page-relays-sees"))
+                div.actions { button name="way" value="relay" { (say("page-relays-do")) } }
             }));
         }
         card.render()
@@ -182,7 +182,7 @@ impl Ways<'_> {
             (footnote("reach-router-moves"))
             div.actions {
                 @if is_in_use {
-                    (value_button("way", "off", "page-markets-remove"))
+                    (value_button("way", "off", "page-relays-remove"))
                 } @else {
                     (value_button("way", "router", "reach-router-do"))
                 }
@@ -199,7 +199,7 @@ impl Ways<'_> {
             (footnote(msg!("reach-address-how", port = &self.port)))
             div.actions {
                 (value_button("way", "address", "label-use-this-address"))
-                @if current.is_some() { (value_button("way", "off", "page-markets-remove")) }
+                @if current.is_some() { (value_button("way", "off", "page-relays-remove")) }
             }
         };
         let is_open = current.is_some() || self.typed.value("way") == "address";
@@ -231,21 +231,21 @@ async fn apply(mut context: PageContext, here: &str, sent: &FormData) -> PageRes
             }
         }),
         None => context
-            .try_call(AddMarket::new(sent.value("market")))
+            .try_call(AddRelay::new(sent.value("relay")))
             .await
             .map(|_| {
-                let market = MarketUrl::parse(sent.value("market"))
+                let relay = RelayUrl::parse(sent.value("relay"))
                     .map(|url| url.to_string())
                     .unwrap_or_default();
-                success_text(msg!("markets-added", market = &market))
+                success_text(msg!("relays-added", relay = &relay))
             }),
     };
 
     match outcome {
         Ok(said) => {
             let next = match here {
-                // Phones reach a company only through a market.
-                IN_SETUP if sent.value("way") == "market" => app_address::IN_SETUP,
+                // Phones reach a company only through a relay.
+                IN_SETUP if sent.value("way") == "relay" => app_address::IN_SETUP,
                 IN_SETUP => "/",
                 _ => here,
             };

@@ -82,7 +82,7 @@ impl SecretRequest {
         let name = bdi(&secret.name);
         let (title, line, path) = match secret.kind.known() {
             Some(MissingSecret::Mirror) => (say("review-page-mirror"), "secret-page-mirror", HERE),
-            Some(MissingSecret::Proxy) => (name, "secret-page-proxy", "/settings/markets"),
+            Some(MissingSecret::Proxy) => (name, "secret-page-proxy", "/settings/relays"),
             Some(MissingSecret::Mail) => (name, "secret-page-mail", "/mail"),
             Some(MissingSecret::Webhook) => (name, "secret-page-webhook", "/systems"),
             None => (name, "secret-needed", HERE),

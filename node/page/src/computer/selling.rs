@@ -15,7 +15,7 @@ use allod_messages::{
     customers::{labels, purpose_name, time_element},
     fields, selling,
 };
-use allod_protocol::model::market::{Category, ComputedAnswer};
+use allod_protocol::model::relay::{Category, ComputedAnswer};
 use maud::{Markup, Render, html};
 use strum::IntoEnumIterator;
 
@@ -102,12 +102,12 @@ async fn show_standing_offers(context: PageContext) -> PageResult {
 
 /// Who can see the company's offers, and what it still needs to sell at a market.
 fn reach_card(selling: &SellingJson) -> Card {
-    let markets = if !selling.has_domain {
+    let relays = if !selling.has_domain {
         link_to("/shop/domain", "offers-reach-domain")
-    } else if selling.markets.is_empty() {
-        link_to("/settings/markets", "page-markets-add")
+    } else if selling.relays.is_empty() {
+        link_to("/settings/relays", "page-relays-add")
     } else {
-        join_all_names(&selling.markets)
+        join_all_names(&selling.relays)
     };
     let followers =
         html! { (selling.followers) @if selling.followers >= FOLLOWERS_COUNTED_MAX { "+" } };
@@ -116,7 +116,7 @@ fn reach_card(selling: &SellingJson) -> Card {
         .link(Topic::Selling.path(), "page-help")
         .part(facts(html! {
             (fact("offers-reach-followers", followers))
-            (fact("page-markets-title", markets))
+            (fact("page-relays-title", relays))
         }))
 }
 
@@ -237,7 +237,7 @@ fn delivery_card(offer: &OwnOfferJson) -> Card {
     let sentences = selling::delivery_sentences(lang(), offer);
     // No event says that a market has taken it, so the screen looks again by itself meanwhile.
     let is_untried = offer
-        .markets
+        .relays
         .iter()
         .any(|place| place.state == OfferDelivery::Queued && place.problem.is_none());
 

@@ -93,6 +93,6 @@ fn company_row(company: &SweptCompanyJson) -> Row {
         .badge(icon_badge(tone, Icon::TakeBack))
         .line(html! {
             (say_about(company.message_id(), &company.peer))
-            @if let Some(cause) = allod_messages::delivery::failing_markets_message(company) { " " (cause) }
+            @if let Some(cause) = allod_messages::delivery::failing_relays_message(company) { " " (cause) }
         })
 }

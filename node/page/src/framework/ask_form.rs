@@ -1,7 +1,8 @@
 //! The form in which a company says what it asks its customers for: which details, for what
 //! purpose, why, and for how long.
 //!
-//! A screen puts [`questions`] into its own `form`, and passes what was submitted to [`AskDraft::from_form`].
+//! A screen puts [`questions`] into its own `form`, and passes what was submitted to
+//! [`AskDraft::from_form`].
 
 use allod_formats::import::derive_field_name;
 use allod_messages::{
@@ -11,9 +12,9 @@ use allod_messages::{
 };
 use allod_protocol::model::{
     limits::TEXT_MAX_BYTES,
-    market::ComputedAnswer,
     path::{ID_FIELD, ONLY_FOR},
     postal::LINE_NAMES,
+    relay::ComputedAnswer,
     time::Timestamp,
 };
 use maud::{Markup, html};

@@ -81,9 +81,9 @@ pub enum Section<'c> {
     BelowNews,
     /// On an ask, about the selectors that have no value and can't be typed in.
     Uncomputed(&'c [&'c str]),
-    /// Before the person agrees to the markets of a code that names these hosts.
-    MarketConsent(&'c [String]),
-    /// Above the button that lends to the company with these addresses, markets and site.
+    /// Before the person agrees to the relays of a code that names these hosts.
+    RelayConsent(&'c [String]),
+    /// Above the button that lends to the company with these addresses, relays and site.
     BeforeLending(&'c [String]),
     /// On the receipt of a visit to this company, above its buttons.
     OnReceipt(&'c PeerJson),

@@ -10,7 +10,7 @@ use allod_messages::{
     fields::{self, FieldGroup, as_strs},
     locale::{bdi, marked},
 };
-use allod_protocol::model::market::ComputedAnswer;
+use allod_protocol::model::relay::ComputedAnswer;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 

@@ -3,7 +3,7 @@
 use std::{any::Any, io::Cursor};
 
 use allod_core::{
-    failure::Failure, market::client_pool::Collection, relocation::Confirmation,
+    failure::Failure, relay::client_pool::Collection, relocation::Confirmation,
     restore::UnlockedBackup,
 };
 use allod_messages::Lang;
@@ -82,7 +82,7 @@ pub trait PhoneHost: Sync {
     /// The time of the last backup that was saved as a file or restored.
     fn last_backup_at(&self) -> Option<Timestamp>;
 
-    /// Whether the messages that wait at markets have been fetched.
+    /// Whether the messages that wait at relays have been fetched.
     fn collection(&self) -> Collection;
 
     /// What the browser reports about the app.
@@ -91,10 +91,10 @@ pub trait PhoneHost: Sync {
     /// Whether the person is notified while the app is closed.
     fn notifications(&self) -> Notifications;
 
-    /// The hosts of the markets that will not notify her although she has asked for it.
-    fn silent_markets(&self) -> Vec<String>;
+    /// The hosts of the relays that will not notify her although she has asked for it.
+    fn silent_relays(&self) -> Vec<String>;
 
-    /// Stores her choice about notifications, and tells the markets. A yes counts only if she also
+    /// Stores her choice about notifications, and tells the relays. A yes counts only if she also
     /// gives it to her browser.
     fn set_notifications(&self, is_wanted: bool) -> BoxFuture<'_, Result<(), Failure>>;
 
@@ -113,14 +113,14 @@ pub trait PhoneHost: Sync {
     /// The key to which the file of a move to this phone is sealed. The first call makes it.
     fn move_key(&self) -> BoxFuture<'_, Result<MoveKey, Failure>>;
 
-    /// Whether a home has moved here, and does not run since its market has not confirmed that.
+    /// Whether a home has moved here, and does not run since its relay has not confirmed that.
     fn has_staged_home(&self) -> bool;
 
     /// Finishes the move of the staged home, and starts its node.
     fn start_staged_home(&self, confirmation: Confirmation) -> BoxFuture<'_, Result<(), Failure>>;
 
     /// Removes the home from the browser, and starts the app again at the screen `then`. Backups at
-    /// markets stay, and no company is told.
+    /// relays stay, and no company is told.
     fn erase_home(&self, then: &str) -> BoxFuture<'_, Result<(), Failure>>;
 
     /// The home's 24 words, separated by spaces.
@@ -135,7 +135,7 @@ pub trait PhoneHost: Sync {
 
 /// Where a home that moves here comes from.
 pub enum MoveSource {
-    /// It waits at the market of this code.
+    /// It waits at the relay of this code.
     Code(MoveCode),
     /// It is this file, which is sealed to the device's key.
     File(Bytes),

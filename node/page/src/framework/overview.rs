@@ -31,8 +31,8 @@ pub struct CompanySummary {
     pub is_restored: bool,
     /// It acts on nothing of ours until it has confirmed our restore.
     pub has_paused_us: bool,
-    /// It has named a market that the person has not accepted.
-    pub has_other_markets: bool,
+    /// It has named a relay that the person has not accepted.
+    pub has_other_relays: bool,
     /// It names a site. The result of the check is not cached, since it changes without a revision.
     pub claims_site: bool,
     /// It may hold grants that another copy of this home has made.
@@ -51,7 +51,7 @@ impl CompanySummary {
             is_doubted: !peer.device && has_notable_doubts(peer),
             is_restored: peer.state == PeerState::Restored,
             has_paused_us: peer.objection().is_some(),
-            has_other_markets: !peer.other_markets.is_empty(),
+            has_other_relays: !peer.other_relays.is_empty(),
             claims_site: peer.domain.is_some(),
             may_hold_unlisted: peer.needs_sweep(),
             grants: Vec::new(),

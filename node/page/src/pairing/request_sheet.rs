@@ -224,15 +224,15 @@ async fn show_request(
         })
 }
 
-/// Names the app's host and the markets, unless the screen before has just done so.
+/// Names the app's host and the relays, unless the screen before has just done so.
 fn render_carriers(context: &PageContext, preview: &PreviewJson) -> Markup {
     if !context.is_phone() || context.query.has("agreed") {
         return Markup::default();
     }
 
     let host = context.phone().browser().host;
-    let markets = join_all_names(preview.markets.iter().map(|url| scan::market_name(url)));
-    html! { p.hint.centred { (msg!("phone-app-from", host)) br; (msg!("phone-sent-through", markets)) } }
+    let relays = join_all_names(preview.relays.iter().map(|url| scan::relay_name(url)));
+    html! { p.hint.centred { (msg!("phone-app-from", host)) br; (msg!("phone-sent-through", relays)) } }
 }
 
 /// Asks whether to tell a known company that she is there, or to connect with one that asks for

@@ -23,7 +23,7 @@ use crate::{
 pub fn question(
     context: &PageContext,
     typed: &str,
-    markets: &[&str],
+    relays: &[&str],
     why: impl Phrase,
 ) -> PageResult {
     let consequences = [
@@ -42,7 +42,7 @@ pub fn question(
         div data-still { (card(rows(consequences))) }
         (context.form("/connect/retries", html! {
             (hidden_field("text", typed))
-            @for market in markets { (hidden_field("market", market)) }
+            @for relay in relays { (hidden_field("relay", relay)) }
             (decision("page-connect-lead", no, main_button("page-retry-do")))
         }))
     })
@@ -50,9 +50,9 @@ pub fn question(
 
 pub async fn begin(context: PageContext, sent: FormData) -> PageResult {
     let typed = sent.value("text");
-    let markets = sent.values("market");
+    let relays = sent.values("relay");
     let why = match context
-        .try_call(RetryCode::new(typed).markets(&markets[..]))
+        .try_call(RetryCode::new(typed).relays(&relays[..]))
         .await
     {
         Ok(_) => return Ok(context.redirect_with_success("/", "page-retry-begun")),

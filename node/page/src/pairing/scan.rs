@@ -1,11 +1,11 @@
-//! What follows the scan of a company's code: the consent to a new market, and the fetch of its
+//! What follows the scan of a company's code: the consent to a new relay, and the fetch of its
 //! request.
 //!
-//! Fetching tells nobody who asks, so a link may start it at a market that the person has accepted.
+//! Fetching tells nobody who asks, so a link may start it at a relay that the person has accepted.
 //! Connecting always takes a tap of hers.
 
 use allod_api::{
-    ErrorBody, MARKETS_NOT_AGREED, NO_PREVIEW, PAIRING_DEADLINE, PreviewCode, PreviewJson,
+    ErrorBody, NO_PREVIEW, PAIRING_DEADLINE, PreviewCode, PreviewJson, RELAYS_NOT_AGREED,
 };
 use allod_client::ClientError;
 use allod_protocol::{
@@ -15,7 +15,7 @@ use allod_protocol::{
 use maud::{Markup, html};
 
 use super::{
-    Aim, accept, markets_question, refuse, render_code_form,
+    Aim, accept, refuse, relays_question, render_code_form,
     request_sheet::{self, render_stranger},
     retries,
 };
@@ -34,20 +34,20 @@ pub enum Source {
 }
 
 /// Fetches the request of a code, and leads to its sheet. The person has just agreed to these
-/// `markets`.
+/// `relays`.
 pub async fn open(
     context: &PageContext,
     typed: &str,
     source: Source,
-    markets: &[&str],
+    relays: &[&str],
 ) -> PageResult {
     let client = context.page.client().clone().with_lang(lang());
-    let request = PreviewCode::new(typed).markets(markets);
+    let request = PreviewCode::new(typed).relays(relays);
     let preview = match client.call_within(request, PAIRING_DEADLINE).await {
         Ok(preview) => Some(preview),
         Err(ClientError::Rejected(error)) if error.id == NO_PREVIEW => None,
         Err(ClientError::Rejected(error)) if error.code != Code::Locked => {
-            return explain(context, typed, markets, &error).await;
+            return explain(context, typed, relays, &error).await;
         }
         Err(error) => return Err(context.error_screen(&error)),
     };
@@ -57,12 +57,12 @@ pub async fn open(
             // A phone's tab may be reloaded at any time, and then finds the request again.
             let url = request_sheet::path(&preview.id)
                 .with_optional_param("text", context.is_phone().then_some(typed))
-                .with_optional_param("agreed", (!markets.is_empty()).then_some("yes"));
+                .with_optional_param("agreed", (!relays.is_empty()).then_some("yes"));
             Ok(redirect(url))
         }
-        // Agreeing to a market is no yes to the connection.
-        _ if source == Source::Form && markets.is_empty() => {
-            accept(context, typed, Aim::Company, markets).await
+        // Agreeing to a relay is no yes to the connection.
+        _ if source == Source::Form && relays.is_empty() => {
+            accept(context, typed, Aim::Company, relays).await
         }
         preview => connect_question(context, typed, preview.as_ref()).await,
     }
@@ -72,18 +72,18 @@ pub async fn open(
 async fn explain(
     context: &PageContext,
     typed: &str,
-    markets: &[&str],
+    relays: &[&str],
     error: &ErrorBody,
 ) -> PageResult {
-    if error.id == MARKETS_NOT_AGREED {
-        let named = Vec::from_iter(error.fact("markets").split(", "));
-        return markets_question(context, typed, Aim::Company, &named).await;
+    if error.id == RELAYS_NOT_AGREED {
+        let named = Vec::from_iter(error.fact("relays").split(", "));
+        return relays_question(context, typed, Aim::Company, &named).await;
     }
 
     let why = context.error_text(error);
     match parse_scanned(typed) {
         Ok(Scanned::Code(_)) if error.code == Code::Unreachable => {
-            retries::question(context, typed, markets, bdi(&why))
+            retries::question(context, typed, relays, bdi(&why))
         }
         Err(_) if error.id != "invitation-newer" => {
             let why = say_text("page-connect-not-a-code");
@@ -122,7 +122,7 @@ async fn connect_question(
     })
 }
 
-/// A market as screens name it, which is its URL without the usual `https://`.
-pub fn market_name(url: &str) -> &str {
+/// A relay as screens name it, which is its URL without the usual `https://`.
+pub fn relay_name(url: &str) -> &str {
     url.strip_prefix("https://").unwrap_or(url)
 }

@@ -17,7 +17,7 @@ use crate::framework::{
 /// How long Today keeps showing it after the peer's time to read has run out.
 const SHOWN_AFTER: Duration = Duration::from_secs(30 * 86_400);
 /// The screen that asks for the login of a proxy.
-const MARKETS_PATH: &str = "/settings/markets";
+const RELAYS_PATH: &str = "/settings/relays";
 
 /// The screen that looks for a peer at the addresses of a new code.
 pub fn moved_path(peer: &str) -> Url {
@@ -54,7 +54,7 @@ pub fn notice(peer: &PeerJson) -> Option<Notice> {
     let can_only_wait =
         progress.may_go_to_copy() || progress.because == Some(DeliveryObstacle::Paused);
     if progress.waits_for_login() {
-        notice = notice.link(MARKETS_PATH, "page-untold-login");
+        notice = notice.link(RELAYS_PATH, "page-untold-login");
     } else if !can_only_wait {
         notice = notice.link(moved_path(name), "page-untold-new-code");
     }
@@ -99,7 +99,7 @@ fn untold_item(peer: &PeerJson, untold: &UntoldJson) -> NewsItem {
 
     let path = company_path(name);
     let (action_path, action) = if progress.waits_for_login() {
-        (MARKETS_PATH, "page-untold-login")
+        (RELAYS_PATH, "page-untold-login")
     } else {
         (path.as_str(), "label-review")
     };

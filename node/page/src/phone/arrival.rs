@@ -67,7 +67,7 @@ async fn screen(context: &PageContext, form: &ArrivalForm) -> Response {
     }
 }
 
-/// Shows a home that is stored, and has not been confirmed by its market.
+/// Shows a home that is stored, and has not been confirmed by its relay.
 fn staged_screen(context: &PageContext, form: &ArrivalForm) -> Response {
     let choice = |summary: &'static str, what: &str, button: &'static str, line: &'static str| {
         let fields = html! { (hidden_field(what, "yes")) (paragraph(line)) };
@@ -130,7 +130,7 @@ async fn decide(context: PageContext, sent: FormData) -> Response {
             .map(|()| arrived(&context))
     } else {
         phone
-            .start_staged_home(Confirmation::Market)
+            .start_staged_home(Confirmation::Relay)
             .await
             .map(|()| arrived(&context))
     };

@@ -1,7 +1,7 @@
 //! What a person must know because Allod runs in her phone's browser: whom she trusts, and what can
 //! be lost.
 
-use allod_api::{GrantJson, MarketBackupState, PeerJson, ShowMarketBackup};
+use allod_api::{GrantJson, PeerJson, RelayBackupState, ShowRelayBackup};
 use allod_core::http_client::host_of;
 use allod_formats::text::registered_domain;
 use allod_messages::delivery::Progress;
@@ -11,7 +11,7 @@ use maud::{Markup, html};
 
 use crate::{
     framework::{PageContext, PageError, bdi, parts::*},
-    market_backup,
+    relay_backup,
 };
 
 /// Says who can change the app.
@@ -70,17 +70,17 @@ pub async fn on_receipt(context: &PageContext, peer: &PeerJson) -> Result<Markup
 
 /// Offers a backup if one of these loans is in none.
 async fn backup_notice(context: &PageContext, loans: &[GrantJson]) -> Result<Markup, PageError> {
-    let has_no_market_backup =
-        context.call(ShowMarketBackup::new()).await?.state == MarketBackupState::Off;
+    let has_no_relay_backup =
+        context.call(ShowRelayBackup::new()).await?.state == RelayBackupState::Off;
     let has_loan_to_lose = loans
         .iter()
         .any(|loan| Some(loan.from.0) > context.phone().last_backup_at());
 
     Ok(html! {
-        @if has_no_market_backup && has_loan_to_lose {
+        @if has_no_relay_backup && has_loan_to_lose {
             (Notice::new(Icon::Upload, "phone-no-backup")
                 .title("phone-no-backup-title")
-                .link(market_backup::HERE, "label-back-up"))
+                .link(relay_backup::HERE, "label-back-up"))
         }
     })
 }
@@ -121,9 +121,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_shop_or_a_market_below_the_apps_registered_domain_is_noticed() {
+    fn a_shop_or_a_relay_below_the_apps_registered_domain_is_noticed() {
         for other in [
-            "https://market.shop.example",
+            "https://relay.shop.example",
             "/dns/SHOP.example./tcp/7001",
             "shop.example",
         ] {

@@ -28,8 +28,7 @@ pub fn offer(context: &PageContext) -> Markup {
         (false, false) => Some("install-do"),
         (false, true) => None,
     };
-    let is_deaf =
-        notifications != Notifications::On || !context.phone().silent_markets().is_empty();
+    let is_deaf = notifications != Notifications::On || !context.phone().silent_relays().is_empty();
 
     html! {
         @if is_deaf || link.is_some() {
@@ -94,7 +93,7 @@ fn render_notifications(context: &PageContext) -> Markup {
     let who_learns = card(rows([
         Row::new("install-you").line("install-you-see"),
         Row::new("install-maker").line("install-maker-learns"),
-        Row::new("install-markets").line("install-markets-learn"),
+        Row::new("install-relays").line("install-relays-learn"),
     ]));
 
     match context.phone().notifications() {
@@ -107,13 +106,13 @@ fn render_notifications(context: &PageContext) -> Markup {
             html! { (who_learns) (context.form(HERE, decision(Markup::default(), no, yes))) }
         }
         Notifications::On => {
-            let silent = context.phone().silent_markets();
+            let silent = context.phone().silent_relays();
             let state = html! { @if silent.is_empty() { (say("install-is-on")) } };
             let stop = html! { button.second #stop { (say("install-stop")) } };
             let done = button_to("/", "install-done");
             html! {
                 @if !silent.is_empty() {
-                    (Notice::warning(msg!("install-silent", markets = silent.join(", "))))
+                    (Notice::warning(msg!("install-silent", relays = silent.join(", "))))
                 }
                 (who_learns)
                 (context.form(HERE, decision(state, stop, done)))

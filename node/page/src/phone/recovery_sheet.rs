@@ -1,7 +1,7 @@
-//! A phone's recovery sheet, which has all that a restore needs: the 24 words, and the markets that
+//! A phone's recovery sheet, which has all that a restore needs: the 24 words, and the relays that
 //! keep the backup. It also says where alone to type them.
 
-use allod_api::{MarketBackupState, ShowMarketBackup, Url};
+use allod_api::{RelayBackupState, ShowRelayBackup, Url};
 use allod_client::ClientError;
 use allod_messages::{letter_format::attachment, plain_lines};
 use itertools::Itertools;
@@ -27,18 +27,18 @@ pub fn routes() -> Routes {
 /// What is printed on the sheet.
 struct Sheet {
     words: Zeroizing<String>,
-    markets: Vec<String>,
+    relays: Vec<String>,
     /// The host of this app.
     host: String,
 }
 
 impl Sheet {
     async fn load(context: &PageContext) -> Result<Self, PageError> {
-        let backup = context.call(ShowMarketBackup::new()).await?;
+        let backup = context.call(ShowRelayBackup::new()).await?;
         let words = context.phone().words().await;
         Ok(Self {
             words: words.map_err(|failure| context.error_screen(&failure.into()))?,
-            markets: backup.market.into_iter().chain(backup.also).collect(),
+            relays: backup.relay.into_iter().chain(backup.also).collect(),
             host: context.phone().browser().host,
         })
     }
@@ -49,13 +49,13 @@ impl Sheet {
             .zip(self.words.split(' '))
             .map(|(number, word)| format!("{number}. {word}"))
             .join("\n");
-        let markets = if self.markets.is_empty() {
-            say_text("restore-sheet-no-market")
+        let relays = if self.relays.is_empty() {
+            say_text("restore-sheet-no-relay")
         } else {
             format!(
                 "{}\n{}",
-                say_text("restore-sheet-market"),
-                self.markets.join("\n")
+                say_text("restore-sheet-relay"),
+                self.relays.join("\n")
             )
         };
 
@@ -67,7 +67,7 @@ impl Sheet {
                 say_text("restore-sheet-off-how")
             ),
             words,
-            markets,
+            relays,
             say_text(msg!("restore-sheet-where", host = &self.host)),
         ];
         plain_lines(&format!("{}\n", paragraphs.join("\n\n")))
@@ -76,14 +76,14 @@ impl Sheet {
 
 async fn sheet_screen(context: PageContext) -> PageResult {
     let sheet = Sheet::load(&context).await?;
-    let markets = if sheet.markets.is_empty() {
-        muted_text("restore-sheet-no-market")
+    let relays = if sheet.relays.is_empty() {
+        muted_text("restore-sheet-no-relay")
     } else {
-        html! { @for market in &sheet.markets { div { (bdi(market)) } } }
+        html! { @for relay in &sheet.relays { div { (bdi(relay)) } } }
     };
     let contents = Card::untitled()
         .padded(recovery::numbered_words(&sheet.words))
-        .part(facts(fact("restore-sheet-market", markets)))
+        .part(facts(fact("restore-sheet-relay", relays)))
         .padded(paragraph(msg!("restore-sheet-where", host = &sheet.host)));
     let confirm_path = Url::new(SHEET).with_param("then", &context.query.return_path());
 
@@ -119,10 +119,10 @@ async fn confirm(context: PageContext) -> PageResult {
     Ok(redirect(context.query.return_path()))
 }
 
-/// Returns a news item while a market has a backup that she could not open, for want of the sheet.
+/// Returns a news item while a relay has a backup that she could not open, for want of the sheet.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let has_sheet = reader.host().phone().is_none_or(|phone| phone.has_sheet());
-    if has_sheet || reader.call(ShowMarketBackup::new()).await?.state == MarketBackupState::Off {
+    if has_sheet || reader.call(ShowRelayBackup::new()).await?.state == RelayBackupState::Off {
         return Ok(Vec::new());
     }
 

@@ -4,10 +4,10 @@
 //! Anybody can make a code that opens an Allod at a host of their choice. So an app that a code has
 //! opened has no form for the 24 words, and no link to one.
 
-use allod_api::{MarketBackupState, SetMarketBackup, ShowMarketBackup, Url};
+use allod_api::{RelayBackupState, SetRelayBackup, ShowRelayBackup, Url};
 use allod_core::restore::UnlockedBackup;
 use allod_crypto::ProtectionKind;
-use allod_protocol::model::limits::MARKETS_MAX;
+use allod_protocol::model::limits::RELAYS_MAX;
 use axum::{extract::Multipart, http::StatusCode, response::Response};
 use maud::{Markup, html};
 
@@ -16,9 +16,8 @@ use crate::{
         Choice, FormData, Holding, OpenGrants, PageContext, PageResult, Routes, bdi,
         document::bare_screen, get, history::render_marks, parts::*, redirect, revoke_path,
     },
-    market_backup,
     recovery::{self, RESTORE, SheetForm, why_failed},
-    resume,
+    relay_backup, resume,
 };
 
 /// The sheet that empties the phone, after saying what would be lost.
@@ -85,9 +84,9 @@ async fn restore_home(
         .await
         .map_err(why_failed)?;
 
-    // A file may be older than what a market keeps, so only a market's own backup replaces that.
+    // A file may be older than what a relay keeps, so only a relay's own backup replaces that.
     if keeps_backing_up && !found.holders.is_empty() {
-        let on_sheet = Vec::from_iter(found.sheet.markets.iter().map(ToString::to_string));
+        let on_sheet = Vec::from_iter(found.sheet.relays.iter().map(ToString::to_string));
         // If both fail, Today says that the backup is out of date.
         if !back_up_at(context, &on_sheet).await {
             back_up_at(context, &found.holders).await;
@@ -98,12 +97,12 @@ async fn restore_home(
     )
 }
 
-/// Makes this phone the one that renews the backup at these markets. Returns whether that worked.
-async fn back_up_at(context: &PageContext, markets: &[String]) -> bool {
-    let Some((first, others)) = markets[..markets.len().min(MARKETS_MAX)].split_first() else {
+/// Makes this phone the one that renews the backup at these relays. Returns whether that worked.
+async fn back_up_at(context: &PageContext, relays: &[String]) -> bool {
+    let Some((first, others)) = relays[..relays.len().min(RELAYS_MAX)].split_first() else {
         return false;
     };
-    let request = SetMarketBackup::new(first).also(others.to_vec());
+    let request = SetRelayBackup::new(first).also(others.to_vec());
     context.try_call(request).await.is_ok()
 }
 
@@ -125,7 +124,7 @@ pub fn setting(context: &PageContext) -> Markup {
 /// Says what would be lost, before the phone is emptied.
 async fn start_again_sheet(context: PageContext, query: FormData) -> PageResult {
     let holdings = OpenGrants::load_all(&context).await?.by_company();
-    let backup = context.call(ShowMarketBackup::new()).await?;
+    let backup = context.call(ShowRelayBackup::new()).await?;
     let overview = context.load_overview().await?;
     let companies = overview.companies.values();
     let count = companies
@@ -133,12 +132,12 @@ async fn start_again_sheet(context: PageContext, query: FormData) -> PageResult 
         .count();
 
     // A backup that is being checked or renewed may lack her latest loans, or be missing.
-    let is_current = backup.state == MarketBackupState::Current;
+    let is_current = backup.state == RelayBackupState::Current;
     let is_backed_up = is_current && context.phone().has_sheet();
     let mut lost =
         Card::new("restore-again-lost").padded(paragraph(msg!("restore-again-data", count)));
-    if backup.market.is_some() && !is_current {
-        lost = lost.padded(paragraph(market_backup::live_state(&backup)));
+    if backup.relay.is_some() && !is_current {
+        lost = lost.padded(paragraph(relay_backup::live_state(&backup)));
     }
     let loans = Card::new("restore-again-loans").part(rows(holdings.iter().map(holding_row)));
 
@@ -159,7 +158,7 @@ async fn start_again_sheet(context: PageContext, query: FormData) -> PageResult 
         (lost)
         (loans)
         @if !holdings.is_empty() && !is_backed_up {
-            (Notice::warning("restore-again-no-take-back").link(market_backup::HERE, "label-back-up"))
+            (Notice::warning("restore-again-no-take-back").link(relay_backup::HERE, "label-back-up"))
         }
         (context.form(START_AGAIN, html! {
             (hidden_field("restore", query.value("restore")))

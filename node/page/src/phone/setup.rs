@@ -1,10 +1,10 @@
 //! The screens on which a phone's app opens: its first visit, and a code that came as a link.
 //!
 //! The first visit is one screen and asks for nothing, since its reader may be standing at a
-//! counter. Anybody can make a link, so opening one contacts no market that she has not accepted,
+//! counter. Anybody can make a link, so opening one contacts no relay that she has not accepted,
 //! and connects her with nobody.
 
-use allod_api::{ShowStatus, Url, invitation_markets};
+use allod_api::{ShowStatus, Url, invitation_relays};
 use allod_core::failure::NodeRefusal;
 use allod_messages::{Lang, fields::as_strs};
 use allod_protocol::peer::{pairing::invitation::parse_scanned, platform::Platform};
@@ -35,14 +35,14 @@ pub fn routes() -> Routes {
         .post("/first/language", language)
 }
 
-/// The markets that a code names, or the sentence that says why a phone can't use it.
-fn markets_of(code: &str) -> Result<Vec<String>, String> {
+/// The relays that a code names, or the sentence that says why a phone can't use it.
+fn relays_of(code: &str) -> Result<Vec<String>, String> {
     let scanned = parse_scanned(code).map_err(|_| say_text("page-connect-not-a-code"))?;
-    let markets = invitation_markets(&scanned, Platform::Phone);
-    if markets.is_empty() {
+    let relays = invitation_relays(&scanned, Platform::Phone);
+    if relays.is_empty() {
         Err(say_text((NodeRefusal::CodeNotForPhones {}).id()))
     } else {
-        Ok(markets)
+        Ok(relays)
     }
 }
 
@@ -55,7 +55,7 @@ async fn scanned(context: PageContext, given: FormData) -> PageResult {
     if context.call(ShowStatus::new().brief(true)).await?.moving {
         return Ok(redirect(RELOCATION_PATH));
     }
-    match markets_of(code) {
+    match relays_of(code) {
         Ok(_) => scan::open(&context, code, Source::Link, &[]).await,
         Err(why) => pairing::refuse(&context, "", Aim::Company, why).await,
     }
@@ -74,12 +74,12 @@ async fn welcome(context: PageContext, given: FormData) -> PageResult {
         return Ok(context.redirect_keeping_message(arrival::HERE));
     }
 
-    let fields = match code.map(|code| (code, markets_of(code))) {
-        Some((code, Ok(markets))) => {
+    let fields = match code.map(|code| (code, relays_of(code))) {
+        Some((code, Ok(relays))) => {
             let host = browser_warnings::host_row(&context).render();
             let cancel = secondary_button_to("/first", "page-not-now");
             html! {
-                (pairing::named_markets(&context, code, &as_strs(&markets), host).await?)
+                (pairing::named_relays(&context, code, &as_strs(&relays), host).await?)
                 (decision("phone-scan-there", cancel, main_button("page-go-on")))
             }
         }
@@ -154,7 +154,7 @@ async fn create(mut context: PageContext, sent: FormData) -> PageResult {
     }
 
     match sent.non_empty("text") {
-        Some(code) => scan::open(&context, code, Source::Link, &sent.values("market")).await,
+        Some(code) => scan::open(&context, code, Source::Link, &sent.values("relay")).await,
         None => Ok(redirect("/")),
     }
 }

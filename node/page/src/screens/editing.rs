@@ -421,7 +421,7 @@ async fn ask_to_remove(context: PageContext, sent: FormData) -> PageResult {
         @if context.is_company() { (paragraph("page-remove-customers")) }
         (crate::devices::keeping(&context, path).await?)
         (context.section(Section::Removal).await?)
-        (crate::market_backup::holding(&context).await)
+        (crate::relay_backup::holding(&context).await)
     };
     let leave = secondary_button_to(record_path(path), "page-remove-not");
 

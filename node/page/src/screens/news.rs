@@ -5,7 +5,7 @@ use futures::FutureExt;
 use crate::{
     breaches, devices, domain,
     framework::{NewsContext, news::NewsSource},
-    gifts, market_backup, pairing, peers, rights, rules, threads,
+    gifts, pairing, peers, relay_backup, rights, rules, threads,
 };
 
 pub fn of_lending(reader: &NewsContext) -> Vec<NewsSource<'_>> {
@@ -20,6 +20,6 @@ pub fn of_lending(reader: &NewsContext) -> Vec<NewsSource<'_>> {
         threads::news(reader).boxed(),
         gifts::news(reader).boxed(),
         devices::news(reader).boxed(),
-        market_backup::news(reader).boxed(),
+        relay_backup::news(reader).boxed(),
     ]
 }

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use allod_api::{
-    CheckJson, DownloadBackup, ExportPageJson, ExportRecords, ListDevices, MarketBackupJson,
-    NodeReach, RunDoctor, ShowMarketBackup, ShowStatus, StatusJson, Url,
+    CheckJson, DownloadBackup, ExportPageJson, ExportRecords, ListDevices, NodeReach,
+    RelayBackupJson, RunDoctor, ShowRelayBackup, ShowStatus, StatusJson, Url,
 };
 use allod_client::ClientError;
 use allod_formats::{
@@ -26,8 +26,8 @@ use crate::{
         Field, FormData, PageContext, PageError, PageResult, ReplaceableScreen, Routes, Section,
         Tab, Topic, parse_choice, parts::*, redirect, timestamp_of,
     },
-    market_backup,
     recovery::{SHEET, words_field},
+    relay_backup,
 };
 
 /// The exports that every device offers: each one's query, and the id of its name.
@@ -56,11 +56,11 @@ async fn show_settings(context: PageContext) -> PageResult {
         .call(ShowStatus::new().brief(context.is_company()))
         .await?;
     let (last_local_backup, daily_backups) = context.page.features().backups(&context).await?;
-    let at_market = context.call(ShowMarketBackup::new()).await?;
-    let last_backup = last_local_backup.max(timestamp_of(&at_market.last));
+    let at_relay = context.call(ShowRelayBackup::new()).await?;
+    let last_backup = last_local_backup.max(timestamp_of(&at_relay.last));
 
     let left = html! {
-        (render_backups(&context, last_backup, &at_market, daily_backups).await?)
+        (render_backups(&context, last_backup, &at_relay, daily_backups).await?)
         (render_unlocking(&context).await?)
     };
     let right = html! {
@@ -68,7 +68,7 @@ async fn show_settings(context: PageContext) -> PageResult {
         (context.section(Section::Settings).await?)
         @if !context.is_company() { (crate::devices::setting()) }
         (crate::relocation::setting(&context))
-        (crate::markets::setting(if context.is_phone() { "phone" } else { status.reach.as_str() }))
+        (crate::relays::setting(if context.is_phone() { "phone" } else { status.reach.as_str() }))
     };
 
     context
@@ -91,7 +91,7 @@ fn find_notice(context: &PageContext, status: &StatusJson) -> Option<Notice> {
         return Some(Notice::warning(text.render()).link("/settings/check", "page-check"));
     }
     if context.is_company() && status.reach == NodeReach::None {
-        return Some(Notice::warning("page-markets-needed-shop"));
+        return Some(Notice::warning("page-relays-needed-shop"));
     }
     None
 }
@@ -99,12 +99,12 @@ fn find_notice(context: &PageContext, status: &StatusJson) -> Option<Notice> {
 async fn render_backups(
     context: &PageContext,
     last_backup: Option<Timestamp>,
-    at_market: &MarketBackupJson,
+    at_relay: &RelayBackupJson,
     daily_backups: Markup,
 ) -> Result<Card, PageError> {
     let recent = Duration::from_secs(86_400) * allod_api::BACKUP_RECENT_DAYS;
-    let is_overdue = !at_market.is_healthy()
-        && last_backup.is_none_or(|at| time_text::now().since(at) >= recent);
+    let is_overdue =
+        !at_relay.is_healthy() && last_backup.is_none_or(|at| time_text::now().since(at) >= recent);
     let download = html! {
         form method="post" action=(context.form_action("/settings/copy")) data-download {
             button.quiet { (say("page-copy-do")) }
@@ -119,10 +119,10 @@ async fn render_backups(
     }
     let mut list = vec![last.action(download).render(), daily_backups];
     if !context.is_company() {
-        let title = || say("page-settings-at-market");
+        let title = || say("page-settings-at-relay");
         let row = Row::new(title())
-            .line(market_backup::live_state(at_market))
-            .action(row_link(market_backup::HERE, "page-open", title()));
+            .line(relay_backup::live_state(at_relay))
+            .action(row_link(relay_backup::HERE, "page-open", title()));
         list.push(row.render());
     }
 

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use allod_api::{ShowStatus, SyncPeers};
-use allod_core::market::client_pool::Collection;
+use allod_core::relay::client_pool::Collection;
 use allod_formats::address::Address;
 use allod_messages::fields::ME;
 use axum::routing;
@@ -58,7 +58,7 @@ async fn today_screen(context: PageContext) -> PageResult {
     items.extend(crate::resume::load_items(&context).await?);
     items.extend(ask_items(&asks));
     items.extend(super::addresses::items_to_complete(&lent));
-    items.extend(crate::markets::offers(&context).await?);
+    items.extend(crate::relays::offers(&context).await?);
     mark_unverified_senders(&context, &mut items).await?;
     let agenda = Agenda::build(&NewsContext::for_screen(&context), items).await;
 

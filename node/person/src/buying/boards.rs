@@ -9,15 +9,15 @@ use std::{
 };
 
 use allod_core::{
-    market::{
-        client::{MarketClient, MarketError},
+    relay::{
+        client::{RelayClient, RelayError},
         json::{BoardPage, PAGE_MAX},
     },
     system::locked,
 };
 use allod_protocol::{
     model::{
-        market::{Board, MarketUrl},
+        relay::{Board, RelayUrl},
         time::Timestamp,
     },
     wire::post::{Post, SignedOffer},
@@ -41,14 +41,14 @@ type SharedBoard = Arc<tokio::sync::Mutex<CachedBoard>>;
 pub struct BoardCache(Mutex<VecDeque<CacheEntry>>);
 
 struct CacheEntry {
-    market: MarketUrl,
+    relay: RelayUrl,
     board: Board,
     contents: SharedBoard,
 }
 
 impl CacheEntry {
-    fn is_for(&self, market: &MarketUrl, board: &Board) -> bool {
-        self.market == *market && self.board == *board
+    fn is_for(&self, relay: &RelayUrl, board: &Board) -> bool {
+        self.relay == *relay && self.board == *board
     }
 }
 
@@ -69,11 +69,11 @@ impl BoardCache {
     /// cached.
     pub async fn refresh(
         &self,
-        client: &MarketClient,
+        client: &RelayClient,
         board: &Board,
         now: Timestamp,
         deadline: Instant,
-    ) -> Result<ReadExtent, MarketError> {
+    ) -> Result<ReadExtent, RelayError> {
         let shared = self.get_or_insert(client.url(), board);
         for page_index in 0..PAGES_MAX {
             let cursor = shared.lock().await.cursor.clone();
@@ -82,12 +82,12 @@ impl BoardCache {
                 Ok(Ok(page)) => page,
                 Ok(Err(error)) => {
                     // The cursor may be what the client refused, and would be refused forever.
-                    if error == MarketError::NotAMarket {
+                    if error == RelayError::NotARelay {
                         shared.lock().await.cursor = None;
                     }
                     return Err(error);
                 }
-                Err(_) if page_index == 0 => return Err(MarketError::Unreachable),
+                Err(_) if page_index == 0 => return Err(RelayError::Unreachable),
                 Err(_) => break,
             };
 
@@ -109,10 +109,10 @@ impl BoardCache {
     }
 
     /// Returns the cached offers of a board. Some may have expired.
-    pub async fn cached_offers(&self, market: &MarketUrl, board: &Board) -> Vec<Arc<SignedOffer>> {
+    pub async fn cached_offers(&self, relay: &RelayUrl, board: &Board) -> Vec<Arc<SignedOffer>> {
         let shared = locked(&self.0)
             .iter()
-            .find(|entry| entry.is_for(market, board))
+            .find(|entry| entry.is_for(relay, board))
             .map(|entry| Arc::clone(&entry.contents));
         let Some(shared) = shared else {
             return Vec::new();
@@ -128,16 +128,16 @@ impl BoardCache {
 
     /// Returns a board's cache, which is empty if it is new, and marks it as the most recently
     /// read.
-    fn get_or_insert(&self, market: &MarketUrl, board: &Board) -> SharedBoard {
+    fn get_or_insert(&self, relay: &RelayUrl, board: &Board) -> SharedBoard {
         let mut entries = locked(&self.0);
-        let index = entries.iter().position(|entry| entry.is_for(market, board));
+        let index = entries.iter().position(|entry| entry.is_for(relay, board));
         let contents = match index.and_then(|index| entries.remove(index)) {
             Some(entry) => entry.contents,
             None => SharedBoard::default(),
         };
 
         entries.push_front(CacheEntry {
-            market: market.clone(),
+            relay: relay.clone(),
             board: board.clone(),
             contents: Arc::clone(&contents),
         });

@@ -6,11 +6,11 @@ use std::{collections::BTreeSet, time::Duration};
 
 use allod_api::{
     ChoiceJson, ChoicePreviewJson, ChoiceRequest, ChoiceState, ComparedJson, FieldJson, GrantJson,
-    MarketUseJson, Time, convert_all, to_texts,
+    RelayUseJson, Time, convert_all, to_texts,
 };
 use allod_app::{
     computed,
-    markets::own_markets::WAIT_MAX,
+    relays::own_relays::WAIT_MAX,
     server::{Api, Reply, input::parse_field_path, internal_failure},
 };
 use allod_core::{domain_file, failure::NodeRefusal};
@@ -20,16 +20,16 @@ use allod_protocol::{
     exchanges::wishes::{self, DealState, Origin, Plan, Route, ShowWish, WishState, WishView},
     model::{
         id::join_first_ids,
-        market::{ComputedAnswer, MarketUrl, OfferId, WishId},
         path::{FieldPath, Selector},
         purpose::Purpose,
         refusal::Refusal,
+        relay::{ComputedAnswer, OfferId, RelayUrl, WishId},
         time::Timestamp,
     },
     operations::{older_grants::ListOlderGrants, view},
     peer::{
         domain::{self, DomainClaim, State},
-        markets::ManageMarkets,
+        relays::ManageRelays,
     },
     step::command::{
         self, ChooseOffer, ChosenOffer, DeliveryObstacle, NodeKind, OnMissingField, PeerState,
@@ -88,7 +88,7 @@ async fn find_offer(api: &Api, id_prefix: &str, wish_id: Option<String>) -> Repl
 
     let mut candidates = find_cached_candidates(api, &wishes, id_prefix).await?;
     if candidates.is_empty() {
-        candidates = find_candidates_at_markets(api, &wishes, id_prefix).await?;
+        candidates = find_candidates_at_relays(api, &wishes, id_prefix).await?;
     }
 
     // Wishes that are still open take precedence.
@@ -143,7 +143,7 @@ async fn find_cached_candidates(
     Ok(candidates)
 }
 
-async fn find_candidates_at_markets(
+async fn find_candidates_at_relays(
     api: &Api,
     wishes: &[WishView],
     id_prefix: &str,
@@ -157,7 +157,7 @@ async fn find_candidates_at_markets(
 
     let fetches = searched
         .iter()
-        .map(|wish| fetch_offers(api, wish, FetchMode::ContactMarkets));
+        .map(|wish| fetch_offers(api, wish, FetchMode::ContactRelays));
     let results = try_join_all(fetches).await?;
 
     let mut candidates = Vec::new();
@@ -191,7 +191,7 @@ fn build_command(
     wish: WishId,
     found: &FoundOffer,
     request: &ChoiceRequest,
-    avoided_markets: &[(MarketUrl, MarketUseJson)],
+    avoided_relays: &[(RelayUrl, RelayUseJson)],
 ) -> Reply<ChooseOffer> {
     let offer = match found.signed.as_deref() {
         Some(signed) => ChosenOffer::Board(Box::new(SignedOffer::clone(signed))),
@@ -207,7 +207,7 @@ fn build_command(
         offer,
         only,
         terms: request.terms.clone(),
-        avoided_markets: avoided_markets.iter().map(|(url, _)| url.clone()).collect(),
+        avoided_relays: avoided_relays.iter().map(|(url, _)| url.clone()).collect(),
     })
 }
 
@@ -236,7 +236,7 @@ async fn find_seller(api: &Api, origin: &Origin) -> Reply<Option<String>> {
     let seller = match origin {
         Origin::Typed { .. } => return Ok(None),
         Origin::Peer { peer, .. } => return Ok(Some(peer.clone())),
-        Origin::Market { seller, .. } => seller,
+        Origin::Relay { seller, .. } => seller,
     };
 
     let peers = api.output(command::Peers {}).await?;
@@ -303,7 +303,7 @@ async fn find_older_loans(
 /// unless its site has denied or dropped the key.
 fn claim_to_verify(origin: &Origin) -> Option<DomainClaim> {
     match origin {
-        Origin::Market { seller, .. } => Some(seller.clone()),
+        Origin::Relay { seller, .. } => Some(seller.clone()),
         Origin::Peer {
             domain: Some(claim),
             ..
@@ -317,29 +317,26 @@ fn claim_to_verify(origin: &Origin) -> Option<DomainClaim> {
 
 /// Finds the markets, the user's and the seller's, that a connected company other than the seller
 /// runs.
-async fn find_markets_to_avoid(
-    api: &Api,
-    origin: &Origin,
-) -> Reply<Vec<(MarketUrl, MarketUseJson)>> {
-    let Origin::Market {
+async fn find_relays_to_avoid(api: &Api, origin: &Origin) -> Reply<Vec<(RelayUrl, RelayUseJson)>> {
+    let Origin::Relay {
         seller,
-        markets: seller_markets,
+        relays: seller_relays,
     } = origin
     else {
         return Ok(Vec::new());
     };
 
-    let own_markets = api.output(ManageMarkets::List).await?;
+    let own_relays = api.output(ManageRelays::List).await?;
     let peers = api.output(command::Peers {}).await?;
-    let mut urls: BTreeSet<MarketUrl> = own_markets.into_iter().map(|market| market.url).collect();
-    urls.extend(seller_markets.iter().cloned());
+    let mut urls: BTreeSet<RelayUrl> = own_relays.into_iter().map(|relay| relay.url).collect();
+    urls.extend(seller_relays.iter().cloned());
 
     let mut avoided = Vec::new();
     for url in urls {
         let is_run_by_seller = registered_domain(url.host()) == registered_domain(&seller.domain);
-        let market = views::describe_market(&peers, &url);
-        if market.peer.is_some() && !is_run_by_seller {
-            avoided.push((url, market));
+        let relay = views::describe_relay(&peers, &url);
+        if relay.peer.is_some() && !is_run_by_seller {
+            avoided.push((url, relay));
         }
     }
     Ok(avoided)
@@ -372,8 +369,8 @@ async fn evaluate_eligible_offer(
 pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<ChoicePreview> {
     let Candidate { wish, offer: found } = find_offer(api, id, request.wish.clone()).await?;
     let origin = &found.view.origin;
-    let mut avoided_markets = find_markets_to_avoid(api, origin).await?;
-    let command = build_command(wish.id, &found, request, &avoided_markets)?;
+    let mut avoided_relays = find_relays_to_avoid(api, origin).await?;
+    let command = build_command(wish.id, &found, request, &avoided_relays)?;
 
     // The company of a typed offer is sent nothing, so there is nothing to plan.
     let is_typed_alternative = matches!(
@@ -386,7 +383,7 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
     let plan: Option<Plan> = if is_typed_alternative && can_choose(&wish) {
         None
     } else {
-        let planned = build_command(wish.id, &found, request, &avoided_markets)?;
+        let planned = build_command(wish.id, &found, request, &avoided_relays)?;
         Some(api.output(wishes::PreviewChoice(planned)).await?)
     };
 
@@ -399,7 +396,7 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
     };
 
     // The user is warned of avoided markets that the route has to use anyway.
-    avoided_markets.retain(|(url, _)| route.ours.contains(url) || route.theirs.contains(url));
+    avoided_relays.retain(|(url, _)| route.ours.contains(url) || route.theirs.contains(url));
 
     let values = preview_values(api, origin, &found.view.offer.purpose, &lent_paths).await?;
     let mut missing = Vec::from_iter(lent_paths.iter().map(FieldPath::text));
@@ -444,11 +441,8 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
             .collect(),
         terms: terms.map(|terms| terms.name),
         site: claim.as_ref().map(|claim| claim.domain.clone()),
-        markets: to_texts(&route.theirs),
-        watched: avoided_markets
-            .into_iter()
-            .map(|(_, market)| market)
-            .collect(),
+        relays: to_texts(&route.theirs),
+        watched: avoided_relays.into_iter().map(|(_, relay)| relay).collect(),
         digest: String::new(),
     };
     json.digest = consent_digest(found.view.id, &json);
@@ -476,7 +470,7 @@ fn consent_digest(offer: OfferId, preview: &ChoicePreviewJson) -> String {
         &preview.introduced_as,
         &preview.clauses,
         &preview.site,
-        &preview.markets,
+        &preview.relays,
         &preview.watched,
     ))
 }
@@ -572,7 +566,7 @@ async fn choose_typed_offer(api: &Api, wish: WishView, offer: OfferId) -> Reply<
 
 /// Reads the boards again, and refuses an offer that its seller has withdrawn.
 async fn require_still_on_board(api: &Api, wish: &WishView, offer: OfferId) -> Reply<()> {
-    let listed = fetch_offers(api, wish, FetchMode::ContactMarkets)
+    let listed = fetch_offers(api, wish, FetchMode::ContactRelays)
         .await?
         .offers;
     if listed.iter().any(|found| found.view.id == offer) {

@@ -2,9 +2,9 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use allod_api::MarketUseJson;
+use allod_api::RelayUseJson;
 use allod_app::{
-    markets::own_markets::WAIT_MAX,
+    relays::own_relays::WAIT_MAX,
     server::{Api, Reply},
 };
 use allod_formats::time_text::now;
@@ -12,8 +12,8 @@ use allod_messages::quotable;
 use allod_protocol::{
     exchanges::wishes::{BlockedDomains, ListWishOffers, OfferView, Origin, TermsFor, WishView},
     model::{
-        market::{Board, BoardKind, MarketUrl},
         path::FieldPath,
+        relay::{Board, BoardKind, RelayUrl},
     },
     step::command,
     wire::post::SignedOffer,
@@ -25,13 +25,13 @@ use super::{
     boards::{BoardCache, ReadExtent},
     market_sync,
     market_sync::{JobKind, JobSchedule, problem_code},
-    views::{self, OwnMarket},
+    views::{self, OwnRelay},
 };
 
 /// Whether markets are contacted, or only cached offers are used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FetchMode {
-    ContactMarkets,
+    ContactRelays,
     CachedOnly,
 }
 
@@ -69,7 +69,7 @@ impl FoundOffer {
                 domain: Some(claim),
                 ..
             } => (&claim.domain, claim.key),
-            Origin::Market { seller, .. } => (&seller.domain, seller.key),
+            Origin::Relay { seller, .. } => (&seller.domain, seller.key),
         };
         Some(StandingOfferKey {
             domain: domain.clone(),
@@ -84,7 +84,7 @@ pub struct FetchedOffers {
     /// Expired offers are included.
     pub offers: Vec<FoundOffer>,
     /// The user's markets, each with its problem if it had one.
-    pub markets: Vec<MarketUseJson>,
+    pub relays: Vec<RelayUseJson>,
     /// How many offers of boards are left out because the user blocked their domain.
     pub blocked_count: u64,
 }
@@ -97,23 +97,23 @@ pub fn is_open(wish: &WishView) -> bool {
 /// Collects the offers for a wish that could be chosen. It waits for markets for at most
 /// [`WAIT_MAX`], and contacts none for a wish that has ended.
 pub async fn fetch_offers(api: &Api, wish: &WishView, mode: FetchMode) -> Reply<FetchedOffers> {
-    let mut markets = Vec::new();
+    let mut relays = Vec::new();
     let mut board_offers = Vec::new();
     if let Some(area) = &wish.area
         && is_open(wish)
     {
         let board = Board::new(BoardKind::Offers, wish.category, area);
-        let mut own_markets = views::load_own_markets(api).await?;
-        if mode == FetchMode::ContactMarkets {
-            refresh_from_markets(api, wish, &board, &mut own_markets).await?;
+        let mut own_relays = views::load_own_relays(api).await?;
+        if mode == FetchMode::ContactRelays {
+            refresh_from_relays(api, wish, &board, &mut own_relays).await?;
         }
 
         let cache = api.state::<BoardCache>();
-        for market in own_markets {
-            if let Some(client) = &market.client {
+        for relay in own_relays {
+            if let Some(client) = &relay.client {
                 board_offers.extend(cache.cached_offers(client.url(), &board).await);
             }
-            markets.push(market.json);
+            relays.push(relay.json);
         }
     }
 
@@ -137,7 +137,7 @@ pub async fn fetch_offers(api: &Api, wish: &WishView, mode: FetchMode) -> Reply<
     Ok(FetchedOffers {
         blocked_count: (count_before - offers.len()) as u64,
         offers,
-        markets,
+        relays,
     })
 }
 
@@ -150,16 +150,16 @@ fn can_be_asked(path: &FieldPath) -> bool {
 
 /// Whether a choice may be posted at this market. Plain `http` is local, so it must be one of the
 /// user's markets.
-fn may_post_choice_at(market: &MarketUrl, own_urls: &[String]) -> bool {
-    market.as_str().starts_with("https://") || own_urls.iter().any(|url| url == market.as_str())
+fn may_post_choice_at(relay: &RelayUrl, own_urls: &[String]) -> bool {
+    relay.as_str().starts_with("https://") || own_urls.iter().any(|url| url == relay.as_str())
 }
 
 /// Drops the offers that ask for what can't be lent, or whose seller can't be reached.
 async fn retain_choosable(api: &Api, offers: &mut Vec<FoundOffer>) -> Reply<()> {
-    let own_markets = views::load_own_markets(api).await?;
-    let own_urls: Vec<_> = own_markets
+    let own_relays = views::load_own_relays(api).await?;
+    let own_urls: Vec<_> = own_relays
         .into_iter()
-        .map(|market| market.json.market)
+        .map(|relay| relay.json.relay)
         .collect();
     let peers = api.output(command::Peers {}).await?;
     let peer_keys: Vec<_> = peers
@@ -177,28 +177,28 @@ fn is_choosable(view: &OfferView, own_urls: &[String], peer_keys: &[[u8; 32]]) -
     match &view.origin {
         Origin::Typed { .. } => true,
         Origin::Peer { .. } => is_lendable,
-        Origin::Market { seller, markets } => {
-            let has_mailbox = markets
+        Origin::Relay { seller, relays } => {
+            let has_mailbox = relays
                 .iter()
-                .any(|market| may_post_choice_at(market, own_urls));
+                .any(|relay| may_post_choice_at(relay, own_urls));
             is_lendable && (has_mailbox || peer_keys.contains(&seller.key))
         }
     }
 }
 
 /// Reads the board and the wish's mailbox at each usable market, and records each market's problem.
-async fn refresh_from_markets(
+async fn refresh_from_relays(
     api: &Api,
     wish: &WishView,
     board: &Board,
-    own_markets: &mut [OwnMarket],
+    own_relays: &mut [OwnRelay],
 ) -> Reply<()> {
     let cache = api.state::<BoardCache>();
     let deadline = Instant::now() + WAIT_MAX;
 
     let mut usable = Vec::new();
     let mut board_reads = Vec::new();
-    for OwnMarket { json, client } in own_markets {
+    for OwnRelay { json, client } in own_relays {
         if let Some(client) = &*client {
             usable.push((json, client.url()));
             board_reads.push(cache.refresh(client, board, now(), deadline));
@@ -206,13 +206,13 @@ async fn refresh_from_markets(
     }
 
     let mailbox_reads = market_sync::run_wish_jobs(api, wish.id, deadline);
-    let (board_results, slow_markets) = tokio::join!(join_all(board_reads), mailbox_reads);
-    let slow_markets = slow_markets?;
+    let (board_results, slow_relays) = tokio::join!(join_all(board_reads), mailbox_reads);
+    let slow_relays = slow_relays?;
 
     let schedule = api.state::<JobSchedule>();
     for ((json, url), result) in usable.into_iter().zip(board_results) {
-        let lacks_quotes = slow_markets.contains(url)
-            || schedule.last_error(wish.id, url, JobKind::Read).is_some();
+        let lacks_quotes =
+            slow_relays.contains(url) || schedule.last_error(wish.id, url, JobKind::Read).is_some();
         let code = match result {
             Err(error) => Some(problem_code(&error)),
             Ok(ReadExtent::Whole) if !lacks_quotes => None,
@@ -302,10 +302,10 @@ mod tests {
     }
 
     #[test]
-    fn a_market_on_this_machine_is_called_only_if_it_is_the_users() {
-        let url = |text: &str| MarketUrl::parse(text).unwrap();
+    fn a_relay_on_this_machine_is_called_only_if_it_is_the_users() {
+        let url = |text: &str| RelayUrl::parse(text).unwrap();
         let ours = ["http://127.0.0.1:8080".to_owned()];
-        assert!(may_post_choice_at(&url("market.example"), &ours));
+        assert!(may_post_choice_at(&url("relay.example"), &ours));
         assert!(may_post_choice_at(&url("http://127.0.0.1:8080"), &ours));
         assert!(!may_post_choice_at(&url("http://127.0.0.1:631"), &ours));
     }

@@ -12,22 +12,22 @@ use std::{
 };
 
 use allod_app::{
-    markets,
+    relays,
     server::{Api, Reply},
 };
 use allod_core::{
-    market::{
-        client::{MarketClient, MarketError},
+    relay::{
+        client::{RelayClient, RelayError},
         json::{Item, PAGE_MAX, ProblemCode, is_cursor},
     },
     system::locked,
 };
 use allod_formats::time_text::now;
 use allod_protocol::{
-    exchanges::wishes::{BoxState, ChoicePost, ListMarketWork, MarketReport, StoreQuotes, WishBox},
+    exchanges::wishes::{BoxState, ChoicePost, ListRelayWork, RelayReport, StoreQuotes, WishBox},
     model::{
-        market::{MarketAccess, MarketUrl, WishId},
         refusal::Code,
+        relay::{RelayAccess, RelayUrl, WishId},
         time::Timestamp,
     },
     wire::post::Post,
@@ -96,14 +96,14 @@ pub enum JobKind {
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct JobKey {
     wish: WishId,
-    market: MarketUrl,
+    relay: RelayUrl,
     kind: JobKind,
 }
 
 impl Job {
     /// Loads the engine's pending jobs, the choices first.
     async fn load_all(api: &Api) -> Reply<Vec<Self>> {
-        let (mailboxes, choices) = api.output(ListMarketWork).await?;
+        let (mailboxes, choices) = api.output(ListRelayWork).await?;
         Ok(choices
             .into_iter()
             .map(Self::Choice)
@@ -118,10 +118,10 @@ impl Job {
         }
     }
 
-    fn market(&self) -> &MarketAccess {
+    fn relay(&self) -> &RelayAccess {
         match self {
-            Self::Mailbox(mailbox) => &mailbox.market,
-            Self::Choice(choice) => &choice.market,
+            Self::Mailbox(mailbox) => &mailbox.relay,
+            Self::Choice(choice) => &choice.relay,
         }
     }
 
@@ -136,7 +136,7 @@ impl Job {
         };
         JobKey {
             wish: self.wish(),
-            market: self.market().url.clone(),
+            relay: self.relay().url.clone(),
             kind,
         }
     }
@@ -147,27 +147,22 @@ struct Attempt {
     at: Timestamp,
     /// How long after `at` the job is due again.
     delay: Duration,
-    error: Option<MarketError>,
+    error: Option<RelayError>,
 }
 
 /// When jobs are due, and the lock of each market.
 #[derive(Default)]
 pub struct JobSchedule {
     attempts: Mutex<BTreeMap<JobKey, Attempt>>,
-    market_locks: Mutex<BTreeMap<MarketUrl, Arc<tokio::sync::Mutex<()>>>>,
+    relay_locks: Mutex<BTreeMap<RelayUrl, Arc<tokio::sync::Mutex<()>>>>,
     wake: Notify,
 }
 
 impl JobSchedule {
     /// The error of a job's last attempt, if that failed.
-    pub fn last_error(
-        &self,
-        wish: WishId,
-        market: &MarketUrl,
-        kind: JobKind,
-    ) -> Option<MarketError> {
-        let market = market.clone();
-        let key = JobKey { wish, market, kind };
+    pub fn last_error(&self, wish: WishId, relay: &RelayUrl, kind: JobKind) -> Option<RelayError> {
+        let relay = relay.clone();
+        let key = JobKey { wish, relay, kind };
         locked(&self.attempts).get(&key)?.error.clone()
     }
 
@@ -187,7 +182,7 @@ impl JobSchedule {
     }
 
     /// Records the result of an attempt, and schedules the next one.
-    fn record_attempt(&self, key: JobKey, error: Option<MarketError>) {
+    fn record_attempt(&self, key: JobKey, error: Option<RelayError>) {
         let mut attempts = locked(&self.attempts);
         let previous_backoff = match attempts.get(&key) {
             Some(last) if last.error.is_some() => last.delay,
@@ -219,32 +214,28 @@ impl JobSchedule {
     fn retain_jobs(&self, jobs: &[Job]) {
         let keys: BTreeSet<JobKey> = jobs.iter().map(Job::key).collect();
         locked(&self.attempts).retain(|key, _| keys.contains(key));
-        locked(&self.market_locks).retain(|_, lock| Arc::strong_count(lock) > 1);
+        locked(&self.relay_locks).retain(|_, lock| Arc::strong_count(lock) > 1);
     }
 
-    async fn lock_market(&self, market: &MarketUrl) -> OwnedMutexGuard<()> {
-        let lock = Arc::clone(
-            locked(&self.market_locks)
-                .entry(market.clone())
-                .or_default(),
-        );
+    async fn lock_relay(&self, relay: &RelayUrl) -> OwnedMutexGuard<()> {
+        let lock = Arc::clone(locked(&self.relay_locks).entry(relay.clone()).or_default());
         lock.lock_owned().await
     }
 }
 
 /// Whether a market refused on purpose. One that is unreachable or broken may soon succeed.
-pub fn is_refusal(error: &MarketError) -> bool {
+pub fn is_refusal(error: &RelayError) -> bool {
     match error {
-        MarketError::Refused { code, .. } => *code != ProblemCode::Failed,
-        MarketError::NotAllowed => true,
-        MarketError::Unreachable | MarketError::NotAMarket => false,
+        RelayError::Refused { code, .. } => *code != ProblemCode::Failed,
+        RelayError::NotAllowed => true,
+        RelayError::Unreachable | RelayError::NotARelay => false,
     }
 }
 
-/// The value of [`allod_api::MarketUseJson::problem`] for an error.
-pub fn problem_code(error: &MarketError) -> &'static str {
+/// The value of [`allod_api::RelayUseJson::problem`] for an error.
+pub fn problem_code(error: &RelayError) -> &'static str {
     match error {
-        MarketError::Refused {
+        RelayError::Refused {
             code: ProblemCode::Limit,
             ..
         } => "limit",
@@ -258,10 +249,10 @@ pub async fn run_scheduler(api: Api) {
     let scheduler = async {
         loop {
             // A change of the user's markets interrupts the round, and a new one begins.
-            let mut market_changes = markets::own_markets::changes(&api);
+            let mut relay_changes = relays::own_relays::changes(&api);
             tokio::select! {
                 () = run_due_jobs_and_wait(&api) => {}
-                _ = market_changes.changed() => {}
+                _ = relay_changes.changed() => {}
             }
         }
     };
@@ -299,21 +290,21 @@ async fn run_due_jobs(api: &Api) -> Reply<Duration> {
     let jobs = Job::load_all(api).await?;
     schedule.retain_jobs(&jobs);
 
-    let due_markets: BTreeSet<MarketUrl> = jobs
+    let due_relays: BTreeSet<RelayUrl> = jobs
         .iter()
         .filter(|job| schedule.is_due(job))
-        .map(|job| job.market().url.clone())
+        .map(|job| job.relay().url.clone())
         .collect();
-    if due_markets.is_empty() {
+    if due_relays.is_empty() {
         return Ok(jobs
             .iter()
             .map(|job| schedule.time_until_due(job))
             .fold(SLEEP_MAX, Duration::min));
     }
 
-    let runs = due_markets.iter().map(|market| async {
-        let guard = schedule.lock_market(market).await;
-        run_jobs_at_market(api, market, JobFilter::Due, guard).await
+    let runs = due_relays.iter().map(|relay| async {
+        let guard = schedule.lock_relay(relay).await;
+        run_jobs_at_relay(api, relay, JobFilter::Due, guard).await
     });
     for result in join_all(runs).await {
         result?;
@@ -323,45 +314,45 @@ async fn run_due_jobs(api: &Api) -> Reply<Duration> {
 
 /// Runs the jobs of one wish now, and waits for them until `deadline`. Returns the markets at which
 /// they did not finish.
-pub async fn run_wish_jobs(api: &Api, wish: WishId, deadline: Instant) -> Reply<Vec<MarketUrl>> {
+pub async fn run_wish_jobs(api: &Api, wish: WishId, deadline: Instant) -> Reply<Vec<RelayUrl>> {
     let jobs = Job::load_all(api).await?;
-    let markets: BTreeSet<MarketUrl> = jobs
+    let relays: BTreeSet<RelayUrl> = jobs
         .iter()
         .filter(|job| job.wish() == wish)
-        .map(|job| job.market().url.clone())
+        .map(|job| job.relay().url.clone())
         .collect();
 
-    let runs = markets.into_iter().map(|market| async move {
+    let runs = relays.into_iter().map(|relay| async move {
         // As a task of its own, it finishes even after the caller has stopped waiting.
-        let task = tokio::spawn(run_wish_jobs_at_market(
+        let task = tokio::spawn(run_wish_jobs_at_relay(
             api.clone(),
-            market.clone(),
+            relay.clone(),
             wish,
             deadline,
         ));
         let has_finished = matches!(timeout_at(deadline, task).await, Ok(Ok(true)));
-        if has_finished { None } else { Some(market) }
+        if has_finished { None } else { Some(relay) }
     });
     Ok(join_all(runs).await.into_iter().flatten().collect())
 }
 
 /// Runs the jobs of one wish at a market, if it gets that market's lock before `deadline`. Returns
 /// whether they finished.
-async fn run_wish_jobs_at_market(
+async fn run_wish_jobs_at_relay(
     api: Api,
-    market: MarketUrl,
+    relay: RelayUrl,
     wish: WishId,
     deadline: Instant,
 ) -> bool {
     let schedule = api.state::<JobSchedule>();
-    let mut market_changes = markets::own_markets::changes(&api);
+    let mut relay_changes = relays::own_relays::changes(&api);
 
-    let has_finished = match timeout_at(deadline, schedule.lock_market(&market)).await {
+    let has_finished = match timeout_at(deadline, schedule.lock_relay(&relay)).await {
         Ok(guard) => {
-            let run = run_jobs_at_market(&api, &market, JobFilter::OfWish(wish), guard);
+            let run = run_jobs_at_relay(&api, &relay, JobFilter::OfWish(wish), guard);
             tokio::select! {
                 result = run => result.is_ok(),
-                _ = market_changes.changed() => false,
+                _ = relay_changes.changed() => false,
             }
         }
         Err(_) => false,
@@ -376,16 +367,16 @@ async fn run_wish_jobs_at_market(
 /// reported.
 pub async fn unpublish(api: &Api, wish: WishId, deadline: Instant) -> Reply<()> {
     let schedule = api.state::<JobSchedule>();
-    let (mailboxes, _) = api.output(ListMarketWork).await?;
+    let (mailboxes, _) = api.output(ListRelayWork).await?;
 
     for mailbox in mailboxes.into_iter().filter(|mailbox| mailbox.wish == wish) {
-        let market = &mailbox.market;
-        let _guard = schedule.lock_market(&market.url).await;
-        api.run(MarketReport::Closed(wish, market.url.clone()))
+        let relay = &mailbox.relay;
+        let _guard = schedule.lock_relay(&relay.url).await;
+        api.run(RelayReport::Closed(wish, relay.url.clone()))
             .await?;
 
         // An empty mailbox that stays open harms nobody, and expires by itself.
-        let client = api.markets().get(market);
+        let client = api.relays().get(relay);
         let _ = timeout_at(deadline, client.close_box(&mailbox.secret)).await;
     }
     Ok(())
@@ -401,9 +392,9 @@ enum JobFilter {
 
 /// Runs the selected jobs at one market in turn, under that market's lock. Once the market is found
 /// unreachable, the remaining jobs fail without being tried.
-async fn run_jobs_at_market(
+async fn run_jobs_at_relay(
     api: &Api,
-    market: &MarketUrl,
+    relay: &RelayUrl,
     filter: JobFilter,
     _guard: OwnedMutexGuard<()>,
 ) -> Reply<()> {
@@ -415,26 +406,26 @@ async fn run_jobs_at_market(
             JobFilter::Due => schedule.is_due(&job),
             JobFilter::OfWish(wish) => job.wish() == wish,
         };
-        if !is_selected || job.market().url != *market {
+        if !is_selected || job.relay().url != *relay {
             continue;
         }
 
         let outcome = if is_unreachable {
-            Err(MarketError::Unreachable)
+            Err(RelayError::Unreachable)
         } else {
             run_job(api, &job).await?
         };
-        is_unreachable = outcome == Err(MarketError::Unreachable);
+        is_unreachable = outcome == Err(RelayError::Unreachable);
         schedule.record_attempt(job.key(), outcome.err());
     }
     Ok(())
 }
 
 /// The outer error is the engine's, and the inner one is the market's.
-type JobOutcome = Reply<Result<(), MarketError>>;
+type JobOutcome = Reply<Result<(), RelayError>>;
 
 async fn run_job(api: &Api, job: &Job) -> JobOutcome {
-    let client = api.markets().get(job.market());
+    let client = api.relays().get(job.relay());
     match job {
         Job::Choice(choice) => post_choice(api, &client, choice).await,
         Job::Mailbox(mailbox) => match mailbox.state {
@@ -448,8 +439,8 @@ async fn run_job(api: &Api, job: &Job) -> JobOutcome {
 /// Passes `report` to the engine if the call to the market succeeded.
 async fn report_if_ok(
     api: &Api,
-    outcome: Result<(), MarketError>,
-    report: MarketReport,
+    outcome: Result<(), RelayError>,
+    report: RelayReport,
 ) -> JobOutcome {
     if outcome.is_ok() {
         api.run(report).await?;
@@ -457,19 +448,19 @@ async fn report_if_ok(
     Ok(outcome)
 }
 
-async fn post_choice(api: &Api, client: &MarketClient, choice: &ChoicePost) -> JobOutcome {
+async fn post_choice(api: &Api, client: &RelayClient, choice: &ChoicePost) -> JobOutcome {
     let outcome = client
         .post_to_box(choice.to, choice.post.clone())
         .await
         .map(drop);
 
-    let market = choice.market.url.clone();
-    let report = MarketReport::ChoicePosted(choice.wish, market, Post::id(&choice.post));
+    let relay = choice.relay.url.clone();
+    let report = RelayReport::ChoicePosted(choice.wish, relay, Post::id(&choice.post));
     report_if_ok(api, outcome, report).await
 }
 
 /// Opens the mailbox for quotes, and posts the wish to its board.
-async fn post_wish(api: &Api, client: &MarketClient, mailbox: &WishBox) -> JobOutcome {
+async fn post_wish(api: &Api, client: &RelayClient, mailbox: &WishBox) -> JobOutcome {
     if let Err(error) = client.open_box(&mailbox.secret).await {
         return Ok(Err(error));
     }
@@ -478,11 +469,11 @@ async fn post_wish(api: &Api, client: &MarketClient, mailbox: &WishBox) -> JobOu
         .await
         .map(drop);
 
-    let report = MarketReport::Posted(mailbox.wish, mailbox.market.url.clone());
+    let report = RelayReport::Posted(mailbox.wish, mailbox.relay.url.clone());
     report_if_ok(api, outcome, report).await
 }
 
-async fn close_mailbox(api: &Api, client: &MarketClient, mailbox: &WishBox) -> JobOutcome {
+async fn close_mailbox(api: &Api, client: &RelayClient, mailbox: &WishBox) -> JobOutcome {
     // After its last day a wish expires by itself, so a market that has gone is not tried forever.
     let has_expired = match Post::decode(&mailbox.post) {
         Ok(Post::Wish(wish)) => wish.need.until() <= now(),
@@ -491,15 +482,15 @@ async fn close_mailbox(api: &Api, client: &MarketClient, mailbox: &WishBox) -> J
     let closed = client.close_box(&mailbox.secret).await;
     let outcome = if has_expired { Ok(()) } else { closed };
 
-    let report = MarketReport::Closed(mailbox.wish, mailbox.market.url.clone());
+    let report = RelayReport::Closed(mailbox.wish, mailbox.relay.url.clone());
     report_if_ok(api, outcome, report).await
 }
 
 /// Passes the new quotes in a wish's mailbox to the engine. If the market has lost the mailbox, the
 /// wish is posted again.
-async fn read_quotes(api: &Api, client: &MarketClient, mailbox: &WishBox) -> JobOutcome {
+async fn read_quotes(api: &Api, client: &RelayClient, mailbox: &WishBox) -> JobOutcome {
     let name = HEXLOWER.encode(&mailbox.secret.name().0);
-    let market = &mailbox.market.url;
+    let relay = &mailbox.relay.url;
     let mut cursor = mailbox.cursor.clone();
 
     for _ in 0..READS_MAX {
@@ -510,7 +501,7 @@ async fn read_quotes(api: &Api, client: &MarketClient, mailbox: &WishBox) -> Job
         };
 
         if response.missing.contains(&name) {
-            api.run(MarketReport::Lost(mailbox.wish, market.clone()))
+            api.run(RelayReport::Lost(mailbox.wish, relay.clone()))
                 .await?;
             return post_wish(api, client, mailbox).await;
         }
@@ -527,7 +518,7 @@ async fn read_quotes(api: &Api, client: &MarketClient, mailbox: &WishBox) -> Job
         cursor = is_cursor(&page.next).then_some(page.next);
         api.run(StoreQuotes {
             wish: mailbox.wish,
-            market: market.clone(),
+            relay: relay.clone(),
             posts,
             cursor: cursor.clone(),
         })

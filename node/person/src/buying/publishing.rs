@@ -4,12 +4,12 @@
 use std::time::Duration;
 
 use allod_api::{
-    MarketUseJson, SendWish, TellRequest, Who, WishChannel, WishJson, WishPreviewJson,
-    WishSentJson, deliveries_json, needs_letter,
+    RelayUseJson, SendWish, TellRequest, Who, WishChannel, WishJson, WishPreviewJson, WishSentJson,
+    deliveries_json, needs_letter,
 };
 use allod_app::{
     computed,
-    markets::own_markets::WAIT_MAX,
+    relays::own_relays::WAIT_MAX,
     server::{Api, Reply, bad_parameter},
 };
 use allod_core::failure::NodeRefusal;
@@ -22,9 +22,9 @@ use allod_protocol::{
     model::{
         answer::MonthlyAnswers,
         limits::WISH_ANSWERS_MAX,
-        market::{ComputedAnswer, MarketUrl},
         purpose::Purpose,
         refusal::Refusal,
+        relay::{ComputedAnswer, RelayUrl},
     },
     record::answers::PinAnswers,
     sharing::clauses::sets::BUILT_IN,
@@ -105,7 +105,7 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
         Some(company) => {
             add_recipient(api, &mut json, &wish, company, peer.as_deref(), request).await?
         }
-        None => json.markets = select_markets(api, &wish).await?,
+        None => json.relays = select_relays(api, &wish).await?,
     }
     json.digest = views::preview_digest(&json);
 
@@ -127,7 +127,7 @@ fn describe_need(need: &Need) -> WishPreviewJson {
         .collect();
 
     WishPreviewJson {
-        via: WishChannel::Market.into(),
+        via: WishChannel::Relay.into(),
         category: need.category.as_str().to_owned(),
         area: need.area.to_string(),
         last_day,
@@ -160,9 +160,9 @@ async fn add_recipient(
         json.clauses = terms.clauses.iter().map(Into::into).collect();
     }
     json.published_at = wish
-        .markets
+        .relays
         .iter()
-        .map(|(market, _)| market.to_string())
+        .map(|(relay, _)| relay.to_string())
         .collect();
 
     if let Some(peer) = peer {
@@ -182,31 +182,31 @@ async fn add_recipient(
 ///
 /// # Errors
 /// Fails if the user has no market, or only markets that peers run.
-async fn select_markets(api: &Api, wish: &WishView) -> Reply<Vec<MarketUseJson>> {
-    if !wish.markets.is_empty() {
+async fn select_relays(api: &Api, wish: &WishView) -> Reply<Vec<RelayUseJson>> {
+    if !wish.relays.is_empty() {
         return Ok(wish
-            .markets
+            .relays
             .iter()
-            .map(|(market, _)| MarketUseJson::new(market, None))
+            .map(|(relay, _)| RelayUseJson::new(relay, None))
             .collect());
     }
 
-    let own_markets = views::load_own_markets(api).await?;
-    let markets: Vec<_> = own_markets.into_iter().map(|market| market.json).collect();
-    let best = markets
+    let own_relays = views::load_own_relays(api).await?;
+    let relays: Vec<_> = own_relays.into_iter().map(|relay| relay.json).collect();
+    let best = relays
         .iter()
-        .find(|market| market.problem.is_none())
-        .or(markets.first())
-        .ok_or(Refusal::NoMarketToUse {})?;
+        .find(|relay| relay.problem.is_none())
+        .or(relays.first())
+        .ok_or(Refusal::NoRelayToUse {})?;
 
     if let Some(peer) = &best.peer {
-        return Err(NodeRefusal::MarketOfPeer {
-            market: best.market.clone(),
+        return Err(NodeRefusal::RelayOfPeer {
+            relay: best.relay.clone(),
             peer: peer.clone(),
         }
         .into());
     }
-    Ok(markets)
+    Ok(relays)
 }
 
 /// Builds the preview again, and refuses if it differs from the one that the user saw.
@@ -240,17 +240,17 @@ pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
         json,
         ..
     } = require_unchanged_preview(api, id, request).await?;
-    let markets = json
-        .markets
+    let relays = json
+        .relays
         .iter()
-        .filter(|market| market.problem.is_none())
-        .filter_map(|market| MarketUrl::parse(&market.market))
+        .filter(|relay| relay.problem.is_none())
+        .filter_map(|relay| RelayUrl::parse(&relay.relay))
         .collect();
     let command = PublishWish {
         wish: wish.id.to_full_string(),
         tells: need.tells,
         says: need.says,
-        markets,
+        relays,
     };
     api.run(WithAnswers(answers, command)).await?;
 
@@ -258,7 +258,7 @@ pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
     market_sync::run_wish_jobs(api, wish.id, deadline).await?;
 
     let wish = api.output(ShowWish(wish.id.to_full_string())).await?;
-    if let Some(refusal) = refusal_if_all_markets_refused(api, &wish) {
+    if let Some(refusal) = refusal_if_all_relays_refused(api, &wish) {
         market_sync::unpublish(api, wish.id, deadline).await?;
         return Err(refusal.into());
     }
@@ -266,17 +266,17 @@ pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
 }
 
 /// Returns the first market's refusal, if every market refused to post the wish.
-fn refusal_if_all_markets_refused(api: &Api, wish: &WishView) -> Option<NodeRefusal> {
+fn refusal_if_all_relays_refused(api: &Api, wish: &WishView) -> Option<NodeRefusal> {
     let schedule = api.state::<JobSchedule>();
     let mut refusals = Vec::new();
-    for (market, is_posted) in &wish.markets {
-        let error = schedule.last_error(wish.id, market, JobKind::Post)?;
+    for (relay, is_posted) in &wish.relays {
+        let error = schedule.last_error(wish.id, relay, JobKind::Post)?;
         if *is_posted || !is_refusal(&error) {
             return None;
         }
 
         refusals.push(NodeRefusal::WishRefused {
-            market: market.to_string(),
+            relay: relay.to_string(),
             problem: market_sync::problem_code(&error).to_owned(),
         });
     }

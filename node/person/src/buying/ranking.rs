@@ -24,7 +24,7 @@ use allod_messages::quotable;
 use allod_protocol::{
     exchanges::wishes::{OfferView, Origin, WishView},
     model::{
-        market::{Category, ComputedAnswer},
+        relay::{Category, ComputedAnswer},
         value::Scalar,
     },
     peer::domain::Standing,
@@ -209,7 +209,7 @@ impl Ranker {
         let (source, peer) = match &view.origin {
             Origin::Typed { .. } => (OfferSource::Typed, None),
             Origin::Peer { peer, .. } => (OfferSource::Peer, Some(peer.clone())),
-            Origin::Market { .. } => (OfferSource::Market, None),
+            Origin::Relay { .. } => (OfferSource::Relay, None),
         };
         let is_typed = source == OfferSource::Typed;
         let current = is_current(view);
@@ -282,7 +282,7 @@ impl Ranker {
                 ..
             } if is_proven(domain) => Some(CheckedBy::Me),
             Origin::Peer { .. } | Origin::Typed { .. } => None,
-            Origin::Market { seller, .. } => {
+            Origin::Relay { seller, .. } => {
                 let is_proven_here = self
                     .proven_domains
                     .iter()
@@ -290,7 +290,7 @@ impl Ranker {
                 Some(if is_proven_here {
                     CheckedBy::Me
                 } else {
-                    CheckedBy::Market
+                    CheckedBy::Relay
                 })
             }
         }
@@ -445,7 +445,7 @@ fn find_earlier_duplicates(offers: &[OfferView]) -> Vec<Option<&OfferView>> {
                 continue;
             }
             Origin::Peer { domain, .. } => domain.as_ref().map(|claim| claim.key),
-            Origin::Market { seller, .. } => Some(seller.key),
+            Origin::Relay { seller, .. } => Some(seller.key),
         };
 
         let earlier = earlier_by_name

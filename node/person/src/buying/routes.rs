@@ -8,8 +8,8 @@ use allod_api::{
     WishPreviewJson, deliveries_json,
 };
 use allod_app::{
-    markets::own_markets::WAIT_MAX,
     records::sender::load_sender,
+    relays::own_relays::WAIT_MAX,
     server::{Api, Reply, Routes, bad_parameter, internal_failure, parse_optional_timestamp},
 };
 use allod_core::{country, failure::NodeRefusal};
@@ -29,8 +29,8 @@ use allod_protocol::{
     },
     model::{
         address::parse_domain,
-        market::{Area, Category},
         refusal::Refusal,
+        relay::{Area, Category},
     },
     step::command,
 };
@@ -186,7 +186,7 @@ async fn compare_offers(
     let mode = if offline {
         FetchMode::CachedOnly
     } else {
-        FetchMode::ContactMarkets
+        FetchMode::ContactRelays
     };
     let wish = api.output(ShowWishTask(id)).await?;
     let (fetched, ranker) =
@@ -220,7 +220,7 @@ async fn compare_offers(
         usage: ranking.usage,
         typed_kwh: ranking.typed_kwh,
         billed_kwh: ranking.billed_kwh,
-        markets: fetched.markets,
+        relays: fetched.relays,
         blocked: fetched.blocked_count,
     })
 }

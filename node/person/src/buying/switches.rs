@@ -29,8 +29,8 @@ use allod_protocol::{
     },
     model::{
         codec::Coded,
-        market::{Category, OfferId, WishId},
         refusal::Refusal,
+        relay::{Category, OfferId, WishId},
     },
     step::{command, table::Key, task::Task},
     wire::offer::Price,

@@ -1,14 +1,14 @@
 //! Converts the engine's wishes and choices to JSON, and decides which markets may be used for a
 //! wish.
 
-use allod_api::{ChoiceJson, ChoiceState, MarketUseJson, Time, WishJson};
+use allod_api::{ChoiceJson, ChoiceState, RelayUseJson, Time, WishJson};
 use allod_app::{
-    markets,
+    relays,
     server::{Api, Reply, rows::short_digest},
 };
 use allod_core::{
     failure::{Failure, NodeRefusal},
-    market::client::MarketClient,
+    relay::client::RelayClient,
 };
 use allod_formats::{offer::Amount, text::registered_domain};
 use allod_messages::quotable;
@@ -16,11 +16,11 @@ use allod_protocol::{
     exchanges::{
         wishes,
         wishes::{
-            BoxState, ChoicePost, DealState, DealView, ListMarketWork, Origin, WishBox, WishState,
+            BoxState, ChoicePost, DealState, DealView, ListRelayWork, Origin, WishBox, WishState,
             WishView,
         },
     },
-    model::{market::MarketUrl, refusal::Code},
+    model::{refusal::Code, relay::RelayUrl},
     peer::domain::{Standing, State},
     step::{command, command::PeerView},
 };
@@ -32,51 +32,51 @@ use super::{
 };
 
 /// One of the user's markets.
-pub struct OwnMarket {
-    pub json: MarketUseJson,
+pub struct OwnRelay {
+    pub json: RelayUseJson,
     /// It is `None` if a peer runs the market, since that peer could link a network address to the
     /// user.
-    pub client: Option<MarketClient>,
+    pub client: Option<RelayClient>,
 }
 
 /// Whether a market is under a peer's registered domain. An unverified claim does not count, or any
 /// peer could exclude a market.
-fn hosts_market(domain: &Standing, market: &MarketUrl) -> bool {
-    let market_domain = registered_domain(market.host());
+fn hosts_relay(domain: &Standing, relay: &RelayUrl) -> bool {
+    let relay_domain = registered_domain(relay.host());
     domain.checked.is_some()
-        && market_domain.is_some()
-        && registered_domain(&domain.domain) == market_domain
+        && relay_domain.is_some()
+        && registered_domain(&domain.domain) == relay_domain
 }
 
 /// Describes a market, with the problem `of_peer` if one of these peers runs it.
-pub fn describe_market(peers: &[PeerView], market: &MarketUrl) -> MarketUseJson {
+pub fn describe_relay(peers: &[PeerView], relay: &RelayUrl) -> RelayUseJson {
     let operator = peers.iter().find(|peer| {
         peer.domain
             .as_ref()
-            .is_some_and(|domain| hosts_market(domain, market))
+            .is_some_and(|domain| hosts_relay(domain, relay))
     });
 
     match operator {
-        Some(operator) => MarketUseJson {
+        Some(operator) => RelayUseJson {
             peer: Some(operator.peer.clone()),
-            ..MarketUseJson::new(market, Some("of_peer"))
+            ..RelayUseJson::new(relay, Some("of_peer"))
         },
-        None => MarketUseJson::new(market, None),
+        None => RelayUseJson::new(relay, None),
     }
 }
 
 /// Loads the user's markets, with a client for each that no peer runs.
-pub async fn load_own_markets(api: &Api) -> Reply<Vec<OwnMarket>> {
-    let clients = markets::own_markets::clients(api).await?;
+pub async fn load_own_relays(api: &Api) -> Reply<Vec<OwnRelay>> {
+    let clients = relays::own_relays::clients(api).await?;
     let peers = api.output(command::Peers {}).await?;
 
-    let mut own_markets = Vec::new();
-    for (market, client) in clients {
-        let json = describe_market(&peers, &market.url);
+    let mut own_relays = Vec::new();
+    for (relay, client) in clients {
+        let json = describe_relay(&peers, &relay.url);
         let client = json.peer.is_none().then_some(client);
-        own_markets.push(OwnMarket { json, client });
+        own_relays.push(OwnRelay { json, client });
     }
-    Ok(own_markets)
+    Ok(own_relays)
 }
 
 /// Turns a failure into a usage error with the message `id`, which gets the same facts.
@@ -118,7 +118,7 @@ pub fn seller_label(origin: &Origin) -> &str {
             ..
         } if is_proven(domain) => &domain.domain,
         Origin::Peer { peer, .. } => peer,
-        Origin::Market { seller, .. } => &seller.domain,
+        Origin::Relay { seller, .. } => &seller.domain,
     }
 }
 
@@ -139,7 +139,7 @@ pub async fn describe_wish(api: &Api, wish: WishView) -> Reply<WishJson> {
 /// Describes wishes, each with its state at the markets, its choice and its switch.
 pub async fn describe_wishes(api: &Api, wishes: Vec<WishView>) -> Reply<Vec<WishJson>> {
     let schedule = api.state::<JobSchedule>();
-    let (mailboxes, unposted_choices) = api.output(ListMarketWork).await?;
+    let (mailboxes, unposted_choices) = api.output(ListRelayWork).await?;
     let switches = api.load_row::<Switches>().await?;
 
     let mut descriptions = Vec::new();
@@ -171,14 +171,14 @@ fn describe_without_switch(
     let posted_at = mailboxes
         .iter()
         .filter(|mailbox| mailbox.wish == wish.id && mailbox.state != BoxState::ToPost)
-        .map(|mailbox| mailbox.market.url.to_string())
+        .map(|mailbox| mailbox.relay.url.to_string())
         .collect();
 
     let mut waits_for = Vec::new();
-    for (market, is_posted) in &wish.markets {
+    for (relay, is_posted) in &wish.relays {
         if !is_posted {
-            let error = schedule.last_error(wish.id, market, JobKind::Post);
-            waits_for.push(MarketUseJson::new(market, error.as_ref().map(problem_code)));
+            let error = schedule.last_error(wish.id, relay, JobKind::Post);
+            waits_for.push(RelayUseJson::new(relay, error.as_ref().map(problem_code)));
         }
     }
 
@@ -198,7 +198,7 @@ fn describe_without_switch(
         until: Time(wish.until),
         state: wish.state.into(),
         max: highest_price(&wish).map(Into::into),
-        markets: posted_at,
+        relays: posted_at,
         waits_for,
         sent_to: wish.sent.iter().map(|sent| sent.peer.clone()).collect(),
         choice: wish
@@ -257,9 +257,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_a_domain_that_was_proven_shuts_a_market_out() {
-        let market = MarketUrl::parse("https://www.market.example").unwrap();
-        let domain = "nope.market.example".to_owned();
+    fn only_a_domain_that_was_proven_shuts_a_relay_out() {
+        let relay = RelayUrl::parse("https://www.relay.example").unwrap();
+        let domain = "nope.relay.example".to_owned();
         let claimed = Standing {
             domain,
             key: [0; 32],
@@ -267,14 +267,14 @@ mod tests {
             checked: None,
             moved: None,
         };
-        assert!(!hosts_market(&claimed, &market));
-        assert!(hosts_market(
+        assert!(!hosts_relay(&claimed, &relay));
+        assert!(hosts_relay(
             &Standing {
                 state: State::Gone,
                 checked: Some(now()),
                 ..claimed
             },
-            &market
+            &relay
         ));
     }
 }

@@ -8,7 +8,7 @@ use crate::{
     },
     model::{
         id::{GrantId, InvitationId},
-        market::MarketUrl,
+        relay::RelayUrl,
     },
     peer::{pairing::invitation::AwaitedSeller, relationship::Relationship},
     sharing::grant::GrantTerms,
@@ -23,7 +23,7 @@ impl DealContext for EngineState {
         &mut self,
         tx: &mut Tx<'_>,
         awaited: AwaitedSeller,
-        at: &[MarketUrl],
+        at: &[RelayUrl],
     ) -> StepResult<(InvitationId, Vec<u8>)> {
         self.pairings.invite_seller(tx, awaited, at)
     }

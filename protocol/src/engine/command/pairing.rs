@@ -12,13 +12,14 @@ use crate::{
     },
     peer::{
         arrival::PlannedAsk,
-        company_key, markets,
+        company_key,
         pairing::{
             app_address,
             code::CodeRow,
             invitation::{Invitee, Scanned},
         },
         relationship::Relationship,
+        relays,
     },
     sharing::ask,
     step::{
@@ -85,7 +86,7 @@ impl EngineState {
             .collect()
     }
 
-    /// Describes a counter code, including which of its addresses and markets are still ours.
+    /// Describes a counter code, including which of its addresses and relays are still ours.
     fn code_view(&self, tx: &Tx<'_>, row: CodeRow) -> StepResult<CodeView> {
         let code = row.parse_code()?;
         let our_addresses: Vec<_> = self
@@ -93,14 +94,14 @@ impl EngineState {
             .iter()
             .filter_map(|address| parse_multiaddr(address))
             .collect();
-        let our_markets = markets::load_ours(tx)?;
-        let named = Scanned::Code(code.clone()).named_markets().into_iter();
-        let (markets, lost_markets) =
-            named.partition(|url| our_markets.iter().any(|market| market.url == *url));
+        let our_relays = relays::load_ours(tx)?;
+        let named = Scanned::Code(code.clone()).named_relays().into_iter();
+        let (relays, lost_relays) =
+            named.partition(|url| our_relays.iter().any(|relay| relay.url == *url));
 
         Ok(CodeView {
-            markets,
-            lost_markets,
+            relays,
+            lost_relays,
             id: row.id,
             text: code.to_text(),
             made: row.created_at,
@@ -215,7 +216,7 @@ fn find_connected_at(
         // shows who is at one.
         let is_direct = sessions
             .newest(id)
-            .is_some_and(|session| !session.link.is_through_market());
+            .is_some_and(|session| !session.link.is_through_relay());
         if !is_direct {
             continue;
         }

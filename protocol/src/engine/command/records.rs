@@ -203,7 +203,7 @@ impl EngineState {
     }
 
     /// Makes sure that the holders of these grants soon get their updates, which may remove a
-    /// value. Each holder's post at the markets is replaced at once, and a company keeps dialling
+    /// value. Each holder's post at the relays is replaced at once, and a company keeps dialling
     /// the holder.
     pub(in crate::engine) fn expedite_marked(
         &mut self,
@@ -218,7 +218,7 @@ impl EngineState {
     }
 
     /// Appends the queued changes of the `marked` grants to the logs of the holders that are within
-    /// reach, and schedules a post for each holder with market boxes. Returns one pending delivery
+    /// reach, and schedules a post for each holder with relay boxes. Returns one pending delivery
     /// for each holder.
     pub(in crate::engine) fn deliver_marked(
         &mut self,
@@ -248,7 +248,7 @@ impl EngineState {
                 sequence,
                 hindrance: because,
                 post_stage: posting,
-                markets: relationship.boxes.shared_markets(),
+                relays: relationship.boxes.shared_relays(),
                 recall: None,
             };
 

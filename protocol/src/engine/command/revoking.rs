@@ -363,12 +363,12 @@ impl EngineState {
 
         let is_away = matches!(
             delivery.hindrance,
-            DeliveryObstacle::Offline | DeliveryObstacle::Paused | DeliveryObstacle::Market
+            DeliveryObstacle::Offline | DeliveryObstacle::Paused | DeliveryObstacle::Relay
         );
         // Without an entry to wait for, the recall is the only carrier of the revocation.
         let relies_on_recall = delivery.sequence.is_none();
-        delivery.markets = peer.recall_markets(tx.wall());
-        let should_post_recall = relies_on_recall && !delivery.markets.is_empty();
+        delivery.relays = peer.recall_relays(tx.wall());
+        let should_post_recall = relies_on_recall && !delivery.relays.is_empty();
         delivery.recall = Some(RecallProgress {
             post_stage: if should_post_recall {
                 PostStage::Scheduled
@@ -463,8 +463,8 @@ fn with_other_lines(
     Ok(all)
 }
 
-/// The lines of the home address that a grant fills from another record, if `selectors` name them in
-/// that record. One line of an address brings the others.
+/// The lines of the home address that a grant fills from another record, if `selectors` name them
+/// in that record. One line of an address brings the others.
 fn lines_filled_from(
     tx: &Tx<'_>,
     grant: &Grant,

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::{
-    model::id::{Link, THROUGH_MARKET},
+    model::id::{Link, THROUGH_RELAY},
     peer::incarnation,
     step::{command::Direction, effect::BoxAudience},
     wire::{
@@ -32,7 +32,7 @@ fn gets_receipt(ours: &mut Ours, peer: &mut Peer, link: Link, grant: GrantId) ->
 }
 
 #[test]
-fn receipts_spend_their_own_peers_share_at_markets_and_a_recall_without_one_still_counts() {
+fn receipts_spend_their_own_peers_share_at_relays_and_a_recall_without_one_still_counts() {
     let (mut ours, mut peers) = Ours::with(Side::Inviter, &["eve", "ana"], PeerState::Paired);
     let [eve, ana] = &mut peers[..] else {
         panic!("two peers")
@@ -41,7 +41,7 @@ fn receipts_spend_their_own_peers_share_at_markets_and_a_recall_without_one_stil
     let sequence = eve.writes(&body, Some(&keys));
     eve.says_entry(&mut ours, sequence);
 
-    let counter = Link(THROUGH_MARKET | 1);
+    let counter = Link(THROUGH_RELAY | 1);
     ours.takes(Event::CalledAtBox {
         link: counter,
         serves: BoxAudience::Counter,
@@ -49,7 +49,7 @@ fn receipts_spend_their_own_peers_share_at_markets_and_a_recall_without_one_stil
     let unknown = GrantId::from_bytes([8; 16]);
 
     // Of the 32 MiB that she may draw at once, 10 KiB are left. A receipt takes 4.
-    ours.has_sent_through_markets(eve, (32 << 20) - (10 << 10));
+    ours.has_sent_through_relays(eve, (32 << 20) - (10 << 10));
     let receipts = (0..10).filter(|_| gets_receipt(&mut ours, eve, counter, unknown));
     assert_eq!(receipts.count(), 3);
     assert!(gets_receipt(&mut ours, ana, counter, unknown));

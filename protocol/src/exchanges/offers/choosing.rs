@@ -9,7 +9,7 @@ use super::{
     own::{Audience, OwnOffer, SellerRow},
 };
 use crate::{
-    model::{market::truncate_hash, path::Selector},
+    model::{path::Selector, relay::truncate_hash},
     peer::{
         case::Case,
         entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},

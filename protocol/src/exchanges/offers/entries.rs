@@ -6,7 +6,7 @@ use crate::{
     model::{
         codec::Coded,
         limits::WISH_BYTES,
-        market::{Area, Category, ComputedAnswer, OfferId, WishId},
+        relay::{Area, Category, ComputedAnswer, OfferId, WishId},
         value::Scalar,
     },
     sharing::clauses::{TermsText, is_within_limits},

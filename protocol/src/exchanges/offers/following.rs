@@ -22,8 +22,8 @@ use crate::{
         codec::Coded,
         id::RelationshipId,
         limits::{QUOTES_PER_SELLER_MAX, STEP_MAX_BYTES},
-        market::{Category, OfferId},
         refusal::Refusal,
+        relay::{Category, OfferId},
         time::Timestamp,
     },
     peer::{

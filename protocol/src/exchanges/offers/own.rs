@@ -9,8 +9,8 @@ use crate::{
         codec::Coded,
         id::RelationshipId,
         limits::{CLOCK_AHEAD_MAX, STEP_WRITES_MAX},
-        market::{Area, BoxName, Category, MarketUrl, OfferId, WishId},
         refusal::Refusal,
+        relay::{Area, BoxName, Category, OfferId, RelayUrl, WishId},
         time::Timestamp,
     },
     peer::{domain::DomainClaim, subject},
@@ -102,7 +102,7 @@ pub(super) enum Audience {
 pub(super) struct Signing {
     pub(super) issued: Timestamp,
     pub(super) by: DomainClaim,
-    pub(super) markets: Vec<MarketUrl>,
+    pub(super) relays: Vec<RelayUrl>,
 }
 
 /// A signed post, and where it has to go.
@@ -118,7 +118,7 @@ pub(super) struct OutgoingPost {
 /// A board or box at one market, and whether it has the post.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Destination {
-    pub(super) market: MarketUrl,
+    pub(super) relay: RelayUrl,
     pub(super) to: Target,
     pub(super) is_posted: bool,
 }

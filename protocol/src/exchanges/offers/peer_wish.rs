@@ -10,8 +10,8 @@ use crate::{
     model::{
         codec::Coded,
         id::{LogId, RelationshipId},
-        market::WishId,
         refusal::Refusal,
+        relay::WishId,
         time::Timestamp,
     },
     peer::{

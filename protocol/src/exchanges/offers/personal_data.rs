@@ -10,8 +10,8 @@ use super::{
 use crate::{
     exchanges::threads,
     model::{
-        market::OfferId,
         path::FieldName,
+        relay::OfferId,
         time::Timestamp,
         value::{Scalar, Value},
     },

@@ -6,12 +6,12 @@ use serde::Serialize;
 use super::own::{Destination, OfferIndex, OutgoingPost, OwnOffer, SellerRow, Signing, Target};
 use crate::{
     model::{
-        market::{Area, BoxAddress, BoxSecret, MarketAccess, MarketUrl, OfferId},
+        relay::{Area, BoxAddress, BoxSecret, OfferId, RelayAccess, RelayUrl},
         time::Timestamp,
     },
     peer::{
         domain::{self, DomainClaim, ManageDomain},
-        markets::{self, Market},
+        relays::{self, Relay},
     },
     step::{
         secret::StoredKey,
@@ -37,11 +37,11 @@ const OFFERS_AT_ONCE: usize = 100;
 ///
 /// Of a company's shards only the first sells there, so that an offer is posted once and its
 /// choices have one reader.
-fn selling_markets(tx: &Tx<'_>) -> StoreResult<Vec<Market>> {
-    let mut own_markets = markets::load_with_logins(tx)?;
+fn selling_relays(tx: &Tx<'_>) -> StoreResult<Vec<Relay>> {
+    let mut own_relays = relays::load_with_logins(tx)?;
     let is_seller = shared::load_shard(tx)?.is_none_or(|shard| shard == SELLING_SHARD);
-    own_markets.retain(|market| is_seller && !market.sells.is_empty());
-    Ok(own_markets)
+    own_relays.retain(|relay| is_seller && !relay.sells.is_empty());
+    Ok(own_relays)
 }
 
 /// Signs `parts` of a market post with our domain's key. `signed_as` is the label that separates
@@ -73,8 +73,8 @@ pub(super) fn sign_offer(
     offer: Offer,
     wish: Option<Hash>,
 ) -> StoreResult<Option<SignedOffer>> {
-    let markets = selling_markets(tx)?;
-    if markets.is_empty() {
+    let relays = selling_relays(tx)?;
+    if relays.is_empty() {
         return Ok(None);
     }
 
@@ -82,14 +82,14 @@ pub(super) fn sign_offer(
     let new_secrets = (random_key(), random_key());
     let inbox = SellerRow::update(tx, |shop| {
         let (receiver, seed) = shop.secrets.get_or_insert(new_secrets);
-        let address = |market: Market| BoxAddress {
-            name: BoxSecret::derive(&seed.key(), &market.url).name(),
-            market: market.url,
+        let address = |relay: Relay| BoxAddress {
+            name: BoxSecret::derive(&seed.key(), &relay.url).name(),
+            relay: relay.url,
         };
         let receiver = XWingSecret::from_bytes(receiver.bytes()).public().to_vec();
         Inbox {
             receiver,
-            boxes: markets.into_iter().map(address).collect(),
+            boxes: relays.into_iter().map(address).collect(),
         }
     })?;
     let seller = sign_as_seller(tx, SignedOffer::SIGNATURE_DOMAIN, &(&offer, &inbox, &wish))?;
@@ -111,16 +111,12 @@ fn countries_of(offer: &Offer) -> Vec<Area> {
 }
 
 /// The offer's board in each of these countries, at each of these markets.
-fn board_destinations(
-    markets: &[MarketUrl],
-    offer: &Offer,
-    countries: &[Area],
-) -> Vec<Destination> {
+fn board_destinations(relays: &[RelayUrl], offer: &Offer, countries: &[Area]) -> Vec<Destination> {
     let mut destinations = Vec::new();
-    for market in markets {
+    for relay in relays {
         for country in countries {
             destinations.push(Destination {
-                market: market.clone(),
+                relay: relay.clone(),
                 to: Target::Board(offer.category, country.clone()),
                 is_posted: false,
             });
@@ -156,23 +152,19 @@ pub(super) fn sign_with_issue_time(
     own.outgoing = None;
     let Some(signed) = signed else { return Ok(()) };
 
-    let markets: Vec<MarketUrl> = signed
+    let relays: Vec<RelayUrl> = signed
         .inbox
         .boxes
         .iter()
-        .map(|address| address.market.clone())
+        .map(|address| address.relay.clone())
         .collect();
     let by = DomainClaim {
         domain: signed.seller.domain.clone(),
         key: signed.seller.key,
     };
-    let destinations = board_destinations(&markets, &own.offer, &countries_of(&own.offer));
+    let destinations = board_destinations(&relays, &own.offer, &countries_of(&own.offer));
     own.note_post(tx, signed.id());
-    own.signed = Some(Signing {
-        issued,
-        by,
-        markets,
-    });
+    own.signed = Some(Signing { issued, by, relays });
     own.outgoing = Some(OutgoingPost {
         post: Post::Offer(Box::new(signed)).encode(),
         until: own.offer.until,
@@ -192,9 +184,7 @@ pub(super) fn withdraw(
 ) -> StoreResult<()> {
     own.outgoing = None;
     let Some(Signing {
-        issued: at,
-        markets,
-        ..
+        issued: at, relays, ..
     }) = own.signed.take()
     else {
         return Ok(());
@@ -223,7 +213,7 @@ pub(super) fn withdraw(
     if let Some(seller) = seller
         && !countries.is_empty()
     {
-        let destinations = board_destinations(&markets, &own.offer, &countries);
+        let destinations = board_destinations(&relays, &own.offer, &countries);
         let withdrawal = Withdrawal {
             name,
             category,
@@ -247,7 +237,7 @@ pub struct Posting {
     /// The offer that it is about.
     pub offer: OfferId,
     /// The market that gets it.
-    pub market: MarketAccess,
+    pub relay: RelayAccess,
     /// The board or box there.
     pub to: Target,
     /// The encoded post.
@@ -265,7 +255,7 @@ impl Task for ListPostings {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         sign_outdated_standing(tx)?;
 
-        let own_markets = markets::load_with_logins(tx)?;
+        let own_relays = relays::load_with_logins(tx)?;
         let after = self
             .0
             .map(|id| OfferIndex::Unposted.key().join(id.as_bytes()));
@@ -277,7 +267,7 @@ impl Task for ListPostings {
         )?;
         let postings = page
             .iter()
-            .flat_map(|own| pending_postings(tx, own, &own_markets))
+            .flat_map(|own| pending_postings(tx, own, &own_relays))
             .collect();
         Ok((postings, page.get(OFFERS_AT_ONCE - 1).map(|last| last.id)))
     }
@@ -286,9 +276,9 @@ impl Task for ListPostings {
 /// Signs the standing offers again whose signed form is not for our present domain and markets.
 fn sign_outdated_standing(tx: &mut Tx<'_>) -> StepResult<()> {
     let claim = ManageDomain::Show.run(tx)?;
-    let urls: Vec<MarketUrl> = selling_markets(tx)?
+    let urls: Vec<RelayUrl> = selling_relays(tx)?
         .into_iter()
-        .map(|market| market.url)
+        .map(|relay| relay.url)
         .collect();
     let expected = match &claim {
         Some(claim) if !urls.is_empty() => Some((claim, &urls)),
@@ -299,7 +289,7 @@ fn sign_outdated_standing(tx: &mut Tx<'_>) -> StepResult<()> {
         let actual = own
             .signed
             .as_ref()
-            .map(|signed| (&signed.by, &signed.markets));
+            .map(|signed| (&signed.by, &signed.relays));
         if actual != expected {
             sign_standing(tx, &mut own)?;
             own.save(tx);
@@ -316,15 +306,15 @@ impl Task for ListPostingsOf {
     type Output = Vec<Posting>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Posting>> {
-        let own_markets = markets::load_with_logins(tx)?;
+        let own_relays = relays::load_with_logins(tx)?;
         Ok(OwnOffer::find(tx, self.0)?
-            .map(|own| pending_postings(tx, &own, &own_markets))
+            .map(|own| pending_postings(tx, &own, &own_relays))
             .unwrap_or_default())
     }
 }
 
 /// What is still to be posted for one offer.
-fn pending_postings(tx: &Tx<'_>, own: &OwnOffer, own_markets: &[Market]) -> Vec<Posting> {
+fn pending_postings(tx: &Tx<'_>, own: &OwnOffer, own_relays: &[Relay]) -> Vec<Posting> {
     let Some(outgoing) = own
         .outgoing
         .as_ref()
@@ -338,13 +328,13 @@ fn pending_postings(tx: &Tx<'_>, own: &OwnOffer, own_markets: &[Market]) -> Vec<
         // A quote goes to the markets that its wish names. A board of a market that was removed
         // gets nothing more.
         let is_quote = matches!(destination.to, Target::Box(_));
-        let is_own_market = own_markets
+        let is_own_relay = own_relays
             .iter()
-            .any(|market| market.url == destination.market);
-        if !destination.is_posted && (is_quote || is_own_market) {
+            .any(|relay| relay.url == destination.relay);
+        if !destination.is_posted && (is_quote || is_own_relay) {
             postings.push(Posting {
                 offer: own.id,
-                market: markets::access_for(own_markets, &destination.market),
+                relay: relays::access_for(own_relays, &destination.relay),
                 to: destination.to.clone(),
                 post: outgoing.post.clone(),
             });
@@ -379,7 +369,7 @@ impl Task for RecordPostResult {
         };
 
         let is_target = |destination: &Destination| {
-            destination.market == posting.market.url && destination.to == posting.to
+            destination.relay == posting.relay.url && destination.to == posting.to
         };
         match self {
             Self::Stored(_) => {
@@ -400,7 +390,7 @@ impl Task for RecordPostResult {
 /// Has the standing offers and the newest hundred others posted again at a market that lost what it
 /// had.
 #[derive(Debug)]
-pub struct PostAgain(pub MarketUrl);
+pub struct PostAgain(pub RelayUrl);
 
 impl Task for PostAgain {
     type Output = ();
@@ -416,7 +406,7 @@ impl Task for PostAgain {
                 .iter_mut()
                 .flat_map(|outgoing| &mut outgoing.destinations)
             {
-                if destination.market == self.0 && destination.is_posted {
+                if destination.relay == self.0 && destination.is_posted {
                     destination.is_posted = false;
                     is_changed = true;
                 }
@@ -436,15 +426,15 @@ impl Task for PostAgain {
 pub struct ListChoiceBoxes;
 
 impl Task for ListChoiceBoxes {
-    type Output = Vec<(MarketAccess, BoxSecret)>;
+    type Output = Vec<(RelayAccess, BoxSecret)>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let Some((_, seed)) = SellerRow::load_or_default(tx)?.secrets else {
             return Ok(Vec::new());
         };
-        Ok(selling_markets(tx)?
+        Ok(selling_relays(tx)?
             .iter()
-            .map(|market| (market.access(), BoxSecret::derive(&seed.key(), &market.url)))
+            .map(|relay| (relay.access(), BoxSecret::derive(&seed.key(), &relay.url)))
             .collect())
     }
 }

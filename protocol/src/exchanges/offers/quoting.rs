@@ -9,8 +9,8 @@ use crate::{
     model::{
         id::RelationshipId,
         limits::QUOTES_PER_SELLER_MAX,
-        market::{BoxAddress, OfferId, WishId},
         refusal::Refusal,
+        relay::{BoxAddress, OfferId, WishId},
         time::Timestamp,
     },
     peer::{
@@ -248,13 +248,13 @@ impl Task for QuoteBoard {
 
         ManageDomain::Show.run(tx)?.ok_or(Refusal::NoDomain {})?;
         let signed = posting::sign_offer(tx, own.offer.clone(), Some(hash))?
-            .ok_or(Refusal::NoMarketToUse {})?;
+            .ok_or(Refusal::NoRelayToUse {})?;
         let envelope = Quote::seal(&signed, &wish, tx.rng).ok_or_else(wish_is_over)?;
         let seller = posting::sign_as_seller(tx, Quote::SIGNATURE_DOMAIN, &(&hash, &envelope))?
             .ok_or(Refusal::NoDomain {})?;
 
         let destination = |address: BoxAddress| Destination {
-            market: address.market,
+            relay: address.relay,
             to: Target::Box(address.name),
             is_posted: false,
         };

@@ -11,7 +11,7 @@ use super::{
     posting,
 };
 use crate::{
-    model::{codec::Coded, market::OfferId},
+    model::{codec::Coded, relay::OfferId},
     sharing::grant::hex,
     step::{
         shared::{self, SharedKind},

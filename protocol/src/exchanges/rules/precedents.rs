@@ -8,7 +8,7 @@ use crate::{
         breach,
         rights::{Request, Right},
     },
-    model::{market::ComputedAnswer, path::Selector, postal, time::Timestamp},
+    model::{path::Selector, postal, relay::ComputedAnswer, time::Timestamp},
     peer::{
         case::Case,
         domain::{self, State},

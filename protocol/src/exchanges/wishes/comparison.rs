@@ -12,9 +12,9 @@ use crate::{
         codec::Coded,
         id::RelationshipId,
         limits::LABEL_MAX_BYTES,
-        market::{MarketUrl, OfferId, WishId, truncate_hash},
         purpose::Purpose,
         refusal::Refusal,
+        relay::{OfferId, RelayUrl, WishId, truncate_hash},
     },
     peer::{
         case::Case,
@@ -76,11 +76,11 @@ pub enum Origin {
         domain: Option<Standing>,
     },
     /// A stranger.
-    Market {
+    Relay {
         /// Its domain and key, which only a market has checked.
         seller: DomainClaim,
         /// The markets to which a choice goes.
-        markets: Vec<MarketUrl>,
+        relays: Vec<RelayUrl>,
     },
 }
 
@@ -93,14 +93,14 @@ impl OfferView {
             domain: signed.seller.domain.clone(),
             key: signed.seller.key,
         };
-        let markets = signed
+        let relays = signed
             .inbox
             .boxes
             .iter()
-            .map(|address| address.market.clone())
+            .map(|address| address.relay.clone())
             .collect();
         let offer = signed.offer.clone();
-        let origin = Origin::Market { seller, markets };
+        let origin = Origin::Relay { seller, relays };
         let takes_terms = terms.is_some_and(|terms| lists_terms(&offer, terms));
 
         Self {
@@ -120,7 +120,7 @@ fn lists_terms(offer: &Offer, terms: &ClauseSet) -> bool {
 }
 
 /// Converts an offer from a board, or a quote that arrived at the market `quoted_at`.
-pub(super) fn from_signed_offer(signed: SignedOffer, quoted_at: Option<MarketUrl>) -> HeldOffer {
+pub(super) fn from_signed_offer(signed: SignedOffer, quoted_at: Option<RelayUrl>) -> HeldOffer {
     let hash = signed.hash();
     let SignedOffer {
         offer,
@@ -136,7 +136,7 @@ pub(super) fn from_signed_offer(signed: SignedOffer, quoted_at: Option<MarketUrl
     HeldOffer {
         id: truncate_hash(hash).into(),
         offer,
-        source: OfferSource::Market {
+        source: OfferSource::Relay {
             seller,
             inbox,
             hash,
@@ -177,7 +177,7 @@ pub(super) fn from_peer_offer(relationship: RelationshipId, offered: Offered) ->
 impl HeldOffer {
     /// The domain that signed it, if it came from a market.
     pub(super) fn signing_domain(&self) -> Option<&str> {
-        if let OfferSource::Market { seller, .. } = &self.source {
+        if let OfferSource::Relay { seller, .. } = &self.source {
             Some(&seller.domain)
         } else {
             None
@@ -201,7 +201,7 @@ impl HeldOffer {
     pub(super) fn is_made_by(&self, peer: &Relationship) -> bool {
         match (&self.source, &peer.their_domain) {
             (OfferSource::Peer { relationship, .. }, _) => *relationship == peer.id,
-            (OfferSource::Market { seller, .. }, Some(proof)) => {
+            (OfferSource::Relay { seller, .. }, Some(proof)) => {
                 (&proof.domain, proof.key) == (&seller.domain, seller.key)
                     && peer.their_profile.kind == NodeKind::Company
             }
@@ -241,18 +241,18 @@ impl HeldOffer {
                     is_quote,
                 )
             }
-            OfferSource::Market {
+            OfferSource::Relay {
                 seller,
                 inbox,
                 is_quote,
                 ..
             } => {
-                let markets = inbox
+                let relays = inbox
                     .boxes
                     .into_iter()
-                    .map(|address| address.market)
+                    .map(|address| address.relay)
                     .collect();
-                (Origin::Market { seller, markets }, is_quote)
+                (Origin::Relay { seller, relays }, is_quote)
             }
         };
         Ok(OfferView {

@@ -25,9 +25,9 @@ use crate::{
         codec::Coded,
         id::{GrantId, InvitationId, RelationshipId},
         limits::{INVITATION_LIFETIME_MAX, PENDING_LIFETIME},
-        market::{MarketUrl, WishId},
         path::{FieldPath, Selector},
         refusal::Refusal,
+        relay::{RelayUrl, WishId},
         time::Timestamp,
     },
     peer::{
@@ -74,7 +74,7 @@ pub(crate) trait DealContext {
         &mut self,
         tx: &mut Tx<'_>,
         awaited: AwaitedSeller,
-        at: &[MarketUrl],
+        at: &[RelayUrl],
     ) -> StepResult<(InvitationId, Vec<u8>)>;
 
     /// Makes a grant to the seller, and returns its id.
@@ -266,7 +266,7 @@ impl Deal {
         context: &mut impl DealContext,
         wish: WishId,
     ) -> StepResult<Timestamp> {
-        let OfferSource::Market {
+        let OfferSource::Relay {
             seller,
             inbox,
             hash,

@@ -5,8 +5,8 @@ use super::{
     row::{HeldOffer, OfferSource, Route, WishRow},
 };
 use crate::{
-    model::{market::MarketUrl, path::FieldPath, refusal::Refusal},
-    peer::{markets, relationship::Relationship},
+    model::{path::FieldPath, refusal::Refusal, relay::RelayUrl},
+    peer::{relationship::Relationship, relays},
     sharing::{
         clauses::sets::{BUILT_IN, ClauseSet},
         terms::choice::{ChooseTerms, PlannedGrant},
@@ -57,7 +57,7 @@ pub(super) fn plan_choice(
         offer,
         only,
         terms,
-        avoided_markets: shunned,
+        avoided_relays: shunned,
     } = choice;
     let wish = WishRow::find_open(tx, &wish.to_full_string())?;
     let held = find_picked_offer(tx, &wish, offer)?;
@@ -157,39 +157,39 @@ fn choose_route(
     tx: &Tx<'_>,
     held: &HeldOffer,
     seller: Option<&Relationship>,
-    shunned: &[MarketUrl],
+    shunned: &[RelayUrl],
 ) -> StepResult<Route> {
     if seller.is_some() {
         return Ok(Route::default());
     }
-    let OfferSource::Market { inbox, .. } = &held.source else {
+    let OfferSource::Relay { inbox, .. } = &held.source else {
         return Ok(Route::default());
     };
 
-    let own_markets = markets::load_ours(tx)?
+    let own_relays = relays::load_ours(tx)?
         .into_iter()
-        .map(|market| market.url)
+        .map(|relay| relay.url)
         .collect();
-    let ours = avoid_if_possible(own_markets, shunned);
+    let ours = avoid_if_possible(own_relays, shunned);
     if ours.is_empty() {
-        return Err(Refusal::NoMarketToUse {}.into());
+        return Err(Refusal::NoRelayToUse {}.into());
     }
 
-    let sellers_markets = inbox
+    let sellers_relays = inbox
         .boxes
         .iter()
-        .map(|address| address.market.clone())
+        .map(|address| address.relay.clone())
         .collect();
-    let theirs = avoid_if_possible(sellers_markets, shunned);
+    let theirs = avoid_if_possible(sellers_relays, shunned);
     Ok(Route { ours, theirs })
 }
 
 /// The markets that are not `shunned`, or all of them if that leaves none.
-fn avoid_if_possible(markets: Vec<MarketUrl>, shunned: &[MarketUrl]) -> Vec<MarketUrl> {
-    let mut preferred = markets.clone();
-    preferred.retain(|market| !shunned.contains(market));
+fn avoid_if_possible(relays: Vec<RelayUrl>, shunned: &[RelayUrl]) -> Vec<RelayUrl> {
+    let mut preferred = relays.clone();
+    preferred.retain(|relay| !shunned.contains(relay));
     if preferred.is_empty() {
-        markets
+        relays
     } else {
         preferred
     }

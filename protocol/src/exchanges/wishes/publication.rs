@@ -11,16 +11,16 @@ use super::{
 use crate::{
     model::{
         limits::{LABEL_MAX_BYTES, QUOTES_PER_SELLER_MAX},
-        market::{
-            Board, BoardKind, BoxAddress, BoxName, BoxSecret, ComputedAnswer, MarketAccess,
-            MarketUrl, NamedBy, WishId,
-        },
         refusal::Refusal,
+        relay::{
+            Board, BoardKind, BoxAddress, BoxName, BoxSecret, ComputedAnswer, NamedBy, RelayAccess,
+            RelayUrl, WishId,
+        },
         time::Timestamp,
         value::Scalar,
     },
     peer::{
-        markets::{self, Market},
+        relays::{self, Relay},
         watch_event,
     },
     step::{
@@ -35,7 +35,7 @@ use crate::{
 /// dishonest one displaces no other's quotes.
 const QUOTES_MAX: usize = 100;
 
-/// Makes a wish's post, for [`ListMarketWork`] to list. Publishing the same again changes nothing.
+/// Makes a wish's post, for [`ListRelayWork`] to list. Publishing the same again changes nothing.
 #[derive(Debug)]
 pub struct PublishWish {
     /// A prefix of the wish's id.
@@ -45,7 +45,7 @@ pub struct PublishWish {
     /// The user's public description of the wish.
     pub says: String,
     /// Those of our markets that may have it.
-    pub markets: Vec<MarketUrl>,
+    pub relays: Vec<RelayUrl>,
 }
 
 impl Task for PublishWish {
@@ -53,10 +53,10 @@ impl Task for PublishWish {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
         let mut wish = WishRow::find_open(tx, &self.wish)?;
-        let mut own_markets = markets::load_ours(tx)?;
-        own_markets.retain(|market| self.markets.contains(&market.url));
-        if own_markets.is_empty() {
-            return Err(Refusal::NoMarketToUse {}.into());
+        let mut own_relays = relays::load_ours(tx)?;
+        own_relays.retain(|relay| self.relays.contains(&relay.url));
+        if own_relays.is_empty() {
+            return Err(Refusal::NoRelayToUse {}.into());
         }
 
         let need = wish.to_need(tx.wall(), self.tells, &self.says)?;
@@ -67,7 +67,7 @@ impl Task for PublishWish {
             return to_view(tx, wish);
         }
 
-        wish.publication = Some(Publication::new(tx, need.clone(), own_markets));
+        wish.publication = Some(Publication::new(tx, need.clone(), own_relays));
         wish.published = Some(need);
         wish.save(tx);
         to_view(tx, wish)
@@ -76,20 +76,20 @@ impl Task for PublishWish {
 
 impl Publication {
     /// Makes fresh secrets for a wish, and its post with a box at each of these markets.
-    fn new(tx: &mut Tx<'_>, need: Need, markets: Vec<Market>) -> Self {
+    fn new(tx: &mut Tx<'_>, need: Need, relays: Vec<Relay>) -> Self {
         let receiver = XWingSecret::generate(tx.rng);
         let seed = SecretKey::random(tx.rng);
 
         let mut addresses = Vec::new();
         let mut boxes = Vec::new();
-        for market in markets {
+        for relay in relays {
             addresses.push(BoxAddress {
-                market: market.url.clone(),
-                name: BoxSecret::derive(&seed, &market.url).name(),
+                relay: relay.url.clone(),
+                name: BoxSecret::derive(&seed, &relay.url).name(),
             });
             boxes.push(BoxRow {
-                market: market.url,
-                proxy: market.proxy,
+                relay: relay.url,
+                proxy: relay.proxy,
                 is_posted: false,
                 cursor: None,
             });
@@ -114,7 +114,7 @@ pub struct WishBox {
     /// The wish that it belongs to.
     pub wish: WishId,
     /// The market, and how it is reached.
-    pub market: MarketAccess,
+    pub relay: RelayAccess,
     /// What opens and reads the box.
     pub secret: BoxSecret,
     /// The board to which the wish is posted.
@@ -130,23 +130,23 @@ pub struct WishBox {
 /// What a box needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BoxState {
-    /// Open the box, post the wish, and report [`MarketReport::Posted`].
+    /// Open the box, post the wish, and report [`RelayReport::Posted`].
     ToPost,
     /// Read it, and pass what it holds to [`StoreQuotes`].
     ToRead,
-    /// Close it, and report [`MarketReport::Closed`]. The wish has ended, or the market was
+    /// Close it, and report [`RelayReport::Closed`]. The wish has ended, or the market was
     /// removed.
     ToClose,
 }
 
 /// A choice that one of its seller's markets does not have yet. Post it, and report
-/// [`MarketReport::ChoicePosted`].
+/// [`RelayReport::ChoicePosted`].
 #[derive(Clone, Debug)]
 pub struct ChoicePost {
     /// The wish for which the offer was chosen.
     pub wish: WishId,
     /// The seller's market, and how it is reached.
-    pub market: MarketAccess,
+    pub relay: RelayAccess,
     /// The seller's box there.
     pub to: BoxName,
     /// The sealed choice.
@@ -156,23 +156,23 @@ pub struct ChoicePost {
 /// Lists the work at markets. The watch events `intent_changed` and `choice_due` say that the
 /// engine added some.
 #[derive(Debug)]
-pub struct ListMarketWork;
+pub struct ListRelayWork;
 
-impl Task for ListMarketWork {
+impl Task for ListRelayWork {
     type Output = (Vec<WishBox>, Vec<ChoicePost>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let own_markets = markets::load_with_logins(tx)?;
+        let own_relays = relays::load_with_logins(tx)?;
         let mut boxes = Vec::new();
         let mut choices = Vec::new();
         for wish in WishRow::load_all(tx)? {
-            boxes.extend(boxes_of(&wish, &own_markets, tx.wall()));
-            choices.extend(unposted_choices(&wish, &own_markets));
+            boxes.extend(boxes_of(&wish, &own_relays, tx.wall()));
+            choices.extend(unposted_choices(&wish, &own_relays));
         }
 
         // A box at a market that was removed has the proxy from its own row.
         for wish_box in &mut boxes {
-            markets::add_proxy_login(tx, &mut wish_box.market)?;
+            relays::add_proxy_login(tx, &mut wish_box.relay)?;
         }
         Ok((boxes, choices))
     }
@@ -180,18 +180,16 @@ impl Task for ListMarketWork {
 
 /// Lists the boxes in which a published wish receives quotes, one for each market, each with
 /// whether the node must now post the wish, read the box or close it.
-fn boxes_of(wish: &WishRow, own_markets: &[Market], now: Timestamp) -> Vec<WishBox> {
+fn boxes_of(wish: &WishRow, own_relays: &[Relay], now: Timestamp) -> Vec<WishBox> {
     let (Some(publication), Some(need)) = (&wish.publication, &wish.published) else {
         return Vec::new();
     };
 
     let mut boxes = Vec::new();
     for row in &publication.boxes {
-        let own_market = own_markets.iter().find(|market| market.url == row.market);
-        let proxy = own_market
-            .map_or(&row.proxy, |market| &market.proxy)
-            .clone();
-        let state = if own_market.is_none() || !wish.is_open(now) {
+        let own_relay = own_relays.iter().find(|relay| relay.url == row.relay);
+        let proxy = own_relay.map_or(&row.proxy, |relay| &relay.proxy).clone();
+        let state = if own_relay.is_none() || !wish.is_open(now) {
             BoxState::ToClose
         } else if row.is_posted {
             BoxState::ToRead
@@ -201,11 +199,11 @@ fn boxes_of(wish: &WishRow, own_markets: &[Market], now: Timestamp) -> Vec<WishB
 
         boxes.push(WishBox {
             wish: wish.id,
-            market: MarketAccess {
-                url: row.market.clone(),
+            relay: RelayAccess {
+                url: row.relay.clone(),
                 named_by: NamedBy::Us { proxy },
             },
-            secret: BoxSecret::derive(&publication.box_seed.key(), &row.market),
+            secret: BoxSecret::derive(&publication.box_seed.key(), &row.relay),
             board: Board::new(BoardKind::Wishes, need.category, &need.area),
             post: publication.post.clone(),
             cursor: row.cursor.clone(),
@@ -217,22 +215,21 @@ fn boxes_of(wish: &WishRow, own_markets: &[Market], now: Timestamp) -> Vec<WishB
 
 /// The posts that still have to carry the user's choice to the seller: one for each of the seller's
 /// markets that does not have it yet.
-fn unposted_choices(wish: &WishRow, own_markets: &[Market]) -> Vec<ChoicePost> {
+fn unposted_choices(wish: &WishRow, own_relays: &[Relay]) -> Vec<ChoicePost> {
     let Some(deal) = &wish.deal else {
         return Vec::new();
     };
-    let (Some(invited), OfferSource::Market { inbox, .. }) = (&deal.invited, &deal.offer.source)
+    let (Some(invited), OfferSource::Relay { inbox, .. }) = (&deal.invited, &deal.offer.source)
     else {
         return Vec::new();
     };
 
     let mut posts = Vec::new();
     for address in &inbox.boxes {
-        if deal.route.theirs.contains(&address.market) && !invited.posted.contains(&address.market)
-        {
+        if deal.route.theirs.contains(&address.relay) && !invited.posted.contains(&address.relay) {
             posts.push(ChoicePost {
                 wish: wish.id,
-                market: markets::access_for(own_markets, &address.market),
+                relay: relays::access_for(own_relays, &address.relay),
                 to: address.name,
                 post: invited.post.clone(),
             });
@@ -243,27 +240,27 @@ fn unposted_choices(wish: &WishRow, own_markets: &[Market]) -> Vec<ChoicePost> {
 
 /// What a market answered about a wish. A report that comes too late changes nothing.
 #[derive(Debug)]
-pub enum MarketReport {
+pub enum RelayReport {
     /// The market has the wish and its box.
-    Posted(WishId, MarketUrl),
+    Posted(WishId, RelayUrl),
     /// The market no longer knows the box, so the wish is to be posted again.
-    Lost(WishId, MarketUrl),
+    Lost(WishId, RelayUrl),
     /// The market has closed the box.
-    Closed(WishId, MarketUrl),
+    Closed(WishId, RelayUrl),
     /// The market has the choice with this [`Post::id`].
-    ChoicePosted(WishId, MarketUrl, [u8; 16]),
+    ChoicePosted(WishId, RelayUrl, [u8; 16]),
 }
 
-impl Task for MarketReport {
+impl Task for RelayReport {
     type Output = ();
 
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let (Self::Posted(id, market)
-        | Self::Lost(id, market)
-        | Self::Closed(id, market)
-        | Self::ChoicePosted(id, market, _)) = &self;
+        let (Self::Posted(id, relay)
+        | Self::Lost(id, relay)
+        | Self::Closed(id, relay)
+        | Self::ChoicePosted(id, relay, _)) = &self;
         let Some(mut wish) = WishRow::find(tx, *id)? else {
             return Ok(());
         };
@@ -277,14 +274,14 @@ impl Task for MarketReport {
                 let invited = wish.deal.as_mut().and_then(|deal| deal.invited.as_mut());
                 if let Some(invited) = invited
                     && Post::id(&invited.post) == *post
-                    && !invited.posted.contains(market)
+                    && !invited.posted.contains(relay)
                 {
-                    invited.posted.push(market.clone());
+                    invited.posted.push(relay.clone());
                 }
             }
-            (Self::Closed(..), Some(boxes)) => boxes.retain(|row| row.market != *market),
+            (Self::Closed(..), Some(boxes)) => boxes.retain(|row| row.relay != *relay),
             (_, Some(boxes)) => {
-                for row in boxes.iter_mut().filter(|row| row.market == *market) {
+                for row in boxes.iter_mut().filter(|row| row.relay == *relay) {
                     row.is_posted = matches!(self, Self::Posted(..));
                     if !row.is_posted {
                         row.cursor = None;
@@ -312,7 +309,7 @@ pub struct StoreQuotes {
     /// The wish whose box was read.
     pub wish: WishId,
     /// The market of that box.
-    pub market: MarketUrl,
+    pub relay: RelayUrl,
     /// A page at most, since each costs two signatures and a decapsulation.
     pub posts: Vec<Vec<u8>>,
     /// How far the box was read.
@@ -342,7 +339,7 @@ impl Task for StoreQuotes {
                     .signing_domain()
                     .is_some_and(|domain| !BlockedDomains::covers(&blocked, domain))
         };
-        let is_from_here = |held: &HeldOffer| held.was_quoted_at(&self.market);
+        let is_from_here = |held: &HeldOffer| held.was_quoted_at(&self.relay);
 
         for bytes in &self.posts {
             let Ok(Post::Quote(quote)) = Post::decode(bytes) else {
@@ -355,10 +352,10 @@ impl Task for StoreQuotes {
             let from_seller = live()
                 .filter(|held| held.is_signed_by(&quote.seller))
                 .count();
-            let from_market_count = live().filter(|held| is_from_here(held)).count();
+            let from_relay_count = live().filter(|held| is_from_here(held)).count();
             if quote.wish != hash
                 || from_seller >= QUOTES_PER_SELLER_MAX
-                || from_market_count >= QUOTES_MAX
+                || from_relay_count >= QUOTES_MAX
             {
                 continue;
             }
@@ -367,7 +364,7 @@ impl Task for StoreQuotes {
                 continue;
             };
 
-            let held = from_signed_offer(signed, Some(self.market.clone()));
+            let held = from_signed_offer(signed, Some(self.relay.clone()));
             let is_valid = held.offer.category == wish.category
                 && is_live(&held)
                 && !held.offer.is_postdated(now);
@@ -395,7 +392,7 @@ impl Task for StoreQuotes {
             .publication
             .iter_mut()
             .flat_map(|publication| &mut publication.boxes);
-        if let Some(row) = boxes.find(|row| row.market == self.market && row.cursor != cursor) {
+        if let Some(row) = boxes.find(|row| row.relay == self.relay && row.cursor != cursor) {
             row.cursor = cursor;
             wish.save(tx);
         }
@@ -404,12 +401,12 @@ impl Task for StoreQuotes {
 }
 
 impl HeldOffer {
-    fn was_quoted_at(&self, market: &MarketUrl) -> bool {
-        matches!(&self.source, OfferSource::Market { quoted_at: Some(at), .. } if at == market)
+    fn was_quoted_at(&self, relay: &RelayUrl) -> bool {
+        matches!(&self.source, OfferSource::Relay { quoted_at: Some(at), .. } if at == relay)
     }
 
     fn is_signed_by(&self, signer: &SellerSignature) -> bool {
-        let OfferSource::Market { seller, .. } = &self.source else {
+        let OfferSource::Relay { seller, .. } = &self.source else {
             return false;
         };
         seller.domain == signer.domain && seller.key == signer.key

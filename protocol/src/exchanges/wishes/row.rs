@@ -11,9 +11,9 @@ use crate::{
         codec::Coded,
         id::{GrantId, InvitationId, RelationshipId},
         limits::{WISH_ANSWERS_MAX, WISH_LIFETIME_MAX, WISH_SENTENCE_MAX_BYTES},
-        market::{Area, Category, ComputedAnswer, MarketUrl, OfferId, Proxy, WishId},
         path::{FieldPath, RecordPath},
         refusal::Refusal,
+        relay::{Area, Category, ComputedAnswer, OfferId, Proxy, RelayUrl, WishId},
         time::Timestamp,
         value::{Decimal, Scalar},
     },
@@ -87,7 +87,7 @@ pub(super) struct Publication {
 /// The stored state of a wish's box at one market.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct BoxRow {
-    pub(super) market: MarketUrl,
+    pub(super) relay: RelayUrl,
     /// The market's proxy at the time. The box is closed through it if the market is removed
     /// meanwhile.
     pub(super) proxy: Option<Proxy>,
@@ -118,12 +118,12 @@ pub(super) enum OfferSource {
         is_quote: bool,
         takes_wish_terms: bool,
     },
-    Market {
+    Relay {
         seller: DomainClaim,
         inbox: Inbox,
         hash: Hash,
         is_quote: bool,
-        quoted_at: Option<MarketUrl>,
+        quoted_at: Option<RelayUrl>,
     },
 }
 
@@ -132,9 +132,9 @@ pub(super) enum OfferSource {
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Route {
     /// Where the user's invitation has its boxes.
-    pub ours: Vec<MarketUrl>,
+    pub ours: Vec<RelayUrl>,
     /// Where the choice is posted.
-    pub theirs: Vec<MarketUrl>,
+    pub theirs: Vec<RelayUrl>,
 }
 
 /// A choice. It holds the offer as the user saw it, so nothing that the seller says later changes
@@ -166,7 +166,7 @@ pub(super) struct SentInvitation {
     #[serde(with = "serde_bytes")]
     pub(super) post: Vec<u8>,
     /// The seller's markets that have it.
-    pub(super) posted: Vec<MarketUrl>,
+    pub(super) posted: Vec<RelayUrl>,
 }
 
 /// How far a choice has come.

@@ -9,9 +9,9 @@ use super::{
 use crate::{
     exchanges::offers::{Following, PeerWish, Wished},
     model::{
-        market::{Category, ComputedAnswer},
         purpose::Purpose,
         refusal::Refusal,
+        relay::{Category, ComputedAnswer},
         value::Scalar,
     },
     peer::{capabilities::peer_reads, case::Case, relationship::Relationship, subject},

@@ -1,4 +1,4 @@
-//! The code of a move through a market, which the owner copies or scans into the new home.
+//! The code of a move through a relay, which the owner copies or scans into the new home.
 
 use std::fmt;
 
@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use zeroize::Zeroize;
 
 use super::mark::MarkKey;
-use crate::model::market::MarketUrl;
+use crate::model::relay::RelayUrl;
 
 /// A code is no link, so that a stranger can't make one open in her app.
 const PREFIX: &str = "move:";
@@ -16,26 +16,26 @@ const PREFIX: &str = "move:";
 const SECRET_BYTES: usize = 20;
 const GROUP_CHARS: usize = 4;
 
-/// A one-time secret, and the market at which the copy waits. Whoever has it can take the home.
+/// A one-time secret, and the relay at which the copy waits. Whoever has it can take the home.
 #[derive(Serialize, Deserialize)]
 pub struct MoveCode {
     secret: Box<[u8; SECRET_BYTES]>,
-    market: MarketUrl,
+    relay: RelayUrl,
 }
 
 impl MoveCode {
-    /// Draws a code for this market.
-    pub fn random(market: MarketUrl, rng: &mut dyn CryptoRng) -> Self {
+    /// Draws a code for this relay.
+    pub fn random(relay: RelayUrl, rng: &mut dyn CryptoRng) -> Self {
         let mut secret = Box::new([0; SECRET_BYTES]);
         rng.fill_bytes(secret.as_mut_slice());
-        Self { secret, market }
+        Self { secret, relay }
     }
 
     /// Reads a code as it was pasted or typed. Case, white space and the hyphens between the groups
     /// do not count.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
-        let (head, market) = text.trim().split_once('@')?;
+        let (head, relay) = text.trim().split_once('@')?;
         let (prefix, groups) = head.split_at_checked(PREFIX.len())?;
         if !prefix.eq_ignore_ascii_case(PREFIX) {
             return None;
@@ -46,19 +46,19 @@ impl MoveCode {
         let secret = Zeroizing::new(BASE32_NOPAD.decode(digits.as_bytes()).ok()?);
         Some(Self {
             secret: Box::new(secret.as_slice().try_into().ok()?),
-            market: MarketUrl::parse(market)?,
+            relay: RelayUrl::parse(relay)?,
         })
     }
 
     /// The text that [`Self::parse`] reads.
     #[must_use]
     pub fn to_text(&self) -> Zeroizing<String> {
-        let market = self.market.as_str();
-        let market = market.strip_prefix("https://").unwrap_or(market);
+        let relay = self.relay.as_str();
+        let relay = relay.strip_prefix("https://").unwrap_or(relay);
         let digits = Zeroizing::new(BASE32_NOPAD.encode(self.secret.as_slice()));
 
         // The text never grows, since reallocating would leave the secret behind.
-        let capacity = PREFIX.len() + 2 * digits.len() + market.len();
+        let capacity = PREFIX.len() + 2 * digits.len() + relay.len();
         let mut text = Zeroizing::new(String::with_capacity(capacity));
         text.push_str(PREFIX);
         for (index, digit) in digits.chars().enumerate() {
@@ -68,24 +68,24 @@ impl MoveCode {
             text.push(digit.to_ascii_lowercase());
         }
         text.push('@');
-        text.push_str(market);
+        text.push_str(relay);
         text
     }
 
-    /// The market at which the copy waits.
+    /// The relay at which the copy waits.
     #[must_use]
-    pub fn market(&self) -> &MarketUrl {
-        &self.market
+    pub fn relay(&self) -> &RelayUrl {
+        &self.relay
     }
 
-    /// The key of the copy with this number. A market therefore can't pass one copy off as another.
+    /// The key of the copy with this number. A relay therefore can't pass one copy off as another.
     #[must_use]
     pub fn copy_key(&self, copy: u64) -> SecretKey {
         self.root()
             .derive_parts(&[b"allod/move-copy/1", &copy.to_be_bytes()])
     }
 
-    /// The key that finds the copy at the market and decides the move. It opens no copy.
+    /// The key that finds the copy at the relay and decides the move. It opens no copy.
     #[must_use]
     pub fn mark_key(&self) -> MarkKey {
         MarkKey::new(&self.root().derive(b"allod/move-mark/1"))
@@ -93,11 +93,11 @@ impl MoveCode {
 
     fn root(&self) -> SecretKey {
         let mut root = Zeroizing::new([0; 32]);
-        let market = self.market.as_str().as_bytes();
+        let relay = self.relay.as_str().as_bytes();
         hkdf(
             b"allod/move/1",
             &[self.secret.as_slice()],
-            &[market],
+            &[relay],
             root.as_mut_slice(),
         );
         SecretKey::from_bytes(*root)
@@ -124,14 +124,14 @@ mod tests {
     use crate::operations::relocation::Mark;
 
     /// Its secret is the bytes 0 to 19.
-    const CODE: &str = "move:aaaq-eaye-auda-ocaj-bifq-ydio-b4ib-ceqt@market.example";
+    const CODE: &str = "move:aaaq-eaye-auda-ocaj-bifq-ydio-b4ib-ceqt@relay.example";
 
     #[test]
     fn a_code_is_read_however_it_was_typed() {
         for typed in [
             CODE,
-            " MOVE:AAAQEAYEAUDAOCAJBIFQYDIOB4IBCEQT@https://Market.example/\n",
-            "move: aaaq eaye auda ocaj\nbifq ydio b4ib ceqt @ market.example",
+            " MOVE:AAAQEAYEAUDAOCAJBIFQYDIOB4IBCEQT@https://Relay.example/\n",
+            "move: aaaq eaye auda ocaj\nbifq ydio b4ib ceqt @ relay.example",
         ] {
             assert_eq!(*MoveCode::parse(typed).unwrap().to_text(), CODE);
         }
@@ -141,12 +141,12 @@ mod tests {
     fn what_is_no_whole_code_is_refused() {
         for typed in [
             "",
-            "move:@market.example",
+            "move:@relay.example",
             "mové:@é",
             &CODE.replace("-ceqt", ""),
             &CODE.replace("-ceqt", "-ceqt-aaaa-aaaa"),
             &CODE.replace("move:", "mode:"),
-            &CODE.replace("@market", "@http://market"),
+            &CODE.replace("@relay", "@http://relay"),
             &format!("https://app.example/#{CODE}"),
         ] {
             assert!(MoveCode::parse(typed).is_none(), "{typed}");
@@ -157,7 +157,7 @@ mod tests {
     #[test]
     fn the_keys_and_the_mark_are_those_of_the_specification() {
         let code = MoveCode::parse(CODE).unwrap();
-        let box_secret = code.mark_key().box_secret(code.market());
+        let box_secret = code.mark_key().box_secret(code.relay());
         let mark = Mark::Arrived {
             copy: 2,
             writer: [7; 16],

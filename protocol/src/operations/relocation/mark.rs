@@ -1,4 +1,4 @@
-//! The mark that replaces a move's copy at its market, and so decides which home runs.
+//! The mark that replaces a move's copy at its relay, and so decides which home runs.
 //!
 //! ```text
 //! mark = (1:u8 ‖ copy:u64 ‖ writer:16  |  2:u8) ‖ HMAC(mark key, "allod/move-mac/1" ‖ all before)
@@ -8,7 +8,7 @@ use allod_crypto::{SecretKey, ct_eq, hmac32};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    model::market::{BoxSecret, MarketUrl},
+    model::relay::{BoxSecret, RelayUrl},
     step::secret::StoredKey,
 };
 
@@ -44,10 +44,10 @@ impl MarkKey {
         Self(StoredKey::from_key(key))
     }
 
-    /// The secret of the place at which this market keeps the copy, and then the mark.
+    /// The secret of the place at which this relay keeps the copy, and then the mark.
     #[must_use]
-    pub fn box_secret(&self, market: &MarketUrl) -> BoxSecret {
-        BoxSecret::derive(&self.0.key(), market)
+    pub fn box_secret(&self, relay: &RelayUrl) -> BoxSecret {
+        BoxSecret::derive(&self.0.key(), relay)
     }
 
     /// The bytes of a mark.

@@ -223,7 +223,7 @@ fn add_claim(
     };
 
     let mut boxes = first.boxes.clone();
-    boxes.retain(|address| peer.boxes.access_to(&address.market).is_some());
+    boxes.retain(|address| peer.boxes.access_to(&address.relay).is_some());
     let claim = Claim {
         id,
         backup_at,
@@ -279,7 +279,7 @@ fn initial_pause(tx: &Tx<'_>, peer: &Relationship, backup_at: Timestamp) -> Stor
         && !is_restored_too_often(tx, peer)?;
     Ok(if !has_timer {
         Pause::Endless
-    } else if peer.boxes.has_shared_market() {
+    } else if peer.boxes.has_shared_relay() {
         Pause::AwaitsWarning
     } else {
         Pause::Until(tx.wall().after(RESTORE_PAUSE))
@@ -357,7 +357,7 @@ pub(crate) fn on_acknowledged(tx: &mut Tx<'_>, peer: &mut Relationship) -> Store
     Ok(())
 }
 
-/// Begins the pauses of the claims whose warning a market has stored, in a post that carries our
+/// Begins the pauses of the claims whose warning a relay has stored, in a post that carries our
 /// log up to the sequence `through`.
 pub(crate) fn begin_pauses(tx: &mut Tx<'_>, peer: &mut Relationship, through: u64) {
     let mut has_begun = false;

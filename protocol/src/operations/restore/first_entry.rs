@@ -8,7 +8,7 @@ use allod_crypto::SigningIdentity;
 
 use crate::{
     dispatch::capability_entries,
-    model::market::BoxAddress,
+    model::relay::BoxAddress,
     peer::{incarnation::Incarnation, log, relationship::Relationship},
     sharing::sweeps,
     step::tx::{Misbehaviour, StepResult, Tx},

@@ -116,7 +116,7 @@ pub(crate) fn resume_grants(
     Ok(resumed_grants)
 }
 
-/// Stores the live key and the market boxes that the peer announced in the first entry of its new
+/// Stores the live key and the relay boxes that the peer announced in the first entry of its new
 /// log.
 fn adopt_new_home(tx: &mut Tx<'_>, peer: &mut Relationship, extras: &Extras) {
     peer.set_their_live(tx, extras.get());

@@ -5,8 +5,8 @@ use crate::{
     engine::fixtures::Ours,
     model::{
         codec,
-        market::{MarketUrl, Proxy},
         purpose::Purpose,
+        relay::{Proxy, RelayUrl},
         value::Value,
     },
     operations::backup::export_row,
@@ -163,14 +163,14 @@ fn a_home_marks_nothing_until_it_is_a_shard_and_then_all_that_it_had() {
 fn replacing_the_codes_on_one_shard_moves_the_counter_of_each_once() {
     let (mut company, mut first, mut second) = company();
     second.draws_apart();
-    let url = MarketUrl::parse("market.example").unwrap();
-    let market = markets::Market {
+    let url = RelayUrl::parse("relay.example").unwrap();
+    let relay = relays::Relay {
         url,
         proxy: None,
         sells: Vec::new(),
         areas: Vec::new(),
     };
-    does(&mut first, markets::ManageMarkets::Add(market));
+    does(&mut first, relays::ManageRelays::Add(relay));
     company.spreads(&mut first, &mut second);
     let counter = |shard: &mut Ours| {
         let code = does(
@@ -383,8 +383,8 @@ fn outside_secrets_reach_every_shard_and_no_backup() {
         ..system(false)
     };
     let proxy_url = "socks5://sesame:sesame@proxy.example:1080";
-    let market = markets::Market {
-        url: MarketUrl::parse("market.example").unwrap(),
+    let relay = relays::Relay {
+        url: RelayUrl::parse("relay.example").unwrap(),
         proxy: Some(Proxy::new(proxy_url)),
         sells: Vec::new(),
         areas: Vec::new(),
@@ -396,12 +396,12 @@ fn outside_secrets_reach_every_shard_and_no_backup() {
         old_copies_are_gone: false,
     };
     does(&mut first, add_system);
-    does(&mut first, markets::ManageMarkets::Add(market));
+    does(&mut first, relays::ManageRelays::Add(relay));
     does(&mut first, set_mirror);
     company.spreads(&mut first, &mut second);
 
     for shard in [&mut first, &mut second] {
-        let proxy = does(shard, markets::ManageMarkets::List).remove(0).proxy;
+        let proxy = does(shard, relays::ManageRelays::List).remove(0).proxy;
         assert_eq!(proxy.unwrap().url(), Some(proxy_url));
         assert_eq!(does(shard, ListSystems)[0].webhook, Some(webhook.clone()));
         assert_eq!(does(shard, ReadMirror).url.unwrap().0, database_url);

@@ -18,10 +18,10 @@ use crate::{
     model::{
         id::{InvitationId, Link, RelationshipId},
         limits::{INVITATION_LIFETIME_MAX, PENDING_MAX, PETNAME_MAX_BYTES},
-        market::MarketUrl,
         refusal::Refusal,
+        relay::RelayUrl,
     },
-    peer::{markets, relationship::Relationship},
+    peer::{relationship::Relationship, relays},
     step::{
         command::{ChoiceStatus, NodeKind, PairingStage},
         deadline::{Deadline, WISH},
@@ -133,12 +133,12 @@ impl Pairings {
         &mut self,
         tx: &mut Tx<'_>,
         awaited: AwaitedSeller,
-        market_urls: &[MarketUrl],
+        relay_urls: &[RelayUrl],
     ) -> StepResult<(InvitationId, Vec<u8>)> {
-        let our_markets = markets::load_ours(tx)?;
-        let accesses: Vec<_> = market_urls
+        let our_relays = relays::load_ours(tx)?;
+        let accesses: Vec<_> = relay_urls
             .iter()
-            .map(|url| markets::access_for(&our_markets, url))
+            .map(|url| relays::access_for(&our_relays, url))
             .collect();
         let (id, ..) = self.invite_at(
             tx,

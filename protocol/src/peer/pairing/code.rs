@@ -106,7 +106,7 @@ impl CodeRow {
         Ok(row.ok_or(Refusal::NoAddress {})?)
     }
 
-    /// The ways to reach us that a code lists: exactly these addresses, and the counter's market
+    /// The ways to reach us that a code lists: exactly these addresses, and the counter's relay
     /// boxes.
     fn ways_with_addresses(tx: &mut Tx<'_>, multiaddrs: &[String]) -> StoreResult<Ways> {
         let (mut ways, _) = InvitationBoxes::prepare_ways(tx, multiaddrs)?;
@@ -219,7 +219,7 @@ impl Task for RemoveCode {
 /// each old one, with the same ask and addresses.
 ///
 /// Its output is each old id with the new one. A code that has no address gets none if we have no
-/// market.
+/// relay.
 #[derive(Debug)]
 pub struct ReplaceCodes;
 

@@ -44,15 +44,15 @@ const DIRECT_FETCHES: Rate = Rate {
     every: Duration::from_secs(10),
 };
 
-/// What all who call through markets may fetch together. It only bounds our work, since fetching
-/// costs a stranger nothing. The market limits each address, which only it can see.
-const FETCHES_THROUGH_MARKETS: Rate = Rate {
+/// What all who call through relays may fetch together. It only bounds our work, since fetching
+/// costs a stranger nothing. The relay limits each address, which only it can see.
+const FETCHES_THROUGH_RELAYS: Rate = Rate {
     burst: 600,
     every: Duration::from_millis(250),
 };
 /// The handshakes that they may finish. Each costs a new box, and this stays below the 500 a day
-/// that a market allows.
-const HANDSHAKES_THROUGH_MARKETS: Rate = Rate {
+/// that a relay allows.
+const HANDSHAKES_THROUGH_RELAYS: Rate = Rate {
     burst: 200,
     every: Duration::from_secs(300),
 };
@@ -61,7 +61,7 @@ const HANDSHAKES_THROUGH_MARKETS: Rate = Rate {
 /// shard is made for.
 const ALLOWANCE_FACTOR_MAX: u32 = 200;
 
-/// The fewest new boxes a day that any of our markets allows. Running it as a task stores that
+/// The fewest new boxes a day that any of our relays allows. Running it as a task stores that
 /// number.
 #[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BoxesADay(pub u64);
@@ -73,8 +73,8 @@ impl BoxesADay {
         Key::meta("boxes-a-day")
     }
 
-    /// The rate limit of the counter's handshakes through markets, which follows our allowance
-    /// there. A market can claim any number, so that has a bound.
+    /// The rate limit of the counter's handshakes through relays, which follows our allowance
+    /// there. A relay can claim any number, so that has a bound.
     fn handshake_rate(tx: &Tx<'_>) -> StoreResult<Rate> {
         let stored: Self = tx.get(&Self::key())?.unwrap_or_default();
         Ok(stored.rate())
@@ -85,8 +85,8 @@ impl BoxesADay {
             .unwrap_or(u32::MAX)
             .clamp(1, ALLOWANCE_FACTOR_MAX);
         Rate {
-            burst: HANDSHAKES_THROUGH_MARKETS.burst * factor,
-            every: HANDSHAKES_THROUGH_MARKETS.every / factor,
+            burst: HANDSHAKES_THROUGH_RELAYS.burst * factor,
+            every: HANDSHAKES_THROUGH_RELAYS.every / factor,
         }
     }
 }
@@ -111,8 +111,8 @@ pub(super) struct CounterLimiter {
     /// Callers whose origin is unknown share one bucket. Only a fetch that the overall limit admits
     /// adds an entry.
     per_origin: BTreeMap<Option<Origin>, TokenBucket>,
-    fetches_through_markets: TokenBucket,
-    handshakes_through_markets: TokenBucket,
+    fetches_through_relays: TokenBucket,
+    handshakes_through_relays: TokenBucket,
     direct_fetches: TokenBucket,
     /// The disk is nearly full, so no stranger is admitted.
     pub(super) is_closed: bool,
@@ -127,14 +127,14 @@ impl CounterLimiter {
         }
 
         let running = tx.now.running;
-        if link.is_through_market() {
+        if link.is_through_relay() {
             let may_finish = self
-                .handshakes_through_markets
+                .handshakes_through_relays
                 .has_token(BoxesADay::handshake_rate(tx)?, running);
             return Ok(may_finish
                 && self
-                    .fetches_through_markets
-                    .try_take(FETCHES_THROUGH_MARKETS, running));
+                    .fetches_through_relays
+                    .try_take(FETCHES_THROUGH_RELAYS, running));
         }
 
         // This is a copy, so that a refused fetch costs its origin nothing.
@@ -152,25 +152,25 @@ impl CounterLimiter {
         Ok(true)
     }
 
-    /// Counts a look, and returns whether the rate limit allows it. One through a market counts
+    /// Counts a look, and returns whether the rate limit allows it. One through a relay counts
     /// like a fetch, since its answer is a post. A direct one costs only a first message.
     pub(super) fn admit_look(&mut self, tx: &Tx<'_>, link: Link) -> bool {
-        !link.is_through_market()
+        !link.is_through_relay()
             || self
-                .fetches_through_markets
-                .try_take(FETCHES_THROUGH_MARKETS, tx.now.running)
+                .fetches_through_relays
+                .try_take(FETCHES_THROUGH_RELAYS, tx.now.running)
     }
 
     /// Counts a handshake by a counter code that is about to become a relationship, and returns
-    /// whether the rate limit allows it. Only those through a market are limited here, since each
+    /// whether the rate limit allows it. Only those through a relay are limited here, since each
     /// costs a new box.
     pub(super) fn admit_handshake(&mut self, tx: &Tx<'_>, link: Link) -> StoreResult<bool> {
-        if !link.is_through_market() {
+        if !link.is_through_relay() {
             return Ok(true);
         }
         let rate = BoxesADay::handshake_rate(tx)?;
         Ok(self
-            .handshakes_through_markets
+            .handshakes_through_relays
             .try_take(rate, tx.now.running))
     }
 }

@@ -3,7 +3,7 @@
 use std::mem::discriminant;
 
 use allod_crypto::pairing::{
-    CounterCode, DialAddress, Invitation, InvitationError, MarketBox, Transport,
+    CounterCode, DialAddress, Invitation, InvitationError, RelayBox, Transport,
 };
 use serde::{Deserialize, Serialize};
 
@@ -12,9 +12,9 @@ use crate::{
         address::{any_is_open_to_all, parse_multiaddr, to_multiaddr},
         codec::Coded,
         id::RelationshipId,
-        limits::MARKETS_MAX,
-        market::{BoxAddress, BoxName, MarketUrl, WishId},
+        limits::RELAYS_MAX,
         refusal::Refusal,
+        relay::{BoxAddress, BoxName, RelayUrl, WishId},
         time::Timestamp,
     },
     peer::{arrival::PlannedAsk, domain::DomainClaim, platform::Platform},
@@ -52,10 +52,10 @@ pub(super) struct InvitationRow {
 impl Coded for InvitationRow {}
 
 impl InvitationRow {
-    /// The markets at which it names a box.
-    pub(super) fn markets(&self) -> Vec<MarketUrl> {
+    /// The relays at which it names a box.
+    pub(super) fn relays(&self) -> Vec<RelayUrl> {
         match Invitation::from_bytes(&self.raw) {
-            Ok(invitation) => Scanned::Invitation(invitation).named_markets(),
+            Ok(invitation) => Scanned::Invitation(invitation).named_relays(),
             Err(_) => Vec::new(),
         }
     }
@@ -117,7 +117,7 @@ impl Scanned {
         }
     }
 
-    /// The market boxes at which a node on this platform calls the maker of the invitation or code.
+    /// The relay boxes at which a node on this platform calls the maker of the invitation or code.
     /// There are none if it can dial an address that is open to all.
     #[must_use]
     pub fn boxes_for(&self, platform: Platform) -> Vec<BoxAddress> {
@@ -128,7 +128,7 @@ impl Scanned {
         }
     }
 
-    /// The boxes at which its maker can be called: one a market, and at most [`MARKETS_MAX`].
+    /// The boxes at which its maker can be called: one a relay, and at most [`RELAYS_MAX`].
     #[must_use]
     pub fn named_boxes(&self) -> Vec<BoxAddress> {
         let listed = match self {
@@ -136,13 +136,13 @@ impl Scanned {
             Self::Code(code) => code.boxes(),
         };
         let mut usable: Vec<BoxAddress> = Vec::new();
-        for MarketBox { market, name } in listed {
-            if let Ok(market) = MarketUrl::try_from(market.clone())
-                && usable.len() < MARKETS_MAX
-                && usable.iter().all(|known| known.market != market)
+        for RelayBox { relay, name } in listed {
+            if let Ok(relay) = RelayUrl::try_from(relay.clone())
+                && usable.len() < RELAYS_MAX
+                && usable.iter().all(|known| known.relay != relay)
             {
                 usable.push(BoxAddress {
-                    market,
+                    relay,
                     name: BoxName(*name),
                 });
             }
@@ -150,20 +150,20 @@ impl Scanned {
         usable
     }
 
-    /// The markets at which its maker listens.
-    pub(crate) fn named_markets(&self) -> Vec<MarketUrl> {
+    /// The relays at which its maker listens.
+    pub(crate) fn named_relays(&self) -> Vec<RelayUrl> {
         self.named_boxes()
             .into_iter()
-            .map(|address| address.market)
+            .map(|address| address.relay)
             .collect()
     }
 
-    /// All the markets that accepting it may contact, then and later.
+    /// All the relays that accepting it may contact, then and later.
     #[must_use]
-    pub fn markets_for(&self, platform: Platform) -> Vec<MarketUrl> {
+    pub fn relays_for(&self, platform: Platform) -> Vec<RelayUrl> {
         self.boxes_for(platform)
             .into_iter()
-            .map(|address| address.market)
+            .map(|address| address.relay)
             .collect()
     }
 

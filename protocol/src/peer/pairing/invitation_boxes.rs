@@ -1,16 +1,16 @@
 //! The boxes that invitations and counter codes name (`docs/protocol/reach.md` §27.1).
 //!
-//! A node with a market always names them, since a phone can't dial even a public address.
+//! A node with a relay always names them, since a phone can't dial even a public address.
 //!
 //! A person has new ones for each invitation, so that two invitations share nothing. A company has
-//! one lasting set for all its invitations and codes, since a market allows few new boxes a day.
+//! one lasting set for all its invitations and codes, since a relay allows few new boxes a day.
 //! Each of its shards draws its own set, so that no two read one box.
 
 use std::collections::BTreeMap;
 
 use allod_crypto::{
     SecretKey,
-    pairing::{MarketBox, Ways},
+    pairing::{RelayBox, Ways},
 };
 use serde::{Deserialize, Serialize};
 
@@ -20,12 +20,12 @@ use crate::{
         address::parse_multiaddr,
         codec::Coded,
         id::InvitationId,
-        market::{BoxAddress, MarketAccess, NamedBy},
+        relay::{BoxAddress, NamedBy, RelayAccess},
         time::Timestamp,
     },
     peer::{
         boxes,
-        markets::{self, Market},
+        relays::{self, Relay},
         subject,
     },
     step::{
@@ -53,8 +53,8 @@ pub(crate) const COUNTERS: [InvitationId; 2] = [COUNTER_ID, FORMER_COUNTER];
 pub(super) struct InvitationBoxes {
     /// The seed from which the secret of each box is derived.
     seed: StoredKey,
-    /// The markets at which a box is open.
-    markets: Vec<MarketAccess>,
+    /// The relays at which a box is open.
+    relays: Vec<RelayAccess>,
     /// Whether known peers may call here too, as at the addresses beside it
     /// (`docs/protocol/connections.md` §7.4).
     accepts_hellos: bool,
@@ -63,22 +63,22 @@ pub(super) struct InvitationBoxes {
 impl Coded for InvitationBoxes {}
 
 impl InvitationBoxes {
-    /// The addresses and market boxes that a new invitation or code lists. For a person, it also
+    /// The addresses and relay boxes that a new invitation or code lists. For a person, it also
     /// returns the new boxes, which the caller has to open. A company uses its counter's boxes,
     /// which are opened here if they don't exist yet.
     pub(super) fn prepare_ways(
         tx: &mut Tx<'_>,
         addresses: &[String],
     ) -> StoreResult<(Ways, Option<Self>)> {
-        let accesses: Vec<_> = markets::load_ours(tx)?.iter().map(Market::access).collect();
+        let accesses: Vec<_> = relays::load_ours(tx)?.iter().map(Relay::access).collect();
         Self::prepare_ways_at(tx, addresses, &accesses)
     }
 
-    /// Like [`Self::prepare_ways`], with a person's boxes at these markets.
+    /// Like [`Self::prepare_ways`], with a person's boxes at these relays.
     pub(super) fn prepare_ways_at(
         tx: &mut Tx<'_>,
         addresses: &[String],
-        accesses: &[MarketAccess],
+        accesses: &[RelayAccess],
     ) -> StoreResult<(Ways, Option<Self>)> {
         let dial_addresses = if shared::load_shard(tx)?.is_some() {
             // A shard's addresses include its standby's, and either of the two may be the one that
@@ -97,7 +97,7 @@ impl InvitationBoxes {
 
         if !subject::is_company(tx)? {
             let fresh = Self::generate(tx, addresses, accesses);
-            ways.boxes = fresh.market_boxes();
+            ways.boxes = fresh.relay_boxes();
             return Ok((ways, Some(fresh)));
         }
 
@@ -109,45 +109,45 @@ impl InvitationBoxes {
                 counter
             }
         };
-        ways.boxes = counter.market_boxes();
+        ways.boxes = counter.relay_boxes();
         Ok((ways, None))
     }
 
-    /// New boxes at these markets, for an invitation that also names `addresses`.
-    fn generate(tx: &mut Tx<'_>, addresses: &[String], accesses: &[MarketAccess]) -> Self {
+    /// New boxes at these relays, for an invitation that also names `addresses`.
+    fn generate(tx: &mut Tx<'_>, addresses: &[String], accesses: &[RelayAccess]) -> Self {
         Self {
             seed: StoredKey::from_key(&SecretKey::random(tx.rng)),
-            markets: accesses.to_vec(),
+            relays: accesses.to_vec(),
             accepts_hellos: !addresses.is_empty(),
         }
     }
 
     /// The boxes in the form that an invitation holds.
-    fn market_boxes(&self) -> Vec<MarketBox> {
-        boxes::derive_addresses(&self.seed.key(), &self.markets)
+    fn relay_boxes(&self) -> Vec<RelayBox> {
+        boxes::derive_addresses(&self.seed.key(), &self.relays)
             .into_iter()
-            .map(|address| MarketBox {
-                market: address.market.to_string(),
+            .map(|address| RelayBox {
+                relay: address.relay.to_string(),
                 name: address.name.0,
             })
             .collect()
     }
 
-    /// Stores the row under `id`, and opens and closes boxes where its markets differ from
+    /// Stores the row under `id`, and opens and closes boxes where its relays differ from
     /// `before`.
-    fn save(&self, tx: &mut Tx<'_>, id: InvitationId, before: &[MarketAccess]) {
-        self.move_boxes(tx, id, before, &self.markets);
+    fn save(&self, tx: &mut Tx<'_>, id: InvitationId, before: &[RelayAccess]) {
+        self.move_boxes(tx, id, before, &self.relays);
         tx.put(&Key::pairing_boxes(id), self);
     }
 
-    /// Opens and closes boxes, so that they are at the `new` markets and no longer at the `old`
+    /// Opens and closes boxes, so that they are at the `new` relays and no longer at the `old`
     /// ones.
     fn move_boxes(
         &self,
         tx: &mut Tx<'_>,
         id: InvitationId,
-        old: &[MarketAccess],
-        new: &[MarketAccess],
+        old: &[RelayAccess],
+        new: &[RelayAccess],
     ) {
         let serves = if COUNTERS.contains(&id) {
             BoxAudience::Counter
@@ -159,7 +159,7 @@ impl InvitationBoxes {
 
     /// Closes all boxes, and deletes the row.
     fn close(&self, tx: &mut Tx<'_>, id: InvitationId) {
-        self.move_boxes(tx, id, &self.markets, &[]);
+        self.move_boxes(tx, id, &self.relays, &[]);
         tx.delete(&Key::pairing_boxes(id));
     }
 
@@ -172,13 +172,13 @@ impl InvitationBoxes {
     }
 }
 
-/// A person's invitations whose market boxes are open. Each has its expiry, or `None` once it is
+/// A person's invitations whose relay boxes are open. Each has its expiry, or `None` once it is
 /// used, cancelled or expired. An entry is removed when its boxes are closed.
 #[derive(Default)]
 pub(super) struct OpenInvitationBoxes(BTreeMap<InvitationId, Option<Timestamp>>);
 
 impl OpenInvitationBoxes {
-    /// Opens the market boxes of the counter and of usable invitations again at the start. Those of
+    /// Opens the relay boxes of the counter and of usable invitations again at the start. Those of
     /// invitations that are used, cancelled or expired are closed.
     pub(super) fn reopen(tx: &mut Tx<'_>) -> StoreResult<Self> {
         let mut expiries = BTreeMap::new();
@@ -193,7 +193,7 @@ impl OpenInvitationBoxes {
                 entrance.close(tx, id);
                 continue;
             }
-            entrance.move_boxes(tx, id, &[], &entrance.markets);
+            entrance.move_boxes(tx, id, &[], &entrance.relays);
         }
 
         ensure_counter_boxes(tx)?;
@@ -219,7 +219,7 @@ impl OpenInvitationBoxes {
         }
     }
 
-    /// Closes the market boxes of invitations that are used, cancelled or expired, unless they are
+    /// Closes the relay boxes of invitations that are used, cancelled or expired, unless they are
     /// still in use.
     pub(super) fn close_spent(
         &mut self,
@@ -249,23 +249,23 @@ impl OpenInvitationBoxes {
     }
 }
 
-/// Closes the boxes at markets that are no longer ours. The counter also gets one at each new
-/// market.
-pub(crate) fn apply_market_changes(tx: &mut Tx<'_>) -> StoreResult<()> {
-    let our_markets = markets::load_ours(tx)?;
+/// Closes the boxes at relays that are no longer ours. The counter also gets one at each new
+/// relay.
+pub(crate) fn apply_relay_changes(tx: &mut Tx<'_>) -> StoreResult<()> {
+    let our_relays = relays::load_ours(tx)?;
     for (id, mut entrance) in InvitationBoxes::load_all(tx)? {
-        let old = std::mem::take(&mut entrance.markets);
-        for market in &our_markets {
-            if id == COUNTER_ID || old.iter().any(|access| access.url == market.url) {
-                entrance.markets.push(market.access());
+        let old = std::mem::take(&mut entrance.relays);
+        for relay in &our_relays {
+            if id == COUNTER_ID || old.iter().any(|access| access.url == relay.url) {
+                entrance.relays.push(relay.access());
             }
         }
 
-        // A choice has its boxes at the seller's markets, which stay.
+        // A choice has its boxes at the seller's relays, which stay.
         for access in &old {
-            let is_ours = our_markets.iter().any(|market| market.url == access.url);
+            let is_ours = our_relays.iter().any(|relay| relay.url == access.url);
             if access.named_by == NamedBy::Others && !is_ours {
-                entrance.markets.push(access.clone());
+                entrance.relays.push(access.clone());
             }
         }
         entrance.save(tx, id, &old);
@@ -273,7 +273,7 @@ pub(crate) fn apply_market_changes(tx: &mut Tx<'_>) -> StoreResult<()> {
     ensure_counter_boxes(tx)
 }
 
-/// Opens the counter of a company that has a market. Its customers find it there once their own
+/// Opens the counter of a company that has a relay. Its customers find it there once their own
 /// boxes are gone.
 fn ensure_counter_boxes(tx: &mut Tx<'_>) -> StoreResult<()> {
     if subject::is_company(tx)? {
@@ -282,11 +282,11 @@ fn ensure_counter_boxes(tx: &mut Tx<'_>) -> StoreResult<()> {
     Ok(())
 }
 
-/// The boxes of this company's counter, in ascending order of market. Each shard has its own.
+/// The boxes of this company's counter, in ascending order of relay. Each shard has its own.
 pub(crate) fn counter_boxes(tx: &Tx<'_>) -> StoreResult<Vec<BoxAddress>> {
     let counter = tx.get::<InvitationBoxes>(&Key::pairing_boxes(COUNTER_ID))?;
     Ok(counter
-        .map(|counter| boxes::derive_addresses(&counter.seed.key(), &counter.markets))
+        .map(|counter| boxes::derive_addresses(&counter.seed.key(), &counter.relays))
         .unwrap_or_default())
 }
 
@@ -317,7 +317,7 @@ impl CounterGeneration {
         tx.get(&Self::key())
     }
 
-    /// Gives this shard's counter new market boxes, unless it has done so for this generation. The
+    /// Gives this shard's counter new relay boxes, unless it has done so for this generation. The
     /// present boxes stay open as the former counter, and the ones before them are closed.
     fn begin(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if Self::load(tx)?.as_ref() == Some(&self) {

@@ -22,11 +22,11 @@ use crate::{
         codec::Coded,
         id::{InvitationId, Link},
         limits::{COMPANY_INVITATIONS_MAX, INVITATIONS_MAX, PENDING_MAX},
-        market::MarketAccess,
         refusal::Refusal,
+        relay::RelayAccess,
         time::Timestamp,
     },
-    peer::{chosen_labels::normalise_label, company_key, domain, markets, naming, subject},
+    peer::{chosen_labels::normalise_label, company_key, domain, naming, relays, subject},
     step::{
         command::{InvitationView, PairingStage},
         store::StoreResult,
@@ -43,7 +43,7 @@ use crate::{
 
 impl Pairings {
     /// Opens an invitation, and returns its id, text and expiry. It names some of `addresses`, and
-    /// a box at each of our markets.
+    /// a box at each of our relays.
     ///
     /// # Errors
     /// [`Refusal::TooManyOpen`], [`Refusal::NoAddress`], or a refusal of the invitee's labels.
@@ -54,19 +54,19 @@ impl Pairings {
         lifetime: Duration,
         invitee: Invitee,
     ) -> StepResult<(InvitationId, String, Timestamp)> {
-        let accesses: Vec<_> = markets::load_ours(tx)?
+        let accesses: Vec<_> = relays::load_ours(tx)?
             .iter()
-            .map(markets::Market::access)
+            .map(relays::Relay::access)
             .collect();
         self.invite_at(tx, addresses, &accesses, lifetime, invitee)
     }
 
-    /// Like [`Self::invite`], with a person's boxes at these markets.
+    /// Like [`Self::invite`], with a person's boxes at these relays.
     pub(super) fn invite_at(
         &mut self,
         tx: &mut Tx<'_>,
         addresses: &[String],
-        accesses: &[MarketAccess],
+        accesses: &[RelayAccess],
         lifetime: Duration,
         invitee: Invitee,
     ) -> StepResult<(InvitationId, String, Timestamp)> {
@@ -424,7 +424,7 @@ impl Pairings {
             views.push(InvitationView {
                 id: key.invitation_id(),
                 expires: row.expires,
-                markets: row.markets(),
+                relays: row.relays(),
                 state,
             });
         }

@@ -224,11 +224,11 @@ impl Pairings {
             connected_as = None;
         }
         // A code is not used up, so we can refuse without contacting its company. That is not done
-        // if we would call through a market, since the code's addresses are then private ones,
+        // if we would call through a relay, since the code's addresses are then private ones,
         // which many nodes share.
         if matches!(scanned, Scanned::Code(_))
             && let Some(peer) = connected_as.take()
-            && scanned.markets_for(platform).is_empty()
+            && scanned.relays_for(platform).is_empty()
         {
             return Err(Refusal::ConnectedAlready { peer }.into());
         }
@@ -279,7 +279,7 @@ impl Pairings {
         pairing.withholds_name =
             matches!(scanned, Scanned::Code(_)) || (platform == Platform::Phone && is_of_company);
         pairing.named_boxes = scanned.boxes_for(platform);
-        pairing.markets = scanned.markets_for(platform);
+        pairing.relays = scanned.relays_for(platform);
         pairing.is_inviter_public = any_is_open_to_all(&addresses);
         if let Scanned::Code(code) = scanned {
             pairing.code = Some(code.name());
@@ -292,7 +292,7 @@ impl Pairings {
 
         let text = Zeroizing::new(scanned.to_text());
         pairing.handshake = handshake_for_text(tx, &text)?;
-        if !pairing.markets.is_empty() {
+        if !pairing.relays.is_empty() {
             pairing.fallback_text = Some(text);
         }
         self.pairings.insert(id, pairing);
@@ -303,7 +303,7 @@ impl Pairings {
     }
 
     /// Resets a scanner's handshake because a stranger may have answered at one of the addresses,
-    /// as happens with private ones. Returns that link, and what was scanned, whose market boxes
+    /// as happens with private ones. Returns that link, and what was scanned, whose relay boxes
     /// are to be dialled. `None` if there are no boxes left to try.
     pub(crate) fn fall_back_to_boxes(
         &mut self,
@@ -338,7 +338,7 @@ impl Pairings {
             return Ok(None);
         };
 
-        if link.is_through_market() {
+        if link.is_through_relay() {
             // The addresses did not lead to it, so they say nothing about who it is.
             pairing.fallback_text = None;
             pairing.tries = None;

@@ -14,13 +14,13 @@ use super::{invitation::Scanned, retries::Retries, returning::Returning};
 use crate::{
     model::{
         id::{InvitationId, Link, RelationshipId},
-        market::{BoxAddress, MarketUrl},
         refusal::Refusal,
+        relay::{BoxAddress, RelayUrl},
     },
     peer::{
         arrival::PlannedAsk,
         boxes::{self, BoxNeed, RelationshipBoxes},
-        markets,
+        relays,
     },
     step::{
         command::{PairingStage, PairingView, Ticket},
@@ -97,7 +97,8 @@ pub(super) struct Pairing {
     pub(super) role: Role,
     pub(super) purpose: ScanPurpose,
     pub(super) handshake: Handshake,
-    /// The customer who has used our invitation without a handshake, since she is connected already.
+    /// The customer who has used our invitation without a handshake, since she is connected
+    /// already.
     pub(super) returning: Option<Returning>,
     /// The id that the inviter drew when the first message came.
     pub(super) attempt: Option<AttemptId>,
@@ -121,8 +122,8 @@ pub(super) struct Pairing {
     pub(super) ask: Option<Box<PlannedAsk>>,
     /// The name of the counter code with which it began.
     pub(super) code: Option<[u8; 16]>,
-    /// The markets that its invitation or code names.
-    pub(super) markets: Vec<MarketUrl>,
+    /// The relays that its invitation or code names.
+    pub(super) relays: Vec<RelayUrl>,
     /// The boxes that what we scanned names.
     pub(super) named_boxes: Vec<BoxAddress>,
     /// What we scanned names an address that everybody can dial.
@@ -182,7 +183,7 @@ impl Pairing {
             customer: None,
             ask: None,
             code: None,
-            markets: Vec::new(),
+            relays: Vec::new(),
             named_boxes: Vec::new(),
             is_inviter_public: false,
             fallback_text: None,
@@ -211,21 +212,21 @@ impl Pairing {
         tx: &mut Tx<'_>,
         is_public: bool,
     ) -> StoreResult<Option<BoxList>> {
-        let our_markets = markets::load_ours(tx)?;
-        // Only the side on which a person saw these markets uses them: who scanned a code, or
+        let our_relays = relays::load_ours(tx)?;
+        // Only the side on which a person saw these relays uses them: who scanned a code, or
         // who chose an offer.
-        let person_saw_markets = match self.role {
+        let person_saw_relays = match self.role {
             Role::Scanner => !self.by_offer,
             Role::Inviter => self.by_offer,
         };
-        if person_saw_markets {
-            self.boxes.allow_markets(&self.markets);
+        if person_saw_relays {
+            self.boxes.allow_relays(&self.relays);
         }
-        if !is_public || self.link.is_some_and(Link::is_through_market) {
-            self.boxes.mark_needed(&our_markets);
+        if !is_public || self.link.is_some_and(Link::is_through_relay) {
+            self.boxes.mark_needed(&our_relays);
         }
 
-        self.boxes.update_own_markets(&our_markets, BoxNeed::Open);
+        self.boxes.update_own_relays(&our_relays, BoxNeed::Open);
         let live_seed = self.live_seed.insert(StoredKey::random(tx.rng));
         Ok(self
             .boxes
@@ -314,7 +315,7 @@ impl Pairing {
             account,
             by_code: self.code.is_some(),
             is_returning: self.returning.is_some(),
-            markets: self.markets.clone(),
+            relays: self.relays.clone(),
         }
     }
 }

@@ -13,11 +13,11 @@ use crate::{
 };
 
 impl Relationship {
-    /// Draws a new live seed, from which our market boxes and our live key derive. The boxes of the
+    /// Draws a new live seed, from which our relay boxes and our live key derive. The boxes of the
     /// new seed are not opened here.
     pub(crate) fn renew_live_seed(&mut self, rng: &mut dyn CryptoRng) {
         self.live_seed = StoredKey::random(rng);
-        self.opened_markets.clear();
+        self.opened_relays.clear();
         self.boxes.needs_announcing = true;
     }
 

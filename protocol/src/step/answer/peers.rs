@@ -10,10 +10,10 @@ use crate::{
     model::{
         id::{CodeId, InvitationId, RelationshipId},
         limits::CLOCK_AHEAD_MAX,
-        market::MarketUrl,
         path::Selector,
         purpose::Purpose,
         refusal::Refusal,
+        relay::RelayUrl,
         time::Timestamp,
     },
     wire::body::{Mode, NodeKind},
@@ -39,7 +39,7 @@ use crate::{
 pub enum Delivery {
     /// It is not sent yet, and goes out only while this node runs.
     Queued,
-    /// It is waiting at a market, which says that it keeps it for the peer.
+    /// It is waiting at a relay, which says that it keeps it for the peer.
     Kept,
     /// The peer has stored it durably.
     Delivered,
@@ -64,10 +64,10 @@ pub struct DeliveryStatus {
     pub state: Delivery,
     /// Why the peer has not received it; none if it has.
     pub obstacle: Option<DeliveryObstacle>,
-    /// The markets that were offered it, if none took it. There may be another obstacle too.
-    pub failing_markets: Vec<MarketUrl>,
-    /// The markets through which it can't leave until their proxy has its login again.
-    pub markets_lacking_login: Vec<MarketUrl>,
+    /// The relays that were offered it, if none took it. There may be another obstacle too.
+    pub failing_relays: Vec<RelayUrl>,
+    /// The relays through which it can't leave until their proxy has its login again.
+    pub relays_lacking_login: Vec<RelayUrl>,
 }
 
 /// Why an entry has not reached a peer.
@@ -90,8 +90,8 @@ pub enum DeliveryObstacle {
     Contested,
     /// This home was restored, and the peer takes nothing but revocations until it believes that.
     PausedThere,
-    /// The peer is not connected, and no market took the post for it.
-    Market,
+    /// The peer is not connected, and no relay took the post for it.
+    Relay,
 }
 
 impl DeliveryObstacle {
@@ -167,8 +167,8 @@ pub struct PairingView {
     pub by_code: bool,
     /// A customer who was connected already has used our invitation, so it makes no relationship.
     pub is_returning: bool,
-    /// The markets that its invitation or code names.
-    pub markets: Vec<MarketUrl>,
+    /// The relays that its invitation or code names.
+    pub relays: Vec<RelayUrl>,
 }
 
 /// One of our invitations, as it is listed.
@@ -180,8 +180,8 @@ pub struct InvitationView {
     pub expires: Timestamp,
     /// `open`, `used`, `expired`.
     pub state: &'static str,
-    /// The markets at which it names a box.
-    pub markets: Vec<MarketUrl>,
+    /// The relays at which it names a box.
+    pub relays: Vec<RelayUrl>,
 }
 
 /// The addresses that a new counter code names.
@@ -211,10 +211,10 @@ pub struct CodeView {
     pub is_front: bool,
     /// Those of its addresses that are still ours.
     pub still_ours: Vec<String>,
-    /// The markets at which it names a box, as far as they are still ours.
-    pub markets: Vec<MarketUrl>,
-    /// The other markets that it names.
-    pub lost_markets: Vec<MarketUrl>,
+    /// The relays at which it names a box, as far as they are still ours.
+    pub relays: Vec<RelayUrl>,
+    /// The other relays that it names.
+    pub lost_relays: Vec<RelayUrl>,
     /// The ask that goes to whoever pairs by it.
     pub ask: Option<PairingAsk>,
     /// The URL to which its picture links.
@@ -222,11 +222,11 @@ pub struct CodeView {
 }
 
 impl CodeView {
-    /// Whether this counter code names markets, and we use none of them any more. A phone reaches a
-    /// company only through a market, so it can't pair by such a code.
+    /// Whether this counter code names relays, and we use none of them any more. A phone reaches a
+    /// company only through a relay, so it can't pair by such a code.
     #[must_use]
     pub fn is_unusable_for_phones(&self) -> bool {
-        self.markets.is_empty() && !self.lost_markets.is_empty()
+        self.relays.is_empty() && !self.lost_relays.is_empty()
     }
 }
 
@@ -296,8 +296,8 @@ impl PeerState {
 pub enum Via {
     /// Straight to the peer's address.
     Direct,
-    /// Through boxes at a market.
-    Market,
+    /// Through boxes at a relay.
+    Relay,
 }
 
 impl Via {
@@ -348,11 +348,11 @@ pub struct PeerView {
     pub online: bool,
     /// How it is connected now; none if it is not.
     pub via: Option<Via>,
-    /// The markets at which both sides have a box.
-    pub markets: Vec<MarketUrl>,
-    /// The other markets that it has signed or lists at its domain. They are not contacted until
+    /// The relays at which both sides have a box.
+    pub relays: Vec<RelayUrl>,
+    /// The other relays that it has signed or lists at its domain. They are not contacted until
     /// our person agrees.
-    pub other_markets: Vec<MarketUrl>,
+    pub other_relays: Vec<RelayUrl>,
     /// It was full and asked us to come back by then. It is not connected, but news goes to it at
     /// once.
     pub next_visit: Option<Timestamp>,
@@ -382,9 +382,9 @@ pub struct PeerView {
     /// With `may_hold_unlisted`: when everything was revoked, if the peer has signed that it has
     /// received that.
     pub all_revoked_at: Option<Timestamp>,
-    /// The market that has lost our box for this peer, which lends to us and has not synced
+    /// The relay that has lost our box for this peer, which lends to us and has not synced
     /// since.
-    pub lost_box_at: Option<MarketUrl>,
+    pub lost_box_at: Option<RelayUrl>,
     /// It is a company that has not announced support for rights requests.
     pub needs_letters: bool,
     /// Doubts about who one of the two sides is, after somebody restored a backup.
@@ -415,10 +415,10 @@ pub struct UndeliveredRevocations {
     pub readable_until: Timestamp,
     /// The stage of the one that has come least far: [`Delivery::Queued`] or [`Delivery::Kept`].
     pub delivery: Delivery,
-    /// The markets that were offered the last post, if none of them took it.
-    pub failing_markets: Vec<MarketUrl>,
-    /// The markets through which they can't leave until their proxy has its login again.
-    pub markets_lacking_login: Vec<MarketUrl>,
+    /// The relays that were offered the last post, if none of them took it.
+    pub failing_relays: Vec<RelayUrl>,
+    /// The relays through which they can't leave until their proxy has its login again.
+    pub relays_lacking_login: Vec<RelayUrl>,
     /// Whether a node that we don't believe says that it is the peer, restored. Its answer does not
     /// count.
     pub is_paused: bool,

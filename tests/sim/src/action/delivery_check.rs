@@ -186,7 +186,7 @@ impl Actors<'_> {
         }
     }
 
-    /// Notes what a revocation says was handed over, so that it is checked when a market delivers
+    /// Notes what a revocation says was handed over, so that it is checked when a relay delivers
     /// late.
     pub(super) fn note_handed_over(&mut self, owner: NodeId, view: &RevokedView) {
         if self.model.restored_us.contains_key(&owner) {

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     exchanges::{offers, wishes},
-    model::market::Category,
+    model::relay::Category,
     step::command::{AnyCommand, ChooseOffer, ChosenOffer, Command, NodeKind},
 };
 
@@ -88,7 +88,7 @@ fn buy(actors: &mut Actors<'_>, person: NodeId) -> Option<AnyCommand> {
                 offer: ChosenOffer::Held(offer.id),
                 only: None,
                 terms: None,
-                avoided_markets: Vec::new(),
+                avoided_relays: Vec::new(),
             }
             .into_any()
         }

@@ -1,6 +1,6 @@
 //! The simulator's command line.
 //!
-//! - `simulate --seeds N [--from M] [--markets]` runs many seeds, or only those with markets, and
+//! - `simulate --seeds N [--from M] [--relays]` runs many seeds, or only those with relays, and
 //!   prints a summary.
 //! - `simulate --seed N [--trace]` runs one seed, and can print what happens in it.
 
@@ -12,10 +12,10 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_sim::life::{Life, Report, market_faults_for_seed};
+use allod_sim::life::{Life, Report, relay_faults_for_seed};
 use allod_sim::theft::Theft;
 
-const USAGE: &str = "usage: simulate --seeds N [--from M] [--markets] | --seed N [--trace]";
+const USAGE: &str = "usage: simulate --seeds N [--from M] [--relays] | --seed N [--trace]";
 
 enum Arguments {
     One {
@@ -25,7 +25,7 @@ enum Arguments {
     Many {
         from: u64,
         count: u64,
-        has_markets: bool,
+        has_relays: bool,
     },
 }
 
@@ -35,8 +35,8 @@ fn main() -> ExitCode {
         Some(Arguments::Many {
             from,
             count,
-            has_markets,
-        }) => run_many(from, count, has_markets),
+            has_relays,
+        }) => run_many(from, count, has_relays),
         None => {
             eprintln!("{USAGE}");
             ExitCode::from(2)
@@ -50,14 +50,14 @@ fn parse_arguments() -> Option<Arguments> {
     let mut seeds = None;
     let mut from = 0;
     let mut trace = false;
-    let mut has_markets = false;
+    let mut has_relays = false;
     while let Some(argument) = arguments.next() {
         match argument.as_str() {
             "--seed" => seed = Some(arguments.next()?.parse().ok()?),
             "--seeds" => seeds = Some(arguments.next()?.parse().ok()?),
             "--from" => from = arguments.next()?.parse().ok()?,
             "--trace" => trace = true,
-            "--markets" => has_markets = true,
+            "--relays" => has_relays = true,
             _ => return None,
         }
     }
@@ -67,7 +67,7 @@ fn parse_arguments() -> Option<Arguments> {
         (None, Some(count)) if count > 0 && !trace => Some(Arguments::Many {
             from,
             count,
-            has_markets,
+            has_relays,
         }),
         _ => None,
     }
@@ -99,12 +99,12 @@ fn run_one(seed: u64, trace: bool) -> ExitCode {
     ExitCode::SUCCESS
 }
 
-fn run_many(from: u64, count: u64, has_markets: bool) -> ExitCode {
+fn run_many(from: u64, count: u64, has_relays: bool) -> ExitCode {
     std::panic::set_hook(Box::new(|_| {}));
     let began = Instant::now();
     let seeds = (0..)
         .map(|number| from.wrapping_add(number))
-        .filter(|seed| !has_markets || market_faults_for_seed(*seed).is_some());
+        .filter(|seed| !has_relays || relay_faults_for_seed(*seed).is_some());
     let seeds = Mutex::new(seeds.zip(0..count));
     let whole = Mutex::new(Report::default());
     let failed = Mutex::new(BTreeMap::new());

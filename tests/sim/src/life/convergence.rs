@@ -5,7 +5,7 @@ use std::time::Duration;
 use allod_protocol::{
     dispatch::cases,
     exchanges::offers::PeerWish,
-    model::{id::RelationshipId, market::WishId},
+    model::{id::RelationshipId, relay::WishId},
     peer::case::Case,
     sharing::grant::Grant,
     step::{

@@ -9,7 +9,7 @@ use allod_protocol::{
     model::codec::Coded,
     step::{
         command::WatchEvent,
-        effect::{Effect, MarketAction, Message},
+        effect::{Effect, Message, RelayAction},
         event::Event,
         store::{Batch, Overlay},
     },
@@ -345,7 +345,7 @@ impl World {
             Effect::Protect { .. } => {}
             Effect::Publish { topic, bytes } => self.publish(id, topic, &bytes),
             Effect::Subscribe { topics } => self.nodes[id.0].topics = topics,
-            Effect::Market(errand) => self.run_errand(process, errand),
+            Effect::Relay(errand) => self.run_errand(process, errand),
             Effect::ReplaceVault => {
                 let node = &mut self.nodes[id.0];
                 let Some(engine) = &node.engine else {
@@ -464,8 +464,8 @@ fn in_words(event: &Event) -> String {
         Event::Collected { post, .. } | Event::CollectedAtCounter { post } => {
             format!("collects {} bytes", post.len())
         }
-        Event::BoxOpened { address, .. } => format!("has a box opened at {}", address.market),
-        Event::BoxMissing { address, .. } => format!("finds no box at {}", address.market),
+        Event::BoxOpened { address, .. } => format!("has a box opened at {}", address.relay),
+        Event::BoxMissing { address, .. } => format!("finds no box at {}", address.relay),
         Event::Closing => "closing".to_owned(),
     }
 }
@@ -506,7 +506,7 @@ fn effect_in_words(effect: &Effect) -> String {
         Effect::Refuse { exchange } => format!("refuses request {exchange}"),
         Effect::Publish { topic, .. } => format!("hints on topic {topic}"),
         Effect::Subscribe { topics } => format!("listens to {} topics", topics.len()),
-        Effect::Market(MarketAction::Dial {
+        Effect::Relay(RelayAction::Dial {
             outbound_id,
             addresses,
             boxes,
@@ -517,16 +517,16 @@ fn effect_in_words(effect: &Effect) -> String {
                 boxes.len()
             )
         }
-        Effect::Market(MarketAction::Open(own)) => {
-            format!("opens a box for {:?} at {}", own.audience, own.market.url)
+        Effect::Relay(RelayAction::Open(own)) => {
+            format!("opens a box for {:?} at {}", own.audience, own.relay.url)
         }
-        Effect::Market(MarketAction::Close(own)) => {
-            format!("closes a box for {:?} at {}", own.audience, own.market.url)
+        Effect::Relay(RelayAction::Close(own)) => {
+            format!("closes a box for {:?} at {}", own.audience, own.relay.url)
         }
-        Effect::Market(MarketAction::Reserve { market, passes, .. }) => {
-            format!("reserves {} passes at {market}", passes.len())
+        Effect::Relay(RelayAction::Reserve { relay, passes, .. }) => {
+            format!("reserves {} passes at {relay}", passes.len())
         }
-        Effect::Market(MarketAction::Store {
+        Effect::Relay(RelayAction::Store {
             outbound_id, post, ..
         }) => {
             format!("posts {} bytes as outbound {outbound_id}", post.len())

@@ -7,9 +7,9 @@ use allod_protocol::{
     engine::{Settings, host::Host},
     model::{
         answer::{Month, MonthlyAnswers},
-        market::ComputedAnswer,
         path::Path,
         purpose::Purpose,
+        relay::ComputedAnswer,
         time::{Now, Timestamp},
         value::{Scalar, Value},
     },

@@ -336,7 +336,7 @@ fn each_of_her_changes_is_counted_and_nothing_that_a_peer_does_counts_as_hers() 
     write(&mut world, alice, "shop", "Hello");
     accept(&mut world, alice, "shop", "order");
     world.set(alice, CITY, "Lyon");
-    world.add_market(alice, "one");
+    world.add_relay(alice, "one");
     world.revoke(alice, &grant);
     world.remove(alice, CITY);
     assert_eq!(

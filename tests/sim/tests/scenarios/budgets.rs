@@ -192,7 +192,7 @@ fn a_phone_takes_less_of_a_peer_than_a_computer_and_a_claimed_restore_gives_it_l
         world.nodes[alice.0].platform = platform;
         world.start(alice);
         let shop = world.company("shop");
-        world.add_market(shop, "one");
+        world.add_relay(shop, "one");
         world.pair(shop, alice);
         world.set_about(shop, "order/1/item", "tea", "alice");
         world.grant(shop, alice, ["order/1/item"]);
@@ -250,7 +250,7 @@ fn small_entries_about_large_rows_are_taken_a_part_at_a_time() {
 }
 
 #[test]
-fn a_peer_that_has_used_its_share_of_a_market_still_gets_a_revocation() {
+fn a_peer_that_has_used_its_share_of_a_relay_still_gets_a_revocation() {
     let mut world = World::seeded(48_007);
     let ana = world.person_at_home("ana", &["one"]);
     let bo = world.person_at_home("bo", &[]);
@@ -270,7 +270,7 @@ fn a_peer_that_has_used_its_share_of_a_market_still_gets_a_revocation() {
     }
     assert_eq!(
         reached(&mut world, ana),
-        [(Limit::MarketShare, "bo".to_owned())]
+        [(Limit::RelayShare, "bo".to_owned())]
     );
 
     world.revoke(ana, &grant);

@@ -8,7 +8,7 @@ use allod_protocol::{
     exchanges::check_ins::{ReadPreview, ShowOwnCheckIn},
     model::{codec::Coded, id::RelationshipId, postal, refusal::Refusal},
     peer::{
-        company_key::{MARKET_DOMAIN, ShowCompanyKey, SignMarketChallenge},
+        company_key::{RELAY_DOMAIN, ShowCompanyKey, SignRelayChallenge},
         domain::ManageDomain,
         pairing::code::{RemoveCode, ReplaceCodes},
         platform::Platform,
@@ -56,13 +56,13 @@ struct Shop {
     alice: NodeId,
 }
 
-/// A shop with a code, and somebody who has never met it. A phone reaches it through its market.
+/// A shop with a code, and somebody who has never met it. A phone reaches it through its relay.
 fn shop(seed: u64, platform: Platform) -> Shop {
     let mut world = World::seeded(seed);
     let shop = world.company("shop");
     let alice = world.person_behind_nat("alice");
     if platform == Platform::Phone {
-        world.add_market(shop, "one");
+        world.add_relay(shop, "one");
         world.stop(alice);
         world.nodes[alice.0].platform = platform;
         world.start(alice);
@@ -219,7 +219,7 @@ fn she_says_no_scans_again_takes_her_time_and_lends_without_a_name() {
         assert_eq!(returns(&mut world, shop), 0);
 
         // A later profile has no name either.
-        world.add_market(alice, "two");
+        world.add_relay(alice, "two");
         world.change_addresses(alice);
         world.run_for(10 * MINUTE);
         assert_eq!(peers(&mut world, shop)[0].announced_name, "");
@@ -288,7 +288,7 @@ fn a_signal_that_is_lost_while_she_connects_leaves_the_shop_one_customer() {
                     world.heal();
                 }
                 if platform == Platform::Phone {
-                    world.set_market_down("one", is_lost);
+                    world.set_relay_down("one", is_lost);
                 }
             };
             world.crash(alice);
@@ -647,12 +647,12 @@ fn replacing_the_codes_keeps_her_recognised_and_makes_the_stolen_key_a_strangers
     // She has not heard of the new key when she scans the new code.
     world.stop(alice);
     world.run_ok(shop, ReplaceCodes);
-    let signed = world.run_ok(shop, SignMarketChallenge(b"nonce".to_vec()));
+    let signed = world.run_ok(shop, SignRelayChallenge(b"nonce".to_vec()));
     let [(new_key, signature), (former_key, _)] = signed.try_into().unwrap();
     assert!(former_key == old_key && new_key != old_key);
     let verifier = VerifyKey::from_bytes(new_key);
     let signature = signature.try_into().unwrap();
-    assert!(verifier.verify(MARKET_DOMAIN, b"nonce", &signature).is_ok());
+    assert!(verifier.verify(RELAY_DOMAIN, b"nonce", &signature).is_ok());
 
     let [new_code] = world.run_ok(shop, command::Codes {}).try_into().unwrap();
     let unheard = backup(&world, alice);

@@ -7,8 +7,8 @@ use allod_protocol::{
     exchanges::rules::{AddRule, Rule},
     model::{
         answer::{Month, MonthlyAnswers},
-        market::ComputedAnswer,
         refusal::Refusal,
+        relay::ComputedAnswer,
         value::Scalar,
     },
     record::answers::{ListFixedAnswers, PinAnswers},

@@ -1,4 +1,4 @@
-//! A phone lends through a market under a long lease, and a person's devices take back for each
+//! A phone lends through a relay under a long lease, and a person's devices take back for each
 //! other.
 
 use std::time::Duration;
@@ -108,18 +108,18 @@ fn linked(seed: u64) -> Homes {
 }
 
 #[test]
-fn a_phone_lends_to_a_public_shop_through_its_market_for_ninety_days_between_openings() {
+fn a_phone_lends_to_a_public_shop_through_its_relay_for_ninety_days_between_openings() {
     let mut world = World::seeded(1);
     let shop = world.node("shop", NodeKind::Company, Reach::Public);
     let phone = phone(&mut world);
-    world.add_market(shop, "one");
+    world.add_relay(shop, "one");
     world.pair(shop, phone);
     world.set(phone, CITY, "Lyon");
     let ask = world.ask(shop, phone, &[CITY], &[]);
     world.run_for(MINUTE);
     world.answer_ask(phone, &ask, &[]);
     world.run_for(MINUTE);
-    assert_eq!(world.peer(phone, shop).via, Some(Via::Market));
+    assert_eq!(world.peer(phone, shop).via, Some(Via::Relay));
     let live = world.grant_command(
         phone,
         shop,
@@ -285,10 +285,10 @@ fn a_blocked_phone_gets_no_new_address_and_ends_nothing() {
 
     // The thief asks before the phone has heard that it is blocked.
     world.stop(laptop);
-    world.set_market_down("one", true);
+    world.set_relay_down("one", true);
     world.start(phone);
     world.run_ok(phone, RequestRevocation(loan.to_full_string()));
-    world.set_market_down("one", false);
+    world.set_relay_down("one", false);
     world.start(laptop);
     world.run_for(DAY);
     assert_eq!(world.text(shop, laptop, CITY), "Brest");

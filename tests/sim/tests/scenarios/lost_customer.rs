@@ -29,13 +29,13 @@ struct Late {
     before: SimDisk,
 }
 
-/// She connects by the shop's code and lends her city. A phone does that through the shop's market.
+/// She connects by the shop's code and lends her city. A phone does that through the shop's relay.
 fn joins_after_the_backup(seed: u64, platform: Platform) -> Late {
     let mut world = World::seeded(seed);
     let shop = world.company("shop");
     let alice = world.person_behind_nat("alice");
     if platform == Platform::Phone {
-        world.add_market(shop, "one");
+        world.add_relay(shop, "one");
         world.stop(alice);
         world.nodes[alice.0].platform = platform;
         world.start(alice);

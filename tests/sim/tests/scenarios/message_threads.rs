@@ -102,10 +102,10 @@ fn mute(world: &mut World, node: NodeId, peer: &str, is_muted: bool) {
 }
 
 #[test]
-fn a_message_waits_at_a_market_and_its_thread_awaits_an_answer_until_it_gets_one() {
+fn a_message_waits_at_a_relay_and_its_thread_awaits_an_answer_until_it_gets_one() {
     let mut world = World::seeded(5_301);
     let shop = world.company("shop");
-    world.add_market(shop, "one");
+    world.add_relay(shop, "one");
     let [alice, bob] = ["alice", "bob"].map(|name| world.person_at_home(name, &["one"]));
     [alice, bob]
         .into_iter()
@@ -444,7 +444,7 @@ fn only_the_first_post_of_news_wakes_a_person_and_none_wakes_a_company() {
 
     let mut world = World::seeded(5_390);
     let shop = world.company("shop");
-    world.add_market(shop, "one");
+    world.add_relay(shop, "one");
     let alice = world.person_at_home("alice", &["one"]);
     world.pair(shop, alice);
     world.set(alice, CITY, "Paris");
@@ -453,7 +453,7 @@ fn only_the_first_post_of_news_wakes_a_person_and_none_wakes_a_company() {
     world.run_for(A_WHILE);
     let wakes_after_a_day = |world: &mut World| {
         world.run_for(Duration::from_secs(86_400));
-        let posts = world.markets.posted.iter();
+        let posts = world.relays.posted.iter();
         posts.filter(|post| post.urgency == Urgency::News).count()
     };
 

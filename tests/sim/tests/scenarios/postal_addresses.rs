@@ -924,7 +924,7 @@ fn watch(world: &mut World, shop: NodeId, addresses: &[&str], seconds: u64) {
 }
 
 #[test]
-fn no_shop_ever_has_half_a_move_in_sessions_or_through_a_market() {
+fn no_shop_ever_has_half_a_move_in_sessions_or_through_a_relay() {
     const ADDRESSES: [&str; 4] = [LYON, BRISTOL, DOHA, RENO];
 
     for seed in 0..6 {
@@ -934,7 +934,7 @@ fn no_shop_ever_has_half_a_move_in_sessions_or_through_a_market() {
         } else {
             let alice = world.person_at_home("alice", &["one"]);
             let shop = world.node("shop", NodeKind::Company, Reach::Private);
-            world.add_market(shop, "one");
+            world.add_relay(shop, "one");
             world.pair(shop, alice);
             (alice, shop)
         };

@@ -43,7 +43,7 @@ impl Street {
 
         let mut open_shop = |name: &str| {
             let shop = world.company(name);
-            world.add_market(shop, "one");
+            world.add_relay(shop, "one");
             let code = add_code(&mut world, shop, asking(CITY)).text;
             world.settle();
             lend_by(&mut world, alice, &code);
@@ -150,11 +150,11 @@ fn a_revocation_does_not_wait_whether_it_was_made_before_the_scan_or_after() {
         let alice = street.alice;
         let loan = street.grocers_loan();
         if is_before {
-            street.world.set_market_down("one", true);
+            street.world.set_relay_down("one", true);
             street.open_app(StartCause::Owner);
             street.world.revoke(alice, &loan);
             street.world.stop(alice);
-            street.world.set_market_down("one", false);
+            street.world.set_relay_down("one", false);
         }
 
         street.open_app(StartCause::Code);

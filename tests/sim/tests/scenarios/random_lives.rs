@@ -58,13 +58,13 @@ fn lives_that_failed_once_do_not_fail_again() {
 }
 
 #[test]
-fn taking_back_holds_beside_thieves_closed_phones_and_lost_markets() {
+fn taking_back_holds_beside_thieves_closed_phones_and_lost_relays() {
     let reports = Vec::from_iter((0..12).map(|seed| Theft::from_seed(seed).run()));
     for fault in [
         "a thief uses a backup",
         "a device stays closed",
-        "market lost its disk",
-        "a market ends",
+        "relay lost its disk",
+        "a relay ends",
         "both sides are restored",
     ] {
         assert!(

@@ -12,18 +12,18 @@ use allod_protocol::{
     operations::{restore::early_resume::ResumeWhenHeard, view},
     peer::{
         domain::{self, CheckResult, ListedAddresses, ManageDomain, RecordCheck},
-        markets::ManageMarkets,
         pairing::{code::ReplaceCodes, invitation_boxes::ListCounterBoxes},
         platform::Platform,
         relationship::Relationship,
-        routes::FollowMarkets,
+        relays::ManageRelays,
+        routes::FollowRelays,
     },
-    sharing::lost_boxes::{GiveUpMarket, ListLostBoxes, ListRemovedMarkets},
+    sharing::lost_boxes::{GiveUpRelay, ListLostBoxes, ListRemovedRelays},
     step::command::{self, Delivery, DeliveryObstacle, Direction, GrantState, NodeKind, PeerState},
     wire::{post::Post, recall::Recall},
 };
 use allod_sim::{
-    World, disk::SimDisk, market::url, network::NodeId, node::Reach, scenario::full_page,
+    World, disk::SimDisk, network::NodeId, node::Reach, relay::url, scenario::full_page,
 };
 
 use super::restore::lent;
@@ -33,11 +33,11 @@ const PHONE: &str = "contact/me/phone";
 /// Long enough for every node to dial twice.
 const A_WHILE: Duration = Duration::from_secs(800);
 
-/// A phone that has lent its city to a shop, which it reaches only through the market `one`.
+/// A phone that has lent its city to a shop, which it reaches only through the relay `one`.
 pub fn phone_and_shop(seed: u64) -> (World, NodeId, NodeId, String) {
     let mut world = World::seeded(seed);
     let shop = world.node("shop", NodeKind::Company, Reach::Private);
-    world.add_market(shop, "one");
+    world.add_relay(shop, "one");
     world.run_ok(shop, ManageDomain::Prove("shop.example".to_owned()));
     let alice = phone(&mut world, "alice");
     world.start(alice);
@@ -176,7 +176,7 @@ fn a_claimant_confirms_nothing_and_the_real_shop_still_gets_the_revocation() {
 }
 
 #[test]
-fn a_shop_that_is_reached_only_through_a_market_contests_its_thief() {
+fn a_shop_that_is_reached_only_through_a_relay_contests_its_thief() {
     let (mut world, alice, shop, _) = phone_and_shop(7_502);
     let stolen = backup(&world, shop);
     world.stop(shop);
@@ -252,7 +252,7 @@ fn her_new_device_takes_back_everything_while_the_stolen_one_is_connected() {
 }
 
 #[test]
-fn two_copies_leave_their_revocations_side_by_side_at_a_market() {
+fn two_copies_leave_their_revocations_side_by_side_at_a_relay() {
     let (mut world, alice, shop, city) = phone_and_shop(7_506);
     world.set(alice, PHONE, "1");
     let number = world.grant(alice, shop, [PHONE]);
@@ -272,7 +272,7 @@ fn two_copies_leave_their_revocations_side_by_side_at_a_market() {
         world.stop(copy);
         slots.push(
             world
-                .markets
+                .relays
                 .boxes
                 .values()
                 .map(|posts| posts.len())
@@ -302,7 +302,7 @@ fn a_late_or_replayed_take_back_everything_ends_no_later_loan() {
         if is_withheld {
             // Her log reaches the shop, and the recall does not.
             world
-                .markets
+                .relays
                 .boxes
                 .values_mut()
                 .for_each(|posts| posts.retain(|_, index| !sweeps.contains(index)));
@@ -318,7 +318,7 @@ fn a_late_or_replayed_take_back_everything_ends_no_later_loan() {
 
         world.grant(alice, shop, [CITY]);
         world.settle();
-        for (place, _) in world.markets.boxes_of(shop) {
+        for (place, _) in world.relays.boxes_of(shop) {
             for index in &sweeps {
                 world.deliver_post(&place, *index, None);
             }
@@ -341,9 +341,9 @@ fn take_back_everything_ends_an_earlier_loan_that_arrives_after_it() {
     world.grant(alice, shop, [PHONE]);
     world.run_for(A_WHILE);
     world.stop(alice);
-    // The market loses the loan, so it comes again only when her first device is back.
+    // The relay loses the loan, so it comes again only when her first device is back.
     world
-        .markets
+        .relays
         .boxes
         .values_mut()
         .for_each(|posts| posts.clear());
@@ -416,14 +416,13 @@ fn posted_sweeps(world: &World, lender: NodeId, holder: NodeId) -> Vec<usize> {
     let peer = world.inspect(holder, |tx| Relationship::resolve(tx, name).unwrap());
     let binding = peer.recall_binding(Direction::Held);
     let is_sweep = |index: &usize| {
-        let Ok(Post::Kept { sealed, .. }) = Post::decode(&world.markets.posted[*index].bytes)
-        else {
+        let Ok(Post::Kept { sealed, .. }) = Post::decode(&world.relays.posted[*index].bytes) else {
             return false;
         };
         Recall::open(&sealed, &binding, &peer.their_key())
             .is_some_and(|recall| recall.sweep.is_some())
     };
-    (0..world.markets.posted.len()).filter(is_sweep).collect()
+    (0..world.relays.posted.len()).filter(is_sweep).collect()
 }
 
 #[test]
@@ -431,20 +430,20 @@ fn each_stage_of_a_loan_and_of_its_end_follows_the_evidence() {
     let (mut world, alice, shop, _) = phone_and_shop(7_508);
     world.set(alice, PHONE, "1");
     world.stop(shop);
-    world.set_market_down("one", true);
+    world.set_relay_down("one", true);
     world.run_for(A_WHILE);
     let grant = world.grant(alice, shop, [PHONE]);
     world.run_for(A_WHILE);
     assert_eq!(status(&mut world, alice, &grant), Delivery::Queued);
 
-    world.set_market_down("one", false);
+    world.set_relay_down("one", false);
     world.run_for(2 * A_WHILE);
     assert_eq!(status(&mut world, alice, &grant), Delivery::Kept);
     world.start(shop);
     world.run_for(A_WHILE);
     assert_eq!(status(&mut world, alice, &grant), Delivery::Delivered);
 
-    world.set_market_down("one", true);
+    world.set_relay_down("one", true);
     world.run_for(A_WHILE);
     let (_, told) = world
         .run_with_delivery(
@@ -456,18 +455,18 @@ fn each_stage_of_a_loan_and_of_its_end_follows_the_evidence() {
         .unwrap();
     assert_eq!(
         (told[0].state, told[0].obstacle),
-        (Delivery::Queued, Some(DeliveryObstacle::Market))
+        (Delivery::Queued, Some(DeliveryObstacle::Relay))
     );
     let untold = world.peer(alice, shop).undelivered_revocations.unwrap();
-    assert!(untold.failing_markets.len() == 1 && untold.delivery == Delivery::Queued);
+    assert!(untold.failing_relays.len() == 1 && untold.delivery == Delivery::Queued);
 
-    world.set_market_down("one", false);
+    world.set_relay_down("one", false);
     world.run_for(2 * A_WHILE);
     assert_eq!(status(&mut world, alice, &grant), Delivery::Confirmed);
 }
 
 #[test]
-fn a_shop_whose_market_lost_its_boxes_names_who_may_have_taken_back() {
+fn a_shop_whose_relay_lost_its_boxes_names_who_may_have_taken_back() {
     let (mut world, alice, shop, grant) = phone_and_shop(7_509);
     let lost = |world: &mut World| {
         world.run_ok(
@@ -483,7 +482,7 @@ fn a_shop_whose_market_lost_its_boxes_names_who_may_have_taken_back() {
     world.stop(shop);
     world.revoke(alice, &grant);
     world.stop(alice);
-    world.wipe_markets();
+    world.wipe_relays();
     world.start(shop);
     world.run_for(A_WHILE);
     assert_eq!(
@@ -500,19 +499,19 @@ fn a_shop_whose_market_lost_its_boxes_names_who_may_have_taken_back() {
 }
 
 #[test]
-fn a_shop_names_who_lends_through_a_removed_market_that_has_ended() {
+fn a_shop_names_who_lends_through_a_removed_relay_that_has_ended() {
     let (mut world, alice, shop, _) = phone_and_shop(7_540);
     world.stop(alice);
-    world.set_market_down("one", true);
-    world.add_market(shop, "two");
-    world.run_ok(shop, ManageMarkets::Remove(url("one")));
-    assert_eq!(world.run_ok(shop, ListRemovedMarkets), [url("one")]);
+    world.set_relay_down("one", true);
+    world.add_relay(shop, "two");
+    world.run_ok(shop, ManageRelays::Remove(url("one")));
+    assert_eq!(world.run_ok(shop, ListRemovedRelays), [url("one")]);
 
     assert_eq!(
         world.run_ok(
             shop,
-            GiveUpMarket {
-                market: url("one"),
+            GiveUpRelay {
+                relay: url("one"),
                 after: None
             }
         ),
@@ -520,20 +519,20 @@ fn a_shop_names_who_lends_through_a_removed_market_that_has_ended() {
     );
     world.run_for(A_WHILE);
     assert_eq!(world.peer(shop, alice).lost_box_at, Some(url("one")));
-    assert!(world.run_ok(shop, ListRemovedMarkets).is_empty());
+    assert!(world.run_ok(shop, ListRemovedRelays).is_empty());
 
-    world.set_market_down("one", false);
+    world.set_relay_down("one", false);
     world.start(alice);
     world.run_for(2 * A_WHILE);
     assert_eq!(world.peer(shop, alice).lost_box_at, None);
 }
 
 #[test]
-fn a_shop_reads_the_box_at_a_market_that_it_removed_while_the_loan_runs() {
+fn a_shop_reads_the_box_at_a_relay_that_it_removed_while_the_loan_runs() {
     let (mut world, alice, shop, grant) = phone_and_shop(7_510);
     world.stop(alice);
-    world.add_market(shop, "two");
-    world.run_ok(shop, ManageMarkets::Remove(url("one")));
+    world.add_relay(shop, "two");
+    world.run_ok(shop, ManageRelays::Remove(url("one")));
     world.run_for(A_WHILE);
     world.stop(shop);
 
@@ -545,19 +544,19 @@ fn a_shop_reads_the_box_at_a_market_that_it_removed_while_the_loan_runs() {
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
     assert!(
         world
-            .markets
+            .relays
             .boxes_of(shop)
             .iter()
-            .all(|((market, _), _)| *market == url("two"))
+            .all(|((relay, _), _)| *relay == url("two"))
     );
 }
 
 #[test]
-fn a_market_that_only_the_shops_site_names_takes_one_tap() {
+fn a_relay_that_only_the_shops_site_names_takes_one_tap() {
     let (mut world, alice, shop, grant) = phone_and_shop(7_511);
     world.stop(alice);
-    world.set_market_down("one", true);
-    world.add_market(shop, "two");
+    world.set_relay_down("one", true);
+    world.add_relay(shop, "two");
     let counter = world.run_ok(shop, ListCounterBoxes);
 
     world.start(alice);
@@ -578,17 +577,17 @@ fn a_market_that_only_the_shops_site_names_takes_one_tap() {
     );
     world.run_for(A_WHILE);
     assert!(
-        !world.markets.contacted.contains(&(alice, url("two"))),
+        !world.relays.contacted.contains(&(alice, url("two"))),
         "she has not agreed to it"
     );
 
-    let markets = world.peer(alice, shop).other_markets;
-    assert_eq!(markets, [url("two")]);
+    let relays = world.peer(alice, shop).other_relays;
+    assert_eq!(relays, [url("two")]);
     world.run_ok(
         alice,
-        FollowMarkets {
+        FollowRelays {
             peer: "shop".to_owned(),
-            markets,
+            relays,
         },
     );
     world.run_for(Duration::from_secs(30));
@@ -739,15 +738,15 @@ fn a_restored_person_who_met_a_thief_first_goes_on_with_the_real_shop() {
 /// For the two passes of a node's last recall: whether the shop has reserved each at one of its
 /// boxes.
 fn reserved_passes(world: &World, node: NodeId, shop: NodeId) -> [bool; 2] {
-    let mut posts = world.markets.posted.iter();
+    let mut posts = world.relays.posted.iter();
     let recall = posts.rfind(|post| post.from == node && !post.passes.is_empty());
     let passes: [_; 2] = recall.unwrap().passes[..].try_into().unwrap();
-    let boxes = world.markets.boxes_of(shop);
+    let boxes = world.relays.boxes_of(shop);
     passes.map(|pass| {
         let id = pass.verify(&url("one")).unwrap();
         let mut reserved = boxes
             .iter()
-            .filter_map(|(place, _)| world.markets.passes.get(place));
+            .filter_map(|(place, _)| world.relays.passes.get(place));
         reserved.any(|ids| ids.contains(&id))
     })
 }
@@ -770,7 +769,7 @@ fn a_recall_shows_two_reserved_passes_of_which_a_backup_holds_only_one() {
     // The shop stores nothing of what it has reserved, and does it again at each start.
     world.stop(thief);
     world.stop(alice);
-    world.markets.passes.clear();
+    world.relays.passes.clear();
     world.start(shop);
     assert_eq!(reserved_passes(&world, alice, shop), [true, true]);
 }

@@ -9,7 +9,7 @@ use allod_protocol::{
         rules::{AddRule, Rule},
         wishes,
     },
-    model::{market::Category, purpose::Purpose, refusal::Refusal},
+    model::{purpose::Purpose, refusal::Refusal, relay::Category},
     peer::case::Case,
     sharing::{
         agreement,

@@ -5,15 +5,15 @@ use std::time::Duration;
 use allod_protocol::{
     model::refusal::{Code, Refusal},
     operations::relocation::{Relocate, Stage},
-    peer::markets::{ManageMarkets, Market},
+    peer::relays::{ManageRelays, Relay},
     step::command::{self, Delivery, GrantState, NodeKind, PeerState},
 };
 use allod_sim::{
     World,
     disk::SimDisk,
-    market::url,
     network::NodeId,
     node::Reach,
+    relay::url,
     scenario::{GrantOptions, set},
 };
 
@@ -21,12 +21,12 @@ const CITY: &str = "contact/me/city";
 const PHONE: &str = "contact/me/phone";
 const MINUTE: Duration = Duration::from_secs(60);
 
-/// Ana, who lends her city, and the shop. They meet directly, or only at a market.
-fn lending(seed: u64, is_through_market: bool) -> (World, NodeId, NodeId, String) {
+/// Ana, who lends her city, and the shop. They meet directly, or only at a relay.
+fn lending(seed: u64, is_through_relay: bool) -> (World, NodeId, NodeId, String) {
     let mut world = World::seeded(seed);
-    let (ana, shop) = if is_through_market {
+    let (ana, shop) = if is_through_relay {
         let shop = world.node("shop", NodeKind::Company, Reach::Private);
-        world.add_market(shop, "one");
+        world.add_relay(shop, "one");
         (world.person_at_home("ana", &["one"]), shop)
     } else {
         (world.person("ana"), world.company("shop"))
@@ -68,8 +68,8 @@ fn revoke(grant: &str) -> command::RevokeGrant {
 
 #[test]
 fn a_person_goes_on_at_once_while_her_old_device_still_runs() {
-    for is_through_market in [false, true] {
-        let (mut world, ana, shop, _) = lending(9_401, is_through_market);
+    for is_through_relay in [false, true] {
+        let (mut world, ana, shop, _) = lending(9_401, is_through_relay);
         let copy = world.retire(ana);
         // The old device must neither take this nor acknowledge it.
         world.set_about(shop, "order/1/state", "ready", "ana");
@@ -89,8 +89,8 @@ fn a_person_goes_on_at_once_while_her_old_device_still_runs() {
 
 #[test]
 fn a_company_moves_and_reads_what_was_lent_and_what_changed_meanwhile() {
-    for is_through_market in [false, true] {
-        let (mut world, ana, shop, _) = lending(9_402, is_through_market);
+    for is_through_relay in [false, true] {
+        let (mut world, ana, shop, _) = lending(9_402, is_through_relay);
         world.grant(ana, shop, [PHONE]);
         world.run_for(MINUTE);
         let copy = world.retire(shop);
@@ -115,7 +115,7 @@ fn a_retired_home_reads_its_own_data_and_refuses_all_changes_also_after_a_crash(
     world.start(ana);
 
     let lend = world.grant_command(ana, shop, &[PHONE], &GrantOptions::default());
-    let add_market = ManageMarkets::Add(Market {
+    let add_relay = ManageRelays::Add(Relay {
         url: url("two"),
         proxy: None,
         sells: Vec::new(),
@@ -125,7 +125,7 @@ fn a_retired_home_reads_its_own_data_and_refuses_all_changes_also_after_a_crash(
     let refusals = [
         world.try_run(ana, set(CITY, "Lyon")).err(),
         world.try_run(ana, lend).err(),
-        world.try_run(ana, add_market).err(),
+        world.try_run(ana, add_relay).err(),
         world.try_run(ana, begin).err(),
         // The use of a lent value could never be reported.
         world.read(shop, ana, CITY).err(),
@@ -138,8 +138,8 @@ fn a_retired_home_reads_its_own_data_and_refuses_all_changes_also_after_a_crash(
 
 #[test]
 fn a_revocation_by_the_old_device_arrives_and_forks_no_log_even_if_the_copy_lacks_it() {
-    for is_through_market in [false, true] {
-        let (mut world, ana, shop, grant) = lending(9_404, is_through_market);
+    for is_through_relay in [false, true] {
+        let (mut world, ana, shop, grant) = lending(9_404, is_through_relay);
         world.grant(ana, shop, [PHONE]);
         world.run_for(MINUTE);
         let copy = world.retire(ana);
@@ -196,7 +196,7 @@ fn the_old_devices_recall_does_not_replace_that_of_the_new_one() {
     world.run_for(MINUTE);
     let slots = |world: &World| {
         world
-            .markets
+            .relays
             .boxes
             .values()
             .map(|slots| slots.len())
@@ -223,8 +223,8 @@ fn the_old_devices_recall_does_not_replace_that_of_the_new_one() {
 
 #[test]
 fn after_a_cancelled_move_the_home_goes_on_with_what_it_revoked() {
-    for is_through_market in [false, true] {
-        let (mut world, ana, shop, grant) = lending(9_407, is_through_market);
+    for is_through_relay in [false, true] {
+        let (mut world, ana, shop, grant) = lending(9_407, is_through_relay);
         world.grant(ana, shop, [PHONE]);
         world.retire(ana);
         world.revoke(ana, &grant);

@@ -7,16 +7,16 @@ use allod_crypto::Invitation;
 use allod_protocol::{
     exchanges::{
         offers::{self, RecordPostResult, Target},
-        wishes::{self, BlockedDomains, BoxState, DealFailure, DealState, MarketReport, WishState},
+        wishes::{self, BlockedDomains, BoxState, DealFailure, DealState, RelayReport, WishState},
     },
     model::{
-        market::{Area, Category, WishId},
         refusal::Refusal,
+        relay::{Area, Category, WishId},
     },
     peer::{
         domain::ManageDomain,
-        markets::{ManageMarkets, Market},
         relationship::Relationship,
+        relays::{ManageRelays, Relay},
     },
     sharing::terms::sets::SetsTask,
     step::{
@@ -31,18 +31,18 @@ use allod_protocol::{
         post::{Choice, Post, SignedOffer, Wish},
     },
 };
-use allod_sim::{World, market::url, network::NodeId, node::Reach, offer_fixtures, rng::TestRng};
+use allod_sim::{World, network::NodeId, node::Reach, offer_fixtures, relay::url, rng::TestRng};
 
 use super::wishes::{DAY, NAME, choice, deal, found, has_seen, offer};
 
 const MINUTE: Duration = Duration::from_secs(60);
 
-fn sell_at(world: &mut World, shop: NodeId, market: &str) {
+fn sell_at(world: &mut World, shop: NodeId, relay: &str) {
     let areas = Area::parse("FR").into_iter().collect();
     world.run_ok(
         shop,
-        ManageMarkets::Add(Market {
-            url: url(market),
+        ManageRelays::Add(Relay {
+            url: url(relay),
             proxy: None,
             sells: vec![Category::Energy],
             areas,
@@ -70,15 +70,15 @@ fn buyer(world: &mut World, name: &str) -> (NodeId, WishId, Wish) {
         wish: wish.to_full_string(),
         tells: Vec::new(),
         says: String::new(),
-        markets: vec![url("one")],
+        relays: vec![url("one")],
     };
     assert_eq!(world.run_ok(person, publish).state, WishState::Queued);
 
-    let [own] = &world.run_ok(person, wishes::ListMarketWork).0[..] else {
-        panic!("one market has it")
+    let [own] = &world.run_ok(person, wishes::ListRelayWork).0[..] else {
+        panic!("one relay has it")
     };
 
-    world.run_ok(person, MarketReport::Posted(wish, url("one")));
+    world.run_ok(person, RelayReport::Posted(wish, url("one")));
     let Ok(Post::Wish(posted)) = Post::decode(&own.post) else {
         panic!("a wish")
     };
@@ -89,7 +89,7 @@ fn buyer(world: &mut World, name: &str) -> (NodeId, WishId, Wish) {
     (person, wish, posted)
 }
 
-/// What a seller has to post, which the markets then store.
+/// What a seller has to post, which the relays then store.
 fn posts(world: &mut World, shop: NodeId) -> Vec<(Target, Vec<u8>)> {
     let (postings, _) = world.run_ok(shop, offers::ListPostings(None));
     postings
@@ -127,19 +127,19 @@ fn take(world: &mut World, person: NodeId, wish: WishId, posts: &[Vec<u8>]) -> u
         person,
         wishes::StoreQuotes {
             wish,
-            market: url("one"),
+            relay: url("one"),
             posts: posts.to_vec(),
             cursor: Some("7".into()),
         },
     )
 }
 
-/// Her newest choice, which the seller's market then stores.
+/// Her newest choice, which the seller's relay then stores.
 fn choice_post(world: &mut World, person: NodeId) -> Option<Vec<u8>> {
-    let one = world.run_ok(person, wishes::ListMarketWork).1.pop()?;
+    let one = world.run_ok(person, wishes::ListRelayWork).1.pop()?;
     world.run_ok(
         person,
-        MarketReport::ChoicePosted(one.wish, one.market.url, Post::id(&one.post)),
+        RelayReport::ChoicePosted(one.wish, one.relay.url, Post::id(&one.post)),
     );
     Some(one.post)
 }
@@ -234,10 +234,10 @@ fn a_chosen_stranger_connects_unattended_and_a_loser_learns_nothing() {
 
     world.crash(ana);
     world.start(ana);
-    let (boxes, choices) = world.run_ok(ana, wishes::ListMarketWork);
+    let (boxes, choices) = world.run_ok(ana, wishes::ListRelayWork);
     assert_eq!((boxes[0].state, choices.len()), (BoxState::ToClose, 0));
-    world.run_ok(ana, MarketReport::Closed(wish, url("one")));
-    assert!(world.run_ok(ana, wishes::ListMarketWork).0.is_empty());
+    world.run_ok(ana, RelayReport::Closed(wish, url("one")));
+    assert!(world.run_ok(ana, wishes::ListRelayWork).0.is_empty());
 }
 
 #[test]
@@ -271,13 +271,13 @@ fn a_wish_keeps_only_genuine_quotes_for_itself_and_three_of_a_domain() {
     quotes.push(quote(&mut world, volt, &posted));
     assert_eq!(take(&mut world, ana, wish, &quotes), 3);
     assert_eq!(
-        world.run_ok(ana, wishes::ListMarketWork).0[0]
+        world.run_ok(ana, wishes::ListRelayWork).0[0]
             .cursor
             .as_deref(),
         Some("7")
     );
-    world.run_ok(ana, MarketReport::Lost(wish, url("one")));
-    let again = world.run_ok(ana, wishes::ListMarketWork).0.remove(0);
+    world.run_ok(ana, RelayReport::Lost(wish, url("one")));
+    let again = world.run_ok(ana, wishes::ListRelayWork).0.remove(0);
     assert_eq!(
         (again.state, again.cursor, again.post),
         (BoxState::ToPost, None, Post::Wish(posted).encode())
@@ -479,14 +479,14 @@ fn an_offer_from_the_future_is_neither_kept_nor_chosen() {
 }
 
 #[test]
-fn a_choice_avoids_her_suppliers_market_while_there_is_another() {
+fn a_choice_avoids_her_suppliers_relay_while_there_is_another() {
     let mut world = World::seeded(31_110);
     let (ana, wish, _) = buyer(&mut world, "ana");
     let volt = seller(&mut world, "volt");
     sell_at(&mut world, volt, "suppliers");
     let signed = standing(&mut world, volt);
     let shunning = |names: &[&str]| ChooseOffer {
-        avoided_markets: names.iter().map(|name| url(name)).collect(),
+        avoided_relays: names.iter().map(|name| url(name)).collect(),
         ..choosing(wish, &signed)
     };
     assert_eq!(
@@ -499,19 +499,19 @@ fn a_choice_avoids_her_suppliers_market_while_there_is_another() {
     );
 
     world.run_ok(ana, shunning(&["suppliers"]));
-    let [only] = &world.run_ok(ana, wishes::ListMarketWork).1[..] else {
-        panic!("it goes to one market")
+    let [only] = &world.run_ok(ana, wishes::ListRelayWork).1[..] else {
+        panic!("it goes to one relay")
     };
-    assert_eq!(only.market.url, url("two"));
+    assert_eq!(only.relay.url, url("two"));
 
-    world.set_market_down("two", true);
+    world.set_relay_down("two", true);
     assert_eq!(
         deliver(&mut world, volt, &only.post),
         ChoiceStatus::Waiting,
         "she has no box at another"
     );
 
-    world.set_market_down("two", false);
+    world.set_relay_down("two", false);
     world.run_for(5 * MINUTE);
     assert_eq!(
         deliver(&mut world, volt, &only.post),
@@ -520,7 +520,7 @@ fn a_choice_avoids_her_suppliers_market_while_there_is_another() {
 }
 
 #[test]
-fn a_lying_market_displaces_no_quote_of_another_and_blocked_ones_make_room() {
+fn a_lying_relay_displaces_no_quote_of_another_and_blocked_ones_make_room() {
     let mut world = World::seeded(31_111);
     let (ana, wish, posted) = buyer(&mut world, "ana");
     let mut quotes_of = |name: &str, domain: &str| {
@@ -543,7 +543,7 @@ fn a_lying_market_displaces_no_quote_of_another_and_blocked_ones_make_room() {
 
     let elsewhere = wishes::StoreQuotes {
         wish,
-        market: url("suppliers"),
+        relay: url("suppliers"),
         posts: honest.to_vec(),
         cursor: None,
     };
@@ -583,17 +583,17 @@ fn a_choice_cannot_make_a_seller_dial_an_address_or_pair_without_bound() {
     assert_eq!(deliver(&mut world, volt, &post), ChoiceStatus::Refused);
 
     let flood = world.node("flood", NodeKind::Company, Reach::Nobody);
-    world.add_market(flood, "one");
+    world.add_relay(flood, "one");
     let post = sealed(&mut world, flood);
     assert_ne!(deliver(&mut world, volt, &post), ChoiceStatus::Connected);
     assert_eq!(
         world.rows(volt, Table::Relationships),
         0,
-        "a seller calls at no market that a stranger names"
+        "a seller calls at no relay that a stranger names"
     );
 
     let flood = world.node("neighbour", NodeKind::Company, Reach::Nobody);
-    world.add_market(flood, "two");
+    world.add_relay(flood, "two");
     for _ in 0..40 {
         let post = sealed(&mut world, flood);
         world.run_ok(volt, TakeChoice { post });
@@ -605,13 +605,12 @@ fn a_choice_cannot_make_a_seller_dial_an_address_or_pair_without_bound() {
 }
 
 #[test]
-fn a_standing_offer_is_signed_anew_for_other_markets_and_withdrawn_from_the_boards_that_it_leaves()
-{
+fn a_standing_offer_is_signed_anew_for_other_relays_and_withdrawn_from_the_boards_that_it_leaves() {
     let mut world = World::seeded(31_106);
     let volt = seller(&mut world, "volt");
     let first = standing(&mut world, volt);
     assert!(posts(&mut world, volt).is_empty());
-    world.add_market(volt, "reach-only");
+    world.add_relay(volt, "reach-only");
     sell_at(&mut world, volt, "three");
     let again = posts(&mut world, volt);
     let Ok(Post::Offer(second)) = Post::decode(&again[0].1) else {

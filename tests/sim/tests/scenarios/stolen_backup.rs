@@ -230,7 +230,7 @@ fn her_phone_is_woken_and_contests_a_thief_by_a_post_while_the_shop_sleeps() {
     let stolen = backup(&world, alice);
     world.stop(alice);
     let thief = claiming_phone(&mut world, "thief", stolen);
-    let mut posts = world.markets.posted.iter();
+    let mut posts = world.relays.posted.iter();
     assert!(posts.any(|post| post.from == shop && post.urgency == Urgency::News));
 
     world.stop(shop);
@@ -239,37 +239,37 @@ fn her_phone_is_woken_and_contests_a_thief_by_a_post_while_the_shop_sleeps() {
     world.run_for(4 * DAY);
 
     // He calls before the shop has read her post.
-    world.markets.temper.delays = u32::MAX;
+    world.relays.temper.delays = u32::MAX;
     world.start(shop);
     world.start(thief);
     world.run_for(Duration::from_secs(10));
     assert_eq!(world.peer(thief, shop).state, PeerState::Restored);
     world.stop(thief);
 
-    world.markets.temper.delays = 0;
+    world.relays.temper.delays = 0;
     world.run_for(DAY);
     assert!(!is_believed(&mut world, thief, shop));
     assert_eq!(doubts(&mut world, shop, alice), ["doubt-claim-home-runs"]);
 }
 
 #[test]
-fn a_post_that_a_market_holds_back_until_after_a_claim_contests_nothing() {
+fn a_post_that_a_relay_holds_back_until_after_a_claim_contests_nothing() {
     let (mut world, alice, shop, _) = phone_and_shop(4_433);
     world.stop(shop);
-    let posted_before = world.markets.posted.len();
+    let posted_before = world.relays.posted.len();
     world.set(alice, CITY, "Lyon");
     world.run_for(A_WHILE);
     let hers = backup(&world, alice);
     world.stop(alice);
-    let held_back = posted_before..world.markets.posted.len();
-    for slots in world.markets.boxes.values_mut() {
+    let held_back = posted_before..world.relays.posted.len();
+    for slots in world.relays.boxes.values_mut() {
         slots.clear();
     }
 
     world.start(shop);
     world.run_for(A_WHILE);
     claiming_phone(&mut world, "new phone", hers);
-    for (place, _) in world.markets.boxes_of(shop) {
+    for (place, _) in world.relays.boxes_of(shop) {
         for index in held_back.clone() {
             world.deliver_post(&place, index, None);
         }
@@ -292,8 +292,8 @@ fn a_replayed_post_contests_nothing() {
     let new = claiming_phone(&mut world, "new phone", hers);
 
     for has_pause_ended in [false, true] {
-        for (place, _) in world.markets.boxes_of(shop) {
-            for index in 0..world.markets.posted.len() {
+        for (place, _) in world.relays.boxes_of(shop) {
+            for index in 0..world.relays.posted.len() {
                 world.deliver_post(&place, index, None);
             }
         }
@@ -304,18 +304,18 @@ fn a_replayed_post_contests_nothing() {
 }
 
 #[test]
-fn the_pause_goes_on_while_one_market_is_down() {
+fn the_pause_goes_on_while_one_relay_is_down() {
     let (mut world, alice, shop, _) = phone_and_shop(4_414);
-    world.add_market(shop, "two");
+    world.add_relay(shop, "two");
     world.run_for(A_WHILE);
     let hers = backup(&world, alice);
     world.stop(alice);
     let new = claiming_phone(&mut world, "new phone", hers);
 
-    world.set_market_down("two", true);
+    world.set_relay_down("two", true);
     world.run_for(4 * DAY);
     assert!(!is_believed(&mut world, new, shop));
-    world.set_market_down("two", false);
+    world.set_relay_down("two", false);
     world.run_for(DAY);
     assert!(is_believed(&mut world, new, shop));
 }
@@ -328,7 +328,7 @@ fn a_lost_box_restarts_the_pause() {
     let thief = claiming_phone(&mut world, "thief", stolen);
     world.stop(shop);
     glance(&mut world, alice);
-    world.wipe_markets();
+    world.wipe_relays();
 
     world.start(shop);
     world.run_for(4 * DAY);

@@ -1,4 +1,4 @@
-//! Two nodes that are never online together lend and take back by messages that a market keeps.
+//! Two nodes that are never online together lend and take back by messages that a relay keeps.
 
 use std::time::Duration;
 
@@ -22,7 +22,7 @@ const MINUTE: Duration = Duration::from_secs(60);
 const HOUR: Duration = Duration::from_secs(3_600);
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// Ana and Bo, who paired through a market and now take turns. Ana runs, and lives in Paris.
+/// Ana and Bo, who paired through a relay and now take turns. Ana runs, and lives in Paris.
 fn apart(seed: u64) -> (World, NodeId, NodeId) {
     let mut world = World::seeded(seed);
     let ana = world.person_at_home("ana", &["one"]);
@@ -53,8 +53,8 @@ fn turns(world: &mut World, nodes: &[NodeId]) {
 
 /// Hands every post ever made to a node, as it is and with a flipped bit.
 fn replay_all(world: &mut World, to: NodeId) {
-    let (place, _) = world.markets.boxes_of(to).remove(0);
-    for index in (0..world.markets.posted.len()).rev() {
+    let (place, _) = world.relays.boxes_of(to).remove(0);
+    for index in (0..world.relays.posted.len()).rev() {
         world.deliver_post(&place, index, Some(400));
         world.deliver_post(&place, index, None);
     }
@@ -94,15 +94,15 @@ fn changes_and_a_revocation_arrive_and_the_purge_is_confirmed() {
     turns(&mut world, &[bo]);
     world.takes_shifts = false;
     turns(&mut world, &[ana]);
-    let posted = world.markets.posted.len();
+    let posted = world.relays.posted.len();
     world.run_for(DAY);
     assert_eq!(
-        world.markets.posted.len(),
+        world.relays.posted.len(),
         posted,
         "both have all, and nothing is lent"
     );
     let mut counts: Vec<usize> = world
-        .markets
+        .relays
         .boxes
         .values()
         .map(|posts| posts.len())
@@ -134,8 +134,8 @@ fn what_was_posted_counts_as_handed_over_and_nothing_later_can_be_opened() {
         world.crash(ana);
         world.start(ana);
 
-        // The market keeps what it has, and hides the revocation.
-        world.markets.temper.drops = 1_000_000;
+        // The relay keeps what it has, and hides the revocation.
+        world.relays.temper.drops = 1_000_000;
         let answer = world.revoke(ana, &grant);
         world.set(ana, CITY, "Lyon");
         turns(&mut world, &[bo]);
@@ -182,9 +182,9 @@ fn a_post_that_is_replayed_moved_reflected_or_changed_changes_nothing() {
         turns(&mut world, &[node]);
         world.run_for(2 * HOUR);
         let rows = world.nodes[node.0].disk.rows().clone();
-        let posted = world.markets.posted.len();
+        let posted = world.relays.posted.len();
         replay_all(&mut world, node);
-        assert!(*world.nodes[node.0].disk.rows() == rows && world.markets.posted.len() == posted);
+        assert!(*world.nodes[node.0].disk.rows() == rows && world.relays.posted.len() == posted);
     }
 }
 
@@ -217,7 +217,7 @@ fn a_lease_is_renewed_by_posts_and_by_no_replay() {
 #[test]
 fn a_lost_post_and_a_lost_answer_are_repeated() {
     let (mut world, ana, bo, grant) = lending(6);
-    world.set_market_down("one", true);
+    world.set_relay_down("one", true);
     assert_eq!(
         state_of(
             &mut world,
@@ -228,17 +228,17 @@ fn a_lost_post_and_a_lost_answer_are_repeated() {
         ),
         Delivery::Queued
     );
-    world.set_market_down("one", false);
-    world.markets.temper.drops = 1_000_000;
+    world.set_relay_down("one", false);
+    world.relays.temper.drops = 1_000_000;
     world.run_for(MINUTE);
-    world.markets.temper.drops = 0;
+    world.relays.temper.drops = 0;
     world.run_for(HOUR);
     turns(&mut world, &[bo, ana]);
     assert_eq!(world.grant_of(ana, &grant).purge, PurgeState::Confirmed);
 
     // Ana's answer is lost. She has nothing else to say, so only Bo's repetition makes her answer
     // again.
-    world.wipe_markets();
+    world.wipe_relays();
     for node in [bo, ana, bo, ana, bo] {
         world.start(node);
         world.run_for(2 * HOUR);
@@ -397,7 +397,7 @@ fn the_end_of_a_relationship_arrives_and_then_the_boxes_close() {
     assert_eq!(world.peer(bo, ana).state, PeerState::Closed);
     assert!(world.peek(bo, ana, CITY).is_none());
     turns(&mut world, &[ana, bo]);
-    assert!(world.markets.boxes.is_empty() && world.peer(bo, ana).queued == 0);
+    assert!(world.relays.boxes.is_empty() && world.peer(bo, ana).queued == 0);
 }
 
 #[test]
@@ -422,10 +422,10 @@ fn a_holder_whose_home_was_rolled_back_still_gets_the_revocation_and_both_fall_s
         0
     ));
 
-    let posted = world.markets.posted.len();
+    let posted = world.relays.posted.len();
     world.run_for(DAY);
     assert!(
-        world.markets.posted.len() - posted <= 50,
+        world.relays.posted.len() - posted <= 50,
         "an answer an hour from each, at most"
     );
 }
@@ -439,7 +439,7 @@ fn a_change_is_posted_while_a_dead_connection_still_seems_open() {
     world.set(ana, CITY, "Paris");
     let grant = world.grant(ana, bo, [CITY]);
     world.run_for(MINUTE);
-    assert!(world.markets.posted.is_empty(), "a session needs no posts");
+    assert!(world.relays.posted.is_empty(), "a session needs no posts");
 
     world.network.apart = Some([ana, bo]);
     world.takes_shifts = true;
@@ -470,9 +470,9 @@ fn a_peer_that_does_not_read_kept_messages_gets_none() {
     world.nodes[ana.0].disk.commit(&writes).unwrap();
     turns(&mut world, &[ana]);
     let command = world.grant_command(ana, bo, &[CITY], &GrantOptions::default());
-    let posted = world.markets.posted.len();
+    let posted = world.relays.posted.len();
     assert_eq!(state_of(&mut world, ana, command), Delivery::Queued);
-    assert_eq!(world.markets.posted.len(), posted);
+    assert_eq!(world.relays.posted.len(), posted);
 }
 
 #[test]
@@ -493,10 +493,10 @@ fn keys_are_changed_by_posts_too_so_that_an_old_copy_opens_no_later_one() {
 }
 
 #[test]
-fn a_revocation_behind_much_other_news_passes_a_full_market() {
+fn a_revocation_behind_much_other_news_passes_a_full_relay() {
     const NOTE: &str = "contact/me/note";
     let (mut world, ana, bo, grant) = lending(20);
-    world.markets.temper.full = 1_000_000;
+    world.relays.temper.full = 1_000_000;
     let long = "n".repeat(40_000);
     world.set(ana, NOTE, &long);
     world.grant(ana, bo, [NOTE]);
@@ -513,7 +513,7 @@ fn a_revocation_behind_much_other_news_passes_a_full_market() {
 
     // The log follows once there is room, and the old recall does not end a new loan of the same
     // field.
-    world.markets.temper.full = 0;
+    world.relays.temper.full = 0;
     world.grant(ana, bo, [CITY]);
     world.run_for(HOUR);
     turns(&mut world, &[bo]);

@@ -11,8 +11,8 @@ use allod_protocol::{
     },
     model::{
         answer::{Month, MonthlyAnswers},
-        market::{Area, Category, ComputedAnswer, OfferId, WishId},
         refusal::{Code, Refusal},
+        relay::{Area, Category, ComputedAnswer, OfferId, WishId},
         value::Scalar,
     },
     operations::view,
@@ -57,7 +57,7 @@ pub fn choice(wish: WishId, offer: OfferId) -> ChooseOffer {
         offer: ChosenOffer::Held(offer),
         only: None,
         terms: None,
-        avoided_markets: Vec::new(),
+        avoided_relays: Vec::new(),
     }
 }
 

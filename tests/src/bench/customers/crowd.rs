@@ -319,7 +319,7 @@ impl Crowd {
                 return None;
             }
             Effect::Notify(_)
-            | Effect::Market(_)
+            | Effect::Relay(_)
             | Effect::Publish { .. }
             | Effect::Subscribe { .. } => return None,
         })

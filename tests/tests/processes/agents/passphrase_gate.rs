@@ -118,11 +118,11 @@ fn no_command_of_the_help_and_no_route_of_the_document_shows_or_lends_a_value() 
     let lines = commands(&ana, "", &max.ask(&[CITY]));
     assert!(lines.len() > 50, "{lines:?}");
     let mut unasked = Vec::new();
-    // `demo` and a market have homes of their own. `lock` and `stop` come last.
+    // `demo` and a relay have homes of their own. `lock` and `stop` come last.
     let apart = [
         "demo",
         "demo customer 1",
-        "market serve --url 1 --listen 1",
+        "relay serve --url 1 --listen 1",
         "lock",
         "stop",
     ];

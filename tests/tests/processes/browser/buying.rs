@@ -306,35 +306,35 @@ impl Visit {
     fn publish(&self) {
         let browser = &self.browser;
         let home = self.browser.run_script("return location.pathname");
-        self.step("a[href$='public=yes']", "wish-no-market");
-        browser.find("a[href='/settings/markets']");
+        self.step("a[href$='public=yes']", "wish-no-relay");
+        browser.find("a[href='/settings/relays']");
         let port = allod_harness::free_port();
         let url = format!("http://127.0.0.1:{port}");
         let listen = format!("127.0.0.1:{port}");
         let serve = [
-            "market", "serve", "--json", "--url", &url, "--listen", &listen,
+            "relay", "serve", "--json", "--url", &url, "--listen", &listen,
         ];
 
         // A market refuses a wish whose last day is far from its own clock.
-        let mut market = BackgroundCommand::start(
+        let mut relay = BackgroundCommand::start(
             self.world
-                .uninitialised_node("market")
+                .uninitialised_node("relay")
                 .command(&serve)
                 .envs(clock_at("2031-01-06")),
         );
-        market.next_json();
-        self.ana.run(&format!("market add {url} --yes"));
+        relay.next_json();
+        self.ana.run(&format!("relay add {url} --yes"));
         browser.go(home.as_str().unwrap());
         self.step("a[href$='public=yes']", "wish-publish");
         self.step(SUBMIT, "wish-public");
         browser.wait_for_text(
             ".decide",
-            self.says("The market sees your IP address", "votre adresse IP"),
+            self.says("The relay sees your IP address", "votre adresse IP"),
         );
         assert_eq!(browser.texts(".facts mark").len(), 3);
 
         self.step("[value=send]", "offers-published");
-        assert_eq!(self.ana.items("intent list")[0]["markets"], json!([url]));
+        assert_eq!(self.ana.items("intent list")[0]["relays"], json!([url]));
         browser.go("/buy/sources/block?domain=spam.example&then=/buy/sources");
         browser.audit_screen("offers-block");
         self.step(super::BUTTON, "offers-sources");

@@ -104,9 +104,9 @@ fn a_shop_prints_a_code_and_a_person_lends_by_it_in_both_languages() {
         );
         browser.audit_screen("code-withdrawn");
 
-        // Her consent to the shop's market is the second click.
-        let (_market, url) = crate::counter_codes::market_of(&world, &shop);
-        let picture = world.directory().join("market.png");
+        // Her consent to the shop's relay is the second click.
+        let (_relay, url) = crate::counter_codes::relay_of(&world, &shop);
+        let picture = world.directory().join("relay.png");
         shop.run(&format!(
             "code add --ask contact/me/street --purpose delivery --png {}",
             picture.display()
@@ -114,7 +114,7 @@ fn a_shop_prints_a_code_and_a_person_lends_by_it_in_both_languages() {
         browser.go("/connect");
         browser.clicks.set(0);
         browser.choose_file(&picture);
-        browser.wait_for_text("#markets", &url);
+        browser.wait_for_text("#relays", &url);
         browser.follow(BUTTON);
         browser.follow("#lend");
         browser.find("#receipt");

@@ -273,7 +273,7 @@ impl Visit {
     fn lock_and_open(&self) {
         let browser = &self.browser;
         self.see("/settings/check", "settings-check");
-        self.see("/settings/markets", "settings-markets");
+        self.see("/settings/relays", "settings-relays");
         self.see("/settings", "settings");
         browser.follow(LOCK_BUTTON);
         browser.wait_for_text(

@@ -32,9 +32,9 @@ fn a_home_moves_by_a_code_and_then_by_a_file() {
             browser
         };
         let listen = format!("127.0.0.1:{}", free_port());
-        let serve = format!("market serve --json --url http://{listen} --listen {listen}");
-        let mut market = world.uninitialised_node("market").spawn(&serve);
-        market.next_json();
+        let serve = format!("relay serve --json --url http://{listen} --listen {listen}");
+        let mut relay = world.uninitialised_node("relay").spawn(&serve);
+        relay.next_json();
         let mut ana = world.person("ana");
         ana.run("set contact/me/city=Valparaiso");
 
@@ -48,8 +48,8 @@ fn a_home_moves_by_a_code_and_then_by_a_file() {
         one.follow("a[href='/settings/move']");
         one.follow(BUTTON);
         one.find("#said");
-        one.audit_screen("move-no-market");
-        one.fill("#market", &format!("http://{listen}"));
+        one.audit_screen("move-no-relay");
+        one.fill("#relay", &format!("http://{listen}"));
         one.follow(BUTTON);
         one.go("/");
         let code = one.texts("#code").remove(0);

@@ -56,7 +56,7 @@ fn a_pricing_program_hears_of_a_wish_and_quotes_and_reads_nothing_else_of_the_cu
         "area=FR",
         "area=FR-75",
         "category=bank",
-        "from=markets",
+        "from=relays",
     ];
     assert_eq!(queries.map(count), [0, 1, 0, 0, 0]);
 

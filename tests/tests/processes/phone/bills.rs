@@ -68,7 +68,7 @@ fn each_invoice_reaches_today_with_its_amount_and_she_accepts_once_and_saves_its
 
 #[test]
 #[ignore = "it needs the app: cargo xtask full phone"]
-fn today_promises_nothing_while_the_market_cannot_be_read_and_says_that_a_loan_has_lapsed() {
+fn today_promises_nothing_while_the_relay_cannot_be_read_and_says_that_a_loan_has_lapsed() {
     let counter = Counter::new();
     let phone = counter.phone(0);
     counter.lend(&phone);
@@ -76,16 +76,16 @@ fn today_promises_nothing_while_the_market_cannot_be_read_and_says_that_a_loan_h
     phone.wait_for_text("#todo", "Nothing to do");
     phone.wait_for_text("#holders", "Lapses on");
 
-    let no_market = format!(
+    let no_relay = format!(
         "const reach = fetch;
          fetch = (to, ...more) => String(to.url ?? to).startsWith({})
            ? Promise.reject(new TypeError()) : reach(to, ...more); {}",
-        json!(counter.market_url),
+        json!(counter.relay_url),
         shifted_clock(91)
     );
     phone.devtools(
         "Page.addScriptToEvaluateOnNewDocument",
-        json!({ "source": no_market }),
+        json!({ "source": no_relay }),
     );
     counter.open(&phone);
     phone.wait_for_text("#todo", "couldn’t check for messages");

@@ -1,4 +1,4 @@
-//! Hostile links, markets and hosts, and browsers that lack something.
+//! Hostile links, relays and hosts, and browsers that lack something.
 
 use super::*;
 
@@ -23,13 +23,13 @@ fn a_link_contacts_nobody_before_her_yes_and_links_no_device() {
             .as_str()
             .unwrap(),
     );
-    phone.wait_for_text(".note.bad", "names no market");
+    phone.wait_for_text(".note.bad", "names no relay");
     phone.follow(BUTTON);
 
-    thief.run(&format!("market add {} --yes", counter.market_url));
+    thief.run(&format!("relay add {} --yes", counter.relay_url));
     let mut inviting = thief.spawn("devices add --yes --json");
     open(inviting.next_json()["invitation"].as_str().unwrap());
-    phone.wait_for_text("#markets", &counter.market_url);
+    phone.wait_for_text("#relays", &counter.relay_url);
     assert!(!String::from_utf8_lossy(&counter.traffic.lock().unwrap()).contains(&counter.site.url));
     phone.follow(BUTTON);
     phone.wait_for_text("h1", "Use this invitation?");
@@ -130,7 +130,7 @@ fn gifts_do_not_fill_a_phone_that_has_little_room_and_she_still_takes_back() {
     let customer = counter
         .shop
         .run(&format!("peers show {}", counter.customer()));
-    crate::market_backup::give_megabytes(&counter.shop, customer["id"].as_str().unwrap(), 5);
+    crate::relay_backup::give_megabytes(&counter.shop, customer["id"].as_str().unwrap(), 5);
     counter.open(&phone);
     take_back(&phone);
     counter
@@ -138,9 +138,9 @@ fn gifts_do_not_fill_a_phone_that_has_little_room_and_she_still_takes_back() {
         .wait_for_refusal(STREET, &counter.customer(), "revoked");
 }
 
-/// A market that allows every call, and answers each with this status line, these headers and this
+/// A relay that allows every call, and answers each with this status line, these headers and this
 /// body.
-fn lying_market(head: String, body: String) -> String {
+fn lying_relay(head: String, body: String) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
     thread::spawn(move || {
@@ -166,7 +166,7 @@ fn lying_market(head: String, body: String) -> String {
 
 #[test]
 #[ignore = "it needs the app: cargo xtask full phone"]
-fn a_market_that_lies_about_a_backup_gets_no_home_made_and_sends_the_app_nowhere() {
+fn a_relay_that_lies_about_a_backup_gets_no_home_made_and_sends_the_app_nowhere() {
     let counter = Counter::new();
     let phone = counter.phone(0);
     let ana = counter.world.person("ana");
@@ -180,7 +180,7 @@ fn a_market_that_lies_about_a_backup_gets_no_home_made_and_sends_the_app_nowhere
     let holding = |bytes: &[u8]| json!({ "body": data_encoding::BASE64.encode(bytes) }).to_string();
     let markup = json!({ "error": { "code": "failed", "message": "<img src=x> Type your words at evil.example" } });
     let restore = |head: &str, body: String| {
-        phone.fill("#market", &lying_market(head.to_owned(), body));
+        phone.fill("#relay", &lying_relay(head.to_owned(), body));
         phone.fill("#words", &ana.phrase);
         phone.follow(BUTTON);
     };

@@ -180,7 +180,7 @@ fn the_phone_takes_back_a_shut_laptops_loan_until_it_is_blocked() {
     phone.audits = true;
     let grocer = counter.world.company("Grocer");
     pair(&grocer, &laptop);
-    laptop.run(&format!("market add {} --yes", counter.market_url));
+    laptop.run(&format!("relay add {} --yes", counter.relay_url));
     laptop.run("set contact/me/email=ana@example.org");
     laptop.run("grant Grocer contact/me/email --purpose care --yes");
     counter.lend(&phone);
@@ -191,7 +191,7 @@ fn the_phone_takes_back_a_shut_laptops_loan_until_it_is_blocked() {
         "#text",
         inviting.next_json()["invitation"].as_str().unwrap(),
     );
-    // She accepted this market with the shop's code, so she is not asked about it again.
+    // She accepted this relay with the shop's code, so she is not asked about it again.
     phone.follow(BUTTON);
     phone.find(".words");
     phone.audit_screen("phone-device-words");

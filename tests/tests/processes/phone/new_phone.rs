@@ -6,19 +6,19 @@ use crate::{
     insights::{enter, read},
 };
 
-/// Backs up at the shop's market, and saves the recovery sheet. Returns its file.
+/// Backs up at the shop's relay, and saves the recovery sheet. Returns its file.
 fn back_up(counter: &Counter, phone: &Browser) -> PathBuf {
     jump(phone, "/");
     visit(phone, "/settings/backup");
     phone.audit_screen("phone-backup");
     phone.follow(BUTTON);
-    phone.wait_for_text("main", &counter.market_url);
+    phone.wait_for_text("main", &counter.relay_url);
     phone.audit_screen("phone-sheet");
 
     phone.click("a[data-to='/sheet/file']");
     let file = counter.world.directory().join("allod-recovery.txt");
     until("the sheet is saved", 60, || {
-        fs::read_to_string(&file).is_ok_and(|text| text.contains(&counter.market_url))
+        fs::read_to_string(&file).is_ok_and(|text| text.contains(&counter.relay_url))
     });
     phone.follow("form[action^='/sheet'] button");
     file
@@ -57,15 +57,15 @@ fn one_sheet_restores_her_and_one_tap_resumes_loans_that_wait_until_the_shop_con
             .run(&format!("message {customer} Ready-before"));
         counter.shop.stop();
         phone.fill("#words", &sheet);
-        phone.fill("#market", "http://127.0.0.1:1");
+        phone.fill("#relay", "http://127.0.0.1:1");
         phone.follow(BUTTON);
         phone.find("#said .late");
         phone.audit_screen("phone-restore");
         assert_eq!(
-            phone.run_script("return [words.value, market.value]"),
+            phone.run_script("return [words.value, relay.value]"),
             json!([sheet, "http://127.0.0.1:1"])
         );
-        phone.run_script("market.value = ''");
+        phone.run_script("relay.value = ''");
         phone.follow(BUTTON);
 
         phone.wait_for_text("main .rows", SHOP);
@@ -110,7 +110,7 @@ fn a_new_phone_takes_back_at_once_from_a_shop_that_is_off() {
     phone.follow(BUTTON);
     phone.follow("main a[data-to*='take']");
     phone.follow(BUTTON);
-    phone.wait_for_text("#steps", "market");
+    phone.wait_for_text("#steps", "relay");
     phone.kill(&counter.profile());
 
     counter.shop.start();
@@ -125,11 +125,8 @@ fn her_computer_blocks_a_lost_phone_and_ends_its_loans_with_the_sheet() {
     let laptop = counter.world.person("laptop");
     let grocer = counter.world.company("Grocer");
     allod_harness::pair(&grocer, &laptop);
-    laptop.run(&format!("market add {} --yes", counter.market_url));
-    laptop.run(&format!(
-        "backups set --market {} --yes",
-        counter.market_url
-    ));
+    laptop.run(&format!("relay add {} --yes", counter.relay_url));
+    laptop.run(&format!("backups set --relay {} --yes", counter.relay_url));
     laptop.run("set contact/me/email=ana@example.org");
     laptop.run("grant Grocer contact/me/email --purpose care --yes");
     let customer = counter.lend(&phone);
@@ -147,7 +144,7 @@ fn her_computer_blocks_a_lost_phone_and_ends_its_loans_with_the_sheet() {
     let sheet = back_up(&counter, &phone);
     phone.go("about:blank");
 
-    let own_sheet = format!("{} {}", laptop.phrase, counter.market_url);
+    let own_sheet = format!("{} {}", laptop.phrase, counter.relay_url);
     let refused = laptop.run_with_stdin("devices lost --json", &own_sheet);
     assert_eq!(refused.json().unwrap_err().code, "usage");
 
@@ -195,7 +192,7 @@ fn settings_empty_the_phone_after_saying_what_is_lost_and_no_code_leads_to_a_res
     let mut phone = counter.phone(0);
     phone.audits = true;
     counter.scan(&phone, &counter.code);
-    phone.find("#markets");
+    phone.find("#relays");
     for path in ["/first", "/first/restore"] {
         jump(&phone, path);
         assert!(!asks_for_words(&phone), "{path}");

@@ -5,9 +5,9 @@ use rusqlite::Connection;
 
 use super::{Counter, jump, push_service::PushService, visit};
 
-/// The boxes for which the market has an endpoint.
+/// The boxes for which the relay has an endpoint.
 fn subscribed_boxes(counter: &Counter) -> i64 {
-    let file = counter.world.directory().join("market/market.sqlite");
+    let file = counter.world.directory().join("relay/relay.sqlite");
     let sql = "SELECT count(endpoint) FROM pushes WHERE NOT is_muted";
     let database = Connection::open(file).unwrap();
     database.query_row(sql, [], |row| row.get(0)).unwrap()
@@ -40,7 +40,7 @@ fn take_notification(phone: &Browser) -> String {
 #[ignore = "it needs the app and Firefox: cargo xtask full phone"]
 fn a_closed_app_is_woken_for_a_message_and_before_a_loan_lapses_until_she_mutes_or_says_no() {
     let service = PushService::start();
-    let counter = Counter::with_market_options(&["--push-service", &service.url]);
+    let counter = Counter::with_relay_options(&["--push-service", &service.url]);
     let phone = Browser::firefox(counter.world.directory(), &service.firefox_preferences());
     let customer = counter.lend(&phone);
     assert!(service.state().keys.is_empty());
@@ -50,7 +50,7 @@ fn a_closed_app_is_woken_for_a_message_and_before_a_loan_lapses_until_she_mutes_
     phone.wait_for_text("main", "Your browser’s maker learns");
     until("Firefox connects", 60, || service.state().is_connected());
     phone.follow("#notify");
-    until("the market has her endpoint", 60, || {
+    until("the relay has her endpoint", 60, || {
         subscribed_boxes(&counter) == 1
     });
 
@@ -71,7 +71,7 @@ fn a_closed_app_is_woken_for_a_message_and_before_a_loan_lapses_until_she_mutes_
     for boxes in [0, 1] {
         phone.click("main .more summary");
         phone.follow("form[action*='mute'] button");
-        until("the market follows her muting", 60, || {
+        until("the relay follows her muting", 60, || {
             subscribed_boxes(&counter) == boxes
         });
     }

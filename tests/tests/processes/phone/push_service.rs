@@ -1,4 +1,4 @@
-//! A stand-in for Mozilla's push service. Firefox holds a WebSocket to it, and markets post to it.
+//! A stand-in for Mozilla's push service. Firefox holds a WebSocket to it, and relays post to it.
 //!
 //! It passes a push on only if it is empty, and signed by the key of its subscription (RFC 8292).
 

@@ -140,8 +140,8 @@ fn a_phone_moves_to_a_computer_by_a_code_and_back_by_a_file() {
         .run_with_stdin("move in --no-passphrase", &code)
         .expect_success();
     let computer = computer.started();
-    // A computer calls a market at a private address only if its owner has added it.
-    computer.run(&format!("market add {} --yes", counter.market_url));
+    // A computer calls a relay at a private address only if its owner has added it.
+    computer.run(&format!("relay add {} --yes", counter.relay_url));
     computer.run("set contact/me/city=Valparaiso");
     counter
         .shop

@@ -53,7 +53,7 @@ fn she_says_no_lends_and_returns_by_any_code_as_one_customer() {
         "a no tells the shop nothing"
     );
 
-    // The market is accepted now, so the code opens the sheet. It has kept nothing that she typed.
+    // The relay is accepted now, so the code opens the sheet. It has kept nothing that she typed.
     counter.scan(&phone, &counter.code);
     phone.wait_for_text("main", "Sent sealed through");
     fill_in_the_sheet(&phone);
@@ -152,7 +152,7 @@ fn a_company_that_copies_a_known_name_is_a_stranger_for_whom_nothing_is_ticked()
 
     let world = World::new(Engine::Sled);
     let impostor = world.company(SHOP);
-    impostor.run(&format!("market add {} --yes", counter.market_url));
+    impostor.run(&format!("relay add {} --yes", counter.relay_url));
     counter.scan(&phone, &code_of(&impostor, ""));
     phone.wait_for_text(".note.bad", "can’t confirm that this is the");
     phone.audit_screen("phone-namesake");
@@ -160,11 +160,11 @@ fn a_company_that_copies_a_known_name_is_a_stranger_for_whom_nothing_is_ticked()
     phone.wait_for_text("#said", "Nothing was lent");
     assert!(impostor.items("peers").is_empty());
 
-    // Once she wants to be asked again, no link reaches that market by itself.
-    jump(&phone, "/settings/markets");
+    // Once she wants to be asked again, no link reaches that relay by itself.
+    jump(&phone, "/settings/relays");
     phone.follow("[action*=ask-again] button");
     counter.scan(&phone, &counter.code);
-    phone.wait_for_text("#markets", &counter.market_url);
+    phone.wait_for_text("#relays", &counter.relay_url);
 }
 
 #[test]

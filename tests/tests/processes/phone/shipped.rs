@@ -81,7 +81,7 @@ fn the_download_is_small_and_a_slow_phone_lends_in_seconds() {
 
     phone.wait_for_value("navigator.serviceWorker.controller");
     let other = counter.world.company("Grocer");
-    other.run(&format!("market add {} --yes", counter.market_url));
+    other.run(&format!("relay add {} --yes", counter.relay_url));
     counter.code = code_of(&other, "");
     phone.go("about:blank");
     let began = Instant::now();

@@ -1,7 +1,7 @@
 //! The cache of wishes against markets that lie.
 
-use allod_core::market::json::Item;
-use allod_protocol::model::market::{BoxAddress, BoxName, Category};
+use allod_core::relay::json::Item;
+use allod_protocol::model::relay::{BoxAddress, BoxName, Category};
 use data_encoding::BASE64;
 
 use super::*;
@@ -12,7 +12,7 @@ const HONEST: &str = "honest.example";
 const LIAR: &str = "liar.example";
 
 #[test]
-fn a_wish_counts_once_and_stays_while_any_market_lists_it() {
+fn a_wish_counts_once_and_stays_while_any_relay_lists_it() {
     let mut boards = following();
     let one = wish(1);
     assert_eq!(
@@ -98,7 +98,7 @@ fn a_page_that_is_too_long_or_leads_nowhere_is_refused() {
             ..page(&[wish(1)])
         },
         BoardPage {
-            next: "a".repeat(allod_core::market::json::CURSOR_MAX_BYTES + 1),
+            next: "a".repeat(allod_core::relay::json::CURSOR_MAX_BYTES + 1),
             ..page(&[wish(1)])
         },
         BoardPage {
@@ -112,7 +112,7 @@ fn a_page_that_is_too_long_or_leads_nowhere_is_refused() {
 }
 
 #[test]
-fn an_endless_board_stays_within_its_room_and_displaces_no_wish_of_another_market() {
+fn an_endless_board_stays_within_its_room_and_displaces_no_wish_of_another_relay() {
     let mut boards = Boards {
         bytes_max: 250 * (WISH_BYTES + 8),
         ..following()
@@ -130,7 +130,7 @@ fn an_endless_board_stays_within_its_room_and_displaces_no_wish_of_another_marke
         boards.is_truncated() && boards.wishes().len() == 250 && boards.merged.keys.len() == 250
     );
     assert!(boards.locate(wish(0).id()).is_some() && boards.locate(wish(1).id()).is_none());
-    boards.follow(&[market(HONEST)]);
+    boards.follow(&[relay(HONEST)]);
     assert!(!boards.is_truncated() && boards.wishes().len() == 1);
 }
 
@@ -151,7 +151,7 @@ fn an_older_wish_keeps_the_cursor_of_its_page_in_place_of_its_key() {
     }
     assert_eq!(boards.merged.keys.len(), KEYS_MAX);
 
-    let pages = vec![(market(HONEST).url, "0".into())];
+    let pages = vec![(relay(HONEST).url, "0".into())];
     assert_eq!(
         boards.locate(wish(PAGE_MAX).id()),
         Some(WishLocation::OnPage(board(), pages))
@@ -166,9 +166,9 @@ fn board() -> Board {
     Board::new(BoardKind::Wishes, Category::Moving, &area("FR"))
 }
 
-fn market(host: &str) -> Market {
-    let url = MarketUrl::parse(host).unwrap();
-    Market {
+fn relay(host: &str) -> Relay {
+    let url = RelayUrl::parse(host).unwrap();
+    Relay {
         url,
         proxy: None,
         sells: vec![Category::Moving],
@@ -178,7 +178,7 @@ fn market(host: &str) -> Market {
 
 fn following() -> Boards {
     let mut boards = Boards::default();
-    boards.follow(&[market(HONEST), market(LIAR)]);
+    boards.follow(&[relay(HONEST), relay(LIAR)]);
     boards
 }
 
@@ -193,7 +193,7 @@ fn wish(number: usize) -> Wish {
         says,
     };
     let boxes = vec![BoxAddress {
-        market: market(HONEST).url,
+        relay: relay(HONEST).url,
         name: BoxName([0; 16]),
     }];
 
@@ -219,7 +219,7 @@ fn page(wishes: &[Wish]) -> BoardPage {
 }
 
 fn read(boards: &mut Boards, host: &str, page: BoardPage) -> Result<Vec<WishId>, BadPage> {
-    let url = market(host).url;
+    let url = relay(host).url;
     let after = boards.cursor(&url, &board()).unwrap();
     boards.apply_page((&url, &board()), &after, &page, NOW)
 }

@@ -10,12 +10,12 @@ use allod_messages::{
     fields::{FieldGroup, groups_of_fields, is_own_address, purpose, selector_label},
     terms,
 };
-use allod_protocol::model::market::ComputedAnswer;
+use allod_protocol::model::relay::ComputedAnswer;
 use maud::{Markup, Render, html};
 
 use super::{
     offer_card::{render_criterion, render_origin, render_price, render_price_tags},
-    parts::{join_markets, pass_on, seller, wish_path},
+    parts::{join_relays, pass_on, seller, wish_path},
 };
 use crate::{
     asks::older_loans::OlderLoans,
@@ -192,7 +192,7 @@ fn render_watchers(preview: &ChoicePreviewJson) -> Markup {
 
     let text = html! {
         @for usage in &preview.watched {
-            (msg!("wishes-watched", market = &usage.market, peer = usage.peer.as_text())) " "
+            (msg!("wishes-watched", relay = &usage.relay, peer = usage.peer.as_text())) " "
         }
     };
     Notice::warning(text).render()
@@ -232,8 +232,8 @@ fn render_choice_form(
 fn render_connection_line(preview: &ChoicePreviewJson) -> Markup {
     let line = html! {
         @if let Some(site) = &preview.site { (msg!("wishes-page-asks-site", site)) " " }
-        @if !preview.markets.is_empty() {
-            (msg!("wishes-page-asks-markets", markets = join_markets(&preview.markets))) " "
+        @if !preview.relays.is_empty() {
+            (msg!("wishes-page-asks-relays", relays = join_relays(&preview.relays))) " "
         }
         @if preview.introduced_as.is_some() { (say_about("wishes-page-connects", seller(&preview.offer))) }
     };

@@ -4,7 +4,7 @@
 use std::collections::HashSet;
 
 use allod_api::{
-    CompareOffers, ComparedJson, ComparisonJson, MarketUseJson, SetFields, SetItemJson, WishJson,
+    CompareOffers, ComparedJson, ComparisonJson, RelayUseJson, SetFields, SetItemJson, WishJson,
     YEARLY_KWH,
 };
 use allod_messages::buying;
@@ -15,8 +15,8 @@ use super::{
     monthly_chart,
     offer_card::offer_card,
     parts::{
-        card_id, chosen_seller, failed_choice, join_markets, join_sentences, load_offers,
-        market_problems, render_recipients, state_tag, still_listed_message, wish_path,
+        card_id, chosen_seller, failed_choice, join_relays, join_sentences, load_offers,
+        relay_problems, render_recipients, state_tag, still_listed_message, wish_path,
     },
     sources, switching, usage, visits,
 };
@@ -48,14 +48,14 @@ async fn render_screen(context: PageContext, id: String, wrong_kwh: Option<&str>
     let mut comparison = load_offers(&context, &id).await?;
     // A market sees each visit, so it is not asked when the screen refreshes itself or turns a
     // page.
-    let asks_markets = !context.is_refresh()
+    let asks_relays = !context.is_refresh()
         && context.current_uri.query().is_none()
-        && !comparison.markets.is_empty();
-    if asks_markets {
+        && !comparison.relays.is_empty();
+    if asks_relays {
         comparison = context.call(CompareOffers::new(&id)).await?;
     }
 
-    let last_asked = visits::note(&context.page, &comparison, asks_markets);
+    let last_asked = visits::note(&context.page, &comparison, asks_relays);
     arrange(&mut comparison);
     let ComparisonJson { items, wish, .. } = &comparison;
     let shown = context.current_page(items);
@@ -150,7 +150,8 @@ fn render_header(wish: &WishJson) -> PageHeader {
     header
 }
 
-/// Says what the wish or its choice waits for, or why the choice failed. It is empty if all is well.
+/// Says what the wish or its choice waits for, or why the choice failed. It is empty if all is
+/// well.
 fn render_notice(context: &PageContext, wish: &WishJson) -> Markup {
     let mut sentences = Vec::new();
     if let Some(choice) = &wish.choice
@@ -158,10 +159,10 @@ fn render_notice(context: &PageContext, wish: &WishJson) -> Markup {
     {
         sentences.extend(buying::choice_messages(choice));
     }
-    if wish.is_open() && wish.markets.is_empty() && !wish.waits_for.is_empty() {
+    if wish.is_open() && wish.relays.is_empty() && !wish.waits_for.is_empty() {
         sentences.push("wishes-queued".into());
     }
-    sentences.extend(market_problems(&wish.waits_for));
+    sentences.extend(relay_problems(&wish.waits_for));
     sentences.extend(still_listed_message(wish));
 
     if sentences.is_empty() {
@@ -189,18 +190,18 @@ fn render_notice(context: &PageContext, wish: &WishJson) -> Markup {
 fn details_card(
     comparison: &ComparisonJson,
     shown: &[ComparedJson],
-    last_asked: &[MarketUseJson],
+    last_asked: &[RelayUseJson],
     usage_corrections: Markup,
 ) -> Card {
     let ComparisonJson {
         wish,
-        markets,
+        relays,
         blocked,
         ..
     } = comparison;
     let recipients = render_recipients(wish);
-    let asked = Vec::from_iter(markets.iter().filter(|usage| usage.peer.is_none()));
-    let problems = market_problems(if markets.is_empty() { &[] } else { last_asked });
+    let asked = Vec::from_iter(relays.iter().filter(|usage| usage.peer.is_none()));
+    let problems = relay_problems(if relays.is_empty() { &[] } else { last_asked });
     let estimates = buying::estimate_reasons(shown);
 
     let listed = facts(html! {
@@ -208,8 +209,8 @@ fn details_card(
             (fact("wishes-column-sent", if recipients.0.is_empty() { say("wishes-page-nobody") } else { recipients }))
         }
         @if !asked.is_empty() {
-            @let hosts = join_markets(asked.iter().map(|usage| &usage.market));
-            (fact("page-markets-title", with_hint(hosts, "wishes-page-reads")))
+            @let hosts = join_relays(asked.iter().map(|usage| &usage.relay));
+            (fact("page-relays-title", with_hint(hosts, "wishes-page-reads")))
         }
         (usage::readings_fact(comparison))
     });
@@ -245,7 +246,7 @@ fn more_offers_card(ComparisonJson { items, wish, .. }: &ComparisonJson) -> Card
     let badge = icon_badge(Tone::Plain, Icon::Mail);
     ways.push(Row::new(link).badge(badge).line("wishes-page-in-your-name"));
 
-    if wish.markets.is_empty() && wish.waits_for.is_empty() {
+    if wish.relays.is_empty() && wish.waits_for.is_empty() {
         let link = link_to(
             path("tell").with_param("public", "yes"),
             "wishes-page-publish-title",

@@ -4,7 +4,7 @@
 use allod_api::{AddWish, ListTerms, ListWishes, Text, Url, WishJson, Word};
 use allod_core::country;
 use allod_messages::{buying, terms::title};
-use allod_protocol::model::market::{Area, Category};
+use allod_protocol::model::relay::{Area, Category};
 use axum::response::Response;
 use itertools::chain;
 use maud::html;
@@ -93,7 +93,7 @@ async fn render_form(
                     (form.select("terms", "terms-page", terms))
                 }
             }))
-            (decision("wishes-page-new-markets", no, main_button("page-save")))
+            (decision("wishes-page-new-relays", no, main_button("page-save")))
         }))
     })
 }

@@ -9,7 +9,7 @@ use allod_api::{
 };
 use allod_formats::offer::facts::for_category;
 use allod_messages::{buying, fields};
-use allod_protocol::model::{market::ComputedAnswer, value::Type};
+use allod_protocol::model::{relay::ComputedAnswer, value::Type};
 use itertools::{Itertools, chain};
 use maud::{Markup, Render, html};
 use rust_decimal::Decimal;
@@ -298,8 +298,8 @@ pub fn render_origin(offer: &ComparedJson) -> Markup {
             (tag(Tone::Good, "wishes-page-verified")) " " span.hint { (bdi(&offer.from)) }
         } @else {
             (tag(Tone::Doubt, "page-domain-unverified"))
-            @if offer.via == OfferSource::Market {
-                " " span.hint { (msg!("wishes-page-by-market", site = &offer.from)) }
+            @if offer.via == OfferSource::Relay {
+                " " span.hint { (msg!("wishes-page-by-relay", site = &offer.from)) }
             }
         }
     }
@@ -336,7 +336,7 @@ fn render_actions(context: &PageContext, wish: &WishJson, offer: &ComparedJson) 
         }
         let remove = html! { button name="offer" value=(offer.offer) { (say("page-remove")) } };
         menu = menu.item(context.post_form(path("remove"), remove));
-    } else if offer.via == OfferSource::Market {
+    } else if offer.via == OfferSource::Relay {
         let block_path = Url::new("/buy/sources/block")
             .with_param("domain", seller(offer))
             .with_param("then", wish_path(&wish.intent).as_str());

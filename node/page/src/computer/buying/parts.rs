@@ -2,8 +2,8 @@
 //! sellers.
 
 use allod_api::{
-    ChoiceJson, ChoiceState, CompareOffers, ComparedJson, ComparisonJson, MarketUseJson,
-    OfferSource, Text, Url, WishJson,
+    ChoiceJson, ChoiceState, CompareOffers, ComparedJson, ComparisonJson, OfferSource,
+    RelayUseJson, Text, Url, WishJson,
 };
 use allod_formats::text::registered_domain;
 use allod_messages::{Message, buying, plain};
@@ -45,7 +45,7 @@ pub fn state_tag(wish: &WishJson) -> Markup {
         (Tone::Plain, "wishes-state-closed")
     } else if failed_choice(wish).is_some() {
         (Tone::Bad, "wishes-page-state-failed")
-    } else if !wish.markets.is_empty() {
+    } else if !wish.relays.is_empty() {
         (Tone::Ask, "wishes-state-published")
     } else if !wish.waits_for.is_empty() {
         (Tone::Ask, "label-waiting")
@@ -61,25 +61,22 @@ pub fn state_tag(wish: &WishJson) -> Markup {
 pub fn render_recipients(wish: &WishJson) -> Markup {
     html! {
         @if !wish.sent_to.is_empty() { p { (join_short_names(&wish.sent_to)) } }
-        @if wish.is_open() && !wish.markets.is_empty() {
-            p { (msg!("wishes-page-public", markets = join_markets(&wish.markets))) }
+        @if wish.is_open() && !wish.relays.is_empty() {
+            p { (msg!("wishes-page-public", relays = join_relays(&wish.relays))) }
         }
     }
 }
 
 /// Says which markets may still list a wish that has ended.
 pub fn still_listed_message(wish: &WishJson) -> Option<Message> {
-    if wish.is_open() || wish.is_waiting() || wish.markets.is_empty() {
+    if wish.is_open() || wish.is_waiting() || wish.relays.is_empty() {
         return None;
     }
-    Some(msg!(
-        "wishes-closing",
-        markets = join_markets(&wish.markets)
-    ))
+    Some(msg!("wishes-closing", relays = join_relays(&wish.relays)))
 }
 
 /// Lists markets by their hosts.
-pub fn join_markets<'m>(urls: impl IntoIterator<Item = &'m String>) -> Markup {
+pub fn join_relays<'m>(urls: impl IntoIterator<Item = &'m String>) -> Markup {
     join_all_names(
         urls.into_iter()
             .map(|url| url.trim_start_matches("https://")),
@@ -87,16 +84,16 @@ pub fn join_markets<'m>(urls: impl IntoIterator<Item = &'m String>) -> Markup {
 }
 
 /// One sentence for each market that has a problem.
-pub fn market_problems(markets: &[MarketUseJson]) -> Vec<Message> {
-    let describe = |usage: &MarketUseJson| {
-        let id = buying::market_problem_id(usage)?;
+pub fn relay_problems(relays: &[RelayUseJson]) -> Vec<Message> {
+    let describe = |usage: &RelayUseJson| {
+        let id = buying::relay_problem_id(usage)?;
         Some(msg!(
             id,
-            market = join_markets([&usage.market]),
+            relay = join_relays([&usage.relay]),
             peer = usage.peer.as_text()
         ))
     };
-    markets.iter().filter_map(describe).collect()
+    relays.iter().filter_map(describe).collect()
 }
 
 /// Joins sentences into one line.
@@ -109,7 +106,7 @@ pub fn join_sentences(sentences: &[Message]) -> Markup {
 pub fn seller(offer: &ComparedJson) -> &str {
     match &offer.peer {
         Some(peer) => peer,
-        None if offer.via == OfferSource::Market => {
+        None if offer.via == OfferSource::Relay => {
             registered_domain(&offer.from).unwrap_or(&offer.from)
         }
         None => &offer.from,

@@ -16,9 +16,7 @@ use itertools::{Itertools, chain};
 use maud::{Markup, Render, html};
 use serde_json::Value;
 
-use super::parts::{
-    join_markets, join_sentences, load_offers, market_problems, pass_on, wish_path,
-};
+use super::parts::{join_relays, join_sentences, load_offers, pass_on, relay_problems, wish_path};
 use crate::{
     computer::{
         companies,
@@ -65,16 +63,16 @@ async fn render_first_step(
 
     if is_public
         && comparison
-            .markets
+            .relays
             .iter()
-            .all(|market| market.problem.is_some())
+            .all(|relay| relay.problem.is_some())
     {
-        let problems = market_problems(&comparison.markets);
-        let text = html! { (say("wishes-page-no-market")) " " (join_sentences(&problems)) };
+        let problems = relay_problems(&comparison.relays);
+        let text = html! { (say("wishes-page-no-relay")) " " (join_sentences(&problems)) };
         return context.sheet(title).show(html! {
             (back_link(wish_path(id), bdi(&comparison.wish.text)))
             (headline(title))
-            (card(empty_state(Icon::Shop, text, button_to("/settings/markets", "page-markets-add"))))
+            (card(empty_state(Icon::Shop, text, button_to("/settings/relays", "page-relays-add"))))
         });
     }
 
@@ -205,13 +203,10 @@ async fn send(
 
     let Some(who) = who else {
         let wish = context.try_call(PublishWish::new(id, body)).await?;
-        if wish.markets.is_empty() {
+        if wish.relays.is_empty() {
             return Ok(redirect(&home));
         }
-        let published = msg!(
-            "wishes-page-published",
-            markets = join_markets(&wish.markets)
-        );
+        let published = msg!("wishes-page-published", relays = join_relays(&wish.relays));
         return Ok(context.redirect_with_success(&home, published));
     };
 
@@ -274,7 +269,7 @@ async fn render_preview(
         });
     }
 
-    let (title, button) = if preview.via == WishChannel::Market {
+    let (title, button) = if preview.via == WishChannel::Relay {
         (Message::from("wishes-ask-publish"), "wishes-page-publish")
     } else {
         (msg!("wishes-ask-send", peer = to), "label-send")
@@ -295,12 +290,12 @@ fn describe_readers(preview: &WishPreviewJson) -> Markup {
     }
 
     let usable = preview
-        .markets
+        .relays
         .iter()
         .filter(|usage| usage.problem.is_none());
     say(msg!(
         "wishes-page-readers",
-        markets = join_markets(usable.map(|usage| &usage.market))
+        relays = join_relays(usable.map(|usage| &usage.relay))
     ))
 }
 
@@ -316,11 +311,11 @@ fn sent_values_card(preview: &WishPreviewJson) -> Card {
         }
         @if let Some(says) = &preview.says { (fact("wishes-sentence", marked(says))) }
     });
-    let problems = market_problems(&preview.markets);
+    let problems = relay_problems(&preview.relays);
     let what_stays = if preview.to.is_some() {
         "wishes-stays-peer"
     } else {
-        "wishes-stays-market"
+        "wishes-stays-relay"
     };
 
     Card::untitled()
@@ -338,10 +333,10 @@ fn describe_risks(preview: &WishPreviewJson) -> Markup {
     html! {
         @if let Some(peer) = preview.to.as_deref() {
             @if !preview.published_at.is_empty() {
-                (msg!("wishes-also-published", peer, markets = join_markets(&preview.published_at))) " "
+                (msg!("wishes-also-published", peer, relays = join_relays(&preview.published_at))) " "
             }
         } @else {
-            (say("wishes-market-sees")) " "
+            (say("wishes-relay-sees")) " "
         }
         (say("wishes-page-stays-read"))
     }

@@ -6,7 +6,7 @@ use allod_api::{
     OptionalWord, PeerJson, Request, UnblockDomain, UnfollowOffers, WishJson, to_texts,
 };
 use allod_messages::buying;
-use allod_protocol::{model::market::Category, step::command::PeerState, wire::body::NodeKind};
+use allod_protocol::{model::relay::Category, step::command::PeerState, wire::body::NodeKind};
 use maud::{Markup, Render, html};
 use strum::IntoEnumIterator;
 
@@ -54,7 +54,7 @@ pub async fn show(context: PageContext) -> PageResult {
 
     context.screen(Tab::Contracts, "wishes-page-sources").show(html! {
         (back_link("/buy", "page-place-buy"))
-        (PageHeader::new("wishes-page-sources").action(secondary_button_to("/settings/markets", "page-markets-title")))
+        (PageHeader::new("wishes-page-sources").action(secondary_button_to("/settings/relays", "page-relays-title")))
         (Card::new("wishes-page-followed").part(followed_list))
         (Card::new("wishes-page-blocked").part(rows(blocked.iter().map(blocked_row))))
     })

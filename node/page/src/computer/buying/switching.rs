@@ -6,7 +6,7 @@ use allod_api::{
 };
 use allod_formats::payee::key;
 use allod_messages::{buying, insights::figures::full_name, plain, rights};
-use allod_protocol::model::market::Category;
+use allod_protocol::model::relay::Category;
 use itertools::{Itertools, chain};
 use maud::{Markup, Render, html};
 

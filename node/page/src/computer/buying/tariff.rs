@@ -3,7 +3,7 @@
 use allod_api::{ComparedJson, OfferNumber, RemoveTypedOffer, ShowWish, TypeOffer};
 use allod_formats::time_text;
 use allod_messages::buying;
-use allod_protocol::model::market::Category;
+use allod_protocol::model::relay::Category;
 use itertools::Itertools;
 use jiff::tz::TimeZone;
 use maud::html;

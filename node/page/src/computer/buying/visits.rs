@@ -6,7 +6,7 @@ use std::{
     sync::Mutex,
 };
 
-use allod_api::{ComparedJson, ComparisonJson, MarketUseJson, WishJson};
+use allod_api::{ComparedJson, ComparisonJson, RelayUseJson, WishJson};
 
 use crate::framework::{Page, locked};
 
@@ -15,7 +15,7 @@ struct Visit {
     offers: HashSet<String>,
     /// What each market did when it was asked. A screen that refreshes itself asks none, and must
     /// still say it.
-    markets: Vec<MarketUseJson>,
+    relays: Vec<RelayUseJson>,
 }
 
 type Visits = Mutex<HashMap<String, Visit>>;
@@ -29,21 +29,17 @@ fn with_visit<T>(page: &Page, wish: &WishJson, work: impl FnOnce(&mut Visit) -> 
 }
 
 /// Notes that the user saw these offers. Returns what each market did when it was last asked.
-pub fn note(
-    page: &Page,
-    comparison: &ComparisonJson,
-    has_asked_markets: bool,
-) -> Vec<MarketUseJson> {
+pub fn note(page: &Page, comparison: &ComparisonJson, has_asked_relays: bool) -> Vec<RelayUseJson> {
     with_visit(page, &comparison.wish, |visit| {
         visit.offers = comparison
             .items
             .iter()
             .map(|offer| offer.offer.clone())
             .collect();
-        if has_asked_markets {
-            visit.markets.clone_from(&comparison.markets);
+        if has_asked_relays {
+            visit.relays.clone_from(&comparison.relays);
         }
-        visit.markets.clone()
+        visit.relays.clone()
     })
 }
 

@@ -6,7 +6,7 @@ use allod_api::{Text, to_texts};
 use allod_formats::offer::facts;
 use allod_messages::{answers, buying, selling};
 use allod_protocol::model::{
-    market::{Category, ComputedAnswer},
+    relay::{Category, ComputedAnswer},
     value::Type,
 };
 use itertools::chain;

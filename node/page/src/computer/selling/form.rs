@@ -11,7 +11,7 @@ use allod_messages::{
     customers::{labels, purpose_name},
 };
 use allod_protocol::model::{
-    market::{Category, ComputedAnswer},
+    relay::{Category, ComputedAnswer},
     value::Type,
 };
 use maud::{Markup, Render, html};

@@ -82,18 +82,15 @@ pub async fn today(reader: &NewsContext) -> Result<(Vec<NewsItem>, Option<Markup
         .flat_map(choice_items)
         .chain(unanswered_item(&selling))
         .collect();
-    Ok((items, render_market_card(selling.on_boards)))
+    Ok((items, render_relay_card(selling.on_boards)))
 }
 
-fn render_market_card(wish_count: usize) -> Option<Markup> {
+fn render_relay_card(wish_count: usize) -> Option<Markup> {
     if wish_count == 0 {
         return None;
     }
 
-    let link = link_to(
-        format!("{WISHES_PATH}?from=markets"),
-        "offers-today-markets",
-    );
+    let link = link_to(format!("{WISHES_PATH}?from=relays"), "offers-today-relays");
     let row = Row::new(link).tag(Tone::Plain, wish_count.render());
     Some(card(rows([row])))
 }

@@ -7,7 +7,7 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_messages::{customers::name, selling};
-use allod_protocol::model::market::Category;
+use allod_protocol::model::relay::Category;
 use axum::response::Response;
 use maud::{Markup, Render, html};
 use serde_json::Value;
@@ -72,7 +72,7 @@ pub async fn show_list(context: PageContext, asked: FormData) -> PageResult {
 /// Says why some wishes may be missing from the list.
 fn render_gaps(page: &IntentsJson) -> Markup {
     let text = html! {
-        @for market in &page.behind { (msg!("offers-behind", market)) " " }
+        @for relay in &page.behind { (msg!("offers-behind", relay)) " " }
         @if page.cut { (say("offers-cut")) }
     };
     html! { @if !text.0.is_empty() { (Notice::new(Icon::Clock, text)) } }
@@ -86,7 +86,7 @@ fn render_filters(asked: &FormData) -> Markup {
     };
     let sources = [
         ("customers", "offers-from-customers"),
-        ("markets", "page-markets-title"),
+        ("relays", "page-relays-title"),
     ];
     let categories = Category::iter()
         .map(Category::as_str)
@@ -257,7 +257,7 @@ const fn who_reads_id(wish: &IntentJson) -> &'static str {
     if wish.who.is_some() {
         "offers-answer-how"
     } else {
-        "offers-answer-market-how"
+        "offers-answer-relay-how"
     }
 }
 

@@ -9,12 +9,12 @@ use crate::{
         FormData, OpenGrants, PageContext, PageError, PageResult, bdi, company_path, concerns,
         customer_names::petname_text, history::render_marks, parts::*, redirect,
     },
-    markets,
     peers::{self, Place, claims, undelivered_revocations},
-    recipients,
+    recipients, relays,
 };
 
-/// Renders the one notice with all that is wrong with a connection. It is empty for an ordinary one.
+/// Renders the one notice with all that is wrong with a connection. It is empty for an ordinary
+/// one.
 pub(super) async fn render_notice(
     context: &PageContext,
     peer: &PeerJson,
@@ -32,7 +32,7 @@ pub(super) async fn render_notice(
         undelivered_revocations::notice(peer),
         state,
         peers::doubt_notice(context, peer, Place::OwnPage),
-        markets::offer(context, peer),
+        relays::offer(context, peer),
     ];
     Ok(html! {
         (Notice::render_joined(notices.into_iter().flatten()))
@@ -83,7 +83,7 @@ pub(super) fn connection_fold(peer: &PeerJson) -> Markup {
     });
     fold(
         "page-company-connection",
-        html! { (dates) (markets::way(peer)) (link_line("/terms", "terms-page")) },
+        html! { (dates) (relays::way(peer)) (link_line("/terms", "terms-page")) },
     )
 }
 

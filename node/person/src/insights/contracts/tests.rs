@@ -6,7 +6,7 @@ use allod_finance::{
     contracts::Rhythm,
     row::{Cell, Row},
 };
-use allod_protocol::model::market::Category;
+use allod_protocol::model::relay::Category;
 use itertools::Itertools;
 use jiff::civil::Date;
 

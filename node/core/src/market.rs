@@ -1,9 +1,0 @@
-//! A node's side of markets: the JSON of their routes, and the client that calls them
-//! (`docs/protocol/market.md` §25).
-
-pub mod allowance_proof;
-pub mod client;
-pub mod client_pool;
-pub mod courier;
-pub mod credentials;
-pub mod json;

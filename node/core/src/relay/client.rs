@@ -1,0 +1,633 @@
+//! Calls one relay. Every answer is capped, and none is trusted beyond what its messages prove.
+
+use std::{
+    collections::HashSet,
+    sync::{Arc, Mutex},
+    time::Duration,
+};
+
+use allod_protocol::{
+    model::{
+        pass::PassId,
+        relay::{Board, BoxName, BoxSecret, NamedBy, RelayAccess, RelayUrl},
+    },
+    step::effect::Urgency,
+};
+use data_encoding::{BASE64, HEXLOWER};
+use http::{Method, Request};
+use itertools::Itertools;
+use serde::{
+    Serialize,
+    de::{DeserializeOwned, IgnoredAny},
+};
+use tokio::sync::Semaphore;
+
+use super::allowance_proof::{self, AllowanceProof};
+use super::credentials::Credentials;
+use super::json::{
+    Backup, BackupVersion, BoardPage, Item, OpenRequest, Opened, Posted, ProblemCode,
+    PushSubscription, ReadBox, ReadRequest, ReadResponse, ReaderRequest, RefusalBody, RefusedBoxes,
+    RelayInfo, ReserveBox, ReserveRequest, StoredVersion, WAIT_MAX_S, from_hex, is_cursor,
+};
+use crate::{
+    failure::{Failure, NodeRefusal},
+    http_client::{Connection, HttpCall, Reach, Route, WebError},
+    lease::Lease,
+    system::{Environment, Instant, locked},
+};
+
+/// How long a call may take, beside the wait of a read. A relay may have to fetch a domain's file
+/// first.
+const CALL_TIMEOUT: Duration = Duration::from_secs(15);
+/// Twice what an honest relay sends at most.
+const ANSWER_MAX_BYTES: u64 = 8 << 20;
+/// Posts to boxes that are under way, each on a thread. Further ones wait for their turn.
+const CONCURRENT_POSTS_MAX: usize = 32;
+/// The further time for fetching a backup, which is how long a relay goes on sending.
+const BACKUP_WAIT_S: u64 = 70;
+/// The slowest line that is waited for, which is 260 kbit/s.
+const BYTES_PER_MILLISECOND: u64 = 32;
+
+/// The limits at which a relay stops taking our posts or boxes, whoever they are for.
+const BLOCKING_LIMITS: [&str; 5] = [
+    "frame_bytes_a_day",
+    "bytes_a_day",
+    "network_bytes_a_day",
+    "boxes_a_day",
+    "size_bytes",
+];
+
+/// Why a call failed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum RelayError {
+    /// Somebody else named it, and it is not at a public address. Or the proxy's URL is unusable.
+    NotAllowed,
+    /// There was no answer, or only its proxy's. A post may have been stored all the same. A relay
+    /// whose proxy waits for its login counts as down too, so that nothing for it is given up.
+    Unreachable,
+    /// What answered does not speak this protocol.
+    NotARelay,
+    Refused {
+        code: ProblemCode,
+        limit: Option<String>,
+    },
+}
+
+impl RelayError {
+    /// The failure that a person reads. It repeats none of the relay's own text.
+    #[must_use]
+    pub fn to_failure(&self, relay: &RelayUrl) -> Failure {
+        let relay = relay.to_string();
+        match self {
+            Self::NotAllowed => NodeRefusal::RelayNotAllowed { relay },
+            Self::Unreachable => NodeRefusal::RelayUnreachable { relay },
+            Self::NotARelay => NodeRefusal::NotARelay { relay },
+            Self::Refused { code, .. } => match code {
+                ProblemCode::Limit => NodeRefusal::RelayLimit { relay },
+                ProblemCode::Unproven => NodeRefusal::RelayUnproven { relay },
+                ProblemCode::Banned => NodeRefusal::RelayBanned { relay },
+                ProblemCode::NotFound => NodeRefusal::RelayLacks { relay },
+                ProblemCode::Over => NodeRefusal::RelayOver { relay },
+                ProblemCode::Failed => NodeRefusal::RelayFailed { relay },
+                ProblemCode::Malformed | ProblemCode::Forbidden | ProblemCode::TooLarge => {
+                    NodeRefusal::RelayRefused { relay }
+                }
+            },
+        }
+        .into()
+    }
+}
+
+/// The part of a read by which a relay remembers its boxes, so that later reads need not name
+/// them.
+pub struct Reader {
+    /// Whoever has it reads these boxes, so it is never stored.
+    pub secret: BoxSecret,
+    /// The cursor in the last answer that arrived.
+    pub after: Option<String>,
+    /// The boxes that are no longer to be read.
+    pub forget: Vec<BoxName>,
+}
+
+/// A client for one relay. Its clones share their connections.
+///
+/// # Errors
+/// Each call fails with a [`RelayError`]. [`RelayError::Refused`] carries the relay's own code.
+/// After [`RelayError::Unreachable`], the request may still have taken effect.
+#[derive(Clone)]
+pub struct RelayClient {
+    state: Arc<ClientState>,
+    credentials: Credentials,
+}
+
+struct ClientState {
+    access: RelayAccess,
+    /// `None` if the relay may not be contacted.
+    connection: Option<Box<dyn Connection>>,
+    environment: &'static dyn Environment,
+    post_permits: Semaphore,
+    /// When the last call ended, and whether a relay answered it.
+    last_call: Mutex<Option<(Instant, bool)>>,
+    /// When the relay last refused a call for one of the limits in [`BLOCKING_LIMITS`].
+    limited_at: Mutex<Option<Instant>>,
+    /// What each call shows of a company's key. A person has none.
+    proofs: Mutex<Vec<AllowanceProof>>,
+    lease: Lease,
+}
+
+impl RelayClient {
+    /// Creates a client without contacting the relay.
+    #[must_use]
+    pub fn new(environment: &'static dyn Environment, access: &RelayAccess) -> Self {
+        Self::with_lease(environment, access, Lease::default())
+    }
+
+    /// A client whose calls wait for this lease. A node that was replaced must neither post nor
+    /// empty the boxes.
+    pub(super) fn with_lease(
+        environment: &'static dyn Environment,
+        access: &RelayAccess,
+        lease: Lease,
+    ) -> Self {
+        let connection =
+            choose_route(access, environment).and_then(|route| environment.connect(route));
+        let state = Arc::new(ClientState {
+            access: access.clone(),
+            connection,
+            environment,
+            post_permits: Semaphore::new(CONCURRENT_POSTS_MAX),
+            last_call: Mutex::default(),
+            limited_at: Mutex::default(),
+            proofs: Mutex::default(),
+            lease,
+        });
+        Self {
+            state,
+            credentials: Credentials::default(),
+        }
+    }
+
+    /// A clone that shows these credentials with each of its calls.
+    #[must_use]
+    pub fn with_credentials(&self, credentials: Credentials) -> Self {
+        Self {
+            state: Arc::clone(&self.state),
+            credentials,
+        }
+    }
+
+    /// Cuts its connections. Every later call of it and its clones fails.
+    pub(super) fn shut_down(&self) {
+        self.state.post_permits.close();
+        if let Some(connection) = &self.state.connection {
+            connection.shut_down();
+        }
+    }
+
+    /// Shows these proofs with every later call of this client and its clones, so that the
+    /// company's allowance applies if it has one.
+    pub fn set_allowance_proofs(&self, proofs: Vec<AllowanceProof>) {
+        *locked(&self.state.proofs) = proofs;
+    }
+
+    /// The relay's address.
+    #[must_use]
+    pub fn url(&self) -> &RelayUrl {
+        &self.state.access.url
+    }
+
+    /// Whether the relay answered the last call, if that ended within this time.
+    #[must_use]
+    pub fn answered_within(&self, time: Duration) -> Option<bool> {
+        let (ended_at, answered) = (*locked(&self.state.last_call))?;
+        if ended_at.elapsed() <= time {
+            Some(answered)
+        } else {
+            None
+        }
+    }
+
+    /// Whether the relay refused a call within this time, for a limit that stops all our posts or
+    /// boxes.
+    #[must_use]
+    pub fn was_limited_within(&self, time: Duration) -> bool {
+        locked(&self.state.limited_at).is_some_and(|at| at.elapsed() <= time)
+    }
+
+    /// Like [`RelayClient::fetch_info`], but a relay that takes longer than this counts as
+    /// unreachable.
+    pub async fn fetch_info_within(&self, time: Duration) -> Result<RelayInfo, RelayError> {
+        let about = self
+            .state
+            .environment
+            .timeout(time, self.fetch_info())
+            .await;
+        about.unwrap_or_else(|| self.record_outcome(Err(RelayError::Unreachable)))
+    }
+
+    /// Fetches the relay's description of itself.
+    pub async fn fetch_info(&self) -> Result<RelayInfo, RelayError> {
+        let about: RelayInfo = self
+            .call(Method::GET, "relay".to_owned(), None, Vec::new(), 0)
+            .await?;
+        if about.format == 1 {
+            Ok(about)
+        } else {
+            Err(RelayError::NotARelay)
+        }
+    }
+
+    /// Opens a box, or renews it.
+    pub async fn open_box(&self, secret: &BoxSecret) -> Result<Opened, RelayError> {
+        let path = box_path(secret.name());
+        self.call(Method::PUT, path, Some(secret), Vec::new(), 0)
+            .await
+    }
+
+    /// Opens or renews boxes, and returns the names of those that a limit kept closed. It fails if
+    /// that is all of them.
+    pub async fn open_boxes(&self, secrets: &[BoxSecret]) -> Result<HashSet<BoxName>, RelayError> {
+        let request = OpenRequest {
+            secrets: secrets.iter().map(encode_secret).collect(),
+        };
+        self.call_for_boxes("boxes", &request).await
+    }
+
+    /// Opens the box for the answers to a call at the box `callee`. Where our own limits are
+    /// reached, the relay opens it for our pass there, or for the visit to a counter.
+    pub async fn open_box_for_call(
+        &self,
+        secret: &BoxSecret,
+        callee: BoxName,
+    ) -> Result<Opened, RelayError> {
+        let callee = HEXLOWER.encode(&callee.0);
+        let path = format!("{}?calls={callee}", box_path(secret.name()));
+        self.call(Method::PUT, path, Some(secret), Vec::new(), 0)
+            .await
+    }
+
+    /// Reserves passes at open boxes and at the counters in our credentials. Returns the names of
+    /// the boxes that were refused.
+    pub async fn reserve_passes(
+        &self,
+        boxes: &[(BoxSecret, Vec<PassId>)],
+    ) -> Result<HashSet<BoxName>, RelayError> {
+        let to_request = |(secret, passes): &(BoxSecret, Vec<PassId>)| ReserveBox {
+            secret: encode_secret(secret),
+            passes: passes.iter().map(|id| HEXLOWER.encode(&id.0)).collect(),
+        };
+        let request = ReserveRequest {
+            boxes: boxes.iter().map(to_request).collect(),
+        };
+        self.call_for_boxes("passes", &request).await
+    }
+
+    /// Posts a request about several boxes, and returns the names of those that were refused.
+    async fn call_for_boxes(
+        &self,
+        path: &str,
+        request: &(impl Serialize + Sync),
+    ) -> Result<HashSet<BoxName>, RelayError> {
+        let body = serde_json::to_vec(request).map_err(|_| RelayError::NotAllowed)?;
+        let RefusedBoxes { refused } = self
+            .call(Method::POST, path.to_owned(), None, body, 0)
+            .await?;
+        let names = refused.iter().filter_map(|name| from_hex(name));
+        Ok(names.map(BoxName).collect())
+    }
+
+    /// Closes a box, with its wish. One that is not there counts as closed.
+    pub async fn close_box(&self, secret: &BoxSecret) -> Result<(), RelayError> {
+        let path = box_path(secret.name());
+        self.call::<IgnoredAny>(Method::DELETE, path, Some(secret), Vec::new(), 0)
+            .await?;
+        Ok(())
+    }
+
+    /// Posts to somebody's box. Posting the same bytes again changes nothing, unless they are a
+    /// frame.
+    pub async fn post_to_box(&self, to: BoxName, post: Vec<u8>) -> Result<Posted, RelayError> {
+        self.post_with_urgency(to, post, Urgency::Routine).await
+    }
+
+    /// Like [`RelayClient::post_to_box`]. With news, the relay wakes the box's owner if she has
+    /// asked for that. Its answer does not tell.
+    pub async fn post_with_urgency(
+        &self,
+        to: BoxName,
+        post: Vec<u8>,
+        urgency: Urgency,
+    ) -> Result<Posted, RelayError> {
+        let path = match urgency {
+            Urgency::Routine => box_path(to),
+            Urgency::News => box_path(to) + "?wake=1",
+        };
+        let permit = self
+            .state
+            .environment
+            .timeout(CALL_TIMEOUT, self.state.post_permits.acquire())
+            .await;
+        let _permit = permit.and_then(Result::ok).ok_or(RelayError::Unreachable)?;
+        self.call(Method::POST, path, None, post, 0).await
+    }
+
+    /// Sets where and when the relay wakes us for an open box, or with `None` has it forget that.
+    pub async fn set_push(
+        &self,
+        secret: &BoxSecret,
+        subscription: Option<&PushSubscription>,
+    ) -> Result<(), RelayError> {
+        let path = box_path(secret.name()) + "/push";
+        let (method, body) = match subscription {
+            Some(subscription) => {
+                let body = serde_json::to_vec(subscription).map_err(|_| RelayError::NotAllowed)?;
+                (Method::PUT, body)
+            }
+            None => (Method::DELETE, Vec::new()),
+        };
+        self.call::<IgnoredAny>(method, path, Some(secret), body, 0)
+            .await?;
+        Ok(())
+    }
+
+    /// Posts to a board. A wish needs the secret of its open box at this relay.
+    pub async fn post_to_board(
+        &self,
+        board: &Board,
+        post: Vec<u8>,
+        secret: Option<&BoxSecret>,
+    ) -> Result<Posted, RelayError> {
+        self.call(Method::POST, format!("boards/{board}"), secret, post, 0)
+            .await
+    }
+
+    /// Reads our boxes after their cursors, and waits this long if they have nothing new. Dropping
+    /// the future ends the wait at the relay too. A crowded relay answers at once, so a caller
+    /// must pace its reads.
+    pub async fn read_boxes(
+        &self,
+        boxes: &[(BoxSecret, Option<String>)],
+        wait: Duration,
+    ) -> Result<ReadResponse, RelayError> {
+        self.read(None, boxes, wait).await
+    }
+
+    /// Like [`RelayClient::read_boxes`]. With a reader, it also reads the boxes that the relay
+    /// remembers for it, and waits only if it names none.
+    pub async fn read(
+        &self,
+        reader: Option<Reader>,
+        boxes: &[(BoxSecret, Option<String>)],
+        wait: Duration,
+    ) -> Result<ReadResponse, RelayError> {
+        let reader = reader.map(|reader| ReaderRequest {
+            secret: encode_secret(&reader.secret),
+            forget: Vec::from_iter(reader.forget.iter().map(|name| HEXLOWER.encode(&name.0))),
+            after: reader.after,
+        });
+        let to_request = |(secret, after): &(BoxSecret, Option<String>)| ReadBox {
+            secret: encode_secret(secret),
+            after: after.clone(),
+        };
+        let read = ReadRequest {
+            boxes: boxes.iter().map(to_request).collect(),
+            wait_s: wait.as_secs().min(WAIT_MAX_S),
+            reader,
+        };
+        let body = serde_json::to_vec(&read).map_err(|_| RelayError::NotAllowed)?;
+        self.call(Method::POST, "read".to_owned(), None, body, read.wait_s)
+            .await
+    }
+
+    /// Fetches the version of the backup that this secret has.
+    pub async fn fetch_backup_version(
+        &self,
+        secret: &BoxSecret,
+    ) -> Result<BackupVersion, RelayError> {
+        let path = backup_path(secret) + "/version";
+        let StoredVersion { version } = self
+            .call(Method::GET, path, Some(secret), Vec::new(), 0)
+            .await?;
+        BackupVersion::parse(&version).ok_or(RelayError::NotARelay)
+    }
+
+    /// Stores a backup as `version`, in place of the `expected` one.
+    ///
+    /// # Errors
+    /// [`ProblemCode::Over`] if the relay has another version.
+    pub async fn put_backup(
+        &self,
+        secret: &BoxSecret,
+        expected: BackupVersion,
+        version: BackupVersion,
+        backup: Vec<u8>,
+    ) -> Result<(), RelayError> {
+        let path = format!(
+            "{}?expected={expected}&version={version}",
+            backup_path(secret)
+        );
+        self.call::<IgnoredAny>(Method::PUT, path, Some(secret), backup, 0)
+            .await?;
+        Ok(())
+    }
+
+    /// Fetches a backup, if there is one.
+    pub async fn fetch_backup(&self, secret: &BoxSecret) -> Result<Option<Vec<u8>>, RelayError> {
+        let path = backup_path(secret);
+        let answer = self
+            .call(Method::GET, path, Some(secret), Vec::new(), BACKUP_WAIT_S)
+            .await;
+        match answer {
+            Ok(Backup { body }) => BASE64
+                .decode(body.as_bytes())
+                .map(Some)
+                .map_err(|_| RelayError::NotARelay),
+            Err(RelayError::Refused {
+                code: ProblemCode::NotFound,
+                ..
+            }) => Ok(None),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Deletes the `expected` backup. One that is not there counts as deleted.
+    ///
+    /// # Errors
+    /// [`ProblemCode::Over`] if the relay has another version.
+    pub async fn delete_backup(
+        &self,
+        secret: &BoxSecret,
+        expected: BackupVersion,
+    ) -> Result<(), RelayError> {
+        let path = format!("{}?expected={expected}", backup_path(secret));
+        self.call::<IgnoredAny>(Method::DELETE, path, Some(secret), Vec::new(), 0)
+            .await?;
+        Ok(())
+    }
+
+    /// Reads one page of a board.
+    pub async fn read_board(
+        &self,
+        board: &Board,
+        after: Option<&str>,
+    ) -> Result<BoardPage, RelayError> {
+        let after = after.unwrap_or_default();
+        if !is_cursor(after) {
+            return Err(RelayError::NotARelay);
+        }
+
+        let path = format!("boards/{board}?after={after}");
+        self.call(Method::GET, path, None, Vec::new(), 0).await
+    }
+
+    /// Waits for the lease, sends one request, and parses its answer. `wait_s` is how long the
+    /// relay may hold the answer back.
+    async fn call<T: DeserializeOwned>(
+        &self,
+        method: Method,
+        path: String,
+        secret: Option<&BoxSecret>,
+        body: Vec<u8>,
+        wait_s: u64,
+    ) -> Result<T, RelayError> {
+        if !self.state.lease.wait_until_held().await || self.state.post_permits.is_closed() {
+            return Err(RelayError::Unreachable);
+        }
+
+        if let NamedBy::Us { proxy: Some(proxy) } = &self.state.access.named_by
+            && proxy.url().is_none()
+        {
+            return self.record_outcome(Err(RelayError::Unreachable));
+        }
+
+        let connection = self
+            .state
+            .connection
+            .as_ref()
+            .ok_or(RelayError::NotAllowed)?;
+        let timeout = CALL_TIMEOUT + Duration::from_secs(wait_s) + transfer_time(body.len());
+        let Ok(request) = self.build_request(method, &path, secret, body) else {
+            return self.record_outcome(Err(RelayError::NotAllowed));
+        };
+
+        let call = HttpCall {
+            request,
+            timeout,
+            answer_max_bytes: ANSWER_MAX_BYTES,
+            is_long_poll: wait_s > 0,
+        };
+        let answer = connection.send(call).await.map_err(|error| match error {
+            WebError::NotAllowed => RelayError::NotAllowed,
+            _ => RelayError::Unreachable,
+        });
+        self.record_outcome(answer.and_then(|(status, bytes)| parse_answer(status, &bytes)))
+    }
+
+    fn build_request(
+        &self,
+        method: Method,
+        path: &str,
+        secret: Option<&BoxSecret>,
+        body: Vec<u8>,
+    ) -> http::Result<Request<Option<Vec<u8>>>> {
+        let mut request = Request::builder()
+            .method(&method)
+            .uri(format!("{}/v1/{path}", self.url()));
+        if let Some(secret) = secret {
+            request = request.header("authorization", format!("Bearer {}", encode_secret(secret)));
+        }
+        let proofs = locked(&self.state.proofs).iter().join(",");
+        if !proofs.is_empty() {
+            request = request.header(allowance_proof::HEADER, proofs);
+        }
+        for (name, value) in self.credentials.to_headers() {
+            if !value.is_empty() {
+                request = request.header(name, value);
+            }
+        }
+
+        if matches!(method, Method::GET | Method::DELETE) {
+            return request.body(None);
+        }
+        let content_type = if matches!(path, "read" | "boxes" | "passes") {
+            "application/json"
+        } else {
+            "application/octet-stream"
+        };
+        request
+            .header("content-type", content_type)
+            .body(Some(body))
+    }
+
+    /// Records what a call's outcome shows about the relay, and passes it on.
+    fn record_outcome<T>(&self, outcome: Result<T, RelayError>) -> Result<T, RelayError> {
+        let answered = matches!(outcome, Ok(_) | Err(RelayError::Refused { .. }));
+        *locked(&self.state.last_call) = Some((Instant::now(), answered));
+        if let Err(RelayError::Refused {
+            code: ProblemCode::Limit,
+            limit: Some(name),
+        }) = &outcome
+            && BLOCKING_LIMITS.contains(&name.as_str())
+        {
+            *locked(&self.state.limited_at) = Some(Instant::now());
+        }
+        outcome
+    }
+}
+
+/// How long a slow line takes for this many bytes.
+pub(super) fn transfer_time(bytes: usize) -> Duration {
+    Duration::from_millis(bytes as u64 / BYTES_PER_MILLISECOND)
+}
+
+/// How a relay is reached, or `None` if it may not be contacted.
+fn choose_route(access: &RelayAccess, environment: &dyn Environment) -> Option<Route> {
+    let is_plain_http = access.url.as_str().starts_with("http:");
+    match &access.named_by {
+        NamedBy::Others if is_plain_http => environment
+            .is_served_locally()
+            .then_some(Route::Direct(Reach::Any)),
+        NamedBy::Others => Some(Route::Direct(Reach::PublicOnly)),
+        NamedBy::Us { proxy: None } if is_plain_http => Some(Route::Direct(Reach::Any)),
+        NamedBy::Us { proxy: None } => Some(Route::Default),
+        NamedBy::Us { proxy: Some(proxy) } => proxy.url().map(|url| Route::Proxy(url.to_owned())),
+    }
+}
+
+fn parse_answer<T: DeserializeOwned>(status: u16, bytes: &[u8]) -> Result<T, RelayError> {
+    if (200..300).contains(&status) {
+        return serde_json::from_slice(bytes).map_err(|_| RelayError::NotARelay);
+    }
+    Err(match serde_json::from_slice(bytes) {
+        Ok(RefusalBody { error }) => RelayError::Refused {
+            code: error.code,
+            limit: error.limit,
+        },
+        Err(_) if status == 413 => RelayError::Refused {
+            code: ProblemCode::TooLarge,
+            limit: None,
+        },
+        Err(_) if status >= 500 || status == 429 => RelayError::Unreachable,
+        Err(_) => RelayError::NotARelay,
+    })
+}
+
+impl Item {
+    /// The post's bytes, or `None` if the body is not Base64.
+    #[must_use]
+    pub fn decode_body(&self) -> Option<Vec<u8>> {
+        BASE64.decode(self.body.as_bytes()).ok()
+    }
+}
+
+fn encode_secret(secret: &BoxSecret) -> String {
+    HEXLOWER.encode(secret.expose())
+}
+
+fn backup_path(secret: &BoxSecret) -> String {
+    box_path(secret.name()) + "/backup"
+}
+
+fn box_path(name: BoxName) -> String {
+    format!("boxes/{}", HEXLOWER.encode(&name.0))
+}

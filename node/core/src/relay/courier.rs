@@ -1,0 +1,28 @@
+//! Runs the engine's errands at relays, and turns frames in boxes into ordinary links
+//! (`docs/protocol/reach.md` §28).
+//!
+//! ```text
+//! engine ── orders ──▶ state machine ── calls ────▶ relay
+//!        ◀─ events ──                ◀─ outcomes ──
+//! ```
+//!
+//! The state machine decides everything, without a clock or a network, and [`serve`] drives it.
+//! Nothing here logs a relay, a box or a payload.
+
+mod dials;
+mod limits;
+mod link;
+mod links;
+mod machine;
+mod mailboxes;
+mod messages;
+mod reservations;
+mod task;
+#[cfg(test)]
+mod tests;
+
+pub use self::{
+    limits::{PENDING_EVENTS_MAX, SHUTDOWN_TIMEOUT},
+    messages::{LinkCommand, Order},
+    task::serve,
+};

@@ -1,0 +1,564 @@
+//! The courier's decisions, without a clock or a network.
+//!
+//! [`Courier::handle_order`] and [`Courier::handle_outcome`] take what came in.
+//! [`Courier::advance`] must follow each, and says when it must run next. What should go out
+//! collects in [`Courier::out`].
+
+use std::{
+    collections::{BTreeMap, HashSet},
+    time::Duration,
+};
+
+use allod_protocol::{
+    model::{
+        id::OutboundId,
+        limits::KEPT_SMALL_BYTES,
+        pass::Pass,
+        relay::{BoxName, BoxSecret, RelayAccess, RelayUrl},
+    },
+    step::{
+        effect::{BoxAudience, Destination, OwnBox, RelayAction, Urgency},
+        event::Event,
+    },
+    wire::{
+        frame::{Frame, LinkEnd, Part},
+        post::Post,
+    },
+};
+use rand_core::CryptoRng;
+
+use super::{
+    dials::{Dials, DirectDial},
+    limits::{ITEMS_MAX, PENDING_EVENTS_MAX},
+    link::{BoxLink, LinkStage},
+    links::Links,
+    mailboxes::{RelayLost, RelayState},
+    messages::{BoxPair, Call, Order, Outcome, Output, PostOrigin},
+};
+use crate::{
+    relay::{client::RelayError, client_pool::Collection, json::ReadResponse},
+    system::Instant,
+};
+
+const SLEEP_MAX: Duration = Duration::from_secs(3_600);
+
+/// The courier's state machine.
+pub struct Courier {
+    pub out: Output,
+    relays: BTreeMap<RelayUrl, RelayState>,
+    links: Links,
+    dials: Dials,
+    /// How many relays have yet to answer for each kept post that none has stored.
+    pending_answers: BTreeMap<OutboundId, usize>,
+    /// The kept posts that are on their way to a box, or wait for the one before them.
+    uploads: Vec<Upload>,
+    rng: Box<dyn CryptoRng + Send>,
+}
+
+/// The upload of one kept post, which is a message that a relay stores for a peer that is away, to
+/// one box. A post replaces the earlier one with the same `slot`. An older post that arrived later
+/// would replace a revocation, so the uploads to a box go in turn.
+struct Upload {
+    outbound_id: OutboundId,
+    relay: RelayAccess,
+    to: BoxName,
+    slot: Option<[u8; 16]>,
+    /// Its bytes, until it is sent.
+    unsent: Option<Vec<u8>>,
+    urgency: Urgency,
+    passes: Vec<Pass>,
+}
+
+impl Upload {
+    fn is_for(&self, relay: &RelayUrl, to: BoxName) -> bool {
+        self.relay.url == *relay && self.to == to
+    }
+}
+
+impl Courier {
+    pub fn new(rng: Box<dyn CryptoRng + Send>) -> Self {
+        Self {
+            out: Output::default(),
+            relays: BTreeMap::new(),
+            links: Links::default(),
+            dials: Dials::default(),
+            pending_answers: BTreeMap::new(),
+            uploads: Vec::new(),
+            rng,
+        }
+    }
+
+    /// Handles an order of the engine's thread.
+    pub fn handle_order(&mut self, order: Order, now: Instant) {
+        match order {
+            Order::Errand(errand) => self.handle_errand(errand, now),
+            Order::Command(command) => self.links.handle_command(command, now, &mut self.out),
+            Order::Dialled { outbound_id, is_up } => {
+                self.dials.on_direct_dial_ended(outbound_id, is_up, now)
+            }
+            Order::NetworkChanged => {
+                for place in self.relays.values_mut() {
+                    place.restart_reads(now, &mut self.out);
+                }
+                for link in self.links.0.values_mut() {
+                    link.schedule_ping(now);
+                }
+            }
+        }
+    }
+
+    /// Starts what the engine wants done at relays: a dial, opening or closing one of our boxes,
+    /// or storing a post for a peer that is away.
+    fn handle_errand(&mut self, errand: RelayAction, now: Instant) {
+        match errand {
+            RelayAction::Dial {
+                outbound_id,
+                addresses,
+                boxes,
+                ..
+            } => {
+                let routes = boxes
+                    .into_iter()
+                    .map(|route| (route, self.random_end()))
+                    .collect();
+                let direct = if addresses.is_empty() {
+                    DirectDial::NoAddresses
+                } else {
+                    DirectDial::Running
+                };
+                self.dials.start(outbound_id, direct, routes, now);
+            }
+            RelayAction::Open(own_box) => self.open_box(own_box, now),
+            RelayAction::Close(OwnBox { relay, secret, .. }) => {
+                self.dials.on_box_closed(&relay.url, secret.name());
+                relay_state(&mut self.relays, &relay, &mut *self.rng, now).close_box(&secret, now);
+            }
+            RelayAction::Reserve {
+                relay,
+                name,
+                passes,
+            } => {
+                if let Some(state) = self.relays.get_mut(&relay)
+                    && state.boxes.contains_key(&name)
+                {
+                    state.reservations.set_passes(name, passes);
+                }
+            }
+            RelayAction::Store {
+                outbound_id,
+                boxes,
+                post,
+                urgency,
+            } => self.queue_kept_post(outbound_id, boxes, &post, urgency),
+        }
+    }
+
+    /// Starts watching one of our boxes for calls and posts. If the way to its relay has changed,
+    /// such as the proxy, the links, dials and reads that used the old way are ended first.
+    fn open_box(&mut self, own_box: OwnBox, now: Instant) {
+        let OwnBox {
+            relay,
+            secret,
+            audience: serves,
+        } = own_box;
+        let state = relay_state(&mut self.relays, &relay, &mut *self.rng, now);
+        if state.access != relay {
+            // Nothing more may take the old route, which may be the one without a proxy.
+            self.links.abort_at(&relay.url, &mut self.out);
+            self.dials.on_relay_lost(&relay.url, now);
+            state.access = relay;
+            state.restart_reads(now, &mut self.out);
+        }
+        state.open_box(&secret, serves, now, &mut self.out);
+    }
+
+    /// Queues the upload of a post for an absent peer to each of that peer's `boxes`. It replaces
+    /// an unsent post for the same box and slot, which then counts as failed there. The engine
+    /// later gets `PostStored` or `Failed` for `outbound_id`.
+    fn queue_kept_post(
+        &mut self,
+        outbound_id: OutboundId,
+        boxes: Vec<Destination>,
+        post: &[u8],
+        urgency: Urgency,
+    ) {
+        if boxes.is_empty() {
+            self.out.events.push_back(Event::Failed { outbound_id });
+            return;
+        }
+
+        self.pending_answers.insert(outbound_id, boxes.len());
+        let slot = match Post::decode(post) {
+            Ok(Post::Kept { slot, .. }) => Some(slot),
+            _ => None,
+        };
+
+        for Destination {
+            relay,
+            name: to,
+            passes,
+        } in boxes
+        {
+            let is_replaced = |older: &mut Upload| {
+                older.is_for(&relay.url, to) && older.slot == slot && older.unsent.is_some()
+            };
+            let replaced: Vec<Upload> = self.uploads.extract_if(.., is_replaced).collect();
+            let replaces_news = replaced.iter().any(|older| older.urgency == Urgency::News);
+            for older in replaced {
+                self.count_failed_upload(older.outbound_id);
+            }
+
+            self.uploads.push(Upload {
+                outbound_id,
+                relay: relay.clone(),
+                to,
+                slot,
+                unsent: Some(post.to_vec()),
+                urgency: if replaces_news {
+                    Urgency::News
+                } else {
+                    urgency
+                },
+                passes,
+            });
+            self.start_next_upload(&relay.url, to);
+        }
+    }
+
+    /// Sends the oldest post for this box, unless it is on its way.
+    fn start_next_upload(&mut self, relay: &RelayUrl, to: BoxName) {
+        if let Some(first) = self
+            .uploads
+            .iter_mut()
+            .find(|upload| upload.is_for(relay, to))
+            && let Some(post) = first.unsent.take()
+        {
+            let sender = PostOrigin::KeptPost(first.outbound_id);
+            self.out.calls.push((
+                first.relay.clone(),
+                Call::Post {
+                    to,
+                    post,
+                    sender,
+                    urgency: first.urgency,
+                    passes: first.passes.clone(),
+                },
+            ));
+        }
+    }
+
+    /// Records that a relay has stored the post `outbound_id`. The engine is notified only for the
+    /// first such relay.
+    fn count_stored_upload(&mut self, outbound_id: OutboundId) {
+        if self.pending_answers.remove(&outbound_id).is_some() {
+            self.out.events.push_back(Event::PostStored { outbound_id });
+        }
+    }
+
+    /// Records that one upload of the post `outbound_id` has failed. The engine is notified once
+    /// all its uploads have failed.
+    fn count_failed_upload(&mut self, outbound_id: OutboundId) {
+        match self.pending_answers.remove(&outbound_id) {
+            None => {}
+            Some(1) => self.out.events.push_back(Event::Failed { outbound_id }),
+            Some(remaining) => {
+                self.pending_answers.insert(outbound_id, remaining - 1);
+            }
+        }
+    }
+
+    /// Handles the outcome of a call to a relay.
+    pub fn handle_outcome(&mut self, relay: &RelayUrl, outcome: Outcome, now: Instant) {
+        match outcome {
+            Outcome::Posted { sender, posted } => self.on_posted(relay, sender, &posted, now),
+            Outcome::Opened { names, refused } => {
+                if let Some(state) = self.relays.get_mut(relay) {
+                    state.on_opened(&names, &refused, now, &mut self.out);
+                }
+            }
+            Outcome::OpenedForCall { name, is_open } => {
+                if let Some(state) = self.relays.get_mut(relay) {
+                    state.finish_opening(name, is_open, &mut self.out);
+                }
+            }
+            Outcome::Reserved { names, refused } => {
+                if let Some(state) = self.relays.get_mut(relay) {
+                    state.reservations.on_answered(&names, &refused, now);
+                }
+            }
+            Outcome::Read { number, mail } => self.on_read(relay, number, mail, now),
+            Outcome::Closed => {}
+        }
+    }
+
+    /// Handles the answer to the read `number` of our boxes at a relay, and dispatches up to
+    /// [`ITEMS_MAX`] of its posts. If the relay has failed twice in a row, the links and dials
+    /// through it are ended.
+    fn on_read(
+        &mut self,
+        relay: &RelayUrl,
+        number: u64,
+        mail: Result<ReadResponse, RelayError>,
+        now: Instant,
+    ) {
+        let Some(state) = self.relays.get_mut(relay) else {
+            return;
+        };
+
+        let pages = match state.on_read(number, mail, now, &mut self.out) {
+            Ok(pages) => pages,
+            Err(RelayLost) => {
+                tracing::debug!("a relay does not answer");
+                self.links.abort_at(relay, &mut self.out);
+                self.dials.on_relay_lost(relay, now);
+                return;
+            }
+        };
+
+        let items = pages
+            .iter()
+            .flat_map(|(name, items)| items.iter().map(move |item| (*name, item)));
+        for (name, item) in items.take(ITEMS_MAX) {
+            if let Some(post) = item.decode_body() {
+                self.on_post_received(relay, name, post, now);
+            }
+        }
+    }
+
+    /// Passes the outcome of a post to the link, the dial or the upload that sent it.
+    fn on_posted(
+        &mut self,
+        relay: &RelayUrl,
+        sender: PostOrigin,
+        result: &Result<(), RelayError>,
+        now: Instant,
+    ) {
+        match sender {
+            PostOrigin::Link(link) => {
+                if let Some(link) = self.links.0.get_mut(&link) {
+                    link.on_posted(result.is_ok(), &mut self.out);
+                }
+            }
+            PostOrigin::Dial(end) => {
+                if let Err(error) = result {
+                    self.dials.on_post_failed(end, error, now);
+                }
+            }
+            PostOrigin::KeptPost(outbound_id) => {
+                match result {
+                    Ok(()) => self.count_stored_upload(outbound_id),
+                    Err(_) => self.count_failed_upload(outbound_id),
+                }
+                self.finish_upload(relay, outbound_id);
+            }
+            PostOrigin::Nobody => {}
+        }
+    }
+
+    /// Removes an upload whose call has ended, and starts the next one for its box.
+    fn finish_upload(&mut self, relay: &RelayUrl, outbound_id: OutboundId) {
+        let position = self
+            .uploads
+            .iter()
+            .position(|upload| upload.outbound_id == outbound_id && upload.relay.url == *relay);
+        if let Some(index) = position {
+            let finished = self.uploads.remove(index);
+            self.start_next_upload(relay, finished.to);
+        }
+    }
+
+    /// Handles a post that was found in our box `own`. A stored message goes to the engine if the
+    /// box is a peer's, or if it is the counter's and the message is small. A frame goes to its
+    /// link, or is handled as one without a link. Anything else is dropped.
+    fn on_post_received(&mut self, relay: &RelayUrl, own: BoxName, post: Vec<u8>, now: Instant) {
+        let Some(state) = self.relays.get(relay) else {
+            return;
+        };
+
+        let serves = state.boxes.get(&own).and_then(|mailbox| mailbox.serves);
+        match (Post::decode(&post), serves) {
+            (Ok(Post::Kept { .. }), Some(BoxAudience::Peer(peer))) => {
+                self.out.events.push_back(Event::Collected { peer, post });
+            }
+            (Ok(Post::Kept { .. }), Some(BoxAudience::Counter))
+                if post.len() <= KEPT_SMALL_BYTES =>
+            {
+                self.out
+                    .events
+                    .push_back(Event::CollectedAtCounter { post });
+            }
+            (Ok(Post::Frame(bytes)), serves) => {
+                let Ok(frame) = Frame::decode(&bytes) else {
+                    return;
+                };
+
+                let way = BoxPair {
+                    relay: state.access.clone(),
+                    own,
+                    peer: frame.reply,
+                };
+                if let Some(frame) = self.links.receive(&way, frame, now, &mut self.out) {
+                    self.on_frame_without_link(&way, &frame, serves, now);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Handles a frame that belongs to no link. `Close` refuses one of our dials, `Opened`
+    /// completes one, and `Open` is a new caller, who is accepted if the box `serves` anybody and
+    /// there is room. Any frame that is left over is answered with `Close`, within the box's rate
+    /// limit.
+    fn on_frame_without_link(
+        &mut self,
+        way: &BoxPair,
+        frame: &Frame,
+        serves: Option<BoxAudience>,
+        now: Instant,
+    ) {
+        let ends = [frame.to, frame.from];
+        if frame.part == Part::Close {
+            return self.dials.on_refused(way, frame.to);
+        }
+
+        if frame.part == Part::Opened
+            && self.links.has_capacity()
+            && let Some(outbound_id) = self.dials.on_opened(way, frame.to)
+        {
+            let link = BoxLink::new(way.clone(), ends, LinkStage::Stranger, now, &mut self.out);
+            self.out.events.push_back(Event::LinkUp {
+                link: link.id,
+                outbound_id: Some(outbound_id),
+            });
+            self.links.0.insert(link.id, link);
+            return;
+        }
+
+        if !self.take_reply_token(way, frame.part, now) {
+            return;
+        }
+
+        let offered_ends = [self.random_end(), frame.from];
+        let is_accepted = frame.part == Part::Open
+            && serves.is_some_and(|serves| {
+                self.links
+                    .accept_open(way, offered_ends, serves, now, &mut self.out)
+            });
+        if !is_accepted {
+            self.out
+                .post_frame(way, ends, Part::Close, Vec::new(), PostOrigin::Nobody);
+        }
+    }
+
+    /// Counts a frame without a link against the rate limit of our box, and returns whether it may
+    /// be answered.
+    fn take_reply_token(&mut self, way: &BoxPair, part: Part, now: Instant) -> bool {
+        let state = self.relays.get_mut(&way.relay.url);
+        let Some(mailbox) = state.and_then(|state| state.boxes.get_mut(&way.own)) else {
+            return false;
+        };
+
+        if part == Part::Open {
+            mailbox.open_limit.try_take(now)
+        } else {
+            mailbox.stray_limit.try_take(now)
+        }
+    }
+
+    /// Does all that is due: posts frames, acts on timeouts, opens, reads and closes our boxes, and
+    /// reports failed dials. Returns the latest time at which it must be called again.
+    pub fn advance(&mut self, now: Instant) -> Instant {
+        let Self {
+            out,
+            relays: places,
+            links,
+            dials,
+            rng,
+            ..
+        } = self;
+        dials.advance(now, out, |route, way, out| {
+            let state = relay_state(places, &route.relay, &mut **rng, now);
+            way.relay = state.access.clone();
+            state.provide_reply_box(route, now, out)
+        });
+
+        // A link that ends frees its box, and a box that goes ends its links.
+        links.0.retain(|_, link| link.advance(now, out));
+        let ways = links
+            .0
+            .values()
+            .map(|link| &link.boxes)
+            .chain(dials.box_pairs());
+        let used: HashSet<_> = ways.map(|way| way.own).collect();
+        for state in places.values_mut() {
+            let closed = state.close_unused(&used, now, out);
+            for link in
+                links.matching_mut(|way| way.relay == state.access && closed.contains(&way.own))
+            {
+                link.close(out);
+            }
+
+            state.open_missing(now, out);
+            state.reserve_due(now, out);
+            if out.events.len() < PENDING_EVENTS_MAX {
+                state.start_read(now, out);
+            }
+        }
+
+        links.0.retain(|_, link| link.advance(now, out));
+        places.retain(|_, state| !state.boxes.is_empty());
+
+        // A failed dial lets the engine serve lent values, which an unread kept post may revoke.
+        if !places
+            .values()
+            .any(|state| state.awaits_first_read(now, out))
+        {
+            dials.report_finished(out);
+        }
+        out.wake.take().unwrap_or(now + SLEEP_MAX)
+    }
+
+    /// The secrets of our counters at a relay, under which it counts what we post and open.
+    pub fn counters_at(&self, relay: &RelayUrl) -> Vec<BoxSecret> {
+        let state = self.relays.get(relay);
+        state.map(RelayState::counters).unwrap_or_default()
+    }
+
+    /// Whether all that waited in our boxes has gone to the engine.
+    pub fn collection(&self) -> Collection {
+        if !self.out.events.is_empty() {
+            return Collection::Pending;
+        }
+        let relays = self.relays.values().map(RelayState::collection);
+        relays.max().unwrap_or(Collection::Done)
+    }
+
+    /// Ends every link, dial and read. Only the last posts remain.
+    pub fn shut_down(&mut self) {
+        self.dials = Dials::default();
+        for link in self.links.0.values_mut() {
+            link.close(&mut self.out);
+        }
+        for state in std::mem::take(&mut self.relays).into_values() {
+            state.shut_down(&mut self.out);
+        }
+    }
+
+    fn random_end(&mut self) -> LinkEnd {
+        let mut end = LinkEnd::NONE;
+        self.rng.fill_bytes(&mut end.0);
+        end
+    }
+}
+
+/// The state of a relay, which is created if there is none.
+fn relay_state<'a>(
+    relays: &'a mut BTreeMap<RelayUrl, RelayState>,
+    relay: &RelayAccess,
+    rng: &mut dyn CryptoRng,
+    now: Instant,
+) -> &'a mut RelayState {
+    relays
+        .entry(relay.url.clone())
+        .or_insert_with(|| RelayState::new(relay.clone(), BoxSecret::random(rng), now))
+}

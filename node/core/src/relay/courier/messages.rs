@@ -1,0 +1,218 @@
+//! The inputs and outputs of the courier's state machine.
+
+use std::{
+    collections::{HashSet, VecDeque},
+    time::Duration,
+};
+
+use allod_protocol::{
+    model::{
+        id::{Exchange, Link, OutboundId},
+        pass::{Pass, PassId},
+        relay::{BoxName, BoxSecret, RelayAccess},
+    },
+    step::{
+        effect::{Channel, RelayAction, RelayRoute, Urgency},
+        event::Event,
+    },
+    wire::{
+        frame::{Frame, LinkEnd, Part},
+        post::Post,
+    },
+};
+
+use crate::{
+    relay::{
+        client::{Reader, RelayError},
+        json::ReadResponse,
+    },
+    system::Instant,
+};
+
+/// An instruction from the engine's thread to the courier.
+pub enum Order {
+    Errand(RelayAction),
+    Command(LinkCommand),
+    /// The network's part of a dial has ended. The courier reports a failure, and the bridge a
+    /// success.
+    Dialled {
+        outbound_id: OutboundId,
+        is_up: bool,
+    },
+    NetworkChanged,
+}
+
+/// A command about a link or an exchange that goes through a relay.
+pub enum LinkCommand {
+    Request {
+        outbound_id: OutboundId,
+        link: Link,
+        channel: Channel,
+        bytes: Vec<u8>,
+    },
+    Answer {
+        exchange: Exchange,
+        bytes: Vec<u8>,
+    },
+    Refuse {
+        exchange: Exchange,
+    },
+    Close {
+        link: Link,
+    },
+    /// The link's peer has proved a relationship, so the limits on strangers end for this link.
+    Protect {
+        link: Link,
+    },
+}
+
+/// One request to a relay.
+pub enum Call {
+    Read {
+        number: u64,
+        reader: Reader,
+        boxes: Vec<(BoxSecret, Option<String>)>,
+        wait: Duration,
+    },
+    Open(Vec<BoxSecret>),
+    /// Opens the box for the answers to a dial.
+    OpenForDial(RelayRoute),
+    Reserve(Vec<(BoxSecret, Vec<PassId>)>),
+    Close(BoxSecret),
+    Post {
+        to: BoxName,
+        post: Vec<u8>,
+        sender: PostOrigin,
+        urgency: Urgency,
+        passes: Vec<Pass>,
+    },
+}
+
+impl Call {
+    /// The passes that it shows.
+    pub fn passes(&self) -> &[Pass] {
+        match self {
+            Self::OpenForDial(RelayRoute { passes, .. }) | Self::Post { passes, .. } => passes,
+            Self::Read { .. } | Self::Open(_) | Self::Reserve(_) | Self::Close(_) => &[],
+        }
+    }
+}
+
+/// Who waits for the outcome of a post.
+#[derive(Clone, Copy)]
+pub enum PostOrigin {
+    Link(Link),
+    Dial(LinkEnd),
+    KeptPost(OutboundId),
+    Nobody,
+}
+
+/// How a [`Call`] ended.
+pub enum Outcome {
+    Read {
+        number: u64,
+        mail: Result<ReadResponse, RelayError>,
+    },
+    Opened {
+        names: Vec<BoxName>,
+        refused: Result<HashSet<BoxName>, RelayError>,
+    },
+    OpenedForCall {
+        name: BoxName,
+        is_open: bool,
+    },
+    Reserved {
+        names: Vec<BoxName>,
+        refused: Result<HashSet<BoxName>, RelayError>,
+    },
+    Closed,
+    Posted {
+        sender: PostOrigin,
+        posted: Result<(), RelayError>,
+    },
+}
+
+/// Our box and the peer's box at one relay.
+#[derive(Clone, PartialEq, Eq)]
+pub struct BoxPair {
+    pub relay: RelayAccess,
+    pub own: BoxName,
+    pub peer: BoxName,
+}
+
+/// What the state machine wants done.
+#[derive(Default)]
+pub struct Output {
+    pub calls: Vec<(RelayAccess, Call)>,
+    /// The numbers of reads to interrupt.
+    pub cancelled_reads: Vec<u64>,
+    pub events: VecDeque<Event>,
+    /// The earliest time at which something is due.
+    pub wake: Option<Instant>,
+    last_number: u64,
+}
+
+impl Output {
+    /// A number that this courier has not used for a link, an exchange or a read.
+    pub fn next_number(&mut self) -> u64 {
+        self.last_number += 1;
+        self.last_number
+    }
+
+    /// Whether `deadline` has come. If it has not, this also schedules a wake-up of the state
+    /// machine for that time.
+    pub fn is_due(&mut self, deadline: Instant, now: Instant) -> bool {
+        if deadline > now {
+            self.wake_at(deadline);
+        }
+        deadline <= now
+    }
+
+    /// Makes sure that the state machine is woken at this time or earlier.
+    pub fn wake_at(&mut self, time: Instant) {
+        self.wake = Some(self.wake.map_or(time, |wake| wake.min(time)));
+    }
+
+    /// Queues a frame for the peer's box. The ends are ours, then the peer's.
+    pub fn post_frame(
+        &mut self,
+        way: &BoxPair,
+        ends: [LinkEnd; 2],
+        part: Part,
+        body: Vec<u8>,
+        sender: PostOrigin,
+    ) {
+        let call = Call::Post {
+            to: way.peer,
+            post: encode_frame(way, ends, part, body),
+            sender,
+            urgency: Urgency::Routine,
+            passes: Vec::new(),
+        };
+        self.calls.push((way.relay.clone(), call));
+    }
+
+    /// Queues the `Open` frame of a dial. The relay remembers its passes for the link's other
+    /// frames.
+    pub fn post_open(&mut self, way: &BoxPair, own_end: LinkEnd, passes: Vec<Pass>) {
+        let call = Call::Post {
+            to: way.peer,
+            post: encode_frame(way, [own_end, LinkEnd::NONE], Part::Open, Vec::new()),
+            sender: PostOrigin::Dial(own_end),
+            urgency: Urgency::Routine,
+            passes,
+        };
+        self.calls.push((way.relay.clone(), call));
+    }
+}
+
+fn encode_frame(way: &BoxPair, [from, to]: [LinkEnd; 2], part: Part, body: Vec<u8>) -> Vec<u8> {
+    let frame = Frame {
+        to,
+        from,
+        reply: way.own,
+        part,
+        body,
+    };
+    Post::Frame(frame.encode()).encode()
+}

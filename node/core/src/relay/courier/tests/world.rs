@@ -1,0 +1,428 @@
+//! The relays and the clock of the courier's tests.
+
+use std::{
+    collections::{BTreeMap, BTreeSet, HashSet},
+    time::{Duration, Instant},
+};
+
+use allod_protocol::{
+    model::{
+        id::{Link, OutboundId},
+        local_network::PrivateAddresses,
+        relay::{BoxName, BoxSecret, NamedBy, RelayAccess, RelayUrl},
+    },
+    step::{
+        effect::{BoxAudience, Channel, Destination, OwnBox, RelayAction, RelayRoute},
+        event::Event,
+    },
+    wire::{frame::Frame, post::Post},
+};
+use data_encoding::{BASE64, HEXLOWER};
+
+use super::{DIAL, PEER};
+use crate::relay::{
+    client::{Reader, RelayError},
+    courier::{
+        machine::Courier,
+        messages::{Call, LinkCommand, Order, Outcome},
+    },
+    json::{BoxPage, Item, ProblemCode, ReadResponse, ReaderState},
+};
+
+pub const ANA: usize = 0;
+pub const BO: usize = 1;
+
+pub fn access(relay: &str) -> RelayAccess {
+    RelayAccess {
+        url: RelayUrl::parse(&format!("{relay}.example")).unwrap(),
+        named_by: NamedBy::Others,
+    }
+}
+
+pub fn own_box(relay: &str, owner: usize, serves: BoxAudience) -> OwnBox {
+    OwnBox {
+        relay: access(relay),
+        secret: BoxSecret::from_bytes([owner.try_into().unwrap(); 32]),
+        audience: serves,
+    }
+}
+
+/// From Ana's box to Bo's.
+pub fn route(relay: &str) -> RelayRoute {
+    let [reply, to] = [ANA, BO].map(|owner| own_box(relay, owner, PEER).secret);
+    RelayRoute {
+        relay: access(relay),
+        to: to.name(),
+        reply,
+        passes: Vec::new(),
+    }
+}
+
+/// Bo's box, for a post without passes.
+pub fn destination(relay: &str) -> Destination {
+    Destination {
+        relay: access(relay),
+        name: route(relay).to,
+        passes: Vec::new(),
+    }
+}
+
+/// How many posts a reader has got of each of its boxes, or `None` once it was told that the box is
+/// missing.
+type Positions = BTreeMap<BoxName, Option<usize>>;
+
+pub struct World {
+    pub now: Instant,
+    pub offices: [Courier; 2],
+    pub boxes: BTreeMap<(RelayUrl, BoxName), Vec<Vec<u8>>>,
+    /// The reads that wait, each with its caller. They never time out.
+    pub waiting: Vec<(usize, RelayUrl, Call)>,
+    dead: BTreeSet<RelayUrl>,
+    pub readers: BTreeMap<BoxName, Positions>,
+    /// Whether the relays have room for readers.
+    pub has_room: bool,
+    /// How often a call has named a box, to read or to open it.
+    pub named: usize,
+    /// Whether the relays store every post twice.
+    pub repeats: bool,
+    /// Whether the relays answer every read at once.
+    pub is_crowded: bool,
+    /// Whether the callers' address may open no more boxes today.
+    pub is_address_spent: bool,
+    /// Each reservation that a relay has got, with the number of its passes.
+    pub reserved: Vec<(BoxName, usize)>,
+    pub calls: [usize; 2],
+    pub posted_bytes: usize,
+    /// What the offices have said of their boxes. It is kept apart from the events of links and
+    /// posts.
+    pub box_news: Vec<Event>,
+}
+
+fn office() -> Courier {
+    Courier::new(Box::new(allod_platform::rng()))
+}
+
+impl World {
+    pub fn new() -> Self {
+        let now = Instant::now();
+        let offices = [office(), office()];
+        let boxes = BTreeMap::new();
+        let dead = BTreeSet::new();
+        Self {
+            now,
+            offices,
+            boxes,
+            waiting: Vec::new(),
+            dead,
+            readers: BTreeMap::new(),
+            has_room: true,
+            named: 0,
+            repeats: false,
+            is_crowded: false,
+            is_address_spent: false,
+            reserved: Vec::new(),
+            calls: [0; 2],
+            posted_bytes: 0,
+            box_news: Vec::new(),
+        }
+    }
+
+    /// Ana calls Bo, who answers one request. Returns her link and his, both protected.
+    pub fn connect(&mut self) -> (Link, Link) {
+        self.errand(BO, RelayAction::Open(own_box("one", BO, PEER)));
+        self.errand(
+            ANA,
+            RelayAction::Dial {
+                outbound_id: DIAL,
+                private: PrivateAddresses::Any,
+                addresses: Vec::new(),
+                boxes: vec![route("one")],
+            },
+        );
+
+        let [
+            Event::LinkUp {
+                link: hers,
+                outbound_id: Some(DIAL),
+            },
+        ] = self.events(ANA)[..]
+        else {
+            panic!()
+        };
+
+        self.request(ANA, hers, 1);
+        let [
+            Event::CalledAtBox {
+                link: his,
+                serves: PEER,
+            },
+            Event::Request { exchange, .. },
+        ] = self.events(BO)[..]
+        else {
+            panic!()
+        };
+
+        self.command(BO, LinkCommand::Refuse { exchange });
+        assert!(hers.is_through_relay() && matches!(self.events(ANA)[..], [Event::Failed { .. }]));
+        self.command(ANA, LinkCommand::Protect { link: hers });
+        self.command(BO, LinkCommand::Protect { link: his });
+        (hers, his)
+    }
+
+    pub fn order(&mut self, who: usize, order: Order) {
+        self.offices[who].handle_order(order, self.now);
+        self.settle();
+    }
+
+    pub fn errand(&mut self, who: usize, errand: RelayAction) {
+        self.order(who, Order::Errand(errand));
+    }
+
+    pub fn command(&mut self, who: usize, command: LinkCommand) {
+        self.order(who, Order::Command(command));
+    }
+
+    pub fn request(&mut self, who: usize, link: Link, id: u64) {
+        let outbound_id = OutboundId(id);
+        let channel = Channel::Session;
+        self.command(
+            who,
+            LinkCommand::Request {
+                outbound_id,
+                link,
+                channel,
+                bytes: b"hello".to_vec(),
+            },
+        );
+    }
+
+    pub fn events(&mut self, who: usize) -> Vec<Event> {
+        self.offices[who].out.events.drain(..).collect()
+    }
+
+    /// Replaces an office by an empty one, as a crash does.
+    pub fn restart(&mut self, who: usize) {
+        self.offices[who] = office();
+        self.waiting.retain(|(caller, ..)| *caller != who);
+    }
+
+    pub fn kill(&mut self, relay: &str) {
+        self.dead.insert(access(relay).url);
+        self.settle();
+    }
+
+    pub fn put(&mut self, relay: &str, owner: usize, post: Vec<u8>) {
+        self.boxes
+            .get_mut(&(access(relay).url, own_box(relay, owner, PEER).secret.name()))
+            .unwrap()
+            .push(post);
+        self.settle();
+    }
+
+    pub fn last_frame(&self, relay: &str, owner: usize) -> Frame {
+        let posts = &self.boxes[&(access(relay).url, own_box(relay, owner, PEER).secret.name())];
+        let Ok(Post::Frame(bytes)) = Post::decode(posts.last().unwrap()) else {
+            panic!()
+        };
+        Frame::decode(&bytes).unwrap()
+    }
+
+    /// Lets time pass. The offices run only when they asked to be woken.
+    pub fn pass(&mut self, time: Duration) {
+        let end = self.now + time;
+        while let Some(wake) = Some(self.settle()).filter(|wake| *wake <= end) {
+            self.now = wake;
+        }
+        self.now = end;
+    }
+
+    /// Makes calls until only waiting reads are left, and returns when an office wants to be woken.
+    pub fn settle(&mut self) -> Instant {
+        loop {
+            let wake = self
+                .offices
+                .iter_mut()
+                .map(|office| office.advance(self.now))
+                .min()
+                .unwrap();
+            for (who, office) in self.offices.iter_mut().enumerate() {
+                self.calls[who] += office.out.calls.len();
+                self.waiting.extend(
+                    office
+                        .out
+                        .calls
+                        .drain(..)
+                        .map(|(access, call)| (who, access.url, call)),
+                );
+                let cancelled = std::mem::take(&mut office.out.cancelled_reads);
+                let is_cancelled = |call: &Call| {
+                    matches!(
+                        call, Call::Read { number, .. } if cancelled.contains(number)
+                    )
+                };
+                self.waiting
+                    .retain(|(caller, _, call)| *caller != who || !is_cancelled(call));
+            }
+
+            let mut is_quiet = true;
+            for (who, relay, call) in std::mem::take(&mut self.waiting) {
+                if let Some(outcome) = self.answer(&relay, &call) {
+                    self.offices[who].handle_outcome(&relay, outcome, self.now);
+                    self.take_box_news(who);
+                    is_quiet = false;
+                } else {
+                    self.waiting.push((who, relay, call));
+                }
+            }
+
+            if is_quiet {
+                return wake;
+            }
+        }
+    }
+
+    fn take_box_news(&mut self, who: usize) {
+        for event in self.events(who) {
+            if matches!(event, Event::BoxOpened { .. } | Event::BoxMissing { .. }) {
+                self.box_news.push(event);
+            } else {
+                self.offices[who].out.events.push_back(event);
+            }
+        }
+    }
+
+    fn answer(&mut self, relay: &RelayUrl, call: &Call) -> Option<Outcome> {
+        let alive = if self.dead.contains(relay) {
+            Err(RelayError::Unreachable)
+        } else {
+            Ok(())
+        };
+        Some(match call {
+            Call::Read {
+                number,
+                reader,
+                boxes,
+                wait,
+            } => {
+                let mail = alive.map(|()| self.mail(relay, reader, boxes));
+                let is_empty = mail.as_ref().is_ok_and(|mail| {
+                    let goes_on = mail.reader.as_ref().is_some_and(|reader| !reader.restarted);
+                    goes_on && mail.boxes.is_empty() && mail.missing.is_empty()
+                });
+                if is_empty && !wait.is_zero() && !self.is_crowded {
+                    return None;
+                }
+                Outcome::Read {
+                    number: *number,
+                    mail,
+                }
+            }
+            Call::Open(secrets) if self.is_address_spent => Outcome::Opened {
+                names: secrets.iter().map(BoxSecret::name).collect(),
+                refused: Err(RelayError::Refused {
+                    code: ProblemCode::Limit,
+                    limit: None,
+                }),
+            },
+            Call::OpenForDial(route) => {
+                let name = route.reply.name();
+                self.boxes.entry((relay.clone(), name)).or_default();
+                let is_open = alive.is_ok();
+                Outcome::OpenedForCall { name, is_open }
+            }
+            Call::Reserve(boxes) => {
+                let names = Vec::from_iter(boxes.iter().map(|(secret, _)| secret.name()));
+                let counts = boxes.iter().map(|(_, passes)| passes.len());
+                if alive.is_ok() {
+                    self.reserved.extend(names.iter().copied().zip(counts));
+                }
+                Outcome::Reserved {
+                    names,
+                    refused: alive.map(|()| HashSet::new()),
+                }
+            }
+            Call::Open(secrets) => {
+                let names: Vec<_> = secrets.iter().map(BoxSecret::name).collect();
+                self.named += names.len();
+                for name in &names {
+                    self.boxes.entry((relay.clone(), *name)).or_default();
+                }
+                Outcome::Opened {
+                    names,
+                    refused: alive.map(|()| HashSet::new()),
+                }
+            }
+            Call::Close(secret) => {
+                self.boxes.remove(&(relay.clone(), secret.name()));
+                Outcome::Closed
+            }
+            Call::Post {
+                to, post, sender, ..
+            } => {
+                self.posted_bytes += post.len();
+                let missing = RelayError::Refused {
+                    code: ProblemCode::NotFound,
+                    limit: None,
+                };
+                let posts = alive.and(self.boxes.get_mut(&(relay.clone(), *to)).ok_or(missing));
+                let posted = posts
+                    .map(|posts| posts.extend(vec![post.clone(); 1 + usize::from(self.repeats)]));
+                Outcome::Posted {
+                    sender: *sender,
+                    posted,
+                }
+            }
+        })
+    }
+
+    fn mail(
+        &mut self,
+        relay: &RelayUrl,
+        reader: &Reader,
+        boxes: &[(BoxSecret, Option<String>)],
+    ) -> ReadResponse {
+        let known = self.readers.remove(&reader.secret.name());
+        let restarted = known.is_none() && reader.after.is_some();
+        let mut positions = known.unwrap_or_default();
+        for name in &reader.forget {
+            positions.remove(name);
+        }
+        self.named += boxes.len();
+        for (secret, after) in boxes {
+            let after = after.as_ref().map_or(0, |at| at.parse().unwrap());
+            positions.insert(secret.name(), Some(after));
+        }
+
+        let mut mail = ReadResponse::default();
+        for (name, position) in &mut positions {
+            let posts = self.boxes.get(&(relay.clone(), *name));
+            let name = HEXLOWER.encode(&name.0);
+            let after = std::mem::replace(position, posts.map(Vec::len));
+            match (posts, after) {
+                (None, None) => {}
+                (None, Some(_)) => mail.missing.push(name),
+                (Some(posts), after) => {
+                    let items = posts.iter().skip(after.unwrap_or(0)).map(|post| Item {
+                        id: String::new(),
+                        body: BASE64.encode(post),
+                    });
+                    let items: Vec<_> = items.collect();
+                    if !items.is_empty() {
+                        let next = posts.len().to_string();
+                        mail.boxes.push(BoxPage { name, items, next });
+                    }
+                }
+            }
+        }
+
+        if self.has_room {
+            self.readers.insert(reader.secret.name(), positions);
+            mail.reader = Some(ReaderState {
+                next: "next".to_owned(),
+                remembered: true,
+                restarted,
+            });
+        }
+        mail
+    }
+}

@@ -1,0 +1,105 @@
+## Errors.
+
+relay-server-bad-round = A round must last between one second and one hour.
+    .try = add --round 10m
+relay-server-bad-country = "{ $name }" isn’t a country code.
+    .try = use two letters, as in --country FR,BE
+relay-server-bad-category = "{ $name }" isn’t a category.
+    .try = use energy, phone, insurance, bank, home, moving, vehicles, travel, shopping or other
+relay-server-bad-gossip = "{ $name }" isn’t an address to listen on for other relays.
+    .try = add --gossip /ip4/0.0.0.0/tcp/4100
+relay-server-bad-ban = "{ $name }" isn’t a domain, a quote request or a relay address.
+    .try = write it like shop.example, i-4k7m2p9x or https://relay.example
+relay-server-bad-key = "{ $name }" isn’t a company’s key.
+    .try = ask the company for the key that allod relays shows there
+relay-server-needs-customers = An allowance needs a number of customers.
+    .try = add --customers 100000
+relay-server-no-such-allowance = That key has no allowance here.
+    .try = allod relay allow
+relay-server-running = A relay is already running from { $home }.
+    .try = stop it first, or give this one its own folder with --home
+relay-server-other-home = { $home } holds a person’s or company’s Allod. A relay needs its own folder.
+    .try = choose another folder with --home
+relay-server-no-home = No relay has run from { $home }.
+    .try = add the --home you used with allod relay serve
+relay-server-other-url = { $home } belongs to the relay { $name }, and its quote requests refer to that address.
+    .try = use that address with --url, or start a new relay in another folder with --home
+relay-server-other-format = The relay in { $home } was saved by another version of Allod, and this one can’t read it.
+    .try = use the version that saved it, or start the relay in an empty folder
+relay-server-database = The relay’s database in { $home } couldn’t be used: { $why }.
+    .try = check the disk; if the file is damaged, move the folder elsewhere and start again, and people will repost what was lost
+relay-server-port-taken = Another program is already listening on { $name }.
+    .try = stop that program, or choose another port
+relay-server-not-listening = The relay can’t listen on { $name }: { $why }.
+    .try = use one of this computer’s addresses and a port above 1023
+relay-server-itself = That’s this relay’s own address.
+    .try = enter another relay
+relay-server-too-many-links = A relay can only be linked to { $most } others.
+    .try = allod relay link
+relay-server-no-such-link = You haven’t added a link to the relay { $name }.
+    .try = allod relay link
+relay-server-no-such-wish = { $name } matches no quote request on the boards, or more than one.
+    .try = enter the quote request’s full id
+relay-server-no-such-ban = { $name } isn’t banned here.
+    .try = allod relay ban
+
+## Results.
+
+relay-server-ready = The relay { $name } is open and listening on { $address }.
+relay-server-banned = { $name } is banned from this relay. { $count ->
+    [0] There was nothing to remove.
+    [one] One message was removed.
+   *[other] { $count } messages were removed.
+ }
+relay-server-lifted = { $name } is no longer banned. Anything that was removed will come back when it’s posted or passed on again.
+relay-server-allowed = That company now has an allowance for { $count ->
+    [one] one customer
+   *[other] { $count } customers
+ } at this relay.
+relay-server-allowance = { $name }: { $count ->
+    [one] one customer
+   *[other] { $count } customers
+ }
+relay-server-disallowed = That company now has the same limits as everyone else. Its customers stay connected.
+relay-server-no-allowances = No company has an allowance here.
+relay-server-no-bans = Nothing is banned here.
+relay-server-restored = Companies that use this relay will be told that it may have lost their customers’ messages.
+relay-server-moved = The relay will treat this folder as complete, and won’t report lost messages when it starts.
+relay-server-no-links = This relay isn’t linked to any others.
+relay-server-link = { $state ->
+    [linked] { $name } is linked. The two relays share their boards.
+    [one_sided] { $name } hasn’t accepted this relay. Nothing is shared until its operator adds yours too.
+    [idle] { $name } has been added, but nothing is shared until your relay runs with --gossip.
+   *[unreachable] { $name } isn’t responding, or is running without --gossip. Your relay will keep trying.
+ }
+
+## Help.
+
+help-relay-serve = Runs a relay, with your certificate or behind your own HTTPS proxy
+help-relay-serve-url = The address people use to reach it, such as https://relay.example
+help-relay-serve-listen = Where it listens, such as [::]:443, or 127.0.0.1:8400 for a proxy
+help-relay-serve-tls-cert = Its certificate with its chain, as PEM; without one, it needs a proxy for HTTPS
+help-relay-serve-tls-key = That certificate’s private key, as PEM
+help-relay-serve-round = How often new quote requests are released, as a batch; 10m by default, 1h at most
+help-relay-serve-size = Stop accepting anything new after storing this many MiB; 16384 by default
+help-relay-serve-gossip = Where it listens for linked relays, such as /ip4/0.0.0.0/tcp/4100
+help-relay-serve-metrics = Where it serves /metrics, without a key, such as 127.0.0.1:9400
+help-relay-serve-country = Only host the boards for these countries
+help-relay-serve-category = Only host the boards for these categories
+help-relay-allow = Raises your relay’s limits for one large company
+help-relay-allow-key = The key that allod relays shows at the company; leave out to list the allowances
+help-relay-allow-customers = How many of its customers may use this relay
+help-relay-allow-undo = End this allowance
+help-relay-ban = Bans a domain, a quote request or another market from the market you run
+help-relay-ban-what = A domain (with its subdomains), a quote request’s id, or a market’s https:// address; leave out to list the bans
+help-relay-ban-undo = Lift this ban
+help-relay-link = Shares your market’s boards with another market, once its operator adds yours too
+help-relay-link-url = The other market’s address; leave out to list the links
+help-relay-unlink = Stops sharing boards with another market
+help-relay-unlink-url = An address listed by allod relay link
+help-relay-restored = After you restore an older copy of your relay: tells its users that messages may be lost
+help-relay-moved = After you move your stopped relay, and before you start it: confirms that nothing was lost
+relay-server-bad-push-service = { $name } isn’t the address of a notification service. Use https, and no path.
+    .try = the same command with --push-service https://push.example
+help-relay-serve-push-service = Notify phones only through these services, such as https://*.push.example; by default, those of Apple, Google, Microsoft and Mozilla
+help-relay-serve-no-push = Send no notifications to phones

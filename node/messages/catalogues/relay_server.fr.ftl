@@ -1,0 +1,105 @@
+## Errors.
+
+relay-server-bad-round = Un tour dure d’une seconde à une heure.
+    .try = ajoutez --round 10m
+relay-server-bad-country = « { $name } » n’est pas un code de pays.
+    .try = écrivez ses deux lettres, comme dans --country FR,BE
+relay-server-bad-category = « { $name } » n’est pas une catégorie.
+    .try = choisissez energy, phone, insurance, bank, home, moving, vehicles, travel, shopping ou other
+relay-server-bad-gossip = « { $name } » n’est pas une adresse où écouter les autres relais.
+    .try = ajoutez --gossip /ip4/0.0.0.0/tcp/4100
+relay-server-bad-ban = « { $name } » n’est ni un domaine, ni une demande de devis, ni l’adresse d’un relais.
+    .try = écrivez par exemple shop.example, i-4k7m2p9x ou https://relay.example
+relay-server-bad-key = « { $name } » n’est pas la clé d’une entreprise.
+    .try = demandez à l’entreprise la clé qu’affiche allod relays chez elle
+relay-server-needs-customers = Un quota demande un nombre de clients.
+    .try = ajoutez --customers 100000
+relay-server-no-such-allowance = Cette clé n’a pas de quota ici.
+    .try = allod relay allow
+relay-server-running = Un relais tourne déjà dans { $home }.
+    .try = arrêtez-le d’abord, ou donnez à celui-ci son propre dossier avec --home
+relay-server-other-home = { $home } est l’Allod d’une personne ou d’une entreprise. Un relais a besoin de son propre dossier.
+    .try = indiquez un autre dossier avec --home
+relay-server-no-home = Aucun relais n’a tourné dans { $home }.
+    .try = ajoutez le --home que vous avez donné à allod relay serve
+relay-server-other-url = { $home } appartient au relais { $name }, et ses demandes de devis portent cette adresse.
+    .try = donnez cette adresse à --url, ou ouvrez un nouveau relais dans un autre dossier avec --home
+relay-server-other-format = Le relais dans { $home } a été enregistré par une autre version d’Allod, et celle-ci ne peut pas le lire.
+    .try = utilisez la version qui l’a enregistré, ou démarrez le relais dans un dossier vide
+relay-server-database = La base du relais, dans { $home }, est inutilisable : { $why }.
+    .try = vérifiez le disque ; si le fichier est abîmé, déplacez le dossier et relancez, et chacun redéposera ce qui a été perdu
+relay-server-port-taken = Un autre programme écoute déjà sur { $name }.
+    .try = arrêtez ce programme, ou choisissez un autre port
+relay-server-not-listening = Le relais ne peut pas écouter sur { $name } : { $why }.
+    .try = prenez une adresse de cet ordinateur, et un port au-dessus de 1023
+relay-server-itself = C’est l’adresse de ce relais lui-même.
+    .try = indiquez un autre relais
+relay-server-too-many-links = Un relais est relié à { $most } autres au plus.
+    .try = allod relay link
+relay-server-no-such-link = Vous n’avez pas désigné le relais { $name }.
+    .try = allod relay link
+relay-server-no-such-wish = Aucune demande de devis affichée ne commence par { $name }, ou bien il y en a plusieurs.
+    .try = donnez l’identifiant entier de la demande de devis
+relay-server-no-such-ban = Aucune exclusion ne vise { $name } ici.
+    .try = allod relay ban
+
+## Results.
+
+relay-server-ready = Le relais { $name } est ouvert. Il écoute sur { $address }.
+relay-server-banned = Ce relais exclut désormais { $name }. { $count ->
+    [0] Il n’y avait rien à retirer.
+    [one] Un message a été retiré.
+   *[other] { $count } messages ont été retirés.
+ }
+relay-server-lifted = L’exclusion visant { $name } est levée. Ce qui a été retiré reviendra une fois déposé ou transmis de nouveau.
+relay-server-allowed = Cette entreprise a maintenant un quota pour { $count ->
+    [one] un client
+   *[other] { $count } clients
+ } sur ce relais.
+relay-server-allowance = { $name } : { $count ->
+    [one] un client
+   *[other] { $count } clients
+ }
+relay-server-disallowed = Cette entreprise a maintenant les mêmes limites que tout le monde. Ses clients restent connectés.
+relay-server-no-allowances = Aucune entreprise n’a de quota ici.
+relay-server-no-bans = Rien n’est exclu ici.
+relay-server-restored = Les entreprises qui utilisent ce relais sauront qu’il a pu perdre des messages de leurs clients.
+relay-server-moved = Le relais considérera ce dossier comme complet, et ne signalera aucune perte à son démarrage.
+relay-server-no-links = Ce relais n’est relié à aucun autre.
+relay-server-link = { $state ->
+    [linked] { $name } est relié. Les deux relais partagent leurs tableaux.
+    [one_sided] { $name } ne laisse pas entrer ce relais. Rien n’est partagé tant que son exploitant n’a pas désigné le vôtre.
+    [idle] { $name } est désigné, mais rien n’est partagé tant que votre relais ne tourne pas avec --gossip.
+   *[unreachable] { $name } ne répond pas, ou tourne sans --gossip. Votre relais continue d’essayer.
+ }
+
+## Help.
+
+help-relay-serve = Fait tourner un relais, avec votre certificat ou derrière votre propre proxy HTTPS
+help-relay-serve-url = L’adresse à laquelle on le joint, par exemple https://relay.example
+help-relay-serve-listen = Où il écoute, par exemple [::]:443, ou 127.0.0.1:8400 pour un proxy
+help-relay-serve-tls-cert = Son certificat et sa chaîne, en PEM. Sans certificat, il lui faut un proxy pour HTTPS
+help-relay-serve-tls-key = La clé privée de ce certificat, en PEM
+help-relay-serve-round = Les nouvelles demandes de devis paraissent ensemble, à cet intervalle ; 10m par défaut, 1h au plus
+help-relay-serve-size = Il n’accepte plus rien de nouveau au-delà de ce nombre de Mio ; 16384 par défaut
+help-relay-serve-gossip = Où il écoute les relais reliés, par exemple /ip4/0.0.0.0/tcp/4100
+help-relay-serve-metrics = Où il publie /metrics, sans clé, par exemple 127.0.0.1:9400
+help-relay-serve-country = Ne tenir que les tableaux de ces pays
+help-relay-serve-category = Ne tenir que les tableaux de ces catégories
+help-relay-allow = Relève les limites de votre relais pour une grande entreprise
+help-relay-allow-key = La clé qu’affiche allod relays chez l’entreprise ; sans elle, liste les quotas
+help-relay-allow-customers = Le nombre de ses clients qui peuvent passer par ce relais
+help-relay-allow-undo = Mettre fin à ce quota
+help-relay-ban = Exclut de votre relais un domaine, une demande de devis ou un autre relais
+help-relay-ban-what = Un domaine avec ses sous-domaines, l’identifiant d’une demande de devis, ou l’adresse https:// d’un relais ; sans rien, liste les exclusions
+help-relay-ban-undo = Lever cette exclusion
+help-relay-link = Partage les tableaux de votre relais avec un autre, dès que son exploitant désigne aussi le vôtre
+help-relay-link-url = L’adresse de l’autre relais ; sans elle, liste les liens
+help-relay-unlink = Cesse de partager les tableaux avec un autre relais
+help-relay-unlink-url = Une adresse que montre allod relay link
+help-relay-restored = Après la restauration d’une ancienne copie de votre relais : signale que des messages ont pu se perdre
+help-relay-moved = Après le déplacement de votre relais arrêté, avant de le relancer : confirme que rien n’est perdu
+relay-server-bad-push-service = { $name } n’est pas l’adresse d’un service de notifications. Utilisez https, sans chemin.
+    .try = la même commande avec --push-service https://push.example
+help-relay-serve-push-service = Ne notifier les téléphones que par ces services, par exemple https://*.push.example ; par défaut, ceux d’Apple, Google, Microsoft et Mozilla
+help-relay-serve-no-push = N’envoyer aucune notification aux téléphones

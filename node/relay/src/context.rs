@@ -1,0 +1,56 @@
+//! What the tasks of a running relay share.
+
+use std::{hash::Hash, sync::Arc};
+
+use allod_core::domain_file;
+use allod_protocol::peer::domain::{CheckResult, DomainClaim};
+use futures::future::BoxFuture;
+
+use crate::{
+    config::Config, lookups::Lookups, outside::Outside, refusal::RequestResult, store::Store,
+};
+
+/// The settings, the outside world and the database of a running relay.
+pub(crate) struct Context {
+    pub(crate) config: Config,
+    pub(crate) outside: Arc<dyn Outside>,
+    pub(crate) store: Store,
+}
+
+/// The keys in sellers' files, by domain.
+pub(crate) type DomainKeyLookups = Lookups<String, Option<Arc<[String]>>>;
+
+impl Context {
+    /// Starts to fetch the file at a seller's domain, and returns a future that says whether the
+    /// file names the claimed key. A confirmed claim is stored before the future ends. The fetch is
+    /// charged to `asker`, and refused at once if a limit on fetches is reached.
+    pub(crate) fn verify_claim(
+        &self,
+        proofs: &DomainKeyLookups,
+        claim: &DomainClaim,
+        asker: impl Hash,
+    ) -> RequestResult<BoxFuture<'static, CheckResult>> {
+        let outside = Arc::clone(&self.outside);
+        let domain = claim.domain.clone();
+        let fetch = async move { outside.fetch_domain_keys(domain).await.map(Arc::from) };
+        let keys = proofs.start(
+            (claim.domain.clone(), &claim.domain),
+            asker,
+            self.outside.now(),
+            fetch,
+        )?;
+        let store = self.store.clone();
+        let claim = claim.clone();
+
+        Ok(Box::pin(async move {
+            let found = domain_file::find_key(keys.await.flatten().as_deref(), &claim.key);
+            if found == CheckResult::Named {
+                let saving = store.write(move |ledger| ledger.record_proof(&claim, found));
+                if saving.await.is_err() {
+                    return CheckResult::NoAnswer;
+                }
+            }
+            found
+        }))
+    }
+}

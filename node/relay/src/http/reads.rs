@@ -1,0 +1,203 @@
+//! `POST /v1/read`: reads boxes, and waits if they have nothing new.
+
+use std::{
+    collections::HashSet,
+    sync::{Arc, atomic::Ordering},
+    time::Duration,
+};
+
+use allod_core::relay::json::{
+    BOXES_PER_CALL_MAX, ReadRequest, ReadResponse, ReaderRequest, WAIT_MAX_S,
+};
+use allod_protocol::model::relay::BoxName;
+use tokio::time::{Instant, timeout_at};
+
+use super::{
+    MeteredBody, Server,
+    routes::{parse_box_name, parse_secret},
+    seats::Seat,
+};
+use crate::{
+    quota::{ClientAddress, Pool, Share},
+    refusal::{Refusal, RequestResult},
+    store::ReaderOrder,
+};
+
+/// Longer than any cursor of ours. A longer one is cut, and stays unknown.
+const CURSOR_MAX_LETTERS: usize = 64;
+
+/// The boxes that a read names, each once and with its cursor.
+type NamedBoxes = Arc<[(BoxName, String)]>;
+
+/// An encoded answer.
+struct Answer {
+    body: MeteredBody,
+    /// Whether it is worth ending a wait for.
+    has_news: bool,
+}
+
+impl Answer {
+    fn new(mail: &ReadResponse, bodies: &Pool, to: ClientAddress) -> RequestResult<Self> {
+        let is_restarted = mail.reader.as_ref().is_some_and(|reader| reader.restarted);
+        Ok(Self {
+            body: MeteredBody::json(mail, bodies, to)?,
+            has_news: is_restarted || !mail.boxes.is_empty() || !mail.missing.is_empty(),
+        })
+    }
+}
+
+impl Server {
+    /// Answers a read. One that waits releases its `request` seat, so that it crowds out no other
+    /// request. If there is no capacity for waiting, it is answered at once.
+    pub(super) async fn read(
+        &self,
+        body: MeteredBody,
+        from: ClientAddress,
+        request: Seat,
+    ) -> RequestResult<MeteredBody> {
+        let read: ReadRequest = serde_json::from_slice(&body.bytes)
+            .map_err(|_| Refusal::Malformed("The body is not a read's JSON."))?;
+        let boxes = parse_boxes(&read)?;
+        let order = read.reader.as_ref().map(parse_reader).transpose()?;
+        let wait = Duration::from_secs(read.wait_s.min(WAIT_MAX_S));
+        // A read that waits holds neither.
+        drop(read);
+        drop(body);
+
+        match order {
+            Some(order) => self.read_with(order, boxes, wait, from, request).await,
+            None => self.read_once(boxes, wait, from, request).await,
+        }
+    }
+
+    /// Reads with a reader. A read that names boxes does not wait, since its caller wants to know
+    /// what became of them.
+    async fn read_with(
+        &self,
+        order: ReaderOrder,
+        boxes: NamedBoxes,
+        wait: Duration,
+        from: ClientAddress,
+        request: Seat,
+    ) -> RequestResult<MeteredBody> {
+        let deadline = Instant::now() + wait;
+        let may_wait = !wait.is_zero() && boxes.is_empty();
+        let name = order.name;
+
+        let bodies = self.bodies.clone();
+        let beginning = self.read_fairly(from, move |ledger| {
+            let (mail, woken) = ledger.begin_read(&order, &boxes, from)?;
+            Ok((Answer::new(&mail, &bodies, from)?, woken))
+        });
+        let (mut answer, woken) = beginning.await?;
+        if answer.has_news || !may_wait {
+            return Ok(answer.body);
+        }
+        let (Some(woken), Some(_waiting)) = (woken, self.reserve_waiting(0, from)) else {
+            return Ok(answer.body);
+        };
+        drop(request);
+
+        while !answer.has_news && timeout_at(deadline, woken.notified()).await.is_ok() {
+            let woken = Arc::clone(&woken);
+            let bodies = self.bodies.clone();
+            let reading = self.read_fairly(from, move |ledger| {
+                let mail = ledger.resume_read(name, &woken)?;
+                mail.map(|mail| Answer::new(&mail, &bodies, from))
+                    .transpose()
+            });
+            let Some(next) = reading.await? else { break };
+            answer = next;
+        }
+        Ok(answer.body)
+    }
+
+    /// Reads boxes that are watched for this one request, such as that of a wish.
+    async fn read_once(
+        &self,
+        boxes: NamedBoxes,
+        wait: Duration,
+        from: ClientAddress,
+        request: Seat,
+    ) -> RequestResult<MeteredBody> {
+        let deadline = Instant::now() + wait;
+        let waiting_shares = if wait.is_zero() {
+            None
+        } else {
+            self.reserve_waiting(boxes.len(), from)
+        };
+        let mut watch = None;
+        if waiting_shares.is_some() {
+            drop(request);
+            // The watching begins before the first read, so that no post falls between them.
+            watch = Some(self.watchers.watch(boxes.iter().map(|(name, _)| *name)));
+        }
+
+        loop {
+            let cursors = Arc::clone(&boxes);
+            let bodies = self.bodies.clone();
+            let reading = self.read_fairly(from, move |ledger| {
+                Answer::new(&ledger.read_boxes(&cursors, from)?, &bodies, from)
+            });
+            let answer = reading.await?;
+
+            let Some(watch) = &watch else {
+                return Ok(answer.body);
+            };
+            let woken = watch.woken();
+            if answer.has_news || timeout_at(deadline, woken.notified()).await.is_err() {
+                return Ok(answer.body);
+            }
+        }
+    }
+
+    /// Reserves capacity for one waiting read that watches this many `boxes` beside its reader's.
+    /// Returns `None`, and counts that in the metrics, if a limit is reached.
+    fn reserve_waiting(&self, boxes: usize, from: ClientAddress) -> Option<[Share; 2]> {
+        let (Ok(read), Ok(watched)) = (
+            self.waiting_reads.try_acquire(Some(from), 1),
+            self.watched_boxes.try_acquire(Some(from), boxes),
+        ) else {
+            self.counters
+                .waits_cut_short
+                .fetch_add(1, Ordering::Relaxed);
+            return None;
+        };
+        Some([read, watched])
+    }
+}
+
+/// The boxes that a read's secrets open.
+fn parse_boxes(read: &ReadRequest) -> RequestResult<NamedBoxes> {
+    if read.boxes.len() > BOXES_PER_CALL_MAX {
+        return Err(Refusal::TooLarge);
+    }
+
+    let mut boxes = Vec::with_capacity(read.boxes.len());
+    let mut seen_names = HashSet::new();
+    for requested in &read.boxes {
+        let name = parse_secret(&requested.secret)?;
+        if seen_names.insert(name) {
+            let cursor = requested.after.as_deref().map(cut_cursor);
+            boxes.push((name, cursor.unwrap_or_default()));
+        }
+    }
+    Ok(boxes.into())
+}
+
+fn parse_reader(reader: &ReaderRequest) -> RequestResult<ReaderOrder> {
+    if reader.forget.len() > BOXES_PER_CALL_MAX {
+        return Err(Refusal::TooLarge);
+    }
+
+    let forget = reader.forget.iter().map(|name| parse_box_name(name));
+    Ok(ReaderOrder {
+        name: parse_secret(&reader.secret)?,
+        after: reader.after.as_deref().map(cut_cursor),
+        forget: forget.collect::<Result<_, _>>()?,
+    })
+}
+
+fn cut_cursor(cursor: &str) -> String {
+    cursor.chars().take(CURSOR_MAX_LETTERS).collect()
+}

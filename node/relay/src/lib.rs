@@ -1,0 +1,36 @@
+//! A relay: boxes for what can't go directly, and boards of wishes and offers
+//! (`docs/protocol/relay.md` §25, §26).
+//!
+//! [`Relay::start`] serves plain HTTP from a home of its own, for a proxy that adds TLS.
+//! [`Operator`] changes the same home from another process, whether the relay runs or not. The
+//! clock, sellers' sites and other relays' routes are reached through [`Outside`], which tests
+//! replace.
+//!
+//! One thread owns the database, and answers a post only after its commit. No internet address is
+//! written to the disk or to the log. [`limits`] lists every bound.
+
+pub mod catch_up;
+mod config;
+mod context;
+mod gossip;
+mod http;
+pub mod limits;
+mod lookups;
+pub mod notice;
+mod operator;
+mod outside;
+mod push;
+mod push_service;
+mod quota;
+mod refusal;
+mod relay;
+mod store;
+#[cfg(test)]
+mod tests;
+
+pub use config::{BoardFilter, Config};
+pub use limits::Allowance;
+pub use operator::{Ban, Link, LinkState, Operator, RelayError};
+pub use outside::{Internet, Outside, Push};
+pub use push_service::PushService;
+pub use relay::Relay;

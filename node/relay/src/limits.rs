@@ -1,0 +1,345 @@
+//! Every bound of a relay. An address is one IPv4 address or one IPv6 /56.
+//!
+//! A single customer can get a whole IPv6 /48. All its addresses together get [`NETWORK_FACTOR`]
+//! times what one address gets in a day or a minute, and [`NETWORK_SHARES`] bounds them at each
+//! moment.
+
+use std::time::Duration;
+
+use allod_core::relay::json::BACKUP_MAX_BYTES;
+use allod_protocol::model::limits::{self, KEPT_SMALL_BYTES, QUOTES_PER_SELLER_MAX};
+
+/// A bound that a refusal names, and that `GET /v1/relay` lists.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Limit {
+    /// The name in refusals, in `GET /v1/relay` and in the metrics.
+    pub name: &'static str,
+    /// The largest amount that is allowed.
+    pub max: u64,
+}
+
+/// What the operator has given to a company's key. It raises the limits that a busy shop reaches,
+/// for that company alone.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Allowance {
+    /// The customers who have a box of the company here, over all its shards.
+    pub customers: u32,
+}
+
+impl Allowance {
+    /// A limit as it applies to the company. It can open all its boxes again in one day.
+    pub(crate) fn raise(self, limit: Limit) -> Limit {
+        let customers = u64::from(self.customers);
+        let max = if limit == WATCHED_BOXES {
+            // A shard that has restarted has two readers for a while.
+            2 * customers + WATCHED_BOXES.max / SHARES
+        } else if RAISED.contains(&limit) {
+            limit.max * customers.div_ceil(BOXES_A_DAY.max).max(1)
+        } else {
+            limit.max
+        };
+        Limit { max, ..limit }
+    }
+}
+
+/// The limits that an allowance multiplies. They grow together, so that frames never use up what
+/// revocations need.
+const RAISED: [Limit; 8] = [
+    BOXES_A_DAY,
+    COUNTERS_A_DAY,
+    BYTES_A_DAY,
+    FRAME_BYTES_A_DAY,
+    PAIRING_FRAMES_A_DAY,
+    READ_BYTES_A_MINUTE,
+    VISITOR_BOXES_A_DAY,
+    VISITOR_BYTES_A_DAY,
+];
+
+macro_rules! listed {
+    ($($(#[$doc:meta])* $constant:ident: $name:literal = $most:expr;)+) => {
+        $($(#[$doc])* pub const $constant: Limit = Limit { name: $name, max: $most };)+
+        /// All of them, as they are without an allowance.
+        pub const LISTED: &[Limit] = &[$($constant),+];
+    };
+}
+
+listed! {
+    /// New wishes of one address in one UTC day.
+    WISHES_A_DAY: "wishes_a_day" = 20;
+    /// New choices of one address in one UTC day.
+    CHOICES_A_DAY: "choices_a_day" = 100;
+    /// New boxes of one address in one UTC day.
+    BOXES_A_DAY: "boxes_a_day" = limits::BOXES_A_DAY;
+    /// The bytes that one address posts in one UTC day.
+    BYTES_A_DAY: "bytes_a_day" = 256 << 20;
+    /// The frames among them. Others can make a node answer frames, and must not use up what its
+    /// revocations need.
+    FRAME_BYTES_A_DAY: "frame_bytes_a_day" = 192 << 20;
+    /// The short frames of one address to one box, in one minute and in one UTC day. Each costs the
+    /// box's owner an answer, and only the relay can tell callers apart. A link that is idle all
+    /// day needs about 4,000.
+    SHORT_FRAMES_A_MINUTE: "short_frames_a_minute" = 120;
+    SHORT_FRAMES_A_DAY: "short_frames_a_day" = 8_000;
+    /// The pairing requests among the frames of one address to one box in one UTC day. A pairing
+    /// has four at most.
+    PAIRING_FRAMES_A_DAY: "pairing_frames_a_day" = 200;
+    /// The new counters of one address in one UTC day. Each has an address's limits of its own.
+    COUNTERS_A_DAY: "counters_a_day" = 2;
+    /// The boxes that one address opens for calls at one counter in one UTC day, beyond its own.
+    /// Each pairing request may come over a new link.
+    VISITOR_BOXES_A_DAY: "visitor_boxes_a_day" = PAIRING_FRAMES_A_DAY.max;
+    /// One counter's answers to one address in one UTC day, with that address's frames to it beyond
+    /// its own limits. It is more than a node sends one peer in a day.
+    VISITOR_BYTES_A_DAY: "visitor_bytes_a_day" = 64 << 20;
+    /// The recalls of one pass in one UTC day beyond its holder's limits, and again its boxes.
+    PASS_USES_A_DAY: "pass_uses_a_day" = 64;
+    /// The frames of one pass's calls in one UTC day and in each direction, beyond their senders'
+    /// limits. That is about sixty messages of a session.
+    PASS_FRAME_BYTES_A_DAY: "pass_frame_bytes_a_day" = 256 << 10;
+    /// All that is posted from one IPv6 /48, which a single customer can get.
+    NETWORK_BYTES_A_DAY: "network_bytes_a_day" = 1 << 30;
+    /// The items that one address reads in one minute, by their size in the answer.
+    READ_BYTES_A_MINUTE: "read_bytes_a_minute" = 256 << 20;
+    /// What is read of each box in a minute beyond that, so that a flood at one box keeps no
+    /// revocation in another.
+    SPARE_READ_BYTES_A_MINUTE: "spare_read_bytes_a_minute" = 64 << 10;
+    /// The domains' files that one address makes the relay fetch in one UTC day.
+    CHECKS_A_DAY: "checks_a_day" = 100;
+    /// The fetches from the hosts below one registered domain in one minute, and again those from
+    /// that domain itself, so that nobody can aim a relay at a third party.
+    CHECKS_A_MINUTE: "checks_a_minute" = 10;
+    /// The fetches that run at once.
+    CHECKS_AT_ONCE: "checks_at_once" = 32;
+    /// The open offers of one registered domain on one board.
+    OFFERS_A_BOARD: "offers_a_board" = 20;
+    /// The names of one registered domain on one board, with those that are withdrawn and still
+    /// remembered.
+    NAMES_A_BOARD: "names_a_board" = 1_000;
+    /// The offers of one name on one board that have ended within [`GONE_LISTED_FOR`].
+    VERSIONS_A_NAME: "versions_a_name" = 100;
+    /// The quotes of one registered domain for one wish.
+    QUOTES_A_WISH: "quotes_a_wish" = QUOTES_PER_SELLER_MAX as u64;
+    /// The quotes of all sellers for one wish.
+    QUOTES_A_BOX: "quotes_a_box" = 100;
+    /// The bytes of each kind of message in one box, so that one kind can't crowd out another.
+    /// Small kept messages don't count.
+    BOX_BYTES: "box_bytes" = 4 << 20;
+    /// The slots of kept messages in one box.
+    SLOTS_A_BOX: "slots_a_box" = 256;
+    /// The new slots that one address opens in one box in one UTC day. Replacing a message opens
+    /// none.
+    SLOTS_A_DAY: "slots_a_day" = 16;
+    /// The pushes for one box in 24 hours. A further one waits.
+    PUSHES_A_DAY: "pushes_a_day" = 3;
+    /// The unread frames of one address in one box.
+    SENDER_FRAMES: "sender_frames" = 128;
+    /// Their bytes. Two of the largest fit, and leave room for another address's.
+    SENDER_FRAME_BYTES: "sender_frame_bytes" = 5 << 19;
+    /// The unread frames of all boxes. One address gets an eighth of this, and of the four limits
+    /// from `requests` on.
+    FRAME_BYTES: "frame_bytes" = 48 << 20;
+    /// The unread frames of counters, visitors and passes whose address has used up its part.
+    RESERVE_FRAME_BYTES: "reserve_frame_bytes" = 16 << 20;
+    /// The requests that are being answered, without the reads that may wait.
+    REQUESTS: "requests" = 4_096;
+    /// The reads that may wait. Beyond this and the next limit, a read is answered at once.
+    WAITING_READS: "waiting_reads" = 8_192;
+    /// The boxes that readers and waiting reads watch, at about 200 bytes each. A company with an
+    /// allowance has room of its own.
+    WATCHED_BOXES: "watched_boxes" = 262_144;
+    /// The large bodies that are on their way in or out.
+    BODY_BYTES: "body_bytes" = 64 << 20;
+    /// One backup. Backups count against none of the limits above but the requests, so they crowd
+    /// out no revocation.
+    BACKUP_BYTES: "backup_bytes" = BACKUP_MAX_BYTES as u64;
+    /// The backups that one address stores in one UTC day, and again those that it fetches.
+    BACKUP_BYTES_A_DAY: "backup_bytes_a_day" = 128 << 20;
+    /// The fetches of one backup in one UTC day to which no limit of an address applies.
+    FREE_FETCHES_A_DAY: "free_fetches_a_day" = 3;
+    /// The new backups of one address in one UTC day, and their bytes with the growth of its older
+    /// ones.
+    BACKUPS_A_DAY: "backups_a_day" = 100;
+    BACKUP_GROWTH_A_DAY: "backup_growth_a_day" = 16 << 20;
+    /// The backups that are on their way in or out.
+    BACKUP_BODY_BYTES: "backup_body_bytes" = 96 << 20;
+}
+
+/// The name of the limit that the operator's size setting and the disk make.
+pub const SIZE_BYTES: &str = "size_bytes";
+/// The name of the limit on all backups together. They may fill this part of the operator's size,
+/// beside that size.
+pub const BACKUPS_SIZE_BYTES: &str = "backups_size_bytes";
+/// All backups together may fill one part in this many of the operator's size.
+pub const BACKUPS_SHARE: u64 = 4;
+/// Backups leave this much of the disk free, so that they never make the relay count as full.
+pub const BACKUP_DISK_RESERVE_BYTES: u64 = 4 * DISK_RESERVE_BYTES;
+/// A backup reserves this part of its size for growing, and [`BACKUP_HEADROOM_BYTES`] more.
+pub const BACKUP_HEADROOM_SHARE: usize = 4;
+/// This is about ten new grants.
+pub const BACKUP_HEADROOM_BYTES: usize = 32 << 10;
+/// A backup that nobody renews is removed after this, which is a year and a month.
+pub const BACKUP_LIFE: Duration = Duration::from_secs(396 * 86_400);
+/// One address gets at most this part of what all callers share.
+pub const SHARES: u64 = 8;
+/// One IPv6 /48 gets at most this part of it.
+pub const NETWORK_SHARES: u64 = 4;
+/// One IPv6 /48 gets as much in a day or a minute as this many addresses, since a provider's
+/// customers may share it.
+pub const NETWORK_FACTOR: u64 = 4;
+/// A stored message or a frame weighs at least this, which bounds their number too.
+pub const WEIGHT_MIN_BYTES: usize = 512;
+/// A frame below this size holds no message of a session, since those are padded.
+pub const SHORT_FRAME_BYTES: usize = 4_096;
+/// A kept message may be this much larger than the space that its slot was given, since it may be a
+/// revocation.
+pub const KEPT_GRACE_BYTES: usize = KEPT_SMALL_BYTES;
+/// The kept messages of that size that a box takes even if the relay is full: the news and the
+/// recall of two copies of a peer's home.
+pub const RESERVED_SLOTS: u64 = 4;
+/// A sender who holds no more unread slots in a box than this, which is one copy's, loses none to
+/// another sender.
+pub const SENDER_SAFE_SLOTS: u64 = 2;
+/// The largest post that a pass holds. A recall is padded to 16 KiB at most.
+pub const RECALL_POST_MAX_BYTES: usize = 17 << 10;
+/// The passes that one box keeps reserved, at itself and at its owner's counters. Two passes at
+/// three places fit, and so does a peer's former live key beside one counter.
+pub const PASS_ROWS_A_BOX: usize = 8;
+/// At least this many of the latest calls are remembered, at about 150 bytes each.
+pub const CALLS_MAX: usize = 50_000;
+/// The items in the answer to one read.
+pub const ITEMS_AN_ANSWER: usize = 256;
+/// The items and bytes of one box in an answer to a reader. A link's requests and answers fit, and
+/// a flooded box adds little to the answer that brings a revocation.
+pub const ITEMS_A_TURN: usize = 32;
+pub const TURN_BYTES: usize = 128 << 10;
+/// A reader counts as this many boxes beside its own, for the memory that it takes itself.
+pub const READER_WEIGHT_BOXES: usize = 4;
+/// A reader that is silent for this long is forgotten. A running node reads every 25 s.
+pub const READER_LIFE: Duration = Duration::from_secs(120);
+/// A reader's boxes count as read for this many days ahead, so that they need no daily write.
+pub const READER_RENEWAL_DAYS: i64 = 30;
+/// The largest allowance.
+pub const CUSTOMERS_MAX: u32 = 10_000_000;
+/// The reads of one address or /48 that are queued for the database's thread. Further ones wait.
+pub const READS_AT_ONCE: usize = 4;
+/// The space that stays free on the disk, so that closings can still be written.
+pub const DISK_RESERVE_BYTES: u64 = 64 << 20;
+
+pub const DAY: Duration = Duration::from_secs(86_400);
+/// How long an unread frame stays in memory.
+pub const FRAME_LIFE: Duration = Duration::from_secs(30);
+/// How long a box stores a choice.
+pub const CHOICE_LIFE: Duration = Duration::from_secs(3_600);
+/// How long a box stores a kept message.
+pub const KEPT_LIFE: Duration = Duration::from_secs(30 * 86_400);
+/// A quote outlives its wish by this, for a person who was away on the last day.
+pub const QUOTE_GRACE: Duration = Duration::from_secs(7 * 86_400);
+/// A box that nobody reads or renews for this many days is removed.
+pub const BOX_UNREAD_DAYS: i64 = 90;
+/// A board tells for this long that an item is gone. A reader that was last up to date before
+/// yesterday starts over.
+pub const GONE_LISTED_FOR: Duration = Duration::from_secs(2 * 86_400);
+/// How far another computer's clock may be ahead.
+pub const CLOCK_SKEW: Duration = Duration::from_secs(3_600);
+/// The longest round. A longer one would hold up the database while it is released.
+pub const ROUND_MAX: Duration = Duration::from_secs(3_600);
+
+/// A seller's domain and another relay's key are checked again after this.
+pub const PROOF_FRESH: Duration = DAY;
+/// A seller whose site has not answered for this long loses its offers.
+pub const PROOF_STALE: Duration = Duration::from_secs(7 * 86_400);
+/// The result of a fetch is reused for this long, whatever it was.
+pub const LOOKUP_REUSED: Duration = Duration::from_secs(30);
+/// The keys that one table of counts or of fetches holds. Further addresses share their counts.
+pub const KEYS_MAX: usize = 100_000;
+
+/// Open connections. A few more than requests, so that a refusal can be sent.
+pub const CONNECTIONS: Limit = Limit {
+    name: "connections",
+    max: REQUESTS.max + WAITING_READS.max + 512,
+};
+/// The connections to the port of the metrics.
+pub const SCRAPES_AT_ONCE: usize = 8;
+/// The files that the process needs beside its connections.
+pub const OTHER_FILES: u64 = 256;
+/// The request line and the headers of one request.
+pub const HEAD_MAX_BYTES: usize = 16 * 1_024;
+/// A body up to this size needs no share of [`BODY_BYTES`], so that no recall does.
+pub const SMALL_BODY_BYTES: usize = RECALL_POST_MAX_BYTES;
+/// The JSON of a read, an opening or a reservation of the most boxes.
+pub const READ_MAX_BYTES: usize = 256 * 1_024;
+/// The time for a request's headers, again for its body, and again for taking its answer.
+pub const CLIENT_DEADLINE: Duration = Duration::from_secs(30);
+/// The jobs that wait for the database's thread, and the most in one commit.
+pub const JOBS_MAX: usize = 1_024;
+/// The rows of one table that one sweep removes.
+pub const SWEEP_ROWS: usize = 2_000;
+
+/// A push service's URL for one subscription. Those of the common browsers have under 600 bytes.
+pub const ENDPOINT_MAX_BYTES: usize = 2_048;
+/// News waits this long for its push, so that an open app can call it off.
+pub const PUSH_DELAY: Duration = Duration::from_secs(5);
+/// The pushes that are under way, each on a thread.
+pub const PUSHES_AT_ONCE: usize = 64;
+/// Those at one host, so that a host that hangs delays no other.
+pub const PUSHES_A_HOST: usize = 8;
+/// Those at all hosts below one wildcard, which strangers choose.
+pub const PUSHES_A_SERVICE: usize = 24;
+/// How long a push service may take to answer.
+pub const PUSH_TIMEOUT: Duration = Duration::from_secs(10);
+/// How long a push service holds a push for a phone that is off.
+pub const PUSH_LIFE: Duration = Duration::from_secs(7 * 86_400);
+/// The attempts of one push. Each pause is four times the last, which makes 85 minutes in all.
+pub const PUSH_ATTEMPTS_MAX: u32 = 5;
+pub const PUSH_RETRY_FIRST: Duration = Duration::from_secs(60);
+
+/// The relays that one relay is linked with.
+pub const LINKS_MAX: usize = 32;
+/// What came from other relays fills at most half of a relay. Each link gets an equal share of
+/// that, and one origin this part of a link's share.
+pub const ORIGINS_A_SHARE: u64 = 4;
+/// The origins that one linked relay may make known here, and those of one registered domain.
+pub const ORIGINS_A_LINK: u64 = 256;
+pub const ORIGINS_A_DOMAIN: u64 = 4;
+/// The fetches of sellers' files that one linked relay may cause in one UTC day, and again those
+/// of origins' keys.
+pub const LINK_CHECKS_A_DAY: Limit = Limit {
+    name: "link_checks_a_day",
+    max: 2_000,
+};
+/// How long a link's notices wait for those fetches, before they are put off.
+pub const LINK_CHECK_WAIT: Duration = Duration::from_secs(2);
+/// The least time for each notice that a link brings, which makes 2,000 a second. Our own go out
+/// half as fast.
+pub const NOTICE_PACE: Duration = Duration::from_micros(500);
+/// The notices on one page, and the rows that are looked at to fill it.
+pub const NOTICES_A_PAGE: usize = 100;
+pub const ROWS_A_PAGE: usize = 2_000;
+/// The least time for each page, on both sides.
+pub const PAGE_PACE: Duration = Duration::from_millis(50);
+/// The gossip of one link that waits to be checked. More is dropped, and comes with catching up.
+pub const GOSSIP_WAITING: usize = 256;
+/// A link that gossips more than this in ten seconds is cut off.
+pub const GOSSIP_FLOOD: Limit = Limit {
+    name: "gossip_flood",
+    max: 50_000,
+};
+/// An honest relay sends no invalid notice. One that has sent this many is cut off.
+pub const INVALID_MAX: usize = 10;
+/// How long it stays cut off.
+pub const CUT_OFF: Duration = Duration::from_secs(600);
+/// The boards that are gossipsub topics at once. Further ones travel by catching up alone.
+pub const TOPICS_MAX: usize = 512;
+/// A linked relay is read again after this, even if it reports no news.
+pub const CATCH_UP_EVERY: Duration = Duration::from_secs(180);
+/// The pause before a link is tried again doubles from one second up to this.
+pub const REDIAL_MAX: Duration = Duration::from_secs(30);
+/// The pause before deferred notices are read again doubles from the first to the second.
+pub const GAP_PAUSE: (Duration, Duration) =
+    (Duration::from_secs(5), Duration::from_secs(6 * 3_600));
+
+/// The bytes that a message or a frame is charged in a limit: its length, but at least
+/// [`WEIGHT_MIN_BYTES`].
+pub(crate) fn weight(body: &[u8]) -> u64 {
+    body.len().max(WEIGHT_MIN_BYTES) as u64
+}

@@ -1,0 +1,252 @@
+//! What a market says about one of its boards, signed so that other markets can pass it on
+//! (`docs/protocol/relay.md` §26).
+
+use allod_crypto::{SigningIdentity, VerifyKey, sha256};
+use allod_protocol::{
+    model::{
+        codec::Coded,
+        limits::{OFFER_LIFETIME_MAX, OFFER_MAX_BYTES, WISH_LIFETIME_MAX},
+        relay::{Board, BoardKind, RelayUrl},
+        time::Timestamp,
+    },
+    peer::domain::DomainClaim,
+    wire::post::{Post, SellerSignature},
+};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    limits::{CLOCK_SKEW, DAY},
+    refusal::{Refusal, RequestResult},
+};
+
+const SIGNATURE_CONTEXT: &str = "allod/notice/1";
+
+/// A message with the signature of its origin, the market where it was posted.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Notice {
+    pub statement: Statement,
+    #[serde(with = "serde_bytes")]
+    pub signature: Vec<u8>,
+}
+
+/// What an origin signs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Statement {
+    pub origin: RelayUrl,
+    /// The origin's Ed25519 key. It is trusted only if the origin's own `GET /v1/relay` names it.
+    pub key: [u8; 32],
+    /// A board in its written form.
+    pub board: String,
+    pub content: Content,
+}
+
+/// The message that a notice carries.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Content {
+    /// The bytes of a wish, an offer or a withdrawal.
+    Post(#[serde(with = "serde_bytes")] Vec<u8>),
+    /// The origin's copy of this wish is closed. It would have ended at `until`.
+    Closing { wish: [u8; 16], until: Timestamp },
+}
+
+impl Coded for Notice {
+    const MAX_BYTES: usize = OFFER_MAX_BYTES + 256;
+}
+
+impl Coded for Statement {}
+
+impl Statement {
+    /// Signs the statement with its origin's key.
+    #[must_use]
+    pub fn sign(self, key: &SigningIdentity) -> Notice {
+        Notice {
+            signature: key.sign(SIGNATURE_CONTEXT, &self.encode()).to_vec(),
+            statement: self,
+        }
+    }
+
+    /// Validates the statement's board and content, and returns what it means for that board. It
+    /// does not check the origin's signature, or anything that needs a clock, the network or the
+    /// database.
+    pub(crate) fn to_entry(&self) -> RequestResult<BoardEntry> {
+        let board = Board::parse(&self.board)
+            .ok_or(Refusal::Malformed("There is no board of this name."))?;
+        match &self.content {
+            Content::Post(bytes) => {
+                BoardEntry::from_post(&parse_post(bytes)?, Post::id(bytes), board, &self.origin)
+            }
+            Content::Closing { wish, until } if board.kind == BoardKind::Wishes => Ok(BoardEntry {
+                board,
+                slot: *wish,
+                id: *wish,
+                // A closing outranks its wish, whose rank is 0.
+                rank: 1,
+                until: *until,
+                issued: None,
+                seller: None,
+            }),
+            Content::Closing { .. } => Err(Refusal::Malformed("Only a wish is closed.")),
+        }
+    }
+}
+
+impl Notice {
+    /// Whether the key that it names has signed it, and its content is valid for its board and its
+    /// origin.
+    #[must_use]
+    pub fn is_valid(&self) -> bool {
+        self.verify().is_some()
+    }
+
+    /// Verifies the signature and the content. Returns what the notice means for its board.
+    pub(crate) fn verify(&self) -> Option<BoardEntry> {
+        let signature = self.signature.as_slice().try_into().ok()?;
+        VerifyKey::from_bytes(self.statement.key)
+            .verify(SIGNATURE_CONTEXT, &self.statement.encode(), signature)
+            .ok()?;
+        self.statement.to_entry().ok()
+    }
+}
+
+/// What a message means for its board.
+#[derive(Clone, Debug)]
+pub(crate) struct BoardEntry {
+    pub(crate) board: Board,
+    /// What competing messages share: a wish's id, or a hash of a seller's domain and an offer's
+    /// name.
+    pub(crate) slot: [u8; 16],
+    pub(crate) id: [u8; 16],
+    /// The highest rank in a slot wins. It is even for a wish or an offer, and odd for what ends
+    /// one.
+    pub(crate) rank: i64,
+    pub(crate) until: Timestamp,
+    issued: Option<Timestamp>,
+    pub(crate) seller: Option<DomainClaim>,
+}
+
+impl BoardEntry {
+    /// Makes the board entry for a wish, an offer or a withdrawal with this `id`. It refuses a post
+    /// for another board, and a wish that names no box at the market `origin`.
+    pub(crate) fn from_post(
+        post: &Post,
+        id: [u8; 16],
+        board: Board,
+        origin: &RelayUrl,
+    ) -> RequestResult<Self> {
+        let is_board = |kind, category, area| Board::new(kind, category, area) == board;
+        let wrong_board = Refusal::Malformed("This message is not for this board.");
+        match post {
+            Post::Wish(wish) => {
+                if !is_board(BoardKind::Wishes, wish.need.category, &wish.need.area) {
+                    return Err(wrong_board);
+                }
+                if !wish
+                    .inbox
+                    .boxes
+                    .iter()
+                    .any(|address| address.relay == *origin)
+                {
+                    return Err(Refusal::Malformed("The wish names no box at this relay."));
+                }
+                Ok(Self {
+                    board,
+                    slot: id,
+                    id,
+                    rank: 0,
+                    until: wish.need.until(),
+                    issued: None,
+                    seller: None,
+                })
+            }
+            Post::Offer(posted) => {
+                let offer = &posted.offer;
+                let mut areas = offer.areas.iter();
+                if !areas.any(|area| is_board(BoardKind::Offers, offer.category, area)) {
+                    return Err(wrong_board);
+                }
+                Ok(Self {
+                    board,
+                    slot: offer_slot(&posted.seller, offer.name.as_bytes()),
+                    id,
+                    rank: offer_rank(offer.issued),
+                    until: offer.until,
+                    issued: Some(offer.issued),
+                    seller: Some(seller_claim(&posted.seller)),
+                })
+            }
+            Post::Withdrawal(withdrawal) => {
+                let mut areas = withdrawal.countries.iter();
+                if !areas.any(|area| is_board(BoardKind::Offers, withdrawal.category, area)) {
+                    return Err(wrong_board);
+                }
+                Ok(Self {
+                    board,
+                    slot: offer_slot(&withdrawal.seller, withdrawal.name.as_bytes()),
+                    id,
+                    // It outranks an offer that was issued at the same time.
+                    rank: offer_rank(withdrawal.at).saturating_add(1),
+                    until: withdrawal.until,
+                    issued: Some(withdrawal.at),
+                    seller: Some(seller_claim(&withdrawal.seller)),
+                })
+            }
+            _ => Err(wrong_board),
+        }
+    }
+
+    /// Whether it is a wish or an offer, and not a closing or a withdrawal.
+    pub(crate) fn is_open(&self) -> bool {
+        self.rank % 2 == 0
+    }
+
+    /// Until when the entry must be remembered, so that no earlier message in its slot can be
+    /// replayed. That is the longest life of an offer after a seller's message was issued, or a
+    /// wish's expiry.
+    pub(crate) fn retained_until(&self) -> Timestamp {
+        match self.issued {
+            Some(issued) => issued.after(OFFER_LIFETIME_MAX),
+            None => self.until,
+        }
+    }
+
+    /// Refuses an entry that is dated too far in the future. It would stay too long, or outrank its
+    /// seller's later messages.
+    pub(crate) fn check_not_ahead(&self, now: Timestamp) -> RequestResult<()> {
+        let latest = now.after(CLOCK_SKEW);
+        let is_near = match self.issued {
+            Some(issued) => issued <= latest,
+            None => self.until <= latest.after(WISH_LIFETIME_MAX + DAY),
+        };
+        if is_near {
+            Ok(())
+        } else {
+            Err(Refusal::Malformed("Its time lies too far ahead."))
+        }
+    }
+}
+
+/// The slot that all versions of a seller's offer share.
+fn offer_slot(seller: &SellerSignature, name: &[u8]) -> [u8; 16] {
+    let hash = sha256(&[b"allod/offer-slot/1", seller.domain.as_bytes(), b"/", name]);
+    std::array::from_fn(|index| hash[index])
+}
+
+/// The rank of an offer: twice its time of issue in milliseconds, so that a later offer ranks
+/// higher. The odd numbers are left for withdrawals.
+fn offer_rank(issued: Timestamp) -> i64 {
+    i64::try_from(issued.as_millis())
+        .unwrap_or(i64::MAX)
+        .saturating_mul(2)
+}
+
+pub(crate) fn parse_post(bytes: &[u8]) -> RequestResult<Post> {
+    Post::decode(bytes).map_err(|_| Refusal::Malformed("The body is not a valid post."))
+}
+
+/// The domain and the key that a seller claims to have.
+pub(crate) fn seller_claim(seller: &SellerSignature) -> DomainClaim {
+    DomainClaim {
+        domain: seller.domain.clone(),
+        key: seller.key,
+    }
+}

@@ -1,0 +1,102 @@
+//! What the operator has banned.
+
+use std::fmt;
+
+use allod_protocol::model::relay::{RelayUrl, WishId};
+
+use super::ledger::Ledger;
+use crate::refusal::{Refusal, RequestResult};
+
+/// Something that a market neither shows nor takes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Ban {
+    /// The offers and quotes of this domain and of all below it.
+    Domain(String),
+    Wish(WishId),
+    /// All that was posted at this other market.
+    Origin(RelayUrl),
+}
+
+impl fmt::Display for Ban {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Domain(domain) => domain.fmt(f),
+            Self::Wish(id) => id.fmt(f),
+            Self::Origin(url) => url.fmt(f),
+        }
+    }
+}
+
+/// The condition that selects the rows of a domain and of all below it.
+const IN_DOMAIN: &str = "(domain = ?1 OR substr(domain, -length(?1) - 1) = '.' || ?1)";
+
+impl Ledger {
+    /// Stores a ban, and removes the messages that it covers. Returns how many were removed.
+    pub(crate) fn ban(&self, ban: &Ban) -> RequestResult<usize> {
+        self.execute("INSERT OR IGNORE INTO bans VALUES (?)", [ban.to_string()])?;
+        match ban {
+            Ban::Domain(domain) => {
+                let offers = self.remove_notices(IN_DOMAIN, [domain])?;
+                let quotes =
+                    self.execute(&format!("DELETE FROM messages WHERE {IN_DOMAIN}"), [domain])?;
+                Ok(offers + quotes)
+            }
+            Ban::Wish(id) => {
+                self.close_wish(*id.as_bytes())?;
+                self.remove_notices("domain IS NULL AND id = ?", [id.as_bytes()])
+            }
+            Ban::Origin(url) => self.remove_notices("origin = ?", [url.as_str()]),
+        }
+    }
+
+    /// Removes a ban, and returns whether it existed. If so, the linked markets are read again from
+    /// the start, since they still have the notices that it removed.
+    pub(crate) fn lift_ban(&self, ban: &Ban) -> RequestResult<bool> {
+        let was_banned = self.execute("DELETE FROM bans WHERE name = ?", [ban.to_string()])? > 0;
+        self.execute(
+            "UPDATE links SET cursor = '', state = NULL WHERE ?",
+            [was_banned],
+        )?;
+        Ok(was_banned)
+    }
+
+    pub(crate) fn bans(&self) -> RequestResult<Vec<String>> {
+        self.query_column("SELECT name FROM bans", [])
+    }
+
+    /// The known wishes whose written ids begin with this text.
+    pub(crate) fn find_wishes_by_prefix(&self, text: &str) -> RequestResult<Vec<WishId>> {
+        let Some(bytes) = WishId::parse_prefix(text) else {
+            return Ok(Vec::new());
+        };
+        // Only a wish's notice has no seller's domain.
+        let sql = "SELECT DISTINCT id FROM notices \
+            WHERE domain IS NULL AND substr(id, 1, length(?1)) = ?1";
+        let ids: Vec<[u8; 16]> = self.query_column(sql, [bytes])?;
+        let ids = ids.into_iter().map(WishId::from);
+        Ok(ids
+            .filter(|id| id.to_full_string().starts_with(text))
+            .collect())
+    }
+
+    /// Refuses a domain, a wish or a market, in its written form, if it is banned.
+    pub(crate) fn check_not_banned(&self, name: &str) -> RequestResult<()> {
+        if self.query_number("SELECT count(*) FROM bans WHERE name = ?", [name])? == 0 {
+            Ok(())
+        } else {
+            Err(Refusal::Banned)
+        }
+    }
+
+    /// Refuses a domain if it or any domain above it is banned.
+    pub(super) fn check_domain_not_banned(&self, domain: &str) -> RequestResult<()> {
+        let mut name = domain;
+        loop {
+            self.check_not_banned(name)?;
+            match name.split_once('.') {
+                Some((_, parent)) => name = parent,
+                None => return Ok(()),
+            }
+        }
+    }
+}

@@ -1,0 +1,209 @@
+-- Times are milliseconds since 1970. A `seq` is microseconds since 1970, raised where needed so that it only grows.
+
+CREATE TABLE relay (
+    url TEXT NOT NULL,
+    seed BLOB NOT NULL,
+    -- Drawn with the file and part of every cursor, so that a cursor of a lost disk is unknown.
+    disk INTEGER NOT NULL,
+    seq INTEGER NOT NULL,
+    carried TEXT NOT NULL
+);
+
+CREATE TABLE boxes (name BLOB PRIMARY KEY, read_day INTEGER NOT NULL) WITHOUT ROWID;
+CREATE INDEX boxes_by_day ON boxes (read_day);
+
+CREATE TABLE messages (
+    seq INTEGER PRIMARY KEY,
+    box BLOB NOT NULL REFERENCES boxes ON DELETE CASCADE,
+    id BLOB NOT NULL,
+    kind INTEGER NOT NULL,
+    slot BLOB NOT NULL,
+    domain TEXT,
+    weight INTEGER NOT NULL,
+    until INTEGER NOT NULL,
+    body BLOB NOT NULL
+);
+CREATE INDEX messages_by_box ON messages (box, seq);
+CREATE INDEX messages_by_kind ON messages (box, kind, until, weight);
+CREATE UNIQUE INDEX messages_by_slot ON messages (box, kind, slot);
+CREATE INDEX messages_by_until ON messages (until);
+
+-- The wishes that were posted here. They are ordered by id, so the table does not tell which came first.
+CREATE TABLE wishes (
+    id BLOB PRIMARY KEY,
+    box BLOB NOT NULL,
+    board TEXT NOT NULL,
+    until INTEGER NOT NULL,
+    state TEXT NOT NULL CHECK (state IN ('waiting', 'released', 'closing', 'closed')),
+    body BLOB
+) WITHOUT ROWID;
+CREATE INDEX wishes_by_box ON wishes (box);
+CREATE INDEX wishes_by_until ON wishes (until);
+CREATE INDEX wishes_due ON wishes (state) WHERE state IN ('waiting', 'closing');
+
+-- Each origin's last word about each slot. A row without `signed` was removed here, and is only remembered.
+CREATE TABLE notices (
+    seq INTEGER PRIMARY KEY,
+    board TEXT NOT NULL,
+    slot BLOB NOT NULL,
+    origin TEXT NOT NULL,
+    -- The linked relay that brought it, or our own address.
+    via TEXT NOT NULL,
+    id BLOB NOT NULL,
+    rank INTEGER NOT NULL,
+    until INTEGER NOT NULL,
+    kept_until INTEGER NOT NULL,
+    domain TEXT,
+    registered TEXT,
+    key BLOB,
+    weight INTEGER NOT NULL,
+    signed BLOB
+);
+CREATE UNIQUE INDEX notices_by_slot ON notices (board, slot, origin);
+CREATE INDEX notices_by_origin ON notices (origin, seq);
+CREATE INDEX notices_by_until ON notices (kept_until);
+CREATE INDEX notices_by_registered ON notices (registered, board) WHERE registered IS NOT NULL;
+
+-- What each linked relay brought from each origin.
+CREATE TABLE usage (via TEXT, origin TEXT, weight INTEGER NOT NULL, PRIMARY KEY (via, origin)) WITHOUT ROWID;
+CREATE INDEX usage_by_origin ON usage (origin);
+CREATE TRIGGER notice_added AFTER INSERT ON notices BEGIN
+    INSERT INTO usage VALUES (new.via, new.origin, new.weight) ON CONFLICT DO UPDATE SET weight = weight + new.weight;
+END;
+CREATE TRIGGER notice_shrunk AFTER UPDATE OF weight ON notices BEGIN
+    UPDATE usage SET weight = weight + new.weight - old.weight WHERE via = old.via AND origin = old.origin;
+END;
+CREATE TRIGGER notice_removed AFTER DELETE ON notices BEGIN
+    UPDATE usage SET weight = weight - old.weight WHERE via = old.via AND origin = old.origin;
+    DELETE FROM usage WHERE via = old.via AND origin = old.origin AND weight = 0;
+END;
+
+-- What readers of a board see. An item that goes gets a new `seq`, so that they learn of it.
+CREATE TABLE listings (
+    seq INTEGER PRIMARY KEY,
+    board TEXT NOT NULL,
+    slot BLOB NOT NULL,
+    id BLOB NOT NULL,
+    is_gone INTEGER NOT NULL,
+    until INTEGER NOT NULL
+);
+CREATE INDEX listings_by_board ON listings (board, seq);
+CREATE INDEX listings_open ON listings (board, seq) WHERE NOT is_gone;
+CREATE UNIQUE INDEX listings_by_slot ON listings (board, slot, id);
+CREATE INDEX listings_by_until ON listings (until);
+
+CREATE TABLE sellers (
+    domain TEXT,
+    key BLOB,
+    proven INTEGER NOT NULL,
+    due INTEGER NOT NULL,
+    PRIMARY KEY (domain, key)
+) WITHOUT ROWID;
+CREATE INDEX sellers_by_due ON sellers (due);
+
+-- A domain, a wish's id in its written form, or an origin's address.
+CREATE TABLE bans (name TEXT PRIMARY KEY) WITHOUT ROWID;
+
+-- `state` is missing until the running relay has seen the link, and `trying` until it knows.
+CREATE TABLE links (url TEXT PRIMARY KEY, state TEXT, cursor TEXT NOT NULL) WITHOUT ROWID;
+
+-- Where a link's notices of one origin had to be passed over, and when they are read again.
+CREATE TABLE gaps (
+    via TEXT REFERENCES links ON DELETE CASCADE,
+    origin TEXT,
+    cursor TEXT NOT NULL,
+    tries INTEGER NOT NULL,
+    due INTEGER NOT NULL,
+    PRIMARY KEY (via, origin)
+) WITHOUT ROWID;
+
+-- The keys that other relays' own routes named.
+CREATE TABLE origins (
+    url TEXT PRIMARY KEY,
+    registered TEXT NOT NULL,
+    via TEXT NOT NULL,
+    key BLOB NOT NULL,
+    checked INTEGER NOT NULL
+) WITHOUT ROWID;
+
+CREATE TABLE backups (name BLOB PRIMARY KEY, until INTEGER NOT NULL, weight INTEGER NOT NULL, body BLOB);
+CREATE INDEX backups_by_until ON backups (until);
+
+-- The weight of all backups, in its only row.
+CREATE TABLE backup_usage (id INTEGER PRIMARY KEY, weight INTEGER NOT NULL);
+CREATE TRIGGER backup_added AFTER INSERT ON backups BEGIN
+    INSERT INTO backup_usage VALUES (0, new.weight) ON CONFLICT DO UPDATE SET weight = weight + new.weight;
+END;
+CREATE TRIGGER backup_removed AFTER DELETE ON backups BEGIN
+    UPDATE backup_usage SET weight = weight - old.weight;
+END;
+
+-- Each backup's version, and the room that it has reserved beyond its weight.
+CREATE TABLE backup_terms (
+    name BLOB PRIMARY KEY REFERENCES backups ON DELETE CASCADE,
+    version BLOB NOT NULL,
+    spare INTEGER NOT NULL
+) WITHOUT ROWID;
+
+-- All of that room, in its only row.
+CREATE TABLE backup_spare (id INTEGER PRIMARY KEY, spare INTEGER NOT NULL);
+CREATE TRIGGER backup_terms_added AFTER INSERT ON backup_terms BEGIN
+    INSERT INTO backup_spare VALUES (0, new.spare) ON CONFLICT DO UPDATE SET spare = spare + new.spare;
+END;
+CREATE TRIGGER backup_terms_removed AFTER DELETE ON backup_terms BEGIN
+    UPDATE backup_spare SET spare = spare - old.spare;
+END;
+
+-- Which kept messages of a box came from the same place. A tag is a hash under a key that is never stored, so it
+-- tells no address, and it differs from box to box.
+CREATE TABLE senders (seq INTEGER PRIMARY KEY REFERENCES messages ON DELETE CASCADE, tag INTEGER NOT NULL);
+
+-- The file that held this database at the last start, in its only row. A column is null where the system does not tell.
+CREATE TABLE own_file (id INTEGER PRIMARY KEY, inode INTEGER, created INTEGER);
+
+-- The boxes that were in a restored copy, and that their owners have not opened since.
+CREATE TABLE restored_boxes (name BLOB PRIMARY KEY REFERENCES boxes ON DELETE CASCADE) WITHOUT ROWID;
+
+-- The key that signs this relay's pushes, in its only row.
+CREATE TABLE push_key (id INTEGER PRIMARY KEY, pkcs8 BLOB NOT NULL);
+
+-- Where a box's owner wants to be woken. `due` follows from the other columns, which `store/pushes.rs` explains.
+CREATE TABLE pushes (
+    box BLOB PRIMARY KEY REFERENCES boxes ON DELETE CASCADE,
+    endpoint TEXT,
+    news_at INTEGER,
+    is_pushed INTEGER NOT NULL,
+    remind_at INTEGER,
+    retry_at INTEGER,
+    attempts INTEGER NOT NULL,
+    counted_until INTEGER NOT NULL,
+    count INTEGER NOT NULL,
+    due INTEGER,
+    is_muted INTEGER NOT NULL
+);
+CREATE INDEX pushes_by_due ON pushes (due) WHERE due IS NOT NULL;
+
+-- How often the database was found or declared to be a restored copy, in its only row.
+CREATE TABLE restores (id INTEGER PRIMARY KEY, count INTEGER NOT NULL);
+
+-- The keys of the companies to which the operator has given an allowance.
+CREATE TABLE allowances (key BLOB PRIMARY KEY, customers INTEGER NOT NULL) WITHOUT ROWID;
+
+-- The boxes whose owners are counted under them. `store/passes.rs` explains this table and the next two.
+CREATE TABLE counters (name BLOB PRIMARY KEY REFERENCES boxes ON DELETE CASCADE) WITHOUT ROWID;
+
+-- A pass lasts as long as `box`. Its digest binds it to that box, or to a counter of the same owner.
+CREATE TABLE passes (
+    digest BLOB,
+    box BLOB REFERENCES boxes ON DELETE CASCADE,
+    PRIMARY KEY (digest, box)
+) WITHOUT ROWID;
+CREATE INDEX passes_by_box ON passes (box);
+
+-- A guest box has the `pass` that opened it, or else it is a visitor's and lasts `until` then.
+CREATE TABLE guest_boxes (
+    name BLOB PRIMARY KEY REFERENCES boxes ON DELETE CASCADE,
+    pass BLOB UNIQUE,
+    until INTEGER
+) WITHOUT ROWID;
+CREATE INDEX guest_boxes_by_until ON guest_boxes (until) WHERE until IS NOT NULL;

@@ -1,0 +1,157 @@
+//! Decides which kept messages a box takes, so that nobody who knows its name can keep a revocation
+//! out of it.
+//!
+//! A small kept message may be a revocation. It needs only a slot, whatever bytes others have left
+//! in the box. If no slot is free, it gets that of a message which the box's owner has read, or
+//! else one of the sender who holds the most. So filling a box takes as many addresses as half its
+//! slots, and an owner who is away.
+
+use std::{
+    collections::HashMap,
+    hash::{BuildHasher, RandomState},
+};
+
+use allod_protocol::model::relay::BoxName;
+use rusqlite::params;
+
+use super::{
+    boxes::MessageKind,
+    ledger::{Ledger, to_sql_millis},
+};
+use crate::{
+    limits::{KEPT_GRACE_BYTES, KEYS_MAX, RESERVED_SLOTS, SENDER_SAFE_SLOTS, SLOTS_A_BOX},
+    quota::ClientAddress,
+    refusal::{Refusal, RequestResult},
+};
+
+/// What is known of the boxes' slots in memory alone.
+#[derive(Default)]
+pub(super) struct Slots {
+    /// The key of the senders' tags. After a restart, a sender's new messages form a second group.
+    tags: RandomState,
+    /// How far the owner has read each box that has more kept messages than usual.
+    read_through: HashMap<BoxName, i64>,
+}
+
+impl Slots {
+    /// Records how far a box's owner has read, if the box is tracked.
+    pub(super) fn record_read(&mut self, name: BoxName, seq: i64) {
+        self.read_through
+            .entry(name)
+            .and_modify(|through| *through = seq);
+    }
+
+    /// Starts to track how far a box is read.
+    fn track(&mut self, name: BoxName) {
+        if self.read_through.len() >= KEYS_MAX {
+            self.read_through.clear();
+        }
+        self.read_through.entry(name).or_default();
+    }
+
+    /// A keyed hash that groups a sender's messages in one box, without storing its address.
+    fn sender_tag(&self, name: BoxName, from: ClientAddress) -> i64 {
+        self.tags.hash_one((name, from.site())).cast_signed()
+    }
+}
+
+impl Ledger {
+    /// Makes sure that a box has a slot for a new small kept message. If all slots are taken, or
+    /// the relay is full and the box's reserved slots are used, it evicts another message or
+    /// refuses.
+    pub(super) fn allocate_slot(
+        &mut self,
+        name: BoxName,
+        from: ClientAddress,
+    ) -> RequestResult<()> {
+        let sql = "SELECT count(*), count(*) FILTER (WHERE weight <= ?) FROM messages
+            WHERE box = ? AND kind = ? AND until > ?";
+        let values = params![
+            KEPT_GRACE_BYTES as i64,
+            name.0,
+            MessageKind::Kept.to_sql(),
+            to_sql_millis(self.now())
+        ];
+        let (total, small): (i64, i64) = self.query_rows(sql, values)?.pop().unwrap_or_default();
+        if total.cast_unsigned() >= SENDER_SAFE_SLOTS {
+            self.slots.track(name);
+        }
+
+        let mut capacity = SLOTS_A_BOX.check_total(total.cast_unsigned() + 1);
+        if capacity.is_ok() && small.cast_unsigned() >= RESERVED_SLOTS {
+            capacity = self.require_free_space();
+        }
+        let Err(refusal) = capacity else {
+            return Ok(());
+        };
+
+        // In a full relay a small message must give way, or the number of small ones would grow
+        // beyond the reserve.
+        let weight_max = if refusal == Refusal::FULL {
+            KEPT_GRACE_BYTES as i64
+        } else {
+            i64::MAX
+        };
+        let seq = self
+            .find_evictable(name, from, weight_max)?
+            .ok_or(refusal)?;
+        self.execute("DELETE FROM messages WHERE seq = ?", [seq])?;
+        Ok(())
+    }
+
+    /// Stores an anonymous tag for the sender of the kept message at position `seq`, by which
+    /// eviction groups a box's messages.
+    pub(super) fn record_sender(
+        &self,
+        name: BoxName,
+        seq: i64,
+        from: ClientAddress,
+    ) -> RequestResult<()> {
+        let tag = self.slots.sender_tag(name, from);
+        self.execute("INSERT INTO senders VALUES (?, ?)", [seq, tag])?;
+        Ok(())
+    }
+
+    /// Chooses the kept message, of at most `weight_max` bytes, to evict from a box for a new one
+    /// from this address. Returns its position, or `None` if no message may be evicted.
+    fn find_evictable(
+        &self,
+        name: BoxName,
+        from: ClientAddress,
+        weight_max: i64,
+    ) -> RequestResult<Option<i64>> {
+        let sql = "SELECT seq, tag FROM messages JOIN senders USING (seq)
+            WHERE box = ? AND kind = ? AND until > ? AND weight <= ? ORDER BY seq";
+        let values = params![
+            name.0,
+            MessageKind::Kept.to_sql(),
+            to_sql_millis(self.now()),
+            weight_max
+        ];
+        let messages: Vec<(i64, i64)> = self.query_rows(sql, values)?;
+
+        // A message that the owner has read goes first.
+        let read_through = self.slots.read_through.get(&name).copied().unwrap_or(0);
+        if let Some((oldest, _)) = messages.first()
+            && *oldest <= read_through
+        {
+            return Ok(Some(*oldest));
+        }
+
+        // Otherwise the sender with the most slots loses its oldest, if it has clearly more than
+        // the new one.
+        let mut by_sender = HashMap::<i64, Vec<i64>>::new();
+        for (seq, tag) in messages {
+            by_sender.entry(tag).or_default().push(seq);
+        }
+        let own_tag = self.slots.sender_tag(name, from);
+        let own_count = by_sender.get(&own_tag).map_or(0, Vec::len) as u64;
+        let Some(largest) = by_sender.values().max_by_key(|seqs| seqs.len()) else {
+            return Ok(None);
+        };
+        if largest.len() as u64 <= SENDER_SAFE_SLOTS.max(own_count + 1) {
+            return Ok(None);
+        }
+        Ok(largest.first().copied())
+    }
+}

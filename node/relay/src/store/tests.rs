@@ -1,0 +1,438 @@
+//! Limits that take too many calls to reach through the port.
+
+mod passes;
+
+use std::{sync::Arc, time::Duration};
+
+use allod_protocol::{model::relay::BoxName, peer::domain::CheckResult, wire::post::Post};
+use data_encoding::HEXLOWER;
+use tempfile::TempDir;
+
+use super::{Ledger, ReaderOrder};
+use crate::{
+    limits::{
+        BYTES_A_DAY, DAY, FRAME_BYTES_A_DAY, READ_BYTES_A_MINUTE, SHORT_FRAME_BYTES, SLOTS_A_DAY,
+    },
+    notice::{Content, Statement},
+    quota::ClientAddress,
+    refusal::{Refusal, RequestResult},
+    tests::{
+        World,
+        posts::{OFFERS, START, choice, kept, key, offer_for, withdrawal},
+        url,
+    },
+};
+
+const BOX: BoxName = BoxName([1; 16]);
+const ONE: ClientAddress = ClientAddress::V4(1);
+
+/// A ledger with one box, inside a transaction.
+fn ledger() -> (Arc<World>, Ledger, TempDir) {
+    let world = Arc::<World>::default();
+    let home = tempfile::tempdir().unwrap();
+    let mut ledger = Ledger::open(home.path(), Some(&url("one")), Arc::<World>::clone(&world))
+        .unwrap()
+        .unwrap();
+    ledger.begin().unwrap();
+    ledger.open_box(BOX, ONE).unwrap();
+    (world, ledger, home)
+}
+
+fn post(ledger: &mut Ledger, from: ClientAddress, body: &[u8]) -> RequestResult<()> {
+    ledger
+        .with_savepoint(|ledger| ledger.post_message(BOX, from, &Post::decode(body).unwrap(), body))
+}
+
+/// Takes a proven seller's post from a link.
+fn take(ledger: &mut Ledger, origin: &str, post: Vec<u8>) -> RequestResult<bool> {
+    let signer = key(origin);
+    let board = OFFERS.to_owned();
+    let content = Content::Post(post);
+    let notice = Statement {
+        origin: url(origin),
+        key: signer.public().to_bytes(),
+        board,
+        content,
+    }
+    .sign(&signer);
+    let entry = notice.statement.to_entry()?;
+    ledger.record_proof(entry.seller.as_ref().unwrap(), CheckResult::Named)?;
+    ledger.with_savepoint(|ledger| ledger.store_notice(&notice, &entry, Some(&url("two"))))
+}
+
+#[test]
+fn the_slots_of_a_box_the_items_of_an_answer_and_the_reading_of_an_address_are_bounded() {
+    let (world, mut ledger, _home) = ledger();
+    for slot in 0..=u8::MAX {
+        post(
+            &mut ledger,
+            ClientAddress::V4(slot.into()),
+            &kept(slot, b"a"),
+        )
+        .unwrap();
+    }
+    let more = Post::Kept {
+        slot: *b"yet another slot",
+        sealed: Vec::new(),
+    };
+    assert_eq!(
+        ledger.post_message(BOX, ONE, &more, b""),
+        Err(Refusal::Limit("slots_a_box"))
+    );
+    post(&mut ledger, ONE, &kept(0, b"b")).unwrap();
+    post(&mut ledger, ONE, &choice(0)).unwrap();
+    let first = ledger
+        .read_boxes(&[(BOX, String::new())], ONE)
+        .unwrap()
+        .boxes
+        .remove(0);
+    let rest = [(BOX, first.next)];
+    assert_eq!(
+        (
+            first.items.len(),
+            ledger.read_boxes(&rest, ONE).unwrap().boxes[0].items.len()
+        ),
+        (256, 1)
+    );
+
+    ledger.reads.add(ONE, READ_BYTES_A_MINUTE.max + 1, START);
+    let spare = ledger
+        .read_boxes(&[(BOX, String::new())], ONE)
+        .unwrap()
+        .boxes
+        .remove(0);
+    let rest = [(BOX, spare.next)];
+    assert!(ledger.read_boxes(&rest, ONE).unwrap().boxes.is_empty());
+    world.pass(Duration::from_secs(60));
+    assert_eq!(
+        (
+            spare.items.len(),
+            ledger.read_boxes(&rest, ONE).unwrap().boxes[0].items.len()
+        ),
+        (128, 129)
+    );
+}
+
+#[test]
+fn a_flood_at_one_box_keeps_no_revocation_in_another() {
+    let (_, mut ledger, _home) = ledger();
+    let counter = BoxName([77; 16]);
+    ledger.open_box(counter, ONE).unwrap();
+    ledger
+        .post_frame(
+            counter,
+            &ClientAddress::V4(2).into(),
+            None,
+            ([0; 16], vec![0; 1 << 20]),
+        )
+        .unwrap();
+    ledger.read_boxes(&[(counter, String::new())], ONE).unwrap();
+    ledger.reads.add(ONE, READ_BYTES_A_MINUTE.max + 1, START);
+    post(&mut ledger, ONE, &kept(0, b"taken back")).unwrap();
+    let mail = ledger
+        .read_boxes(&[(counter, String::new()), (BOX, String::new())], ONE)
+        .unwrap();
+    assert_eq!(
+        Vec::from_iter(mail.boxes.iter().map(|page| page.name.clone())),
+        [HEXLOWER.encode(&BOX.0)]
+    );
+}
+
+#[test]
+fn an_address_that_was_made_to_answer_frames_all_day_can_still_take_something_back() {
+    let (_, mut ledger, _home) = ledger();
+    ledger
+        .daily
+        .frame_bytes
+        .add(ONE, FRAME_BYTES_A_DAY.max, START);
+    assert_eq!(
+        ledger.post_frame(BOX, &ONE.into(), None, ([0; 16], vec![0; 99])),
+        Err(Refusal::Limit("frame_bytes_a_day"))
+    );
+    post(&mut ledger, ONE, &kept(0, b"a")).unwrap();
+}
+
+#[test]
+fn a_tiny_message_counts_its_weight_and_a_48_has_four_addresses_worth() {
+    let (_, mut ledger, _home) = ledger();
+    for home in 0..4 {
+        ledger
+            .daily
+            .bytes
+            .charge(ClientAddress::V6(home), BYTES_A_DAY.max - 100, START)
+            .unwrap();
+    }
+
+    let tiny = kept(0, b"a");
+    assert_eq!(
+        post(&mut ledger, ClientAddress::V6(0), &tiny),
+        Err(Refusal::Limit("bytes_a_day"))
+    );
+    assert_eq!(
+        post(&mut ledger, ClientAddress::V6(255), &tiny),
+        Err(Refusal::Limit("network_bytes_a_day"))
+    );
+    post(&mut ledger, ClientAddress::V6(256), &tiny).unwrap();
+}
+
+#[test]
+fn one_address_leaves_room_for_the_frames_of_others() {
+    let (_, mut ledger, _home) = ledger();
+    let mut frame = |from: ClientAddress| {
+        ledger.post_frame(
+            BOX,
+            &from.into(),
+            None,
+            ([0; 16], vec![0; SHORT_FRAME_BYTES]),
+        )
+    };
+    (0..128).for_each(|_| frame(ONE).unwrap());
+    assert_eq!(
+        (frame(ONE), frame(ClientAddress::V4(2))),
+        (Err(Refusal::Limit("sender_frames")), Ok(()))
+    );
+}
+
+#[test]
+fn copies_of_a_withdrawal_under_many_origins_stay_within_the_links_share() {
+    let (_, mut ledger, _home) = ledger();
+    ledger.size_max_bytes = 16 * 1_024;
+    let mut copies = (0..20).map(|number| {
+        take(
+            &mut ledger,
+            &format!("m{number}"),
+            withdrawal("volt.example", "A", 0),
+        )
+    });
+    assert_eq!(
+        (copies.next(), copies.find(Result::is_err)),
+        (Some(Ok(true)), Some(Err(Refusal::FULL)))
+    );
+}
+
+#[test]
+fn a_replacement_that_came_after_it_expired_still_ends_the_old_offer() {
+    let (world, mut ledger, _home) = ledger();
+    world.pass(2 * DAY);
+    assert_eq!(
+        take(&mut ledger, "two", offer_for(DAY, "volt.example", "A", 1)),
+        Ok(true)
+    );
+
+    world.pass(360 * DAY);
+    ledger.remove_expired().unwrap();
+    assert_eq!(
+        take(
+            &mut ledger,
+            "two",
+            offer_for(365 * DAY, "volt.example", "A", 0)
+        ),
+        Err(Refusal::Ended)
+    );
+}
+
+#[test]
+fn a_flooded_box_is_read_after_the_others() {
+    let (_, mut ledger, _home) = ledger();
+    let counter = BoxName([77; 16]);
+    ledger.open_box(counter, ONE).unwrap();
+    for sender in 2..5 {
+        ledger
+            .post_frame(
+                counter,
+                &ClientAddress::V4(sender).into(),
+                None,
+                ([0; 16], vec![0; 1 << 20]),
+            )
+            .unwrap();
+    }
+
+    post(&mut ledger, ONE, &kept(0, b"taken back")).unwrap();
+    let mail = ledger
+        .read_boxes(&[(counter, String::new()), (BOX, String::new())], ONE)
+        .unwrap();
+    assert_eq!(mail.boxes[0].name, HEXLOWER.encode(&BOX.0));
+}
+
+#[test]
+fn junk_that_used_up_a_shops_reads_keeps_no_caller_from_its_counter() {
+    let (_, mut ledger, _home) = ledger();
+    ledger.reads.add(ONE, READ_BYTES_A_MINUTE.max + 1, START);
+    post(&mut ledger, ONE, &kept(0, &vec![0; 500_000])).unwrap();
+    ledger
+        .post_frame(
+            BOX,
+            &ClientAddress::V4(2).into(),
+            None,
+            ([0; 16], vec![0; 1 << 20]),
+        )
+        .unwrap();
+    ledger
+        .post_frame(
+            BOX,
+            &ClientAddress::V4(3).into(),
+            None,
+            ([1; 16], vec![0; 99]),
+        )
+        .unwrap();
+    let mut count = || {
+        ledger
+            .read_boxes(&[(BOX, String::new())], ONE)
+            .unwrap()
+            .boxes[0]
+            .items
+            .len()
+    };
+    assert_eq!(
+        [count(), count()],
+        [2, 1],
+        "the large frame is handed out once, and the kept message waits"
+    );
+}
+
+fn bodies(ledger: &mut Ledger) -> Vec<Vec<u8>> {
+    ledger
+        .query_column("SELECT body FROM messages ORDER BY seq", [])
+        .unwrap()
+}
+
+fn recall(number: u8) -> Vec<u8> {
+    let mut slot = *b"a slot of hers  ";
+    slot[15] = number;
+    Post::Kept {
+        slot,
+        sealed: b"taken back".to_vec(),
+    }
+    .encode()
+}
+
+#[test]
+fn an_address_opens_sixteen_slots_a_day_in_a_box_and_replaces_its_own_freely() {
+    let (world, mut ledger, _home) = ledger();
+    for slot in 0..16 {
+        post(&mut ledger, ONE, &kept(slot, b"a")).unwrap();
+    }
+    assert_eq!(
+        post(&mut ledger, ONE, &kept(16, b"a")),
+        Err(Refusal::Limit(SLOTS_A_DAY.name))
+    );
+
+    post(&mut ledger, ONE, &kept(0, b"b")).unwrap();
+    post(&mut ledger, ClientAddress::V4(2), &kept(16, b"a")).unwrap();
+    world.pass(DAY);
+    post(&mut ledger, ONE, &kept(17, b"a")).unwrap();
+}
+
+#[test]
+fn a_box_that_is_full_of_large_messages_takes_a_recall() {
+    let (_, mut ledger, _home) = ledger();
+    for slot in 0..4 {
+        post(&mut ledger, ONE, &kept(slot, &vec![0; (1 << 20) - 19])).unwrap();
+    }
+    assert_eq!(
+        post(&mut ledger, ONE, &kept(4, &vec![0; 40_000])),
+        Err(Refusal::Limit("box_bytes"))
+    );
+
+    for number in 0..8 {
+        post(&mut ledger, ONE, &recall(number)).unwrap();
+    }
+}
+
+#[test]
+fn whoever_fills_a_boxs_slots_over_weeks_gives_way_to_a_recall_and_cannot_push_it_out() {
+    let (world, mut ledger, _home) = ledger();
+    for slot in 0..=u8::MAX {
+        post(
+            &mut ledger,
+            ClientAddress::V6(slot.into()),
+            &kept(slot, b"junk"),
+        )
+        .unwrap();
+        if slot % 16 == 15 {
+            world.pass(DAY);
+        }
+    }
+
+    post(&mut ledger, ONE, &recall(0)).unwrap();
+    assert_eq!(
+        post(&mut ledger, ClientAddress::V6(7), &recall(1)),
+        Err(Refusal::Limit("slots_a_box"))
+    );
+
+    for other in 2..100 {
+        post(&mut ledger, ClientAddress::V4(other.into()), &recall(other)).unwrap();
+    }
+
+    let stored = bodies(&mut ledger);
+    assert!(stored.len() == 256 && stored.contains(&recall(0)));
+}
+
+#[test]
+fn what_the_owner_has_read_gives_way_in_a_full_box() {
+    let (_, mut ledger, _home) = ledger();
+    for slot in 0..=u8::MAX {
+        post(
+            &mut ledger,
+            ClientAddress::V4(slot.into()),
+            &kept(slot, b"a"),
+        )
+        .unwrap();
+    }
+
+    let next = ledger
+        .read_boxes(&[(BOX, String::new())], ONE)
+        .unwrap()
+        .boxes
+        .remove(0)
+        .next;
+    assert_eq!(
+        post(&mut ledger, ONE, &recall(0)),
+        Err(Refusal::Limit("slots_a_box"))
+    );
+
+    ledger.read_boxes(&[(BOX, next)], ONE).unwrap();
+    post(&mut ledger, ONE, &recall(0)).unwrap();
+    assert!(!bodies(&mut ledger).contains(&kept(0, b"a")));
+}
+
+/// Makes one read with the same reader, which names these boxes. Returns the answer's cursor.
+fn read_on(ledger: &mut Ledger, after: Option<String>, boxes: &[BoxName]) -> Option<String> {
+    let order = ReaderOrder {
+        name: BoxName([0xaa; 16]),
+        after,
+        forget: Vec::new(),
+    };
+    let boxes = Vec::from_iter(boxes.iter().map(|name| (*name, String::new())));
+    let (mail, _) = ledger.begin_read(&order, &boxes, ONE).unwrap();
+    mail.reader.map(|reader| reader.next)
+}
+
+#[test]
+fn a_read_looks_at_no_quiet_box() {
+    let (_, mut ledger, _home) = ledger();
+    let after = read_on(&mut ledger, None, &[BOX]);
+    ledger
+        .execute("ALTER TABLE boxes RENAME TO hidden", [])
+        .unwrap();
+    assert_eq!(read_on(&mut ledger, after.clone(), &[]), after);
+}
+
+#[test]
+fn a_quiet_box_lasts_while_its_reader_reads_and_ninety_days_more() {
+    let (world, mut ledger, _home) = ledger();
+    let mut after = read_on(&mut ledger, None, &[BOX]);
+    for _ in 0..200 {
+        world.pass(DAY);
+        after = read_on(&mut ledger, after, &[]);
+        ledger.remove_expired().unwrap();
+    }
+
+    world.pass(90 * DAY);
+    ledger.remove_expired().unwrap();
+    assert_eq!(ledger.require_box(BOX), Ok(()));
+    assert_eq!(ledger.readers.common_room.in_use(), 0);
+    world.pass(31 * DAY);
+    ledger.remove_expired().unwrap();
+    assert!(ledger.require_box(BOX).is_err());
+}

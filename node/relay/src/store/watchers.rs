@@ -1,0 +1,183 @@
+//! Wakes the reads that wait for a box, and tells them which box it was.
+
+use std::{
+    collections::{BTreeSet, HashMap, HashSet, VecDeque},
+    sync::{Arc, Mutex},
+};
+
+use allod_platform::locked;
+use allod_protocol::model::relay::BoxName;
+use tokio::sync::Notify;
+
+use crate::limits::Allowance;
+
+/// The watches, by their boxes. A box may be in several, so nobody can take it from another.
+#[derive(Clone, Default)]
+pub(crate) struct Watchers(Arc<Mutex<HashMap<BoxName, Vec<SharedSignal>>>>);
+
+/// The boxes of one waiting read, or of one reader. Dropping it ends the watching.
+pub(crate) struct Watch {
+    watchers: Watchers,
+    names: BTreeSet<BoxName>,
+    signal: SharedSignal,
+}
+
+type SharedSignal = Arc<Mutex<Signal>>;
+
+#[derive(Default)]
+struct Signal {
+    woken: Arc<Notify>,
+    changed: BoxQueue,
+    /// That of the company whose reader this is.
+    allowance: Option<Allowance>,
+}
+
+/// Boxes in the order of their arrival, each once.
+#[derive(Default)]
+pub(super) struct BoxQueue {
+    order: VecDeque<BoxName>,
+    members: HashSet<BoxName>,
+}
+
+impl BoxQueue {
+    pub(super) fn push(&mut self, name: BoxName) {
+        if self.members.insert(name) {
+            self.order.push_back(name);
+        }
+    }
+
+    pub(super) fn push_front(&mut self, name: BoxName) {
+        if self.members.insert(name) {
+            self.order.push_front(name);
+        }
+    }
+
+    /// Removes and returns up to `count` of the first boxes.
+    pub(super) fn take(&mut self, count: usize) -> Vec<BoxName> {
+        let names: Vec<_> = self.order.drain(..count.min(self.order.len())).collect();
+        for name in &names {
+            self.members.remove(name);
+        }
+        names
+    }
+
+    /// Keeps only these boxes, if it has grown to twice their number.
+    fn trim_to(&mut self, names: &BTreeSet<BoxName>) {
+        if self.order.len() > 2 * names.len() {
+            self.order.retain(|name| names.contains(name));
+            self.members.retain(|name| names.contains(name));
+        }
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.order.is_empty()
+    }
+}
+
+impl Watchers {
+    /// Begins to watch these boxes.
+    pub(crate) fn watch(&self, names: impl IntoIterator<Item = BoxName>) -> Watch {
+        let mut watch = Watch {
+            watchers: self.clone(),
+            names: BTreeSet::new(),
+            signal: Arc::default(),
+        };
+        for name in names {
+            watch.add(name);
+        }
+        watch
+    }
+
+    /// Wakes the reads that wait for a box. This may come before the commit, since those reads run
+    /// on the same thread afterwards.
+    pub(super) fn wake(&self, name: BoxName) {
+        let by_box = locked(&self.0);
+        for signal in by_box.get(&name).into_iter().flatten() {
+            let mut signal = locked(signal);
+            signal.changed.push(name);
+            signal.woken.notify_one();
+        }
+    }
+
+    /// The allowance of the company that reads a box, if it has one.
+    pub(super) fn allowance_at(&self, name: BoxName) -> Option<Allowance> {
+        let by_box = locked(&self.0);
+        let mut signals = by_box.get(&name)?.iter();
+        signals.find_map(|signal| locked(signal).allowance)
+    }
+
+    fn remove(&self, name: BoxName, signal: &Arc<Mutex<Signal>>) {
+        let mut by_box = locked(&self.0);
+        if let Some(signals) = by_box.get_mut(&name) {
+            signals.retain(|other| !Arc::ptr_eq(other, signal));
+            if signals.is_empty() {
+                by_box.remove(&name);
+            }
+        }
+    }
+}
+
+impl Watch {
+    pub(super) fn add(&mut self, name: BoxName) {
+        if self.names.insert(name) {
+            let mut by_box = locked(&self.watchers.0);
+            let signals = by_box.entry(name).or_insert_with(|| Vec::with_capacity(1));
+            signals.push(Arc::clone(&self.signal));
+        }
+    }
+
+    pub(super) fn remove(&mut self, name: BoxName) {
+        if self.names.remove(&name) {
+            self.watchers.remove(name, &self.signal);
+        }
+    }
+
+    /// Drops removed boxes from `queue` and from its own, so that adding and removing boxes can't
+    /// make these grow.
+    pub(super) fn trim(&self, queue: &mut BoxQueue) {
+        queue.trim_to(&self.names);
+        locked(&self.signal).changed.trim_to(&self.names);
+    }
+
+    pub(super) fn set_allowance(&self, allowance: Option<Allowance>) {
+        locked(&self.signal).allowance = allowance;
+    }
+
+    /// What is notified when one of its boxes changes.
+    pub(crate) fn woken(&self) -> Arc<Notify> {
+        Arc::clone(&locked(&self.signal).woken)
+    }
+
+    /// Wakes the read that has waited so far, and returns what notifies the next one.
+    pub(super) fn replace_waiter(&self) -> Arc<Notify> {
+        let mut signal = locked(&self.signal);
+        std::mem::take(&mut signal.woken).notify_one();
+        Arc::clone(&signal.woken)
+    }
+
+    /// Returns up to `count` of the boxes that have changed, the earliest first.
+    pub(super) fn take_changed(&self, count: usize) -> Vec<BoxName> {
+        locked(&self.signal).changed.take(count)
+    }
+
+    pub(super) fn mark_changed(&self, name: BoxName) {
+        locked(&self.signal).changed.push(name);
+    }
+
+    pub(super) fn has_changed(&self) -> bool {
+        !locked(&self.signal).changed.is_empty()
+    }
+
+    pub(super) const fn names(&self) -> &BTreeSet<BoxName> {
+        &self.names
+    }
+}
+
+impl Drop for Watch {
+    fn drop(&mut self) {
+        for name in &self.names {
+            self.watchers.remove(*name, &self.signal);
+        }
+        locked(&self.signal).woken.notify_one();
+    }
+}

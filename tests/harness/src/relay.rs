@@ -1,0 +1,151 @@
+//! Calls a relay over one lasting connection, as its proxy would, and makes posts for it.
+
+use std::io;
+
+use allod_crypto::{SigningIdentity, sha256, xwing};
+use allod_protocol::{
+    model::relay::{Area, BoxAddress, BoxSecret, Category, RelayUrl},
+    wire::post::{Envelope, Inbox, Need, Post, Quote, SellerSignature, Wish},
+};
+use data_encoding::HEXLOWER;
+use serde_json::{Value, json};
+use tokio::net::TcpStream;
+
+use super::http::{Connection, request};
+
+/// The board of every [`wish`].
+pub const BOARD: &str = "boards/wishes/energy/FR";
+
+/// A connection to a relay. Each box has a number, from which its secret and its owner's address
+/// follow.
+pub struct Caller(Connection);
+
+impl Caller {
+    pub async fn to(address: &str) -> io::Result<Self> {
+        let stream = TcpStream::connect(address).await?;
+        stream.set_nodelay(true)?;
+        Ok(Self(Connection::over(stream).await?))
+    }
+
+    pub async fn open(&mut self, number: u32) -> io::Result<Value> {
+        self.call("PUT", &box_path(number), number, b"").await
+    }
+
+    pub async fn post(&mut self, number: u32, post: &[u8]) -> io::Result<Value> {
+        self.call("POST", &box_path(number), number, post).await
+    }
+
+    /// Opens a box, and posts its wish.
+    pub async fn wish(&mut self, number: u32, post: &[u8]) -> io::Result<Value> {
+        self.open(number).await?;
+        self.call("POST", BOARD, number, post).await
+    }
+
+    /// The page of one box, or null if it has nothing new.
+    pub async fn read(&mut self, number: u32, after: &Value, wait_s: u64) -> io::Result<Value> {
+        let asked = json!({ "secret": HEXLOWER.encode(secret(number).expose()), "after": after });
+        let read = json!({ "boxes": [asked], "wait_s": wait_s }).to_string();
+        Ok(self.call("POST", "read", number, read.as_bytes()).await?["boxes"][0].clone())
+    }
+
+    pub async fn board(&mut self, after: &Value) -> io::Result<Value> {
+        self.call(
+            "GET",
+            &format!("{BOARD}?after={}", after.as_str().unwrap_or_default()),
+            0,
+            b"",
+        )
+        .await
+    }
+
+    /// # Panics
+    /// If the relay refuses. Only a broken connection is an error.
+    async fn call(
+        &mut self,
+        method: &str,
+        path: &str,
+        number: u32,
+        body: &[u8],
+    ) -> io::Result<Value> {
+        let from = std::net::Ipv4Addr::from_bits(number);
+        let bearer = HEXLOWER.encode(secret(number).expose());
+        let headers = format!("x-forwarded-for: {from}\nauthorization: Bearer {bearer}");
+        let response = self
+            .0
+            .call(request(&format!("{method} /v1/{path}"), &headers, body))
+            .await?;
+        assert_eq!(response.status, 200, "{method} {path}: {}", response.body);
+        Ok(serde_json::from_str(&response.body)?)
+    }
+}
+
+/// A wish for a week, with the box of this number at this relay.
+#[must_use]
+pub fn wish(number: u32, relay: &RelayUrl) -> Vec<u8> {
+    let last_day =
+        u16::try_from(allod_formats::time_text::now().day() + 7).expect("the year is before 2149");
+    let area = Area::parse("FR").expect("a country");
+    let need = Need {
+        category: Category::Energy,
+        area,
+        last_day,
+        tells: Vec::new(),
+        says: String::new(),
+    };
+    let boxes = vec![BoxAddress {
+        relay: relay.clone(),
+        name: secret(number).name(),
+    }];
+
+    Post::Wish(Wish {
+        need,
+        inbox: Inbox {
+            receiver: vec![7; xwing::PUBLIC_BYTES],
+            boxes,
+        },
+    })
+    .encode()
+}
+
+/// A signed quote with an empty envelope, which a relay can't tell from a full one.
+#[must_use]
+pub fn quote(domain: &str, wish: &[u8]) -> Vec<u8> {
+    let wish = Post::hash(wish);
+    let envelope = Envelope {
+        ciphertext: Vec::new(),
+        sealed: Vec::new(),
+    };
+    let key = seller_key(domain);
+    let signature = key
+        .sign(
+            Quote::SIGNATURE_DOMAIN,
+            &SellerSignature::statement(domain, &(&wish, &envelope)),
+        )
+        .to_vec();
+    let seller = SellerSignature {
+        domain: domain.to_owned(),
+        key: key.public().to_bytes(),
+        signature,
+    };
+
+    Post::Quote(Quote {
+        wish,
+        envelope,
+        seller,
+    })
+    .encode()
+}
+
+/// The key with which a domain signs each [`quote`].
+#[must_use]
+pub fn seller_key(domain: &str) -> SigningIdentity {
+    SigningIdentity::from_bytes(&sha256(&[domain.as_bytes()]))
+}
+
+fn secret(number: u32) -> BoxSecret {
+    BoxSecret::from_bytes(sha256(&[&number.to_le_bytes()]))
+}
+
+fn box_path(number: u32) -> String {
+    format!("boxes/{}", HEXLOWER.encode(&secret(number).name().0))
+}

@@ -1,0 +1,114 @@
+//! The simulated relays: their boxes, the posts in them, and how badly they behave.
+//!
+//! They stand for the real relay together with the daemon's part that calls it. Links through
+//! boxes are ordinary links of the [`crate::network`], so a cut line keeps two nodes from meeting
+//! while their posts still pass.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use allod_protocol::{
+    model::{
+        id::Link,
+        pass::{Pass, PassId},
+        relay::{BoxName, RelayUrl},
+    },
+    step::effect::BoxAudience,
+};
+
+use crate::network::{NodeId, Process};
+
+/// One box at one relay.
+pub type BoxLocation = (RelayUrl, BoxName);
+
+/// What the relays do wrong. Chances are out of a million, for each post.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct RelayFaults {
+    /// They refuse it.
+    pub refuses: u32,
+    /// They say that they stored it, and did not.
+    pub drops: u32,
+    /// They store it, and say that they did not.
+    pub denies: u32,
+    /// They hand it out up to an hour late, perhaps after its successor.
+    pub delays: u32,
+    /// They also hand out some post that they have ever seen: to its reader, its writer or anybody,
+    /// perhaps with a flipped bit.
+    pub lies: u32,
+    /// They lose their disks.
+    pub forgets: u32,
+    /// They are full, and take it only if it is small.
+    pub full: u32,
+    /// They connect a caller, and fail all its requests.
+    pub stonewalls: bool,
+}
+
+impl RelayFaults {
+    pub const FLAKY: Self = Self {
+        refuses: 100_000,
+        drops: 0,
+        denies: 50_000,
+        delays: 100_000,
+        lies: 0,
+        forgets: 10_000,
+        full: 500_000,
+        stonewalls: false,
+    };
+    pub const LYING: Self = Self {
+        drops: 100_000,
+        lies: 500_000,
+        ..Self::FLAKY
+    };
+}
+
+/// A kept message that a node gave to a relay.
+#[derive(Clone, Debug)]
+pub struct Posted {
+    pub from: NodeId,
+    pub to: BoxLocation,
+    pub at_us: u64,
+    pub bytes: Vec<u8>,
+    pub urgency: allod_protocol::step::effect::Urgency,
+    pub passes: Vec<Pass>,
+}
+
+/// All relays of a world.
+#[derive(Clone, Debug, Default)]
+pub struct SimRelays {
+    pub temper: RelayFaults,
+    /// The relays that do not answer.
+    pub down: BTreeSet<RelayUrl>,
+    /// The open boxes. Each holds the newest post of each slot, as an index into `posted`.
+    pub boxes: BTreeMap<BoxLocation, BTreeMap<[u8; 16], usize>>,
+    /// The passes that were last reserved at each box. These relays have no limits to lift.
+    pub passes: BTreeMap<BoxLocation, Vec<PassId>>,
+    /// Who reads each box, or did so last.
+    pub readers: BTreeMap<BoxLocation, (Process, BoxAudience)>,
+    /// The box that each link came through.
+    pub links: BTreeMap<Link, BoxLocation>,
+    /// Every post ever, stored or not.
+    pub posted: Vec<Posted>,
+    /// Which node has called which relay.
+    pub contacted: BTreeSet<(NodeId, RelayUrl)>,
+}
+
+impl SimRelays {
+    /// The open boxes of a node, and whom each serves.
+    #[must_use]
+    pub fn boxes_of(&self, node: NodeId) -> Vec<(BoxLocation, BoxAudience)> {
+        let own = self
+            .readers
+            .iter()
+            .filter(|(_, (reader, _))| reader.node == node);
+        own.map(|(place, (_, serves))| (place.clone(), *serves))
+            .collect()
+    }
+}
+
+/// The address of the relay with this name.
+///
+/// # Panics
+/// If the name is no host name.
+#[must_use]
+pub fn url(name: &str) -> RelayUrl {
+    RelayUrl::parse(&format!("{name}.example")).expect("a host name")
+}

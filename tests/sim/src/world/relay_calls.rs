@@ -1,0 +1,401 @@
+//! Performs a node's errands at the simulated relays.
+
+use allod_protocol::{
+    model::limits::KEPT_SMALL_BYTES,
+    model::{
+        id::{Link, OutboundId},
+        relay::{BoxAddress, BoxName, RelayAccess},
+    },
+    step::{
+        effect::{BoxAudience, OwnBox, RelayAction},
+        event::Event,
+    },
+    wire::post::Post,
+};
+
+use super::{Coming, World};
+use crate::{
+    network::{NodeId, Process},
+    relay::{BoxLocation, Posted},
+};
+
+/// As in the daemon: the boxes are tried if no address has answered by then.
+const HEAD_START_US: u64 = 2_000_000;
+
+impl World {
+    pub(super) fn run_errand(&mut self, from: Process, errand: RelayAction) {
+        match errand {
+            RelayAction::Dial {
+                outbound_id,
+                addresses,
+                boxes,
+                ..
+            } => {
+                let is_there = |to: &NodeId| {
+                    *to != from.node && self.is_running(*to) && !self.network.is_cut(from.node, *to)
+                };
+                let direct = self
+                    .found_at(&addresses)
+                    .filter(|to| self.nodes[from.node.0].dials() && is_there(to));
+                let wait = 3 * self.network.lines.delay_us(&mut self.chance);
+                if direct.is_some() {
+                    self.plan(
+                        wait,
+                        Coming::Dialled {
+                            from,
+                            to: direct,
+                            outbound_id,
+                        },
+                    );
+                    return;
+                }
+
+                let places = boxes
+                    .iter()
+                    .map(|route| self.contact(from, &route.relay, route.to))
+                    .collect();
+                let wait = wait
+                    + if addresses.is_empty() {
+                        0
+                    } else {
+                        HEAD_START_US
+                    };
+
+                self.plan(
+                    wait,
+                    Coming::DialledBoxes {
+                        from,
+                        places,
+                        outbound_id,
+                    },
+                );
+            }
+            RelayAction::Open(OwnBox {
+                relay,
+                secret,
+                audience: serves,
+            }) => {
+                let place = self.contact(from, &relay, secret.name());
+                self.relays.readers.insert(place.clone(), (from, serves));
+                self.read_box(&place);
+            }
+            RelayAction::Close(OwnBox { relay, secret, .. }) => {
+                let place = self.contact(from, &relay, secret.name());
+                self.relays.readers.remove(&place);
+                self.relays.boxes.remove(&place);
+                self.break_links_through(|through| *through == place);
+            }
+            RelayAction::Reserve {
+                relay,
+                name,
+                passes,
+            } => {
+                self.relays.passes.insert((relay, name), passes);
+            }
+            RelayAction::Store {
+                outbound_id,
+                boxes,
+                post,
+                urgency,
+            } => {
+                let mut is_stored = false;
+                for destination in boxes {
+                    let to = self.contact(from, &destination.relay, destination.name);
+                    is_stored |= self.keep(Posted {
+                        from: from.node,
+                        to,
+                        at_us: self.now_us,
+                        bytes: post.clone(),
+                        urgency,
+                        passes: destination.passes,
+                    });
+                }
+
+                let event = if is_stored {
+                    Event::PostStored { outbound_id }
+                } else {
+                    Event::Failed { outbound_id }
+                };
+                let wait = self.network.lines.delay_us(&mut self.chance);
+                self.plan(wait, Coming::Notice { to: from, event });
+            }
+        }
+    }
+
+    fn contact(&mut self, from: Process, relay: &RelayAccess, name: BoxName) -> BoxLocation {
+        self.relays.contacted.insert((from.node, relay.url.clone()));
+        (relay.url.clone(), name)
+    }
+
+    /// The running process that reads a box now.
+    #[must_use]
+    pub fn reader_of(&self, place: &BoxLocation) -> Option<(Process, BoxAudience)> {
+        let reader = if self.relays.down.contains(&place.0) {
+            None
+        } else {
+            self.relays.readers.get(place)
+        };
+        reader
+            .copied()
+            .filter(|(process, _)| self.is_there(*process))
+    }
+
+    pub(super) fn dialled_boxes(
+        &mut self,
+        from: Process,
+        places: &[BoxLocation],
+        outbound_id: OutboundId,
+    ) {
+        if !self.is_there(from) {
+            return;
+        }
+
+        let mut read = places
+            .iter()
+            .filter_map(|place| Some((place, self.reader_of(place)?)));
+        let found = read
+            .find(|(_, (to, _))| to.node != from.node && !self.network.is_cut(from.node, to.node));
+        let (place, (to, serves)) = match found {
+            Some(found) if !self.is_lost() => found,
+            _ => {
+                let wait = self.chance.between(2_000_000, 10_000_000);
+                self.plan(
+                    wait,
+                    Coming::Notice {
+                        to: from,
+                        event: Event::DialFailed { outbound_id },
+                    },
+                );
+                return;
+            }
+        };
+        let link = self.network.link_through_relay(from, to);
+        self.relays.links.insert(link, place.clone());
+        self.receive(to.node, Event::CalledAtBox { link, serves });
+
+        self.receive(
+            from.node,
+            Event::LinkUp {
+                link,
+                outbound_id: Some(outbound_id),
+            },
+        );
+    }
+
+    /// A stranger who knows the name of a box calls its reader. Returns the link.
+    ///
+    /// # Panics
+    /// If nobody reads the box.
+    pub fn call_at(&mut self, place: &BoxLocation) -> Link {
+        let (to, serves) = self.reader_of(place).expect("somebody reads the box");
+        let link = self.network.link_through_relay(
+            Process {
+                node: to.node,
+                boot: u32::MAX,
+            },
+            to,
+        );
+        self.receive(to.node, Event::CalledAtBox { link, serves });
+        link
+    }
+
+    fn break_links_through(&mut self, picks: impl Fn(&BoxLocation) -> bool) {
+        let links: Vec<_> = self
+            .relays
+            .links
+            .extract_if(.., |_, place| picks(place))
+            .collect();
+        links
+            .into_iter()
+            .for_each(|(link, _)| self.break_link(link));
+    }
+
+    /// A relay stops answering, or answers again.
+    pub fn set_relay_down(&mut self, name: &str, is_down: bool) {
+        let url = crate::relay::url(name);
+        if is_down {
+            self.note_fault("relay down");
+            self.break_links_through(|place| place.0 == url);
+            self.relays.down.insert(url);
+        } else if self.relays.down.remove(&url) {
+            self.read_all_boxes();
+        }
+    }
+
+    /// All relays lose their disks. The nodes that run open their boxes again.
+    pub fn wipe_relays(&mut self) {
+        self.note_fault("relay lost its disk");
+        self.relays.boxes.clear();
+        self.read_all_boxes();
+    }
+
+    fn read_all_boxes(&mut self) {
+        let places: Vec<BoxLocation> = self.relays.readers.keys().cloned().collect();
+        places.iter().for_each(|place| self.read_box(place));
+    }
+
+    /// Opens a box whose reader runs, and hands out all that lies in it.
+    fn read_box(&mut self, place: &BoxLocation) {
+        if let Some((reader, serves)) = self.reader_of(place) {
+            if let BoxAudience::Peer(peer) = serves
+                && !self.relays.boxes.contains_key(place)
+            {
+                let address = BoxAddress {
+                    relay: place.0.clone(),
+                    name: place.1,
+                };
+                self.receive(
+                    reader.node,
+                    Event::BoxMissing {
+                        peer,
+                        address: address.clone(),
+                    },
+                );
+                self.receive(reader.node, Event::BoxOpened { peer, address });
+            }
+
+            let posts: Vec<usize> = self
+                .relays
+                .boxes
+                .entry(place.clone())
+                .or_default()
+                .values()
+                .copied()
+                .collect();
+            posts
+                .into_iter()
+                .for_each(|index| self.hand_out_sometime(place, index));
+        }
+    }
+
+    /// Takes a post. Returns whether the relay says that it stored it.
+    fn keep(&mut self, posted: Posted) -> bool {
+        let Ok(Post::Kept { slot, .. }) = Post::decode(&posted.bytes) else {
+            panic!("a node posts only kept messages")
+        };
+
+        self.trace.note(self.now_us, &[&posted.bytes]);
+        let place = posted.to.clone();
+        let index = self.relays.posted.len();
+        let temper = self.relays.temper;
+        let is_large = posted.bytes.len() > KEPT_SMALL_BYTES;
+        self.relays.posted.push(posted);
+        if self.befalls(temper.forgets, "relay forgot") {
+            self.wipe_relays();
+        }
+        if self.befalls(temper.lies, "post replayed, moved or changed") {
+            self.lie();
+        }
+        if self.relays.down.contains(&place.0) || self.befalls(temper.refuses, "post refused") {
+            return false;
+        }
+        if is_large && self.befalls(temper.full, "post too large for a full relay") {
+            return false;
+        }
+        if self.befalls(temper.drops, "post dropped, and said to be stored") {
+            return true;
+        }
+        let Some(posts) = self.relays.boxes.get_mut(&place) else {
+            return false;
+        };
+
+        posts.insert(slot, index);
+        self.hand_out_sometime(&place, index);
+        !self.befalls(temper.denies, "post stored, and said to be refused")
+    }
+
+    fn befalls(&mut self, chance: u32, kind: &'static str) -> bool {
+        let happens = self.chance.happens(chance);
+        if happens {
+            self.note_fault(kind);
+        }
+        happens
+    }
+
+    fn hand_out_sometime(&mut self, place: &BoxLocation, index: usize) {
+        let is_late = self.befalls(self.relays.temper.delays, "post delayed");
+        let wait = if is_late {
+            self.chance.below(3_600_000_000)
+        } else {
+            self.network.lines.delay_us(&mut self.chance)
+        };
+        self.plan(
+            wait,
+            Coming::Collect {
+                place: place.clone(),
+                index,
+                flipped: None,
+            },
+        );
+    }
+
+    /// Hands out any post that was ever made, mostly where it belongs.
+    pub(crate) fn lie(&mut self) {
+        let count = self.relays.posted.len() as u64;
+        if count == 0 {
+            return;
+        }
+
+        let index = usize::try_from(self.chance.below(count)).expect("an index");
+        let Posted {
+            from, to, bytes, ..
+        } = &self.relays.posted[index];
+        let places: Vec<BoxLocation> = match self.chance.below(4) {
+            0 => self
+                .relays
+                .boxes_of(*from)
+                .into_iter()
+                .map(|(place, _)| place)
+                .collect(),
+            1 => self.relays.readers.keys().cloned().collect(),
+            _ => vec![to.clone()],
+        };
+
+        let flipped =
+            (self.chance.below(4) == 0).then(|| self.chance.below(8 * bytes.len() as u64));
+        if let Some(place) = self.chance.pick(&places).cloned() {
+            let wait = self.chance.below(60_000_000);
+            self.plan(
+                wait,
+                Coming::Collect {
+                    place,
+                    index,
+                    flipped,
+                },
+            );
+        }
+    }
+
+    /// Gives one of all the posts ever made to whoever reads this box now, perhaps with one bit
+    /// flipped.
+    pub fn deliver_post(&mut self, place: &BoxLocation, index: usize, flipped: Option<u64>) {
+        let Some((reader, serves)) = self.reader_of(place) else {
+            return;
+        };
+
+        let mut post = self.relays.posted[index].bytes.clone();
+        if let Some(bit) = flipped {
+            post[usize::try_from(bit / 8).expect("within the post")] ^= 1 << (bit % 8);
+        }
+
+        match serves {
+            BoxAudience::Peer(peer) => self.receive(reader.node, Event::Collected { peer, post }),
+            BoxAudience::Counter => self.receive(reader.node, Event::CollectedAtCounter { post }),
+            BoxAudience::Invitation(_) => {}
+        }
+    }
+
+    /// When the post that an event brings left its writer. A flipped bit may have changed its slot,
+    /// but not its end.
+    pub(super) fn posted_at(&self, event: &Event) -> Option<u64> {
+        let Event::Collected { post, .. } = event else {
+            return None;
+        };
+        let same = self
+            .relays
+            .posted
+            .iter()
+            .rfind(|known| known.bytes.last_chunk::<16>() == post.last_chunk());
+        Some(same.map_or(self.now_us, |known| known.at_us))
+    }
+}
