@@ -25,7 +25,7 @@ pub use handshake::{
     Scanner, ScannerAwaitsFourth, ScannerAwaitsSecond, first_message_is_genuine,
 };
 pub use invitation::{
-    AddressError, CounterCode, DialAddress, Host, Invitation, InvitationError, RelayBox, Transport,
-    Ways,
+    AddressError, CounterCode, DialAddress, Host, Invitation, InvitationError, RelayMailbox,
+    Transport, Ways,
 };
 pub use words::{Emoji, Sas};

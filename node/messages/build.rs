@@ -19,7 +19,7 @@ const OF_COMPUTERS: [&str; 31] = [
     "letters",
     "limits",
     "mail",
-    "mailboxes",
+    "mail_accounts",
     "relay_server",
     "mirror",
     "moving",

@@ -369,7 +369,7 @@ mod contract {
             "get /v1/backups",
             "get /v1/limits",
             "get /v1/checks",
-            "get /v1/checks/lost-boxes",
+            "get /v1/checks/lost-mailboxes",
             "get /v1/review",
             "post /v1/review/{id}/approve",
             "post /v1/backups",

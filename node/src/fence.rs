@@ -7,7 +7,7 @@
 use std::sync::{Arc, Mutex};
 
 use allod_api::{
-    AcceptInvitation, AddKey, AddMailbox, AddRelay, AddSystem, BeginRelocation, ChangeWebhook,
+    AcceptInvitation, AddKey, AddMailAccount, AddRelay, AddSystem, BeginRelocation, ChangeWebhook,
     CheckDomain, FindMailServers, LetOthersReach, OpenStaffPage, Operation, PreviewCode,
     ProveDomain, ReportMove, RetryCode, RevokeWithSheet, Route, ScheduleBackups, SetMirror,
     SetReach, SetRelayBackup, Unsubscribe, UpdateDirectory,
@@ -25,7 +25,7 @@ use axum::{
 /// The operations that reach beyond the demo, open a port or need one, or write outside the home.
 const REFUSED: [Route; 20] = [
     AddKey::ROUTE,
-    AddMailbox::ROUTE,
+    AddMailAccount::ROUTE,
     AddRelay::ROUTE,
     AddSystem::ROUTE,
     BeginRelocation::ROUTE,
@@ -89,7 +89,7 @@ impl Fence {
         };
 
         let members = locked(&self.member_addresses);
-        let names_relay = !invitation.named_boxes().is_empty();
+        let names_relay = !invitation.named_mailboxes().is_empty();
         let names_stranger = invitation
             .addresses()
             .iter()

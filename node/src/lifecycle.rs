@@ -249,7 +249,7 @@ pub async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
         node.lock().await?;
         api.state::<LastViews>().clear();
         api.state::<Previews>().clear();
-        allod_person::mailboxes::notify_change(&api);
+        allod_person::mail_accounts::notify_change(&api);
         allod_person::letters::own_reply::release_pending_attachments(&api).await;
         allod_app::books::wipe(&api).await;
         allod_company::customers::roster::clear(&api).await;
@@ -304,7 +304,7 @@ async fn unlock(
 pub(crate) fn wake_features(api: &Api) {
     allod_person::collect::watcher::wake(api);
     allod_person::letters::move_plan::wake_watcher(api);
-    allod_person::mailboxes::notify_change(api);
+    allod_person::mail_accounts::notify_change(api);
     allod_daemon::daily_backups::schedule::wake(api);
     allod_app::files::wake_cleanup(api);
     allod_app::pairing::retrying::wake(api);

@@ -97,14 +97,14 @@ use crate::{
     },
     step::{
         command::{NodeKind, PeerState},
-        effect::{BoxAudience, Channel, Effect, Message},
+        effect::{Channel, Effect, MailboxAudience, Message},
         event::Event,
         job::{Job, ResealStage},
         store::{Batch, StoreResult, View},
         table::Key,
         tx::{RecordChange, StepError, StepResult, Tx},
     },
-    wire::hint::MAILBOXES,
+    wire::hint::TOPICS,
 };
 
 /// The result of a step. The driver performs the effects once the writes are durable.
@@ -213,9 +213,11 @@ struct EngineState {
     protected_links: BTreeSet<Link>,
     /// The links that we opened, and the peers to which we sent a hello over each.
     outbound_links: BTreeMap<Link, BTreeSet<RelationshipId>>,
-    /// The links that came in through one of our boxes at a relay, each with whom that box is for.
-    mailbox_links: BTreeMap<Link, BoxAudience>,
-    /// The running pass that updates the relay boxes of all relationships. `None` once it is done.
+    /// The links that came in through one of our mailboxes at a relay, each with whom that mailbox
+    /// is for.
+    mailbox_links: BTreeMap<Link, MailboxAudience>,
+    /// The running pass that updates the relay mailboxes of all relationships. `None` once it is
+    /// done.
     mailbox_review: Option<MailboxReview>,
     /// The outbound requests that decline a pairing, and their links.
     declines: BTreeMap<OutboundId, Link>,
@@ -516,8 +518,8 @@ impl Engine {
 
 impl EngineState {
     /// Resumes the work of an earlier run when the engine opens: background jobs, recalls, relay
-    /// boxes and invitations. A person's peers are scheduled for dialling here. A company reads the
-    /// peers to dial later, a page at a time.
+    /// mailboxes and invitations. A person's peers are scheduled for dialling here. A company reads
+    /// the peers to dial later, a page at a time.
     fn resume_work(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.is_retired {
             return Ok(self.recall_sender.resume(tx)?);
@@ -620,7 +622,7 @@ impl EngineState {
                 self.pairings.record_origin(link, origin);
                 self.on_link_up(tx, link, None)
             }
-            Event::CalledAtBox { link, serves } => {
+            Event::CalledAtMailbox { link, serves } => {
                 self.mailbox_links.insert(link, serves);
                 self.on_link_up(tx, link, None)
             }
@@ -632,14 +634,14 @@ impl EngineState {
             }
             Event::Collected { peer, post } => self.on_post_collected(tx, peer, &post),
             Event::CollectedAtCounter { post } => self.receive_posted_recall(tx, None, &post),
-            Event::BoxOpened { peer, address } => {
+            Event::MailboxOpened { peer, address } => {
                 if let Some(mut peer) = Relationship::find(tx, peer)? {
-                    peer.mark_box_opened(tx, &address);
+                    peer.mark_mailbox_opened(tx, &address);
                 }
                 Ok(())
             }
-            Event::BoxMissing { peer, address } => match Relationship::find(tx, peer)? {
-                Some(mut peer) => Ok(peer.handle_missing_box(tx, &address)?),
+            Event::MailboxMissing { peer, address } => match Relationship::find(tx, peer)? {
+                Some(mut peer) => Ok(peer.handle_missing_mailbox(tx, &address)?),
                 None => Ok(()),
             },
             Event::LinkDown { link } => self.on_link_down(tx, link),
@@ -682,7 +684,7 @@ impl EngineState {
 
     /// Stores the uses of lent values that were counted in memory, and reports them to their
     /// lenders. A connected lender gets the report at once, unless it has had too many lately. For
-    /// an offline one, a post to its relay boxes is scheduled.
+    /// an offline one, a post to its relay mailboxes is scheduled.
     fn flush_uses(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for id in self.uses.flush(tx)? {
             if self.sessions.admit_report(id)
@@ -690,7 +692,7 @@ impl EngineState {
                 && relationship.state == PeerState::Paired
             {
                 usage::send_report(tx, &relationship)?;
-            } else if !self.sessions.is_connected(id) && tx.has(&Key::peer_with_boxes(id))? {
+            } else if !self.sessions.is_connected(id) && tx.has(&Key::peer_with_mailboxes(id))? {
                 self.post_scheduler
                     .schedule(id, tx.now.running + POST_DELAY);
             }
@@ -706,7 +708,7 @@ impl EngineState {
         let was_network_up = std::mem::replace(&mut self.is_network_up, true);
         if !was_network_up && needs_hints {
             tx.push_effect(Effect::Subscribe {
-                topics: (0..MAILBOXES).collect(),
+                topics: (0..TOPICS).collect(),
             });
         }
     }
@@ -760,8 +762,8 @@ impl EngineState {
     }
 
     /// Gets a step's changes to a peer. A connected peer gets them over its session. For any other,
-    /// this schedules a post to its relay boxes and a dial, and publishes a gossip hint that asks
-    /// it to call.
+    /// this schedules a post to its relay mailboxes and a dial, and publishes a gossip hint that
+    /// asks it to call.
     fn notify_peer(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         if let Some(session) = self.sessions.newest(id) {
             self.sessions.request_sync(session);

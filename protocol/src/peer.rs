@@ -3,7 +3,6 @@
 
 pub mod arrival;
 pub(crate) mod backlog;
-pub mod boxes;
 pub(crate) mod budget;
 pub mod capabilities;
 pub mod case;
@@ -19,6 +18,7 @@ pub mod incarnation;
 pub(crate) mod lifecycle;
 pub(crate) mod locality;
 pub mod log;
+pub mod mailboxes;
 pub mod naming;
 pub mod pairing;
 pub mod passes;

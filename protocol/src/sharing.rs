@@ -26,7 +26,7 @@ pub mod idempotency;
 pub mod lending;
 pub(crate) mod lent_address;
 pub(crate) mod live_read;
-pub mod lost_boxes;
+pub mod lost_mailboxes;
 pub mod mirror;
 pub mod reading;
 pub(crate) mod reassign;

@@ -443,7 +443,7 @@ def unchosen(lab):
     mine = published(ana, "energy", "--tell", YEARLY)
     got = seen(volt)
     posted, her_id = m.board("wishes/energy/FR")[0], volt.do("peers")[0]["id"]
-    # Every key, id and box name that she or her supplier can show, or that she ever gave its market.
+    # Every key, id and mailbox name that she or her supplier can show, or that she ever gave its market.
     known = [node.raw(*line.split(), "--json").stdout for node in (ana, volt) for line in ("status", "peers", "log")]
     known += [
         invitation,

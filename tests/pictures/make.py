@@ -44,7 +44,7 @@ def segno_code(text, scale=4, border=4, error="l"):
 
 def qrcode_code(text, scale=4, border=4, error=qrcode.constants.ERROR_CORRECT_L):
     """Grey array, black on white, made by the package qrcode."""
-    code = qrcode.QRCode(error_correction=error, box_size=scale, border=border)
+    code = qrcode.QRCode(error_correction=error, mailbox_size=scale, border=border)
     code.add_data(text)
     code.make(fit=True)
     return np.array(code.make_image().get_image().convert("L"))

@@ -86,7 +86,7 @@ def deliver(server, subject, headers, file=None):
         imap.append("INBOX", None, None, mail.as_bytes())
 
 
-def use_a_mailbox(person):
+def use_a_mail_account(person):
     with provider() as server:
         pathlib.Path("ca.pem").write_bytes(pathlib.Path(server["ca"]).read_bytes())
         (password := pathlib.Path("password")).touch(0o600)

@@ -4,7 +4,7 @@
     tests/systems/job.py [--shop PROGRAM] [--kills N] [--mail] WORD...
 
 The words start the person's program, such as `qemu-aarch64 /path/allod`. The shop runs the same, unless `--shop` names
-another. `--mail` adds a mailbox, whose server needs Linux, root, Dovecot and Postfix.
+another. `--mail` adds a mail account, whose server needs Linux, root, Dovecot and Postfix.
 """
 
 import argparse
@@ -19,7 +19,7 @@ import threading
 import time
 import zipfile
 
-from documents import keep_a_bill, keep_steps, use_a_mailbox
+from documents import keep_a_bill, keep_steps, use_a_mail_account
 from nodes import Node, Refused, eventually, step
 
 NAME = "Zoë Müller"
@@ -144,8 +144,8 @@ def job(program, shops_program, kills, mail):
         keep_a_bill(person)
         keep_steps(person)
         if mail:
-            step("a mailbox")
-            use_a_mailbox(person)
+            step("an email account")
+            use_a_mail_account(person)
         step(f"{kills} kills")
         survive_kills(person, shop, NAME, kills)
         step("the doctor")

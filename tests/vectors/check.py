@@ -848,7 +848,7 @@ def protocol_posts(check, file, _):
     for case, owner in (("Wish", "person"), ("Offer", "shop")):
         inbox = taken[case][0]["inbox"]
         check.same("the inbox's key", xwing_expand(seeds[owner])[0], inbox["receiver"].hex())
-        check.same("its box", posts.box_name(seeds[owner], inbox["boxes"][0]["relay"]), inbox["boxes"][0]["name"].hex())
+        check.same("its mailbox", posts.mailbox_name(seeds[owner], inbox["mailboxes"][0]["relay"]), inbox["mailboxes"][0]["name"].hex())
     check.same("the domain's key", verify_key(seeds["domain"]), taken["Offer"][0]["seller"]["key"].hex())
     check.same("the quoted wish", taken["Wish"][1], taken["Quote"][0]["wish"].hex())
     check.same("the chosen offer", taken["Offer"][1], taken["Choice"][0]["offer"].hex())

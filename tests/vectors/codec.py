@@ -302,7 +302,7 @@ SESSION_REQUEST = Enum(Hello=Struct(route=ID, generation=U32, session=ID, noise=
                        Sealed=Struct(session=ID, counter=U64, sealed=OPEN), Recall=Struct(recall=OPEN))
 SESSION_ANSWER = Enum(Welcome=Struct(noise=OPEN), Sealed=Struct(sealed=OPEN), Unknown=None, Receipt=Struct(sealed=OPEN))
 WIRE_BODY = Struct(kind=U16, at=U64, acknowledged=ACKNOWLEDGED, bytes=OPEN)
-PROFILE = Struct(name=STRING, kind=NODE, addresses=Many(STRING), mailbox=U8)
+PROFILE = Struct(name=STRING, kind=NODE, addresses=Many(STRING), hint_topic=U8)
 CELL_REF = Struct(selector=U16, record=Maybe(ID), epoch=U32, version=U64, gone=Bool())
 KEYS_PAYLOAD = Struct(keys=Many(HASH))
 CELLS_PAYLOAD = Struct(cells=Many(OPEN))
@@ -433,7 +433,7 @@ def _is_purpose(text):
 
 
 def _is_profile(profile):
-    return (len(profile["name"].encode()) <= 64 and len(profile["addresses"]) <= 8 and profile["mailbox"] < 64
+    return (len(profile["name"].encode()) <= 64 and len(profile["addresses"]) <= 8 and profile["hint_topic"] < 64
             and all(len(address.encode()) <= 256 for address in profile["addresses"]))
 
 
@@ -600,9 +600,9 @@ def is_relay(url):
     return found[3] != "443" if found[1] == "https" else found[2] in ("localhost", "127.0.0.1")
 
 
-def _is_box_list(boxes):
-    relays = [one["relay"] for one in boxes]
-    return 1 <= len(boxes) <= 6 and _ascends(relays) and all(map(is_relay, relays))
+def _is_mailbox_list(mailboxes):
+    relays = [one["relay"] for one in mailboxes]
+    return 1 <= len(mailboxes) <= 6 and _ascends(relays) and all(map(is_relay, relays))
 
 
 Extra = collections.namedtuple("Extra", "on type within_limits")
@@ -637,12 +637,12 @@ EXTRAS = {
                   len(tallies) <= 256 and all(len(one["fields"]) <= 512 for one in tallies) for tallies in (outcome["done"], outcome["kept"]))),
     19: Extra((16,), Struct(systems=Many(SYSTEM_OUTCOME), given_back=TALLIES), _is_covered),
     21: Extra((14,), Many(U16), lambda lines: len(lines) <= 256 and all(one < other for one, other in zip(lines, lines[1:]))),
-    23: Extra((1, 2, 21), Many(Struct(relay=STRING, name=ID)), _is_box_list),
+    23: Extra((1, 2, 21), Many(Struct(relay=STRING, name=ID)), _is_mailbox_list),
     25: Extra((5, 7), RECIPIENTS, _are_recipients),
     27: Extra((14,), STRING, _is_recipient_name),
     29: Extra((21,), Struct(key=HASH, signature=OPEN), lambda proof: len(proof["signature"]) == 64),
     31: Extra((1, 2, 21), HASH, lambda key: True),
-    33: Extra((1, 2, 21), Many(Struct(relay=STRING, name=ID)), lambda boxes: _is_box_list(boxes) and len(boxes) <= 3),
+    33: Extra((1, 2, 21), Many(Struct(relay=STRING, name=ID)), lambda mailboxes: _is_mailbox_list(mailboxes) and len(mailboxes) <= 3),
     35: Extra((21,), OPEN, lambda signature: len(signature) == 64),
     37: Extra((7, 21), Many(SWEEP), lambda sweeps: 1 <= len(sweeps) <= 8),
     39: Extra((34,), Many(Struct(grant=ID, is_taken_back=Bool(), is_kept=Bool())), lambda loans: 1 <= len(loans) <= 6_144),

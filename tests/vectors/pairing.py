@@ -85,7 +85,7 @@ def _parse_invitation(data):
     take, rest = _taker(data, "CutShort")
     take(1)
     secret, bundle_hash, expires = take(32), take(32), int.from_bytes(take(8), "little")
-    count, addresses, boxes = take(1)[0], [], []
+    count, addresses, mailboxes = take(1)[0], [], []
     if count > 16:
         raise Refused("Damaged")
     for _ in range(count):
@@ -93,7 +93,7 @@ def _parse_invitation(data):
         take_of_body, left = _taker(take(int.from_bytes(take(2), "little")), "Damaged")
         address = _address(take_of_body) if kind == 1 else None
         if kind == 2 and re.fullmatch(rb"[!-~]{1,255}", left[16:]):
-            boxes.append((bytes(left[:16]), left[16:].decode()))
+            mailboxes.append((bytes(left[:16]), left[16:].decode()))
         if address and left:
             raise Refused("Damaged")
         addresses += [address] if address else []
@@ -101,9 +101,9 @@ def _parse_invitation(data):
     names = [host.decode("utf-8", "replace") for kind, host, _, _ in addresses if kind == 1]
     if rest or not summed or any(port == 0 for *_, port in addresses) or not all(map(_is_host_name, names)):
         raise Refused("Damaged")
-    if count and not addresses and not boxes:
+    if count and not addresses and not mailboxes:
         raise Refused("Newer")
-    return {"raw": data, "secret": secret, "bundle_hash": bundle_hash, "expires": expires, "addresses": addresses, "boxes": boxes,
+    return {"raw": data, "secret": secret, "bundle_hash": bundle_hash, "expires": expires, "addresses": addresses, "mailboxes": mailboxes,
             "hash": sha256(data), "name": sha256(b"allod/pair/name/1", data)[:16], "psk": derive(secret, b"allod/pair/psk/1")}
 
 

@@ -16,7 +16,7 @@ def _is_relay(url):
 
 
 NEED = Struct(category=CATEGORY, area=AREA, last_day=U16, tells=Many(Tuple(ANSWER, SCALAR)), says=STRING)
-INBOX = Struct(receiver=OPEN, boxes=Many(Struct(relay=Text(_is_relay), name=ID)))
+INBOX = Struct(receiver=OPEN, mailboxes=Many(Struct(relay=Text(_is_relay), name=ID)))
 SELLER = Struct(domain=STRING, key=HASH, signature=OPEN)
 ENVELOPE = Struct(ciphertext=OPEN, sealed=OPEN)
 SIGNED_OFFER = Struct(offer=OFFER, inbox=INBOX, wish=Maybe(HASH), seller=SELLER)
@@ -31,7 +31,7 @@ def post_hash(data):
     return sha256(b"allod/post/1", data)
 
 
-def box_name(seed, relay):
+def mailbox_name(seed, relay):
     return sha256(b"allod/box/1", hmac(seed, b"allod/box-secret/1", relay.encode()))[:16]
 
 
@@ -50,7 +50,7 @@ def _is_signed(kind, message, signed_as):
 
 
 def _is_inbox(inbox):
-    relays = [one["relay"] for one in inbox["boxes"]]
+    relays = [one["relay"] for one in inbox["mailboxes"]]
     return len(inbox["receiver"]) == 1216 and 1 <= len(relays) <= 3 and _ascends(relays)
 
 

@@ -1,4 +1,4 @@
-"""Sections 15.4 and 27 of docs/protocol/: recalls, boxes and kept messages."""
+"""Sections 15.4 and 27 of docs/protocol/: recalls, mailboxes and kept messages."""
 
 import base64
 
@@ -30,10 +30,10 @@ def _text(case):
     return "ALLOD:" + base64.b32encode(made + sha256(made)[:4]).decode().rstrip("=")
 
 
-def used_boxes(boxes):
-    """The first box at each of the first three relays."""
+def used_mailboxes(mailboxes):
+    """The first mailbox at each of the first three relays."""
     used = {}
-    for name, relay in boxes:
+    for name, relay in mailboxes:
         if is_relay(relay):
             used.setdefault(relay, name)
     return [{"relay": relay, "name": name.hex()} for relay, name in list(used.items())[:3]]
@@ -119,20 +119,20 @@ def _check_passes(check, passes):
 
 
 def protocol_reach(check, file, _):
-    box, kept, un = file["box"], file["kept"], bytes.fromhex
-    seed = derive(un(box["live_seed"]), b"allod/box-seed/1")
-    secret, slot = hmac(seed, b"allod/box-secret/1", box["relay"].encode()), hmac(seed, b"allod/kept-slot/1")[:16]
-    check.same("secret", secret, box["secret"])
-    check.same("name", sha256(b"allod/box/1", secret)[:16], box["name"])
-    check.same("slot", slot, box["slot"])
+    mailbox, kept, un = file["mailbox"], file["kept"], bytes.fromhex
+    seed = derive(un(mailbox["live_seed"]), b"allod/box-seed/1")
+    secret, slot = hmac(seed, b"allod/box-secret/1", mailbox["relay"].encode()), hmac(seed, b"allod/kept-slot/1")[:16]
+    check.same("secret", secret, mailbox["secret"])
+    check.same("name", sha256(b"allod/box/1", secret)[:16], mailbox["name"])
+    check.same("slot", slot, mailbox["slot"])
     backup = file["backup"]
     of_backup = derive(un(backup["backup_key"]), b"allod/backup-box/1")
     check.same("backup", hmac(of_backup, b"allod/box-secret/1", backup["relay"].encode()), backup["secret"])
     for case in file["texts"]:
         check.same(case["name"], _text(case), case["text"])
         is_code = case["name"] == "a code"
-        boxes = [(_named(one)[:16], one) for one in case["relays"]] if is_code else read_invitation(case["text"])["boxes"]
-        check.same(case["name"], used_boxes(boxes), case["used"])
+        mailboxes = [(_named(one)[:16], one) for one in case["relays"]] if is_code else read_invitation(case["text"])["mailboxes"]
+        check.same(case["name"], used_mailboxes(mailboxes), case["used"])
     key = derive(un(kept["forward_key"]), b"allod/kept-key/1")
     bound_to = aad(b"kept", un(kept["tag"]), b"\1", un(kept["writers_log"]), un(kept["readers_log"]))
     plain = encode(KEPT, kept["content"])

@@ -54,7 +54,7 @@ class Vendor:
         self.invitation = read_invitation(text)
         _, host, _, port = next(a for a in self.invitation["addresses"] if a[0] == 4 and a[2] == 1)
         self.connection = Connection(".".join(map(str, host)), port, {SESSION}, self.serve)
-        self.profile = {"name": "Second", "kind": "Vendor", "addresses": [], "mailbox": 3}
+        self.profile = {"name": "Second", "kind": "Vendor", "addresses": [], "hint_topic": 3}
         self.sessions, self.entries, self.have, self.counter = {}, [], 0, 0
         self.lock = threading.RLock()
 

@@ -4,8 +4,8 @@
 //! ```text
 //! text    = "ALLOD:" ‖ Base32(raw), upper case, no padding
 //! raw     = 2:u8 ‖ secret:32 ‖ bundle hash:32 ‖ expires:u64 ‖ count:u8 ‖ way × count ‖ SHA256(all before)[..4]
-//! way     = kind:u8 ‖ length:u16 ‖ body    kind 1 is an address, 2 a box, and others are skipped
-//! box     = name:16 ‖ the relay's URL in ASCII
+//! way     = kind:u8 ‖ length:u16 ‖ body    kind 1 is an address, 2 a mailbox, and others are skipped
+//! mailbox = name:16 ‖ the relay's URL in ASCII
 //! address = host ‖ transport:u8 (1 TCP, 2 QUIC) ‖ port:u16
 //! host    = 4 ‖ IPv4:4  |  6 ‖ IPv6:16  |  1 ‖ length:u8 ‖ name
 //! ```
@@ -38,7 +38,7 @@ pub use counter::CounterCode;
 const PREFIX: &str = "ALLOD:";
 const VERSION: u8 = 2;
 const WAY_ADDRESS: u8 = 1;
-const WAY_BOX: u8 = 2;
+const WAY_MAILBOX: u8 = 2;
 const RAW_MAX_BYTES: usize = (INVITATION_TEXT_MAX_BYTES - PREFIX.len()) * 5 / 8;
 const CHECKSUM_BYTES: usize = 4;
 /// How much of an invalid text is quoted in the error.
@@ -95,16 +95,16 @@ pub enum AddressError {
 pub struct Ways {
     /// The addresses at which the node can be dialled directly.
     pub addresses: Vec<DialAddress>,
-    /// Its boxes at relays.
-    pub boxes: Vec<RelayBox>,
+    /// Its mailboxes at relays.
+    pub mailboxes: Vec<RelayMailbox>,
 }
 
-/// A box at a relay, at which a node can be called.
+/// A mailbox at a relay, at which a node can be called.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RelayBox {
+pub struct RelayMailbox {
     /// The relay's URL. Whoever contacts it checks that it is one.
     pub relay: String,
-    /// The name of the box at that relay.
+    /// The name of the mailbox at that relay.
     pub name: [u8; 16],
 }
 
@@ -267,9 +267,9 @@ impl Invitation {
         &self.ways.addresses
     }
 
-    /// The inviter's boxes at relays.
-    pub fn boxes(&self) -> &[RelayBox] {
-        &self.ways.boxes
+    /// The inviter's mailboxes at relays.
+    pub fn mailboxes(&self) -> &[RelayMailbox] {
+        &self.ways.mailboxes
     }
 
     /// When it expires, in seconds since the Unix epoch.
@@ -352,21 +352,21 @@ impl From<Vec<DialAddress>> for Ways {
     fn from(addresses: Vec<DialAddress>) -> Ways {
         Ways {
             addresses,
-            boxes: Vec::new(),
+            mailboxes: Vec::new(),
         }
     }
 }
 
 impl Ways {
-    /// Whether there is neither an address nor a box.
+    /// Whether there is neither an address nor a mailbox.
     pub fn is_empty(&self) -> bool {
-        self.addresses.is_empty() && self.boxes.is_empty()
+        self.addresses.is_empty() && self.mailboxes.is_empty()
     }
 
     fn check(&self) -> Result<(), AddressError> {
         self.addresses.iter().try_for_each(DialAddress::check)?;
-        for relay_box in &self.boxes {
-            if !is_relay_url(relay_box.relay.as_bytes()) {
+        for relay_mailbox in &self.mailboxes {
+            if !is_relay_url(relay_mailbox.relay.as_bytes()) {
                 return Err(AddressError::Relay);
             }
         }
@@ -376,7 +376,7 @@ impl Ways {
     /// Validates the ways, and encodes them after their count.
     fn encode(&self) -> Result<Vec<u8>, AddressError> {
         self.check()?;
-        let count = self.addresses.len() + self.boxes.len();
+        let count = self.addresses.len() + self.mailboxes.len();
         if count > INVITATION_WAYS_MAX {
             return Err(AddressError::TooMany);
         }
@@ -387,15 +387,16 @@ impl Ways {
             address.encode_into(&mut body);
             push_way(&mut encoded, WAY_ADDRESS, &body);
         }
-        for relay_box in &self.boxes {
-            let body = [&relay_box.name[..], relay_box.relay.as_bytes()].concat();
-            push_way(&mut encoded, WAY_BOX, &body);
+        for relay_mailbox in &self.mailboxes {
+            let body = [&relay_mailbox.name[..], relay_mailbox.relay.as_bytes()].concat();
+            push_way(&mut encoded, WAY_MAILBOX, &body);
         }
         Ok(encoded)
     }
 }
 
-/// Appends one way to reach the inviter, which is an address or a box, as `kind ‖ length ‖ body`.
+/// Appends one way to reach the inviter, which is an address or a mailbox, as
+/// `kind ‖ length ‖ body`.
 fn push_way(encoded: &mut Vec<u8>, kind: u8, body: &[u8]) {
     let length = u16::try_from(body.len()).expect("a checked way has 271 bytes at most");
     encoded.push(kind);
@@ -496,7 +497,8 @@ fn decode_base32(text: &str) -> Result<(Zeroizing<Vec<u8>>, Tail), InvitationErr
 
 impl Reader<'_, InvitationError> {
     /// Reads the end of an invitation or a counter code: the count of its ways (addresses and
-    /// boxes), the ways, and the checksum. `raw` is the whole encoding, which the checksum covers.
+    /// mailboxes), the ways, and the checksum. `raw` is the whole encoding, which the checksum
+    /// covers.
     fn read_ways_and_checksum(mut self, raw: &[u8], version: u8) -> Result<Ways, InvitationError> {
         let count = usize::from(self.u8()?);
         if count > INVITATION_WAYS_MAX {
@@ -522,7 +524,7 @@ impl Reader<'_, InvitationError> {
         Ok(ways)
     }
 
-    /// Reads one way to reach the inviter, and adds the address or box to `ways`. A way of an
+    /// Reads one way to reach the inviter, and adds the address or mailbox to `ways`. A way of an
     /// unknown kind or form is skipped.
     fn read_way_into(&mut self, ways: &mut Ways) -> Result<(), InvitationError> {
         let kind = self.u8()?;
@@ -536,11 +538,11 @@ impl Reader<'_, InvitationError> {
             error: InvitationError::Damaged,
         };
 
-        if kind == WAY_BOX {
+        if kind == WAY_MAILBOX {
             if let Some((name, url)) = body.rest.split_first_chunk()
                 && is_relay_url(url)
             {
-                ways.boxes.push(RelayBox {
+                ways.mailboxes.push(RelayMailbox {
                     relay: String::from_utf8_lossy(url).into(),
                     name: *name,
                 });

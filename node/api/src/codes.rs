@@ -18,7 +18,7 @@ operations! {
     GET "/v1/codes" ListCodes -> Items<CodeJson>;
 
     /// Withdraws all counter codes, whose keys every earlier backup holds, and moves the counter to
-    /// new boxes. Each gets a successor with the same ask and addresses, and with the present
+    /// new mailboxes. Each gets a successor with the same ask and addresses, and with the present
     /// relays. The answer lists these.
     POST "/v1/codes/replace" ReplaceCodes -> Items<CodeJson>;
 
@@ -79,7 +79,7 @@ json_structs! {
         shards?: Vec<u8>,
         /// Why a failure can stop it, although other nodes of the company serve: `down` (all these
         /// shards are down now), `one-shard`, `one-computer` (it lacks the address of its shard's
-        /// standby) or `relay` (one shard reads its box).
+        /// standby) or `relay` (one shard reads its mailbox).
         risk?: Option<Word<CodeRisk>> as Option<String>,
         /// Its `terms` are the code of a standard set, or `own`.
         ask?: Option<PlannedAskJson>,

@@ -218,9 +218,9 @@ json_structs! {
         changed: u64,
         /// When it was taken back.
         undone: Option<Time>,
-        /// `bills` or `companies`, if it holds what the mailboxes brought. Undoing it does not read
-        /// those mails again.
-        from_mailbox?: Option<String> = None,
+        /// `bills` or `companies`, if it holds what the mail accounts brought. Undoing it does not
+        /// read those mails again.
+        from_mail_account?: Option<String> = None,
     }
 
     /// What undoing an import did.

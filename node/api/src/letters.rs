@@ -82,10 +82,10 @@ operations! {
         dry_run: bool,
     } -> SentRequestJson;
 
-    /// Sends the letter that waits, starts its clock, and leaves a copy in the mailbox's Sent
+    /// Sends the letter that waits, starts its clock, and leaves a copy in the mail account's Sent
     /// folder.
     POST "/v1/letters/{id}/send" SendLetter[id] {
-        /// The mailbox that sends. It may be left out if there is only one.
+        /// The mail account that sends. It may be left out if there is only one.
         from: Option<String>,
         /// `letter.outgoing.fingerprint` of the answer that the person was shown.
         fingerprint: String,
@@ -189,7 +189,7 @@ json_structs! {
     /// A mail that waits for the person's yes.
     #[derive(Clone)]
     pub struct OutgoingMail {
-        /// The mailboxes that can send it.
+        /// The mail accounts that can send it.
         from: Vec<String>,
         to: String,
         /// A hash of its text, its recipient and the earlier attempts.
@@ -200,7 +200,7 @@ json_structs! {
     pub struct MailedRequestJson {
         #[serde(flatten)]
         request: RequestJson,
-        /// Whether the mailbox's Sent folder has a copy.
+        /// Whether the mail account's Sent folder has a copy.
         in_sent_folder: bool,
     }
 

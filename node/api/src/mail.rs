@@ -1,52 +1,52 @@
-//! Connecting, reading and removing mailboxes.
+//! Connecting, reading and removing mail accounts.
 
 use crate::{Items, Secret, Time};
 
-/// The most bytes of certificates that one mailbox has.
-pub const MAILBOX_CA_MAX_BYTES: usize = 16 << 10;
+/// The most bytes of certificates that one mail account has.
+pub const MAIL_ACCOUNT_CA_MAX_BYTES: usize = 16 << 10;
 
 operations! {
-    /// Reads the mailboxes, and answers when all their present mail is handled. If one fails, the
-    /// others are still read.
+    /// Reads the mail accounts, and answers when all their present mail is handled. If one fails,
+    /// the others are still read.
     POST "/v1/mail/sync" SyncMail {
-        /// An address; without it, all mailboxes.
-        mailbox: Option<String>,
+        /// An address; without it, all mail accounts.
+        mail_account: Option<String>,
     } -> Items<MailSyncedJson>;
 
-    /// The connected mailboxes.
-    GET "/v1/mail" ListMailboxes -> Items<MailboxJson>;
+    /// The connected mail accounts.
+    GET "/v1/mail" ListMailAccounts -> Items<MailAccountJson>;
 
     /// Finds the servers of an address, and saves nothing. It may ask that domain, and then
     /// Thunderbird's list. What is left out is looked up.
-    POST "/v1/mail/servers" FindMailServers(mailbox: String) {
+    POST "/v1/mail/servers" FindMailServers(mail_account: String) {
         imap: Option<String>,
         smtp: Option<String>,
         user: Option<String>,
     } -> MailServersJson;
 
-    /// Logs in at each server, and only then saves the mailbox. It is read from now on.
-    POST "/v1/mail" AddMailbox(
+    /// Logs in at each server, and only then saves the mail account. It is read from now on.
+    POST "/v1/mail" AddMailAccount(
         /// Its address.
-        mailbox: String,
+        mail_account: String,
         #[schema(value_type = String)]
         password: Secret,
     ) {
         /// `imaps://HOST:PORT` for TLS, or `imap://` for STARTTLS. With it, all settings are
-        /// replaced. Without it, the mailbox must be connected already, and keeps the settings that
-        /// are left out.
+        /// replaced. Without it, the mail account must be connected already, and keeps the settings
+        /// that are left out.
         imap: Option<String>,
         /// `smtps://HOST:PORT` or `smtp://`.
         smtp: Option<String>,
         /// The name to log in with, if it is not the address.
         user: Option<String>,
-        /// Certificates in PEM, which this mailbox trusts in place of the system's.
+        /// Certificates in PEM, which this mail account trusts in place of the system's.
         ca: Option<String>,
         /// The seconds between two checks. The default is 900.
         every_s: Option<u64>,
-    } -> MailboxJson;
+    } -> MailAccountJson;
 
-    /// Stops reading a mailbox, and forgets its password. What it brought stays.
-    POST "/v1/mail/remove" RemoveMailbox(mailbox: String) -> Items<MailboxJson>;
+    /// Stops reading a mail account, and forgets its password. What it brought stays.
+    POST "/v1/mail/remove" RemoveMailAccount(mail_account: String) -> Items<MailAccountJson>;
 
     /// The open questions about mail from private addresses that looks like a bill. Allod has not
     /// fetched that mail.
@@ -144,20 +144,20 @@ impl MailWhy {
 }
 
 json_structs! {
-    /// What came from a mailbox since this route last answered about it, whether by this reading or
-    /// by itself.
+    /// What came from a mail account since this route last answered about it, whether by this
+    /// reading or by itself.
     pub struct MailSyncedJson {
-        mailbox: String,
+        mail_account: String,
         new: MailNewJson,
         skipped: Vec<MailSkippedJson>,
-        /// A question about private mail is open, in any mailbox.
+        /// A question about private mail is open, in any mail account.
         has_questions?: bool,
     }
 }
 
 json_enums! {
-    /// How the last check of a mailbox went.
-    pub enum MailboxState {
+    /// How the last check of a mail account went.
+    pub enum MailAccountState {
         Ok,
         Reading,
         LoginRefused,
@@ -167,7 +167,7 @@ json_enums! {
     }
 }
 
-impl MailboxState {
+impl MailAccountState {
     pub const fn is_failing(self) -> bool {
         !matches!(self, Self::Ok | Self::Reading)
     }
@@ -181,52 +181,52 @@ impl MailboxState {
     /// The id of its short name.
     pub const fn message_id(self) -> &'static str {
         match self {
-            Self::Ok => "mailbox-ok",
-            Self::Reading => "mailbox-reading",
-            Self::LoginRefused => "mailbox-refused",
-            Self::Untrusted => "mailbox-untrusted",
-            Self::Unreachable => "mailbox-unreachable",
-            Self::NeedsPassword => "mailbox-needs-password",
+            Self::Ok => "mail-account-ok",
+            Self::Reading => "mail-account-reading",
+            Self::LoginRefused => "mail-account-refused",
+            Self::Untrusted => "mail-account-untrusted",
+            Self::Unreachable => "mail-account-unreachable",
+            Self::NeedsPassword => "mail-account-needs-password",
         }
     }
 
-    /// The id of the sentence that says why the mailbox is failing, if it is.
+    /// The id of the sentence that says why the mail account is failing, if it is.
     pub const fn failure_id(self) -> Option<&'static str> {
         match self {
             Self::Ok | Self::Reading => None,
-            Self::LoginRefused => Some("mailbox-refused-why"),
-            Self::Untrusted => Some("mailbox-untrusted-why"),
-            Self::Unreachable => Some("mailbox-unreachable-why"),
+            Self::LoginRefused => Some("mail-account-refused-why"),
+            Self::Untrusted => Some("mail-account-untrusted-why"),
+            Self::Unreachable => Some("mail-account-unreachable-why"),
             Self::NeedsPassword => Some("node-mail-no-password"),
         }
     }
 }
 
 json_structs! {
-    /// A connected mailbox.
-    pub struct MailboxJson {
+    /// A connected mail account.
+    pub struct MailAccountJson {
         /// Its address.
-        mailbox: String,
+        mail_account: String,
         imap: String,
-        /// Without it, the mailbox is only read.
+        /// Without it, the mail account is only read.
         smtp: Option<String>,
-        state: MailboxState,
+        state: MailAccountState,
         /// When it was last read to its end.
         last?: Option<Time>,
         /// How many of its mails were read.
         mails: u64,
     }
 
-    /// Where the password of a mailbox would go.
+    /// Where the password of a mail account would go.
     #[derive(Default)]
     pub struct MailServersJson {
-        mailbox: String,
+        mail_account: String,
         imap: String,
         smtp: Option<String>,
         user: String,
         /// Whether the provider wants a password that is made for one program.
         app_password: bool,
-        /// Whether these are the settings of a mailbox that is connected already.
+        /// Whether these are the settings of a mail account that is connected already.
         connected: bool,
     }
 }

@@ -164,7 +164,7 @@ json_structs! {
         online: bool,
         /// `direct` or `relay`: the way that its connection takes. It is null while there is none.
         via: Option<Word<Via>> as Option<String>,
-        /// The relays at which both sides have a box.
+        /// The relays at which both sides have a mailbox.
         relays?: Vec<String>,
         /// The other relays that it has signed or lists at its proven domain, which this node does
         /// not contact.
@@ -197,7 +197,7 @@ json_structs! {
         all_taken_back?: Option<Time> = peer.all_revoked_at.into_field(),
         /// The relay that has lost its messages to us. It has not been heard since, and may have
         /// taken something back.
-        lost_box_at?: Option<String>,
+        lost_mailbox_at?: Option<String>,
         /// It is a company that has not said that it reads requests.
         needs_letters?: bool,
         /// Doubts about who one of the two sides is, after somebody restored a backup.

@@ -23,12 +23,12 @@ operations! {
         no_proxy: bool,
     } -> Items<RelayJson>;
 
-    /// Stops using a relay. Our boxes there are still read for each peer whose loans to us run.
+    /// Stops using a relay. Our mailboxes there are still read for each peer whose loans to us run.
     POST "/v1/relays/remove" RemoveRelay(relay: String) -> Items<RelayJson>;
 
-    /// The customers whose box a relay has lost, who still lend something and have not been heard
-    /// since. They may have left a revocation in it.
-    GET "/v1/checks/lost-boxes" ListLostBoxes -> Items<LostBoxJson>;
+    /// The customers whose mailbox a relay has lost, who still lend something and have not been
+    /// heard since. They may have left a revocation in it.
+    GET "/v1/checks/lost-mailboxes" ListLostMailboxes -> Items<LostMailboxJson>;
 }
 
 json_structs! {
@@ -53,8 +53,8 @@ json_structs! {
         allowance?: Option<u32>,
     }
 
-    /// A customer whose box a relay has lost.
-    pub struct LostBoxJson {
+    /// A customer whose mailbox a relay has lost.
+    pub struct LostMailboxJson {
         id: String,
         peer: String,
         relay: String,

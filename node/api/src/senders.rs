@@ -18,13 +18,15 @@ operations! {
     /// Says who a sender is. An empty body means yes: it is the company that was suggested.
     ///
     /// Its bills and its mail then belong to that company. A connected sender also gets that
-    /// company's requests. The account of its first bill is confirmed, unless the company had another.
+    /// company's requests. The account of its first bill is confirmed, unless the company had
+    /// another.
     POST "/v1/bill-senders/{id}/answer" AnswerSender[id] {
         /// It is this company instead. A name that the register lacks makes a new one.
         company: Option<String>,
         /// It is a scam. Its bills leave all totals, and its mail leaves the register.
         scam: bool,
-        /// With `scam`: only this bill is one, as when a real sender's mailbox was broken into.
+        /// With `scam`: only this bill is one, as when a real sender's mail account was broken
+        /// into.
         document: Option<String>,
         /// The `version` that the person saw. The answer is refused if the question has changed.
         version: Option<String>,
@@ -88,7 +90,8 @@ json_structs! {
     #[derive(Default)]
     pub struct SenderJson {
         id: String,
-        /// It changes with the suggestion, the account and the documents that an answer would cover.
+        /// It changes with the suggestion, the account and the documents that an answer would
+        /// cover.
         version: String,
         kind: SenderKind,
         standing: Standing,

@@ -192,7 +192,7 @@ async fn replace(session: &Session, consent: &Consent) -> CliResult {
         "code-replaced"
     })?;
 
-    // The published file names the counter's boxes, which have changed.
+    // The published file names the counter's mailboxes, which have changed.
     let Ok(own) = session.call(ShowDomain::new().unchecked(true)).await else {
         return Ok(());
     };

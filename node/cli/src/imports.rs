@@ -455,7 +455,7 @@ async fn imports(session: &Session, page: PagingArgs) -> CliResult {
 }
 
 fn describe_source(import: &ImportJson) -> String {
-    if let Some(what) = &import.from_mailbox {
+    if let Some(what) = &import.from_mail_account {
         return translate(msg!("import-mailed", what));
     }
     match &import.files[..] {
@@ -491,7 +491,7 @@ async fn find_mail_import(session: &Session, id: &str) -> CliResult<Option<Strin
         if found.is_some() || after.is_none() {
             return Ok(found
                 .filter(|import| import.undone.is_none())
-                .and_then(|import| import.from_mailbox));
+                .and_then(|import| import.from_mail_account));
         }
     }
 }

@@ -64,7 +64,7 @@ async fn log(session: &Session, args: LogArgs) -> CliResult {
 
 /// This entry is written at each start, and when a relay or a proof changes. It means nothing to a
 /// person, so it is hidden.
-const HIDDEN_SUMMARY_ID: &str = "log-mailbox";
+const HIDDEN_SUMMARY_ID: &str = "log-hint-topic";
 
 /// An entry's row in a table. A hidden entry has no cells.
 pub fn entry_row(entry: &EntryJson) -> Row {

@@ -9,8 +9,8 @@ use std::{
 };
 
 use allod_api::{
-    AddMailbox, FindMailServers, Items, ListMailboxes, MAILBOX_CA_MAX_BYTES, MailQuestionsJson,
-    MailServersJson, MailSyncedJson, MailboxJson, RemoveMailbox, Secret,
+    AddMailAccount, FindMailServers, Items, ListMailAccounts, MAIL_ACCOUNT_CA_MAX_BYTES,
+    MailAccountJson, MailQuestionsJson, MailServersJson, MailSyncedJson, RemoveMailAccount, Secret,
 };
 use allod_messages::{Facts, Message};
 use allod_platform::file::others_can_read;
@@ -30,7 +30,7 @@ use crate::terminal::{
 
 commands! {
     Mail(ActionArgs<MailAction>) => mail,
-        HelpNotes::items::<MailboxJson>()
+        HelpNotes::items::<MailAccountJson>()
             .with_option::<Items<MailSyncedJson>>("sync")
             .with_option::<MailQuestionsJson>("questions")
             .example("allod mail add ana@post.example");
@@ -80,9 +80,12 @@ async fn mail(session: &Session, args: ActionArgs<MailAction>) -> CliResult {
         MailAction::Ignore(args) => questions::ignore(session, args).await,
         MailAction::Undo { address } => questions::undo(session, address).await,
         MailAction::Remove { address } => {
-            let request = RemoveMailbox::new(&address);
+            let request = RemoveMailAccount::new(&address);
             session
-                .call_and_report(request, msg!("mailbox-removed", mailbox = address))
+                .call_and_report(
+                    request,
+                    msg!("mail-account-removed", mail_account = address),
+                )
                 .await
         }
     }
@@ -93,20 +96,20 @@ async fn add(session: &Session, args: AddArgs) -> CliResult {
     let every = parse_duration_option("--every", args.every.as_deref())?;
     let ca = args.ca.as_deref().map(read_secret_file).transpose()?;
     let lookup = FindMailServers {
-        mailbox: args.address,
+        mail_account: args.address,
         imap: args.imap,
         smtp: args.smtp,
         user: args.user,
     };
     let MailServersJson {
-        mailbox,
+        mail_account,
         imap,
         smtp,
         user,
         app_password,
         connected,
     } = session.call(lookup).await?;
-    let facts = facts!(mailbox = &mailbox, user = &user, imap = &imap);
+    let facts = facts!(mail_account = &mail_account, user = &user, imap = &imap);
 
     // Whoever is asked sees the servers first, even with `--json`.
     let consent = args.consent;
@@ -117,22 +120,22 @@ async fn add(session: &Session, args: AddArgs) -> CliResult {
             eprint_unless_json(message)
         }
     };
-    show(msg!("mailbox-goes-to", ..facts));
+    show(msg!("mail-account-goes-to", ..facts));
     match &smtp {
-        Some(smtp) => show(msg!("mailbox-sends-through", smtp)),
-        None => eprint_unless_json("mailbox-only-read"),
+        Some(smtp) => show(msg!("mail-account-sends-through", smtp)),
+        None => eprint_unless_json("mail-account-only-read"),
     }
 
-    eprint_unless_json("mailbox-promise");
+    eprint_unless_json("mail-account-promise");
     if app_password {
-        eprint_unless_json("mailbox-app-password");
+        eprint_unless_json("mail-account-app-password");
     }
 
-    consent.confirm("mailbox-confirm").await?;
+    consent.confirm("mail-account-confirm").await?;
     let password = read_password(args.password_file.as_deref(), &facts).await?;
     let password = Secret::new(password.trim_end_matches(['\r', '\n']));
     let imap = if connected { None } else { Some(imap) };
-    let request = AddMailbox::new(mailbox, password)
+    let request = AddMailAccount::new(mail_account, password)
         .imap(imap)
         .smtp(smtp)
         .user(user)
@@ -140,9 +143,9 @@ async fn add(session: &Session, args: AddArgs) -> CliResult {
         .every_s(every.map(|every| every.as_secs()));
 
     let done = if connected {
-        "mailbox-added-again"
+        "mail-account-added-again"
     } else {
-        "mailbox-added"
+        "mail-account-added"
     };
     session.call_and_report(request, msg!(done, ..facts)).await
 }
@@ -151,39 +154,39 @@ async fn read_password(file: Option<&Path>, facts: &Facts) -> CliResult<Zeroizin
     match file {
         Some(path) => {
             if others_can_read(path) {
-                eprint_unless_json(msg!("mailbox-file-open", path = path.display()));
+                eprint_unless_json(msg!("mail-account-file-open", path = path.display()));
             }
             read_secret_file(path)
         }
         None if prompt::has_terminal() => {
-            prompt::ask_secret(translate(msg!("mailbox-ask-password", ..facts)) + " ").await
+            prompt::ask_secret(translate(msg!("mail-account-ask-password", ..facts)) + " ").await
         }
-        None => Err(CliError::usage(msg!("mailbox-no-password", ..facts))),
+        None => Err(CliError::usage(msg!("mail-account-no-password", ..facts))),
     }
 }
 
 /// Reads one byte more than the node takes, so that it refuses a file that was cut here.
 pub fn read_secret_file(path: &Path) -> CliResult<Zeroizing<String>> {
     File::open(path)
-        .and_then(|file| prompt::read_secret(file, MAILBOX_CA_MAX_BYTES + 1))
+        .and_then(|file| prompt::read_secret(file, MAIL_ACCOUNT_CA_MAX_BYTES + 1))
         .at_path(path)
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> CliResult {
-    let mut pages = session.unpaged_listing(ListMailboxes::new(), page);
-    let mailboxes = pages.fetch_nonempty_or_end("mailbox-none").await?;
-    print_table(&mailboxes, |account| {
+    let mut pages = session.unpaged_listing(ListMailAccounts::new(), page);
+    let mail_accounts = pages.fetch_nonempty_or_end("mail-account-none").await?;
+    print_table(&mail_accounts, |account| {
         row! {
-            "mailbox-column-address" => account.mailbox,
-            "mailbox-column-state" => translate(account.state.message_id()),
-            "mailbox-column-last" => account.last,
-            "mailbox-column-mails" => account.mails,
+            "mail-account-column-address" => account.mail_account,
+            "mail-account-column-state" => translate(account.state.message_id()),
+            "mail-account-column-last" => account.last,
+            "mail-account-column-mails" => account.mails,
         }
     })?;
 
-    for account in &mailboxes {
+    for account in &mail_accounts {
         if let Some(id) = account.state.failure_id() {
-            print_with_hint(msg!(id, mailbox = &account.mailbox))?;
+            print_with_hint(msg!(id, mail_account = &account.mail_account))?;
         }
     }
 

@@ -321,7 +321,7 @@ fn show_invitation(
     // A phone can only connect through a mailbox at a relay.
     let is_for_phones = link.is_some() || args.is_device;
     if is_for_phones
-        && parse_scanned(invitation).is_ok_and(|parsed| parsed.named_boxes().is_empty())
+        && parse_scanned(invitation).is_ok_and(|parsed| parsed.named_mailboxes().is_empty())
     {
         lines.push(translate("code-no-phones"));
     }

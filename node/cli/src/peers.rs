@@ -263,7 +263,7 @@ fn print_relay_advice(peer: &PeerJson) -> CliResult {
         ))?;
     }
 
-    if let Some(relay) = &peer.lost_box_at {
+    if let Some(relay) = &peer.lost_mailbox_at {
         print_with_hint(msg!("relays-lost-peer", peer = &peer.peer, relay))?;
     }
     Ok(())

@@ -155,8 +155,8 @@ pub async fn run(session: &Session, command: OperatorCommand) -> CliResult {
             list_links(session, &operator).await
         }
         OperatorCommand::Restored => {
-            let boxes = open()?.restored().map_err(to_cli)?;
-            print_json_or_message(&RestoredJson { boxes }, "relay-server-restored")
+            let mailboxes = open()?.restored().map_err(to_cli)?;
+            print_json_or_message(&RestoredJson { mailboxes }, "relay-server-restored")
         }
         OperatorCommand::Moved => {
             open()?.moved().map_err(to_cli)?;
@@ -167,7 +167,7 @@ pub async fn run(session: &Session, command: OperatorCommand) -> CliResult {
 
 #[derive(Serialize)]
 struct RestoredJson {
-    boxes: u64,
+    mailboxes: u64,
 }
 
 #[derive(Serialize)]

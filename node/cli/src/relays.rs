@@ -4,8 +4,8 @@
 use std::path::{Path, PathBuf};
 
 use allod_api::{
-    AddRelay, FollowRelays, GrantDirection, ListCodes, ListGrants, ListLostBoxes, ListPeers,
-    ListRelays, LostBoxJson, RelayJson, RemoveRelay, ShowPeer, Text,
+    AddRelay, FollowRelays, GrantDirection, ListCodes, ListGrants, ListLostMailboxes, ListPeers,
+    ListRelays, LostMailboxJson, RelayJson, RemoveRelay, ShowPeer, Text,
 };
 use allod_messages::relays;
 use allod_platform::file::others_can_read;
@@ -98,7 +98,7 @@ pub async fn relay(session: &Session, args: RelayArgs) -> CliResult {
         Action::Lost => {
             let page = PagingArgs::default();
             session
-                .unpaged_listing(ListLostBoxes::new(), &page)
+                .unpaged_listing(ListLostMailboxes::new(), &page)
                 .print("relays-lost-none", lost_row)
                 .await
         }
@@ -116,7 +116,7 @@ async fn log_in(session: &Session, relay: &str, file: Option<&Path>) -> CliResul
     let login = match file {
         Some(path) => {
             if others_can_read(path) {
-                eprint_unless_json(msg!("mailbox-file-open", path = path.display()));
+                eprint_unless_json(msg!("mail-account-file-open", path = path.display()));
             }
             read_secret_file(path)?
         }
@@ -158,11 +158,11 @@ async fn follow(session: &Session, peer: &str, consent: Consent) -> CliResult {
     print_message(msg!("relays-followed", relay = relays.join(", "), peer))
 }
 
-fn lost_row(lost_box: &LostBoxJson) -> Row {
+fn lost_row(lost_mailbox: &LostMailboxJson) -> Row {
     row! {
-        "column-peer" => lost_box.peer,
-        "relays-column-relay" => lost_box.relay,
-        "column-since" => lost_box.found,
+        "column-peer" => lost_mailbox.peer,
+        "relays-column-relay" => lost_mailbox.relay,
+        "column-since" => lost_mailbox.found,
     }
 }
 

@@ -9,7 +9,7 @@ use std::{
     time::Duration,
 };
 
-use allod_api::{CheckJson, Items, ListChecks, ListLostBoxes, LostBoxJson, Time};
+use allod_api::{CheckJson, Items, ListChecks, ListLostMailboxes, LostMailboxJson, Time};
 use allod_app::{
     relays::own_relays,
     server::{Api, Reply, Routes},
@@ -20,7 +20,9 @@ use allod_daemon::daily_backups;
 use allod_messages::doctor::report;
 use allod_protocol::{
     model::relay::RelayUrl,
-    sharing::lost_boxes::{ListLostBoxes as ListLostBoxesTask, ListRemovedRelays, LostBoxView},
+    sharing::lost_mailboxes::{
+        ListLostMailboxes as ListLostMailboxesTask, ListRemovedRelays, LostMailboxView,
+    },
     step::command,
 };
 
@@ -41,7 +43,7 @@ pub const CHECK_NAMES: [&str; 6] = [
 /// Each relay is asked for its limits every ten minutes, so the last call is never older than
 /// this.
 const LAST_CALL_AGE_MAX: Duration = Duration::from_secs(15 * 60);
-/// The most customers that one finding names. `/v1/checks/lost-boxes` lists them all.
+/// The most customers that one finding names. `/v1/checks/lost-mailboxes` lists them all.
 const NAMED_CUSTOMERS_MAX: usize = 10;
 /// The customers that are read to see whether any depend on a relay. Reading all would take
 /// minutes.
@@ -53,7 +55,7 @@ const CERTIFICATE_WARNING_DAYS: u32 = 14;
 
 /// The routes of this module.
 pub fn routes() -> Routes {
-    routes!("node", [list_checks, list_lost_boxes])
+    routes!("node", [list_checks, list_lost_mailboxes])
 }
 
 /// Runs the checks of this shard. It returns those that fail, and that of the backup in any case.
@@ -79,12 +81,12 @@ pub async fn run_checks(api: &Api) -> Reply<Vec<Check>> {
     }
 
     give_up_silent_relays(api).await?;
-    let first_lost = ListLostBoxesTask {
+    let first_lost = ListLostMailboxesTask {
         after: None,
         limit: NAMED_CUSTOMERS_MAX + 1,
     };
     let lost = api.output(first_lost).await?;
-    checks.extend(check_lost_boxes(&lost));
+    checks.extend(check_lost_mailboxes(&lost));
 
     if let [(only_relay, _)] = relays.as_slice() {
         checks.extend(check_redundancy(api, &only_relay.url).await?);
@@ -145,7 +147,7 @@ async fn give_up_silent_relays(api: &Api) -> Reply<()> {
 }
 
 /// Reports the customers whose boxes are lost, if there are any.
-fn check_lost_boxes(lost: &[LostBoxView]) -> Option<Check> {
+fn check_lost_mailboxes(lost: &[LostMailboxView]) -> Option<Check> {
     let first = lost.first()?;
     let mut names: Vec<_> = lost
         .iter()
@@ -156,8 +158,8 @@ fn check_lost_boxes(lost: &[LostBoxView]) -> Option<Check> {
         names.push("…");
     }
 
-    let check =
-        Check::problem("boxes", "doctor-boxes-lost").with_text("relay", first.lost.relay.as_str());
+    let check = Check::problem("boxes", "doctor-mailboxes-lost")
+        .with_text("relay", first.lost.relay.as_str());
     Some(check.with_text("peers", names.join(", ")))
 }
 
@@ -196,35 +198,35 @@ async fn list_checks(api: Api, others: OtherShards, _: ListChecks) -> Reply<Item
     Ok(Items::single_page(checks))
 }
 
-async fn list_lost_boxes(
+async fn list_lost_mailboxes(
     api: Api,
     others: OtherShards,
-    _: ListLostBoxes,
-) -> Reply<Items<LostBoxJson>> {
+    _: ListLostMailboxes,
+) -> Reply<Items<LostMailboxJson>> {
     give_up_silent_relays(&api).await?;
 
     let mut boxes = Vec::new();
     let mut after = None;
     loop {
         let limit = LOST_BOXES_PER_STEP;
-        let page = api.output(ListLostBoxesTask { after, limit }).await?;
+        let page = api.output(ListLostMailboxesTask { after, limit }).await?;
         // Only a full page can have another after it.
         after = page.get(limit - 1).map(|last| last.id);
-        boxes.extend(page.into_iter().map(lost_box_json));
+        boxes.extend(page.into_iter().map(lost_mailbox_json));
 
         if after.is_none() {
             break;
         }
     }
 
-    for (_, list) in others.forward_request::<Items<LostBoxJson>>().await {
+    for (_, list) in others.forward_request::<Items<LostMailboxJson>>().await {
         boxes.extend(list.items);
     }
     Ok(Items::single_page(boxes))
 }
 
-fn lost_box_json(view: LostBoxView) -> LostBoxJson {
-    LostBoxJson {
+fn lost_mailbox_json(view: LostMailboxView) -> LostMailboxJson {
+    LostMailboxJson {
         id: view.id.to_full_string(),
         peer: view.peer,
         relay: view.lost.relay.to_string(),
@@ -236,30 +238,30 @@ fn lost_box_json(view: LostBoxView) -> LostBoxJson {
 mod tests {
     use allod_protocol::{
         model::{id::RelationshipId, refusal::Fact, relay::RelayUrl, time::Timestamp},
-        sharing::lost_boxes::LostBox,
+        sharing::lost_mailboxes::LostMailbox,
     };
 
     use super::*;
 
     #[test]
-    fn the_customers_of_lost_boxes_are_named_and_a_longer_list_says_that_it_goes_on() {
+    fn the_customers_of_lost_mailboxes_are_named_and_a_longer_list_says_that_it_goes_on() {
         let relay = RelayUrl::parse("relay.example").unwrap();
-        let lost = Vec::from_iter((0..=NAMED_CUSTOMERS_MAX).map(|number| LostBoxView {
+        let lost = Vec::from_iter((0..=NAMED_CUSTOMERS_MAX).map(|number| LostMailboxView {
             id: RelationshipId::from_bytes([7; 16]),
             peer: format!("c{number}"),
-            lost: LostBox {
+            lost: LostMailbox {
                 relay: relay.clone(),
                 found_at: Timestamp::from_millis(0),
             },
         }));
 
-        assert_eq!(check_lost_boxes(&[]), None);
+        assert_eq!(check_lost_mailboxes(&[]), None);
         assert_eq!(
-            check_lost_boxes(&lost[..2]).unwrap().facts[1],
+            check_lost_mailboxes(&lost[..2]).unwrap().facts[1],
             ("peers", Fact::Text("c0, c1".to_owned()))
         );
         assert!(
-            matches!(&check_lost_boxes(&lost).unwrap().facts[1].1, Fact::Text(names) if names.ends_with("c9, …"))
+            matches!(&check_lost_mailboxes(&lost).unwrap().facts[1].1, Fact::Text(names) if names.ends_with("c9, …"))
         );
     }
 }

@@ -20,11 +20,11 @@ use allod_network::{any_public, is_unreachable_from_outside};
 use allod_protocol::{
     model::{
         address::{any_is_open_to_all, group_by_host_and_port},
-        limits::BOXES_A_DAY,
+        limits::MAILBOXES_A_DAY,
         path::{ONLY_FOR, Selector},
         relay::ComputedAnswer,
     },
-    peer::pairing::{code, counter::BoxesADay},
+    peer::pairing::{code, counter::MailboxesADay},
     step::command::{self, CodeAddresses, CodeView, Mode, PairingAsk},
 };
 use allod_store::postgres::Member;
@@ -101,7 +101,7 @@ fn code_reach(code: &CodeView, members: &[Member]) -> CodeReach {
         .collect();
 
     if !code.relays.is_empty() && !any_is_open_to_all(&addresses) {
-        // A computer ignores the box beside a public address, even if that is no longer ours.
+        // A computer ignores the mailbox beside a public address, even if that is no longer ours.
         if any_is_open_to_all(&code.addresses) {
             CodeReach::Nowhere
         } else {
@@ -222,7 +222,7 @@ pub async fn remove_code(
     })
 }
 
-/// Limits the daily pairings by counter code to the boxes that each of the company's relays
+/// Limits the daily pairings by counter code to the mailboxes that each of the company's relays
 /// allows. It runs until the node stops.
 pub async fn follow_relay_limits(api: Api) {
     let mut changes = own_relays::changes(&api);
@@ -242,7 +242,7 @@ pub async fn follow_relay_limits(api: Api) {
     api.until_stopped(following).await;
 }
 
-/// Renews the proofs of the company's key, and gives the engine the lowest daily limit of boxes
+/// Renews the proofs of the company's key, and gives the engine the lowest daily limit of mailboxes
 /// among its relays. A relay that does not answer is assumed to have the default limit.
 async fn refresh_daily_limit(api: &Api) -> Reply<()> {
     let relays = own_relays::clients(api).await?;
@@ -250,12 +250,12 @@ async fn refresh_daily_limit(api: &Api) -> Reply<()> {
         // Without a proof the usual limits apply, until the next refresh.
         let _ = own_relays::prove_company(api, &client).await;
         let info = client.fetch_info_within(own_relays::WAIT_MAX).await.ok();
-        info.and_then(|info| info.limits.get("boxes_a_day").copied())
-            .unwrap_or(BOXES_A_DAY)
+        info.and_then(|info| info.limits.get("mailboxes_a_day").copied())
+            .unwrap_or(MAILBOXES_A_DAY)
     });
 
     match join_all(limits).await.into_iter().min() {
-        Some(lowest) => api.output(BoxesADay(lowest)).await,
+        Some(lowest) => api.output(MailboxesADay(lowest)).await,
         None => Ok(()),
     }
 }

@@ -11,7 +11,7 @@ use allod_protocol::{
     model::refusal::Refusal,
     peer::{
         domain::{CheckResult, ListedAddresses, ManageDomain, usable_addresses},
-        pairing::invitation_boxes::ListCounterBoxes,
+        pairing::invitation_mailboxes::ListCounterMailboxes,
         restore_key::{ListRecentKeys, MarkPublished},
     },
     step::command,
@@ -90,7 +90,7 @@ async fn addresses_to_publish(api: &Api, own_addresses: &[String]) -> Reply<List
         return Ok(ListedAddresses {
             addresses: usable_addresses(own_addresses),
             shards: Vec::new(),
-            counter: api.output(ListCounterBoxes).await?,
+            counter: api.output(ListCounterMailboxes).await?,
         });
     };
 

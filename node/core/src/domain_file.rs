@@ -6,7 +6,7 @@ use std::time::Duration;
 use allod_protocol::{
     model::{
         limits::ADDRESSES_MAX,
-        relay::{BoxAddress, BoxName, RelayUrl},
+        relay::{MailboxAddress, MailboxName, RelayUrl},
     },
     peer::domain::{CheckResult, DomainClaim, ListedAddresses, usable_addresses},
     sharing::grant::hex,
@@ -33,14 +33,14 @@ struct DomainFile<'l> {
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     shards: &'l [Vec<String>],
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    relays: Vec<ListedBox>,
+    relays: Vec<ListedMailbox>,
 }
 
-/// The box of the company's counter at one relay.
+/// The mailbox of the company's counter at one relay.
 #[derive(Serialize)]
-struct ListedBox {
+struct ListedMailbox {
     relay: String,
-    #[serde(rename = "box")]
+    #[serde(rename = "mailbox")]
     name: String,
 }
 
@@ -135,7 +135,7 @@ pub fn render(
 }
 
 fn to_json(key: &[u8; 32], restores: &[String], listed: &ListedAddresses) -> String {
-    let listed_box = |address: &BoxAddress| ListedBox {
+    let listed_mailbox = |address: &MailboxAddress| ListedMailbox {
         relay: address.relay.to_string(),
         name: hex(&address.name.0),
     };
@@ -145,13 +145,13 @@ fn to_json(key: &[u8; 32], restores: &[String], listed: &ListedAddresses) -> Str
         restores,
         addresses: &listed.addresses,
         shards: &listed.shards,
-        relays: listed.counter.iter().map(listed_box).collect(),
+        relays: listed.counter.iter().map(listed_mailbox).collect(),
     };
     serde_json::to_string(&file).expect("it is plain data")
 }
 
 /// Whether a domain's `published` file lists all the addresses in `required`, for the company and
-/// for each shard, and all its counter's boxes at relays.
+/// for each shard, and all its counter's mailboxes at relays.
 #[must_use]
 pub fn covers(published: &ListedAddresses, required: &ListedAddresses) -> bool {
     let has_mailboxes = required
@@ -244,7 +244,7 @@ fn parse_listed(file: &Value) -> ListedAddresses {
         .as_array()
         .into_iter()
         .flatten()
-        .filter_map(parse_box_address)
+        .filter_map(parse_mailbox_address)
         .collect();
     ListedAddresses {
         addresses: parse_strings(&file["addresses"]),
@@ -253,11 +253,11 @@ fn parse_listed(file: &Value) -> ListedAddresses {
     }
 }
 
-fn parse_box_address(item: &Value) -> Option<BoxAddress> {
+fn parse_mailbox_address(item: &Value) -> Option<MailboxAddress> {
     let relay = RelayUrl::parse(item["relay"].as_str()?)?;
-    Some(BoxAddress {
+    Some(MailboxAddress {
         relay,
-        name: BoxName(from_hex(item["box"].as_str()?)?),
+        name: MailboxName(from_hex(item["mailbox"].as_str()?)?),
     })
 }
 

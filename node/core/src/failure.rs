@@ -236,7 +236,8 @@ allod_protocol::refusals! {
     RelaysNotAgreed { relays: Text } = "node-relays-not-agreed", Declined;
     /// An inviter answered neither at its addresses nor at these relays.
     SilentAtRelays { relays: Text } = "node-relays-inviter-silent", Unreachable;
-    /// A replaced code names boxes that are closed, so its company can't say that it is withdrawn.
+    /// A replaced code names mailboxes that are closed, so its company can't say that it is
+    /// withdrawn.
     CodeSilentAtRelays { relays: Text } = "node-relays-code-silent", Unreachable;
     /// With this and `CodeNeedsRelay`, nobody answered, and the invitation or code names neither a
     /// public address nor a relay.
@@ -251,7 +252,7 @@ allod_protocol::refusals! {
     RelayLimit { relay: Text } = "node-relays-limit", Declined;
     RelayUnproven { relay: Text } = "node-relays-unproven", Declined;
     RelayBanned { relay: Text } = "node-relays-banned", Declined;
-    /// The relay has no such box, or does not carry that board.
+    /// The relay has no such mailbox, or does not carry that board.
     RelayLacks { relay: Text } = "node-relays-lacks", NotFound;
     RelayOver { relay: Text } = "node-relays-over", Expired;
     RelayRefused { relay: Text } = "node-relays-refused", Declined;
@@ -317,21 +318,21 @@ allod_protocol::refusals! {
 
     // Mail accounts. None of these has a part of the password.
     /// `what` is `address`, `imap`, `smtp`, `user`, `password`, `ca` or `every`.
-    BadMailbox { what: Text } = "node-mail-bad-setting", Usage;
-    NoMailbox { mailbox: Text } = "node-mail-no-mailbox", NotFound;
+    BadMailAccount { what: Text } = "node-mail-bad-setting", Usage;
+    NoMailAccount { mail_account: Text } = "node-mail-no-mail-account", NotFound;
     NoMailQuestion { id: Text } = "node-mail-no-question", NotFound;
-    NoMailboxes { } = "node-mail-no-mailboxes", NotFound;
-    SeveralMailboxes { first: Text } = "node-mail-several", Usage;
-    TooManyMailboxes { most: Number } = "node-mail-too-many", Conflict;
+    NoMailAccounts { } = "node-mail-no-mail-accounts", NotFound;
+    SeveralMailAccounts { first: Text } = "node-mail-several", Usage;
+    TooManyMailAccounts { most: Number } = "node-mail-too-many", Conflict;
     /// Neither the table of providers nor an autoconfig file names the servers of this address.
-    MailServersUnknown { mailbox: Text } = "node-mail-servers-unknown", NotFound;
-    MailNoSmtp { mailbox: Text } = "node-mail-no-smtp", Usage;
-    MailNoPassword { mailbox: Text } = "node-mail-no-password", Conflict;
-    MailLoginRefused { mailbox: Text, host: Text } = "node-mail-login-refused", LoginRefused;
-    MailNeedsOauth { mailbox: Text } = "node-mail-needs-oauth", NeedsOauth;
-    MailUntrusted { mailbox: Text, host: Text } = "node-mail-untrusted", Untrusted;
+    MailServersUnknown { mail_account: Text } = "node-mail-servers-unknown", NotFound;
+    MailNoSmtp { mail_account: Text } = "node-mail-no-smtp", Usage;
+    MailNoPassword { mail_account: Text } = "node-mail-no-password", Conflict;
+    MailLoginRefused { mail_account: Text, host: Text } = "node-mail-login-refused", LoginRefused;
+    MailNeedsOauth { mail_account: Text } = "node-mail-needs-oauth", NeedsOauth;
+    MailUntrusted { mail_account: Text, host: Text } = "node-mail-untrusted", Untrusted;
     /// The server offers no TLS at this port.
-    MailNoTls { mailbox: Text, host: Text } = "node-mail-no-tls", Untrusted;
+    MailNoTls { mail_account: Text, host: Text } = "node-mail-no-tls", Untrusted;
     MailUnreachable { host: Text } = "node-mail-unreachable", Unreachable;
     /// The server does not follow the protocol, or exceeds a limit.
     MailMisbehaved { host: Text } = "node-mail-misbehaved", Unreachable;

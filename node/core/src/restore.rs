@@ -6,7 +6,7 @@ use std::io::Read;
 use allod_crypto::{Phrase, UnlockError, Vault, VaultError};
 use allod_protocol::{
     model::{
-        relay::{BoxSecret, NamedBy, RelayAccess, RelayUrl},
+        relay::{MailboxSecret, NamedBy, RelayAccess, RelayUrl},
         time::Now,
     },
     operations::{
@@ -67,7 +67,7 @@ pub async fn fetch_backup(
     let client = RelayClient::new(environment, &access);
 
     let fetched = client
-        .fetch_backup(&BoxSecret::for_backup(&key, &url))
+        .fetch_backup(&MailboxSecret::for_backup(&key, &url))
         .await
         .map_err(|error| error.to_failure(&url))?;
 

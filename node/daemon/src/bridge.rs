@@ -118,7 +118,7 @@ impl NodeAddresses {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Lane {
     Link(Link),
-    /// The posts that were collected from one peer's box at a relay.
+    /// The posts that were collected from one peer's mailbox at a relay.
     Posts(RelationshipId),
     /// Failed dials. After one, the engine serves lent values without the lender, so it must not
     /// overtake a post that may revoke those values.
@@ -202,7 +202,7 @@ impl Bridge {
     pub(crate) fn classify_courier_event(&self, event: &Event) -> Arrival {
         let (lane, size_bytes) = match event {
             Event::LinkUp { link, .. }
-            | Event::CalledAtBox { link, .. }
+            | Event::CalledAtMailbox { link, .. }
             | Event::LinkDown { link } => (Lane::Link(*link), 0),
             Event::Request { link, bytes, .. } => (Lane::Link(*link), bytes.len()),
             Event::Answered { outbound_id, bytes } => (self.lane_of(*outbound_id), bytes.len()),
@@ -230,7 +230,7 @@ impl Bridge {
             Event::Answered { outbound_id, .. } | Event::Failed { outbound_id } => {
                 self.requests.remove(outbound_id);
             }
-            Event::CalledAtBox { link, .. } => _ = self.relay_callers.insert(*link),
+            Event::CalledAtMailbox { link, .. } => _ = self.relay_callers.insert(*link),
             Event::LinkDown { link } => _ = self.relay_callers.remove(link),
             _ => {}
         }

@@ -4,7 +4,7 @@
 //! ```text
 //! orders (API) ──┐
 //!                ├─▶ handle, handle, … ─▶ one commit ─▶ effects in order ─▶ API, network, watchers
-//! network, boxes ┘
+//! network, mailboxes ┘
 //! ```
 //!
 //! Up to [`BATCH_EVENTS_MAX`] waiting events form a batch and share one commit. Effects are

@@ -316,7 +316,7 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         knows_newer: false,
         may_hold_unlisted: false,
         all_revoked_at: None,
-        lost_box_at: None,
+        lost_mailbox_at: None,
         needs_letters: false,
         doubts: Vec::new(),
         addresses: Vec::new(),

@@ -1,7 +1,7 @@
 ## Help.
 
 help-bills = Lists your bills and documents, showing what’s due and what’s paid
-help-bills-more = Bills come from your mailbox (allod mail add) and from files (allod import). What Allod reads from a plain PDF is a guess, and is marked with ?. A bill never counts as spending: the payment on your statement does.
+help-bills-more = Bills come from your email account (allod mail add) and from files (allod import). What Allod reads from a plain PDF is a guess, and is marked with ?. A bill never counts as spending: the payment on your statement does.
 help-bills-company = Only those from this company
 help-bills-due = Only the unpaid bills, with their total
 help-bills-search = Only those that contain all these words
@@ -121,7 +121,7 @@ documents-price-notice = { $prices ->
         [0] {""}
        *[other] {" "}It starts on { $start }.
     }
-documents-unread-mail = This email may contain a bill, but Allod couldn’t read one. Look for it in your mailbox.
+documents-unread-mail = This email may contain a bill, but Allod couldn’t read one. Look for it in your email account.
 documents-unread-file = This file may be a bill, but Allod couldn’t read its amount. You can enter it yourself.
 documents-is-part = Yes, the same
 documents-is-not-part = No, another
@@ -226,7 +226,7 @@ documents-accepted = { $count ->
 
 ## The command.
 
-documents-none = You have no documents yet. Connect a mailbox with allod mail add, or import a PDF with allod import.
+documents-none = You have no documents yet. Connect an email account with allod mail add, or import a PDF with allod import.
 documents-none-found = No documents match.
 documents-none-due = Allod doesn’t know of any bills due.
 documents-guess-sign = ? marks a guess. To correct one: allod bills correct ID --amount 12.50
@@ -299,7 +299,7 @@ documents-no-payment = None found in your statements
 documents-lent-to = Details lent to
 documents-ask-paid = Is this its payment?
 documents-ask-same = Is this the same bill?
-documents-empty = Bills from your mailbox appear here.
+documents-empty = Bills from your email account appear here.
 documents-of-company = Bills and documents
 documents-correct = Edit details
 documents-correct-guessed = Read from the text. Check before you pay.

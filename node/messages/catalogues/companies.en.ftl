@@ -57,7 +57,7 @@ companies-mail-read = Allod looked at { $count } { $count ->
     [one] email
    *[other] emails
  }. It doesn’t keep their subjects or text.
-companies-mail-no-bills = Attachments weren’t imported. To add your bills, connect your mailbox or import the bills themselves.
+companies-mail-no-bills = Attachments weren’t imported. To add your bills, connect your email account or import the bills themselves.
 companies-discovered = Your emails and payments show { $count } { $count ->
     [one] company
    *[other] companies
@@ -120,9 +120,9 @@ companies-your-birthday = your date of birth
 companies-your-bank_account = your bank account
 import-from-mail = Get your emails to see which companies have your data
 import-how-mail =
-    Connect your mailbox, and skip the other steps. On the page, choose Connect a mailbox. In a terminal: allod mail add ADDRESS
+    Connect your email account, and skip the other steps. On the page, choose Connect an email account. In a terminal: allod mail add ADDRESS
     If you’d rather not, get a file. With Gmail, go to takeout.google.com. Select only Mail, and download the archive when it’s ready.
-    With another provider, use an email program. In Thunderbird, use the INBOX file in your profile’s ImapMail folder. In Apple Mail, choose Export Mailbox.
+    With another provider, use an email program. In Thunderbird, use the INBOX file in your profile’s ImapMail folder. In Apple Mail, choose Export Email account.
     Import the file as it is. It can be any size.
 
 ## Help.

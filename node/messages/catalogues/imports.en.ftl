@@ -391,20 +391,20 @@ import-kept = { $count } { $count ->
    *[other] records were kept because they have changed since the import.
  }
 import-mailed = { $what ->
-    [bills] bills from your mailbox
-   *[other] companies from your mailbox
+    [bills] bills from your email account
+   *[other] companies from your email account
  }
 import-mailed-ask = { $what ->
-    [bills] Remove all bills and documents that came from your mailbox?
-   *[other] Remove all companies that came from your mailbox?
+    [bills] Remove all bills and documents that came from your email account?
+   *[other] Remove all companies that came from your email account?
  }
 import-mailed-for-good = { $what ->
-    [bills] The bills and documents from your mailbox won’t come back. Your emails stay with your provider.
-   *[other] The companies from your mailbox won’t come back unless they email you again. Your emails stay with your provider.
+    [bills] The bills and documents from your email account won’t come back. Your emails stay with your provider.
+   *[other] The companies from your email account won’t come back unless they email you again. Your emails stay with your provider.
  }
 import-mailed-undone = { $count } { $count ->
-    [one] record from your mailbox was removed.
-   *[other] records from your mailbox were removed.
+    [one] record from your email account was removed.
+   *[other] records from your email account were removed.
  }
 import-nothing-to-undo = This import didn’t change anything, so there’s nothing to undo.
 import-progress = { $percent }% read
@@ -439,7 +439,7 @@ import-looks-like = { $looks_like ->
     [old-office] an old office document
     [empty] an empty file
     [binary] binary data
-    [mail] a mailbox
+    [mail] an email account
     [damaged] a damaged or password-protected archive or workbook
     [too-large] a file that’s too large when unpacked
     [invitation] an invitation

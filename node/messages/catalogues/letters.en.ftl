@@ -396,25 +396,25 @@ letter-no-answer = That email is a report from a mail server, so it can’t be r
 letter-filed-already = You’ve already recorded this reply.
     .try = allod rights show { $id }
 
-## Sending through the mailbox.
+## Sending through the email account.
 
-help-rights-send = Shows the letter that’s waiting and sends it from your mailbox
-help-rights-send-from = The mailbox to send from, if you have several
+help-rights-send = Shows the letter that’s waiting and sends it from your email account
+help-rights-send-from = The email account to send from, if you have several
 help-rights-send-again = Sends it even though it may already have been sent
 help-rights-answer-reply = The email to record as the reply, as listed by rights show; its attachments are imported
-letter-how-mail = Nothing has been sent yet. To send it from your mailbox: allod rights send { $id }
+letter-how-mail = Nothing has been sent yet. To send it from your email account: allod rights send { $id }
     If you send it yourself: allod rights sent { $id } --by email (or post, or form)
 letter-how-doubt = To send it again: allod rights send { $id } --again
     If it arrived: allod rights sent { $id } --by email --on { $on }
 letter-how-reply = If this is the reply to your request: allod rights answer { $id } done --reply { $reply }
 letter-mail-encloses = This copy is attached as a PDF:
 letter-mail-goes = This email will go to { $to } from { $from }.
-letter-mail-which = This email will go to { $to }. From which mailbox?
+letter-mail-which = This email will go to { $to }. From which email account?
 letter-mail-ask = Send it to { $to } now?
 letter-mail-ask-again = Send it to { $to } again? It may then arrive twice.
 letter-mail-ask-same = Your last email to { $to } bounced. Send it to the same address again?
 letter-mail-do-again = Send again
-letter-mail-connect = Send from my mailbox
+letter-mail-connect = Send from my email account
 letter-mail-sent = Your letter was sent to { $to }. There’s a copy in your Sent folder.
 letter-mail-sent-no-copy = Your letter was sent to { $to }. Allod has saved it, but couldn’t put a copy in your Sent folder.
 letter-is-in-doubt = Your letter to { $peer } may not have been sent
@@ -462,7 +462,7 @@ letter-own-file-gone = An attachment is no longer available, so nothing was sent
     .try = attach your files again
 
 letter-replies = Emails
-letter-replies-full = Allod only keeps a few replies per request. Check your mailbox for later ones.
+letter-replies-full = Allod only keeps a few replies per request. Check your email account for later ones.
 letter-reply-is-reply = A reply{ $has-from ->
     [yes] { " " }from { $from }
    *[no] { "" }
@@ -477,7 +477,7 @@ letter-reply-is-delay = A mail server says it’s still trying to deliver your l
 letter-reply-sure = Your email provider confirms it came from the domain you wrote to.
 letter-reply-unsure-thread = It’s a reply to your email, but nothing confirms that { $peer } wrote it.
 letter-reply-unsure-reference = It quotes your reference, but nothing confirms that { $peer } wrote it. Check before you send documents or open its attachments.
-letter-reply-cut = Allod couldn’t keep all of it. The full email is in your mailbox.
+letter-reply-cut = Allod couldn’t keep all of it. The full email is in your email account.
 letter-reply-filed = You recorded this as a reply to your request.
 letter-reply-aside = You said this isn’t the reply to your request.
 letter-reply-files = Attachments: { $files }

@@ -396,7 +396,7 @@ letter-no-answer = Ce message est un avis d’un serveur de messagerie, et ne pe
 letter-filed-already = Vous avez déjà noté cette réponse.
     .try = allod rights show { $id }
 
-## Sending through the mailbox.
+## Sending through the email account.
 
 help-rights-send = Montre la lettre en attente, et l’envoie depuis votre boîte mail
 help-rights-send-from = La boîte mail qui envoie, si vous en avez plusieurs

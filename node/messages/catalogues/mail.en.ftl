@@ -1,8 +1,8 @@
 ## Output.
 
-reading-no-mailbox = Allod isn’t reading any mailboxes. To connect one: allod mail add ADDRESS
-reading-nothing = { $mailbox }: nothing new since you last asked.
-reading-new = { $mailbox }: { $mails ->
+reading-no-mail-account = Allod isn’t reading any email accounts. To connect one: allod mail add ADDRESS
+reading-nothing = { $mail_account }: nothing new since you last asked.
+reading-new = { $mail_account }: { $mails ->
     [0] no new emails
     [one] one new email
    *[other] { $mails } new emails
@@ -20,10 +20,10 @@ reading-replies = { $replies ->
    *[other] { $replies } replies to your letters arrived: allod rights
  }
 reading-unreadable = Allod couldn’t read an email that may contain a bill, or one of its attachments ({ $where }).
-reading-too-large = A file over 32 MiB wasn’t imported, and is still in your mailbox ({ $where }).
+reading-too-large = A file over 32 MiB wasn’t imported, and is still in your email account ({ $where }).
 reading-too-many = An email had more than ten attachments, so Allod only imported the first ten ({ $where }).
-reading-no-room = A file wasn’t imported, and is still in your mailbox ({ $where }). Its sender, or unconfirmed senders together, sent too much. Remove documents or confirm their senders.
-reading-request-full = A reply wasn’t imported because its request already has too many. It’s still in your mailbox ({ $where }).
+reading-no-room = A file wasn’t imported, and is still in your email account ({ $where }). Its sender, or unconfirmed senders together, sent too much. Remove documents or confirm their senders.
+reading-request-full = A reply wasn’t imported because its request already has too many. It’s still in your email account ({ $where }).
 reading-refused = Your email provider didn’t let Allod download this: { $where }.
 reading-later = Your email provider didn’t let Allod download every email in { $where }. Allod will try again.
 
@@ -40,9 +40,9 @@ private-mail-keep = Keep
 private-mail-ignore = Ignore
 private-mail-ignore-all = Ignore all
 private-mail-answer = Answer
-private-mail-kept = Allod adds what { $address } sent to your bills as soon as it has read your mailbox.
+private-mail-kept = Allod adds what { $address } sent to your bills as soon as it has read your email account.
 private-mail-next = Allod imports these bills at its next check. To check now: allod mail sync
-private-mail-ignored = Ignored. Nothing changes in your mailbox.
+private-mail-ignored = Ignored. Nothing changes in your email account.
 private-mail-undone = Allod will ask about { $address } again.
 private-mail-news = { $count ->
     [one] An email may be a bill
@@ -59,8 +59,8 @@ node-mail-no-question = Allod has no question or answer about { $id }.
 
 ## Help.
 
-help-mail-sync = Checks your mailboxes now, and shows what’s arrived since you last asked
-help-mail-sync-address = A mailbox listed by allod mail [default: all]
+help-mail-sync = Checks your email accounts now, and shows what’s arrived since you last asked
+help-mail-sync-address = An email account listed by allod mail [default: all]
 help-mail-questions = Lists the emails from private addresses that look like bills
 help-mail-keep = Imports the bills from a private address, now and later
 help-mail-keep-ids = IDs listed by allod mail questions

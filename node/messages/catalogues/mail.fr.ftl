@@ -1,8 +1,8 @@
 ## Output.
 
-reading-no-mailbox = Allod ne lit aucune boîte mail. Pour en relier une : allod mail add ADRESSE
-reading-nothing = { $mailbox } : rien de nouveau depuis votre dernière consultation.
-reading-new = { $mailbox } : { $mails ->
+reading-no-mail-account = Allod ne lit aucune boîte mail. Pour en relier une : allod mail add ADRESSE
+reading-nothing = { $mail_account } : rien de nouveau depuis votre dernière consultation.
+reading-new = { $mail_account } : { $mails ->
     [0] aucun nouvel e-mail
     [one] un nouvel e-mail
    *[other] { $mails } nouveaux e-mails

@@ -41,7 +41,7 @@ topic-phone-text =
 
 topic-bills = How bills are read
 topic-bills-text =
-    Allod reads bills from your mailbox and your files. It never pays one.
+    Allod reads bills from your email account and your files. It never pays one.
     “Unchecked” means that the details were read from plain text, and may be wrong.
     A bill is paid once a payment in your statements fits it, or you mark it. So an overdue bill may only need a newer statement. Bills from before your statements wait under “Older” for one answer.
     Anyone can send a bill. One from a new sender, or with a new bank account, is in no total until you confirm it.
@@ -79,13 +79,13 @@ topic-quotes-text =
     Choosing lends what the offer asks for, until its end date or until you take it back. Rounded answers are lent once. Other companies only learn that your request has ended.
     If the company is offline, Allod tries for up to three days, and you can cancel until something is lent. The contract and payment happen outside Allod.
 
-topic-imports = Imports and mailboxes
+topic-imports = Imports and email accounts
 topic-imports-text =
     Allod reads files on this computer, and importing never lends anything new. A value that others have only changes once you choose.
-    You can undo an import, except what a mailbox brought. Statements may overlap.
+    You can undo an import, except what an email account brought. Statements may overlap.
     A folder is read automatically, and its files are never changed. Other kinds of files are left alone.
-    A connected mailbox brings in bills and companies’ replies. An imported mail file only shows which companies write to you: its text and attachments aren’t kept.
-    With a mailbox or your downloads, strangers’ files are read too. Settings, Check says what this computer can’t protect you from.
+    A connected email account brings in bills and companies’ replies. An imported mail file only shows which companies write to you: its text and attachments aren’t kept.
+    With an email account or your downloads, strangers’ files are read too. Settings, Check says what this computer can’t protect you from.
 
 topic-assistants = Assistants, rules and short answers
 topic-assistants-text =

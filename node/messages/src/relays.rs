@@ -54,17 +54,17 @@ pub fn peers_still_read(peers: &[PeerJson], relay: &str) -> Vec<String> {
         .iter()
         .filter(|peer| peer.relays.iter().any(|shared| shared == relay));
     sharing
-        .filter(|peer| peer.lost_box_at.as_deref() != Some(relay))
+        .filter(|peer| peer.lost_mailbox_at.as_deref() != Some(relay))
         .map(|peer| peer.peer.clone())
         .collect()
 }
 
-/// The names of the peers for whom this relay has lost our box, so that a revocation of theirs may
-/// not have reached us.
+/// The names of the peers for whom this relay has lost our mailbox, so that a revocation of theirs
+/// may not have reached us.
 pub fn unheard(peers: &[PeerJson], relay: &str) -> Vec<String> {
     let lost = peers
         .iter()
-        .filter(|peer| peer.lost_box_at.as_deref() == Some(relay));
+        .filter(|peer| peer.lost_mailbox_at.as_deref() == Some(relay));
     lost.map(|peer| peer.peer.clone()).collect()
 }
 

@@ -157,7 +157,10 @@ fn both_catalogues_say_the_same_things_with_the_same_facts() {
 
 #[test]
 fn a_name_in_a_suggested_command_is_quoted_once() {
-    let (_, advice) = english(msg!("node-mail-no-smtp", mailbox = "l'été@post.example"));
+    let (_, advice) = english(msg!(
+        "node-mail-no-smtp",
+        mail_account = "l'été@post.example"
+    ));
     assert!(
         advice.contains(&format!(" {} ", for_shell("l'été@post.example"))),
         "{advice}"

@@ -1,4 +1,4 @@
-//! Configures gossipsub for hints, which are anonymous messages of a fixed size in 64 mailbox
+//! Configures gossipsub for hints, which are anonymous messages of a fixed size in 64 hint
 //! topics.
 //!
 //! Length and topic are checked before gossipsub stores a message or its id. Otherwise messages to

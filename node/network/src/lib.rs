@@ -190,7 +190,7 @@ pub enum NetworkCommand {
     /// Publishes a hint of [`limits::HINT_BYTES`]. It is not an error if nobody subscribes to the
     /// topic.
     Publish { topic: u8, bytes: Vec<u8> },
-    /// Replaces the subscribed mailbox topics. A node that forwards hints stays subscribed to all.
+    /// Replaces the subscribed hint topics. A node that forwards hints stays subscribed to all.
     Subscribe { topics: Vec<u8> },
     /// The peer proved that it is paired with us, so the limits for strangers stop applying to it.
     Protect { link: Link },
@@ -250,7 +250,7 @@ pub struct NetworkConfig {
     /// Listen even where another program has the port. Only a relay that stands in front of a node
     /// wants that.
     pub shares_ports: bool,
-    /// Subscribe to all mailbox topics, and forward hints to their subscribers.
+    /// Subscribe to all hint topics, and forward hints to their subscribers.
     pub forwards_hints: bool,
     /// The prologue of Noise, which both ends of a TCP connection must share. It is empty but for
     /// the nodes of a demo, which no other node may reach.

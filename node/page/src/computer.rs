@@ -22,7 +22,7 @@ mod importing;
 mod insights;
 mod letters;
 mod limits;
-mod mailboxes;
+mod mail_accounts;
 mod moving;
 mod offer_file;
 mod offer_form;
@@ -42,7 +42,7 @@ mod unlocking;
 mod webhooks;
 
 use allod_api::{
-    CompanyJson, ListAgents, ListCompanies, ListMailboxes, OptionalWord, PeerJson, ShowBackups,
+    CompanyJson, ListAgents, ListCompanies, ListMailAccounts, OptionalWord, PeerJson, ShowBackups,
     ZIP_FORMAT,
 };
 use allod_messages::fields::ME;
@@ -91,7 +91,7 @@ impl Features for Computer {
             importing::routes,
             insights::routes,
             letters::routes,
-            mailboxes::routes,
+            mail_accounts::routes,
             moving::routes,
             payments::routes,
             private_mail::routes,
@@ -149,7 +149,7 @@ impl Features for Computer {
             buying::news::news(reader).boxed(),
             terms::news(reader).boxed(),
             restore_review::news(reader).boxed(),
-            mailboxes::news(reader).boxed(),
+            mail_accounts::news(reader).boxed(),
             private_mail::news(reader).boxed(),
             collected_folders::news(reader).boxed(),
             daily_backups::news(reader).boxed(),
@@ -232,8 +232,8 @@ async fn render_section(context: &PageContext, section: Section<'_>) -> Result<M
             @if !importing::has_imported_file(context).await? {
                 (way("/import", "label-import-a-file", "page-now-import-how"))
             }
-            @if context.list_first_page(ListMailboxes::new()).await?.is_empty() {
-                (way("/mail", "page-mailbox-title", "page-mailbox-lead"))
+            @if context.list_first_page(ListMailAccounts::new()).await?.is_empty() {
+                (way("/mail", "page-mail-account-title", "page-mail-account-lead"))
             }
         },
         Section::BelowNews => daily_backups::reminder(context).await,

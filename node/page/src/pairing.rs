@@ -481,7 +481,8 @@ async fn show_code(context: PageContext, id: String) -> PageResult {
     } else {
         ("page-connect-ours", msg!("page-connect-until", time))
     };
-    let has_no_relay = parse_scanned(invitation).is_ok_and(|ours| ours.named_boxes().is_empty());
+    let has_no_relay =
+        parse_scanned(invitation).is_ok_and(|ours| ours.named_mailboxes().is_empty());
 
     context.sheet(title).show(html! {
         (heading(title, line))

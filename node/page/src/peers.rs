@@ -88,7 +88,7 @@ pub enum Place {
 pub fn doubt_notice(context: &PageContext, peer: &PeerJson, place: Place) -> Option<Notice> {
     let name = &peer.peer;
     let problems = html! {
-        @if let Some(relay) = &peer.lost_box_at { (msg!("relays-lost-peer", peer = name, relay)) " " }
+        @if let Some(relay) = &peer.lost_mailbox_at { (msg!("relays-lost-peer", peer = name, relay)) " " }
         (describe_doubts(peer))
     };
     if problems.0.is_empty() {
@@ -104,7 +104,7 @@ pub fn doubt_notice(context: &PageContext, peer: &PeerJson, place: Place) -> Opt
     }
 
     // Every restore has to be confirmed, so that alone is not red.
-    let notice = if has_alarming_doubts(peer) || peer.lost_box_at.is_some() {
+    let notice = if has_alarming_doubts(peer) || peer.lost_mailbox_at.is_some() {
         Notice::warning(problems)
     } else {
         Notice::new(Icon::Clock, problems)

@@ -8,7 +8,7 @@
 //! - [`companies`] is the register of who holds the person's data. The other features look up
 //!   companies in it.
 //! - [`collect`] imports files from watched folders, and [`mail`] reads the mail accounts that
-//!   [`mailboxes`] stores.
+//!   [`mail_accounts`] stores.
 //! - [`payments`], [`insights`] and [`bills`] show what was paid and what is due.
 //! - [`letters`] writes to companies that have no node, and [`buying`] publishes wishes and ranks
 //!   offers. Both take `suggestions` from confirmed bills, as the checklist of `moving` does.
@@ -27,7 +27,7 @@ mod contract_notes;
 pub mod insights;
 pub mod letters;
 pub mod mail;
-pub mod mailboxes;
+pub mod mail_accounts;
 mod moving;
 pub mod payments;
 mod suggestions;
@@ -73,7 +73,7 @@ pub fn routes() -> Routes {
         letters::terms::routes(),
         mail::private::routes(),
         mail::routes::routes(),
-        mailboxes::routes::routes(),
+        mail_accounts::routes::routes(),
         moving::routes::routes(),
         payments::routes(),
         suggestions::routes(),

@@ -352,14 +352,14 @@ impl RunningEngine<'_> {
             Effect::Relay(RelayAction::Dial {
                 outbound_id,
                 private,
-                boxes,
+                mailboxes,
                 ..
             }) => {
                 self.send_to_courier(courier::Order::Errand(RelayAction::Dial {
                     outbound_id,
                     addresses: Vec::new(),
                     private,
-                    boxes,
+                    mailboxes,
                 }));
             }
             Effect::Relay(errand) => self.send_to_courier(courier::Order::Errand(errand)),

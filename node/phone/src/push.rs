@@ -1,9 +1,9 @@
-//! Keeps the relays' subscriptions in step with our boxes, once the person has asked to be
+//! Keeps the relays' subscriptions in step with our mailboxes, once the person has asked to be
 //! notified (`docs/protocol/reach.md` §27.5).
 //!
-//! Each relay gets an endpoint of its own, at the box of each peer that is not muted. A closed app
-//! can't remind her of a loan that will lapse, so the box of the first gets the time for that. If
-//! its peer is muted, it gets the endpoint for that alone.
+//! Each relay gets an endpoint of its own, at the mailbox of each peer that is not muted. A closed
+//! app can't remind her of a loan that will lapse, so the mailbox of the first gets the time for
+//! that. If its peer is muted, it gets the endpoint for that alone.
 //!
 //! All are sent again whenever she looks at the app and whenever news has arrived, which tells the
 //! relay that she needs no push for what it holds.
@@ -23,8 +23,8 @@ use allod_core::{
 use allod_messages::{Lang, Messages};
 use allod_page::framework::{Notifications, Permission};
 use allod_protocol::{
-    model::relay::{BoxName, RelayAccess, RelayUrl},
-    operations::push::{IsNews, ListPushBoxes, PushBox},
+    model::relay::{MailboxName, RelayAccess, RelayUrl},
+    operations::push::{IsNews, ListPushMailboxes, PushMailbox},
     step::command::WatchEvent,
 };
 use futures::future::join_all;
@@ -34,7 +34,7 @@ use wasm_bindgen_futures::spawn_local;
 
 use crate::{browser, home::Home};
 
-/// Lets a burst of commits end, and a new box be opened at its relay.
+/// Lets a burst of commits end, and a new mailbox be opened at its relay.
 const DEBOUNCE: Duration = Duration::from_millis(500);
 /// The pause after a failure doubles from the first to the second, which is also the usual one.
 const PAUSE_MIN: Duration = Duration::from_secs(2);
@@ -58,18 +58,18 @@ struct Push {
 #[derive(Default)]
 struct RelayState {
     key: Option<String>,
-    boxes: HashMap<BoxName, BoxSetting>,
+    mailboxes: HashMap<MailboxName, MailboxSetting>,
 }
 
-/// What a box is to push. One that pushes nothing has no endpoint.
+/// What a mailbox is to push. One that pushes nothing has no endpoint.
 #[derive(Clone, Copy, PartialEq, Eq)]
-struct BoxSetting {
+struct MailboxSetting {
     is_muted: bool,
     /// In seconds since 1970.
     remind_at_s: Option<u64>,
 }
 
-/// Starts the task that follows our boxes.
+/// Starts the task that follows our mailboxes.
 pub fn start(api: Api, home: Home) {
     let push = PUSH.get_or_init(|| Push {
         api,
@@ -178,14 +178,14 @@ impl Push {
     /// Sends each relay what it lacks. Returns whether all have it.
     async fn update(&self) -> bool {
         let mut sent = self.sent.lock().await;
-        // A home that is moving lists no boxes, and this is woken if the move is cancelled.
-        let Ok(boxes) = self.api.output(ListPushBoxes).await else {
+        // A home that is moving lists no mailboxes, and this is woken if the move is cancelled.
+        let Ok(mailboxes) = self.api.output(ListPushMailboxes).await else {
             return true;
         };
 
         let is_on = state() == Notifications::On;
-        let mut by_relay: BTreeMap<RelayAccess, Vec<PushBox>> = BTreeMap::new();
-        for mut own in boxes {
+        let mut by_relay: BTreeMap<RelayAccess, Vec<PushMailbox>> = BTreeMap::new();
+        for mut own in mailboxes {
             if !is_on {
                 own.is_muted = true;
                 own.remind_at = None;
@@ -195,8 +195,8 @@ impl Push {
 
         let wanted: Vec<&RelayUrl> = by_relay
             .iter()
-            .filter(|(_, boxes)| {
-                boxes
+            .filter(|(_, mailboxes)| {
+                mailboxes
                     .iter()
                     .any(|own| !own.is_muted || own.remind_at.is_some())
             })
@@ -205,10 +205,10 @@ impl Push {
         let dropping = browser::keep_subscriptions(&wanted);
         self.api.system().timeout(SUBSCRIBE_WITHIN, dropping).await;
 
-        let updates = by_relay.iter().map(|(relay, boxes)| {
+        let updates = by_relay.iter().map(|(relay, mailboxes)| {
             let mut state = sent.remove(&relay.url).unwrap_or_default();
             async move {
-                let outcome = self.update_relay(relay, boxes, &mut state).await;
+                let outcome = self.update_relay(relay, mailboxes, &mut state).await;
                 (relay.url.clone(), state, outcome.is_some())
             }
         });
@@ -228,32 +228,32 @@ impl Push {
     }
 
     /// Sends one relay the subscriptions that differ from those in `state`. `None` if that failed
-    /// for any box.
+    /// for any mailbox.
     async fn update_relay(
         &self,
         relay: &RelayAccess,
-        boxes: &[PushBox],
+        mailboxes: &[PushMailbox],
         state: &mut RelayState,
     ) -> Option<()> {
         let client = self.api.relays().get(relay);
         // Opening the app renews all loans, so the first reminder is enough.
-        let reminder = boxes
+        let reminder = mailboxes
             .iter()
             .filter_map(|own| Some((own.remind_at?.as_millis() / 1_000, own.secret.name())))
             .min_by_key(|(at_s, _)| *at_s);
 
         let mut endpoint = None;
         let mut outcome = Some(());
-        for own in boxes {
+        for own in mailboxes {
             let name = own.secret.name();
             let remind_at_s = reminder
                 .filter(|(_, first)| *first == name)
                 .map(|(at_s, _)| at_s);
-            let wanted = BoxSetting {
+            let wanted = MailboxSetting {
                 is_muted: own.is_muted,
                 remind_at_s,
             };
-            if state.boxes.get(&name) == Some(&wanted) {
+            if state.mailboxes.get(&name) == Some(&wanted) {
                 continue;
             }
 
@@ -276,7 +276,7 @@ impl Push {
             }
 
             match client.set_push(&own.secret, subscription.as_ref()).await {
-                Ok(()) => drop(state.boxes.insert(name, wanted)),
+                Ok(()) => drop(state.mailboxes.insert(name, wanted)),
                 Err(_) => outcome = None,
             }
         }

@@ -63,7 +63,7 @@ pub(crate) struct Server {
     connections: Seats,
     requests: Seats,
     waiting_reads: Pool,
-    watched_boxes: Pool,
+    watched_mailboxes: Pool,
     bodies: Pool,
     backup_bodies: Pool,
     read_slots: ReadSlots,
@@ -103,7 +103,7 @@ impl Server {
         context: Arc<Context>,
         about: RelayInfo,
         watchers: Watchers,
-        watched_boxes: Pool,
+        watched_mailboxes: Pool,
         connections: Limit,
     ) -> Self {
         // However few connections the system allows, waiting reads leave a third of them to other
@@ -116,7 +116,7 @@ impl Server {
             counters: Counters::default(),
             connections: Seats::new(connections),
             waiting_reads: Pool::new(waiting),
-            watched_boxes,
+            watched_mailboxes,
             context,
             about,
             watchers,
@@ -134,7 +134,7 @@ impl Server {
             &self.connections.pool,
             &self.requests.pool,
             &self.waiting_reads,
-            &self.watched_boxes,
+            &self.watched_mailboxes,
             &self.bodies,
             &self.backup_bodies,
         ]

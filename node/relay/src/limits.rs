@@ -22,19 +22,19 @@ pub struct Limit {
 /// for that company alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Allowance {
-    /// The customers who have a box of the company here, over all its shards.
+    /// The customers who have a mailbox of the company here, over all its shards.
     pub customers: u32,
 }
 
 impl Allowance {
-    /// A limit as it applies to the company. It can open all its boxes again in one day.
+    /// A limit as it applies to the company. It can open all its mailboxes again in one day.
     pub(crate) fn raise(self, limit: Limit) -> Limit {
         let customers = u64::from(self.customers);
-        let max = if limit == WATCHED_BOXES {
+        let max = if limit == WATCHED_MAILBOXES {
             // A shard that has restarted has two readers for a while.
-            2 * customers + WATCHED_BOXES.max / SHARES
+            2 * customers + WATCHED_MAILBOXES.max / SHARES
         } else if RAISED.contains(&limit) {
-            limit.max * customers.div_ceil(BOXES_A_DAY.max).max(1)
+            limit.max * customers.div_ceil(MAILBOXES_A_DAY.max).max(1)
         } else {
             limit.max
         };
@@ -45,13 +45,13 @@ impl Allowance {
 /// The limits that an allowance multiplies. They grow together, so that frames never use up what
 /// revocations need.
 const RAISED: [Limit; 8] = [
-    BOXES_A_DAY,
+    MAILBOXES_A_DAY,
     COUNTERS_A_DAY,
     BYTES_A_DAY,
     FRAME_BYTES_A_DAY,
     PAIRING_FRAMES_A_DAY,
     READ_BYTES_A_MINUTE,
-    VISITOR_BOXES_A_DAY,
+    VISITOR_MAILBOXES_A_DAY,
     VISITOR_BYTES_A_DAY,
 ];
 
@@ -68,30 +68,30 @@ listed! {
     WISHES_A_DAY: "wishes_a_day" = 20;
     /// New choices of one address in one UTC day.
     CHOICES_A_DAY: "choices_a_day" = 100;
-    /// New boxes of one address in one UTC day.
-    BOXES_A_DAY: "boxes_a_day" = limits::BOXES_A_DAY;
+    /// New mailboxes of one address in one UTC day.
+    MAILBOXES_A_DAY: "mailboxes_a_day" = limits::MAILBOXES_A_DAY;
     /// The bytes that one address posts in one UTC day.
     BYTES_A_DAY: "bytes_a_day" = 256 << 20;
     /// The frames among them. Others can make a node answer frames, and must not use up what its
     /// revocations need.
     FRAME_BYTES_A_DAY: "frame_bytes_a_day" = 192 << 20;
-    /// The short frames of one address to one box, in one minute and in one UTC day. Each costs the
-    /// box's owner an answer, and only the relay can tell callers apart. A link that is idle all
-    /// day needs about 4,000.
+    /// The short frames of one address to one mailbox, in one minute and in one UTC day. Each costs
+    /// the mailbox's owner an answer, and only the relay can tell callers apart. A link that is
+    /// idle all day needs about 4,000.
     SHORT_FRAMES_A_MINUTE: "short_frames_a_minute" = 120;
     SHORT_FRAMES_A_DAY: "short_frames_a_day" = 8_000;
-    /// The pairing requests among the frames of one address to one box in one UTC day. A pairing
-    /// has four at most.
+    /// The pairing requests among the frames of one address to one mailbox in one UTC day. A
+    /// pairing has four at most.
     PAIRING_FRAMES_A_DAY: "pairing_frames_a_day" = 200;
     /// The new counters of one address in one UTC day. Each has an address's limits of its own.
     COUNTERS_A_DAY: "counters_a_day" = 2;
-    /// The boxes that one address opens for calls at one counter in one UTC day, beyond its own.
-    /// Each pairing request may come over a new link.
-    VISITOR_BOXES_A_DAY: "visitor_boxes_a_day" = PAIRING_FRAMES_A_DAY.max;
+    /// The mailboxes that one address opens for calls at one counter in one UTC day, beyond its
+    /// own. Each pairing request may come over a new link.
+    VISITOR_MAILBOXES_A_DAY: "visitor_mailboxes_a_day" = PAIRING_FRAMES_A_DAY.max;
     /// One counter's answers to one address in one UTC day, with that address's frames to it beyond
     /// its own limits. It is more than a node sends one peer in a day.
     VISITOR_BYTES_A_DAY: "visitor_bytes_a_day" = 64 << 20;
-    /// The recalls of one pass in one UTC day beyond its holder's limits, and again its boxes.
+    /// The recalls of one pass in one UTC day beyond its holder's limits, and again its mailboxes.
     PASS_USES_A_DAY: "pass_uses_a_day" = 64;
     /// The frames of one pass's calls in one UTC day and in each direction, beyond their senders'
     /// limits. That is about sixty messages of a session.
@@ -100,8 +100,8 @@ listed! {
     NETWORK_BYTES_A_DAY: "network_bytes_a_day" = 1 << 30;
     /// The items that one address reads in one minute, by their size in the answer.
     READ_BYTES_A_MINUTE: "read_bytes_a_minute" = 256 << 20;
-    /// What is read of each box in a minute beyond that, so that a flood at one box keeps no
-    /// revocation in another.
+    /// What is read of each mailbox in a minute beyond that, so that a flood at one mailbox keeps
+    /// no revocation in another.
     SPARE_READ_BYTES_A_MINUTE: "spare_read_bytes_a_minute" = 64 << 10;
     /// The domains' files that one address makes the relay fetch in one UTC day.
     CHECKS_A_DAY: "checks_a_day" = 100;
@@ -120,23 +120,23 @@ listed! {
     /// The quotes of one registered domain for one wish.
     QUOTES_A_WISH: "quotes_a_wish" = QUOTES_PER_SELLER_MAX as u64;
     /// The quotes of all sellers for one wish.
-    QUOTES_A_BOX: "quotes_a_box" = 100;
-    /// The bytes of each kind of message in one box, so that one kind can't crowd out another.
+    QUOTES_A_MAILBOX: "quotes_a_mailbox" = 100;
+    /// The bytes of each kind of message in one mailbox, so that one kind can't crowd out another.
     /// Small kept messages don't count.
-    BOX_BYTES: "box_bytes" = 4 << 20;
-    /// The slots of kept messages in one box.
-    SLOTS_A_BOX: "slots_a_box" = 256;
-    /// The new slots that one address opens in one box in one UTC day. Replacing a message opens
-    /// none.
+    MAILBOX_BYTES: "mailbox_bytes" = 4 << 20;
+    /// The slots of kept messages in one mailbox.
+    SLOTS_A_MAILBOX: "slots_a_mailbox" = 256;
+    /// The new slots that one address opens in one mailbox in one UTC day. Replacing a message
+    /// opens none.
     SLOTS_A_DAY: "slots_a_day" = 16;
-    /// The pushes for one box in 24 hours. A further one waits.
+    /// The pushes for one mailbox in 24 hours. A further one waits.
     PUSHES_A_DAY: "pushes_a_day" = 3;
-    /// The unread frames of one address in one box.
+    /// The unread frames of one address in one mailbox.
     SENDER_FRAMES: "sender_frames" = 128;
     /// Their bytes. Two of the largest fit, and leave room for another address's.
     SENDER_FRAME_BYTES: "sender_frame_bytes" = 5 << 19;
-    /// The unread frames of all boxes. One address gets an eighth of this, and of the four limits
-    /// from `requests` on.
+    /// The unread frames of all mailboxes. One address gets an eighth of this, and of the four
+    /// limits from `requests` on.
     FRAME_BYTES: "frame_bytes" = 48 << 20;
     /// The unread frames of counters, visitors and passes whose address has used up its part.
     RESERVE_FRAME_BYTES: "reserve_frame_bytes" = 16 << 20;
@@ -144,9 +144,9 @@ listed! {
     REQUESTS: "requests" = 4_096;
     /// The reads that may wait. Beyond this and the next limit, a read is answered at once.
     WAITING_READS: "waiting_reads" = 8_192;
-    /// The boxes that readers and waiting reads watch, at about 200 bytes each. A company with an
-    /// allowance has room of its own.
-    WATCHED_BOXES: "watched_boxes" = 262_144;
+    /// The mailboxes that readers and waiting reads watch, at about 200 bytes each. A company with
+    /// an allowance has room of its own.
+    WATCHED_MAILBOXES: "watched_mailboxes" = 262_144;
     /// The large bodies that are on their way in or out.
     BODY_BYTES: "body_bytes" = 64 << 20;
     /// One backup. Backups count against none of the limits above but the requests, so they crowd
@@ -193,30 +193,30 @@ pub const SHORT_FRAME_BYTES: usize = 4_096;
 /// A kept message may be this much larger than the space that its slot was given, since it may be a
 /// revocation.
 pub const KEPT_GRACE_BYTES: usize = KEPT_SMALL_BYTES;
-/// The kept messages of that size that a box takes even if the relay is full: the news and the
+/// The kept messages of that size that a mailbox takes even if the relay is full: the news and the
 /// recall of two copies of a peer's home.
 pub const RESERVED_SLOTS: u64 = 4;
-/// A sender who holds no more unread slots in a box than this, which is one copy's, loses none to
-/// another sender.
+/// A sender who holds no more unread slots in a mailbox than this, which is one copy's, loses none
+/// to another sender.
 pub const SENDER_SAFE_SLOTS: u64 = 2;
 /// The largest post that a pass holds. A recall is padded to 16 KiB at most.
 pub const RECALL_POST_MAX_BYTES: usize = 17 << 10;
-/// The passes that one box keeps reserved, at itself and at its owner's counters. Two passes at
+/// The passes that one mailbox keeps reserved, at itself and at its owner's counters. Two passes at
 /// three places fit, and so does a peer's former live key beside one counter.
-pub const PASS_ROWS_A_BOX: usize = 8;
+pub const PASS_ROWS_A_MAILBOX: usize = 8;
 /// At least this many of the latest calls are remembered, at about 150 bytes each.
 pub const CALLS_MAX: usize = 50_000;
 /// The items in the answer to one read.
 pub const ITEMS_AN_ANSWER: usize = 256;
-/// The items and bytes of one box in an answer to a reader. A link's requests and answers fit, and
-/// a flooded box adds little to the answer that brings a revocation.
+/// The items and bytes of one mailbox in an answer to a reader. A link's requests and answers fit,
+/// and a flooded mailbox adds little to the answer that brings a revocation.
 pub const ITEMS_A_TURN: usize = 32;
 pub const TURN_BYTES: usize = 128 << 10;
-/// A reader counts as this many boxes beside its own, for the memory that it takes itself.
-pub const READER_WEIGHT_BOXES: usize = 4;
+/// A reader counts as this many mailboxes beside its own, for the memory that it takes itself.
+pub const READER_WEIGHT_MAILBOXES: usize = 4;
 /// A reader that is silent for this long is forgotten. A running node reads every 25 s.
 pub const READER_LIFE: Duration = Duration::from_secs(120);
-/// A reader's boxes count as read for this many days ahead, so that they need no daily write.
+/// A reader's mailboxes count as read for this many days ahead, so that they need no daily write.
 pub const READER_RENEWAL_DAYS: i64 = 30;
 /// The largest allowance.
 pub const CUSTOMERS_MAX: u32 = 10_000_000;
@@ -228,14 +228,14 @@ pub const DISK_RESERVE_BYTES: u64 = 64 << 20;
 pub const DAY: Duration = Duration::from_secs(86_400);
 /// How long an unread frame stays in memory.
 pub const FRAME_LIFE: Duration = Duration::from_secs(30);
-/// How long a box stores a choice.
+/// How long a mailbox stores a choice.
 pub const CHOICE_LIFE: Duration = Duration::from_secs(3_600);
-/// How long a box stores a kept message.
+/// How long a mailbox stores a kept message.
 pub const KEPT_LIFE: Duration = Duration::from_secs(30 * 86_400);
 /// A quote outlives its wish by this, for a person who was away on the last day.
 pub const QUOTE_GRACE: Duration = Duration::from_secs(7 * 86_400);
-/// A box that nobody reads or renews for this many days is removed.
-pub const BOX_UNREAD_DAYS: i64 = 90;
+/// A mailbox that nobody reads or renews for this many days is removed.
+pub const MAILBOX_UNREAD_DAYS: i64 = 90;
 /// A board tells for this long that an item is gone. A reader that was last up to date before
 /// yesterday starts over.
 pub const GONE_LISTED_FOR: Duration = Duration::from_secs(2 * 86_400);
@@ -266,7 +266,7 @@ pub const OTHER_FILES: u64 = 256;
 pub const HEAD_MAX_BYTES: usize = 16 * 1_024;
 /// A body up to this size needs no share of [`BODY_BYTES`], so that no recall does.
 pub const SMALL_BODY_BYTES: usize = RECALL_POST_MAX_BYTES;
-/// The JSON of a read, an opening or a reservation of the most boxes.
+/// The JSON of a read, an opening or a reservation of the most mailboxes.
 pub const READ_MAX_BYTES: usize = 256 * 1_024;
 /// The time for a request's headers, again for its body, and again for taking its answer.
 pub const CLIENT_DEADLINE: Duration = Duration::from_secs(30);

@@ -126,7 +126,7 @@ pub(crate) struct BoardEntry {
 
 impl BoardEntry {
     /// Makes the board entry for a wish, an offer or a withdrawal with this `id`. It refuses a post
-    /// for another board, and a wish that names no box at the market `origin`.
+    /// for another board, and a wish that names no mailbox at the market `origin`.
     pub(crate) fn from_post(
         post: &Post,
         id: [u8; 16],
@@ -142,11 +142,13 @@ impl BoardEntry {
                 }
                 if !wish
                     .inbox
-                    .boxes
+                    .mailboxes
                     .iter()
                     .any(|address| address.relay == *origin)
                 {
-                    return Err(Refusal::Malformed("The wish names no box at this relay."));
+                    return Err(Refusal::Malformed(
+                        "The wish names no mailbox at this relay.",
+                    ));
                 }
                 Ok(Self {
                     board,

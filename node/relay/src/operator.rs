@@ -102,8 +102,8 @@ impl Operator {
         Ok(self.0.allowances()?)
     }
 
-    /// Declares the database restored from a backup, so that the owners of its boxes learn that
-    /// messages may be lost. Returns the number of those boxes.
+    /// Declares the database restored from a backup, so that the owners of its mailboxes learn that
+    /// messages may be lost. Returns the number of those mailboxes.
     pub fn restored(&mut self) -> Result<u64, RelayError> {
         self.in_transaction(Ledger::note_restore)
     }

@@ -9,7 +9,7 @@ use std::{
 };
 
 use allod_platform::locked;
-use allod_protocol::model::{relay::BoxName, time::Timestamp};
+use allod_protocol::model::{relay::MailboxName, time::Timestamp};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use crate::{
@@ -25,7 +25,7 @@ pub(crate) enum ClientAddress {
     /// A caller that has proved a key with an allowance.
     Company(Company),
     /// A caller that has shown the secret of this counter or backup, and is counted under it.
-    Box(BoxName),
+    Box(MailboxName),
 }
 
 /// A company with an allowance, at one IPv4 address or IPv6 /48. Each of its sites has its own

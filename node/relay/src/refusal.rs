@@ -13,7 +13,7 @@ pub(crate) type RequestResult<T> = Result<T, Refusal>;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Refusal {
     Malformed(&'static str),
-    /// The request lacks the box's secret.
+    /// The request lacks the mailbox's secret.
     Forbidden,
     /// All else is in order, but the seller's domain has not confirmed this key.
     Unproven(DomainClaim),
@@ -40,7 +40,7 @@ impl Refusal {
             Self::Forbidden => (
                 403,
                 ProblemCode::Forbidden,
-                "This needs the box's secret as a bearer token.",
+                "This needs the mailbox's secret as a bearer token.",
             ),
             Self::Unproven(_) => (
                 403,

@@ -80,7 +80,7 @@ impl Relay {
             None => None,
         };
         let watchers = ledger.watchers.clone();
-        let watched_boxes = ledger.readers.common_room.clone();
+        let watched_mailboxes = ledger.readers.common_room.clone();
         let about = describe_relay(&config, gossip.as_ref(), &push_signer);
 
         let (store, thread) =
@@ -100,7 +100,7 @@ impl Relay {
             Arc::clone(&context),
             about,
             watchers,
-            watched_boxes,
+            watched_mailboxes,
             connection_limit(),
         ));
         if let Some(listener) = metrics_listener {

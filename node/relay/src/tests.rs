@@ -3,9 +3,9 @@
 mod allowances;
 mod backups;
 mod boards;
-mod boxes;
 mod capacity;
 mod linked_markets;
+mod mailboxes;
 mod passes;
 pub(crate) mod posts;
 mod pushes;
@@ -27,7 +27,7 @@ use allod_core::{
 use allod_platform::locked;
 use allod_protocol::{
     model::{
-        relay::{BoxSecret, NamedBy, RelayAccess, RelayUrl},
+        relay::{MailboxSecret, NamedBy, RelayAccess, RelayUrl},
         time::Timestamp,
     },
     peer::domain::CheckResult,
@@ -216,18 +216,18 @@ impl Stall {
             .to_owned())
     }
 
-    async fn open(&self, secret: &BoxSecret, from: &str) -> Said {
+    async fn open(&self, secret: &MailboxSecret, from: &str) -> Said {
         self.call(
-            &format!("PUT boxes/{}", name(secret)),
+            &format!("PUT mailboxes/{}", name(secret)),
             &headers(Some(secret), from),
             b"",
         )
         .await
     }
 
-    pub(crate) async fn close(&self, secret: &BoxSecret) {
+    pub(crate) async fn close(&self, secret: &MailboxSecret) {
         self.call(
-            &format!("DELETE boxes/{}", name(secret)),
+            &format!("DELETE mailboxes/{}", name(secret)),
             &headers(Some(secret), HOME),
             b"",
         )
@@ -235,17 +235,17 @@ impl Stall {
         .unwrap();
     }
 
-    async fn post(&self, to: &BoxSecret, body: &[u8], from: &str) -> Said {
+    async fn post(&self, to: &MailboxSecret, body: &[u8], from: &str) -> Said {
         self.call(
-            &format!("POST boxes/{}", name(to)),
+            &format!("POST mailboxes/{}", name(to)),
             &headers(None, from),
             body,
         )
         .await
     }
 
-    /// Opens a wish's box, and posts the wish.
-    pub(crate) async fn wish(&self, secret: &BoxSecret, body: &[u8], from: &str) -> Said {
+    /// Opens a wish's mailbox, and posts the wish.
+    pub(crate) async fn wish(&self, secret: &MailboxSecret, body: &[u8], from: &str) -> Said {
         self.open(secret, from).await?;
         self.call(
             &format!("POST boards/{WISHES}"),
@@ -259,9 +259,9 @@ impl Stall {
         self.call(&format!("POST boards/{OFFERS}"), "", body).await
     }
 
-    async fn mail(&self, secret: &BoxSecret, after: &str, wait_s: u64) -> ReadResponse {
+    async fn mail(&self, secret: &MailboxSecret, after: &str, wait_s: u64) -> ReadResponse {
         let read = json!({
-            "boxes": [{ "secret": HEXLOWER.encode(secret.expose()), "after": after }],
+            "mailboxes": [{ "secret": HEXLOWER.encode(secret.expose()), "after": after }],
             "wait_s": wait_s
         });
         serde_json::from_value(
@@ -272,9 +272,9 @@ impl Stall {
         .unwrap()
     }
 
-    /// The bodies in a box after a cursor, and the next cursor.
-    async fn read(&self, secret: &BoxSecret, after: &str) -> (Vec<Vec<u8>>, String) {
-        let page = self.mail(secret, after, 0).await.boxes.pop();
+    /// The bodies in a mailbox after a cursor, and the next cursor.
+    async fn read(&self, secret: &MailboxSecret, after: &str) -> (Vec<Vec<u8>>, String) {
+        let page = self.mail(secret, after, 0).await.mailboxes.pop();
         page.map(|page| {
             (
                 page.items
@@ -348,11 +348,11 @@ pub(crate) async fn until(what: &str, mut holds: impl AsyncFnMut() -> bool) {
     panic!("this never came: {what}");
 }
 
-fn name(secret: &BoxSecret) -> String {
+fn name(secret: &MailboxSecret) -> String {
     HEXLOWER.encode(&secret.name().0)
 }
 
-fn headers(secret: Option<&BoxSecret>, from: &str) -> String {
+fn headers(secret: Option<&MailboxSecret>, from: &str) -> String {
     let bearer = secret.map(|secret| {
         format!(
             "authorization: Bearer {}\r\n",

@@ -736,7 +736,7 @@ impl EngineState {
             sequence,
             hindrance: because,
             post_stage: posting,
-            relays: relationship.boxes.shared_relays(),
+            relays: relationship.mailboxes.shared_relays(),
             recall: None,
         }
     }

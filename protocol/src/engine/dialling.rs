@@ -1,4 +1,4 @@
-//! Dials the peers that are due, at their addresses first and then at their boxes.
+//! Dials the peers that are due, at their addresses first and then at their mailboxes.
 
 use super::{
     EngineState,
@@ -84,15 +84,15 @@ impl EngineState {
         Ok(())
     }
 
-    /// Dials a peer at its addresses and its relay boxes. `turn` counts the attempts, and rotates
-    /// the addresses. Once a stranger has answered at one of the addresses, every second turn goes
-    /// to the boxes alone, since the stranger would always answer first.
+    /// Dials a peer at its addresses and its relay mailboxes. `turn` counts the attempts, and
+    /// rotates the addresses. Once a stranger has answered at one of the addresses, every second
+    /// turn goes to the mailboxes alone, since the stranger would always answer first.
     fn dial_peer(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
         let turn = self.dialler.address_turn(relationship.id);
         let met_stranger = self.dialler.met_stranger(relationship.id);
         let routes = [
             relationship.routes(),
-            relationship.counter_routes_without_peer_box(),
+            relationship.counter_routes_without_peer_mailbox(),
         ]
         .concat();
 
@@ -124,9 +124,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// The routes of a turn that looks for a restored home of the peer, whose boxes are new. They
-    /// lead to a claimant that we expect to believe, or now and then to a company's counter. `None`
-    /// for a turn that goes to the peer's known boxes.
+    /// The routes of a turn that looks for a restored home of the peer, whose mailboxes are new.
+    /// They lead to a claimant that we expect to believe, or now and then to a company's counter.
+    /// `None` for a turn that goes to the peer's known mailboxes.
     fn routes_to_restored_home(
         &self,
         tx: &Tx<'_>,
@@ -138,8 +138,8 @@ impl EngineState {
         if let Some(claim) = peer.doubts.expected_claim(now)
             && turn.is_multiple_of(2)
         {
-            for address in &claim.boxes {
-                let relay = peer.boxes.access_to(&address.relay);
+            for address in &claim.mailboxes {
+                let relay = peer.mailboxes.access_to(&address.relay);
                 routes.extend(relay.map(|relay| peer.route_to(relay.clone(), address.name)));
             }
         } else if self.settings.kind == NodeKind::Person {

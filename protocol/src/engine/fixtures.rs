@@ -161,7 +161,7 @@ fn relationship(tx: &mut Tx<'_>, side: Side, peer: &str, state: PeerState) -> Re
             name: peer.to_owned(),
             kind: NodeKind::Person,
             addresses: Vec::new(),
-            mailbox: 0,
+            hint_topic: 0,
         },
         tag: name32(peer),
         my_route: route(side),

@@ -2,7 +2,7 @@
 //! §27.4).
 //!
 //! A *kept message* is a sync message that a relay stores until its peer collects it. The code
-//! calls a box at a relay a *mailbox*.
+//! calls a mailbox at a relay a *mailbox*.
 //!
 //! A post can't be withdrawn: a relay may deliver any that it has ever seen, at any time. So what
 //! a post carries counts as delivered in the step that writes it. A received post is a `Sync` like
@@ -35,10 +35,10 @@ use crate::{
         },
     },
     peer::{
-        boxes::derive_slot,
         capabilities,
         case::Case,
         incarnation, log,
+        mailboxes::derive_slot,
         postings::{PendingReply, Postings},
         relationship::Relationship,
     },
@@ -64,7 +64,7 @@ use crate::{
 const CHECK_WITHIN: Duration = Duration::from_secs(3_600);
 /// How often uses are reported without a session, so that frequent reads do not fill the post.
 const REPORT_EVERY: Duration = Duration::from_secs(3_600);
-/// After so many failed posts an answer is no longer owed. The peer may have closed its boxes
+/// After so many failed posts an answer is no longer owed. The peer may have closed its mailboxes
 /// for good.
 const ANSWER_ATTEMPTS_MAX: u32 = 10;
 
@@ -79,19 +79,19 @@ struct Draft {
 }
 
 impl EngineState {
-    /// Schedules a check of whether a message has to be posted to a peer's relay boxes. It does
+    /// Schedules a check of whether a message has to be posted to a peer's relay mailboxes. It does
     /// nothing if we share no relay with the peer.
     pub(super) fn schedule_post(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
-        if relationship.boxes.has_shared_relay() {
+        if relationship.mailboxes.has_shared_relay() {
             self.post_scheduler
                 .schedule(relationship.id, tx.now.running);
         }
     }
 
-    /// Schedules an urgent post to a peer's relay boxes, which replaces the one stored there. It
-    /// is called when something was revoked or removed.
+    /// Schedules an urgent post to a peer's relay mailboxes, which replaces the one stored there.
+    /// It is called when something was revoked or removed.
     pub(super) fn replace_post(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
-        if relationship.boxes.has_shared_relay() {
+        if relationship.mailboxes.has_shared_relay() {
             self.post_scheduler
                 .schedule_urgently(relationship.id, tx.now.running);
         }
@@ -107,7 +107,7 @@ impl EngineState {
             hindrance,
             DeliveryObstacle::Offline | DeliveryObstacle::Paused
         );
-        if is_away && relationship.boxes.has_shared_relay() {
+        if is_away && relationship.mailboxes.has_shared_relay() {
             PostStage::Scheduled
         } else {
             PostStage::Skipped
@@ -124,8 +124,8 @@ impl EngineState {
         }
     }
 
-    /// Takes the next peer whose check is due, and posts a message to its relay boxes if it needs
-    /// one. A peer that answers in a session gets none. Replies that wait for the post go on
+    /// Takes the next peer whose check is due, and posts a message to its relay mailboxes if it
+    /// needs one. A peer that answers in a session gets none. Replies that wait for the post go on
     /// waiting only if it carries all that the peer lacks.
     pub(super) fn post_next_kept_message(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some((id, failures)) = self.post_scheduler.take_due(tx.now.running) else {
@@ -153,9 +153,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Posts our unacknowledged entries and our head to a peer's relay boxes if a post is due, and
-    /// otherwise schedules the next check. `failures` counts the posts that failed before. Returns
-    /// whether it made a post that carries all that the peer lacks.
+    /// Posts our unacknowledged entries and our head to a peer's relay mailboxes if a post is due,
+    /// and otherwise schedules the next check. `failures` counts the posts that failed before.
+    /// Returns whether it made a post that carries all that the peer lacks.
     fn post_if_due(
         &mut self,
         tx: &mut Tx<'_>,
@@ -286,7 +286,7 @@ impl EngineState {
         self.send_profile_if_changed(tx, Relationship::load(tx, id)?)
     }
 
-    /// Seals a kept message, and posts it to the peer's boxes. `failures` counts the posts that
+    /// Seals a kept message, and posts it to the peer's mailboxes. `failures` counts the posts that
     /// failed before it.
     fn send_kept_message(
         &mut self,
@@ -313,7 +313,12 @@ impl EngineState {
         if relationship.doubts.is_warned(tx.wall()) {
             self.post_contest(tx, relationship, key, &binding, &kept);
         }
-        let post = kept.seal(key, &binding, derive_slot(&relationship.box_seed()), tx.rng);
+        let post = kept.seal(
+            key,
+            &binding,
+            derive_slot(&relationship.mailbox_seed()),
+            tx.rng,
+        );
         let outbound_id = self.new_outbound_id();
 
         let flight = PostInFlight {
@@ -333,10 +338,13 @@ impl EngineState {
             name,
             passes: Vec::new(),
         };
-        let boxes = relationship.boxes.shared_boxes().map(to_destination);
+        let mailboxes = relationship
+            .mailboxes
+            .shared_mailboxes()
+            .map(to_destination);
         tx.push_effect(Effect::Relay(RelayAction::Store {
             outbound_id,
-            boxes: boxes.collect(),
+            mailboxes: mailboxes.collect(),
             post,
             urgency,
         }));
@@ -363,17 +371,20 @@ impl EngineState {
                 proof: kept.sync.proof.clone(),
             },
         };
-        let slot = to_answer_slot(derive_slot(&peer.box_seed()));
+        let slot = to_answer_slot(derive_slot(&peer.mailbox_seed()));
         let post = contest.seal(key, binding, slot, tx.rng);
 
-        let boxes = peer.boxes.shared_boxes().map(|(relay, name)| Destination {
-            passes: peer.passes_at(&relay.url),
-            relay,
-            name,
-        });
+        let mailboxes = peer
+            .mailboxes
+            .shared_mailboxes()
+            .map(|(relay, name)| Destination {
+                passes: peer.passes_at(&relay.url),
+                relay,
+                name,
+            });
         tx.push_effect(Effect::Relay(RelayAction::Store {
             outbound_id: self.new_outbound_id(),
-            boxes: boxes.collect(),
+            mailboxes: mailboxes.collect(),
             post,
             urgency: Urgency::Routine,
         }));
@@ -421,8 +432,8 @@ impl EngineState {
         Ok(mailboxes::update_mailboxes(tx, &mut relationship)?)
     }
 
-    /// Receives a post from the relay box that we have for a peer: a kept sync message, or else a
-    /// recall. Anybody may have put it there, so one that does not decrypt is dropped. If the
+    /// Receives a post from the relay mailbox that we have for a peer: a kept sync message, or else
+    /// a recall. Anybody may have put it there, so one that does not decrypt is dropped. If the
     /// message calls for an answer, a sync or a post of ours is scheduled.
     pub(super) fn on_post_collected(
         &mut self,
@@ -496,8 +507,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Receives a post from our box for a peer that is no message of its present home: a marker of
-    /// our own, a message of a home that we have replaced, or a recall.
+    /// Receives a post from our mailbox for a peer that is no message of its present home: a marker
+    /// of our own, a message of a home that we have replaced, or a recall.
     fn on_other_post(
         &mut self,
         tx: &mut Tx<'_>,
@@ -517,7 +528,7 @@ impl EngineState {
 /// The key that seals a relay post to this peer, or `None` if we can't post to it. The key is of
 /// the generation that our hellos use, which the peer has even in the middle of a change of keys.
 fn find_post_key(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<SecretKey>> {
-    let Some(peer) = Relationship::find(tx, id)?.filter(|peer| peer.boxes.has_shared_relay())
+    let Some(peer) = Relationship::find(tx, id)?.filter(|peer| peer.mailboxes.has_shared_relay())
     else {
         return Ok(None);
     };
@@ -568,13 +579,13 @@ fn has_space_in_post(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bo
     Ok(bytes < KEPT_AHEAD_MAX_BYTES)
 }
 
-/// A hash of a post's contents: its target boxes, whether it has a head, and its entries with or
-/// without their payloads. The time and the acknowledgement are left out, so a mere repetition has
-/// the same hash.
+/// A hash of a post's contents: its target mailboxes, whether it has a head, and its entries with
+/// or without their payloads. The time and the acknowledgement are left out, so a mere repetition
+/// has the same hash.
 fn post_digest(relationship: &Relationship, entries: &[WireEntry], has_head: bool) -> Hash {
     let mailbox_names: Vec<u8> = relationship
-        .boxes
-        .shared_boxes()
+        .mailboxes
+        .shared_mailboxes()
         .flat_map(|(_, name)| name.0)
         .collect();
     let mut parts: Vec<&[u8]> = vec![&mailbox_names, if has_head { b"1" } else { b"0" }];

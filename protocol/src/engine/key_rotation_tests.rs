@@ -40,7 +40,7 @@ fn one(side: Side) -> (Ours, Peer) {
         name: "one".to_owned(),
         kind: NodeKind::Person,
         addresses,
-        mailbox: 0,
+        hint_topic: 0,
     };
     peer.claims(&mut ours, &Body::Profile(profile), None)
         .unwrap();

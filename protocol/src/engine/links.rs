@@ -211,7 +211,9 @@ impl EngineState {
 
         // At a private address, whoever refuses us may be a stranger, while the peer waits behind a
         // silent relay.
-        if !peer.boxes.peer_boxes.is_empty() && !any_is_open_to_all(&peer.their_profile.addresses) {
+        if !peer.mailboxes.peer_mailboxes.is_empty()
+            && !any_is_open_to_all(&peer.their_profile.addresses)
+        {
             return Ok(None);
         }
         // Of a company's shards, all but one refuse us.
@@ -327,7 +329,7 @@ impl EngineState {
         };
 
         mailboxes::update_mailboxes(tx, &mut relationship)?;
-        if relationship.boxes.has_shared_relay() {
+        if relationship.mailboxes.has_shared_relay() {
             self.post_scheduler.record_disconnect(id, tx.now.running);
         }
 

@@ -1,9 +1,9 @@
-//! Reaches peers through relays, and keeps our boxes there open (`docs/protocol/reach.md` §27).
+//! Reaches peers through relays, and keeps our mailboxes there open (`docs/protocol/reach.md` §27).
 //!
-//! The names here call a box at a relay a *mailbox*. It has nothing to do with email.
+//! The names here call a mailbox at a relay a *mailbox*. It has nothing to do with email.
 //!
-//! A link through a box is an ordinary link, with two differences. It serves only the peer that
-//! its box is for, or two peers could find out that they know the same node. And a failure on
+//! A link through a mailbox is an ordinary link, with two differences. It serves only the peer that
+//! its mailbox is for, or two peers could find out that they know the same node. And a failure on
 //! it may be the relay's, so it never counts as a refusal by the peer.
 
 use super::EngineState;
@@ -16,15 +16,15 @@ use crate::{
         relay::RelayAccess,
     },
     peer::{
-        boxes::{self, BoxNeed},
-        pairing::{invitation::Scanned, invitation_boxes},
+        mailboxes::{self, MailboxNeed},
+        pairing::{invitation::Scanned, invitation_mailboxes},
         platform::Platform,
         postings::{PendingReply, Postings},
         relationship::{PeerRef, Relationship},
         relays,
     },
     step::{
-        effect::{BoxAudience, Effect, RelayAction, RelayRoute},
+        effect::{Effect, MailboxAudience, RelayAction, RelayRoute},
         store::StoreResult,
         table::{Key, Table},
         tx::{StepResult, Tx},
@@ -35,11 +35,11 @@ use crate::{
 /// How many relationships one step of a review looks at.
 const REVIEW_PAGE_SIZE: usize = 100;
 
-/// A pass over all relationships with boxes, after a start or a change of our relays.
+/// A pass over all relationships with mailboxes, after a start or a change of our relays.
 #[derive(Clone, Copy)]
 pub(super) struct MailboxReview {
     after: Option<RelationshipId>,
-    /// Whether this is the pass after a start, when the driver knows none of the boxes yet.
+    /// Whether this is the pass after a start, when the driver knows none of the mailboxes yet.
     is_first: bool,
 }
 
@@ -50,14 +50,14 @@ impl MailboxReview {
     };
 }
 
-/// The effect that dials these addresses and, if there are any, these relay boxes.
+/// The effect that dials these addresses and, if there are any, these relay mailboxes.
 pub(super) fn dial_effect(
     outbound_id: OutboundId,
     addresses: Vec<String>,
     private: PrivateAddresses,
-    boxes: Vec<RelayRoute>,
+    mailboxes: Vec<RelayRoute>,
 ) -> Effect {
-    if boxes.is_empty() {
+    if mailboxes.is_empty() {
         Effect::Dial {
             outbound_id,
             addresses,
@@ -68,12 +68,12 @@ pub(super) fn dial_effect(
             outbound_id,
             addresses,
             private,
-            boxes,
+            mailboxes,
         })
     }
 }
 
-/// Dials these addresses, and the boxes that an invitation or a counter code names.
+/// Dials these addresses, and the mailboxes that an invitation or a counter code names.
 pub(super) fn dial_inviter(
     tx: &mut Tx<'_>,
     outbound_id: OutboundId,
@@ -81,8 +81,8 @@ pub(super) fn dial_inviter(
     scanned: &Scanned,
 ) -> StoreResult<()> {
     let our_relays = relays::load_ours(tx)?;
-    let mailboxes = scanned.boxes_for(Platform::load(tx)?);
-    let routes = boxes::routes_to(tx, &our_relays, &mailboxes);
+    let mailboxes = scanned.mailboxes_for(Platform::load(tx)?);
+    let routes = mailboxes::routes_to(tx, &our_relays, &mailboxes);
     tx.push_effect(dial_effect(
         outbound_id,
         addresses,
@@ -92,7 +92,7 @@ pub(super) fn dial_inviter(
     Ok(())
 }
 
-/// Dials a person who chose an offer. Anybody can choose, so only their boxes at our own
+/// Dials a person who chose an offer. Anybody can choose, so only their mailboxes at our own
 /// relays are dialled.
 pub(super) fn dial_chooser(
     tx: &mut Tx<'_>,
@@ -100,9 +100,9 @@ pub(super) fn dial_chooser(
     scanned: &Scanned,
 ) -> StoreResult<()> {
     let our_relays = relays::load_ours(tx)?;
-    let mut mailboxes = scanned.boxes_for(Platform::load(tx)?);
+    let mut mailboxes = scanned.mailboxes_for(Platform::load(tx)?);
     mailboxes.retain(|mailbox| our_relays.iter().any(|relay| relay.url == mailbox.relay));
-    let routes = boxes::routes_to(tx, &our_relays, &mailboxes);
+    let routes = mailboxes::routes_to(tx, &our_relays, &mailboxes);
     tx.push_effect(dial_effect(
         outbound_id,
         Vec::new(),
@@ -112,52 +112,52 @@ pub(super) fn dial_chooser(
     Ok(())
 }
 
-/// Opens and closes our relay boxes for one relationship, so that they match our relays and its
-/// state. Boxes at removed relays stay open while we hold grants of the peer, who may leave a
+/// Opens and closes our relay mailboxes for one relationship, so that they match our relays and its
+/// state. Mailboxes at removed relays stay open while we hold grants of the peer, who may leave a
 /// revocation there.
 pub(super) fn update_mailboxes(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
 ) -> StoreResult<()> {
-    if !relationship.boxes.is_needed {
+    if !relationship.mailboxes.is_needed {
         return Ok(());
     }
 
     let our_relays = relays::load_ours(tx)?;
     let has_old_mailboxes = relationship
-        .boxes
+        .mailboxes
         .at_former_relays(&our_relays)
         .next()
         .is_some();
     let usage = if has_old_mailboxes && relationship.is_lending_to_us(tx)? {
-        BoxNeed::HoldingGrants
+        MailboxNeed::HoldingGrants
     } else if wants_contact(tx, relationship)?
         || Postings::load_or_default(tx, relationship.id)?.pending_reply != PendingReply::Nothing
     {
-        BoxNeed::Open
+        MailboxNeed::Open
     } else {
-        BoxNeed::Settled
+        MailboxNeed::Settled
     };
 
-    let mut mailboxes = relationship.boxes.clone();
+    let mut mailboxes = relationship.mailboxes.clone();
     mailboxes.update_own_relays(&our_relays, usage);
-    relationship.set_boxes(tx, mailboxes);
+    relationship.set_mailboxes(tx, mailboxes);
     Ok(())
 }
 
-/// Has the driver open a relationship's relay boxes again after a start: those at the `previous`
-/// relays that it still uses. Boxes at new relays have been opened already.
+/// Has the driver open a relationship's relay mailboxes again after a start: those at the
+/// `previous` relays that it still uses. Mailboxes at new relays have been opened already.
 fn reopen_mailboxes(tx: &mut Tx<'_>, relationship: &Relationship, mut previous: Vec<RelayAccess>) {
-    let serves = BoxAudience::Peer(relationship.id);
-    previous.retain(|mailbox| relationship.boxes.own_relays.contains(mailbox));
-    boxes::move_boxes(tx, &relationship.box_seed(), serves, &[], &previous);
+    let serves = MailboxAudience::Peer(relationship.id);
+    previous.retain(|mailbox| relationship.mailboxes.own_relays.contains(mailbox));
+    mailboxes::move_mailboxes(tx, &relationship.mailbox_seed(), serves, &[], &previous);
     relationship.reserve_passes(tx);
 }
 
 impl EngineState {
-    /// Gives a relationship relay boxes if it needs them, before this profile is sent to the peer.
-    /// It needs them if neither side has an address that everybody can dial, or if its session goes
-    /// through a relay.
+    /// Gives a relationship relay mailboxes if it needs them, before this profile is sent to the
+    /// peer. It needs them if neither side has an address that everybody can dial, or if its
+    /// session goes through a relay.
     pub(super) fn provide_mailboxes(
         &self,
         tx: &mut Tx<'_>,
@@ -166,18 +166,20 @@ impl EngineState {
     ) -> StoreResult<()> {
         let is_public = any_is_open_to_all(&our_profile.addresses)
             || any_is_open_to_all(&relationship.their_profile.addresses);
-        if !relationship.boxes.is_needed && (!is_public || self.is_through_relay(relationship.id)) {
-            let mut mailboxes = relationship.boxes.clone();
+        if !relationship.mailboxes.is_needed
+            && (!is_public || self.is_through_relay(relationship.id))
+        {
+            let mut mailboxes = relationship.mailboxes.clone();
             mailboxes.mark_needed(&relays::load_ours(tx)?);
-            relationship.set_boxes(tx, mailboxes);
+            relationship.set_mailboxes(tx, mailboxes);
         }
         update_mailboxes(tx, relationship)
     }
 
-    /// Moves the boxes of invitations and of the counter to our present relays, and restarts the
-    /// pass that does the same for all relationships.
+    /// Moves the mailboxes of invitations and of the counter to our present relays, and restarts
+    /// the pass that does the same for all relationships.
     pub(super) fn on_relays_changed(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        invitation_boxes::apply_relay_changes(tx)?;
+        invitation_mailboxes::apply_relay_changes(tx)?;
         self.mailbox_review = Some(MailboxReview {
             after: None,
             is_first: self.mailbox_review.is_some_and(|review| review.is_first),
@@ -185,16 +187,16 @@ impl EngineState {
         self.review_mailboxes(tx)
     }
 
-    /// Updates the relay boxes of the next page of relationships, in the pass that follows a start
-    /// or a change of our relays. It does nothing if no pass is running.
+    /// Updates the relay mailboxes of the next page of relationships, in the pass that follows a
+    /// start or a change of our relays. It does nothing if no pass is running.
     pub(super) fn review_mailboxes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some(MailboxReview { after, is_first }) = self.mailbox_review.take() else {
             return Ok(());
         };
 
         let page = tx.scan::<PeerRef>(
-            &Key::table(Table::PeersWithBoxes),
-            after.map(Key::peer_with_boxes).as_ref(),
+            &Key::table(Table::PeersWithMailboxes),
+            after.map(Key::peer_with_mailboxes).as_ref(),
             REVIEW_PAGE_SIZE,
         )?;
         if page.len() == REVIEW_PAGE_SIZE {
@@ -218,25 +220,25 @@ impl EngineState {
                 continue;
             }
 
-            let previous = relationship.boxes.own_relays.clone();
+            let previous = relationship.mailboxes.own_relays.clone();
             update_mailboxes(tx, &mut relationship)?;
             self.schedule_post(tx, &relationship);
-            if previous != relationship.boxes.own_relays {
-                // The peer may be reachable now, and has to learn our new boxes.
+            if previous != relationship.mailboxes.own_relays {
+                // The peer may be reachable now, and has to learn our new mailboxes.
                 tx.note_has_news(id);
             }
         }
         Ok(())
     }
 
-    /// Brings a relationship's relay boxes up to date after a start, has the driver read them, and
-    /// schedules a post to the peer's.
+    /// Brings a relationship's relay mailboxes up to date after a start, has the driver read them,
+    /// and schedules a post to the peer's.
     pub(super) fn resume_mailboxes(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &mut Relationship,
     ) -> StoreResult<()> {
-        let previous = relationship.boxes.own_relays.clone();
+        let previous = relationship.mailboxes.own_relays.clone();
         update_mailboxes(tx, relationship)?;
         self.schedule_post(tx, relationship);
         reopen_mailboxes(tx, relationship, previous);
@@ -250,9 +252,9 @@ impl EngineState {
             .is_some_and(|session| session.link.is_through_relay())
     }
 
-    /// Whether we answer this peer's hello over a link that came through one of our relay boxes. A
-    /// relationship's box admits only its own peer, and the counter's box admits all. `None` if the
-    /// link came through no box of ours.
+    /// Whether we answer this peer's hello over a link that came through one of our relay
+    /// mailboxes. A relationship's mailbox admits only its own peer, and the counter's mailbox
+    /// admits all. `None` if the link came through no mailbox of ours.
     pub(super) fn mailbox_admits(
         &self,
         tx: &Tx<'_>,
@@ -261,30 +263,30 @@ impl EngineState {
     ) -> StoreResult<Option<bool>> {
         Ok(match self.mailbox_links.get(&link) {
             None => None,
-            Some(BoxAudience::Peer(own)) => Some(*own == peer),
-            Some(BoxAudience::Counter) => Some(true),
-            Some(BoxAudience::Invitation(id)) => Some(
+            Some(MailboxAudience::Peer(own)) => Some(*own == peer),
+            Some(MailboxAudience::Counter) => Some(true),
+            Some(MailboxAudience::Invitation(id)) => Some(
                 self.pairings.was_paired_over(link, peer)
-                    || invitation_boxes::accepts_hellos(tx, *id)?,
+                    || invitation_mailboxes::accepts_hellos(tx, *id)?,
             ),
         })
     }
 
-    /// Whether a link may carry this pairing request. A direct link and the counter's relay box
-    /// carry any, and a relationship's box carries none. An invitation's box serves no other
-    /// invitation.
+    /// Whether a link may carry this pairing request. A direct link and the counter's relay mailbox
+    /// carry any, and a relationship's mailbox carries none. An invitation's mailbox serves no
+    /// other invitation.
     pub(super) fn may_pair(&self, tx: &Tx<'_>, link: Link, request: &PairRequest) -> bool {
         match (self.mailbox_links.get(&link), request) {
-            (Some(BoxAudience::Peer(_)), _) => false,
-            (Some(BoxAudience::Counter), _) | (_, PairRequest::Declined { .. }) => true,
+            (Some(MailboxAudience::Peer(_)), _) => false,
+            (Some(MailboxAudience::Counter), _) | (_, PairRequest::Declined { .. }) => true,
             (
-                Some(BoxAudience::Invitation(id)),
+                Some(MailboxAudience::Invitation(id)),
                 PairRequest::First { name, .. } | PairRequest::Look { name, .. },
             ) => {
                 // The last byte may be a shard's number.
                 tx.invitation_tag(name)[..15] == id.as_bytes()[..15]
             }
-            (Some(BoxAudience::Invitation(_)), _) => {
+            (Some(MailboxAudience::Invitation(_)), _) => {
                 matches!(
                     request,
                     PairRequest::Third { .. } | PairRequest::Fifth { .. }
@@ -294,15 +296,15 @@ impl EngineState {
         }
     }
 
-    /// Starts a scanner's pairing over through the relay boxes that its invitation names, because
-    /// a stranger may have answered at its address. Returns `false` if there are no boxes left to
-    /// try.
+    /// Starts a scanner's pairing over through the relay mailboxes that its invitation names,
+    /// because a stranger may have answered at its address. Returns `false` if there are no
+    /// mailboxes left to try.
     pub(super) fn retry_pairing_through_mailboxes(
         &mut self,
         tx: &mut Tx<'_>,
         id: InvitationId,
     ) -> StepResult<bool> {
-        let Some((link, scanned)) = self.pairings.fall_back_to_boxes(tx, id)? else {
+        let Some((link, scanned)) = self.pairings.fall_back_to_mailboxes(tx, id)? else {
             return Ok(false);
         };
         self.close_link_if_unused(tx, link, None);
@@ -313,15 +315,15 @@ impl EngineState {
         Ok(true)
     }
 
-    /// Closes the boxes of finished invitations, except those that still carry a session.
+    /// Closes the mailboxes of finished invitations, except those that still carry a session.
     pub(super) fn close_invitation_mailboxes(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let mailbox_links = &self.mailbox_links;
         let protected_links = &self.protected_links;
         let has_session = |id| {
             protected_links
                 .iter()
-                .any(|link| mailbox_links.get(link) == Some(&BoxAudience::Invitation(id)))
+                .any(|link| mailbox_links.get(link) == Some(&MailboxAudience::Invitation(id)))
         };
-        self.pairings.close_spent_boxes(tx, has_session)
+        self.pairings.close_spent_mailboxes(tx, has_session)
     }
 }

@@ -51,7 +51,7 @@ pub(super) struct Search {
 }
 
 impl EngineState {
-    /// Dials an invitation's addresses and boxes in search of a known peer. The invitation's
+    /// Dials an invitation's addresses and mailboxes in search of a known peer. The invitation's
     /// secret is not used, so it may have expired.
     pub(super) fn search_moved_peer(
         &mut self,
@@ -187,7 +187,7 @@ impl EngineState {
         self.on_session_authenticated(tx, session, Requester::Us)?;
         let mut relationship = Relationship::load(tx, search.peer)?;
         relationship.fallback_addresses.from_invitation = search.addresses.clone();
-        relationship.boxes.allow_relays(&search.relays);
+        relationship.mailboxes.allow_relays(&search.relays);
         relationship.save(tx);
         self.send_profile_if_changed(tx, Relationship::load(tx, search.peer)?)?;
 

@@ -109,7 +109,7 @@ fn told(paired: Paired, role: Role, rng: &mut TestRng) -> Vec<u8> {
         name: "somebody".to_owned(),
         kind: NodeKind::Person,
         addresses: Vec::new(),
-        mailbox: 0,
+        hint_topic: 0,
     };
     let aad = Aad::new(b"pairing-profile")
         .hash(&paired.transcript)

@@ -1,10 +1,10 @@
 //! Finds out whether we have read all that a person's present home has sent, before her pause ends
 //! (`docs/protocol/restore.md` §7.3).
 //!
-//! Her phone contests a claim by a post, which may wait in a box of ours. A box hands out its posts
-//! in order. So once the time is over, we post a random *marker* into each of our boxes for her,
-//! and the pause ends when all markers have come back. Without boxes, it ends only after we have
-//! listened for long enough that her node would have called.
+//! Her phone contests a claim by a post, which may wait in a mailbox of ours. A mailbox hands out
+//! its posts in order. So once the time is over, we post a random *marker* into each of our
+//! mailboxes for her, and the pause ends when all markers have come back. Without mailboxes, it
+//! ends only after we have listened for long enough that her node would have called.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -12,11 +12,11 @@ use super::EngineState;
 use crate::{
     model::{
         id::RelationshipId,
-        relay::BoxSecret,
+        relay::MailboxSecret,
         time::{Now, Timestamp},
     },
     operations::restore::claim::PresentHome,
-    peer::{boxes::derive_slot, relationship::Relationship},
+    peer::{mailboxes::derive_slot, relationship::Relationship},
     step::{
         effect::{Destination, Effect, RelayAction, Urgency},
         tx::{Note, Tx},
@@ -30,7 +30,7 @@ const ROUND_LIFETIME: Duration = Duration::from_secs(900);
 /// How long we must have listened if we share no relay. A node dials at least every five minutes.
 const LISTENING_MIN: Duration = Duration::from_secs(600);
 
-/// The rounds of markers. They are in memory only, so each start reads the boxes anew.
+/// The rounds of markers. They are in memory only, so each start reads the mailboxes anew.
 pub(super) struct PauseEnds {
     rounds: BTreeMap<RelationshipId, Round>,
     /// When the engine started or its network last changed, on the monotonic clock.
@@ -58,7 +58,7 @@ impl PauseEnds {
     }
 
     fn has_read_everything(&self, peer: &Relationship, now: Now) -> bool {
-        if peer.boxes.own_relays.is_empty() {
+        if peer.mailboxes.own_relays.is_empty() {
             return now.running >= self.listening_since + LISTENING_MIN;
         }
         self.rounds
@@ -66,8 +66,8 @@ impl PauseEnds {
             .is_some_and(|round| round.is_current(now.wall) && round.awaited.is_empty())
     }
 
-    /// Crosses off a post from our box for this peer, and returns whether it was a marker. After
-    /// the last one, the claimant is dialled.
+    /// Crosses off a post from our mailbox for this peer, and returns whether it was a marker.
+    /// After the last one, the claimant is dialled.
     pub(super) fn take_marker(
         &mut self,
         tx: &mut Tx<'_>,
@@ -106,7 +106,7 @@ impl EngineState {
         }
     }
 
-    /// Posts a marker into each of our boxes for a peer whose pause is over, unless a round is
+    /// Posts a marker into each of our mailboxes for a peer whose pause is over, unless a round is
     /// under way.
     pub(super) fn post_markers(&mut self, tx: &mut Tx<'_>, peer: &Relationship) {
         let now = tx.wall();
@@ -116,9 +116,9 @@ impl EngineState {
             return;
         }
 
-        let seed = peer.box_seed();
+        let seed = peer.mailbox_seed();
         let mut awaited = Vec::new();
-        for relay in &peer.boxes.own_relays {
+        for relay in &peer.mailboxes.own_relays {
             let marker: [u8; 32] = tx.random_bytes();
             let post = Post::Kept {
                 slot: derive_slot(&seed),
@@ -127,14 +127,14 @@ impl EngineState {
             .encode();
             awaited.push(post.clone());
 
-            let own_box = Destination {
+            let own_mailbox = Destination {
                 relay: relay.clone(),
-                name: BoxSecret::derive(&seed, &relay.url).name(),
+                name: MailboxSecret::derive(&seed, &relay.url).name(),
                 passes: Vec::new(),
             };
             tx.push_effect(Effect::Relay(RelayAction::Store {
                 outbound_id: self.new_outbound_id(),
-                boxes: vec![own_box],
+                mailboxes: vec![own_mailbox],
                 post,
                 urgency: Urgency::Routine,
             }));

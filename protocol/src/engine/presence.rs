@@ -17,7 +17,7 @@ use crate::{
         command::{NodeKind, PeerState},
         tx::{StepResult, Tx},
     },
-    wire::{body::Profile, hint::MAILBOXES},
+    wire::{body::Profile, hint::TOPICS},
 };
 
 /// How many relationships one step examines after a move, so that other work is not held up.
@@ -119,14 +119,14 @@ impl EngineState {
         dialable_addresses(&self.listen_addresses)
     }
 
-    /// Our profile for this peer. Its `mailbox` is the number of the gossip topic for hints. Each
-    /// peer gets a random one, since a shared one would let peers link us.
+    /// Our profile for this peer. Its `hint_topic` is the number of the gossip topic for hints.
+    /// Each peer gets a random one, since a shared one would let peers link us.
     pub(super) fn profile_for(
         &self,
         tx: &Tx<'_>,
         relationship: &Relationship,
     ) -> StepResult<Profile> {
-        let mut profile = self.profile_with_mailbox(relationship.mailbox);
+        let mut profile = self.profile_with_hint_topic(relationship.hint_topic);
         if profile.kind == NodeKind::Person && self.withholds_name(tx, relationship)? {
             profile.name.clear();
         }
@@ -151,20 +151,20 @@ impl EngineState {
         Ok(is_phone_at_company || Arrival::load_or_default(tx, peer.id)?.by_code.is_some())
     }
 
-    /// Our profile during pairing. Its `mailbox`, the gossip topic for hints, is a random
+    /// Our profile during pairing. Its `hint_topic`, the gossip topic for hints, is a random
     /// placeholder. The real one follows after confirmation, before any hint.
     pub(super) fn pairing_profile(&self, tx: &mut Tx<'_>) -> Profile {
-        let [mailbox] = tx.random_bytes();
-        self.profile_with_mailbox(mailbox % MAILBOXES)
+        let [hint_topic] = tx.random_bytes();
+        self.profile_with_hint_topic(hint_topic % TOPICS)
     }
 
-    /// Our profile, with `mailbox` as the number of the gossip topic for hints.
-    fn profile_with_mailbox(&self, mailbox: u8) -> Profile {
+    /// Our profile, with `hint_topic` as the number of the gossip topic for hints.
+    fn profile_with_hint_topic(&self, hint_topic: u8) -> Profile {
         Profile {
             name: self.settings.name.clone(),
             kind: self.settings.kind,
             addresses: self.reachable_addresses(),
-            mailbox,
+            hint_topic,
         }
     }
 }

@@ -2,7 +2,7 @@
 //! (`docs/protocol/recalls.md` §15.4).
 //!
 //! A recall goes over each link that we dial for its peer, over the link of a session, to the
-//! addresses that the peer had before a restore, and into its present and former boxes. Where a
+//! addresses that the peer had before a restore, and into its present and former mailboxes. Where a
 //! session carries the revocation in the log, the recall waits a few seconds, and is then usually
 //! unnecessary.
 
@@ -131,7 +131,7 @@ impl EngineState {
     }
 
     /// Sends the recall of the next peer that is due by every route: its session, its addresses
-    /// from before a restore if it is contested, and its relay boxes. If nothing was posted, it
+    /// from before a restore if it is contested, and its relay mailboxes. If nothing was posted, it
     /// schedules the next attempt.
     pub(super) fn attempt_recall(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some((id, failures)) = self.recall_sender.scheduler.take_due(tx.now.running) else {
@@ -238,8 +238,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Posts a recall to the peer's relay boxes if that is needed and due. `failures` counts the
-    /// posts that failed before. Returns whether it posted.
+    /// Posts a recall to the peer's relay mailboxes if that is needed and due. `failures` counts
+    /// the posts that failed before. Returns whether it posted.
     fn post_recall_if_due(
         &mut self,
         tx: &mut Tx<'_>,
@@ -247,18 +247,18 @@ impl EngineState {
         outgoing: &OutgoingRecall,
         failures: u32,
     ) -> StoreResult<bool> {
-        let boxes = peer.recall_boxes(tx.wall());
+        let mailboxes = peer.recall_mailboxes(tx.wall());
         // A peer that answers in a session needs no post. If it falls silent, the next attempt
         // makes one.
         let is_answering = self.sessions.is_connected(peer.id)
             && self.sessions.unanswered_since(peer.id).is_none()
             && !peer.is_contested();
-        if boxes.is_empty() || is_answering {
+        if mailboxes.is_empty() || is_answering {
             return Ok(false);
         }
 
         let recalls = Recalls::load_or_default(tx, peer.id)?;
-        let mailbox_names: Vec<u8> = boxes.iter().flat_map(|(_, name)| name.0).collect();
+        let mailbox_names: Vec<u8> = mailboxes.iter().flat_map(|(_, name)| name.0).collect();
         let digest = sha256(&[&outgoing.recall.signature, &mailbox_names]);
         let is_first = self.recall_sender.unposted.remove(&peer.id);
         if !is_first && !recalls.post_due_in(digest, tx.wall()).is_zero() {
@@ -287,14 +287,14 @@ impl EngineState {
         self.recall_sender
             .scheduler
             .start_post(outbound_id, flight, failures, tx.now.running);
-        let boxes = boxes.into_iter().map(|(relay, name)| Destination {
+        let mailboxes = mailboxes.into_iter().map(|(relay, name)| Destination {
             passes: peer.passes_at(&relay.url),
             relay,
             name,
         });
         tx.push_effect(Effect::Relay(RelayAction::Store {
             outbound_id,
-            boxes: boxes.collect(),
+            mailboxes: mailboxes.collect(),
             post,
             urgency: Urgency::Routine,
         }));
@@ -426,9 +426,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Applies a relay post if it is a valid recall. `only_from` is the peer whose box the post
-    /// came from, and no other peer's recall is accepted there. It is `None` for the counter's box,
-    /// which accepts the recall of any peer.
+    /// Applies a relay post if it is a valid recall. `only_from` is the peer whose mailbox the post
+    /// came from, and no other peer's recall is accepted there. It is `None` for the counter's
+    /// mailbox, which accepts the recall of any peer.
     pub(super) fn receive_posted_recall(
         &mut self,
         tx: &mut Tx<'_>,

@@ -1,8 +1,8 @@
 //! Runs a home that is moving to another device (`docs/protocol/move.md` §34.1).
 //!
 //! Its copy must be able to go on with every log, so nothing that depends on a log may leave or
-//! come in. A retired engine therefore has no session, reads no box and runs no job. It answers the
-//! commands that only read, and revokes. A revocation leaves as a recall, which needs no log.
+//! come in. A retired engine therefore has no session, reads no mailbox and runs no job. It answers
+//! the commands that only read, and revokes. A revocation leaves as a recall, which needs no log.
 
 use std::any::Any;
 
@@ -124,7 +124,7 @@ fn turn_away(event: &Event, tx: &mut Tx<'_>) {
     match *event {
         Event::LinkUp { link, .. }
         | Event::Called { link, .. }
-        | Event::CalledAtBox { link, .. } => {
+        | Event::CalledAtMailbox { link, .. } => {
             tx.push_effect(Effect::Close { link });
         }
         Event::Request { exchange, .. } => tx.push_effect(Effect::Refuse { exchange }),

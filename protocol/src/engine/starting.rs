@@ -1,8 +1,9 @@
 //! Takes up a person's relationships when her engine starts: at once, or later if a code has
 //! started it.
 //!
-//! A company that a [`QuietStart`] covers is not dialled, gets no post, and its boxes are not read.
-//! That ends when a command or a revocation concerns it, and for all companies when the time is up.
+//! A company that a [`QuietStart`] covers is not dialled, gets no post, and its mailboxes are not
+//! read. That ends when a command or a revocation concerns it, and for all companies when the time
+//! is up.
 
 use std::collections::BTreeSet;
 

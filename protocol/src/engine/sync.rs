@@ -144,7 +144,7 @@ impl EngineState {
         tx.push_effect(Effect::Protect { link: session.link });
         self.dialler.record_connection(id);
         log::mark_peer_seen(tx, &relationship)?;
-        if relationship.boxes.is_needed {
+        if relationship.mailboxes.is_needed {
             Postings::update(tx, id, |row| {
                 row.pending_reply = PendingReply::Nothing;
                 row.went_back_to = None;
@@ -241,7 +241,7 @@ impl EngineState {
     }
 
     /// Appends our profile to a peer's log if anything in it has changed since we last sent it,
-    /// including our relay boxes, our domain and the terms that we accept.
+    /// including our relay mailboxes, our domain and the terms that we accept.
     pub(super) fn send_profile_if_changed(
         &mut self,
         tx: &mut Tx<'_>,
@@ -268,7 +268,7 @@ impl EngineState {
             .announced_profile
             .as_ref()
             .is_some_and(|announced| *announced != profile)
-            || relationship.boxes.needs_announcing
+            || relationship.mailboxes.needs_announcing
             || relationship.announced_counter != counter
             || domain::needs_announcing(tx, relationship.id)?
             || company_key::needs_announcing(tx, relationship.id)?
@@ -282,7 +282,7 @@ impl EngineState {
             log::append_with_extras(tx, &relationship, &profile, &extras, None)?;
             self.add_to_waiting_list(tx, &relationship)?;
             relationship.announced_profile = Some(profile);
-            relationship.boxes.needs_announcing = false;
+            relationship.mailboxes.needs_announcing = false;
             relationship.announced_counter = counter;
             relationship.save(tx);
         }
@@ -591,14 +591,14 @@ impl EngineState {
 }
 
 /// Does the upkeep that has to wait for a message from the peer, which it wrote at `written_at`. It
-/// clears the record that our relay box for the peer was lost.
+/// clears the record that our relay mailbox for the peer was lost.
 pub(super) fn on_peer_alive(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
     written_at: Timestamp,
 ) -> StepResult<()> {
     if !relationship.is_contested() {
-        relationship.clear_lost_box(tx, written_at)?;
+        relationship.clear_lost_mailbox(tx, written_at)?;
     }
     Ok(())
 }

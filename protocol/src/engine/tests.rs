@@ -401,8 +401,8 @@ fn a_change_of_the_network_ends_the_wait_for_the_next_call() {
 }
 
 #[test]
-fn a_node_subscribes_to_all_mailboxes_or_none_whoever_its_peers_are() {
-    for (kind, mailboxes) in [(NodeKind::Company, hint::MAILBOXES), (NodeKind::Person, 0)] {
+fn a_node_subscribes_to_all_hint_topics_or_none_whoever_its_peers_are() {
+    for (kind, hint_topics) in [(NodeKind::Company, hint::TOPICS), (NodeKind::Person, 0)] {
         let (mut ours, _) = with_one(Side::Inviter);
         ours.starts_again_as(kind);
         let mut listens_to = Vec::new();
@@ -418,7 +418,7 @@ fn a_node_subscribes_to_all_mailboxes_or_none_whoever_its_peers_are() {
                 }
             }
         }
-        assert_eq!(listens_to, Vec::from_iter(0..mailboxes));
+        assert_eq!(listens_to, Vec::from_iter(0..hint_topics));
     }
 }
 

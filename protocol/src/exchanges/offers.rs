@@ -2,9 +2,9 @@
 //! (`docs/protocol/offers.md` §24).
 //!
 //! The node does all HTTP. It asks [`ListPostings`] what to post and answers with
-//! [`RecordPostResult`], and it reads the boxes of [`ListChoiceBoxes`] and passes what they hold to
-//! [`crate::step::command::TakeChoice`]. The wishes of boards stay in its memory. The cases that
-//! both sides store, a wish at a company and a following, are here too.
+//! [`RecordPostResult`], and it reads the mailboxes of [`ListChoiceMailboxes`] and passes what they
+//! hold to [`crate::step::command::TakeChoice`]. The wishes of boards stay in its memory. The cases
+//! that both sides store, a wish at a company and a following, are here too.
 
 mod choosing;
 mod entries;
@@ -25,7 +25,7 @@ pub use own::{Ending, STANDING_MAX, Target};
 pub use peer_wish::PeerWish;
 pub(crate) use personal_data::{PersonalItem, end_erased};
 pub use posting::{
-    ListChoiceBoxes, ListPostings, ListPostingsOf, PostAgain, Posting, RecordPostResult,
+    ListChoiceMailboxes, ListPostings, ListPostingsOf, PostAgain, Posting, RecordPostResult,
     SELLING_SHARD,
 };
 pub use quoting::{
@@ -197,8 +197,8 @@ impl Task for PublishOffer {
     }
 }
 
-/// Ends an offer, and notifies those who have it. A stranger's quote stays in their box, and their
-/// choice of it is refused.
+/// Ends an offer, and notifies those who have it. A stranger's quote stays in their mailbox, and
+/// their choice of it is refused.
 fn withdraw(tx: &mut Tx<'_>, mut own: OwnOffer) -> StepResult<OwnOffer> {
     own.ended = Some(Ending::Withdrawn);
     match own.audience {

@@ -26,7 +26,7 @@ pub(crate) use deal::{
 pub(crate) use exported::add_to_export;
 pub use plan::{Plan, PreviewChoice};
 pub use publication::{
-    BoxState, ChoicePost, ListRelayWork, PublishWish, RelayReport, StoreQuotes, WishBox,
+    ChoicePost, ListRelayWork, MailboxState, PublishWish, RelayReport, StoreQuotes, WishMailbox,
 };
 pub use row::{Amount, DealFailure, DealState, Route};
 use row::{Deal, WishRow};
@@ -161,9 +161,9 @@ fn to_view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
 
     let relays = match &wish.publication {
         Some(publication) if wish.is_open(tx.wall()) => publication
-            .boxes
+            .mailboxes
             .iter()
-            .map(|wish_box| (wish_box.relay.clone(), wish_box.is_posted))
+            .map(|wish_mailbox| (wish_mailbox.relay.clone(), wish_mailbox.is_posted))
             .collect::<Vec<_>>(),
         _ => Vec::new(),
     };
@@ -298,7 +298,7 @@ fn reserve_slot(tx: &mut Tx<'_>) -> StepResult<()> {
     }
 
     if wishes.len() >= STORED_MAX {
-        // A wish whose market box still has to be closed is evicted last.
+        // A wish whose market mailbox still has to be closed is evicted last.
         let ended = wishes.iter().filter(|wish| wish.ended.is_some());
         if let Some(oldest) = ended.min_by_key(|wish| (wish.publication.is_some(), wish.ended)) {
             oldest.remove(tx)?;

@@ -175,7 +175,7 @@ impl Hints {
             relationship.side.role(),
             tx.wall(),
         );
-        Ok(Some((relationship.their_profile.mailbox, bytes)))
+        Ok(Some((relationship.their_profile.hint_topic, bytes)))
     }
 }
 
@@ -324,17 +324,17 @@ mod tests {
     #[test]
     fn a_peer_is_hinted_at_where_it_listens() {
         let (mut ours, peers, mut hints) = two();
-        let (topic, mailbox) = ours.sees(|tx| {
+        let (topic, hint_topic) = ours.sees(|tx| {
             let mut relationship = Relationship::load(tx, peers[0].ours).unwrap();
-            // The peer's mailbox differs from our own.
-            let mailbox = (relationship.mailbox + 1) % hint::MAILBOXES;
-            relationship.their_profile.mailbox = mailbox;
+            // The peer's hint topic differs from our own.
+            let hint_topic = (relationship.hint_topic + 1) % hint::TOPICS;
+            relationship.their_profile.hint_topic = hint_topic;
             let (topic, _) = hints
                 .make_hint(tx, &relationship)
                 .unwrap()
                 .expect("it is time for one");
-            (topic, mailbox)
+            (topic, hint_topic)
         });
-        assert_eq!(topic, mailbox);
+        assert_eq!(topic, hint_topic);
     }
 }

@@ -1,6 +1,6 @@
 //! Decides when to check whether a peer needs a kept message (`docs/protocol/reach.md` §27.4). That
-//! is a sync message which we post to the box of an offline peer, and which the relay stores for
-//! it.
+//! is a sync message which we post to the mailbox of an offline peer, and which the relay stores
+//! for it.
 //!
 //! A peer has one post in flight at a time. Posts are five seconds apart, and the first comes five
 //! seconds after a session or a start, so that a session has time to begin. Only the end of a grant

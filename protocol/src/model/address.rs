@@ -130,7 +130,7 @@ pub fn any_is_public(multiaddrs: &[String]) -> bool {
         .any(|address| is_public_host(&address.host))
 }
 
-/// Whether everybody can dial one of these multiaddrs, so that no box is needed. A public IPv6
+/// Whether everybody can dial one of these multiaddrs, so that no mailbox is needed. A public IPv6
 /// address is not enough: most homes have one behind a router that lets nothing in, and many
 /// callers have no IPv6.
 #[must_use]

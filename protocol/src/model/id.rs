@@ -171,7 +171,7 @@ number!(
 pub const THROUGH_RELAY: u64 = 1 << 62;
 
 impl Link {
-    /// Whether its frames go through a relay's boxes.
+    /// Whether its frames go through a relay's mailboxes.
     #[must_use]
     pub const fn is_through_relay(self) -> bool {
         self.0 & THROUGH_RELAY != 0

@@ -75,8 +75,8 @@ pub const INVITATIONS_MAX: usize = 32;
 pub const COMPANY_INVITATIONS_MAX: usize = 10_000;
 /// Most counter codes that are not withdrawn: one for each counter and each kind of letter.
 pub const CODES_MAX: usize = 32;
-/// The new boxes that a relay allows one address in a day, unless the caller has an allowance.
-pub const BOXES_A_DAY: u64 = 500;
+/// The new mailboxes that a relay allows one address in a day, unless the caller has an allowance.
+pub const MAILBOXES_A_DAY: u64 = 500;
 /// Most open asks from one peer. More are refused, so that nobody can flood a person.
 pub const OPEN_ASKS_MAX: usize = 32;
 /// Most recipients of one purpose, ask or grant. A person has to read them all before consenting.
@@ -248,12 +248,12 @@ pub(crate) const RIVAL_NOTICE_INTERVAL: Duration = Duration::from_secs(86_400);
 /// five years, the usual limitation period.
 pub const PROOF_RETENTION: Duration = Duration::from_secs(1_827 * 86_400);
 
-/// The most relays that a node uses, and the most boxes that a wish, an offer or an invitation
+/// The most relays that a node uses, and the most mailboxes that a wish, an offer or an invitation
 /// names.
 pub const RELAYS_MAX: usize = 3;
-/// The most boxes of one side of a relationship: at its own relays, and at those that the
+/// The most mailboxes of one side of a relationship: at its own relays, and at those that the
 /// invitation named.
-pub const PEER_BOXES_MAX: usize = 2 * RELAYS_MAX;
+pub const PEER_MAILBOXES_MAX: usize = 2 * RELAYS_MAX;
 /// Longest address of a relay. Three of them must fit into a wish.
 pub const RELAY_URL_MAX_BYTES: usize = 100;
 /// Largest post at a relay: a frame that holds a whole message of a session.
@@ -261,7 +261,7 @@ pub const POST_MAX_BYTES: usize = MESSAGE_MAX_BYTES + 8 * 1_024;
 /// Total size of the entries in one kept message. It fits [`KEPT_AHEAD_MAX_BYTES`], one more entry
 /// of the largest size, and an entry that ends a grant.
 pub(crate) const KEPT_MAX_BYTES: usize = 768 * 1024;
-/// The largest post that a full relay still keeps in a box.
+/// The largest post that a full relay still keeps in a mailbox.
 pub const KEPT_SMALL_BYTES: usize = 32 * 1024;
 /// The plaintext of a recall, about 500 grants of an address. Its padding makes it 16 KiB, so its
 /// post is a small one.
@@ -271,10 +271,10 @@ pub const RECALL_MAX_BYTES: usize = 16_000;
 pub const SWEEPS_NAMED_MAX: usize = 8;
 /// The sweeps of a lender that a holder knows by their ids. It knows earlier ones by their time.
 pub(crate) const SWEEPS_REMEMBERED_MAX: usize = 32;
-/// How long revocations also go to a box that the peer no longer lists: the longest lease.
-pub(crate) const FORMER_BOXES_RETENTION: Duration = LEASE_MAX;
-/// Most such boxes of one peer: those of two lists.
-pub(crate) const FORMER_BOXES_MAX: usize = 2 * PEER_BOXES_MAX;
+/// How long revocations also go to a mailbox that the peer no longer lists: the longest lease.
+pub(crate) const FORMER_MAILBOXES_RETENTION: Duration = LEASE_MAX;
+/// Most such mailboxes of one peer: those of two lists.
+pub(crate) const FORMER_MAILBOXES_MAX: usize = 2 * PEER_MAILBOXES_MAX;
 /// No more entries of values are written for an offline peer once this many entries wait for it.
 pub const KEPT_AHEAD_MAX: u64 = 64;
 /// Like [`KEPT_AHEAD_MAX`], for the total size of the waiting entries.

@@ -1,4 +1,4 @@
-//! Passes, for which a box's owner reserves room at a relay (`docs/protocol/recalls.md` §15.4).
+//! Passes, for which a mailbox's owner reserves room at a relay (`docs/protocol/recalls.md` §15.4).
 //!
 //! A pass is a public key with its signature over one relay's URL. The owner needs only the public
 //! key to reserve it, so no secret has to travel in a log, which every backup would hold.
@@ -12,7 +12,7 @@ use crate::model::relay::{RelayUrl, truncate_hash};
 /// The passes of one peer: that of its live key, and the one that its backups hold.
 pub const PASSES_PER_PEER: usize = 2;
 
-/// What a caller shows a relay, to use the room that a box's owner has reserved for it.
+/// What a caller shows a relay, to use the room that a mailbox's owner has reserved for it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct Pass {
     /// An Ed25519 public key.
@@ -50,7 +50,7 @@ impl fmt::Debug for Pass {
     }
 }
 
-/// The name under which a box's owner reserves a pass. It differs between relays.
+/// The name under which a mailbox's owner reserves a pass. It differs between relays.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PassId(pub [u8; 16]);
 

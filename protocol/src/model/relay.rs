@@ -1,4 +1,4 @@
-//! The names that relays use: categories, areas, boards, boxes, and a relay's own address
+//! The names that relays use: categories, areas, boards, mailboxes, and a relay's own address
 //! (`docs/protocol/offers.md` §24).
 
 use std::fmt;
@@ -441,18 +441,18 @@ impl fmt::Debug for UrlWithLogin {
     }
 }
 
-/// What opens, reads and closes one box at one relay.
+/// What opens, reads and closes one mailbox at one relay.
 #[derive(Clone, PartialEq, Eq)]
-pub struct BoxSecret([u8; 32]);
+pub struct MailboxSecret([u8; 32]);
 
-impl BoxSecret {
+impl MailboxSecret {
     /// A fresh random secret.
     pub fn random(rng: &mut dyn CryptoRng) -> Self {
         Self(*SecretKey::random(rng).expose())
     }
 
-    /// Derives the secret of a box at this relay from `seed`. It differs between relays, so that
-    /// no relay can open our box at another.
+    /// Derives the secret of a mailbox at this relay from `seed`. It differs between relays, so
+    /// that no relay can open our mailbox at another.
     #[must_use]
     pub fn derive(seed: &SecretKey, relay: &RelayUrl) -> Self {
         Self(hmac32(
@@ -461,8 +461,8 @@ impl BoxSecret {
         ))
     }
 
-    /// The secret of the box that holds a home's backup at this relay. The recovery phrase yields
-    /// the same secret without the home.
+    /// The secret of the mailbox that holds a home's backup at this relay. The recovery phrase
+    /// yields the same secret without the home.
     #[must_use]
     pub fn for_backup(backup_key: &SecretKey, relay: &RelayUrl) -> Self {
         Self::derive(&backup_key.derive(b"allod/backup-box/1"), relay)
@@ -480,36 +480,36 @@ impl BoxSecret {
         &self.0
     }
 
-    /// The public name of its box, which is a hash of the secret.
+    /// The public name of its mailbox, which is a hash of the secret.
     #[must_use]
-    pub fn name(&self) -> BoxName {
-        BoxName(truncate_hash(sha256(&[b"allod/box/1", &self.0])))
+    pub fn name(&self) -> MailboxName {
+        MailboxName(truncate_hash(sha256(&[b"allod/box/1", &self.0])))
     }
 }
 
-impl Drop for BoxSecret {
+impl Drop for MailboxSecret {
     fn drop(&mut self) {
         zeroize::Zeroize::zeroize(&mut self.0);
     }
 }
 
-impl fmt::Debug for BoxSecret {
+impl fmt::Debug for MailboxSecret {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("BoxSecret(..)")
+        f.write_str("MailboxSecret(..)")
     }
 }
 
-/// The public name of a box. Whoever knows it can post to the box.
+/// The public name of a mailbox. Whoever knows it can post to the mailbox.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub struct BoxName(pub [u8; 16]);
+pub struct MailboxName(pub [u8; 16]);
 
-/// A box and the relay that has it.
+/// A mailbox and the relay that has it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub struct BoxAddress {
+pub struct MailboxAddress {
     /// The relay.
     pub relay: RelayUrl,
-    /// The box's name there.
-    pub name: BoxName,
+    /// The mailbox's name there.
+    pub name: MailboxName,
 }
 
 /// Truncates a hash to 16 bytes.

@@ -15,7 +15,7 @@ use crate::{
     peer::{
         incarnation::Incarnation,
         log::{OwnLog, PeerLog},
-        pairing::invitation_boxes,
+        pairing::invitation_mailboxes,
         relationship::Relationship,
     },
     sharing::recalls::Recalls,
@@ -56,9 +56,9 @@ pub fn export_row<'row>(
         Table::Cells | Table::FieldKeys | Table::BacklogPayloads => false,
         Table::Meta => key != Departure::key().as_bytes(),
         Table::Entries => key.last() != Some(&(EntryPart::Payload as u8)),
-        Table::PairingBoxes => invitation_boxes::COUNTERS
+        Table::PairingMailboxes => invitation_mailboxes::COUNTERS
             .iter()
-            .any(|id| key == Key::pairing_boxes(*id).as_bytes()),
+            .any(|id| key == Key::pairing_mailboxes(*id).as_bytes()),
         Table::Domains
         | Table::Records
         | Table::Versions
@@ -123,7 +123,7 @@ pub fn export_row<'row>(
         | Table::Downloads
         | Table::Downloaded
         | Table::AwaitedTerms
-        | Table::PeersWithBoxes
+        | Table::PeersWithMailboxes
         | Table::Wishes
         | Table::WishOffers
         | Table::FollowedOffers
@@ -148,7 +148,7 @@ pub fn export_row<'row>(
         | Table::LogStarts
         | Table::AddressChanges
         | Table::UseTotals
-        | Table::LostBoxes => true,
+        | Table::LostMailboxes => true,
     };
     Ok(is_included.then_some(Cow::Borrowed(stored)))
 }

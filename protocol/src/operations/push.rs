@@ -1,5 +1,5 @@
 //! The engine's part of Web Push (`docs/protocol/reach.md` §27.5): which of our posts are news, and
-//! at which of our boxes a phone asks to be woken.
+//! at which of our mailboxes a phone asks to be woken.
 
 use std::{ops::RangeInclusive, time::Duration};
 
@@ -7,7 +7,7 @@ use crate::{
     dispatch::kinds::{self, Body},
     exchanges::threads,
     model::{
-        relay::{BoxSecret, RelayAccess},
+        relay::{MailboxSecret, RelayAccess},
         time::Timestamp,
     },
     peer::{case::Case, log, relationship::Relationship},
@@ -101,13 +101,13 @@ impl Task for IsNews {
     }
 }
 
-/// One of our boxes for a peer.
+/// One of our mailboxes for a peer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PushBox {
+pub struct PushMailbox {
     /// The relay that has it.
     pub relay: RelayAccess,
     /// The secret that opens it.
-    pub secret: BoxSecret,
+    pub secret: MailboxSecret,
     /// Whether our person has muted the peer.
     pub is_muted: bool,
     /// When to remind our person that a loan to the peer lapses unless she opens the app. A loan
@@ -115,26 +115,26 @@ pub struct PushBox {
     pub remind_at: Option<Timestamp>,
 }
 
-/// Lists the open boxes of all relationships. It reads every relationship, so it is for phones.
+/// Lists the open mailboxes of all relationships. It reads every relationship, so it is for phones.
 #[derive(Debug)]
-pub struct ListPushBoxes;
+pub struct ListPushMailboxes;
 
-impl Task for ListPushBoxes {
-    type Output = Vec<PushBox>;
+impl Task for ListPushMailboxes {
+    type Output = Vec<PushMailbox>;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<PushBox>> {
-        let mut boxes = Vec::new();
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<PushMailbox>> {
+        let mut mailboxes = Vec::new();
         for peer in Relationship::load_all(tx)? {
             let is_muted = threads::is_muted(tx, peer.id)?;
             let remind_at = first_lapse(tx, &peer)?.and_then(|at| reminder_for(at, tx.wall()));
-            boxes.extend(peer.boxes.own_relays.iter().map(|relay| PushBox {
+            mailboxes.extend(peer.mailboxes.own_relays.iter().map(|relay| PushMailbox {
                 relay: relay.clone(),
-                secret: BoxSecret::derive(&peer.box_seed(), &relay.url),
+                secret: MailboxSecret::derive(&peer.mailbox_seed(), &relay.url),
                 is_muted,
                 remind_at,
             }));
         }
-        Ok(boxes)
+        Ok(mailboxes)
     }
 }
 

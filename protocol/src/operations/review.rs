@@ -142,7 +142,7 @@ fn list_missing_secrets(tx: &Tx<'_>) -> StoreResult<Vec<SecretSlot>> {
     missing.retain(|slot| match slot.kind {
         // It is made again from the mirror's URL.
         SecretKind::MirrorSetting => false,
-        // A removed relay keeps its login only for the boxes that are left there.
+        // A removed relay keeps its login only for the mailboxes that are left there.
         SecretKind::Proxy => own_relays
             .iter()
             .any(|relay| relay.url.as_str() == slot.name),

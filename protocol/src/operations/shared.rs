@@ -19,7 +19,7 @@ use crate::{
     model::{codec::Coded, limits::STEP_MAX_BYTES},
     peer::{
         company_key, domain,
-        pairing::{app_address, code, invitation_boxes},
+        pairing::{app_address, code, invitation_mailboxes},
         relays, restore_key, subject,
     },
     sharing::{api_keys, mirror, recipients, staff, systems},
@@ -44,7 +44,7 @@ const SORTS: &[SharedKind] = &[
     mirror::SHARED,
     relays::SHARED,
     app_address::SHARED,
-    invitation_boxes::SHARED,
+    invitation_mailboxes::SHARED,
     code::SHARED,
     offers::SHARED,
     records::SHARED,

@@ -74,7 +74,7 @@ pub fn message_ids() -> impl Iterator<Item = &'static (&'static str, &'static [&
 
 /// The lines that belong to no kind of entry.
 const LINES: LogMessages = &[
-    ("log-mailbox", &["name"]),
+    ("log-hint-topic", &["name"]),
     (
         "log-granted-naming",
         &["selectors", "purpose", "mode", "recipients"],
@@ -122,7 +122,7 @@ pub(crate) fn load_peer_page(
     limit: usize,
 ) -> StoreResult<Vec<Relationship>> {
     use Table::{
-        Arrivals, Capabilities, ChosenNames, Concerns, Grants, LostBoxes, OwnLogs, TheirLogs,
+        Arrivals, Capabilities, ChosenNames, Concerns, Grants, LostMailboxes, OwnLogs, TheirLogs,
     };
     let page = Relationship::load_page(tx, after, limit)?;
     tx.prefetch(
@@ -134,7 +134,7 @@ pub(crate) fn load_peer_page(
             Arrivals,
             Capabilities,
             Concerns,
-            LostBoxes,
+            LostMailboxes,
         ],
         page.iter().map(|peer| peer.id),
     )?;
@@ -204,7 +204,7 @@ pub fn peer_view(
         via: sessions
             .newest(relationship.id)
             .map(|session| via(session.link)),
-        relays: relationship.boxes.shared_relays(),
+        relays: relationship.mailboxes.shared_relays(),
         other_relays: relationship.unaccepted_relays(),
         next_visit: dialler.next_visit(relationship.id),
         last_seen: their_log.last_seen,
@@ -223,7 +223,7 @@ pub fn peer_view(
         knows_newer: relationship.frozen == Some(Freeze::WeAreOlder),
         may_hold_unlisted,
         all_revoked_at: all_taken_back,
-        lost_box_at: relationship.relay_of_lost_box(tx)?,
+        lost_mailbox_at: relationship.relay_of_lost_mailbox(tx)?,
         needs_letters: is_confirmed && needs_letters(tx, relationship)?,
         doubts: doubt_views(tx, relationship, &given)?,
         addresses: relationship.addresses(),
@@ -903,19 +903,19 @@ fn list_log_entries(
             wire.at = plausible_time(tx, relationship, &wire);
         }
 
-        let mut changes_only_mailbox = false;
+        let mut changes_only_hint_topic = false;
         if let Body::Paired(Paired { profile }) | Body::Profile(profile) = &body
             && let Some(mut previous) = last_profile.replace(profile.clone())
         {
-            previous.mailbox = profile.mailbox;
-            changes_only_mailbox = previous == *profile;
+            previous.hint_topic = profile.hint_topic;
+            changes_only_hint_topic = previous == *profile;
         }
 
         if filter(wire.at, &body) {
             let mut view = entry_view(tx, relationship, log, sequence, direction, &wire, &body)?;
-            if changes_only_mailbox {
+            if changes_only_hint_topic {
                 let (message_id, _) = &mut view.summary;
-                *message_id = "log-mailbox";
+                *message_id = "log-hint-topic";
             }
             views.push(view);
         }

@@ -17,7 +17,7 @@ use crate::{
         id::RelationshipId,
         limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX, RELAYS_MAX},
         refusal::Refusal,
-        relay::BoxAddress,
+        relay::MailboxAddress,
         time::Timestamp,
     },
     peer::{
@@ -525,7 +525,7 @@ fn check_for(tx: &Tx<'_>, peer: &Relationship, wait: Duration) -> Option<DomainC
     })
 }
 
-/// The multiaddrs and boxes in a domain's file, as it has them.
+/// The multiaddrs and mailboxes in a domain's file, as it has them.
 #[derive(Clone, Debug, Default)]
 pub struct ListedAddresses {
     /// The multiaddrs of the company as a whole.
@@ -533,8 +533,8 @@ pub struct ListedAddresses {
     /// Those of each shard, by its number. If there are any, `addresses` is only for readers that
     /// know no shards.
     pub shards: Vec<Vec<String>>,
-    /// The boxes of the company's counter. Only the first [`RELAYS_MAX`] count.
-    pub counter: Vec<BoxAddress>,
+    /// The mailboxes of the company's counter. Only the first [`RELAYS_MAX`] count.
+    pub counter: Vec<MailboxAddress>,
 }
 
 /// Stores the result of a check with the addresses that the file lists, and plans the next one.
@@ -553,7 +553,7 @@ pub fn usable_addresses(listed: &[String]) -> Vec<String> {
         .collect()
 }
 
-/// Stores the addresses and counter boxes that a domain's file lists for the peer. If the file
+/// Stores the addresses and counter mailboxes that a domain's file lists for the peer. If the file
 /// lists shards, only the addresses of the peer's own shard count. The peer is dialled if an
 /// address is new, or if the shards have changed and its own is unknown.
 fn store_listed_addresses(

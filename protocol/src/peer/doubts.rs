@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     model::{
         limits::{CLAIM_LIFETIME, FORMER_KEYS_RETENTION},
-        relay::BoxAddress,
+        relay::MailboxAddress,
         time::Timestamp,
     },
     step::answer::DoubtView,
@@ -78,8 +78,8 @@ pub(crate) struct Claim {
     pub(crate) next_entry: u64,
     /// The key of a company's restore, if one has signed the offer.
     pub(crate) restore_key: Option<[u8; 32]>,
-    /// The claimant's boxes, at relays that we already use.
-    pub(crate) boxes: Vec<BoxAddress>,
+    /// The claimant's mailboxes, at relays that we already use.
+    pub(crate) mailboxes: Vec<MailboxAddress>,
     pub(crate) contest: Option<Contest>,
     pub(crate) pause: Pause,
     /// Our person has said that this is not the peer.
@@ -193,8 +193,8 @@ impl Doubts {
         self.claims.retain(|claim| !claim.has_lapsed(now));
     }
 
-    /// Has the pauses begin anew with the next warning, because a relay has lost our box, and with
-    /// it any contest that waited there.
+    /// Has the pauses begin anew with the next warning, because a relay has lost our mailbox, and
+    /// with it any contest that waited there.
     pub(crate) fn restart_pauses(&mut self) {
         for claim in &mut self.claims {
             if claim.pause != Pause::Endless {

@@ -4,15 +4,15 @@ use crate::{
     model::{id::RelationshipId, time::Timestamp},
     peer::{
         arrival::Arrival,
-        boxes::{self, RelationshipBoxes},
         chosen_labels::ChosenLabels,
+        mailboxes::{self, RelationshipMailboxes},
         relationship::{NewRelationship, PeerRef, Relationship},
         subject,
     },
     step::{
         command::PeerState,
         deadline::{Deadline, PAIRING},
-        effect::BoxAudience,
+        effect::MailboxAudience,
         secret::StoredKey,
         shared,
         store::StoreResult,
@@ -57,27 +57,27 @@ impl Relationship {
         Ok(relationship)
     }
 
-    /// Replaces the relationship's relay boxes and saves it, and has the driver open and close
+    /// Replaces the relationship's relay mailboxes and saves it, and has the driver open and close
     /// ours accordingly.
-    pub(crate) fn set_boxes(&mut self, tx: &mut Tx<'_>, boxes: RelationshipBoxes) {
-        if boxes == self.boxes {
+    pub(crate) fn set_mailboxes(&mut self, tx: &mut Tx<'_>, mailboxes: RelationshipMailboxes) {
+        if mailboxes == self.mailboxes {
             return;
         }
 
-        boxes::move_boxes(
+        mailboxes::move_mailboxes(
             tx,
-            &self.box_seed(),
-            BoxAudience::Peer(self.id),
-            &self.boxes.own_relays,
-            &boxes.own_relays,
+            &self.mailbox_seed(),
+            MailboxAudience::Peer(self.id),
+            &self.mailboxes.own_relays,
+            &mailboxes.own_relays,
         );
-        if boxes.is_needed && !self.boxes.is_needed {
-            tx.put(&Key::peer_with_boxes(self.id), &PeerRef(self.id));
+        if mailboxes.is_needed && !self.mailboxes.is_needed {
+            tx.put(&Key::peer_with_mailboxes(self.id), &PeerRef(self.id));
         }
 
         self.opened_relays
-            .retain(|relay| boxes.access_to(relay).is_some());
-        self.boxes = boxes;
+            .retain(|relay| mailboxes.access_to(relay).is_some());
+        self.mailboxes = mailboxes;
         self.reserve_passes(tx);
         self.save(tx);
     }
@@ -96,7 +96,7 @@ impl Relationship {
             && have_one_entry_each)
     }
 
-    /// Deletes a relationship and its rows, and closes its relay boxes. It is only for a
+    /// Deletes a relationship and its rows, and closes its relay mailboxes. It is only for a
     /// relationship that is pending, or that may be paired on our side alone.
     pub fn erase(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if self.state == PeerState::Paired {
@@ -116,15 +116,15 @@ impl Relationship {
         crate::peer::restore_key::erase(tx, self.id);
         self.delete_hint_keys(tx);
         tx.delete(&Key::peer_to_dial(self.id));
-        if self.boxes.is_needed {
-            boxes::move_boxes(
+        if self.mailboxes.is_needed {
+            mailboxes::move_mailboxes(
                 tx,
-                &self.box_seed(),
-                BoxAudience::Peer(self.id),
-                &self.boxes.own_relays,
+                &self.mailbox_seed(),
+                MailboxAudience::Peer(self.id),
+                &self.mailboxes.own_relays,
                 &[],
             );
-            tx.delete(&Key::peer_with_boxes(self.id));
+            tx.delete(&Key::peer_with_mailboxes(self.id));
             tx.delete(&Key::postings(self.id));
         }
 

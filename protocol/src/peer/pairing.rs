@@ -22,8 +22,8 @@ pub(crate) mod by_offer;
 pub mod code;
 pub mod counter;
 pub mod invitation;
-pub mod invitation_boxes;
 mod invitation_index;
+pub mod invitation_mailboxes;
 mod inviter;
 pub mod looking;
 mod pairing_table;
@@ -45,8 +45,8 @@ pub(crate) use self::state::ScanPurpose;
 use self::{
     counter::CounterLimiter,
     invitation::{InvitationRow, InvitationState},
-    invitation_boxes::OpenInvitationBoxes,
     invitation_index::InvitationIndex,
+    invitation_mailboxes::OpenInvitationMailboxes,
     looking::FinishedLook,
     pairing_table::PairingTable,
     redial::Redial,
@@ -94,8 +94,8 @@ pub struct Pairings {
     invitations: InvitationIndex,
     counter: CounterLimiter,
     choices: by_offer::Choices,
-    /// The invitations whose relay boxes are open.
-    entrances: OpenInvitationBoxes,
+    /// The invitations whose relay mailboxes are open.
+    entrances: OpenInvitationMailboxes,
     outbound_ids: BTreeMap<OutboundId, InvitationId>,
     /// Limits the first messages of links that have sent none before.
     new_link_limiter: RateLimiter,
@@ -211,8 +211,8 @@ fn rebuild_pairing(tx: &Tx<'_>, row: &InvitationRow, peer: Option<Relationship>)
     pairing
 }
 
-/// Stores the pending relationship of a finished handshake, with the live seed and the boxes that
-/// the pairing has prepared. `place` is where its link leads, if that is a private address.
+/// Stores the pending relationship of a finished handshake, with the live seed and the mailboxes
+/// that the pairing has prepared. `place` is where its link leads, if that is a private address.
 fn create_relationship(
     tx: &mut Tx<'_>,
     pairing: &mut Pairing,
@@ -230,7 +230,7 @@ fn create_relationship(
     if let Some(seed) = pairing.live_seed.take() {
         relationship.live_seed = seed;
     }
-    relationship.set_boxes(tx, std::mem::take(&mut pairing.boxes));
+    relationship.set_mailboxes(tx, std::mem::take(&mut pairing.mailboxes));
     relationship.is_public_only = pairing.by_offer && pairing.role == Role::Scanner;
     relationship.set_their_profile(their_profile, extras, tx.wall());
     if relationship.their_profile.kind == NodeKind::Company && !subject::is_company(tx)? {
@@ -264,13 +264,13 @@ fn record_arrival(
     };
     arrival.save(tx, relationship.id);
 
-    // After a direct pairing, the boxes of a code may be those of another shard.
+    // After a direct pairing, the mailboxes of a code may be those of another shard.
     let is_company = relationship.their_profile.kind == NodeKind::Company;
     if is_company
-        && !pairing.named_boxes.is_empty()
+        && !pairing.named_mailboxes.is_empty()
         && pairing.link.is_some_and(|link| link.is_through_relay())
     {
-        relationship.their_counter = std::mem::take(&mut pairing.named_boxes);
+        relationship.their_counter = std::mem::take(&mut pairing.named_mailboxes);
         relationship.save(tx);
     }
 
@@ -285,7 +285,7 @@ impl Pairings {
     /// Loads the invitations of an earlier run.
     pub(crate) fn load_stored(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         self.invitations = InvitationIndex::load(tx)?;
-        self.entrances = OpenInvitationBoxes::reopen(tx)?;
+        self.entrances = OpenInvitationMailboxes::reopen(tx)?;
         self.tick(tx)
     }
 
@@ -698,9 +698,9 @@ impl Pairings {
         std::mem::take(&mut self.finished_links)
     }
 
-    /// Closes the relay boxes of invitations that are used, cancelled or expired, unless a pairing
-    /// or a session still runs through them.
-    pub(crate) fn close_spent_boxes(
+    /// Closes the relay mailboxes of invitations that are used, cancelled or expired, unless a
+    /// pairing or a session still runs through them.
+    pub(crate) fn close_spent_mailboxes(
         &mut self,
         tx: &mut Tx<'_>,
         has_session: impl Fn(InvitationId) -> bool,
@@ -753,8 +753,8 @@ impl Pairings {
             .invitations
             .next_deletion_at()
             .map(|at| at.since(now.wall));
-        let box_expiry = self.entrances.next_expiry().map(|at| at.since(now.wall));
-        [timeout, invitation_cleanup, box_expiry]
+        let mailbox_expiry = self.entrances.next_expiry().map(|at| at.since(now.wall));
+        [timeout, invitation_cleanup, mailbox_expiry]
             .into_iter()
             .flatten()
             .min()
@@ -836,7 +836,7 @@ mod tests {
                 name: "n".repeat(name),
                 kind: crate::step::command::NodeKind::Company,
                 addresses: vec![address; addresses],
-                mailbox: 3,
+                hint_topic: 3,
             };
             let aad = profile_aad(&transcript, Role::Scanner);
             let mut rng = crate::engine::fixtures::TestRng::default();

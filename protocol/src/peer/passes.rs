@@ -8,7 +8,7 @@ use allod_crypto::{Role, SecretKey, SigningIdentity};
 use crate::{
     model::{
         pass::{Pass, PassId},
-        relay::{BoxSecret, RelayUrl},
+        relay::{MailboxSecret, RelayUrl},
     },
     peer::relationship::Relationship,
     step::{
@@ -42,9 +42,9 @@ impl Relationship {
         self.reserve_passes(tx);
     }
 
-    /// Has the driver reserve the peer's passes at each of our boxes for it.
+    /// Has the driver reserve the peer's passes at each of our mailboxes for it.
     pub(crate) fn reserve_passes(&self, tx: &mut Tx<'_>) {
-        if self.boxes.own_relays.is_empty() {
+        if self.mailboxes.own_relays.is_empty() {
             return;
         }
 
@@ -52,12 +52,12 @@ impl Relationship {
         let mut keys = Vec::from_iter(self.their_live_key());
         keys.push(backup_key.public());
 
-        let seed = self.box_seed();
-        for relay in &self.boxes.own_relays {
+        let seed = self.mailbox_seed();
+        for relay in &self.mailboxes.own_relays {
             let passes = keys.iter().map(|key| PassId::new(key, &relay.url));
             tx.push_effect(Effect::Relay(RelayAction::Reserve {
                 relay: relay.url.clone(),
-                name: BoxSecret::derive(&seed, &relay.url).name(),
+                name: MailboxSecret::derive(&seed, &relay.url).name(),
                 passes: passes.collect(),
             }));
         }

@@ -21,15 +21,15 @@ use crate::{
         local_network::Locality,
         path::RecordPath,
         refusal::Refusal,
-        relay::{BoxAddress, BoxName, RelayUrl},
+        relay::{MailboxAddress, MailboxName, RelayUrl},
         suggest,
         time::Timestamp,
     },
     peer::{
-        boxes::{FormerBox, RelationshipBoxes},
         chosen_labels::ChosenLabels,
         doubts::Doubts,
         fallback_addresses::FallbackAddresses,
+        mailboxes::{FormerMailbox, RelationshipMailboxes},
         petname::{self, is_valid_petname},
     },
     step::{
@@ -42,7 +42,7 @@ use crate::{
     wire::{
         body::Profile,
         doubt::Doubt,
-        extras::{AcceptedTerms, BoxList, CounterList, DomainProof, Extras, LiveKey},
+        extras::{AcceptedTerms, CounterList, DomainProof, Extras, LiveKey, MailboxList},
         header::Hash,
     },
 };
@@ -122,7 +122,7 @@ pub struct Relationship {
     /// The profile that we last sent.
     pub announced_profile: Option<Profile>,
     /// The gossip topic for hints that we announce to this peer, chosen at random once.
-    pub mailbox: u8,
+    pub hint_topic: u8,
     /// The hash of the pairing handshake, which identifies this relationship in every AAD on both
     /// sides.
     #[serde(deserialize_with = "crate::model::codec::array")]
@@ -165,8 +165,8 @@ pub struct Relationship {
     /// Whether a node with the peer's keys lacked entries that the peer had signed. If a node that
     /// has those entries connects next, two nodes exist.
     pub(crate) met_older_copy: bool,
-    /// The boxes of both sides.
-    pub boxes: RelationshipBoxes,
+    /// The mailboxes of both sides.
+    pub mailboxes: RelationshipMailboxes,
     /// A stranger who chose an offer of ours is dialled only at public IP addresses, whatever their
     /// profile names.
     pub(crate) is_public_only: bool,
@@ -175,19 +175,19 @@ pub struct Relationship {
     /// The forward key of the older of two generations. It goes together with that generation's
     /// psk.
     pub(crate) former_forward_key: Option<StoredKey>,
-    /// The seed of our live key and our boxes. No backup holds it.
+    /// The seed of our live key and our mailboxes. No backup holds it.
     pub(crate) live_seed: StoredKey,
     /// The live key of the peer's home that we believe.
     pub(crate) their_live: Option<LiveKey>,
-    /// The boxes of the peer's counter that it has signed, or through which we paired.
-    pub(crate) their_counter: Vec<BoxAddress>,
-    /// The boxes of the peer's counter that its proven domain lists.
-    pub(crate) listed_counter: Vec<BoxAddress>,
-    /// The boxes that the peer listed earlier, which still get our recalls.
-    pub(crate) their_former_boxes: Vec<FormerBox>,
-    /// The first box of our own counter, as we last announced it.
-    pub(crate) announced_counter: Option<BoxName>,
-    /// The relays that have opened our box, so that its loss is noticed.
+    /// The mailboxes of the peer's counter that it has signed, or through which we paired.
+    pub(crate) their_counter: Vec<MailboxAddress>,
+    /// The mailboxes of the peer's counter that its proven domain lists.
+    pub(crate) listed_counter: Vec<MailboxAddress>,
+    /// The mailboxes that the peer listed earlier, which still get our recalls.
+    pub(crate) their_former_mailboxes: Vec<FormerMailbox>,
+    /// The first mailbox of our own counter, as we last announced it.
+    pub(crate) announced_counter: Option<MailboxName>,
+    /// The relays that have opened our mailbox, so that its loss is noticed.
     pub(crate) opened_relays: Vec<RelayUrl>,
 }
 
@@ -230,7 +230,7 @@ impl Relationship {
         new: &NewRelationship,
         pending_until: Timestamp,
     ) -> Self {
-        let [mailbox] = tx.random_bytes();
+        let [hint_topic] = tx.random_bytes();
         Self {
             id: RelationshipId::random(tx.rng),
             side: new.side,
@@ -243,7 +243,7 @@ impl Relationship {
             confirmed_there: false,
             their_profile: new.their_profile.clone(),
             announced_profile: None,
-            mailbox: mailbox % crate::wire::hint::MAILBOXES,
+            hint_topic: hint_topic % crate::wire::hint::TOPICS,
             tag: new.tag,
             key_sets: vec![KeySet {
                 generation: 0,
@@ -270,7 +270,7 @@ impl Relationship {
             doubts: Doubts::default(),
             fallback_addresses: FallbackAddresses::default(),
             met_older_copy: false,
-            boxes: RelationshipBoxes::default(),
+            mailboxes: RelationshipMailboxes::default(),
             is_public_only: false,
             locality: Locality::Unrestricted,
             former_forward_key: None,
@@ -278,7 +278,7 @@ impl Relationship {
             their_live: None,
             their_counter: Vec::new(),
             listed_counter: Vec::new(),
-            their_former_boxes: Vec::new(),
+            their_former_mailboxes: Vec::new(),
             announced_counter: None,
             opened_relays: Vec::new(),
         }
@@ -289,7 +289,7 @@ impl Relationship {
     pub(crate) fn confirm(&mut self, tx: &mut Tx<'_>, profile: Profile) {
         self.confirmed_here = true;
         self.announced_profile = Some(profile);
-        self.boxes.needs_announcing = false;
+        self.mailboxes.needs_announcing = false;
         self.pending_until = tx.wall().after(CONFIRMED_PENDING_LIFETIME);
         self.save(tx);
     }
@@ -301,7 +301,7 @@ impl Relationship {
     }
 
     /// Replaces the peer's profile, and what its extras carry: the proof of its domain, the terms
-    /// that it accepts, and its relay boxes. The caller saves the row.
+    /// that it accepts, and its relay mailboxes. The caller saves the row.
     pub(crate) fn set_their_profile(
         &mut self,
         mut profile: Profile,
@@ -323,8 +323,8 @@ impl Relationship {
             .get::<DomainProof>()
             .filter(|proof| proof.is_signed_for(&self.tag, self.side.role().other()));
         self.their_terms = extras.get().unwrap_or_default();
-        let BoxList(boxes) = extras.get().unwrap_or_default();
-        self.replace_their_boxes(boxes, now);
+        let MailboxList(mailboxes) = extras.get().unwrap_or_default();
+        self.replace_their_mailboxes(mailboxes, now);
         if let Some(CounterList(counter)) = extras.get() {
             self.their_counter = counter;
         }
@@ -354,7 +354,7 @@ impl Relationship {
         self.fallback_addresses.all(&self.their_profile.addresses)
     }
 
-    /// Whether any address of the peer is known, or a box that we can use.
+    /// Whether any address of the peer is known, or a mailbox that we can use.
     #[must_use]
     pub fn can_be_dialled(&self) -> bool {
         let has_address = !self.their_profile.addresses.is_empty()
@@ -363,8 +363,8 @@ impl Relationship {
         let has_counter = self
             .listed_counter
             .iter()
-            .any(|counter| self.boxes.access_to(&counter.relay).is_some());
-        has_address || has_counter || self.boxes.has_shared_relay()
+            .any(|counter| self.mailboxes.access_to(&counter.relay).is_some());
+        has_address || has_counter || self.mailboxes.has_shared_relay()
     }
 
     /// Whether the peer has met two nodes in our name, and accepts nothing new from either.
@@ -714,9 +714,9 @@ impl Relationship {
         tx.sign(self.signing_seed.bytes(), domain, bytes)
     }
 
-    /// Our boxes, for a profile.
-    pub(crate) fn box_list(&self) -> Option<BoxList> {
-        self.boxes.to_box_list(&self.box_seed())
+    /// Our mailboxes, for a profile.
+    pub(crate) fn mailbox_list(&self) -> Option<MailboxList> {
+        self.mailboxes.to_mailbox_list(&self.mailbox_seed())
     }
 
     /// Our static X25519 key for session handshakes.

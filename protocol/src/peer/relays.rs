@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     model::{
         codec::Coded,
-        limits::{PEER_BOXES_MAX, RELAYS_MAX},
+        limits::{PEER_MAILBOXES_MAX, RELAYS_MAX},
         refusal::Refusal,
         relay::{Area, Category, NamedBy, Proxy, RelayAccess, RelayUrl, UrlWithLogin},
     },
@@ -73,7 +73,7 @@ impl RelaysRow {
         removed
             .0
             .retain(|url| self.0.iter().all(|relay| relay.url != *url));
-        removed.0.truncate(PEER_BOXES_MAX);
+        removed.0.truncate(PEER_MAILBOXES_MAX);
         tx.put(&Key::meta("relays"), self);
         removed.save(tx)?;
 
@@ -98,8 +98,8 @@ impl Removed {
         Ok(tx.get(&Key::meta(Self::NAME))?.unwrap_or_default())
     }
 
-    /// Stores the list. The boxes at a removed relay are still read and closed through its proxy,
-    /// so its login is shredded only when it leaves this list without being ours again.
+    /// Stores the list. The mailboxes at a removed relay are still read and closed through its
+    /// proxy, so its login is shredded only when it leaves this list without being ours again.
     pub(crate) fn save(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let ours = load_ours(tx)?;
         for url in Self::load(tx)?.0 {
@@ -123,7 +123,7 @@ struct SharedRelays(Vec<(Relay, Option<SlotContent>)>);
 
 impl Coded for SharedRelays {}
 
-/// A company has one list. Each shard has its own boxes there.
+/// A company has one list. Each shard has its own mailboxes there.
 pub(crate) const SHARED: SharedKind = SharedKind {
     prefix: "relays",
     rank: 50,

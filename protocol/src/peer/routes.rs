@@ -1,17 +1,19 @@
-//! The boxes at which a peer is reached beside its own (`docs/protocol/reach.md` §27.2).
+//! The mailboxes at which a peer is reached beside its own (`docs/protocol/reach.md` §27.2).
 //!
-//! A company's counter answers where its box for us is lost or was never opened. Its former boxes
-//! get our revocations, since whoever named the present ones may be a thief. Neither kind makes us
-//! contact a relay that our person has not accepted.
+//! A company's counter answers where its mailbox for us is lost or was never opened. Its former
+//! mailboxes get our revocations, since whoever named the present ones may be a thief. Neither kind
+//! makes us contact a relay that our person has not accepted.
 
 use crate::{
     model::{
-        limits::{FORMER_BOXES_MAX, FORMER_BOXES_RETENTION, RELAYS_MAX},
+        limits::{FORMER_MAILBOXES_MAX, FORMER_MAILBOXES_RETENTION, RELAYS_MAX},
         refusal::Refusal,
-        relay::{BoxAddress, BoxName, BoxSecret, RelayAccess, RelayUrl},
+        relay::{MailboxAddress, MailboxName, MailboxSecret, RelayAccess, RelayUrl},
         time::Timestamp,
     },
-    peer::{boxes::FormerBox, pairing::invitation_boxes, relationship::Relationship, relays},
+    peer::{
+        mailboxes::FormerMailbox, pairing::invitation_mailboxes, relationship::Relationship, relays,
+    },
     step::{
         effect::RelayRoute,
         store::StoreResult,
@@ -22,76 +24,81 @@ use crate::{
 };
 
 impl Relationship {
-    /// Replaces the list of the peer's relay boxes. Those that drop out are remembered for a while
-    /// if we share their relay, so that they still get our recalls.
-    pub(crate) fn replace_their_boxes(&mut self, boxes: Vec<BoxAddress>, now: Timestamp) {
-        let old = std::mem::replace(&mut self.boxes.peer_boxes, boxes);
-        let current = &self.boxes.peer_boxes;
-        self.their_former_boxes.retain(|former| {
-            now.since(former.replaced_at) < FORMER_BOXES_RETENTION
+    /// Replaces the list of the peer's relay mailboxes. Those that drop out are remembered for a
+    /// while if we share their relay, so that they still get our recalls.
+    pub(crate) fn replace_their_mailboxes(
+        &mut self,
+        mailboxes: Vec<MailboxAddress>,
+        now: Timestamp,
+    ) {
+        let old = std::mem::replace(&mut self.mailboxes.peer_mailboxes, mailboxes);
+        let current = &self.mailboxes.peer_mailboxes;
+        self.their_former_mailboxes.retain(|former| {
+            now.since(former.replaced_at) < FORMER_MAILBOXES_RETENTION
                 && !current.contains(&former.address)
         });
 
         for address in old {
-            if !current.contains(&address) && self.boxes.access_to(&address.relay).is_some() {
-                self.their_former_boxes.push(FormerBox {
+            if !current.contains(&address) && self.mailboxes.access_to(&address.relay).is_some() {
+                self.their_former_mailboxes.push(FormerMailbox {
                     address,
                     replaced_at: now,
                 });
             }
         }
         // The oldest stay, so that a thief can't push out the owner's.
-        self.their_former_boxes.truncate(FORMER_BOXES_MAX);
+        self.their_former_mailboxes.truncate(FORMER_MAILBOXES_MAX);
     }
 
-    /// Adds the extras that locate and identify this home: its boxes, its counter's boxes and its
-    /// live key.
+    /// Adds the extras that locate and identify this home: its mailboxes, its counter's mailboxes
+    /// and its live key.
     pub(crate) fn add_home_extras(&self, tx: &Tx<'_>, extras: Extras) -> StoreResult<Extras> {
         let live = LiveKey(self.live_identity().public().to_bytes());
-        let counter_boxes = self.own_counter(tx)?;
-        let counter = (!counter_boxes.is_empty()).then_some(CounterList(counter_boxes));
+        let counter_mailboxes = self.own_counter(tx)?;
+        let counter = (!counter_mailboxes.is_empty()).then_some(CounterList(counter_mailboxes));
         Ok(extras
-            .with_optional(self.box_list())
+            .with_optional(self.mailbox_list())
             .with_optional(counter)
             .with(&live))
     }
 
-    /// The name of the first relay box of our counter, or `None` if this peer gets no list of
+    /// The name of the first relay mailbox of our counter, or `None` if this peer gets no list of
     /// them. Comparing it with `announced_counter` shows whether the peer needs a new profile.
-    pub(crate) fn counter_to_announce(&self, tx: &Tx<'_>) -> StoreResult<Option<BoxName>> {
+    pub(crate) fn counter_to_announce(&self, tx: &Tx<'_>) -> StoreResult<Option<MailboxName>> {
         Ok(self.own_counter(tx)?.first().map(|address| address.name))
     }
 
-    /// The boxes of our counter, if this relationship uses boxes at all.
-    fn own_counter(&self, tx: &Tx<'_>) -> StoreResult<Vec<BoxAddress>> {
-        if self.boxes.own_relays.is_empty() {
+    /// The mailboxes of our counter, if this relationship uses mailboxes at all.
+    fn own_counter(&self, tx: &Tx<'_>) -> StoreResult<Vec<MailboxAddress>> {
+        if self.mailboxes.own_relays.is_empty() {
             Ok(Vec::new())
         } else {
-            invitation_boxes::counter_boxes(tx)
+            invitation_mailboxes::counter_mailboxes(tx)
         }
     }
 
-    /// The routes to the peer's own boxes.
+    /// The routes to the peer's own mailboxes.
     pub(crate) fn routes(&self) -> Vec<RelayRoute> {
-        self.boxes
-            .shared_boxes()
+        self.mailboxes
+            .shared_mailboxes()
             .map(|(relay, to)| self.route_to(relay, to))
             .collect()
     }
 
-    /// A route to a box. The answers come to our box at the same relay.
-    pub(crate) fn route_to(&self, relay: RelayAccess, to: BoxName) -> RelayRoute {
+    /// A route to a mailbox. The answers come to our mailbox at the same relay.
+    pub(crate) fn route_to(&self, relay: RelayAccess, to: MailboxName) -> RelayRoute {
         RelayRoute {
-            reply: BoxSecret::derive(&self.box_seed(), &relay.url),
+            reply: MailboxSecret::derive(&self.mailbox_seed(), &relay.url),
             passes: self.passes_at(&relay.url),
             relay,
             to,
         }
     }
 
-    /// The boxes of the peer's counter, at most one for each of the relays where we have a box.
-    fn shared_counter_boxes(&self) -> impl Iterator<Item = (RelayAccess, BoxName)> {
-        self.boxes.own_relays.iter().filter_map(|relay| {
+    /// The mailboxes of the peer's counter, at most one for each of the relays where we have a
+    /// mailbox.
+    fn shared_counter_mailboxes(&self) -> impl Iterator<Item = (RelayAccess, MailboxName)> {
+        self.mailboxes.own_relays.iter().filter_map(|relay| {
             let mut candidates = self.listed_counter.iter().chain(&self.their_counter);
             let counter = candidates.find(|counter| counter.relay == relay.url)?;
             Some((relay.clone(), counter.name))
@@ -100,64 +107,65 @@ impl Relationship {
 
     /// The routes to the peer's counter.
     pub(crate) fn counter_routes(&self) -> Vec<RelayRoute> {
-        self.shared_counter_boxes()
+        self.shared_counter_mailboxes()
             .map(|(relay, to)| self.route_to(relay, to))
             .collect()
     }
 
-    /// The routes to the peer's counter at those relays where we know no box that the peer has for
-    /// this relationship.
-    pub(crate) fn counter_routes_without_peer_box(&self) -> Vec<RelayRoute> {
+    /// The routes to the peer's counter at those relays where we know no mailbox that the peer has
+    /// for this relationship.
+    pub(crate) fn counter_routes_without_peer_mailbox(&self) -> Vec<RelayRoute> {
         let mut routes = self.counter_routes();
         routes.retain(|route| {
-            self.boxes
-                .peer_boxes
+            self.mailboxes
+                .peer_mailboxes
                 .iter()
                 .all(|address| address.relay != route.relay.url)
         });
         routes
     }
 
-    /// All boxes that get our recalls. The counter is always among them, since the peer's own boxes
-    /// change when it restores a backup, and this copy of our home may not have heard of that.
-    pub(crate) fn recall_boxes(&self, now: Timestamp) -> Vec<(RelayAccess, BoxName)> {
-        let mut boxes: Vec<_> = self.boxes.shared_boxes().collect();
-        boxes.extend(self.shared_counter_boxes());
-        for former in &self.their_former_boxes {
-            if now.since(former.replaced_at) < FORMER_BOXES_RETENTION
-                && let Some(relay) = self.boxes.access_to(&former.address.relay)
+    /// All mailboxes that get our recalls. The counter is always among them, since the peer's own
+    /// mailboxes change when it restores a backup, and this copy of our home may not have heard of
+    /// that.
+    pub(crate) fn recall_mailboxes(&self, now: Timestamp) -> Vec<(RelayAccess, MailboxName)> {
+        let mut mailboxes: Vec<_> = self.mailboxes.shared_mailboxes().collect();
+        mailboxes.extend(self.shared_counter_mailboxes());
+        for former in &self.their_former_mailboxes {
+            if now.since(former.replaced_at) < FORMER_MAILBOXES_RETENTION
+                && let Some(relay) = self.mailboxes.access_to(&former.address.relay)
             {
-                boxes.push((relay.clone(), former.address.name));
+                mailboxes.push((relay.clone(), former.address.name));
             }
         }
-        boxes
+        mailboxes
     }
 
-    /// The relays of [`Self::recall_boxes`], each once and in ascending order.
+    /// The relays of [`Self::recall_mailboxes`], each once and in ascending order.
     pub(crate) fn recall_relays(&self, now: Timestamp) -> Vec<RelayUrl> {
-        let boxes = self.recall_boxes(now);
-        let mut relays = Vec::from_iter(boxes.into_iter().map(|(relay, _)| relay.url));
+        let mailboxes = self.recall_mailboxes(now);
+        let mut relays = Vec::from_iter(mailboxes.into_iter().map(|(relay, _)| relay.url));
         relays.sort();
         relays.dedup();
         relays
     }
 
-    /// The relays at which the peer has a box, by its profile or its domain's file, and at which
-    /// we have none. Our person has to accept them before we contact them.
+    /// The relays at which the peer has a mailbox, by its profile or its domain's file, and at
+    /// which we have none. Our person has to accept them before we contact them.
     pub(crate) fn unaccepted_relays(&self) -> Vec<RelayUrl> {
-        let listed = if self.boxes.is_needed {
+        let listed = if self.mailboxes.is_needed {
             self.listed_counter.as_slice()
         } else {
             &[]
         };
         let mut relays: Vec<RelayUrl> = self
-            .boxes
-            .peer_boxes
+            .mailboxes
+            .peer_mailboxes
             .iter()
             .chain(listed)
             .map(|address| address.relay.clone())
             .collect();
-        relays.retain(|url| self.boxes.access_to(url).is_none());
+        relays.retain(|url| self.mailboxes.access_to(url).is_none());
         relays.sort();
         relays.dedup();
         relays
@@ -193,10 +201,10 @@ impl Task for FollowRelays {
         }
 
         self.relays.truncate(RELAYS_MAX);
-        let mut boxes = peer.boxes.clone();
-        boxes.allow_relays(&self.relays);
-        boxes.mark_needed(&relays::load_ours(tx)?);
-        peer.set_boxes(tx, boxes);
+        let mut mailboxes = peer.mailboxes.clone();
+        mailboxes.allow_relays(&self.relays);
+        mailboxes.mark_needed(&relays::load_ours(tx)?);
+        peer.set_mailboxes(tx, mailboxes);
 
         tx.note(Note::ProfileChanged);
         tx.note(Note::RecallChanged(peer.id));

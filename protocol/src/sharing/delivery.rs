@@ -525,8 +525,8 @@ fn newest_version(cells: &[CellRef], known: u64) -> u64 {
 }
 
 /// Advances `delivered_through` of the `once` grants whose cells were sealed while the peer was
-/// offline. It is called when the peer connects or before we post to its box, since the peer may
-/// have the values from then on.
+/// offline. It is called when the peer connects or before we post to its mailbox, since the peer
+/// may have the values from then on.
 pub fn mark_once_delivered(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
     let log = log::load_own(tx, relationship)?.log;
     for mut grant in Grant::load_open_with(tx, relationship.id)? {

@@ -76,7 +76,7 @@ struct OpenSweep {
 pub(crate) struct StoredPost {
     /// It has all revocations up to this version.
     pub(crate) version: u64,
-    /// Distinguishes it from a post with other content or to other boxes.
+    /// Distinguishes it from a post with other content or to other mailboxes.
     pub(crate) digest: Hash,
     pub(crate) at: Timestamp,
 }

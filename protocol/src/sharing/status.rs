@@ -41,7 +41,7 @@ impl DeliveryEvidence {
         }
 
         let uses_relay = own_log.has_unacknowledged()
-            && peer.boxes.has_shared_relay()
+            && peer.mailboxes.has_shared_relay()
             && !peer.is_contested()
             && !peer.is_superseded();
         let stored_through = if uses_relay {

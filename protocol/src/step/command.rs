@@ -791,7 +791,7 @@ commands! {
         /// no other.
         avoided_relays: Vec<RelayUrl>,
     } -> bool;
-    /// Acts on a post from one of a seller's boxes for choices. Repeating it is harmless.
+    /// Acts on a post from one of a seller's mailboxes for choices. Repeating it is harmless.
     TakeChoice {
         /// The bytes of the post.
         post: Vec<u8>,

@@ -6,7 +6,7 @@ use crate::{
         id::{Exchange, InvitationId, Link, OutboundId, RelationshipId},
         local_network::PrivateAddresses,
         pass::{Pass, PassId},
-        relay::{BoxName, BoxSecret, RelayAccess, RelayUrl},
+        relay::{MailboxName, MailboxSecret, RelayAccess, RelayUrl},
     },
     step::answer::{Outcome, Ticket, WatchEvent},
     wire::session::SessionId,
@@ -106,14 +106,14 @@ pub enum Effect {
         /// The request.
         exchange: Exchange,
     },
-    /// Gossip to one of the mailbox topics.
+    /// Gossip to one of the hint topics.
     Publish {
         /// The topic's number.
         topic: u8,
         /// The hint.
         bytes: Vec<u8>,
     },
-    /// Listen to these mailbox topics, and no others.
+    /// Listen to these hint topics, and no others.
     Subscribe {
         /// The topics' numbers.
         topics: Vec<u8>,
@@ -124,10 +124,10 @@ pub enum Effect {
     Relay(RelayAction),
 }
 
-/// Work at a relay. Links through boxes are used like any other once they are up.
+/// Work at a relay. Links through mailboxes are used like any other once they are up.
 #[derive(Debug)]
 pub enum RelayAction {
-    /// Like [`Effect::Dial`], but tries these boxes too unless an address answers soon.
+    /// Like [`Effect::Dial`], but tries these mailboxes too unless an address answers soon.
     Dial {
         /// The id that the resulting event repeats.
         outbound_id: OutboundId,
@@ -135,33 +135,33 @@ pub enum RelayAction {
         addresses: Vec<String>,
         /// The private ones among them that may be tried.
         private: PrivateAddresses,
-        /// The boxes to try.
-        boxes: Vec<RelayRoute>,
+        /// The mailboxes to try.
+        mailboxes: Vec<RelayRoute>,
     },
-    /// Opens a box unless it is open, and reads it until it is closed or the engine ends.
-    Open(OwnBox),
-    /// Stops reading a box, and closes it at its relay.
-    Close(OwnBox),
-    /// Keeps a peer's passes reserved at a box that we have opened for it, and at our counters.
+    /// Opens a mailbox unless it is open, and reads it until it is closed or the engine ends.
+    Open(OwnMailbox),
+    /// Stops reading a mailbox, and closes it at its relay.
+    Close(OwnMailbox),
+    /// Keeps a peer's passes reserved at a mailbox that we have opened for it, and at our counters.
     Reserve {
-        /// The box's relay.
+        /// The mailbox's relay.
         relay: RelayUrl,
-        /// The box.
-        name: BoxName,
+        /// The mailbox.
+        name: MailboxName,
         /// The passes.
         passes: Vec<PassId>,
     },
-    /// Posts these bytes to each box, once and without a retry.
+    /// Posts these bytes to each mailbox, once and without a retry.
     /// [`crate::step::event::Event::PostStored`] follows if any relay took them, and else
     /// `Failed`.
     Store {
         /// The id that the resulting event repeats.
         outbound_id: OutboundId,
-        /// The boxes.
-        boxes: Vec<Destination>,
+        /// The mailboxes.
+        mailboxes: Vec<Destination>,
         /// The bytes of the post.
         post: Vec<u8>,
-        /// Whether the relays should wake the boxes' owner.
+        /// Whether the relays should wake the mailboxes' owner.
         urgency: Urgency,
     },
 }
@@ -170,10 +170,12 @@ impl RelayAction {
     /// The relays that it contacts.
     pub fn relays_mut(&mut self) -> Vec<&mut RelayAccess> {
         match self {
-            Self::Dial { boxes, .. } => boxes.iter_mut().map(|route| &mut route.relay).collect(),
-            Self::Open(own_box) | Self::Close(own_box) => vec![&mut own_box.relay],
+            Self::Dial { mailboxes, .. } => {
+                mailboxes.iter_mut().map(|route| &mut route.relay).collect()
+            }
+            Self::Open(own_mailbox) | Self::Close(own_mailbox) => vec![&mut own_mailbox.relay],
             Self::Reserve { .. } => Vec::new(),
-            Self::Store { boxes, .. } => boxes.iter_mut().map(|to| &mut to.relay).collect(),
+            Self::Store { mailboxes, .. } => mailboxes.iter_mut().map(|to| &mut to.relay).collect(),
         }
     }
 }
@@ -192,41 +194,41 @@ pub enum Urgency {
 pub struct RelayRoute {
     /// The relay.
     pub relay: RelayAccess,
-    /// The box of whoever is called.
-    pub to: BoxName,
-    /// Our box at that relay for the answers. Unless the engine has it open, it lasts as long as
-    /// the link.
-    pub reply: BoxSecret,
+    /// The mailbox of whoever is called.
+    pub to: MailboxName,
+    /// Our mailbox at that relay for the answers. Unless the engine has it open, it lasts as long
+    /// as the link.
+    pub reply: MailboxSecret,
     /// Our passes at that relay. A stranger has none.
     pub passes: Vec<Pass>,
 }
 
-/// A box to which a message is posted.
+/// A mailbox to which a message is posted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Destination {
     /// The relay that has it.
     pub relay: RelayAccess,
-    /// The box.
-    pub name: BoxName,
+    /// The mailbox.
+    pub name: MailboxName,
     /// Our passes at that relay if the message is a recall, or answers a warning of a rival.
     /// Anything else would replace the recall in their slot, and so has none.
     pub passes: Vec<Pass>,
 }
 
-/// One of our boxes, at which others call us.
+/// One of our mailboxes, at which others call us.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct OwnBox {
+pub struct OwnMailbox {
     /// The relay that has it.
     pub relay: RelayAccess,
     /// The secret that opens and reads it.
-    pub secret: BoxSecret,
+    pub secret: MailboxSecret,
     /// Whom it is for.
-    pub audience: BoxAudience,
+    pub audience: MailboxAudience,
 }
 
-/// Whom a box of ours is for. A link that comes through it serves nobody else.
+/// Whom a mailbox of ours is for. A link that comes through it serves nobody else.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BoxAudience {
+pub enum MailboxAudience {
     /// One peer.
     Peer(RelationshipId),
     /// Whoever accepts this invitation of a person.

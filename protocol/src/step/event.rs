@@ -4,11 +4,11 @@ use crate::{
     model::{
         id::{Exchange, Link, Origin, OutboundId, RelationshipId},
         local_network::LocalPlace,
-        relay::BoxAddress,
+        relay::MailboxAddress,
     },
     step::{
         command::{AnyCommand, Ticket},
-        effect::{BoxAudience, Channel},
+        effect::{Channel, MailboxAudience},
     },
 };
 
@@ -52,43 +52,43 @@ pub enum Event {
         /// Where the call came from.
         origin: Origin,
     },
-    /// Like `LinkUp`, for a node that called us through one of our boxes.
-    CalledAtBox {
+    /// Like `LinkUp`, for a node that called us through one of our mailboxes.
+    CalledAtMailbox {
         /// The new link.
         link: Link,
-        /// Whom the box is for.
-        serves: BoxAudience,
+        /// Whom the mailbox is for.
+        serves: MailboxAudience,
     },
     /// A relay has stored the post of [`crate::step::effect::RelayAction::Store`].
     PostStored {
         /// The id of the request to store it.
         outbound_id: OutboundId,
     },
-    /// A kept message was in our box for a peer. The same one may come again.
+    /// A kept message was in our mailbox for a peer. The same one may come again.
     Collected {
         /// The peer.
         peer: RelationshipId,
         /// The bytes of the post.
         post: Vec<u8>,
     },
-    /// The same for a box of the counter.
+    /// The same for a mailbox of the counter.
     CollectedAtCounter {
         /// The bytes of the post.
         post: Vec<u8>,
     },
-    /// A relay has opened our box for this peer.
-    BoxOpened {
+    /// A relay has opened our mailbox for this peer.
+    MailboxOpened {
         /// The peer.
         peer: RelationshipId,
-        /// The box.
-        address: BoxAddress,
+        /// The mailbox.
+        address: MailboxAddress,
     },
-    /// A relay says that our box for this peer is not there.
-    BoxMissing {
+    /// A relay says that our mailbox for this peer is not there.
+    MailboxMissing {
         /// The peer.
         peer: RelationshipId,
-        /// The box.
-        address: BoxAddress,
+        /// The mailbox.
+        address: MailboxAddress,
     },
     /// A link was closed.
     LinkDown {
@@ -123,7 +123,7 @@ pub enum Event {
         /// The id of the request.
         outbound_id: OutboundId,
     },
-    /// A gossip message of a mailbox topic.
+    /// A gossip message of a hint topic.
     Hint {
         /// The topic's number.
         topic: u8,

@@ -203,8 +203,8 @@ tables! {
     /// What these systems gave for the answers to open rights requests.
     SystemParts = b'%', Padded;
     /// How a relationship began: the ask that waits for the end of its pairing, and the counter
-    /// code that it came by. The boxes that it came through follow it (0), and when it last checked
-    /// in (1).
+    /// code that it came by. The mailboxes that it came through follow it (0), and when it last
+    /// checked in (1).
     Arrivals = b'Q', Unpadded;
     /// Which database a company's mirror is in, and how far it has come.
     Mirror = b')', Padded;
@@ -224,10 +224,10 @@ tables! {
     Downloaded = b'!', Unpadded;
     /// The proposals of terms that are neither accepted nor declined.
     AwaitedTerms = b']', Unpadded;
-    /// The relationships that use boxes, so that a start reads no others.
-    PeersWithBoxes = b':', Unpadded;
-    /// The boxes of a person's invitations, and of a company's counter.
-    PairingBoxes = b';', Unpadded;
+    /// The relationships that use mailboxes, so that a start reads no others.
+    PeersWithMailboxes = b':', Unpadded;
+    /// The mailboxes of a person's invitations, and of a company's counter.
+    PairingMailboxes = b';', Unpadded;
     /// A person's wishes.
     Wishes = b'(', Padded;
     /// The offers that the user typed in for each, and its quotes from relays.
@@ -282,8 +282,8 @@ tables! {
     OutsideSecrets = 0xa8, Padded;
     /// The revocations that each peer has not confirmed.
     Recalls = 0xb0, Unpadded;
-    /// The peers that have not synced since a relay lost our box for them.
-    LostBoxes = 0xb1, Unpadded;
+    /// The peers that have not synced since a relay lost our mailbox for them.
+    LostMailboxes = 0xb1, Unpadded;
     /// The totals of the uses that each peer has reported.
     UseTotals = 0xb8, Unpadded;
     /// The deliveries that carry a change of a person's address. The rows are empty.
@@ -605,7 +605,7 @@ keys! {
     budgets(id: RelationshipId) = Concerns[id.as_bytes(), &[0]];
     sweeps(id: RelationshipId) = Concerns[id.as_bytes(), &[2]];
     recalls(id: RelationshipId) = Recalls[id.as_bytes()];
-    lost_box(id: RelationshipId) = LostBoxes[id.as_bytes()];
+    lost_mailbox(id: RelationshipId) = LostMailboxes[id.as_bytes()];
     number_to_link(id: RelationshipId) = NumbersToLink[id.as_bytes()];
 
     // Lending.
@@ -668,9 +668,9 @@ keys! {
     use_totals(relationship: RelationshipId) = UseTotals[relationship.as_bytes()];
     job(id: [u8; 16]) = Jobs[&id];
     invitation(id: InvitationId) = Invitations[id.as_bytes()];
-    peer_with_boxes(id: RelationshipId) = PeersWithBoxes[id.as_bytes()];
+    peer_with_mailboxes(id: RelationshipId) = PeersWithMailboxes[id.as_bytes()];
     postings(id: RelationshipId) = Postings[id.as_bytes()];
-    pairing_boxes(id: InvitationId) = PairingBoxes[id.as_bytes()];
+    pairing_mailboxes(id: InvitationId) = PairingMailboxes[id.as_bytes()];
     arrival(id: RelationshipId) = Arrivals[id.as_bytes()];
     last_check_in(id: RelationshipId) = Arrivals[id.as_bytes(), &[1]];
     own_check_in(id: RelationshipId) = OwnCheckIns[id.as_bytes()];

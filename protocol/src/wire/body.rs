@@ -170,7 +170,7 @@ pub struct Profile {
     /// Multiaddrs at which it can be dialled, or none.
     pub addresses: Vec<String>,
     /// The gossip topic, from 0 to 63, on which it listens for this relationship's hints.
-    pub mailbox: u8,
+    pub hint_topic: u8,
 }
 
 /// The first entry of a log.
@@ -488,14 +488,14 @@ fn is_valid_selection(selectors: &[Selector]) -> bool {
 
 impl WithinLimits for Profile {
     fn is_within_limits(&self) -> bool {
-        // `mailbox` has to name one of the 64 gossip topics for hints.
+        // `hint_topic` has to name one of the 64 gossip topics for hints.
         has_at_most(&self.name, PETNAME_MAX_BYTES)
             && self.addresses.len() <= ADDRESSES_MAX
             && self
                 .addresses
                 .iter()
                 .all(|address| has_at_most(address, ADDRESS_MAX_BYTES))
-            && self.mailbox < 64
+            && self.hint_topic < 64
     }
 }
 

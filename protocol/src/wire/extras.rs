@@ -18,12 +18,12 @@ use crate::{
         limits::{
             CAPABILITY_KINDS_MAX, CLAUSES_MAX, DEVICE_GRANTS_MAX_BYTES, DOMAIN_MAX_BYTES,
             EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, NAME_MAX_BYTES,
-            PART_GROUND_MAX_BYTES, PART_KINDS_MAX, PARTS_MAX, PEER_BOXES_MAX,
+            PART_GROUND_MAX_BYTES, PART_KINDS_MAX, PARTS_MAX, PEER_MAILBOXES_MAX,
             RECIPIENT_SELECTORS_MAX, RECIPIENTS_MAX, RELAYS_MAX, SELECTORS_MAX,
             SHORT_TEXT_MAX_BYTES, SYSTEMS_MAX, TEXT_MAX_BYTES,
         },
         path::{FieldName, Kind},
-        relay::BoxAddress,
+        relay::MailboxAddress,
         time::Timestamp,
     },
     wire::{header::Hash, recall::SpentSweeps, session::LogOffer},
@@ -90,7 +90,7 @@ extras! {
     17 => Outcome, on [16];
     19 => Covered, on [16];
     21 => DownloadedLines, on [14];
-    23 => BoxList, on [1, 2, 21];
+    23 => MailboxList, on [1, 2, 21];
     25 => NamedRecipients, on [5, 7];
     27 => PassedTo, on [14];
     29 => RestoreProof, on [21];
@@ -474,9 +474,9 @@ impl WithinLimits for LiveProof {
     }
 }
 
-/// The boxes of a company's counter, in strictly ascending order of relay.
+/// The mailboxes of a company's counter, in strictly ascending order of relay.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct CounterList(pub Vec<BoxAddress>);
+pub struct CounterList(pub Vec<MailboxAddress>);
 
 impl WithinLimits for CounterList {
     fn is_within_limits(&self) -> bool {
@@ -528,14 +528,14 @@ impl WithinLimits for AcceptedTerms {
     }
 }
 
-/// The boxes at which the writer of a profile can be called by this peer, in strictly ascending
+/// The mailboxes at which the writer of a profile can be called by this peer, in strictly ascending
 /// order of relay.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct BoxList(pub Vec<BoxAddress>);
+pub struct MailboxList(pub Vec<MailboxAddress>);
 
-impl WithinLimits for BoxList {
+impl WithinLimits for MailboxList {
     fn is_within_limits(&self) -> bool {
-        (1..=PEER_BOXES_MAX).contains(&self.0.len())
+        (1..=PEER_MAILBOXES_MAX).contains(&self.0.len())
             && self
                 .0
                 .is_sorted_by(|previous, next| previous.relay < next.relay)

@@ -1,4 +1,4 @@
-//! The frames by which two boxes at one relay carry a link (`docs/protocol/reach.md` §28).
+//! The frames by which two mailboxes at one relay carry a link (`docs/protocol/reach.md` §28).
 //!
 //! ```text
 //! frame = version:u16 = 1 ‖ to:[16] ‖ from:[16] ‖ reply:[16] ‖ part ‖ body
@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use crate::model::{
     codec::{self, DecodeError},
     limits::MESSAGE_MAX_BYTES,
-    relay::BoxName,
+    relay::MailboxName,
 };
 
 const VERSION: u16 = 1;
@@ -61,8 +61,8 @@ pub struct Frame {
     pub to: LinkEnd,
     /// The sender's name for the link.
     pub from: LinkEnd,
-    /// The sender's box at the same relay.
-    pub reply: BoxName,
+    /// The sender's mailbox at the same relay.
+    pub reply: MailboxName,
     /// What the frame does.
     pub part: Part,
     /// Empty, except in requests and answers.
@@ -92,7 +92,7 @@ impl Frame {
             newer => return Err(DecodeError::Newer(newer)),
         }
 
-        let (to, from, reply, part): (LinkEnd, LinkEnd, BoxName, Part) =
+        let (to, from, reply, part): (LinkEnd, LinkEnd, MailboxName, Part) =
             codec::decode_prefix(&mut body)?;
         if body.len() > part.body_max_bytes() {
             return Err(DecodeError::TooLarge);

@@ -11,8 +11,8 @@ use crate::model::time::Timestamp;
 
 /// Bytes of a hint.
 pub const HINT_BYTES: usize = 512;
-/// How many mailbox topics there are.
-pub(crate) const MAILBOXES: u8 = 64;
+/// How many hint topics there are.
+pub(crate) const TOPICS: u8 = 64;
 const VERSION: u16 = 1;
 const LIFETIME: std::time::Duration = std::time::Duration::from_secs(300);
 

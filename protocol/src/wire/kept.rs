@@ -2,7 +2,7 @@
 //! §27.4).
 //!
 //! It opens only in one relationship, in one direction, and between the two logs that it was
-//! written for. So a relay gains nothing by moving it to another box or sending it back, and it
+//! written for. So a relay gains nothing by moving it to another mailbox or sending it back, and it
 //! means nothing after a restore.
 
 use allod_crypto::{Aad, CryptoRng, Domain, Padding, Role, SecretKey, Zeroizing, open, seal};
@@ -59,9 +59,9 @@ impl KeptMessage {
     /// has this kind.
     pub const KIND: u16 = 1_001;
 
-    /// Seals the message for an offline peer, and returns the post for its box. At the relay, the
-    /// post replaces an earlier one with the same `slot`. `forward_key` is the relationship's key
-    /// for such messages.
+    /// Seals the message for an offline peer, and returns the post for its mailbox. At the relay,
+    /// the post replaces an earlier one with the same `slot`. `forward_key` is the relationship's
+    /// key for such messages.
     pub fn seal(
         &self,
         forward_key: &SecretKey,

@@ -1,4 +1,4 @@
-//! The messages that are posted to a relay's boxes and boards (`docs/protocol/offers.md` §24).
+//! The messages that are posted to a relay's mailboxes and boards (`docs/protocol/offers.md` §24).
 //!
 //! ```text
 //! post = version:u16 = 1 ‖ head ‖ tail
@@ -22,7 +22,7 @@ use crate::{
             POST_MAX_BYTES, QUOTE_BYTES, RELAYS_MAX, WISH_ANSWERS_MAX, WISH_BYTES,
             WISH_SENTENCE_MAX_BYTES,
         },
-        relay::{Area, BoxAddress, Category, ComputedAnswer, OfferId, WishId, truncate_hash},
+        relay::{Area, Category, ComputedAnswer, MailboxAddress, OfferId, WishId, truncate_hash},
         time::Timestamp,
         value::Scalar,
     },
@@ -45,9 +45,9 @@ pub enum Post {
     Offer(Box<SignedOffer>),
     /// Takes standing offers off their boards.
     Withdrawal(Withdrawal),
-    /// An offer for one wish, in that wish's box.
+    /// An offer for one wish, in that wish's mailbox.
     Quote(Quote),
-    /// A sealed [`Choice`], in its seller's box.
+    /// A sealed [`Choice`], in its seller's mailbox.
     Choice(Envelope),
     /// A part of a live connection between two nodes. A relay does not look inside.
     Frame(Vec<u8>),
@@ -251,20 +251,20 @@ pub struct Inbox {
     #[serde(with = "serde_bytes")]
     pub receiver: Vec<u8>,
     /// One to three, in strictly ascending order of relay.
-    pub boxes: Vec<BoxAddress>,
+    pub mailboxes: Vec<MailboxAddress>,
 }
 
 impl WithinLimits for Inbox {
     fn is_within_limits(&self) -> bool {
         self.receiver.len() == xwing::PUBLIC_BYTES
-            && (1..=RELAYS_MAX).contains(&self.boxes.len())
+            && (1..=RELAYS_MAX).contains(&self.mailboxes.len())
             && self
-                .boxes
+                .mailboxes
                 .is_sorted_by(|previous, next| previous.relay < next.relay)
     }
 }
 
-/// A need on a board. Its key and its boxes serve this one wish.
+/// A need on a board. Its key and its mailboxes serve this one wish.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Wish {
     /// What the person wants.

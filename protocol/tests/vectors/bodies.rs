@@ -55,7 +55,7 @@ pub fn profile(name: &str, addresses: &[&str]) -> Profile {
             .iter()
             .map(|&address| address.to_owned())
             .collect(),
-        mailbox: 7,
+        hint_topic: 7,
     }
 }
 
@@ -643,11 +643,11 @@ fn beyond_limits() -> Vec<(&'static str, u16, Vec<u8>)> {
             2,
             with(|profile| profile.addresses = vec!["x".repeat(257)]),
         ),
-        ("mailbox 64", 2, with(|profile| profile.mailbox = 64)),
+        ("hint topic 64", 2, with(|profile| profile.hint_topic = 64)),
         (
-            "mailbox 64, when pairing",
+            "hint topic 64, when pairing",
             1,
-            with(|profile| profile.mailbox = 64),
+            with(|profile| profile.hint_topic = 64),
         ),
         (
             "a request about what is no path",

@@ -7,11 +7,11 @@ use allod_protocol::{
     model::{
         id::LogId,
         path::{FieldName, Kind},
-        relay::{BoxAddress, BoxName, RelayUrl},
+        relay::{MailboxAddress, MailboxName, RelayUrl},
     },
     wire::extras::{
-        AcceptedTerms, Account, AskTerms, BoxList, Clause, DomainProof, DownloadedLines, Extra,
-        Extras, NamedRecipient, NamedRecipients, PassedTo, ReadReason, RestoreProof, Speaks,
+        AcceptedTerms, Account, AskTerms, Clause, DomainProof, DownloadedLines, Extra, Extras,
+        MailboxList, NamedRecipient, NamedRecipients, PassedTo, ReadReason, RestoreProof, Speaks,
         SupportedKind, UseNote, UseNotes,
     },
     wire::{
@@ -183,12 +183,12 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         }
     };
 
-    let boxes = |relays: &[&str]| {
-        let at = |relay: &&str| BoxAddress {
+    let mailboxes = |relays: &[&str]| {
+        let at = |relay: &&str| MailboxAddress {
             relay: RelayUrl::parse(relay).unwrap(),
-            name: BoxName(bytes16(relay)),
+            name: MailboxName(bytes16(relay)),
         };
-        BoxList(relays.iter().map(at).collect())
+        MailboxList(relays.iter().map(at).collect())
     };
     let named = |all: &[(&str, &str, &[u16])]| {
         let one = |(name, site, places): &(&str, &str, &[u16])| NamedRecipient {
@@ -230,15 +230,23 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         on("Profile", &AcceptedTerms(vec!["x".repeat(65)]), "malformed"),
         on("Profile", &Account("a…n@example.org".into()), "read"),
         on("Profile", &Account(long.clone()), "malformed"),
-        on("Paired", &boxes(&["a.example"]), "read"),
-        on("Profile", &boxes(&["a.example", "b.example:8443"]), "read"),
-        on("Profile", &boxes(&["b.example", "a.example"]), "malformed"),
+        on("Paired", &mailboxes(&["a.example"]), "read"),
         on(
             "Profile",
-            &boxes(&["a", "b", "c", "d", "e", "f", "g"]),
+            &mailboxes(&["a.example", "b.example:8443"]),
+            "read",
+        ),
+        on(
+            "Profile",
+            &mailboxes(&["b.example", "a.example"]),
             "malformed",
         ),
-        on("Profile", &boxes(&[]), "malformed"),
+        on(
+            "Profile",
+            &mailboxes(&["a", "b", "c", "d", "e", "f", "g"]),
+            "malformed",
+        ),
+        on("Profile", &mailboxes(&[]), "malformed"),
         on("Asked", &terms(["en", "fr"]), "read"),
         on("Asked", &terms(["fr", "en"]), "malformed"),
         on("Read", &ReadReason("order 7".into()), "read"),
@@ -292,16 +300,16 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
             },
             "malformed",
         ),
-        on("Resumed", &boxes(&["a.example"]), "read"),
+        on("Resumed", &mailboxes(&["a.example"]), "read"),
         on("Paired", &LiveKey(live.public().to_bytes()), "read"),
         on(
             "Profile",
-            &CounterList(boxes(&["a.example", "b.example"]).0),
+            &CounterList(mailboxes(&["a.example", "b.example"]).0),
             "read",
         ),
         on(
             "Profile",
-            &CounterList(boxes(&["a", "b", "c", "d"]).0),
+            &CounterList(mailboxes(&["a", "b", "c", "d"]).0),
             "malformed",
         ),
         on("Resumed", &live_proof, "read"),

@@ -1,7 +1,7 @@
 //! Vectors for the frames that carry a link through a relay.
 
 use allod_protocol::{
-    model::{codec::DecodeError, relay::BoxName},
+    model::{codec::DecodeError, relay::MailboxName},
     wire::frame::{Frame, LinkEnd, PAIR_BODY_MAX_BYTES, Part},
 };
 use serde_json::{Value, json};
@@ -17,7 +17,7 @@ fn frame(part: Part, body: &[u8]) -> Frame {
     Frame {
         to,
         from: LinkEnd(bytes16("our end")),
-        reply: BoxName(bytes16("our box")),
+        reply: MailboxName(bytes16("our box")),
         part,
         body: body.to_vec(),
     }

@@ -115,7 +115,7 @@ impl Home {
                 name: their_name.to_owned(),
                 kind: NodeKind::Company,
                 addresses: Vec::new(),
-                mailbox: 0,
+                hint_topic: 0,
             },
             tag: tag(),
             my_route: mine.route,

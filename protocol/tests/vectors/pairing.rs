@@ -104,7 +104,10 @@ fn broken_profiles() -> Vec<(&'static str, Sealed)> {
             "a name of 65 bytes",
             says(with(|profile| profile.name = "x".repeat(65))),
         ),
-        ("mailbox 64", says(with(|profile| profile.mailbox = 64))),
+        (
+            "hint topic 64",
+            says(with(|profile| profile.hint_topic = 64)),
+        ),
         (
             "nine addresses",
             says(with(|profile| profile.addresses = vec![ADDRESS.into(); 9])),

@@ -5,7 +5,7 @@ use allod_protocol::{
     model::{
         codec::DecodeError,
         limits::{OFFER_CONTENT_MAX_BYTES, OFFER_MAX_BYTES},
-        relay::{Area, BoxAddress, BoxSecret, Category, ComputedAnswer, RelayUrl},
+        relay::{Area, Category, ComputedAnswer, MailboxAddress, MailboxSecret, RelayUrl},
         value::{Decimal, Scalar},
     },
     wire::{
@@ -83,14 +83,14 @@ fn receiver(name: &str) -> XWingSecret {
 fn inbox(name: &str, relays: &[&str]) -> Inbox {
     let address = |url: &&str| {
         let relay = RelayUrl::parse(url).unwrap();
-        BoxAddress {
-            name: BoxSecret::derive(&key(name), &relay).name(),
+        MailboxAddress {
+            name: MailboxSecret::derive(&key(name), &relay).name(),
             relay,
         }
     };
     Inbox {
         receiver: receiver(name).public().to_vec(),
-        boxes: relays.iter().map(address).collect(),
+        mailboxes: relays.iter().map(address).collect(),
     }
 }
 
@@ -236,11 +236,11 @@ fn broken() -> Vec<(&'static str, Vec<u8>)> {
             wish_with(|wish| wish.need.says = "a\nb".into()),
         ),
         (
-            "a wish without a box",
-            wish_with(|wish| wish.inbox.boxes.clear()),
+            "a wish without a mailbox",
+            wish_with(|wish| wish.inbox.mailboxes.clear()),
         ),
         (
-            "a wish with two boxes at one relay",
+            "a wish with two mailboxes at one relay",
             wish_with(|wish| wish.inbox = inbox("person", &[RELAY, RELAY])),
         ),
         (
@@ -258,7 +258,7 @@ fn broken() -> Vec<(&'static str, Vec<u8>)> {
             })),
         ),
         (
-            "an offer with another's box",
+            "an offer with another's mailbox",
             posted(changed(signed(offer(), None), |signed| {
                 signed.inbox = wish().inbox
             })),
@@ -372,7 +372,7 @@ fn posts_keep_to_their_vectors() {
     check(
         "posts.json",
         "Posts about wishes and offers, and what their receiver makes of them. `bytes` go on with zeros up to `size`. \
-         Quotes are opened with `person_seed` and choices with `shop_seed`, which also seed their owners' boxes.",
+         Quotes are opened with `person_seed` and choices with `shop_seed`, which also seed their owners' mailboxes.",
         json!({ "domain_seed": hex(&bytes32("domain")), "person_seed": hex(&bytes32("person")),
             "shop_seed": hex(&bytes32("shop")), "vectors": cases.collect::<Vec<_>>() }),
     );

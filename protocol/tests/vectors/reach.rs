@@ -1,8 +1,8 @@
-//! Vectors for the boxes in invitations, codes and relationships, and for kept messages.
+//! Vectors for the mailboxes in invitations, codes and relationships, and for kept messages.
 
 use allod_crypto::{
     Invitation, Role, SigningIdentity,
-    pairing::{CounterCode, RelayBox, Ways},
+    pairing::{CounterCode, RelayMailbox, Ways},
 };
 use allod_protocol::{
     model::{
@@ -10,10 +10,10 @@ use allod_protocol::{
         id::{GrantId, LogId, RouteId},
         limits::KEPT_SMALL_BYTES,
         pass::{Pass, PassId},
-        relay::{BoxSecret, RelayUrl},
+        relay::{MailboxSecret, RelayUrl},
     },
     peer::platform::Platform,
-    peer::{boxes, pairing::invitation::parse_scanned, passes},
+    peer::{mailboxes, pairing::invitation::parse_scanned, passes},
     wire::{
         body::{Acknowledged, Revoked},
         kept::{KeptBinding, KeptMessage},
@@ -26,7 +26,7 @@ use serde_json::{Value, json};
 
 use crate::{TestRng, bodies::at, bytes16, bytes32, check, hex, key, shown};
 
-/// Invitations and a code, each with the boxes that it names and those that a scanner uses.
+/// Invitations and a code, each with the mailboxes that it names and those that a scanner uses.
 fn texts() -> Vec<Value> {
     let address = parse_multiaddr("/ip4/192.168.1.2/tcp/4001").unwrap();
     let many = [
@@ -39,9 +39,13 @@ fn texts() -> Vec<Value> {
     ];
 
     let cases: [(&str, bool, &[&str]); 4] = [
-        ("an address and a box", true, &["https://market.example"]),
         (
-            "boxes alone",
+            "an address and a mailbox",
+            true,
+            &["https://market.example"],
+        ),
+        (
+            "mailboxes alone",
             false,
             &["https://market.example", "https://other.example:8443"],
         ),
@@ -54,14 +58,14 @@ fn texts() -> Vec<Value> {
     ];
 
     let case = |(name, has_address, relays): (&str, bool, &[&str])| {
-        let named = |relay: &&str| RelayBox {
+        let named = |relay: &&str| RelayMailbox {
             relay: (*relay).to_owned(),
             name: bytes16(relay),
         };
-        let boxes = relays.iter().map(named).collect();
+        let mailboxes = relays.iter().map(named).collect();
         let ways = Ways {
             addresses: Vec::from_iter(has_address.then(|| address.clone())),
-            boxes,
+            mailboxes,
         };
 
         let text = if name == "a code" {
@@ -80,7 +84,11 @@ fn texts() -> Vec<Value> {
             );
             made.unwrap().to_text().to_string()
         };
-        let used = shown(&parse_scanned(&text).unwrap().boxes_for(Platform::Computer));
+        let used = shown(
+            &parse_scanned(&text)
+                .unwrap()
+                .mailboxes_for(Platform::Computer),
+        );
         json!({ "name": name, "has_address": has_address, "relays": relays, "text": text, "used": used })
     };
     cases.into_iter().map(case).collect()
@@ -225,10 +233,10 @@ fn recalls() -> Value {
 }
 
 #[test]
-fn boxes_and_kept_messages_keep_to_their_vectors() {
-    let seed = boxes::derive_seed(&bytes32("signing"));
+fn mailboxes_and_kept_messages_keep_to_their_vectors() {
+    let seed = mailboxes::derive_seed(&bytes32("signing"));
     let relay = RelayUrl::parse("market.example").unwrap();
-    let secret = BoxSecret::derive(&seed, &relay);
+    let secret = MailboxSecret::derive(&seed, &relay);
     let [writers_log, readers_log] =
         ["writer's log", "reader's log"].map(|name| LogId::from_bytes(bytes16(name)));
     let binding = KeptBinding {
@@ -254,7 +262,7 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
         kept.seal(
             &key(forward),
             &binding,
-            boxes::derive_slot(&seed),
+            mailboxes::derive_slot(&seed),
             &mut TestRng::named("kept"),
         )
     };
@@ -330,19 +338,19 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
     });
     check(
         "reach.json",
-        "A relationship's box, invitations and a code with boxes, and a kept message of the inviter. In the texts, the \
-         address is 192.168.1.2, TCP port 4001, and a box's name is the id named like its relay. The seals draw the \
+        "A relationship's mailbox, invitations and a code with mailboxes, and a kept message of the inviter. In the texts, the \
+         address is 192.168.1.2, TCP port 4001, and a mailbox's name is the id named like its relay. The seals draw the \
          dice `kept`. The recall and the passes are the inviter's. The recall's seals draw the dice `recall`, and \
          those of its receipt `receipt`. Each list `refused` is read with the keys, tag, logs, route and \
          relay of the section around it.",
         json!({
-            "box": {
+            "mailbox": {
                 "live_seed": hex(&bytes32("signing")), "relay": relay, "secret": hex(secret.expose()),
-                "name": hex(&secret.name().0), "slot": hex(&boxes::derive_slot(&seed)),
+                "name": hex(&secret.name().0), "slot": hex(&mailboxes::derive_slot(&seed)),
             },
             "backup": {
                 "backup_key": hex(&bytes32("backup")), "relay": relay,
-                "secret": hex(BoxSecret::for_backup(&key("backup"), &relay).expose()),
+                "secret": hex(MailboxSecret::for_backup(&key("backup"), &relay).expose()),
             },
             "texts": texts(),
             "kept": {

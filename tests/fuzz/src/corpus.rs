@@ -17,7 +17,7 @@ const TARGETS: &[(&str, Target)] = &[
     ("entry", wire::entry),
     ("body", wire::body),
     ("head", wire::head),
-    ("box_frame", wire::box_frame),
+    ("mailbox_frame", wire::mailbox_frame),
     ("hint", wire::hint),
     ("post", wire::post),
     ("kept", wire::kept),

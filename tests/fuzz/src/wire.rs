@@ -188,7 +188,7 @@ pub fn head(bytes: &[u8]) {
 }
 
 /// The frames of a link through a relay.
-pub fn box_frame(bytes: &[u8]) {
+pub fn mailbox_frame(bytes: &[u8]) {
     if let Ok(frame) = Frame::decode(bytes) {
         assert_eq!(frame.encode(), bytes, "two encodings mean the same");
         assert!(frame.body.len() <= frame.part.body_max_bytes());
@@ -208,7 +208,7 @@ pub fn hint(bytes: &[u8]) {
 }
 
 /// A kept message, a recall or its receipt: its plaintext, and a post that anybody may have put
-/// into a box.
+/// into a mailbox.
 pub fn kept(bytes: &[u8]) {
     coded::<KeptMessage>(bytes);
     coded::<Recall>(bytes);

@@ -47,7 +47,7 @@ fn script(verb: &str, place: &Path, more: &[&str]) -> Outcome {
 }
 
 impl MailServer {
-    /// Starts a provider with these mailboxes.
+    /// Starts a provider with these mail accounts.
     ///
     /// # Panics
     /// Without Dovecot, Postfix or root.
@@ -112,7 +112,7 @@ impl MailServer {
         let key = format!("{address}:{{PLAIN}}");
         all.lines()
             .find_map(|line| line.strip_prefix(&key))
-            .expect("it has this mailbox")
+            .expect("it has this email account")
             .to_owned()
     }
 
@@ -134,7 +134,7 @@ impl MailServer {
         self.read("dovecot.log")
     }
 
-    /// The words of the command that connects a mailbox, to be checked each second.
+    /// The words of the command that connects a mail account, to be checked each second.
     #[must_use]
     pub fn add_command_words(&self, address: &str) -> Vec<String> {
         let file = self.place.path().join(format!("password-of-{address}"));

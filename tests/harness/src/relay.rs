@@ -4,7 +4,7 @@ use std::io;
 
 use allod_crypto::{SigningIdentity, sha256, xwing};
 use allod_protocol::{
-    model::relay::{Area, BoxAddress, BoxSecret, Category, RelayUrl},
+    model::relay::{Area, Category, MailboxAddress, MailboxSecret, RelayUrl},
     wire::post::{Envelope, Inbox, Need, Post, Quote, SellerSignature, Wish},
 };
 use data_encoding::HEXLOWER;
@@ -16,8 +16,8 @@ use super::http::{Connection, request};
 /// The board of every [`wish`].
 pub const BOARD: &str = "boards/wishes/energy/FR";
 
-/// A connection to a relay. Each box has a number, from which its secret and its owner's address
-/// follow.
+/// A connection to a relay. Each mailbox has a number, from which its secret and its owner's
+/// address follow.
 pub struct Caller(Connection);
 
 impl Caller {
@@ -28,24 +28,24 @@ impl Caller {
     }
 
     pub async fn open(&mut self, number: u32) -> io::Result<Value> {
-        self.call("PUT", &box_path(number), number, b"").await
+        self.call("PUT", &mailbox_path(number), number, b"").await
     }
 
     pub async fn post(&mut self, number: u32, post: &[u8]) -> io::Result<Value> {
-        self.call("POST", &box_path(number), number, post).await
+        self.call("POST", &mailbox_path(number), number, post).await
     }
 
-    /// Opens a box, and posts its wish.
+    /// Opens a mailbox, and posts its wish.
     pub async fn wish(&mut self, number: u32, post: &[u8]) -> io::Result<Value> {
         self.open(number).await?;
         self.call("POST", BOARD, number, post).await
     }
 
-    /// The page of one box, or null if it has nothing new.
+    /// The page of one mailbox, or null if it has nothing new.
     pub async fn read(&mut self, number: u32, after: &Value, wait_s: u64) -> io::Result<Value> {
         let asked = json!({ "secret": HEXLOWER.encode(secret(number).expose()), "after": after });
-        let read = json!({ "boxes": [asked], "wait_s": wait_s }).to_string();
-        Ok(self.call("POST", "read", number, read.as_bytes()).await?["boxes"][0].clone())
+        let read = json!({ "mailboxes": [asked], "wait_s": wait_s }).to_string();
+        Ok(self.call("POST", "read", number, read.as_bytes()).await?["mailboxes"][0].clone())
     }
 
     pub async fn board(&mut self, after: &Value) -> io::Result<Value> {
@@ -79,7 +79,7 @@ impl Caller {
     }
 }
 
-/// A wish for a week, with the box of this number at this relay.
+/// A wish for a week, with the mailbox of this number at this relay.
 #[must_use]
 pub fn wish(number: u32, relay: &RelayUrl) -> Vec<u8> {
     let last_day =
@@ -92,7 +92,7 @@ pub fn wish(number: u32, relay: &RelayUrl) -> Vec<u8> {
         tells: Vec::new(),
         says: String::new(),
     };
-    let boxes = vec![BoxAddress {
+    let mailboxes = vec![MailboxAddress {
         relay: relay.clone(),
         name: secret(number).name(),
     }];
@@ -101,7 +101,7 @@ pub fn wish(number: u32, relay: &RelayUrl) -> Vec<u8> {
         need,
         inbox: Inbox {
             receiver: vec![7; xwing::PUBLIC_BYTES],
-            boxes,
+            mailboxes,
         },
     })
     .encode()
@@ -142,10 +142,10 @@ pub fn seller_key(domain: &str) -> SigningIdentity {
     SigningIdentity::from_bytes(&sha256(&[domain.as_bytes()]))
 }
 
-fn secret(number: u32) -> BoxSecret {
-    BoxSecret::from_bytes(sha256(&[&number.to_le_bytes()]))
+fn secret(number: u32) -> MailboxSecret {
+    MailboxSecret::from_bytes(sha256(&[&number.to_le_bytes()]))
 }
 
-fn box_path(number: u32) -> String {
-    format!("boxes/{}", HEXLOWER.encode(&secret(number).name().0))
+fn mailbox_path(number: u32) -> String {
+    format!("mailboxes/{}", HEXLOWER.encode(&secret(number).name().0))
 }

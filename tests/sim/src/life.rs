@@ -696,7 +696,7 @@ impl Life {
     fn finds(&self, from: NodeId, to: NodeId, tag: &Hash) -> bool {
         let known = self.world.known_peer_by_tag(from, tag);
         known.is_some_and(|known| self.world.found_at(&known.addresses) == Some(to))
-            || self.finds_box(from, to, tag)
+            || self.finds_mailbox(from, to, tag)
     }
 
     /// Whether a restored node is rightly still waiting for its peer. It has only an outdated

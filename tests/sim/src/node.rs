@@ -31,7 +31,7 @@ pub enum Reach {
     Nobody,
     /// The same, but it announces the private address that all such nodes have.
     Private,
-    /// At an address of its own that is public, so that it needs no boxes.
+    /// At an address of its own that is public, so that it needs no mailboxes.
     Public,
 }
 

@@ -1,8 +1,8 @@
-//! The simulated relays: their boxes, the posts in them, and how badly they behave.
+//! The simulated relays: their mailboxes, the posts in them, and how badly they behave.
 //!
 //! They stand for the real relay together with the daemon's part that calls it. Links through
-//! boxes are ordinary links of the [`crate::network`], so a cut line keeps two nodes from meeting
-//! while their posts still pass.
+//! mailboxes are ordinary links of the [`crate::network`], so a cut line keeps two nodes from
+//! meeting while their posts still pass.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,15 +10,15 @@ use allod_protocol::{
     model::{
         id::Link,
         pass::{Pass, PassId},
-        relay::{BoxName, RelayUrl},
+        relay::{MailboxName, RelayUrl},
     },
-    step::effect::BoxAudience,
+    step::effect::MailboxAudience,
 };
 
 use crate::network::{NodeId, Process};
 
-/// One box at one relay.
-pub type BoxLocation = (RelayUrl, BoxName);
+/// One mailbox at one relay.
+pub type MailboxLocation = (RelayUrl, MailboxName);
 
 /// What the relays do wrong. Chances are out of a million, for each post.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -64,7 +64,7 @@ impl RelayFaults {
 #[derive(Clone, Debug)]
 pub struct Posted {
     pub from: NodeId,
-    pub to: BoxLocation,
+    pub to: MailboxLocation,
     pub at_us: u64,
     pub bytes: Vec<u8>,
     pub urgency: allod_protocol::step::effect::Urgency,
@@ -77,14 +77,14 @@ pub struct SimRelays {
     pub temper: RelayFaults,
     /// The relays that do not answer.
     pub down: BTreeSet<RelayUrl>,
-    /// The open boxes. Each holds the newest post of each slot, as an index into `posted`.
-    pub boxes: BTreeMap<BoxLocation, BTreeMap<[u8; 16], usize>>,
-    /// The passes that were last reserved at each box. These relays have no limits to lift.
-    pub passes: BTreeMap<BoxLocation, Vec<PassId>>,
-    /// Who reads each box, or did so last.
-    pub readers: BTreeMap<BoxLocation, (Process, BoxAudience)>,
-    /// The box that each link came through.
-    pub links: BTreeMap<Link, BoxLocation>,
+    /// The open mailboxes. Each holds the newest post of each slot, as an index into `posted`.
+    pub mailboxes: BTreeMap<MailboxLocation, BTreeMap<[u8; 16], usize>>,
+    /// The passes that were last reserved at each mailbox. These relays have no limits to lift.
+    pub passes: BTreeMap<MailboxLocation, Vec<PassId>>,
+    /// Who reads each mailbox, or did so last.
+    pub readers: BTreeMap<MailboxLocation, (Process, MailboxAudience)>,
+    /// The mailbox that each link came through.
+    pub links: BTreeMap<Link, MailboxLocation>,
     /// Every post ever, stored or not.
     pub posted: Vec<Posted>,
     /// Which node has called which relay.
@@ -92,9 +92,9 @@ pub struct SimRelays {
 }
 
 impl SimRelays {
-    /// The open boxes of a node, and whom each serves.
+    /// The open mailboxes of a node, and whom each serves.
     #[must_use]
-    pub fn boxes_of(&self, node: NodeId) -> Vec<(BoxLocation, BoxAudience)> {
+    pub fn mailboxes_of(&self, node: NodeId) -> Vec<(MailboxLocation, MailboxAudience)> {
         let own = self
             .readers
             .iter()

@@ -27,7 +27,7 @@ use allod_protocol::{
     operations::{restore::early_resume::ResumeWhenHeard, view},
     peer::{
         domain::{self, CheckResult, ListedAddresses, ManageDomain, RecordCheck},
-        pairing::invitation_boxes::ListCounterBoxes,
+        pairing::invitation_mailboxes::ListCounterMailboxes,
         platform::Platform,
         relationship::Relationship,
         relays::ManageRelays,
@@ -545,7 +545,7 @@ impl Theft {
     fn read_domain(&mut self, device: NodeId) {
         let counter = self
             .world
-            .would_answer(self.shop, ListCounterBoxes)
+            .would_answer(self.shop, ListCounterMailboxes)
             .expect("a shop has a counter");
         if let Ok(Some(check)) = self
             .world

@@ -41,7 +41,7 @@ use crate::{
     malicious_peer::StrayAnswers,
     network::{Connection, Network, NodeId, OpenRequest, Process},
     node::{Reach, SimNode},
-    relay::{BoxLocation, SimRelays},
+    relay::{MailboxLocation, SimRelays},
     rng::TestRng,
     trace::Trace,
 };
@@ -58,14 +58,14 @@ enum Coming {
         to: Option<NodeId>,
         outbound_id: OutboundId,
     },
-    DialledBoxes {
+    DialledMailboxes {
         from: Process,
-        places: Vec<BoxLocation>,
+        places: Vec<MailboxLocation>,
         outbound_id: OutboundId,
     },
     /// A relay hands out a post, by its index, perhaps with one bit flipped.
     Collect {
-        place: BoxLocation,
+        place: MailboxLocation,
         index: usize,
         flipped: Option<u64>,
     },
@@ -584,11 +584,11 @@ impl World {
                 to,
                 outbound_id,
             } => self.dialled(from, to, outbound_id),
-            Coming::DialledBoxes {
+            Coming::DialledMailboxes {
                 from,
                 places,
                 outbound_id,
-            } => self.dialled_boxes(from, &places, outbound_id),
+            } => self.dialled_mailboxes(from, &places, outbound_id),
             Coming::Collect {
                 place,
                 index,

@@ -191,7 +191,7 @@ pub fn relationships(node: &Node, petnames: impl Iterator<Item = String>) -> Bat
                 name: petname,
                 kind: NodeKind::Person,
                 addresses: Vec::new(),
-                mailbox: 3,
+                hint_topic: 3,
             },
             tag: random(),
             my_route: RouteId::from_bytes(random()),

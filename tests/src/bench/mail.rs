@@ -1,5 +1,5 @@
-//! MAIL: the first reading of a mailbox by a real daemon, against mbsync's copy of it. Both ask the
-//! same Dovecot.
+//! MAIL: the first reading of a mail account by a real daemon, against mbsync's copy of it. Both
+//! ask the same Dovecot.
 //!
 //! A fifth of the mails are private, and one in a hundred brings a PDF. Dovecot's index is removed
 //! before each reading, so neither profits from what the other made it parse. It needs root, and
@@ -40,7 +40,7 @@ pub fn run(arguments: &[String]) -> Result<(), String> {
     Ok(())
 }
 
-/// Starts the server, with an empty mailbox.
+/// Starts the server, with an empty mail account.
 ///
 /// # Panics
 /// Without root, Dovecot, Postfix or mbsync.
@@ -49,7 +49,7 @@ pub fn start_server() -> MailServer {
     MailServer::start(&[ANA])
 }
 
-/// Puts so many mails into the mailbox.
+/// Puts so many mails into the mail account.
 pub fn fill(server: &MailServer, count: usize) {
     for first in (0..count).step_by(1_000) {
         let mails: Vec<_> = (first..count.min(first + 1_000)).map(mail).collect();
@@ -57,7 +57,7 @@ pub fn fill(server: &MailServer, count: usize) {
     }
 }
 
-/// Measures and prints on one engine. The mailbox must hold `count` mails.
+/// Measures and prints on one engine. The mail account must hold `count` mails.
 pub fn measure(server: &MailServer, engine: EngineName, count: usize) -> Comparison {
     let world = World::new(if engine == EngineName::Redb {
         Engine::Redb

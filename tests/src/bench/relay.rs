@@ -1,4 +1,4 @@
-//! RELAY, BOXES and LINKED: one relay under a million wishes a day, one that carries a large
+//! RELAY, MAILBOXES and LINKED: one relay under a million wishes a day, one that carries a large
 //! shop, and ten linked relays of which three are killed.
 //!
 //! Each relay is a process of its own, which is this program started again. It is the product's
@@ -23,11 +23,11 @@ use futures::{FutureExt, future::BoxFuture};
 use super::{machine, node::Dir};
 
 /// The first arguments that [`run`] takes.
-pub const NAMES: [&str; 4] = ["RELAY", "BOXES", "LINKED", CHILD];
+pub const NAMES: [&str; 4] = ["RELAY", "MAILBOXES", "LINKED", CHILD];
 const CHILD: &str = "child-relay";
 const GOAL_MIB: f64 = 256.0;
 
-/// Runs `RELAY [SECONDS [READERS]]`, `BOXES [BOXES]` or `LINKED [WISHES]`.
+/// Runs `RELAY [SECONDS [READERS]]`, `MAILBOXES [MAILBOXES]` or `LINKED [WISHES]`.
 ///
 /// # Errors
 /// If the arguments are not these.
@@ -45,7 +45,7 @@ pub fn run(name: &str, arguments: &[String]) -> Result<(), String> {
     machine::print();
     if name == "RELAY" {
         threads.block_on(load::run(number(0, 60)?, number(1, 5_000)?));
-    } else if name == "BOXES" {
+    } else if name == "MAILBOXES" {
         threads.block_on(large_shop::run(number(0, 100_000)?));
     } else {
         threads.block_on(linked::run(number(0, 10_000)?));

@@ -91,7 +91,7 @@ pub fn run() -> Result<(), String> {
     let home = page::measure(&binary);
     let (customer, shop_mib) = customers::measure(&binary, CUSTOMERS)?;
     mail::fill(&mail_server, mail::MAILS);
-    let mailbox = mail::measure(&mail_server, engine, mail::MAILS);
+    let mail_account = mail::measure(&mail_server, engine, mail::MAILS);
 
     let slowest = format!(
         "The slowest of {} screens there, `{}`",
@@ -126,7 +126,7 @@ pub fn run() -> Result<(), String> {
         Row::timed(
             "The first reading of 20,000 mails",
             "mbsync",
-            mailbox,
+            mail_account,
             Goal::Ratio(mail::GOAL_RATIO),
         ),
         Row::timed(

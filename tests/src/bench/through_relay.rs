@@ -19,7 +19,7 @@ use allod_harness::{
     http::{Client, Pending},
 };
 use allod_protocol::{
-    model::relay::BoxSecret,
+    model::relay::MailboxSecret,
     step::store::{Batch, Store},
     wire::post::Post,
 };
@@ -204,7 +204,7 @@ impl Drop for Relay {
     }
 }
 
-/// One side of the floor, with a store, a box, and a connection each for posts and for reads.
+/// One side of the floor, with a store, a mailbox, and a connection each for posts and for reads.
 struct Side {
     store: Box<dyn Store>,
     secret: String,
@@ -217,8 +217,8 @@ struct Side {
 
 impl Side {
     fn open(relay: &Relay, number: u8, engine: EngineName, dir: &Path) -> Self {
-        let secret = BoxSecret::from_bytes([number; 32]);
-        let route = format!("/v1/boxes/{}", HEXLOWER.encode(&secret.name().0));
+        let secret = MailboxSecret::from_bytes([number; 32]);
+        let route = format!("/v1/mailboxes/{}", HEXLOWER.encode(&secret.name().0));
         let secret = HEXLOWER.encode(secret.expose());
         let posts = Client::tcp(&relay.address, TIMEOUT).expect("the relay listens");
         let reads = Client::tcp(&relay.address, TIMEOUT).expect("the relay listens");
@@ -243,7 +243,7 @@ impl Side {
 
     fn begin_read(&mut self) {
         let read =
-            json!({ "boxes": [{ "secret": self.secret, "after": self.cursor }], "wait_s": 25 });
+            json!({ "mailboxes": [{ "secret": self.secret, "after": self.cursor }], "wait_s": 25 });
         let headers = "host: relay\ncontent-type: application/json";
         self.waiting = Some(self.reads.send("POST /v1/read", headers, read.to_string()));
     }
@@ -262,7 +262,7 @@ impl Side {
             .posts
             .send(&format!("POST {}", other.route), headers, frame);
         other.cursor =
-            answer(other.waiting.take().expect("a read waits"))["boxes"][0]["next"].take();
+            answer(other.waiting.take().expect("a read waits"))["mailboxes"][0]["next"].take();
         assert!(other.cursor.is_string(), "the frame arrived");
         answer(posted);
     }

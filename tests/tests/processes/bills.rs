@@ -432,13 +432,16 @@ fn the_persons_word_makes_a_bill_due_and_what_mail_brought_is_not_undone_by_mist
 
     let imports = ana.items("imports");
     assert!(
-        imports.len() == 2 && imports.iter().all(|one| one["from_mailbox"].is_string()),
+        imports.len() == 2
+            && imports
+                .iter()
+                .all(|one| one["from_mail_account"].is_string()),
         "{imports:?}"
     );
     assert!(!enter(&ana).get("/import").body.contains("/undo"));
     let bills = imports
         .iter()
-        .find(|one| one["from_mailbox"] == "bills")
+        .find(|one| one["from_mail_account"] == "bills")
         .unwrap()["import"]
         .as_str()
         .unwrap();
@@ -522,7 +525,7 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
         news
     };
 
-    // Years of bills lie in the mailbox, and one of them was copied into it only yesterday.
+    // Years of bills lie in the mail account, and one of them was copied into it only yesterday.
     for (came, written) in [(-800, -800), (-400, -400), (-90, -90), (-1, -700), (-3, -3)] {
         arrives(
             came,

@@ -296,7 +296,7 @@ fn a_shop_learns_that_its_own_relay_allows_more_customers() {
     until("the shop has stored the limit", 60, || {
         shop.stop();
         let stored = raw_store::open(&shop, Engine::Sled)
-            .get(Key::meta("boxes-a-day").as_bytes())
+            .get(Key::meta("mailboxes-a-day").as_bytes())
             .unwrap();
         shop.start();
         shop.run("relays");

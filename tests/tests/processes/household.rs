@@ -28,7 +28,7 @@ fn mailed(domain: &str, bill: &Invoice) -> Vec<u8> {
     mail(&bill.seller, domain, "pass", &bill.factur_x())
 }
 
-/// Fills the mailbox, and returns the lines of the bank statement.
+/// Fills the mail account, and returns the lines of the bank statement.
 fn deliver_year(server: &MailServer) -> String {
     let mut mails = Vec::new();
     let mut statement = format!("{};CB BOULANGERIE DU PONT;-4,80;EUR\n", day(-360));
@@ -68,7 +68,7 @@ fn deliver_year(server: &MailServer) -> String {
     let water = invoice("Eauvive", "EV-8841", "28.40", days, WATER_ACCOUNT);
     mails.push(mailed("eauvive.example", &water));
 
-    // One forgery comes from a similar domain, and the other from the joiner's own mailbox.
+    // One forgery comes from a similar domain, and the other from the joiner's own mail account.
     let days = [day(-1), day(1)];
     let imitation = invoice("Eauvive", "X-9912", "318.20", days, OTHER_ACCOUNT);
     mails.push(mailed(FORGED_DOMAIN, &imitation));

@@ -1,5 +1,5 @@
-//! Tests that a real mailbox is read exactly once, whatever happens to it or to the node, and what
-//! stays out.
+//! Tests that a real mail account is read exactly once, whatever happens to it or to the node, and
+//! what stays out.
 
 use std::{fs, os::unix::fs::PermissionsExt, path::PathBuf};
 
@@ -26,7 +26,7 @@ fn mail(top: &str, from: &str, number: usize, file: &str) -> Vec<u8> {
     .into_bytes()
 }
 
-/// Connects the mailbox so that only `mail sync` and a start read it again.
+/// Connects the mail account so that only `mail sync` and a start read it again.
 fn connect(server: &MailServer, ana: &Node) {
     ana.run(
         &server
@@ -143,7 +143,7 @@ fn no_mail_counts_twice_after_kills_new_numbers_or_a_move_and_a_refused_password
     });
     let refusals = || server.log().matches("auth failed").count();
     until("the refusal is logged", 30, || refusals() == 1);
-    // A start reads each mailbox, and this `sync` has its turn after that.
+    // A start reads each mail account, and this `sync` has its turn after that.
     ana.stop();
     ana.start();
     assert_eq!(ana.items("mail")[0]["state"], "login_refused");

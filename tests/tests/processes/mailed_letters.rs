@@ -275,7 +275,7 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     assert_eq!(
         ana.expect_refusal(&format!("rights send {id} --yes")).code,
         "not_found",
-        "there is no mailbox"
+        "there is no email account"
     );
     server.connect(&ana, ANA);
     let unconfirmed = ana.run_text(&format!("rights send {id}"));

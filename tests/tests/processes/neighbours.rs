@@ -7,7 +7,7 @@ use std::{
 };
 
 use allod_harness::{BackgroundCommand, Engine, Node, World, until};
-use allod_protocol::{model::relay::BoxSecret, wire::post::Post};
+use allod_protocol::{model::relay::MailboxSecret, wire::post::Post};
 use data_encoding::HEXLOWER;
 
 use crate::counter_codes::relay_of;
@@ -52,13 +52,13 @@ impl Street {
         (person, id)
     }
 
-    /// Makes one request about the neighbour's box with this number. Returns whether the relay
+    /// Makes one request about the neighbour's mailbox with this number. Returns whether the relay
     /// took it, and panics on any refusal but a limit.
     fn call(&self, method: &str, number: u32, suffix: &str, body: &[u8]) -> bool {
-        let secret = BoxSecret::from_bytes(allod_crypto::sha256(&[&number.to_le_bytes()]));
+        let secret = MailboxSecret::from_bytes(allod_crypto::sha256(&[&number.to_le_bytes()]));
         let name = HEXLOWER.encode(&secret.name().0);
         let head = format!(
-            "{method} /v1/boxes/{name}{suffix} HTTP/1.1\r\nconnection: close\r\n\
+            "{method} /v1/mailboxes/{name}{suffix} HTTP/1.1\r\nconnection: close\r\n\
              authorization: Bearer {}\r\ncontent-length: {}\r\n\r\n",
             HEXLOWER.encode(secret.expose()),
             body.len()
@@ -81,7 +81,7 @@ impl Street {
         database.query_row(query, [], |row| row.get(0)).unwrap()
     }
 
-    /// Uses up the address's boxes, posted bytes and fetches of backups for the day.
+    /// Uses up the address's mailboxes, posted bytes and fetches of backups for the day.
     fn use_up_the_address(&self) {
         let mut number = 0;
         while self.call("PUT", number, "", b"") {
@@ -137,7 +137,7 @@ fn a_neighbour_stops_neither_a_revocation_nor_a_restore_nor_the_counter() {
     let again = again.only_dialling().started();
     again.run("revoke shop --yes");
     street.shop.wait_for_refusal(CITY, &bens_id, "revoked");
-    // A receipt comes only over a connection, for which he needs a new box.
+    // A receipt comes only over a connection, for which he needs a new mailbox.
     until("he has the shop's receipt", 120, || {
         again.items("grants --given")[0]["purge"] == "confirmed"
     });

@@ -400,7 +400,7 @@ fn a_new_customer_lends_in_two_taps_and_takes_back_while_the_shop_is_off() {
             );
         }
         assert!(
-            traffic.contains("POST /v1/boxes")
+            traffic.contains("POST /v1/mailboxes")
                 && !asked.contains("Corner")
                 && !asked.contains("POST")
         );

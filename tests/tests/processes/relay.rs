@@ -33,7 +33,7 @@ async fn post(
             caller.wish(number, &wish(number, &url)).await?["id"].take(),
         ));
 
-        // A wish's box takes only quotes.
+        // A wish's mailbox takes only quotes.
         let number = number + 1_000_000;
         caller.open(number).await?;
         let kept = Post::Kept {

@@ -105,12 +105,12 @@ impl Relay {
     /// Calls the slot of this code, past the proxy. `rest` follows its path.
     fn call(&self, method: &str, code: &str, rest: &str, body: &[u8]) -> String {
         let code = MoveCode::parse(code).unwrap();
-        let secret = code.mark_key().box_secret(code.relay());
+        let secret = code.mark_key().mailbox_secret(code.relay());
         let name = HEXLOWER.encode(&secret.name().0);
         let bearer = format!("authorization: Bearer {}", HEXLOWER.encode(secret.expose()));
 
         let client = http::Client::tcp(&self.address, Duration::from_secs(60)).unwrap();
-        let call = format!("{method} /v1/boxes/{name}/backup{rest}");
+        let call = format!("{method} /v1/mailboxes/{name}/backup{rest}");
         let answer = client.call(&call, &bearer, body).unwrap();
         assert_eq!(answer.status, 200, "{}", answer.body);
         answer.body

@@ -7,7 +7,8 @@ use crate::{
 };
 
 /// Between them, these tests look at each pictured screen once in each language. The tour of the
-/// demo has all but three, since a demo has no first visit, no mailbox and no relay for a phone.
+/// demo has all but three, since a demo has no first visit, no mail account and no relay for a
+/// phone.
 const TESTS: [&str; 5] = [
     "browser::demo::",
     "browser::the_main_job_with_a_link_that_the_browser_opens",

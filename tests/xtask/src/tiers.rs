@@ -163,9 +163,9 @@ pub static FULL: &[Group] = &[
     },
     Group {
         name: "mail",
-        about: "Mailboxes, bills and letters.",
+        about: "MailAccounts, bills and letters.",
         tests: &[
-            "test(/^(bills|household|letters|mail_reading|mailboxes)::/)",
+            "test(/^(bills|household|letters|mail_reading|mail_accounts)::/)",
             "test(/^(mailed_letters|unsubscribing)::/)",
         ],
         run: run_tests,

@@ -11,8 +11,8 @@
 use data_encoding::BASE32_NOPAD;
 
 use super::{
-    AddressError, CHECKSUM_BYTES, DialAddress, InvitationError, PREFIX, RAW_MAX_BYTES, RelayBox,
-    Ways, checksum, find, parse_text, truncate_hash,
+    AddressError, CHECKSUM_BYTES, DialAddress, InvitationError, PREFIX, RAW_MAX_BYTES,
+    RelayMailbox, Ways, checksum, find, parse_text, truncate_hash,
 };
 use crate::{identity::VerifyKey, key::sha256, reader::Reader};
 
@@ -29,7 +29,7 @@ pub struct CounterCode {
 
 impl CounterCode {
     /// Creates a counter code from the key that verifies its invitations, and the addresses and
-    /// boxes at which the company is reached.
+    /// mailboxes at which the company is reached.
     ///
     /// # Errors
     /// [`AddressError`] if an address is invalid, or there are too many.
@@ -102,9 +102,9 @@ impl CounterCode {
         &self.ways.addresses
     }
 
-    /// The company's boxes at relays.
-    pub fn boxes(&self) -> &[RelayBox] {
-        &self.ways.boxes
+    /// The company's mailboxes at relays.
+    pub fn mailboxes(&self) -> &[RelayMailbox] {
+        &self.ways.mailboxes
     }
 }
 

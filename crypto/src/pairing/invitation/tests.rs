@@ -93,7 +93,7 @@ fn an_invitation_reads_back_whatever_a_messenger_does_to_it() {
 #[test]
 fn unknown_ways_are_skipped_and_still_bound_by_the_hash() {
     let unknown: [(u8, &[u8]); 4] = [
-        (2, b"a box"),
+        (2, b"a mailbox"),
         (200, b""),
         (1, &[9, 9, 9]),
         (1, &[4, 192, 0, 2, 7, 3, 1]),
@@ -167,7 +167,7 @@ fn a_search_says_what_is_wrong_with_the_nearest_thing_to_an_invitation() {
     let text = invitation(vec![ip4()]).to_text().to_string();
     let newer = format!(
         "{PREFIX}{}",
-        BASE32_NOPAD.encode(&with_ways(&[(2, b"a box")]))
+        BASE32_NOPAD.encode(&with_ways(&[(2, b"a mailbox")]))
     );
     let padded = |size_bytes: usize| format!("{text}{}", " ".repeat(size_bytes - text.len()));
     assert!(Invitation::find(&padded(INVITATION_SEARCHED_MAX_BYTES)).is_ok());

@@ -56,7 +56,7 @@ json_enums! {
 }
 
 json_structs! {
-    /// One attempt to send a letter through the person's mailbox.
+    /// One attempt to send a letter through the person's mail account.
     #[derive(Clone, Debug, Default)]
     #[serde(default)]
     pub struct Mailing {
@@ -103,7 +103,7 @@ json_structs! {
     #[serde(default)]
     pub struct LetterReply {
         reply: String,
-        /// When it arrived in the mailbox.
+        /// When it arrived in the mail account.
         at: String,
         from: String,
         kind: ReplyKind,
@@ -122,7 +122,7 @@ json_structs! {
         files: Vec<String>,
         /// The record of each of these files.
         kept: Vec<String>,
-        /// Some of it is only in the mailbox.
+        /// Some of it is only in the mail account.
         cut: bool,
         /// The person said that it is not an answer.
         aside: bool,

@@ -35,7 +35,7 @@ json_structs! {
         #[serde(default)]
         moving: Option<LetterMove>,
         steps: Vec<LetterStep>,
-        /// The attempts to send its letters through the person's mailbox.
+        /// The attempts to send its letters through the person's mail account.
         #[serde(default)]
         mailings: Vec<Mailing>,
         /// The mails that came about it, in the order in which Allod found them.

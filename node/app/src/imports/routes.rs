@@ -434,7 +434,7 @@ async fn imports(api: Api, request: ListImports) -> Reply<Items<ImportJson>> {
 
     let MailImports(mut mailed) = api.load_row().await?;
     for import in &mut listing.items {
-        import.from_mailbox = mailed.remove(&import.import);
+        import.from_mail_account = mailed.remove(&import.import);
     }
     Ok(listing)
 }

@@ -14,7 +14,7 @@ use allod_core::{
 };
 use allod_protocol::{
     model::{
-        relay::{BoxSecret, NamedBy, RelayAccess, RelayUrl},
+        relay::{MailboxSecret, NamedBy, RelayAccess, RelayUrl},
         time::Timestamp,
     },
     peer::relays::ManageRelays,
@@ -112,7 +112,7 @@ impl RenewalState {
 /// The place of the person's backup at one relay.
 pub(super) struct BackupSlot {
     pub(super) client: RelayClient,
-    secret: BoxSecret,
+    secret: MailboxSecret,
 }
 
 impl BackupSlot {
@@ -131,7 +131,12 @@ impl BackupSlot {
 
         let url = relay.clone();
         let secret = api
-            .step(move |tx| Ok(BoxSecret::for_backup(&tx.snapshot().1.backup_key(), &url)))
+            .step(move |tx| {
+                Ok(MailboxSecret::for_backup(
+                    &tx.snapshot().1.backup_key(),
+                    &url,
+                ))
+            })
             .await?;
         Ok(Self { client, secret })
     }

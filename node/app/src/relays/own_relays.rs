@@ -12,7 +12,7 @@ use allod_protocol::{
         company_key::SignRelayChallenge,
         relays::{self, ManageRelays, Relay},
     },
-    sharing::lost_boxes::GiveUpRelay,
+    sharing::lost_mailboxes::GiveUpRelay,
 };
 use tokio::sync::watch;
 
@@ -70,8 +70,8 @@ pub async fn client(api: &Api, url: &RelayUrl) -> Reply<RelayClient> {
     Ok(api.relays().get(&relays::access_for(&ours, url)))
 }
 
-/// Records our boxes at a removed relay that does not answer as lost, a page at a time. A peer's
-/// revocation may have waited in such a box.
+/// Records our mailboxes at a removed relay that does not answer as lost, a page at a time. A
+/// peer's revocation may have waited in such a mailbox.
 ///
 /// # Errors
 /// While the node is locked, or its store can't be written.

@@ -97,7 +97,7 @@ async fn require_proven_domain(api: &Api) -> Reply<()> {
 }
 
 /// Handles `POST /v1/relays/remove`, and lists the remaining relays. If the removed relay does
-/// not answer, our boxes there are recorded as lost.
+/// not answer, our mailboxes there are recorded as lost.
 async fn remove_relay(api: Api, request: RemoveRelay) -> Reply<Items<RelayJson>> {
     let url = RelayUrl::parse(&request.relay).ok_or(NodeRefusal::BadRelay {})?;
     let is_silent = match clients(&api)

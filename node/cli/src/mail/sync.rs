@@ -16,12 +16,12 @@ pub struct SyncArgs {
 
 pub async fn sync(session: &Session, args: SyncArgs) -> CliResult {
     let request = SyncMail {
-        mailbox: args.address,
+        mail_account: args.address,
     };
     let answer = session.call_raw_within(request, IMPORT_DEADLINE).await?;
     let accounts: Items<MailSyncedJson> = parse_or_print_json(&answer)?;
     if accounts.items.is_empty() {
-        return print_message("reading-no-mailbox");
+        return print_message("reading-no-mail-account");
     }
     accounts.items.into_iter().try_for_each(print_synced)
 }
@@ -35,7 +35,7 @@ fn print_synced(synced: MailSyncedJson) -> CliResult {
         replies,
     } = synced.new;
     let facts = facts!(
-        mailbox = synced.mailbox,
+        mail_account = synced.mail_account,
         mails,
         companies,
         documents,

@@ -1,4 +1,4 @@
-//! Reads the box in which strangers' choices arrive, and has the engine pair with each
+//! Reads the mailbox in which strangers' choices arrive, and has the engine pair with each
 //! (`docs/protocol/offers.md` §24.7).
 //!
 //! Reading deletes nothing, and people post their choices again while those stand. So nothing is
@@ -12,8 +12,8 @@ use allod_core::relay::{
     json::{WAIT_MAX_S, is_cursor},
 };
 use allod_protocol::{
-    exchanges::offers::ListChoiceBoxes,
-    model::{limits::CHOICE_BYTES, relay::BoxSecret},
+    exchanges::offers::ListChoiceMailboxes,
+    model::{limits::CHOICE_BYTES, relay::MailboxSecret},
     step::command::{ChoiceStatus, TakeChoice},
 };
 use tokio::{
@@ -21,7 +21,7 @@ use tokio::{
     time::{Instant, sleep, sleep_until, timeout},
 };
 
-use crate::selling::outbox::{BoxCheck, Outbox, POLL_INTERVAL};
+use crate::selling::outbox::{MailboxCheck, Outbox, POLL_INTERVAL};
 
 /// The pause after a first failure, of the market or of a connection. For the market it doubles up
 /// to [`RETRY_MAX`].
@@ -35,7 +35,7 @@ const WAITING_MAX: usize = 256;
 /// sends.
 const READ_INTERVAL_MIN: Duration = Duration::from_millis(250);
 const CHOICE_PAUSE: Duration = Duration::from_millis(10);
-/// The box is renewed this often.
+/// The mailbox is renewed this often.
 const RENEWAL_INTERVAL: Duration = Duration::from_secs(3_600);
 
 /// A choice whose owner has not answered yet.
@@ -58,28 +58,32 @@ impl PendingChoice {
 
 /// Takes the choices at one market. It never returns.
 pub async fn take_choices_forever(api: &Api, client: &RelayClient) {
-    let secret = wait_for_own_box(api, client).await;
+    let secret = wait_for_own_mailbox(api, client).await;
     let (sender, arrivals) = mpsc::channel(1);
     tokio::join!(
-        read_box_forever(api, client, &secret, sender),
+        read_mailbox_forever(api, client, &secret, sender),
         connect_choosers(api, arrivals)
     );
 }
 
-/// Opens and reads the box, and does so again after each failure and at each renewal.
-async fn read_box_forever(
+/// Opens and reads the mailbox, and does so again after each failure and at each renewal.
+async fn read_mailbox_forever(
     api: &Api,
     client: &RelayClient,
-    secret: &BoxSecret,
+    secret: &MailboxSecret,
     arrivals: mpsc::Sender<Vec<u8>>,
 ) {
     let outbox = api.state::<Outbox>();
     let mut pause = RETRY_FIRST;
-    let mut check = BoxCheck::UnlessOpen;
+    let mut check = MailboxCheck::UnlessOpen;
     let mut after = None;
     loop {
         let started_at = Instant::now();
-        if outbox.open_box(api, client, secret, check).await.is_ok() {
+        if outbox
+            .open_mailbox(api, client, secret, check)
+            .await
+            .is_ok()
+        {
             read_until_renewal(client, secret, &mut after, &arrivals).await;
         }
 
@@ -89,17 +93,17 @@ async fn read_box_forever(
         } else {
             (pause * 2).min(RETRY_MAX)
         };
-        check = BoxCheck::Always;
+        check = MailboxCheck::Always;
         sleep(pause / 2).await;
     }
 }
 
-/// Waits until we have a box at this market, which is from our first signed offer on.
-async fn wait_for_own_box(api: &Api, client: &RelayClient) -> BoxSecret {
+/// Waits until we have a mailbox at this market, which is from our first signed offer on.
+async fn wait_for_own_mailbox(api: &Api, client: &RelayClient) -> MailboxSecret {
     let mut signed = api.state::<Outbox>().offer_signed.subscribe();
     loop {
-        let boxes = api.output(ListChoiceBoxes).await.unwrap_or_default();
-        for (relay, secret) in boxes {
+        let mailboxes = api.output(ListChoiceMailboxes).await.unwrap_or_default();
+        for (relay, secret) in mailboxes {
             if relay.url == *client.url() {
                 return secret;
             }
@@ -108,20 +112,20 @@ async fn wait_for_own_box(api: &Api, client: &RelayClient) -> BoxSecret {
     }
 }
 
-/// Sends the choices in the box to `arrivals`, until the market fails or has lost the box, or it is
-/// time to renew the box.
+/// Sends the choices in the mailbox to `arrivals`, until the market fails or has lost the mailbox,
+/// or it is time to renew the mailbox.
 async fn read_until_renewal(
     client: &RelayClient,
-    secret: &BoxSecret,
+    secret: &MailboxSecret,
     after: &mut Option<String>,
     arrivals: &mpsc::Sender<Vec<u8>>,
 ) {
     let renew_at = Instant::now() + RENEWAL_INTERVAL;
     while Instant::now() < renew_at {
         let next_read_at = Instant::now() + READ_INTERVAL_MIN;
-        let boxes = [(secret.clone(), after.clone())];
+        let mailboxes = [(secret.clone(), after.clone())];
         let wait = Duration::from_secs(WAIT_MAX_S);
-        let Ok(mail) = client.read_boxes(&boxes, wait).await else {
+        let Ok(mail) = client.read_mailboxes(&mailboxes, wait).await else {
             return;
         };
 
@@ -130,7 +134,7 @@ async fn read_until_renewal(
             return;
         }
 
-        if let Some(page) = mail.boxes.into_iter().next() {
+        if let Some(page) = mail.mailboxes.into_iter().next() {
             for item in &page.items {
                 if let Some(post) = item.decode_body()
                     && post.len() == CHOICE_BYTES

@@ -21,9 +21,10 @@ use allod_core::{
 };
 use allod_protocol::{
     exchanges::offers::{
-        ListChoiceBoxes, ListPostings, ListPostingsOf, PostAgain, Posting, RecordPostResult, Target,
+        ListChoiceMailboxes, ListPostings, ListPostingsOf, PostAgain, Posting, RecordPostResult,
+        Target,
     },
-    model::relay::{Board, BoardKind, BoxSecret, NamedBy, OfferId, RelayAccess, RelayUrl},
+    model::relay::{Board, BoardKind, MailboxSecret, NamedBy, OfferId, RelayAccess, RelayUrl},
 };
 use futures::{StreamExt, stream};
 use tokio::{
@@ -38,7 +39,7 @@ const RETRY_FIRST: Duration = Duration::from_secs(2);
 /// The longest pause for a silent market of our own, and for any other error.
 const RETRY_OWN_RELAY_MAX: Duration = Duration::from_secs(30);
 const RETRY_MAX: Duration = Duration::from_secs(900);
-/// All is posted again this often, in case a market went back to a backup that has our box.
+/// All is posted again this often, in case a market went back to a backup that has our mailbox.
 const REPOST_INTERVAL: Duration = Duration::from_secs(86_400);
 /// The markets that are called at once. Each call takes a thread.
 const CONCURRENT_RELAYS_MAX: usize = 16;
@@ -50,11 +51,11 @@ const RETRIES_MAX: usize = 4_096;
 pub struct Outbox {
     /// The failures by market and offer. Without an offer, the whole market is silent.
     retries: Mutex<HashMap<(RelayUrl, Option<OfferId>), Retry>>,
-    /// Our box for choices at each market where we sell.
-    boxes: Mutex<BTreeMap<RelayUrl, Arc<tokio::sync::Mutex<OwnBox>>>>,
+    /// Our mailbox for choices at each market where we sell.
+    mailboxes: Mutex<BTreeMap<RelayUrl, Arc<tokio::sync::Mutex<OwnMailbox>>>>,
     /// Wakes the background when there may be something new to post.
     wake_up: watch::Sender<()>,
-    /// Wakes those who wait for our first box, which comes with the first signed offer.
+    /// Wakes those who wait for our first mailbox, which comes with the first signed offer.
     pub offer_signed: watch::Sender<()>,
 }
 
@@ -68,26 +69,26 @@ struct Retry {
 }
 
 #[derive(Default)]
-struct OwnBox {
+struct OwnMailbox {
     is_open: bool,
     /// When all was last marked to be posted there again.
     reposted_at: Option<Instant>,
 }
 
-/// When [`Outbox::open_box`] calls the market.
+/// When [`Outbox::open_mailbox`] calls the market.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum BoxCheck {
-    /// Only if the box is not known to be open.
+pub enum MailboxCheck {
+    /// Only if the mailbox is not known to be open.
     UnlessOpen,
-    /// In any case, which renews the box.
+    /// In any case, which renews the mailbox.
     Always,
 }
 
 impl Outbox {
-    /// Forgets all failures, and which boxes are open.
+    /// Forgets all failures, and which mailboxes are open.
     pub fn clear(&self) {
         locked(&self.retries).clear();
-        locked(&self.boxes).clear();
+        locked(&self.mailboxes).clear();
     }
 
     /// The id of the error that keeps an offer from a market.
@@ -138,35 +139,39 @@ impl Outbox {
         retries.remove(&(relay, Some(offer)));
     }
 
-    /// Opens our box for choices.
+    /// Opens our mailbox for choices.
     ///
-    /// A market that did not have the box has lost our offers too, so they are posted again.
-    pub async fn open_box(
+    /// A market that did not have the mailbox has lost our offers too, so they are posted again.
+    pub async fn open_mailbox(
         &self,
         api: &Api,
         client: &RelayClient,
-        secret: &BoxSecret,
-        check: BoxCheck,
+        secret: &MailboxSecret,
+        check: MailboxCheck,
     ) -> Result<(), RelayError> {
-        let own_box = Arc::clone(locked(&self.boxes).entry(client.url().clone()).or_default());
-        let mut own_box = own_box.lock().await;
-        if own_box.is_open && check == BoxCheck::UnlessOpen {
+        let own_mailbox = Arc::clone(
+            locked(&self.mailboxes)
+                .entry(client.url().clone())
+                .or_default(),
+        );
+        let mut own_mailbox = own_mailbox.lock().await;
+        if own_mailbox.is_open && check == MailboxCheck::UnlessOpen {
             return Ok(());
         }
 
-        own_box.is_open = false;
-        let was_lost = client.open_box(secret).await?.created;
-        let is_repost_due = own_box
+        own_mailbox.is_open = false;
+        let was_lost = client.open_mailbox(secret).await?.created;
+        let is_repost_due = own_mailbox
             .reposted_at
             .is_none_or(|last| last.elapsed() >= REPOST_INTERVAL);
         if was_lost || is_repost_due {
             api.run(PostAgain(client.url().clone()))
                 .await
                 .map_err(|_| RelayError::Unreachable)?;
-            own_box.reposted_at = Some(Instant::now());
+            own_mailbox.reposted_at = Some(Instant::now());
         }
 
-        own_box.is_open = true;
+        own_mailbox.is_open = true;
         locked(&self.retries).remove(&(client.url().clone(), None));
         self.wake_up.send_replace(());
         Ok(())
@@ -179,7 +184,7 @@ impl Outbox {
         }
 
         self.offer_signed.send_replace(());
-        let boxes = api.output(ListChoiceBoxes).await.ok()?;
+        let mailboxes = api.output(ListChoiceMailboxes).await.ok()?;
         let mut by_relay = BTreeMap::<RelayAccess, Vec<Posting>>::new();
         for posting in postings {
             by_relay
@@ -191,12 +196,12 @@ impl Outbox {
         let mut calls = Vec::new();
         let mut foreign_calls = Vec::new();
         for (relay, postings) in by_relay {
-            let own_box = boxes
+            let own_mailbox = mailboxes
                 .iter()
                 .find(|(own_relay, _)| *own_relay == relay)
                 .map(|(_, secret)| secret);
-            let call = self.post_to_relay(api, api.relays().get(&relay), own_box, postings);
-            match own_box {
+            let call = self.post_to_relay(api, api.relays().get(&relay), own_mailbox, postings);
+            match own_mailbox {
                 Some(_) => calls.push(call),
                 None => foreign_calls.push(call),
             }
@@ -211,13 +216,13 @@ impl Outbox {
         refusals.into_iter().flatten().next()
     }
 
-    /// Posts to one market, in order. `own_box` is our box there, if we sell there. Returns a
-    /// refusal that is final, if there was one.
+    /// Posts to one market, in order. `own_mailbox` is our mailbox there, if we sell there. Returns
+    /// a refusal that is final, if there was one.
     async fn post_to_relay(
         &self,
         api: &Api,
         client: RelayClient,
-        own_box: Option<&BoxSecret>,
+        own_mailbox: Option<&MailboxSecret>,
         postings: Vec<Posting>,
     ) -> Option<Failure> {
         let relay = client.url();
@@ -228,10 +233,10 @@ impl Outbox {
                 continue;
             }
 
-            // A choice must find the box that the offer names.
-            if let Some(secret) = own_box
+            // A choice must find the mailbox that the offer names.
+            if let Some(secret) = own_mailbox
                 && let Err(error) = self
-                    .open_box(api, &client, secret, BoxCheck::UnlessOpen)
+                    .open_mailbox(api, &client, secret, MailboxCheck::UnlessOpen)
                     .await
             {
                 let error_id = error.to_failure(relay).id;
@@ -264,7 +269,7 @@ impl Outbox {
 
         if is_final(&posting.to, &error) {
             let _ = api.run(RecordPostResult::Refused(posting)).await;
-            // A wish's box is closed with it, so a missing box means that the wish is over.
+            // A wish's mailbox is closed with it, so a missing mailbox means that the wish is over.
             let error = match error {
                 RelayError::Refused {
                     code: ProblemCode::NotFound,
@@ -308,7 +313,7 @@ async fn send_posting(client: &RelayClient, posting: &Posting) -> Result<(), Rel
             let board = Board::new(BoardKind::Offers, *category, area);
             client.post_to_board(&board, post, None).await
         }
-        Target::Box(name) => client.post_to_box(*name, post).await,
+        Target::Box(name) => client.post_to_mailbox(*name, post).await,
     };
     posted.map(drop)
 }

@@ -9,7 +9,7 @@ use std::{
 use allod_protocol::{
     model::{
         pass::PassId,
-        relay::{Board, BoxName, BoxSecret, NamedBy, RelayAccess, RelayUrl},
+        relay::{Board, MailboxName, MailboxSecret, NamedBy, RelayAccess, RelayUrl},
     },
     step::effect::Urgency,
 };
@@ -26,8 +26,9 @@ use super::allowance_proof::{self, AllowanceProof};
 use super::credentials::Credentials;
 use super::json::{
     Backup, BackupVersion, BoardPage, Item, OpenRequest, Opened, Posted, ProblemCode,
-    PushSubscription, ReadBox, ReadRequest, ReadResponse, ReaderRequest, RefusalBody, RefusedBoxes,
-    RelayInfo, ReserveBox, ReserveRequest, StoredVersion, WAIT_MAX_S, from_hex, is_cursor,
+    PushSubscription, ReadMailbox, ReadRequest, ReadResponse, ReaderRequest, RefusalBody,
+    RefusedMailboxes, RelayInfo, ReserveMailbox, ReserveRequest, StoredVersion, WAIT_MAX_S,
+    from_hex, is_cursor,
 };
 use crate::{
     failure::{Failure, NodeRefusal},
@@ -41,19 +42,19 @@ use crate::{
 const CALL_TIMEOUT: Duration = Duration::from_secs(15);
 /// Twice what an honest relay sends at most.
 const ANSWER_MAX_BYTES: u64 = 8 << 20;
-/// Posts to boxes that are under way, each on a thread. Further ones wait for their turn.
+/// Posts to mailboxes that are under way, each on a thread. Further ones wait for their turn.
 const CONCURRENT_POSTS_MAX: usize = 32;
 /// The further time for fetching a backup, which is how long a relay goes on sending.
 const BACKUP_WAIT_S: u64 = 70;
 /// The slowest line that is waited for, which is 260 kbit/s.
 const BYTES_PER_MILLISECOND: u64 = 32;
 
-/// The limits at which a relay stops taking our posts or boxes, whoever they are for.
+/// The limits at which a relay stops taking our posts or mailboxes, whoever they are for.
 const BLOCKING_LIMITS: [&str; 5] = [
     "frame_bytes_a_day",
     "bytes_a_day",
     "network_bytes_a_day",
-    "boxes_a_day",
+    "mailboxes_a_day",
     "size_bytes",
 ];
 
@@ -98,15 +99,15 @@ impl RelayError {
     }
 }
 
-/// The part of a read by which a relay remembers its boxes, so that later reads need not name
+/// The part of a read by which a relay remembers its mailboxes, so that later reads need not name
 /// them.
 pub struct Reader {
-    /// Whoever has it reads these boxes, so it is never stored.
-    pub secret: BoxSecret,
+    /// Whoever has it reads these mailboxes, so it is never stored.
+    pub secret: MailboxSecret,
     /// The cursor in the last answer that arrived.
     pub after: Option<String>,
-    /// The boxes that are no longer to be read.
-    pub forget: Vec<BoxName>,
+    /// The mailboxes that are no longer to be read.
+    pub forget: Vec<MailboxName>,
 }
 
 /// A client for one relay. Its clones share their connections.
@@ -143,7 +144,7 @@ impl RelayClient {
     }
 
     /// A client whose calls wait for this lease. A node that was replaced must neither post nor
-    /// empty the boxes.
+    /// empty the mailboxes.
     pub(super) fn with_lease(
         environment: &'static dyn Environment,
         access: &RelayAccess,
@@ -208,7 +209,7 @@ impl RelayClient {
     }
 
     /// Whether the relay refused a call within this time, for a limit that stops all our posts or
-    /// boxes.
+    /// mailboxes.
     #[must_use]
     pub fn was_limited_within(&self, time: Duration) -> bool {
         locked(&self.state.limited_at).is_some_and(|at| at.elapsed() <= time)
@@ -237,90 +238,97 @@ impl RelayClient {
         }
     }
 
-    /// Opens a box, or renews it.
-    pub async fn open_box(&self, secret: &BoxSecret) -> Result<Opened, RelayError> {
-        let path = box_path(secret.name());
+    /// Opens a mailbox, or renews it.
+    pub async fn open_mailbox(&self, secret: &MailboxSecret) -> Result<Opened, RelayError> {
+        let path = mailbox_path(secret.name());
         self.call(Method::PUT, path, Some(secret), Vec::new(), 0)
             .await
     }
 
-    /// Opens or renews boxes, and returns the names of those that a limit kept closed. It fails if
-    /// that is all of them.
-    pub async fn open_boxes(&self, secrets: &[BoxSecret]) -> Result<HashSet<BoxName>, RelayError> {
+    /// Opens or renews mailboxes, and returns the names of those that a limit kept closed. It fails
+    /// if that is all of them.
+    pub async fn open_mailboxes(
+        &self,
+        secrets: &[MailboxSecret],
+    ) -> Result<HashSet<MailboxName>, RelayError> {
         let request = OpenRequest {
             secrets: secrets.iter().map(encode_secret).collect(),
         };
-        self.call_for_boxes("boxes", &request).await
+        self.call_for_mailboxes("mailboxes", &request).await
     }
 
-    /// Opens the box for the answers to a call at the box `callee`. Where our own limits are
-    /// reached, the relay opens it for our pass there, or for the visit to a counter.
-    pub async fn open_box_for_call(
+    /// Opens the mailbox for the answers to a call at the mailbox `callee`. Where our own limits
+    /// are reached, the relay opens it for our pass there, or for the visit to a counter.
+    pub async fn open_mailbox_for_call(
         &self,
-        secret: &BoxSecret,
-        callee: BoxName,
+        secret: &MailboxSecret,
+        callee: MailboxName,
     ) -> Result<Opened, RelayError> {
         let callee = HEXLOWER.encode(&callee.0);
-        let path = format!("{}?calls={callee}", box_path(secret.name()));
+        let path = format!("{}?calls={callee}", mailbox_path(secret.name()));
         self.call(Method::PUT, path, Some(secret), Vec::new(), 0)
             .await
     }
 
-    /// Reserves passes at open boxes and at the counters in our credentials. Returns the names of
-    /// the boxes that were refused.
+    /// Reserves passes at open mailboxes and at the counters in our credentials. Returns the names
+    /// of the mailboxes that were refused.
     pub async fn reserve_passes(
         &self,
-        boxes: &[(BoxSecret, Vec<PassId>)],
-    ) -> Result<HashSet<BoxName>, RelayError> {
-        let to_request = |(secret, passes): &(BoxSecret, Vec<PassId>)| ReserveBox {
+        mailboxes: &[(MailboxSecret, Vec<PassId>)],
+    ) -> Result<HashSet<MailboxName>, RelayError> {
+        let to_request = |(secret, passes): &(MailboxSecret, Vec<PassId>)| ReserveMailbox {
             secret: encode_secret(secret),
             passes: passes.iter().map(|id| HEXLOWER.encode(&id.0)).collect(),
         };
         let request = ReserveRequest {
-            boxes: boxes.iter().map(to_request).collect(),
+            mailboxes: mailboxes.iter().map(to_request).collect(),
         };
-        self.call_for_boxes("passes", &request).await
+        self.call_for_mailboxes("passes", &request).await
     }
 
-    /// Posts a request about several boxes, and returns the names of those that were refused.
-    async fn call_for_boxes(
+    /// Posts a request about several mailboxes, and returns the names of those that were refused.
+    async fn call_for_mailboxes(
         &self,
         path: &str,
         request: &(impl Serialize + Sync),
-    ) -> Result<HashSet<BoxName>, RelayError> {
+    ) -> Result<HashSet<MailboxName>, RelayError> {
         let body = serde_json::to_vec(request).map_err(|_| RelayError::NotAllowed)?;
-        let RefusedBoxes { refused } = self
+        let RefusedMailboxes { refused } = self
             .call(Method::POST, path.to_owned(), None, body, 0)
             .await?;
         let names = refused.iter().filter_map(|name| from_hex(name));
-        Ok(names.map(BoxName).collect())
+        Ok(names.map(MailboxName).collect())
     }
 
-    /// Closes a box, with its wish. One that is not there counts as closed.
-    pub async fn close_box(&self, secret: &BoxSecret) -> Result<(), RelayError> {
-        let path = box_path(secret.name());
+    /// Closes a mailbox, with its wish. One that is not there counts as closed.
+    pub async fn close_mailbox(&self, secret: &MailboxSecret) -> Result<(), RelayError> {
+        let path = mailbox_path(secret.name());
         self.call::<IgnoredAny>(Method::DELETE, path, Some(secret), Vec::new(), 0)
             .await?;
         Ok(())
     }
 
-    /// Posts to somebody's box. Posting the same bytes again changes nothing, unless they are a
+    /// Posts to somebody's mailbox. Posting the same bytes again changes nothing, unless they are a
     /// frame.
-    pub async fn post_to_box(&self, to: BoxName, post: Vec<u8>) -> Result<Posted, RelayError> {
+    pub async fn post_to_mailbox(
+        &self,
+        to: MailboxName,
+        post: Vec<u8>,
+    ) -> Result<Posted, RelayError> {
         self.post_with_urgency(to, post, Urgency::Routine).await
     }
 
-    /// Like [`RelayClient::post_to_box`]. With news, the relay wakes the box's owner if she has
-    /// asked for that. Its answer does not tell.
+    /// Like [`RelayClient::post_to_mailbox`]. With news, the relay wakes the mailbox's owner if she
+    /// has asked for that. Its answer does not tell.
     pub async fn post_with_urgency(
         &self,
-        to: BoxName,
+        to: MailboxName,
         post: Vec<u8>,
         urgency: Urgency,
     ) -> Result<Posted, RelayError> {
         let path = match urgency {
-            Urgency::Routine => box_path(to),
-            Urgency::News => box_path(to) + "?wake=1",
+            Urgency::Routine => mailbox_path(to),
+            Urgency::News => mailbox_path(to) + "?wake=1",
         };
         let permit = self
             .state
@@ -331,13 +339,14 @@ impl RelayClient {
         self.call(Method::POST, path, None, post, 0).await
     }
 
-    /// Sets where and when the relay wakes us for an open box, or with `None` has it forget that.
+    /// Sets where and when the relay wakes us for an open mailbox, or with `None` has it forget
+    /// that.
     pub async fn set_push(
         &self,
-        secret: &BoxSecret,
+        secret: &MailboxSecret,
         subscription: Option<&PushSubscription>,
     ) -> Result<(), RelayError> {
-        let path = box_path(secret.name()) + "/push";
+        let path = mailbox_path(secret.name()) + "/push";
         let (method, body) = match subscription {
             Some(subscription) => {
                 let body = serde_json::to_vec(subscription).map_err(|_| RelayError::NotAllowed)?;
@@ -350,34 +359,34 @@ impl RelayClient {
         Ok(())
     }
 
-    /// Posts to a board. A wish needs the secret of its open box at this relay.
+    /// Posts to a board. A wish needs the secret of its open mailbox at this relay.
     pub async fn post_to_board(
         &self,
         board: &Board,
         post: Vec<u8>,
-        secret: Option<&BoxSecret>,
+        secret: Option<&MailboxSecret>,
     ) -> Result<Posted, RelayError> {
         self.call(Method::POST, format!("boards/{board}"), secret, post, 0)
             .await
     }
 
-    /// Reads our boxes after their cursors, and waits this long if they have nothing new. Dropping
-    /// the future ends the wait at the relay too. A crowded relay answers at once, so a caller
-    /// must pace its reads.
-    pub async fn read_boxes(
+    /// Reads our mailboxes after their cursors, and waits this long if they have nothing new.
+    /// Dropping the future ends the wait at the relay too. A crowded relay answers at once, so a
+    /// caller must pace its reads.
+    pub async fn read_mailboxes(
         &self,
-        boxes: &[(BoxSecret, Option<String>)],
+        mailboxes: &[(MailboxSecret, Option<String>)],
         wait: Duration,
     ) -> Result<ReadResponse, RelayError> {
-        self.read(None, boxes, wait).await
+        self.read(None, mailboxes, wait).await
     }
 
-    /// Like [`RelayClient::read_boxes`]. With a reader, it also reads the boxes that the relay
-    /// remembers for it, and waits only if it names none.
+    /// Like [`RelayClient::read_mailboxes`]. With a reader, it also reads the mailboxes that the
+    /// relay remembers for it, and waits only if it names none.
     pub async fn read(
         &self,
         reader: Option<Reader>,
-        boxes: &[(BoxSecret, Option<String>)],
+        mailboxes: &[(MailboxSecret, Option<String>)],
         wait: Duration,
     ) -> Result<ReadResponse, RelayError> {
         let reader = reader.map(|reader| ReaderRequest {
@@ -385,12 +394,12 @@ impl RelayClient {
             forget: Vec::from_iter(reader.forget.iter().map(|name| HEXLOWER.encode(&name.0))),
             after: reader.after,
         });
-        let to_request = |(secret, after): &(BoxSecret, Option<String>)| ReadBox {
+        let to_request = |(secret, after): &(MailboxSecret, Option<String>)| ReadMailbox {
             secret: encode_secret(secret),
             after: after.clone(),
         };
         let read = ReadRequest {
-            boxes: boxes.iter().map(to_request).collect(),
+            mailboxes: mailboxes.iter().map(to_request).collect(),
             wait_s: wait.as_secs().min(WAIT_MAX_S),
             reader,
         };
@@ -402,7 +411,7 @@ impl RelayClient {
     /// Fetches the version of the backup that this secret has.
     pub async fn fetch_backup_version(
         &self,
-        secret: &BoxSecret,
+        secret: &MailboxSecret,
     ) -> Result<BackupVersion, RelayError> {
         let path = backup_path(secret) + "/version";
         let StoredVersion { version } = self
@@ -417,7 +426,7 @@ impl RelayClient {
     /// [`ProblemCode::Over`] if the relay has another version.
     pub async fn put_backup(
         &self,
-        secret: &BoxSecret,
+        secret: &MailboxSecret,
         expected: BackupVersion,
         version: BackupVersion,
         backup: Vec<u8>,
@@ -432,7 +441,10 @@ impl RelayClient {
     }
 
     /// Fetches a backup, if there is one.
-    pub async fn fetch_backup(&self, secret: &BoxSecret) -> Result<Option<Vec<u8>>, RelayError> {
+    pub async fn fetch_backup(
+        &self,
+        secret: &MailboxSecret,
+    ) -> Result<Option<Vec<u8>>, RelayError> {
         let path = backup_path(secret);
         let answer = self
             .call(Method::GET, path, Some(secret), Vec::new(), BACKUP_WAIT_S)
@@ -456,7 +468,7 @@ impl RelayClient {
     /// [`ProblemCode::Over`] if the relay has another version.
     pub async fn delete_backup(
         &self,
-        secret: &BoxSecret,
+        secret: &MailboxSecret,
         expected: BackupVersion,
     ) -> Result<(), RelayError> {
         let path = format!("{}?expected={expected}", backup_path(secret));
@@ -486,7 +498,7 @@ impl RelayClient {
         &self,
         method: Method,
         path: String,
-        secret: Option<&BoxSecret>,
+        secret: Option<&MailboxSecret>,
         body: Vec<u8>,
         wait_s: u64,
     ) -> Result<T, RelayError> {
@@ -527,7 +539,7 @@ impl RelayClient {
         &self,
         method: Method,
         path: &str,
-        secret: Option<&BoxSecret>,
+        secret: Option<&MailboxSecret>,
         body: Vec<u8>,
     ) -> http::Result<Request<Option<Vec<u8>>>> {
         let mut request = Request::builder()
@@ -549,7 +561,7 @@ impl RelayClient {
         if matches!(method, Method::GET | Method::DELETE) {
             return request.body(None);
         }
-        let content_type = if matches!(path, "read" | "boxes" | "passes") {
+        let content_type = if matches!(path, "read" | "mailboxes" | "passes") {
             "application/json"
         } else {
             "application/octet-stream"
@@ -620,14 +632,14 @@ impl Item {
     }
 }
 
-fn encode_secret(secret: &BoxSecret) -> String {
+fn encode_secret(secret: &MailboxSecret) -> String {
     HEXLOWER.encode(secret.expose())
 }
 
-fn backup_path(secret: &BoxSecret) -> String {
-    box_path(secret.name()) + "/backup"
+fn backup_path(secret: &MailboxSecret) -> String {
+    mailbox_path(secret.name()) + "/backup"
 }
 
-fn box_path(name: BoxName) -> String {
-    format!("boxes/{}", HEXLOWER.encode(&name.0))
+fn mailbox_path(name: MailboxName) -> String {
+    format!("mailboxes/{}", HEXLOWER.encode(&name.0))
 }

@@ -19,7 +19,7 @@ use crate::{
 /// Strangers name relays too. Beyond this many, the clients of those are dropped.
 const CACHED_MAX: usize = 64;
 
-/// Whether what waits in our boxes has been fetched, from best to worst.
+/// Whether what waits in our mailboxes has been fetched, from best to worst.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Collection {
     Done,
@@ -77,7 +77,7 @@ impl ClientPool {
             .any(|client| client.url() == relay && client.answered_within(within) == Some(false))
     }
 
-    /// Whether what waits in our boxes has been handed to the engine. It contacts nobody.
+    /// Whether what waits in our mailboxes has been handed to the engine. It contacts nobody.
     #[must_use]
     pub fn collection(&self) -> Collection {
         *locked(&self.collection)

@@ -1,4 +1,4 @@
-//! Runs the engine's errands at relays, and turns frames in boxes into ordinary links
+//! Runs the engine's errands at relays, and turns frames in mailboxes into ordinary links
 //! (`docs/protocol/reach.md` §28).
 //!
 //! ```text
@@ -7,7 +7,7 @@
 //! ```
 //!
 //! The state machine decides everything, without a clock or a network, and [`serve`] drives it.
-//! Nothing here logs a relay, a box or a payload.
+//! Nothing here logs a relay, a mailbox or a payload.
 
 mod dials;
 mod limits;

@@ -3,7 +3,7 @@
 
 use allod_protocol::model::{
     pass::{PASSES_PER_PEER, Pass},
-    relay::BoxSecret,
+    relay::MailboxSecret,
 };
 use data_encoding::HEXLOWER;
 use http::HeaderMap;
@@ -20,8 +20,9 @@ const COUNTERS_MAX: usize = 2;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Credentials {
     /// The secrets of the caller's own counters.
-    pub counters: Vec<BoxSecret>,
-    /// The caller's passes for the box that it posts to or calls. Each is written `KEY.SIGNATURE`.
+    pub counters: Vec<MailboxSecret>,
+    /// The caller's passes for the mailbox that it posts to or calls. Each is written
+    /// `KEY.SIGNATURE`.
     pub passes: Vec<Pass>,
 }
 
@@ -43,7 +44,7 @@ impl Credentials {
         let passes = passes.split(',').take(PASSES_PER_PEER);
         Self {
             counters: counters
-                .filter_map(|text| from_hex(text.trim()).map(BoxSecret::from_bytes))
+                .filter_map(|text| from_hex(text.trim()).map(MailboxSecret::from_bytes))
                 .collect(),
             passes: passes.filter_map(|text| parse_pass(text.trim())).collect(),
         }
@@ -52,7 +53,7 @@ impl Credentials {
     /// The names and values of both headers. One with an empty value need not be sent.
     #[must_use]
     pub fn to_headers(&self) -> [(&'static str, String); 2] {
-        let encode_secret = |secret: &BoxSecret| HEXLOWER.encode(secret.expose());
+        let encode_secret = |secret: &MailboxSecret| HEXLOWER.encode(secret.expose());
         let counters = self.counters.iter().map(encode_secret).join(",");
         let passes = self.passes.iter().map(encode_pass).join(",");
         [(COUNTER_HEADER, counters), (PASS_HEADER, passes)]

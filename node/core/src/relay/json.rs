@@ -6,8 +6,8 @@
 use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 
-/// The most boxes that one call names, opens or forgets.
-pub const BOXES_PER_CALL_MAX: usize = 1_000;
+/// The most mailboxes that one call names, opens or forgets.
+pub const MAILBOXES_PER_CALL_MAX: usize = 1_000;
 /// The longest wait of a read, in seconds. Proxies commonly give up after 30.
 pub const WAIT_MAX_S: u64 = 25;
 /// The most items on one page of a board.
@@ -61,7 +61,7 @@ pub struct RelayInfo {
     pub push_key: Option<String>,
 }
 
-/// The body of `PUT /v1/boxes/NAME/push`.
+/// The body of `PUT /v1/mailboxes/NAME/push`.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PushSubscription {
     /// The URL that the browser's push service gave for this relay's key.
@@ -83,14 +83,14 @@ pub struct Gossip {
     pub key: String,
 }
 
-/// The answer to `PUT /v1/boxes/NAME`.
+/// The answer to `PUT /v1/mailboxes/NAME`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Opened {
-    /// The box was not there, so whatever belongs to it must be posted again.
+    /// The mailbox was not there, so whatever belongs to it must be posted again.
     pub created: bool,
 }
 
-/// The body of `POST /v1/boxes`, which opens or renews several boxes.
+/// The body of `POST /v1/mailboxes`, which opens or renews several mailboxes.
 #[derive(Serialize, Deserialize)]
 pub struct OpenRequest {
     pub secrets: Vec<String>,
@@ -99,24 +99,25 @@ pub struct OpenRequest {
 /// The body of `POST /v1/passes`.
 #[derive(Serialize, Deserialize)]
 pub struct ReserveRequest {
-    pub boxes: Vec<ReserveBox>,
+    pub mailboxes: Vec<ReserveMailbox>,
 }
 
-/// One box, with the ids of the passes to reserve there.
+/// One mailbox, with the ids of the passes to reserve there.
 #[derive(Serialize, Deserialize)]
-pub struct ReserveBox {
+pub struct ReserveMailbox {
     pub secret: String,
     pub passes: Vec<String>,
 }
 
-/// The answer to `POST /v1/passes`, and to `POST /v1/boxes` if at least one of the boxes is open.
+/// The answer to `POST /v1/passes`, and to `POST /v1/mailboxes` if at least one of the mailboxes is
+/// open.
 #[derive(Serialize, Deserialize)]
-pub struct RefusedBoxes {
-    /// The names of the boxes for which it was not done.
+pub struct RefusedMailboxes {
+    /// The names of the mailboxes for which it was not done.
     pub refused: Vec<String>,
 }
 
-/// The answer to `GET /v1/boxes/NAME/backup`.
+/// The answer to `GET /v1/mailboxes/NAME/backup`.
 #[derive(Serialize, Deserialize)]
 pub struct Backup {
     pub body: String,
@@ -144,7 +145,7 @@ impl std::fmt::Display for BackupVersion {
     }
 }
 
-/// The answer to `GET /v1/boxes/NAME/backup/version`.
+/// The answer to `GET /v1/mailboxes/NAME/backup/version`.
 #[derive(Serialize, Deserialize)]
 pub struct StoredVersion {
     pub version: String,
@@ -156,19 +157,19 @@ pub struct Posted {
     pub id: String,
 }
 
-/// The body of `POST /v1/read`. It is answered when a box has items or is missing, or after
+/// The body of `POST /v1/read`. It is answered when a mailbox has items or is missing, or after
 /// `wait_s`.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct ReadRequest {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub boxes: Vec<ReadBox>,
+    pub mailboxes: Vec<ReadMailbox>,
     #[serde(default)]
     pub wait_s: u64,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reader: Option<ReaderRequest>,
 }
 
-/// Asks the relay to remember a read's boxes, and to read those that it remembers too.
+/// Asks the relay to remember a read's mailboxes, and to read those that it remembers too.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct ReaderRequest {
     /// 32 bytes that the caller has drawn.
@@ -176,7 +177,7 @@ pub struct ReaderRequest {
     /// The reader's `next` in the last answer that arrived.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub after: Option<String>,
-    /// The names of boxes that are no longer to be read.
+    /// The names of mailboxes that are no longer to be read.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub forget: Vec<String>,
 }
@@ -185,18 +186,18 @@ pub struct ReaderRequest {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReaderState {
     pub next: String,
-    /// Whether the relay remembers all boxes that this read named.
+    /// Whether the relay remembers all mailboxes that this read named.
     pub remembered: bool,
-    /// The cursor was unknown, so the boxes of earlier reads have to be named again.
+    /// The cursor was unknown, so the mailboxes of earlier reads have to be named again.
     pub restarted: bool,
 }
 
-/// One box to read.
+/// One mailbox to read.
 #[derive(Clone, Serialize, Deserialize)]
-pub struct ReadBox {
+pub struct ReadMailbox {
     pub secret: String,
-    /// The `next` of the last answer for this box. Without it, or if it is unknown, the box is read
-    /// from its start.
+    /// The `next` of the last answer for this mailbox. Without it, or if it is unknown, the mailbox
+    /// is read from its start.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub after: Option<String>,
 }
@@ -204,19 +205,20 @@ pub struct ReadBox {
 /// The answer to `POST /v1/read`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReadResponse {
-    /// Only the boxes that have items. One with more than fit is answered at once by the next read.
-    pub boxes: Vec<BoxPage>,
-    /// The names of the boxes that are not open here.
+    /// Only the mailboxes that have items. One with more than fit is answered at once by the next
+    /// read.
+    pub mailboxes: Vec<MailboxPage>,
+    /// The names of the mailboxes that are not open here.
     pub missing: Vec<String>,
     /// Absent if the read had no reader, or the relay has no room for it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reader: Option<ReaderState>,
 }
 
-/// The items of one box, oldest first.
+/// The items of one mailbox, oldest first.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct BoxPage {
-    #[serde(rename = "box")]
+pub struct MailboxPage {
+    #[serde(rename = "mailbox")]
     pub name: String,
     pub items: Vec<Item>,
     pub next: String,
@@ -269,13 +271,13 @@ pub struct Problem {
 pub enum ProblemCode {
     /// 400: not a valid message for this place, or one whose times are out of range.
     Malformed,
-    /// 403: the secret is missing, or not that of this box.
+    /// 403: the secret is missing, or not that of this mailbox.
     Forbidden,
     /// 403: the seller's domain does not name its key, or could not be asked.
     Unproven,
     /// 403: the operator banned the domain or the wish.
     Banned,
-    /// 404: no such box or route, or a board that this relay does not carry.
+    /// 404: no such mailbox or route, or a board that this relay does not carry.
     NotFound,
     /// 409: the wish is closed, or the offer was replaced or withdrawn, or the backup has another
     /// version.

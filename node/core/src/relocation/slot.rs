@@ -5,7 +5,7 @@
 //! [`MARK_VERSION`]. Each write names the copy that it replaces, so only one mark can succeed.
 
 use allod_protocol::{
-    model::relay::BoxSecret,
+    model::relay::MailboxSecret,
     operations::relocation::{Mark, MarkKey},
 };
 
@@ -27,7 +27,7 @@ const MARK_VERSION: BackupVersion = BackupVersion(u128::MAX);
 /// the same.
 pub struct Slot<'a> {
     client: RelayClient,
-    secret: BoxSecret,
+    secret: MailboxSecret,
     key: &'a MarkKey,
 }
 
@@ -58,7 +58,7 @@ impl<'a> Slot<'a> {
     #[must_use]
     pub fn new(client: RelayClient, key: &'a MarkKey) -> Self {
         Self {
-            secret: key.box_secret(client.url()),
+            secret: key.mailbox_secret(client.url()),
             client,
             key,
         }

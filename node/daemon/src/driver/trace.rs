@@ -44,13 +44,13 @@ impl fmt::Display for Event<'_> {
             Event::DiskLow { is_low: is_short } => write!(f, "room: short {is_short}"),
             Event::DiskFull { is_full } => write!(f, "room: full {is_full}"),
             Event::VaultReplaced => f.write_str("vault replaced"),
-            Event::CalledAtBox { link, .. } => write!(f, "link {link} is up through a box"),
+            Event::CalledAtMailbox { link, .. } => write!(f, "link {link} is up through a mailbox"),
             Event::PostStored { outbound_id } => write!(f, "outbound {outbound_id} is stored"),
             Event::Collected { post, .. } | Event::CollectedAtCounter { post } => {
                 write!(f, "collected {} bytes", post.len())
             }
-            Event::BoxOpened { .. } => f.write_str("box opened"),
-            Event::BoxMissing { .. } => f.write_str("box missing"),
+            Event::MailboxOpened { .. } => f.write_str("mailbox opened"),
+            Event::MailboxMissing { .. } => f.write_str("mailbox missing"),
             Event::Closing => f.write_str("closing"),
         }
     }

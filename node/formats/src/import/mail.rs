@@ -2,8 +2,8 @@
 //!
 //! Only headers are read, and neither subjects nor bodies are kept. An mbox can have gigabytes, so
 //! it is not sent to the node like other files. A child process streams it through
-//! [`Survey::read`], and the node gets one [`Sender`] for each company. A connected mailbox is read
-//! mail by mail instead, as a [`HeaderSummary`] for each.
+//! [`Survey::read`], and the node gets one [`Sender`] for each company. A connected mail account is
+//! read mail by mail instead, as a [`HeaderSummary`] for each.
 
 mod alias;
 mod authentication;

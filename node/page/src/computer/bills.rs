@@ -115,7 +115,7 @@ async fn show_list(context: PageContext, query: FormData) -> PageResult {
     context.screen(Tab::Bills, "documents-place").show(html! {
         (PageHeader::new("documents-place").action(secondary_button_to(paper::PATH, "paper-bill-add")))
         @if bills.is_empty() {
-            (card(empty_state(Icon::Bill, "documents-empty", button_to("/mail", "page-mailbox-add"))))
+            (card(empty_state(Icon::Bill, "documents-empty", button_to("/mail", "page-mail-account-add"))))
         } @else {
             @if waiting_count > 0 { (render_waiting_notice(waiting_count)) }
             (figures(totals::all_figures(&owed)))

@@ -1,6 +1,6 @@
 //! Shows a company's checks on Today, and lists the customers whose box a relay has lost.
 
-use allod_api::{CheckJson, ListChecks, ListLostBoxes};
+use allod_api::{CheckJson, ListChecks, ListLostMailboxes};
 use allod_messages::{Facts, Message};
 use maud::{Markup, Render, html};
 
@@ -65,7 +65,7 @@ fn check_item(check: &CheckJson) -> Option<NewsItem> {
 }
 
 async fn lost_messages_screen(context: PageContext) -> PageResult {
-    let customers = context.list_first_page(ListLostBoxes::new()).await?;
+    let customers = context.list_first_page(ListLostMailboxes::new()).await?;
     let lines = context.current_page(&customers).iter().map(|customer| {
         TableLine::new(name_link(customer_path(&customer.id), &customer.peer))
             .cell(bdi(&customer.relay))

@@ -109,7 +109,7 @@ async fn show_folders(context: PageContext) -> PageResult {
 
     let mut header = PageHeader::new("page-collect-which");
     if context.query.value("for") == "mail" {
-        header = header.line("page-mailbox-thunderbird-folder");
+        header = header.line("page-mail-account-thunderbird-folder");
     }
     let choice = FolderChoice {
         path: ADD_PATH,

@@ -28,7 +28,7 @@ use http_body_util::{BodyExt, Full};
 use maud::{Markup, Render, html};
 
 use crate::{
-    computer::{bills::paper, collected_folders, mailboxes},
+    computer::{bills::paper, collected_folders, mail_accounts},
     framework::{
         FormData, PageContext, PageError, PageResult, Routes, Select, Tab, Topic, bdi, get,
         is_refusal, labelled_control, locked, parts::*, redirect,
@@ -140,7 +140,7 @@ impl Outcome {
 async fn load_file_imports(context: &PageContext) -> Result<Vec<ImportJson>, PageError> {
     let request = ListImports::new().limit(IMPORTS_SHOWN);
     let mut imports = context.list_first_page(request).await?;
-    imports.retain(|import| import.new + import.changed > 0 && import.from_mailbox.is_none());
+    imports.retain(|import| import.new + import.changed > 0 && import.from_mail_account.is_none());
     Ok(imports)
 }
 
@@ -155,14 +155,14 @@ async fn show_import(context: PageContext) -> PageResult {
     let mut files = Card::new("column-files")
         .link(Topic::Imports.path(), "page-help")
         .part(render_file_form(&context));
-    let mut mailboxes = Markup::default();
+    let mut mail_accounts = Markup::default();
     if context.is_company() {
         files = files.padded(footnote("page-import-customers"));
     } else {
         let guides = GUIDES
             .map(|[name, title, _]| Row::plain(link_to(format!("/import/how/{name}"), title)));
         files = files.part(fold("page-import-where", rows(guides)));
-        mailboxes = mailboxes::section(&context).await?;
+        mail_accounts = mail_accounts::section(&context).await?;
     }
     let history =
         Card::new("page-import-brought").part(rows(imports.iter().map(render_past_import)));
@@ -172,7 +172,7 @@ async fn show_import(context: PageContext) -> PageResult {
         (headline("label-import"))
         (context.data_tabs("/import").await?)
         (context.one_shard_note("page-shards-import"))
-        (even_sides(html! { (files) (history) }, html! { (mailboxes) (folders) }))
+        (even_sides(html! { (files) (history) }, html! { (mail_accounts) (folders) }))
     })
 }
 
@@ -204,7 +204,7 @@ async fn show_guide(context: PageContext, export: String) -> PageResult {
     context.sheet(title).show(html! {
         (back_link("/import", "label-import"))
         (headline(title))
-        @if export == "mail" { (secondary_action_row_to("/mail", "page-mailbox-add")) }
+        @if export == "mail" { (secondary_action_row_to("/mail", "page-mail-account-add")) }
         (card(rows(steps)))
         (card(render_file_form(&context)))
     })

@@ -9,7 +9,7 @@ use allod_client::{ClientError, IMPORT_DEADLINE};
 use itertools::Itertools;
 use maud::{Markup, html};
 
-use super::mailboxes::AWAITED;
+use super::mail_accounts::AWAITED;
 use crate::framework::{
     FormData, NewsContext, NewsItem, PageContext, PageResult, Rank, Routes, Tab, bdi, parts::*,
 };
@@ -90,7 +90,7 @@ fn render_mail(question: &MailQuestionJson) -> Markup {
 async fn keep(context: PageContext, sent: FormData) -> PageResult {
     let request = AnswerMailQuestions::new(question_ids(&sent)).keep(true);
     let left = context.call_or_redirect(request, HERE).await?;
-    read_mailboxes(&context).await;
+    read_mail_accounts(&context).await;
 
     let next = if left.questions.is_empty() && !left.has_more {
         BILLS_PATH
@@ -106,7 +106,7 @@ async fn ignore(context: PageContext, sent: FormData) -> PageResult {
     let request = AnswerMailQuestions::new(question_ids(&sent));
     let left = context.call_or_redirect(request, HERE).await?;
     if had_more && left.questions.is_empty() {
-        read_mailboxes(&context).await;
+        read_mail_accounts(&context).await;
     }
 
     let message = html! {
@@ -127,7 +127,7 @@ async fn undo(context: PageContext, sent: FormData) -> PageResult {
     context
         .call_or_redirect(UndoMailAnswer::new(address), HERE)
         .await?;
-    read_mailboxes(&context).await;
+    read_mail_accounts(&context).await;
     Ok(context.redirect_with_success(HERE, msg!("private-mail-undone", address)))
 }
 
@@ -138,9 +138,9 @@ fn question_ids(sent: &FormData) -> Vec<String> {
         .collect()
 }
 
-/// Starts a reading of all mailboxes, and waits a little for it. A mailbox that fails has its own
-/// row on Today, and its next reading catches up.
-async fn read_mailboxes(context: &PageContext) {
+/// Starts a reading of all mail accounts, and waits a little for it. A mail account that fails has
+/// its own row on Today, and its next reading catches up.
+async fn read_mail_accounts(context: &PageContext) {
     let client = context.client.clone();
     let reading = async move {
         let _ = client.call_within(SyncMail::new(), IMPORT_DEADLINE).await;

@@ -1,8 +1,9 @@
 //! The items behind Today and the notifications, and the one function that orders them.
 //!
-//! A feature adds items with a function that takes a [`NewsContext`] and returns a list of [`NewsItem`]s,
-//! and with one line in `screens/news.rs`, or in `computer.rs` if a phone does not run it. Such a
-//! source derives its items from the current state each time, so an item disappears with its cause.
+//! A feature adds items with a function that takes a [`NewsContext`] and returns a list of
+//! [`NewsItem`]s, and with one line in `screens/news.rs`, or in `computer.rs` if a phone does not
+//! run it. Such a source derives its items from the current state each time, so an item disappears
+//! with its cause.
 
 use std::{cmp::Reverse, collections::HashMap, fmt::Display, time::Duration};
 
@@ -39,7 +40,7 @@ pub enum Rank {
     Asks,
     /// A company's answer is late.
     Overdue,
-    /// A company replied to a letter, or a mailbox fails and so hides replies and bills.
+    /// A company replied to a letter, or a mail account fails and so hides replies and bills.
     Mail,
     /// Something is due soon, such as a bill.
     Due,
@@ -153,8 +154,9 @@ pub struct NewsItem {
 }
 
 impl NewsItem {
-    /// Creates an item. `name` says who it is about and becomes a link, so it must hold none. `line`
-    /// says what, in about eight words. Unless it gets an action, it offers to view that screen.
+    /// Creates an item. `name` says who it is about and becomes a link, so it must hold none.
+    /// `line` says what, in about eight words. Unless it gets an action, it offers to view that
+    /// screen.
     pub fn new(rank: Rank, name: impl Phrase, link: impl AsRef<str>, line: impl Phrase) -> Self {
         Self {
             rank,
@@ -278,8 +280,8 @@ impl NewsItem {
     }
 
     /// Names the state that the item is about, in no language. An item that is dismissed or
-    /// postponed comes back when its cause, rank, link, deadline or money changes. Without this, the
-    /// name and the line stand for the cause.
+    /// postponed comes back when its cause, rank, link, deadline or money changes. Without this,
+    /// the name and the line stand for the cause.
     pub fn cause(self, cause: impl Display) -> Self {
         Self {
             cause: Some(cause.to_string()),

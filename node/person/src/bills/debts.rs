@@ -478,7 +478,7 @@ fn is_same_debt(paper: &Document, other: &Document) -> bool {
 
     let is_same_mail = !paper.mail_digest.is_empty() && paper.mail_digest == other.mail_digest;
 
-    // A sender's mailbox may be in other hands. The real bill then stays as it is.
+    // A sender's mail account may be in other hands. The real bill then stays as it is.
     let is_redirected =
         !is_same_mail && !other.account_list.is_empty() && names_another_account(paper, other);
     match () {

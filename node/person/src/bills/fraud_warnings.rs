@@ -67,8 +67,8 @@ impl SenderVerdict {
         }
     }
 
-    /// The id that all documents of its sender have. Those that prove nothing about their sender are
-    /// asked about together, if they came in one way with the same name and accounts.
+    /// The id that all documents of its sender have. Those that prove nothing about their sender
+    /// are asked about together, if they came in one way with the same name and accounts.
     fn question_id(&self, bill: &Document) -> Option<String> {
         if bill.origin == DocumentOrigin::Typed {
             return None;
@@ -323,8 +323,8 @@ impl<'h> SenderHistory<'h> {
     }
 
     /// Where the company writes from, if an unanswered mail or peer uses its name from somewhere
-    /// else. A bill that names only the company's own accounts is no imitation, since companies also
-    /// bill through services. Nor is a file, which may be a download from the company's site.
+    /// else. A bill that names only the company's own accounts is no imitation, since companies
+    /// also bill through services. Nor is a file, which may be a download from the company's site.
     fn imitated_sender<'s>(&'s self, bill: &'s Document) -> Option<&'s str> {
         let claim = bill.identity.claim.as_ref()?;
         let sender = bill.confirmed_sender();
@@ -367,8 +367,9 @@ impl<'h> SenderHistory<'h> {
                 .any(|known| known == account)
         });
 
-        // A real sender's mailbox can be broken into, so saying who it is does not explain why the
-        // person has so far paid another account. A direct debit may print the account that pays.
+        // A real sender's mail account can be broken into, so saying who it is does not explain why
+        // the person has so far paid another account. A direct debit may print the account that
+        // pays.
         let paid = self.payments.companies.get(&bill.company_id);
         let was_paid_elsewhere = !bill.is_direct_debit && paid.is_some_and(|paid| !paid.is_empty());
         let answer = bill.identity.answer.as_ref();

@@ -24,7 +24,9 @@ use allod_core::{
 };
 use allod_formats::time_text::now;
 use allod_protocol::{
-    exchanges::wishes::{BoxState, ChoicePost, ListRelayWork, RelayReport, StoreQuotes, WishBox},
+    exchanges::wishes::{
+        ChoicePost, ListRelayWork, MailboxState, RelayReport, StoreQuotes, WishMailbox,
+    },
     model::{
         refusal::Code,
         relay::{RelayAccess, RelayUrl, WishId},
@@ -75,7 +77,7 @@ struct Backoff {
 
 /// One piece of work at a market.
 enum Job {
-    Mailbox(WishBox),
+    Mailbox(WishMailbox),
     Choice(ChoicePost),
 }
 
@@ -129,9 +131,9 @@ impl Job {
         let kind = match self {
             Self::Choice(choice) => JobKind::Choose(Post::id(&choice.post)),
             Self::Mailbox(mailbox) => match mailbox.state {
-                BoxState::ToPost => JobKind::Post,
-                BoxState::ToRead => JobKind::Read,
-                BoxState::ToClose => JobKind::Close,
+                MailboxState::ToPost => JobKind::Post,
+                MailboxState::ToRead => JobKind::Read,
+                MailboxState::ToClose => JobKind::Close,
             },
         };
         JobKey {
@@ -377,7 +379,7 @@ pub async fn unpublish(api: &Api, wish: WishId, deadline: Instant) -> Reply<()> 
 
         // An empty mailbox that stays open harms nobody, and expires by itself.
         let client = api.relays().get(relay);
-        let _ = timeout_at(deadline, client.close_box(&mailbox.secret)).await;
+        let _ = timeout_at(deadline, client.close_mailbox(&mailbox.secret)).await;
     }
     Ok(())
 }
@@ -429,9 +431,9 @@ async fn run_job(api: &Api, job: &Job) -> JobOutcome {
     match job {
         Job::Choice(choice) => post_choice(api, &client, choice).await,
         Job::Mailbox(mailbox) => match mailbox.state {
-            BoxState::ToPost => post_wish(api, &client, mailbox).await,
-            BoxState::ToRead => read_quotes(api, &client, mailbox).await,
-            BoxState::ToClose => close_mailbox(api, &client, mailbox).await,
+            MailboxState::ToPost => post_wish(api, &client, mailbox).await,
+            MailboxState::ToRead => read_quotes(api, &client, mailbox).await,
+            MailboxState::ToClose => close_mailbox(api, &client, mailbox).await,
         },
     }
 }
@@ -450,7 +452,7 @@ async fn report_if_ok(
 
 async fn post_choice(api: &Api, client: &RelayClient, choice: &ChoicePost) -> JobOutcome {
     let outcome = client
-        .post_to_box(choice.to, choice.post.clone())
+        .post_to_mailbox(choice.to, choice.post.clone())
         .await
         .map(drop);
 
@@ -460,8 +462,8 @@ async fn post_choice(api: &Api, client: &RelayClient, choice: &ChoicePost) -> Jo
 }
 
 /// Opens the mailbox for quotes, and posts the wish to its board.
-async fn post_wish(api: &Api, client: &RelayClient, mailbox: &WishBox) -> JobOutcome {
-    if let Err(error) = client.open_box(&mailbox.secret).await {
+async fn post_wish(api: &Api, client: &RelayClient, mailbox: &WishMailbox) -> JobOutcome {
+    if let Err(error) = client.open_mailbox(&mailbox.secret).await {
         return Ok(Err(error));
     }
     let outcome = client
@@ -473,13 +475,13 @@ async fn post_wish(api: &Api, client: &RelayClient, mailbox: &WishBox) -> JobOut
     report_if_ok(api, outcome, report).await
 }
 
-async fn close_mailbox(api: &Api, client: &RelayClient, mailbox: &WishBox) -> JobOutcome {
+async fn close_mailbox(api: &Api, client: &RelayClient, mailbox: &WishMailbox) -> JobOutcome {
     // After its last day a wish expires by itself, so a market that has gone is not tried forever.
     let has_expired = match Post::decode(&mailbox.post) {
         Ok(Post::Wish(wish)) => wish.need.until() <= now(),
         _ => false,
     };
-    let closed = client.close_box(&mailbox.secret).await;
+    let closed = client.close_mailbox(&mailbox.secret).await;
     let outcome = if has_expired { Ok(()) } else { closed };
 
     let report = RelayReport::Closed(mailbox.wish, mailbox.relay.url.clone());
@@ -488,14 +490,14 @@ async fn close_mailbox(api: &Api, client: &RelayClient, mailbox: &WishBox) -> Jo
 
 /// Passes the new quotes in a wish's mailbox to the engine. If the market has lost the mailbox, the
 /// wish is posted again.
-async fn read_quotes(api: &Api, client: &RelayClient, mailbox: &WishBox) -> JobOutcome {
+async fn read_quotes(api: &Api, client: &RelayClient, mailbox: &WishMailbox) -> JobOutcome {
     let name = HEXLOWER.encode(&mailbox.secret.name().0);
     let relay = &mailbox.relay.url;
     let mut cursor = mailbox.cursor.clone();
 
     for _ in 0..READS_MAX {
         let query = [(mailbox.secret.clone(), cursor)];
-        let response = match client.read_boxes(&query, Duration::ZERO).await {
+        let response = match client.read_mailboxes(&query, Duration::ZERO).await {
             Ok(response) => response,
             Err(error) => return Ok(Err(error)),
         };
@@ -505,7 +507,11 @@ async fn read_quotes(api: &Api, client: &RelayClient, mailbox: &WishBox) -> JobO
                 .await?;
             return post_wish(api, client, mailbox).await;
         }
-        let Some(page) = response.boxes.into_iter().find(|page| page.name == name) else {
+        let Some(page) = response
+            .mailboxes
+            .into_iter()
+            .find(|page| page.name == name)
+        else {
             break;
         };
 

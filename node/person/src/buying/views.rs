@@ -16,8 +16,8 @@ use allod_protocol::{
     exchanges::{
         wishes,
         wishes::{
-            BoxState, ChoicePost, DealState, DealView, ListRelayWork, Origin, WishBox, WishState,
-            WishView,
+            ChoicePost, DealState, DealView, ListRelayWork, MailboxState, Origin, WishMailbox,
+            WishState, WishView,
         },
     },
     model::{refusal::Code, relay::RelayUrl},
@@ -165,12 +165,12 @@ pub async fn describe_wishes(api: &Api, wishes: Vec<WishView>) -> Reply<Vec<Wish
 fn describe_without_switch(
     wish: WishView,
     schedule: &JobSchedule,
-    mailboxes: &[WishBox],
+    mailboxes: &[WishMailbox],
     unposted_choices: &[ChoicePost],
 ) -> WishJson {
     let posted_at = mailboxes
         .iter()
-        .filter(|mailbox| mailbox.wish == wish.id && mailbox.state != BoxState::ToPost)
+        .filter(|mailbox| mailbox.wish == wish.id && mailbox.state != MailboxState::ToPost)
         .map(|mailbox| mailbox.relay.url.to_string())
         .collect();
 

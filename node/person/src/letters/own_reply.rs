@@ -35,7 +35,7 @@ use super::{
     sending::{copy_to_sent_folder, list_sending_addresses, new_message_id},
     store::{self, ListItem},
 };
-use crate::{companies::lookup, mailboxes, mailboxes::Service};
+use crate::{companies::lookup, mail_accounts, mail_accounts::Service};
 
 /// The uploaded files of replies that are not sent yet, the oldest first. No record refers to them,
 /// so they would be deleted without these handles.
@@ -402,7 +402,7 @@ async fn send_and_record(api: &Api, request: SendReply) -> Reply<MailedRequestJs
         });
     }
 
-    let account = mailboxes::choose_sending_account(api, request.from.as_deref()).await?;
+    let account = mail_accounts::choose_sending_account(api, request.from.as_deref()).await?;
     let message_id = new_message_id(&account)?;
     reply.mailing.from = account.address.clone();
     reply.mailing.message_id = message_id.clone();
@@ -413,7 +413,7 @@ async fn send_and_record(api: &Api, request: SendReply) -> Reply<MailedRequestJs
     };
     let mail = letter_format::render_reply(&preview, &attachments, Some(headers));
 
-    let to_failure = |error| mailboxes::server_failure(&account, Service::Smtp, error);
+    let to_failure = |error| mail_accounts::server_failure(&account, Service::Smtp, error);
     let server = Smtp::connect(&account).await.map_err(to_failure)?;
 
     // Durable before sent: after a crash the person is warned, and an answer still finds its

@@ -32,7 +32,7 @@ use super::{
     listing::{RequestChannel, describe_request, find_proceeding, today},
     store::{self, ListItem},
 };
-use crate::mailboxes;
+use crate::mail_accounts;
 
 /// How far the provider's clock may be behind ours.
 const CLOCK_SLACK: Duration = Duration::from_secs(86_400);
@@ -86,7 +86,7 @@ pub async fn load_open_requests(api: &Api) -> Reply<OpenRequests> {
 
     let mut own_addresses = Vec::new();
     if !requests.is_empty() {
-        let accounts = mailboxes::load_accounts(api).await?;
+        let accounts = mail_accounts::load_accounts(api).await?;
         own_addresses.extend(accounts.map(|account| account.address));
         own_addresses.push(load_sender(api).await?.email.to_lowercase());
         own_addresses.retain(|address| !address.is_empty());

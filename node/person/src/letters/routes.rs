@@ -32,7 +32,7 @@ use super::{
     sending::send_letter,
     store::{self, ListItem},
 };
-use crate::{companies::lookup, excerpt, mailboxes};
+use crate::{companies::lookup, excerpt, mail_accounts};
 
 /// The routes of letters and of the replies to them.
 pub fn routes() -> Routes {
@@ -105,7 +105,7 @@ async fn choose_own_email(api: &Api, company: &CompanyJson) -> Reply<String> {
             .any(|mail| mail.proven && mail.to.eq_ignore_ascii_case(address))
     };
 
-    let accounts = mailboxes::load_accounts(api).await?;
+    let accounts = mail_accounts::load_accounts(api).await?;
     let best = accounts.min_by_key(|account| {
         (
             !is_known_to_company(&account.address),

@@ -23,7 +23,7 @@ use super::{
     listing::{RequestChannel, describe_request, find_request, today},
     store::{self, ListItem},
 };
-use crate::{companies::lookup, mailboxes, mailboxes::Service};
+use crate::{companies::lookup, mail_accounts, mail_accounts::Service};
 
 /// Finds a request. If it has an unsent letter that can go by email, the result also describes the
 /// mail that Allod would send.
@@ -119,7 +119,7 @@ async fn check_and_send(api: &Api, input: SendLetter) -> Reply<MailedRequestJson
         return Err(LetterRefusal::TooManyMails { id }.into());
     }
 
-    let account = mailboxes::choose_sending_account(api, input.from.as_deref()).await?;
+    let account = mail_accounts::choose_sending_account(api, input.from.as_deref()).await?;
     if let Some(earlier) = proceeding.failed_mailing()
         && proceeding.is_in_doubt()
         && !input.again
@@ -192,7 +192,7 @@ async fn submit_newest_letter(
     };
     let mail = letter_format::render_mail(&letter, &proceeding.enclosures(letter_index), headers);
 
-    let to_failure = |error| mailboxes::server_failure(account, Service::Smtp, error);
+    let to_failure = |error| mail_accounts::server_failure(account, Service::Smtp, error);
     let server = Smtp::connect(account).await.map_err(to_failure)?;
 
     // Durable before sent: after a crash the person is asked, and a reply still finds its request.
@@ -237,7 +237,7 @@ async fn submit_newest_letter(
 
 /// Lists the addresses of the mail accounts that can send.
 pub(super) async fn list_sending_addresses(api: &Api) -> Reply<Vec<String>> {
-    let accounts = mailboxes::load_accounts(api).await?;
+    let accounts = mail_accounts::load_accounts(api).await?;
     Ok(accounts
         .filter(|account| account.smtp.is_some())
         .map(|account| account.address)

@@ -33,12 +33,12 @@ const PENDING_PAGE_MIN: usize = 2_000;
 /// How many skipped mails are remembered until the person asks. The newest are kept.
 const SKIPPED_MAX: usize = 20;
 
-/// The progress of all mailboxes. That of a removed one stays, so that reading resumes if it is
+/// The progress of all mail accounts. That of a removed one stays, so that reading resumes if it is
 /// added again.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Ledger {
     /// By the fingerprint of the address.
-    mailboxes: BTreeMap<u64, MailboxProgress>,
+    mail_accounts: BTreeMap<u64, MailAccountProgress>,
     /// Whether a tally has yet to reach the register.
     pub has_pending_senders: bool,
     /// The one import of all companies. Otherwise each new mail would add a line to the list of
@@ -53,16 +53,16 @@ impl SingletonRow for Ledger {
 }
 
 impl Ledger {
-    /// The progress of the mailbox with this address, which starts empty.
-    pub fn progress_mut(&mut self, address: &str) -> &mut MailboxProgress {
-        self.mailboxes
+    /// The progress of the mail account with this address, which starts empty.
+    pub fn progress_mut(&mut self, address: &str) -> &mut MailAccountProgress {
+        self.mail_accounts
             .entry(short_digest(address.as_bytes()))
             .or_default()
     }
 
     /// Moves each folder's cursor back before the UID that `first_uid` gives for its key.
     pub fn rewind(&mut self, first_uid: impl Fn(u64) -> Option<u32>) {
-        for progress in self.mailboxes.values_mut() {
+        for progress in self.mail_accounts.values_mut() {
             for (folder, cursor) in &mut progress.cursors {
                 if let Some(uid) = first_uid(*folder) {
                     cursor.last_uid = cursor.last_uid.min(uid.saturating_sub(1));
@@ -79,9 +79,9 @@ pub const fn kept_digest(digest: u64) -> u64 {
     !digest
 }
 
-/// How far one mailbox was read, and what was found.
+/// How far one mail account was read, and what was found.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct MailboxProgress {
+pub struct MailAccountProgress {
     /// By the fingerprint of the server and the folder's name.
     pub cursors: BTreeMap<u64, FolderCursor>,
     /// How many mails were counted in all.
@@ -223,7 +223,7 @@ impl BucketCache {
     }
 }
 
-impl MailboxProgress {
+impl MailAccountProgress {
     /// Appends to the skipped mails, and drops the oldest beyond [`SKIPPED_MAX`].
     fn add_skipped(&mut self, skipped: Vec<MailSkippedJson>) {
         self.skipped.extend(skipped);
@@ -247,8 +247,8 @@ pub async fn find_known_digests(api: &Api, digests: Vec<u64>) -> Reply<BTreeSet<
     .await
 }
 
-/// Stores a batch together with its folder's cursor. Returns how many mails of this mailbox were
-/// counted so far.
+/// Stores a batch together with its folder's cursor. Returns how many mails of this mail account
+/// were counted so far.
 pub async fn commit_batch(
     api: &Api,
     address: String,

@@ -1,4 +1,4 @@
-//! The daemon's task that reads each mailbox at its interval while the node is unlocked.
+//! The daemon's task that reads each mail account at its interval while the node is unlocked.
 
 use std::{collections::HashMap, time::Duration};
 
@@ -11,16 +11,16 @@ use tokio::{
 };
 
 use super::reading;
-use crate::mailboxes;
+use crate::mail_accounts;
 
-/// The pause after the list of mailboxes could not be read.
+/// The pause after the list of mail accounts could not be read.
 const RETRY_PAUSE: Duration = Duration::from_secs(60);
 
 /// The lock that lets one reading run at a time.
 #[derive(Default)]
 struct ReadingLock(Mutex<()>);
 
-/// Why a mailbox is read.
+/// Why a mail account is read.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Trigger {
     /// The interval is over. A refused password is not sent again, since providers lock an account
@@ -30,18 +30,18 @@ pub enum Trigger {
     Person,
 }
 
-/// When each mailbox is read next, by its address and the revision of its settings.
+/// When each mail account is read next, by its address and the revision of its settings.
 type Schedule = HashMap<(String, u64), Instant>;
 
-/// Reads each mailbox at its interval until the node stops. Without a mailbox, and while the node
-/// is locked, it only waits for a change.
+/// Reads each mail account at its interval until the node stops. Without a mail account, and while
+/// the node is locked, it only waits for a change.
 pub async fn poll_forever(api: Api) {
-    let mut changes = mailboxes::subscribe_to_changes(&api);
+    let mut changes = mail_accounts::subscribe_to_changes(&api);
     let polling = async {
         let mut schedule = Schedule::new();
         loop {
             changes.mark_unchanged();
-            let wake_at = match read_due_mailboxes(&api, &mut schedule).await {
+            let wake_at = match read_due_mail_accounts(&api, &mut schedule).await {
                 Ok(()) => schedule.values().min().copied(),
                 Err(failure) => {
                     schedule.clear();
@@ -59,13 +59,13 @@ pub async fn poll_forever(api: Api) {
     api.until_stopped(polling).await;
 }
 
-/// Reads the mailboxes that are due, new or changed, and schedules their next reading.
-async fn read_due_mailboxes(api: &Api, schedule: &mut Schedule) -> Reply<()> {
+/// Reads the mail accounts that are due, new or changed, and schedules their next reading.
+async fn read_due_mail_accounts(api: &Api, schedule: &mut Schedule) -> Reply<()> {
     let mut intervals = Vec::new();
-    for mailbox in mailboxes::load_all(api).await? {
+    for mail_account in mail_accounts::load_all(api).await? {
         intervals.push((
-            (mailbox.account.address.clone(), mailbox.revision),
-            mailbox.interval,
+            (mail_account.account.address.clone(), mail_account.revision),
+            mail_account.interval,
         ));
     }
     schedule.retain(|scheduled, _| intervals.iter().any(|(key, _)| key == scheduled));
@@ -78,18 +78,19 @@ async fn read_due_mailboxes(api: &Api, schedule: &mut Schedule) -> Reply<()> {
 
         let (address, _) = &key;
         if let Err(failure) = read_exclusively(api, address, Trigger::Interval).await {
-            tracing::debug!(id = failure.id, "a mailbox is read again later");
+            tracing::debug!(id = failure.id, "a mail account is read again later");
         }
         schedule.insert(key, Instant::now() + interval);
     }
     Ok(())
 }
 
-/// Reads a mailbox once no other reading runs, and returns the folders that could not be finished.
-/// It starts again if the mailbox gets other settings.
+/// Reads a mail account once no other reading runs, and returns the folders that could not be
+/// finished. It starts again if the mail account gets other settings.
 ///
 /// # Errors
-/// The server failed, the node is locked, or the mailbox is removed. The last two end it at once.
+/// The server failed, the node is locked, or the mail account is removed. The last two end it at
+/// once.
 pub async fn read_exclusively(
     api: &Api,
     address: &str,
@@ -98,23 +99,23 @@ pub async fn read_exclusively(
     let lock = api.state::<ReadingLock>();
     let _guard = lock.0.lock().await;
 
-    let mut changes = mailboxes::subscribe_to_changes(api);
+    let mut changes = mail_accounts::subscribe_to_changes(api);
     loop {
-        let mailbox = mailboxes::require(api, address).await?;
-        if cause == Trigger::Interval && mailbox.state.waits_for_password() {
+        let mail_account = mail_accounts::require(api, address).await?;
+        if cause == Trigger::Interval && mail_account.state.waits_for_password() {
             return Ok(Vec::new());
         }
 
-        let replaced = wait_for_new_settings(api, address, mailbox.revision, &mut changes);
+        let replaced = wait_for_new_settings(api, address, mail_account.revision, &mut changes);
         tokio::select! {
-            unfinished = Box::pin(reading::read_mailbox(api, &mailbox)) => return unfinished,
+            unfinished = Box::pin(reading::read_mail_account(api, &mail_account)) => return unfinished,
             outcome = replaced => outcome?,
         }
     }
 }
 
-/// Waits until a mailbox's settings no longer have this revision. It fails if the node is locked or
-/// the mailbox is removed.
+/// Waits until a mail account's settings no longer have this revision. It fails if the node is
+/// locked or the mail account is removed.
 async fn wait_for_new_settings(
     api: &Api,
     address: &str,
@@ -122,7 +123,7 @@ async fn wait_for_new_settings(
     changes: &mut watch::Receiver<()>,
 ) -> Reply<()> {
     while changes.changed().await.is_ok() {
-        if mailboxes::require(api, address).await?.revision != revision {
+        if mail_accounts::require(api, address).await?.revision != revision {
             break;
         }
     }

@@ -1,4 +1,4 @@
-//! Reads the new mail of one mailbox, and adds its senders to the register.
+//! Reads the new mail of one mail account, and adds its senders to the register.
 //!
 //! Replies and documents are stored before the cursor passes their mail, and storing them again
 //! changes nothing. So a reading may be dropped at any moment.
@@ -12,7 +12,7 @@ use std::{
     time::Duration,
 };
 
-use allod_api::{ImportSenders, MailSkippedJson, MailWhy, MailboxState};
+use allod_api::{ImportSenders, MailAccountState, MailSkippedJson, MailWhy};
 use allod_app::{
     imports::mailed,
     server::{Api, Reply, rows::short_digest},
@@ -43,8 +43,8 @@ use crate::{
         replies,
         replies::{FilingOutcome, OpenRequests},
     },
-    mailboxes,
-    mailboxes::{Mailbox, Service},
+    mail_accounts,
+    mail_accounts::{MailAccount, Service},
 };
 
 /// The text of a mail without files is read only if the mail is younger than this, since each costs
@@ -225,10 +225,10 @@ impl OpenFolder {
     }
 }
 
-/// One reading of one mailbox.
-struct MailboxReader<'r> {
+/// One reading of one mail account.
+struct MailAccountReader<'r> {
     api: &'r Api,
-    mailbox: &'r Mailbox,
+    mail_account: &'r MailAccount,
     connection: Connection<'r>,
     header_reader: HeaderReader,
     /// How many batches were committed.
@@ -237,13 +237,16 @@ struct MailboxReader<'r> {
     unfinished: Vec<MailSkippedJson>,
 }
 
-/// Reads what is new in a mailbox, and stores its state. Returns the folders that could not be
+/// Reads what is new in a mail account, and stores its state. Returns the folders that could not be
 /// finished.
 ///
-/// Only one reading may run at a time, since all mailboxes share the tallies.
-pub async fn read_mailbox(api: &Api, mailbox: &Mailbox) -> Reply<Vec<MailSkippedJson>> {
-    let account = &mailbox.account;
-    let mut reader = MailboxReader::new(api, mailbox);
+/// Only one reading may run at a time, since all mail accounts share the tallies.
+pub async fn read_mail_account(
+    api: &Api,
+    mail_account: &MailAccount,
+) -> Reply<Vec<MailSkippedJson>> {
+    let account = &mail_account.account;
+    let mut reader = MailAccountReader::new(api, mail_account);
     private::rewind_cursors(api).await?;
 
     let server_error = match reader.read_folders().await {
@@ -259,12 +262,18 @@ pub async fn read_mailbox(api: &Api, mailbox: &Mailbox) -> Reply<Vec<MailSkipped
 
     // The state comes first: whatever fails next, a refused password is not sent again.
     if let Some(error) = &server_error {
-        mailboxes::record_check(api, mailbox, mailboxes::state_for_error(error), None).await?;
+        mail_accounts::record_check(
+            api,
+            mail_account,
+            mail_accounts::state_for_error(error),
+            None,
+        )
+        .await?;
     }
 
     reader.write_senders_to_register().await?;
     if let Some(error) = server_error {
-        return Err(mailboxes::server_failure(account, Service::Imap, error));
+        return Err(mail_accounts::server_failure(account, Service::Imap, error));
     }
 
     let mail_count = api
@@ -272,7 +281,7 @@ pub async fn read_mailbox(api: &Api, mailbox: &Mailbox) -> Reply<Vec<MailSkipped
         .await?
         .progress_mut(&account.address)
         .mails;
-    mailboxes::record_check(api, mailbox, MailboxState::Ok, Some(mail_count)).await?;
+    mail_accounts::record_check(api, mail_account, MailAccountState::Ok, Some(mail_count)).await?;
     Ok(reader.unfinished)
 }
 
@@ -381,12 +390,12 @@ fn merge_by_sender(tallies: Vec<Sender>) -> Vec<Sender> {
     merged.into_values().collect()
 }
 
-impl<'r> MailboxReader<'r> {
-    fn new(api: &'r Api, mailbox: &'r Mailbox) -> Self {
-        let account = &mailbox.account;
+impl<'r> MailAccountReader<'r> {
+    fn new(api: &'r Api, mail_account: &'r MailAccount) -> Self {
+        let account = &mail_account.account;
         Self {
             api,
-            mailbox,
+            mail_account,
             connection: Connection {
                 account,
                 imap: None,
@@ -405,7 +414,7 @@ impl<'r> MailboxReader<'r> {
         let mut cursors = self.load_and_prune_cursors(&folders).await?;
 
         for folder in folders {
-            let id = folder_id(&self.mailbox.account, &folder);
+            let id = folder_id(&self.mail_account.account, &folder);
             let mut open = OpenFolder::new(id, &folder, cursors.remove(&id).unwrap_or_default());
             let is_optional = matches!(folder.role, Role::Other | Role::Junk);
 
@@ -428,7 +437,7 @@ impl<'r> MailboxReader<'r> {
         &self,
         folders: &[Folder],
     ) -> Reply<BTreeMap<u64, FolderCursor>> {
-        let account = &self.mailbox.account;
+        let account = &self.mail_account.account;
         let address = account.address.clone();
         let ids: BTreeSet<u64> = folders
             .iter()
@@ -498,10 +507,10 @@ impl<'r> MailboxReader<'r> {
             let mail_count = self.commit_folder(folder).await?;
             stored_cursor = folder.cursor.clone();
             if new_uids.len() > BATCH_MAX {
-                mailboxes::record_check(
+                mail_accounts::record_check(
                     self.api,
-                    self.mailbox,
-                    MailboxState::Reading,
+                    self.mail_account,
+                    MailAccountState::Reading,
                     Some(mail_count),
                 )
                 .await?;
@@ -541,10 +550,10 @@ impl<'r> MailboxReader<'r> {
         self.connection.uids_after(folder.cursor.last_uid).await
     }
 
-    /// Stores a folder's batch and cursor. Returns how many mails of the mailbox were counted so
-    /// far.
+    /// Stores a folder's batch and cursor. Returns how many mails of the mail account were counted
+    /// so far.
     async fn commit_folder(&self, folder: &mut OpenFolder) -> Reply<u64> {
-        let address = self.mailbox.account.address.clone();
+        let address = self.mail_account.account.address.clone();
         private::add_questions(self.api, std::mem::take(&mut folder.questions)).await?;
         let batch = std::mem::take(&mut folder.batch);
         ledger::commit_batch(self.api, address, folder.id, folder.cursor.clone(), batch).await
@@ -606,9 +615,9 @@ impl<'r> MailboxReader<'r> {
         Ok(uids.len())
     }
 
-    /// The company at whose domain a private sender has its mailbox.
+    /// The company at whose domain a private sender has its mail account.
     fn employer_of(&self, person: &Sender) -> Option<Sender> {
-        let account = &self.mailbox.account;
+        let account = &self.mail_account.account;
         person.to_company(&Provider::new(&account.address, &account.imap.host))
     }
 
@@ -642,7 +651,7 @@ impl<'r> MailboxReader<'r> {
     /// Parses headers in a child process. One that can't be read gives `None`.
     async fn parse_headers(&self, raw_headers: Vec<Vec<u8>>) -> Reply<Vec<Option<HeaderSummary>>> {
         let reader = self.header_reader.clone();
-        let address = self.mailbox.account.address.clone();
+        let address = self.mail_account.account.address.clone();
 
         blocking(move || {
             let raw_headers = raw_headers.iter().map(Vec::as_slice).collect_vec();
@@ -737,7 +746,7 @@ impl<'r> MailboxReader<'r> {
         // Gmail lists the person's own mail with the rest.
         let is_own = sender
             .sender
-            .eq_ignore_ascii_case(&self.mailbox.account.address);
+            .eq_ignore_ascii_case(&self.mail_account.account.address);
         if is_own {
             return Ok(());
         }
@@ -825,7 +834,7 @@ impl<'r> MailboxReader<'r> {
     /// to anybody, so this discloses nothing.
     async fn write_senders_to_register(&self) -> Reply<()> {
         let api = self.api;
-        let address = &self.mailbox.account.address;
+        let address = &self.mail_account.account.address;
         let stored: Ledger = api.load_row().await?;
         let mut import = stored.import;
 

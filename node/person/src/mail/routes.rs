@@ -1,25 +1,25 @@
-//! The route that reads mailboxes at once.
+//! The route that reads mail accounts at once.
 
 use allod_api::{Items, MailNewJson, MailSyncedJson, SyncMail};
 use allod_app::server::{Api, Reply, Routes};
 use itertools::Itertools;
 
 use super::{ledger::Ledger, polling, polling::Trigger, private};
-use crate::mailboxes;
+use crate::mail_accounts;
 
 pub fn routes() -> Routes {
     routes!("records", [mail_sync])
 }
 
-/// Reads one mailbox or all, and reports what has come since the person last asked.
+/// Reads one mail account or all, and reports what has come since the person last asked.
 async fn mail_sync(api: Api, request: SyncMail) -> Reply<Items<MailSyncedJson>> {
-    let accounts = mailboxes::select_accounts(&api, request.mailbox.as_deref()).await?;
+    let accounts = mail_accounts::select_accounts(&api, request.mail_account.as_deref()).await?;
     let addresses: Vec<String> = accounts
         .into_iter()
         .map(|account| account.address)
         .collect();
 
-    // Every mailbox is read, and then the first failure is reported.
+    // Every mail account is read, and then the first failure is reported.
     let mut outcomes = Vec::new();
     for address in &addresses {
         outcomes.push(polling::read_exclusively(&api, address, Trigger::Person).await);
@@ -40,12 +40,12 @@ async fn mail_sync(api: Api, request: SyncMail) -> Reply<Items<MailSyncedJson>> 
     let synced = addresses
         .into_iter()
         .zip(unfinished)
-        .map(|(mailbox, unfinished)| {
-            let progress = before_reset.progress_mut(&mailbox);
+        .map(|(mail_account, unfinished)| {
+            let progress = before_reset.progress_mut(&mail_account);
             MailSyncedJson {
                 new: progress.new,
                 skipped: [progress.skipped.clone(), unfinished].concat(),
-                mailbox,
+                mail_account,
                 has_questions,
             }
         });

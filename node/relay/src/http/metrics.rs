@@ -1,6 +1,6 @@
 //! Counts what a relay does, and serves that as OpenMetrics on a port of its own.
 //!
-//! No metric names an address, a box or a domain. The port asks for no key, so it belongs in a
+//! No metric names an address, a mailbox or a domain. The port asks for no key, so it belongs in a
 //! private network.
 
 use std::{
@@ -197,8 +197,12 @@ fn add_storage_metrics(metrics: &mut Metrics, stock: &StorageStats) {
         "Whether the relay takes nothing new",
         u64::from(stock.is_full),
     );
-    metrics.add_gauge("relay_boxes", "Open boxes", stock.boxes);
-    metrics.add_gauge("relay_messages", "Stored messages in boxes", stock.messages);
+    metrics.add_gauge("relay_mailboxes", "Open mailboxes", stock.mailboxes);
+    metrics.add_gauge(
+        "relay_messages",
+        "Stored messages in mailboxes",
+        stock.messages,
+    );
     metrics.add_gauge("relay_backups", "People's backups", stock.backups);
 
     let stored = [

@@ -1,7 +1,7 @@
-//! The routes by which a box's owner asks to be woken (`docs/protocol/reach.md` §27.5).
+//! The routes by which a mailbox's owner asks to be woken (`docs/protocol/reach.md` §27.5).
 
 use allod_core::relay::json::PushSubscription;
-use allod_protocol::model::relay::BoxName;
+use allod_protocol::model::relay::MailboxName;
 use hyper::body::Incoming;
 use serde_json::json;
 
@@ -14,10 +14,10 @@ use crate::{
 };
 
 impl Server {
-    /// Stores the subscription of a box whose secret the caller has shown.
+    /// Stores the subscription of a mailbox whose secret the caller has shown.
     pub(super) async fn put_push(
         &self,
-        name: BoxName,
+        name: MailboxName,
         body: Incoming,
         from: ClientAddress,
     ) -> RequestResult<MeteredBody> {
@@ -37,10 +37,10 @@ impl Server {
         self.json_body(&json!({}), from)
     }
 
-    /// Forgets the subscription of a box whose secret the caller has shown.
+    /// Forgets the subscription of a mailbox whose secret the caller has shown.
     pub(super) async fn delete_push(
         &self,
-        name: BoxName,
+        name: MailboxName,
         from: ClientAddress,
     ) -> RequestResult<MeteredBody> {
         let store = &self.context.store;

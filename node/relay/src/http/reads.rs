@@ -1,4 +1,4 @@
-//! `POST /v1/read`: reads boxes, and waits if they have nothing new.
+//! `POST /v1/read`: reads mailboxes, and waits if they have nothing new.
 
 use std::{
     collections::HashSet,
@@ -7,14 +7,14 @@ use std::{
 };
 
 use allod_core::relay::json::{
-    BOXES_PER_CALL_MAX, ReadRequest, ReadResponse, ReaderRequest, WAIT_MAX_S,
+    MAILBOXES_PER_CALL_MAX, ReadRequest, ReadResponse, ReaderRequest, WAIT_MAX_S,
 };
-use allod_protocol::model::relay::BoxName;
+use allod_protocol::model::relay::MailboxName;
 use tokio::time::{Instant, timeout_at};
 
 use super::{
     MeteredBody, Server,
-    routes::{parse_box_name, parse_secret},
+    routes::{parse_mailbox_name, parse_secret},
     seats::Seat,
 };
 use crate::{
@@ -26,8 +26,8 @@ use crate::{
 /// Longer than any cursor of ours. A longer one is cut, and stays unknown.
 const CURSOR_MAX_LETTERS: usize = 64;
 
-/// The boxes that a read names, each once and with its cursor.
-type NamedBoxes = Arc<[(BoxName, String)]>;
+/// The mailboxes that a read names, each once and with its cursor.
+type NamedMailboxes = Arc<[(MailboxName, String)]>;
 
 /// An encoded answer.
 struct Answer {
@@ -41,7 +41,7 @@ impl Answer {
         let is_restarted = mail.reader.as_ref().is_some_and(|reader| reader.restarted);
         Ok(Self {
             body: MeteredBody::json(mail, bodies, to)?,
-            has_news: is_restarted || !mail.boxes.is_empty() || !mail.missing.is_empty(),
+            has_news: is_restarted || !mail.mailboxes.is_empty() || !mail.missing.is_empty(),
         })
     }
 }
@@ -57,7 +57,7 @@ impl Server {
     ) -> RequestResult<MeteredBody> {
         let read: ReadRequest = serde_json::from_slice(&body.bytes)
             .map_err(|_| Refusal::Malformed("The body is not a read's JSON."))?;
-        let boxes = parse_boxes(&read)?;
+        let mailboxes = parse_mailboxes(&read)?;
         let order = read.reader.as_ref().map(parse_reader).transpose()?;
         let wait = Duration::from_secs(read.wait_s.min(WAIT_MAX_S));
         // A read that waits holds neither.
@@ -65,28 +65,28 @@ impl Server {
         drop(body);
 
         match order {
-            Some(order) => self.read_with(order, boxes, wait, from, request).await,
-            None => self.read_once(boxes, wait, from, request).await,
+            Some(order) => self.read_with(order, mailboxes, wait, from, request).await,
+            None => self.read_once(mailboxes, wait, from, request).await,
         }
     }
 
-    /// Reads with a reader. A read that names boxes does not wait, since its caller wants to know
-    /// what became of them.
+    /// Reads with a reader. A read that names mailboxes does not wait, since its caller wants to
+    /// know what became of them.
     async fn read_with(
         &self,
         order: ReaderOrder,
-        boxes: NamedBoxes,
+        mailboxes: NamedMailboxes,
         wait: Duration,
         from: ClientAddress,
         request: Seat,
     ) -> RequestResult<MeteredBody> {
         let deadline = Instant::now() + wait;
-        let may_wait = !wait.is_zero() && boxes.is_empty();
+        let may_wait = !wait.is_zero() && mailboxes.is_empty();
         let name = order.name;
 
         let bodies = self.bodies.clone();
         let beginning = self.read_fairly(from, move |ledger| {
-            let (mail, woken) = ledger.begin_read(&order, &boxes, from)?;
+            let (mail, woken) = ledger.begin_read(&order, &mailboxes, from)?;
             Ok((Answer::new(&mail, &bodies, from)?, woken))
         });
         let (mut answer, woken) = beginning.await?;
@@ -112,10 +112,10 @@ impl Server {
         Ok(answer.body)
     }
 
-    /// Reads boxes that are watched for this one request, such as that of a wish.
+    /// Reads mailboxes that are watched for this one request, such as that of a wish.
     async fn read_once(
         &self,
-        boxes: NamedBoxes,
+        mailboxes: NamedMailboxes,
         wait: Duration,
         from: ClientAddress,
         request: Seat,
@@ -124,20 +124,20 @@ impl Server {
         let waiting_shares = if wait.is_zero() {
             None
         } else {
-            self.reserve_waiting(boxes.len(), from)
+            self.reserve_waiting(mailboxes.len(), from)
         };
         let mut watch = None;
         if waiting_shares.is_some() {
             drop(request);
             // The watching begins before the first read, so that no post falls between them.
-            watch = Some(self.watchers.watch(boxes.iter().map(|(name, _)| *name)));
+            watch = Some(self.watchers.watch(mailboxes.iter().map(|(name, _)| *name)));
         }
 
         loop {
-            let cursors = Arc::clone(&boxes);
+            let cursors = Arc::clone(&mailboxes);
             let bodies = self.bodies.clone();
             let reading = self.read_fairly(from, move |ledger| {
-                Answer::new(&ledger.read_boxes(&cursors, from)?, &bodies, from)
+                Answer::new(&ledger.read_mailboxes(&cursors, from)?, &bodies, from)
             });
             let answer = reading.await?;
 
@@ -151,12 +151,12 @@ impl Server {
         }
     }
 
-    /// Reserves capacity for one waiting read that watches this many `boxes` beside its reader's.
-    /// Returns `None`, and counts that in the metrics, if a limit is reached.
-    fn reserve_waiting(&self, boxes: usize, from: ClientAddress) -> Option<[Share; 2]> {
+    /// Reserves capacity for one waiting read that watches this many `mailboxes` beside its
+    /// reader's. Returns `None`, and counts that in the metrics, if a limit is reached.
+    fn reserve_waiting(&self, mailboxes: usize, from: ClientAddress) -> Option<[Share; 2]> {
         let (Ok(read), Ok(watched)) = (
             self.waiting_reads.try_acquire(Some(from), 1),
-            self.watched_boxes.try_acquire(Some(from), boxes),
+            self.watched_mailboxes.try_acquire(Some(from), mailboxes),
         ) else {
             self.counters
                 .waits_cut_short
@@ -167,30 +167,30 @@ impl Server {
     }
 }
 
-/// The boxes that a read's secrets open.
-fn parse_boxes(read: &ReadRequest) -> RequestResult<NamedBoxes> {
-    if read.boxes.len() > BOXES_PER_CALL_MAX {
+/// The mailboxes that a read's secrets open.
+fn parse_mailboxes(read: &ReadRequest) -> RequestResult<NamedMailboxes> {
+    if read.mailboxes.len() > MAILBOXES_PER_CALL_MAX {
         return Err(Refusal::TooLarge);
     }
 
-    let mut boxes = Vec::with_capacity(read.boxes.len());
+    let mut mailboxes = Vec::with_capacity(read.mailboxes.len());
     let mut seen_names = HashSet::new();
-    for requested in &read.boxes {
+    for requested in &read.mailboxes {
         let name = parse_secret(&requested.secret)?;
         if seen_names.insert(name) {
             let cursor = requested.after.as_deref().map(cut_cursor);
-            boxes.push((name, cursor.unwrap_or_default()));
+            mailboxes.push((name, cursor.unwrap_or_default()));
         }
     }
-    Ok(boxes.into())
+    Ok(mailboxes.into())
 }
 
 fn parse_reader(reader: &ReaderRequest) -> RequestResult<ReaderOrder> {
-    if reader.forget.len() > BOXES_PER_CALL_MAX {
+    if reader.forget.len() > MAILBOXES_PER_CALL_MAX {
         return Err(Refusal::TooLarge);
     }
 
-    let forget = reader.forget.iter().map(|name| parse_box_name(name));
+    let forget = reader.forget.iter().map(|name| parse_mailbox_name(name));
     Ok(ReaderOrder {
         name: parse_secret(&reader.secret)?,
         after: reader.after.as_deref().map(cut_cursor),

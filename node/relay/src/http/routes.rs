@@ -6,15 +6,15 @@ use allod_core::relay::{
     allowance_proof::{self, AllowanceProof},
     credentials::Credentials,
     json::{
-        BACKUP_MAX_BYTES, BOXES_PER_CALL_MAX, Backup, BackupVersion, OpenRequest, Opened, Posted,
-        RefusedBoxes, RelayInfo, ReserveRequest, StoredVersion, from_hex,
+        BACKUP_MAX_BYTES, Backup, BackupVersion, MAILBOXES_PER_CALL_MAX, OpenRequest, Opened,
+        Posted, RefusedMailboxes, RelayInfo, ReserveRequest, StoredVersion, from_hex,
     },
 };
 use allod_protocol::{
     model::{
         limits::{OFFER_MAX_BYTES, POST_MAX_BYTES},
         pass::{PASSES_PER_PEER, PassId},
-        relay::{Board, BoxName, BoxSecret},
+        relay::{Board, MailboxName, MailboxSecret},
     },
     peer::domain::CheckResult,
     step::effect::Urgency,
@@ -51,11 +51,11 @@ impl Server {
         let from = self.identify(&head.headers, from).await?;
         let query = head.uri.query().unwrap_or_default();
         let store = &self.context.store;
-        let owned_box = authorized_box(&head.headers);
+        let owned_mailbox = authorized_mailbox(&head.headers);
         let caller = || self.read_credentials(&head.headers, from);
-        let require_owner = |name: &str| -> RequestResult<BoxName> {
-            let name = parse_box_name(name)?;
-            if owned_box != Some(name) {
+        let require_owner = |name: &str| -> RequestResult<MailboxName> {
+            let name = parse_mailbox_name(name)?;
+            if owned_mailbox != Some(name) {
                 return Err(Refusal::Forbidden);
             }
             Ok(name)
@@ -64,19 +64,19 @@ impl Server {
         match (&head.method, path.split_once('/').unwrap_or((path, ""))) {
             (&Method::OPTIONS, _) => Ok(MeteredBody::default()),
             (&Method::GET, ("relay", "")) => self.json_body(&self.describe_to(from), from),
-            (&Method::POST, ("boxes", "")) => {
+            (&Method::POST, ("mailboxes", "")) => {
                 let body = self.receive_body(body, READ_MAX_BYTES, from).await?;
-                self.open_boxes(&body.bytes, caller()).await
+                self.open_mailboxes(&body.bytes, caller()).await
             }
             (&Method::POST, ("passes", "")) => {
                 let body = self.receive_body(body, READ_MAX_BYTES, from).await?;
                 self.reserve_passes(&body.bytes, caller()).await
             }
-            (method, ("boxes", rest)) if let Some(name) = rest.strip_suffix("/backup") => {
+            (method, ("mailboxes", rest)) if let Some(name) = rest.strip_suffix("/backup") => {
                 self.route_backup(method, require_owner(name)?, query, body, from)
                     .await
             }
-            (&Method::GET, ("boxes", rest))
+            (&Method::GET, ("mailboxes", rest))
                 if let Some(name) = rest.strip_suffix("/backup/version") =>
             {
                 let name = require_owner(name)?;
@@ -86,36 +86,40 @@ impl Server {
                 let version = version.to_string();
                 self.json_body(&StoredVersion { version }, from)
             }
-            (&Method::PUT, ("boxes", rest)) if let Some(name) = rest.strip_suffix("/push") => {
+            (&Method::PUT, ("mailboxes", rest)) if let Some(name) = rest.strip_suffix("/push") => {
                 self.put_push(require_owner(name)?, body, from).await
             }
-            (&Method::DELETE, ("boxes", rest)) if let Some(name) = rest.strip_suffix("/push") => {
+            (&Method::DELETE, ("mailboxes", rest))
+                if let Some(name) = rest.strip_suffix("/push") =>
+            {
                 self.delete_push(require_owner(name)?, from).await
             }
-            (&Method::PUT, ("boxes", name)) => {
+            (&Method::PUT, ("mailboxes", name)) => {
                 let name = require_owner(name)?;
-                let callee = query_parameter(query, "calls").map(parse_box_name);
+                let callee = query_parameter(query, "calls").map(parse_mailbox_name);
                 let callee = callee.transpose()?;
                 let caller = caller();
                 let opening = store.write(move |ledger| match callee {
                     Some(callee) => ledger.open_for_call(name, callee, &caller),
-                    None => ledger.open_box(name, ledger.account_of(&caller)?),
+                    None => ledger.open_mailbox(name, ledger.account_of(&caller)?),
                 });
                 let created = opening.await?;
                 self.json_body(&Opened { created }, from)
             }
-            (&Method::DELETE, ("boxes", name)) => {
+            (&Method::DELETE, ("mailboxes", name)) => {
                 let name = require_owner(name)?;
-                store.write(move |ledger| ledger.close_box(name)).await?;
+                store
+                    .write(move |ledger| ledger.close_mailbox(name))
+                    .await?;
                 self.json_body(&json!({}), from)
             }
-            (&Method::POST, ("boxes", name)) => {
+            (&Method::POST, ("mailboxes", name)) => {
                 let body = self.receive_body(body, POST_MAX_BYTES, from).await?;
                 let urgency = match query_parameter(query, "wake") {
                     Some("1") => Urgency::News,
                     _ => Urgency::Routine,
                 };
-                self.post_to_box(parse_box_name(name)?, body, urgency, caller())
+                self.post_to_mailbox(parse_mailbox_name(name)?, body, urgency, caller())
                     .await
             }
             (&Method::POST, ("boards", board)) => {
@@ -123,7 +127,7 @@ impl Server {
                 self.post_to_board(
                     self.parse_carried_board(board)?,
                     body.bytes,
-                    owned_box,
+                    owned_mailbox,
                     from,
                 )
                 .await
@@ -160,7 +164,7 @@ impl Server {
         let url = &self.context.config.url;
         Caller {
             address,
-            counters: counters.iter().map(BoxSecret::name).collect(),
+            counters: counters.iter().map(MailboxSecret::name).collect(),
             passes: passes.iter().filter_map(|pass| pass.verify(url)).collect(),
         }
     }
@@ -178,18 +182,18 @@ impl Server {
         about
     }
 
-    /// Opens the boxes whose secrets a body lists.
-    async fn open_boxes(&self, body: &[u8], caller: Caller) -> RequestResult<MeteredBody> {
+    /// Opens the mailboxes whose secrets a body lists.
+    async fn open_mailboxes(&self, body: &[u8], caller: Caller) -> RequestResult<MeteredBody> {
         let OpenRequest { secrets } = serde_json::from_slice(body)
             .map_err(|_| Refusal::Malformed("The body is not a list of secrets."))?;
-        if secrets.len() > BOXES_PER_CALL_MAX {
+        if secrets.len() > MAILBOXES_PER_CALL_MAX {
             return Err(Refusal::TooLarge);
         }
         let names = secrets.into_iter().map(|secret| parse_secret(&secret));
-        let names: Vec<BoxName> = names.collect::<Result<_, _>>()?;
+        let names: Vec<MailboxName> = names.collect::<Result<_, _>>()?;
 
-        self.write_boxes(caller.address, move |ledger| {
-            ledger.open_boxes(&names, ledger.account_of(&caller)?)
+        self.write_mailboxes(caller.address, move |ledger| {
+            ledger.open_mailboxes(&names, ledger.account_of(&caller)?)
         })
         .await
     }
@@ -197,35 +201,35 @@ impl Server {
     /// Reserves the passes that a body lists.
     async fn reserve_passes(&self, body: &[u8], caller: Caller) -> RequestResult<MeteredBody> {
         let request: ReserveRequest = serde_json::from_slice(body)
-            .map_err(|_| Refusal::Malformed("The body is not a list of boxes with passes."))?;
-        if request.boxes.len() > BOXES_PER_CALL_MAX {
+            .map_err(|_| Refusal::Malformed("The body is not a list of mailboxes with passes."))?;
+        if request.mailboxes.len() > MAILBOXES_PER_CALL_MAX {
             return Err(Refusal::TooLarge);
         }
 
-        let mut boxes = Vec::new();
-        for requested in request.boxes {
+        let mut mailboxes = Vec::new();
+        for requested in request.mailboxes {
             if requested.passes.len() > PASSES_PER_PEER {
-                return Err(Refusal::Malformed("A box has two passes at most."));
+                return Err(Refusal::Malformed("A mailbox has two passes at most."));
             }
             let passes = requested.passes.iter().map(|id| from_hex(id).map(PassId));
             let passes = passes
                 .collect::<Option<Vec<_>>>()
                 .ok_or(Refusal::Malformed("A pass's id is 32 hexadecimal digits."))?;
-            boxes.push((parse_secret(&requested.secret)?, passes));
+            mailboxes.push((parse_secret(&requested.secret)?, passes));
         }
 
-        self.write_boxes(caller.address, move |ledger| {
-            ledger.reserve_all(&boxes, &caller)
+        self.write_mailboxes(caller.address, move |ledger| {
+            ledger.reserve_all(&mailboxes, &caller)
         })
         .await
     }
 
-    /// Runs a change of many boxes, and answers with those that it refused. That is as much work as
-    /// a read, so it takes its turn like one.
-    async fn write_boxes(
+    /// Runs a change of many mailboxes, and answers with those that it refused. That is as much
+    /// work as a read, so it takes its turn like one.
+    async fn write_mailboxes(
         &self,
         from: ClientAddress,
-        work: impl FnOnce(&mut Ledger) -> RequestResult<Vec<BoxName>> + Send + 'static,
+        work: impl FnOnce(&mut Ledger) -> RequestResult<Vec<MailboxName>> + Send + 'static,
     ) -> RequestResult<MeteredBody> {
         let permit = self.read_slots.acquire(from).await?;
         let writing = self.context.store.write(move |ledger| {
@@ -235,7 +239,7 @@ impl Server {
         let refused = writing.await?;
 
         let refused = Vec::from_iter(refused.iter().map(|name| HEXLOWER.encode(&name.0)));
-        self.json_body(&RefusedBoxes { refused }, from)
+        self.json_body(&RefusedMailboxes { refused }, from)
     }
 
     /// Returns the page of a board that follows the query's cursor.
@@ -261,7 +265,7 @@ impl Server {
     async fn route_backup(
         &self,
         method: &Method,
-        name: BoxName,
+        name: MailboxName,
         query: &str,
         body: Incoming,
         from: ClientAddress,
@@ -302,11 +306,11 @@ impl Server {
         }
     }
 
-    /// Delivers a post to a box, and answers with its id. A frame of a live connection stays in
+    /// Delivers a post to a mailbox, and answers with its id. A frame of a live connection stays in
     /// memory. A quote, a choice or a kept message is stored on disk.
-    async fn post_to_box(
+    async fn post_to_mailbox(
         &self,
-        to: BoxName,
+        to: MailboxName,
         body: MeteredBody,
         urgency: Urgency,
         caller: Caller,
@@ -347,12 +351,13 @@ impl Server {
         self.json_body(&Posted { id }, from)
     }
 
-    /// Posts a wish, an offer or a withdrawal. A wish needs `owned_box`, whose secret came with it.
+    /// Posts a wish, an offer or a withdrawal. A wish needs `owned_mailbox`, whose secret came with
+    /// it.
     async fn post_to_board(
         &self,
         board: Board,
         body: Vec<u8>,
-        owned_box: Option<BoxName>,
+        owned_mailbox: Option<MailboxName>,
         from: ClientAddress,
     ) -> RequestResult<MeteredBody> {
         let post = notice::parse_post(&body)?;
@@ -369,7 +374,7 @@ impl Server {
                 wish,
                 &entry,
                 &body,
-                owned_box.ok_or(Refusal::Forbidden)?,
+                owned_mailbox.ok_or(Refusal::Forbidden)?,
                 from,
             ),
             _ => ledger.post_offer(&entry, &body, from),
@@ -442,8 +447,8 @@ fn parse_version_parameter(query: &str, name: &str) -> RequestResult<BackupVersi
         .ok_or(Refusal::Malformed("A version is 32 hexadecimal digits."))
 }
 
-/// The box whose secret the request bears.
-fn authorized_box(headers: &HeaderMap) -> Option<BoxName> {
+/// The mailbox whose secret the request bears.
+fn authorized_mailbox(headers: &HeaderMap) -> Option<MailboxName> {
     let authorization = headers.get("authorization")?.to_str().ok()?;
     let (scheme, secret) = authorization.split_once(' ')?;
     if !scheme.eq_ignore_ascii_case("bearer") {
@@ -452,14 +457,14 @@ fn authorized_box(headers: &HeaderMap) -> Option<BoxName> {
     parse_secret(secret).ok()
 }
 
-/// Derives the name of a box or a reader from its secret in hexadecimal.
-pub(super) fn parse_secret(secret: &str) -> RequestResult<BoxName> {
+/// Derives the name of a mailbox or a reader from its secret in hexadecimal.
+pub(super) fn parse_secret(secret: &str) -> RequestResult<MailboxName> {
     let bytes = from_hex(secret).ok_or(Refusal::Malformed("A secret is 64 hexadecimal digits."))?;
-    Ok(BoxSecret::from_bytes(bytes).name())
+    Ok(MailboxSecret::from_bytes(bytes).name())
 }
 
-pub(super) fn parse_box_name(text: &str) -> RequestResult<BoxName> {
-    from_hex(text)
-        .map(BoxName)
-        .ok_or(Refusal::Malformed("A box's name is 32 hexadecimal digits."))
+pub(super) fn parse_mailbox_name(text: &str) -> RequestResult<MailboxName> {
+    from_hex(text).map(MailboxName).ok_or(Refusal::Malformed(
+        "A mailbox's name is 32 hexadecimal digits.",
+    ))
 }

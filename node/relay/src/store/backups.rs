@@ -1,11 +1,12 @@
-//! Keeps one sealed backup under each name. Backups have limits of their own, and need no open box.
+//! Keeps one sealed backup under each name. Backups have limits of their own, and need no open
+//! mailbox.
 //!
 //! A backup is replaced or deleted only by a caller who names its version. Each one reserves room
 //! to grow, and a replacement that fits there is taken whatever others have stored since. So nobody
 //! can stop a person from replacing a backup that holds what she has deleted.
 
 use allod_core::relay::json::{BACKUP_MAX_BYTES, BackupVersion};
-use allod_protocol::model::relay::BoxName;
+use allod_protocol::model::relay::MailboxName;
 use rusqlite::params;
 
 use super::ledger::{Ledger, to_sql_millis};
@@ -30,7 +31,7 @@ impl Ledger {
     /// reservation is still accepted.
     pub(crate) fn put_backup(
         &mut self,
-        name: BoxName,
+        name: MailboxName,
         from: ClientAddress,
         expected: BackupVersion,
         version: BackupVersion,
@@ -72,7 +73,7 @@ impl Ledger {
     /// itself for its first fetches of a day, so that no neighbour can stop a restore.
     pub(crate) fn load_backup(
         &mut self,
-        name: BoxName,
+        name: MailboxName,
         from: ClientAddress,
     ) -> RequestResult<(Vec<u8>, ClientAddress)> {
         let now = self.now();
@@ -101,7 +102,7 @@ impl Ledger {
     }
 
     /// The version of the stored backup, or [`BackupVersion::NONE`].
-    pub(crate) fn backup_version(&self, name: BoxName) -> RequestResult<BackupVersion> {
+    pub(crate) fn backup_version(&self, name: MailboxName) -> RequestResult<BackupVersion> {
         let sql = "SELECT version FROM backup_terms JOIN backups USING (name) \
             WHERE name = ? AND until > ?";
         match self.query_value(sql, params![name.0, to_sql_millis(self.now())])? {
@@ -113,7 +114,7 @@ impl Ledger {
     /// Deletes the backup with the `expected` version. One that is not there counts as deleted.
     pub(crate) fn delete_backup(
         &mut self,
-        name: BoxName,
+        name: MailboxName,
         expected: BackupVersion,
     ) -> RequestResult<()> {
         self.check_version(name, expected)?;
@@ -132,7 +133,7 @@ impl Ledger {
     }
 
     /// Refuses if a backup is stored under this name with another version than `expected`.
-    fn check_version(&self, name: BoxName, expected: BackupVersion) -> RequestResult<()> {
+    fn check_version(&self, name: MailboxName, expected: BackupVersion) -> RequestResult<()> {
         let stored = self.backup_version(name)?;
         if stored == BackupVersion::NONE || stored == expected {
             Ok(())

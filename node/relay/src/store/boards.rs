@@ -16,8 +16,8 @@ use data_encoding::HEXLOWER;
 use rusqlite::{Params, params};
 
 use super::{
-    boxes::encode_item,
     ledger::{Ledger, registered_name, to_sql_millis},
+    mailboxes::encode_item,
 };
 use crate::{
     limits::{

@@ -1,7 +1,7 @@
 //! Decides who pays for a frame, so that its bytes count against whoever caused them.
 //!
-//! A frame names the box for its answers, and only the two ends know that box. So the relay can
-//! tell the frames of one *call*, in both directions, from all others.
+//! A frame names the mailbox for its answers, and only the two ends know that mailbox. So the relay
+//! can tell the frames of one *call*, in both directions, from all others.
 //!
 //! | frame | who pays | and if that is spent |
 //! |---|---|---|
@@ -12,14 +12,14 @@
 use std::collections::HashMap;
 
 use allod_protocol::{
-    model::relay::BoxName,
+    model::relay::MailboxName,
     wire::frame::{Frame, Part},
 };
 
 use super::{
     frames::Admission,
     ledger::Ledger,
-    passes::{BoxPass, Caller},
+    passes::{Caller, MailboxPass},
 };
 use crate::{
     limits::{CALLS_MAX, SHORT_FRAME_BYTES, weight},
@@ -31,8 +31,8 @@ use crate::{
 #[derive(Clone, Copy)]
 pub(crate) struct FrameHead {
     pub(crate) part: Part,
-    /// The box in which its sender reads the answers.
-    pub(crate) reply: BoxName,
+    /// The mailbox in which its sender reads the answers.
+    pub(crate) reply: MailboxName,
 }
 
 impl FrameHead {
@@ -47,8 +47,8 @@ impl FrameHead {
 #[derive(Clone, Copy, Default)]
 struct Call {
     /// The caller's address, and the counter that it has called.
-    visitor: Option<(ClientAddress, BoxName)>,
-    pass: Option<BoxPass>,
+    visitor: Option<(ClientAddress, MailboxName)>,
+    pass: Option<MailboxPass>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
@@ -57,39 +57,41 @@ enum Direction {
     Answer,
 }
 
-/// The calls that were used last, by the callee's box and the caller's. They are in memory alone.
+/// The calls that were used last, by the callee's mailbox and the caller's. They are in memory
+/// alone.
 #[derive(Default)]
 pub(super) struct Calls {
-    recent: HashMap<[BoxName; 2], Call>,
-    older: HashMap<[BoxName; 2], Call>,
+    recent: HashMap<[MailboxName; 2], Call>,
+    older: HashMap<[MailboxName; 2], Call>,
 }
 
 impl Calls {
-    fn get(&mut self, boxes: [BoxName; 2]) -> Option<Call> {
-        let call = *self.recent.get(&boxes).or(self.older.get(&boxes))?;
-        self.insert(boxes, call);
+    fn get(&mut self, mailboxes: [MailboxName; 2]) -> Option<Call> {
+        let call = *self.recent.get(&mailboxes).or(self.older.get(&mailboxes))?;
+        self.insert(mailboxes, call);
         Some(call)
     }
 
-    fn insert(&mut self, boxes: [BoxName; 2], call: Call) {
+    fn insert(&mut self, mailboxes: [MailboxName; 2], call: Call) {
         if self.recent.len() >= CALLS_MAX {
             self.older = std::mem::take(&mut self.recent);
         }
-        self.recent.insert(boxes, call);
+        self.recent.insert(mailboxes, call);
     }
 }
 
 impl Ledger {
-    /// Queues a frame of a live connection in memory for the box `to`, and wakes the box's readers.
+    /// Queues a frame of a live connection in memory for the mailbox `to`, and wakes the mailbox's
+    /// readers.
     pub(crate) fn post_frame(
         &mut self,
-        to: BoxName,
+        to: MailboxName,
         caller: &Caller,
         head: Option<FrameHead>,
         (id, body): ([u8; 16], Vec<u8>),
     ) -> RequestResult<()> {
-        self.reject_wish_box(to)?;
-        self.require_box(to)?;
+        self.reject_wish_mailbox(to)?;
+        self.require_mailbox(to)?;
 
         let now = self.now();
         let (direction, call) = match head {
@@ -101,7 +103,7 @@ impl Ledger {
         let paid = self
             .charge_short_frame(to, account, is_pairing, body.len())
             .and_then(|()| self.charge_frame_bytes(account, direction, call, body.len() as u64))
-            .and_then(|()| self.frames.check_box(to, caller.address, &body, now));
+            .and_then(|()| self.frames.check_mailbox(to, caller.address, &body, now));
 
         if let Err(refusal) = paid {
             // A pass is for a peer, who needs no pairing.
@@ -125,8 +127,8 @@ impl Ledger {
     /// Finds the call of a frame. A frame to a counter or with a pass begins one.
     fn find_call(
         &mut self,
-        to: BoxName,
-        reply: BoxName,
+        to: MailboxName,
+        reply: MailboxName,
         caller: &Caller,
     ) -> RequestResult<(Direction, Call)> {
         let mut known = self.calls.get([to, reply]);
@@ -142,7 +144,8 @@ impl Ledger {
             known = Some(call);
         }
 
-        // A stranger chooses the box for a counter's answers, and can make them look like calls.
+        // A stranger chooses the mailbox for a counter's answers, and can make them look like
+        // calls.
         let is_from_counter = caller.counters.contains(&reply);
         Ok(match answered {
             Some(call) if known.is_none() || is_from_counter => (Direction::Answer, call),
@@ -151,10 +154,11 @@ impl Ledger {
         })
     }
 
-    /// Counts a frame that costs its box's owner an answer against its sender's limits at that box.
+    /// Counts a frame that costs its mailbox's owner an answer against its sender's limits at that
+    /// mailbox.
     fn charge_short_frame(
         &mut self,
-        to: BoxName,
+        to: MailboxName,
         account: ClientAddress,
         is_pairing: bool,
         size_bytes: usize,

@@ -1,26 +1,26 @@
 //! The frames of live connections, which never reach the disk.
 //!
-//! A frame is dropped when it expires, or when its box's owner reads on from a cursor past it.
+//! A frame is dropped when it expires, or when its mailbox's owner reads on from a cursor past it.
 
 use std::{
     cell::Cell,
     collections::{HashMap, VecDeque},
 };
 
-use allod_protocol::model::{relay::BoxName, time::Timestamp};
+use allod_protocol::model::{relay::MailboxName, time::Timestamp};
 
 use crate::{
     limits::{
-        BOX_BYTES, FRAME_BYTES, FRAME_LIFE, RESERVE_FRAME_BYTES, SENDER_FRAME_BYTES, SENDER_FRAMES,
-        weight,
+        FRAME_BYTES, FRAME_LIFE, MAILBOX_BYTES, RESERVE_FRAME_BYTES, SENDER_FRAME_BYTES,
+        SENDER_FRAMES, weight,
     },
     quota::{ClientAddress, Pool, Share},
     refusal::RequestResult,
 };
 
-/// The unread frames of all boxes.
+/// The unread frames of all mailboxes.
 pub(super) struct Frames {
-    boxes: HashMap<BoxName, VecDeque<Frame>>,
+    mailboxes: HashMap<MailboxName, VecDeque<Frame>>,
     memory: Pool,
     reserve: Pool,
     last_seq: i64,
@@ -39,7 +39,7 @@ pub(super) struct Frame {
     _share: Share,
 }
 
-/// How a frame gets into its box.
+/// How a frame gets into its mailbox.
 pub(super) struct Admission {
     pub(super) from: ClientAddress,
     /// Whether it has room of its own, which must not depend on what its address has left.
@@ -51,7 +51,7 @@ pub(super) struct Admission {
 impl Default for Frames {
     fn default() -> Self {
         Self {
-            boxes: HashMap::new(),
+            mailboxes: HashMap::new(),
             memory: Pool::new(FRAME_BYTES),
             reserve: Pool::new(RESERVE_FRAME_BYTES),
             last_seq: 0,
@@ -60,27 +60,27 @@ impl Default for Frames {
 }
 
 impl Frames {
-    /// Refuses a frame if a limit of its box, or of its sender at that box, is reached.
-    pub(super) fn check_box(
+    /// Refuses a frame if a limit of its mailbox, or of its sender at that mailbox, is reached.
+    pub(super) fn check_mailbox(
         &self,
-        to: BoxName,
+        to: MailboxName,
         from: ClientAddress,
         body: &[u8],
         now: Timestamp,
     ) -> RequestResult<()> {
         let new_weight = weight(body);
-        let mut box_weight = 0;
+        let mut mailbox_weight = 0;
         let mut sender_weight = 0;
         let mut sender_frames = 0;
-        for frame in self.in_box(to, now) {
-            box_weight += weight(&frame.body);
+        for frame in self.in_mailbox(to, now) {
+            mailbox_weight += weight(&frame.body);
             if frame.from.site() == from.site() {
                 sender_weight += weight(&frame.body);
                 sender_frames += 1;
             }
         }
 
-        BOX_BYTES.check_total(box_weight + new_weight)?;
+        MAILBOX_BYTES.check_total(mailbox_weight + new_weight)?;
         SENDER_FRAMES.check_total(sender_frames + 1)?;
         SENDER_FRAME_BYTES.check_total(sender_weight + new_weight)
     }
@@ -88,7 +88,7 @@ impl Frames {
     /// Queues a frame, unless the relay has no memory for it.
     pub(super) fn add(
         &mut self,
-        to: BoxName,
+        to: MailboxName,
         admission: Admission,
         id: [u8; 16],
         mut body: Vec<u8>,
@@ -117,34 +117,38 @@ impl Frames {
             until: now.after(FRAME_LIFE),
             _share: share,
         };
-        self.boxes.entry(to).or_default().push_back(frame);
+        self.mailboxes.entry(to).or_default().push_back(frame);
         Ok(())
     }
 
-    /// Drops a box's frames up to and including the one at position `seq`, which its owner has
+    /// Drops a mailbox's frames up to and including the one at position `seq`, which its owner has
     /// read. An unknown position, such as one from before a restart, drops none.
-    pub(super) fn acknowledge(&mut self, name: BoxName, seq: i64) {
-        if let Some(frames) = self.boxes.get_mut(&name)
+    pub(super) fn acknowledge(&mut self, name: MailboxName, seq: i64) {
+        if let Some(frames) = self.mailboxes.get_mut(&name)
             && let Some(index) = frames.iter().position(|frame| frame.seq == seq)
         {
             frames.drain(..=index);
         }
     }
 
-    pub(super) fn remove(&mut self, name: BoxName) {
-        self.boxes.remove(&name);
+    pub(super) fn remove(&mut self, name: MailboxName) {
+        self.mailboxes.remove(&name);
     }
 
     pub(super) fn remove_expired(&mut self, now: Timestamp) {
-        self.boxes.retain(|_, frames| {
+        self.mailboxes.retain(|_, frames| {
             frames.retain(|frame| frame.until > now);
             !frames.is_empty()
         });
     }
 
-    /// A box's frames, oldest first.
-    pub(super) fn in_box(&self, name: BoxName, now: Timestamp) -> impl Iterator<Item = &Frame> {
-        self.boxes
+    /// A mailbox's frames, oldest first.
+    pub(super) fn in_mailbox(
+        &self,
+        name: MailboxName,
+        now: Timestamp,
+    ) -> impl Iterator<Item = &Frame> {
+        self.mailboxes
             .get(&name)
             .into_iter()
             .flatten()

@@ -12,7 +12,7 @@ use allod_crypto::SigningIdentity;
 use allod_formats::text::registered_domain;
 use allod_platform::{disk, file, rng};
 use allod_protocol::model::{
-    relay::{BoxName, RelayUrl},
+    relay::{MailboxName, RelayUrl},
     time::Timestamp,
 };
 use rand_core::Rng as _;
@@ -29,8 +29,8 @@ use super::{
 };
 use crate::{
     limits::{
-        self, BOX_UNREAD_DAYS, DAY, DISK_RESERVE_BYTES, PROOF_STALE, SWEEP_ROWS, WEIGHT_MIN_BYTES,
-        weight,
+        self, DAY, DISK_RESERVE_BYTES, MAILBOX_UNREAD_DAYS, PROOF_STALE, SWEEP_ROWS,
+        WEIGHT_MIN_BYTES, weight,
     },
     outside::Outside,
     quota::{AddressQuota, ClientAddress, Quota},
@@ -69,12 +69,12 @@ pub(crate) struct Ledger {
     pub(crate) watchers: Watchers,
     pub(crate) readers: Readers,
     pub(super) verified_proofs: VerifiedProofs,
-    /// The boxes that were used, each with its new `read_day`, until a sweep writes that.
-    pub(super) touched: BTreeMap<BoxName, i64>,
+    /// The mailboxes that were used, each with its new `read_day`, until a sweep writes that.
+    pub(super) touched: BTreeMap<MailboxName, i64>,
     pub(super) daily: DailyQuotas,
     /// What each address has read in this minute.
     pub(super) reads: AddressQuota,
-    /// What was read of each box beyond its reader's allowance.
+    /// What was read of each mailbox beyond its reader's allowance.
     pub(super) spare_reads: Quota,
     /// Is notified when a notice was stored.
     pub(crate) news: Arc<Notify>,
@@ -84,9 +84,9 @@ pub(crate) struct Ledger {
 pub(super) struct DailyQuotas {
     pub(super) wishes: AddressQuota,
     pub(super) choices: AddressQuota,
-    pub(super) boxes: AddressQuota,
+    pub(super) mailboxes: AddressQuota,
     pub(super) frame_bytes: AddressQuota,
-    /// These four count by address and box.
+    /// These four count by address and mailbox.
     pub(super) slots: AddressQuota,
     pub(super) short_frames: AddressQuota,
     pub(super) short_frames_this_minute: AddressQuota,
@@ -98,7 +98,7 @@ pub(super) struct DailyQuotas {
     pub(super) bytes: AddressQuota,
     pub(super) counters: AddressQuota,
     /// These two count by address and counter.
-    pub(super) visitor_boxes: AddressQuota,
+    pub(super) visitor_mailboxes: AddressQuota,
     pub(super) visitor_bytes: AddressQuota,
     /// These two count by pass, and the last one by backup.
     pub(super) pass_uses: Quota,
@@ -112,7 +112,7 @@ impl DailyQuotas {
         Self {
             wishes: quota(limits::WISHES_A_DAY, DAY),
             choices: quota(limits::CHOICES_A_DAY, DAY),
-            boxes: quota(limits::BOXES_A_DAY, DAY),
+            mailboxes: quota(limits::MAILBOXES_A_DAY, DAY),
             frame_bytes: quota(limits::FRAME_BYTES_A_DAY, DAY),
             slots: quota(limits::SLOTS_A_DAY, DAY),
             short_frames: quota(limits::SHORT_FRAMES_A_DAY, DAY),
@@ -127,7 +127,7 @@ impl DailyQuotas {
                 DAY,
             ),
             counters: quota(limits::COUNTERS_A_DAY, DAY),
-            visitor_boxes: quota(limits::VISITOR_BOXES_A_DAY, DAY),
+            visitor_mailboxes: quota(limits::VISITOR_MAILBOXES_A_DAY, DAY),
             visitor_bytes: quota(limits::VISITOR_BYTES_A_DAY, DAY),
             pass_uses: Quota::new(limits::PASS_USES_A_DAY, DAY),
             pass_frame_bytes: Quota::new(limits::PASS_FRAME_BYTES_A_DAY, DAY),
@@ -138,7 +138,7 @@ impl DailyQuotas {
 
 /// What a relay holds. Its sizes are those at the last transaction.
 pub(crate) struct StorageStats {
-    pub(crate) boxes: u64,
+    pub(crate) mailboxes: u64,
     pub(crate) messages: u64,
     pub(crate) backups: u64,
     pub(crate) is_full: bool,
@@ -256,7 +256,7 @@ impl Ledger {
     }
 
     /// Removes expired frames and readers, and up to `SWEEP_ROWS` expired rows of each table. It
-    /// first writes which boxes were used. Returns whether more work may be left.
+    /// first writes which mailboxes were used. Returns whether more work may be left.
     pub(crate) fn remove_expired(&mut self) -> RequestResult<bool> {
         let now = to_sql_millis(self.now());
         let today = self.today();
@@ -269,11 +269,11 @@ impl Ledger {
                 break;
             };
             self.execute(
-                "UPDATE boxes SET read_day = max(read_day, ?) WHERE name = ?",
+                "UPDATE mailboxes SET read_day = max(read_day, ?) WHERE name = ?",
                 params![day, name.0],
             )?;
         }
-        // No box may expire while its use is not written.
+        // No mailbox may expire while its use is not written.
         if !self.touched.is_empty() {
             return Ok(true);
         }
@@ -287,12 +287,17 @@ impl Ledger {
             ("listings", "seq", "until", now),
             ("origins", "url", "checked", stale),
             ("backups", "name", "until", now),
-            ("boxes", "name", "read_day", today - BOX_UNREAD_DAYS - 1),
+            (
+                "mailboxes",
+                "name",
+                "read_day",
+                today - MAILBOX_UNREAD_DAYS - 1,
+            ),
         ];
 
         let sql = format!(
-            "DELETE FROM boxes WHERE name IN
-                (SELECT name FROM guest_boxes WHERE until <= ? LIMIT {SWEEP_ROWS})"
+            "DELETE FROM mailboxes WHERE name IN
+                (SELECT name FROM guest_mailboxes WHERE until <= ? LIMIT {SWEEP_ROWS})"
         );
         let mut has_more = self.execute(&sql, [now])? == SWEEP_ROWS;
         for (table, key, column, bound) in tables {
@@ -307,7 +312,7 @@ impl Ledger {
 
     pub(crate) fn storage_stats(&self) -> RequestResult<StorageStats> {
         Ok(StorageStats {
-            boxes: self.query_number("SELECT count(*) FROM boxes", [])?,
+            mailboxes: self.query_number("SELECT count(*) FROM mailboxes", [])?,
             messages: self.query_number("SELECT count(*) FROM messages", [])?,
             backups: self.query_number("SELECT count(*) FROM backups", [])?,
             is_full: self.is_full,

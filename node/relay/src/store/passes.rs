@@ -1,29 +1,30 @@
 //! The room that does not depend on an IP address, which a neighbour may share and use up.
 //!
-//! - A *pass* is room that a box's owner has reserved for one peer. It holds one recall and one
-//!   answer to a warning, opens one box for answers, and carries a few frames.
-//! - A *counter* is a box whose owner is counted under it, and not under its address.
+//! - A *pass* is room that a mailbox's owner has reserved for one peer. It holds one recall and one
+//!   answer to a warning, opens one mailbox for answers, and carries a few frames.
+//! - A *counter* is a mailbox whose owner is counted under it, and not under its address.
 //! - A *visitor* is an address that calls a counter. It has room at that counter alone.
 //!
-//! A box that was opened with a pass or as a visitor is a *guest box*. It gets no passes and can't
-//! be a counter until its owner pays for it, so that such room never makes more of itself.
+//! A mailbox that was opened with a pass or as a visitor is a *guest mailbox*. It gets no passes
+//! and can't be a counter until its owner pays for it, so that such room never makes more of
+//! itself.
 //!
-//! A pass is stored only as a hash with the box for which it holds. So the disk does not tell which
-//! boxes belong to a counter, or who has called whom.
+//! A pass is stored only as a hash with the mailbox for which it holds. So the disk does not tell
+//! which mailboxes belong to a counter, or who has called whom.
 
 use allod_crypto::sha256;
 use allod_protocol::{
-    model::{pass::PassId, relay::BoxName},
+    model::{pass::PassId, relay::MailboxName},
     wire::post::Post,
 };
 use rusqlite::params;
 
 use super::{
-    boxes::MessageKind,
     ledger::{Ledger, to_sql_millis},
+    mailboxes::MessageKind,
 };
 use crate::{
-    limits::{DAY, KEPT_LIFE, PASS_ROWS_A_BOX, RECALL_POST_MAX_BYTES, weight},
+    limits::{DAY, KEPT_LIFE, PASS_ROWS_A_MAILBOX, RECALL_POST_MAX_BYTES, weight},
     quota::ClientAddress,
     refusal::{Refusal, RequestResult},
 };
@@ -32,8 +33,8 @@ use crate::{
 #[derive(Clone)]
 pub(crate) struct Caller {
     pub(crate) address: ClientAddress,
-    /// The boxes whose secrets it has shown as its counters.
-    pub(crate) counters: Vec<BoxName>,
+    /// The mailboxes whose secrets it has shown as its counters.
+    pub(crate) counters: Vec<MailboxName>,
     /// Its passes whose signatures hold.
     pub(crate) passes: Vec<PassId>,
 }
@@ -48,14 +49,14 @@ impl From<ClientAddress> for Caller {
     }
 }
 
-/// A pass at one box.
+/// A pass at one mailbox.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-pub(super) struct BoxPass {
-    name: BoxName,
+pub(super) struct MailboxPass {
+    name: MailboxName,
     id: PassId,
 }
 
-impl BoxPass {
+impl MailboxPass {
     /// What stands for it in one table. Each table has its own label, so that they can't be joined.
     fn digest(self, table: &str) -> Vec<u8> {
         sha256(&[table.as_bytes(), &self.name.0, &self.id.0])[..16].to_vec()
@@ -75,18 +76,18 @@ impl Ledger {
         Ok(caller.address)
     }
 
-    pub(super) fn is_counter(&self, name: BoxName) -> RequestResult<bool> {
+    pub(super) fn is_counter(&self, name: MailboxName) -> RequestResult<bool> {
         Ok(self.query_number("SELECT count(*) FROM counters WHERE name = ?", [name.0])? > 0)
     }
 
-    /// The first of a caller's passes that is reserved at this box.
+    /// The first of a caller's passes that is reserved at this mailbox.
     pub(super) fn find_pass(
         &self,
-        name: BoxName,
+        name: MailboxName,
         caller: &Caller,
-    ) -> RequestResult<Option<BoxPass>> {
+    ) -> RequestResult<Option<MailboxPass>> {
         for id in &caller.passes {
-            let pass = BoxPass { name, id: *id };
+            let pass = MailboxPass { name, id: *id };
             let sql = "SELECT count(*) FROM passes WHERE digest = ?";
             if self.query_number(sql, [pass.digest("passes")])? > 0 {
                 return Ok(Some(pass));
@@ -95,18 +96,18 @@ impl Ledger {
         Ok(None)
     }
 
-    /// Reserves passes at each box and at the caller's counters, for as long as that box is open. A
-    /// box that the caller has shown as its counter becomes one. Returns the boxes that are not
-    /// open, or for which a limit was reached.
+    /// Reserves passes at each mailbox and at the caller's counters, for as long as that mailbox is
+    /// open. A mailbox that the caller has shown as its counter becomes one. Returns the mailboxes
+    /// that are not open, or for which a limit was reached.
     pub(crate) fn reserve_all(
         &mut self,
-        boxes: &[(BoxName, Vec<PassId>)],
+        mailboxes: &[(MailboxName, Vec<PassId>)],
         caller: &Caller,
-    ) -> RequestResult<Vec<BoxName>> {
+    ) -> RequestResult<Vec<MailboxName>> {
         let account = self.account_of(caller)?;
         let mut refused = Vec::new();
-        for (name, passes) in boxes {
-            match self.reserve_box(*name, passes, caller, account) {
+        for (name, passes) in mailboxes {
+            match self.reserve_mailbox(*name, passes, caller, account) {
                 Ok(()) => {}
                 Err(Refusal::Limit(_) | Refusal::NotFound(_)) => refused.push(*name),
                 Err(refusal) => return Err(refusal),
@@ -115,18 +116,22 @@ impl Ledger {
         Ok(refused)
     }
 
-    fn reserve_box(
+    fn reserve_mailbox(
         &mut self,
-        name: BoxName,
+        name: MailboxName,
         passes: &[PassId],
         caller: &Caller,
         account: ClientAddress,
     ) -> RequestResult<()> {
         let now = self.now();
-        self.require_box(name)?;
-        if self.query_number("SELECT count(*) FROM guest_boxes WHERE name = ?", [name.0])? > 0 {
-            self.daily.boxes.charge(account, 1, now)?;
-            self.execute("DELETE FROM guest_boxes WHERE name = ?", [name.0])?;
+        self.require_mailbox(name)?;
+        if self.query_number(
+            "SELECT count(*) FROM guest_mailboxes WHERE name = ?",
+            [name.0],
+        )? > 0
+        {
+            self.daily.mailboxes.charge(account, 1, now)?;
+            self.execute("DELETE FROM guest_mailboxes WHERE name = ?", [name.0])?;
         }
         if caller.counters.contains(&name) && !self.is_counter(name)? {
             self.daily.counters.charge(caller.address, 1, now)?;
@@ -135,21 +140,21 @@ impl Ledger {
 
         let mut wanted = Vec::new();
         for &place in caller.counters.iter().chain([&name]) {
-            let at_place = |id: &PassId| BoxPass {
+            let at_place = |id: &PassId| MailboxPass {
                 name: place,
                 id: *id,
             };
             wanted.extend(passes.iter().map(|id| at_place(id).digest("passes")));
         }
 
-        // Earlier passes stay while there is room. Replacing them costs as much as a new box, since
-        // each new pass may store another recall.
+        // Earlier passes stay while there is room. Replacing them costs as much as a new mailbox,
+        // since each new pass may store another recall.
         let held: Vec<Vec<u8>> =
-            self.query_column("SELECT digest FROM passes WHERE box = ?", [name.0])?;
+            self.query_column("SELECT digest FROM passes WHERE mailbox = ?", [name.0])?;
         let new_rows = wanted.iter().filter(|row| !held.contains(row)).count();
-        if held.len() + new_rows > PASS_ROWS_A_BOX {
-            self.daily.boxes.charge(account, 1, now)?;
-            self.execute("DELETE FROM passes WHERE box = ?", [name.0])?;
+        if held.len() + new_rows > PASS_ROWS_A_MAILBOX {
+            self.daily.mailboxes.charge(account, 1, now)?;
+            self.execute("DELETE FROM passes WHERE mailbox = ?", [name.0])?;
         }
         for digest in wanted {
             let sql = "INSERT OR IGNORE INTO passes VALUES (?, ?)";
@@ -163,7 +168,7 @@ impl Ledger {
     /// from the pass's slot, and another holder of the pass can't replace it in the ordinary one.
     pub(crate) fn post_as(
         &mut self,
-        to: BoxName,
+        to: MailboxName,
         caller: &Caller,
         post: &Post,
         body: &[u8],
@@ -189,7 +194,7 @@ impl Ledger {
     /// account can't.
     fn store_with_pass(
         &mut self,
-        pass: BoxPass,
+        pass: MailboxPass,
         account: ClientAddress,
         post: &Post,
         body: &[u8],
@@ -220,40 +225,41 @@ impl Ledger {
         Ok(())
     }
 
-    /// Opens a box as [`Self::open_box`] does, for the answers to a call at the box `callee`. If a
-    /// limit refuses that, it opens a guest box with the caller's pass there, or as a visitor.
+    /// Opens a mailbox as [`Self::open_mailbox`] does, for the answers to a call at the mailbox
+    /// `callee`. If a limit refuses that, it opens a guest mailbox with the caller's pass there, or
+    /// as a visitor.
     pub(crate) fn open_for_call(
         &mut self,
-        name: BoxName,
-        callee: BoxName,
+        name: MailboxName,
+        callee: MailboxName,
         caller: &Caller,
     ) -> RequestResult<bool> {
-        let refusal = match self.open_box(name, self.account_of(caller)?) {
+        let refusal = match self.open_mailbox(name, self.account_of(caller)?) {
             Err(refusal @ Refusal::Limit(_)) => refusal,
             outcome => return outcome,
         };
 
         let now = self.now();
         let (sponsor, until) = if let Some(pass) = self.find_pass(callee, caller)? {
-            self.daily.pass_uses.charge((pass, "box"), 1, now)?;
-            let sponsor = pass.digest("guest_boxes");
-            let sql = "SELECT name FROM guest_boxes WHERE pass = ?";
+            self.daily.pass_uses.charge((pass, "mailbox"), 1, now)?;
+            let sponsor = pass.digest("guest_mailboxes");
+            let sql = "SELECT name FROM guest_mailboxes WHERE pass = ?";
             if let Some(earlier) = self.query_value(sql, [&sponsor])? {
-                self.close_box(BoxName(earlier))?;
+                self.close_mailbox(MailboxName(earlier))?;
             }
             (Some(sponsor), None)
         } else if self.is_counter(callee)? {
             self.require_free_space()?;
             let allowance = self.watchers.allowance_at(callee);
-            let quota = &mut self.daily.visitor_boxes;
+            let quota = &mut self.daily.visitor_mailboxes;
             quota.charge_with(allowance, caller.address, callee, 1, now)?;
             (None, Some(to_sql_millis(now.after(DAY))))
         } else {
             return Err(refusal);
         };
 
-        self.insert_box(name)?;
-        let sql = "INSERT OR REPLACE INTO guest_boxes VALUES (?, ?, ?)";
+        self.insert_mailbox(name)?;
+        let sql = "INSERT OR REPLACE INTO guest_mailboxes VALUES (?, ?, ?)";
         self.execute(sql, params![name.0, sponsor, until])?;
         self.watchers.wake(name);
         Ok(true)

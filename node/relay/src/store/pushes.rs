@@ -1,13 +1,13 @@
-//! Stores where the owners of boxes want to be woken, and decides which pushes are due.
+//! Stores where the owners of mailboxes want to be woken, and decides which pushes are due.
 //!
-//! News in a box causes one push, and no other until the box is read or its subscription is
+//! News in a mailbox causes one push, and no other until the mailbox is read or its subscription is
 //! renewed. A push beyond the daily limit waits, and is not dropped. An attempt is stored before it
 //! is made, so a crash repeats a push and loses none.
 
 use std::time::Duration;
 
 use allod_core::relay::json::PushSubscription;
-use allod_protocol::model::relay::BoxName;
+use allod_protocol::model::relay::MailboxName;
 use rusqlite::params;
 
 use super::ledger::{Ledger, to_sql_millis};
@@ -21,7 +21,7 @@ const PAGE_ROWS: usize = 1_024;
 
 /// A push that is to be sent now.
 pub(crate) struct DuePush {
-    name: BoxName,
+    name: MailboxName,
     pub(crate) endpoint: String,
 }
 
@@ -41,7 +41,7 @@ pub(crate) enum PushOutcome {
     Failed,
 }
 
-/// One box's row. Its times are milliseconds since 1970.
+/// One mailbox's row. Its times are milliseconds since 1970.
 #[derive(Default)]
 struct Subscription {
     /// The row outlives its endpoint, so that subscribing again does not reset the daily count.
@@ -50,7 +50,7 @@ struct Subscription {
     is_muted: bool,
     /// When the push for unread news is due.
     news_at: Option<i64>,
-    /// Whether news was pushed, and the box has not been read since.
+    /// Whether news was pushed, and the mailbox has not been read since.
     is_pushed: bool,
     remind_at: Option<i64>,
     /// When the push that is under way is tried again.
@@ -114,14 +114,14 @@ impl Ledger {
             .ok_or(Refusal::Fault(None))
     }
 
-    /// Stores or renews an open box's subscription, whose endpoint the caller has checked. Its
+    /// Stores or renews an open mailbox's subscription, whose endpoint the caller has checked. Its
     /// owner's app is running, so news that waits needs no push.
     pub(crate) fn subscribe(
         &mut self,
-        name: BoxName,
+        name: MailboxName,
         wanted: PushSubscription,
     ) -> RequestResult<()> {
-        self.require_box(name)?;
+        self.require_mailbox(name)?;
         let mut subscription = self.load_subscription(name)?.unwrap_or_default();
         if subscription.endpoint.as_ref() != Some(&wanted.endpoint) {
             self.require_free_space()?;
@@ -133,8 +133,8 @@ impl Ledger {
         self.save_subscription(name, &subscription)
     }
 
-    /// Forgets a box's endpoint, if it has one.
-    pub(crate) fn unsubscribe(&mut self, name: BoxName) -> RequestResult<()> {
+    /// Forgets a mailbox's endpoint, if it has one.
+    pub(crate) fn unsubscribe(&mut self, name: MailboxName) -> RequestResult<()> {
         let Some(mut subscription) = self.load_subscription(name)? else {
             return Ok(());
         };
@@ -142,9 +142,9 @@ impl Ledger {
         self.save_subscription(name, &subscription)
     }
 
-    /// Plans a push for a box that has got news, unless it has no endpoint, is muted or was
+    /// Plans a push for a mailbox that has got news, unless it has no endpoint, is muted or was
     /// pushed for already.
-    pub(crate) fn mark_news(&mut self, name: BoxName) -> RequestResult<()> {
+    pub(crate) fn mark_news(&mut self, name: MailboxName) -> RequestResult<()> {
         let Some(mut subscription) = self.load_subscription(name)? else {
             return Ok(());
         };
@@ -157,15 +157,18 @@ impl Ledger {
         self.save_subscription(name, &subscription)
     }
 
-    /// Records that a box's stored messages were read, so that the next news is pushed. A planned
-    /// push stays, since the reader may be an app that the phone has just suspended.
+    /// Records that a mailbox's stored messages were read, so that the next news is pushed. A
+    /// planned push stays, since the reader may be an app that the phone has just suspended.
     ///
     /// It writes at most once for each push. A failure is ignored: it must not keep a revocation
     /// from being read, and the app's next renewal does the same.
-    pub(super) fn mark_collected(&self, name: BoxName) {
-        let sql = "SELECT is_pushed FROM pushes WHERE box = ?";
+    pub(super) fn mark_collected(&self, name: MailboxName) {
+        let sql = "SELECT is_pushed FROM pushes WHERE mailbox = ?";
         if self.query_value(sql, [name.0]) == Ok(Some(true)) {
-            let _ = self.execute("UPDATE pushes SET is_pushed = 0 WHERE box = ?", [name.0]);
+            let _ = self.execute(
+                "UPDATE pushes SET is_pushed = 0 WHERE mailbox = ?",
+                [name.0],
+            );
         }
     }
 
@@ -175,7 +178,7 @@ impl Ledger {
         &self,
         after: PushCursor,
     ) -> RequestResult<(Vec<DuePush>, PushCursor)> {
-        let sql = "SELECT box, endpoint, due, rowid FROM pushes \
+        let sql = "SELECT mailbox, endpoint, due, rowid FROM pushes \
             WHERE due <= ? AND (due, rowid) > (?, ?) ORDER BY due, rowid LIMIT ?";
         let now = to_sql_millis(self.now());
         let rows: Vec<([u8; 16], String, i64, i64)> =
@@ -186,7 +189,7 @@ impl Ledger {
             None => PushCursor::default(),
         };
         let page = rows.into_iter().map(|(name, endpoint, ..)| DuePush {
-            name: BoxName(name),
+            name: MailboxName(name),
             endpoint,
         });
         Ok((page.collect(), next))
@@ -208,7 +211,7 @@ impl Ledger {
         Ok(begun)
     }
 
-    /// Records how an attempt ended, unless the box has got another endpoint meanwhile.
+    /// Records how an attempt ended, unless the mailbox has got another endpoint meanwhile.
     pub(crate) fn finish_push(
         &mut self,
         push: &DuePush,
@@ -228,9 +231,9 @@ impl Ledger {
         self.save_subscription(push.name, &subscription)
     }
 
-    fn load_subscription(&self, name: BoxName) -> RequestResult<Option<Subscription>> {
+    fn load_subscription(&self, name: MailboxName) -> RequestResult<Option<Subscription>> {
         let sql = "SELECT endpoint, news_at, is_pushed, remind_at, retry_at, attempts, \
-            counted_until, count, is_muted FROM pushes WHERE box = ?";
+            counted_until, count, is_muted FROM pushes WHERE mailbox = ?";
         let Some(row) = self.query_rows(sql, [name.0])?.pop() else {
             return Ok(None);
         };
@@ -259,7 +262,11 @@ impl Ledger {
         }))
     }
 
-    fn save_subscription(&self, name: BoxName, subscription: &Subscription) -> RequestResult<()> {
+    fn save_subscription(
+        &self,
+        name: MailboxName,
+        subscription: &Subscription,
+    ) -> RequestResult<()> {
         let row = params![
             name.0,
             subscription.endpoint,

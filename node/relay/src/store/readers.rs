@@ -1,12 +1,12 @@
-//! Readers, each of which reads many boxes with one cursor.
+//! Readers, each of which reads many mailboxes with one cursor.
 //!
-//! A read that brings a reader's secret makes the relay remember the boxes that it names. Later
-//! reads look only at those that have changed, so their cost does not grow with the boxes.
+//! A read that brings a reader's secret makes the relay remember the mailboxes that it names. Later
+//! reads look only at those that have changed, so their cost does not grow with the mailboxes.
 //!
-//! Readers live in memory alone: the disk does not tell which boxes belong together. After a
-//! restart, a restore or a long silence the caller is told to name its boxes again, and so learns
-//! which of them are missing. A box is remembered only for whoever shows its own secret, and stays
-//! with all other readers that have it.
+//! Readers live in memory alone: the disk does not tell which mailboxes belong together. After a
+//! restart, a restore or a long silence the caller is told to name its mailboxes again, and so
+//! learns which of them are missing. A mailbox is remembered only for whoever shows its own secret,
+//! and stays with all other readers that have it.
 
 use std::{
     collections::{BTreeMap, HashMap, HashSet},
@@ -15,19 +15,19 @@ use std::{
 
 use allod_core::relay::json::{ReadResponse, ReaderState};
 use allod_platform::rng;
-use allod_protocol::model::{relay::BoxName, time::Timestamp};
+use allod_protocol::model::{relay::MailboxName, time::Timestamp};
 use rand_core::Rng as _;
 use tokio::sync::Notify;
 
 use super::{
     ledger::Ledger,
-    reading::{BoxRead, Position, Precedence, Progress, ReadKind},
-    watchers::{BoxQueue, Watch},
+    reading::{MailboxRead, Position, Precedence, Progress, ReadKind},
+    watchers::{MailboxQueue, Watch},
 };
 use crate::{
     limits::{
-        Allowance, ITEMS_AN_ANSWER, READER_LIFE, READER_RENEWAL_DAYS, READER_WEIGHT_BOXES,
-        WATCHED_BOXES,
+        Allowance, ITEMS_AN_ANSWER, READER_LIFE, READER_RENEWAL_DAYS, READER_WEIGHT_MAILBOXES,
+        WATCHED_MAILBOXES,
     },
     quota::{ClientAddress, Pool, Share},
     refusal::RequestResult,
@@ -36,14 +36,14 @@ use crate::{
 /// What a read asks of its reader.
 pub(crate) struct ReaderOrder {
     /// The hash of the reader's secret.
-    pub(crate) name: BoxName,
+    pub(crate) name: MailboxName,
     pub(crate) after: Option<String>,
-    pub(crate) forget: Vec<BoxName>,
+    pub(crate) forget: Vec<MailboxName>,
 }
 
-/// All readers, and the room for their boxes.
+/// All readers, and the room for their mailboxes.
 pub(crate) struct Readers {
-    by_name: HashMap<BoxName, Reader>,
+    by_name: HashMap<MailboxName, Reader>,
     /// The room of all who have no allowance, which they share with reads that have no reader.
     pub(crate) common_room: Pool,
     /// The room of each company that has one, by its key and its allowance.
@@ -58,18 +58,18 @@ struct Reader {
     caller: ClientAddress,
     room: Share,
     watch: Watch,
-    /// How far the caller has confirmed each box that it has got anything from.
-    positions: HashMap<BoxName, Position>,
-    /// The boxes that had more than an answer took, in the order of their turns.
-    backlog: BoxQueue,
-    /// The number in its cursors. It grows when a read names boxes, or an answer has anything.
+    /// How far the caller has confirmed each mailbox that it has got anything from.
+    positions: HashMap<MailboxName, Position>,
+    /// The mailboxes that had more than an answer took, in the order of their turns.
+    backlog: MailboxQueue,
+    /// The number in its cursors. It grows when a read names mailboxes, or an answer has anything.
     last_answer: u64,
-    /// That number after the last read that named boxes.
+    /// That number after the last read that named mailboxes.
     last_naming: u64,
-    /// How far the last answer read its boxes.
-    unconfirmed: Vec<(BoxName, Position)>,
+    /// How far the last answer read its mailboxes.
+    unconfirmed: Vec<(MailboxName, Position)>,
     read_at: Timestamp,
-    /// The day on which its boxes were last kept from expiring.
+    /// The day on which its mailboxes were last kept from expiring.
     renewed_day: i64,
 }
 
@@ -77,7 +77,7 @@ impl Default for Readers {
     fn default() -> Self {
         Self {
             by_name: HashMap::new(),
-            common_room: Pool::new(WATCHED_BOXES),
+            common_room: Pool::new(WATCHED_MAILBOXES),
             own_rooms: HashMap::new(),
             restores: 0,
         }
@@ -85,27 +85,27 @@ impl Default for Readers {
 }
 
 impl Readers {
-    /// Takes room for this many boxes, if the caller has that much left.
-    fn reserve(&mut self, caller: ClientAddress, boxes: usize) -> Option<Share> {
+    /// Takes room for this many mailboxes, if the caller has that much left.
+    fn reserve(&mut self, caller: ClientAddress, mailboxes: usize) -> Option<Share> {
         let Some(company) = caller.company() else {
-            return self.common_room.try_acquire(Some(caller), boxes).ok();
+            return self.common_room.try_acquire(Some(caller), mailboxes).ok();
         };
 
         let room = self
             .own_rooms
             .entry((company.key, company.allowance))
-            .or_insert_with(|| Pool::new(company.allowance.raise(WATCHED_BOXES)));
-        room.try_acquire(None, boxes).ok()
+            .or_insert_with(|| Pool::new(company.allowance.raise(WATCHED_MAILBOXES)));
+        room.try_acquire(None, mailboxes).ok()
     }
 
     /// Removes a reader from the table, and charges it to this caller. One for which the caller has
     /// no room is dropped.
-    fn take(&mut self, name: BoxName, caller: ClientAddress) -> Option<Reader> {
+    fn take(&mut self, name: MailboxName, caller: ClientAddress) -> Option<Reader> {
         let mut reader = self.by_name.remove(&name)?;
         if reader.caller != caller {
-            let boxes = reader.weight();
+            let mailboxes = reader.weight();
             reader.room.shrink_to(0);
-            reader.room = self.reserve(caller, boxes)?;
+            reader.room = self.reserve(caller, mailboxes)?;
             reader.caller = caller;
         }
         Some(reader)
@@ -127,7 +127,7 @@ impl Reader {
         cursor.starts_with(&format!("{:x}.", self.id))
     }
 
-    /// Whether this cursor was issued after boxes were last named.
+    /// Whether this cursor was issued after mailboxes were last named.
     fn follows_last_naming(&self, cursor: &str) -> bool {
         let number = cursor.strip_prefix(&format!("{:x}.", self.id));
         number
@@ -135,12 +135,12 @@ impl Reader {
             .is_some_and(|number| number >= self.last_naming)
     }
 
-    /// The room that it needs, in boxes.
+    /// The room that it needs, in mailboxes.
     fn weight(&self) -> usize {
-        READER_WEIGHT_BOXES + self.watch.names().len()
+        READER_WEIGHT_MAILBOXES + self.watch.names().len()
     }
 
-    fn forget(&mut self, names: &[BoxName]) {
+    fn forget(&mut self, names: &[MailboxName]) {
         for name in names {
             self.watch.remove(*name);
             self.positions.remove(name);
@@ -149,7 +149,7 @@ impl Reader {
         self.room.shrink_to(self.weight());
     }
 
-    fn set_position(&mut self, name: BoxName, position: Position) {
+    fn set_position(&mut self, name: MailboxName, position: Position) {
         if position == Position::default() {
             self.positions.remove(&name);
         } else {
@@ -157,12 +157,12 @@ impl Reader {
         }
     }
 
-    /// Adds the next boxes that have changed, and those of the backlog, to the `reads` of one
+    /// Adds the next mailboxes that have changed, and those of the backlog, to the `reads` of one
     /// answer.
-    fn add_due_boxes(&mut self, reads: &mut Vec<BoxRead>) {
-        let mut seen: HashSet<BoxName> = reads.iter().map(|read| read.name).collect();
+    fn add_due_mailboxes(&mut self, reads: &mut Vec<MailboxRead>) {
+        let mut seen: HashSet<MailboxName> = reads.iter().map(|read| read.name).collect();
         let backlog = self.backlog.take(ITEMS_AN_ANSWER);
-        let places: HashMap<BoxName, usize> = backlog.iter().copied().zip(0..).collect();
+        let places: HashMap<MailboxName, usize> = backlog.iter().copied().zip(0..).collect();
         let queues = [
             (Precedence::New, self.watch.take_changed(ITEMS_AN_ANSWER)),
             (Precedence::Backlog, backlog),
@@ -171,7 +171,7 @@ impl Reader {
             for name in names {
                 if self.watch.names().contains(&name) && seen.insert(name) {
                     let position = self.positions.get(&name).copied().unwrap_or_default();
-                    reads.push(BoxRead::new(name, position, precedence));
+                    reads.push(MailboxRead::new(name, position, precedence));
                 }
             }
         }
@@ -181,9 +181,9 @@ impl Reader {
         }
     }
 
-    /// Notes what an answer has of its boxes, and queues those that have more. One that it did not
-    /// reach keeps its place in the backlog.
-    fn record_answer(&mut self, reads: &[BoxRead]) {
+    /// Notes what an answer has of its mailboxes, and queues those that have more. One that it did
+    /// not reach keeps its place in the backlog.
+    fn record_answer(&mut self, reads: &[MailboxRead]) {
         let mut passed_over = BTreeMap::new();
         for read in reads {
             if !self.watch.names().contains(&read.name) {
@@ -215,19 +215,19 @@ impl Reader {
 }
 
 impl Ledger {
-    /// Begins a read with a reader, which ends the wait of its earlier read. It reads `boxes`, and
-    /// those that the reader has and that have news. Returns the answer, and what is notified when
-    /// there may be more. Without room for the reader it reads only `boxes`.
+    /// Begins a read with a reader, which ends the wait of its earlier read. It reads `mailboxes`,
+    /// and those that the reader has and that have news. Returns the answer, and what is notified
+    /// when there may be more. Without room for the reader it reads only `mailboxes`.
     pub(crate) fn begin_read(
         &mut self,
         order: &ReaderOrder,
-        boxes: &[(BoxName, String)],
+        mailboxes: &[(MailboxName, String)],
         by: ClientAddress,
     ) -> RequestResult<(ReadResponse, Option<Arc<Notify>>)> {
         self.drop_readers_if_restored()?;
         let known = self.readers.take(order.name, by);
         let Some(mut reader) = known.or_else(|| self.new_reader(by)) else {
-            return Ok((self.read_boxes(boxes, by)?, None));
+            return Ok((self.read_mailboxes(mailboxes, by)?, None));
         };
 
         reader.watch.set_allowance(by.allowance());
@@ -235,20 +235,21 @@ impl Ledger {
         let after = order.after.as_deref();
         let restarted = after.is_some_and(|cursor| !reader.has_issued(cursor));
         self.settle_last_answer(&mut reader, after);
-        // A cancelled read can arrive late, and must not drop a box that was named again since.
+        // A cancelled read can arrive late, and must not drop a mailbox that was named again since.
         if after.is_some_and(|cursor| reader.follows_last_naming(cursor)) {
             reader.forget(&order.forget);
         }
 
-        let named = self.parse_positions(boxes)?;
+        let named = self.parse_positions(mailboxes)?;
         if !named.is_empty() {
             reader.last_answer += 1;
             reader.last_naming = reader.last_answer;
         }
         let remembered = self.remember(&mut reader, &named);
-        self.renew_boxes(&mut reader);
+        self.renew_mailboxes(&mut reader);
 
-        // After a fault the reader is gone, so its caller names all boxes again and misses nothing.
+        // After a fault the reader is gone, so its caller names all mailboxes again and misses
+        // nothing.
         let mut mail = self.read_for(&mut reader, named)?;
         mail.reader = Some(ReaderState {
             next: reader.cursor(),
@@ -263,7 +264,7 @@ impl Ledger {
     /// a later read has taken its place.
     pub(crate) fn resume_read(
         &mut self,
-        name: BoxName,
+        name: MailboxName,
         woken: &Arc<Notify>,
     ) -> RequestResult<Option<ReadResponse>> {
         let is_waiting = |reader: &Reader| Arc::ptr_eq(&reader.watch.woken(), woken);
@@ -296,12 +297,12 @@ impl Ledger {
 
     fn new_reader(&mut self, caller: ClientAddress) -> Option<Reader> {
         Some(Reader {
-            room: self.readers.reserve(caller, READER_WEIGHT_BOXES)?,
+            room: self.readers.reserve(caller, READER_WEIGHT_MAILBOXES)?,
             id: rng().next_u64(),
             caller,
             watch: self.watchers.watch([]),
             positions: HashMap::new(),
-            backlog: BoxQueue::default(),
+            backlog: MailboxQueue::default(),
             last_answer: 0,
             last_naming: 0,
             unconfirmed: Vec::new(),
@@ -311,7 +312,7 @@ impl Ledger {
     }
 
     /// Moves on past the last answer if `after` is its cursor. Otherwise that answer was lost, and
-    /// its boxes are read again.
+    /// its mailboxes are read again.
     fn settle_last_answer(&mut self, reader: &mut Reader, after: Option<&str>) {
         let has_arrived = after == Some(reader.cursor().as_str());
         for (name, position) in std::mem::take(&mut reader.unconfirmed) {
@@ -324,12 +325,12 @@ impl Ledger {
         }
     }
 
-    /// Adds the named boxes to a reader, each at its position. Returns `false`, and adds none, if
-    /// there is no room for them all.
-    fn remember(&mut self, reader: &mut Reader, named: &[BoxRead]) -> bool {
-        let is_new = |read: &&BoxRead| !reader.watch.names().contains(&read.name);
-        let new_boxes = named.iter().filter(is_new).count();
-        let Some(room) = self.readers.reserve(reader.caller, new_boxes) else {
+    /// Adds the named mailboxes to a reader, each at its position. Returns `false`, and adds none,
+    /// if there is no room for them all.
+    fn remember(&mut self, reader: &mut Reader, named: &[MailboxRead]) -> bool {
+        let is_new = |read: &&MailboxRead| !reader.watch.names().contains(&read.name);
+        let new_mailboxes = named.iter().filter(is_new).count();
+        let Some(room) = self.readers.reserve(reader.caller, new_mailboxes) else {
             return false;
         };
 
@@ -341,8 +342,8 @@ impl Ledger {
         true
     }
 
-    /// Keeps a reader's boxes from expiring for another period, once the last one is over.
-    fn renew_boxes(&mut self, reader: &mut Reader) {
+    /// Keeps a reader's mailboxes from expiring for another period, once the last one is over.
+    fn renew_mailboxes(&mut self, reader: &mut Reader) {
         let today = self.today();
         if today - reader.renewed_day >= READER_RENEWAL_DAYS {
             reader.renewed_day = today;
@@ -352,15 +353,15 @@ impl Ledger {
         }
     }
 
-    /// Makes one answer of the `named` boxes and of a reader's own that are due.
+    /// Makes one answer of the `named` mailboxes and of a reader's own that are due.
     fn read_for(
         &mut self,
         reader: &mut Reader,
-        named: Vec<BoxRead>,
+        named: Vec<MailboxRead>,
     ) -> RequestResult<ReadResponse> {
         reader.read_at = self.now();
         let mut reads = named;
-        reader.add_due_boxes(&mut reads);
+        reader.add_due_mailboxes(&mut reads);
         let mail = self.answer(&mut reads, ReadKind::ByReader, reader.caller)?;
         reader.record_answer(&reads);
 

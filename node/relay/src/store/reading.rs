@@ -1,13 +1,13 @@
-//! Makes the answer to a read, in which no box can crowd out another.
+//! Makes the answer to a read, in which no mailbox can crowd out another.
 
-use allod_core::relay::json::{ANSWER_BODIES_BYTES, BoxPage, Item, ReadResponse};
-use allod_protocol::model::relay::BoxName;
+use allod_core::relay::json::{ANSWER_BODIES_BYTES, Item, MailboxPage, ReadResponse};
+use allod_protocol::model::relay::MailboxName;
 use data_encoding::HEXLOWER;
 use rusqlite::params;
 
 use super::{
-    boxes::encode_item,
     ledger::{Ledger, to_sql_millis},
+    mailboxes::encode_item,
 };
 use crate::{
     limits::{ITEMS_A_TURN, ITEMS_AN_ANSWER, READER_RENEWAL_DAYS, TURN_BYTES, weight},
@@ -15,7 +15,7 @@ use crate::{
     refusal::RequestResult,
 };
 
-/// How far a box was read: the `seq` of its last stored message, and that of its last frame.
+/// How far a mailbox was read: the `seq` of its last stored message, and that of its last frame.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Position {
     pub(super) stored: i64,
@@ -29,7 +29,7 @@ pub(super) enum ReadKind {
     ByReader,
 }
 
-/// Which boxes an answer serves first.
+/// Which mailboxes an answer serves first.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Precedence {
     /// Something has just come for it.
@@ -38,7 +38,7 @@ pub(super) enum Precedence {
     Backlog,
 }
 
-/// How far an answer got with a box.
+/// How far an answer got with a mailbox.
 #[derive(Clone, Copy)]
 pub(super) enum Progress {
     NotReached,
@@ -46,9 +46,9 @@ pub(super) enum Progress {
     Finished,
 }
 
-/// One box of a read, which making the answer updates.
-pub(super) struct BoxRead {
-    pub(super) name: BoxName,
+/// One mailbox of a read, which making the answer updates.
+pub(super) struct MailboxRead {
+    pub(super) name: MailboxName,
     pub(super) position: Position,
     pub(super) precedence: Precedence,
     /// Its place in its reader's backlog, if it is near the front.
@@ -58,8 +58,8 @@ pub(super) struct BoxRead {
     pub(super) is_in_answer: bool,
 }
 
-impl BoxRead {
-    pub(super) const fn new(name: BoxName, position: Position, precedence: Precedence) -> Self {
+impl MailboxRead {
+    pub(super) const fn new(name: MailboxName, position: Position, precedence: Precedence) -> Self {
         Self {
             name,
             position,
@@ -71,7 +71,7 @@ impl BoxRead {
     }
 }
 
-/// What an answer, or one box in it, can still take. The last item may go beyond the bytes.
+/// What an answer, or one mailbox in it, can still take. The last item may go beyond the bytes.
 #[derive(Clone, Copy)]
 struct Budget {
     bytes: usize,
@@ -83,7 +83,7 @@ impl Budget {
         bytes: ANSWER_BODIES_BYTES,
         items: ITEMS_AN_ANSWER,
     };
-    /// What one box gets of an answer to a reader.
+    /// What one mailbox gets of an answer to a reader.
     const TURN: Self = Self {
         bytes: TURN_BYTES,
         items: ITEMS_A_TURN,
@@ -104,35 +104,35 @@ impl Budget {
 }
 
 impl Ledger {
-    /// Reads boxes after their cursors, without a reader.
-    pub(crate) fn read_boxes(
+    /// Reads mailboxes after their cursors, without a reader.
+    pub(crate) fn read_mailboxes(
         &mut self,
-        boxes: &[(BoxName, String)],
+        mailboxes: &[(MailboxName, String)],
         by: ClientAddress,
     ) -> RequestResult<ReadResponse> {
-        let mut reads = self.parse_positions(boxes)?;
+        let mut reads = self.parse_positions(mailboxes)?;
         self.answer(&mut reads, ReadKind::Once, by)
     }
 
-    /// The boxes that a read names. An unknown cursor is the start of its box.
+    /// The mailboxes that a read names. An unknown cursor is the start of its mailbox.
     pub(super) fn parse_positions(
         &self,
-        boxes: &[(BoxName, String)],
-    ) -> RequestResult<Vec<BoxRead>> {
-        let mut reads = Vec::with_capacity(boxes.len());
-        for (name, after) in boxes {
+        mailboxes: &[(MailboxName, String)],
+    ) -> RequestResult<Vec<MailboxRead>> {
+        let mut reads = Vec::with_capacity(mailboxes.len());
+        for (name, after) in mailboxes {
             let [stored, frame] = self.parse_cursor(after)?.unwrap_or_default();
             let position = Position { stored, frame };
-            reads.push(BoxRead::new(*name, position, Precedence::Backlog));
+            reads.push(MailboxRead::new(*name, position, Precedence::Backlog));
         }
         Ok(reads)
     }
 
-    /// Reads boxes after their positions. It drops the frames that the positions acknowledge, and
-    /// lists the boxes that are closed or restored as missing.
+    /// Reads mailboxes after their positions. It drops the frames that the positions acknowledge,
+    /// and lists the mailboxes that are closed or restored as missing.
     pub(super) fn answer(
         &mut self,
-        reads: &mut [BoxRead],
+        reads: &mut [MailboxRead],
         kind: ReadKind,
         by: ClientAddress,
     ) -> RequestResult<ReadResponse> {
@@ -140,14 +140,14 @@ impl Ledger {
             ReadKind::Once => Budget::ANSWER,
             ReadKind::ByReader => Budget::TURN,
         };
-        // A reader goes on reading a quiet box without looking at it.
+        // A reader goes on reading a quiet mailbox without looking at it.
         let used_through = match kind {
             ReadKind::Once => self.today(),
             ReadKind::ByReader => self.today() + READER_RENEWAL_DAYS,
         };
 
         let mut mail = ReadResponse::default();
-        let mut unread: Vec<(u64, &mut BoxRead)> = Vec::new();
+        let mut unread: Vec<(u64, &mut MailboxRead)> = Vec::new();
         for read in reads {
             if !self.touch(read.name, used_through)? || self.is_restored(read.name)? {
                 mail.missing.push(HEXLOWER.encode(&read.name.0));
@@ -164,8 +164,8 @@ impl Ledger {
             }
         }
 
-        // A little that has just come goes first. Then come the emptiest boxes, or a flood at some
-        // would fill every answer.
+        // A little that has just come goes first. Then come the emptiest mailboxes, or a flood at
+        // some would fill every answer.
         unread.sort_by_key(|(weight, read)| {
             let is_fresh = read.precedence == Precedence::New && *weight <= TURN_BYTES as u64;
             (!is_fresh, *weight)
@@ -178,8 +178,8 @@ impl Ledger {
                 break;
             }
 
-            // Small boxes get half of an answer in that order. The rest goes to those that have
-            // waited longest, so boxes that are refilled all the time can't hold one back.
+            // Small mailboxes get half of an answer in that order. The rest goes to those that have
+            // waited longest, so mailboxes that are refilled all the time can't hold one back.
             let goes_first = budget.has_half_an_answer() && unread[index].0 <= TURN_BYTES as u64;
             if !goes_first && !is_backlogs_turn {
                 is_backlogs_turn = true;
@@ -187,10 +187,10 @@ impl Ledger {
             }
 
             let read = &mut *unread[index].1;
-            let items = self.read_box(read, turn, &mut budget, is_over_allowance)?;
+            let items = self.read_mailbox(read, turn, &mut budget, is_over_allowance)?;
             if !items.is_empty() {
                 read.is_in_answer = true;
-                mail.boxes.push(BoxPage {
+                mail.mailboxes.push(MailboxPage {
                     name: HEXLOWER.encode(&read.name.0),
                     items,
                     next: self.format_cursor(&[read.position.stored, read.position.frame]),
@@ -198,12 +198,12 @@ impl Ledger {
             }
         }
 
-        self.count_read(by, mail.boxes.iter().flat_map(|page| &page.items), 0);
+        self.count_read(by, mail.mailboxes.iter().flat_map(|page| &page.items), 0);
         Ok(mail)
     }
 
-    /// Notes that a box's owner has all up to this position, and drops those frames.
-    pub(super) fn acknowledge(&mut self, name: BoxName, position: Position) {
+    /// Notes that a mailbox's owner has all up to this position, and drops those frames.
+    pub(super) fn acknowledge(&mut self, name: MailboxName, position: Position) {
         self.frames.acknowledge(name, position.frame);
         self.slots.record_read(name, position.stored);
     }
@@ -213,32 +213,32 @@ impl Ledger {
         self.reads.check(by, 0, self.now()).is_err()
     }
 
-    /// The unread bytes in a box: its frames, and its stored messages after the position.
-    fn unread_weight(&self, name: BoxName, position: Position) -> RequestResult<u64> {
-        let frames = self.frames.in_box(name, self.now());
+    /// The unread bytes in a mailbox: its frames, and its stored messages after the position.
+    fn unread_weight(&self, name: MailboxName, position: Position) -> RequestResult<u64> {
+        let frames = self.frames.in_mailbox(name, self.now());
         let frames_weight: u64 = frames.map(|frame| weight(&frame.body)).sum();
 
         // A counter may hold a recall for each pass, and no answer takes more than this.
         let sql = "SELECT ifnull(sum(weight), 0) FROM
-            (SELECT weight FROM messages WHERE box = ? AND seq > ? AND until > ? LIMIT ?)";
+            (SELECT weight FROM messages WHERE mailbox = ? AND seq > ? AND until > ? LIMIT ?)";
         let now = to_sql_millis(self.now());
         let values = params![name.0, position.stored, now, 2 * ITEMS_AN_ANSWER as i64];
         Ok(self.query_number(sql, values)? + frames_weight)
     }
 
-    /// Reads a box's stored messages and frames in the order of their arrival, as far as its `turn`
-    /// and the answer's `budget` allow. Strangers can use up a caller's allowance by filling one of
-    /// its boxes, so each box still gets a few small items beyond it.
-    fn read_box(
+    /// Reads a mailbox's stored messages and frames in the order of their arrival, as far as its
+    /// `turn` and the answer's `budget` allow. Strangers can use up a caller's allowance by filling
+    /// one of its mailboxes, so each mailbox still gets a few small items beyond it.
+    fn read_mailbox(
         &mut self,
-        read: &mut BoxRead,
+        read: &mut MailboxRead,
         mut turn: Budget,
         budget: &mut Budget,
         is_over_allowance: bool,
     ) -> RequestResult<Vec<Item>> {
         let name = read.name;
         let now = self.now();
-        let sql = "SELECT seq, id FROM messages WHERE box = ? AND seq > ? AND until > ?
+        let sql = "SELECT seq, id FROM messages WHERE mailbox = ? AND seq > ? AND until > ?
             ORDER BY seq LIMIT ?";
         let values = params![
             name.0,
@@ -248,7 +248,7 @@ impl Ledger {
         ];
         let stored: Vec<(i64, [u8; 16])> = self.query_rows(sql, values)?;
         let mut stored = stored.into_iter().peekable();
-        let mut frames = self.frames.in_box(name, now).peekable();
+        let mut frames = self.frames.in_mailbox(name, now).peekable();
 
         let mut items = Vec::new();
         let mut is_held_back = false;
@@ -257,7 +257,7 @@ impl Ledger {
             if let Some(frame) = frames.next_if(|frame| frame.follows < next_stored) {
                 read.position.frame = frame.seq;
                 // A frame's first read is free, since its sender was charged for it. If it had to
-                // wait, junk in a box could block pairing at a counter code.
+                // wait, junk in a mailbox could block pairing at a counter code.
                 let is_repeated = frame.was_read.replace(true);
                 let needs_spare = is_repeated && is_over_allowance;
                 if needs_spare

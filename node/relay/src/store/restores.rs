@@ -1,14 +1,14 @@
 //! Notices that the database is an older copy, which may lack revocations, and tells the owners of
-//! its boxes.
+//! its mailboxes.
 //!
-//! Such a box reads as missing until its owner opens it again, so the owner acts as after a lost
-//! disk. It keeps its messages and takes new ones. A copy of a stopped relay looks the same
+//! Such a mailbox reads as missing until its owner opens it again, so the owner acts as after a
+//! lost disk. It keeps its messages and takes new ones. A copy of a stopped relay looks the same
 //! whether it is restored or moved, so it counts as restored unless the operator says otherwise.
 
 use std::{fs, io, path::PathBuf, time::UNIX_EPOCH};
 
 use allod_platform::file;
-use allod_protocol::model::relay::BoxName;
+use allod_protocol::model::relay::MailboxName;
 
 use super::ledger::{FILE, Ledger};
 use crate::refusal::RequestResult;
@@ -19,35 +19,35 @@ const STOP_MARK: &str = "stopped-at-";
 
 impl Ledger {
     /// Detects at the start whether the database is a restored copy: it is behind the position of
-    /// the last stop, or is in another file than before. If so, it flags the boxes so that their
-    /// owners learn of a possible loss.
+    /// the last stop, or is in another file than before. If so, it flags the mailboxes so that
+    /// their owners learn of a possible loss.
     pub(crate) fn detect_restore(&mut self) -> RequestResult<()> {
         let last = self.last_seq()?;
         let is_behind = self.stop_marks().iter().any(|(_, seq)| *seq > last);
         if is_behind || self.is_in_another_file()? {
-            let boxes = self.note_restore()?;
+            let mailboxes = self.note_restore()?;
             tracing::warn!(
-                boxes,
-                "the database is a copy, so the owners of its boxes are told of a possible loss"
+                mailboxes,
+                "the database is a copy, so the owners of its mailboxes are told of a possible loss"
             );
         }
         self.adopt_file()
     }
 
-    /// Flags the boxes as restored, so that each reads as missing until its owner opens it again.
-    /// The boxes of wishes are left out, since they take no revocation. Returns how many boxes are
-    /// flagged.
+    /// Flags the mailboxes as restored, so that each reads as missing until its owner opens it
+    /// again. The mailboxes of wishes are left out, since they take no revocation. Returns how many
+    /// mailboxes are flagged.
     pub(crate) fn note_restore(&mut self) -> RequestResult<u64> {
-        let mark = "INSERT OR IGNORE INTO restored_boxes
-            SELECT name FROM boxes WHERE name NOT IN (SELECT box FROM wishes)";
+        let mark = "INSERT OR IGNORE INTO restored_mailboxes
+            SELECT name FROM mailboxes WHERE name NOT IN (SELECT mailbox FROM wishes)";
         self.execute(mark, [])?;
         let count =
             "INSERT INTO restores VALUES (0, 1) ON CONFLICT DO UPDATE SET count = count + 1";
         self.execute(count, [])?;
-        self.query_number("SELECT count(*) FROM restored_boxes", [])
+        self.query_number("SELECT count(*) FROM restored_mailboxes", [])
     }
 
-    /// How often boxes were flagged as restored.
+    /// How often mailboxes were flagged as restored.
     pub(super) fn count_restores(&self) -> RequestResult<u64> {
         self.query_number("SELECT count FROM restores", [])
     }
@@ -83,17 +83,18 @@ impl Ledger {
             .map(drop)
     }
 
-    /// Whether a box was in a restored copy of the database, and its owner has not opened it since.
-    pub(super) fn is_restored(&self, name: BoxName) -> RequestResult<bool> {
+    /// Whether a mailbox was in a restored copy of the database, and its owner has not opened it
+    /// since.
+    pub(super) fn is_restored(&self, name: MailboxName) -> RequestResult<bool> {
         Ok(self.query_number(
-            "SELECT count(*) FROM restored_boxes WHERE name = ?",
+            "SELECT count(*) FROM restored_mailboxes WHERE name = ?",
             [name.0],
         )? > 0)
     }
 
-    /// Clears a box's flag of having been restored, and returns whether it was set.
-    pub(super) fn acknowledge_restore(&self, name: BoxName) -> RequestResult<bool> {
-        Ok(self.execute("DELETE FROM restored_boxes WHERE name = ?", [name.0])? > 0)
+    /// Clears a mailbox's flag of having been restored, and returns whether it was set.
+    pub(super) fn acknowledge_restore(&self, name: MailboxName) -> RequestResult<bool> {
+        Ok(self.execute("DELETE FROM restored_mailboxes WHERE name = ?", [name.0])? > 0)
     }
 
     /// Whether the database's file has another inode or creation time than the stored ones, which

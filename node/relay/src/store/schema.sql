@@ -9,12 +9,12 @@ CREATE TABLE relay (
     carried TEXT NOT NULL
 );
 
-CREATE TABLE boxes (name BLOB PRIMARY KEY, read_day INTEGER NOT NULL) WITHOUT ROWID;
-CREATE INDEX boxes_by_day ON boxes (read_day);
+CREATE TABLE mailboxes (name BLOB PRIMARY KEY, read_day INTEGER NOT NULL) WITHOUT ROWID;
+CREATE INDEX mailboxes_by_day ON mailboxes (read_day);
 
 CREATE TABLE messages (
     seq INTEGER PRIMARY KEY,
-    box BLOB NOT NULL REFERENCES boxes ON DELETE CASCADE,
+    mailbox BLOB NOT NULL REFERENCES mailboxes ON DELETE CASCADE,
     id BLOB NOT NULL,
     kind INTEGER NOT NULL,
     slot BLOB NOT NULL,
@@ -23,21 +23,21 @@ CREATE TABLE messages (
     until INTEGER NOT NULL,
     body BLOB NOT NULL
 );
-CREATE INDEX messages_by_box ON messages (box, seq);
-CREATE INDEX messages_by_kind ON messages (box, kind, until, weight);
-CREATE UNIQUE INDEX messages_by_slot ON messages (box, kind, slot);
+CREATE INDEX messages_by_mailbox ON messages (mailbox, seq);
+CREATE INDEX messages_by_kind ON messages (mailbox, kind, until, weight);
+CREATE UNIQUE INDEX messages_by_slot ON messages (mailbox, kind, slot);
 CREATE INDEX messages_by_until ON messages (until);
 
 -- The wishes that were posted here. They are ordered by id, so the table does not tell which came first.
 CREATE TABLE wishes (
     id BLOB PRIMARY KEY,
-    box BLOB NOT NULL,
+    mailbox BLOB NOT NULL,
     board TEXT NOT NULL,
     until INTEGER NOT NULL,
     state TEXT NOT NULL CHECK (state IN ('waiting', 'released', 'closing', 'closed')),
     body BLOB
 ) WITHOUT ROWID;
-CREATE INDEX wishes_by_box ON wishes (box);
+CREATE INDEX wishes_by_mailbox ON wishes (mailbox);
 CREATE INDEX wishes_by_until ON wishes (until);
 CREATE INDEX wishes_due ON wishes (state) WHERE state IN ('waiting', 'closing');
 
@@ -154,22 +154,22 @@ CREATE TRIGGER backup_terms_removed AFTER DELETE ON backup_terms BEGIN
     UPDATE backup_spare SET spare = spare - old.spare;
 END;
 
--- Which kept messages of a box came from the same place. A tag is a hash under a key that is never stored, so it
--- tells no address, and it differs from box to box.
+-- Which kept messages of a mailbox came from the same place. A tag is a hash under a key that is never stored, so it
+-- tells no address, and it differs from mailbox to mailbox.
 CREATE TABLE senders (seq INTEGER PRIMARY KEY REFERENCES messages ON DELETE CASCADE, tag INTEGER NOT NULL);
 
 -- The file that held this database at the last start, in its only row. A column is null where the system does not tell.
 CREATE TABLE own_file (id INTEGER PRIMARY KEY, inode INTEGER, created INTEGER);
 
--- The boxes that were in a restored copy, and that their owners have not opened since.
-CREATE TABLE restored_boxes (name BLOB PRIMARY KEY REFERENCES boxes ON DELETE CASCADE) WITHOUT ROWID;
+-- The mailboxes that were in a restored copy, and that their owners have not opened since.
+CREATE TABLE restored_mailboxes (name BLOB PRIMARY KEY REFERENCES mailboxes ON DELETE CASCADE) WITHOUT ROWID;
 
 -- The key that signs this relay's pushes, in its only row.
 CREATE TABLE push_key (id INTEGER PRIMARY KEY, pkcs8 BLOB NOT NULL);
 
--- Where a box's owner wants to be woken. `due` follows from the other columns, which `store/pushes.rs` explains.
+-- Where a mailbox's owner wants to be woken. `due` follows from the other columns, which `store/pushes.rs` explains.
 CREATE TABLE pushes (
-    box BLOB PRIMARY KEY REFERENCES boxes ON DELETE CASCADE,
+    mailbox BLOB PRIMARY KEY REFERENCES mailboxes ON DELETE CASCADE,
     endpoint TEXT,
     news_at INTEGER,
     is_pushed INTEGER NOT NULL,
@@ -189,21 +189,21 @@ CREATE TABLE restores (id INTEGER PRIMARY KEY, count INTEGER NOT NULL);
 -- The keys of the companies to which the operator has given an allowance.
 CREATE TABLE allowances (key BLOB PRIMARY KEY, customers INTEGER NOT NULL) WITHOUT ROWID;
 
--- The boxes whose owners are counted under them. `store/passes.rs` explains this table and the next two.
-CREATE TABLE counters (name BLOB PRIMARY KEY REFERENCES boxes ON DELETE CASCADE) WITHOUT ROWID;
+-- The mailboxes whose owners are counted under them. `store/passes.rs` explains this table and the next two.
+CREATE TABLE counters (name BLOB PRIMARY KEY REFERENCES mailboxes ON DELETE CASCADE) WITHOUT ROWID;
 
--- A pass lasts as long as `box`. Its digest binds it to that box, or to a counter of the same owner.
+-- A pass lasts as long as `mailbox`. Its digest binds it to that mailbox, or to a counter of the same owner.
 CREATE TABLE passes (
     digest BLOB,
-    box BLOB REFERENCES boxes ON DELETE CASCADE,
-    PRIMARY KEY (digest, box)
+    mailbox BLOB REFERENCES mailboxes ON DELETE CASCADE,
+    PRIMARY KEY (digest, mailbox)
 ) WITHOUT ROWID;
-CREATE INDEX passes_by_box ON passes (box);
+CREATE INDEX passes_by_mailbox ON passes (mailbox);
 
--- A guest box has the `pass` that opened it, or else it is a visitor's and lasts `until` then.
-CREATE TABLE guest_boxes (
-    name BLOB PRIMARY KEY REFERENCES boxes ON DELETE CASCADE,
+-- A guest mailbox has the `pass` that opened it, or else it is a visitor's and lasts `until` then.
+CREATE TABLE guest_mailboxes (
+    name BLOB PRIMARY KEY REFERENCES mailboxes ON DELETE CASCADE,
     pass BLOB UNIQUE,
     until INTEGER
 ) WITHOUT ROWID;
-CREATE INDEX guest_boxes_by_until ON guest_boxes (until) WHERE until IS NOT NULL;
+CREATE INDEX guest_mailboxes_by_until ON guest_mailboxes (until) WHERE until IS NOT NULL;

@@ -1,71 +1,71 @@
-//! Decides which kept messages a box takes, so that nobody who knows its name can keep a revocation
-//! out of it.
+//! Decides which kept messages a mailbox takes, so that nobody who knows its name can keep a
+//! revocation out of it.
 //!
 //! A small kept message may be a revocation. It needs only a slot, whatever bytes others have left
-//! in the box. If no slot is free, it gets that of a message which the box's owner has read, or
-//! else one of the sender who holds the most. So filling a box takes as many addresses as half its
-//! slots, and an owner who is away.
+//! in the mailbox. If no slot is free, it gets that of a message which the mailbox's owner has
+//! read, or else one of the sender who holds the most. So filling a mailbox takes as many addresses
+//! as half its slots, and an owner who is away.
 
 use std::{
     collections::HashMap,
     hash::{BuildHasher, RandomState},
 };
 
-use allod_protocol::model::relay::BoxName;
+use allod_protocol::model::relay::MailboxName;
 use rusqlite::params;
 
 use super::{
-    boxes::MessageKind,
     ledger::{Ledger, to_sql_millis},
+    mailboxes::MessageKind,
 };
 use crate::{
-    limits::{KEPT_GRACE_BYTES, KEYS_MAX, RESERVED_SLOTS, SENDER_SAFE_SLOTS, SLOTS_A_BOX},
+    limits::{KEPT_GRACE_BYTES, KEYS_MAX, RESERVED_SLOTS, SENDER_SAFE_SLOTS, SLOTS_A_MAILBOX},
     quota::ClientAddress,
     refusal::{Refusal, RequestResult},
 };
 
-/// What is known of the boxes' slots in memory alone.
+/// What is known of the mailboxes' slots in memory alone.
 #[derive(Default)]
 pub(super) struct Slots {
     /// The key of the senders' tags. After a restart, a sender's new messages form a second group.
     tags: RandomState,
-    /// How far the owner has read each box that has more kept messages than usual.
-    read_through: HashMap<BoxName, i64>,
+    /// How far the owner has read each mailbox that has more kept messages than usual.
+    read_through: HashMap<MailboxName, i64>,
 }
 
 impl Slots {
-    /// Records how far a box's owner has read, if the box is tracked.
-    pub(super) fn record_read(&mut self, name: BoxName, seq: i64) {
+    /// Records how far a mailbox's owner has read, if the mailbox is tracked.
+    pub(super) fn record_read(&mut self, name: MailboxName, seq: i64) {
         self.read_through
             .entry(name)
             .and_modify(|through| *through = seq);
     }
 
-    /// Starts to track how far a box is read.
-    fn track(&mut self, name: BoxName) {
+    /// Starts to track how far a mailbox is read.
+    fn track(&mut self, name: MailboxName) {
         if self.read_through.len() >= KEYS_MAX {
             self.read_through.clear();
         }
         self.read_through.entry(name).or_default();
     }
 
-    /// A keyed hash that groups a sender's messages in one box, without storing its address.
-    fn sender_tag(&self, name: BoxName, from: ClientAddress) -> i64 {
+    /// A keyed hash that groups a sender's messages in one mailbox, without storing its address.
+    fn sender_tag(&self, name: MailboxName, from: ClientAddress) -> i64 {
         self.tags.hash_one((name, from.site())).cast_signed()
     }
 }
 
 impl Ledger {
-    /// Makes sure that a box has a slot for a new small kept message. If all slots are taken, or
-    /// the relay is full and the box's reserved slots are used, it evicts another message or
+    /// Makes sure that a mailbox has a slot for a new small kept message. If all slots are taken,
+    /// or the relay is full and the mailbox's reserved slots are used, it evicts another message or
     /// refuses.
     pub(super) fn allocate_slot(
         &mut self,
-        name: BoxName,
+        name: MailboxName,
         from: ClientAddress,
     ) -> RequestResult<()> {
         let sql = "SELECT count(*), count(*) FILTER (WHERE weight <= ?) FROM messages
-            WHERE box = ? AND kind = ? AND until > ?";
+            WHERE mailbox = ? AND kind = ? AND until > ?";
         let values = params![
             KEPT_GRACE_BYTES as i64,
             name.0,
@@ -77,7 +77,7 @@ impl Ledger {
             self.slots.track(name);
         }
 
-        let mut capacity = SLOTS_A_BOX.check_total(total.cast_unsigned() + 1);
+        let mut capacity = SLOTS_A_MAILBOX.check_total(total.cast_unsigned() + 1);
         if capacity.is_ok() && small.cast_unsigned() >= RESERVED_SLOTS {
             capacity = self.require_free_space();
         }
@@ -100,10 +100,10 @@ impl Ledger {
     }
 
     /// Stores an anonymous tag for the sender of the kept message at position `seq`, by which
-    /// eviction groups a box's messages.
+    /// eviction groups a mailbox's messages.
     pub(super) fn record_sender(
         &self,
-        name: BoxName,
+        name: MailboxName,
         seq: i64,
         from: ClientAddress,
     ) -> RequestResult<()> {
@@ -112,16 +112,16 @@ impl Ledger {
         Ok(())
     }
 
-    /// Chooses the kept message, of at most `weight_max` bytes, to evict from a box for a new one
-    /// from this address. Returns its position, or `None` if no message may be evicted.
+    /// Chooses the kept message, of at most `weight_max` bytes, to evict from a mailbox for a new
+    /// one from this address. Returns its position, or `None` if no message may be evicted.
     fn find_evictable(
         &self,
-        name: BoxName,
+        name: MailboxName,
         from: ClientAddress,
         weight_max: i64,
     ) -> RequestResult<Option<i64>> {
         let sql = "SELECT seq, tag FROM messages JOIN senders USING (seq)
-            WHERE box = ? AND kind = ? AND until > ? AND weight <= ? ORDER BY seq";
+            WHERE mailbox = ? AND kind = ? AND until > ? AND weight <= ? ORDER BY seq";
         let values = params![
             name.0,
             MessageKind::Kept.to_sql(),

@@ -4,7 +4,7 @@ mod passes;
 
 use std::{sync::Arc, time::Duration};
 
-use allod_protocol::{model::relay::BoxName, peer::domain::CheckResult, wire::post::Post};
+use allod_protocol::{model::relay::MailboxName, peer::domain::CheckResult, wire::post::Post};
 use data_encoding::HEXLOWER;
 use tempfile::TempDir;
 
@@ -23,10 +23,10 @@ use crate::{
     },
 };
 
-const BOX: BoxName = BoxName([1; 16]);
+const MAILBOX: MailboxName = MailboxName([1; 16]);
 const ONE: ClientAddress = ClientAddress::V4(1);
 
-/// A ledger with one box, inside a transaction.
+/// A ledger with one mailbox, inside a transaction.
 fn ledger() -> (Arc<World>, Ledger, TempDir) {
     let world = Arc::<World>::default();
     let home = tempfile::tempdir().unwrap();
@@ -34,13 +34,14 @@ fn ledger() -> (Arc<World>, Ledger, TempDir) {
         .unwrap()
         .unwrap();
     ledger.begin().unwrap();
-    ledger.open_box(BOX, ONE).unwrap();
+    ledger.open_mailbox(MAILBOX, ONE).unwrap();
     (world, ledger, home)
 }
 
 fn post(ledger: &mut Ledger, from: ClientAddress, body: &[u8]) -> RequestResult<()> {
-    ledger
-        .with_savepoint(|ledger| ledger.post_message(BOX, from, &Post::decode(body).unwrap(), body))
+    ledger.with_savepoint(|ledger| {
+        ledger.post_message(MAILBOX, from, &Post::decode(body).unwrap(), body)
+    })
 }
 
 /// Takes a proven seller's post from a link.
@@ -61,7 +62,7 @@ fn take(ledger: &mut Ledger, origin: &str, post: Vec<u8>) -> RequestResult<bool>
 }
 
 #[test]
-fn the_slots_of_a_box_the_items_of_an_answer_and_the_reading_of_an_address_are_bounded() {
+fn the_slots_of_a_mailbox_the_items_of_an_answer_and_the_reading_of_an_address_are_bounded() {
     let (world, mut ledger, _home) = ledger();
     for slot in 0..=u8::MAX {
         post(
@@ -76,48 +77,58 @@ fn the_slots_of_a_box_the_items_of_an_answer_and_the_reading_of_an_address_are_b
         sealed: Vec::new(),
     };
     assert_eq!(
-        ledger.post_message(BOX, ONE, &more, b""),
-        Err(Refusal::Limit("slots_a_box"))
+        ledger.post_message(MAILBOX, ONE, &more, b""),
+        Err(Refusal::Limit("slots_a_mailbox"))
     );
     post(&mut ledger, ONE, &kept(0, b"b")).unwrap();
     post(&mut ledger, ONE, &choice(0)).unwrap();
     let first = ledger
-        .read_boxes(&[(BOX, String::new())], ONE)
+        .read_mailboxes(&[(MAILBOX, String::new())], ONE)
         .unwrap()
-        .boxes
+        .mailboxes
         .remove(0);
-    let rest = [(BOX, first.next)];
+    let rest = [(MAILBOX, first.next)];
     assert_eq!(
         (
             first.items.len(),
-            ledger.read_boxes(&rest, ONE).unwrap().boxes[0].items.len()
+            ledger.read_mailboxes(&rest, ONE).unwrap().mailboxes[0]
+                .items
+                .len()
         ),
         (256, 1)
     );
 
     ledger.reads.add(ONE, READ_BYTES_A_MINUTE.max + 1, START);
     let spare = ledger
-        .read_boxes(&[(BOX, String::new())], ONE)
+        .read_mailboxes(&[(MAILBOX, String::new())], ONE)
         .unwrap()
-        .boxes
+        .mailboxes
         .remove(0);
-    let rest = [(BOX, spare.next)];
-    assert!(ledger.read_boxes(&rest, ONE).unwrap().boxes.is_empty());
+    let rest = [(MAILBOX, spare.next)];
+    assert!(
+        ledger
+            .read_mailboxes(&rest, ONE)
+            .unwrap()
+            .mailboxes
+            .is_empty()
+    );
     world.pass(Duration::from_secs(60));
     assert_eq!(
         (
             spare.items.len(),
-            ledger.read_boxes(&rest, ONE).unwrap().boxes[0].items.len()
+            ledger.read_mailboxes(&rest, ONE).unwrap().mailboxes[0]
+                .items
+                .len()
         ),
         (128, 129)
     );
 }
 
 #[test]
-fn a_flood_at_one_box_keeps_no_revocation_in_another() {
+fn a_flood_at_one_mailbox_keeps_no_revocation_in_another() {
     let (_, mut ledger, _home) = ledger();
-    let counter = BoxName([77; 16]);
-    ledger.open_box(counter, ONE).unwrap();
+    let counter = MailboxName([77; 16]);
+    ledger.open_mailbox(counter, ONE).unwrap();
     ledger
         .post_frame(
             counter,
@@ -126,15 +137,17 @@ fn a_flood_at_one_box_keeps_no_revocation_in_another() {
             ([0; 16], vec![0; 1 << 20]),
         )
         .unwrap();
-    ledger.read_boxes(&[(counter, String::new())], ONE).unwrap();
+    ledger
+        .read_mailboxes(&[(counter, String::new())], ONE)
+        .unwrap();
     ledger.reads.add(ONE, READ_BYTES_A_MINUTE.max + 1, START);
     post(&mut ledger, ONE, &kept(0, b"taken back")).unwrap();
     let mail = ledger
-        .read_boxes(&[(counter, String::new()), (BOX, String::new())], ONE)
+        .read_mailboxes(&[(counter, String::new()), (MAILBOX, String::new())], ONE)
         .unwrap();
     assert_eq!(
-        Vec::from_iter(mail.boxes.iter().map(|page| page.name.clone())),
-        [HEXLOWER.encode(&BOX.0)]
+        Vec::from_iter(mail.mailboxes.iter().map(|page| page.name.clone())),
+        [HEXLOWER.encode(&MAILBOX.0)]
     );
 }
 
@@ -146,7 +159,7 @@ fn an_address_that_was_made_to_answer_frames_all_day_can_still_take_something_ba
         .frame_bytes
         .add(ONE, FRAME_BYTES_A_DAY.max, START);
     assert_eq!(
-        ledger.post_frame(BOX, &ONE.into(), None, ([0; 16], vec![0; 99])),
+        ledger.post_frame(MAILBOX, &ONE.into(), None, ([0; 16], vec![0; 99])),
         Err(Refusal::Limit("frame_bytes_a_day"))
     );
     post(&mut ledger, ONE, &kept(0, b"a")).unwrap();
@@ -180,7 +193,7 @@ fn one_address_leaves_room_for_the_frames_of_others() {
     let (_, mut ledger, _home) = ledger();
     let mut frame = |from: ClientAddress| {
         ledger.post_frame(
-            BOX,
+            MAILBOX,
             &from.into(),
             None,
             ([0; 16], vec![0; SHORT_FRAME_BYTES]),
@@ -232,10 +245,10 @@ fn a_replacement_that_came_after_it_expired_still_ends_the_old_offer() {
 }
 
 #[test]
-fn a_flooded_box_is_read_after_the_others() {
+fn a_flooded_mailbox_is_read_after_the_others() {
     let (_, mut ledger, _home) = ledger();
-    let counter = BoxName([77; 16]);
-    ledger.open_box(counter, ONE).unwrap();
+    let counter = MailboxName([77; 16]);
+    ledger.open_mailbox(counter, ONE).unwrap();
     for sender in 2..5 {
         ledger
             .post_frame(
@@ -249,9 +262,9 @@ fn a_flooded_box_is_read_after_the_others() {
 
     post(&mut ledger, ONE, &kept(0, b"taken back")).unwrap();
     let mail = ledger
-        .read_boxes(&[(counter, String::new()), (BOX, String::new())], ONE)
+        .read_mailboxes(&[(counter, String::new()), (MAILBOX, String::new())], ONE)
         .unwrap();
-    assert_eq!(mail.boxes[0].name, HEXLOWER.encode(&BOX.0));
+    assert_eq!(mail.mailboxes[0].name, HEXLOWER.encode(&MAILBOX.0));
 }
 
 #[test]
@@ -261,7 +274,7 @@ fn junk_that_used_up_a_shops_reads_keeps_no_caller_from_its_counter() {
     post(&mut ledger, ONE, &kept(0, &vec![0; 500_000])).unwrap();
     ledger
         .post_frame(
-            BOX,
+            MAILBOX,
             &ClientAddress::V4(2).into(),
             None,
             ([0; 16], vec![0; 1 << 20]),
@@ -269,7 +282,7 @@ fn junk_that_used_up_a_shops_reads_keeps_no_caller_from_its_counter() {
         .unwrap();
     ledger
         .post_frame(
-            BOX,
+            MAILBOX,
             &ClientAddress::V4(3).into(),
             None,
             ([1; 16], vec![0; 99]),
@@ -277,9 +290,9 @@ fn junk_that_used_up_a_shops_reads_keeps_no_caller_from_its_counter() {
         .unwrap();
     let mut count = || {
         ledger
-            .read_boxes(&[(BOX, String::new())], ONE)
+            .read_mailboxes(&[(MAILBOX, String::new())], ONE)
             .unwrap()
-            .boxes[0]
+            .mailboxes[0]
             .items
             .len()
     };
@@ -307,7 +320,7 @@ fn recall(number: u8) -> Vec<u8> {
 }
 
 #[test]
-fn an_address_opens_sixteen_slots_a_day_in_a_box_and_replaces_its_own_freely() {
+fn an_address_opens_sixteen_slots_a_day_in_a_mailbox_and_replaces_its_own_freely() {
     let (world, mut ledger, _home) = ledger();
     for slot in 0..16 {
         post(&mut ledger, ONE, &kept(slot, b"a")).unwrap();
@@ -324,14 +337,14 @@ fn an_address_opens_sixteen_slots_a_day_in_a_box_and_replaces_its_own_freely() {
 }
 
 #[test]
-fn a_box_that_is_full_of_large_messages_takes_a_recall() {
+fn a_mailbox_that_is_full_of_large_messages_takes_a_recall() {
     let (_, mut ledger, _home) = ledger();
     for slot in 0..4 {
         post(&mut ledger, ONE, &kept(slot, &vec![0; (1 << 20) - 19])).unwrap();
     }
     assert_eq!(
         post(&mut ledger, ONE, &kept(4, &vec![0; 40_000])),
-        Err(Refusal::Limit("box_bytes"))
+        Err(Refusal::Limit("mailbox_bytes"))
     );
 
     for number in 0..8 {
@@ -357,7 +370,7 @@ fn whoever_fills_a_boxs_slots_over_weeks_gives_way_to_a_recall_and_cannot_push_i
     post(&mut ledger, ONE, &recall(0)).unwrap();
     assert_eq!(
         post(&mut ledger, ClientAddress::V6(7), &recall(1)),
-        Err(Refusal::Limit("slots_a_box"))
+        Err(Refusal::Limit("slots_a_mailbox"))
     );
 
     for other in 2..100 {
@@ -369,7 +382,7 @@ fn whoever_fills_a_boxs_slots_over_weeks_gives_way_to_a_recall_and_cannot_push_i
 }
 
 #[test]
-fn what_the_owner_has_read_gives_way_in_a_full_box() {
+fn what_the_owner_has_read_gives_way_in_a_full_mailbox() {
     let (_, mut ledger, _home) = ledger();
     for slot in 0..=u8::MAX {
         post(
@@ -381,47 +394,51 @@ fn what_the_owner_has_read_gives_way_in_a_full_box() {
     }
 
     let next = ledger
-        .read_boxes(&[(BOX, String::new())], ONE)
+        .read_mailboxes(&[(MAILBOX, String::new())], ONE)
         .unwrap()
-        .boxes
+        .mailboxes
         .remove(0)
         .next;
     assert_eq!(
         post(&mut ledger, ONE, &recall(0)),
-        Err(Refusal::Limit("slots_a_box"))
+        Err(Refusal::Limit("slots_a_mailbox"))
     );
 
-    ledger.read_boxes(&[(BOX, next)], ONE).unwrap();
+    ledger.read_mailboxes(&[(MAILBOX, next)], ONE).unwrap();
     post(&mut ledger, ONE, &recall(0)).unwrap();
     assert!(!bodies(&mut ledger).contains(&kept(0, b"a")));
 }
 
-/// Makes one read with the same reader, which names these boxes. Returns the answer's cursor.
-fn read_on(ledger: &mut Ledger, after: Option<String>, boxes: &[BoxName]) -> Option<String> {
+/// Makes one read with the same reader, which names these mailboxes. Returns the answer's cursor.
+fn read_on(
+    ledger: &mut Ledger,
+    after: Option<String>,
+    mailboxes: &[MailboxName],
+) -> Option<String> {
     let order = ReaderOrder {
-        name: BoxName([0xaa; 16]),
+        name: MailboxName([0xaa; 16]),
         after,
         forget: Vec::new(),
     };
-    let boxes = Vec::from_iter(boxes.iter().map(|name| (*name, String::new())));
-    let (mail, _) = ledger.begin_read(&order, &boxes, ONE).unwrap();
+    let mailboxes = Vec::from_iter(mailboxes.iter().map(|name| (*name, String::new())));
+    let (mail, _) = ledger.begin_read(&order, &mailboxes, ONE).unwrap();
     mail.reader.map(|reader| reader.next)
 }
 
 #[test]
-fn a_read_looks_at_no_quiet_box() {
+fn a_read_looks_at_no_quiet_mailbox() {
     let (_, mut ledger, _home) = ledger();
-    let after = read_on(&mut ledger, None, &[BOX]);
+    let after = read_on(&mut ledger, None, &[MAILBOX]);
     ledger
-        .execute("ALTER TABLE boxes RENAME TO hidden", [])
+        .execute("ALTER TABLE mailboxes RENAME TO hidden", [])
         .unwrap();
     assert_eq!(read_on(&mut ledger, after.clone(), &[]), after);
 }
 
 #[test]
-fn a_quiet_box_lasts_while_its_reader_reads_and_ninety_days_more() {
+fn a_quiet_mailbox_lasts_while_its_reader_reads_and_ninety_days_more() {
     let (world, mut ledger, _home) = ledger();
-    let mut after = read_on(&mut ledger, None, &[BOX]);
+    let mut after = read_on(&mut ledger, None, &[MAILBOX]);
     for _ in 0..200 {
         world.pass(DAY);
         after = read_on(&mut ledger, after, &[]);
@@ -430,9 +447,9 @@ fn a_quiet_box_lasts_while_its_reader_reads_and_ninety_days_more() {
 
     world.pass(90 * DAY);
     ledger.remove_expired().unwrap();
-    assert_eq!(ledger.require_box(BOX), Ok(()));
+    assert_eq!(ledger.require_mailbox(MAILBOX), Ok(()));
     assert_eq!(ledger.readers.common_room.in_use(), 0);
     world.pass(31 * DAY);
     ledger.remove_expired().unwrap();
-    assert!(ledger.require_box(BOX).is_err());
+    assert!(ledger.require_mailbox(MAILBOX).is_err());
 }

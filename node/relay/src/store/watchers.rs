@@ -1,4 +1,4 @@
-//! Wakes the reads that wait for a box, and tells them which box it was.
+//! Wakes the reads that wait for a mailbox, and tells them which mailbox it was.
 
 use std::{
     collections::{BTreeSet, HashMap, HashSet, VecDeque},
@@ -6,19 +6,20 @@ use std::{
 };
 
 use allod_platform::locked;
-use allod_protocol::model::relay::BoxName;
+use allod_protocol::model::relay::MailboxName;
 use tokio::sync::Notify;
 
 use crate::limits::Allowance;
 
-/// The watches, by their boxes. A box may be in several, so nobody can take it from another.
+/// The watches, by their mailboxes. A mailbox may be in several, so nobody can take it from
+/// another.
 #[derive(Clone, Default)]
-pub(crate) struct Watchers(Arc<Mutex<HashMap<BoxName, Vec<SharedSignal>>>>);
+pub(crate) struct Watchers(Arc<Mutex<HashMap<MailboxName, Vec<SharedSignal>>>>);
 
-/// The boxes of one waiting read, or of one reader. Dropping it ends the watching.
+/// The mailboxes of one waiting read, or of one reader. Dropping it ends the watching.
 pub(crate) struct Watch {
     watchers: Watchers,
-    names: BTreeSet<BoxName>,
+    names: BTreeSet<MailboxName>,
     signal: SharedSignal,
 }
 
@@ -27,33 +28,33 @@ type SharedSignal = Arc<Mutex<Signal>>;
 #[derive(Default)]
 struct Signal {
     woken: Arc<Notify>,
-    changed: BoxQueue,
+    changed: MailboxQueue,
     /// That of the company whose reader this is.
     allowance: Option<Allowance>,
 }
 
-/// Boxes in the order of their arrival, each once.
+/// Mailboxes in the order of their arrival, each once.
 #[derive(Default)]
-pub(super) struct BoxQueue {
-    order: VecDeque<BoxName>,
-    members: HashSet<BoxName>,
+pub(super) struct MailboxQueue {
+    order: VecDeque<MailboxName>,
+    members: HashSet<MailboxName>,
 }
 
-impl BoxQueue {
-    pub(super) fn push(&mut self, name: BoxName) {
+impl MailboxQueue {
+    pub(super) fn push(&mut self, name: MailboxName) {
         if self.members.insert(name) {
             self.order.push_back(name);
         }
     }
 
-    pub(super) fn push_front(&mut self, name: BoxName) {
+    pub(super) fn push_front(&mut self, name: MailboxName) {
         if self.members.insert(name) {
             self.order.push_front(name);
         }
     }
 
-    /// Removes and returns up to `count` of the first boxes.
-    pub(super) fn take(&mut self, count: usize) -> Vec<BoxName> {
+    /// Removes and returns up to `count` of the first mailboxes.
+    pub(super) fn take(&mut self, count: usize) -> Vec<MailboxName> {
         let names: Vec<_> = self.order.drain(..count.min(self.order.len())).collect();
         for name in &names {
             self.members.remove(name);
@@ -61,8 +62,8 @@ impl BoxQueue {
         names
     }
 
-    /// Keeps only these boxes, if it has grown to twice their number.
-    fn trim_to(&mut self, names: &BTreeSet<BoxName>) {
+    /// Keeps only these mailboxes, if it has grown to twice their number.
+    fn trim_to(&mut self, names: &BTreeSet<MailboxName>) {
         if self.order.len() > 2 * names.len() {
             self.order.retain(|name| names.contains(name));
             self.members.retain(|name| names.contains(name));
@@ -75,8 +76,8 @@ impl BoxQueue {
 }
 
 impl Watchers {
-    /// Begins to watch these boxes.
-    pub(crate) fn watch(&self, names: impl IntoIterator<Item = BoxName>) -> Watch {
+    /// Begins to watch these mailboxes.
+    pub(crate) fn watch(&self, names: impl IntoIterator<Item = MailboxName>) -> Watch {
         let mut watch = Watch {
             watchers: self.clone(),
             names: BTreeSet::new(),
@@ -88,53 +89,55 @@ impl Watchers {
         watch
     }
 
-    /// Wakes the reads that wait for a box. This may come before the commit, since those reads run
-    /// on the same thread afterwards.
-    pub(super) fn wake(&self, name: BoxName) {
-        let by_box = locked(&self.0);
-        for signal in by_box.get(&name).into_iter().flatten() {
+    /// Wakes the reads that wait for a mailbox. This may come before the commit, since those reads
+    /// run on the same thread afterwards.
+    pub(super) fn wake(&self, name: MailboxName) {
+        let by_mailbox = locked(&self.0);
+        for signal in by_mailbox.get(&name).into_iter().flatten() {
             let mut signal = locked(signal);
             signal.changed.push(name);
             signal.woken.notify_one();
         }
     }
 
-    /// The allowance of the company that reads a box, if it has one.
-    pub(super) fn allowance_at(&self, name: BoxName) -> Option<Allowance> {
-        let by_box = locked(&self.0);
-        let mut signals = by_box.get(&name)?.iter();
+    /// The allowance of the company that reads a mailbox, if it has one.
+    pub(super) fn allowance_at(&self, name: MailboxName) -> Option<Allowance> {
+        let by_mailbox = locked(&self.0);
+        let mut signals = by_mailbox.get(&name)?.iter();
         signals.find_map(|signal| locked(signal).allowance)
     }
 
-    fn remove(&self, name: BoxName, signal: &Arc<Mutex<Signal>>) {
-        let mut by_box = locked(&self.0);
-        if let Some(signals) = by_box.get_mut(&name) {
+    fn remove(&self, name: MailboxName, signal: &Arc<Mutex<Signal>>) {
+        let mut by_mailbox = locked(&self.0);
+        if let Some(signals) = by_mailbox.get_mut(&name) {
             signals.retain(|other| !Arc::ptr_eq(other, signal));
             if signals.is_empty() {
-                by_box.remove(&name);
+                by_mailbox.remove(&name);
             }
         }
     }
 }
 
 impl Watch {
-    pub(super) fn add(&mut self, name: BoxName) {
+    pub(super) fn add(&mut self, name: MailboxName) {
         if self.names.insert(name) {
-            let mut by_box = locked(&self.watchers.0);
-            let signals = by_box.entry(name).or_insert_with(|| Vec::with_capacity(1));
+            let mut by_mailbox = locked(&self.watchers.0);
+            let signals = by_mailbox
+                .entry(name)
+                .or_insert_with(|| Vec::with_capacity(1));
             signals.push(Arc::clone(&self.signal));
         }
     }
 
-    pub(super) fn remove(&mut self, name: BoxName) {
+    pub(super) fn remove(&mut self, name: MailboxName) {
         if self.names.remove(&name) {
             self.watchers.remove(name, &self.signal);
         }
     }
 
-    /// Drops removed boxes from `queue` and from its own, so that adding and removing boxes can't
-    /// make these grow.
-    pub(super) fn trim(&self, queue: &mut BoxQueue) {
+    /// Drops removed mailboxes from `queue` and from its own, so that adding and removing mailboxes
+    /// can't make these grow.
+    pub(super) fn trim(&self, queue: &mut MailboxQueue) {
         queue.trim_to(&self.names);
         locked(&self.signal).changed.trim_to(&self.names);
     }
@@ -143,7 +146,7 @@ impl Watch {
         locked(&self.signal).allowance = allowance;
     }
 
-    /// What is notified when one of its boxes changes.
+    /// What is notified when one of its mailboxes changes.
     pub(crate) fn woken(&self) -> Arc<Notify> {
         Arc::clone(&locked(&self.signal).woken)
     }
@@ -155,12 +158,12 @@ impl Watch {
         Arc::clone(&signal.woken)
     }
 
-    /// Returns up to `count` of the boxes that have changed, the earliest first.
-    pub(super) fn take_changed(&self, count: usize) -> Vec<BoxName> {
+    /// Returns up to `count` of the mailboxes that have changed, the earliest first.
+    pub(super) fn take_changed(&self, count: usize) -> Vec<MailboxName> {
         locked(&self.signal).changed.take(count)
     }
 
-    pub(super) fn mark_changed(&self, name: BoxName) {
+    pub(super) fn mark_changed(&self, name: MailboxName) {
         locked(&self.signal).changed.push(name);
     }
 
@@ -168,7 +171,7 @@ impl Watch {
         !locked(&self.signal).changed.is_empty()
     }
 
-    pub(super) const fn names(&self) -> &BTreeSet<BoxName> {
+    pub(super) const fn names(&self) -> &BTreeSet<MailboxName> {
         &self.names
     }
 }

@@ -7,7 +7,7 @@
 use allod_platform::rng;
 use allod_protocol::{
     model::{
-        relay::{BoxName, WishId},
+        relay::{MailboxName, WishId},
         time::Timestamp,
     },
     wire::post::Wish,
@@ -16,8 +16,8 @@ use rand_core::Rng as _;
 use rusqlite::params;
 
 use super::{
-    boxes::CLOSING,
     ledger::{Ledger, from_sql_millis, to_sql_millis},
+    mailboxes::CLOSING,
 };
 use crate::{
     notice::{BoardEntry, Content},
@@ -31,19 +31,19 @@ const CLOSE: &str =
     WHERE state IN ('waiting', 'released') AND";
 
 impl Ledger {
-    /// Stores a wish until the next round publishes it. `owned` is the box whose secret came with
-    /// it, which the wish must name and no other wish may have used. Posting an open wish again
-    /// changes nothing.
+    /// Stores a wish until the next round publishes it. `owned` is the mailbox whose secret came
+    /// with it, which the wish must name and no other wish may have used. Posting an open wish
+    /// again changes nothing.
     pub(crate) fn post_wish(
         &mut self,
         wish: &Wish,
         entry: &BoardEntry,
         body: &[u8],
-        owned: BoxName,
+        owned: MailboxName,
         from: ClientAddress,
     ) -> RequestResult<()> {
-        let mut boxes = wish.inbox.boxes.iter();
-        if !boxes.any(|address| address.relay == self.url && address.name == owned) {
+        let mut mailboxes = wish.inbox.mailboxes.iter();
+        if !mailboxes.any(|address| address.relay == self.url && address.name == owned) {
             return Err(Refusal::Forbidden);
         }
         self.check_not_banned(&WishId::from(entry.id).to_full_string())?;
@@ -53,11 +53,11 @@ impl Ledger {
         match state.as_deref() {
             Some("waiting" | "released") => return Ok(()),
             Some(_) => return Err(Refusal::Ended),
-            None => self.require_box(owned)?,
+            None => self.require_mailbox(owned)?,
         }
 
-        if self.query_number("SELECT count(*) FROM wishes WHERE box = ?", [owned.0])? > 0 {
-            return Err(Refusal::Malformed("This box has served another wish."));
+        if self.query_number("SELECT count(*) FROM wishes WHERE mailbox = ?", [owned.0])? > 0 {
+            return Err(Refusal::Malformed("This mailbox has served another wish."));
         }
 
         self.require_free_space()?;
@@ -79,8 +79,8 @@ impl Ledger {
 
     /// Puts the new wishes and closings on their boards, in a random order.
     pub(crate) fn release_round(&mut self) -> RequestResult<()> {
-        // These boxes were closed by their owners, and stayed only until this round.
-        self.execute("DELETE FROM boxes WHERE read_day = ?", [CLOSING])?;
+        // These mailboxes were closed by their owners, and stayed only until this round.
+        self.execute("DELETE FROM mailboxes WHERE read_day = ?", [CLOSING])?;
 
         let sql = "SELECT id, board, until FROM wishes WHERE state IN ('waiting', 'closing')";
         let mut due: Vec<([u8; 16], String, i64)> = self.query_rows(sql, [])?;
@@ -116,10 +116,10 @@ impl Ledger {
         Ok(())
     }
 
-    /// Closes the wish that uses this box. If it is already published, the next round publishes its
-    /// closing.
-    pub(super) fn close_wish_by_box(&self, name: BoxName) -> RequestResult<()> {
-        self.execute(&format!("{CLOSE} box = ?"), [name.0])
+    /// Closes the wish that uses this mailbox. If it is already published, the next round publishes
+    /// its closing.
+    pub(super) fn close_wish_by_mailbox(&self, name: MailboxName) -> RequestResult<()> {
+        self.execute(&format!("{CLOSE} mailbox = ?"), [name.0])
             .map(drop)
     }
 
@@ -129,19 +129,19 @@ impl Ledger {
         self.execute(&format!("{CLOSE} id = ?"), [id]).map(drop)
     }
 
-    /// When the wish with this box and this hash expires. It is refused once a round has published
-    /// its closing.
+    /// When the wish with this mailbox and this hash expires. It is refused once a round has
+    /// published its closing.
     pub(super) fn open_wish_expiry(
         &self,
-        name: BoxName,
+        name: MailboxName,
         hash: &[u8; 32],
     ) -> RequestResult<Timestamp> {
         // A wish's id is the first 16 bytes of its hash.
-        let sql = "SELECT until, state != 'closed' FROM wishes WHERE id = ? AND box = ?";
+        let sql = "SELECT until, state != 'closed' FROM wishes WHERE id = ? AND mailbox = ?";
         let row: Option<(i64, bool)> = self.query_rows(sql, params![&hash[..16], name.0])?.pop();
         let Some((until, is_open)) = row else {
-            self.require_box(name)?;
-            return Err(Refusal::Malformed("This box is not that wish's."));
+            self.require_mailbox(name)?;
+            return Err(Refusal::Malformed("This mailbox is not that wish's."));
         };
 
         let until = from_sql_millis(until);

@@ -2,7 +2,7 @@
 
 use allod_core::relay::allowance_proof::{AllowanceProof, HEADER};
 use allod_protocol::{
-    model::relay::BoxName,
+    model::relay::MailboxName,
     peer::company_key::RELAY_DOMAIN,
     wire::frame::{Frame, LinkEnd, Part},
 };
@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     Allowance,
-    limits::{BOXES_A_DAY, CHOICES_A_DAY, PAIRING_FRAMES_A_DAY},
+    limits::{CHOICES_A_DAY, MAILBOXES_A_DAY, PAIRING_FRAMES_A_DAY},
 };
 
 pub(super) fn proof(signer: &str, relay: &str, day: u64) -> AllowanceProof {
@@ -48,21 +48,21 @@ async fn describe(relay: &Stall, proofs: &str) -> RelayInfo {
 }
 
 #[tokio::test]
-async fn an_allowance_gives_more_boxes_to_its_company_alone_and_no_more_choices() {
+async fn an_allowance_gives_more_mailboxes_to_its_company_alone_and_no_more_choices() {
     let relay = allowed(1_000).await;
     let shop = company_at(HOME);
     let opened = shop.open(&relay, 0..1_000).await.unwrap();
     assert_eq!(opened["refused"], json!([]));
     assert_eq!(
         shop.open(&relay, 1_000..1_002).await,
-        refused(BOXES_A_DAY.name)
+        refused(MAILBOXES_A_DAY.name)
     );
 
     let opened = Shop::new(2).open(&relay, 2_000..2_501).await.unwrap();
     assert_eq!(opened["refused"], json!([name(&secret(2_500))]));
 
     let about = describe(&relay, &proof("shop", "one", START.day()).to_string()).await;
-    assert_eq!(about.limits[BOXES_A_DAY.name], 1_000);
+    assert_eq!(about.limits[MAILBOXES_A_DAY.name], 1_000);
     assert_eq!(about.limits[CHOICES_A_DAY.name], CHOICES_A_DAY.max);
 }
 
@@ -108,7 +108,7 @@ async fn only_a_present_signature_for_this_relay_proves_an_allowance() {
 }
 
 #[tokio::test]
-async fn a_company_has_room_for_more_boxes_than_an_address() {
+async fn a_company_has_room_for_more_mailboxes_than_an_address() {
     let relay = allowed(1_000).await;
     let mut shop = company_at(HOME);
     let mut remembered = 0;
@@ -130,7 +130,7 @@ async fn more_customers_of_a_large_shop_pair_from_one_address() {
     let request = Frame {
         to: LinkEnd([1; 16]),
         from: LinkEnd([2; 16]),
-        reply: BoxName([3; 16]),
+        reply: MailboxName([3; 16]),
         part: Part::PairRequest(1),
         body: Vec::new(),
     };

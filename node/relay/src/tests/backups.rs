@@ -9,12 +9,18 @@ use super::{
 };
 use crate::limits::{BACKUP_GROWTH_A_DAY, BACKUP_LIFE, BACKUPS_A_DAY, DAY};
 
-async fn backup(relay: &Stall, method: &str, owner: &BoxSecret, body: &[u8], from: &str) -> Said {
+async fn backup(
+    relay: &Stall,
+    method: &str,
+    owner: &MailboxSecret,
+    body: &[u8],
+    from: &str,
+) -> Said {
     let version = BackupVersion(1);
     let query = format!("expected={version}&version={version}");
     relay
         .call(
-            &format!("{method} boxes/{}/backup?{query}", name(owner)),
+            &format!("{method} mailboxes/{}/backup?{query}", name(owner)),
             &headers(Some(owner), from),
             body,
         )
@@ -42,7 +48,7 @@ async fn only_the_secret_stores_fetches_and_deletes_a_backup_and_a_replaced_one_
         for other in [None, Some(&secret(1))] {
             let said = relay
                 .call(
-                    &format!("{method} boxes/{}/backup", name(&mine)),
+                    &format!("{method} mailboxes/{}/backup", name(&mine)),
                     &headers(other, HOME),
                     b"",
                 )
@@ -123,7 +129,7 @@ async fn one_address_stores_a_limited_number_and_size_of_backups_each_day() {
 
     let version = BackupVersion(1);
     let head = format!(
-        "PUT /v1/boxes/{}/backup?expected={version}&version={version} HTTP/1.1\r\n{}",
+        "PUT /v1/mailboxes/{}/backup?expected={version}&version={version} HTTP/1.1\r\n{}",
         name(&secret(0)),
         headers(Some(&secret(0)), HOME)
     );
@@ -213,7 +219,7 @@ async fn a_backup_is_replaced_and_deleted_only_by_whoever_names_its_version() {
     let relay = Arc::<World>::default().relay("one").await;
     let mine = secret(0);
     let call = async |relay: &Stall, method: &str, rest: &str, body: &[u8]| {
-        let request = format!("{method} boxes/{}/backup{rest}", name(&mine));
+        let request = format!("{method} mailboxes/{}/backup{rest}", name(&mine));
         relay
             .call(&request, &headers(Some(&mine), HOME), body)
             .await
@@ -253,7 +259,7 @@ async fn a_backup_is_replaced_and_deleted_only_by_whoever_names_its_version() {
     assert_eq!(call(&relay, "GET", "/version", b"").await, is_at(2));
     let unsigned = relay
         .call(
-            &format!("GET boxes/{}/backup/version", name(&mine)),
+            &format!("GET mailboxes/{}/backup/version", name(&mine)),
             "",
             b"",
         )

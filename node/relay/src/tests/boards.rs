@@ -13,7 +13,7 @@ fn id(body: &[u8]) -> String {
 }
 
 #[tokio::test]
-async fn a_wish_needs_the_secret_of_its_open_box_here_its_own_board_and_a_lifetime() {
+async fn a_wish_needs_the_secret_of_its_open_mailbox_here_its_own_board_and_a_lifetime() {
     let relay = Arc::<World>::default().relay("one").await;
     let mine = secret(1);
     let good = wish(1, &["one"]);

@@ -4,7 +4,7 @@ use super::{
     posts::{kept, secret},
     *,
 };
-use crate::limits::{NETWORK_SHARES, WATCHED_BOXES};
+use crate::limits::{NETWORK_SHARES, WATCHED_MAILBOXES};
 
 pub(super) async fn measured() -> Stall {
     Arc::<World>::default()
@@ -61,24 +61,24 @@ async fn begin_read(relay: &Stall, body: &str, from: &str) -> TcpStream {
 
 #[tokio::test]
 async fn a_stranger_with_a_whole_48_stops_nobodys_posts_or_reads() {
-    const BOXES: u16 = 1_000;
+    const MAILBOXES: u16 = 1_000;
     const READS: u64 = 80;
     let relay = measured().await;
     let from = |number: u64| format!("2001:db8:0:{:x}00::1", number % 256);
-    let mut boxes = Vec::new();
-    for number in 1..=BOXES {
+    let mut mailboxes = Vec::new();
+    for number in 1..=MAILBOXES {
         let secret = secret(number.into());
         relay.open(&secret, &from(number.into())).await.unwrap();
-        boxes.push(json!({ "secret": HEXLOWER.encode(secret.expose()) }));
+        mailboxes.push(json!({ "secret": HEXLOWER.encode(secret.expose()) }));
     }
-    let read = json!({ "boxes": boxes, "wait_s": 25 }).to_string();
+    let read = json!({ "mailboxes": mailboxes, "wait_s": 25 }).to_string();
     let mut open = Vec::new();
     for number in 0..READS {
         open.push(begin_read(&relay, &read, &from(number)).await);
     }
 
     // Those beyond his part are answered at once, and not refused.
-    let most = WATCHED_BOXES.max / NETWORK_SHARES / u64::from(BOXES);
+    let most = WATCHED_MAILBOXES.max / NETWORK_SHARES / u64::from(MAILBOXES);
     until("his reads", async || {
         metric(&relay, "waits_cut_short_total").await >= READS - most
     })
@@ -100,7 +100,7 @@ async fn a_stranger_with_a_whole_48_stops_nobodys_posts_or_reads() {
         relay.mail(&shop, "", 25),
         relay.post(&shop, &revocation, HOME)
     );
-    assert!(posted.is_ok() && mail.boxes.len() == 1);
+    assert!(posted.is_ok() && mail.mailboxes.len() == 1);
     assert_eq!(relay.read(&shop, "").await.0, [revocation]);
     assert_eq!(probe(&relay, "/ready").await, "200");
 }
@@ -110,7 +110,7 @@ async fn a_relay_whose_database_fails_is_not_ready_until_it_works_again() {
     let relay = measured().await;
     let database = rusqlite::Connection::open(relay.config.home.join("relay.sqlite")).unwrap();
     database
-        .execute_batch("ALTER TABLE boxes RENAME TO lost")
+        .execute_batch("ALTER TABLE mailboxes RENAME TO lost")
         .unwrap();
     assert_eq!(relay.open(&secret(0), HOME).await, refused("failed"));
     assert_eq!(
@@ -127,7 +127,7 @@ async fn a_relay_whose_database_fails_is_not_ready_until_it_works_again() {
     );
 
     database
-        .execute_batch("ALTER TABLE lost RENAME TO boxes")
+        .execute_batch("ALTER TABLE lost RENAME TO mailboxes")
         .unwrap();
     relay.open(&secret(0), HOME).await.unwrap();
     assert_eq!(probe(&relay, "/ready").await, "200");
@@ -142,7 +142,7 @@ async fn the_metrics_count_what_is_stored_and_which_limit_refused() {
     }
     assert_eq!(
         [
-            metric(&relay, "boxes").await,
+            metric(&relay, "mailboxes").await,
             metric(&relay, "messages").await
         ],
         [1, 16]

@@ -9,7 +9,7 @@ use super::{
 };
 use crate::limits::{REQUESTS, SHARES, SLOTS_A_DAY};
 
-fn showing(counters: &[BoxSecret], passes: &[Pass]) -> String {
+fn showing(counters: &[MailboxSecret], passes: &[Pass]) -> String {
     let credentials = Credentials {
         counters: counters.to_vec(),
         passes: passes.to_vec(),
@@ -29,9 +29,9 @@ async fn a_pass_needs_its_signature_for_this_relay_and_outlasts_a_restart() {
 
     let id = HEXLOWER.encode(&PassId::new(&key("ana").public(), &url("one")).0);
     let as_owner = showing(std::slice::from_ref(&counter), &[]);
-    let reserve = async |secret: &BoxSecret, passes: &[&str]| {
+    let reserve = async |secret: &MailboxSecret, passes: &[&str]| {
         let secret = HEXLOWER.encode(secret.expose());
-        let body = json!({ "boxes": [{ "secret": secret, "passes": passes }] }).to_string();
+        let body = json!({ "mailboxes": [{ "secret": secret, "passes": passes }] }).to_string();
         relay.call("POST passes", &as_owner, body.as_bytes()).await
     };
     assert_eq!(reserve(&own, &[&id]).await, Ok(json!({ "refused": [] })));
@@ -48,7 +48,7 @@ async fn a_pass_needs_its_signature_for_this_relay_and_outlasts_a_restart() {
     }
     let recall = kept(99, b"taken back");
     let post_with = async |pass: Pass| {
-        let request = format!("POST boxes/{}", name(&counter));
+        let request = format!("POST mailboxes/{}", name(&counter));
         relay.call(&request, &showing(&[], &[pass]), &recall).await
     };
 

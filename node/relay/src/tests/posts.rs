@@ -6,7 +6,7 @@ use allod_crypto::{SigningIdentity, sha256, xwing};
 use allod_protocol::{
     model::{
         purpose::Purpose,
-        relay::{Area, BoxAddress, BoxSecret, Category},
+        relay::{Area, Category, MailboxAddress, MailboxSecret},
         time::Timestamp,
         value::Decimal,
     },
@@ -26,8 +26,8 @@ pub(crate) const START: Timestamp = Timestamp::from_millis(20_800 * 86_400_000);
 pub(crate) const WISHES: &str = "wishes/energy/FR";
 pub(crate) const OFFERS: &str = "offers/energy/FR";
 
-pub(crate) fn secret(number: usize) -> BoxSecret {
-    BoxSecret::from_bytes(sha256(&[&(number as u64).to_le_bytes()]))
+pub(crate) fn secret(number: usize) -> MailboxSecret {
+    MailboxSecret::from_bytes(sha256(&[&(number as u64).to_le_bytes()]))
 }
 
 /// The key of a seller or a relay of this name.
@@ -35,7 +35,7 @@ pub(crate) fn key(name: &str) -> SigningIdentity {
     SigningIdentity::from_bytes(&sha256(&[name.as_bytes()]))
 }
 
-/// A wish for a week, with the box of this number at these relays.
+/// A wish for a week, with the mailbox of this number at these relays.
 pub(crate) fn wish(number: usize, relays: &[&str]) -> Vec<u8> {
     wish_with(number, relays, |_| ())
 }
@@ -174,13 +174,13 @@ pub(crate) fn frame(bytes: &[u8]) -> Vec<u8> {
 }
 
 fn inbox(number: usize, relays: &[&str]) -> Inbox {
-    let boxes = relays.iter().map(|relay| BoxAddress {
+    let mailboxes = relays.iter().map(|relay| MailboxAddress {
         relay: url(relay),
         name: secret(number).name(),
     });
     Inbox {
         receiver: vec![7; xwing::PUBLIC_BYTES],
-        boxes: boxes.collect(),
+        mailboxes: mailboxes.collect(),
     }
 }
 

@@ -4,7 +4,7 @@ use std::{sync::Arc, time::Duration};
 
 use allod_core::http_client::Reach;
 use allod_platform::locked;
-use allod_protocol::model::relay::BoxSecret;
+use allod_protocol::model::relay::MailboxSecret;
 use aws_lc_rs::signature::{ECDSA_P256_SHA256_FIXED, UnparsedPublicKey};
 use data_encoding::BASE64URL_NOPAD;
 use serde_json::{Value, json};
@@ -22,8 +22,8 @@ use crate::{
 const ENDPOINT: &str = "https://fcm.googleapis.com/fcm/send/ana";
 
 impl Stall {
-    async fn put_push(&self, own: &BoxSecret, body: Value) -> Said {
-        let request = format!("PUT boxes/{}/push", name(own));
+    async fn put_push(&self, own: &MailboxSecret, body: Value) -> Said {
+        let request = format!("PUT mailboxes/{}/push", name(own));
         self.call(
             &request,
             &headers(Some(own), HOME),
@@ -32,15 +32,15 @@ impl Stall {
         .await
     }
 
-    async fn subscribe(&self, own: &BoxSecret, endpoint: &str) {
+    async fn subscribe(&self, own: &MailboxSecret, endpoint: &str) {
         self.open(own, HOME).await.unwrap();
         self.put_push(own, json!({ "endpoint": endpoint }))
             .await
             .unwrap();
     }
 
-    async fn post_news(&self, to: &BoxSecret, text: &str) -> Said {
-        let request = format!("POST boxes/{}?wake=1", name(to));
+    async fn post_news(&self, to: &MailboxSecret, text: &str) -> Said {
+        let request = format!("POST mailboxes/{}?wake=1", name(to));
         self.call(&request, "", &kept(1, text.as_bytes())).await
     }
 
@@ -67,7 +67,7 @@ impl Stall {
     }
 }
 
-async fn subscribed() -> (Stall, BoxSecret) {
+async fn subscribed() -> (Stall, MailboxSecret) {
     let relay = Arc::<World>::default().relay("one").await;
     let ana = secret(1);
     relay.subscribe(&ana, ENDPOINT).await;
@@ -109,7 +109,7 @@ async fn a_renewal_calls_a_push_off_and_a_sender_learns_nothing() {
     assert_eq!(relay.pushes_after(PUSH_DELAY).await, 0);
 
     relay.post_news(&ana, "muted").await.unwrap();
-    let request = format!("DELETE boxes/{}/push", name(&ana));
+    let request = format!("DELETE mailboxes/{}/push", name(&ana));
     let stranger = headers(Some(&without_push), HOME);
     let owner = headers(Some(&ana), HOME);
     assert_eq!(
@@ -138,7 +138,7 @@ async fn a_reminder_comes_once_at_its_time_and_reminders_share_the_daily_limit()
 }
 
 #[tokio::test]
-async fn a_muted_box_gets_its_reminder_and_no_push_for_news() {
+async fn a_muted_mailbox_gets_its_reminder_and_no_push_for_news() {
     let (relay, ana) = subscribed().await;
     let at_s = START.after(2 * DAY).as_millis() / 1_000;
     let muted = json!({ "endpoint": ENDPOINT, "remind_at_s": at_s, "muted": true });
@@ -170,7 +170,7 @@ async fn a_failed_push_is_tried_again_and_an_ended_subscription_is_forgotten() {
 }
 
 #[tokio::test]
-async fn only_a_listed_service_is_called_and_only_for_an_open_box() {
+async fn only_a_listed_service_is_called_and_only_for_an_open_mailbox() {
     let (mut relay, ana) = subscribed().await;
     let elsewhere = json!({ "endpoint": "http://127.0.0.1:9400/metrics" });
     assert_eq!(relay.put_push(&ana, elsewhere).await, refused("malformed"));

@@ -1,4 +1,4 @@
-//! Reading many boxes with one cursor.
+//! Reading many mailboxes with one cursor.
 
 use std::ops::Range;
 
@@ -6,11 +6,11 @@ use super::{
     posts::{frame, kept, secret},
     *,
 };
-use crate::limits::{ITEMS_A_TURN, ITEMS_AN_ANSWER, READER_LIFE, SHARES, WATCHED_BOXES};
+use crate::limits::{ITEMS_A_TURN, ITEMS_AN_ANSWER, READER_LIFE, SHARES, WATCHED_MAILBOXES};
 
 /// A caller with a reader.
 pub(super) struct Shop {
-    secret: BoxSecret,
+    secret: MailboxSecret,
     pub(super) headers: String,
     after: Option<String>,
 }
@@ -18,7 +18,7 @@ pub(super) struct Shop {
 impl Shop {
     pub(super) fn new(number: u8) -> Self {
         Self {
-            secret: BoxSecret::from_bytes([0x80 | number; 32]),
+            secret: MailboxSecret::from_bytes([0x80 | number; 32]),
             headers: headers(None, HOME),
             after: None,
         }
@@ -39,29 +39,29 @@ impl Shop {
         mail
     }
 
-    pub(super) async fn watch(&mut self, relay: &Stall, boxes: Range<usize>) -> ReadResponse {
-        let boxes = Vec::from_iter(secrets(boxes).iter().map(|it| json!({ "secret": it })));
-        self.read(relay, json!({ "boxes": boxes })).await
+    pub(super) async fn watch(&mut self, relay: &Stall, mailboxes: Range<usize>) -> ReadResponse {
+        let mailboxes = Vec::from_iter(secrets(mailboxes).iter().map(|it| json!({ "secret": it })));
+        self.read(relay, json!({ "mailboxes": mailboxes })).await
     }
 
     async fn next(&mut self, relay: &Stall) -> ReadResponse {
         self.read(relay, json!({})).await
     }
 
-    pub(super) async fn open(&self, relay: &Stall, boxes: Range<usize>) -> Said {
-        let body = json!({ "secrets": secrets(boxes) }).to_string();
+    pub(super) async fn open(&self, relay: &Stall, mailboxes: Range<usize>) -> Said {
+        let body = json!({ "secrets": secrets(mailboxes) }).to_string();
         relay
-            .call("POST boxes", &self.headers, body.as_bytes())
+            .call("POST mailboxes", &self.headers, body.as_bytes())
             .await
     }
 }
 
-fn secrets(boxes: Range<usize>) -> Vec<String> {
-    Vec::from_iter(boxes.map(|number| HEXLOWER.encode(secret(number).expose())))
+fn secrets(mailboxes: Range<usize>) -> Vec<String> {
+    Vec::from_iter(mailboxes.map(|number| HEXLOWER.encode(secret(number).expose())))
 }
 
 fn bodies(mail: &ReadResponse) -> Vec<Vec<u8>> {
-    let items = mail.boxes.iter().flat_map(|page| &page.items);
+    let items = mail.mailboxes.iter().flat_map(|page| &page.items);
     items.map(|item| item.decode_body().unwrap()).collect()
 }
 
@@ -69,17 +69,23 @@ fn is_restarted(mail: &ReadResponse) -> bool {
     mail.reader.as_ref().unwrap().restarted
 }
 
-/// A relay, and a shop that has opened these boxes and watches them.
-async fn watched(boxes: Range<usize>) -> (Stall, Shop) {
+/// A relay, and a shop that has opened these mailboxes and watches them.
+async fn watched(mailboxes: Range<usize>) -> (Stall, Shop) {
     let relay = Arc::<World>::default().relay("one").await;
     let mut shop = Shop::new(1);
-    shop.open(&relay, boxes.clone()).await.unwrap();
-    assert!(shop.watch(&relay, boxes).await.reader.unwrap().remembered);
+    shop.open(&relay, mailboxes.clone()).await.unwrap();
+    assert!(
+        shop.watch(&relay, mailboxes)
+            .await
+            .reader
+            .unwrap()
+            .remembered
+    );
     (relay, shop)
 }
 
 #[tokio::test]
-async fn one_cursor_waits_for_all_boxes_and_a_lost_answer_comes_again() {
+async fn one_cursor_waits_for_all_mailboxes_and_a_lost_answer_comes_again() {
     let (relay, mut shop) = watched(0..300).await;
     let revocation = kept(1, b"taken back");
     let customer = secret(217);
@@ -87,10 +93,10 @@ async fn one_cursor_waits_for_all_boxes_and_a_lost_answer_comes_again() {
         shop.send(&relay, json!({ "wait_s": 25 })),
         relay.post(&customer, &revocation, HOME)
     );
-    assert_eq!(lost.boxes[0].name, name(&customer));
+    assert_eq!(lost.mailboxes[0].name, name(&customer));
 
     assert_eq!(bodies(&shop.next(&relay).await), [revocation]);
-    assert!(shop.next(&relay).await.boxes.is_empty());
+    assert!(shop.next(&relay).await.mailboxes.is_empty());
 }
 
 #[tokio::test]
@@ -105,7 +111,7 @@ async fn a_frame_stays_until_the_cursor_of_its_answer_comes_back() {
 }
 
 #[tokio::test]
-async fn a_flooded_box_gets_one_turn_of_each_answer_and_delays_no_other() {
+async fn a_flooded_mailbox_gets_one_turn_of_each_answer_and_delays_no_other() {
     let (relay, mut shop) = watched(0..2).await;
     for number in 0..100 {
         let junk = frame(&[number]);
@@ -125,10 +131,10 @@ async fn a_flooded_box_gets_one_turn_of_each_answer_and_delays_no_other() {
 
 #[tokio::test]
 async fn a_revocation_passes_the_backlog_of_a_shop_that_has_just_started() {
-    const BOXES: usize = 20;
+    const MAILBOXES: usize = 20;
     const FRAMES: u8 = 40;
-    let (relay, _) = watched(0..BOXES + 1).await;
-    for number in 0..BOXES {
+    let (relay, _) = watched(0..MAILBOXES + 1).await;
+    for number in 0..MAILBOXES {
         for index in 0..FRAMES {
             let junk = frame(&[index]);
             relay.post(&secret(number), &junk, HOME).await.unwrap();
@@ -136,11 +142,14 @@ async fn a_revocation_passes_the_backlog_of_a_shop_that_has_just_started() {
     }
 
     let mut shop = Shop::new(2);
-    let first = shop.watch(&relay, 0..BOXES + 1).await;
+    let first = shop.watch(&relay, 0..MAILBOXES + 1).await;
     assert_eq!(bodies(&first).len(), ITEMS_AN_ANSWER);
-    // It weighs more than any box of the backlog.
+    // It weighs more than any mailbox of the backlog.
     let revocation = kept(1, &[0; 30_000]);
-    relay.post(&secret(BOXES), &revocation, HOME).await.unwrap();
+    relay
+        .post(&secret(MAILBOXES), &revocation, HOME)
+        .await
+        .unwrap();
 
     let mut rest = bodies(&shop.next(&relay).await);
     assert_eq!(rest[0], revocation);
@@ -149,12 +158,12 @@ async fn a_revocation_passes_the_backlog_of_a_shop_that_has_just_started() {
     }
     assert_eq!(
         ITEMS_AN_ANSWER + rest.len(),
-        BOXES * usize::from(FRAMES) + 1
+        MAILBOXES * usize::from(FRAMES) + 1
     );
 }
 
 #[tokio::test]
-async fn boxes_that_are_refilled_before_each_answer_hold_back_no_waiting_revocation() {
+async fn mailboxes_that_are_refilled_before_each_answer_hold_back_no_waiting_revocation() {
     const FLOODED: usize = ITEMS_AN_ANSWER / ITEMS_A_TURN;
     let (relay, _) = watched(0..FLOODED + 1).await;
     let refill = async |round: u8| {
@@ -165,7 +174,7 @@ async fn boxes_that_are_refilled_before_each_answer_hold_back_no_waiting_revocat
             }
         }
     };
-    // It weighs more than any flooded box.
+    // It weighs more than any flooded mailbox.
     let revocation = kept(1, &[0; 30_000]);
     relay
         .post(&secret(FLOODED), &revocation, HOME)
@@ -181,7 +190,7 @@ async fn boxes_that_are_refilled_before_each_answer_hold_back_no_waiting_revocat
 }
 
 #[tokio::test]
-async fn whoever_has_the_counters_secret_gets_no_other_box_and_takes_nothing_from_the_shop() {
+async fn whoever_has_the_counters_secret_gets_no_other_mailbox_and_takes_nothing_from_the_shop() {
     let (relay, mut shop) = watched(0..2).await;
     let mut thief = Shop::new(2);
     thief.after.clone_from(&shop.after);
@@ -201,11 +210,11 @@ async fn whoever_has_the_counters_secret_gets_no_other_box_and_takes_nothing_fro
     assert_eq!(bodies(&mail), [kept(1, &[0]), kept(1, &[1])]);
 
     relay.post(&secret(0), &kept(1, b"b"), HOME).await.unwrap();
-    assert!(thief.next(&relay).await.boxes.is_empty());
+    assert!(thief.next(&relay).await.mailboxes.is_empty());
 }
 
 #[tokio::test]
-async fn a_read_that_arrives_late_does_not_forget_a_box_that_was_named_again() {
+async fn a_read_that_arrives_late_does_not_forget_a_mailbox_that_was_named_again() {
     let (relay, mut shop) = watched(0..1).await;
     let mut late = Shop::new(1);
     late.after.clone_from(&shop.after);
@@ -219,7 +228,7 @@ async fn a_read_that_arrives_late_does_not_forget_a_box_that_was_named_again() {
 }
 
 #[tokio::test]
-async fn a_closed_box_is_reported_once_and_read_again_when_it_is_back() {
+async fn a_closed_mailbox_is_reported_once_and_read_again_when_it_is_back() {
     let (relay, mut shop) = watched(0..2).await;
     relay.close(&secret(1)).await;
     assert_eq!(shop.next(&relay).await.missing, [name(&secret(1))]);
@@ -258,10 +267,10 @@ async fn a_restore_that_is_declared_while_the_relay_runs_reaches_its_readers() {
 }
 
 #[tokio::test]
-async fn boxes_beyond_an_addresss_room_are_still_read_and_silent_readers_free_it() {
+async fn mailboxes_beyond_an_addresss_room_are_still_read_and_silent_readers_free_it() {
     let (relay, mut shop) = watched(0..1).await;
     relay.post(&secret(0), &kept(1, b"a"), HOME).await.unwrap();
-    for number in 0..WATCHED_BOXES.max / SHARES / 1_000 {
+    for number in 0..WATCHED_MAILBOXES.max / SHARES / 1_000 {
         let mail = Shop::new(2 + number as u8).watch(&relay, 0..1_000).await;
         assert!(mail.reader.unwrap().remembered);
     }
@@ -296,9 +305,9 @@ async fn a_malformed_reader_or_opening_is_refused() {
             json!({ "reader": { "secret": good, "forget": names } }),
             "too_large",
         ),
-        ("boxes", json!({ "secrets": [good, "00"] }), "malformed"),
+        ("mailboxes", json!({ "secrets": [good, "00"] }), "malformed"),
         (
-            "boxes",
+            "mailboxes",
             json!({ "secrets": secrets(0..1_001) }),
             "too_large",
         ),

@@ -8,7 +8,7 @@ use super::{
 };
 use crate::store::FILE;
 
-/// A stopped relay whose box holds one message, and a copy of its database.
+/// A stopped relay whose mailbox holds one message, and a copy of its database.
 async fn copied() -> (Stall, PathBuf) {
     let mut relay = Arc::<World>::default().relay("one").await;
     relay.open(&secret(0), HOME).await.unwrap();
@@ -25,7 +25,7 @@ async fn is_missing(relay: &Stall) -> bool {
 }
 
 #[tokio::test]
-async fn a_box_of_a_restored_copy_is_missing_until_it_is_opened_and_keeps_its_messages() {
+async fn a_mailbox_of_a_restored_copy_is_missing_until_it_is_opened_and_keeps_its_messages() {
     let (mut relay, copy) = copied().await;
     fs::rename(copy, relay.config.home.join(FILE)).unwrap();
     relay.start().await;

@@ -948,7 +948,7 @@ pub fn refused_rows() -> Vec<Row> {
                 "POST",
                 "/v1/mail/servers",
                 NodeRefusal::MailNeedsOauth {
-                    mailbox: "ana@hotmail.fr".into(),
+                    mail_account: "ana@hotmail.fr".into(),
                 }
                 .into(),
             ),
@@ -963,14 +963,14 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh(
                 "POST",
                 "/v1/mail/remove",
-                NodeRefusal::NoMailbox {
-                    mailbox: "ana@post.example".into(),
+                NodeRefusal::NoMailAccount {
+                    mail_account: "ana@post.example".into(),
                 }
                 .into(),
             ),
             4,
             "not_found",
-            "Allod isn’t reading the mailbox ana@post.example.",
+            "Allod isn’t reading the email account ana@post.example.",
             "allod mail list",
         ),
         row(

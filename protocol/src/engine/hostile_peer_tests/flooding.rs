@@ -118,7 +118,7 @@ fn more_routine_entries_cost_the_screens_no_further_row() {
             name: "one".to_owned(),
             kind: NodeKind::Person,
             addresses: Vec::new(),
-            mailbox: 0,
+            hint_topic: 0,
         };
         for _ in 0..6 {
             let written = Vec::from_iter(

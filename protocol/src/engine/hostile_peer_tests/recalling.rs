@@ -4,7 +4,7 @@ use super::*;
 use crate::{
     model::id::{Link, THROUGH_RELAY},
     peer::incarnation,
-    step::{command::Direction, effect::BoxAudience},
+    step::{command::Direction, effect::MailboxAudience},
     wire::{
         recall::{Recall, RecalledGrant},
         session::SessionRequest,
@@ -42,9 +42,9 @@ fn receipts_spend_their_own_peers_share_at_relays_and_a_recall_without_one_still
     eve.says_entry(&mut ours, sequence);
 
     let counter = Link(THROUGH_RELAY | 1);
-    ours.takes(Event::CalledAtBox {
+    ours.takes(Event::CalledAtMailbox {
         link: counter,
-        serves: BoxAudience::Counter,
+        serves: MailboxAudience::Counter,
     });
     let unknown = GrantId::from_bytes([8; 16]);
 

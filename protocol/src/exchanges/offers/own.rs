@@ -10,7 +10,7 @@ use crate::{
         id::RelationshipId,
         limits::{CLOCK_AHEAD_MAX, STEP_WRITES_MAX},
         refusal::Refusal,
-        relay::{Area, BoxName, Category, OfferId, RelayUrl, WishId},
+        relay::{Area, Category, MailboxName, OfferId, RelayUrl, WishId},
         time::Timestamp,
     },
     peer::{domain::DomainClaim, subject},
@@ -54,8 +54,8 @@ pub enum Ending {
 pub enum Target {
     /// The board of offers of this category and country.
     Board(Category, Area),
-    /// The box of a wish.
-    Box(BoxName),
+    /// The mailbox of a wish.
+    Box(MailboxName),
 }
 
 /// The stored row of an offer or quote that we made. It is deleted a week after the offer and its
@@ -115,7 +115,7 @@ pub(super) struct OutgoingPost {
     pub(super) destinations: Vec<Destination>,
 }
 
-/// A board or box at one market, and whether it has the post.
+/// A board or mailbox at one market, and whether it has the post.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Destination {
     pub(super) relay: RelayUrl,
@@ -127,7 +127,7 @@ pub(super) struct Destination {
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(super) struct SellerRow {
     pub(super) standing: Vec<OfferId>,
-    /// The X-Wing key that choices are sealed to, and the seed of their boxes.
+    /// The X-Wing key that choices are sealed to, and the seed of their mailboxes.
     pub(super) secrets: Option<(StoredKey, StoredKey)>,
     last_issued: Timestamp,
     stored_count: u64,

@@ -6,7 +6,7 @@ use serde::Serialize;
 use super::own::{Destination, OfferIndex, OutgoingPost, OwnOffer, SellerRow, Signing, Target};
 use crate::{
     model::{
-        relay::{Area, BoxAddress, BoxSecret, OfferId, RelayAccess, RelayUrl},
+        relay::{Area, MailboxAddress, MailboxSecret, OfferId, RelayAccess, RelayUrl},
         time::Timestamp,
     },
     peer::{
@@ -27,8 +27,8 @@ use crate::{
     },
 };
 
-/// The shard that works at markets for its company. It is the one that has the keys and boxes from
-/// before a move.
+/// The shard that works at markets for its company. It is the one that has the keys and mailboxes
+/// from before a move.
 pub const SELLING_SHARD: u8 = 0;
 /// The most offers whose postings one call lists.
 const OFFERS_AT_ONCE: usize = 100;
@@ -63,9 +63,9 @@ pub(super) fn sign_as_seller(
     )
 }
 
-/// Signs an offer together with our inbox: the public key and the market boxes to which buyers send
-/// their choice. The inbox's secrets are created on first use. For a quote, `wish` is the hash of
-/// the wish.
+/// Signs an offer together with our inbox: the public key and the market mailboxes to which buyers
+/// send their choice. The inbox's secrets are created on first use. For a quote, `wish` is the hash
+/// of the wish.
 ///
 /// Returns `None` without a domain, or without a market at which we sell.
 pub(super) fn sign_offer(
@@ -82,14 +82,14 @@ pub(super) fn sign_offer(
     let new_secrets = (random_key(), random_key());
     let inbox = SellerRow::update(tx, |shop| {
         let (receiver, seed) = shop.secrets.get_or_insert(new_secrets);
-        let address = |relay: Relay| BoxAddress {
-            name: BoxSecret::derive(&seed.key(), &relay.url).name(),
+        let address = |relay: Relay| MailboxAddress {
+            name: MailboxSecret::derive(&seed.key(), &relay.url).name(),
             relay: relay.url,
         };
         let receiver = XWingSecret::from_bytes(receiver.bytes()).public().to_vec();
         Inbox {
             receiver,
-            boxes: relays.into_iter().map(address).collect(),
+            mailboxes: relays.into_iter().map(address).collect(),
         }
     })?;
     let seller = sign_as_seller(tx, SignedOffer::SIGNATURE_DOMAIN, &(&offer, &inbox, &wish))?;
@@ -154,7 +154,7 @@ pub(super) fn sign_with_issue_time(
 
     let relays: Vec<RelayUrl> = signed
         .inbox
-        .boxes
+        .mailboxes
         .iter()
         .map(|address| address.relay.clone())
         .collect();
@@ -238,7 +238,7 @@ pub struct Posting {
     pub offer: OfferId,
     /// The market that gets it.
     pub relay: RelayAccess,
-    /// The board or box there.
+    /// The board or mailbox there.
     pub to: Target,
     /// The encoded post.
     pub post: Vec<u8>,
@@ -420,13 +420,13 @@ impl Task for PostAgain {
     }
 }
 
-/// Lists the boxes in which choices arrive: one at each market where we sell, and none before the
-/// first signed offer. They are to be opened before an offer is posted.
+/// Lists the mailboxes in which choices arrive: one at each market where we sell, and none before
+/// the first signed offer. They are to be opened before an offer is posted.
 #[derive(Debug)]
-pub struct ListChoiceBoxes;
+pub struct ListChoiceMailboxes;
 
-impl Task for ListChoiceBoxes {
-    type Output = Vec<(RelayAccess, BoxSecret)>;
+impl Task for ListChoiceMailboxes {
+    type Output = Vec<(RelayAccess, MailboxSecret)>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let Some((_, seed)) = SellerRow::load_or_default(tx)?.secrets else {
@@ -434,7 +434,12 @@ impl Task for ListChoiceBoxes {
         };
         Ok(selling_relays(tx)?
             .iter()
-            .map(|relay| (relay.access(), BoxSecret::derive(&seed.key(), &relay.url)))
+            .map(|relay| {
+                (
+                    relay.access(),
+                    MailboxSecret::derive(&seed.key(), &relay.url),
+                )
+            })
             .collect())
     }
 }

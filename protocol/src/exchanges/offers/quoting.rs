@@ -10,7 +10,7 @@ use crate::{
         id::RelationshipId,
         limits::QUOTES_PER_SELLER_MAX,
         refusal::Refusal,
-        relay::{BoxAddress, OfferId, WishId},
+        relay::{MailboxAddress, OfferId, WishId},
         time::Timestamp,
     },
     peer::{
@@ -253,7 +253,7 @@ impl Task for QuoteBoard {
         let seller = posting::sign_as_seller(tx, Quote::SIGNATURE_DOMAIN, &(&hash, &envelope))?
             .ok_or(Refusal::NoDomain {})?;
 
-        let destination = |address: BoxAddress| Destination {
+        let destination = |address: MailboxAddress| Destination {
             relay: address.relay,
             to: Target::Box(address.name),
             is_posted: false,
@@ -269,7 +269,7 @@ impl Task for QuoteBoard {
         own.outgoing = Some(OutgoingPost {
             post,
             until,
-            destinations: wish.inbox.boxes.into_iter().map(destination).collect(),
+            destinations: wish.inbox.mailboxes.into_iter().map(destination).collect(),
         });
 
         own.note_post(tx, signed.id());

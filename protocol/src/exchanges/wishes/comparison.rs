@@ -95,7 +95,7 @@ impl OfferView {
         };
         let relays = signed
             .inbox
-            .boxes
+            .mailboxes
             .iter()
             .map(|address| address.relay.clone())
             .collect();
@@ -248,7 +248,7 @@ impl HeldOffer {
                 ..
             } => {
                 let relays = inbox
-                    .boxes
+                    .mailboxes
                     .into_iter()
                     .map(|address| address.relay)
                     .collect();

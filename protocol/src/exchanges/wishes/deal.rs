@@ -68,7 +68,7 @@ const WAIT_MAX: Duration = Duration::from_secs(3 * 86_400);
 
 /// What a choice needs of the engine's memory.
 pub(crate) trait DealContext {
-    /// Opens an invitation that names only boxes at these markets, and admits only this seller.
+    /// Opens an invitation that names only mailboxes at these markets, and admits only this seller.
     /// Returns its bytes too.
     fn invite_seller(
         &mut self,

@@ -176,7 +176,7 @@ fn choose_route(
     }
 
     let sellers_relays = inbox
-        .boxes
+        .mailboxes
         .iter()
         .map(|address| address.relay.clone())
         .collect();

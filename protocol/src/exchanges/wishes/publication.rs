@@ -1,11 +1,11 @@
-//! A wish at markets: its bytes, its boxes, and the quotes that come out of them.
+//! A wish at markets: its bytes, its mailboxes, and the quotes that come out of them.
 
 use allod_crypto::{SecretKey, XWingSecret};
 
 use super::{
     WishView,
     comparison::{self, BlockedDomains, from_signed_offer},
-    row::{BoxRow, HeldOffer, OfferSource, Publication, WishRow},
+    row::{HeldOffer, MailboxRow, OfferSource, Publication, WishRow},
     to_view,
 };
 use crate::{
@@ -13,8 +13,8 @@ use crate::{
         limits::{LABEL_MAX_BYTES, QUOTES_PER_SELLER_MAX},
         refusal::Refusal,
         relay::{
-            Board, BoardKind, BoxAddress, BoxName, BoxSecret, ComputedAnswer, NamedBy, RelayAccess,
-            RelayUrl, WishId,
+            Board, BoardKind, ComputedAnswer, MailboxAddress, MailboxName, MailboxSecret, NamedBy,
+            RelayAccess, RelayUrl, WishId,
         },
         time::Timestamp,
         value::Scalar,
@@ -75,19 +75,19 @@ impl Task for PublishWish {
 }
 
 impl Publication {
-    /// Makes fresh secrets for a wish, and its post with a box at each of these markets.
+    /// Makes fresh secrets for a wish, and its post with a mailbox at each of these markets.
     fn new(tx: &mut Tx<'_>, need: Need, relays: Vec<Relay>) -> Self {
         let receiver = XWingSecret::generate(tx.rng);
         let seed = SecretKey::random(tx.rng);
 
         let mut addresses = Vec::new();
-        let mut boxes = Vec::new();
+        let mut mailboxes = Vec::new();
         for relay in relays {
-            addresses.push(BoxAddress {
+            addresses.push(MailboxAddress {
                 relay: relay.url.clone(),
-                name: BoxSecret::derive(&seed, &relay.url).name(),
+                name: MailboxSecret::derive(&seed, &relay.url).name(),
             });
-            boxes.push(BoxRow {
+            mailboxes.push(MailboxRow {
                 relay: relay.url,
                 proxy: relay.proxy,
                 is_posted: false,
@@ -97,40 +97,40 @@ impl Publication {
 
         let inbox = Inbox {
             receiver: receiver.public().to_vec(),
-            boxes: addresses,
+            mailboxes: addresses,
         };
         Self {
             receiver: StoredKey::from_bytes(&receiver.to_bytes()),
-            box_seed: StoredKey::from_key(&seed),
+            mailbox_seed: StoredKey::from_key(&seed),
             post: Post::Wish(Wish { need, inbox }).encode(),
-            boxes,
+            mailboxes,
         }
     }
 }
 
-/// A wish's box at one market.
+/// A wish's mailbox at one market.
 #[derive(Clone, Debug)]
-pub struct WishBox {
+pub struct WishMailbox {
     /// The wish that it belongs to.
     pub wish: WishId,
     /// The market, and how it is reached.
     pub relay: RelayAccess,
-    /// What opens and reads the box.
-    pub secret: BoxSecret,
+    /// What opens and reads the mailbox.
+    pub secret: MailboxSecret,
     /// The board to which the wish is posted.
     pub board: Board,
     /// The wish's bytes, which are the same at every market and every time.
     pub post: Vec<u8>,
-    /// How far the box was read.
+    /// How far the mailbox was read.
     pub cursor: Option<String>,
     /// What is to be done with it.
-    pub state: BoxState,
+    pub state: MailboxState,
 }
 
-/// What a box needs.
+/// What a mailbox needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BoxState {
-    /// Open the box, post the wish, and report [`RelayReport::Posted`].
+pub enum MailboxState {
+    /// Open the mailbox, post the wish, and report [`RelayReport::Posted`].
     ToPost,
     /// Read it, and pass what it holds to [`StoreQuotes`].
     ToRead,
@@ -147,8 +147,8 @@ pub struct ChoicePost {
     pub wish: WishId,
     /// The seller's market, and how it is reached.
     pub relay: RelayAccess,
-    /// The seller's box there.
-    pub to: BoxName,
+    /// The seller's mailbox there.
+    pub to: MailboxName,
     /// The sealed choice.
     pub post: Vec<u8>,
 }
@@ -159,58 +159,58 @@ pub struct ChoicePost {
 pub struct ListRelayWork;
 
 impl Task for ListRelayWork {
-    type Output = (Vec<WishBox>, Vec<ChoicePost>);
+    type Output = (Vec<WishMailbox>, Vec<ChoicePost>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let own_relays = relays::load_with_logins(tx)?;
-        let mut boxes = Vec::new();
+        let mut mailboxes = Vec::new();
         let mut choices = Vec::new();
         for wish in WishRow::load_all(tx)? {
-            boxes.extend(boxes_of(&wish, &own_relays, tx.wall()));
+            mailboxes.extend(mailboxes_of(&wish, &own_relays, tx.wall()));
             choices.extend(unposted_choices(&wish, &own_relays));
         }
 
-        // A box at a market that was removed has the proxy from its own row.
-        for wish_box in &mut boxes {
-            relays::add_proxy_login(tx, &mut wish_box.relay)?;
+        // A mailbox at a market that was removed has the proxy from its own row.
+        for wish_mailbox in &mut mailboxes {
+            relays::add_proxy_login(tx, &mut wish_mailbox.relay)?;
         }
-        Ok((boxes, choices))
+        Ok((mailboxes, choices))
     }
 }
 
-/// Lists the boxes in which a published wish receives quotes, one for each market, each with
-/// whether the node must now post the wish, read the box or close it.
-fn boxes_of(wish: &WishRow, own_relays: &[Relay], now: Timestamp) -> Vec<WishBox> {
+/// Lists the mailboxes in which a published wish receives quotes, one for each market, each with
+/// whether the node must now post the wish, read the mailbox or close it.
+fn mailboxes_of(wish: &WishRow, own_relays: &[Relay], now: Timestamp) -> Vec<WishMailbox> {
     let (Some(publication), Some(need)) = (&wish.publication, &wish.published) else {
         return Vec::new();
     };
 
-    let mut boxes = Vec::new();
-    for row in &publication.boxes {
+    let mut mailboxes = Vec::new();
+    for row in &publication.mailboxes {
         let own_relay = own_relays.iter().find(|relay| relay.url == row.relay);
         let proxy = own_relay.map_or(&row.proxy, |relay| &relay.proxy).clone();
         let state = if own_relay.is_none() || !wish.is_open(now) {
-            BoxState::ToClose
+            MailboxState::ToClose
         } else if row.is_posted {
-            BoxState::ToRead
+            MailboxState::ToRead
         } else {
-            BoxState::ToPost
+            MailboxState::ToPost
         };
 
-        boxes.push(WishBox {
+        mailboxes.push(WishMailbox {
             wish: wish.id,
             relay: RelayAccess {
                 url: row.relay.clone(),
                 named_by: NamedBy::Us { proxy },
             },
-            secret: BoxSecret::derive(&publication.box_seed.key(), &row.relay),
+            secret: MailboxSecret::derive(&publication.mailbox_seed.key(), &row.relay),
             board: Board::new(BoardKind::Wishes, need.category, &need.area),
             post: publication.post.clone(),
             cursor: row.cursor.clone(),
             state,
         });
     }
-    boxes
+    mailboxes
 }
 
 /// The posts that still have to carry the user's choice to the seller: one for each of the seller's
@@ -225,7 +225,7 @@ fn unposted_choices(wish: &WishRow, own_relays: &[Relay]) -> Vec<ChoicePost> {
     };
 
     let mut posts = Vec::new();
-    for address in &inbox.boxes {
+    for address in &inbox.mailboxes {
         if deal.route.theirs.contains(&address.relay) && !invited.posted.contains(&address.relay) {
             posts.push(ChoicePost {
                 wish: wish.id,
@@ -241,11 +241,11 @@ fn unposted_choices(wish: &WishRow, own_relays: &[Relay]) -> Vec<ChoicePost> {
 /// What a market answered about a wish. A report that comes too late changes nothing.
 #[derive(Debug)]
 pub enum RelayReport {
-    /// The market has the wish and its box.
+    /// The market has the wish and its mailbox.
     Posted(WishId, RelayUrl),
-    /// The market no longer knows the box, so the wish is to be posted again.
+    /// The market no longer knows the mailbox, so the wish is to be posted again.
     Lost(WishId, RelayUrl),
-    /// The market has closed the box.
+    /// The market has closed the mailbox.
     Closed(WishId, RelayUrl),
     /// The market has the choice with this [`Post::id`].
     ChoicePosted(WishId, RelayUrl, [u8; 16]),
@@ -265,11 +265,11 @@ impl Task for RelayReport {
             return Ok(());
         };
 
-        let boxes = wish
+        let mailboxes = wish
             .publication
             .as_mut()
-            .map(|publication| &mut publication.boxes);
-        match (&self, boxes) {
+            .map(|publication| &mut publication.mailboxes);
+        match (&self, mailboxes) {
             (Self::ChoicePosted(.., post), _) => {
                 let invited = wish.deal.as_mut().and_then(|deal| deal.invited.as_mut());
                 if let Some(invited) = invited
@@ -279,9 +279,9 @@ impl Task for RelayReport {
                     invited.posted.push(relay.clone());
                 }
             }
-            (Self::Closed(..), Some(boxes)) => boxes.retain(|row| row.relay != *relay),
-            (_, Some(boxes)) => {
-                for row in boxes.iter_mut().filter(|row| row.relay == *relay) {
+            (Self::Closed(..), Some(mailboxes)) => mailboxes.retain(|row| row.relay != *relay),
+            (_, Some(mailboxes)) => {
+                for row in mailboxes.iter_mut().filter(|row| row.relay == *relay) {
                     row.is_posted = matches!(self, Self::Posted(..));
                     if !row.is_posted {
                         row.cursor = None;
@@ -292,27 +292,27 @@ impl Task for RelayReport {
         }
 
         wish.publication
-            .take_if(|publication| publication.boxes.is_empty());
+            .take_if(|publication| publication.mailboxes.is_empty());
         wish.save(tx);
         Ok(())
     }
 }
 
-/// Stores the quotes among the posts of a wish's box, and how far it was read. The output is how
-/// many are new.
+/// Stores the quotes among the posts of a wish's mailbox, and how far it was read. The output is
+/// how many are new.
 ///
 /// Whatever does not open or verify, answers another wish, comes from a blocked domain, has ended,
 /// is postdated or exceeds a limit is dropped. Quotes that have ended or were blocked since are
 /// evicted for new ones.
 #[derive(Debug)]
 pub struct StoreQuotes {
-    /// The wish whose box was read.
+    /// The wish whose mailbox was read.
     pub wish: WishId,
-    /// The market of that box.
+    /// The market of that mailbox.
     pub relay: RelayUrl,
     /// A page at most, since each costs two signatures and a decapsulation.
     pub posts: Vec<Vec<u8>>,
-    /// How far the box was read.
+    /// How far the mailbox was read.
     pub cursor: Option<String>,
 }
 
@@ -388,11 +388,11 @@ impl Task for StoreQuotes {
         }
 
         let cursor = self.cursor.filter(|cursor| cursor.len() <= LABEL_MAX_BYTES);
-        let mut boxes = wish
+        let mut mailboxes = wish
             .publication
             .iter_mut()
-            .flat_map(|publication| &mut publication.boxes);
-        if let Some(row) = boxes.find(|row| row.relay == self.relay && row.cursor != cursor) {
+            .flat_map(|publication| &mut publication.mailboxes);
+        if let Some(row) = mailboxes.find(|row| row.relay == self.relay && row.cursor != cursor) {
             row.cursor = cursor;
             wish.save(tx);
         }

@@ -63,8 +63,8 @@ pub(super) struct WishRow {
     pub(super) terms: Option<String>,
     pub(super) ended: Option<Timestamp>,
     pub(super) published: Option<Need>,
-    /// The wish's secrets and boxes at markets. `None` before it is published, and once all its
-    /// boxes are closed.
+    /// The wish's secrets and mailboxes at markets. `None` before it is published, and once all its
+    /// mailboxes are closed.
     pub(super) publication: Option<Publication>,
     /// The companies that it was sent to, each with the id under which that company knows it.
     pub(super) copies: Vec<(RelationshipId, WishId)>,
@@ -78,17 +78,17 @@ impl Coded for WishRow {}
 pub(super) struct Publication {
     /// The secret X-Wing key that opens the quotes.
     pub(super) receiver: StoredKey,
-    pub(super) box_seed: StoredKey,
+    pub(super) mailbox_seed: StoredKey,
     #[serde(with = "serde_bytes")]
     pub(super) post: Vec<u8>,
-    pub(super) boxes: Vec<BoxRow>,
+    pub(super) mailboxes: Vec<MailboxRow>,
 }
 
-/// The stored state of a wish's box at one market.
+/// The stored state of a wish's mailbox at one market.
 #[derive(Debug, Serialize, Deserialize)]
-pub(super) struct BoxRow {
+pub(super) struct MailboxRow {
     pub(super) relay: RelayUrl,
-    /// The market's proxy at the time. The box is closed through it if the market is removed
+    /// The market's proxy at the time. The mailbox is closed through it if the market is removed
     /// meanwhile.
     pub(super) proxy: Option<Proxy>,
     pub(super) is_posted: bool,
@@ -131,7 +131,7 @@ pub(super) enum OfferSource {
 /// with the seller.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Route {
-    /// Where the user's invitation has its boxes.
+    /// Where the user's invitation has its mailboxes.
     pub ours: Vec<RelayUrl>,
     /// Where the choice is posted.
     pub theirs: Vec<RelayUrl>,
@@ -272,7 +272,7 @@ impl WishRow {
         Deadline::without_relationship(WISH).schedule(tx, at, self.id);
     }
 
-    /// Ends the wish, notifies every company that it was sent to, and saves it. Its boxes at
+    /// Ends the wish, notifies every company that it was sent to, and saves it. Its mailboxes at
     /// markets are left for the node to close.
     pub(super) fn end(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for copy in PeerWish::load_open(tx, &std::mem::take(&mut self.copies))? {

@@ -157,7 +157,7 @@ mod tests {
     #[test]
     fn the_keys_and_the_mark_are_those_of_the_specification() {
         let code = MoveCode::parse(CODE).unwrap();
-        let box_secret = code.mark_key().box_secret(code.relay());
+        let mailbox_secret = code.mark_key().mailbox_secret(code.relay());
         let mark = Mark::Arrived {
             copy: 2,
             writer: [7; 16],
@@ -168,7 +168,7 @@ mod tests {
             "2d4bcaa974d7aa86bcd2d822182fabc91249bee809ba84382897533f544d4f5c"
         );
         assert_eq!(
-            HEXLOWER.encode(box_secret.expose()),
+            HEXLOWER.encode(mailbox_secret.expose()),
             "d9b47c10afa89e7f88efb771109f09a7ff097d919a7cacb21c864481563fc31a"
         );
         assert_eq!(

@@ -8,7 +8,7 @@ use allod_crypto::{SecretKey, ct_eq, hmac32};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    model::relay::{BoxSecret, RelayUrl},
+    model::relay::{MailboxSecret, RelayUrl},
     step::secret::StoredKey,
 };
 
@@ -46,8 +46,8 @@ impl MarkKey {
 
     /// The secret of the place at which this relay keeps the copy, and then the mark.
     #[must_use]
-    pub fn box_secret(&self, relay: &RelayUrl) -> BoxSecret {
-        BoxSecret::derive(&self.0.key(), relay)
+    pub fn mailbox_secret(&self, relay: &RelayUrl) -> MailboxSecret {
+        MailboxSecret::derive(&self.0.key(), relay)
     }
 
     /// The bytes of a mark.

@@ -222,8 +222,8 @@ fn add_claim(
         Some(Contest::OtherClaim)
     };
 
-    let mut boxes = first.boxes.clone();
-    boxes.retain(|address| peer.boxes.access_to(&address.relay).is_some());
+    let mut mailboxes = first.mailboxes.clone();
+    mailboxes.retain(|address| peer.mailboxes.access_to(&address.relay).is_some());
     let claim = Claim {
         id,
         backup_at,
@@ -231,7 +231,7 @@ fn add_claim(
         last_offered: now,
         next_entry: log::load_own(tx, peer)?.next_sequence,
         restore_key: first.restore_key,
-        boxes,
+        mailboxes,
         contest,
         pause: initial_pause(tx, peer, backup_at)?,
         // She is asked once, however often a thief restores his backup.
@@ -279,7 +279,7 @@ fn initial_pause(tx: &Tx<'_>, peer: &Relationship, backup_at: Timestamp) -> Stor
         && !is_restored_too_often(tx, peer)?;
     Ok(if !has_timer {
         Pause::Endless
-    } else if peer.boxes.has_shared_relay() {
+    } else if peer.mailboxes.has_shared_relay() {
         Pause::AwaitsWarning
     } else {
         Pause::Until(tx.wall().after(RESTORE_PAUSE))

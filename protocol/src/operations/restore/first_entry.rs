@@ -8,13 +8,13 @@ use allod_crypto::SigningIdentity;
 
 use crate::{
     dispatch::capability_entries,
-    model::relay::BoxAddress,
+    model::relay::MailboxAddress,
     peer::{incarnation::Incarnation, log, relationship::Relationship},
     sharing::sweeps,
     step::tx::{Misbehaviour, StepResult, Tx},
     wire::{
         body::{Acknowledged, Resumed, WireBody},
-        extras::{BoxList, Extras, LiveProof, RestoreProof},
+        extras::{Extras, LiveProof, MailboxList, RestoreProof},
         header::WireEntry,
         kind::EntryKind,
         session::LogOffer,
@@ -76,8 +76,8 @@ pub(crate) struct FirstEntry {
     pub(super) restore_key: Option<[u8; 32]>,
     /// Whether it was signed for our present log by the home whose live key we know.
     pub(crate) is_from_live_home: bool,
-    /// The boxes of its writer.
-    pub(super) boxes: Vec<BoxAddress>,
+    /// The mailboxes of its writer.
+    pub(super) mailboxes: Vec<MailboxAddress>,
 }
 
 impl FirstEntry {
@@ -100,12 +100,12 @@ impl FirstEntry {
             (Some(proof), Some(key)) => proof.is_signed_for(&key, &peer.tag, role, logs),
             _ => false,
         };
-        let BoxList(boxes) = extras.get().unwrap_or_default();
+        let MailboxList(mailboxes) = extras.get().unwrap_or_default();
         Ok(Self {
             acknowledged: body.acknowledged,
             restore_key: restore_proof.map(|proof| proof.key),
             is_from_live_home,
-            boxes,
+            mailboxes,
         })
     }
 }

@@ -24,7 +24,7 @@ use crate::{
     },
     wire::{
         body::{Closed, Resumed},
-        extras::{BoxList, CounterList, Extras},
+        extras::{CounterList, Extras, MailboxList},
         recall::SpentSweeps,
         statement::GRANT_CASE,
     },
@@ -116,12 +116,12 @@ pub(crate) fn resume_grants(
     Ok(resumed_grants)
 }
 
-/// Stores the live key and the relay boxes that the peer announced in the first entry of its new
-/// log.
+/// Stores the live key and the relay mailboxes that the peer announced in the first entry of its
+/// new log.
 fn adopt_new_home(tx: &mut Tx<'_>, peer: &mut Relationship, extras: &Extras) {
     peer.set_their_live(tx, extras.get());
-    if let Some(BoxList(mailboxes)) = extras.get() {
-        peer.replace_their_boxes(mailboxes, tx.wall());
+    if let Some(MailboxList(mailboxes)) = extras.get() {
+        peer.replace_their_mailboxes(mailboxes, tx.wall());
     }
     if let Some(CounterList(counter)) = extras.get() {
         peer.their_counter = counter;
@@ -160,7 +160,7 @@ impl EntryHandler for Resumed {
     }
 
     /// Applies the first entry of the peer's new log after a restore: takes over its capabilities,
-    /// used sweeps, live key and boxes, and reconciles the open cases. A restored company then
+    /// used sweeps, live key and mailboxes, and reconciles the open cases. A restored company then
     /// resumes its grants to this customer, if its review allows that.
     fn apply(
         entry: &Authorized<Self>,

@@ -182,7 +182,7 @@ fn replacing_the_codes_on_one_shard_moves_the_counter_of_each_once() {
         );
         crate::peer::pairing::invitation::parse_scanned(&code.text)
             .unwrap()
-            .named_boxes()
+            .named_mailboxes()
     };
     let before = [counter(&mut first), counter(&mut second)];
 

@@ -9,7 +9,7 @@ use allod_crypto::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::invitation_boxes::{self, InvitationBoxes};
+use super::invitation_mailboxes::{self, InvitationMailboxes};
 use crate::{
     model::{
         address::{parse_multiaddr, to_multiaddr},
@@ -94,7 +94,7 @@ impl CodeRow {
 
         let ways = match &addresses {
             CodeAddresses::Here => {
-                let (ways, _) = InvitationBoxes::prepare_ways(tx, own_addresses)?;
+                let (ways, _) = InvitationMailboxes::prepare_ways(tx, own_addresses)?;
                 ways
             }
             CodeAddresses::Shards(multiaddrs) | CodeAddresses::Front(multiaddrs) => {
@@ -107,9 +107,9 @@ impl CodeRow {
     }
 
     /// The ways to reach us that a code lists: exactly these addresses, and the counter's relay
-    /// boxes.
+    /// mailboxes.
     fn ways_with_addresses(tx: &mut Tx<'_>, multiaddrs: &[String]) -> StoreResult<Ways> {
-        let (mut ways, _) = InvitationBoxes::prepare_ways(tx, multiaddrs)?;
+        let (mut ways, _) = InvitationMailboxes::prepare_ways(tx, multiaddrs)?;
         ways.addresses = multiaddrs
             .iter()
             .filter_map(|address| parse_multiaddr(address))
@@ -117,8 +117,8 @@ impl CodeRow {
         Ok(ways)
     }
 
-    /// Stores a code with a fresh key. `None` if `ways` has neither an address nor a box, or can't
-    /// be encoded in a code.
+    /// Stores a code with a fresh key. `None` if `ways` has neither an address nor a mailbox, or
+    /// can't be encoded in a code.
     fn create(
         tx: &mut Tx<'_>,
         ways: Ways,
@@ -215,7 +215,7 @@ impl Task for RemoveCode {
 }
 
 /// Makes all that an earlier backup holds of the counter useless. It withdraws every code, moves
-/// the counter of each shard to new boxes, replaces the company's key, and makes a new code for
+/// the counter of each shard to new mailboxes, replaces the company's key, and makes a new code for
 /// each old one, with the same ask and addresses.
 ///
 /// Its output is each old id with the new one. A code that has no address gets none if we have no
@@ -230,7 +230,7 @@ impl Task for ReplaceCodes {
         if !subject::is_company(tx)? {
             return Err(Refusal::OnlyCompaniesHaveCodes {}.into());
         }
-        invitation_boxes::replace_counter_boxes(tx)?;
+        invitation_mailboxes::replace_counter_mailboxes(tx)?;
         company_key::replace(tx)?;
 
         let mut replaced = Vec::new();

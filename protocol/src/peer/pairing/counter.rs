@@ -20,7 +20,7 @@ use crate::{
         codec::Coded,
         id::{Link, Origin},
         limit::Limit,
-        limits::BOXES_A_DAY,
+        limits::MAILBOXES_A_DAY,
     },
     peer::unreviewed::Unreviewed,
     step::{
@@ -50,8 +50,8 @@ const FETCHES_THROUGH_RELAYS: Rate = Rate {
     burst: 600,
     every: Duration::from_millis(250),
 };
-/// The handshakes that they may finish. Each costs a new box, and this stays below the 500 a day
-/// that a relay allows.
+/// The handshakes that they may finish. Each costs a new mailbox, and this stays below the 500 a
+/// day that a relay allows.
 const HANDSHAKES_THROUGH_RELAYS: Rate = Rate {
     burst: 200,
     every: Duration::from_secs(300),
@@ -61,16 +61,16 @@ const HANDSHAKES_THROUGH_RELAYS: Rate = Rate {
 /// shard is made for.
 const ALLOWANCE_FACTOR_MAX: u32 = 200;
 
-/// The fewest new boxes a day that any of our relays allows. Running it as a task stores that
+/// The fewest new mailboxes a day that any of our relays allows. Running it as a task stores that
 /// number.
 #[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct BoxesADay(pub u64);
+pub struct MailboxesADay(pub u64);
 
-impl Coded for BoxesADay {}
+impl Coded for MailboxesADay {}
 
-impl BoxesADay {
+impl MailboxesADay {
     fn key() -> Key {
-        Key::meta("boxes-a-day")
+        Key::meta("mailboxes-a-day")
     }
 
     /// The rate limit of the counter's handshakes through relays, which follows our allowance
@@ -81,7 +81,7 @@ impl BoxesADay {
     }
 
     fn rate(&self) -> Rate {
-        let factor = u32::try_from(self.0 / BOXES_A_DAY)
+        let factor = u32::try_from(self.0 / MAILBOXES_A_DAY)
             .unwrap_or(u32::MAX)
             .clamp(1, ALLOWANCE_FACTOR_MAX);
         Rate {
@@ -91,11 +91,11 @@ impl BoxesADay {
     }
 }
 
-impl Task for BoxesADay {
+impl Task for MailboxesADay {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let stored = tx.get(&Self::key())?.unwrap_or(Self(BOXES_A_DAY));
+        let stored = tx.get(&Self::key())?.unwrap_or(Self(MAILBOXES_A_DAY));
         if stored != self {
             tx.put(&Self::key(), &self);
         }
@@ -130,7 +130,7 @@ impl CounterLimiter {
         if link.is_through_relay() {
             let may_finish = self
                 .handshakes_through_relays
-                .has_token(BoxesADay::handshake_rate(tx)?, running);
+                .has_token(MailboxesADay::handshake_rate(tx)?, running);
             return Ok(may_finish
                 && self
                     .fetches_through_relays
@@ -163,12 +163,12 @@ impl CounterLimiter {
 
     /// Counts a handshake by a counter code that is about to become a relationship, and returns
     /// whether the rate limit allows it. Only those through a relay are limited here, since each
-    /// costs a new box.
+    /// costs a new mailbox.
     pub(super) fn admit_handshake(&mut self, tx: &Tx<'_>, link: Link) -> StoreResult<bool> {
         if !link.is_through_relay() {
             return Ok(true);
         }
-        let rate = BoxesADay::handshake_rate(tx)?;
+        let rate = MailboxesADay::handshake_rate(tx)?;
         Ok(self
             .handshakes_through_relays
             .try_take(rate, tx.now.running))
@@ -238,11 +238,11 @@ impl Pairings {
 
 #[cfg(test)]
 mod tests {
-    use super::BoxesADay;
+    use super::MailboxesADay;
 
     #[test]
     fn the_handshakes_follow_the_allowance_but_not_without_end() {
-        let a_day = |boxes| 86_400_000 / BoxesADay(boxes).rate().every.as_millis();
+        let a_day = |mailboxes| 86_400_000 / MailboxesADay(mailboxes).rate().every.as_millis();
         assert_eq!(
             [0, 500, 2_000, 100_000, u64::MAX].map(a_day),
             [288, 288, 1_152, 57_600, 57_600]

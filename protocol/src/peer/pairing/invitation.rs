@@ -3,7 +3,7 @@
 use std::mem::discriminant;
 
 use allod_crypto::pairing::{
-    CounterCode, DialAddress, Invitation, InvitationError, RelayBox, Transport,
+    CounterCode, DialAddress, Invitation, InvitationError, RelayMailbox, Transport,
 };
 use serde::{Deserialize, Serialize};
 
@@ -14,7 +14,7 @@ use crate::{
         id::RelationshipId,
         limits::RELAYS_MAX,
         refusal::Refusal,
-        relay::{BoxAddress, BoxName, RelayUrl, WishId},
+        relay::{MailboxAddress, MailboxName, RelayUrl, WishId},
         time::Timestamp,
     },
     peer::{arrival::PlannedAsk, domain::DomainClaim, platform::Platform},
@@ -52,7 +52,7 @@ pub(super) struct InvitationRow {
 impl Coded for InvitationRow {}
 
 impl InvitationRow {
-    /// The relays at which it names a box.
+    /// The relays at which it names a mailbox.
     pub(super) fn relays(&self) -> Vec<RelayUrl> {
         match Invitation::from_bytes(&self.raw) {
             Ok(invitation) => Scanned::Invitation(invitation).named_relays(),
@@ -117,33 +117,33 @@ impl Scanned {
         }
     }
 
-    /// The relay boxes at which a node on this platform calls the maker of the invitation or code.
-    /// There are none if it can dial an address that is open to all.
+    /// The relay mailboxes at which a node on this platform calls the maker of the invitation or
+    /// code. There are none if it can dial an address that is open to all.
     #[must_use]
-    pub fn boxes_for(&self, platform: Platform) -> Vec<BoxAddress> {
+    pub fn mailboxes_for(&self, platform: Platform) -> Vec<MailboxAddress> {
         if any_is_open_to_all(&self.addresses_for(platform)) {
             Vec::new()
         } else {
-            self.named_boxes()
+            self.named_mailboxes()
         }
     }
 
-    /// The boxes at which its maker can be called: one a relay, and at most [`RELAYS_MAX`].
+    /// The mailboxes at which its maker can be called: one a relay, and at most [`RELAYS_MAX`].
     #[must_use]
-    pub fn named_boxes(&self) -> Vec<BoxAddress> {
+    pub fn named_mailboxes(&self) -> Vec<MailboxAddress> {
         let listed = match self {
-            Self::Invitation(invitation) => invitation.boxes(),
-            Self::Code(code) => code.boxes(),
+            Self::Invitation(invitation) => invitation.mailboxes(),
+            Self::Code(code) => code.mailboxes(),
         };
-        let mut usable: Vec<BoxAddress> = Vec::new();
-        for RelayBox { relay, name } in listed {
+        let mut usable: Vec<MailboxAddress> = Vec::new();
+        for RelayMailbox { relay, name } in listed {
             if let Ok(relay) = RelayUrl::try_from(relay.clone())
                 && usable.len() < RELAYS_MAX
                 && usable.iter().all(|known| known.relay != relay)
             {
-                usable.push(BoxAddress {
+                usable.push(MailboxAddress {
                     relay,
-                    name: BoxName(*name),
+                    name: MailboxName(*name),
                 });
             }
         }
@@ -152,7 +152,7 @@ impl Scanned {
 
     /// The relays at which its maker listens.
     pub(crate) fn named_relays(&self) -> Vec<RelayUrl> {
-        self.named_boxes()
+        self.named_mailboxes()
             .into_iter()
             .map(|address| address.relay)
             .collect()
@@ -161,7 +161,7 @@ impl Scanned {
     /// All the relays that accepting it may contact, then and later.
     #[must_use]
     pub fn relays_for(&self, platform: Platform) -> Vec<RelayUrl> {
-        self.boxes_for(platform)
+        self.mailboxes_for(platform)
             .into_iter()
             .map(|address| address.relay)
             .collect()

@@ -10,8 +10,8 @@ use allod_crypto::{
 use super::{
     Pairings, STEP_DEADLINE, by_offer,
     invitation::{InvitationRow, InvitationState, Invitee},
-    invitation_boxes::InvitationBoxes,
     invitation_index,
+    invitation_mailboxes::InvitationMailboxes,
     looking::MakePreview,
     open_profile, seal_profile,
     state::{Handshake, PairingQuota, derive_keys},
@@ -43,7 +43,7 @@ use crate::{
 
 impl Pairings {
     /// Opens an invitation, and returns its id, text and expiry. It names some of `addresses`, and
-    /// a box at each of our relays.
+    /// a mailbox at each of our relays.
     ///
     /// # Errors
     /// [`Refusal::TooManyOpen`], [`Refusal::NoAddress`], or a refusal of the invitee's labels.
@@ -61,7 +61,7 @@ impl Pairings {
         self.invite_at(tx, addresses, &accesses, lifetime, invitee)
     }
 
-    /// Like [`Self::invite`], with a person's boxes at these relays.
+    /// Like [`Self::invite`], with a person's mailboxes at these relays.
     pub(super) fn invite_at(
         &mut self,
         tx: &mut Tx<'_>,
@@ -109,7 +109,7 @@ impl Pairings {
             .into());
         }
 
-        let (ways, entrance) = InvitationBoxes::prepare_ways_at(tx, addresses, accesses)?;
+        let (ways, entrance) = InvitationMailboxes::prepare_ways_at(tx, addresses, accesses)?;
         if ways.is_empty() {
             return Err(Refusal::NoAddress {}.into());
         }
@@ -238,10 +238,10 @@ impl Pairings {
         let (their_profile, _) = &scanner;
         let is_public = any_is_open_to_all(&our_profile.addresses)
             || any_is_open_to_all(&their_profile.addresses);
-        let boxes = pairing.plan_boxes(tx, is_public)?;
+        let mailboxes = pairing.plan_mailboxes(tx, is_public)?;
         let proof = domain::sign_proof(tx, &rest.transcript, Role::Inviter)?;
         let encoded = Extras::from_option(pairing.account.as_ref())
-            .with_optional(boxes)
+            .with_optional(mailboxes)
             .with_optional(proof)
             .with_optional(company_key::prove(tx, &rest.transcript, Role::Inviter)?)
             .append_to(our_profile.encode());

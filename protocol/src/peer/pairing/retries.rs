@@ -29,8 +29,8 @@ pub(super) struct Retries {
     /// The addresses of each further dial, the next one last. They are used only once some node has
     /// connected.
     single_dials: Vec<Vec<String>>,
-    /// The one repetition of a first dial that reached nobody. A code with boxes has had those as
-    /// its second chance.
+    /// The one repetition of a first dial that reached nobody. A code with mailboxes has had those
+    /// as its second chance.
     repeated_dial: Option<Vec<String>>,
     has_connected: bool,
     /// The end of the time for tries, on the monotonic clock.
@@ -65,7 +65,7 @@ impl Retries {
             .collect();
         single_dials.reverse();
 
-        let may_repeat = code.boxes().is_empty() || any_is_open_to_all(&first_dial);
+        let may_repeat = code.mailboxes().is_empty() || any_is_open_to_all(&first_dial);
         let tries = Self {
             code: code.clone(),
             single_dials,

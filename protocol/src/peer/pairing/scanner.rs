@@ -170,13 +170,13 @@ fn answer_fourth(
     let (keys, rest) = derive_keys(paired);
     let proof = domain::sign_proof(tx, &rest.transcript, Role::Scanner)?;
     let is_public = pairing.is_inviter_public || any_is_open_to_all(&our_profile.addresses);
-    let boxes = pairing.plan_boxes(tx, is_public)?;
+    let mailboxes = pairing.plan_mailboxes(tx, is_public)?;
     let mut our_profile = our_profile.clone();
     if pairing.withholds_name && our_profile.kind == NodeKind::Person {
         our_profile.name.clear();
     }
     let encoded = Extras::from_option(proof.as_ref())
-        .with_optional(boxes)
+        .with_optional(mailboxes)
         .append_to(our_profile.encode());
     let profile = seal_profile(
         &keys.profile_key,
@@ -278,7 +278,7 @@ impl Pairings {
         let is_of_company = self.last_previewed == Some(scanned.name());
         pairing.withholds_name =
             matches!(scanned, Scanned::Code(_)) || (platform == Platform::Phone && is_of_company);
-        pairing.named_boxes = scanned.boxes_for(platform);
+        pairing.named_mailboxes = scanned.mailboxes_for(platform);
         pairing.relays = scanned.relays_for(platform);
         pairing.is_inviter_public = any_is_open_to_all(&addresses);
         if let Scanned::Code(code) = scanned {
@@ -303,9 +303,9 @@ impl Pairings {
     }
 
     /// Resets a scanner's handshake because a stranger may have answered at one of the addresses,
-    /// as happens with private ones. Returns that link, and what was scanned, whose relay boxes
-    /// are to be dialled. `None` if there are no boxes left to try.
-    pub(crate) fn fall_back_to_boxes(
+    /// as happens with private ones. Returns that link, and what was scanned, whose relay mailboxes
+    /// are to be dialled. `None` if there are no mailboxes left to try.
+    pub(crate) fn fall_back_to_mailboxes(
         &mut self,
         tx: &mut Tx<'_>,
         id: InvitationId,

@@ -15,11 +15,11 @@ use crate::{
     model::{
         id::{InvitationId, Link, RelationshipId},
         refusal::Refusal,
-        relay::{BoxAddress, RelayUrl},
+        relay::{MailboxAddress, RelayUrl},
     },
     peer::{
         arrival::PlannedAsk,
-        boxes::{self, BoxNeed, RelationshipBoxes},
+        mailboxes::{self, MailboxNeed, RelationshipMailboxes},
         relays,
     },
     step::{
@@ -29,7 +29,7 @@ use crate::{
         tx::Tx,
     },
     wire::{
-        extras::{Account, BoxList},
+        extras::{Account, MailboxList},
         pair::{AttemptId, PairRequest},
     },
 };
@@ -124,17 +124,17 @@ pub(super) struct Pairing {
     pub(super) code: Option<[u8; 16]>,
     /// The relays that its invitation or code names.
     pub(super) relays: Vec<RelayUrl>,
-    /// The boxes that what we scanned names.
-    pub(super) named_boxes: Vec<BoxAddress>,
+    /// The mailboxes that what we scanned names.
+    pub(super) named_mailboxes: Vec<MailboxAddress>,
     /// What we scanned names an address that everybody can dial.
     pub(super) is_inviter_public: bool,
-    /// The text that we scanned, until its boxes have had their turn or its maker has answered.
+    /// The text that we scanned, until its mailboxes have had their turn or its maker has answered.
     pub(super) fallback_text: Option<Zeroizing<String>>,
     /// What a scanner of a counter code has left to try.
     pub(super) tries: Option<Box<Retries>>,
-    /// The boxes that our profile listed, until the relationship's row holds them.
-    pub(super) boxes: RelationshipBoxes,
-    /// The live seed of the coming relationship, from which those boxes derive.
+    /// The mailboxes that our profile listed, until the relationship's row holds them.
+    pub(super) mailboxes: RelationshipMailboxes,
+    /// The live seed of the coming relationship, from which those mailboxes derive.
     pub(super) live_seed: Option<StoredKey>,
     /// Whether our profile leaves out our name, if we are a person.
     pub(super) withholds_name: bool,
@@ -184,11 +184,11 @@ impl Pairing {
             ask: None,
             code: None,
             relays: Vec::new(),
-            named_boxes: Vec::new(),
+            named_mailboxes: Vec::new(),
             is_inviter_public: false,
             fallback_text: None,
             tries: None,
-            boxes: RelationshipBoxes::default(),
+            mailboxes: RelationshipMailboxes::default(),
             live_seed: None,
             withholds_name: false,
             by_offer: false,
@@ -205,13 +205,13 @@ impl Pairing {
         std::mem::replace(&mut self.handshake, Handshake::Idle)
     }
 
-    /// Decides on the boxes of the coming relationship, and lists them for our profile. `is_public`
-    /// says whether everybody can dial one of the two sides.
-    pub(super) fn plan_boxes(
+    /// Decides on the mailboxes of the coming relationship, and lists them for our profile.
+    /// `is_public` says whether everybody can dial one of the two sides.
+    pub(super) fn plan_mailboxes(
         &mut self,
         tx: &mut Tx<'_>,
         is_public: bool,
-    ) -> StoreResult<Option<BoxList>> {
+    ) -> StoreResult<Option<MailboxList>> {
         let our_relays = relays::load_ours(tx)?;
         // Only the side on which a person saw these relays uses them: who scanned a code, or
         // who chose an offer.
@@ -220,17 +220,18 @@ impl Pairing {
             Role::Inviter => self.by_offer,
         };
         if person_saw_relays {
-            self.boxes.allow_relays(&self.relays);
+            self.mailboxes.allow_relays(&self.relays);
         }
         if !is_public || self.link.is_some_and(Link::is_through_relay) {
-            self.boxes.mark_needed(&our_relays);
+            self.mailboxes.mark_needed(&our_relays);
         }
 
-        self.boxes.update_own_relays(&our_relays, BoxNeed::Open);
+        self.mailboxes
+            .update_own_relays(&our_relays, MailboxNeed::Open);
         let live_seed = self.live_seed.insert(StoredKey::random(tx.rng));
         Ok(self
-            .boxes
-            .to_box_list(&boxes::derive_seed(live_seed.bytes())))
+            .mailboxes
+            .to_mailbox_list(&mailboxes::derive_seed(live_seed.bytes())))
     }
 
     /// The request that tells the other side that this pairing is off, and its link.

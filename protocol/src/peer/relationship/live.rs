@@ -1,24 +1,24 @@
 //! The live seed of a relationship, which no backup holds (`docs/protocol/restore.md` §7.6).
 //!
-//! It gives the secrets of our boxes, and the live key. A signature with that key shows that its
-//! signer is the running home, and not somebody who has a backup of it.
+//! It gives the secrets of our mailboxes, and the live key. A signature with that key shows that
+//! its signer is the running home, and not somebody who has a backup of it.
 
 use allod_crypto::{CryptoRng, SecretKey, SigningIdentity, VerifyKey};
 
 use super::Relationship;
 use crate::{
-    peer::boxes,
+    peer::mailboxes,
     step::{command::Direction, secret::StoredKey},
     wire::recall::RecallBinding,
 };
 
 impl Relationship {
-    /// Draws a new live seed, from which our relay boxes and our live key derive. The boxes of the
-    /// new seed are not opened here.
+    /// Draws a new live seed, from which our relay mailboxes and our live key derive. The mailboxes
+    /// of the new seed are not opened here.
     pub(crate) fn renew_live_seed(&mut self, rng: &mut dyn CryptoRng) {
         self.live_seed = StoredKey::random(rng);
         self.opened_relays.clear();
-        self.boxes.needs_announcing = true;
+        self.mailboxes.needs_announcing = true;
     }
 
     /// Replaces every key that a restore does not need with random bytes or removes it, in the copy
@@ -36,9 +36,9 @@ impl Relationship {
         self.live_seed = StoredKey::random(rng);
     }
 
-    /// The seed of our boxes.
-    pub(crate) fn box_seed(&self) -> SecretKey {
-        boxes::derive_seed(self.live_seed.bytes())
+    /// The seed of our mailboxes.
+    pub(crate) fn mailbox_seed(&self) -> SecretKey {
+        mailboxes::derive_seed(self.live_seed.bytes())
     }
 
     /// Our live key, which no backup holds, so that its signature proves that we are the running

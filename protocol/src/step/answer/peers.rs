@@ -180,7 +180,7 @@ pub struct InvitationView {
     pub expires: Timestamp,
     /// `open`, `used`, `expired`.
     pub state: &'static str,
-    /// The relays at which it names a box.
+    /// The relays at which it names a mailbox.
     pub relays: Vec<RelayUrl>,
 }
 
@@ -211,7 +211,7 @@ pub struct CodeView {
     pub is_front: bool,
     /// Those of its addresses that are still ours.
     pub still_ours: Vec<String>,
-    /// The relays at which it names a box, as far as they are still ours.
+    /// The relays at which it names a mailbox, as far as they are still ours.
     pub relays: Vec<RelayUrl>,
     /// The other relays that it names.
     pub lost_relays: Vec<RelayUrl>,
@@ -296,7 +296,7 @@ impl PeerState {
 pub enum Via {
     /// Straight to the peer's address.
     Direct,
-    /// Through boxes at a relay.
+    /// Through mailboxes at a relay.
     Relay,
 }
 
@@ -348,7 +348,7 @@ pub struct PeerView {
     pub online: bool,
     /// How it is connected now; none if it is not.
     pub via: Option<Via>,
-    /// The relays at which both sides have a box.
+    /// The relays at which both sides have a mailbox.
     pub relays: Vec<RelayUrl>,
     /// The other relays that it has signed or lists at its domain. They are not contacted until
     /// our person agrees.
@@ -382,9 +382,9 @@ pub struct PeerView {
     /// With `may_hold_unlisted`: when everything was revoked, if the peer has signed that it has
     /// received that.
     pub all_revoked_at: Option<Timestamp>,
-    /// The relay that has lost our box for this peer, which lends to us and has not synced
+    /// The relay that has lost our mailbox for this peer, which lends to us and has not synced
     /// since.
-    pub lost_box_at: Option<RelayUrl>,
+    pub lost_mailbox_at: Option<RelayUrl>,
     /// It is a company that has not announced support for rights requests.
     pub needs_letters: bool,
     /// Doubts about who one of the two sides is, after somebody restored a backup.

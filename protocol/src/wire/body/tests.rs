@@ -51,14 +51,14 @@ fn text(bytes: usize) -> String {
 }
 
 #[test]
-fn a_profile_has_a_name_addresses_and_a_mailbox_within_limits() {
-    let profile = |name: usize, addresses: usize, bytes: usize, mailbox: u8| {
+fn a_profile_has_a_name_addresses_and_a_hint_topic_within_limits() {
+    let profile = |name: usize, addresses: usize, bytes: usize, hint_topic: u8| {
         let addresses = vec![text(bytes); addresses];
         Profile {
             name: text(name),
             kind: NodeKind::Company,
             addresses,
-            mailbox,
+            hint_topic,
         }
     };
 

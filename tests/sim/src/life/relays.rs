@@ -130,16 +130,16 @@ impl Life {
         self.world.run_for(REPEATED_WITHIN);
     }
 
-    /// Whether a node reads a box at which another calls it.
-    pub(super) fn finds_box(&self, from: NodeId, to: NodeId, tag: &Hash) -> bool {
+    /// Whether a node reads a mailbox at which another calls it.
+    pub(super) fn finds_mailbox(&self, from: NodeId, to: NodeId, tag: &Hash) -> bool {
         let all = self
             .world
             .inspect(from, |tx| intact(Relationship::load_all(tx)));
-        let mut boxes = all
+        let mut mailboxes = all
             .iter()
             .filter(|known| known.tag == *tag)
-            .flat_map(|known| known.boxes.shared_boxes());
-        boxes.any(|(at, name)| {
+            .flat_map(|known| known.mailboxes.shared_mailboxes());
+        mailboxes.any(|(at, name)| {
             self.world
                 .reader_of(&(at.url, name))
                 .is_some_and(|(reader, _)| reader.node == to)

@@ -4,10 +4,10 @@ use allod_protocol::{
     model::limits::KEPT_SMALL_BYTES,
     model::{
         id::{Link, OutboundId},
-        relay::{BoxAddress, BoxName, RelayAccess},
+        relay::{MailboxAddress, MailboxName, RelayAccess},
     },
     step::{
-        effect::{BoxAudience, OwnBox, RelayAction},
+        effect::{MailboxAudience, OwnMailbox, RelayAction},
         event::Event,
     },
     wire::post::Post,
@@ -16,10 +16,10 @@ use allod_protocol::{
 use super::{Coming, World};
 use crate::{
     network::{NodeId, Process},
-    relay::{BoxLocation, Posted},
+    relay::{MailboxLocation, Posted},
 };
 
-/// As in the daemon: the boxes are tried if no address has answered by then.
+/// As in the daemon: the mailboxes are tried if no address has answered by then.
 const HEAD_START_US: u64 = 2_000_000;
 
 impl World {
@@ -28,7 +28,7 @@ impl World {
             RelayAction::Dial {
                 outbound_id,
                 addresses,
-                boxes,
+                mailboxes,
                 ..
             } => {
                 let is_there = |to: &NodeId| {
@@ -50,7 +50,7 @@ impl World {
                     return;
                 }
 
-                let places = boxes
+                let places = mailboxes
                     .iter()
                     .map(|route| self.contact(from, &route.relay, route.to))
                     .collect();
@@ -63,26 +63,26 @@ impl World {
 
                 self.plan(
                     wait,
-                    Coming::DialledBoxes {
+                    Coming::DialledMailboxes {
                         from,
                         places,
                         outbound_id,
                     },
                 );
             }
-            RelayAction::Open(OwnBox {
+            RelayAction::Open(OwnMailbox {
                 relay,
                 secret,
                 audience: serves,
             }) => {
                 let place = self.contact(from, &relay, secret.name());
                 self.relays.readers.insert(place.clone(), (from, serves));
-                self.read_box(&place);
+                self.read_mailbox(&place);
             }
-            RelayAction::Close(OwnBox { relay, secret, .. }) => {
+            RelayAction::Close(OwnMailbox { relay, secret, .. }) => {
                 let place = self.contact(from, &relay, secret.name());
                 self.relays.readers.remove(&place);
-                self.relays.boxes.remove(&place);
+                self.relays.mailboxes.remove(&place);
                 self.break_links_through(|through| *through == place);
             }
             RelayAction::Reserve {
@@ -94,12 +94,12 @@ impl World {
             }
             RelayAction::Store {
                 outbound_id,
-                boxes,
+                mailboxes,
                 post,
                 urgency,
             } => {
                 let mut is_stored = false;
-                for destination in boxes {
+                for destination in mailboxes {
                     let to = self.contact(from, &destination.relay, destination.name);
                     is_stored |= self.keep(Posted {
                         from: from.node,
@@ -122,14 +122,19 @@ impl World {
         }
     }
 
-    fn contact(&mut self, from: Process, relay: &RelayAccess, name: BoxName) -> BoxLocation {
+    fn contact(
+        &mut self,
+        from: Process,
+        relay: &RelayAccess,
+        name: MailboxName,
+    ) -> MailboxLocation {
         self.relays.contacted.insert((from.node, relay.url.clone()));
         (relay.url.clone(), name)
     }
 
-    /// The running process that reads a box now.
+    /// The running process that reads a mailbox now.
     #[must_use]
-    pub fn reader_of(&self, place: &BoxLocation) -> Option<(Process, BoxAudience)> {
+    pub fn reader_of(&self, place: &MailboxLocation) -> Option<(Process, MailboxAudience)> {
         let reader = if self.relays.down.contains(&place.0) {
             None
         } else {
@@ -140,10 +145,10 @@ impl World {
             .filter(|(process, _)| self.is_there(*process))
     }
 
-    pub(super) fn dialled_boxes(
+    pub(super) fn dialled_mailboxes(
         &mut self,
         from: Process,
-        places: &[BoxLocation],
+        places: &[MailboxLocation],
         outbound_id: OutboundId,
     ) {
         if !self.is_there(from) {
@@ -171,7 +176,7 @@ impl World {
         };
         let link = self.network.link_through_relay(from, to);
         self.relays.links.insert(link, place.clone());
-        self.receive(to.node, Event::CalledAtBox { link, serves });
+        self.receive(to.node, Event::CalledAtMailbox { link, serves });
 
         self.receive(
             from.node,
@@ -182,12 +187,12 @@ impl World {
         );
     }
 
-    /// A stranger who knows the name of a box calls its reader. Returns the link.
+    /// A stranger who knows the name of a mailbox calls its reader. Returns the link.
     ///
     /// # Panics
-    /// If nobody reads the box.
-    pub fn call_at(&mut self, place: &BoxLocation) -> Link {
-        let (to, serves) = self.reader_of(place).expect("somebody reads the box");
+    /// If nobody reads the mailbox.
+    pub fn call_at(&mut self, place: &MailboxLocation) -> Link {
+        let (to, serves) = self.reader_of(place).expect("somebody reads the mailbox");
         let link = self.network.link_through_relay(
             Process {
                 node: to.node,
@@ -195,11 +200,11 @@ impl World {
             },
             to,
         );
-        self.receive(to.node, Event::CalledAtBox { link, serves });
+        self.receive(to.node, Event::CalledAtMailbox { link, serves });
         link
     }
 
-    fn break_links_through(&mut self, picks: impl Fn(&BoxLocation) -> bool) {
+    fn break_links_through(&mut self, picks: impl Fn(&MailboxLocation) -> bool) {
         let links: Vec<_> = self
             .relays
             .links
@@ -218,45 +223,45 @@ impl World {
             self.break_links_through(|place| place.0 == url);
             self.relays.down.insert(url);
         } else if self.relays.down.remove(&url) {
-            self.read_all_boxes();
+            self.read_all_mailboxes();
         }
     }
 
-    /// All relays lose their disks. The nodes that run open their boxes again.
+    /// All relays lose their disks. The nodes that run open their mailboxes again.
     pub fn wipe_relays(&mut self) {
         self.note_fault("relay lost its disk");
-        self.relays.boxes.clear();
-        self.read_all_boxes();
+        self.relays.mailboxes.clear();
+        self.read_all_mailboxes();
     }
 
-    fn read_all_boxes(&mut self) {
-        let places: Vec<BoxLocation> = self.relays.readers.keys().cloned().collect();
-        places.iter().for_each(|place| self.read_box(place));
+    fn read_all_mailboxes(&mut self) {
+        let places: Vec<MailboxLocation> = self.relays.readers.keys().cloned().collect();
+        places.iter().for_each(|place| self.read_mailbox(place));
     }
 
-    /// Opens a box whose reader runs, and hands out all that lies in it.
-    fn read_box(&mut self, place: &BoxLocation) {
+    /// Opens a mailbox whose reader runs, and hands out all that lies in it.
+    fn read_mailbox(&mut self, place: &MailboxLocation) {
         if let Some((reader, serves)) = self.reader_of(place) {
-            if let BoxAudience::Peer(peer) = serves
-                && !self.relays.boxes.contains_key(place)
+            if let MailboxAudience::Peer(peer) = serves
+                && !self.relays.mailboxes.contains_key(place)
             {
-                let address = BoxAddress {
+                let address = MailboxAddress {
                     relay: place.0.clone(),
                     name: place.1,
                 };
                 self.receive(
                     reader.node,
-                    Event::BoxMissing {
+                    Event::MailboxMissing {
                         peer,
                         address: address.clone(),
                     },
                 );
-                self.receive(reader.node, Event::BoxOpened { peer, address });
+                self.receive(reader.node, Event::MailboxOpened { peer, address });
             }
 
             let posts: Vec<usize> = self
                 .relays
-                .boxes
+                .mailboxes
                 .entry(place.clone())
                 .or_default()
                 .values()
@@ -295,7 +300,7 @@ impl World {
         if self.befalls(temper.drops, "post dropped, and said to be stored") {
             return true;
         }
-        let Some(posts) = self.relays.boxes.get_mut(&place) else {
+        let Some(posts) = self.relays.mailboxes.get_mut(&place) else {
             return false;
         };
 
@@ -312,7 +317,7 @@ impl World {
         happens
     }
 
-    fn hand_out_sometime(&mut self, place: &BoxLocation, index: usize) {
+    fn hand_out_sometime(&mut self, place: &MailboxLocation, index: usize) {
         let is_late = self.befalls(self.relays.temper.delays, "post delayed");
         let wait = if is_late {
             self.chance.below(3_600_000_000)
@@ -340,10 +345,10 @@ impl World {
         let Posted {
             from, to, bytes, ..
         } = &self.relays.posted[index];
-        let places: Vec<BoxLocation> = match self.chance.below(4) {
+        let places: Vec<MailboxLocation> = match self.chance.below(4) {
             0 => self
                 .relays
-                .boxes_of(*from)
+                .mailboxes_of(*from)
                 .into_iter()
                 .map(|(place, _)| place)
                 .collect(),
@@ -366,9 +371,9 @@ impl World {
         }
     }
 
-    /// Gives one of all the posts ever made to whoever reads this box now, perhaps with one bit
+    /// Gives one of all the posts ever made to whoever reads this mailbox now, perhaps with one bit
     /// flipped.
-    pub fn deliver_post(&mut self, place: &BoxLocation, index: usize, flipped: Option<u64>) {
+    pub fn deliver_post(&mut self, place: &MailboxLocation, index: usize, flipped: Option<u64>) {
         let Some((reader, serves)) = self.reader_of(place) else {
             return;
         };
@@ -379,9 +384,13 @@ impl World {
         }
 
         match serves {
-            BoxAudience::Peer(peer) => self.receive(reader.node, Event::Collected { peer, post }),
-            BoxAudience::Counter => self.receive(reader.node, Event::CollectedAtCounter { post }),
-            BoxAudience::Invitation(_) => {}
+            MailboxAudience::Peer(peer) => {
+                self.receive(reader.node, Event::Collected { peer, post })
+            }
+            MailboxAudience::Counter => {
+                self.receive(reader.node, Event::CollectedAtCounter { post })
+            }
+            MailboxAudience::Invitation(_) => {}
         }
     }
 

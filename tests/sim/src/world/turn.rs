@@ -459,13 +459,15 @@ fn in_words(event: &Event) -> String {
         .to_owned(),
         Event::DiskFull { is_full } => format!("a disk that is full: {is_full}"),
         Event::VaultReplaced => "its vault is replaced".to_owned(),
-        Event::CalledAtBox { link, .. } => format!("is called at a box over link {link}"),
+        Event::CalledAtMailbox { link, .. } => format!("is called at a mailbox over link {link}"),
         Event::PostStored { outbound_id } => format!("outbound {outbound_id} is stored"),
         Event::Collected { post, .. } | Event::CollectedAtCounter { post } => {
             format!("collects {} bytes", post.len())
         }
-        Event::BoxOpened { address, .. } => format!("has a box opened at {}", address.relay),
-        Event::BoxMissing { address, .. } => format!("finds no box at {}", address.relay),
+        Event::MailboxOpened { address, .. } => {
+            format!("has a mailbox opened at {}", address.relay)
+        }
+        Event::MailboxMissing { address, .. } => format!("finds no mailbox at {}", address.relay),
         Event::Closing => "closing".to_owned(),
     }
 }
@@ -509,19 +511,25 @@ fn effect_in_words(effect: &Effect) -> String {
         Effect::Relay(RelayAction::Dial {
             outbound_id,
             addresses,
-            boxes,
+            mailboxes,
             ..
         }) => {
             format!(
-                "dials {addresses:?} and {} boxes as outbound {outbound_id}",
-                boxes.len()
+                "dials {addresses:?} and {} mailboxes as outbound {outbound_id}",
+                mailboxes.len()
             )
         }
         Effect::Relay(RelayAction::Open(own)) => {
-            format!("opens a box for {:?} at {}", own.audience, own.relay.url)
+            format!(
+                "opens a mailbox for {:?} at {}",
+                own.audience, own.relay.url
+            )
         }
         Effect::Relay(RelayAction::Close(own)) => {
-            format!("closes a box for {:?} at {}", own.audience, own.relay.url)
+            format!(
+                "closes a mailbox for {:?} at {}",
+                own.audience, own.relay.url
+            )
         }
         Effect::Relay(RelayAction::Reserve { relay, passes, .. }) => {
             format!("reserves {} passes at {relay}", passes.len())

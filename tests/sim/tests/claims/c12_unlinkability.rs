@@ -5,8 +5,8 @@
 //! people do not, such as field names, the built-in agreement and layouts. So the same run is
 //! repeated with other people, and what is found there too is left out.
 //!
-//! A mailbox is one byte that strangers share by chance, and has its own test. The claim does not
-//! cover addresses, timing, or the values and literal record ids themselves.
+//! A hint topic is one byte that strangers share by chance, and has its own test. The claim does
+//! not cover addresses, timing, or the values and literal record ids themselves.
 
 use std::{collections::HashSet, time::Duration};
 
@@ -119,9 +119,9 @@ fn pool(world: &World, vendor: NodeId, older: Vault) -> Windows {
     pool
 }
 
-/// Each mailbox that her profiles ever named, including the one of the pairing. It is the byte
+/// Each hint topic that her profiles ever named, including the one of the pairing. It is the byte
 /// after her last address.
-fn her_mailboxes(pool: &Windows) -> HashSet<u8> {
+fn her_hint_topics(pool: &Windows) -> HashSet<u8> {
     pool.iter()
         .filter(|window| window[..15].ends_with(b".0.1/tcp/4433"))
         .map(|window| window[15])
@@ -268,22 +268,22 @@ fn nothing_links(her_role: Role) {
         .flat_map(|window| window.windows(15))
         .collect();
     let links = |window: &&[u8; 16]| !window.windows(15).any(|part| constants.contains(part));
-    // Seeds in which two vendors share a mailbox by chance are skipped, since mailboxes have their
-    // own test.
+    // Seeds in which two vendors share a hint topic by chance are skipped, since hint topics have
+    // their own test.
     let seeds: Vec<u64> = (12_010..12_030)
         .filter(|seed| {
             let (world, [(one, _), (other, _)]) = live(*seed, her_role);
-            let mailboxes = |vendor| {
+            let hint_topics = |vendor| {
                 of_ana(&world, vendor, |ana| {
-                    [ana.mailbox, ana.their_profile.mailbox]
+                    [ana.hint_topic, ana.their_profile.hint_topic]
                 })
             };
-            mailboxes(one)
+            hint_topics(one)
                 .iter()
-                .all(|mailbox| !mailboxes(other).contains(mailbox))
+                .all(|hint_topic| !hint_topics(other).contains(hint_topic))
         })
         .filter(|seed| {
-            let [one, other] = pools(*seed).map(|pool| her_mailboxes(&pool));
+            let [one, other] = pools(*seed).map(|pool| her_hint_topics(&pool));
             one.is_disjoint(&other)
         })
         .take(4)
@@ -291,7 +291,7 @@ fn nothing_links(her_role: Role) {
     assert_eq!(
         seeds.len(),
         4,
-        "two vendors are told one mailbox more often than not"
+        "two vendors are told one hint topic more often than not"
     );
 
     // The first two bytes of some two signatures agree by chance in some worlds. An identifier
@@ -336,7 +336,7 @@ fn nothing_links(her_role: Role) {
 }
 
 #[test]
-fn two_vendors_are_told_one_mailbox_no_more_often_than_strangers_are() {
+fn two_vendors_are_told_one_hint_topic_no_more_often_than_strangers_are() {
     const PERSONS: usize = 24;
     let mut alike = 0;
     let mut seen = HashSet::new();
@@ -348,13 +348,13 @@ fn two_vendors_are_told_one_mailbox_no_more_often_than_strangers_are() {
             world.pair(person, vendor);
         }
         let [one, other] =
-            vendors.map(|vendor| of_ana(&world, vendor, |ana| ana.their_profile.mailbox));
+            vendors.map(|vendor| of_ana(&world, vendor, |ana| ana.their_profile.hint_topic));
         alike += usize::from(one == other);
         seen.extend([one, other]);
     }
 
     println!(
-        "{PERSONS} persons, {} mailboxes, {alike} times the same",
+        "{PERSONS} persons, {} hint topics, {alike} times the same",
         seen.len()
     );
     assert!(

@@ -93,7 +93,7 @@ impl Street {
 #[test]
 fn a_regular_who_looks_at_a_code_and_says_no_is_heard_by_neither_shop() {
     let mut street = Street::new(31_000);
-    // An ask waits in her box, and an answer to it would give her away too.
+    // An ask waits in her mailbox, and an answer to it would give her away too.
     let grocer = street.grocer;
     let alice = street.alice;
     street.world.ask(grocer, alice, &["contact/me/phone"], &[]);

@@ -12,13 +12,13 @@ use allod_protocol::{
     operations::{restore::early_resume::ResumeWhenHeard, view},
     peer::{
         domain::{self, CheckResult, ListedAddresses, ManageDomain, RecordCheck},
-        pairing::{code::ReplaceCodes, invitation_boxes::ListCounterBoxes},
+        pairing::{code::ReplaceCodes, invitation_mailboxes::ListCounterMailboxes},
         platform::Platform,
         relationship::Relationship,
         relays::ManageRelays,
         routes::FollowRelays,
     },
-    sharing::lost_boxes::{GiveUpRelay, ListLostBoxes, ListRemovedRelays},
+    sharing::lost_mailboxes::{GiveUpRelay, ListLostMailboxes, ListRemovedRelays},
     step::command::{self, Delivery, DeliveryObstacle, Direction, GrantState, NodeKind, PeerState},
     wire::{post::Post, recall::Recall},
 };
@@ -171,7 +171,7 @@ fn a_claimant_confirms_nothing_and_the_real_shop_still_gets_the_revocation() {
     assert_eq!(
         world.refused(shop, alice, CITY),
         Code::Revoked,
-        "its box had the recall"
+        "its mailbox had the recall"
     );
 }
 
@@ -273,13 +273,17 @@ fn two_copies_leave_their_revocations_side_by_side_at_a_relay() {
         slots.push(
             world
                 .relays
-                .boxes
+                .mailboxes
                 .values()
                 .map(|posts| posts.len())
                 .sum::<usize>(),
         );
     }
-    assert_eq!(slots[1], slots[0] + 2, "one in the box, one at the counter");
+    assert_eq!(
+        slots[1],
+        slots[0] + 2,
+        "one in the mailbox, one at the counter"
+    );
 
     world.start(shop);
     world.run_for(A_WHILE);
@@ -303,7 +307,7 @@ fn a_late_or_replayed_take_back_everything_ends_no_later_loan() {
             // Her log reaches the shop, and the recall does not.
             world
                 .relays
-                .boxes
+                .mailboxes
                 .values_mut()
                 .for_each(|posts| posts.retain(|_, index| !sweeps.contains(index)));
             world.stop(alice);
@@ -318,7 +322,7 @@ fn a_late_or_replayed_take_back_everything_ends_no_later_loan() {
 
         world.grant(alice, shop, [CITY]);
         world.settle();
-        for (place, _) in world.relays.boxes_of(shop) {
+        for (place, _) in world.relays.mailboxes_of(shop) {
             for index in &sweeps {
                 world.deliver_post(&place, *index, None);
             }
@@ -344,7 +348,7 @@ fn take_back_everything_ends_an_earlier_loan_that_arrives_after_it() {
     // The relay loses the loan, so it comes again only when her first device is back.
     world
         .relays
-        .boxes
+        .mailboxes
         .values_mut()
         .for_each(|posts| posts.clear());
 
@@ -466,12 +470,12 @@ fn each_stage_of_a_loan_and_of_its_end_follows_the_evidence() {
 }
 
 #[test]
-fn a_shop_whose_relay_lost_its_boxes_names_who_may_have_taken_back() {
+fn a_shop_whose_relay_lost_its_mailboxes_names_who_may_have_taken_back() {
     let (mut world, alice, shop, grant) = phone_and_shop(7_509);
     let lost = |world: &mut World| {
         world.run_ok(
             shop,
-            ListLostBoxes {
+            ListLostMailboxes {
                 after: None,
                 limit: 10,
             },
@@ -489,13 +493,13 @@ fn a_shop_whose_relay_lost_its_boxes_names_who_may_have_taken_back() {
         Vec::from_iter(lost(&mut world).into_iter().map(|view| view.peer)),
         ["alice"]
     );
-    assert_eq!(world.peer(shop, alice).lost_box_at, Some(url("one")));
+    assert_eq!(world.peer(shop, alice).lost_mailbox_at, Some(url("one")));
 
     world.start(alice);
     world.run_for(A_WHILE);
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
     assert_eq!(lost(&mut world), []);
-    assert_eq!(world.peer(shop, alice).lost_box_at, None);
+    assert_eq!(world.peer(shop, alice).lost_mailbox_at, None);
 }
 
 #[test]
@@ -518,17 +522,17 @@ fn a_shop_names_who_lends_through_a_removed_relay_that_has_ended() {
         None
     );
     world.run_for(A_WHILE);
-    assert_eq!(world.peer(shop, alice).lost_box_at, Some(url("one")));
+    assert_eq!(world.peer(shop, alice).lost_mailbox_at, Some(url("one")));
     assert!(world.run_ok(shop, ListRemovedRelays).is_empty());
 
     world.set_relay_down("one", false);
     world.start(alice);
     world.run_for(2 * A_WHILE);
-    assert_eq!(world.peer(shop, alice).lost_box_at, None);
+    assert_eq!(world.peer(shop, alice).lost_mailbox_at, None);
 }
 
 #[test]
-fn a_shop_reads_the_box_at_a_relay_that_it_removed_while_the_loan_runs() {
+fn a_shop_reads_the_mailbox_at_a_relay_that_it_removed_while_the_loan_runs() {
     let (mut world, alice, shop, grant) = phone_and_shop(7_510);
     world.stop(alice);
     world.add_relay(shop, "two");
@@ -545,7 +549,7 @@ fn a_shop_reads_the_box_at_a_relay_that_it_removed_while_the_loan_runs() {
     assert!(
         world
             .relays
-            .boxes_of(shop)
+            .mailboxes_of(shop)
             .iter()
             .all(|((relay, _), _)| *relay == url("two"))
     );
@@ -557,7 +561,7 @@ fn a_relay_that_only_the_shops_site_names_takes_one_tap() {
     world.stop(alice);
     world.set_relay_down("one", true);
     world.add_relay(shop, "two");
-    let counter = world.run_ok(shop, ListCounterBoxes);
+    let counter = world.run_ok(shop, ListCounterMailboxes);
 
     world.start(alice);
     world.revoke(alice, &grant);
@@ -736,15 +740,15 @@ fn a_restored_person_who_met_a_thief_first_goes_on_with_the_real_shop() {
 }
 
 /// For the two passes of a node's last recall: whether the shop has reserved each at one of its
-/// boxes.
+/// mailboxes.
 fn reserved_passes(world: &World, node: NodeId, shop: NodeId) -> [bool; 2] {
     let mut posts = world.relays.posted.iter();
     let recall = posts.rfind(|post| post.from == node && !post.passes.is_empty());
     let passes: [_; 2] = recall.unwrap().passes[..].try_into().unwrap();
-    let boxes = world.relays.boxes_of(shop);
+    let mailboxes = world.relays.mailboxes_of(shop);
     passes.map(|pass| {
         let id = pass.verify(&url("one")).unwrap();
-        let mut reserved = boxes
+        let mut reserved = mailboxes
             .iter()
             .filter_map(|(place, _)| world.relays.passes.get(place));
         reserved.any(|ids| ids.contains(&id))

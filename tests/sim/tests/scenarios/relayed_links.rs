@@ -1,4 +1,4 @@
-//! Nodes that can't dial each other meet through the boxes of a relay.
+//! Nodes that can't dial each other meet through the mailboxes of a relay.
 
 use std::time::Duration;
 
@@ -6,7 +6,7 @@ use allod_protocol::{
     model::refusal::{Code, Refusal},
     peer::{
         pairing::{
-            counter::BoxesADay,
+            counter::MailboxesADay,
             invitation::{Scanned, parse_scanned},
         },
         platform::Platform,
@@ -14,14 +14,14 @@ use allod_protocol::{
     },
     step::{
         command::{self, NodeKind, PairingStage, PeerState, Via, WordsComparison},
-        effect::{BoxAudience, Channel},
+        effect::{Channel, MailboxAudience},
     },
 };
 use allod_sim::{
     World,
     network::NodeId,
     node::Reach,
-    relay::{BoxLocation, url},
+    relay::{MailboxLocation, url},
 };
 
 const CITY: &str = "contact/me/city";
@@ -42,22 +42,22 @@ fn restart(world: &mut World, nodes: &[NodeId]) {
     world.run_for(MINUTE);
 }
 
-fn served(world: &World, node: NodeId) -> Vec<BoxAudience> {
+fn served(world: &World, node: NodeId) -> Vec<MailboxAudience> {
     world
         .relays
-        .boxes_of(node)
+        .mailboxes_of(node)
         .into_iter()
         .map(|(_, serves)| serves)
         .collect()
 }
 
-fn box_for(world: &World, node: NodeId, serves: BoxAudience) -> BoxLocation {
+fn mailbox_for(world: &World, node: NodeId, serves: MailboxAudience) -> MailboxLocation {
     world
         .relays
-        .boxes_of(node)
+        .mailboxes_of(node)
         .into_iter()
         .find(|(_, whom)| *whom == serves)
-        .expect("it has such a box")
+        .expect("it has such a mailbox")
         .0
 }
 
@@ -67,11 +67,11 @@ fn shop_at_home(world: &mut World) -> NodeId {
     shop
 }
 
-/// Whether a node answers a request that comes through one of its boxes.
+/// Whether a node answers a request that comes through one of its mailboxes.
 fn answers(
     world: &mut World,
     node: NodeId,
-    place: &BoxLocation,
+    place: &MailboxLocation,
     channel: Channel,
     bytes: &[u8],
 ) -> bool {
@@ -122,27 +122,35 @@ fn two_homes_pair_lend_and_take_back_through_the_inviters_relay() {
         "the relay serves this relationship alone"
     );
     assert!(
-        matches!(served(&world, ana)[..], [BoxAudience::Peer(_)]),
-        "the invitation's box is closed"
+        matches!(served(&world, ana)[..], [MailboxAudience::Peer(_)]),
+        "the invitation's mailbox is closed"
     );
 
     world.forget(bo, ana);
     world.run_for(MINUTE);
     assert!(
-        world.relays.boxes.is_empty(),
-        "a settled relationship has no boxes"
+        world.relays.mailboxes.is_empty(),
+        "a settled relationship has no mailboxes"
     );
 }
 
 #[test]
-fn an_invitations_box_survives_a_restart_and_goes_with_the_invitation() {
+fn an_invitations_mailbox_survives_a_restart_and_goes_with_the_invitation() {
     let mut world = World::seeded(2);
     let ana = world.person_at_home("ana", &["one", "two"]);
     let bo = world.person_at_home("bo", &[]);
     let [(_, used), (_, unused)] = [(); 2].map(|()| world.invitation(ana));
-    let [used_boxes, unused_boxes] =
-        [&used, &unused].map(|text| parse_scanned(text).unwrap().boxes_for(Platform::Computer));
-    assert!(used_boxes.len() == 2 && used_boxes.iter().all(|one| !unused_boxes.contains(one)));
+    let [used_mailboxes, unused_mailboxes] = [&used, &unused].map(|text| {
+        parse_scanned(text)
+            .unwrap()
+            .mailboxes_for(Platform::Computer)
+    });
+    assert!(
+        used_mailboxes.len() == 2
+            && used_mailboxes
+                .iter()
+                .all(|one| !unused_mailboxes.contains(one))
+    );
 
     restart(&mut world, &[ana]);
     let view = world.accept_invitation(bo, &used);
@@ -159,11 +167,15 @@ fn an_invitations_box_survives_a_restart_and_goes_with_the_invitation() {
         },
     );
     world.run_for(2 * MINUTE);
-    assert!(world.relays.boxes.is_empty(), "{:?}", world.relays.readers);
+    assert!(
+        world.relays.mailboxes.is_empty(),
+        "{:?}",
+        world.relays.readers
+    );
 }
 
 #[test]
-fn a_shop_has_one_box_for_all_its_invitations_and_codes() {
+fn a_shop_has_one_mailbox_for_all_its_invitations_and_codes() {
     let mut world = World::seeded(3);
     let shop = shop_at_home(&mut world);
     let ana = world.person_at_home("ana", &[]);
@@ -176,14 +188,16 @@ fn a_shop_has_one_box_for_all_its_invitations_and_codes() {
     );
     let (_, text) = world.invitation(shop);
     assert_eq!(
-        parse_scanned(&text).unwrap().boxes_for(Platform::Computer),
+        parse_scanned(&text)
+            .unwrap()
+            .mailboxes_for(Platform::Computer),
         parse_scanned(&code.text)
             .unwrap()
-            .boxes_for(Platform::Computer)
+            .mailboxes_for(Platform::Computer)
     );
 
     restart(&mut world, &[shop]);
-    assert_eq!(served(&world, shop), [BoxAudience::Counter]);
+    assert_eq!(served(&world, shop), [MailboxAudience::Counter]);
     let view = world.accept_invitation(ana, &code.text);
     world.run_ok(
         ana,
@@ -232,7 +246,7 @@ fn a_flood_through_the_relay_leaves_the_counter_open() {
         },
     );
     let fetch = first_request(&world, ana, Channel::Pair);
-    let counter = box_for(&world, shop, BoxAudience::Counter);
+    let counter = mailbox_for(&world, shop, MailboxAudience::Counter);
     world.wiretap = Some(Vec::new());
     for _ in 0..700 {
         let link = world.call_at(&counter);
@@ -262,7 +276,7 @@ fn a_flood_through_the_relay_leaves_the_counter_open() {
 }
 
 #[test]
-fn a_public_company_names_its_box_and_a_computer_ignores_it() {
+fn a_public_company_names_its_mailbox_and_a_computer_ignores_it() {
     let mut world = World::seeded(5);
     let shop = world.node("shop", NodeKind::Company, Reach::Public);
     let ana = world.person_at_home("ana", &["one"]);
@@ -276,13 +290,14 @@ fn a_public_company_names_its_box_and_a_computer_ignores_it() {
     );
     assert_eq!(
         (&code.relays[..], &served(&world, shop)[..]),
-        (&[url("one")][..], &[BoxAudience::Counter][..])
+        (&[url("one")][..], &[MailboxAudience::Counter][..])
     );
 
     for text in [&code.text, &world.invitation(shop).1] {
         let scanned = parse_scanned(text).unwrap();
         assert!(
-            scanned.named_boxes().len() == 1 && scanned.relays_for(Platform::Computer).is_empty()
+            scanned.named_mailboxes().len() == 1
+                && scanned.relays_for(Platform::Computer).is_empty()
         );
     }
 
@@ -292,13 +307,13 @@ fn a_public_company_names_its_box_and_a_computer_ignores_it() {
     assert!(world.relays.contacted.iter().all(|(node, _)| *node == shop));
     assert_eq!(
         served(&world, shop),
-        [BoxAudience::Counter],
-        "a customer who dials costs no box"
+        [MailboxAudience::Counter],
+        "a customer who dials costs no mailbox"
     );
 }
 
 #[test]
-fn replaced_codes_keep_their_ask_and_share_neither_key_nor_box_with_the_old_ones() {
+fn replaced_codes_keep_their_ask_and_share_neither_key_nor_mailbox_with_the_old_ones() {
     let mut world = World::seeded(52);
     let shop = shop_at_home(&mut world);
     let ask = Some(super::invitations::asking("contact/me/city"));
@@ -314,7 +329,7 @@ fn replaced_codes_keep_their_ask_and_share_neither_key_nor_box_with_the_old_ones
             at: command::CodeAddresses::Here,
         },
     );
-    let boxes = |code: &command::CodeView| parse_scanned(&code.text).unwrap().named_boxes();
+    let mailboxes = |code: &command::CodeView| parse_scanned(&code.text).unwrap().named_mailboxes();
 
     let replaced = world.run_ok(shop, allod_protocol::peer::pairing::code::ReplaceCodes);
 
@@ -330,11 +345,11 @@ fn replaced_codes_keep_their_ask_and_share_neither_key_nor_box_with_the_old_ones
         new.ask.as_ref().unwrap().required,
         old.ask.as_ref().unwrap().required
     );
-    assert_ne!(boxes(new), boxes(&old));
+    assert_ne!(mailboxes(new), mailboxes(&old));
     assert_eq!(
         served(&world, shop),
-        [BoxAudience::Counter; 2],
-        "the old box still takes revocations"
+        [MailboxAudience::Counter; 2],
+        "the old mailbox still takes revocations"
     );
     world.change_addresses(shop);
     let ana = world.person_at_home("ana", &[]);
@@ -346,8 +361,8 @@ fn replaced_codes_keep_their_ask_and_share_neither_key_nor_box_with_the_old_ones
     world.run_ok(shop, allod_protocol::peer::pairing::code::ReplaceCodes);
     let counters = served(&world, shop)
         .into_iter()
-        .filter(|serves| *serves == BoxAudience::Counter);
-    assert_eq!(counters.count(), 2, "the oldest box is closed");
+        .filter(|serves| *serves == MailboxAudience::Counter);
+    assert_eq!(counters.count(), 2, "the oldest mailbox is closed");
 }
 
 #[test]
@@ -385,7 +400,7 @@ fn a_code_is_dead_for_phones_once_its_last_relay_is_removed() {
 }
 
 #[test]
-fn a_public_company_answers_its_code_at_its_box_too() {
+fn a_public_company_answers_its_code_at_its_mailbox_too() {
     let mut world = World::seeded(51);
     let shop = world.node("shop", NodeKind::Company, Reach::Public);
     let ana = world.person_at_home("ana", &[]);
@@ -404,7 +419,7 @@ fn a_public_company_answers_its_code_at_its_box_too() {
         panic!("it is a counter code")
     };
 
-    let counter = box_for(&world, shop, BoxAudience::Counter);
+    let counter = mailbox_for(&world, shop, MailboxAudience::Counter);
     world.wiretap = Some(Vec::new());
     let view = world.accept_invitation(ana, &text);
     world.run_ok(
@@ -488,7 +503,7 @@ fn an_invitation_without_addresses_is_not_taken_for_a_connected_peers() {
 }
 
 #[test]
-fn boxes_follow_our_relays_and_no_profile_makes_us_contact_another() {
+fn mailboxes_follow_our_relays_and_no_profile_makes_us_contact_another() {
     let mut world = World::seeded(9);
     let (ana, bo) = friends(&mut world);
     world.add_relay(ana, "two");
@@ -503,7 +518,7 @@ fn boxes_follow_our_relays_and_no_profile_makes_us_contact_another() {
     assert!(
         world
             .relays
-            .boxes_of(ana)
+            .mailboxes_of(ana)
             .iter()
             .all(|((relay, _), _)| *relay == url("two"))
     );
@@ -515,7 +530,7 @@ fn boxes_follow_our_relays_and_no_profile_makes_us_contact_another() {
 }
 
 #[test]
-fn a_box_serves_only_whom_it_is_for() {
+fn a_mailbox_serves_only_whom_it_is_for() {
     let mut world = World::seeded(10);
     let (ana, bo) = friends(&mut world);
     let cy = world.person_at_home("cy", &[]);
@@ -534,16 +549,26 @@ fn a_box_serves_only_whom_it_is_for() {
         [Channel::Pair, Channel::Session].map(|channel| first_request(&world, cy, channel));
     let (other, _) = world.invitation(ana);
     let [of_bo, of_cy] =
-        [bo, cy].map(|peer| BoxAudience::Peer(world.relationship_with(ana, peer).unwrap()));
+        [bo, cy].map(|peer| MailboxAudience::Peer(world.relationship_with(ana, peer).unwrap()));
 
     for (serves, channel, request, is_answered) in [
         (of_cy, Channel::Session, &hello, true),
         (of_bo, Channel::Session, &hello, false),
-        (BoxAudience::Invitation(used), Channel::Pair, &first, true),
-        (BoxAudience::Invitation(other), Channel::Pair, &first, false),
+        (
+            MailboxAudience::Invitation(used),
+            Channel::Pair,
+            &first,
+            true,
+        ),
+        (
+            MailboxAudience::Invitation(other),
+            Channel::Pair,
+            &first,
+            false,
+        ),
         (of_bo, Channel::Pair, &first, false),
     ] {
-        let place = box_for(&world, ana, serves);
+        let place = mailbox_for(&world, ana, serves);
         assert_eq!(
             answers(&mut world, ana, &place, channel, request),
             is_answered,
@@ -612,7 +637,7 @@ fn a_peer_that_moved_to_another_relay_is_found_by_its_invitation() {
 }
 
 #[test]
-fn a_restored_home_has_its_boxes_again() {
+fn a_restored_home_has_its_mailboxes_again() {
     let mut world = World::seeded(13);
     let (ana, bo) = friends(&mut world);
     let backup = world.nodes[ana.0].disk.clone();
@@ -689,14 +714,14 @@ fn a_counter_takes_more_where_its_relays_allow_more() {
     };
     assert!(taken(&mut world, 260) < 260);
 
-    world.run_ok(shop, BoxesADay(16 * 500));
+    world.run_ok(shop, MailboxesADay(16 * 500));
     taken(&mut world, 60);
     world.run_for(5 * MINUTE);
     let later = taken(&mut world, 60);
     assert!((16..24).contains(&later), "{later}");
 
     // The largest allowance admits them faster than one scanner can come.
-    world.run_ok(shop, BoxesADay(u64::MAX));
+    world.run_ok(shop, MailboxesADay(u64::MAX));
     world.run_for(MINUTE / 4);
     assert_eq!(taken(&mut world, 60), 60);
 }

@@ -197,7 +197,7 @@ fn the_old_devices_recall_does_not_replace_that_of_the_new_one() {
     let slots = |world: &World| {
         world
             .relays
-            .boxes
+            .mailboxes
             .values()
             .map(|slots| slots.len())
             .sum::<usize>()

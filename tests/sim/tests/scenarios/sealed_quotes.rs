@@ -7,7 +7,9 @@ use allod_crypto::Invitation;
 use allod_protocol::{
     exchanges::{
         offers::{self, RecordPostResult, Target},
-        wishes::{self, BlockedDomains, BoxState, DealFailure, DealState, RelayReport, WishState},
+        wishes::{
+            self, BlockedDomains, DealFailure, DealState, MailboxState, RelayReport, WishState,
+        },
     },
     model::{
         refusal::Refusal,
@@ -83,8 +85,8 @@ fn buyer(world: &mut World, name: &str) -> (NodeId, WishId, Wish) {
         panic!("a wish")
     };
     assert_eq!(
-        (own.state, posted.inbox.boxes[0].name),
-        (BoxState::ToPost, own.secret.name())
+        (own.state, posted.inbox.mailboxes[0].name),
+        (MailboxState::ToPost, own.secret.name())
     );
     (person, wish, posted)
 }
@@ -110,7 +112,7 @@ fn quote(world: &mut World, shop: NodeId, wish: &Wish) -> Vec<u8> {
         },
     );
     let (to, post) = posts(world, shop).remove(0);
-    assert_eq!(to, Target::Box(wish.inbox.boxes[0].name));
+    assert_eq!(to, Target::Box(wish.inbox.mailboxes[0].name));
     post
 }
 
@@ -234,8 +236,11 @@ fn a_chosen_stranger_connects_unattended_and_a_loser_learns_nothing() {
 
     world.crash(ana);
     world.start(ana);
-    let (boxes, choices) = world.run_ok(ana, wishes::ListRelayWork);
-    assert_eq!((boxes[0].state, choices.len()), (BoxState::ToClose, 0));
+    let (mailboxes, choices) = world.run_ok(ana, wishes::ListRelayWork);
+    assert_eq!(
+        (mailboxes[0].state, choices.len()),
+        (MailboxState::ToClose, 0)
+    );
     world.run_ok(ana, RelayReport::Closed(wish, url("one")));
     assert!(world.run_ok(ana, wishes::ListRelayWork).0.is_empty());
 }
@@ -280,7 +285,7 @@ fn a_wish_keeps_only_genuine_quotes_for_itself_and_three_of_a_domain() {
     let again = world.run_ok(ana, wishes::ListRelayWork).0.remove(0);
     assert_eq!(
         (again.state, again.cursor, again.post),
-        (BoxState::ToPost, None, Post::Wish(posted).encode())
+        (MailboxState::ToPost, None, Post::Wish(posted).encode())
     );
 }
 
@@ -331,12 +336,12 @@ fn a_choice_is_renewed_hourly_waits_for_a_sleeper_and_reuses_a_relationship() {
     assert_eq!(deliver(&mut world, volt, &second), ChoiceStatus::Connected);
     world.crash(volt);
     world.start(volt);
-    // She closes the box once she has noticed that the link through it is down.
+    // She closes the mailbox once she has noticed that the link through it is down.
     world.run_for(MINUTE);
     assert_eq!(
         deliver(&mut world, volt, &second),
         ChoiceStatus::Waiting,
-        "her box is closed, so nobody answers"
+        "her mailbox is closed, so nobody answers"
     );
 
     world.run_for(5 * MINUTE);
@@ -508,7 +513,7 @@ fn a_choice_avoids_her_suppliers_relay_while_there_is_another() {
     assert_eq!(
         deliver(&mut world, volt, &only.post),
         ChoiceStatus::Waiting,
-        "she has no box at another"
+        "she has no mailbox at another"
     );
 
     world.set_relay_down("two", false);
@@ -618,18 +623,18 @@ fn a_standing_offer_is_signed_anew_for_other_relays_and_withdrawn_from_the_board
     };
     assert!(
         again.len() == 2
-            && second.inbox.boxes.len() == 2
+            && second.inbox.mailboxes.len() == 2
             && second.offer.issued > first.offer.issued
     );
     let names: Vec<_> = world
-        .run_ok(volt, offers::ListChoiceBoxes)
+        .run_ok(volt, offers::ListChoiceMailboxes)
         .iter()
         .map(|(_, secret)| secret.name())
         .collect();
     assert!(
         second
             .inbox
-            .boxes
+            .mailboxes
             .iter()
             .all(|one| names.contains(&one.name))
     );

@@ -262,14 +262,14 @@ fn a_post_that_a_relay_holds_back_until_after_a_claim_contests_nothing() {
     let hers = backup(&world, alice);
     world.stop(alice);
     let held_back = posted_before..world.relays.posted.len();
-    for slots in world.relays.boxes.values_mut() {
+    for slots in world.relays.mailboxes.values_mut() {
         slots.clear();
     }
 
     world.start(shop);
     world.run_for(A_WHILE);
     claiming_phone(&mut world, "new phone", hers);
-    for (place, _) in world.relays.boxes_of(shop) {
+    for (place, _) in world.relays.mailboxes_of(shop) {
         for index in held_back.clone() {
             world.deliver_post(&place, index, None);
         }
@@ -292,7 +292,7 @@ fn a_replayed_post_contests_nothing() {
     let new = claiming_phone(&mut world, "new phone", hers);
 
     for has_pause_ended in [false, true] {
-        for (place, _) in world.relays.boxes_of(shop) {
+        for (place, _) in world.relays.mailboxes_of(shop) {
             for index in 0..world.relays.posted.len() {
                 world.deliver_post(&place, index, None);
             }
@@ -321,7 +321,7 @@ fn the_pause_goes_on_while_one_relay_is_down() {
 }
 
 #[test]
-fn a_lost_box_restarts_the_pause() {
+fn a_lost_mailbox_restarts_the_pause() {
     let (mut world, alice, shop, _) = phone_and_shop(4_415);
     let stolen = backup(&world, alice);
     world.stop(alice);
@@ -334,7 +334,7 @@ fn a_lost_box_restarts_the_pause() {
     world.run_for(4 * DAY);
     assert!(
         !is_believed(&mut world, thief, shop),
-        "her contest was lost, and her box with the warning too"
+        "her contest was lost, and her mailbox with the warning too"
     );
 }
 

@@ -53,7 +53,7 @@ fn turns(world: &mut World, nodes: &[NodeId]) {
 
 /// Hands every post ever made to a node, as it is and with a flipped bit.
 fn replay_all(world: &mut World, to: NodeId) {
-    let (place, _) = world.relays.boxes_of(to).remove(0);
+    let (place, _) = world.relays.mailboxes_of(to).remove(0);
     for index in (0..world.relays.posted.len()).rev() {
         world.deliver_post(&place, index, Some(400));
         world.deliver_post(&place, index, None);
@@ -103,7 +103,7 @@ fn changes_and_a_revocation_arrive_and_the_purge_is_confirmed() {
     );
     let mut counts: Vec<usize> = world
         .relays
-        .boxes
+        .mailboxes
         .values()
         .map(|posts| posts.len())
         .collect();
@@ -159,7 +159,7 @@ fn what_was_posted_counts_as_handed_over_and_nothing_later_can_be_opened() {
 }
 
 #[test]
-fn a_revocation_takes_the_value_out_of_the_box() {
+fn a_revocation_takes_the_value_out_of_the_mailbox() {
     let (mut world, ana, bo) = apart(3);
     let grant = world.grant(ana, bo, [CITY]);
     world.revoke(ana, &grant);
@@ -380,7 +380,7 @@ fn a_restored_home_takes_no_post_and_old_posts_mean_nothing_afterwards() {
 }
 
 #[test]
-fn the_end_of_a_relationship_arrives_and_then_the_boxes_close() {
+fn the_end_of_a_relationship_arrives_and_then_the_mailboxes_close() {
     let (mut world, ana, bo, _) = lending(11);
     assert_eq!(
         state_of(
@@ -397,7 +397,7 @@ fn the_end_of_a_relationship_arrives_and_then_the_boxes_close() {
     assert_eq!(world.peer(bo, ana).state, PeerState::Closed);
     assert!(world.peek(bo, ana, CITY).is_none());
     turns(&mut world, &[ana, bo]);
-    assert!(world.relays.boxes.is_empty() && world.peer(bo, ana).queued == 0);
+    assert!(world.relays.mailboxes.is_empty() && world.peer(bo, ana).queued == 0);
 }
 
 #[test]

@@ -1,6 +1,6 @@
-//! A shop with many boxes at one relay, against one with a hundred at another.
+//! A shop with many mailboxes at one relay, against one with a hundred at another.
 //!
-//! Both have the product's courier, without an engine. It opens its boxes by itself, as after a
+//! Both have the product's courier, without an engine. It opens its mailboxes by itself, as after a
 //! relay's lost disk, and all its calls pass a relay that counts their bytes. The two are measured
 //! in turn, so that other work on the machine slows both.
 
@@ -27,11 +27,11 @@ use allod_harness::BackgroundCommand;
 use allod_protocol::{
     model::{
         id::RelationshipId,
-        relay::{BoxSecret, NamedBy, RelayAccess, RelayUrl},
+        relay::{MailboxSecret, NamedBy, RelayAccess, RelayUrl},
     },
     peer::company_key::RELAY_DOMAIN,
     step::{
-        effect::{BoxAudience, OwnBox, RelayAction},
+        effect::{MailboxAudience, OwnMailbox, RelayAction},
         event::Event,
     },
     wire::post::Post,
@@ -53,7 +53,7 @@ use crate::bench::{
     node::Dir,
 };
 
-const FEW_BOXES: u32 = 100;
+const FEW_MAILBOXES: u32 = 100;
 const REVOCATIONS: u32 = 200;
 /// A kept message of the smallest padded size.
 const REVOCATION_BYTES: usize = 4_200;
@@ -65,14 +65,14 @@ const SETTLE: Duration = Duration::from_millis(30);
 const EVENT_TIMEOUT: Duration = Duration::from_secs(120);
 const GOAL_RATIO: f64 = 2.0;
 
-pub(super) async fn run(boxes: u32) {
+pub(super) async fn run(mailboxes: u32) {
     let dir = Dir::new();
     let mut places = Place::several(&dir, 2);
-    let mut small = Shop::open(places.remove(0), FEW_BOXES).await;
+    let mut small = Shop::open(places.remove(0), FEW_MAILBOXES).await;
     let began = Instant::now();
-    let mut large = Shop::open(places.remove(0), boxes).await;
-    let said = format_args!("{boxes} boxes in {:.1?}", began.elapsed());
-    measure::line("BOXES opening", "sqlite", said);
+    let mut large = Shop::open(places.remove(0), mailboxes).await;
+    let said = format_args!("{mailboxes} mailboxes in {:.1?}", began.elapsed());
+    measure::line("MAILBOXES opening", "sqlite", said);
 
     // After a revocation each, the two begin their waits together.
     tokio::join!(small.revoke(0), large.revoke(0));
@@ -87,7 +87,7 @@ pub(super) async fn run(boxes: u32) {
     let said = format_args!(
         "{ratio:.2}: {many} B against {few} B in {IDLE_TIME:?}; goal {GOAL_RATIO}: {verdict}"
     );
-    measure::line("BOXES idle traffic", "sqlite", said);
+    measure::line("MAILBOXES idle traffic", "sqlite", said);
 
     let mut series = Series::default();
     for number in 1..=REVOCATIONS {
@@ -95,16 +95,16 @@ pub(super) async fn run(boxes: u32) {
     }
     let verdict = measure::verdict(&[(series.ratio().median, GOAL_RATIO)]);
     let goal = format_args!("goal {GOAL_RATIO}: {verdict}");
-    measure::print("BOXES revocation", "sqlite", &series, goal);
+    measure::print("MAILBOXES revocation", "sqlite", &series, goal);
 
     let first_peak = peak_mib(&large.relay);
     let mut large = large.restart_relay();
     let began = Instant::now();
-    // The boxes are named again in the order of their names.
-    let last = (0..boxes).max_by_key(|customer| secret(*customer).name());
+    // The mailboxes are named again in the order of their names.
+    let last = (0..mailboxes).max_by_key(|customer| secret(*customer).name());
     large.revoke_at(last.unwrap_or_default(), 0).await;
-    let said = format_args!("the last box is read after {:.1?}", began.elapsed());
-    measure::line("BOXES restart", "sqlite", said);
+    let said = format_args!("the last mailbox is read after {:.1?}", began.elapsed());
+    measure::line("MAILBOXES restart", "sqlite", said);
 
     let peak = first_peak.max(peak_mib(&large.relay));
     let verdict = measure::verdict(&[(peak, GOAL_MIB)]);
@@ -112,14 +112,14 @@ pub(super) async fn run(boxes: u32) {
         "{peak:.0} MiB at most, against {:.0} MiB; goal {GOAL_MIB}: {verdict}",
         peak_mib(&small.relay)
     );
-    measure::line("BOXES memory", "sqlite", said);
+    measure::line("MAILBOXES memory", "sqlite", said);
 }
 
 /// A courier with its relay.
 struct Shop {
     place: Place,
     relay: BackgroundCommand,
-    boxes: u32,
+    mailboxes: u32,
     /// The courier ends when this is dropped.
     _orders: mpsc::UnboundedSender<Order>,
     events: mpsc::Receiver<Event>,
@@ -127,13 +127,18 @@ struct Shop {
 }
 
 impl Shop {
-    /// Starts a relay with an allowance for these boxes, and returns when all are open.
-    async fn open(place: Place, boxes: u32) -> Self {
+    /// Starts a relay with an allowance for these mailboxes, and returns when all are open.
+    async fn open(place: Place, mailboxes: u32) -> Self {
         let relay = place.start();
         let key = SigningIdentity::from_bytes(&[7; 32]);
         let mut operator = Operator::open(&place.home).expect("the relay has run");
         operator
-            .allow(&key.public().to_bytes(), Allowance { customers: boxes })
+            .allow(
+                &key.public().to_bytes(),
+                Allowance {
+                    customers: mailboxes,
+                },
+            )
             .expect("the disk takes it");
 
         let traffic_bytes = Arc::<AtomicUsize>::default();
@@ -149,11 +154,11 @@ impl Shop {
 
         let (orders, order_queue) = mpsc::unbounded_channel();
         let (event_sender, events) = mpsc::channel(PENDING_EVENTS_MAX);
-        for customer in 0..boxes {
-            let own = OwnBox {
+        for customer in 0..mailboxes {
+            let own = OwnMailbox {
                 relay: access.clone(),
                 secret: secret(customer),
-                audience: BoxAudience::Peer(relationship(customer)),
+                audience: MailboxAudience::Peer(relationship(customer)),
             };
             assert!(orders.send(Order::Errand(RelayAction::Open(own))).is_ok());
         }
@@ -162,14 +167,17 @@ impl Shop {
         let mut shop = Self {
             place,
             relay,
-            boxes,
+            mailboxes,
             _orders: orders,
             events,
             traffic_bytes,
         };
         let mut opened = 0;
-        while opened < boxes {
-            opened += u32::from(matches!(shop.next_event().await, Event::BoxOpened { .. }));
+        while opened < mailboxes {
+            opened += u32::from(matches!(
+                shop.next_event().await,
+                Event::MailboxOpened { .. }
+            ));
         }
         shop
     }
@@ -181,9 +189,9 @@ impl Shop {
         self
     }
 
-    /// Times one revocation, each at another box as far as there are any.
+    /// Times one revocation, each at another mailbox as far as there are any.
     async fn revoke(&mut self, number: u32) -> Duration {
-        self.revoke_at(number * 487 % self.boxes, number).await
+        self.revoke_at(number * 487 % self.mailboxes, number).await
     }
 
     /// The time from a customer's post until the courier hands it over.
@@ -197,7 +205,7 @@ impl Shop {
         sleep(SETTLE).await;
 
         let began = Instant::now();
-        let posting = phone.post_to_box(secret(customer).name(), sent.clone());
+        let posting = phone.post_to_mailbox(secret(customer).name(), sent.clone());
         posting.await.expect("the relay takes it");
         let event = self.next_event().await;
         let took = began.elapsed();
@@ -258,8 +266,8 @@ fn access(address: &str) -> RelayAccess {
     }
 }
 
-fn secret(customer: u32) -> BoxSecret {
-    BoxSecret::from_bytes(sha256(&[&customer.to_le_bytes()]))
+fn secret(customer: u32) -> MailboxSecret {
+    MailboxSecret::from_bytes(sha256(&[&customer.to_le_bytes()]))
 }
 
 fn relationship(customer: u32) -> RelationshipId {

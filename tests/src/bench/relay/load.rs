@@ -1,8 +1,8 @@
 //! One relay under the design's million wishes a day, with readers that wait.
 //!
-//! Each second, eleven people open a box and post a wish, and each wish gets ten quotes: 132
-//! writes. A hundred callers make 19 reads each, of those boxes and of the board. At the end every
-//! waiting reader must hear a frame.
+//! Each second, eleven people open a mailbox and post a wish, and each wish gets ten quotes: 132
+//! writes. A hundred callers make 19 reads each, of those mailboxes and of the board. At the end
+//! every waiting reader must hear a frame.
 
 use std::{
     collections::HashMap,
@@ -22,7 +22,7 @@ const WRITERS: u32 = 11;
 const QUOTES: u32 = 10;
 const READERS: u32 = 100;
 const READS_A_SECOND: u32 = 19;
-/// The number of the first waiting reader's box, above those of all wishes.
+/// The number of the first waiting reader's mailbox, above those of all wishes.
 const WAITING: u32 = 1 << 24;
 
 pub(super) async fn run(seconds: u32, waiting: u32) {
@@ -129,7 +129,7 @@ async fn write(place: Place, writer: u32, seconds: u32) -> io::Result<Vec<Durati
     Ok(spans)
 }
 
-/// Follows the board once a second, and otherwise the boxes of the wishes so far, so that new
+/// Follows the board once a second, and otherwise the mailboxes of the wishes so far, so that new
 /// quotes are delivered.
 async fn read(place: Place, reader: u32, seconds: u32) -> io::Result<Vec<Duration>> {
     let mut caller = Caller::to(&place.address).await?;

@@ -5,8 +5,8 @@ use rusqlite::Connection;
 
 use super::{Counter, jump, push_service::PushService, visit};
 
-/// The boxes for which the relay has an endpoint.
-fn subscribed_boxes(counter: &Counter) -> i64 {
+/// The mailboxes for which the relay has an endpoint.
+fn subscribed_mailboxes(counter: &Counter) -> i64 {
     let file = counter.world.directory().join("relay/relay.sqlite");
     let sql = "SELECT count(endpoint) FROM pushes WHERE NOT is_muted";
     let database = Connection::open(file).unwrap();
@@ -44,14 +44,14 @@ fn a_closed_app_is_woken_for_a_message_and_before_a_loan_lapses_until_she_mutes_
     let phone = Browser::firefox(counter.world.directory(), &service.firefox_preferences());
     let customer = counter.lend(&phone);
     assert!(service.state().keys.is_empty());
-    assert_eq!(subscribed_boxes(&counter), 0);
+    assert_eq!(subscribed_mailboxes(&counter), 0);
 
     visit(&phone, "/install");
     phone.wait_for_text("main", "Your browser’s maker learns");
     until("Firefox connects", 60, || service.state().is_connected());
     phone.follow("#notify");
     until("the relay has her endpoint", 60, || {
-        subscribed_boxes(&counter) == 1
+        subscribed_mailboxes(&counter) == 1
     });
 
     close_app(&counter, &phone);
@@ -68,11 +68,11 @@ fn a_closed_app_is_woken_for_a_message_and_before_a_loan_lapses_until_she_mutes_
     phone.wait_for_value("document.querySelector(\"a[data-to^='/messages/']\")");
     visit(&phone, "/messages/");
     phone.wait_for_text("main", "Your order is ready.");
-    for boxes in [0, 1] {
+    for mailboxes in [0, 1] {
         phone.click("main .more summary");
         phone.follow("form[action*='mute'] button");
         until("the relay follows her muting", 60, || {
-            subscribed_boxes(&counter) == boxes
+            subscribed_mailboxes(&counter) == mailboxes
         });
     }
 
@@ -85,7 +85,7 @@ fn a_closed_app_is_woken_for_a_message_and_before_a_loan_lapses_until_she_mutes_
     jump(&phone, "/install");
     phone.follow("#stop");
     until("neither knows her subscription", 60, || {
-        subscribed_boxes(&counter) == 0 && service.state().keys.is_empty()
+        subscribed_mailboxes(&counter) == 0 && service.state().keys.is_empty()
     });
     assert_eq!(service.state().refused, []);
 }

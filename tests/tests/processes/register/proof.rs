@@ -129,7 +129,7 @@ fn the_screens_agree_on_who_has_what_also_after_a_move() {
 }
 
 #[test]
-fn a_recipient_for_another_country_is_not_proposed_nor_a_privacy_mailbox_for_a_contract() {
+fn a_recipient_for_another_country_is_not_proposed_nor_a_privacy_mail_account_for_a_contract() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
     let listed = |name: &str, site: &str, countries: &[&str], seat: &str| {

@@ -1,7 +1,7 @@
 //! The cache of wishes against markets that lie.
 
 use allod_core::relay::json::Item;
-use allod_protocol::model::relay::{BoxAddress, BoxName, Category};
+use allod_protocol::model::relay::{Category, MailboxAddress, MailboxName};
 use data_encoding::BASE64;
 
 use super::*;
@@ -192,16 +192,16 @@ fn wish(number: usize) -> Wish {
         tells,
         says,
     };
-    let boxes = vec![BoxAddress {
+    let mailboxes = vec![MailboxAddress {
         relay: relay(HONEST).url,
-        name: BoxName([0; 16]),
+        name: MailboxName([0; 16]),
     }];
 
     Wish {
         need,
         inbox: Inbox {
             receiver: vec![0; allod_crypto::xwing::PUBLIC_BYTES],
-            boxes,
+            mailboxes,
         },
     }
 }

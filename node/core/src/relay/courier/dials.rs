@@ -1,4 +1,4 @@
-//! Dials that try boxes beside direct addresses. The first route that answers wins, and a dial
+//! Dials that try mailboxes beside direct addresses. The first route that answers wins, and a dial
 //! fails when all have failed.
 
 use std::collections::BTreeMap;
@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use allod_protocol::{
     model::{
         id::OutboundId,
-        relay::{BoxName, RelayUrl},
+        relay::{MailboxName, RelayUrl},
     },
     step::{effect::RelayRoute, event::Event},
     wire::frame::LinkEnd,
@@ -14,17 +14,17 @@ use allod_protocol::{
 
 use super::{
     limits::{DIAL_TIMEOUT, HEAD_START, RETRY_DELAYS},
-    messages::{BoxPair, Output},
+    messages::{MailboxPair, Output},
 };
 use crate::{
     relay::{client::RelayError, json::ProblemCode},
     system::Instant,
 };
 
-/// One try to reach the peer through one of its boxes, by posting an `Open` frame there.
+/// One try to reach the peer through one of its mailboxes, by posting an `Open` frame there.
 struct Attempt {
     route: RelayRoute,
-    boxes: BoxPair,
+    mailboxes: MailboxPair,
     own_end: LinkEnd,
     /// When its `Open` is posted. It is `None` once that has happened.
     post_at: Option<Instant>,
@@ -34,8 +34,8 @@ struct Attempt {
 /// One attempt of the engine to connect to a peer, over all routes. It lasts until a route answers
 /// or all have failed.
 struct Dial {
-    /// When the boxes are first tried.
-    boxes_from: Instant,
+    /// When the mailboxes are first tried.
+    mailboxes_from: Instant,
     attempts: Vec<Attempt>,
     /// The network is still trying its addresses.
     is_dialling: bool,
@@ -46,7 +46,7 @@ struct Dial {
 #[derive(Default)]
 pub struct Dials(BTreeMap<OutboundId, Dial>);
 
-/// Whether the network tries direct addresses beside the boxes.
+/// Whether the network tries direct addresses beside the mailboxes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum DirectDial {
     Running,
@@ -55,27 +55,27 @@ pub enum DirectDial {
 
 impl Attempt {
     fn new(route: RelayRoute, end: LinkEnd, now: Instant) -> Self {
-        let way = BoxPair {
+        let way = MailboxPair {
             relay: route.relay.clone(),
             own: route.reply.name(),
             peer: route.to,
         };
         Self {
             route,
-            boxes: way,
+            mailboxes: way,
             own_end: end,
             post_at: Some(now),
             retries: 0,
         }
     }
 
-    fn matches(&self, way: &BoxPair, end: LinkEnd) -> bool {
-        self.own_end == end && self.boxes == *way
+    fn matches(&self, way: &MailboxPair, end: LinkEnd) -> bool {
+        self.own_end == end && self.mailboxes == *way
     }
 
-    /// Handles the failure to post this attempt's `Open` frame. If the peer's box does not exist
-    /// yet and retries remain, it schedules the next post and returns `true`. Returns `false` if
-    /// the attempt is to be given up.
+    /// Handles the failure to post this attempt's `Open` frame. If the peer's mailbox does not
+    /// exist yet and retries remain, it schedules the next post and returns `true`. Returns `false`
+    /// if the attempt is to be given up.
     fn schedule_retry(&mut self, error: &RelayError, now: Instant) -> bool {
         let is_missing = matches!(
             error,
@@ -104,7 +104,7 @@ impl Dials {
     ) {
         let is_dialling = direct == DirectDial::Running;
         let dial = Dial {
-            boxes_from: if is_dialling { now + HEAD_START } else { now },
+            mailboxes_from: if is_dialling { now + HEAD_START } else { now },
             attempts: routes
                 .into_iter()
                 .map(|(route, end)| Attempt::new(route, end, now))
@@ -116,8 +116,8 @@ impl Dials {
     }
 
     /// Handles the end of the network's attempt at a dial's direct addresses. If it connected
-    /// (`is_up`), the dial is dropped. Otherwise its boxes are tried at once. An unknown `id` is a
-    /// dial without boxes, and is added so that its failure gets reported.
+    /// (`is_up`), the dial is dropped. Otherwise its mailboxes are tried at once. An unknown `id`
+    /// is a dial without mailboxes, and is added so that its failure gets reported.
     pub fn on_direct_dial_ended(&mut self, id: OutboundId, is_up: bool, now: Instant) {
         if is_up {
             self.0.remove(&id);
@@ -125,19 +125,19 @@ impl Dials {
         }
 
         let dial = self.0.entry(id).or_insert(Dial {
-            boxes_from: now,
+            mailboxes_from: now,
             attempts: Vec::new(),
             is_dialling: false,
             is_up,
         });
-        dial.boxes_from = dial.boxes_from.min(now);
+        dial.mailboxes_from = dial.mailboxes_from.min(now);
         dial.is_dialling = false;
     }
 
-    /// Handles a peer's `Opened` frame, which came through the boxes `way` for our link end `end`.
-    /// It marks the dial as connected, drops all its attempts, and returns its id. Returns `None`
-    /// if no attempt matches.
-    pub fn on_opened(&mut self, way: &BoxPair, end: LinkEnd) -> Option<OutboundId> {
+    /// Handles a peer's `Opened` frame, which came through the mailboxes `way` for our link end
+    /// `end`. It marks the dial as connected, drops all its attempts, and returns its id. Returns
+    /// `None` if no attempt matches.
+    pub fn on_opened(&mut self, way: &MailboxPair, end: LinkEnd) -> Option<OutboundId> {
         let (id, dial) = self.0.iter_mut().find(|(_, dial)| {
             dial.attempts
                 .iter()
@@ -149,7 +149,7 @@ impl Dials {
     }
 
     /// Gives up an attempt that the other side turned away.
-    pub fn on_refused(&mut self, way: &BoxPair, end: LinkEnd) {
+    pub fn on_refused(&mut self, way: &MailboxPair, end: LinkEnd) {
         for dial in self.0.values_mut() {
             dial.attempts.retain(|attempt| !attempt.matches(way, end));
         }
@@ -164,45 +164,50 @@ impl Dials {
     }
 
     /// Gives up the attempts through a relay that stopped answering, except in dials that have not
-    /// begun to try boxes yet.
+    /// begun to try mailboxes yet.
     pub fn on_relay_lost(&mut self, relay: &RelayUrl, now: Instant) {
-        for dial in self.0.values_mut().filter(|dial| dial.boxes_from <= now) {
+        for dial in self
+            .0
+            .values_mut()
+            .filter(|dial| dial.mailboxes_from <= now)
+        {
             dial.attempts
-                .retain(|attempt| attempt.boxes.relay.url != *relay);
+                .retain(|attempt| attempt.mailboxes.relay.url != *relay);
         }
     }
 
-    /// Gives up the attempts that expect their answer in our box `own`, which the engine has
+    /// Gives up the attempts that expect their answer in our mailbox `own`, which the engine has
     /// closed. They would otherwise open it again.
-    pub fn on_box_closed(&mut self, relay: &RelayUrl, own: BoxName) {
+    pub fn on_mailbox_closed(&mut self, relay: &RelayUrl, own: MailboxName) {
         for dial in self.0.values_mut() {
-            dial.attempts
-                .retain(|attempt| attempt.boxes.own != own || attempt.boxes.relay.url != *relay);
+            dial.attempts.retain(|attempt| {
+                attempt.mailboxes.own != own || attempt.mailboxes.relay.url != *relay
+            });
         }
     }
 
-    /// The boxes that the attempts use.
-    pub fn box_pairs(&self) -> impl Iterator<Item = &BoxPair> {
+    /// The mailboxes that the attempts use.
+    pub fn mailbox_pairs(&self) -> impl Iterator<Item = &MailboxPair> {
         self.0
             .values()
             .flat_map(|dial| &dial.attempts)
-            .map(|attempt| &attempt.boxes)
+            .map(|attempt| &attempt.mailboxes)
     }
 
     /// Posts the `Open` frames that are due, and gives up the attempts of dials that have timed
-    /// out. `provide_reply_box` sets up our own box for an attempt's answer, and returns whether
-    /// that box is open yet. Until it is, the frame waits.
+    /// out. `provide_reply_mailbox` sets up our own mailbox for an attempt's answer, and returns
+    /// whether that mailbox is open yet. Until it is, the frame waits.
     pub fn advance(
         &mut self,
         now: Instant,
         out: &mut Output,
-        mut provide_reply_box: impl FnMut(&RelayRoute, &mut BoxPair, &mut Output) -> bool,
+        mut provide_reply_mailbox: impl FnMut(&RelayRoute, &mut MailboxPair, &mut Output) -> bool,
     ) {
         for dial in self.0.values_mut().filter(|dial| !dial.attempts.is_empty()) {
-            if !out.is_due(dial.boxes_from, now) {
+            if !out.is_due(dial.mailboxes_from, now) {
                 continue;
             }
-            if out.is_due(dial.boxes_from + DIAL_TIMEOUT, now) {
+            if out.is_due(dial.mailboxes_from + DIAL_TIMEOUT, now) {
                 dial.attempts.clear();
             }
 
@@ -210,10 +215,10 @@ impl Dials {
                 let is_due = attempt
                     .post_at
                     .is_some_and(|post_at| out.is_due(post_at, now));
-                if is_due && provide_reply_box(&attempt.route, &mut attempt.boxes, out) {
+                if is_due && provide_reply_mailbox(&attempt.route, &mut attempt.mailboxes, out) {
                     attempt.post_at = None;
                     let passes = attempt.route.passes.clone();
-                    out.post_open(&attempt.boxes, attempt.own_end, passes);
+                    out.post_open(&attempt.mailboxes, attempt.own_end, passes);
                 }
             }
         }

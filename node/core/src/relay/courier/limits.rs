@@ -7,9 +7,10 @@ use allod_platform::bucket::Rate;
 
 /// How long direct addresses are tried alone.
 pub const HEAD_START: Duration = Duration::from_secs(2);
-/// How long boxes are tried after that. It covers four calls to a relay through Tor.
+/// How long mailboxes are tried after that. It covers four calls to a relay through Tor.
 pub const DIAL_TIMEOUT: Duration = Duration::from_secs(10);
-/// The waits before calling again at a box that is not there. An inviter may still be opening it.
+/// The waits before calling again at a mailbox that is not there. An inviter may still be opening
+/// it.
 pub const RETRY_DELAYS: [Duration; 3] = [
     Duration::from_millis(250),
     Duration::from_millis(750),
@@ -21,14 +22,14 @@ pub const LINKS_MAX: usize = 512;
 /// Links of callers that have proved nothing yet, at one relay. So one relay can't take all
 /// slots.
 pub const STRANGERS_PER_RELAY: usize = 64;
-/// The same at the box of one peer or one invitation.
-pub const STRANGERS_PER_BOX: usize = 4;
-/// The same at a company's counter, whose box everybody knows.
+/// The same at the mailbox of one peer or one invitation.
+pub const STRANGERS_PER_MAILBOX: usize = 4;
+/// The same at a company's counter, whose mailbox everybody knows.
 pub const STRANGERS_PER_COUNTER: usize = 32;
 /// How long a stranger keeps one of these slots while others want it. A pairing takes five round
 /// trips.
 pub const STRANGER_GRACE_PERIOD: Duration = Duration::from_secs(5);
-/// The burst of calls at one box that are answered, and how many a second after it. Each answer
+/// The burst of calls at one mailbox that are answered, and how many a second after it. Each answer
 /// counts against our own allowance at the relay. A relay lets one address post fewer, so it
 /// can't use these up.
 pub const CALLS_RATE: Rate = Rate {
@@ -69,9 +70,9 @@ pub const PING_LATER: Duration = Duration::from_secs(10);
 pub const PING_AFTER_REQUEST: Duration = Duration::from_secs(3);
 /// A link ends if nothing comes for this long after a ping.
 pub const PING_TIMEOUT: Duration = Duration::from_secs(12);
-/// How long links may still use a box that the engine has closed, so that their last answers
+/// How long links may still use a mailbox that the engine has closed, so that their last answers
 /// arrive.
-pub const BOX_CLOSE_DELAY: Duration = Duration::from_secs(5);
+pub const MAILBOX_CLOSE_DELAY: Duration = Duration::from_secs(5);
 
 /// The burst of reads at one relay, and how many a second after it. A relay that always answers
 /// at once gets no more.
@@ -84,20 +85,20 @@ pub const READS_RATE: Rate = Rate {
 pub const PAUSE_MIN: Duration = Duration::from_secs(1);
 /// The longest pause before a lost relay is asked again.
 pub const PAUSE_MAX: Duration = Duration::from_secs(16);
-/// A waiting read is interrupted for new boxes at most this often, since each time costs a new
+/// A waiting read is interrupted for new mailboxes at most this often, since each time costs a new
 /// connection.
 pub const INTERRUPT_INTERVAL: Duration = Duration::from_millis(250);
-/// The same box is opened at most this often, whatever its relay says.
+/// The same mailbox is opened at most this often, whatever its relay says.
 pub const REOPEN_AFTER: Duration = Duration::from_secs(5);
-/// How long no box is opened at a relay that refused one.
+/// How long no mailbox is opened at a relay that refused one.
 pub const PAUSE_AFTER_REFUSED_OPEN: Duration = Duration::from_secs(60);
 /// How long a refused counter or pass waits. Its limit lasts for the rest of the day.
 pub const PAUSE_AFTER_REFUSED_RESERVATION: Duration = Duration::from_secs(3_600);
-/// How long failed dials are held back for the first read of a peer's box. The engine's first read
-/// of lent values waits as long for a peer.
+/// How long failed dials are held back for the first read of a peer's mailbox. The engine's first
+/// read of lent values waits as long for a peer.
 pub const FIRST_READ_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// Events that the engine has not taken. While as many more wait here, no box is read.
+/// Events that the engine has not taken. While as many more wait here, no mailbox is read.
 pub const PENDING_EVENTS_MAX: usize = 16;
 /// How long a courier may still post after its engine has ended.
 pub const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(1);

@@ -9,7 +9,7 @@ use allod_platform::bucket::Bucket;
 use allod_protocol::{
     model::id::{Exchange, Link, OutboundId, THROUGH_RELAY},
     step::{
-        effect::{BoxAudience, Channel},
+        effect::{Channel, MailboxAudience},
         event::Event,
     },
     wire::frame::{Frame, LinkEnd, Part},
@@ -20,7 +20,7 @@ use super::{
         DIAL_TIMEOUT, PING_AFTER, PING_AFTER_REQUEST, PING_LATER, PING_TIMEOUT, QUEUED_MAX,
         REQUEST_TIMEOUT, REQUESTS_RATE, STRANGER_IDLE, WINDOW,
     },
-    messages::{BoxPair, Output, PostOrigin},
+    messages::{MailboxPair, Output, PostOrigin},
 };
 use crate::{relay::client::transfer_time, system::Instant};
 
@@ -29,7 +29,7 @@ use crate::{relay::client::transfer_time, system::Instant};
 pub enum LinkStage {
     /// We answered an `Open`, which may be an old one. The engine is notified of the link once a
     /// frame names our fresh end.
-    Offered(BoxAudience),
+    Offered(MailboxAudience),
     /// The peer has not proved who it is.
     Stranger,
     Proven,
@@ -44,10 +44,10 @@ struct IncomingRequest {
     deadline: Instant,
 }
 
-/// A link whose frames travel through two boxes at a relay.
-pub struct BoxLink {
+/// A link whose frames travel through two mailboxes at a relay.
+pub struct MailboxLink {
     pub id: Link,
-    pub boxes: BoxPair,
+    pub mailboxes: MailboxPair,
     /// The random ids by which frames name the two ends of this link: ours, then the peer's.
     pub ends: [LinkEnd; 2],
     pub stage: LinkStage,
@@ -68,11 +68,11 @@ pub struct BoxLink {
     is_pinged: bool,
 }
 
-impl BoxLink {
-    /// Creates a link through the boxes `way`, whose id is marked as going through a relay. We are
-    /// its caller, unless it begins as [`LinkStage::Offered`].
+impl MailboxLink {
+    /// Creates a link through the mailboxes `way`, whose id is marked as going through a relay. We
+    /// are its caller, unless it begins as [`LinkStage::Offered`].
     pub fn new(
-        way: BoxPair,
+        way: MailboxPair,
         ends: [LinkEnd; 2],
         stage: LinkStage,
         now: Instant,
@@ -80,7 +80,7 @@ impl BoxLink {
     ) -> Self {
         Self {
             id: Link(THROUGH_RELAY | out.next_number()),
-            boxes: way,
+            mailboxes: way,
             ends,
             stage,
             is_caller: !matches!(stage, LinkStage::Offered(_)),
@@ -165,7 +165,7 @@ impl BoxLink {
             (_, Part::Close) => return self.abort(out),
             (LinkStage::Offered(serves), _) => {
                 self.stage = LinkStage::Stranger;
-                out.events.push_back(Event::CalledAtBox {
+                out.events.push_back(Event::CalledAtMailbox {
                     link: self.id,
                     serves,
                 });
@@ -315,7 +315,7 @@ impl BoxLink {
         {
             self.is_posting = true;
             out.post_frame(
-                &self.boxes,
+                &self.mailboxes,
                 self.ends,
                 part,
                 body,
@@ -348,7 +348,13 @@ impl BoxLink {
 
     /// Posts a frame at once, so that it need not wait behind a long one.
     pub fn post_unqueued(&self, part: Part, out: &mut Output) {
-        out.post_frame(&self.boxes, self.ends, part, Vec::new(), PostOrigin::Nobody);
+        out.post_frame(
+            &self.mailboxes,
+            self.ends,
+            part,
+            Vec::new(),
+            PostOrigin::Nobody,
+        );
     }
 }
 

@@ -7,23 +7,23 @@ use allod_protocol::{
         id::{Exchange, Link},
         relay::RelayUrl,
     },
-    step::{effect::BoxAudience, event::Event},
+    step::{effect::MailboxAudience, event::Event},
     wire::frame::{Frame, LinkEnd, Part},
 };
 
 use super::{
     limits::{
-        LINKS_MAX, STRANGER_BUDGET_BYTES, STRANGER_GRACE_PERIOD, STRANGERS_PER_BOX,
-        STRANGERS_PER_COUNTER, STRANGERS_PER_RELAY,
+        LINKS_MAX, STRANGER_BUDGET_BYTES, STRANGER_GRACE_PERIOD, STRANGERS_PER_COUNTER,
+        STRANGERS_PER_MAILBOX, STRANGERS_PER_RELAY,
     },
-    link::{BoxLink, LinkStage},
-    messages::{BoxPair, LinkCommand, Output},
+    link::{LinkStage, MailboxLink},
+    messages::{LinkCommand, MailboxPair, Output},
 };
 use crate::system::Instant;
 
 /// All links through relays, by their ids.
 #[derive(Default)]
-pub struct Links(pub BTreeMap<Link, BoxLink>);
+pub struct Links(pub BTreeMap<Link, MailboxLink>);
 
 impl Links {
     /// Carries out a command of the engine.
@@ -66,18 +66,18 @@ impl Links {
         }
     }
 
-    /// Passes a frame that came through the boxes `way` to its link, and returns `None`. If it
-    /// belongs to no link, the frame is returned. It must have come through that link's own box, or
-    /// a peer could test whether two boxes have one owner.
+    /// Passes a frame that came through the mailboxes `way` to its link, and returns `None`. If it
+    /// belongs to no link, the frame is returned. It must have come through that link's own
+    /// mailbox, or a peer could test whether two mailboxes have one owner.
     pub fn receive(
         &mut self,
-        way: &BoxPair,
+        way: &MailboxPair,
         frame: Frame,
         now: Instant,
         out: &mut Output,
     ) -> Option<Frame> {
         let is_addressed =
-            |link: &&BoxLink| link.ends == [frame.to, frame.from] && link.boxes == *way;
+            |link: &&MailboxLink| link.ends == [frame.to, frame.from] && link.mailboxes == *way;
         let Some(number) = self.0.values().find(is_addressed).map(|link| link.id) else {
             return Some(frame);
         };
@@ -86,7 +86,7 @@ impl Links {
             .0
             .values()
             .filter(|link| link.stage != LinkStage::Proven)
-            .map(BoxLink::held_bytes)
+            .map(MailboxLink::held_bytes)
             .sum();
         let budget_bytes = STRANGER_BUDGET_BYTES.saturating_sub(strangers_bytes);
         self.0
@@ -96,14 +96,14 @@ impl Links {
     }
 
     /// Accepts a caller's `Open` frame: creates a link with `ends`, which are our fresh end and the
-    /// caller's, and posts `Opened`. `serves` says whom the called box is for. Returns `false` if
-    /// the limits on strangers or on links leave no room. A repeated `Open` creates nothing, and
+    /// caller's, and posts `Opened`. `serves` says whom the called mailbox is for. Returns `false`
+    /// if the limits on strangers or on links leave no room. A repeated `Open` creates nothing, and
     /// returns `true`.
     pub fn accept_open(
         &mut self,
-        way: &BoxPair,
+        way: &MailboxPair,
         ends: [LinkEnd; 2],
-        serves: BoxAudience,
+        serves: MailboxAudience,
         now: Instant,
         out: &mut Output,
     ) -> bool {
@@ -111,27 +111,28 @@ impl Links {
         let is_repeated = self
             .0
             .values()
-            .any(|link| link.ends[1] == their_end && link.boxes == *way);
+            .any(|link| link.ends[1] == their_end && link.mailboxes == *way);
         if is_repeated {
             return true;
         }
 
-        let per_box = if serves == BoxAudience::Counter {
+        let per_mailbox = if serves == MailboxAudience::Counter {
             STRANGERS_PER_COUNTER
         } else {
-            STRANGERS_PER_BOX
+            STRANGERS_PER_MAILBOX
         };
-        let has_capacity = self.free_stranger_slot(per_box, |other| other.own == way.own, now, out)
-            && self.free_stranger_slot(
-                STRANGERS_PER_RELAY,
-                |other| other.relay == way.relay,
-                now,
-                out,
-            )
-            && self.has_capacity();
+        let has_capacity =
+            self.free_stranger_slot(per_mailbox, |other| other.own == way.own, now, out)
+                && self.free_stranger_slot(
+                    STRANGERS_PER_RELAY,
+                    |other| other.relay == way.relay,
+                    now,
+                    out,
+                )
+                && self.has_capacity();
 
         if has_capacity {
-            let link = BoxLink::new(way.clone(), ends, LinkStage::Offered(serves), now, out);
+            let link = MailboxLink::new(way.clone(), ends, LinkStage::Offered(serves), now, out);
             link.post_unqueued(Part::Opened, out);
             self.0.insert(link.id, link);
         }
@@ -139,7 +140,7 @@ impl Links {
     }
 
     /// Makes room for one more incoming link whose peer has not proved who it is, among the links
-    /// whose boxes `is_counted` selects. If there are `limit` of them already, it evicts one.
+    /// whose mailboxes `is_counted` selects. If there are `limit` of them already, it evicts one.
     /// Returns whether there is room then.
     ///
     /// The oldest link that is only offered goes first, since its `Open` may be stale. Next is the
@@ -147,12 +148,12 @@ impl Links {
     fn free_stranger_slot(
         &mut self,
         limit: usize,
-        is_counted: impl Fn(&BoxPair) -> bool,
+        is_counted: impl Fn(&MailboxPair) -> bool,
         now: Instant,
         out: &mut Output,
     ) -> bool {
-        let is_stranger = |link: &&BoxLink| {
-            !link.is_caller && link.stage != LinkStage::Proven && is_counted(&link.boxes)
+        let is_stranger = |link: &&MailboxLink| {
+            !link.is_caller && link.stage != LinkStage::Proven && is_counted(&link.mailboxes)
         };
         let strangers = || self.0.values().filter(is_stranger);
         if strangers().count() < limit {
@@ -176,14 +177,14 @@ impl Links {
         self.0.len() < LINKS_MAX
     }
 
-    /// The links whose boxes match a predicate.
+    /// The links whose mailboxes match a predicate.
     pub fn matching_mut(
         &mut self,
-        predicate: impl Fn(&BoxPair) -> bool,
-    ) -> impl Iterator<Item = &mut BoxLink> {
+        predicate: impl Fn(&MailboxPair) -> bool,
+    ) -> impl Iterator<Item = &mut MailboxLink> {
         self.0
             .values_mut()
-            .filter(move |link| predicate(&link.boxes))
+            .filter(move |link| predicate(&link.mailboxes))
     }
 
     /// Ends the links through a relay without another frame.

@@ -14,10 +14,10 @@ use allod_protocol::{
         id::OutboundId,
         limits::KEPT_SMALL_BYTES,
         pass::Pass,
-        relay::{BoxName, BoxSecret, RelayAccess, RelayUrl},
+        relay::{MailboxName, MailboxSecret, RelayAccess, RelayUrl},
     },
     step::{
-        effect::{BoxAudience, Destination, OwnBox, RelayAction, Urgency},
+        effect::{Destination, MailboxAudience, OwnMailbox, RelayAction, Urgency},
         event::Event,
     },
     wire::{
@@ -30,10 +30,10 @@ use rand_core::CryptoRng;
 use super::{
     dials::{Dials, DirectDial},
     limits::{ITEMS_MAX, PENDING_EVENTS_MAX},
-    link::{BoxLink, LinkStage},
+    link::{LinkStage, MailboxLink},
     links::Links,
     mailboxes::{RelayLost, RelayState},
-    messages::{BoxPair, Call, Order, Outcome, Output, PostOrigin},
+    messages::{Call, MailboxPair, Order, Outcome, Output, PostOrigin},
 };
 use crate::{
     relay::{client::RelayError, client_pool::Collection, json::ReadResponse},
@@ -50,18 +50,18 @@ pub struct Courier {
     dials: Dials,
     /// How many relays have yet to answer for each kept post that none has stored.
     pending_answers: BTreeMap<OutboundId, usize>,
-    /// The kept posts that are on their way to a box, or wait for the one before them.
+    /// The kept posts that are on their way to a mailbox, or wait for the one before them.
     uploads: Vec<Upload>,
     rng: Box<dyn CryptoRng + Send>,
 }
 
 /// The upload of one kept post, which is a message that a relay stores for a peer that is away, to
-/// one box. A post replaces the earlier one with the same `slot`. An older post that arrived later
-/// would replace a revocation, so the uploads to a box go in turn.
+/// one mailbox. A post replaces the earlier one with the same `slot`. An older post that arrived
+/// later would replace a revocation, so the uploads to a mailbox go in turn.
 struct Upload {
     outbound_id: OutboundId,
     relay: RelayAccess,
-    to: BoxName,
+    to: MailboxName,
     slot: Option<[u8; 16]>,
     /// Its bytes, until it is sent.
     unsent: Option<Vec<u8>>,
@@ -70,7 +70,7 @@ struct Upload {
 }
 
 impl Upload {
-    fn is_for(&self, relay: &RelayUrl, to: BoxName) -> bool {
+    fn is_for(&self, relay: &RelayUrl, to: MailboxName) -> bool {
         self.relay.url == *relay && self.to == to
     }
 }
@@ -107,17 +107,17 @@ impl Courier {
         }
     }
 
-    /// Starts what the engine wants done at relays: a dial, opening or closing one of our boxes,
-    /// or storing a post for a peer that is away.
+    /// Starts what the engine wants done at relays: a dial, opening or closing one of our
+    /// mailboxes, or storing a post for a peer that is away.
     fn handle_errand(&mut self, errand: RelayAction, now: Instant) {
         match errand {
             RelayAction::Dial {
                 outbound_id,
                 addresses,
-                boxes,
+                mailboxes,
                 ..
             } => {
-                let routes = boxes
+                let routes = mailboxes
                     .into_iter()
                     .map(|route| (route, self.random_end()))
                     .collect();
@@ -128,10 +128,11 @@ impl Courier {
                 };
                 self.dials.start(outbound_id, direct, routes, now);
             }
-            RelayAction::Open(own_box) => self.open_box(own_box, now),
-            RelayAction::Close(OwnBox { relay, secret, .. }) => {
-                self.dials.on_box_closed(&relay.url, secret.name());
-                relay_state(&mut self.relays, &relay, &mut *self.rng, now).close_box(&secret, now);
+            RelayAction::Open(own_mailbox) => self.open_mailbox(own_mailbox, now),
+            RelayAction::Close(OwnMailbox { relay, secret, .. }) => {
+                self.dials.on_mailbox_closed(&relay.url, secret.name());
+                relay_state(&mut self.relays, &relay, &mut *self.rng, now)
+                    .close_mailbox(&secret, now);
             }
             RelayAction::Reserve {
                 relay,
@@ -139,28 +140,29 @@ impl Courier {
                 passes,
             } => {
                 if let Some(state) = self.relays.get_mut(&relay)
-                    && state.boxes.contains_key(&name)
+                    && state.mailboxes.contains_key(&name)
                 {
                     state.reservations.set_passes(name, passes);
                 }
             }
             RelayAction::Store {
                 outbound_id,
-                boxes,
+                mailboxes,
                 post,
                 urgency,
-            } => self.queue_kept_post(outbound_id, boxes, &post, urgency),
+            } => self.queue_kept_post(outbound_id, mailboxes, &post, urgency),
         }
     }
 
-    /// Starts watching one of our boxes for calls and posts. If the way to its relay has changed,
-    /// such as the proxy, the links, dials and reads that used the old way are ended first.
-    fn open_box(&mut self, own_box: OwnBox, now: Instant) {
-        let OwnBox {
+    /// Starts watching one of our mailboxes for calls and posts. If the way to its relay has
+    /// changed, such as the proxy, the links, dials and reads that used the old way are ended
+    /// first.
+    fn open_mailbox(&mut self, own_mailbox: OwnMailbox, now: Instant) {
+        let OwnMailbox {
             relay,
             secret,
             audience: serves,
-        } = own_box;
+        } = own_mailbox;
         let state = relay_state(&mut self.relays, &relay, &mut *self.rng, now);
         if state.access != relay {
             // Nothing more may take the old route, which may be the one without a proxy.
@@ -169,25 +171,25 @@ impl Courier {
             state.access = relay;
             state.restart_reads(now, &mut self.out);
         }
-        state.open_box(&secret, serves, now, &mut self.out);
+        state.open_mailbox(&secret, serves, now, &mut self.out);
     }
 
-    /// Queues the upload of a post for an absent peer to each of that peer's `boxes`. It replaces
-    /// an unsent post for the same box and slot, which then counts as failed there. The engine
-    /// later gets `PostStored` or `Failed` for `outbound_id`.
+    /// Queues the upload of a post for an absent peer to each of that peer's `mailboxes`. It
+    /// replaces an unsent post for the same mailbox and slot, which then counts as failed there.
+    /// The engine later gets `PostStored` or `Failed` for `outbound_id`.
     fn queue_kept_post(
         &mut self,
         outbound_id: OutboundId,
-        boxes: Vec<Destination>,
+        mailboxes: Vec<Destination>,
         post: &[u8],
         urgency: Urgency,
     ) {
-        if boxes.is_empty() {
+        if mailboxes.is_empty() {
             self.out.events.push_back(Event::Failed { outbound_id });
             return;
         }
 
-        self.pending_answers.insert(outbound_id, boxes.len());
+        self.pending_answers.insert(outbound_id, mailboxes.len());
         let slot = match Post::decode(post) {
             Ok(Post::Kept { slot, .. }) => Some(slot),
             _ => None,
@@ -197,7 +199,7 @@ impl Courier {
             relay,
             name: to,
             passes,
-        } in boxes
+        } in mailboxes
         {
             let is_replaced = |older: &mut Upload| {
                 older.is_for(&relay.url, to) && older.slot == slot && older.unsent.is_some()
@@ -225,8 +227,8 @@ impl Courier {
         }
     }
 
-    /// Sends the oldest post for this box, unless it is on its way.
-    fn start_next_upload(&mut self, relay: &RelayUrl, to: BoxName) {
+    /// Sends the oldest post for this mailbox, unless it is on its way.
+    fn start_next_upload(&mut self, relay: &RelayUrl, to: MailboxName) {
         if let Some(first) = self
             .uploads
             .iter_mut()
@@ -291,7 +293,7 @@ impl Courier {
         }
     }
 
-    /// Handles the answer to the read `number` of our boxes at a relay, and dispatches up to
+    /// Handles the answer to the read `number` of our mailboxes at a relay, and dispatches up to
     /// [`ITEMS_MAX`] of its posts. If the relay has failed twice in a row, the links and dials
     /// through it are ended.
     fn on_read(
@@ -355,7 +357,7 @@ impl Courier {
         }
     }
 
-    /// Removes an upload whose call has ended, and starts the next one for its box.
+    /// Removes an upload whose call has ended, and starts the next one for its mailbox.
     fn finish_upload(&mut self, relay: &RelayUrl, outbound_id: OutboundId) {
         let position = self
             .uploads
@@ -367,20 +369,26 @@ impl Courier {
         }
     }
 
-    /// Handles a post that was found in our box `own`. A stored message goes to the engine if the
-    /// box is a peer's, or if it is the counter's and the message is small. A frame goes to its
-    /// link, or is handled as one without a link. Anything else is dropped.
-    fn on_post_received(&mut self, relay: &RelayUrl, own: BoxName, post: Vec<u8>, now: Instant) {
+    /// Handles a post that was found in our mailbox `own`. A stored message goes to the engine if
+    /// the mailbox is a peer's, or if it is the counter's and the message is small. A frame goes to
+    /// its link, or is handled as one without a link. Anything else is dropped.
+    fn on_post_received(
+        &mut self,
+        relay: &RelayUrl,
+        own: MailboxName,
+        post: Vec<u8>,
+        now: Instant,
+    ) {
         let Some(state) = self.relays.get(relay) else {
             return;
         };
 
-        let serves = state.boxes.get(&own).and_then(|mailbox| mailbox.serves);
+        let serves = state.mailboxes.get(&own).and_then(|mailbox| mailbox.serves);
         match (Post::decode(&post), serves) {
-            (Ok(Post::Kept { .. }), Some(BoxAudience::Peer(peer))) => {
+            (Ok(Post::Kept { .. }), Some(MailboxAudience::Peer(peer))) => {
                 self.out.events.push_back(Event::Collected { peer, post });
             }
-            (Ok(Post::Kept { .. }), Some(BoxAudience::Counter))
+            (Ok(Post::Kept { .. }), Some(MailboxAudience::Counter))
                 if post.len() <= KEPT_SMALL_BYTES =>
             {
                 self.out
@@ -392,7 +400,7 @@ impl Courier {
                     return;
                 };
 
-                let way = BoxPair {
+                let way = MailboxPair {
                     relay: state.access.clone(),
                     own,
                     peer: frame.reply,
@@ -406,14 +414,14 @@ impl Courier {
     }
 
     /// Handles a frame that belongs to no link. `Close` refuses one of our dials, `Opened`
-    /// completes one, and `Open` is a new caller, who is accepted if the box `serves` anybody and
-    /// there is room. Any frame that is left over is answered with `Close`, within the box's rate
-    /// limit.
+    /// completes one, and `Open` is a new caller, who is accepted if the mailbox `serves` anybody
+    /// and there is room. Any frame that is left over is answered with `Close`, within the
+    /// mailbox's rate limit.
     fn on_frame_without_link(
         &mut self,
-        way: &BoxPair,
+        way: &MailboxPair,
         frame: &Frame,
-        serves: Option<BoxAudience>,
+        serves: Option<MailboxAudience>,
         now: Instant,
     ) {
         let ends = [frame.to, frame.from];
@@ -425,7 +433,7 @@ impl Courier {
             && self.links.has_capacity()
             && let Some(outbound_id) = self.dials.on_opened(way, frame.to)
         {
-            let link = BoxLink::new(way.clone(), ends, LinkStage::Stranger, now, &mut self.out);
+            let link = MailboxLink::new(way.clone(), ends, LinkStage::Stranger, now, &mut self.out);
             self.out.events.push_back(Event::LinkUp {
                 link: link.id,
                 outbound_id: Some(outbound_id),
@@ -450,11 +458,11 @@ impl Courier {
         }
     }
 
-    /// Counts a frame without a link against the rate limit of our box, and returns whether it may
-    /// be answered.
-    fn take_reply_token(&mut self, way: &BoxPair, part: Part, now: Instant) -> bool {
+    /// Counts a frame without a link against the rate limit of our mailbox, and returns whether it
+    /// may be answered.
+    fn take_reply_token(&mut self, way: &MailboxPair, part: Part, now: Instant) -> bool {
         let state = self.relays.get_mut(&way.relay.url);
-        let Some(mailbox) = state.and_then(|state| state.boxes.get_mut(&way.own)) else {
+        let Some(mailbox) = state.and_then(|state| state.mailboxes.get_mut(&way.own)) else {
             return false;
         };
 
@@ -465,8 +473,8 @@ impl Courier {
         }
     }
 
-    /// Does all that is due: posts frames, acts on timeouts, opens, reads and closes our boxes, and
-    /// reports failed dials. Returns the latest time at which it must be called again.
+    /// Does all that is due: posts frames, acts on timeouts, opens, reads and closes our mailboxes,
+    /// and reports failed dials. Returns the latest time at which it must be called again.
     pub fn advance(&mut self, now: Instant) -> Instant {
         let Self {
             out,
@@ -479,16 +487,16 @@ impl Courier {
         dials.advance(now, out, |route, way, out| {
             let state = relay_state(places, &route.relay, &mut **rng, now);
             way.relay = state.access.clone();
-            state.provide_reply_box(route, now, out)
+            state.provide_reply_mailbox(route, now, out)
         });
 
-        // A link that ends frees its box, and a box that goes ends its links.
+        // A link that ends frees its mailbox, and a mailbox that goes ends its links.
         links.0.retain(|_, link| link.advance(now, out));
         let ways = links
             .0
             .values()
-            .map(|link| &link.boxes)
-            .chain(dials.box_pairs());
+            .map(|link| &link.mailboxes)
+            .chain(dials.mailbox_pairs());
         let used: HashSet<_> = ways.map(|way| way.own).collect();
         for state in places.values_mut() {
             let closed = state.close_unused(&used, now, out);
@@ -506,7 +514,7 @@ impl Courier {
         }
 
         links.0.retain(|_, link| link.advance(now, out));
-        places.retain(|_, state| !state.boxes.is_empty());
+        places.retain(|_, state| !state.mailboxes.is_empty());
 
         // A failed dial lets the engine serve lent values, which an unread kept post may revoke.
         if !places
@@ -519,12 +527,12 @@ impl Courier {
     }
 
     /// The secrets of our counters at a relay, under which it counts what we post and open.
-    pub fn counters_at(&self, relay: &RelayUrl) -> Vec<BoxSecret> {
+    pub fn counters_at(&self, relay: &RelayUrl) -> Vec<MailboxSecret> {
         let state = self.relays.get(relay);
         state.map(RelayState::counters).unwrap_or_default()
     }
 
-    /// Whether all that waited in our boxes has gone to the engine.
+    /// Whether all that waited in our mailboxes has gone to the engine.
     pub fn collection(&self) -> Collection {
         if !self.out.events.is_empty() {
             return Collection::Pending;
@@ -560,5 +568,5 @@ fn relay_state<'a>(
 ) -> &'a mut RelayState {
     relays
         .entry(relay.url.clone())
-        .or_insert_with(|| RelayState::new(relay.clone(), BoxSecret::random(rng), now))
+        .or_insert_with(|| RelayState::new(relay.clone(), MailboxSecret::random(rng), now))
 }

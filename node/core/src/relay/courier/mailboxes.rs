@@ -1,12 +1,12 @@
-//! Our boxes at one relay, and the one read that watches them all.
+//! Our mailboxes at one relay, and the one read that watches them all.
 //!
-//! Each box is named once, in a read that does not wait. That shows whether it is open, and makes
-//! the relay remember it for our reader. From then on a read brings only the reader's cursor, so
-//! neither a quiet hour nor one message costs anything per box. If the relay has forgotten the
-//! reader, all boxes are named again. If it has no room to remember them, they are named each
-//! second.
+//! Each mailbox is named once, in a read that does not wait. That shows whether it is open, and
+//! makes the relay remember it for our reader. From then on a read brings only the reader's cursor,
+//! so neither a quiet hour nor one message costs anything per mailbox. If the relay has forgotten
+//! the reader, all mailboxes are named again. If it has no room to remember them, they are named
+//! each second.
 //!
-//! The reader's secret is drawn here and never stored. It ends with our last box at the relay.
+//! The reader's secret is drawn here and never stored. It ends with our last mailbox at the relay.
 
 use std::{
     collections::{BTreeMap, BTreeSet, HashSet},
@@ -15,16 +15,16 @@ use std::{
 
 use allod_platform::bucket::Bucket;
 use allod_protocol::{
-    model::relay::{BoxAddress, BoxName, BoxSecret, RelayAccess},
+    model::relay::{MailboxAddress, MailboxName, MailboxSecret, RelayAccess},
     step::{
-        effect::{BoxAudience, RelayRoute},
+        effect::{MailboxAudience, RelayRoute},
         event::Event,
     },
 };
 
 use super::{
     limits::{
-        BOX_CLOSE_DELAY, CALLS_RATE, FIRST_READ_TIMEOUT, INTERRUPT_INTERVAL,
+        CALLS_RATE, FIRST_READ_TIMEOUT, INTERRUPT_INTERVAL, MAILBOX_CLOSE_DELAY,
         PAUSE_AFTER_REFUSED_OPEN, PAUSE_MAX, PAUSE_MIN, READS_RATE, REOPEN_AFTER, STRAYS_RATE,
     },
     messages::{Call, Output},
@@ -34,39 +34,42 @@ use crate::{
     relay::{
         client::{Reader, RelayError},
         client_pool::Collection,
-        json::{BOXES_PER_CALL_MAX, BoxPage, Item, ReadResponse, WAIT_MAX_S, from_hex, is_cursor},
+        json::{
+            Item, MAILBOXES_PER_CALL_MAX, MailboxPage, ReadResponse, WAIT_MAX_S, from_hex,
+            is_cursor,
+        },
     },
     system::Instant,
 };
 
-/// What is known about a box at its relay.
+/// What is known about a mailbox at its relay.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum BoxState {
+enum MailboxState {
     Unknown,
     Missing,
     Opening,
     Open,
 }
 
-/// Which boxes are named and opened first. A company's counter, or a box for which a dial waits,
-/// must not queue behind those of all its customers.
+/// Which mailboxes are named and opened first. A company's counter, or a mailbox for which a dial
+/// waits, must not queue behind those of all its customers.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Priority {
     High,
     Low,
 }
 
-/// One of our boxes.
+/// One of our mailboxes.
 pub struct Mailbox {
-    secret: BoxSecret,
-    /// Whom the box is for. With `None` it takes no calls, and lasts only while a dial or a link
-    /// uses it.
-    pub serves: Option<BoxAudience>,
+    secret: MailboxSecret,
+    /// Whom the mailbox is for. With `None` it takes no calls, and lasts only while a dial or a
+    /// link uses it.
+    pub serves: Option<MailboxAudience>,
     /// Limits the answers to `Open` frames.
     pub open_limit: Bucket,
     /// Limits the answers to other frames that belong to no link.
     pub stray_limit: Bucket,
-    state: BoxState,
+    state: MailboxState,
     /// Where it is read from when it has to be named again.
     cursor: Option<String>,
     /// Whether the relay remembers it for our reader.
@@ -77,30 +80,30 @@ pub struct Mailbox {
     open_at: Instant,
     /// When a dial may have it opened again, which other limits apply to.
     open_for_call_at: Instant,
-    /// When the box is dropped even if links still use it.
+    /// When the mailbox is dropped even if links still use it.
     closes_at: Option<Instant>,
-    /// Whether the box is also closed at its relay when we drop it. One that we merely found there
-    /// is not, since it may hold a peer's kept post.
+    /// Whether the mailbox is also closed at its relay when we drop it. One that we merely found
+    /// there is not, since it may hold a peer's kept post.
     is_disposable: bool,
 }
 
 impl Mailbox {
     fn begin_opening(&mut self, now: Instant) {
-        self.state = BoxState::Opening;
+        self.state = MailboxState::Opening;
         self.open_at = now + REOPEN_AFTER;
         self.is_disposable = true;
     }
 
     fn priority(&self) -> Priority {
         match self.serves {
-            Some(BoxAudience::Peer(_)) => Priority::Low,
+            Some(MailboxAudience::Peer(_)) => Priority::Low,
             _ => Priority::High,
         }
     }
 
-    /// Whether a read has to name it. A missing box has nothing to read until it is opened.
+    /// Whether a read has to name it. A missing mailbox has nothing to read until it is opened.
     fn needs_naming(&self) -> bool {
-        !self.is_remembered && matches!(self.state, BoxState::Unknown | BoxState::Open)
+        !self.is_remembered && matches!(self.state, MailboxState::Unknown | MailboxState::Open)
     }
 }
 
@@ -109,44 +112,47 @@ struct PendingRead {
     number: u64,
     started_at: Instant,
     mode: ReadMode,
-    named: BTreeSet<BoxName>,
-    forgotten: Vec<BoxName>,
+    named: BTreeSet<MailboxName>,
+    forgotten: Vec<MailboxName>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ReadMode {
-    /// The relay answers at once, which shows that it is there and whether the boxes are open.
+    /// The relay answers at once, which shows that it is there and whether the mailboxes are open.
     Probe,
-    /// The relay holds its answer back until a box has an item.
+    /// The relay holds its answer back until a mailbox has an item.
     LongPoll,
 }
 
 /// The relay failed twice in a row.
 pub struct RelayLost;
 
-/// Our boxes at one relay. Only a relay that has forgotten our reader makes it look at them all.
+/// Our mailboxes at one relay. Only a relay that has forgotten our reader makes it look at them
+/// all.
 pub struct RelayState {
     pub access: RelayAccess,
-    pub boxes: BTreeMap<BoxName, Mailbox>,
+    pub mailboxes: BTreeMap<MailboxName, Mailbox>,
     pub reservations: Reservations,
-    /// Those of `boxes` that serve a company's counter.
-    counters: BTreeSet<BoxName>,
-    reader_secret: BoxSecret,
+    /// Those of `mailboxes` that serve a company's counter.
+    counters: BTreeSet<MailboxName>,
+    reader_secret: MailboxSecret,
     /// The reader's cursor. `None` while the relay keeps no reader for us.
     cursor: Option<String>,
     read: Option<PendingRead>,
-    /// The boxes to name. An entry counts only while its box [`Mailbox::needs_naming`].
-    to_name: BTreeSet<(Priority, BoxName)>,
-    /// The boxes that the relay had no room to remember, which are named again at `poll_at`.
-    to_poll: BTreeSet<BoxName>,
-    /// The boxes that we have dropped, and that the relay may still remember.
-    to_forget: BTreeSet<BoxName>,
-    /// The boxes to open, each from its time on. An entry counts only while its box is missing.
-    to_open: BTreeMap<Priority, BTreeSet<(Instant, BoxName)>>,
-    /// The boxes that serve nobody.
-    unserved: BTreeSet<BoxName>,
-    /// The peers' boxes that have not been read yet, which are awaited until `first_read_deadline`.
-    unread: BTreeSet<BoxName>,
+    /// The mailboxes to name. An entry counts only while its mailbox [`Mailbox::needs_naming`].
+    to_name: BTreeSet<(Priority, MailboxName)>,
+    /// The mailboxes that the relay had no room to remember, which are named again at `poll_at`.
+    to_poll: BTreeSet<MailboxName>,
+    /// The mailboxes that we have dropped, and that the relay may still remember.
+    to_forget: BTreeSet<MailboxName>,
+    /// The mailboxes to open, each from its time on. An entry counts only while its mailbox is
+    /// missing.
+    to_open: BTreeMap<Priority, BTreeSet<(Instant, MailboxName)>>,
+    /// The mailboxes that serve nobody.
+    unserved: BTreeSet<MailboxName>,
+    /// The peers' mailboxes that have not been read yet, which are awaited until
+    /// `first_read_deadline`.
+    unread: BTreeSet<MailboxName>,
     first_read_deadline: Instant,
     is_opening: bool,
     /// Whether the relay has answered since the last failure or change of the network.
@@ -162,10 +168,10 @@ pub struct RelayState {
 }
 
 impl RelayState {
-    pub fn new(access: RelayAccess, reader_secret: BoxSecret, now: Instant) -> Self {
+    pub fn new(access: RelayAccess, reader_secret: MailboxSecret, now: Instant) -> Self {
         Self {
             access,
-            boxes: BTreeMap::new(),
+            mailboxes: BTreeMap::new(),
             reservations: Reservations::new(now),
             counters: BTreeSet::new(),
             reader_secret,
@@ -189,11 +195,11 @@ impl RelayState {
         }
     }
 
-    /// Starts watching a box that takes calls and kept posts for `serves`.
-    pub fn open_box(
+    /// Starts watching a mailbox that takes calls and kept posts for `serves`.
+    pub fn open_mailbox(
         &mut self,
-        secret: &BoxSecret,
-        serves: BoxAudience,
+        secret: &MailboxSecret,
+        serves: MailboxAudience,
         now: Instant,
         out: &mut Output,
     ) {
@@ -203,24 +209,25 @@ impl RelayState {
             return;
         }
 
-        // Stored messages were ignored while the box served nobody, so it is read from its start.
+        // Stored messages were ignored while the mailbox served nobody, so it is read from its
+        // start.
         mailbox.cursor = None;
         mailbox.is_remembered = false;
         mailbox.closes_at = None;
         let was_missing = std::mem::take(&mut mailbox.was_missing_unserved);
-        let is_open = mailbox.state == BoxState::Open;
+        let is_open = mailbox.state == MailboxState::Open;
         let needs_naming = mailbox.needs_naming();
         if let Some(read) = &mut self.read {
             read.named.remove(&name);
         }
         self.unserved.remove(&name);
         self.enqueue(name);
-        if serves == BoxAudience::Counter {
+        if serves == MailboxAudience::Counter {
             self.counters.insert(name);
             self.reservations.add_counter(name);
         }
 
-        let BoxAudience::Peer(peer) = serves else {
+        let MailboxAudience::Peer(peer) = serves else {
             return;
         };
         if needs_naming {
@@ -229,35 +236,41 @@ impl RelayState {
         }
         if was_missing {
             let address = self.address_of(name);
-            out.events.push_back(Event::BoxMissing { peer, address });
+            out.events
+                .push_back(Event::MailboxMissing { peer, address });
         }
         if was_missing && is_open {
             let address = self.address_of(name);
-            out.events.push_back(Event::BoxOpened { peer, address });
+            out.events.push_back(Event::MailboxOpened { peer, address });
         }
     }
 
-    /// Stops serving a box. It is closed once its links have ended, or after [`BOX_CLOSE_DELAY`].
-    pub fn close_box(&mut self, secret: &BoxSecret, now: Instant) {
+    /// Stops serving a mailbox. It is closed once its links have ended, or after
+    /// [`MAILBOX_CLOSE_DELAY`].
+    pub fn close_mailbox(&mut self, secret: &MailboxSecret, now: Instant) {
         let name = secret.name();
         let mailbox = self.mailbox_entry(name, secret, now);
         mailbox.serves = None;
-        mailbox.closes_at = Some(now + BOX_CLOSE_DELAY);
+        mailbox.closes_at = Some(now + MAILBOX_CLOSE_DELAY);
         mailbox.is_disposable = true;
         self.unserved.insert(name);
         self.counters.remove(&name);
         self.reservations.remove(name);
     }
 
-    pub fn counters(&self) -> Vec<BoxSecret> {
-        let boxes = self.counters.iter().filter_map(|name| self.boxes.get(name));
-        boxes.map(|mailbox| mailbox.secret.clone()).collect()
+    pub fn counters(&self) -> Vec<MailboxSecret> {
+        let mailboxes = self
+            .counters
+            .iter()
+            .filter_map(|name| self.mailboxes.get(name));
+        mailboxes.map(|mailbox| mailbox.secret.clone()).collect()
     }
 
-    /// Starts watching the box in which a dial expects its answer, and returns whether the box is
-    /// known to be open at the relay yet. A missing one is opened in the name of the call, also
-    /// while the relay refuses our other boxes. A long back-off is cut short, since a dial waits.
-    pub fn provide_reply_box(
+    /// Starts watching the mailbox in which a dial expects its answer, and returns whether the
+    /// mailbox is known to be open at the relay yet. A missing one is opened in the name of the
+    /// call, also while the relay refuses our other mailboxes. A long back-off is cut short, since
+    /// a dial waits.
+    pub fn provide_reply_mailbox(
         &mut self,
         route: &RelayRoute,
         now: Instant,
@@ -267,11 +280,11 @@ impl RelayState {
         let name = route.reply.name();
         let mailbox = self.mailbox_entry(name, &route.reply, now);
         match mailbox.state {
-            BoxState::Open => return self.has_answered,
-            BoxState::Unknown => {
+            MailboxState::Open => return self.has_answered,
+            MailboxState::Unknown => {
                 self.to_name.insert((Priority::High, name));
             }
-            BoxState::Missing
+            MailboxState::Missing
                 if mailbox.closes_at.is_none() && out.is_due(mailbox.open_for_call_at, now) =>
             {
                 mailbox.open_for_call_at = now + REOPEN_AFTER;
@@ -279,7 +292,7 @@ impl RelayState {
                 let call = Call::OpenForDial(route.clone());
                 out.calls.push((self.access.clone(), call));
             }
-            BoxState::Missing | BoxState::Opening => {}
+            MailboxState::Missing | MailboxState::Opening => {}
         }
         false
     }
@@ -291,8 +304,8 @@ impl RelayState {
         self.read_at = now;
     }
 
-    /// Whether the peers' boxes have been read since we began to watch them, and since the network
-    /// last changed.
+    /// Whether the peers' mailboxes have been read since we began to watch them, and since the
+    /// network last changed.
     pub fn collection(&self) -> Collection {
         if self.failures >= 2 {
             Collection::Failed
@@ -303,10 +316,10 @@ impl RelayState {
         }
     }
 
-    /// Stops reading, and closes the boxes that nobody will need again.
+    /// Stops reading, and closes the mailboxes that nobody will need again.
     pub fn shut_down(mut self, out: &mut Output) {
         self.cancel_read(out);
-        for mailbox in self.boxes.into_values() {
+        for mailbox in self.mailboxes.into_values() {
             if mailbox.serves.is_none() && mailbox.is_disposable {
                 out.calls
                     .push((self.access.clone(), Call::Close(mailbox.secret)));
@@ -314,23 +327,26 @@ impl RelayState {
         }
     }
 
-    /// Stops watching each box that serves nobody, once it is not among those that links and dials
-    /// have `used`, or its delay for closing is over. Disposable boxes are also closed at the
-    /// relay. Returns the names of all dropped boxes.
+    /// Stops watching each mailbox that serves nobody, once it is not among those that links and
+    /// dials have `used`, or its delay for closing is over. Disposable mailboxes are also closed at
+    /// the relay. Returns the names of all dropped mailboxes.
     pub fn close_unused(
         &mut self,
-        used: &HashSet<BoxName>,
+        used: &HashSet<MailboxName>,
         now: Instant,
         out: &mut Output,
-    ) -> Vec<BoxName> {
-        let is_unused = |name: &BoxName| {
-            let closes_at = self.boxes.get(name).and_then(|mailbox| mailbox.closes_at);
+    ) -> Vec<MailboxName> {
+        let is_unused = |name: &MailboxName| {
+            let closes_at = self
+                .mailboxes
+                .get(name)
+                .and_then(|mailbox| mailbox.closes_at);
             !used.contains(name) || closes_at.is_some_and(|closes_at| out.is_due(closes_at, now))
         };
         let unused: Vec<_> = self.unserved.extract_if(.., is_unused).collect();
 
         for name in &unused {
-            if let Some(mailbox) = self.boxes.remove(name)
+            if let Some(mailbox) = self.mailboxes.remove(name)
                 && mailbox.is_disposable
             {
                 out.calls
@@ -344,13 +360,13 @@ impl RelayState {
             self.to_forget.insert(*name);
         }
 
-        if self.boxes.is_empty() {
+        if self.mailboxes.is_empty() {
             self.cancel_read(out);
         }
         unused
     }
 
-    /// Opens the boxes that the relay lacks, one call at a time.
+    /// Opens the mailboxes that the relay lacks, one call at a time.
     pub fn open_missing(&mut self, now: Instant, out: &mut Output) {
         if self.is_opening {
             return;
@@ -358,13 +374,13 @@ impl RelayState {
 
         let mut secrets = Vec::new();
         for queue in self.to_open.values_mut() {
-            while secrets.len() < BOXES_PER_CALL_MAX
+            while secrets.len() < MAILBOXES_PER_CALL_MAX
                 && let Some(&(open_at, name)) = queue.first()
                 && out.is_due(open_at.max(self.open_at), now)
             {
                 queue.pop_first();
-                if let Some(mailbox) = self.boxes.get_mut(&name)
-                    && mailbox.state == BoxState::Missing
+                if let Some(mailbox) = self.mailboxes.get_mut(&name)
+                    && mailbox.state == MailboxState::Missing
                     && mailbox.closes_at.is_none()
                 {
                     mailbox.begin_opening(now);
@@ -379,11 +395,11 @@ impl RelayState {
         }
     }
 
-    /// Handles the outcome of opening the boxes `names`, which lists those that were refused.
+    /// Handles the outcome of opening the mailboxes `names`, which lists those that were refused.
     pub fn on_opened(
         &mut self,
-        names: &[BoxName],
-        refused: &Result<HashSet<BoxName>, RelayError>,
+        names: &[MailboxName],
+        refused: &Result<HashSet<MailboxName>, RelayError>,
         now: Instant,
         out: &mut Output,
     ) {
@@ -402,24 +418,24 @@ impl RelayState {
         }
     }
 
-    /// Handles the outcome of opening one box.
-    pub fn finish_opening(&mut self, name: BoxName, is_open: bool, out: &mut Output) {
-        let Some(mailbox) = self.boxes.get_mut(&name) else {
+    /// Handles the outcome of opening one mailbox.
+    pub fn finish_opening(&mut self, name: MailboxName, is_open: bool, out: &mut Output) {
+        let Some(mailbox) = self.mailboxes.get_mut(&name) else {
             return;
         };
-        if mailbox.state != BoxState::Opening {
+        if mailbox.state != MailboxState::Opening {
             return;
         }
 
         if is_open {
-            mailbox.state = BoxState::Open;
+            mailbox.state = MailboxState::Open;
             self.reservations.on_open(name);
-            if let Some(BoxAudience::Peer(peer)) = mailbox.serves {
+            if let Some(MailboxAudience::Peer(peer)) = mailbox.serves {
                 let address = self.address_of(name);
-                out.events.push_back(Event::BoxOpened { peer, address });
+                out.events.push_back(Event::MailboxOpened { peer, address });
             }
         } else {
-            mailbox.state = BoxState::Missing;
+            mailbox.state = MailboxState::Missing;
         }
         self.enqueue(name);
     }
@@ -427,25 +443,25 @@ impl RelayState {
     /// Reserves the counters and passes that the relay lacks, one call at a time.
     pub fn reserve_due(&mut self, now: Instant, out: &mut Output) {
         let is_open = |name| {
-            let mailbox = self.boxes.get(&name);
-            mailbox.is_some_and(|mailbox| mailbox.state == BoxState::Open)
+            let mailbox = self.mailboxes.get(&name);
+            mailbox.is_some_and(|mailbox| mailbox.state == MailboxState::Open)
         };
         let due = self.reservations.take_due(is_open, now, out);
         if !due.is_empty() {
-            let boxes = due
+            let mailboxes = due
                 .into_iter()
-                .map(|(name, passes)| (self.boxes[&name].secret.clone(), passes));
+                .map(|(name, passes)| (self.mailboxes[&name].secret.clone(), passes));
             out.calls
-                .push((self.access.clone(), Call::Reserve(boxes.collect())));
+                .push((self.access.clone(), Call::Reserve(mailboxes.collect())));
         }
     }
 
-    /// Starts the next read, unless one is under way. A waiting one is interrupted for boxes that
-    /// have to be named. It does nothing during a back-off, or beyond the rate limit.
+    /// Starts the next read, unless one is under way. A waiting one is interrupted for mailboxes
+    /// that have to be named. It does nothing during a back-off, or beyond the rate limit.
     pub fn start_read(&mut self, now: Instant, out: &mut Output) {
         if let Some(read) = &self.read {
             let may_interrupt = read.mode == ReadMode::LongPoll
-                && self.has_box_to_name()
+                && self.has_mailbox_to_name()
                 && out.is_due(self.interrupt_at, now);
             if !may_interrupt {
                 return;
@@ -454,15 +470,16 @@ impl RelayState {
             self.cancel_read(out);
         }
 
-        if !self.to_poll.is_empty() && !self.has_box_to_name() && out.is_due(self.poll_at, now) {
+        if !self.to_poll.is_empty() && !self.has_mailbox_to_name() && out.is_due(self.poll_at, now)
+        {
             self.poll_at = now + PAUSE_MIN;
             for name in std::mem::take(&mut self.to_poll) {
                 self.enqueue(name);
             }
         }
 
-        let has_work = self.has_box_to_name() || self.cursor.is_some() || !self.has_answered;
-        if self.boxes.is_empty() || !has_work || !out.is_due(self.read_at, now) {
+        let has_work = self.has_mailbox_to_name() || self.cursor.is_some() || !self.has_answered;
+        if self.mailboxes.is_empty() || !has_work || !out.is_due(self.read_at, now) {
             return;
         }
         if !self.read_limit.try_take(now) {
@@ -473,24 +490,24 @@ impl RelayState {
         self.send_read(now, out);
     }
 
-    /// Queues a read with the next boxes to name and to forget.
+    /// Queues a read with the next mailboxes to name and to forget.
     fn send_read(&mut self, now: Instant, out: &mut Output) {
         let mut named = BTreeSet::new();
-        let mut boxes = Vec::new();
-        while boxes.len() < BOXES_PER_CALL_MAX
+        let mut mailboxes = Vec::new();
+        while mailboxes.len() < MAILBOXES_PER_CALL_MAX
             && let Some((_, name)) = self.to_name.pop_first()
         {
-            if let Some(mailbox) = self.boxes.get(&name)
+            if let Some(mailbox) = self.mailboxes.get(&name)
                 && mailbox.needs_naming()
                 && named.insert(name)
             {
-                boxes.push((mailbox.secret.clone(), mailbox.cursor.clone()));
+                mailboxes.push((mailbox.secret.clone(), mailbox.cursor.clone()));
             }
         }
         // After a lost answer our cursor may be too old for the relay to forget anything.
         let mut forgotten = Vec::new();
         while self.has_answered
-            && forgotten.len() < BOXES_PER_CALL_MAX
+            && forgotten.len() < MAILBOXES_PER_CALL_MAX
             && let Some(name) = self.to_forget.pop_first()
         {
             forgotten.push(name);
@@ -516,7 +533,7 @@ impl RelayState {
         let call = Call::Read {
             number,
             reader,
-            boxes,
+            mailboxes,
             wait,
         };
         out.calls.push((self.access.clone(), call));
@@ -529,8 +546,8 @@ impl RelayState {
         });
     }
 
-    /// Handles the outcome of the read `number`: updates the states and cursors of the boxes, and
-    /// returns the new items of each. A cancelled read, or a first failure, gives no items.
+    /// Handles the outcome of the read `number`: updates the states and cursors of the mailboxes,
+    /// and returns the new items of each. A cancelled read, or a first failure, gives no items.
     ///
     /// # Errors
     /// [`RelayLost`] if the read before this one failed too.
@@ -540,7 +557,7 @@ impl RelayState {
         mail: Result<ReadResponse, RelayError>,
         now: Instant,
         out: &mut Output,
-    ) -> Result<Vec<(BoxName, Vec<Item>)>, RelayLost> {
+    ) -> Result<Vec<(MailboxName, Vec<Item>)>, RelayLost> {
         let Some(read) = self.read.take_if(|read| read.number == number) else {
             return Ok(Vec::new());
         };
@@ -563,7 +580,7 @@ impl RelayState {
             self.name_all_again();
         }
 
-        let has_news = is_forgotten || !mail.missing.is_empty() || !mail.boxes.is_empty();
+        let has_news = is_forgotten || !mail.missing.is_empty() || !mail.mailboxes.is_empty();
         if read.mode == ReadMode::LongPoll && !has_news {
             self.read_at = read.started_at + PAUSE_MIN;
         }
@@ -572,20 +589,20 @@ impl RelayState {
             self.mark_named(*name, are_remembered);
         }
         for name in mail.missing.iter().filter_map(|name| from_hex(name)) {
-            self.mark_missing(BoxName(name), out);
+            self.mark_missing(MailboxName(name), out);
         }
-        Ok(self.take_pages(mail.boxes, &read.named))
+        Ok(self.take_pages(mail.mailboxes, &read.named))
     }
 
-    /// Notes that the relay has read a box that we named. It is open unless the answer lists it as
-    /// missing.
-    fn mark_named(&mut self, name: BoxName, is_remembered: bool) {
+    /// Notes that the relay has read a mailbox that we named. It is open unless the answer lists it
+    /// as missing.
+    fn mark_named(&mut self, name: MailboxName, is_remembered: bool) {
         self.unread.remove(&name);
-        let Some(mailbox) = self.boxes.get_mut(&name) else {
+        let Some(mailbox) = self.mailboxes.get_mut(&name) else {
             return;
         };
 
-        mailbox.state = BoxState::Open;
+        mailbox.state = MailboxState::Open;
         mailbox.is_remembered = is_remembered;
         self.reservations.on_open(name);
         if !is_remembered {
@@ -595,47 +612,49 @@ impl RelayState {
         }
     }
 
-    /// Notes that the relay lacks a box, and tells the engine if it is a peer's.
-    fn mark_missing(&mut self, name: BoxName, out: &mut Output) {
-        let Some(mailbox) = self.boxes.get_mut(&name) else {
+    /// Notes that the relay lacks a mailbox, and tells the engine if it is a peer's.
+    fn mark_missing(&mut self, name: MailboxName, out: &mut Output) {
+        let Some(mailbox) = self.mailboxes.get_mut(&name) else {
             return;
         };
 
         mailbox.cursor = None;
         self.reservations.on_missing(name);
         match mailbox.state {
-            BoxState::Missing => return,
+            MailboxState::Missing => return,
             // This may be from before or after the opening, so the relay is asked again then.
-            BoxState::Opening => {
+            MailboxState::Opening => {
                 mailbox.is_remembered = false;
                 return;
             }
-            BoxState::Unknown | BoxState::Open => mailbox.state = BoxState::Missing,
+            MailboxState::Unknown | MailboxState::Open => mailbox.state = MailboxState::Missing,
         }
 
         mailbox.was_missing_unserved = mailbox.serves.is_none();
-        if let Some(BoxAudience::Peer(peer)) = mailbox.serves {
+        if let Some(MailboxAudience::Peer(peer)) = mailbox.serves {
             let address = self.address_of(name);
-            out.events.push_back(Event::BoxMissing { peer, address });
+            out.events
+                .push_back(Event::MailboxMissing { peer, address });
         }
         self.unread.remove(&name);
         self.enqueue(name);
     }
 
-    /// Returns the items of our boxes, and stores their cursors. Only a box's first page counts.
+    /// Returns the items of our mailboxes, and stores their cursors. Only a mailbox's first page
+    /// counts.
     fn take_pages(
         &mut self,
-        pages: Vec<BoxPage>,
-        named: &BTreeSet<BoxName>,
-    ) -> Vec<(BoxName, Vec<Item>)> {
+        pages: Vec<MailboxPage>,
+        named: &BTreeSet<MailboxName>,
+    ) -> Vec<(MailboxName, Vec<Item>)> {
         let mut seen = HashSet::new();
         let mut taken = Vec::new();
         for page in pages {
-            if let Some(name) = from_hex(&page.name).map(BoxName)
-                && let Some(mailbox) = self.boxes.get_mut(&name)
+            if let Some(name) = from_hex(&page.name).map(MailboxName)
+                && let Some(mailbox) = self.mailboxes.get_mut(&name)
                 && seen.insert(name)
             {
-                // Any other box is about to be read again from where we last were.
+                // Any other mailbox is about to be read again from where we last were.
                 if mailbox.is_remembered || named.contains(&name) {
                     mailbox.cursor = is_cursor(&page.next).then_some(page.next);
                 }
@@ -645,19 +664,20 @@ impl RelayState {
         taken
     }
 
-    /// Queues all boxes for naming, since the relay has forgotten them. It may have lost them too.
+    /// Queues all mailboxes for naming, since the relay has forgotten them. It may have lost them
+    /// too.
     fn name_all_again(&mut self) {
         self.to_poll.clear();
-        for (name, mailbox) in &mut self.boxes {
+        for (name, mailbox) in &mut self.mailboxes {
             mailbox.is_remembered = false;
             if mailbox.needs_naming() {
-                mailbox.state = BoxState::Unknown;
+                mailbox.state = MailboxState::Unknown;
                 self.to_name.insert((mailbox.priority(), *name));
             }
         }
     }
 
-    /// Whether a peer's box has not been read yet since we began to watch it, and
+    /// Whether a peer's mailbox has not been read yet since we began to watch it, and
     /// [`FIRST_READ_TIMEOUT`] has not passed. It may hold a stored message, such as a revocation,
     /// that the engine should see first.
     pub fn awaits_first_read(&self, now: Instant, out: &mut Output) -> bool {
@@ -665,7 +685,7 @@ impl RelayState {
     }
 
     /// Whether the relay has answered since we last had reason to doubt it, and has been asked
-    /// about every box that serves somebody.
+    /// about every mailbox that serves somebody.
     pub fn is_level(&self) -> bool {
         self.has_answered && self.unread.is_empty()
     }
@@ -682,9 +702,14 @@ impl RelayState {
         Err(RelayLost)
     }
 
-    /// The box of this name. A new one serves nobody, and is in no queue yet.
-    fn mailbox_entry(&mut self, name: BoxName, secret: &BoxSecret, now: Instant) -> &mut Mailbox {
-        self.boxes.entry(name).or_insert_with(|| {
+    /// The mailbox of this name. A new one serves nobody, and is in no queue yet.
+    fn mailbox_entry(
+        &mut self,
+        name: MailboxName,
+        secret: &MailboxSecret,
+        now: Instant,
+    ) -> &mut Mailbox {
+        self.mailboxes.entry(name).or_insert_with(|| {
             self.to_forget.remove(&name);
             self.unserved.insert(name);
             Mailbox {
@@ -692,7 +717,7 @@ impl RelayState {
                 serves: None,
                 open_limit: Bucket::full(CALLS_RATE, now),
                 stray_limit: Bucket::full(STRAYS_RATE, now),
-                state: BoxState::Unknown,
+                state: MailboxState::Unknown,
                 cursor: None,
                 is_remembered: false,
                 was_missing_unserved: false,
@@ -704,13 +729,13 @@ impl RelayState {
         })
     }
 
-    /// Queues a box for opening or for naming, if its state calls for that.
-    fn enqueue(&mut self, name: BoxName) {
-        let Some(mailbox) = self.boxes.get(&name) else {
+    /// Queues a mailbox for opening or for naming, if its state calls for that.
+    fn enqueue(&mut self, name: MailboxName) {
+        let Some(mailbox) = self.mailboxes.get(&name) else {
             return;
         };
 
-        if mailbox.state == BoxState::Missing {
+        if mailbox.state == MailboxState::Missing {
             let queue = self.to_open.entry(mailbox.priority()).or_default();
             queue.insert((mailbox.open_at, name));
         } else if mailbox.needs_naming() {
@@ -718,10 +743,10 @@ impl RelayState {
         }
     }
 
-    /// Whether a box waits to be named. It drops the first entries that no longer count.
-    fn has_box_to_name(&mut self) -> bool {
+    /// Whether a mailbox waits to be named. It drops the first entries that no longer count.
+    fn has_mailbox_to_name(&mut self) -> bool {
         while let Some((_, name)) = self.to_name.first() {
-            if self.boxes.get(name).is_some_and(Mailbox::needs_naming) {
+            if self.mailboxes.get(name).is_some_and(Mailbox::needs_naming) {
                 return true;
             }
             self.to_name.pop_first();
@@ -742,14 +767,14 @@ impl RelayState {
             self.enqueue(name);
         }
         for name in read.forgotten {
-            if !self.boxes.contains_key(&name) {
+            if !self.mailboxes.contains_key(&name) {
                 self.to_forget.insert(name);
             }
         }
     }
 
-    fn address_of(&self, name: BoxName) -> BoxAddress {
-        BoxAddress {
+    fn address_of(&self, name: MailboxName) -> MailboxAddress {
+        MailboxAddress {
             relay: self.access.url.clone(),
             name,
         }

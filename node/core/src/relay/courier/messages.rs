@@ -9,7 +9,7 @@ use allod_protocol::{
     model::{
         id::{Exchange, Link, OutboundId},
         pass::{Pass, PassId},
-        relay::{BoxName, BoxSecret, RelayAccess},
+        relay::{MailboxName, MailboxSecret, RelayAccess},
     },
     step::{
         effect::{Channel, RelayAction, RelayRoute, Urgency},
@@ -71,16 +71,16 @@ pub enum Call {
     Read {
         number: u64,
         reader: Reader,
-        boxes: Vec<(BoxSecret, Option<String>)>,
+        mailboxes: Vec<(MailboxSecret, Option<String>)>,
         wait: Duration,
     },
-    Open(Vec<BoxSecret>),
-    /// Opens the box for the answers to a dial.
+    Open(Vec<MailboxSecret>),
+    /// Opens the mailbox for the answers to a dial.
     OpenForDial(RelayRoute),
-    Reserve(Vec<(BoxSecret, Vec<PassId>)>),
-    Close(BoxSecret),
+    Reserve(Vec<(MailboxSecret, Vec<PassId>)>),
+    Close(MailboxSecret),
     Post {
-        to: BoxName,
+        to: MailboxName,
         post: Vec<u8>,
         sender: PostOrigin,
         urgency: Urgency,
@@ -114,16 +114,16 @@ pub enum Outcome {
         mail: Result<ReadResponse, RelayError>,
     },
     Opened {
-        names: Vec<BoxName>,
-        refused: Result<HashSet<BoxName>, RelayError>,
+        names: Vec<MailboxName>,
+        refused: Result<HashSet<MailboxName>, RelayError>,
     },
     OpenedForCall {
-        name: BoxName,
+        name: MailboxName,
         is_open: bool,
     },
     Reserved {
-        names: Vec<BoxName>,
-        refused: Result<HashSet<BoxName>, RelayError>,
+        names: Vec<MailboxName>,
+        refused: Result<HashSet<MailboxName>, RelayError>,
     },
     Closed,
     Posted {
@@ -132,12 +132,12 @@ pub enum Outcome {
     },
 }
 
-/// Our box and the peer's box at one relay.
+/// Our mailbox and the peer's mailbox at one relay.
 #[derive(Clone, PartialEq, Eq)]
-pub struct BoxPair {
+pub struct MailboxPair {
     pub relay: RelayAccess,
-    pub own: BoxName,
-    pub peer: BoxName,
+    pub own: MailboxName,
+    pub peer: MailboxName,
 }
 
 /// What the state machine wants done.
@@ -173,10 +173,10 @@ impl Output {
         self.wake = Some(self.wake.map_or(time, |wake| wake.min(time)));
     }
 
-    /// Queues a frame for the peer's box. The ends are ours, then the peer's.
+    /// Queues a frame for the peer's mailbox. The ends are ours, then the peer's.
     pub fn post_frame(
         &mut self,
-        way: &BoxPair,
+        way: &MailboxPair,
         ends: [LinkEnd; 2],
         part: Part,
         body: Vec<u8>,
@@ -194,7 +194,7 @@ impl Output {
 
     /// Queues the `Open` frame of a dial. The relay remembers its passes for the link's other
     /// frames.
-    pub fn post_open(&mut self, way: &BoxPair, own_end: LinkEnd, passes: Vec<Pass>) {
+    pub fn post_open(&mut self, way: &MailboxPair, own_end: LinkEnd, passes: Vec<Pass>) {
         let call = Call::Post {
             to: way.peer,
             post: encode_frame(way, [own_end, LinkEnd::NONE], Part::Open, Vec::new()),
@@ -206,7 +206,7 @@ impl Output {
     }
 }
 
-fn encode_frame(way: &BoxPair, [from, to]: [LinkEnd; 2], part: Part, body: Vec<u8>) -> Vec<u8> {
+fn encode_frame(way: &MailboxPair, [from, to]: [LinkEnd; 2], part: Part, body: Vec<u8>) -> Vec<u8> {
     let frame = Frame {
         to,
         from,

@@ -149,30 +149,30 @@ async fn perform(client: &RelayClient, call: Call) -> Outcome {
         Call::Read {
             number,
             reader,
-            boxes,
+            mailboxes,
             wait,
         } => Outcome::Read {
             number,
-            mail: client.read(Some(reader), &boxes, wait).await,
+            mail: client.read(Some(reader), &mailboxes, wait).await,
         },
         Call::Open(secrets) => Outcome::Opened {
             names: secrets.iter().map(|secret| secret.name()).collect(),
-            refused: client.open_boxes(&secrets).await,
+            refused: client.open_mailboxes(&secrets).await,
         },
         Call::OpenForDial(route) => Outcome::OpenedForCall {
             name: route.reply.name(),
             is_open: client
-                .open_box_for_call(&route.reply, route.to)
+                .open_mailbox_for_call(&route.reply, route.to)
                 .await
                 .is_ok(),
         },
-        Call::Reserve(boxes) => Outcome::Reserved {
-            names: boxes.iter().map(|(secret, _)| secret.name()).collect(),
-            refused: client.reserve_passes(&boxes).await,
+        Call::Reserve(mailboxes) => Outcome::Reserved {
+            names: mailboxes.iter().map(|(secret, _)| secret.name()).collect(),
+            refused: client.reserve_passes(&mailboxes).await,
         },
         Call::Close(secret) => {
-            // A box that stays expires by itself.
-            let _ = client.close_box(&secret).await;
+            // A mailbox that stays expires by itself.
+            let _ = client.close_mailbox(&secret).await;
             Outcome::Closed
         }
         Call::Post {

@@ -9,10 +9,10 @@ use allod_protocol::{
         id::{OutboundId, RelationshipId},
         local_network::PrivateAddresses,
         pass::PassId,
-        relay::BoxSecret,
+        relay::MailboxSecret,
     },
     step::{
-        effect::{BoxAudience, Channel, RelayAction},
+        effect::{Channel, MailboxAudience, RelayAction},
         event::Event,
     },
     wire::{
@@ -21,7 +21,7 @@ use allod_protocol::{
     },
 };
 
-use self::world::{ANA, BO, World, access, destination, own_box, route};
+use self::world::{ANA, BO, World, access, destination, own_mailbox, route};
 use super::{
     Order,
     limits::*,
@@ -30,7 +30,7 @@ use super::{
 };
 
 const DIAL: OutboundId = OutboundId(1);
-const PEER: BoxAudience = BoxAudience::Peer(RelationshipId::from_bytes([7; 16]));
+const PEER: MailboxAudience = MailboxAudience::Peer(RelationshipId::from_bytes([7; 16]));
 
 fn kept(number: u8) -> Vec<u8> {
     Post::Kept {
@@ -67,16 +67,16 @@ fn frames_that_are_read_again_after_a_restart_reach_no_engine_and_end_the_old_li
     let mut world = World::new();
     let (link, _) = world.connect();
     world.restart(BO);
-    world.errand(BO, RelayAction::Open(own_box("one", BO, PEER)));
+    world.errand(BO, RelayAction::Open(own_mailbox("one", BO, PEER)));
     assert!(world.events(BO).is_empty());
     assert!(matches!(world.events(ANA)[..], [Event::LinkDown { link: down }] if down == link));
 }
 
 #[test]
-fn a_frame_counts_only_in_the_box_of_its_link() {
+fn a_frame_counts_only_in_the_mailbox_of_its_link() {
     let mut world = World::new();
     world.connect();
-    world.errand(BO, RelayAction::Open(own_box("one", 9, PEER)));
+    world.errand(BO, RelayAction::Open(own_mailbox("one", 9, PEER)));
     let request = Frame {
         part: Part::SessionRequest(5),
         ..world.last_frame("one", BO)
@@ -88,19 +88,19 @@ fn a_frame_counts_only_in_the_box_of_its_link() {
 }
 
 #[test]
-fn boxes_are_tried_only_after_the_addresses_had_their_head_start_or_failed() {
+fn mailboxes_are_tried_only_after_the_addresses_had_their_head_start_or_failed() {
     for (is_up, fails_early) in [(true, false), (false, true), (false, false)] {
         let mut world = World::new();
-        world.errand(BO, RelayAction::Open(own_box("one", BO, PEER)));
+        world.errand(BO, RelayAction::Open(own_mailbox("one", BO, PEER)));
         let addresses = vec!["/ip4/192.0.2.1/tcp/1".to_owned()];
-        let boxes = vec![route("one")];
+        let mailboxes = vec![route("one")];
         world.errand(
             ANA,
             RelayAction::Dial {
                 outbound_id: DIAL,
                 private: PrivateAddresses::Any,
                 addresses,
-                boxes,
+                mailboxes,
             },
         );
         world.pass(HEAD_START / 2);
@@ -128,7 +128,7 @@ fn boxes_are_tried_only_after_the_addresses_had_their_head_start_or_failed() {
 }
 
 #[test]
-fn a_quick_scanner_calls_again_until_the_box_is_open_and_leaves_no_box_behind() {
+fn a_quick_scanner_calls_again_until_the_mailbox_is_open_and_leaves_no_mailbox_behind() {
     let mut world = World::new();
     world.errand(
         ANA,
@@ -136,12 +136,12 @@ fn a_quick_scanner_calls_again_until_the_box_is_open_and_leaves_no_box_behind() 
             outbound_id: DIAL,
             private: PrivateAddresses::Any,
             addresses: Vec::new(),
-            boxes: vec![route("one")],
+            mailboxes: vec![route("one")],
         },
     );
     world.errand(
         BO,
-        RelayAction::Open(own_box("one", BO, BoxAudience::Counter)),
+        RelayAction::Open(own_mailbox("one", BO, MailboxAudience::Counter)),
     );
     world.pass(RETRY_DELAYS[0]);
     let [Event::LinkUp { link, .. }] = world.events(ANA)[..] else {
@@ -149,42 +149,42 @@ fn a_quick_scanner_calls_again_until_the_box_is_open_and_leaves_no_box_behind() 
     };
 
     world.command(ANA, LinkCommand::Close { link });
-    assert_eq!(world.boxes.len(), 1);
+    assert_eq!(world.mailboxes.len(), 1);
 }
 
 #[test]
-fn closing_a_box_ends_the_dials_that_await_their_answer_there() {
+fn closing_a_mailbox_ends_the_dials_that_await_their_answer_there() {
     let mut world = World::new();
-    world.errand(ANA, RelayAction::Open(own_box("one", ANA, PEER)));
+    world.errand(ANA, RelayAction::Open(own_mailbox("one", ANA, PEER)));
     world.errand(
         ANA,
         RelayAction::Dial {
             outbound_id: DIAL,
             private: PrivateAddresses::Any,
             addresses: Vec::new(),
-            boxes: vec![route("one")],
+            mailboxes: vec![route("one")],
         },
     );
-    world.errand(ANA, RelayAction::Close(own_box("one", ANA, PEER)));
+    world.errand(ANA, RelayAction::Close(own_mailbox("one", ANA, PEER)));
     assert!(matches!(world.events(ANA)[..], [Event::DialFailed { .. }]));
 
     let calls = world.calls[ANA];
-    world.errand(BO, RelayAction::Open(own_box("one", BO, PEER)));
+    world.errand(BO, RelayAction::Open(own_mailbox("one", BO, PEER)));
     world.pass(DIAL_TIMEOUT);
     assert!(world.events(ANA).is_empty());
-    assert_eq!((world.calls[ANA], world.boxes.len()), (calls, 1));
+    assert_eq!((world.calls[ANA], world.mailboxes.len()), (calls, 1));
 }
 
 #[test]
 fn one_living_relay_is_enough_and_its_end_is_the_end_of_the_link() {
     let mut world = World::new();
     world.kill("one");
-    world.errand(BO, RelayAction::Open(own_box("two", BO, PEER)));
+    world.errand(BO, RelayAction::Open(own_mailbox("two", BO, PEER)));
     let dial = || RelayAction::Dial {
         outbound_id: DIAL,
         private: PrivateAddresses::Any,
         addresses: Vec::new(),
-        boxes: vec![route("one"), route("two")],
+        mailboxes: vec![route("one"), route("two")],
     };
     world.errand(ANA, dial());
     assert!(matches!(world.events(ANA)[..], [Event::LinkUp { .. }]));
@@ -226,15 +226,17 @@ fn a_node_that_leaves_tells_its_peers_and_reads_no_more() {
     assert!(matches!(world.events(ANA)[..], [Event::LinkDown { .. }]));
     let calls = world.calls[BO];
     world.pass(Duration::from_secs(600));
-    assert_eq!((world.calls[BO], world.boxes.len()), (calls, 1));
+    assert_eq!((world.calls[BO], world.mailboxes.len()), (calls, 1));
 }
 
 #[test]
-fn strangers_at_a_box_get_few_links_and_few_answers_and_lose_idle_links() {
+fn strangers_at_a_mailbox_get_few_links_and_few_answers_and_lose_idle_links() {
     let mut world = World::new();
-    world.errand(BO, RelayAction::Open(own_box("one", BO, PEER)));
-    let reply = own_box("one", ANA, PEER).secret.name();
-    world.boxes.insert((access("one").url, reply), Vec::new());
+    world.errand(BO, RelayAction::Open(own_mailbox("one", BO, PEER)));
+    let reply = own_mailbox("one", ANA, PEER).secret.name();
+    world
+        .mailboxes
+        .insert((access("one").url, reply), Vec::new());
 
     // Frames for links that never were use up none of the answers to calls.
     let stray = Frame {
@@ -246,7 +248,7 @@ fn strangers_at_a_box_get_few_links_and_few_answers_and_lose_idle_links() {
     };
     (0..40).for_each(|_| world.put("one", BO, Post::Frame(stray.encode()).encode()));
     let answers = world
-        .boxes
+        .mailboxes
         .insert((access("one").url, reply), Vec::new())
         .unwrap();
     assert_eq!(answers.len(), super::limits::STRAYS_RATE.burst as usize);
@@ -278,9 +280,9 @@ fn strangers_at_a_box_get_few_links_and_few_answers_and_lose_idle_links() {
             );
         }
     }
-    assert_eq!(world.events(BO).len(), STRANGERS_PER_BOX);
+    assert_eq!(world.events(BO).len(), STRANGERS_PER_MAILBOX);
     assert_eq!(
-        world.boxes[&(access("one").url, reply)].len(),
+        world.mailboxes[&(access("one").url, reply)].len(),
         CALLS_RATE.burst as usize
     );
 
@@ -298,14 +300,14 @@ fn strangers_at_a_box_get_few_links_and_few_answers_and_lose_idle_links() {
 #[test]
 fn a_strangers_requests_are_bounded_in_bytes_and_in_rate() {
     let mut world = World::new();
-    world.errand(BO, RelayAction::Open(own_box("one", BO, PEER)));
+    world.errand(BO, RelayAction::Open(own_mailbox("one", BO, PEER)));
     world.errand(
         ANA,
         RelayAction::Dial {
             outbound_id: DIAL,
             private: PrivateAddresses::Any,
             addresses: Vec::new(),
-            boxes: vec![route("one")],
+            mailboxes: vec![route("one")],
         },
     );
 
@@ -337,21 +339,28 @@ fn a_strangers_requests_are_bounded_in_bytes_and_in_rate() {
 }
 
 #[test]
-fn a_kept_post_comes_before_a_failed_dial_and_says_which_box_had_it() {
+fn a_kept_post_comes_before_a_failed_dial_and_says_which_mailbox_had_it() {
     let mut world = World::new();
     for owner in [BO, 9] {
-        world.boxes.insert(
-            (access("one").url, own_box("one", owner, PEER).secret.name()),
+        world.mailboxes.insert(
+            (
+                access("one").url,
+                own_mailbox("one", owner, PEER).secret.name(),
+            ),
             vec![kept(1)],
         );
     }
 
     world.offices[BO].handle_order(
-        Order::Errand(RelayAction::Open(own_box("one", 9, BoxAudience::Counter))),
+        Order::Errand(RelayAction::Open(own_mailbox(
+            "one",
+            9,
+            MailboxAudience::Counter,
+        ))),
         world.now,
     );
     world.offices[BO].handle_order(
-        Order::Errand(RelayAction::Open(own_box("one", BO, PEER))),
+        Order::Errand(RelayAction::Open(own_mailbox("one", BO, PEER))),
         world.now,
     );
     world.order(
@@ -379,7 +388,7 @@ fn a_kept_post_comes_before_a_failed_dial_and_says_which_box_had_it() {
 fn a_crowded_relay_that_ends_each_wait_at_once_is_asked_once_a_second() {
     let mut world = World::new();
     world.is_crowded = true;
-    world.errand(BO, RelayAction::Open(own_box("one", BO, PEER)));
+    world.errand(BO, RelayAction::Open(own_mailbox("one", BO, PEER)));
     let before = world.calls[BO];
     world.pass(60 * PAUSE_MIN);
     assert_eq!(world.calls[BO] - before, 60);
@@ -390,9 +399,9 @@ fn a_crowded_relay_that_ends_each_wait_at_once_is_asked_once_a_second() {
 }
 
 #[test]
-fn no_box_is_read_while_the_engine_is_behind() {
+fn no_mailbox_is_read_while_the_engine_is_behind() {
     let mut world = World::new();
-    world.errand(BO, RelayAction::Open(own_box("one", BO, PEER)));
+    world.errand(BO, RelayAction::Open(own_mailbox("one", BO, PEER)));
     (0..100).for_each(|number| world.put("one", BO, kept(number)));
     assert_eq!(world.events(BO).len(), PENDING_EVENTS_MAX);
     world.settle();
@@ -402,13 +411,13 @@ fn no_box_is_read_while_the_engine_is_behind() {
 #[test]
 fn a_kept_post_is_stored_if_any_relay_takes_it_and_is_never_posted_again() {
     let mut world = World::new();
-    world.errand(BO, RelayAction::Open(own_box("two", BO, PEER)));
-    let boxes = |relays: &[&str]| relays.iter().map(|relay| destination(relay)).collect();
+    world.errand(BO, RelayAction::Open(own_mailbox("two", BO, PEER)));
+    let mailboxes = |relays: &[&str]| relays.iter().map(|relay| destination(relay)).collect();
     world.errand(
         ANA,
         RelayAction::Store {
             outbound_id: DIAL,
-            boxes: boxes(&["one", "two"]),
+            mailboxes: mailboxes(&["one", "two"]),
             post: kept(1),
             urgency: allod_protocol::step::effect::Urgency::Routine,
         },
@@ -418,7 +427,7 @@ fn a_kept_post_is_stored_if_any_relay_takes_it_and_is_never_posted_again() {
         ANA,
         RelayAction::Store {
             outbound_id: DIAL,
-            boxes: boxes(&["one"]),
+            mailboxes: mailboxes(&["one"]),
             post: kept(2),
             urgency: allod_protocol::step::effect::Urgency::Routine,
         },
@@ -432,46 +441,46 @@ fn a_kept_post_is_stored_if_any_relay_takes_it_and_is_never_posted_again() {
 }
 
 #[test]
-fn a_box_that_the_relay_lost_is_opened_again_and_all_boxes_share_one_read() {
+fn a_mailbox_that_the_relay_lost_is_opened_again_and_all_mailboxes_share_one_read() {
     let mut world = World::new();
-    (10..40).for_each(|owner| world.errand(BO, RelayAction::Open(own_box("one", owner, PEER))));
-    world.box_news.clear();
-    world.boxes.clear();
+    (10..40).for_each(|owner| world.errand(BO, RelayAction::Open(own_mailbox("one", owner, PEER))));
+    world.mailbox_news.clear();
+    world.mailboxes.clear();
     world.pass(2 * REOPEN_AFTER);
-    assert_eq!((world.boxes.len(), world.waiting.len()), (30, 1));
+    assert_eq!((world.mailboxes.len(), world.waiting.len()), (30, 1));
 
     let missing = world
-        .box_news
+        .mailbox_news
         .iter()
-        .filter(|event| matches!(event, Event::BoxMissing { .. }))
+        .filter(|event| matches!(event, Event::MailboxMissing { .. }))
         .count();
-    assert_eq!((missing, world.box_news.len()), (30, 60));
+    assert_eq!((missing, world.mailbox_news.len()), (30, 60));
 }
 
 /// More than two calls can name.
 const CUSTOMERS: usize = 2_100;
 
-/// A world in which Bo has his own box and those of many customers, all open and watched.
+/// A world in which Bo has his own mailbox and those of many customers, all open and watched.
 fn large_shop() -> World {
     let mut world = World::new();
     for number in 0..CUSTOMERS {
         let mut bytes = [0xff; 32];
         bytes[..8].copy_from_slice(&(number as u64).to_le_bytes());
-        let mut own = own_box("one", BO, PEER);
-        own.secret = BoxSecret::from_bytes(bytes);
+        let mut own = own_mailbox("one", BO, PEER);
+        own.secret = MailboxSecret::from_bytes(bytes);
         world.offices[BO].handle_order(Order::Errand(RelayAction::Open(own)), world.now);
     }
-    world.errand(BO, RelayAction::Open(own_box("one", BO, PEER)));
-    assert_eq!(world.boxes.len(), CUSTOMERS + 1);
+    world.errand(BO, RelayAction::Open(own_mailbox("one", BO, PEER)));
+    assert_eq!(world.mailboxes.len(), CUSTOMERS + 1);
 
-    world.box_news.clear();
+    world.mailbox_news.clear();
     world.named = 0;
     world.calls = [0; 2];
     world
 }
 
 #[test]
-fn neither_a_revocation_nor_a_new_network_makes_a_large_shop_name_a_box() {
+fn neither_a_revocation_nor_a_new_network_makes_a_large_shop_name_a_mailbox() {
     let mut world = large_shop();
     world.put("one", BO, kept(1));
     assert!(matches!(world.events(BO)[..], [Event::Collected { .. }]));
@@ -482,7 +491,7 @@ fn neither_a_revocation_nor_a_new_network_makes_a_large_shop_name_a_box() {
 }
 
 #[test]
-fn a_relay_that_restarted_is_told_each_box_once_and_repeats_nothing() {
+fn a_relay_that_restarted_is_told_each_mailbox_once_and_repeats_nothing() {
     let mut world = large_shop();
     world.put("one", BO, kept(1));
     world.events(BO);
@@ -490,23 +499,26 @@ fn a_relay_that_restarted_is_told_each_box_once_and_repeats_nothing() {
     world.readers.clear();
     world.pass(10 * PAUSE_MIN);
     assert_eq!(world.named, CUSTOMERS + 1);
-    assert!(world.events(BO).is_empty() && world.box_news.is_empty());
+    assert!(world.events(BO).is_empty() && world.mailbox_news.is_empty());
 
     world.put("one", BO, kept(2));
     assert!(matches!(world.events(BO)[..], [Event::Collected { .. }]));
 }
 
 #[test]
-fn after_a_lost_disk_each_box_is_reported_and_all_come_back_in_a_few_calls() {
+fn after_a_lost_disk_each_mailbox_is_reported_and_all_come_back_in_a_few_calls() {
     let mut world = large_shop();
     world.pass(REOPEN_AFTER);
     world.readers.clear();
-    world.boxes.clear();
+    world.mailboxes.clear();
     world.pass(PAUSE_MIN);
 
-    let is_missing = |event: &&Event| matches!(event, Event::BoxMissing { .. });
-    let missing = world.box_news.iter().filter(is_missing).count();
-    assert_eq!((missing, world.boxes.len()), (CUSTOMERS + 1, CUSTOMERS + 1));
+    let is_missing = |event: &&Event| matches!(event, Event::MailboxMissing { .. });
+    let missing = world.mailbox_news.iter().filter(is_missing).count();
+    assert_eq!(
+        (missing, world.mailboxes.len()),
+        (CUSTOMERS + 1, CUSTOMERS + 1)
+    );
     assert!(world.calls[BO] < 12, "{}", world.calls[BO]);
 }
 
@@ -514,7 +526,7 @@ fn after_a_lost_disk_each_box_is_reported_and_all_come_back_in_a_few_calls() {
 fn a_relay_without_room_for_a_reader_is_asked_each_second_until_it_has_room() {
     let mut world = World::new();
     world.has_room = false;
-    world.errand(BO, RelayAction::Open(own_box("one", BO, PEER)));
+    world.errand(BO, RelayAction::Open(own_mailbox("one", BO, PEER)));
     world.put("one", BO, kept(1));
     let before = world.calls[BO];
     world.pass(60 * PAUSE_MIN);
@@ -529,35 +541,35 @@ fn a_relay_without_room_for_a_reader_is_asked_each_second_until_it_has_room() {
 }
 
 #[test]
-fn a_reader_forgets_a_closed_box_and_ends_with_the_last_one() {
+fn a_reader_forgets_a_closed_mailbox_and_ends_with_the_last_one() {
     let mut world = World::new();
-    let boxes = [BO, 9].map(|owner| own_box("one", owner, PEER));
-    for own in &boxes {
+    let mailboxes = [BO, 9].map(|owner| own_mailbox("one", owner, PEER));
+    for own in &mailboxes {
         world.errand(BO, RelayAction::Open(own.clone()));
     }
     world.pass(INTERRUPT_INTERVAL);
-    world.errand(BO, RelayAction::Close(boxes[0].clone()));
+    world.errand(BO, RelayAction::Close(mailboxes[0].clone()));
     let watched = Vec::from_iter(world.readers.values().map(|positions| positions.len()));
     assert_eq!(watched, [1]);
 
-    // Nothing links the next box to the earlier ones.
-    world.errand(BO, RelayAction::Close(boxes[1].clone()));
+    // Nothing links the next mailbox to the earlier ones.
+    world.errand(BO, RelayAction::Close(mailboxes[1].clone()));
     assert!(world.waiting.is_empty());
-    world.errand(BO, RelayAction::Open(own_box("one", 10, PEER)));
+    world.errand(BO, RelayAction::Open(own_mailbox("one", 10, PEER)));
     assert_eq!(world.readers.len(), 2);
 }
 
 #[test]
-fn a_lost_box_that_a_dial_found_first_is_still_reported() {
+fn a_lost_mailbox_that_a_dial_found_first_is_still_reported() {
     let mut world = World::new();
     world.connect();
-    world.box_news.clear();
-    world.errand(ANA, RelayAction::Open(own_box("one", ANA, PEER)));
+    world.mailbox_news.clear();
+    world.errand(ANA, RelayAction::Open(own_mailbox("one", ANA, PEER)));
     world.settle();
     world.put("one", ANA, kept(1));
     assert!(matches!(
-        world.box_news[..],
-        [Event::BoxMissing { .. }, Event::BoxOpened { .. }]
+        world.mailbox_news[..],
+        [Event::MailboxMissing { .. }, Event::MailboxOpened { .. }]
     ));
 }
 
@@ -589,11 +601,11 @@ fn a_newer_kept_post_waits_at_a_slow_relay_for_the_older_one() {
 
     for number in 1..=3 {
         let outbound_id = OutboundId(number.into());
-        let boxes = vec![destination("slow")];
+        let mailboxes = vec![destination("slow")];
         office.handle_order(
             Order::Errand(RelayAction::Store {
                 outbound_id,
-                boxes,
+                mailboxes,
                 post: kept(number),
                 urgency: allod_protocol::step::effect::Urgency::Routine,
             }),
@@ -621,7 +633,7 @@ fn a_newer_kept_post_waits_at_a_slow_relay_for_the_older_one() {
         office.handle_order(
             Order::Errand(RelayAction::Store {
                 outbound_id,
-                boxes: vec![destination("slow")],
+                mailboxes: vec![destination("slow")],
                 post,
                 urgency: allod_protocol::step::effect::Urgency::Routine,
             }),
@@ -645,9 +657,9 @@ fn a_newer_kept_post_waits_at_a_slow_relay_for_the_older_one() {
 }
 
 #[test]
-fn passes_are_reserved_again_when_they_change_when_their_box_is_lost_and_for_a_new_counter() {
+fn passes_are_reserved_again_when_they_change_when_their_mailbox_is_lost_and_for_a_new_counter() {
     let mut world = World::new();
-    let own = own_box("one", BO, PEER);
+    let own = own_mailbox("one", BO, PEER);
     let name = own.secret.name();
     let reserve = |count| RelayAction::Reserve {
         relay: access("one").url,
@@ -661,12 +673,12 @@ fn passes_are_reserved_again_when_they_change_when_their_box_is_lost_and_for_a_n
     assert_eq!(world.reserved, [(name, 1), (name, 2)]);
 
     world.reserved.clear();
-    world.boxes.clear();
+    world.mailboxes.clear();
     world.pass(REOPEN_AFTER);
     assert_eq!(world.reserved, [(name, 2)]);
 
     world.reserved.clear();
-    let counter = own_box("one", 9, BoxAudience::Counter);
+    let counter = own_mailbox("one", 9, MailboxAudience::Counter);
     world.errand(BO, RelayAction::Open(counter.clone()));
     world.pass(INTERRUPT_INTERVAL);
     assert_eq!(world.reserved, [(name, 2), (counter.secret.name(), 0)]);
@@ -675,12 +687,12 @@ fn passes_are_reserved_again_when_they_change_when_their_box_is_lost_and_for_a_n
 }
 
 #[test]
-fn a_dial_opens_its_box_while_the_relay_refuses_all_others() {
+fn a_dial_opens_its_mailbox_while_the_relay_refuses_all_others() {
     let mut world = World::new();
-    world.errand(BO, RelayAction::Open(own_box("one", BO, PEER)));
+    world.errand(BO, RelayAction::Open(own_mailbox("one", BO, PEER)));
     world.is_address_spent = true;
-    world.errand(ANA, RelayAction::Open(own_box("one", ANA, PEER)));
-    assert_eq!(world.boxes.len(), 1);
+    world.errand(ANA, RelayAction::Open(own_mailbox("one", ANA, PEER)));
+    assert_eq!(world.mailboxes.len(), 1);
     world.connect();
-    assert_eq!(world.boxes.len(), 2);
+    assert_eq!(world.mailboxes.len(), 2);
 }

@@ -7,7 +7,7 @@ use super::fields::{HeaderFields, Mailbox};
 use crate::text::registered_domain;
 
 /// The domains of SimpleLogin, Proton Pass, addy.io, Firefox Relay, DuckDuckGo and 33mail, and
-/// those of Apple's "Hide My Email", at which people also have mailboxes.
+/// those of Apple's "Hide My Email", at which people also have mail accounts.
 const SERVICES: &str = "simplelogin.co simplelogin.com simplelogin.fr simplelogin.io aleeas.com \
     slmail.me slmails.com silomails.com 8alias.com 8shield.net dralias.com passmail.net \
     passmail.com passinbox.com passfwd.com anonaddy.com anonaddy.me addy.io addymail.com \

@@ -1,12 +1,12 @@
 //! What the person's provider found out about a mail's sender (RFC 8601).
 //!
 //! A sender can write `Authentication-Results` too, and where the provider adds none, the topmost
-//! one is the sender's. So in a connected mailbox a result is trusted only if it bears the
+//! one is the sender's. So in a connected mail account a result is trusted only if it bears the
 //! provider's name, and is placed where no sender can write: above the `Received` of the hop by
 //! which the mail came in from outside. A few providers write theirs below that hop, but on every
 //! mail, so that the topmost is theirs. The provider of an archive is unknown, so its topmost
-//! result is trusted. A malformed header confirms nothing, and neither do those beside it. Nor does a
-//! result that the sender may have slipped into the provider's header.
+//! result is trusted. A malformed header confirms nothing, and neither do those beside it. Nor does
+//! a result that the sender may have slipped into the provider's header.
 //!
 //! Checking DKIM here would need each mail's body, and keys that may have changed since it was
 //! sent.
@@ -60,7 +60,7 @@ const KNOWN_PROVIDERS: [(&str, &str, ResultPosition); 12] = [
     ),
 ];
 
-/// The mail provider that hosts a connected mailbox.
+/// The mail provider that hosts a connected mail account.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Provider {
     /// The registered domains of the person's address and of the IMAP server.

@@ -16,7 +16,7 @@ use crate::text::{plain, registered_domain};
 
 type WordSet = LazyLock<HashSet<&'static str>>;
 
-/// Mail providers at which anybody can have a mailbox, under any top-level domain.
+/// Mail providers at which anybody can have a mail account, under any top-level domain.
 static PROVIDERS: WordSet = LazyLock::new(|| {
     word_set(
         "gmail googlemail outlook hotmail live msn yahoo ymail rocketmail aol icloud me mac \
@@ -143,7 +143,7 @@ pub fn first_label(sender: &str) -> &str {
     }
 }
 
-/// Whether anybody can have a mailbox at this registered domain.
+/// Whether anybody can have a mail account at this registered domain.
 #[must_use]
 pub fn is_provider(domain: &str) -> bool {
     PROVIDERS.contains(first_label(domain)) || PROVIDERS.contains(domain)

@@ -1,4 +1,5 @@
-//! What the headers of one mail in a connected mailbox say, and the sandbox job that reads them.
+//! What the headers of one mail in a connected mail account say, and the sandbox job that reads
+//! them.
 //!
 //! The child gets the headers of many mails in one file, with their lengths, and sends one
 //! [`HeaderSummary`] for each.
@@ -234,7 +235,7 @@ fn is_message_id(id: &str) -> bool {
     (3..=ID_MAX_BYTES).contains(&id.len()) && id.bytes().all(|byte| byte.is_ascii_graphic())
 }
 
-/// Reads the headers of one mailbox, in a child that starts with the first of them.
+/// Reads the headers of one mail account, in a child that starts with the first of them.
 #[derive(Clone)]
 pub struct HeaderReader {
     provider: Provider,

@@ -345,7 +345,7 @@ fn head(headers: &str) -> HeaderSummary {
 }
 
 #[test]
-fn in_a_mailbox_a_result_counts_only_under_the_providers_name_and_where_no_sender_can_write() {
+fn in_a_mail_account_a_result_counts_only_under_the_providers_name_and_where_no_sender_can_write() {
     let google = OWN.replace("mx.post.example", "mx.google.com");
     let spf = "Authentication-Results: post.example; spf=pass\n";
     let greeting =
@@ -407,7 +407,7 @@ fn in_a_mailbox_a_result_counts_only_under_the_providers_name_and_where_no_sende
 }
 
 #[test]
-fn in_a_mailbox_a_doubtful_sender_is_a_private_person() {
+fn in_a_mail_account_a_doubtful_sender_is_a_private_person() {
     for (from, subject, is_company) in [
         ("Papa <jm42@famille.example>", "Photos", false),
         ("Papa <jm42@famille.example>", "Tr: facture", false),

@@ -25,7 +25,8 @@ use crate::framework::{NewsContext, NewsItem, Rank, bdi, news::interleave_by_sen
 const PRESSING_DAYS: i64 = 7;
 /// A bill that is due later than this asks nothing of the person yet.
 const AHEAD_DAYS: i64 = 31;
-/// A bill that is older than this is no news, even if its mail was just copied into the mailbox.
+/// A bill that is older than this is no news, even if its mail was just copied into the mail
+/// account.
 const NEW_AGE_MAX_DAYS: i64 = 45;
 /// How many bills of each sort get a row of their own. Those in doubt are a sort, so they displace
 /// no others.
@@ -182,7 +183,8 @@ fn build_shared_item(rank: Rank, name: Markup, bills: &[&Bill<'_>]) -> NewsItem 
         .without_done_button()
 }
 
-/// Returns a bill's item. It `is_questioned` if another paper would change it after the person's yes.
+/// Returns a bill's item. It `is_questioned` if another paper would change it after the person's
+/// yes.
 fn build_counted_item(reader: &NewsContext, bill: &Bill<'_>, is_questioned: bool) -> NewsItem {
     let is_far = days_to_pay(bill).is_some_and(|days| days > AHEAD_DAYS);
     let rank = match bill.status {
@@ -302,8 +304,8 @@ fn build_check_item(bill: &Bill<'_>) -> NewsItem {
     item
 }
 
-/// Returns the one item about those of the `asked` senders that have current bills. Its place depends
-/// on no day or amount, and it causes no notification.
+/// Returns the one item about those of the `asked` senders that have current bills. Its place
+/// depends on no day or amount, and it causes no notification.
 fn build_senders_item(mut asked: Vec<SenderJson>, bills: &[Bill<'_>]) -> Option<NewsItem> {
     let is_asked_about = |bill: &&Bill<'_>| {
         bill.status == Status::NewSender

@@ -162,7 +162,7 @@ async fn add_answers(
     let is_open = sender.standing == Standing::Unanswered;
 
     let is_suspect = is_open && sender.is_suspect_itself();
-    // A real sender's mailbox can be broken into, so the bill that differs is offered first.
+    // A real sender's mail account can be broken into, so the bill that differs is offered first.
     let is_partly_suspect = !sender.odd_bills.is_empty() && !sender.is_suspect_itself();
 
     let buttons = html! {

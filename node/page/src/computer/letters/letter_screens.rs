@@ -92,7 +92,7 @@ pub fn stored_letter_screen(context: &PageContext, view: &LetterJson, place: usi
     )
 }
 
-/// The card that sends a stored letter through the mailbox, or asks how the user will send it.
+/// The card that sends a stored letter through the mail account, or asks how the user will send it.
 fn sending_card(context: &PageContext, view: &LetterJson, step: &LetterStep) -> Card {
     let by_hand = |button: Markup| {
         html! { form.part action=(path_below(view, "sent")) { (render_ways(view, step)) (button) } }

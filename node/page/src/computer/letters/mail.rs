@@ -48,15 +48,15 @@ pub async fn set_aside(context: PageContext, id: String, sent: FormData) -> Page
     Ok(redirect(path(&id)))
 }
 
-/// Says where an email goes, and asks from which mailbox if there are several.
-pub fn render_route(mailboxes: &[String], to: &str) -> Markup {
+/// Says where an email goes, and asks from which mail account if there are several.
+pub fn render_route(mail_accounts: &[String], to: &str) -> Markup {
     html! {
-        @if let [from] = mailboxes {
+        @if let [from] = mail_accounts {
             (hidden_field("from", from))
             (paragraph(msg!("letter-mail-goes", from = bdi(from), to = bold(bdi(to)))))
         } @else {
             (choice_group(msg!("letter-mail-which", to = bdi(to)), html! {
-                @for (index, from) in mailboxes.iter().enumerate() {
+                @for (index, from) in mail_accounts.iter().enumerate() {
                     (Choice::radio("from", &format!("from{index}"), from).checked(index == 0).label(from.render()))
                 }
             }))
@@ -64,7 +64,7 @@ pub fn render_route(mailboxes: &[String], to: &str) -> Markup {
     }
 }
 
-/// Renders the form that sends the letter through the mailbox.
+/// Renders the form that sends the letter through the mail account.
 pub fn render_send_form(
     context: &PageContext,
     view: &LetterJson,

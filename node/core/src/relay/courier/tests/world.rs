@@ -9,10 +9,10 @@ use allod_protocol::{
     model::{
         id::{Link, OutboundId},
         local_network::PrivateAddresses,
-        relay::{BoxName, BoxSecret, NamedBy, RelayAccess, RelayUrl},
+        relay::{MailboxName, MailboxSecret, NamedBy, RelayAccess, RelayUrl},
     },
     step::{
-        effect::{BoxAudience, Channel, Destination, OwnBox, RelayAction, RelayRoute},
+        effect::{Channel, Destination, MailboxAudience, OwnMailbox, RelayAction, RelayRoute},
         event::Event,
     },
     wire::{frame::Frame, post::Post},
@@ -26,7 +26,7 @@ use crate::relay::{
         machine::Courier,
         messages::{Call, LinkCommand, Order, Outcome},
     },
-    json::{BoxPage, Item, ProblemCode, ReadResponse, ReaderState},
+    json::{Item, MailboxPage, ProblemCode, ReadResponse, ReaderState},
 };
 
 pub const ANA: usize = 0;
@@ -39,17 +39,17 @@ pub fn access(relay: &str) -> RelayAccess {
     }
 }
 
-pub fn own_box(relay: &str, owner: usize, serves: BoxAudience) -> OwnBox {
-    OwnBox {
+pub fn own_mailbox(relay: &str, owner: usize, serves: MailboxAudience) -> OwnMailbox {
+    OwnMailbox {
         relay: access(relay),
-        secret: BoxSecret::from_bytes([owner.try_into().unwrap(); 32]),
+        secret: MailboxSecret::from_bytes([owner.try_into().unwrap(); 32]),
         audience: serves,
     }
 }
 
-/// From Ana's box to Bo's.
+/// From Ana's mailbox to Bo's.
 pub fn route(relay: &str) -> RelayRoute {
-    let [reply, to] = [ANA, BO].map(|owner| own_box(relay, owner, PEER).secret);
+    let [reply, to] = [ANA, BO].map(|owner| own_mailbox(relay, owner, PEER).secret);
     RelayRoute {
         relay: access(relay),
         to: to.name(),
@@ -58,7 +58,7 @@ pub fn route(relay: &str) -> RelayRoute {
     }
 }
 
-/// Bo's box, for a post without passes.
+/// Bo's mailbox, for a post without passes.
 pub fn destination(relay: &str) -> Destination {
     Destination {
         relay: access(relay),
@@ -67,35 +67,35 @@ pub fn destination(relay: &str) -> Destination {
     }
 }
 
-/// How many posts a reader has got of each of its boxes, or `None` once it was told that the box is
-/// missing.
-type Positions = BTreeMap<BoxName, Option<usize>>;
+/// How many posts a reader has got of each of its mailboxes, or `None` once it was told that the
+/// mailbox is missing.
+type Positions = BTreeMap<MailboxName, Option<usize>>;
 
 pub struct World {
     pub now: Instant,
     pub offices: [Courier; 2],
-    pub boxes: BTreeMap<(RelayUrl, BoxName), Vec<Vec<u8>>>,
+    pub mailboxes: BTreeMap<(RelayUrl, MailboxName), Vec<Vec<u8>>>,
     /// The reads that wait, each with its caller. They never time out.
     pub waiting: Vec<(usize, RelayUrl, Call)>,
     dead: BTreeSet<RelayUrl>,
-    pub readers: BTreeMap<BoxName, Positions>,
+    pub readers: BTreeMap<MailboxName, Positions>,
     /// Whether the relays have room for readers.
     pub has_room: bool,
-    /// How often a call has named a box, to read or to open it.
+    /// How often a call has named a mailbox, to read or to open it.
     pub named: usize,
     /// Whether the relays store every post twice.
     pub repeats: bool,
     /// Whether the relays answer every read at once.
     pub is_crowded: bool,
-    /// Whether the callers' address may open no more boxes today.
+    /// Whether the callers' address may open no more mailboxes today.
     pub is_address_spent: bool,
     /// Each reservation that a relay has got, with the number of its passes.
-    pub reserved: Vec<(BoxName, usize)>,
+    pub reserved: Vec<(MailboxName, usize)>,
     pub calls: [usize; 2],
     pub posted_bytes: usize,
-    /// What the offices have said of their boxes. It is kept apart from the events of links and
+    /// What the offices have said of their mailboxes. It is kept apart from the events of links and
     /// posts.
-    pub box_news: Vec<Event>,
+    pub mailbox_news: Vec<Event>,
 }
 
 fn office() -> Courier {
@@ -106,12 +106,12 @@ impl World {
     pub fn new() -> Self {
         let now = Instant::now();
         let offices = [office(), office()];
-        let boxes = BTreeMap::new();
+        let mailboxes = BTreeMap::new();
         let dead = BTreeSet::new();
         Self {
             now,
             offices,
-            boxes,
+            mailboxes,
             waiting: Vec::new(),
             dead,
             readers: BTreeMap::new(),
@@ -123,20 +123,20 @@ impl World {
             reserved: Vec::new(),
             calls: [0; 2],
             posted_bytes: 0,
-            box_news: Vec::new(),
+            mailbox_news: Vec::new(),
         }
     }
 
     /// Ana calls Bo, who answers one request. Returns her link and his, both protected.
     pub fn connect(&mut self) -> (Link, Link) {
-        self.errand(BO, RelayAction::Open(own_box("one", BO, PEER)));
+        self.errand(BO, RelayAction::Open(own_mailbox("one", BO, PEER)));
         self.errand(
             ANA,
             RelayAction::Dial {
                 outbound_id: DIAL,
                 private: PrivateAddresses::Any,
                 addresses: Vec::new(),
-                boxes: vec![route("one")],
+                mailboxes: vec![route("one")],
             },
         );
 
@@ -152,7 +152,7 @@ impl World {
 
         self.request(ANA, hers, 1);
         let [
-            Event::CalledAtBox {
+            Event::CalledAtMailbox {
                 link: his,
                 serves: PEER,
             },
@@ -212,15 +212,21 @@ impl World {
     }
 
     pub fn put(&mut self, relay: &str, owner: usize, post: Vec<u8>) {
-        self.boxes
-            .get_mut(&(access(relay).url, own_box(relay, owner, PEER).secret.name()))
+        self.mailboxes
+            .get_mut(&(
+                access(relay).url,
+                own_mailbox(relay, owner, PEER).secret.name(),
+            ))
             .unwrap()
             .push(post);
         self.settle();
     }
 
     pub fn last_frame(&self, relay: &str, owner: usize) -> Frame {
-        let posts = &self.boxes[&(access(relay).url, own_box(relay, owner, PEER).secret.name())];
+        let posts = &self.mailboxes[&(
+            access(relay).url,
+            own_mailbox(relay, owner, PEER).secret.name(),
+        )];
         let Ok(Post::Frame(bytes)) = Post::decode(posts.last().unwrap()) else {
             panic!()
         };
@@ -268,7 +274,7 @@ impl World {
             for (who, relay, call) in std::mem::take(&mut self.waiting) {
                 if let Some(outcome) = self.answer(&relay, &call) {
                     self.offices[who].handle_outcome(&relay, outcome, self.now);
-                    self.take_box_news(who);
+                    self.take_mailbox_news(who);
                     is_quiet = false;
                 } else {
                     self.waiting.push((who, relay, call));
@@ -281,10 +287,13 @@ impl World {
         }
     }
 
-    fn take_box_news(&mut self, who: usize) {
+    fn take_mailbox_news(&mut self, who: usize) {
         for event in self.events(who) {
-            if matches!(event, Event::BoxOpened { .. } | Event::BoxMissing { .. }) {
-                self.box_news.push(event);
+            if matches!(
+                event,
+                Event::MailboxOpened { .. } | Event::MailboxMissing { .. }
+            ) {
+                self.mailbox_news.push(event);
             } else {
                 self.offices[who].out.events.push_back(event);
             }
@@ -301,13 +310,13 @@ impl World {
             Call::Read {
                 number,
                 reader,
-                boxes,
+                mailboxes,
                 wait,
             } => {
-                let mail = alive.map(|()| self.mail(relay, reader, boxes));
+                let mail = alive.map(|()| self.mail(relay, reader, mailboxes));
                 let is_empty = mail.as_ref().is_ok_and(|mail| {
                     let goes_on = mail.reader.as_ref().is_some_and(|reader| !reader.restarted);
-                    goes_on && mail.boxes.is_empty() && mail.missing.is_empty()
+                    goes_on && mail.mailboxes.is_empty() && mail.missing.is_empty()
                 });
                 if is_empty && !wait.is_zero() && !self.is_crowded {
                     return None;
@@ -318,7 +327,7 @@ impl World {
                 }
             }
             Call::Open(secrets) if self.is_address_spent => Outcome::Opened {
-                names: secrets.iter().map(BoxSecret::name).collect(),
+                names: secrets.iter().map(MailboxSecret::name).collect(),
                 refused: Err(RelayError::Refused {
                     code: ProblemCode::Limit,
                     limit: None,
@@ -326,13 +335,13 @@ impl World {
             },
             Call::OpenForDial(route) => {
                 let name = route.reply.name();
-                self.boxes.entry((relay.clone(), name)).or_default();
+                self.mailboxes.entry((relay.clone(), name)).or_default();
                 let is_open = alive.is_ok();
                 Outcome::OpenedForCall { name, is_open }
             }
-            Call::Reserve(boxes) => {
-                let names = Vec::from_iter(boxes.iter().map(|(secret, _)| secret.name()));
-                let counts = boxes.iter().map(|(_, passes)| passes.len());
+            Call::Reserve(mailboxes) => {
+                let names = Vec::from_iter(mailboxes.iter().map(|(secret, _)| secret.name()));
+                let counts = mailboxes.iter().map(|(_, passes)| passes.len());
                 if alive.is_ok() {
                     self.reserved.extend(names.iter().copied().zip(counts));
                 }
@@ -342,10 +351,10 @@ impl World {
                 }
             }
             Call::Open(secrets) => {
-                let names: Vec<_> = secrets.iter().map(BoxSecret::name).collect();
+                let names: Vec<_> = secrets.iter().map(MailboxSecret::name).collect();
                 self.named += names.len();
                 for name in &names {
-                    self.boxes.entry((relay.clone(), *name)).or_default();
+                    self.mailboxes.entry((relay.clone(), *name)).or_default();
                 }
                 Outcome::Opened {
                     names,
@@ -353,7 +362,7 @@ impl World {
                 }
             }
             Call::Close(secret) => {
-                self.boxes.remove(&(relay.clone(), secret.name()));
+                self.mailboxes.remove(&(relay.clone(), secret.name()));
                 Outcome::Closed
             }
             Call::Post {
@@ -364,7 +373,7 @@ impl World {
                     code: ProblemCode::NotFound,
                     limit: None,
                 };
-                let posts = alive.and(self.boxes.get_mut(&(relay.clone(), *to)).ok_or(missing));
+                let posts = alive.and(self.mailboxes.get_mut(&(relay.clone(), *to)).ok_or(missing));
                 let posted = posts
                     .map(|posts| posts.extend(vec![post.clone(); 1 + usize::from(self.repeats)]));
                 Outcome::Posted {
@@ -379,7 +388,7 @@ impl World {
         &mut self,
         relay: &RelayUrl,
         reader: &Reader,
-        boxes: &[(BoxSecret, Option<String>)],
+        mailboxes: &[(MailboxSecret, Option<String>)],
     ) -> ReadResponse {
         let known = self.readers.remove(&reader.secret.name());
         let restarted = known.is_none() && reader.after.is_some();
@@ -387,15 +396,15 @@ impl World {
         for name in &reader.forget {
             positions.remove(name);
         }
-        self.named += boxes.len();
-        for (secret, after) in boxes {
+        self.named += mailboxes.len();
+        for (secret, after) in mailboxes {
             let after = after.as_ref().map_or(0, |at| at.parse().unwrap());
             positions.insert(secret.name(), Some(after));
         }
 
         let mut mail = ReadResponse::default();
         for (name, position) in &mut positions {
-            let posts = self.boxes.get(&(relay.clone(), *name));
+            let posts = self.mailboxes.get(&(relay.clone(), *name));
             let name = HEXLOWER.encode(&name.0);
             let after = std::mem::replace(position, posts.map(Vec::len));
             match (posts, after) {
@@ -409,7 +418,7 @@ impl World {
                     let items: Vec<_> = items.collect();
                     if !items.is_empty() {
                         let next = posts.len().to_string();
-                        mail.boxes.push(BoxPage { name, items, next });
+                        mail.mailboxes.push(MailboxPage { name, items, next });
                     }
                 }
             }

@@ -1,4 +1,4 @@
-//! Boxes, their limits, and the port.
+//! Mailboxes, their limits, and the port.
 
 use super::{
     posts::{choice, frame, kept, quote, secret, wish},
@@ -8,7 +8,7 @@ use crate::{RelayError, limits::DAY};
 
 const SECOND: Duration = Duration::from_secs(1);
 
-async fn with_a_box() -> (Arc<World>, Stall, BoxSecret) {
+async fn with_a_mailbox() -> (Arc<World>, Stall, MailboxSecret) {
     let world = Arc::<World>::default();
     let relay = world.relay("one").await;
     assert_eq!(relay.open(&secret(0), HOME).await.unwrap()["created"], true);
@@ -17,7 +17,7 @@ async fn with_a_box() -> (Arc<World>, Stall, BoxSecret) {
 
 #[tokio::test]
 async fn a_name_lets_anybody_post_and_only_the_secret_opens_reads_and_closes() {
-    let (_, relay, mine) = with_a_box().await;
+    let (_, relay, mine) = with_a_mailbox().await;
     assert_eq!(relay.open(&mine, HOME).await.unwrap()["created"], false);
     relay.post(&mine, &choice(1), HOME).await.unwrap();
     for (method, other) in [
@@ -27,7 +27,7 @@ async fn a_name_lets_anybody_post_and_only_the_secret_opens_reads_and_closes() {
     ] {
         let said = relay
             .call(
-                &format!("{method} boxes/{}", name(&mine)),
+                &format!("{method} mailboxes/{}", name(&mine)),
                 &headers(other, HOME),
                 b"",
             )
@@ -55,7 +55,7 @@ async fn a_name_lets_anybody_post_and_only_the_secret_opens_reads_and_closes() {
 
 #[tokio::test]
 async fn frames_and_stored_messages_share_a_cursor_and_only_the_stored_outlive_a_restart() {
-    let (_, mut relay, mine) = with_a_box().await;
+    let (_, mut relay, mine) = with_a_mailbox().await;
     let posts = [
         frame(b"first frame"),
         kept(1, b"a"),
@@ -89,7 +89,7 @@ async fn frames_and_stored_messages_share_a_cursor_and_only_the_stored_outlive_a
 
 #[tokio::test]
 async fn no_file_holds_the_address_of_a_caller() {
-    let (_, mut relay, mine) = with_a_box().await;
+    let (_, mut relay, mine) = with_a_mailbox().await;
     let address = std::net::Ipv4Addr::new(203, 0, 113, 77);
     let from = address.to_string();
     relay.open(&secret(1), &from).await.unwrap();
@@ -111,7 +111,7 @@ async fn no_file_holds_the_address_of_a_caller() {
 
 #[tokio::test]
 async fn a_cursor_of_a_lost_disk_starts_over() {
-    let (_, mut relay, mine) = with_a_box().await;
+    let (_, mut relay, mine) = with_a_mailbox().await;
     relay.post(&mine, &choice(1), HOME).await.unwrap();
     let cursor = relay.read(&mine, "").await.1;
     let board = relay.page(WISHES, "").await;
@@ -129,13 +129,13 @@ async fn a_cursor_of_a_lost_disk_starts_over() {
 
 #[tokio::test]
 async fn a_waiting_read_ends_with_a_post_or_a_closing() {
-    let (_, relay, mine) = with_a_box().await;
+    let (_, relay, mine) = with_a_mailbox().await;
     let pause = || tokio::time::sleep(Duration::from_millis(100));
     let (mail, _) = tokio::join!(
         relay.mail(&mine, "", 25),
         pause().then(|()| relay.post(&mine, b"\x01\0\x05", HOME))
     );
-    let cursor = &mail.boxes[0].next;
+    let cursor = &mail.mailboxes[0].next;
     let (mail, ()) = tokio::join!(
         relay.mail(&mine, cursor, 25),
         pause().then(|()| relay.close(&mine))
@@ -145,7 +145,7 @@ async fn a_waiting_read_ends_with_a_post_or_a_closing() {
 
 #[tokio::test]
 async fn a_kept_message_replaces_its_slot_and_a_repeat_changes_nothing() {
-    let (_, relay, mine) = with_a_box().await;
+    let (_, relay, mine) = with_a_mailbox().await;
     for post in [kept(1, b"old"), kept(2, b"other"), kept(1, b"new")] {
         relay.post(&mine, &post, HOME).await.unwrap();
     }
@@ -156,8 +156,8 @@ async fn a_kept_message_replaces_its_slot_and_a_repeat_changes_nothing() {
 }
 
 #[tokio::test]
-async fn each_kind_lives_its_time_and_an_unread_box_ninety_days() {
-    let (world, relay, mine) = with_a_box().await;
+async fn each_kind_lives_its_time_and_an_unread_mailbox_ninety_days() {
+    let (world, relay, mine) = with_a_mailbox().await;
     relay.open(&secret(1), HOME).await.unwrap();
     for post in [frame(b"x"), choice(1), choice(2), kept(1, b"a")] {
         relay.post(&mine, &post, HOME).await.unwrap();
@@ -173,7 +173,7 @@ async fn each_kind_lives_its_time_and_an_unread_box_ninety_days() {
     world.pass(30 * DAY);
     assert!(relay.read(&mine, "").await.0.is_empty());
     world.pass(61 * DAY);
-    until("the box's end", async || {
+    until("the mailbox's end", async || {
         relay.post(&secret(1), &frame(b"x"), HOME).await == refused("not_found")
     })
     .await;
@@ -181,8 +181,8 @@ async fn each_kind_lives_its_time_and_an_unread_box_ninety_days() {
 }
 
 #[tokio::test]
-async fn an_address_has_its_boxes_and_choices_a_day_and_a_56_is_one_address() {
-    let (world, relay, mine) = with_a_box().await;
+async fn an_address_has_its_mailboxes_and_choices_a_day_and_a_56_is_one_address() {
+    let (world, relay, mine) = with_a_mailbox().await;
     for number in 1..=500 {
         relay
             .open(
@@ -194,7 +194,7 @@ async fn an_address_has_its_boxes_and_choices_a_day_and_a_56_is_one_address() {
     }
     assert_eq!(
         relay.open(&secret(501), "2001:db8:0:ff::2").await,
-        refused("boxes_a_day")
+        refused("mailboxes_a_day")
     );
 
     relay.open(&secret(1), "2001:db8::1").await.unwrap();
@@ -211,8 +211,8 @@ async fn an_address_has_its_boxes_and_choices_a_day_and_a_56_is_one_address() {
 }
 
 #[tokio::test]
-async fn a_box_holds_four_mebibytes_of_a_kind_and_read_frames_make_room() {
-    let (_, relay, mine) = with_a_box().await;
+async fn a_mailbox_holds_four_mebibytes_of_a_kind_and_read_frames_make_room() {
+    let (_, relay, mine) = with_a_mailbox().await;
     let large = vec![0; 1_040_000];
     relay.open(&secret(1), HOME).await.unwrap();
     for slot in 0..4 {
@@ -228,11 +228,11 @@ async fn a_box_holds_four_mebibytes_of_a_kind_and_read_frames_make_room() {
     }
     assert_eq!(
         relay.post(&mine, &kept(4, &large), HOME).await,
-        refused("box_bytes")
+        refused("mailbox_bytes")
     );
     assert_eq!(
         relay.post(&secret(1), &frame(&large), HOME).await,
-        refused("box_bytes")
+        refused("mailbox_bytes")
     );
 
     relay.post(&mine, &choice(1), HOME).await.unwrap();
@@ -276,7 +276,7 @@ async fn a_box_holds_four_mebibytes_of_a_kind_and_read_frames_make_room() {
 
 #[tokio::test]
 async fn an_address_posts_256_mebibytes_a_day() {
-    let (_, relay, mine) = with_a_box().await;
+    let (_, relay, mine) = with_a_mailbox().await;
     let large = frame(&vec![0; (1 << 20) - 3]);
     for _ in 0..192 {
         assert_ne!(
@@ -308,7 +308,7 @@ async fn an_address_posts_256_mebibytes_a_day() {
 
 #[tokio::test]
 async fn a_full_relay_keeps_what_it_has_and_still_takes_what_ends_something() {
-    let (world, mut relay, mine) = with_a_box().await;
+    let (world, mut relay, mine) = with_a_mailbox().await;
     relay.post(&mine, &kept(1, b"lent"), HOME).await.unwrap();
     relay
         .wish(&secret(1), &wish(1, &["one"]), HOME)
@@ -345,9 +345,9 @@ async fn a_full_relay_keeps_what_it_has_and_still_takes_what_ends_something() {
 }
 
 #[tokio::test]
-async fn a_full_relay_takes_four_small_kept_messages_for_each_box_and_one_sender_cannot_hold_them_all()
+async fn a_full_relay_takes_four_small_kept_messages_for_each_mailbox_and_one_sender_cannot_hold_them_all()
  {
-    let (_, mut relay, mine) = with_a_box().await;
+    let (_, mut relay, mine) = with_a_mailbox().await;
     relay
         .post(&mine, &kept(0, &vec![0; 40_000]), HOME)
         .await
@@ -384,12 +384,12 @@ async fn a_full_relay_takes_four_small_kept_messages_for_each_box_and_one_sender
 }
 
 #[tokio::test]
-async fn one_address_calls_and_pairs_at_a_box_only_so_often_and_others_still_can() {
+async fn one_address_calls_and_pairs_at_a_mailbox_only_so_often_and_others_still_can() {
     use allod_protocol::wire::frame::{Frame, LinkEnd, Part};
 
     use crate::limits::{PAIRING_FRAMES_A_DAY, SHORT_FRAMES_A_MINUTE};
 
-    let (world, relay, counter) = with_a_box().await;
+    let (world, relay, counter) = with_a_mailbox().await;
     let to = LinkEnd([1; 16]);
     let from = LinkEnd([2; 16]);
     let reply = secret(1).name();
@@ -425,8 +425,8 @@ async fn one_address_calls_and_pairs_at_a_box_only_so_often_and_others_still_can
 }
 
 #[tokio::test]
-async fn a_quote_goes_only_to_the_box_of_its_open_wish_within_the_limits() {
-    let (world, relay, other) = with_a_box().await;
+async fn a_quote_goes_only_to_the_mailbox_of_its_open_wish_within_the_limits() {
+    let (world, relay, other) = with_a_mailbox().await;
     let mine = secret(1);
     let wished = wish(1, &["one"]);
     relay.wish(&mine, &wished, HOME).await.unwrap();
@@ -479,7 +479,7 @@ async fn a_quote_goes_only_to_the_box_of_its_open_wish_within_the_limits() {
         relay
             .post(&mine, &quote("last.example", &wished, 0), HOME)
             .await,
-        refused("quotes_a_box")
+        refused("quotes_a_mailbox")
     );
     assert_eq!(
         relay
@@ -506,7 +506,7 @@ async fn a_quote_goes_only_to_the_box_of_its_open_wish_within_the_limits() {
 }
 
 #[tokio::test]
-async fn a_wishs_box_answers_strangers_the_same_until_the_round_tells_of_the_closing() {
+async fn a_wishs_mailbox_answers_strangers_the_same_until_the_round_tells_of_the_closing() {
     let world = Arc::<World>::default();
     let relay = world.relay("one").await;
     let mine = secret(1);
@@ -543,7 +543,7 @@ async fn a_wishs_box_answers_strangers_the_same_until_the_round_tells_of_the_clo
     assert_eq!(
         relay.mail(&mine, "", 0).await,
         ReadResponse {
-            boxes: Vec::new(),
+            mailboxes: Vec::new(),
             missing: vec![name(&mine)],
             reader: None,
         }
@@ -568,7 +568,7 @@ async fn a_wishs_box_answers_strangers_the_same_until_the_round_tells_of_the_clo
 
 #[tokio::test]
 async fn the_port_answers_browsers_and_refuses_what_is_too_large_unread() {
-    let (_, relay, mine) = with_a_box().await;
+    let (_, relay, mine) = with_a_mailbox().await;
     let asked = relay
         .raw(b"OPTIONS /v1/read HTTP/1.1\r\nconnection: close\r\n\r\n")
         .await;
@@ -578,7 +578,7 @@ async fn the_port_answers_browsers_and_refuses_what_is_too_large_unread() {
     );
 
     let huge = format!(
-        "POST /v1/boxes/{} HTTP/1.1\r\nconnection: close\r\ncontent-length: 2000000\r\n\r\n",
+        "POST /v1/mailboxes/{} HTTP/1.1\r\nconnection: close\r\ncontent-length: 2000000\r\n\r\n",
         name(&mine)
     );
     let huge = relay.raw(huge.as_bytes()).await;
@@ -608,7 +608,7 @@ async fn the_port_answers_browsers_and_refuses_what_is_too_large_unread() {
 
 #[tokio::test]
 async fn a_home_serves_one_relay_of_one_address_and_is_not_a_persons() {
-    let (world, mut relay, _) = with_a_box().await;
+    let (world, mut relay, _) = with_a_mailbox().await;
     let config = relay.config.clone();
     let port = relay.address;
     let start = async |config| {

@@ -1,4 +1,4 @@
-//! Routes under `/v1/mail`, which connect, list and remove mailboxes.
+//! Routes under `/v1/mail`, which connect, list and remove mail accounts.
 //!
 //! Finding the servers and logging in are two requests, so a password goes only to a host that the
 //! caller has seen.
@@ -6,8 +6,8 @@
 use std::time::Duration;
 
 use allod_api::{
-    AddMailbox, FindMailServers, Items, ListMailboxes, MAILBOX_CA_MAX_BYTES, MailServersJson,
-    MailboxJson, MailboxState, RemoveMailbox, Time,
+    AddMailAccount, FindMailServers, Items, ListMailAccounts, MAIL_ACCOUNT_CA_MAX_BYTES,
+    MailAccountJson, MailAccountState, MailServersJson, RemoveMailAccount, Time,
 };
 use allod_app::server::{Api, Reply, Routes};
 use allod_core::failure::{Failure, NodeRefusal};
@@ -17,10 +17,12 @@ use allod_mail::{
 };
 use allod_protocol::step::{store::StoreResult, tx::Tx};
 
-use super::{Mailbox, Mailboxes, discovery::discover_provider, password_slot, server_failure};
+use super::{
+    MailAccount, MailAccounts, discovery::discover_provider, password_slot, server_failure,
+};
 
-/// With [`MAILBOX_CA_MAX_BYTES`], this many fit in one row.
-const MAILBOXES_MAX: usize = 10;
+/// With [`MAIL_ACCOUNT_CA_MAX_BYTES`], this many fit in one row.
+const MAIL_ACCOUNTS_MAX: usize = 10;
 const DEFAULT_INTERVAL: Duration = Duration::from_secs(15 * 60);
 const INTERVAL_MAX_SECONDS: u64 = 30 * 86_400;
 
@@ -28,23 +30,23 @@ pub fn routes() -> Routes {
     routes!("records", [mail_list, mail_servers, mail_add, mail_remove])
 }
 
-impl From<Mailbox> for MailboxJson {
-    fn from(mailbox: Mailbox) -> Self {
-        let account = mailbox.account;
+impl From<MailAccount> for MailAccountJson {
+    fn from(mail_account: MailAccount) -> Self {
+        let account = mail_account.account;
         Self {
-            mailbox: account.address,
+            mail_account: account.address,
             imap: account.imap.url(Service::Imap),
             smtp: account.smtp.map(|smtp| smtp.url(Service::Smtp)),
-            state: mailbox.state,
-            last: mailbox.last_read_at.map(Time),
-            mails: mailbox.mail_count,
+            state: mail_account.state,
+            last: mail_account.last_read_at.map(Time),
+            mails: mail_account.mail_count,
         }
     }
 }
 
 /// The refusal of the setting with this name.
 fn invalid_setting(name: &str) -> Failure {
-    NodeRefusal::BadMailbox {
+    NodeRefusal::BadMailAccount {
         what: name.to_owned(),
     }
     .into()
@@ -61,7 +63,7 @@ fn parse_optional<G, T>(
         .transpose()
 }
 
-/// The validated settings that [`FindMailServers`] and [`AddMailbox`] have in common.
+/// The validated settings that [`FindMailServers`] and [`AddMailAccount`] have in common.
 struct GivenSettings {
     address: String,
     imap: Option<Server>,
@@ -72,7 +74,7 @@ struct GivenSettings {
 impl GivenSettings {
     /// Validates the settings. It also refuses an IMAP server that accepts no passwords.
     fn parse(request: FindMailServers) -> Reply<Self> {
-        let address = request.mailbox.trim().to_ascii_lowercase();
+        let address = request.mail_account.trim().to_ascii_lowercase();
         if !allod_mail::is_address(&address) {
             return Err(invalid_setting("address"));
         }
@@ -81,7 +83,10 @@ impl GivenSettings {
             Server::parse(&url, Service::Imap)
         })?;
         if imap.as_ref().is_some_and(provider::needs_oauth) {
-            return Err(NodeRefusal::MailNeedsOauth { mailbox: address }.into());
+            return Err(NodeRefusal::MailNeedsOauth {
+                mail_account: address,
+            }
+            .into());
         }
 
         let smtp = parse_optional("smtp", request.smtp, |url| {
@@ -128,12 +133,12 @@ impl GivenSettings {
     }
 }
 
-async fn mail_list(api: Api, _: ListMailboxes) -> Reply<Items<MailboxJson>> {
+async fn mail_list(api: Api, _: ListMailAccounts) -> Reply<Items<MailAccountJson>> {
     Ok(Items::single_page(super::load_all(&api).await?))
 }
 
-/// Finds the servers of an address: those that are given, or else those of the connected mailbox,
-/// or else those of its provider.
+/// Finds the servers of an address: those that are given, or else those of the connected mail
+/// account, or else those of its provider.
 async fn mail_servers(api: Api, request: FindMailServers) -> Reply<MailServersJson> {
     let given = GivenSettings::parse(request)?;
     let existing = super::find(&api, &given.address).await?;
@@ -146,7 +151,7 @@ async fn mail_servers(api: Api, request: FindMailServers) -> Reply<MailServersJs
             user: given.address.clone(),
             wants_app_password: false,
         },
-        (None, Some(Mailbox { account, .. })) => Settings {
+        (None, Some(MailAccount { account, .. })) => Settings {
             wants_app_password: provider::wants_app_password(&account.imap),
             imap: account.imap,
             smtp: account.smtp,
@@ -156,7 +161,7 @@ async fn mail_servers(api: Api, request: FindMailServers) -> Reply<MailServersJs
     };
 
     Ok(MailServersJson {
-        mailbox: given.address,
+        mail_account: given.address,
         imap: found.imap.url(Service::Imap),
         smtp: given
             .smtp
@@ -171,18 +176,19 @@ async fn mail_servers(api: Api, request: FindMailServers) -> Reply<MailServersJs
 /// Looks up the settings of an address's provider. It refuses a provider that is unknown or that
 /// accepts no passwords.
 async fn discover_settings(address: &str) -> Reply<Settings> {
-    let mailbox = address.to_owned();
+    let mail_account = address.to_owned();
     match discover_provider(address).await {
         Some(Provider::Known(settings)) => Ok(settings),
-        Some(Provider::NeedsOauth) => Err(NodeRefusal::MailNeedsOauth { mailbox }.into()),
-        None => Err(NodeRefusal::MailServersUnknown { mailbox }.into()),
+        Some(Provider::NeedsOauth) => Err(NodeRefusal::MailNeedsOauth { mail_account }.into()),
+        None => Err(NodeRefusal::MailServersUnknown { mail_account }.into()),
     }
 }
 
-/// Connects a mailbox, or changes one that is connected. Nothing is stored unless the logins work.
-async fn mail_add(api: Api, request: AddMailbox) -> Reply<MailboxJson> {
+/// Connects a mail account, or changes one that is connected. Nothing is stored unless the logins
+/// work.
+async fn mail_add(api: Api, request: AddMailAccount) -> Reply<MailAccountJson> {
     let given = GivenSettings::parse(FindMailServers {
-        mailbox: request.mailbox,
+        mail_account: request.mail_account,
         imap: request.imap,
         smtp: request.smtp,
         user: request.user,
@@ -203,20 +209,21 @@ async fn mail_add(api: Api, request: AddMailbox) -> Reply<MailboxJson> {
     check_logins(&account).await?;
 
     let address = account.address.clone();
-    api.step(move |tx| Ok(upsert_mailbox(tx, account, interval)?))
+    api.step(move |tx| Ok(upsert_mail_account(tx, account, interval)?))
         .await?;
     super::notify_change(&api);
 
     let saved = super::find(&api, &address)
         .await?
-        .ok_or(NodeRefusal::TooManyMailboxes {
-            most: MAILBOXES_MAX as u64,
+        .ok_or(NodeRefusal::TooManyMailAccounts {
+            most: MAIL_ACCOUNTS_MAX as u64,
         })?;
     Ok(saved.into())
 }
 
 fn validate_certificates(pem: String) -> Option<String> {
-    let is_valid = pem.len() <= MAILBOX_CA_MAX_BYTES && allod_mail::is_certificate_bundle(&pem);
+    let is_valid =
+        pem.len() <= MAIL_ACCOUNT_CA_MAX_BYTES && allod_mail::is_certificate_bundle(&pem);
     is_valid.then_some(pem)
 }
 
@@ -242,16 +249,21 @@ async fn check_logins(account: &Account) -> Reply<()> {
     Ok(())
 }
 
-/// Replaces the settings of the mailbox with this address, or else adds one unless the row is full.
-fn upsert_mailbox(tx: &mut Tx<'_>, mut account: Account, interval: Duration) -> StoreResult<()> {
+/// Replaces the settings of the mail account with this address, or else adds one unless the row is
+/// full.
+fn upsert_mail_account(
+    tx: &mut Tx<'_>,
+    mut account: Account,
+    interval: Duration,
+) -> StoreResult<()> {
     let slot = password_slot(&account.address);
     let password = account.password.take();
-    let mut row = Mailboxes::load(tx)?;
+    let mut row = MailAccounts::load(tx)?;
     row.revision += 1;
-    let new = Mailbox {
+    let new = MailAccount {
         account,
         interval,
-        state: MailboxState::Reading,
+        state: MailAccountState::Reading,
         last_read_at: None,
         mail_count: 0,
         revision: row.revision,
@@ -262,12 +274,12 @@ fn upsert_mailbox(tx: &mut Tx<'_>, mut account: Account, interval: Duration) -> 
         .iter_mut()
         .find(|old| old.account.address == new.account.address);
     if let Some(old) = existing {
-        *old = Mailbox {
+        *old = MailAccount {
             last_read_at: old.last_read_at,
             mail_count: old.mail_count,
             ..new
         };
-    } else if row.all.len() < MAILBOXES_MAX {
+    } else if row.all.len() < MAIL_ACCOUNTS_MAX {
         row.all.push(new);
     } else {
         return Ok(());
@@ -280,19 +292,20 @@ fn upsert_mailbox(tx: &mut Tx<'_>, mut account: Account, interval: Duration) -> 
     }
 }
 
-async fn mail_remove(api: Api, request: RemoveMailbox) -> Reply<Items<MailboxJson>> {
-    let address = super::require(&api, &request.mailbox)
+async fn mail_remove(api: Api, request: RemoveMailAccount) -> Reply<Items<MailAccountJson>> {
+    let address = super::require(&api, &request.mail_account)
         .await?
         .account
         .address;
     api.step(move |tx| {
-        let mut row = Mailboxes::load(tx)?;
-        row.all.retain(|mailbox| mailbox.account.address != address);
+        let mut row = MailAccounts::load(tx)?;
+        row.all
+            .retain(|mail_account| mail_account.account.address != address);
         row.save(tx);
         Ok(password_slot(&address).shred(tx)?)
     })
     .await?;
 
     super::notify_change(&api);
-    mail_list(api, ListMailboxes::new()).await
+    mail_list(api, ListMailAccounts::new()).await
 }

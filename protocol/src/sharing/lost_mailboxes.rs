@@ -1,4 +1,4 @@
-//! Notices that a relay has lost a box of ours, in which a revocation may have waited
+//! Notices that a relay has lost a mailbox of ours, in which a revocation may have waited
 //! (`docs/protocol/reach.md` §27.2).
 
 use serde::{Deserialize, Serialize};
@@ -7,7 +7,7 @@ use crate::{
     model::{
         codec::Coded,
         id::RelationshipId,
-        relay::{BoxAddress, BoxSecret, RelayUrl},
+        relay::{MailboxAddress, MailboxSecret, RelayUrl},
         time::Timestamp,
     },
     peer::{
@@ -39,22 +39,22 @@ impl Relationship {
         Ok(Grant::load_open_with(tx, self.id)?.iter().any(is_held))
     }
 
-    /// Notes that a relay has opened our box for this peer.
-    pub(crate) fn mark_box_opened(&mut self, tx: &mut Tx<'_>, address: &BoxAddress) {
-        if self.is_own_box(address) && !self.opened_relays.contains(&address.relay) {
+    /// Notes that a relay has opened our mailbox for this peer.
+    pub(crate) fn mark_mailbox_opened(&mut self, tx: &mut Tx<'_>, address: &MailboxAddress) {
+        if self.is_own_mailbox(address) && !self.opened_relays.contains(&address.relay) {
             self.opened_relays.push(address.relay.clone());
             self.save(tx);
         }
     }
 
-    /// Handles a relay's reply that our box for this peer does not exist. If it once did, the
+    /// Handles a relay's reply that our mailbox for this peer does not exist. If it once did, the
     /// relay has lost its data, and with it whatever either side had left there.
-    pub(crate) fn handle_missing_box(
+    pub(crate) fn handle_missing_mailbox(
         &mut self,
         tx: &mut Tx<'_>,
-        address: &BoxAddress,
+        address: &MailboxAddress,
     ) -> StoreResult<()> {
-        if !self.is_own_box(address) || !self.opened_relays.contains(&address.relay) {
+        if !self.is_own_mailbox(address) || !self.opened_relays.contains(&address.relay) {
             return Ok(());
         }
         self.opened_relays.retain(|relay| *relay != address.relay);
@@ -65,43 +65,48 @@ impl Relationship {
         Recalls::update(tx, self.id, Recalls::forget_post)?;
         tx.note(Note::RecallChanged(self.id));
 
-        self.record_lost_box(tx, &address.relay)
+        self.record_lost_mailbox(tx, &address.relay)
     }
 
-    /// Stores a warning that `relay` has lost our box for this peer, and notifies watchers. It
+    /// Stores a warning that `relay` has lost our mailbox for this peer, and notifies watchers. It
     /// does so only if the peer lends us something, since only then can a revocation have been
     /// lost.
-    fn record_lost_box(&self, tx: &mut Tx<'_>, relay: &RelayUrl) -> StoreResult<()> {
+    fn record_lost_mailbox(&self, tx: &mut Tx<'_>, relay: &RelayUrl) -> StoreResult<()> {
         if self.is_lending_to_us(tx)? {
-            let lost = LostBox {
+            let lost = LostMailbox {
                 relay: relay.clone(),
                 found_at: tx.wall(),
             };
-            tx.put(&Key::lost_box(self.id), &lost);
-            watch_event::emit_for_case(tx, self, "box_lost", relay);
+            tx.put(&Key::lost_mailbox(self.id), &lost);
+            watch_event::emit_for_case(tx, self, "mailbox_lost", relay);
         }
         Ok(())
     }
 
-    /// Clears the warning about a lost box, given a message that the peer wrote at `written_at`.
+    /// Clears the warning about a lost mailbox, given a message that the peer wrote at
+    /// `written_at`.
     ///
     /// A message from before we noticed the loss does not clear it: a restored relay hands out
     /// posts that are older than the revocation that it lost.
-    pub(crate) fn clear_lost_box(&self, tx: &mut Tx<'_>, written_at: Timestamp) -> StoreResult<()> {
-        if self.boxes.is_needed
-            && let Some(lost) = tx.get::<LostBox>(&Key::lost_box(self.id))?
+    pub(crate) fn clear_lost_mailbox(
+        &self,
+        tx: &mut Tx<'_>,
+        written_at: Timestamp,
+    ) -> StoreResult<()> {
+        if self.mailboxes.is_needed
+            && let Some(lost) = tx.get::<LostMailbox>(&Key::lost_mailbox(self.id))?
             && lost.found_at <= written_at
         {
-            tx.delete(&Key::lost_box(self.id));
+            tx.delete(&Key::lost_mailbox(self.id));
         }
         Ok(())
     }
 
-    /// The relay that has lost our box for this peer, for as long as [`ListLostBoxes`] lists the
-    /// peer.
-    pub(crate) fn relay_of_lost_box(&self, tx: &Tx<'_>) -> StoreResult<Option<RelayUrl>> {
-        if self.boxes.is_needed
-            && let Some(lost) = tx.get::<LostBox>(&Key::lost_box(self.id))?
+    /// The relay that has lost our mailbox for this peer, for as long as [`ListLostMailboxes`]
+    /// lists the peer.
+    pub(crate) fn relay_of_lost_mailbox(&self, tx: &Tx<'_>) -> StoreResult<Option<RelayUrl>> {
+        if self.mailboxes.is_needed
+            && let Some(lost) = tx.get::<LostMailbox>(&Key::lost_mailbox(self.id))?
             && self.is_lending_to_us(tx)?
         {
             return Ok(Some(lost.relay));
@@ -109,28 +114,28 @@ impl Relationship {
         Ok(None)
     }
 
-    /// Whether this is the address of the box in which we receive this peer's posts at one of our
-    /// relays.
-    fn is_own_box(&self, address: &BoxAddress) -> bool {
-        self.boxes.access_to(&address.relay).is_some()
-            && BoxSecret::derive(&self.box_seed(), &address.relay).name() == address.name
+    /// Whether this is the address of the mailbox in which we receive this peer's posts at one of
+    /// our relays.
+    fn is_own_mailbox(&self, address: &MailboxAddress) -> bool {
+        self.mailboxes.access_to(&address.relay).is_some()
+            && MailboxSecret::derive(&self.mailbox_seed(), &address.relay).name() == address.name
     }
 }
 
-/// A box of ours that its relay has lost. The peer has not been in contact since, and may have
+/// A mailbox of ours that its relay has lost. The peer has not been in contact since, and may have
 /// left a revocation in it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct LostBox {
+pub struct LostMailbox {
     /// The relay that lost it.
     pub relay: RelayUrl,
     /// When we noticed the loss.
     pub found_at: Timestamp,
 }
 
-impl Coded for LostBox {}
+impl Coded for LostMailbox {}
 
-/// Lists the relays that were removed and not given up. Boxes stay there while loans run, so their
-/// silence matters.
+/// Lists the relays that were removed and not given up. Mailboxes stay there while loans run, so
+/// their silence matters.
 #[derive(Debug)]
 pub struct ListRemovedRelays;
 
@@ -142,8 +147,8 @@ impl Task for ListRemovedRelays {
     }
 }
 
-/// Treats our boxes at a removed relay (see [`ListRemovedRelays`]) as lost, because the relay
-/// does not answer. The boxes are still read.
+/// Treats our mailboxes at a removed relay (see [`ListRemovedRelays`]) as lost, because the relay
+/// does not answer. The mailboxes are still read.
 ///
 /// One step handles one page of peers. Its output is the `after` of the next step, or `None` when
 /// all is done.
@@ -164,17 +169,17 @@ impl Task for GiveUpRelay {
             return Ok(None);
         }
 
-        let after = self.after.map(Key::peer_with_boxes);
+        let after = self.after.map(Key::peer_with_mailboxes);
         let page = tx.scan::<PeerRef>(
-            &Key::table(Table::PeersWithBoxes),
+            &Key::table(Table::PeersWithMailboxes),
             after.as_ref(),
             PEERS_PER_STEP,
         )?;
         for (_, PeerRef(id)) in &page {
             if let Some(peer) = Relationship::find(tx, *id)?
-                && peer.boxes.access_to(&self.relay).is_some()
+                && peer.mailboxes.access_to(&self.relay).is_some()
             {
-                peer.record_lost_box(tx, &self.relay)?;
+                peer.record_lost_mailbox(tx, &self.relay)?;
             }
         }
 
@@ -187,35 +192,36 @@ impl Task for GiveUpRelay {
     }
 }
 
-/// One peer of [`ListLostBoxes`].
+/// One peer of [`ListLostMailboxes`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LostBoxView {
+pub struct LostMailboxView {
     /// The relationship with the peer.
     pub id: RelationshipId,
     /// The peer's petname.
     pub peer: String,
-    /// Where and when the box was lost.
-    pub lost: LostBox,
+    /// Where and when the mailbox was lost.
+    pub lost: LostMailbox,
 }
 
-/// Lists the peers whose box was lost and whose grants are still open, in the order of their ids.
+/// Lists the peers whose mailbox was lost and whose grants are still open, in the order of their
+/// ids.
 #[derive(Debug)]
-pub struct ListLostBoxes {
+pub struct ListLostMailboxes {
     /// The last id of the previous page.
     pub after: Option<RelationshipId>,
     /// The most that are listed.
     pub limit: usize,
 }
 
-impl Task for ListLostBoxes {
-    type Output = Vec<LostBoxView>;
+impl Task for ListLostMailboxes {
+    type Output = Vec<LostMailboxView>;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<LostBoxView>> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<LostMailboxView>> {
         let mut views = Vec::new();
-        let mut after = self.after.map(Key::lost_box);
+        let mut after = self.after.map(Key::lost_mailbox);
         while views.len() < self.limit {
-            let page = tx.scan::<LostBox>(
-                &Key::table(Table::LostBoxes),
+            let page = tx.scan::<LostMailbox>(
+                &Key::table(Table::LostMailboxes),
                 after.as_ref(),
                 self.limit - views.len(),
             )?;
@@ -225,7 +231,7 @@ impl Task for ListLostBoxes {
             for (key, lost) in page {
                 let peer = Relationship::load(tx, key.relationship_id())?;
                 if peer.is_lending_to_us(tx)? {
-                    views.push(LostBoxView {
+                    views.push(LostMailboxView {
                         id: peer.id,
                         peer: peer.petname,
                         lost,

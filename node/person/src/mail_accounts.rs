@@ -1,5 +1,5 @@
 //! The mail accounts that the person connected, with their passwords and their status. The API
-//! calls them mailboxes. They have nothing to do with the boxes at a relay.
+//! calls them mail accounts. They have nothing to do with the boxes at a relay.
 //!
 //! They are stored in one sealed row, and each password as an outside secret, so none is searched,
 //! exported, granted or backed up. No route returns one. [`crate::mail`] reads their mail.
@@ -9,7 +9,7 @@ pub mod routes;
 
 use std::time::Duration;
 
-use allod_api::MailboxState;
+use allod_api::MailAccountState;
 use allod_app::server::{Api, Reply, rows::SingletonRow};
 use allod_core::failure::{Failure, NodeRefusal};
 pub use allod_mail::Service;
@@ -31,19 +31,19 @@ const LAST_READ_PRECISION: Duration = Duration::from_secs(60);
 
 /// The stored row.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-struct Mailboxes {
-    all: Vec<Mailbox>,
+struct MailAccounts {
+    all: Vec<MailAccount>,
     /// The last revision that was given out.
     revision: u64,
 }
 
-impl Coded for Mailboxes {}
+impl Coded for MailAccounts {}
 
-impl SingletonRow for Mailboxes {
-    const NAME: &'static str = "mailboxes";
+impl SingletonRow for MailAccounts {
+    const NAME: &'static str = "mail_accounts";
 }
 
-impl Mailboxes {
+impl MailAccounts {
     /// Loads the row, whose accounts have no passwords.
     fn load(tx: &Tx<'_>) -> StoreResult<Self> {
         Ok(tx.get(&Key::meta(Self::NAME))?.unwrap_or_default())
@@ -60,13 +60,13 @@ fn password_slot(address: &str) -> SecretSlot {
 
 /// A connected mail account, with the outcome of its last check.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub struct Mailbox {
+pub struct MailAccount {
     /// Its address is in lower case.
     pub account: Account,
     /// The pause between two checks.
     pub interval: Duration,
     /// How its last check went.
-    pub state: MailboxState,
+    pub state: MailAccountState,
     /// When it was last read to its end.
     pub last_read_at: Option<Timestamp>,
     /// How many of its mails were read.
@@ -75,27 +75,27 @@ pub struct Mailbox {
     pub revision: u64,
 }
 
-/// The state of a mailbox whose check ended with this error.
-pub const fn state_for_error(error: &Error) -> MailboxState {
+/// The state of a mail account whose check ended with this error.
+pub const fn state_for_error(error: &Error) -> MailAccountState {
     match error {
-        Error::NoPassword => MailboxState::NeedsPassword,
-        Error::LoginRefused | Error::NeedsOauth => MailboxState::LoginRefused,
-        Error::Untrusted | Error::NoTls => MailboxState::Untrusted,
+        Error::NoPassword => MailAccountState::NeedsPassword,
+        Error::LoginRefused | Error::NeedsOauth => MailAccountState::LoginRefused,
+        Error::Untrusted | Error::NoTls => MailAccountState::Untrusted,
         Error::Unreachable | Error::Misbehaved | Error::Rejected(_) | Error::OutcomeUnknown => {
-            MailboxState::Unreachable
+            MailAccountState::Unreachable
         }
     }
 }
 
-/// Loads all mailboxes, in the order in which they were added.
-pub async fn load_all(api: &Api) -> Reply<Vec<Mailbox>> {
+/// Loads all mail accounts, in the order in which they were added.
+pub async fn load_all(api: &Api) -> Reply<Vec<MailAccount>> {
     api.step(|tx| {
-        let mut all = Mailboxes::load(tx)?.all;
-        for mailbox in &mut all {
-            let stored = password_slot(&mailbox.account.address).load_text(tx)?;
-            mailbox.account.password = stored.and_then(|text| Password::new(&text));
-            if mailbox.account.password.is_none() {
-                mailbox.state = MailboxState::NeedsPassword;
+        let mut all = MailAccounts::load(tx)?.all;
+        for mail_account in &mut all {
+            let stored = password_slot(&mail_account.account.address).load_text(tx)?;
+            mail_account.account.password = stored.and_then(|text| Password::new(&text));
+            if mail_account.account.password.is_none() {
+                mail_account.state = MailAccountState::NeedsPassword;
             }
         }
         Ok(all)
@@ -103,36 +103,37 @@ pub async fn load_all(api: &Api) -> Reply<Vec<Mailbox>> {
     .await
 }
 
-/// Loads the accounts of all mailboxes.
+/// Loads the accounts of all mail accounts.
 pub async fn load_accounts(api: &Api) -> Reply<impl Iterator<Item = Account> + use<>> {
     Ok(load_all(api)
         .await?
         .into_iter()
-        .map(|mailbox| mailbox.account))
+        .map(|mail_account| mail_account.account))
 }
 
-/// Loads the mailbox with this address, ignoring case, if there is one.
-async fn find(api: &Api, address: &str) -> Reply<Option<Mailbox>> {
+/// Loads the mail account with this address, ignoring case, if there is one.
+async fn find(api: &Api, address: &str) -> Reply<Option<MailAccount>> {
     let address = address.trim();
-    let mut mailboxes = load_all(api).await?.into_iter();
-    Ok(mailboxes.find(|mailbox| mailbox.account.address.eq_ignore_ascii_case(address)))
+    let mut mail_accounts = load_all(api).await?.into_iter();
+    Ok(mail_accounts
+        .find(|mail_account| mail_account.account.address.eq_ignore_ascii_case(address)))
 }
 
-/// Loads the mailbox with this address, ignoring case.
+/// Loads the mail account with this address, ignoring case.
 ///
 /// # Errors
-/// No such mailbox is connected.
-pub async fn require(api: &Api, address: &str) -> Reply<Mailbox> {
-    let mailbox = find(api, address).await?;
-    Ok(mailbox.ok_or_else(|| NodeRefusal::NoMailbox {
-        mailbox: address.to_owned(),
+/// No such mail account is connected.
+pub async fn require(api: &Api, address: &str) -> Reply<MailAccount> {
+    let mail_account = find(api, address).await?;
+    Ok(mail_account.ok_or_else(|| NodeRefusal::NoMailAccount {
+        mail_account: address.to_owned(),
     })?)
 }
 
 /// Loads the account with this address, or all accounts if there is no address.
 ///
 /// # Errors
-/// No mailbox has the address.
+/// No mail account has the address.
 pub async fn select_accounts(api: &Api, address: Option<&str>) -> Reply<Vec<Account>> {
     Ok(match address {
         Some(address) => vec![require(api, address).await?.account],
@@ -153,15 +154,15 @@ pub async fn choose_sending_account(api: &Api, from: Option<&str>) -> Reply<Acco
 
     match (&with_smtp[..], without_smtp.first()) {
         ([only], _) => Ok(only.clone()),
-        ([first, ..], _) => Err(NodeRefusal::SeveralMailboxes {
+        ([first, ..], _) => Err(NodeRefusal::SeveralMailAccounts {
             first: first.address.clone(),
         }
         .into()),
         ([], Some(first)) => Err(NodeRefusal::MailNoSmtp {
-            mailbox: first.address.clone(),
+            mail_account: first.address.clone(),
         }
         .into()),
-        ([], None) => Err(NodeRefusal::NoMailboxes {}.into()),
+        ([], None) => Err(NodeRefusal::NoMailAccounts {}.into()),
     }
 }
 
@@ -169,13 +170,13 @@ pub async fn choose_sending_account(api: &Api, from: Option<&str>) -> Reply<Acco
 /// settings that were replaced meanwhile says nothing about the new ones, and is ignored.
 pub async fn record_check(
     api: &Api,
-    mailbox: &Mailbox,
-    state: MailboxState,
+    mail_account: &MailAccount,
+    state: MailAccountState,
     mails: Option<u64>,
 ) -> Reply<()> {
-    let revision = mailbox.revision;
+    let revision = mail_account.revision;
     let now = api.now();
-    let change = move |row: &mut Mailboxes| {
+    let change = move |row: &mut MailAccounts| {
         let Some(stored) = row
             .all
             .iter_mut()
@@ -189,7 +190,7 @@ pub async fn record_check(
         let is_recent = stored
             .last_read_at
             .is_some_and(|last| (last..last.after(LAST_READ_PRECISION)).contains(&now));
-        if state == MailboxState::Ok && !(is_recent && is_unchanged) {
+        if state == MailAccountState::Ok && !(is_recent && is_unchanged) {
             stored.last_read_at = Some(now);
         }
 
@@ -202,8 +203,8 @@ pub async fn record_check(
 #[derive(Default)]
 struct ChangeSignal(watch::Sender<()>);
 
-/// Returns a receiver that is signalled whenever a mailbox is saved or removed, and whenever the
-/// node is locked or unlocked.
+/// Returns a receiver that is signalled whenever a mail account is saved or removed, and whenever
+/// the node is locked or unlocked.
 pub fn subscribe_to_changes(api: &Api) -> watch::Receiver<()> {
     api.state::<ChangeSignal>().0.subscribe()
 }
@@ -219,16 +220,16 @@ pub fn server_failure(account: &Account, service: Service, error: Error) -> Fail
         Some(smtp) if service == Service::Smtp => smtp,
         _ => &account.imap,
     };
-    let mailbox = account.address.clone();
+    let mail_account = account.address.clone();
     let host = server.host.clone();
 
     Failure::from(match error {
-        Error::NoPassword => NodeRefusal::MailNoPassword { mailbox },
-        Error::LoginRefused => NodeRefusal::MailLoginRefused { mailbox, host },
-        Error::NeedsOauth => NodeRefusal::MailNeedsOauth { mailbox },
-        Error::Untrusted => NodeRefusal::MailUntrusted { mailbox, host },
+        Error::NoPassword => NodeRefusal::MailNoPassword { mail_account },
+        Error::LoginRefused => NodeRefusal::MailLoginRefused { mail_account, host },
+        Error::NeedsOauth => NodeRefusal::MailNeedsOauth { mail_account },
+        Error::Untrusted => NodeRefusal::MailUntrusted { mail_account, host },
         Error::NoTls => NodeRefusal::MailNoTls {
-            mailbox,
+            mail_account,
             host: server.url(service),
         },
         Error::Unreachable => NodeRefusal::MailUnreachable {

@@ -1,16 +1,16 @@
-//! The boxes that invitations and counter codes name (`docs/protocol/reach.md` §27.1).
+//! The mailboxes that invitations and counter codes name (`docs/protocol/reach.md` §27.1).
 //!
 //! A node with a relay always names them, since a phone can't dial even a public address.
 //!
 //! A person has new ones for each invitation, so that two invitations share nothing. A company has
-//! one lasting set for all its invitations and codes, since a relay allows few new boxes a day.
-//! Each of its shards draws its own set, so that no two read one box.
+//! one lasting set for all its invitations and codes, since a relay allows few new mailboxes a day.
+//! Each of its shards draws its own set, so that no two read one mailbox.
 
 use std::collections::BTreeMap;
 
 use allod_crypto::{
     SecretKey,
-    pairing::{RelayBox, Ways},
+    pairing::{RelayMailbox, Ways},
 };
 use serde::{Deserialize, Serialize};
 
@@ -20,16 +20,16 @@ use crate::{
         address::parse_multiaddr,
         codec::Coded,
         id::InvitationId,
-        relay::{BoxAddress, NamedBy, RelayAccess},
+        relay::{MailboxAddress, NamedBy, RelayAccess},
         time::Timestamp,
     },
     peer::{
-        boxes,
+        mailboxes,
         relays::{self, Relay},
         subject,
     },
     step::{
-        effect::BoxAudience,
+        effect::MailboxAudience,
         secret::StoredKey,
         shared::{self, SharedKind},
         store::StoreResult,
@@ -39,33 +39,33 @@ use crate::{
     },
 };
 
-/// The id under which a company's boxes are stored.
+/// The id under which a company's mailboxes are stored.
 pub(crate) const COUNTER_ID: InvitationId = InvitationId::from_bytes([0; 16]);
-/// The id of the boxes that it had before it last replaced its codes. They stay open, since a
+/// The id of the mailboxes that it had before it last replaced its codes. They stay open, since a
 /// customer's backup may know no other way to send a revocation.
 const FORMER_COUNTER: InvitationId = InvitationId::from_bytes([0xff; 16]);
 
-/// The ids of a company's own boxes, which its backups hold.
+/// The ids of a company's own mailboxes, which its backups hold.
 pub(crate) const COUNTERS: [InvitationId; 2] = [COUNTER_ID, FORMER_COUNTER];
 
-/// The boxes of one invitation, or of the counter.
+/// The mailboxes of one invitation, or of the counter.
 #[derive(Serialize, Deserialize)]
-pub(super) struct InvitationBoxes {
-    /// The seed from which the secret of each box is derived.
+pub(super) struct InvitationMailboxes {
+    /// The seed from which the secret of each mailbox is derived.
     seed: StoredKey,
-    /// The relays at which a box is open.
+    /// The relays at which a mailbox is open.
     relays: Vec<RelayAccess>,
     /// Whether known peers may call here too, as at the addresses beside it
     /// (`docs/protocol/connections.md` §7.4).
     accepts_hellos: bool,
 }
 
-impl Coded for InvitationBoxes {}
+impl Coded for InvitationMailboxes {}
 
-impl InvitationBoxes {
-    /// The addresses and relay boxes that a new invitation or code lists. For a person, it also
-    /// returns the new boxes, which the caller has to open. A company uses its counter's boxes,
-    /// which are opened here if they don't exist yet.
+impl InvitationMailboxes {
+    /// The addresses and relay mailboxes that a new invitation or code lists. For a person, it also
+    /// returns the new mailboxes, which the caller has to open. A company uses its counter's
+    /// mailboxes, which are opened here if they don't exist yet.
     pub(super) fn prepare_ways(
         tx: &mut Tx<'_>,
         addresses: &[String],
@@ -74,7 +74,7 @@ impl InvitationBoxes {
         Self::prepare_ways_at(tx, addresses, &accesses)
     }
 
-    /// Like [`Self::prepare_ways`], with a person's boxes at these relays.
+    /// Like [`Self::prepare_ways`], with a person's mailboxes at these relays.
     pub(super) fn prepare_ways_at(
         tx: &mut Tx<'_>,
         addresses: &[String],
@@ -97,11 +97,11 @@ impl InvitationBoxes {
 
         if !subject::is_company(tx)? {
             let fresh = Self::generate(tx, addresses, accesses);
-            ways.boxes = fresh.relay_boxes();
+            ways.mailboxes = fresh.relay_mailboxes();
             return Ok((ways, Some(fresh)));
         }
 
-        let counter: Self = match tx.get(&Key::pairing_boxes(COUNTER_ID))? {
+        let counter: Self = match tx.get(&Key::pairing_mailboxes(COUNTER_ID))? {
             Some(counter) => counter,
             None => {
                 let counter = Self::generate(tx, addresses, accesses);
@@ -109,11 +109,11 @@ impl InvitationBoxes {
                 counter
             }
         };
-        ways.boxes = counter.relay_boxes();
+        ways.mailboxes = counter.relay_mailboxes();
         Ok((ways, None))
     }
 
-    /// New boxes at these relays, for an invitation that also names `addresses`.
+    /// New mailboxes at these relays, for an invitation that also names `addresses`.
     fn generate(tx: &mut Tx<'_>, addresses: &[String], accesses: &[RelayAccess]) -> Self {
         Self {
             seed: StoredKey::from_key(&SecretKey::random(tx.rng)),
@@ -122,27 +122,27 @@ impl InvitationBoxes {
         }
     }
 
-    /// The boxes in the form that an invitation holds.
-    fn relay_boxes(&self) -> Vec<RelayBox> {
-        boxes::derive_addresses(&self.seed.key(), &self.relays)
+    /// The mailboxes in the form that an invitation holds.
+    fn relay_mailboxes(&self) -> Vec<RelayMailbox> {
+        mailboxes::derive_addresses(&self.seed.key(), &self.relays)
             .into_iter()
-            .map(|address| RelayBox {
+            .map(|address| RelayMailbox {
                 relay: address.relay.to_string(),
                 name: address.name.0,
             })
             .collect()
     }
 
-    /// Stores the row under `id`, and opens and closes boxes where its relays differ from
+    /// Stores the row under `id`, and opens and closes mailboxes where its relays differ from
     /// `before`.
     fn save(&self, tx: &mut Tx<'_>, id: InvitationId, before: &[RelayAccess]) {
-        self.move_boxes(tx, id, before, &self.relays);
-        tx.put(&Key::pairing_boxes(id), self);
+        self.move_mailboxes(tx, id, before, &self.relays);
+        tx.put(&Key::pairing_mailboxes(id), self);
     }
 
-    /// Opens and closes boxes, so that they are at the `new` relays and no longer at the `old`
+    /// Opens and closes mailboxes, so that they are at the `new` relays and no longer at the `old`
     /// ones.
-    fn move_boxes(
+    fn move_mailboxes(
         &self,
         tx: &mut Tx<'_>,
         id: InvitationId,
@@ -150,21 +150,21 @@ impl InvitationBoxes {
         new: &[RelayAccess],
     ) {
         let serves = if COUNTERS.contains(&id) {
-            BoxAudience::Counter
+            MailboxAudience::Counter
         } else {
-            BoxAudience::Invitation(id)
+            MailboxAudience::Invitation(id)
         };
-        boxes::move_boxes(tx, &self.seed.key(), serves, old, new);
+        mailboxes::move_mailboxes(tx, &self.seed.key(), serves, old, new);
     }
 
-    /// Closes all boxes, and deletes the row.
+    /// Closes all mailboxes, and deletes the row.
     fn close(&self, tx: &mut Tx<'_>, id: InvitationId) {
-        self.move_boxes(tx, id, &self.relays, &[]);
-        tx.delete(&Key::pairing_boxes(id));
+        self.move_mailboxes(tx, id, &self.relays, &[]);
+        tx.delete(&Key::pairing_mailboxes(id));
     }
 
     fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<(InvitationId, Self)>> {
-        let rows = tx.scan_all(&Key::table(Table::PairingBoxes))?;
+        let rows = tx.scan_all(&Key::table(Table::PairingMailboxes))?;
         Ok(rows
             .into_iter()
             .map(|(key, row)| (key.invitation_id(), row))
@@ -172,17 +172,17 @@ impl InvitationBoxes {
     }
 }
 
-/// A person's invitations whose relay boxes are open. Each has its expiry, or `None` once it is
-/// used, cancelled or expired. An entry is removed when its boxes are closed.
+/// A person's invitations whose relay mailboxes are open. Each has its expiry, or `None` once it is
+/// used, cancelled or expired. An entry is removed when its mailboxes are closed.
 #[derive(Default)]
-pub(super) struct OpenInvitationBoxes(BTreeMap<InvitationId, Option<Timestamp>>);
+pub(super) struct OpenInvitationMailboxes(BTreeMap<InvitationId, Option<Timestamp>>);
 
-impl OpenInvitationBoxes {
-    /// Opens the relay boxes of the counter and of usable invitations again at the start. Those of
-    /// invitations that are used, cancelled or expired are closed.
+impl OpenInvitationMailboxes {
+    /// Opens the relay mailboxes of the counter and of usable invitations again at the start. Those
+    /// of invitations that are used, cancelled or expired are closed.
     pub(super) fn reopen(tx: &mut Tx<'_>) -> StoreResult<Self> {
         let mut expiries = BTreeMap::new();
-        for (id, entrance) in InvitationBoxes::load_all(tx)? {
+        for (id, entrance) in InvitationMailboxes::load_all(tx)? {
             let row: Option<InvitationRow> = tx.get(&Key::invitation(id))?;
             if let Some(row) = row
                 && row.state == InvitationState::Open
@@ -193,19 +193,19 @@ impl OpenInvitationBoxes {
                 entrance.close(tx, id);
                 continue;
             }
-            entrance.move_boxes(tx, id, &[], &entrance.relays);
+            entrance.move_mailboxes(tx, id, &[], &entrance.relays);
         }
 
-        ensure_counter_boxes(tx)?;
+        ensure_counter_mailboxes(tx)?;
         Ok(Self(expiries))
     }
 
-    /// Stores and opens the boxes of a new invitation.
+    /// Stores and opens the mailboxes of a new invitation.
     pub(super) fn open(
         &mut self,
         tx: &mut Tx<'_>,
         id: InvitationId,
-        entrance: &InvitationBoxes,
+        entrance: &InvitationMailboxes,
         expires: Timestamp,
     ) {
         entrance.save(tx, id, &[]);
@@ -219,8 +219,8 @@ impl OpenInvitationBoxes {
         }
     }
 
-    /// Closes the relay boxes of invitations that are used, cancelled or expired, unless they are
-    /// still in use.
+    /// Closes the relay mailboxes of invitations that are used, cancelled or expired, unless they
+    /// are still in use.
     pub(super) fn close_spent(
         &mut self,
         tx: &mut Tx<'_>,
@@ -236,24 +236,24 @@ impl OpenInvitationBoxes {
             expires.is_none() && !is_in_use(*id)
         });
         for (id, _) in spent {
-            if let Some(entrance) = tx.get::<InvitationBoxes>(&Key::pairing_boxes(id))? {
+            if let Some(entrance) = tx.get::<InvitationMailboxes>(&Key::pairing_mailboxes(id))? {
                 entrance.close(tx, id);
             }
         }
         Ok(())
     }
 
-    /// When the next unused invitation with open boxes expires.
+    /// When the next unused invitation with open mailboxes expires.
     pub(super) fn next_expiry(&self) -> Option<Timestamp> {
         self.0.values().flatten().copied().min()
     }
 }
 
-/// Closes the boxes at relays that are no longer ours. The counter also gets one at each new
+/// Closes the mailboxes at relays that are no longer ours. The counter also gets one at each new
 /// relay.
 pub(crate) fn apply_relay_changes(tx: &mut Tx<'_>) -> StoreResult<()> {
     let our_relays = relays::load_ours(tx)?;
-    for (id, mut entrance) in InvitationBoxes::load_all(tx)? {
+    for (id, mut entrance) in InvitationMailboxes::load_all(tx)? {
         let old = std::mem::take(&mut entrance.relays);
         for relay in &our_relays {
             if id == COUNTER_ID || old.iter().any(|access| access.url == relay.url) {
@@ -261,7 +261,7 @@ pub(crate) fn apply_relay_changes(tx: &mut Tx<'_>) -> StoreResult<()> {
             }
         }
 
-        // A choice has its boxes at the seller's relays, which stay.
+        // A choice has its mailboxes at the seller's relays, which stay.
         for access in &old {
             let is_ours = our_relays.iter().any(|relay| relay.url == access.url);
             if access.named_by == NamedBy::Others && !is_ours {
@@ -270,35 +270,35 @@ pub(crate) fn apply_relay_changes(tx: &mut Tx<'_>) -> StoreResult<()> {
         }
         entrance.save(tx, id, &old);
     }
-    ensure_counter_boxes(tx)
+    ensure_counter_mailboxes(tx)
 }
 
 /// Opens the counter of a company that has a relay. Its customers find it there once their own
-/// boxes are gone.
-fn ensure_counter_boxes(tx: &mut Tx<'_>) -> StoreResult<()> {
+/// mailboxes are gone.
+fn ensure_counter_mailboxes(tx: &mut Tx<'_>) -> StoreResult<()> {
     if subject::is_company(tx)? {
-        InvitationBoxes::prepare_ways(tx, &[])?;
+        InvitationMailboxes::prepare_ways(tx, &[])?;
     }
     Ok(())
 }
 
-/// The boxes of this company's counter, in ascending order of relay. Each shard has its own.
-pub(crate) fn counter_boxes(tx: &Tx<'_>) -> StoreResult<Vec<BoxAddress>> {
-    let counter = tx.get::<InvitationBoxes>(&Key::pairing_boxes(COUNTER_ID))?;
+/// The mailboxes of this company's counter, in ascending order of relay. Each shard has its own.
+pub(crate) fn counter_mailboxes(tx: &Tx<'_>) -> StoreResult<Vec<MailboxAddress>> {
+    let counter = tx.get::<InvitationMailboxes>(&Key::pairing_mailboxes(COUNTER_ID))?;
     Ok(counter
-        .map(|counter| boxes::derive_addresses(&counter.seed.key(), &counter.relays))
+        .map(|counter| mailboxes::derive_addresses(&counter.seed.key(), &counter.relays))
         .unwrap_or_default())
 }
 
-/// Lists the boxes of this company's counter, for the file at its domain.
+/// Lists the mailboxes of this company's counter, for the file at its domain.
 #[derive(Debug)]
-pub struct ListCounterBoxes;
+pub struct ListCounterMailboxes;
 
-impl Task for ListCounterBoxes {
-    type Output = Vec<BoxAddress>;
+impl Task for ListCounterMailboxes {
+    type Output = Vec<MailboxAddress>;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<BoxAddress>> {
-        Ok(counter_boxes(tx)?)
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<MailboxAddress>> {
+        Ok(counter_mailboxes(tx)?)
     }
 }
 
@@ -317,8 +317,8 @@ impl CounterGeneration {
         tx.get(&Self::key())
     }
 
-    /// Gives this shard's counter new relay boxes, unless it has done so for this generation. The
-    /// present boxes stay open as the former counter, and the ones before them are closed.
+    /// Gives this shard's counter new relay mailboxes, unless it has done so for this generation.
+    /// The present mailboxes stay open as the former counter, and the ones before them are closed.
     fn begin(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if Self::load(tx)?.as_ref() == Some(&self) {
             return Ok(());
@@ -326,11 +326,15 @@ impl CounterGeneration {
 
         tx.put(&Self::key(), &self);
         SHARED.note_changed(tx, "");
-        if let Some(mut entrance) = tx.get::<InvitationBoxes>(&Key::pairing_boxes(COUNTER_ID))? {
-            if let Some(oldest) = tx.get::<InvitationBoxes>(&Key::pairing_boxes(FORMER_COUNTER))? {
+        if let Some(mut entrance) =
+            tx.get::<InvitationMailboxes>(&Key::pairing_mailboxes(COUNTER_ID))?
+        {
+            if let Some(oldest) =
+                tx.get::<InvitationMailboxes>(&Key::pairing_mailboxes(FORMER_COUNTER))?
+            {
                 oldest.close(tx, FORMER_COUNTER);
             }
-            tx.put(&Key::pairing_boxes(FORMER_COUNTER), &entrance);
+            tx.put(&Key::pairing_mailboxes(FORMER_COUNTER), &entrance);
             entrance.seed = StoredKey::from_key(&SecretKey::random(tx.rng));
             entrance.save(tx, COUNTER_ID, &[]);
         }
@@ -358,14 +362,15 @@ pub(crate) const SHARED: SharedKind = SharedKind {
     },
 };
 
-/// Gives the counter's boxes a new seed. Whoever has the old one can read and close the old boxes.
-pub(super) fn replace_counter_boxes(tx: &mut Tx<'_>) -> StoreResult<()> {
+/// Gives the counter's mailboxes a new seed. Whoever has the old one can read and close the old
+/// mailboxes.
+pub(super) fn replace_counter_mailboxes(tx: &mut Tx<'_>) -> StoreResult<()> {
     CounterGeneration(tx.random_bytes()).begin(tx)
 }
 
-/// Whether a known peer may call at the boxes of this invitation.
+/// Whether a known peer may call at the mailboxes of this invitation.
 pub(crate) fn accepts_hellos(tx: &Tx<'_>, id: InvitationId) -> StoreResult<bool> {
     Ok(tx
-        .get::<InvitationBoxes>(&Key::pairing_boxes(id))?
+        .get::<InvitationMailboxes>(&Key::pairing_mailboxes(id))?
         .is_some_and(|entrance| entrance.accepts_hellos))
 }

@@ -1,4 +1,4 @@
-//! The screens that list, connect and read mailboxes, and the news of one that fails.
+//! The screens that list, connect and read mail accounts, and the news of one that fails.
 //!
 //! The address is asked first, so that the screen with the password can name the server that will
 //! get it. No screen ever holds a password, not even the one that was just typed.
@@ -6,8 +6,8 @@
 use std::time::Duration;
 
 use allod_api::{
-    AddMailbox, FindMailServers, ListMailboxes, MailNewJson, MailServersJson, MailSyncedJson,
-    MailboxJson, MailboxState, RemoveMailbox, Secret, SyncMail, Text, Url,
+    AddMailAccount, FindMailServers, ListMailAccounts, MailAccountJson, MailAccountState,
+    MailNewJson, MailServersJson, MailSyncedJson, RemoveMailAccount, Secret, SyncMail, Text, Url,
 };
 use allod_client::{ClientError, IMPORT_DEADLINE};
 use allod_mail::{Server, Service};
@@ -28,98 +28,98 @@ pub(super) const AWAITED: Duration = Duration::from_secs(5);
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get_post(HERE, mailboxes_screen, look_up)
+        .get_post(HERE, mail_accounts_screen, look_up)
         .get_post("/mail/connect", |_| async { redirect(HERE) }, connect)
         .post("/mail/check", check)
         .post("/mail/remove", remove)
 }
 
-/// Renders the card of the import screen that leads to the mailboxes.
+/// Renders the card of the import screen that leads to the mail accounts.
 pub async fn section(context: &PageContext) -> Result<Markup, PageError> {
-    let mailboxes = context.list_first_page(ListMailboxes::new()).await?;
-    let (line, action) = if mailboxes.is_empty() {
-        (say("page-mailbox-lead"), "label-connect")
+    let mail_accounts = context.list_first_page(ListMailAccounts::new()).await?;
+    let (line, action) = if mail_accounts.is_empty() {
+        (say("page-mail-account-lead"), "label-connect")
     } else {
         (
-            join_all_names(mailboxes.iter().map(|one| &one.mailbox)),
-            "page-mailbox-see",
+            join_all_names(mail_accounts.iter().map(|one| &one.mail_account)),
+            "page-mail-account-see",
         )
     };
 
-    let row = Row::new("page-mailbox-title")
+    let row = Row::new("page-mail-account-title")
         .badge(icon_badge(Tone::Plain, Icon::Mail))
         .line(line)
-        .action(row_link(HERE, action, say("page-mailbox-title")));
+        .action(row_link(HERE, action, say("page-mail-account-title")));
     Ok(card(rows([row])))
 }
 
-async fn mailboxes_screen(context: PageContext, query: FormData) -> PageResult {
-    render_mailboxes(&context, query.value("mailbox"), None).await
+async fn mail_accounts_screen(context: PageContext, query: FormData) -> PageResult {
+    render_mail_accounts(&context, query.value("mail_account"), None).await
 }
 
 /// Renders the list, and the form for an address. `mistake` says why the typed one is refused.
-async fn render_mailboxes(
+async fn render_mail_accounts(
     context: &PageContext,
     typed: &str,
     mistake: Option<Markup>,
 ) -> PageResult {
-    let mailboxes = context.list_first_page(ListMailboxes::new()).await?;
+    let mail_accounts = context.list_first_page(ListMailAccounts::new()).await?;
     let address = Field {
         input_type: "email",
         autocomplete: "email",
-        ..Field::text("mailbox", "page-mailbox-address", typed)
+        ..Field::text("mail_account", "page-mail-account-address", typed)
     };
     let form = context.part_form(
         HERE,
         html! {
             @if let Some(mistake) = &mistake { (mistake) }
             (address.render_invalid_if(mistake.is_some()))
-            (footnote("page-mailbox-looks-up"))
+            (footnote("page-mail-account-looks-up"))
             (submit("page-go-on"))
         },
     );
 
-    context.screen(Tab::Data, "page-mailbox-title").show(html! {
+    context.screen(Tab::Data, "page-mail-account-title").show(html! {
         (back_link("/import", "label-import-a-file"))
-        (heading("page-mailbox-title", "page-mailbox-lead"))
-        (card(rows(mailboxes.iter().map(|mailbox| mailbox_row(context, mailbox)))))
-        (Card::new("page-mailbox-add").part(form))
+        (heading("page-mail-account-title", "page-mail-account-lead"))
+        (card(rows(mail_accounts.iter().map(|mail_account| mail_account_row(context, mail_account)))))
+        (Card::new("page-mail-account-add").part(form))
     })
 }
 
-fn mailbox_row(context: &PageContext, mailbox: &MailboxJson) -> Row {
-    let address = &mailbox.mailbox;
+fn mail_account_row(context: &PageContext, mail_account: &MailAccountJson) -> Row {
+    let address = &mail_account.mail_account;
     let form = |action, button: Markup| {
         context.post_form(
             action,
-            html! { (hidden_field("mailbox", address)) (button) },
+            html! { (hidden_field("mail_account", address)) (button) },
         )
     };
 
     let mut row = Row::new(bdi(address)).badge(icon_badge(Tone::Plain, Icon::Mail));
     let mut menu = Menu::new(bdi(address));
-    if let Some(last) = timestamp_of(&mailbox.last) {
+    if let Some(last) = timestamp_of(&mail_account.last) {
         row = row.line(msg!(
-            "page-mailbox-read",
-            count = mailbox.mails,
+            "page-mail-account-read",
+            count = mail_account.mails,
             when = locale().moment(last)
         ));
     }
 
-    if let Some(why) = mailbox.state.failure_id() {
+    if let Some(why) = mail_account.state.failure_id() {
         row = row
-            .line(msg!(why, mailbox = address))
-            .tag(Tone::Bad, "page-mailbox-failing")
-            .action(form(HERE, row_button("page-mailbox-again", address)));
-        if !mailbox.state.waits_for_password() {
-            menu = menu.item(form("/mail/check", main_button("page-mailbox-check")));
+            .line(msg!(why, mail_account = address))
+            .tag(Tone::Bad, "page-mail-account-failing")
+            .action(form(HERE, row_button("page-mail-account-again", address)));
+        if !mail_account.state.waits_for_password() {
+            menu = menu.item(form("/mail/check", main_button("page-mail-account-check")));
         }
-    } else if mailbox.state == MailboxState::Reading {
-        row = row.end(html! { span data-wait { (tag(Tone::Ask, "page-mailbox-reading")) } });
+    } else if mail_account.state == MailAccountState::Reading {
+        row = row.end(html! { span data-wait { (tag(Tone::Ask, "page-mail-account-reading")) } });
     } else {
         row = row.action(form(
             "/mail/check",
-            row_button("page-mailbox-check", address),
+            row_button("page-mail-account-check", address),
         ));
     }
 
@@ -133,7 +133,7 @@ fn render_refusal(context: &PageContext, error: &ClientError) -> Result<Markup, 
 
     let mut notice = Notice::warning(why.render());
     if has_code(Code::LoginRefused) {
-        notice = notice.title("page-mailbox-mistyped");
+        notice = notice.title("page-mail-account-mistyped");
     } else if has_code(Code::NeedsOauth) {
         notice = notice.link("/collect?for=mail", "page-collect-mail");
     }
@@ -141,15 +141,15 @@ fn render_refusal(context: &PageContext, error: &ClientError) -> Result<Markup, 
 }
 
 async fn look_up(context: PageContext, sent: FormData) -> PageResult {
-    let mailbox = sent.value("mailbox");
+    let mail_account = sent.value("mail_account");
     match context
-        .try_call_or_none(FindMailServers::new(mailbox))
+        .try_call_or_none(FindMailServers::new(mail_account))
         .await
     {
         Ok(servers) => {
             let unknown = MailServersJson {
-                mailbox: mailbox.into(),
-                user: mailbox.into(),
+                mail_account: mail_account.into(),
+                user: mail_account.into(),
                 ..Default::default()
             };
             Ok(password_screen(
@@ -160,7 +160,12 @@ async fn look_up(context: PageContext, sent: FormData) -> PageResult {
             ))
         }
         Err(error) => {
-            render_mailboxes(&context, mailbox, Some(render_refusal(&context, &error)?)).await
+            render_mail_accounts(
+                &context,
+                mail_account,
+                Some(render_refusal(&context, &error)?),
+            )
+            .await
         }
     }
 }
@@ -188,54 +193,54 @@ fn password_screen(
     );
 
     let label = if servers.app_password {
-        "page-mailbox-app-password"
+        "page-mail-account-app-password"
     } else {
-        "page-mailbox-password"
+        "page-mail-account-password"
     };
     let password = Field {
         input_type: "password",
         ..Field::text("password", label, "")
     };
     let settings = html! {
-        (Field::text("imap", "page-mailbox-imap", &servers.imap))
-        (Field::text("smtp", "page-mailbox-smtp", smtp))
-        (Field::text("user", "page-mailbox-user", &servers.user))
+        (Field::text("imap", "page-mail-account-imap", &servers.imap))
+        (Field::text("smtp", "page-mail-account-smtp", smtp))
+        (Field::text("user", "page-mail-account-user", &servers.user))
     };
-    let authority = TextArea::new("ca", "page-mailbox-ca", ca).rows(3);
+    let authority = TextArea::new("ca", "page-mail-account-ca", ca).rows(3);
 
     let line = if is_known {
-        say(msg!("page-mailbox-goes-to", hosts))
+        say(msg!("page-mail-account-goes-to", hosts))
     } else {
         let correct = link_to(
-            Url::new(HERE).with_param("mailbox", &servers.mailbox),
+            Url::new(HERE).with_param("mail_account", &servers.mail_account),
             "label-correct-the-address",
         );
-        html! { (say("page-mailbox-is-right")) " " (correct) }
+        html! { (say("page-mail-account-is-right")) " " (correct) }
     };
 
-    context.sheet("page-mailbox-add").response(html! {
-        (heading(msg!("page-mailbox-connect-title", mailbox = &servers.mailbox), line))
+    context.sheet("page-mail-account-add").response(html! {
+        (heading(msg!("page-mail-account-connect-title", mail_account = &servers.mail_account), line))
         (context.form("/mail/connect", html! {
             @if let Some(mistake) = &mistake { (mistake) }
-            (hidden_field("mailbox", &servers.mailbox))
+            (hidden_field("mail_account", &servers.mail_account))
             @if servers.app_password { (hidden_field("app", "yes")) }
             @if servers.connected { (hidden_field("connected", format!("{} {smtp}", servers.imap))) }
             @if !is_known { (settings) }
             (password.render_invalid_if(mistake.is_some()))
-            @if servers.app_password { (footnote("mailbox-app-password")) }
-            (fold("page-mailbox-settings", html! { @if is_known { (settings) } (authority) }))
+            @if servers.app_password { (footnote("mail-account-app-password")) }
+            (fold("page-mail-account-settings", html! { @if is_known { (settings) } (authority) }))
             @let not_now = secondary_button_to(HERE, "page-not-now");
-            (decision("mailbox-promise", not_now, main_button("label-connect")))
+            (decision("mail-account-promise", not_now, main_button("label-connect")))
         }))
     })
 }
 
 async fn connect(context: PageContext, sent: FormData) -> PageResult {
-    let mailbox = sent.value("mailbox");
+    let mail_account = sent.value("mail_account");
     let imap = sent.value("imap");
     // A new password for the same servers keeps the settings that this screen does not show.
     let connected = sent.untrimmed("connected") == format!("{imap} {}", sent.value("smtp"));
-    let request = AddMailbox::new(mailbox, Secret::new(sent.untrimmed("password")))
+    let request = AddMailAccount::new(mail_account, Secret::new(sent.untrimmed("password")))
         .imap((!connected).then_some(imap))
         .smtp(sent.non_empty("smtp"))
         .user(sent.non_empty("user"))
@@ -243,17 +248,17 @@ async fn connect(context: PageContext, sent: FormData) -> PageResult {
     let refused = match context.try_call(request).await {
         Ok(saved) => {
             let id = if saved.last.is_some() {
-                "mailbox-added-again"
+                "mail-account-added-again"
             } else {
-                "mailbox-added"
+                "mail-account-added"
             };
-            return Ok(context.redirect_with_success(HERE, msg!(id, mailbox)));
+            return Ok(context.redirect_with_success(HERE, msg!(id, mail_account)));
         }
         Err(error) => render_refusal(&context, &error)?,
     };
 
     let typed = MailServersJson {
-        mailbox: mailbox.into(),
+        mail_account: mail_account.into(),
         imap: imap.into(),
         smtp: sent.non_empty("smtp").map(str::to_owned),
         user: sent.value("user").into(),
@@ -269,24 +274,27 @@ async fn connect(context: PageContext, sent: FormData) -> PageResult {
     ))
 }
 
-/// Reads a mailbox at once.
+/// Reads a mail account at once.
 async fn check(context: PageContext, sent: FormData) -> Response {
-    let mailbox = sent.value("mailbox").to_owned();
-    context.set_flash(msg!("page-mailbox-checking", mailbox = &mailbox));
+    let mail_account = sent.value("mail_account").to_owned();
+    context.set_flash(msg!(
+        "page-mail-account-checking",
+        mail_account = &mail_account
+    ));
     let _ = tokio::time::timeout(
         AWAITED,
-        tokio::spawn(locale().scope(read_and_tell(context, mailbox))),
+        tokio::spawn(locale().scope(read_and_tell(context, mail_account))),
     )
     .await;
     redirect(HERE)
 }
 
-async fn read_and_tell(context: PageContext, mailbox: String) {
-    match context.client.call_within(SyncMail::new().mailbox(mailbox), IMPORT_DEADLINE).await {
+async fn read_and_tell(context: PageContext, mail_account: String) {
+    match context.client.call_within(SyncMail::new().mail_account(mail_account), IMPORT_DEADLINE).await {
         Ok(synced) => context.set_flash(html! {
-            @for MailSyncedJson { mailbox, new, skipped, .. } in &synced.items {
+            @for MailSyncedJson { mail_account, new, skipped, .. } in &synced.items {
                 @let is_nothing = *new == MailNewJson::default();
-                (msg!(if is_nothing { "reading-nothing" } else { "reading-new" }, mailbox, mails = new.mails))
+                (msg!(if is_nothing { "reading-nothing" } else { "reading-new" }, mail_account, mails = new.mails))
                 @for one in skipped { br; (msg!(one.why.message_id(), where = &one.place)) }
             }
         }),
@@ -296,36 +304,37 @@ async fn read_and_tell(context: PageContext, mailbox: String) {
 }
 
 async fn remove(context: PageContext, sent: FormData) -> PageResult {
-    let mailbox = sent.value("mailbox");
+    let mail_account = sent.value("mail_account");
     context
-        .call_or_redirect(RemoveMailbox::new(mailbox), HERE)
+        .call_or_redirect(RemoveMailAccount::new(mail_account), HERE)
         .await?;
-    Ok(context.redirect_with_success(HERE, msg!("mailbox-removed", mailbox)))
+    Ok(context.redirect_with_success(HERE, msg!("mail-account-removed", mail_account)))
 }
 
-/// One item for each mailbox that fails. A server that can't be reached is usually back soon, so it
-/// is not notified. A password that a restore left out has its item with the other such secrets.
+/// One item for each mail account that fails. A server that can't be reached is usually back soon,
+/// so it is not notified. A password that a restore left out has its item with the other such
+/// secrets.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
-    let mailboxes = reader.list_first_page(ListMailboxes::new()).await?;
-    let item = |one: &MailboxJson| {
+    let mail_accounts = reader.list_first_page(ListMailAccounts::new()).await?;
+    let item = |one: &MailAccountJson| {
         let line = match timestamp_of(&one.last) {
-            Some(day) => say(msg!("page-mailbox-last", day)),
-            None => say("page-mailbox-notice"),
+            Some(day) => say(msg!("page-mail-account-last", day)),
+            None => say("page-mail-account-notice"),
         };
-        let item = NewsItem::new(Rank::Mail, bdi(&one.mailbox), HERE, line)
+        let item = NewsItem::new(Rank::Mail, bdi(&one.mail_account), HERE, line)
             .icon(Icon::Mail)
-            .tag(Tone::Bad, "page-mailbox-failing")
-            .action(HERE, "page-mailbox-again")
+            .tag(Tone::Bad, "page-mail-account-failing")
+            .action(HERE, "page-mail-account-again")
             .without_done_button();
-        if one.state == MailboxState::Unreachable {
+        if one.state == MailAccountState::Unreachable {
             return item;
         }
-        item.notification("page-mailbox-notice", "page-mailbox-notice-line")
+        item.notification("page-mail-account-notice", "page-mail-account-notice-line")
     };
 
-    Ok(mailboxes
+    Ok(mail_accounts
         .iter()
-        .filter(|one| one.state.is_failing() && one.state != MailboxState::NeedsPassword)
+        .filter(|one| one.state.is_failing() && one.state != MailAccountState::NeedsPassword)
         .map(item)
         .collect())
 }

@@ -1,8 +1,8 @@
-//! Opens and closes boxes, and posts to them.
+//! Opens and closes mailboxes, and posts to them.
 
 use allod_core::relay::json::Item;
 use allod_protocol::{
-    model::{relay::BoxName, time::Timestamp},
+    model::{relay::MailboxName, time::Timestamp},
     wire::post::{Post, Quote},
 };
 use data_encoding::{BASE64, HEXLOWER};
@@ -11,17 +11,17 @@ use rusqlite::params;
 use super::ledger::{Ledger, registered_name, to_sql_millis};
 use crate::{
     limits::{
-        BOX_BYTES, CHOICE_LIFE, KEPT_GRACE_BYTES, KEPT_LIFE, QUOTE_GRACE, QUOTES_A_BOX,
-        QUOTES_A_WISH, SLOTS_A_BOX, weight,
+        CHOICE_LIFE, KEPT_GRACE_BYTES, KEPT_LIFE, MAILBOX_BYTES, QUOTE_GRACE, QUOTES_A_MAILBOX,
+        QUOTES_A_WISH, SLOTS_A_MAILBOX, weight,
     },
     notice::seller_claim,
     quota::ClientAddress,
     refusal::{Refusal, RequestResult},
 };
 
-pub(super) const NO_BOX: Refusal = Refusal::NotFound("No box of this name is open here.");
+pub(super) const NO_MAILBOX: Refusal = Refusal::NotFound("No mailbox of this name is open here.");
 
-/// The `read_day` of a box that its owner has closed, and that takes quotes until the round
+/// The `read_day` of a mailbox that its owner has closed, and that takes quotes until the round
 /// publishes the closing.
 pub(super) const CLOSING: i64 = i64::MAX;
 
@@ -50,13 +50,17 @@ struct StoredMessage {
 }
 
 impl Ledger {
-    /// Opens a box or renews it. Returns `true` if its owner must assume that messages were lost:
-    /// the box is new, or the database was restored since the owner last opened it.
-    pub(crate) fn open_box(&mut self, name: BoxName, from: ClientAddress) -> RequestResult<bool> {
+    /// Opens a mailbox or renews it. Returns `true` if its owner must assume that messages were
+    /// lost: the mailbox is new, or the database was restored since the owner last opened it.
+    pub(crate) fn open_mailbox(
+        &mut self,
+        name: MailboxName,
+        from: ClientAddress,
+    ) -> RequestResult<bool> {
         let is_new = if self.touch(name, self.today())? {
             self.acknowledge_restore(name)?
         } else {
-            self.create_box(name, from)?;
+            self.create_mailbox(name, from)?;
             true
         };
         if is_new {
@@ -65,16 +69,16 @@ impl Ledger {
         Ok(is_new)
     }
 
-    /// Opens or renews each box, and returns those that a limit kept closed. If that is all of
+    /// Opens or renews each mailbox, and returns those that a limit kept closed. If that is all of
     /// them, it refuses.
-    pub(crate) fn open_boxes(
+    pub(crate) fn open_mailboxes(
         &mut self,
-        names: &[BoxName],
+        names: &[MailboxName],
         from: ClientAddress,
-    ) -> RequestResult<Vec<BoxName>> {
+    ) -> RequestResult<Vec<MailboxName>> {
         let mut refused = Vec::new();
         for name in names {
-            match self.open_box(*name, from) {
+            match self.open_mailbox(*name, from) {
                 Ok(_) => {}
                 Err(Refusal::Limit(_)) if refused.len() + 1 < names.len() => refused.push(*name),
                 Err(refusal) => return Err(refusal),
@@ -83,35 +87,35 @@ impl Ledger {
         Ok(refused)
     }
 
-    fn create_box(&mut self, name: BoxName, from: ClientAddress) -> RequestResult<()> {
+    fn create_mailbox(&mut self, name: MailboxName, from: ClientAddress) -> RequestResult<()> {
         self.require_free_space()?;
-        self.daily.boxes.charge(from, 1, self.now())?;
-        self.insert_box(name)
+        self.daily.mailboxes.charge(from, 1, self.now())?;
+        self.insert_mailbox(name)
     }
 
-    pub(super) fn insert_box(&self, name: BoxName) -> RequestResult<()> {
+    pub(super) fn insert_mailbox(&self, name: MailboxName) -> RequestResult<()> {
         self.execute(
-            "INSERT OR REPLACE INTO boxes VALUES (?, ?)",
+            "INSERT OR REPLACE INTO mailboxes VALUES (?, ?)",
             params![name.0, self.today()],
         )?;
         Ok(())
     }
 
-    /// Removes a box with all that it holds, and closes its wish. The box of a listed wish answers
-    /// others as before until the round, or anybody could find the second of the closing by posting
-    /// to it.
-    pub(crate) fn close_box(&mut self, name: BoxName) -> RequestResult<()> {
-        self.close_wish_by_box(name)?;
+    /// Removes a mailbox with all that it holds, and closes its wish. The mailbox of a listed wish
+    /// answers others as before until the round, or anybody could find the second of the closing by
+    /// posting to it.
+    pub(crate) fn close_mailbox(&mut self, name: MailboxName) -> RequestResult<()> {
+        self.close_wish_by_mailbox(name)?;
 
-        let sql = "SELECT count(*) FROM wishes WHERE box = ? AND state = 'closing'";
+        let sql = "SELECT count(*) FROM wishes WHERE mailbox = ? AND state = 'closing'";
         let awaits_round = self.query_number(sql, [name.0])? > 0;
         if awaits_round {
             self.execute(
-                "UPDATE boxes SET read_day = ? WHERE name = ?",
+                "UPDATE mailboxes SET read_day = ? WHERE name = ?",
                 params![CLOSING, name.0],
             )?;
         } else {
-            self.execute("DELETE FROM boxes WHERE name = ?", [name.0])?;
+            self.execute("DELETE FROM mailboxes WHERE name = ?", [name.0])?;
         }
 
         self.frames.remove(name);
@@ -119,12 +123,12 @@ impl Ledger {
         Ok(())
     }
 
-    /// Stores a quote, a choice or a kept message in the box `to`, and wakes the box's readers. A
-    /// kept message replaces the one in its slot. Posting the same message again stores nothing
-    /// new.
+    /// Stores a quote, a choice or a kept message in the mailbox `to`, and wakes the mailbox's
+    /// readers. A kept message replaces the one in its slot. Posting the same message again stores
+    /// nothing new.
     pub(crate) fn post_message(
         &mut self,
-        to: BoxName,
+        to: MailboxName,
         from: ClientAddress,
         post: &Post,
         body: &[u8],
@@ -138,9 +142,9 @@ impl Ledger {
             _ => return Err(Refusal::Malformed("This message is for a board.")),
         };
         if kind != MessageKind::Quote {
-            self.reject_wish_box(to)?;
+            self.reject_wish_mailbox(to)?;
         }
-        self.require_box(to)?;
+        self.require_mailbox(to)?;
 
         let previous = self.load_slot(to, kind, slot, now)?;
         if let Some(previous) = &previous
@@ -161,7 +165,7 @@ impl Ledger {
         }
 
         self.execute(
-            "DELETE FROM messages WHERE box = ? AND kind = ? AND slot = ?",
+            "DELETE FROM messages WHERE mailbox = ? AND kind = ? AND slot = ?",
             params![to.0, kind.to_sql(), slot],
         )?;
         let opens_slot = kind == MessageKind::Kept && previous.is_none();
@@ -207,13 +211,13 @@ impl Ledger {
     /// Loads the message in a slot, unless it has expired.
     fn load_slot(
         &self,
-        name: BoxName,
+        name: MailboxName,
         kind: MessageKind,
         slot: [u8; 16],
         now: Timestamp,
     ) -> RequestResult<Option<StoredMessage>> {
         let sql = "SELECT seq, id, until, weight FROM messages \
-            WHERE box = ? AND kind = ? AND slot = ? AND until > ?";
+            WHERE mailbox = ? AND kind = ? AND slot = ? AND until > ?";
         let row: Option<(i64, [u8; 16], i64, i64)> = self
             .query_rows(
                 sql,
@@ -228,11 +232,11 @@ impl Ledger {
         }))
     }
 
-    /// Makes sure that a box has space for a message, which may replace another. A new small kept
-    /// message may evict an older one. Returns the size in bytes to record for the message.
+    /// Makes sure that a mailbox has space for a message, which may replace another. A new small
+    /// kept message may evict an older one. Returns the size in bytes to record for the message.
     fn find_space(
         &mut self,
-        to: BoxName,
+        to: MailboxName,
         from: ClientAddress,
         kind: MessageKind,
         body: &[u8],
@@ -243,7 +247,7 @@ impl Ledger {
         let space = if kind == MessageKind::Kept && replaced.is_none() && weight <= grace {
             self.allocate_slot(to, from)
         } else {
-            self.check_box_capacity(to, kind, weight)
+            self.check_mailbox_capacity(to, kind, weight)
         };
 
         match (space, replaced) {
@@ -257,29 +261,30 @@ impl Ledger {
         }
     }
 
-    /// Refuses unless a box of this name exists.
-    pub(super) fn require_box(&self, name: BoxName) -> RequestResult<()> {
-        self.query_value::<i64>("SELECT read_day FROM boxes WHERE name = ?", [name.0])?
+    /// Refuses unless a mailbox of this name exists.
+    pub(super) fn require_mailbox(&self, name: MailboxName) -> RequestResult<()> {
+        self.query_value::<i64>("SELECT read_day FROM mailboxes WHERE name = ?", [name.0])?
             .map(drop)
-            .ok_or(NO_BOX)
+            .ok_or(NO_MAILBOX)
     }
 
-    /// Refuses a box that belongs to a wish, since that takes only quotes. The refusal is the same
-    /// whether the wish is open or closed.
-    pub(super) fn reject_wish_box(&self, name: BoxName) -> RequestResult<()> {
+    /// Refuses a mailbox that belongs to a wish, since that takes only quotes. The refusal is the
+    /// same whether the wish is open or closed.
+    pub(super) fn reject_wish_mailbox(&self, name: MailboxName) -> RequestResult<()> {
         let is_free =
-            self.query_number("SELECT count(*) FROM wishes WHERE box = ?", [name.0])? == 0;
+            self.query_number("SELECT count(*) FROM wishes WHERE mailbox = ?", [name.0])? == 0;
         if is_free {
             Ok(())
         } else {
-            Err(Refusal::Malformed("A wish's box takes only quotes."))
+            Err(Refusal::Malformed("A wish's mailbox takes only quotes."))
         }
     }
 
-    /// Checks that the relay and the box have space for one more message of this kind and weight.
-    fn check_box_capacity(
+    /// Checks that the relay and the mailbox have space for one more message of this kind and
+    /// weight.
+    fn check_mailbox_capacity(
         &self,
-        name: BoxName,
+        name: MailboxName,
         kind: MessageKind,
         weight: i64,
     ) -> RequestResult<()> {
@@ -288,7 +293,7 @@ impl Ledger {
         let is_kept = kind == MessageKind::Kept;
         let exempt_bytes = if is_kept { KEPT_GRACE_BYTES as i64 } else { 0 };
         let sql = "SELECT count(*), ifnull(sum(weight) FILTER (WHERE weight > ?), 0) FROM messages
-            WHERE box = ? AND kind = ? AND until > ?";
+            WHERE mailbox = ? AND kind = ? AND until > ?";
         let values = params![
             exempt_bytes,
             name.0,
@@ -299,20 +304,20 @@ impl Ledger {
             self.query_rows(sql, values)?.pop().unwrap_or_default();
 
         if is_kept {
-            SLOTS_A_BOX.check_total(count.cast_unsigned() + 1)?;
+            SLOTS_A_MAILBOX.check_total(count.cast_unsigned() + 1)?;
         }
         if weight <= exempt_bytes {
             Ok(())
         } else {
-            BOX_BYTES.check_total((stored_weight + weight).cast_unsigned())
+            MAILBOX_BYTES.check_total((stored_weight + weight).cast_unsigned())
         }
     }
 
-    /// Records that a box's owner uses it through this day, which keeps it from expiring. A sweep
-    /// writes that day. Returns whether the box exists and is not being closed.
-    pub(super) fn touch(&mut self, name: BoxName, through: i64) -> RequestResult<bool> {
+    /// Records that a mailbox's owner uses it through this day, which keeps it from expiring. A
+    /// sweep writes that day. Returns whether the mailbox exists and is not being closed.
+    pub(super) fn touch(&mut self, name: MailboxName, through: i64) -> RequestResult<bool> {
         let day: Option<i64> =
-            self.query_value("SELECT read_day FROM boxes WHERE name = ?", [name.0])?;
+            self.query_value("SELECT read_day FROM mailboxes WHERE name = ?", [name.0])?;
         if day.is_some_and(|day| day < through) {
             let touched = self.touched.entry(name).or_default();
             *touched = through.max(*touched);
@@ -334,23 +339,23 @@ impl Ledger {
     }
 
     /// When a quote expires. It refuses a banned seller, and a wish that is not open.
-    fn quote_expiry(&self, to: BoxName, quote: &Quote) -> RequestResult<Timestamp> {
+    fn quote_expiry(&self, to: MailboxName, quote: &Quote) -> RequestResult<Timestamp> {
         self.check_domain_not_banned(&quote.seller.domain)?;
         Ok(self.open_wish_expiry(to, &quote.wish)?.after(QUOTE_GRACE))
     }
 
     /// Checks the limits on quotes for one wish, and that the seller's domain has confirmed its
     /// key.
-    fn check_quote(&self, to: BoxName, quote: &Quote) -> RequestResult<()> {
+    fn check_quote(&self, to: MailboxName, quote: &Quote) -> RequestResult<()> {
         let sellers: Vec<String> = self.query_column(
-            "SELECT domain FROM messages WHERE box = ? AND kind = ?",
+            "SELECT domain FROM messages WHERE mailbox = ? AND kind = ?",
             params![to.0, MessageKind::Quote.to_sql()],
         )?;
         let same_seller = sellers
             .iter()
             .filter(|domain| registered_name(domain) == registered_name(&quote.seller.domain));
         QUOTES_A_WISH.check_total(same_seller.count() as u64 + 1)?;
-        QUOTES_A_BOX.check_total(sellers.len() as u64 + 1)?;
+        QUOTES_A_MAILBOX.check_total(sellers.len() as u64 + 1)?;
         self.check_proven(&seller_claim(&quote.seller))
     }
 }

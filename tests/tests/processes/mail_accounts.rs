@@ -1,4 +1,4 @@
-//! Tests of connecting a mailbox, against Dovecot and Postfix.
+//! Tests of connecting a mail account, against Dovecot and Postfix.
 
 use std::fs;
 
@@ -138,7 +138,7 @@ async fn reading_changes_nothing_and_a_letter_is_sent_and_kept_once() {
 }
 
 #[test]
-fn a_mailbox_is_saved_only_after_a_verified_login_and_its_password_is_nowhere() {
+fn a_mail_account_is_saved_only_after_a_verified_login_and_its_password_is_nowhere() {
     let server = MailServer::start(&[ANA, SHOP]);
     let world = World::new(Engine::Sled);
     let mut ana = world.person("Ana");
@@ -186,7 +186,7 @@ fn a_mailbox_is_saved_only_after_a_verified_login_and_its_password_is_nowhere() 
     assert_eq!(
         ana.expect_refusal(&other).code,
         "untrusted",
-        "the authority is trusted for one mailbox alone"
+        "the authority is trusted for one email account alone"
     );
     ana.kill();
     ana.start();
@@ -225,7 +225,7 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
     let ana = world.person("Ana");
     let password = server.password(ANA);
     let type_address = |address| {
-        browser.fill("#mailbox", address);
+        browser.fill("#mail_account", address);
         browser.follow("main :is(.part, .decide) > .actions button");
     };
     let type_password = |password: &str| {
@@ -243,14 +243,14 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
     browser.follow("main a[href='/mail']");
     type_address("ana@outlook.com");
     browser.wait_for_text("#said", "Thunderbird");
-    browser.audit_screen("mailbox-oauth");
+    browser.audit_screen("mail-account-oauth");
     browser.follow("#said a");
     browser.wait_for_text(".top", "ImapMail");
     browser.go("/import/how/mail");
     browser.follow("main a[href='/mail']");
     type_address("ana@gmail.com");
     browser.wait_for_text(".top", "imap.gmail.com and smtp.gmail.com");
-    browser.audit_screen("mailbox-password");
+    browser.audit_screen("mail-account-password");
 
     browser.go("/mail");
     type_address(ANA);
@@ -258,7 +258,7 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
     browser.fill("#imap", &format!("localhost:{}", server.imaps));
     browser.click(".fold summary");
     browser.fill("#ca", &fs::read_to_string(&server.ca).unwrap());
-    browser.audit_screen("mailbox-servers");
+    browser.audit_screen("mail-account-servers");
     type_password("zibeline");
     browser.wait_for_text("#said", "rejected the username or password");
     type_password(&password);
@@ -268,7 +268,7 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
     });
     browser.go("/mail");
     browser.follow("form[action^='/mail/check'] button");
-    browser.audit_screen("mailbox-connected");
+    browser.audit_screen("mail-account-connected");
     browser.wait_for_text("#said", "since you last asked");
 
     server.change_password(ANA);
@@ -279,9 +279,9 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
     });
     browser.go("/");
     browser.wait_for_text(".rows li:has(a[href='/mail'])", "Not working");
-    browser.audit_screen("mailbox-today");
+    browser.audit_screen("mail-account-today");
     browser.follow("main .rows a[href='/mail']");
-    browser.audit_screen("mailbox-fails");
+    browser.audit_screen("mail-account-fails");
     browser.follow(".rows button.quiet");
     type_password(&server.password(ANA));
     browser.wait_for_text("#said", "from where it left off");
