@@ -12,8 +12,8 @@
 //! - [`operations`] has imports, restores, answers to rights requests, and read-only views.
 //! - [`link`] dials peers, and runs sessions and gossip hints.
 //! - [`dispatch`] passes each entry of a peer's log to the handler of its kind.
-//! - [`exchanges`] has data subject rights, standing rules, breach notices, wishes and offers, and
-//!   key rotation.
+//! - [`exchanges`] has data subject rights, standing rules, breach notices, quote requests and
+//!   offers, and key rotation.
 //! - [`sharing`] has asks, grants, the delivery of values, and revocation.
 //! - [`record`] stores our own records and their history.
 //! - [`peer`] has pairing, relationships and their signed logs.

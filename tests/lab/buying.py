@@ -1,4 +1,4 @@
-"""Stories of wishes, offers and computed answers: `ALLOD_BIN=target/debug/allod buying.py [STORY…]`."""
+"""Stories of quote requests, offers and computed answers: `ALLOD_BIN=target/debug/allod buying.py [STORY…]`."""
 
 import base64
 import datetime
@@ -116,24 +116,24 @@ def tariff(lab, name, price, **more):
     )
 
 
-def wish(node, category, *more):
+def quote_request(node, category, *more):
     return node.do(
         "intent", "add", TEXT, "--category", category, "--area", "FR-69", "--max", f"{MOST} EUR", "--until", "7d", *more
-    )["intent"]
+    )["quote_request"]
 
 
 def published(node, category, *more):
-    mine = wish(node, category)
+    mine = quote_request(node, category)
     assert node.do("intent", "publish", mine, *more, "--yes")["state"] == "published"
     return mine
 
 
 def seen(company):
-    return soon(lambda: company.do("intents"), f"a wish at {company.name}")[0]
+    return soon(lambda: company.do("intents"), f"a quote request at {company.name}")[0]
 
 
 def quote(company, price):
-    company.do("offer", "make", seen(company)["intent"], "--price", f"{price} EUR", "--ask", NAME)
+    company.do("offer", "make", seen(company)["quote_request"], "--price", f"{price} EUR", "--ask", NAME)
 
 
 def offers(node, mine, count):
@@ -181,7 +181,7 @@ def customers_voice(lab):
     ana = person(lab)
     volt, watt, ohm = shops = [lab.company(name) for name in ("volt", "watt", "ohm")]
     names = [pair(shop, ana)[1] for shop in shops]
-    mine = wish(ana, "vehicles", "--terms", "SD-BASE-DP")
+    mine = quote_request(ana, "vehicles", "--terms", "SD-BASE-DP")
     for name in names[:2]:
         assert ana.do("intent", "send", mine, name, "--say", "a used family car", "--yes")["via"] == "allod"
     got = seen(volt)
@@ -214,7 +214,7 @@ def life_management(lab):
     ):  # Both use the same in a year.
         node = person(lab, m, name=name)
         used = meter(lab, node, night, day)
-        found = offers(node, wish(node, "energy"), 4)
+        found = offers(node, quote_request(node, "energy"), 4)
         assert [o["name"] for o in found] == order and all(
             is_about(o["price"], cost(prices[o["name"]], used)) and not o["estimated"] for o in found
         ), [(o["name"], o["price"]) for o in found]
@@ -264,9 +264,9 @@ def midata(lab):
 
 
 def alone(lab):
-    "With no market and no company, a wish says what another tariff saves and writes a letter."
+    "With no market and no company, a quote request says what another tariff saves and writes a letter."
     ana = person(lab)
-    mine = wish(ana, "energy")
+    mine = quote_request(ana, "energy")
     used = meter(lab, ana, 350, 80)
     assert (ana.get(YEARLY), ana.get("answer/energy/night-share")) == (3000, 70)
     ana.do("offer", "add", mine, "--from", "Ondelle", "--file", tariff(lab, "Flat", FLAT), "--current")
@@ -302,7 +302,7 @@ def strangers(lab):
     ] and len(volt.do("intents")) == 1, found
     assert "closed" not in volt.do("offers")[0]
     choose(ana, found[0], ohm)
-    soon(lambda: not volt.do("intents") and not watt.do("intents"), "the end of the wish")
+    soon(lambda: not volt.do("intents") and not watt.do("intents"), "the end of the quote request")
     assert [c.do("offers")[0].get("closed") for c in (volt, watt, ohm)] == [True, True, None]
     assert ana.do("intent", "list")[0]["switch"] == {"stage": "chosen"}
     assert len(ana.do("peers")) == 1
@@ -326,7 +326,7 @@ def two_shards(lab, first):
 
 
 def shards(lab):
-    "Two shards post an offer once, tell their followers, list all wishes, and are found again after a move."
+    "Two shards post an offer once, tell their followers, list all quote requests, and are found again after a move."
     assert "ALLOD_DATABASE" in os.environ, "this story needs the URL of a database in ALLOD_DATABASE"
     m, price = lab.relay(), lambda once: {"currency": "EUR", "once": once}
     volt = lab.company("volt")
@@ -346,16 +346,16 @@ def shards(lab):
     pair(second, ben)
     ben.do("offer", "follow", "volt", "--category", "moving")
     van = second.do("offer", "publish", tariff(lab, "Van", price("810.00"), category="moving"))
-    his, hers = wish(ben, "moving"), published(ana, "moving")
+    his, hers = quote_request(ben, "moving"), published(ana, "moving")
     offers(ben, his, 2)
     soon(lambda: len(m.board("offers/moving/FR")) == 2, "each offer on the board, once")
     ben.do("intent", "send", his, "volt", "--yes")
-    soon(lambda: len(volt.do("intents")) == 2, "the wishes of both shards")
-    page = call(second, "intents?limit=1")
-    wishes = page["items"] + call(volt, f"intents?limit=1&after={page['next']}")["items"]
-    assert [one.get("peer", "")[:2] for one in wishes] == ["", "c-"] and page["found"] == 2, wishes
-    second.do("offer", "make", wishes[0]["intent"], "--price", "20.00 EUR", "--ask", NAME)
-    call(volt, f"intents/{wishes[1]['intent']}/offers", {"price": "30.00 EUR"})
+    soon(lambda: len(volt.do("intents")) == 2, "the quote requests of both shards")
+    page = call(second, "received-quote-requests?limit=1")
+    quote_requests = page["items"] + call(volt, f"received-quote-requests?limit=1&after={page['next']}")["items"]
+    assert [one.get("peer", "")[:2] for one in quote_requests] == ["", "c-"] and page["found"] == 2, quote_requests
+    second.do("offer", "make", quote_requests[0]["quote_request"], "--price", "20.00 EUR", "--ask", NAME)
+    call(volt, f"received-quote-requests/{quote_requests[1]['quote_request']}/offers", {"price": "30.00 EUR"})
     assert offers(ben, his, 3)[0]["price"] == "30.00 EUR"
     choose(ana, next(one for one in offers(ana, hers, 3) if one["name"] == "Van"), volt)
     ben.do("offer", "accept", next(one for one in offers(ben, his, 3) if one["name"] == "Van")["offer"], "--yes")
@@ -402,7 +402,7 @@ def gossip(lab):
         and len(volt.do("intents")) == 1
     ), found
     choose(ana, found[0], volt)
-    soon(lambda: not any(m.board("wishes/moving/FR") for m in (one, two, three)), "the end of the wish everywhere")
+    soon(lambda: not any(m.board("wishes/moving/FR") for m in (one, two, three)), "the end of the quote request everywhere")
     lab.relays_never_saw(*PRIVATE)
 
 
@@ -458,15 +458,15 @@ def unchosen(lab):
     hers = marks(" ".join(known))
     assert (
         got == seen(watt)
-        and {k for k in got if got[k]} == {"intent", "category", "area", "until", "tells"}
+        and {k for k in got if got[k]} == {"quote_request", "category", "area", "until", "tells"}
         and got["tells"] == {YEARLY: 3000}
     ), got
     for company, price in ((volt, "10812.34"), (watt, "10756.78"), (ohm, "10690.12")):
         quote(company, price)
     found = offers(ana, mine, 3)
-    assert not theirs.board("wishes/energy/FR"), "the wish went to her supplier's relay"
+    assert not theirs.board("wishes/energy/FR"), "the quote request went to her supplier's relay"
     choose(ana, found[0], ohm)
-    soon(lambda: not watt.do("intents"), "the end of the wish")
+    soon(lambda: not watt.do("intents"), "the end of the quote request")
     assert watt.domain not in lab.visited(ana), "her node visited an unchosen company's site"
     assert entries() == before and not watt.do("peers") and not volt.do("grants", "--held")
     told = "".join(loser.raw(verb, "--json").stdout for loser in (volt, watt) for verb in ("offers", "intents"))
@@ -474,13 +474,13 @@ def unchosen(lab):
     pooled = posted + (json.dumps(got) + told + held).encode()
     assert not any(shows(pooled, text) for text in (*PRIVATE, ana.ip, mine)), "the losers know who she is"
     assert len(hers) > 20 and not (found := hers & (pieces(posted) | marks(json.dumps(got) + held))), (
-        f"her wish has her marks {found}"
+        f"her quote request has her marks {found}"
     )
     assert hers & marks(her_id), "the search would not have found an id of hers"
     at_theirs = b"".join(sent for _, host, sent in lab.heard if host == "relay.volt.example")
     assert b"/v1/boards/" not in at_theirs, "her supplier's relay saw what she looks for"
     board = lambda count: soon(
-        lambda: len(bodies := m.board("wishes/travel/FR")) == count and bodies, f"{count} wishes"
+        lambda: len(bodies := m.board("wishes/travel/FR")) == count and bodies, f"{count} quote requests"
     )
     runs = lambda body: {body[n : n + 16] for n in range(len(body) - 15)}
     published(person(lab, m, name="bonaventure"), "travel")
@@ -489,13 +489,13 @@ def unchosen(lab):
         published(ana, "travel")
     bodies = [body for body in board(5) if body != his]
     assert {len(body) for body in bodies} == {2048} and not set.intersection(*map(runs, bodies)) - runs(his), (
-        "her wishes can be told from his"
+        "her quote requests can be told from his"
     )
     lab.relays_never_saw(*PRIVATE, "10756.78")
 
 
 def rounds(lab):
-    "Wishes that were posted one by one appear together."
+    "Quote requests that were posted one by one appear together."
     m = lab.relay(round="15s")
     ana = person(lab, m)
     board = lambda: len(m.board("wishes/travel/FR"))
@@ -504,7 +504,7 @@ def rounds(lab):
     for _ in range(2):
         published(ana, "travel")
         time.sleep(1)
-        assert board() == 1, "a wish appeared before its round"
+        assert board() == 1, "a quote request appeared before its round"
     ana.stop()
     assert soon(lambda: board() - 1, "the next round") == 2
 
@@ -518,7 +518,7 @@ def liars(lab):
     assert fake.refused("relay", "add", m.url, "--sell", "moving", "--area", "FR", "--yes").exit == 5
     mine = published(ana, "moving")
     quote(watt, "640.00")
-    theirs = seen(volt)["intent"]
+    theirs = seen(volt)["quote_request"]
     assert [volt.raw("offer", "make", theirs, "--price", f"{n + 1}.00 EUR").returncode for n in range(5)] == [
         0,
         0,
@@ -535,21 +535,21 @@ def liars(lab):
     assert not watt.do("peers")
     flood = person(lab, m, name="flood")
     for _ in range(24):
-        flood.raw("intent", "publish", wish(flood, "travel"), "--yes")
+        flood.raw("intent", "publish", quote_request(flood, "travel"), "--yes")
     assert [one["state"] for one in flood.do("intent", "list")] == ["private"] * 4 + ["published"] * 20
     published(ana, "travel")
-    soon(lambda: len(m.board("wishes/travel/FR")) == 21, "21 wishes")
+    soon(lambda: len(m.board("wishes/travel/FR")) == 21, "21 quote requests")
 
 
 def state(node, mine):
-    return next(one for one in node.do("intent", "list") if one["intent"] == mine)["state"]
+    return next(one for one in node.do("intent", "list") if one["quote_request"] == mine)["state"]
 
 
 def relay_fails(lab):
     "Posting and closing wait for a market, also over a restart. What the market loses is posted again."
     m = lab.relay()
     ana = person(lab, m)
-    mine = wish(ana, "moving")
+    mine = quote_request(ana, "moving")
     board = lambda: m.board("wishes/moving/FR")
     m.kill()
     assert ana.do("intent", "publish", mine, "--yes")["state"] == "queued"
@@ -569,7 +569,7 @@ def relay_fails(lab):
     m.start()
     assert board()
     ana.start()
-    soon(lambda: not board(), "the end of the wish")
+    soon(lambda: not board(), "the end of the quote request")
 
 
 def false_board(lab):
@@ -609,7 +609,7 @@ def false_board(lab):
     server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Endless)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     lab.relays["second.example"] = types.SimpleNamespace(port=server.server_port)
-    answer = json.loads(ana.raw("offer", "list", wish(ana, "moving"), "--json").stdout)
+    answer = json.loads(ana.raw("offer", "list", quote_request(ana, "moving"), "--json").stdout)
     found = answer["items"]
     assert [(o["price"], o["checked_by"], o.get("peer")) for o in found] == [
         ("1.00 EUR", "relay", None),

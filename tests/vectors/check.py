@@ -845,12 +845,12 @@ def protocol_posts(check, file, _):
         data = un(case["bytes"]).ljust(case["size"], b"\0")
         check.same(case["name"], posts.post_hash(data)[:16], case["id"])
         check.refused(case["name"], case["outcome"], outcome, data)
-    for case, owner in (("Wish", "person"), ("Offer", "shop")):
+    for case, owner in (("QuoteRequest", "person"), ("Offer", "shop")):
         inbox = taken[case][0]["inbox"]
         check.same("the inbox's key", xwing_expand(seeds[owner])[0], inbox["receiver"].hex())
         check.same("its mailbox", posts.mailbox_name(seeds[owner], inbox["mailboxes"][0]["relay"]), inbox["mailboxes"][0]["name"].hex())
     check.same("the domain's key", verify_key(seeds["domain"]), taken["Offer"][0]["seller"]["key"].hex())
-    check.same("the quoted wish", taken["Wish"][1], taken["Quote"][0]["wish"].hex())
+    check.same("the quoted quote request", taken["QuoteRequest"][1], taken["Quote"][0]["quote_request"].hex())
     check.same("the chosen offer", taken["Offer"][1], taken["Choice"][0]["offer"].hex())
 
 

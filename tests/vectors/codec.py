@@ -375,10 +375,10 @@ BODIES = {
     25: Struct(request=ID, part=U32),
     26: Struct(request=ID, part=U32, gone=Bool()),
     24: Enum(Rival=None, Contested=None),
-    28: Struct(wish=ID, category=CATEGORY, area=AREA, last_day=U16, terms=TERMS_TEXT.parts["clauses"]),
-    29: Struct(wish=ID),
+    28: Struct(quote_request=ID, category=CATEGORY, area=AREA, last_day=U16, terms=TERMS_TEXT.parts["clauses"]),
+    29: Struct(quote_request=ID),
     30: Struct(categories=Many(CATEGORY)),
-    31: Struct(id=ID, wish=Maybe(ID), takes_wish_terms=Bool(), offer=OFFER),
+    31: Struct(id=ID, quote_request=Maybe(ID), takes_quote_request_terms=Bool(), offer=OFFER),
     32: Struct(offer=ID),
     33: Struct(offer=ID, stands=Bool()),
     34: Enum(Marked=None, State=None, TakeBack=Struct(grant=ID)),
@@ -547,7 +547,7 @@ def _within_limits(kind, body):
     if kind == 30:
         return _ascends([list(CATEGORY.cases).index(one) for one in body["categories"]])
     if kind == 31:
-        return is_offer(body["offer"]) and (body["wish"] is not None or not body["takes_wish_terms"])
+        return is_offer(body["offer"]) and (body["quote_request"] is not None or not body["takes_quote_request_terms"])
     return True
 
 

@@ -6,7 +6,7 @@ from codec import HASH, ID, OPEN, STRING, U64, Bool, Enum, Many, Maybe, Struct, 
 from primitives import Refused, sha256, sign, verifies, verify_key
 
 CATEGORIES = "energy phone insurance bank home moving vehicles travel shopping other".split()
-STATEMENT = Struct(origin=STRING, key=HASH, board=STRING, content=Enum(Post=OPEN, Closing=Struct(wish=ID, until=U64)))
+STATEMENT = Struct(origin=STRING, key=HASH, board=STRING, content=Enum(Post=OPEN, Closing=Struct(quote_request=ID, until=U64)))
 NOTICE = Struct(statement=STATEMENT, signature=OPEN)
 READ = Struct(after=STRING, origin=Maybe(STRING), countries=Many(STRING), categories=Many(Enum(**dict.fromkeys(CATEGORIES))))
 REQUEST = Enum(Read=READ, News=None)
@@ -31,7 +31,7 @@ def market_gossip(check, file, _):
     for case in cases:
         check.same(case["name"], is_valid(bytes.fromhex(case["bytes"])), case["is_valid"])
     post = decode(NOTICE, bytes.fromhex(cases[0]["bytes"]))["statement"]["content"]["Post"]
-    closing = {"wish": sha256(b"allod/post/1", post)[:16], "until": 20_800 * 86_400_000}
+    closing = {"quote_request": sha256(b"allod/post/1", post)[:16], "until": 20_800 * 86_400_000}
     for case, content in zip(cases, ({"Post": post}, {"Closing": closing})):
         statement = {"origin": "https://one.example", "key": verify_key(seed), "board": "wishes/energy/FR", "content": content}
         signature = sign(seed, SIGNED_AS, encode(STATEMENT, statement))

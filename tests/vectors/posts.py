@@ -1,4 +1,4 @@
-"""Section 24 of docs/protocol/offers.md: what is posted at a relay about wishes and offers."""
+"""Section 24 of docs/protocol/offers.md: what is posted at a relay about quote requests and offers."""
 
 import re
 
@@ -19,12 +19,12 @@ NEED = Struct(category=CATEGORY, area=AREA, last_day=U16, tells=Many(Tuple(ANSWE
 INBOX = Struct(receiver=OPEN, mailboxes=Many(Struct(relay=Text(_is_relay), name=ID)))
 SELLER = Struct(domain=STRING, key=HASH, signature=OPEN)
 ENVELOPE = Struct(ciphertext=OPEN, sealed=OPEN)
-SIGNED_OFFER = Struct(offer=OFFER, inbox=INBOX, wish=Maybe(HASH), seller=SELLER)
+SIGNED_OFFER = Struct(offer=OFFER, inbox=INBOX, quote_request=Maybe(HASH), seller=SELLER)
 WITHDRAWAL = Struct(name=STRING, category=CATEGORY, countries=Many(AREA), at=U64, until=U64, seller=SELLER)
-QUOTE = Struct(wish=HASH, envelope=ENVELOPE, seller=SELLER)
+QUOTE = Struct(quote_request=HASH, envelope=ENVELOPE, seller=SELLER)
 CHOICE = Struct(offer=HASH, invitation=OPEN)
-HEAD = Enum(Wish=Struct(need=NEED, inbox=INBOX), Offer=SIGNED_OFFER, Withdrawal=WITHDRAWAL, Quote=QUOTE, Choice=ENVELOPE)
-SIZES = {"Wish": 2048, "Quote": 8192, "Choice": 4096}
+HEAD = Enum(QuoteRequest=Struct(need=NEED, inbox=INBOX), Offer=SIGNED_OFFER, Withdrawal=WITHDRAWAL, Quote=QUOTE, Choice=ENVELOPE)
+SIZES = {"QuoteRequest": 2048, "Quote": 8192, "Choice": 4096}
 
 
 def post_hash(data):
@@ -70,8 +70,8 @@ def _is_signed_offer(signed):
 
 
 VALID = {
-    "Wish": lambda wish: _is_need(wish["need"]) and _is_inbox(wish["inbox"]),
-    "Offer": lambda signed: _is_signed_offer(signed) and signed["wish"] is None and signed["offer"]["areas"],
+    "QuoteRequest": lambda quote_request: _is_need(quote_request["need"]) and _is_inbox(quote_request["inbox"]),
+    "Offer": lambda signed: _is_signed_offer(signed) and signed["quote_request"] is None and signed["offer"]["areas"],
     "Withdrawal": lambda gone: (_fits(gone["name"], 64) and 1 <= len(gone["countries"]) <= 32 and gone["until"] - gone["at"] <= 366 * 86_400_000
                                 and _is_signed(WITHDRAWAL, gone, b"allod/withdrawal/1")),
     "Quote": lambda quote: _is_signed(QUOTE, quote, b"allod/quote/1"),
@@ -107,7 +107,7 @@ def _opened(envelope, seed, what, size, kind):
 def open_quote(quote, seed):
     inside = _opened(quote["envelope"], seed, b"quote", 6400, SIGNED_OFFER)
     is_same_seller = all(inside["seller"][part] == quote["seller"][part] for part in ("domain", "key"))
-    if not (_is_signed_offer(inside) and inside["wish"] == quote["wish"] and is_same_seller):
+    if not (_is_signed_offer(inside) and inside["quote_request"] == quote["quote_request"] and is_same_seller):
         raise Refused("does_not_open")
     return inside
 

@@ -1,4 +1,4 @@
-//! Buying: wishes, the offers that are compared for them, and the choice of one.
+//! Buying: quote requests, the offers that are compared for them, and the choice of one.
 //!
 //! Every text of an offer is a stranger's, unless it was typed in. Such a text has lost its
 //! quotation marks, its direction marks and its runs of white space.
@@ -9,7 +9,7 @@ mod switch;
 use std::{collections::BTreeMap, ops::RangeInclusive};
 
 use allod_protocol::{
-    exchanges::wishes::{FollowView, WishState},
+    exchanges::quote_requests::{FollowView, QuoteRequestState},
     model::{
         relay::{Category, RelayUrl},
         time::Timestamp,
@@ -23,11 +23,11 @@ use crate::{
 };
 
 operations! {
-    /// Our wishes, newest first. One that has ended is kept for 90 days.
-    GET "/v1/wishes" ListWishes -> Items<WishJson>;
+    /// Our quote requests, newest first. One that has ended is kept for 90 days.
+    GET "/v1/quote-requests" ListQuoteRequests -> Items<QuoteRequestJson>;
 
-    /// Keeps a new wish at home.
-    POST "/v1/wishes" AddWish(
+    /// Keeps a new quote request at home.
+    POST "/v1/quote-requests" AddQuoteRequest(
         /// The user's own words, which never leave.
         text: String,
         #[schema(value_type = String)]
@@ -37,55 +37,55 @@ operations! {
         area: Option<String>,
         /// The most that the user wants to pay in the first year, as an amount. It never leaves.
         max: Option<String>,
-        /// Without it, the wish lasts as long as it may: 30 days.
+        /// Without it, the quote request lasts as long as it may: 30 days.
         #[schema(value_type = Option<String>)]
         until: Option<OrText<Timestamp>>,
         /// A set of terms. Without it, the user's usual terms.
         terms: Option<String>,
-    } -> WishJson;
+    } -> QuoteRequestJson;
 
-    /// One wish.
-    GET "/v1/wishes/{id}" ShowWish[id] -> WishJson;
+    /// One quote request.
+    GET "/v1/quote-requests/{id}" ShowQuoteRequest[id] -> QuoteRequestJson;
 
-    /// Ends a wish everywhere, and cancels a choice that still waits. `relays` are those that may
-    /// still have it.
-    POST "/v1/wishes/{id}/close" CloseWish[id] -> WishJson;
+    /// Ends a quote request everywhere, and cancels a choice that still waits. `relays` are those
+    /// that may still have it.
+    POST "/v1/quote-requests/{id}/close" CloseQuoteRequest[id] -> QuoteRequestJson;
 
-    /// Cancels a choice that still waits. The wish stays, with its offers.
-    POST "/v1/wishes/{id}/cancel" CancelChoice[id] -> WishJson;
+    /// Cancels a choice that still waits. The quote request stays, with its offers.
+    POST "/v1/quote-requests/{id}/cancel" CancelChoice[id] -> QuoteRequestJson;
 
     /// Notes how far the switch to the chosen offer has come, or which contract it replaces.
     /// Nothing leaves.
-    POST "/v1/wishes/{id}/switch" NoteSwitch[id] {
+    POST "/v1/quote-requests/{id}/switch" NoteSwitch[id] {
         /// `chosen`, `confirmed`, `done` or `dropped`.
         #[schema(value_type = Option<String>)]
         stage: Option<Word<SwitchStage>>,
         /// The `record` of a contract, `current` for the offer that was typed in as the current
         /// one, or `none`.
         replaces: Option<String>,
-    } -> WishJson;
+    } -> QuoteRequestJson;
 
-    /// Shows all that would leave with a wish. Nothing leaves.
+    /// Shows all that would leave with a quote request. Nothing leaves.
     #[serde(transparent)]
-    POST "/v1/wishes/{id}/preview" PreviewWish[id](body: TellRequest) -> WishPreviewJson;
+    POST "/v1/quote-requests/{id}/preview" PreviewQuoteRequest[id](body: TellRequest) -> QuoteRequestPreviewJson;
 
-    /// Posts a wish at our markets, and waits for them for at most five seconds.
+    /// Posts a quote request at our markets, and waits for them for at most five seconds.
     #[serde(transparent)]
-    POST "/v1/wishes/{id}/publish" PublishWish[id](body: TellRequest) -> WishJson;
+    POST "/v1/quote-requests/{id}/publish" PublishQuoteRequest[id](body: TellRequest) -> QuoteRequestJson;
 
-    /// Sends a wish to a connected company, or writes it as a letter.
+    /// Sends a quote request to a connected company, or writes it as a letter.
     #[serde(transparent)]
-    POST "/v1/wishes/{id}/send" SendWish[id](body: TellRequest) -> WishSentJson;
+    POST "/v1/quote-requests/{id}/send" SendQuoteRequest[id](body: TellRequest) -> QuoteRequestSentJson;
 
-    /// The offers for a wish, judged at home. It asks our markets first, which learn the category
-    /// and the country.
-    GET "/v1/wishes/{id}/offers" CompareOffers[id] {
+    /// The offers for a quote request, judged at home. It asks our markets first, which learn the
+    /// category and the country.
+    GET "/v1/quote-requests/{id}/offers" CompareOffers[id] {
         /// Contacts no market.
         offline: bool,
     } -> ComparisonJson;
 
     /// Types an offer in. It needs either `price` or `file`.
-    POST "/v1/wishes/{id}/offers" TypeOffer[id](
+    POST "/v1/quote-requests/{id}/offers" TypeOffer[id](
         /// The company's name.
         from: String,
     ) {
@@ -142,8 +142,8 @@ pub const YEARLY_KWH_RANGE: RangeInclusive<u32> = 1..=1_000_000;
 pub const READING_DAYS_ENOUGH: u16 = 90;
 
 states! {
-    /// How a wish reaches companies.
-    pub enum WishChannel { Relay = "relay", Allod = "allod", Letter = "letter" }
+    /// How a quote request reaches companies.
+    pub enum QuoteRequestChannel { Relay = "relay", Allod = "allod", Letter = "letter" }
 
     /// Where an offer came from.
     pub enum OfferSource { Typed = "typed", Peer = "peer", Relay = "relay" }
@@ -170,17 +170,17 @@ states! {
 }
 
 json_structs! {
-    /// One wish of ours.
+    /// One quote request of ours.
     #[derive(Clone)]
-    pub struct WishJson {
-        intent: String,
+    pub struct QuoteRequestJson {
+        quote_request: String,
         text: String,
         category: Word<Category> as String,
         area: String,
         until: Time,
-        /// `private`, `queued`, `published`, `chosen` or `closed`. A wish whose time is over is
-        /// closed.
-        state: Word<WishState> as String,
+        /// `private`, `queued`, `published`, `chosen` or `closed`. A quote request whose time is
+        /// over is closed.
+        state: Word<QuoteRequestState> as String,
         max: Option<OfferAmount> as Option<String>,
         /// The code or name of the terms that it goes under.
         terms: Option<String>,
@@ -190,18 +190,19 @@ json_structs! {
         waits_for?: Vec<RelayUseJson>,
         /// The peers that it was sent to in the user's name.
         sent_to: Vec<String>,
-        /// The user's last choice, also if that failed. The wish is then open again until its end.
+        /// The user's last choice, also if that failed. The quote request is then open again until
+        /// its end.
         choice?: Option<ChoiceJson>,
         /// What follows the choice, unless that has failed.
         switch?: Option<SwitchJson>,
     }
 }
 
-impl WishJson {
+impl QuoteRequestJson {
     /// Whether it is chosen or closed.
     #[must_use]
     pub fn has_ended(&self) -> bool {
-        self.state == WishState::Chosen || self.state == WishState::Closed
+        self.state == QuoteRequestState::Chosen || self.state == QuoteRequestState::Closed
     }
 
     /// Whether a choice is made, and nothing is lent for it yet.
@@ -209,7 +210,7 @@ impl WishJson {
     pub fn is_waiting(&self) -> bool {
         self.chosen()
             .is_some_and(|choice| choice.state == ChoiceState::Queued)
-            && self.state != WishState::Closed
+            && self.state != QuoteRequestState::Closed
     }
 
     /// Whether the user can still ask for offers, and choose one.
@@ -235,7 +236,7 @@ impl WishJson {
 }
 
 json_structs! {
-    /// What goes along with a wish. Nothing does unless it is named here.
+    /// What goes along with a quote request. Nothing does unless it is named here.
     #[derive(Clone, Default)]
     #[serde(deny_unknown_fields)]
     pub struct TellRequest {
@@ -244,7 +245,8 @@ json_structs! {
         tell: Vec<String>,
         /// One sentence for the companies, of at most 400 bytes.
         say: Option<String>,
-        /// The company that is asked in the user's name. Without it, the wish is for markets.
+        /// The company that is asked in the user's name. Without it, the quote request is for
+        /// markets.
         who: Option<String>,
         /// `en` or `fr`: the language of a letter.
         lang: Option<String>,
@@ -253,11 +255,11 @@ json_structs! {
         digest: Option<String>,
     }
 
-    /// All that would leave with a wish, and where it would go.
+    /// All that would leave with a quote request, and where it would go.
     #[derive(Default)]
-    pub struct WishPreviewJson {
+    pub struct QuoteRequestPreviewJson {
         /// `relay`, `allod` or `letter`.
-        via: Word<WishChannel> as String,
+        via: Word<QuoteRequestChannel> as String,
         category: String,
         area: String,
         /// The last day, in UTC, as `2027-01-13`.
@@ -265,15 +267,15 @@ json_structs! {
         /// The values of the answers, by path.
         tells: BTreeMap<String, Value> as Object,
         says: Option<String>,
-        /// With `relay`: each market in use. Those without a `problem` get the wish and see the
-        /// user's IP address.
+        /// With `relay`: each market in use. Those without a `problem` get the quote request and
+        /// see the user's IP address.
         relays: Vec<RelayUseJson>,
-        /// With `allod` and `letter`: the company, which knows whom the wish is from.
+        /// With `allod` and `letter`: the company, which knows whom the quote request is from.
         to: Option<String>,
         /// With `allod` and `letter`: the terms that go along.
         clauses: Vec<ClauseJson>,
-        /// With `allod` and `letter`: the markets that this wish is published at, where the company
-        /// can recognise it.
+        /// With `allod` and `letter`: the markets that this quote request is published at, where
+        /// the company can recognise it.
         published_at?: Vec<String>,
         /// With `letter`: the whole letter. Allod does not send it.
         letter: Option<Letter>,
@@ -285,8 +287,8 @@ json_structs! {
     pub struct RelayUseJson {
         relay: String,
         /// `of_peer`, `unreachable`, `refused`, `limit` or `partly`. In this order: a company that
-        /// knows the user runs it, so it gets no new wish and its board is not read; it did not
-        /// answer; it said no; one of its limits is reached; it was only read in part.
+        /// knows the user runs it, so it gets no new quote request and its board is not read; it
+        /// did not answer; it said no; one of its limits is reached; it was only read in part.
         problem?: Option<String>,
         /// The company that runs it, if that is the problem.
         peer?: Option<String>,
@@ -305,10 +307,10 @@ impl RelayUseJson {
 }
 
 json_structs! {
-    /// How a wish went to one company.
-    pub struct WishSentJson {
+    /// How a quote request went to one company.
+    pub struct QuoteRequestSentJson {
         /// `allod` or `letter`.
-        via: Word<WishChannel> as String,
+        via: Word<QuoteRequestChannel> as String,
         /// The files of a letter. The command line writes them, so the route leaves this empty.
         files: Vec<String>,
         told: Vec<ToldJson>,
@@ -320,12 +322,12 @@ json_structs! {
         offer: String,
     }
 
-    /// The offers for one wish, judged at home.
+    /// The offers for one quote request, judged at home.
     pub struct ComparisonJson {
         /// Eligible ones first. Then those with a price in `currency`, cheapest first, then other
         /// currencies, then those without a price.
         items: Vec<ComparedJson>,
-        wish: WishJson,
+        quote_request: QuoteRequestJson,
         /// That of the user's present offer, else of their highest price, else of most offers.
         currency: Option<String>,
         /// The readings that prices by kWh were computed from, if there are any.
@@ -335,8 +337,8 @@ json_structs! {
         /// The yearly kWh on a confirmed bill, if prices were computed from that because the user
         /// typed none.
         billed_kwh?: Option<crate::SuggestionJson>,
-        /// Each market in use. One that was asked saw the user's IP address, and the wish's
-        /// category and country.
+        /// Each market in use. One that was asked saw the user's IP address, and the quote
+        /// request's category and country.
         relays: Vec<RelayUseJson>,
         /// How many standing offers of markets are left out since the user blocked their domain.
         blocked: u64,
@@ -371,7 +373,7 @@ json_structs! {
         peer?: Option<String>,
         /// `typed`, `peer` or `relay`.
         via: Word<OfferSource> as String,
-        /// It was made for this wish, and is no standing offer.
+        /// It was made for this quote request, and is no standing offer.
         quote: bool,
         /// It is what the user has now.
         current: bool,
@@ -413,11 +415,11 @@ json_structs! {
         purpose: String,
         /// For how long they are lent, as `30d` or `1y`.
         keeps: String,
-        /// Whether the seller accepts the wish's terms. Null for a typed offer.
+        /// Whether the seller accepts the quote request's terms. Null for a typed offer.
         takes_terms: Option<bool>,
         /// The codes of the terms that the seller accepts.
         terms: Vec<String>,
-        /// When it ends. Null for a typed offer, which lasts as long as its wish.
+        /// When it ends. Null for a typed offer, which lasts as long as its quote request.
         valid: Option<Time>,
     }
 }
@@ -503,12 +505,12 @@ json_structs! {
     #[derive(Clone, Default)]
     #[serde(deny_unknown_fields)]
     pub struct ChoiceRequest {
-        /// The wish, which is needed only if the offer fits several open ones.
-        wish: Option<String>,
+        /// The quote request, which is needed only if the offer fits several open ones.
+        quote_request: Option<String>,
         /// Lends only these of the paths that the offer asks for. A sensitive one is lent only if
         /// it is named here. It may also name the answers of the preview's `reveals`.
         only: Option<Vec<String>>,
-        /// Terms in place of the wish's.
+        /// Terms in place of the quote request's.
         terms: Option<String>,
         /// The `digest` of the preview. If anything else would leave now, the request is refused
         /// with `conflict`.
@@ -520,7 +522,7 @@ json_structs! {
     /// All that would leave with a choice. An offer that is over, not eligible or against the
     /// user's terms has no preview.
     pub struct ChoicePreviewJson {
-        wish: String,
+        quote_request: String,
         /// The seller also learns that the user meets its `requires`.
         offer: ComparedJson,
         /// The name by which Allod introduces the user, if the seller does not know them yet.
@@ -565,8 +567,8 @@ json_structs! {
         /// The seller, once it is connected.
         peer?: Option<String>,
         grant?: Option<String>,
-        /// Why it waits or failed: the message `wishes-choice-` and this word says it, with the
-        /// facts `from` and `name`.
+        /// Why it waits or failed: the message `quote-requests-choice-` and this word says it, with
+        /// the facts `from` and `name`.
         because?: Option<String>,
     }
 }

@@ -9,10 +9,10 @@ use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
 use crate::{
-    AgeCheckJson, AskedJson, ConfirmRequest, GivenJson, IntentsJson, InvitedJson, Items,
-    MessageJson, MessagesJson, OpenRightJson, OrText, OwnOfferJson, PairingJson, PairingState,
-    QuoteRequest, Raw, RightPartRequest, Routing::*, SellingSubject::*, Time, WaitingForJson, Word,
-    to_texts,
+    AgeCheckJson, AskedJson, ConfirmRequest, GivenJson, InvitedJson, Items, MessageJson,
+    MessagesJson, OpenRightJson, OrText, OwnOfferJson, PairingJson, PairingState, QuoteInput, Raw,
+    ReceivedQuoteRequestsJson, RightPartRequest, Routing::*, SellingSubject::*, Time,
+    WaitingForJson, Word, to_texts,
 };
 
 operations! {
@@ -169,25 +169,25 @@ operations! {
         body: RightPartRequest,
     ) -> WaitingForJson, routing = Customer;
 
-    /// The open wishes of customers and relays, in the order in which they came. Relays are read
-    /// in the background.
-    GET "/v1/intents" GatewayListIntents {
+    /// The open quote requests of customers and relays, in the order in which they came. Relays are
+    /// read in the background.
+    GET "/v1/received-quote-requests" GatewayListQuoteRequests {
         category: Option<String>,
-        /// Only wishes that overlap this area, such as `FR` or `FR-69`.
+        /// Only quote requests that overlap this area, such as `FR` or `FR-69`.
         area: Option<String>,
         /// `customers` or `relays`.
         from: Option<String>,
         limit: Option<usize>,
         after: Option<String>,
-        /// Seconds to wait if no wish fits
+        /// Seconds to wait if no quote request fits
         #[schema(maximum = 60)]
         wait: Option<u64>,
-    } -> IntentsJson, routing = Selling(Wishes);
+    } -> ReceivedQuoteRequestsJson, routing = Selling(QuoteRequests);
 
-    /// Answers a wish with a quote, of which a company may make three.
+    /// Answers a quote request with a quote, of which a company may make three.
     #[serde(transparent)]
-    POST "/v1/intents/{id}/offers" GatewayMakeQuote[id](body: QuoteRequest)
-        -> OwnOfferJson, routing = Selling(Wish);
+    POST "/v1/received-quote-requests/{id}/offers" GatewayMakeQuote[id](body: QuoteInput)
+        -> OwnOfferJson, routing = Selling(QuoteRequest);
 
     /// The company's standing offers and quotes, newest first.
     GET "/v1/offers" GatewayListOffers { limit: Option<usize>, after: Option<String> }

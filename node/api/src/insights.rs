@@ -175,7 +175,7 @@ json_structs! {
         is_water?: bool,
         /// Where `value` came from.
         source: PriceSource,
-        /// The id of that bill, notice or wish.
+        /// The id of that bill, notice or quote request.
         source_id?: Option<String>,
         /// The price by its payments alone, if their pattern shows the contract.
         paid?: Option<String>,
@@ -205,7 +205,7 @@ json_structs! {
         /// The first day of the higher price.
         since: Option<String>,
         /// The id of its last payment, which `/v1/payments` takes as `contract` if `paid` is
-        /// present. Without any payment, the id of its wish.
+        /// present. Without any payment, the id of its quote request.
         record: String,
         /// The number of its payments in the last three years.
         count: u64,
@@ -216,11 +216,11 @@ json_structs! {
         name?: Option<String>,
         /// The cancellation that ends it.
         cancelled?: Option<CancelledJson>,
-        /// The wish whose chosen offer replaces it.
+        /// The quote request whose chosen offer replaces it.
         replaced_by?: Option<String>,
         /// That switch has ended it, and the payments don't show otherwise.
         switched?: bool,
-        /// The wish whose chosen offer it came from.
+        /// The quote request whose chosen offer it came from.
         chosen_for?: Option<String>,
     }
 

@@ -12,7 +12,8 @@ operations! {
         /// `https://HOST[:PORT]`, or the host alone.
         relay: String,
     ) {
-        /// The categories whose wishes a company reads there. It needs `areas` and a proven domain.
+        /// The categories whose quote requests a company reads there. It needs `areas` and a proven
+        /// domain.
         sells: Vec<String>,
         /// Where it sells, such as `FR` or `FR-69`.
         areas: Vec<String>,
@@ -37,8 +38,8 @@ json_structs! {
         relay: String,
         /// Whether it answered just now.
         online: bool,
-        /// How often it releases new wishes, in seconds. It is null while the relay does not
-        /// answer.
+        /// How often it releases new quote requests, in seconds. It is null while the relay does
+        /// not answer.
         round_s: Option<u64>,
         sells: Vec<String>,
         areas: Vec<String>,

@@ -51,9 +51,9 @@ pub enum Routing {
 /// What an operation about selling concerns.
 #[derive(Clone, Copy)]
 pub enum SellingSubject {
-    Wishes,
-    /// One wish, which one shard has.
-    Wish,
+    QuoteRequests,
+    /// One quote request, which one shard has.
+    QuoteRequest,
     Offers,
     /// A standing offer that this node's shard publishes for all.
     NewOffer,

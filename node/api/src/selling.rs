@@ -1,4 +1,4 @@
-//! A company's side of buying: the wishes that it can answer, and its offers and quotes.
+//! A company's side of buying: the quote requests that it can answer, and its offers and quotes.
 
 use std::collections::BTreeMap;
 
@@ -10,11 +10,11 @@ use crate::{
 };
 
 operations! {
-    /// The open wishes of customers and markets, oldest first. The first page asks the markets, for
-    /// at most five seconds.
-    GET "/v1/intents" ListIntents {
+    /// The open quote requests of customers and markets, oldest first. The first page asks the
+    /// markets, for at most five seconds.
+    GET "/v1/received-quote-requests" ListReceivedQuoteRequests {
         category: Option<String>,
-        /// Only wishes that overlap this area, such as `FR` or `FR-69`.
+        /// Only quote requests that overlap this area, such as `FR` or `FR-69`.
         area: Option<String>,
         /// `customers` or `relays`.
         from: Option<String>,
@@ -24,16 +24,16 @@ operations! {
         newest: bool,
         /// Asks no market, and lists what was read before
         offline: bool,
-    } -> IntentsJson, routing = Selling(Wishes);
+    } -> ReceivedQuoteRequestsJson, routing = Selling(QuoteRequests);
 
-    /// One open wish.
-    GET "/v1/intents/{id}" ShowIntent[id] -> IntentJson, routing = Selling(Wish);
+    /// One open quote request.
+    GET "/v1/received-quote-requests/{id}" ShowReceivedQuoteRequest[id] -> ReceivedQuoteRequestJson, routing = Selling(QuoteRequest);
 
-    /// Answers a wish with a quote, of which a company may make three. It waits for markets for at
-    /// most five seconds.
+    /// Answers a quote request with a quote, of which a company may make three. It waits for
+    /// markets for at most five seconds.
     #[serde(transparent)]
-    POST "/v1/intents/{id}/offers" MakeQuote[id](body: QuoteRequest)
-        -> OwnOfferJson, routing = Selling(Wish);
+    POST "/v1/received-quote-requests/{id}/offers" MakeQuote[id](body: QuoteInput)
+        -> OwnOfferJson, routing = Selling(QuoteRequest);
 
     /// Our standing offers and quotes, newest first. One that has ended stays for a week, or a year
     /// if it was chosen.
@@ -52,7 +52,8 @@ operations! {
     /// Withdraws an offer or a quote. Those who chose it stay customers.
     POST "/v1/offers/{id}/withdraw" WithdrawOffer[id] -> OwnOfferJson, routing = Selling(Offer);
 
-    /// The standing offers, whom they can reach, and how many wishes are open. No market is asked.
+    /// The standing offers, whom they can reach, and how many quote requests are open. No market is
+    /// asked.
     GET "/v1/selling" ShowSelling -> SellingJson, routing = Selling(Overview);
 }
 
@@ -75,10 +76,10 @@ states! {
 same_cases!(Ending => OfferEnding: Expired, Withdrawn, Replaced);
 
 json_structs! {
-    /// An open wish. A stranger's has only what they posted.
+    /// An open quote request. A stranger's has only what they posted.
     #[derive(Default)]
-    pub struct IntentJson {
-        intent: String,
+    pub struct ReceivedQuoteRequestJson {
+        quote_request: String,
         category: String,
         area: String,
         until: Time,
@@ -101,34 +102,35 @@ json_structs! {
         quotes_left?: Option<usize>,
     }
 
-    /// A page of the open wishes, in the order in which they came.
+    /// A page of the open quote requests, in the order in which they came.
     #[derive(Default)]
-    pub struct IntentsJson {
-        items: Vec<IntentJson>,
+    pub struct ReceivedQuoteRequestsJson {
+        items: Vec<ReceivedQuoteRequestJson>,
         /// Give it as `after` to read on; absent on the last page.
         next?: Option<String>,
-        /// Give it as `after` to get the wishes that come later. After a restart or an unlock, an
-        /// older cursor lists all open wishes again.
+        /// Give it as `after` to get the quote requests that come later. After a restart or an
+        /// unlock, an older cursor lists all open quote requests again.
         cursor: String,
-        /// How many wishes fit, on all pages.
+        /// How many quote requests fit, on all pages.
         found: usize,
-        /// The markets that did not answer, or are still being read. Their wishes may be missing or
-        /// closed.
+        /// The markets that did not answer, or are still being read. Their quote requests may be
+        /// missing or closed.
         behind?: Vec<String>,
-        /// Present if the boards hold more wishes than Allod keeps, so that the oldest are missing.
+        /// Present if the boards hold more quote requests than Allod keeps, so that the oldest are
+        /// missing.
         cut?: bool,
     }
 }
 
-impl Listing for IntentsJson {
-    type Item = IntentJson;
+impl Listing for ReceivedQuoteRequestsJson {
+    type Item = ReceivedQuoteRequestJson;
 }
 
 json_structs! {
-    /// A quote for one wish. It needs either `price` or `file`.
+    /// A quote for one quote request. It needs either `price` or `file`.
     #[derive(Default)]
     #[serde(deny_unknown_fields)]
-    pub struct QuoteRequest {
+    pub struct QuoteInput {
         /// One payment, such as `620.00 EUR`.
         price: Option<String>,
         /// An offer's file. The next three members replace its own.
@@ -157,12 +159,12 @@ json_structs! {
         /// When it was made, in milliseconds since 1970. It is present if the company's store is in
         /// PostgreSQL.
         issued_ms?: Option<u64>,
-        /// The wish that it answers, if it is a quote.
-        intent?: Option<String>,
-        /// Present if that wish is no longer open, and this quote was not chosen. The seller is not
-        /// told why.
+        /// The quote request that it answers, if it is a quote.
+        quote_request?: Option<String>,
+        /// Present if that quote request is no longer open, and this quote was not chosen. The
+        /// seller is not told why.
         closed?: bool,
-        /// The customer whose wish that is. At the gateway it is their `c-` id.
+        /// The customer whose quote request that is. At the gateway it is their `c-` id.
         peer?: Option<String>,
         /// Present if the company signs that customer's terms when they choose it.
         takes_terms?: bool,
@@ -183,7 +185,7 @@ impl OwnOfferJson {
     /// Whether it is a quote that its buyer chose.
     #[must_use]
     pub fn is_won(&self) -> bool {
-        self.intent.is_some() && !self.chosen_by.is_empty()
+        self.quote_request.is_some() && !self.chosen_by.is_empty()
     }
 
     /// Whether the company has ended it before its time.
@@ -223,9 +225,9 @@ json_structs! {
         has_domain: bool,
         /// The markets at which it sells.
         relays: Vec<String>,
-        /// The open wishes of customers that have no quote.
+        /// The open quote requests of customers that have no quote.
         unanswered: usize,
-        /// The open wishes on boards.
+        /// The open quote requests on boards.
         on_boards: usize,
     }
 }

@@ -1,21 +1,21 @@
-//! The commands `intent` and `offer`: a person's wishes, the offers that their node ranks, and the
-//! choice of one.
+//! The commands `intent` and `offer`: a person's quote requests, the offers that their node ranks,
+//! and the choice of one.
 
-mod intent;
 mod lines;
 mod offer;
 mod offer_row;
+mod quote_request;
 
-use allod_api::{ChoiceJson, ComparedJson, WishJson, WishSentJson};
+use allod_api::{ChoiceJson, ComparedJson, QuoteRequestJson, QuoteRequestSentJson};
 use allod_messages::typed;
 use allod_protocol::model::value::Type;
 
 use crate::terminal::{arguments::ActionArgs, help_notes::HelpNotes, screen::lang};
 
 commands! {
-    Intent(ActionArgs<intent::Action>) => intent::intent,
-        HelpNotes::json::<WishJson>()
-            .with_option::<WishSentJson>("send")
+    Intent(ActionArgs<quote_request::Action>) => quote_request::quote_request,
+        HelpNotes::json::<QuoteRequestJson>()
+            .with_option::<QuoteRequestSentJson>("send")
             .example("allod intent add 'Cheaper electricity' --category energy --area FR");
     Offer(offer::OfferArgs) => offer::offer,
         HelpNotes::items::<ComparedJson>().with_option::<ChoiceJson>("accept");

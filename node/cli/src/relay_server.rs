@@ -19,7 +19,7 @@ use allod_platform::{
 use allod_protocol::model::{
     address::is_domain,
     refusal::Code,
-    relay::{Area, Category, RelayUrl, WishId},
+    relay::{Area, Category, QuoteRequestId, RelayUrl},
 };
 use allod_relay::{
     Allowance, Ban, BoardFilter, Config, Internet, LinkState, Operator, PushService, Relay,
@@ -367,7 +367,8 @@ struct LiftedJson<'a> {
     lifted: &'a str,
 }
 
-/// Parses what is to be banned: a relay's URL, a domain, or the id of a wish or its prefix.
+/// Parses what is to be banned: a relay's URL, a domain, or the id of a quote request or its
+/// prefix.
 fn parse_ban(session: &Session, operator: &Operator, typed: &str) -> CliResult<Ban> {
     let typed = typed.to_ascii_lowercase();
     if typed.contains("://") {
@@ -376,21 +377,21 @@ fn parse_ban(session: &Session, operator: &Operator, typed: &str) -> CliResult<B
     if is_domain(&typed) {
         return Ok(Ban::Domain(typed));
     }
-    if let Some(id) = WishId::parse(&typed).or_else(|| parse_hex_id(&typed)) {
-        return Ok(Ban::Wish(id));
+    if let Some(id) = QuoteRequestId::parse(&typed).or_else(|| parse_hex_id(&typed)) {
+        return Ok(Ban::QuoteRequest(id));
     }
-    if !typed.starts_with(WishId::PREFIX) {
+    if !typed.starts_with(QuoteRequestId::PREFIX) {
         return Err(CliError::usage(msg!("relay-server-bad-ban", name = typed)));
     }
 
     let matches = operator
-        .find_wishes_by_prefix(&typed)
+        .find_quote_requests_by_prefix(&typed)
         .map_err(|error| relay_error_to_cli(session, error))?;
     match matches[..] {
-        [id] => Ok(Ban::Wish(id)),
+        [id] => Ok(Ban::QuoteRequest(id)),
         _ => Err(CliError::failed(
             Code::NotFound,
-            msg!("relay-server-no-such-wish", name = typed),
+            msg!("relay-server-no-such-quote-request", name = typed),
         )),
     }
 }
@@ -430,9 +431,9 @@ fn lift_ban(session: &Session, operator: &mut Operator, ban: &Ban) -> CliResult 
 }
 
 /// Reads an id as a board lists it.
-fn parse_hex_id(hex: &str) -> Option<WishId> {
+fn parse_hex_id(hex: &str) -> Option<QuoteRequestId> {
     let bytes = data_encoding::HEXLOWER.decode(hex.as_bytes()).ok()?;
-    Some(WishId::from_bytes(bytes.try_into().ok()?))
+    Some(QuoteRequestId::from_bytes(bytes.try_into().ok()?))
 }
 
 fn list_bans(bans: &[String]) -> CliResult {

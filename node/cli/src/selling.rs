@@ -3,8 +3,9 @@
 use std::path::{Path, PathBuf};
 
 use allod_api::{
-    IntentJson, IntentsJson, ListIntents, ListOwnOffers, MakeQuote, OwnOfferJson, PublishOffer,
-    QuoteRequest, Request, ShowIntent, Text, WithdrawOffer,
+    ListOwnOffers, ListReceivedQuoteRequests, MakeQuote, OwnOfferJson, PublishOffer, QuoteInput,
+    ReceivedQuoteRequestJson, ReceivedQuoteRequestsJson, Request, ShowReceivedQuoteRequest, Text,
+    WithdrawOffer,
 };
 use allod_core::failure::Failure;
 use allod_formats::offer::{self, FILE_MAX_BYTES};
@@ -29,15 +30,15 @@ use crate::{
 };
 
 commands! {
-    Intents(IntentsArgs) => intents, HelpNotes::items::<IntentJson>();
+    Intents(QuoteRequestsArgs) => quote_requests, HelpNotes::items::<ReceivedQuoteRequestJson>();
     Offers(PagingArgs) => offers, HelpNotes::items::<OwnOfferJson>();
 }
 
 #[derive(Args)]
-pub struct IntentsArgs {
+pub struct QuoteRequestsArgs {
     #[arg(value_name = "REQUEST")]
     #[arg(conflicts_with_all = ["category", "area", "from", "offline", "limit", "after"])]
-    intent: Option<String>,
+    quote_request: Option<String>,
     #[arg(long)]
     category: Option<String>,
     #[arg(long)]
@@ -60,7 +61,7 @@ pub enum SellerCommand {
 #[derive(Args)]
 pub struct MakeArgs {
     #[arg(value_name = "REQUEST")]
-    intent: String,
+    quote_request: String,
     #[arg(long, value_name = "AMOUNT", required = true, conflicts_with = "file")]
     price: Option<String>,
     #[arg(long)]
@@ -75,25 +76,31 @@ pub struct MakeArgs {
     take_terms: bool,
 }
 
-async fn intents(session: &Session, args: IntentsArgs) -> CliResult {
-    if let Some(intent) = &args.intent {
-        return print_wish(&session.call_or_print_json(ShowIntent::new(intent)).await?);
+async fn quote_requests(session: &Session, args: QuoteRequestsArgs) -> CliResult {
+    if let Some(quote_request) = &args.quote_request {
+        return print_quote_request(
+            &session
+                .call_or_print_json(ShowReceivedQuoteRequest::new(quote_request))
+                .await?,
+        );
     }
 
-    let request = ListIntents::new()
+    let request = ListReceivedQuoteRequests::new()
         .category(args.category)
         .area(args.area)
         .from(args.from)
         .offline(args.offline);
     let mut pages = session.paged_listing(request, &args.page);
-    let wishes = pages.fetch_or_print_json().await?;
-    print_table(&wishes, wish_row)?;
-    match wishes.first() {
-        None => print_message("offers-no-wishes")?,
-        Some(first) => eprint_unless_json(msg!("offers-wishes-how", id = &first.intent)),
+    let quote_requests = pages.fetch_or_print_json().await?;
+    print_table(&quote_requests, quote_request_row)?;
+    match quote_requests.first() {
+        None => print_message("offers-no-quote-requests")?,
+        Some(first) => {
+            eprint_unless_json(msg!("offers-quote-requests-how", id = &first.quote_request))
+        }
     }
 
-    let IntentsJson { behind, cut, .. } = response::parse(pages.metadata())?;
+    let ReceivedQuoteRequestsJson { behind, cut, .. } = response::parse(pages.metadata())?;
     for relay in behind {
         eprint_unless_json(msg!("offers-behind", relay));
     }
@@ -105,31 +112,31 @@ async fn intents(session: &Session, args: IntentsArgs) -> CliResult {
     Ok(())
 }
 
-fn wish_row(wish: &IntentJson) -> Row {
-    let category = selling::category(lang(), &wish.category);
-    let disclosed = selling::shared_answers(lang(), wish);
+fn quote_request_row(quote_request: &ReceivedQuoteRequestJson) -> Row {
+    let category = selling::category(lang(), &quote_request.category);
+    let disclosed = selling::shared_answers(lang(), quote_request);
     row! {
-        "offers-column-wish" => short_id(&wish.intent),
-        "offers-column-from" => wish.peer.clone().unwrap_or_else(|| translate("offers-stranger")),
-        "column-what" => format!("{category}, {}", safe_text(&wish.area)),
-        "offers-column-says" => fit_cell(wish.says.as_text()),
+        "offers-column-quote-request" => short_id(&quote_request.quote_request),
+        "offers-column-from" => quote_request.peer.clone().unwrap_or_else(|| translate("offers-stranger")),
+        "column-what" => format!("{category}, {}", safe_text(&quote_request.area)),
+        "offers-column-says" => fit_cell(quote_request.says.as_text()),
         "offers-column-tells" => disclosed.iter().map(|(_, value)| value).join("; "),
-        "column-until" => wish.until,
-        "offers-column-quotes" => wish.quotes.len(),
+        "column-until" => quote_request.until,
+        "offers-column-quotes" => quote_request.quotes.len(),
     }
 }
 
-fn print_wish(wish: &IntentJson) -> CliResult {
-    let mut lines = wish_row(wish);
-    // The table shortens the wish's text, which is shown whole here.
+fn print_quote_request(quote_request: &ReceivedQuoteRequestJson) -> CliResult {
+    let mut lines = quote_request_row(quote_request);
+    // The table shortens the quote request's text, which is shown whole here.
     for (column, cell) in &mut lines {
         if *column == "offers-column-says" {
-            *cell = safe_text(&wish.says);
+            *cell = safe_text(&quote_request.says);
         }
     }
     print_properties(&lines)?;
 
-    let Some(accepts) = wish.accepts_terms else {
+    let Some(accepts) = quote_request.accepts_terms else {
         return Ok(());
     };
 
@@ -138,7 +145,7 @@ fn print_wish(wish: &IntentJson) -> CliResult {
     } else {
         "offers-terms-open"
     })?;
-    for (clause, number) in wish.clauses.iter().zip(1..) {
+    for (clause, number) in quote_request.clauses.iter().zip(1..) {
         print(&format!("{number:>3}. {}", clause.text_in(lang())))?;
     }
     Ok(())
@@ -152,9 +159,9 @@ async fn offers(session: &Session, page: PagingArgs) -> CliResult {
 }
 
 fn offer_row(offer: &OwnOfferJson) -> Row {
-    let audience = match (&offer.peer, &offer.intent) {
+    let audience = match (&offer.peer, &offer.quote_request) {
         (Some(peer), _) => safe_text(peer),
-        (None, Some(wish)) => short_id(wish),
+        (None, Some(quote_request)) => short_id(quote_request),
         (None, None) => translate("offers-everybody"),
     };
     row! {
@@ -178,7 +185,7 @@ pub async fn run(session: &Session, command: SellerCommand) -> CliResult {
         SellerCommand::Withdraw { offer } => {
             (WithdrawOffer::new(offer).to_call(), "offers-withdrawn")
         }
-        SellerCommand::Make(args) => (quote_request(args)?.to_call(), "offers-made"),
+        SellerCommand::Make(args) => (to_make_quote(args)?.to_call(), "offers-made"),
     };
 
     let offer = session.call_or_print_json(request).await?;
@@ -194,14 +201,14 @@ pub async fn run(session: &Session, command: SellerCommand) -> CliResult {
     Ok(())
 }
 
-fn quote_request(args: MakeArgs) -> CliResult<MakeQuote> {
+fn to_make_quote(args: MakeArgs) -> CliResult<MakeQuote> {
     // An offer that is only a price has no file to take a name from.
     let mut name = args.name;
     if name.is_none() && args.price.is_some() {
         name = Some(translate("offers-plain-name"));
     }
 
-    let quote = QuoteRequest {
+    let quote = QuoteInput {
         price: args.price,
         file: args.file.as_deref().map(read_offer_file).transpose()?,
         name,
@@ -213,7 +220,7 @@ fn quote_request(args: MakeArgs) -> CliResult<MakeQuote> {
         valid: args.valid,
         takes_terms: args.take_terms,
     };
-    Ok(MakeQuote::new(args.intent, quote))
+    Ok(MakeQuote::new(args.quote_request, quote))
 }
 
 /// Reads an offer's file as JSON. The node validates its members.

@@ -1,5 +1,5 @@
-//! A company's side of buying: the wishes that it can answer, its standing offers and quotes, and
-//! who chose them.
+//! A company's side of buying: the quote requests that it can answer, its standing offers and
+//! quotes, and who chose them.
 
 pub mod background;
 mod board_sync;
@@ -7,5 +7,5 @@ mod boards;
 mod choices;
 pub(crate) mod offers;
 mod outbox;
+pub(crate) mod quote_requests;
 pub(crate) mod routes;
-pub(crate) mod wishes;

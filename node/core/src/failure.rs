@@ -260,10 +260,10 @@ allod_protocol::refusals! {
 
     // Selling.
     OnlySellers { } = "node-offers-only-companies", Usage;
-    /// No customer and no relay has this wish open.
-    WishNotOpen { id: Text } = "node-offers-wish-over", Expired;
-    /// The categories of a quote and of its wish.
-    OtherCategory { offer: Text, wish: Text } = "node-offers-other-category", Usage;
+    /// No customer and no relay has this quote request open.
+    QuoteRequestNotOpen { id: Text } = "node-offers-quote-request-over", Expired;
+    /// The categories of a quote and of its quote request.
+    OtherCategory { offer: Text, quote_request: Text } = "node-offers-other-category", Usage;
 
     // Queries.
     BadQuery { why: Text } = "node-bad-query", Usage;
@@ -341,26 +341,26 @@ allod_protocol::refusals! {
     /// A mail was sent to the server, and no answer came.
     MailOutcomeUnknown { host: Text } = "node-mail-outcome-unknown", Failed;
 
-    // Wishes, and choosing an offer.
-    BadCategory { } = "node-wishes-bad-category", Usage;
+    // Quote requests, and choosing an offer.
+    BadCategory { } = "node-quote-requests-bad-category", Usage;
     /// The area is malformed, or is missing and no country is known.
-    BadArea { } = "node-wishes-bad-area", Usage;
+    BadArea { } = "node-quote-requests-bad-area", Usage;
     /// Each relay is under the domain of a peer.
-    RelayOfPeer { relay: Text, peer: Text } = "node-wishes-relay-of-peer", Declined;
-    /// Every relay refused a wish. `problem` is `limit` or `refused`.
-    WishRefused { relay: Text, problem: Text } = "node-wishes-refused", Declined;
-    PreviewChanged { } = "node-wishes-preview-changed", Conflict;
-    OfferFitsSeveral { id: Text, wish: Text } = "node-wishes-fits-several", Usage;
-    NotEligible { answer: Text, wish: Text } = "node-wishes-not-eligible", Declined;
+    RelayOfPeer { relay: Text, peer: Text } = "node-quote-requests-relay-of-peer", Declined;
+    /// Every relay refused a quote request. `problem` is `limit` or `refused`.
+    QuoteRequestRefused { relay: Text, problem: Text } = "node-quote-requests-refused", Declined;
+    PreviewChanged { } = "node-quote-requests-preview-changed", Conflict;
+    OfferFitsSeveral { id: Text, quote_request: Text } = "node-quote-requests-fits-several", Usage;
+    NotEligible { answer: Text, quote_request: Text } = "node-quote-requests-not-eligible", Declined;
     /// An offer asks for a path without a value. `how` is `typed` or `computed`.
-    OfferAsksMissing { path: Text, how: Text } = "node-wishes-asks-missing", NotFound;
+    OfferAsksMissing { path: Text, how: Text } = "node-quote-requests-asks-missing", NotFound;
     /// No relay lists the offer any longer.
-    OfferGone { wish: Text } = "node-wishes-offer-gone", Expired;
-    SellerDenied { domain: Text } = "node-wishes-seller-denied", Declined;
-    SellerSilent { domain: Text } = "node-wishes-seller-silent", Unreachable;
+    OfferGone { quote_request: Text } = "node-quote-requests-offer-gone", Expired;
+    SellerDenied { domain: Text } = "node-quote-requests-seller-denied", Declined;
+    SellerSilent { domain: Text } = "node-quote-requests-seller-silent", Unreachable;
     /// `why` is a word such as `declined` or `ended`.
-    ChoiceFailed { from: Text, why: Text } = "node-wishes-choice-failed", Declined;
-    NotBlocked { domain: Text } = "node-wishes-not-blocked", NotFound;
+    ChoiceFailed { from: Text, why: Text } = "node-quote-requests-choice-failed", Declined;
+    NotBlocked { domain: Text } = "node-quote-requests-not-blocked", NotFound;
 
     // The register of companies.
     NoCompany { name: Text } = "node-no-company", NotFound;

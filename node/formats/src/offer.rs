@@ -59,7 +59,7 @@ pub const MEMBERS: [&str; 11] = [
 /// What applies where the file is silent.
 #[derive(Clone, Debug, Default)]
 pub struct Defaults {
-    /// The wish's category. Without one, the file must name it.
+    /// The quote request's category. Without one, the file must name it.
     pub category: Option<Category>,
     pub areas: Vec<Area>,
     /// The codes of the sets of terms that the company accepts.

@@ -1,4 +1,4 @@
-## What the engine refuses about wishes and offers
+## What the engine refuses about quote requests and offers
 
 trade-only-people = Only individuals can make quote requests and follow offers. This Allod belongs to a company.
     .try = allod intents
@@ -10,11 +10,11 @@ trade-no-area = This quote request has no area, and companies need one.
     .try = add it again with --area FR, or with a region such as --area FR-69
 trade-bad-end = A quote request must end within the next 30 days.
     .try = --until 14d
-trade-too-many-wishes = You already have { $most } open quote requests, which is the limit.
+trade-too-many-quote-requests = You already have { $most } open quote requests, which is the limit.
     .try = allod intent list
 trade-bad-tells = A quote request can include up to { $most } computed answers, but never your income.
     .try = allod answers
-trade-wish-is-out = { $id } has already been sent there with different answers or a different message. That can’t be changed.
+trade-quote-request-is-out = { $id } has already been sent there with different answers or a different message. That can’t be changed.
     .try = allod intent close { $id }, and add a new quote request
 trade-no-relay = You don’t have a relay that can be used for this.
     .try = allod relays
@@ -50,7 +50,7 @@ trade-offer-does-not-ask = That offer doesn’t ask for { $path }.
 ## In the log
 
 log-wished = asked for an offer
-log-wish-ended = closed a quote request
+log-quote-request-ended = closed a quote request
 log-followed = asked to see offers
 log-unfollowed = stopped following offers
 log-offered = offered “{ $name }”
@@ -62,9 +62,9 @@ log-paired-by-offer = connected through a chosen offer; calls itself { $name } (
 
 ## For those who watch
 
-event-intent = new quote request received ({ $id })
-event-intent-ended = { $peer } has closed a quote request ({ $id })
-event-intent-changed = your quote request has expired ({ $id })
+event-quote-request = new quote request received ({ $id })
+event-quote-request-ended = { $peer } has closed a quote request ({ $id })
+event-quote-request-changed = your quote request has expired ({ $id })
 event-offer = { $peer } has sent you an offer
 event-offer-quoted = new offer for your quote request ({ $id })
 event-offer-withdrawn = { $peer } has withdrawn an offer

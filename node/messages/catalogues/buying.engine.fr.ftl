@@ -10,11 +10,11 @@ trade-no-area = Cette demande de devis n’indique aucune zone, et les entrepris
     .try = ajoutez-la de nouveau avec --area FR, ou avec un département comme --area FR-69
 trade-bad-end = Une demande de devis doit prendre fin dans les 30 jours à venir.
     .try = --until 14d
-trade-too-many-wishes = Vous avez déjà { $most } demandes de devis en cours : c’est le maximum.
+trade-too-many-quote-requests = Vous avez déjà { $most } demandes de devis en cours : c’est le maximum.
     .try = allod intent list
 trade-bad-tells = Une demande de devis contient { $most } réponses au plus, et jamais vos revenus.
     .try = allod answers
-trade-wish-is-out = La demande de devis { $id } y a déjà été envoyée, avec d’autres réponses ou un autre message. Cela ne peut plus être modifié.
+trade-quote-request-is-out = La demande de devis { $id } y a déjà été envoyée, avec d’autres réponses ou un autre message. Cela ne peut plus être modifié.
     .try = allod intent close { $id }, puis ajoutez une nouvelle demande de devis
 trade-no-relay = Aucun de vos relais ne peut servir à cela.
     .try = allod relays
@@ -50,7 +50,7 @@ trade-offer-does-not-ask = Cette offre ne demande pas { $path }.
 ## Dans le journal
 
 log-wished = a demandé une offre
-log-wish-ended = a clos une demande de devis
+log-quote-request-ended = a clos une demande de devis
 log-followed = a demandé à voir les offres
 log-unfollowed = ne veut plus voir les offres
 log-offered = a proposé « { $name } »
@@ -62,9 +62,9 @@ log-paired-by-offer = mise en relation par une offre choisie ; se nomme { $name 
 
 ## Pour qui suit les événements
 
-event-intent = une demande de devis est arrivée ({ $id })
-event-intent-ended = { $peer } a clos une demande de devis ({ $id })
-event-intent-changed = votre demande de devis a expiré ({ $id })
+event-quote-request = une demande de devis est arrivée ({ $id })
+event-quote-request-ended = { $peer } a clos une demande de devis ({ $id })
+event-quote-request-changed = votre demande de devis a expiré ({ $id })
 event-offer = { $peer } vous a envoyé une offre
 event-offer-quoted = une offre est arrivée pour votre demande de devis ({ $id })
 event-offer-withdrawn = { $peer } a retiré une offre

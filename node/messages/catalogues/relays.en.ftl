@@ -176,21 +176,21 @@ help-relays = Lists your relays and whether they’re responding
 
 ## What is sold at a relay, and why one fails.
 
-wishes-category-energy = Energy
-wishes-category-phone = Phone and internet
-wishes-category-insurance = Insurance
-wishes-category-bank = Banking
-wishes-category-home = Home
-wishes-category-moving = Moving house
-wishes-category-vehicles = Vehicles
-wishes-category-travel = Travel
-wishes-category-shopping = Shopping
-wishes-category-other = Other
-wishes-relay-of-peer = { $relay } was skipped because it’s part of { $peer }’s website, and { $peer } knows you. Any quote request already there will stay, and Allod will collect replies until you close it.
-wishes-relay-unreachable = { $relay } didn’t respond.
-wishes-relay-refused = { $relay } refused.
-wishes-relay-limit = { $relay } refused because one of its limits has been reached.
-node-wishes-relay-of-peer = Your quote request can’t go to any market: { $relay } is part of { $peer }’s website, and { $peer } knows you.
+quote-requests-category-energy = Energy
+quote-requests-category-phone = Phone and internet
+quote-requests-category-insurance = Insurance
+quote-requests-category-bank = Banking
+quote-requests-category-home = Home
+quote-requests-category-moving = Moving house
+quote-requests-category-vehicles = Vehicles
+quote-requests-category-travel = Travel
+quote-requests-category-shopping = Shopping
+quote-requests-category-other = Other
+quote-requests-relay-of-peer = { $relay } was skipped because it’s part of { $peer }’s website, and { $peer } knows you. Any quote request already there will stay, and Allod will collect replies until you close it.
+quote-requests-relay-unreachable = { $relay } didn’t respond.
+quote-requests-relay-refused = { $relay } refused.
+quote-requests-relay-limit = { $relay } refused because one of its limits has been reached.
+node-quote-requests-relay-of-peer = Your quote request can’t go to any market: { $relay } is part of { $peer }’s website, and { $peer } knows you.
     .try = add another market: allod relay add URL
 page-relays-accept-more = Continuing accepts this relay, also for later codes. A company’s website, if its code names one, sees your IP address too.
 page-relays-accepted = Accepted for codes

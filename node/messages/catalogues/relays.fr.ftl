@@ -176,21 +176,21 @@ help-relays = Liste vos relais, et indique s’ils répondent
 
 ## Ce qui se vend sur un relais, et ses pannes.
 
-wishes-category-energy = Énergie
-wishes-category-phone = Téléphone et internet
-wishes-category-insurance = Assurance
-wishes-category-bank = Banque
-wishes-category-home = Logement
-wishes-category-moving = Déménagement
-wishes-category-vehicles = Véhicules
-wishes-category-travel = Voyage
-wishes-category-shopping = Achats
-wishes-category-other = Autre
-wishes-relay-of-peer = { $relay } est écarté : il dépend d’un site appartenant à { $peer }, et { $peer } vous connaît. Une demande de devis qui s’y trouve déjà y reste, et Allod en relève les réponses tant qu’elle n’est pas close.
-wishes-relay-unreachable = { $relay } n’a pas répondu.
-wishes-relay-refused = { $relay } a refusé.
-wishes-relay-limit = { $relay } a refusé, car l’une de ses limites est atteinte.
-node-wishes-relay-of-peer = Aucun marché ne peut recevoir votre demande de devis : { $relay } dépend d’un site appartenant à { $peer }, et { $peer } vous connaît.
+quote-requests-category-energy = Énergie
+quote-requests-category-phone = Téléphone et internet
+quote-requests-category-insurance = Assurance
+quote-requests-category-bank = Banque
+quote-requests-category-home = Logement
+quote-requests-category-moving = Déménagement
+quote-requests-category-vehicles = Véhicules
+quote-requests-category-travel = Voyage
+quote-requests-category-shopping = Achats
+quote-requests-category-other = Autre
+quote-requests-relay-of-peer = { $relay } est écarté : il dépend d’un site appartenant à { $peer }, et { $peer } vous connaît. Une demande de devis qui s’y trouve déjà y reste, et Allod en relève les réponses tant qu’elle n’est pas close.
+quote-requests-relay-unreachable = { $relay } n’a pas répondu.
+quote-requests-relay-refused = { $relay } a refusé.
+quote-requests-relay-limit = { $relay } a refusé, car l’une de ses limites est atteinte.
+node-quote-requests-relay-of-peer = Aucun marché ne peut recevoir votre demande de devis : { $relay } dépend d’un site appartenant à { $peer }, et { $peer } vous connaît.
     .try = ajoutez un autre marché : allod relay add URL
 page-relays-accept-more = Continuer accepte ce relais, aussi pour les prochains codes. Le site de l’entreprise, si son code en indique un, voit aussi votre adresse IP.
 page-relays-accepted = Acceptés pour les codes

@@ -2,9 +2,9 @@
 
 node-offers-only-companies = Only companies can reply to quote requests and make offers. This Allod belongs to an individual.
     .try = allod intent list
-node-offers-wish-over = Quote request { $id } isn’t open. Either it has ended or none of your markets list it.
+node-offers-quote-request-over = Quote request { $id } isn’t open. Either it has ended or none of your markets list it.
     .try = allod intents
-node-offers-other-category = This offer is in the category { $offer }, but the quote request is in { $wish }.
+node-offers-other-category = This offer is in the category { $offer }, but the quote request is in { $quote_request }.
     .try = remove "category" from the offer file, or reply to another quote request
 
 ## Words for the terminal and the page.
@@ -50,8 +50,8 @@ offers-cut = Your markets have more quote requests than Allod can store, so the 
 
 ## Output.
 
-offers-no-wishes = No open quote requests found. Customers send theirs directly to you. To see other people’s: allod relay add URL --sell CATEGORY --area FR
-offers-wishes-how = To reply to one: allod offer make { $id } --price "620.00 EUR"
+offers-no-quote-requests = No open quote requests found. Customers send theirs directly to you. To see other people’s: allod relay add URL --sell CATEGORY --area FR
+offers-quote-requests-how = To reply to one: allod offer make { $id } --price "620.00 EUR"
 offers-none = You haven’t made any offers. To publish one: allod offer publish FILE
 offers-published = “{ $name }” is now one of your offers ({ $id }): { $price }.
 offers-made = You replied with “{ $name }” ({ $id }): { $price }.
@@ -61,7 +61,7 @@ offers-terms-accepted = You accept this customer’s terms:
 offers-terms-open = You haven’t accepted these terms yet. To sign them if your offer is chosen, add --take-terms to allod offer make:
 offers-stranger = a stranger
 offers-everybody = everyone
-offers-column-wish = Quote request
+offers-column-quote-request = Quote request
 offers-column-says = Message
 offers-column-from = From
 offers-column-tells = Answers (not proven)
@@ -75,7 +75,7 @@ offers-column-chosen = Chosen by
 ## Help.
 
 help-intents = For a company: lists open quote requests from its customers and markets
-help-intents-intent = Shows one quote request, with the customer’s terms: its id, or the start of it
+help-intents-quote-request = Shows one quote request, with the customer’s terms: its id, or the start of it
 help-intents-category = Only this category, such as energy
 help-intents-area = Only quote requests in this area, such as FR or FR-69
 help-intents-from = Only those from customers, or only those from markets
@@ -86,7 +86,7 @@ help-offer-publish-file = The offer, as JSON; see make-offers.md in the guide
 help-offer-withdraw = For a company: withdraws an offer
 help-offer-withdraw-offer = The offer’s id, or the start of it
 help-offer-make = For a company: replies to a quote request, up to three times
-help-offer-make-intent = The quote request’s id in allod intents, or the start of it
+help-offer-make-quote-request = The quote request’s id in allod intents, or the start of it
 help-offer-make-price = A one-off price including tax, such as "620.00 EUR"
 help-offer-make-file = The whole offer, as JSON
 help-offer-make-name = What the offer is called

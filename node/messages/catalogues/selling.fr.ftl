@@ -2,9 +2,9 @@
 
 node-offers-only-companies = Seule une entreprise répond aux demandes de devis et fait des offres. Cet Allod est celui d’un particulier.
     .try = allod intent list
-node-offers-wish-over = La demande de devis { $id } n’est pas ouverte. Elle a pris fin, ou aucun de vos marchés ne l’affiche.
+node-offers-quote-request-over = La demande de devis { $id } n’est pas ouverte. Elle a pris fin, ou aucun de vos marchés ne l’affiche.
     .try = allod intents
-node-offers-other-category = Cette offre est dans la catégorie { $offer }, et la demande de devis dans la catégorie { $wish }.
+node-offers-other-category = Cette offre est dans la catégorie { $offer }, et la demande de devis dans la catégorie { $quote_request }.
     .try = retirez "category" du fichier de l’offre, ou répondez à une autre demande de devis
 
 ## Mots communs au terminal et à la page.
@@ -50,8 +50,8 @@ offers-cut = Vos marchés ont plus de demandes de devis qu’Allod n’en garde 
 
 ## Affichage.
 
-offers-no-wishes = Aucune demande de devis ouverte n’a été trouvée. Vos clients vous envoient les leurs. Pour celles d’autres personnes : allod relay add URL --sell CATÉGORIE --area FR
-offers-wishes-how = Pour répondre : allod offer make { $id } --price "620.00 EUR"
+offers-no-quote-requests = Aucune demande de devis ouverte n’a été trouvée. Vos clients vous envoient les leurs. Pour celles d’autres personnes : allod relay add URL --sell CATÉGORIE --area FR
+offers-quote-requests-how = Pour répondre : allod offer make { $id } --price "620.00 EUR"
 offers-none = Vous n’avez fait aucune offre. Pour en publier une : allod offer publish FICHIER
 offers-published = « { $name } » fait maintenant partie de vos offres ({ $id }) : { $price }.
 offers-made = Vous avez répondu par « { $name } » ({ $id }) : { $price }.
@@ -61,7 +61,7 @@ offers-terms-accepted = Vous acceptez ces conditions du client :
 offers-terms-open = Vous n’acceptez pas encore ces conditions. Pour les signer si votre offre est choisie, ajoutez --take-terms à allod offer make :
 offers-stranger = une personne inconnue
 offers-everybody = tout le monde
-offers-column-wish = Demande de devis
+offers-column-quote-request = Demande de devis
 offers-column-says = Message
 offers-column-from = De
 offers-column-tells = Réponses (sans preuve)
@@ -75,7 +75,7 @@ offers-column-chosen = Choisie par
 ## Aide.
 
 help-intents = Pour une entreprise : liste les demandes de devis ouvertes de ses clients et de ses marchés
-help-intents-intent = Affiche cette seule demande de devis, avec les conditions du client : son identifiant, ou ses premières lettres
+help-intents-quote-request = Affiche cette seule demande de devis, avec les conditions du client : son identifiant, ou ses premières lettres
 help-intents-category = Seulement cette catégorie, par exemple energy
 help-intents-area = Seulement les demandes de devis de cette zone, par exemple FR ou FR-69
 help-intents-from = Seulement celles des clients (customers), ou celles des marchés (markets)
@@ -86,7 +86,7 @@ help-offer-publish-file = L’offre, en JSON ; voir la page make-offers.md du gu
 help-offer-withdraw = Pour une entreprise : retire une offre
 help-offer-withdraw-offer = L’identifiant de l’offre, ou ses premières lettres
 help-offer-make = Pour une entreprise : répond à une demande de devis, trois fois au plus
-help-offer-make-intent = L’identifiant de la demande de devis dans allod intents, ou ses premières lettres
+help-offer-make-quote-request = L’identifiant de la demande de devis dans allod intents, ou ses premières lettres
 help-offer-make-price = Un paiement unique, taxes comprises, par exemple "620.00 EUR"
 help-offer-make-file = L’offre entière, en JSON
 help-offer-make-name = Le nom de l’offre

@@ -1,7 +1,7 @@
 ## A company's offers.
 
 offers-place-standing = Public
-offers-place-wishes = Quote requests
+offers-place-quote-requests = Quote requests
 offers-place-all = All offers
 offers-write = New offer
 offers-empty = No offers yet. People compare them in their own Allod.
@@ -17,7 +17,7 @@ offers-customer-chose = { $count ->
 offers-chosen-next = Choosing isn’t buying: send the contract or confirm the order yourself.
 offers-who-may = Who can choose it
 offers-no-criteria = Everyone
-offers-only-wisher = Only the person who asked
+offers-only-requester = Only the person who asked
 offers-you-get = You ask for
 offers-kept-for = { $purpose }, for { $span }
 offers-years = { $count ->
@@ -71,22 +71,22 @@ offers-wrong-number = Enter the amount as a number with no sign or symbol, such 
 offers-wrong-integer = Enter a whole number, such as 12.
 offers-wrong-other = Something in this offer is too long, or can’t be read.
 
-## Wishes.
+## Quote requests.
 
 offers-filter-area = Area, such as FR-69
 offers-filter-any = All
-offers-wishes-none = No open quote requests.
+offers-quote-requests-none = No open quote requests.
 offers-from-customers = Your customers
-offers-wish-title = { $category } in { $area }
-offers-wish-of-stranger = Someone at a market
-offers-wish-answered = Replied
-offers-wish-unanswered = Not answered
-offers-wish-gone = That quote request is no longer open.
-offers-wish-full = You’ve made three offers, which is the limit.
-offers-wish-unproven = Not proven
-offers-wish-terms = Customer terms
-offers-wish-terms-accepted = Their terms, which you accept
-offers-wish-terms-open = Their terms, which you haven’t accepted
+offers-quote-request-title = { $category } in { $area }
+offers-quote-request-of-stranger = Someone at a market
+offers-quote-request-answered = Replied
+offers-quote-request-unanswered = Not answered
+offers-quote-request-gone = That quote request is no longer open.
+offers-quote-request-full = You’ve made three offers, which is the limit.
+offers-quote-request-unproven = Not proven
+offers-quote-request-terms = Customer terms
+offers-quote-request-terms-accepted = Their terms, which you accept
+offers-quote-request-terms-open = Their terms, which you haven’t accepted
 offers-take-terms = Sign this customer’s terms if the offer is chosen
 offers-reuse-title = Existing offer
 offers-answer = Send the offer
@@ -95,7 +95,7 @@ offers-answer-relay-how = Only this person can read it. Their markets see your w
 
 ## Today.
 
-offers-today-wishes = { $count ->
+offers-today-quote-requests = { $count ->
         [one] One is waiting for your offer
        *[other] { $count } are waiting for your offer
     }

@@ -1,7 +1,7 @@
 ## Les offres d’une entreprise.
 
 offers-place-standing = Pour tous
-offers-place-wishes = Demandes de devis
+offers-place-quote-requests = Demandes de devis
 offers-place-all = Toutes
 offers-write = Nouvelle offre
 offers-empty = Pas encore d’offre. Chacun les compare dans son propre Allod.
@@ -17,7 +17,7 @@ offers-customer-chose = { $count ->
 offers-chosen-next = Choisir n’est pas acheter : à vous d’envoyer le contrat ou de confirmer la commande.
 offers-who-may = Qui peut la choisir
 offers-no-criteria = Tout le monde
-offers-only-wisher = Seulement la personne qui l’a demandée
+offers-only-requester = Seulement la personne qui l’a demandée
 offers-you-get = Vous demandez
 offers-kept-for = { $purpose }, pendant { $span }
 offers-years = { $count ->
@@ -75,18 +75,18 @@ offers-wrong-other = Un élément de cette offre est trop long, ou illisible.
 
 offers-filter-area = Zone, par exemple FR-69
 offers-filter-any = Toutes
-offers-wishes-none = Aucune demande de devis ouverte.
+offers-quote-requests-none = Aucune demande de devis ouverte.
 offers-from-customers = Vos clients
-offers-wish-title = { $category }, zone { $area }
-offers-wish-of-stranger = Quelqu’un sur un marché
-offers-wish-answered = Répondu
-offers-wish-unanswered = Sans réponse
-offers-wish-gone = Cette demande de devis n’est plus ouverte.
-offers-wish-full = Vous avez fait trois offres : c’est le maximum.
-offers-wish-unproven = Non prouvé
-offers-wish-terms = Conditions des clients
-offers-wish-terms-accepted = Ses conditions, que vous acceptez
-offers-wish-terms-open = Ses conditions, que vous n’avez pas acceptées
+offers-quote-request-title = { $category }, zone { $area }
+offers-quote-request-of-stranger = Quelqu’un sur un marché
+offers-quote-request-answered = Répondu
+offers-quote-request-unanswered = Sans réponse
+offers-quote-request-gone = Cette demande de devis n’est plus ouverte.
+offers-quote-request-full = Vous avez fait trois offres : c’est le maximum.
+offers-quote-request-unproven = Non prouvé
+offers-quote-request-terms = Conditions des clients
+offers-quote-request-terms-accepted = Ses conditions, que vous acceptez
+offers-quote-request-terms-open = Ses conditions, que vous n’avez pas acceptées
 offers-take-terms = Signer les conditions de ce client si l’offre est choisie
 offers-reuse-title = Offre existante
 offers-answer = Envoyer l’offre
@@ -95,7 +95,7 @@ offers-answer-relay-how = Seule cette personne peut la lire. Ses marchés voient
 
 ## Aujourd’hui.
 
-offers-today-wishes = { $count ->
+offers-today-quote-requests = { $count ->
         [one] Une demande attend votre offre
        *[other] { $count } demandes attendent votre offre
     }

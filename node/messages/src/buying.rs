@@ -1,4 +1,4 @@
-//! Puts wishes and offers into words for the page, the terminal and letters.
+//! Puts quote requests and offers into words for the page, the terminal and letters.
 
 use std::fmt::Display;
 
@@ -34,11 +34,11 @@ pub fn format_number(lang: Lang, number: impl Display) -> String {
 /// `peer`.
 pub fn relay_problem_id(usage: &RelayUseJson) -> Option<&'static str> {
     Some(match usage.problem.as_deref()? {
-        "of_peer" => "wishes-relay-of-peer",
-        "unreachable" => "wishes-relay-unreachable",
-        "limit" => "wishes-relay-limit",
-        "partly" => "wishes-relay-partly",
-        _ => "wishes-relay-refused",
+        "of_peer" => "quote-requests-relay-of-peer",
+        "unreachable" => "quote-requests-relay-unreachable",
+        "limit" => "quote-requests-relay-limit",
+        "partly" => "quote-requests-relay-partly",
+        _ => "quote-requests-relay-refused",
     })
 }
 
@@ -46,10 +46,10 @@ pub fn relay_problem_id(usage: &RelayUseJson) -> Option<&'static str> {
 pub fn choice_messages(choice: &ChoiceJson) -> Vec<Message> {
     let state_id = match choice.state.known() {
         _ if choice.is_cancelled() => None,
-        Some(ChoiceState::Lent) => Some("wishes-chose-lent"),
-        Some(ChoiceState::Noted) => Some("wishes-chose-noted"),
-        Some(ChoiceState::Failed) => Some("wishes-chose-failed"),
-        Some(ChoiceState::Queued) | None => Some("wishes-chose-queued"),
+        Some(ChoiceState::Lent) => Some("quote-requests-chose-lent"),
+        Some(ChoiceState::Noted) => Some("quote-requests-chose-noted"),
+        Some(ChoiceState::Failed) => Some("quote-requests-chose-failed"),
+        Some(ChoiceState::Queued) | None => Some("quote-requests-chose-queued"),
     };
     let reason_id = choice.because.as_deref().and_then(choice_reason_id);
 
@@ -60,17 +60,17 @@ pub fn choice_messages(choice: &ChoiceJson) -> Vec<Message> {
 
 fn choice_reason_id(reason: &str) -> Option<&'static str> {
     Some(match reason {
-        "unposted" => "wishes-choice-unposted",
-        "seller" => "wishes-choice-seller",
-        "terms" => "wishes-choice-terms",
-        "away" => "wishes-choice-away",
-        "cancelled" => "wishes-choice-cancelled",
-        "late" => "wishes-choice-late",
-        "unproven" => "wishes-choice-unproven",
-        "ended" => "wishes-choice-ended",
-        "declined" => "wishes-choice-declined",
-        "gone" => "wishes-choice-gone",
-        "impossible" => "wishes-choice-impossible",
+        "unposted" => "quote-requests-choice-unposted",
+        "seller" => "quote-requests-choice-seller",
+        "terms" => "quote-requests-choice-terms",
+        "away" => "quote-requests-choice-away",
+        "cancelled" => "quote-requests-choice-cancelled",
+        "late" => "quote-requests-choice-late",
+        "unproven" => "quote-requests-choice-unproven",
+        "ended" => "quote-requests-choice-ended",
+        "declined" => "quote-requests-choice-declined",
+        "gone" => "quote-requests-choice-gone",
+        "impossible" => "quote-requests-choice-impossible",
         _ => return None,
     })
 }
@@ -79,9 +79,9 @@ fn choice_reason_id(reason: &str) -> Option<&'static str> {
 /// contract. The message takes the company as `peer`.
 pub fn next_step_id(choice: &ChoiceJson) -> &'static str {
     if choice.state == ChoiceState::Noted {
-        "wishes-next-contact"
+        "quote-requests-next-contact"
     } else {
-        "wishes-next-await"
+        "quote-requests-next-await"
     }
 }
 
@@ -98,11 +98,13 @@ pub fn estimate_reasons<'o>(offers: impl IntoIterator<Item = &'o ComparedJson>) 
 
 fn estimate_reason_id(reason: &Word<EstimateReason>) -> String {
     let id = match reason {
-        Word::Known(EstimateReason::FewDays) => "wishes-estimated-few-days",
-        Word::Known(EstimateReason::CutReadings) => "wishes-estimated-cut-readings",
-        Word::Known(EstimateReason::CoarseReadings) => "wishes-estimated-coarse-readings",
-        Word::Known(EstimateReason::TypedUsage) => "wishes-estimated-typed-usage",
-        Word::Unknown(word) => return placeholder_id("wishes-estimated", &word.replace('_', "-")),
+        Word::Known(EstimateReason::FewDays) => "quote-requests-estimated-few-days",
+        Word::Known(EstimateReason::CutReadings) => "quote-requests-estimated-cut-readings",
+        Word::Known(EstimateReason::CoarseReadings) => "quote-requests-estimated-coarse-readings",
+        Word::Known(EstimateReason::TypedUsage) => "quote-requests-estimated-typed-usage",
+        Word::Unknown(word) => {
+            return placeholder_id("quote-requests-estimated", &word.replace('_', "-"));
+        }
     };
     id.to_owned()
 }
@@ -113,10 +115,10 @@ pub fn later_changes_ids(values: &[FieldJson]) -> impl Iterator<Item = &'static 
     let is_computed = |field: &FieldJson| ComputedAnswer::parse(&field.path).is_some();
     let mut ids = Vec::new();
     if !values.iter().all(is_computed) {
-        ids.push("wishes-lends-changes");
+        ids.push("quote-requests-lends-changes");
     }
     if values.iter().any(is_computed) {
-        ids.push("wishes-lends-once");
+        ids.push("quote-requests-lends-once");
     }
     ids.into_iter()
 }
@@ -126,7 +128,7 @@ pub fn with_zone(lang: Lang, when: String, zone: Option<&str>) -> String {
     let Some(zone) = zone else { return when };
     format!(
         "{when}, {} {}",
-        Messages::of(lang).text("wishes-price-zone"),
+        Messages::of(lang).text("quote-requests-price-zone"),
         plain(zone)
     )
 }

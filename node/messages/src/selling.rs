@@ -1,8 +1,8 @@
-//! Describes wishes and offers in plain text, for the page and the terminal of a company.
+//! Describes quote requests and offers in plain text, for the page and the terminal of a company.
 
 use allod_api::{
-    IntentJson, OfferDelivery, OfferEnding, OfferPlaceJson, OptionalWord, OwnOfferJson, Word,
-    placeholder_id,
+    OfferDelivery, OfferEnding, OfferPlaceJson, OptionalWord, OwnOfferJson,
+    ReceivedQuoteRequestJson, Word, placeholder_id,
 };
 use allod_protocol::model::relay::{Category, ComputedAnswer};
 use serde_json::Value;
@@ -13,25 +13,28 @@ use crate::{Facts, Lang, Messages, answers, locale::Locale, plain};
 #[must_use]
 pub fn category(lang: Lang, word: &str) -> String {
     let id = match Category::parse(word) {
-        Some(Category::Energy) => "wishes-category-energy",
-        Some(Category::Phone) => "wishes-category-phone",
-        Some(Category::Insurance) => "wishes-category-insurance",
-        Some(Category::Bank) => "wishes-category-bank",
-        Some(Category::Home) => "wishes-category-home",
-        Some(Category::Moving) => "wishes-category-moving",
-        Some(Category::Vehicles) => "wishes-category-vehicles",
-        Some(Category::Travel) => "wishes-category-travel",
-        Some(Category::Shopping) => "wishes-category-shopping",
-        Some(Category::Other) => "wishes-category-other",
+        Some(Category::Energy) => "quote-requests-category-energy",
+        Some(Category::Phone) => "quote-requests-category-phone",
+        Some(Category::Insurance) => "quote-requests-category-insurance",
+        Some(Category::Bank) => "quote-requests-category-bank",
+        Some(Category::Home) => "quote-requests-category-home",
+        Some(Category::Moving) => "quote-requests-category-moving",
+        Some(Category::Vehicles) => "quote-requests-category-vehicles",
+        Some(Category::Travel) => "quote-requests-category-travel",
+        Some(Category::Shopping) => "quote-requests-category-shopping",
+        Some(Category::Other) => "quote-requests-category-other",
         None => return plain(word),
     };
     Messages::of(lang).text(id)
 }
 
-/// The answers that a wish shares, each as its label and its value.
-pub fn shared_answers(lang: Lang, wish: &IntentJson) -> Vec<(String, String)> {
+/// The answers that a quote request shares, each as its label and its value.
+pub fn shared_answers(
+    lang: Lang,
+    quote_request: &ReceivedQuoteRequestJson,
+) -> Vec<(String, String)> {
     let mut described = Vec::new();
-    for (path, value) in &wish.tells {
+    for (path, value) in &quote_request.tells {
         if let Some(answer) = ComputedAnswer::parse(path) {
             described.push((
                 answers::label(lang, answer),

@@ -1,4 +1,5 @@
-//! Buying: a person's wishes, the offers for them, which are ranked locally, and the choice of one.
+//! Buying: a person's quote requests, the offers for them, which are ranked locally, and the choice
+//! of one.
 
 mod boards;
 mod choosing;

@@ -2,7 +2,7 @@
 //!
 //! Contracts are found anew after each import and have no id. So the record of a note lists some of
 //! the contract's payments, and belongs to whichever contract has the newest of them. The note of a
-//! contract that came from a chosen offer also names that wish.
+//! contract that came from a chosen offer also names that quote request.
 
 use std::collections::HashMap;
 
@@ -18,7 +18,7 @@ use allod_finance::{
 };
 use allod_formats::text::plain;
 use allod_protocol::{
-    exchanges::wishes::ListWishes,
+    exchanges::quote_requests::ListQuoteRequests,
     model::{path::Kind, value::Value},
 };
 use allod_search::Index;
@@ -95,8 +95,8 @@ pub fn next_anniversary(day: Date, today: Date) -> Date {
 /// A contract that a note can belong to.
 pub struct NoteSubject<'c> {
     pub contract: &'c Contract,
-    /// The id of the wish whose chosen offer it came from.
-    pub wish: Option<&'c str>,
+    /// The id of the quote request whose chosen offer it came from.
+    pub quote_request: Option<&'c str>,
 }
 
 impl NoteSubject<'_> {
@@ -117,7 +117,7 @@ struct NoteRecord {
     texts: [String; 5],
     /// As [`NoteSubject::list_payments`] writes them.
     payments: String,
-    wish: String,
+    quote_request: String,
 }
 
 /// A note, matched to a running contract.
@@ -136,9 +136,9 @@ fn read_records(index: &Index) -> Vec<NoteRecord> {
             path: format!("{KIND}/{}", row.id),
             texts: FIELDS.map(|field| row.short_text(field).to_owned()),
             payments: row.text("payments").to_owned(),
-            wish: row.short_text("wish").to_owned(),
+            quote_request: row.short_text("quote_request").to_owned(),
         };
-        let has_subject = !record.payments.is_empty() || !record.wish.is_empty();
+        let has_subject = !record.payments.is_empty() || !record.quote_request.is_empty();
         if has_subject && !row.is_given() {
             records.push(record);
         }
@@ -157,7 +157,7 @@ fn match_records(
     }
 
     let mut by_payment_id = HashMap::new();
-    let mut by_wish = HashMap::new();
+    let mut by_quote_request = HashMap::new();
     for (position, subject) in subjects.iter().enumerate() {
         let contract = subject.contract;
         for &index in &contract.payments {
@@ -165,14 +165,14 @@ fn match_records(
             let behind_days = days_between(payment.day, contract.last_day);
             by_payment_id.insert(&*payment.record, (position, behind_days));
         }
-        if let Some(wish) = subject.wish {
-            // A note that only its wish finds lacks all payments.
+        if let Some(quote_request) = subject.quote_request {
+            // A note that only its quote request finds lacks all payments.
             let behind_days = if contract.payments.is_empty() {
                 0
             } else {
                 i64::MAX
             };
-            by_wish.insert(wish, (position, behind_days));
+            by_quote_request.insert(quote_request, (position, behind_days));
         }
     }
 
@@ -181,7 +181,7 @@ fn match_records(
         let mut listed = record.payments.split(' ');
         let found = listed
             .find_map(|id| by_payment_id.get(id).copied())
-            .or_else(|| by_wish.get(record.wish.as_str()).copied());
+            .or_else(|| by_quote_request.get(record.quote_request.as_str()).copied());
         if let Some((subject, behind_days)) = found {
             notes.push(MatchedNote {
                 record,
@@ -292,7 +292,10 @@ pub async fn save_note(
 
         let anchors = [
             ("payments", subject.list_payments(books)),
-            ("wish", subject.wish.unwrap_or_default().to_owned()),
+            (
+                "quote_request",
+                subject.quote_request.unwrap_or_default().to_owned(),
+            ),
         ];
         let mut fields = Vec::new();
         for (field, text) in FIELDS.into_iter().zip(texts.clone()).chain(anchors) {
@@ -315,8 +318,8 @@ pub async fn save_note(
     Ok(())
 }
 
-/// Removes the notes whose payments and wish are all gone, since a note alone can reveal what
-/// somebody paid for. `kind` is that of the records that were just removed, or `None` for any.
+/// Removes the notes whose payments and quote request are all gone, since a note alone can reveal
+/// what somebody paid for. `kind` is that of the records that were just removed, or `None` for any.
 pub async fn remove_orphaned_notes(api: &Api, kind: Option<&Kind>) -> Reply<()> {
     if api.is_company() || kind.is_some_and(|kind| kind.as_str() != "transaction") {
         return Ok(());
@@ -328,10 +331,13 @@ pub async fn remove_orphaned_notes(api: &Api, kind: Option<&Kind>) -> Reply<()> 
         return Ok(());
     }
 
-    let wishes = api.output(ListWishes).await?;
-    let wish_ids: Vec<String> = wishes.iter().map(|wish| wish.id.to_full_string()).collect();
+    let quote_requests = api.output(ListQuoteRequests).await?;
+    let quote_request_ids: Vec<String> = quote_requests
+        .iter()
+        .map(|quote_request| quote_request.id.to_full_string())
+        .collect();
     for record in unpaid {
-        if !wish_ids.contains(&record.wish) {
+        if !quote_request_ids.contains(&record.quote_request) {
             remove_path(api, &record.path).await?;
         }
     }

@@ -10,8 +10,8 @@
 //! - [`collect`] imports files from watched folders, and [`mail`] reads the mail accounts that
 //!   [`mail_accounts`] stores.
 //! - [`payments`], [`insights`] and [`bills`] show what was paid and what is due.
-//! - [`letters`] writes to companies that have no node, and [`buying`] publishes wishes and ranks
-//!   offers. Both take `suggestions` from confirmed bills, as the checklist of `moving` does.
+//! - [`letters`] writes to companies that have no node, and [`buying`] publishes quote requests and
+//!   ranks offers. Both take `suggestions` from confirmed bills, as the checklist of `moving` does.
 
 #[macro_use]
 extern crate allod_app;

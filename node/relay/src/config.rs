@@ -12,14 +12,14 @@ use crate::push_service::PushService;
 pub struct Config {
     /// Its directory, which is made if it is missing.
     pub home: PathBuf,
-    /// The address at which people reach it. A home serves one address for good, since its wishes
-    /// name it.
+    /// The address at which people reach it. A home serves one address for good, since its quote
+    /// requests name it.
     pub url: RelayUrl,
     pub listen: SocketAddr,
     /// Without one it speaks plain HTTP, to a proxy.
     pub certificate: Option<Arc<Certificate>>,
-    /// New wishes and closings appear together, once in this time. It is cut to whole seconds, and
-    /// to one at least.
+    /// New quote requests and closings appear together, once in this time. It is cut to whole
+    /// seconds, and to one at least.
     pub round: Duration,
     /// The size of the database at which the relay takes nothing more.
     pub size_max_bytes: u64,

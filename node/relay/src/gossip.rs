@@ -1,6 +1,6 @@
 //! Shares the boards with linked markets (`docs/protocol/relay.md` §26).
-//! A notice is a wish, an offer or the end of one, signed by its origin: the market where it was
-//! posted.
+//! A notice is a quote request, an offer or the end of one, signed by its origin: the market where
+//! it was posted.
 //!
 //!
 //! gossipsub is the quick way, and promises nothing. The sure way is that each market reads its

@@ -1,4 +1,4 @@
-//! A relay: mailboxes for what can't go directly, and boards of wishes and offers
+//! A relay: mailboxes for what can't go directly, and boards of quote requests and offers
 //! (`docs/protocol/relay.md` §25, §26).
 //!
 //! [`Relay::start`] serves plain HTTP from a home of its own, for a proxy that adds TLS.

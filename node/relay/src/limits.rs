@@ -64,8 +64,8 @@ macro_rules! listed {
 }
 
 listed! {
-    /// New wishes of one address in one UTC day.
-    WISHES_A_DAY: "wishes_a_day" = 20;
+    /// New quote requests of one address in one UTC day.
+    QUOTE_REQUESTS_A_DAY: "quote_requests_a_day" = 20;
     /// New choices of one address in one UTC day.
     CHOICES_A_DAY: "choices_a_day" = 100;
     /// New mailboxes of one address in one UTC day.
@@ -117,9 +117,9 @@ listed! {
     NAMES_A_BOARD: "names_a_board" = 1_000;
     /// The offers of one name on one board that have ended within [`GONE_LISTED_FOR`].
     VERSIONS_A_NAME: "versions_a_name" = 100;
-    /// The quotes of one registered domain for one wish.
-    QUOTES_A_WISH: "quotes_a_wish" = QUOTES_PER_SELLER_MAX as u64;
-    /// The quotes of all sellers for one wish.
+    /// The quotes of one registered domain for one quote request.
+    QUOTES_A_QUOTE_REQUEST: "quotes_a_quote_request" = QUOTES_PER_SELLER_MAX as u64;
+    /// The quotes of all sellers for one quote request.
     QUOTES_A_MAILBOX: "quotes_a_mailbox" = 100;
     /// The bytes of each kind of message in one mailbox, so that one kind can't crowd out another.
     /// Small kept messages don't count.
@@ -232,7 +232,7 @@ pub const FRAME_LIFE: Duration = Duration::from_secs(30);
 pub const CHOICE_LIFE: Duration = Duration::from_secs(3_600);
 /// How long a mailbox stores a kept message.
 pub const KEPT_LIFE: Duration = Duration::from_secs(30 * 86_400);
-/// A quote outlives its wish by this, for a person who was away on the last day.
+/// A quote outlives its quote request by this, for a person who was away on the last day.
 pub const QUOTE_GRACE: Duration = Duration::from_secs(7 * 86_400);
 /// A mailbox that nobody reads or renews for this many days is removed.
 pub const MAILBOX_UNREAD_DAYS: i64 = 90;

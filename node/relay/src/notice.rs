@@ -5,7 +5,7 @@ use allod_crypto::{SigningIdentity, VerifyKey, sha256};
 use allod_protocol::{
     model::{
         codec::Coded,
-        limits::{OFFER_LIFETIME_MAX, OFFER_MAX_BYTES, WISH_LIFETIME_MAX},
+        limits::{OFFER_LIFETIME_MAX, OFFER_MAX_BYTES, QUOTE_REQUEST_LIFETIME_MAX},
         relay::{Board, BoardKind, RelayUrl},
         time::Timestamp,
     },
@@ -43,10 +43,13 @@ pub struct Statement {
 /// The message that a notice carries.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Content {
-    /// The bytes of a wish, an offer or a withdrawal.
+    /// The bytes of a quote request, an offer or a withdrawal.
     Post(#[serde(with = "serde_bytes")] Vec<u8>),
-    /// The origin's copy of this wish is closed. It would have ended at `until`.
-    Closing { wish: [u8; 16], until: Timestamp },
+    /// The origin's copy of this quote request is closed. It would have ended at `until`.
+    Closing {
+        quote_request: [u8; 16],
+        until: Timestamp,
+    },
 }
 
 impl Coded for Notice {
@@ -75,17 +78,20 @@ impl Statement {
             Content::Post(bytes) => {
                 BoardEntry::from_post(&parse_post(bytes)?, Post::id(bytes), board, &self.origin)
             }
-            Content::Closing { wish, until } if board.kind == BoardKind::Wishes => Ok(BoardEntry {
+            Content::Closing {
+                quote_request,
+                until,
+            } if board.kind == BoardKind::QuoteRequests => Ok(BoardEntry {
                 board,
-                slot: *wish,
-                id: *wish,
-                // A closing outranks its wish, whose rank is 0.
+                slot: *quote_request,
+                id: *quote_request,
+                // A closing outranks its quote request, whose rank is 0.
                 rank: 1,
                 until: *until,
                 issued: None,
                 seller: None,
             }),
-            Content::Closing { .. } => Err(Refusal::Malformed("Only a wish is closed.")),
+            Content::Closing { .. } => Err(Refusal::Malformed("Only a quote request is closed.")),
         }
     }
 }
@@ -112,12 +118,12 @@ impl Notice {
 #[derive(Clone, Debug)]
 pub(crate) struct BoardEntry {
     pub(crate) board: Board,
-    /// What competing messages share: a wish's id, or a hash of a seller's domain and an offer's
-    /// name.
+    /// What competing messages share: a quote request's id, or a hash of a seller's domain and an
+    /// offer's name.
     pub(crate) slot: [u8; 16],
     pub(crate) id: [u8; 16],
-    /// The highest rank in a slot wins. It is even for a wish or an offer, and odd for what ends
-    /// one.
+    /// The highest rank in a slot wins. It is even for a quote request or an offer, and odd for
+    /// what ends one.
     pub(crate) rank: i64,
     pub(crate) until: Timestamp,
     issued: Option<Timestamp>,
@@ -125,8 +131,9 @@ pub(crate) struct BoardEntry {
 }
 
 impl BoardEntry {
-    /// Makes the board entry for a wish, an offer or a withdrawal with this `id`. It refuses a post
-    /// for another board, and a wish that names no mailbox at the market `origin`.
+    /// Makes the board entry for a quote request, an offer or a withdrawal with this `id`. It
+    /// refuses a post for another board, and a quote request that names no mailbox at the market
+    /// `origin`.
     pub(crate) fn from_post(
         post: &Post,
         id: [u8; 16],
@@ -136,18 +143,22 @@ impl BoardEntry {
         let is_board = |kind, category, area| Board::new(kind, category, area) == board;
         let wrong_board = Refusal::Malformed("This message is not for this board.");
         match post {
-            Post::Wish(wish) => {
-                if !is_board(BoardKind::Wishes, wish.need.category, &wish.need.area) {
+            Post::QuoteRequest(quote_request) => {
+                if !is_board(
+                    BoardKind::QuoteRequests,
+                    quote_request.need.category,
+                    &quote_request.need.area,
+                ) {
                     return Err(wrong_board);
                 }
-                if !wish
+                if !quote_request
                     .inbox
                     .mailboxes
                     .iter()
                     .any(|address| address.relay == *origin)
                 {
                     return Err(Refusal::Malformed(
-                        "The wish names no mailbox at this relay.",
+                        "The quote request names no mailbox at this relay.",
                     ));
                 }
                 Ok(Self {
@@ -155,7 +166,7 @@ impl BoardEntry {
                     slot: id,
                     id,
                     rank: 0,
-                    until: wish.need.until(),
+                    until: quote_request.need.until(),
                     issued: None,
                     seller: None,
                 })
@@ -196,14 +207,14 @@ impl BoardEntry {
         }
     }
 
-    /// Whether it is a wish or an offer, and not a closing or a withdrawal.
+    /// Whether it is a quote request or an offer, and not a closing or a withdrawal.
     pub(crate) fn is_open(&self) -> bool {
         self.rank % 2 == 0
     }
 
     /// Until when the entry must be remembered, so that no earlier message in its slot can be
     /// replayed. That is the longest life of an offer after a seller's message was issued, or a
-    /// wish's expiry.
+    /// quote request's expiry.
     pub(crate) fn retained_until(&self) -> Timestamp {
         match self.issued {
             Some(issued) => issued.after(OFFER_LIFETIME_MAX),
@@ -217,7 +228,7 @@ impl BoardEntry {
         let latest = now.after(CLOCK_SKEW);
         let is_near = match self.issued {
             Some(issued) => issued <= latest,
-            None => self.until <= latest.after(WISH_LIFETIME_MAX + DAY),
+            None => self.until <= latest.after(QUOTE_REQUEST_LIFETIME_MAX + DAY),
         };
         if is_near {
             Ok(())

@@ -3,7 +3,7 @@
 use std::{path::Path, sync::Arc};
 
 use allod_platform::home::{self, HomeError};
-use allod_protocol::model::relay::{RelayUrl, WishId};
+use allod_protocol::model::relay::{QuoteRequestId, RelayUrl};
 
 pub use crate::store::{Ban, Link, LinkState};
 use crate::{
@@ -119,9 +119,12 @@ impl Operator {
         Ok(self.0.bans()?)
     }
 
-    /// The wishes on the boards whose written ids begin with this text.
-    pub fn find_wishes_by_prefix(&self, text: &str) -> Result<Vec<WishId>, RelayError> {
-        Ok(self.0.find_wishes_by_prefix(text)?)
+    /// The quote requests on the boards whose written ids begin with this text.
+    pub fn find_quote_requests_by_prefix(
+        &self,
+        text: &str,
+    ) -> Result<Vec<QuoteRequestId>, RelayError> {
+        Ok(self.0.find_quote_requests_by_prefix(text)?)
     }
 
     /// Links with another relay. If it is linked already, the link is tried again at once.

@@ -19,7 +19,7 @@ pub(crate) enum Refusal {
     Unproven(DomainClaim),
     Banned,
     NotFound(&'static str),
-    /// The wish is closed, or the offer was replaced or withdrawn.
+    /// The quote request is closed, or the offer was replaced or withdrawn.
     Ended,
     /// The stored backup is not the one that the caller expects.
     OtherVersion,
@@ -56,7 +56,7 @@ impl Refusal {
             Self::Ended => (
                 409,
                 ProblemCode::Over,
-                "The wish is closed, or the offer was replaced or withdrawn.",
+                "The quote request is closed, or the offer was replaced or withdrawn.",
             ),
             Self::OtherVersion => (
                 409,

@@ -244,8 +244,8 @@ fn run_every<F: Future<Output = ()>>(
     }
 }
 
-/// Publishes the round's wishes and closings. The store logs a failure, and the next round makes up
-/// for it.
+/// Publishes the round's quote requests and closings. The store logs a failure, and the next round
+/// makes up for it.
 async fn release_round(context: Arc<Context>) {
     let _ = context.store.write(Ledger::release_round).await;
 }

@@ -16,6 +16,7 @@ mod mailboxes;
 mod origins;
 mod passes;
 mod pushes;
+mod quote_requests;
 mod readers;
 mod reading;
 mod restores;
@@ -24,7 +25,6 @@ mod slots;
 #[cfg(test)]
 mod tests;
 mod watchers;
-mod wishes;
 
 use std::{
     io,

@@ -41,7 +41,7 @@ use tokio::{
     net::TcpStream,
 };
 
-use self::posts::{OFFERS, START, WISHES};
+use self::posts::{OFFERS, QUOTE_REQUESTS, START};
 use crate::{BoardFilter, Config, LinkState, Operator, Outside, Push, PushService, Relay};
 
 pub(crate) const ROUND: Duration = Duration::from_secs(600);
@@ -244,11 +244,16 @@ impl Stall {
         .await
     }
 
-    /// Opens a wish's mailbox, and posts the wish.
-    pub(crate) async fn wish(&self, secret: &MailboxSecret, body: &[u8], from: &str) -> Said {
+    /// Opens a quote request's mailbox, and posts the quote request.
+    pub(crate) async fn quote_request(
+        &self,
+        secret: &MailboxSecret,
+        body: &[u8],
+        from: &str,
+    ) -> Said {
         self.open(secret, from).await?;
         self.call(
-            &format!("POST boards/{WISHES}"),
+            &format!("POST boards/{QUOTE_REQUESTS}"),
             &headers(Some(secret), from),
             body,
         )

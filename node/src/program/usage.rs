@@ -110,7 +110,7 @@ fn explain(error: &clap::Error, help: &str) -> Message {
         }
         ErrorKind::InvalidSubcommand => explain_unknown_verb(error, facts),
         ErrorKind::MissingRequiredArgument if option.starts_with("--price") => {
-            msg!("wishes-price-missing", ..facts)
+            msg!("quote-requests-price-missing", ..facts)
         }
         ErrorKind::MissingRequiredArgument if option.starts_with("--category <C|own>") => {
             msg!("companies-set-missing", ..facts)

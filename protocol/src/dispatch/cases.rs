@@ -12,7 +12,7 @@ use crate::{
     sharing::recalls,
     step::{
         command::PeerState,
-        deadline::{Deadline, OFFER, WISH},
+        deadline::{Deadline, OFFER, QUOTE_REQUEST},
         store::StoreResult,
         table::{Key, Table},
         tx::{Note, StepResult, Tx},
@@ -46,7 +46,7 @@ cases! {
     crate::exchanges::rights::Request,
     crate::exchanges::rights::Parcel,
     crate::sharing::terms::Proposal,
-    crate::exchanges::offers::PeerWish,
+    crate::exchanges::offers::PeerQuoteRequest,
     crate::exchanges::offers::Following,
 }
 
@@ -80,8 +80,10 @@ pub(crate) fn run_due_deadlines(tx: &mut Tx<'_>) -> StepResult<Option<Timestamp>
                     case_type.handle_deadline(tx, &peer, key.deadline_case_id())?;
                 }
             }
-            // The deadlines of wishes and offers belong to no relationship.
-            None if row.case == WISH => tx.note(Note::WishDue(key.deadline_case_id().into())),
+            // The deadlines of quote requests and offers belong to no relationship.
+            None if row.case == QUOTE_REQUEST => {
+                tx.note(Note::QuoteRequestDue(key.deadline_case_id().into()))
+            }
             None if row.case == OFFER => {
                 crate::exchanges::offers::handle_deadline(tx, key.deadline_case_id().into())?
             }
@@ -129,7 +131,7 @@ pub(crate) fn resume(tx: &mut Tx<'_>, peer: &Relationship, statement: &Resumed) 
     for (_, case_type) in CASES {
         case_type.reconcile(tx, peer, statement)?;
     }
-    crate::exchanges::wishes::resend_choices(tx, peer)?;
+    crate::exchanges::quote_requests::resend_choices(tx, peer)?;
     crate::exchanges::rights::resend_undone(tx, peer)
 }
 

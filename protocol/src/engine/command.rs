@@ -447,14 +447,14 @@ impl EngineState {
                 return Ok(());
             }
             AnyCommand::ChooseOffer {
-                wish,
+                quote_request,
                 offer,
                 only,
                 terms,
                 avoided_relays: shunned,
             } => {
                 let choice = command::ChooseOffer {
-                    wish,
+                    quote_request,
                     offer,
                     only,
                     terms,

@@ -18,7 +18,7 @@ use super::{
 };
 use crate::{
     dispatch::capability_entries,
-    exchanges::{rekey, wishes},
+    exchanges::{quote_requests, rekey},
     link::{
         outgoing::{self, EntryBudget},
         post_scheduler::{POST_DELAY, PostInFlight, PostOutcome},
@@ -479,7 +479,7 @@ impl EngineState {
             claim::contest(tx, &mut relationship, SignOfLife::Post(at));
         }
         if has_new_entries {
-            wishes::recheck_choices(tx, id)?;
+            quote_requests::recheck_choices(tx, id)?;
         }
 
         let owed = match self.sessions.newest(id) {

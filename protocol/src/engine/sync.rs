@@ -4,7 +4,7 @@
 use super::{EngineState, links::is_settled, resuming::Requester};
 use crate::{
     dispatch::capability_entries,
-    exchanges::{offers, rekey, threads, wishes},
+    exchanges::{offers, quote_requests, rekey, threads},
     model::{
         id::{AskId, RelationshipId},
         refusal::Refusal,
@@ -423,8 +423,8 @@ impl EngineState {
                 Note::ClaimantExpected(id) => self.dial_claimant(tx, id),
                 Note::ProfileChanged => self.announce_profile(tx)?,
                 Note::RelaysChanged => self.on_relays_changed(tx)?,
-                Note::WishDue(id) => {
-                    wishes::handle_due(tx, self, id)?;
+                Note::QuoteRequestDue(id) => {
+                    quote_requests::handle_due(tx, self, id)?;
                     self.apply_notes(tx)?;
                 }
                 Note::LimitReached(limit, peer) => {
@@ -556,7 +556,7 @@ impl EngineState {
             match event {
                 WaitEvent::InSync(id) => {
                     self.release_delayed_reads(tx, id)?;
-                    wishes::recheck_choices(tx, id)?;
+                    quote_requests::recheck_choices(tx, id)?;
                     self.advance_check_in(tx, id)?;
                     self.apply_notes(tx)?;
                 }

@@ -1,35 +1,38 @@
-//! A company's offers: standing ones for boards and followers, and quotes for single wishes
+//! A company's offers: standing ones for boards and followers, and quotes for single quote requests
 //! (`docs/protocol/offers.md` §24).
 //!
 //! The node does all HTTP. It asks [`ListPostings`] what to post and answers with
 //! [`RecordPostResult`], and it reads the mailboxes of [`ListChoiceMailboxes`] and passes what they
-//! hold to [`crate::step::command::TakeChoice`]. The wishes of boards stay in its memory. The cases
-//! that both sides store, a wish at a company and a following, are here too.
+//! hold to [`crate::step::command::TakeChoice`]. The quote requests of boards stay in its memory.
+//! The cases that both sides store, a quote request at a company and a following, are here too.
 
 mod choosing;
 mod entries;
 mod following;
 mod own;
-mod peer_wish;
+mod peer_quote_request;
 mod personal_data;
 mod posting;
 mod quoting;
 mod standing;
 
 pub(crate) use choosing::open_choice;
-pub use entries::{Chosen, Followed, Offered, WishEnded, WishPayload, Wished, Withdrawn};
+pub use entries::{
+    Chosen, Followed, Offered, QuoteRequestEnded, QuoteRequestPayload, QuoteRequestSent, Withdrawn,
+};
 pub use following::{CountFollowers, FollowerCounts, Following};
 pub(crate) use following::{catch_up, sync_followers_step};
 use own::{Audience, OwnOffer, SellerRow};
 pub use own::{Ending, STANDING_MAX, Target};
-pub use peer_wish::PeerWish;
+pub use peer_quote_request::PeerQuoteRequest;
 pub(crate) use personal_data::{PersonalItem, end_erased};
 pub use posting::{
     ListChoiceMailboxes, ListPostings, ListPostingsOf, PostAgain, Posting, RecordPostResult,
     SELLING_SHARD,
 };
 pub use quoting::{
-    ListPeerWishes, ListQuotesFor, PeerWishView, QuoteBoard, QuotePeer, ShowPeerWish,
+    ListPeerQuoteRequests, ListQuotesFor, PeerQuoteRequestView, QuoteBoard, QuotePeer,
+    ShowPeerQuoteRequest,
 };
 pub(crate) use standing::SHARED;
 
@@ -37,7 +40,7 @@ use crate::{
     model::{
         id::RelationshipId,
         refusal::Refusal,
-        relay::{OfferId, RelayUrl, WishId},
+        relay::{OfferId, QuoteRequestId, RelayUrl},
         time::Timestamp,
     },
     peer::{case::Case, log, relationship::Relationship},
@@ -61,9 +64,9 @@ pub struct OwnOfferView {
     pub id: OfferId,
     /// What is offered.
     pub offer: Offer,
-    /// The wish that it answers, if it is a quote.
-    pub wish: Option<WishId>,
-    /// The customer whose wish that is.
+    /// The quote request that it answers, if it is a quote.
+    pub quote_request: Option<QuoteRequestId>,
+    /// The customer whose quote request that is.
     pub peer: Option<String>,
     /// The relationship with that customer.
     pub person: Option<RelationshipId>,
@@ -107,9 +110,9 @@ fn to_view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnOfferView> {
     }
     chosen_by.sort_by_key(|chooser| std::cmp::Reverse(chooser.at));
 
-    let (wish, peer) = match own.audience {
+    let (quote_request, peer) = match own.audience {
         Audience::Everybody => (None, None),
-        Audience::Stranger { wish } => (Some(wish), None),
+        Audience::Stranger { quote_request } => (Some(quote_request), None),
         Audience::Peer {
             relationship,
             shown,
@@ -130,7 +133,7 @@ fn to_view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnOfferView> {
         ended,
         takes_terms,
         offer: own.offer,
-        wish,
+        quote_request,
         peer,
         person,
         is_delivered,
@@ -205,11 +208,15 @@ fn withdraw(tx: &mut Tx<'_>, mut own: OwnOffer) -> StepResult<OwnOffer> {
         Audience::Everybody => return Ok(standing::retire(tx, own, Ending::Withdrawn, None)?),
         Audience::Stranger { .. } => own.outgoing = None,
         Audience::Peer {
-            relationship, wish, ..
+            relationship,
+            quote_request,
+            ..
         } => {
-            if let Some(mut wish) = PeerWish::find(tx, relationship, wish)? {
-                wish.quotes.retain(|quote| quote.id != own.id);
-                wish.save(tx);
+            if let Some(mut quote_request) =
+                PeerQuoteRequest::find(tx, relationship, quote_request)?
+            {
+                quote_request.quotes.retain(|quote| quote.id != own.id);
+                quote_request.save(tx);
                 let peer = Relationship::load(tx, relationship)?;
                 log::append(tx, &peer, &Withdrawn { offer: own.id }, None)?;
             }
@@ -306,12 +313,12 @@ pub(crate) fn handle_deadline(tx: &mut Tx<'_>, id: OfferId) -> StoreResult<()> {
     own.remove_when_due(tx)
 }
 
-/// Deletes the wishes, the subscription to offers and our promise to sign terms of a relationship
-/// that was closed.
+/// Deletes the quote requests, the subscription to offers and our promise to sign terms of a
+/// relationship that was closed.
 pub(crate) fn handle_closed(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     terms::promised::delete(tx, peer.id)?;
-    for wish in PeerWish::load_open_with(tx, peer.id)? {
-        wish.remove(tx)?;
+    for quote_request in PeerQuoteRequest::load_open_with(tx, peer.id)? {
+        quote_request.remove(tx)?;
     }
     for following in Following::load_open_with(tx, peer.id)? {
         following.remove(tx)?;

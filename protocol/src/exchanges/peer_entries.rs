@@ -163,7 +163,7 @@ fn handle_closed_by_peer(
     relationship.state = PeerState::Closed;
     relationship.save(tx);
     crate::exchanges::rights::parcel::send_withheld_parts(tx, relationship)?;
-    crate::exchanges::wishes::handle_closed(tx, relationship)?;
+    crate::exchanges::quote_requests::handle_closed(tx, relationship)?;
     crate::exchanges::threads::withdraw_waiting(tx, relationship)?;
     if !was_closed {
         crate::exchanges::devices::handle_closed_by_peer(tx, relationship)?;

@@ -12,7 +12,7 @@
 //! anything is written, sent or answered.
 
 use crate::{
-    exchanges::{devices, offers::PeerWish, rights::parcel, threads},
+    exchanges::{devices, offers::PeerQuoteRequest, rights::parcel, threads},
     model::id::{GrantId, LogId, RelationshipId},
     peer::{
         case::Case,
@@ -237,11 +237,13 @@ pub(crate) fn may_send_payload(
         return Ok(grant.is_active(tx.wall()));
     }
 
-    // Only these payloads need no grant: a part of the answer to a rights request, a wish, our
-    // state for a linked device, and a message.
+    // Only these payloads need no grant: a part of the answer to a rights request, a quote request,
+    // our state for a linked device, and a message.
     let peer = relationship.id;
     let entry = (own.log, sequence);
-    if parcel::is_part_entry(tx, peer, entry)? || PeerWish::is_open_wish_entry(tx, peer, entry)? {
+    if parcel::is_part_entry(tx, peer, entry)?
+        || PeerQuoteRequest::is_open_quote_request_entry(tx, peer, entry)?
+    {
         return Ok(relationship.frozen.is_none());
     }
     if let Some(is_linked) = devices::state_sent_in(tx, relationship, entry)? {

@@ -86,7 +86,8 @@ impl ComputedAnswer {
         Selector::Field(self.path())
     }
 
-    /// Whether it is sensitive, so that it needs separate consent and is never part of a wish.
+    /// Whether it is sensitive, so that it needs separate consent and is never part of a quote
+    /// request.
     #[must_use]
     pub const fn is_sensitive(self) -> bool {
         matches!(self, Self::IncomeMonthly)

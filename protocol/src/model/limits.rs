@@ -248,13 +248,13 @@ pub(crate) const RIVAL_NOTICE_INTERVAL: Duration = Duration::from_secs(86_400);
 /// five years, the usual limitation period.
 pub const PROOF_RETENTION: Duration = Duration::from_secs(1_827 * 86_400);
 
-/// The most relays that a node uses, and the most mailboxes that a wish, an offer or an invitation
-/// names.
+/// The most relays that a node uses, and the most mailboxes that a quote request, an offer or an
+/// invitation names.
 pub const RELAYS_MAX: usize = 3;
 /// The most mailboxes of one side of a relationship: at its own relays, and at those that the
 /// invitation named.
 pub const PEER_MAILBOXES_MAX: usize = 2 * RELAYS_MAX;
-/// Longest address of a relay. Three of them must fit into a wish.
+/// Longest address of a relay. Three of them must fit into a quote request.
 pub const RELAY_URL_MAX_BYTES: usize = 100;
 /// Largest post at a relay: a frame that holds a whole message of a session.
 pub const POST_MAX_BYTES: usize = MESSAGE_MAX_BYTES + 8 * 1_024;
@@ -294,14 +294,14 @@ pub const DEVICES_MAX: usize = 8;
 pub const DEVICE_GRANTS_MAX_BYTES: usize = 96 * 1024;
 /// A longer detail, such as a name or a street, is not offered to another device.
 pub const DEVICE_DETAIL_MAX_BYTES: usize = 256;
-/// The size of every posted wish.
-pub const WISH_BYTES: usize = 2_048;
-/// The most computed answers in a wish.
-pub const WISH_ANSWERS_MAX: usize = 3;
-/// The sentence of a wish.
-pub const WISH_SENTENCE_MAX_BYTES: usize = 400;
-/// How long a wish stays open at most, not counting the rest of its last day.
-pub const WISH_LIFETIME_MAX: Duration = Duration::from_secs(30 * 86_400);
+/// The size of every posted quote request.
+pub const QUOTE_REQUEST_BYTES: usize = 2_048;
+/// The most computed answers in a quote request.
+pub const QUOTE_REQUEST_ANSWERS_MAX: usize = 3;
+/// The sentence of a quote request.
+pub const QUOTE_REQUEST_SENTENCE_MAX_BYTES: usize = 400;
+/// How long a quote request stays open at most, not counting the rest of its last day.
+pub const QUOTE_REQUEST_LIFETIME_MAX: Duration = Duration::from_secs(30 * 86_400);
 /// A posted offer, with its seller's keys and signature.
 pub const OFFER_MAX_BYTES: usize = 6_144;
 /// Largest offer, without its seller's keys and signature.
@@ -310,7 +310,7 @@ pub const OFFER_CONTENT_MAX_BYTES: usize = 4_096;
 pub const OFFER_ITEMS_MAX: usize = 32;
 /// How long an offer is valid at most.
 pub const OFFER_LIFETIME_MAX: Duration = Duration::from_secs(366 * 86_400);
-/// The most quotes of one seller for one wish.
+/// The most quotes of one seller for one quote request.
 pub const QUOTES_PER_SELLER_MAX: usize = 3;
 /// The size of every posted quote.
 pub const QUOTE_BYTES: usize = 8_192;

@@ -340,25 +340,25 @@ refusals! {
     PartKeepsBadly { kind: Text } = "rights-part-keeps-badly", Usage;
     /// The values of a rectification are not here.
     CorrectionsMissing { peer: Text, id: Text } = "rights-corrections-missing", Conflict;
-    /// A company has no wishes, and follows no offers.
-    OnlyPeopleWish { } = "trade-only-people", Usage;
-    /// Wishes go to companies.
+    /// A company has no quote requests, and follows no offers.
+    OnlyPeopleQuoteRequest { } = "trade-only-people", Usage;
+    /// Quote requests go to companies.
     NotASeller { peer: Text } = "trade-not-a-seller", Usage;
-    /// The wish has no description.
-    WishWithoutText { } = "trade-no-text", Usage;
-    /// A wish cannot leave without an area.
-    WishWithoutArea { } = "trade-no-area", Usage;
-    /// The wish would end in the past, or more than thirty days ahead.
-    BadWishEnd { } = "trade-bad-end", Usage;
-    /// The limit of open wishes is reached.
-    TooManyWishes { most: Number } = "trade-too-many-wishes", Conflict;
-    /// A wish is to reveal too many computed answers, or the income.
+    /// The quote request has no description.
+    QuoteRequestWithoutText { } = "trade-no-text", Usage;
+    /// A quote request cannot leave without an area.
+    QuoteRequestWithoutArea { } = "trade-no-area", Usage;
+    /// The quote request would end in the past, or more than thirty days ahead.
+    BadQuoteRequestEnd { } = "trade-bad-end", Usage;
+    /// The limit of open quote requests is reached.
+    TooManyQuoteRequests { most: Number } = "trade-too-many-quote-requests", Conflict;
+    /// A quote request is to reveal too many computed answers, or the income.
     BadTells { most: Number } = "trade-bad-tells", Usage;
-    /// The wish was sent already, with other answers or another sentence.
-    WishIsOut { id: Text } = "trade-wish-is-out", Conflict;
+    /// The quote request was sent already, with other answers or another sentence.
+    QuoteRequestIsOut { id: Text } = "trade-quote-request-is-out", Conflict;
     /// None of our relays can serve for this.
     NoRelayToUse { } = "trade-no-relay", Declined;
-    /// An offer was chosen for the wish, and that choice has not ended.
+    /// An offer was chosen for the quote request, and that choice has not ended.
     ChoiceWaits { id: Text } = "trade-choice-waits", Conflict;
     /// No offer has this id.
     NoSuchOffer { id: Text } = "trade-no-offer", NotFound;
@@ -368,11 +368,11 @@ refusals! {
     OfferWithoutArea { } = "trade-offer-no-area", Invalid;
     /// The limit of our own offers is reached.
     TooManyOffers { most: Number } = "trade-too-many-offers", Conflict;
-    /// The limit of offers that are typed in for one wish is reached.
+    /// The limit of offers that are typed in for one quote request is reached.
     TooManyTyped { most: Number } = "trade-too-many-typed", Conflict;
     /// The limit of blocked domains is reached.
     TooManyBlocked { most: Number } = "trade-too-many-blocked", Conflict;
-    /// The limit of our quotes for one wish is reached.
+    /// The limit of our quotes for one quote request is reached.
     TooManyQuotes { most: Number } = "trade-too-many-quotes", Declined;
     /// An offer that was typed in has no seller that Allod can reach.
     OfferIsTyped { from: Text } = "trade-offer-typed", Declined;

@@ -10,13 +10,13 @@ use strum::{EnumCount, EnumIter, EnumString, IntoStaticStr};
 use crate::model::{id::id, limits::RELAY_URL_MAX_BYTES};
 
 id!(
-    /// A wish. Its owner and each company that receives it know it under different ids.
-    WishId, "i-");
+    /// A quote request. Its owner and each company that receives it know it under different ids.
+    QuoteRequestId, "i-");
 id!(
     /// An offer or a quote.
     OfferId, "o-");
 
-/// What a wish or an offer is about.
+/// What a quote request or an offer is about.
 #[derive(
     Clone,
     Copy,
@@ -208,8 +208,9 @@ impl fmt::Display for Area {
 pub enum BoardKind {
     /// Companies' standing offers.
     Offers,
-    /// People's wishes.
-    Wishes,
+    /// People's quote requests. The board's name is in signed bytes.
+    #[strum(serialize = "wishes")]
+    QuoteRequests,
 }
 
 impl BoardKind {
@@ -229,7 +230,7 @@ impl BoardKind {
 /// A list of messages that everybody may read, written as `offers/energy/FR`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Board {
-    /// Whether it holds offers or wishes.
+    /// Whether it holds offers or quote requests.
     pub kind: BoardKind,
     /// What they are about.
     pub category: Category,
@@ -371,8 +372,8 @@ pub enum NamedBy {
         /// The proxy through which it is contacted.
         proxy: Option<Proxy>,
     },
-    /// An invitation, a peer, a wish or an offer named it. It is contacted only at a public
-    /// address.
+    /// An invitation, a peer, a quote request or an offer named it. It is contacted only at a
+    /// public address.
     Others,
 }
 

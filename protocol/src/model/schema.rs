@@ -209,7 +209,7 @@ impl Selector {
 
 impl Kind {
     /// Whether Allod itself uses this kind, for a person's private bookkeeping such as rules and
-    /// wishes. Such records can't be asked for, lent or given.
+    /// quote requests. Such records can't be asked for, lent or given.
     #[must_use]
     pub fn is_reserved(&self) -> bool {
         matches!(

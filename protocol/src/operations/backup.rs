@@ -124,8 +124,8 @@ pub fn export_row<'row>(
         | Table::Downloaded
         | Table::AwaitedTerms
         | Table::PeersWithMailboxes
-        | Table::Wishes
-        | Table::WishOffers
+        | Table::QuoteRequests
+        | Table::QuoteRequestOffers
         | Table::FollowedOffers
         | Table::Offers
         | Table::OfferIndex

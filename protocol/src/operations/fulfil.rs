@@ -66,7 +66,8 @@ struct Inventory {
     of_systems: Vec<Vec<HeldRecord>>,
     /// Each open grant from the person, with our copies of its values.
     grants: Vec<(Grant, Vec<HeldRecord>)>,
-    /// The person's wishes, quotes, choices and messages, each also in the form of a record.
+    /// The person's quote requests, quotes, choices and messages, each also in the form of a
+    /// record.
     shopping: Vec<(PersonalItem, HeldRecord)>,
 }
 
@@ -184,7 +185,7 @@ impl Plan {
     }
 
     /// Plans an erasure within `scope`: the company's own records, the grants to give back, and the
-    /// person's wishes, quotes, choices and messages.
+    /// person's quote requests, quotes, choices and messages.
     fn add_erasure(&mut self, inventory: Inventory, step: RequestStep, scope: Scope<'_>) {
         // A partial erasure that names nothing to keep erases none of the company's own records.
         let own_kinds: Vec<String> = inventory
@@ -367,8 +368,8 @@ impl Plan {
         }
     }
 
-    /// Plans the erasure of a wish, a quote, a subscription, a choice or a message, which can only
-    /// be erased whole.
+    /// Plans the erasure of a quote request, a quote, a subscription, a choice or a message, which
+    /// can only be erased whole.
     fn add_shopping_erasure(
         &mut self,
         personal: PersonalItem,

@@ -225,7 +225,7 @@ fn prepare_home(tx: &mut Tx<'_>, kind: NodeKind) -> StoreResult<Option<SigningId
     tx.delete_all(&Key::table(Table::Invitations))?;
     tx.delete_all(&Key::table(Table::OwnCheckIns))?;
     crate::operations::feed_updates::restart_after_restore(tx)?;
-    crate::exchanges::wishes::cancel_choices_after_restore(tx)?;
+    crate::exchanges::quote_requests::cancel_choices_after_restore(tx)?;
     early_resume::clear(tx);
     if kind != NodeKind::Company {
         return Ok(None);

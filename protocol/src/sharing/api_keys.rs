@@ -60,7 +60,7 @@ pub enum Scope {
     Metrics,
     /// Reads what is lent for this purpose.
     Read(Purpose),
-    /// Reads wishes, and publishes and makes offers.
+    /// Reads quote requests, and publishes and makes offers.
     Offers,
     /// Reads and writes messages.
     Messages,

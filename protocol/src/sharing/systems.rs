@@ -743,11 +743,11 @@ impl Task for ListDueWebhooks {
 }
 
 /// Returns the webhooks of the systems that have a key with the scope `offers`, and so are notified
-/// of new wishes.
+/// of new quote requests.
 #[derive(Debug)]
-pub struct ListWishWebhooks;
+pub struct ListQuoteRequestWebhooks;
 
-impl Task for ListWishWebhooks {
+impl Task for ListQuoteRequestWebhooks {
     type Output = Vec<WebhookTarget>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<WebhookTarget>> {

@@ -20,7 +20,7 @@ use crate::{
         path::{FieldName, FieldPath, Kind, Path, RecordPath, Selector},
         postal::Line,
         purpose::Purpose,
-        relay::{OfferId, RelayUrl, WishId},
+        relay::{OfferId, QuoteRequestId, RelayUrl},
         time::Timestamp,
         value::{Type, Value},
     },
@@ -774,18 +774,19 @@ commands! {
         /// A few words that the lender sees with the count.
         reason: String,
     } -> ();
-    /// Chooses an offer for a wish, and returns whether all is lent already. If not, the choice
-    /// waits for the seller or for its signature. The caller has tested the offer's criteria, and
-    /// checked a stranger's domain. Computed answers among what is lent come by [`WithAnswers`].
+    /// Chooses an offer for a quote request, and returns whether all is lent already. If not, the
+    /// choice waits for the seller or for its signature. The caller has tested the offer's
+    /// criteria, and checked a stranger's domain. Computed answers among what is lent come by
+    /// [`WithAnswers`].
     ChooseOffer {
-        /// The wish.
-        wish: WishId,
+        /// The quote request.
+        quote_request: QuoteRequestId,
         /// The chosen offer.
         offer: ChosenOffer,
         /// The part of the offer's `asks` to lend. Without it all are lent, unless one is
         /// sensitive.
         only: Option<Vec<FieldPath>>,
-        /// Defaults to the wish's terms.
+        /// Defaults to the quote request's terms.
         terms: Option<String>,
         /// The relays that the user's other companies run. One is used only where either side has
         /// no other.
@@ -801,7 +802,7 @@ commands! {
 /// The offer that a person chooses.
 #[derive(Clone, Debug)]
 pub enum ChosenOffer {
-    /// One that the engine lists for the wish.
+    /// One that the engine lists for the quote request.
     Held(OfferId),
     /// A standing offer from a board.
     Board(Box<SignedOffer>),

@@ -14,8 +14,8 @@ use crate::{
 
 /// The type of the deadline by which a pairing has to be confirmed.
 pub(crate) const PAIRING: u16 = 0;
-/// The type of the deadline of a person's wish, which belongs to no relationship.
-pub(crate) const WISH: u16 = u16::MAX;
+/// The type of the deadline of a person's quote request, which belongs to no relationship.
+pub(crate) const QUOTE_REQUEST: u16 = u16::MAX;
 /// The type of the deadline of a company's offer, which belongs to no relationship.
 pub(crate) const OFFER: u16 = u16::MAX - 1;
 
@@ -41,7 +41,7 @@ impl Deadline {
         }
     }
 
-    /// A deadline that belongs to no relationship. `case` is [`WISH`] or [`OFFER`].
+    /// A deadline that belongs to no relationship. `case` is [`QUOTE_REQUEST`] or [`OFFER`].
     pub(crate) fn without_relationship(case: u16) -> Self {
         Self::new(RelationshipId::from_bytes([0; 16]), case)
     }

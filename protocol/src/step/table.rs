@@ -228,10 +228,10 @@ tables! {
     PeersWithMailboxes = b':', Unpadded;
     /// The mailboxes of a person's invitations, and of a company's counter.
     PairingMailboxes = b';', Unpadded;
-    /// A person's wishes.
-    Wishes = b'(', Padded;
+    /// A person's quote requests.
+    QuoteRequests = b'(', Padded;
     /// The offers that the user typed in for each, and its quotes from relays.
-    WishOffers = b'*', Padded;
+    QuoteRequestOffers = b'*', Padded;
     /// The standing offers of the companies that the user follows.
     FollowedOffers = b'.', Padded;
     /// A company's own offers and quotes.

@@ -27,7 +27,7 @@ use crate::{
         limits::LIGHT_ROWS_BYTES,
         path::{FieldName, Kind, RecordPath, Selector},
         refusal::Refusal,
-        relay::WishId,
+        relay::QuoteRequestId,
         time::{Now, Timestamp},
         value::Value,
     },
@@ -124,8 +124,8 @@ pub enum Note {
     RecallChanged(RelationshipId),
     /// One of our limits was reached, by this peer if it is known.
     LimitReached(Limit, Option<RelationshipId>),
-    /// Something may be due for this wish.
-    WishDue(WishId),
+    /// Something may be due for this quote request.
+    QuoteRequestDue(QuoteRequestId),
     /// This customer has checked in with this invitation, which may be another shard's.
     InvitationClaimed(InvitationId, RelationshipId),
     /// A choice no longer wants this invitation.

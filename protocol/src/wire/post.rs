@@ -5,9 +5,9 @@
 //! ```
 //!
 //! The head is a [`PostHead`] in the codec. The tail is the sealed bytes of a frame or of a kept
-//! message. For a wish, a quote and a choice it is zeros up to a fixed size, so that the length
-//! shows nothing. [`Post::decode`] checks all that needs no clock and no network: sizes, limits and
-//! signatures.
+//! message. For a quote request, a quote and a choice it is zeros up to a fixed size, so that the
+//! length shows nothing. [`Post::decode`] checks all that needs no clock and no network: sizes,
+//! limits and signatures.
 
 use allod_crypto::{
     Aad, CryptoRng, Domain, Padding, VerifyKey, XWingSecret, Zeroizing, open, seal, sha256, xwing,
@@ -19,10 +19,12 @@ use crate::{
         codec::{self, DecodeError},
         limits::{
             CHOICE_BYTES, NAME_MAX_BYTES, OFFER_ITEMS_MAX, OFFER_LIFETIME_MAX, OFFER_MAX_BYTES,
-            POST_MAX_BYTES, QUOTE_BYTES, RELAYS_MAX, WISH_ANSWERS_MAX, WISH_BYTES,
-            WISH_SENTENCE_MAX_BYTES,
+            POST_MAX_BYTES, QUOTE_BYTES, QUOTE_REQUEST_ANSWERS_MAX, QUOTE_REQUEST_BYTES,
+            QUOTE_REQUEST_SENTENCE_MAX_BYTES, RELAYS_MAX,
         },
-        relay::{Area, Category, ComputedAnswer, MailboxAddress, OfferId, WishId, truncate_hash},
+        relay::{
+            Area, Category, ComputedAnswer, MailboxAddress, OfferId, QuoteRequestId, truncate_hash,
+        },
         time::Timestamp,
         value::Scalar,
     },
@@ -30,7 +32,7 @@ use crate::{
 };
 
 const VERSION: u16 = 1;
-/// The longest text among the answers of a wish, such as `10000 EUR`.
+/// The longest text among the answers of a quote request, such as `10000 EUR`.
 const ANSWER_TEXT_MAX_BYTES: usize = 12;
 /// The plaintext of a quote is padded to this, which leaves room for the longest domain around it.
 const QUOTE_PLAIN_BYTES: usize = OFFER_MAX_BYTES + 256;
@@ -39,13 +41,13 @@ const CHOICE_PLAIN_BYTES: usize = 2_048;
 /// One message at a relay.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Post {
-    /// A person's wish, on a board.
-    Wish(Wish),
+    /// A person's quote request, on a board.
+    QuoteRequest(QuoteRequest),
     /// A standing offer, on a board.
     Offer(Box<SignedOffer>),
     /// Takes standing offers off their boards.
     Withdrawal(Withdrawal),
-    /// An offer for one wish, in that wish's mailbox.
+    /// An offer for one quote request, in that quote request's mailbox.
     Quote(Quote),
     /// A sealed [`Choice`], in its seller's mailbox.
     Choice(Envelope),
@@ -63,7 +65,7 @@ pub enum Post {
 /// The part of a [`Post`] that is written in the codec.
 #[derive(Serialize, Deserialize)]
 enum PostHead {
-    Wish(Wish),
+    QuoteRequest(QuoteRequest),
     Offer(Box<SignedOffer>),
     Withdrawal(Withdrawal),
     Quote(Quote),
@@ -90,12 +92,14 @@ impl Post {
         matches!(self, Self::Kept { slot, .. } if slot.starts_with(&ANSWER_SLOT_PREFIX))
     }
 
-    /// Encodes the post, and pads a wish, a quote or a choice to its fixed size. It checks no
-    /// limits, so [`Self::decode`] may refuse the result.
+    /// Encodes the post, and pads a quote request, a quote or a choice to its fixed size. It checks
+    /// no limits, so [`Self::decode`] may refuse the result.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         let (head, tail): (PostHead, &[u8]) = match self {
-            Self::Wish(wish) => (PostHead::Wish(wish.clone()), &[]),
+            Self::QuoteRequest(quote_request) => {
+                (PostHead::QuoteRequest(quote_request.clone()), &[])
+            }
             Self::Offer(offer) => (PostHead::Offer(offer.clone()), &[]),
             Self::Withdrawal(withdrawal) => (PostHead::Withdrawal(withdrawal.clone()), &[]),
             Self::Quote(quote) => (PostHead::Quote(quote.clone()), &[]),
@@ -139,11 +143,15 @@ impl Post {
                     sealed: tail.to_vec(),
                 });
             }
-            PostHead::Wish(wish) if wish.is_within_limits() => Self::Wish(wish),
-            // An offer on a board has to name an area. One that answers a wish is sent only inside
-            // a quote.
+            PostHead::QuoteRequest(quote_request) if quote_request.is_within_limits() => {
+                Self::QuoteRequest(quote_request)
+            }
+            // An offer on a board has to name an area. One that answers a quote request is sent
+            // only inside a quote.
             PostHead::Offer(offer)
-                if offer.is_valid() && offer.wish.is_none() && !offer.offer.areas.is_empty() =>
+                if offer.is_valid()
+                    && offer.quote_request.is_none()
+                    && !offer.offer.areas.is_empty() =>
             {
                 Self::Offer(offer)
             }
@@ -166,8 +174,8 @@ impl Post {
         }
     }
 
-    /// The hash of a post's bytes. Its first half is the id of the post, and of the wish or offer
-    /// in it.
+    /// The hash of a post's bytes. Its first half is the id of the post, and of the quote request
+    /// or offer in it.
     #[must_use]
     pub fn hash(bytes: &[u8]) -> Hash {
         sha256(&[b"allod/post/1", bytes])
@@ -182,7 +190,7 @@ impl Post {
     /// The size to which this kind of post is padded, if any.
     fn padded_size(&self) -> Option<usize> {
         match self {
-            Self::Wish(_) => Some(WISH_BYTES),
+            Self::QuoteRequest(_) => Some(QUOTE_REQUEST_BYTES),
             Self::Quote(_) => Some(QUOTE_BYTES),
             Self::Choice(_) => Some(CHOICE_BYTES),
             Self::Offer(_) | Self::Withdrawal(_) | Self::Frame(_) | Self::Kept { .. } => None,
@@ -208,7 +216,7 @@ pub struct Need {
 }
 
 impl Need {
-    /// When the wish expires, which is at the end of its last day in UTC.
+    /// When the quote request expires, which is at the end of its last day in UTC.
     #[must_use]
     pub fn until(&self) -> Timestamp {
         Timestamp::from_millis((u64::from(self.last_day) + 1) * 86_400_000)
@@ -217,22 +225,22 @@ impl Need {
 
 impl WithinLimits for Need {
     fn is_within_limits(&self) -> bool {
-        self.tells.len() <= WISH_ANSWERS_MAX
+        self.tells.len() <= QUOTE_REQUEST_ANSWERS_MAX
             && self
                 .tells
                 .is_sorted_by(|(answer, _), (next, _)| answer < next)
             && self
                 .tells
                 .iter()
-                .all(|(answer, value)| is_allowed_in_wish(*answer, value))
-            && self.says.len() <= WISH_SENTENCE_MAX_BYTES
+                .all(|(answer, value)| is_allowed_in_quote_request(*answer, value))
+            && self.says.len() <= QUOTE_REQUEST_SENTENCE_MAX_BYTES
             && !self.says.contains(char::is_control)
     }
 }
 
-/// Whether a public wish may reveal this computed answer. The income is never allowed, and the
-/// value has to be a boolean, a small integer or a short text.
-fn is_allowed_in_wish(answer: ComputedAnswer, value: &Scalar) -> bool {
+/// Whether a public quote request may reveal this computed answer. The income is never allowed, and
+/// the value has to be a boolean, a small integer or a short text.
+fn is_allowed_in_quote_request(answer: ComputedAnswer, value: &Scalar) -> bool {
     let is_short = match value {
         Scalar::Boolean(_) => true,
         Scalar::Integer(number) => u16::try_from(*number).is_ok(),
@@ -264,30 +272,30 @@ impl WithinLimits for Inbox {
     }
 }
 
-/// A need on a board. Its key and its mailboxes serve this one wish.
+/// A need on a board. Its key and its mailboxes serve this one quote request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Wish {
+pub struct QuoteRequest {
     /// What the person wants.
     pub need: Need,
     /// Where quotes go.
     pub inbox: Inbox,
 }
 
-impl Wish {
+impl QuoteRequest {
     /// The hash of its post, which a quote signs.
     #[must_use]
     pub fn hash(&self) -> Hash {
-        Post::hash(&Post::Wish(self.clone()).encode())
+        Post::hash(&Post::QuoteRequest(self.clone()).encode())
     }
 
     /// The id under which relays and sellers know it.
     #[must_use]
-    pub fn id(&self) -> WishId {
+    pub fn id(&self) -> QuoteRequestId {
         truncate_hash(self.hash()).into()
     }
 }
 
-impl WithinLimits for Wish {
+impl WithinLimits for QuoteRequest {
     fn is_within_limits(&self) -> bool {
         self.need.is_within_limits() && self.inbox.is_within_limits()
     }
@@ -340,9 +348,9 @@ pub struct SignedOffer {
     pub offer: Offer,
     /// Where a choice goes.
     pub inbox: Inbox,
-    /// The hash of the wish that it answers, if it is a quote.
-    pub wish: Option<Hash>,
-    /// Signs `(offer, inbox, wish)`.
+    /// The hash of the quote request that it answers, if it is a quote.
+    pub quote_request: Option<Hash>,
+    /// Signs `(offer, inbox, quote request)`.
     pub seller: SellerSignature,
 }
 
@@ -367,7 +375,7 @@ impl SignedOffer {
             && self.inbox.is_within_limits()
             && self.seller.has_signed(
                 Self::SIGNATURE_DOMAIN,
-                &(&self.offer, &self.inbox, &self.wish),
+                &(&self.offer, &self.inbox, &self.quote_request),
             )
     }
 }
@@ -409,15 +417,15 @@ impl Withdrawal {
     }
 }
 
-/// A [`SignedOffer`] for one wish, which only that wish's owner can read. A relay sees who quoted,
-/// and no price.
+/// A [`SignedOffer`] for one quote request, which only that quote request's owner can read. A relay
+/// sees who quoted, and no price.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quote {
-    /// The hash of the wish that it answers.
-    pub wish: Hash,
-    /// The offer, sealed to the wish's key.
+    /// The hash of the quote request that it answers.
+    pub quote_request: Hash,
+    /// The offer, sealed to the quote request's key.
     pub envelope: Envelope,
-    /// Signs `(wish, envelope)`.
+    /// Signs `(quote_request, envelope)`.
     pub seller: SellerSignature,
 }
 
@@ -425,31 +433,39 @@ impl Quote {
     /// The domain-separation string of the signature.
     pub const SIGNATURE_DOMAIN: &'static str = "allod/quote/1";
 
-    /// Seals an offer so that only the owner of `wish` can read it. `None` if the wish's key is
-    /// unusable, or the offer is too long.
-    pub fn seal(offer: &SignedOffer, wish: &Wish, rng: &mut dyn CryptoRng) -> Option<Envelope> {
+    /// Seals an offer so that only the owner of `quote_request` can read it. `None` if the quote
+    /// request's key is unusable, or the offer is too long.
+    pub fn seal(
+        offer: &SignedOffer,
+        quote_request: &QuoteRequest,
+        rng: &mut dyn CryptoRng,
+    ) -> Option<Envelope> {
         Envelope::seal(
             b"quote",
-            &wish.inbox.receiver,
+            &quote_request.inbox.receiver,
             offer,
             QUOTE_PLAIN_BYTES,
             rng,
         )
     }
 
-    /// Decrypts the offer with the wish's `secret` key. `None` unless the offer is valid, answers
-    /// this quote's wish, and has the seller who signed the quote, whom the relay checked.
+    /// Decrypts the offer with the quote request's `secret` key. `None` unless the offer is valid,
+    /// answers this quote's quote request, and has the seller who signed the quote, whom the relay
+    /// checked.
     #[must_use]
     pub fn open(&self, secret: XWingSecret) -> Option<SignedOffer> {
         let offer: SignedOffer = self.envelope.open(b"quote", secret, QUOTE_PLAIN_BYTES)?;
         let is_same_seller =
             offer.seller.domain == self.seller.domain && offer.seller.key == self.seller.key;
-        (offer.is_valid() && offer.wish == Some(self.wish) && is_same_seller).then_some(offer)
+        (offer.is_valid() && offer.quote_request == Some(self.quote_request) && is_same_seller)
+            .then_some(offer)
     }
 
     fn is_valid(&self) -> bool {
-        self.seller
-            .has_signed(Self::SIGNATURE_DOMAIN, &(&self.wish, &self.envelope))
+        self.seller.has_signed(
+            Self::SIGNATURE_DOMAIN,
+            &(&self.quote_request, &self.envelope),
+        )
     }
 }
 

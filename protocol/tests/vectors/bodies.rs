@@ -373,13 +373,13 @@ pub fn bodies() -> Vec<(&'static str, Body, Json)> {
             },
             Body::Resumed,
         ),
-        one("Wished", wished(), Body::Wished),
+        one("QuoteRequestSent", wished(), Body::QuoteRequestSent),
         one(
-            "WishEnded",
-            offers::WishEnded {
-                wish: bytes16("wish").into(),
+            "QuoteRequestEnded",
+            offers::QuoteRequestEnded {
+                quote_request: bytes16("wish").into(),
             },
-            Body::WishEnded,
+            Body::QuoteRequestEnded,
         ),
         one(
             "Followed",
@@ -481,7 +481,7 @@ fn the_body_of_every_kind_keeps_to_its_vector() {
         ),
         part(
             "Told",
-            &offers::WishPayload {
+            &offers::QuoteRequestPayload {
                 tells: vec![(ComputedAnswer::AgeBand, Scalar::Integer(35))],
                 says: "green".into(),
             },
@@ -539,11 +539,11 @@ fn resumed(grants: usize, selectors: usize, epoch: u32, asks: usize) -> Vec<u8> 
     resumed.encode()
 }
 
-fn wished() -> offers::Wished {
+fn wished() -> offers::QuoteRequestSent {
     let terms = negotiation(&[], false).first.clauses;
     let area = posts::area("FR-69");
-    offers::Wished {
-        wish: bytes16("wish").into(),
+    offers::QuoteRequestSent {
+        quote_request: bytes16("wish").into(),
         category: Category::Energy,
         area,
         last_day: 20_790,
@@ -553,11 +553,11 @@ fn wished() -> offers::Wished {
 
 fn offered() -> offers::Offered {
     let id = bytes16("offer").into();
-    let wish = Some(bytes16("wish").into());
+    let quote_request = Some(bytes16("wish").into());
     offers::Offered {
         id,
-        wish,
-        takes_wish_terms: true,
+        quote_request,
+        takes_quote_request_terms: true,
         offer: posts::offer(),
     }
 }
@@ -870,9 +870,9 @@ fn beyond_limits() -> Vec<(&'static str, u16, Vec<u8>)> {
         ("an epoch above 2^31", 21, resumed(1, 1, EPOCH_MAX + 1, 0)),
         ("1,025 asks that go on", 21, resumed(0, 0, 0, 1_025)),
         (
-            "a wish without terms",
+            "a quote request without terms",
             28,
-            offers::Wished {
+            offers::QuoteRequestSent {
                 terms: Vec::new(),
                 ..wished()
             }
@@ -887,10 +887,10 @@ fn beyond_limits() -> Vec<(&'static str, u16, Vec<u8>)> {
             .encode(),
         ),
         (
-            "a standing offer that takes a wish's terms",
+            "a standing offer that takes a quote request's terms",
             31,
             offers::Offered {
-                wish: None,
+                quote_request: None,
                 ..offered()
             }
             .encode(),

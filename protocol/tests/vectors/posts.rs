@@ -1,4 +1,4 @@
-//! Vectors for what is posted at a relay about wishes and offers. Most of them are broken.
+//! Vectors for what is posted at a relay about quote requests and offers. Most of them are broken.
 
 use allod_crypto::{SigningIdentity, XWingSecret};
 use allod_protocol::{
@@ -12,7 +12,10 @@ use allod_protocol::{
         extras::WithinLimits,
         header::Hash,
         offer::{Criterion, Hours, Offer, Price, Rate},
-        post::{Choice, Inbox, Need, Post, Quote, SellerSignature, SignedOffer, Wish, Withdrawal},
+        post::{
+            Choice, Inbox, Need, Post, Quote, QuoteRequest, SellerSignature, SignedOffer,
+            Withdrawal,
+        },
     },
 };
 use serde::Serialize;
@@ -94,7 +97,7 @@ fn inbox(name: &str, relays: &[&str]) -> Inbox {
     }
 }
 
-fn wish() -> Wish {
+fn quote_request() -> QuoteRequest {
     let tells = vec![
         (ComputedAnswer::Over18, Scalar::Boolean(true)),
         (ComputedAnswer::EnergyYearly, Scalar::Integer(3_000)),
@@ -106,7 +109,7 @@ fn wish() -> Wish {
         tells,
         says: "green".into(),
     };
-    Wish {
+    QuoteRequest {
         need,
         inbox: inbox("person", &[RELAY]),
     }
@@ -124,29 +127,33 @@ fn seller(domain: &str, signed_as: &'static str, parts: &impl Serialize) -> Sell
     }
 }
 
-fn signed_by(domain: &str, offer: Offer, inbox: Inbox, wish: Option<Hash>) -> SignedOffer {
+fn signed_by(domain: &str, offer: Offer, inbox: Inbox, quote_request: Option<Hash>) -> SignedOffer {
     SignedOffer {
         seller: seller(
             domain,
             SignedOffer::SIGNATURE_DOMAIN,
-            &(&offer, &inbox, &wish),
+            &(&offer, &inbox, &quote_request),
         ),
         offer,
         inbox,
-        wish,
+        quote_request,
     }
 }
 
-fn signed(offer: Offer, wish: Option<Hash>) -> SignedOffer {
-    signed_by(DOMAIN, offer, inbox("shop", &[RELAY]), wish)
+fn signed(offer: Offer, quote_request: Option<Hash>) -> SignedOffer {
+    signed_by(DOMAIN, offer, inbox("shop", &[RELAY]), quote_request)
 }
 
-fn quote(domain: &str, inside: &SignedOffer, to: &Wish) -> Quote {
-    let wish = wish().hash();
+fn quote(domain: &str, inside: &SignedOffer, to: &QuoteRequest) -> Quote {
+    let quote_request = quote_request().hash();
     let envelope = Quote::seal(inside, to, &mut TestRng::seeded(7)).unwrap();
     Quote {
-        seller: seller(domain, Quote::SIGNATURE_DOMAIN, &(&wish, &envelope)),
-        wish,
+        seller: seller(
+            domain,
+            Quote::SIGNATURE_DOMAIN,
+            &(&quote_request, &envelope),
+        ),
+        quote_request,
         envelope,
     }
 }
@@ -203,49 +210,62 @@ fn outcome(bytes: &[u8]) -> &'static str {
 }
 
 fn broken() -> Vec<(&'static str, Vec<u8>)> {
-    let wish_with = |change: fn(&mut Wish)| Post::Wish(changed(wish(), change)).encode();
+    let quote_request_with = |change: fn(&mut QuoteRequest)| {
+        Post::QuoteRequest(changed(quote_request(), change)).encode()
+    };
     let posted = |signed: SignedOffer| Post::Offer(Box::new(signed)).encode();
     let offer_with = |change: fn(&mut Offer)| posted(signed(changed(offer(), change), None));
-    let good_wish = wish_with(|_| ());
-    let good_quote = quote(DOMAIN, &signed(offer(), Some(wish().hash())), &wish());
+    let good_quote_request = quote_request_with(|_| ());
+    let good_quote = quote(
+        DOMAIN,
+        &signed(offer(), Some(quote_request().hash())),
+        &quote_request(),
+    );
     vec![
         (
             "version 0",
-            changed(good_wish.clone(), |bytes| bytes[0] = 0),
+            changed(good_quote_request.clone(), |bytes| bytes[0] = 0),
         ),
         ("an unknown head", vec![1, 0, 99]),
-        ("a wish that is one byte short", good_wish[..2_047].to_vec()),
         (
-            "a wish with a mark in its padding",
-            changed(good_wish, |bytes| bytes[2_047] = 1),
+            "a quote request that is one byte short",
+            good_quote_request[..2_047].to_vec(),
         ),
         (
-            "a wish that tells the income",
-            wish_with(|wish| wish.need.tells[1].0 = ComputedAnswer::IncomeMonthly),
+            "a quote request with a mark in its padding",
+            changed(good_quote_request, |bytes| bytes[2_047] = 1),
         ),
         (
-            "a wish with answers out of order",
-            wish_with(|wish| wish.need.tells.reverse()),
+            "a quote request that tells the income",
+            quote_request_with(|quote_request| {
+                quote_request.need.tells[1].0 = ComputedAnswer::IncomeMonthly
+            }),
         ),
         (
-            "a wish with a sentence of 401 bytes",
-            wish_with(|wish| wish.need.says = "x".repeat(401)),
+            "a quote request with answers out of order",
+            quote_request_with(|quote_request| quote_request.need.tells.reverse()),
         ),
         (
-            "a wish with a line break",
-            wish_with(|wish| wish.need.says = "a\nb".into()),
+            "a quote request with a sentence of 401 bytes",
+            quote_request_with(|quote_request| quote_request.need.says = "x".repeat(401)),
         ),
         (
-            "a wish without a mailbox",
-            wish_with(|wish| wish.inbox.mailboxes.clear()),
+            "a quote request with a line break",
+            quote_request_with(|quote_request| quote_request.need.says = "a\nb".into()),
         ),
         (
-            "a wish with two mailboxes at one relay",
-            wish_with(|wish| wish.inbox = inbox("person", &[RELAY, RELAY])),
+            "a quote request without a mailbox",
+            quote_request_with(|quote_request| quote_request.inbox.mailboxes.clear()),
         ),
         (
-            "a wish without a key",
-            wish_with(|wish| wish.inbox.receiver.clear()),
+            "a quote request with two mailboxes at one relay",
+            quote_request_with(|quote_request| {
+                quote_request.inbox = inbox("person", &[RELAY, RELAY])
+            }),
+        ),
+        (
+            "a quote request without a key",
+            quote_request_with(|quote_request| quote_request.inbox.receiver.clear()),
         ),
         (
             "an offer with a byte behind it",
@@ -260,7 +280,7 @@ fn broken() -> Vec<(&'static str, Vec<u8>)> {
         (
             "an offer with another's mailbox",
             posted(changed(signed(offer(), None), |signed| {
-                signed.inbox = wish().inbox
+                signed.inbox = quote_request().inbox
             })),
         ),
         (
@@ -274,7 +294,7 @@ fn broken() -> Vec<(&'static str, Vec<u8>)> {
         ),
         (
             "a quote's offer on a board",
-            posted(signed(offer(), Some(wish().hash()))),
+            posted(signed(offer(), Some(quote_request().hash()))),
         ),
         (
             "an offer for nowhere",
@@ -305,9 +325,9 @@ fn broken() -> Vec<(&'static str, Vec<u8>)> {
             withdrawal(vec![area("FR")], SignedOffer::SIGNATURE_DOMAIN),
         ),
         (
-            "a quote that was moved to another wish",
+            "a quote that was moved to another quote request",
             Post::Quote(Quote {
-                wish: [0; 32],
+                quote_request: [0; 32],
                 ..good_quote
             })
             .encode(),
@@ -317,12 +337,13 @@ fn broken() -> Vec<(&'static str, Vec<u8>)> {
 
 #[test]
 fn posts_keep_to_their_vectors() {
-    let inside = signed(offer(), Some(wish().hash()));
-    let good_wish = Post::Wish(wish()).encode();
-    let sealed =
-        |domain, inside: &SignedOffer| Post::Quote(quote(domain, inside, &wish())).encode();
+    let inside = signed(offer(), Some(quote_request().hash()));
+    let good_quote_request = Post::QuoteRequest(quote_request()).encode();
+    let sealed = |domain, inside: &SignedOffer| {
+        Post::Quote(quote(domain, inside, &quote_request())).encode()
+    };
     let others = [
-        ("a wish", good_wish.clone(), "taken"),
+        ("a quote request", good_quote_request.clone(), "taken"),
         (
             "an offer",
             Post::Offer(Box::new(signed(offer(), None))).encode(),
@@ -337,7 +358,7 @@ fn posts_keep_to_their_vectors() {
         ("a choice", choice("shop"), "taken"),
         (
             "version 2",
-            changed(good_wish, |bytes| bytes[0] = 2),
+            changed(good_quote_request, |bytes| bytes[0] = 2),
             "newer",
         ),
         (
@@ -371,7 +392,7 @@ fn posts_keep_to_their_vectors() {
 
     check(
         "posts.json",
-        "Posts about wishes and offers, and what their receiver makes of them. `bytes` go on with zeros up to `size`. \
+        "Posts about quote requests and offers, and what their receiver makes of them. `bytes` go on with zeros up to `size`. \
          Quotes are opened with `person_seed` and choices with `shop_seed`, which also seed their owners' mailboxes.",
         json!({ "domain_seed": hex(&bytes32("domain")), "person_seed": hex(&bytes32("person")),
             "shop_seed": hex(&bytes32("shop")), "vectors": cases.collect::<Vec<_>>() }),
@@ -379,7 +400,7 @@ fn posts_keep_to_their_vectors() {
 }
 
 #[test]
-fn the_largest_wish_offer_quote_and_choice_fit_their_sizes() {
+fn the_largest_quote_request_offer_quote_and_choice_fit_their_sizes() {
     let relays = ["a", "b", "c"].map(|letter| format!("https://{}", letter.repeat(92)));
     let far = |name| inbox(name, &relays.each_ref().map(String::as_str));
     let answers = [
@@ -394,13 +415,16 @@ fn the_largest_wish_offer_quote_and_choice_fit_their_sizes() {
         last_day: u16::MAX,
         tells,
         says: "x".repeat(400),
-        ..wish().need
+        ..quote_request().need
     };
-    let largest_wish = Wish {
+    let largest_quote_request = QuoteRequest {
         need,
         inbox: far("person"),
     };
-    assert_eq!(outcome(&Post::Wish(largest_wish.clone()).encode()), "taken");
+    assert_eq!(
+        outcome(&Post::QuoteRequest(largest_quote_request.clone()).encode()),
+        "taken"
+    );
 
     let with_text = |bytes: usize| {
         let fact = |(number, part): (usize, &[u8])| {
@@ -428,9 +452,9 @@ fn the_largest_wish_offer_quote_and_choice_fit_their_sizes() {
     )))
     .encode();
     assert!(standing.len() <= OFFER_MAX_BYTES && outcome(&standing) == "taken");
-    let inside = signed_by(&domain, largest, far("shop"), Some(wish().hash()));
+    let inside = signed_by(&domain, largest, far("shop"), Some(quote_request().hash()));
     assert_eq!(
-        outcome(&Post::Quote(quote(&domain, &inside, &largest_wish)).encode()),
+        outcome(&Post::Quote(quote(&domain, &inside, &largest_quote_request)).encode()),
         "taken"
     );
 

@@ -10,7 +10,7 @@ use allod_protocol::{
     model::{
         codec::Coded,
         id::LogId,
-        limits::{CHOICE_BYTES, QUOTE_BYTES, WISH_BYTES},
+        limits::{CHOICE_BYTES, QUOTE_BYTES, QUOTE_REQUEST_BYTES},
         path::{FieldPath, Path, RecordPath, Selector},
         purpose::Purpose,
         time::Timestamp,
@@ -92,7 +92,7 @@ pub fn counter_code(bytes: &[u8]) {
 /// A message at a relay. It is also tried with zeros up to each fixed size, which a fuzzer would
 /// not find.
 pub fn post(bytes: &[u8]) {
-    for size in [0, WISH_BYTES, CHOICE_BYTES, QUOTE_BYTES] {
+    for size in [0, QUOTE_REQUEST_BYTES, CHOICE_BYTES, QUOTE_BYTES] {
         let mut padded = bytes.to_vec();
         padded.resize(size.max(bytes.len()), 0);
         if let Ok(read) = Post::decode(&padded) {

@@ -5,7 +5,7 @@ use std::io;
 use allod_crypto::{SigningIdentity, sha256, xwing};
 use allod_protocol::{
     model::relay::{Area, Category, MailboxAddress, MailboxSecret, RelayUrl},
-    wire::post::{Envelope, Inbox, Need, Post, Quote, SellerSignature, Wish},
+    wire::post::{Envelope, Inbox, Need, Post, Quote, QuoteRequest, SellerSignature},
 };
 use data_encoding::HEXLOWER;
 use serde_json::{Value, json};
@@ -13,7 +13,7 @@ use tokio::net::TcpStream;
 
 use super::http::{Connection, request};
 
-/// The board of every [`wish`].
+/// The board of every [`quote_request`].
 pub const BOARD: &str = "boards/wishes/energy/FR";
 
 /// A connection to a relay. Each mailbox has a number, from which its secret and its owner's
@@ -35,8 +35,8 @@ impl Caller {
         self.call("POST", &mailbox_path(number), number, post).await
     }
 
-    /// Opens a mailbox, and posts its wish.
-    pub async fn wish(&mut self, number: u32, post: &[u8]) -> io::Result<Value> {
+    /// Opens a mailbox, and posts its quote request.
+    pub async fn quote_request(&mut self, number: u32, post: &[u8]) -> io::Result<Value> {
         self.open(number).await?;
         self.call("POST", BOARD, number, post).await
     }
@@ -79,9 +79,9 @@ impl Caller {
     }
 }
 
-/// A wish for a week, with the mailbox of this number at this relay.
+/// A quote request for a week, with the mailbox of this number at this relay.
 #[must_use]
-pub fn wish(number: u32, relay: &RelayUrl) -> Vec<u8> {
+pub fn quote_request(number: u32, relay: &RelayUrl) -> Vec<u8> {
     let last_day =
         u16::try_from(allod_formats::time_text::now().day() + 7).expect("the year is before 2149");
     let area = Area::parse("FR").expect("a country");
@@ -97,7 +97,7 @@ pub fn wish(number: u32, relay: &RelayUrl) -> Vec<u8> {
         name: secret(number).name(),
     }];
 
-    Post::Wish(Wish {
+    Post::QuoteRequest(QuoteRequest {
         need,
         inbox: Inbox {
             receiver: vec![7; xwing::PUBLIC_BYTES],
@@ -109,8 +109,8 @@ pub fn wish(number: u32, relay: &RelayUrl) -> Vec<u8> {
 
 /// A signed quote with an empty envelope, which a relay can't tell from a full one.
 #[must_use]
-pub fn quote(domain: &str, wish: &[u8]) -> Vec<u8> {
-    let wish = Post::hash(wish);
+pub fn quote(domain: &str, quote_request: &[u8]) -> Vec<u8> {
+    let quote_request = Post::hash(quote_request);
     let envelope = Envelope {
         ciphertext: Vec::new(),
         sealed: Vec::new(),
@@ -119,7 +119,7 @@ pub fn quote(domain: &str, wish: &[u8]) -> Vec<u8> {
     let signature = key
         .sign(
             Quote::SIGNATURE_DOMAIN,
-            &SellerSignature::statement(domain, &(&wish, &envelope)),
+            &SellerSignature::statement(domain, &(&quote_request, &envelope)),
         )
         .to_vec();
     let seller = SellerSignature {
@@ -129,7 +129,7 @@ pub fn quote(domain: &str, wish: &[u8]) -> Vec<u8> {
     };
 
     Post::Quote(Quote {
-        wish,
+        quote_request,
         envelope,
         seller,
     })

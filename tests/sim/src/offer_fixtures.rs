@@ -1,9 +1,9 @@
-//! A wish and an offer for scenarios and random runs to start from.
+//! A quote request and an offer for scenarios and random runs to start from.
 
 use std::time::Duration;
 
 use allod_protocol::{
-    exchanges::wishes,
+    exchanges::quote_requests,
     model::{
         purpose::Purpose,
         relay::{Area, Category},
@@ -13,17 +13,17 @@ use allod_protocol::{
     wire::offer::{Offer, Price},
 };
 
-/// The text of every wish, which must never leave.
+/// The text of every quote request, which must never leave.
 pub const OWN_TEXT: &str = "before the twins are born";
 /// How long the offer's seller keeps what it asks for.
 pub const KEEPS: Duration = Duration::from_secs(40 * 86_400);
 
-/// A wish for energy in Lyon, open for thirty days.
+/// A quote request for energy in Lyon, open for thirty days.
 #[must_use]
-pub fn wish(terms: Option<&str>) -> wishes::AddWish {
+pub fn quote_request(terms: Option<&str>) -> quote_requests::AddQuoteRequest {
     let text = OWN_TEXT.to_owned();
     let terms = terms.map(str::to_owned);
-    wishes::AddWish {
+    quote_requests::AddQuoteRequest {
         text,
         category: Category::Energy,
         area: Area::parse("FR-69"),

@@ -37,6 +37,7 @@ mod scenarios {
     mod published_restore_key;
     mod purposes;
     mod quiet_start;
+    mod quote_requests;
     mod random_lives;
     mod reads;
     mod recalls;
@@ -66,5 +67,4 @@ mod scenarios {
     mod unauthorized_entries;
     mod uniform_refusals;
     mod version_privacy;
-    mod wishes;
 }

@@ -1,5 +1,5 @@
-//! RELAY, MAILBOXES and LINKED: one relay under a million wishes a day, one that carries a large
-//! shop, and ten linked relays of which three are killed.
+//! RELAY, MAILBOXES and LINKED: one relay under a million quote requests a day, one that carries a
+//! large shop, and ten linked relays of which three are killed.
 //!
 //! Each relay is a process of its own, which is this program started again. It is the product's
 //! relay, except that every seller's site says yes, and that `https://PORT.example` leads to that
@@ -27,7 +27,7 @@ pub const NAMES: [&str; 4] = ["RELAY", "MAILBOXES", "LINKED", CHILD];
 const CHILD: &str = "child-relay";
 const GOAL_MIB: f64 = 256.0;
 
-/// Runs `RELAY [SECONDS [READERS]]`, `MAILBOXES [MAILBOXES]` or `LINKED [WISHES]`.
+/// Runs `RELAY [SECONDS [READERS]]`, `MAILBOXES [MAILBOXES]` or `LINKED [QUOTE_REQUESTS]`.
 ///
 /// # Errors
 /// If the arguments are not these.

@@ -1,4 +1,4 @@
-//! Tests of wishes, offers and choices between real nodes. The stories with markets are in
+//! Tests of quote requests, offers and choices between real nodes. The stories with markets are in
 //! `tests/lab/buying.py`.
 
 use allod_harness::{
@@ -17,17 +17,17 @@ fn text(value: &Value) -> String {
     value.as_str().unwrap().to_owned()
 }
 
-fn wish(ana: &Node, options: &str) -> String {
+fn quote_request(ana: &Node, options: &str) -> String {
     text(
         &ana.run(&format!(
             "intent add 'before the twins' --category moving --area FR-69 {options}"
-        ))["intent"],
+        ))["quote_request"],
     )
 }
 
-fn offers(ana: &Node, wish: &str, count: usize) -> Vec<Value> {
+fn offers(ana: &Node, quote_request: &str, count: usize) -> Vec<Value> {
     eventually("the offers are there", 60, || {
-        Some(ana.items(&format!("offer list {wish}"))).filter(|all| all.len() == count)
+        Some(ana.items(&format!("offer list {quote_request}"))).filter(|all| all.len() == count)
     })
 }
 
@@ -41,15 +41,17 @@ fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home
         2,
         "no country is known"
     );
-    let wish = wish(&ana, "--max '800 EUR'");
+    let quote_request = quote_request(&ana, "--max '800 EUR'");
     for (from, price) in [
         ("Now", "'890 EUR' --current"),
         ("Far", "'1 USD'"),
         ("Near", "'640.50 EUR'"),
     ] {
-        ana.run(&format!("offer add {wish} --from {from} --price {price}"));
+        ana.run(&format!(
+            "offer add {quote_request} --from {from} --price {price}"
+        ));
     }
-    let found = offers(&ana, &wish, 3);
+    let found = offers(&ana, &quote_request, 3);
     let rows = Value::from_iter(
         found
             .iter()
@@ -64,7 +66,7 @@ fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home
         ])
     );
     let table = ana
-        .run_text(&format!("offer list {wish} --lang fr"))
+        .run_text(&format!("offer list {quote_request} --lang fr"))
         .expect_success()
         .stdout_text();
     let header = table.lines().next().unwrap();
@@ -83,12 +85,12 @@ fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home
         "she has it"
     );
     ana.run(&format!("offer remove {}", text(&found[2]["offer"])));
-    offers(&ana, &wish, 2);
+    offers(&ana, &quote_request, 2);
 
     ana.run("companies add Brise --email offers@brise.example");
     let file = world.directory().join("letter.txt");
     ana.run(&format!(
-        "intent send {wish} Brise --say 'Un studio.' --to {} --lang fr",
+        "intent send {quote_request} Brise --say 'Un studio.' --to {} --lang fr",
         file.display()
     ));
     let letter = std::fs::read_to_string(file).unwrap();
@@ -97,7 +99,7 @@ fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home
         "{letter}"
     );
     assert_eq!(
-        ana.expect_refusal(&format!("intent publish {wish} --yes"))
+        ana.expect_refusal(&format!("intent publish {quote_request} --yes"))
             .exit,
         5,
         "she has no market"
@@ -136,9 +138,9 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
     };
     bring_statement(&world, &ana, &(1..=12).map(paid).collect::<String>());
     ana.run("set contact/me/name=Ana contact/me/country=FR");
-    let wish = text(&ana.run("intent add Power --category energy")["intent"]);
+    let quote_request = text(&ana.run("intent add Power --category energy")["quote_request"]);
     let mut page = enter(&ana);
-    let home = format!("/buy/{wish}");
+    let home = format!("/buy/{quote_request}");
     let [tariff, usage, switch] =
         ["tariff", "usage", "switch"].map(|word| format!("{home}/{word}"));
     page.submit(
@@ -153,7 +155,7 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
             .contains("value=\"31,5\"")
     );
     page.submit(&home, &usage, "kwh=3,141");
-    let lumen = offers(&ana, &wish, 2).remove(0);
+    let lumen = offers(&ana, &quote_request, 2).remove(0);
     assert_eq!(
         (&lumen["price"], &lumen["estimated"]),
         (&json!("748.20 EUR"), &json!(true))
@@ -161,13 +163,15 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
     assert_eq!(read(&mut page, &home).matches("are estimates").count(), 1);
 
     ana.run(&format!(
-        "intent send {wish} loser --tell answer/energy/yearly --yes"
+        "intent send {quote_request} loser --tell answer/energy/yearly --yes"
     ));
-    let asked = eventually("the wish arrives", 60, || loser.items("intents").pop());
+    let asked = eventually("the quote request arrives", 60, || {
+        loser.items("intents").pop()
+    });
     assert_eq!(asked["tells"], json!({ "answer/energy/yearly": 3000 }));
     let quote = loser.run(&format!(
         "offer make {} --price '900 EUR'",
-        text(&asked["intent"])
+        text(&asked["quote_request"])
     ));
     assert!(quote["closed"].is_null() && read(&mut page, "/").contains("Compare offers"));
     ana.run(&format!("offer accept {} --yes", text(&lumen["offer"])));
@@ -244,14 +248,14 @@ fn after_a_switch_the_new_supplier_counts_and_hears_of_a_move() {
     ana.run(
         "rights moving --street '8 rue Haute' --postcode 69003 --city Lyon --on 2031-03-01 --yes",
     );
-    let wish = text(&ana.run("intent add Power --category energy")["intent"]);
+    let quote_request = text(&ana.run("intent add Power --category energy")["quote_request"]);
     let mut page = enter(&ana);
-    let home = format!("/buy/{wish}");
+    let home = format!("/buy/{quote_request}");
     let tariff = format!("{home}/tariff");
     page.submit(&tariff, &tariff, "from=Lumen&kwh=0,20&currency=EUR");
     ana.run(&format!(
         "offer accept {} --yes",
-        text(&offers(&ana, &wish, 1)[0]["offer"])
+        text(&offers(&ana, &quote_request, 1)[0]["offer"])
     ));
     assert!(
         !read(&mut page, "/move").contains("Lumen"),
@@ -295,7 +299,7 @@ fn a_choice_lends_only_what_was_shown() {
     let ana = world.person("ana");
     let shop = world.company("shop");
     pair(&shop, &ana);
-    let wish = wish(&ana, "--terms SD-BASE-DP");
+    let quote_request = quote_request(&ana, "--terms SD-BASE-DP");
     let file = world.directory().join("offer.json");
     let publish = |name: &str, once: &str, more: Value| {
         let mut offer =
@@ -322,7 +326,7 @@ fn a_choice_lends_only_what_was_shown() {
     publish("Van", "3", json!({ "asks": [NAME] }));
     publish("Paris", "4", json!({ "areas": ["FR-75"] }));
     ana.run("offer follow shop --category moving");
-    let found = offers(&ana, &wish, 3);
+    let found = offers(&ana, &quote_request, 3);
     assert_eq!(
         Value::from_iter(found.iter().map(|one| one["name"].clone())),
         json!(["Ads", "Van", "Adults"])
@@ -383,7 +387,7 @@ fn a_choice_names_the_older_loan_that_outlasts_it_and_can_end_it() {
     ana.run("set contact/me/name=Ana");
     let older = ana.run("lend shop contact/me/name --purpose marketing --yes")["grant"].clone();
 
-    let wish = wish(&ana, "--terms SD-BASE-DP");
+    let quote_request = quote_request(&ana, "--terms SD-BASE-DP");
     let offer = json!({
         "name": "Van",
         "category": "moving",
@@ -397,7 +401,7 @@ fn a_choice_names_the_older_loan_that_outlasts_it_and_can_end_it() {
     shop.run("terms accept SD-BASE-DP");
     shop.run(&format!("offer publish {}", file.display()));
     ana.run("offer follow shop --category moving");
-    let van = text(&offers(&ana, &wish, 1)[0]["offer"]);
+    let van = text(&offers(&ana, &quote_request, 1)[0]["offer"]);
 
     let seen = request(&ana, "POST", &format!("/v1/compared/{van}/preview"), "{}").json();
     assert_eq!(seen["older_loans"][0]["grant"], older);
@@ -409,7 +413,7 @@ fn a_choice_names_the_older_loan_that_outlasts_it_and_can_end_it() {
 }
 
 #[test]
-fn a_wish_goes_to_connected_companies_with_her_terms_and_quotes_come_back() {
+fn a_quote_request_goes_to_connected_companies_with_her_terms_and_quotes_come_back() {
     holds_in("buying.py", "customers_voice");
 }
 
@@ -434,7 +438,7 @@ fn strangers_at_two_relays_answer_once_each() {
 }
 
 #[test]
-fn a_wish_is_answered_by_a_company_that_knows_only_another_relay() {
+fn a_quote_request_is_answered_by_a_company_that_knows_only_another_relay() {
     holds_in("buying.py", "gossip");
 }
 
@@ -449,7 +453,7 @@ fn two_losers_pool_their_bytes_and_find_nothing_of_hers() {
 }
 
 #[test]
-fn wishes_appear_together() {
+fn quote_requests_appear_together() {
     holds_in("buying.py", "rounds");
 }
 
@@ -459,7 +463,7 @@ fn false_domains_and_floods_get_nowhere() {
 }
 
 #[test]
-fn a_wish_is_posted_and_closed_although_its_relay_fails() {
+fn a_quote_request_is_posted_and_closed_although_its_relay_fails() {
     holds_in("buying.py", "relay_fails");
 }
 

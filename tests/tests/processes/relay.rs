@@ -4,7 +4,7 @@ use std::{collections::HashSet, net::Ipv4Addr, time::Duration};
 
 use allod_harness::{
     BackgroundCommand, Engine, Node, World,
-    relay::{Caller, wish},
+    relay::{Caller, quote_request},
 };
 use allod_protocol::{model::relay::RelayUrl, wire::post::Post};
 use serde_json::{Value, json};
@@ -18,8 +18,8 @@ fn serve(home: &Node) -> (BackgroundCommand, String) {
     (relay, address)
 }
 
-/// Posts wishes and kept messages until the connection breaks, and reports the id of each that was
-/// acknowledged.
+/// Posts quote requests and kept messages until the connection breaks, and reports the id of each
+/// that was acknowledged.
 async fn post(
     address: String,
     first: u32,
@@ -30,10 +30,13 @@ async fn post(
     for number in first..first + 1_000 {
         let _ = acknowledged.send((
             number,
-            caller.wish(number, &wish(number, &url)).await?["id"].take(),
+            caller
+                .quote_request(number, &quote_request(number, &url))
+                .await?["id"]
+                .take(),
         ));
 
-        // A wish's mailbox takes only quotes.
+        // A quote request's mailbox takes only quotes.
         let number = number + 1_000_000;
         caller.open(number).await?;
         let kept = Post::Kept {

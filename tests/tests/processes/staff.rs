@@ -34,7 +34,7 @@ const SERVE: &str = "GET /customers/{id}/ask, POST /customers/{id}/ask, POST /cu
     GET /customers/{id}/invoice, POST /customers/{id}/invoice, GET /connect, POST /connect/show, \
     GET /connect/{id}, \
     GET /connect/{id}/code, POST /connect/{id}/words, POST /connect/{id}/stop, GET /requests, GET /requests/received, \
-    GET /requests/earlier, GET /shop/wishes, GET /shop/wishes/{id}, GET /customers/{id}/passed, \
+    GET /requests/earlier, GET /shop/quote-requests, GET /shop/quote-requests/{id}, GET /customers/{id}/passed, \
     POST /customers/{id}/passed, POST /customers/{id}/ready, \
     POST /customers/{id}/age, GET /messages, GET /messages/{id}, POST /messages/{id}, \
     POST /messages/{id}/done, POST /messages/{id}/mute, POST /messages/{id}/unmute";

@@ -25,7 +25,7 @@ use crate::{
 };
 
 /// A customer's choices are looked for among all standing offers, which are made for no single
-/// wish, and among this many of the newest offers.
+/// quote request, and among this many of the newest offers.
 const OFFERS_READ: usize = 200;
 
 pub fn routes() -> Routes {
@@ -67,7 +67,7 @@ async fn load_chosen_offers(api: &Api, name: String) -> Reply<Vec<ChosenOfferJso
         // The page may lack some standing offers, so the complete list replaces those that it has.
         newest
             .items
-            .retain(|view| view.wish.is_some() || view.ended.is_some());
+            .retain(|view| view.quote_request.is_some() || view.ended.is_some());
         newest
             .items
             .extend(api.output(offers::ListStandingOffers).await?);

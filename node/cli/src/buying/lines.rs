@@ -26,7 +26,7 @@ pub fn clause_lines(clauses: &[ClauseJson]) -> Vec<String> {
         return Vec::new();
     }
 
-    let mut lines = vec![translate("wishes-under")];
+    let mut lines = vec![translate("quote-requests-under")];
     for clause in clauses {
         lines.push(format!("  – {}", clause.text_in(lang())));
     }

@@ -49,7 +49,7 @@ enum Action {
     Accept(AcceptArgs),
     Cancel {
         #[arg(value_name = "REQUEST")]
-        intent: String,
+        quote_request: String,
     },
     Follow {
         who: String,
@@ -74,7 +74,7 @@ enum Action {
 #[derive(Args)]
 struct ListArgs {
     #[arg(value_name = "REQUEST")]
-    intent: String,
+    quote_request: String,
     #[arg(long)]
     offline: bool,
     #[command(flatten)]
@@ -84,7 +84,7 @@ struct ListArgs {
 #[derive(Args)]
 struct AddArgs {
     #[arg(value_name = "REQUEST")]
-    intent: String,
+    quote_request: String,
     #[arg(long, value_name = "NAME")]
     from: String,
     #[arg(long, value_name = "AMOUNT", required = true, conflicts_with = "file")]
@@ -103,7 +103,7 @@ struct AcceptArgs {
     #[arg(long, value_name = "REF")]
     terms: Option<String>,
     #[arg(long, value_name = "REQUEST")]
-    intent: Option<String>,
+    quote_request: Option<String>,
     #[command(flatten)]
     consent: Consent,
 }
@@ -115,35 +115,51 @@ pub async fn offer(session: &Session, args: OfferArgs) -> CliResult {
         Action::List(args) => list(session, args).await,
         Action::Add(args) => add(session, args).await,
         Action::Accept(args) => accept(session, args).await,
-        Action::Cancel { intent } => {
-            let request = CancelChoice::new(intent);
-            session.call_and_report(request, "wishes-cancelled").await
+        Action::Cancel { quote_request } => {
+            let request = CancelChoice::new(quote_request);
+            session
+                .call_and_report(request, "quote-requests-cancelled")
+                .await
         }
         Action::Remove { offer } => {
             let request = RemoveTypedOffer { offer };
-            session.call_and_report(request, "wishes-removed").await
+            session
+                .call_and_report(request, "quote-requests-removed")
+                .await
         }
         Action::Follow { who, category } => {
             let request = FollowOffers::new(who).categories(category);
-            change_following(session, request, "wishes-follows").await
+            change_following(session, request, "quote-requests-follows").await
         }
         Action::Unfollow { who } => {
-            change_following(session, UnfollowOffers::new(who), "wishes-unfollowed").await
+            change_following(
+                session,
+                UnfollowOffers::new(who),
+                "quote-requests-unfollowed",
+            )
+            .await
         }
         Action::Followed(page) => {
             let followed = session.unpaged_listing(ListFollowed::new(), &page);
-            followed.print("wishes-follows-none", followed_row).await
+            followed
+                .print("quote-requests-follows-none", followed_row)
+                .await
         }
         Action::Block { domain } => {
-            change_blocking(session, BlockDomain { domain }, "wishes-blocked").await
+            change_blocking(session, BlockDomain { domain }, "quote-requests-blocked").await
         }
         Action::Unblock { domain } => {
-            change_blocking(session, UnblockDomain { domain }, "wishes-unblocked").await
+            change_blocking(
+                session,
+                UnblockDomain { domain },
+                "quote-requests-unblocked",
+            )
+            .await
         }
         Action::Blocked(page) => {
             let blocked = session.unpaged_listing(ListBlocked::new(), &page);
-            let to_row = |site: &BlockedJson| row! { "wishes-column-site" => site.domain };
-            blocked.print("wishes-blocked-none", to_row).await
+            let to_row = |site: &BlockedJson| row! { "quote-requests-column-site" => site.domain };
+            blocked.print("quote-requests-blocked-none", to_row).await
         }
     }
 }
@@ -151,8 +167,8 @@ pub async fn offer(session: &Session, args: OfferArgs) -> CliResult {
 fn followed_row(followed: &FollowedJson) -> Row {
     row! {
         "column-peer" => followed.peer,
-        "wishes-column-category" => category_names(followed),
-        "wishes-column-offers" => followed.offers,
+        "quote-requests-column-category" => category_names(followed),
+        "quote-requests-column-offers" => followed.offers,
     }
 }
 
@@ -193,20 +209,24 @@ async fn add(session: &Session, args: AddArgs) -> CliResult {
         price: args.price.as_deref().map(normalise_amount),
         file,
         current: args.current,
-        ..TypeOffer::new(&args.intent, &args.from)
+        ..TypeOffer::new(&args.quote_request, &args.from)
     };
 
     let OfferIdJson { offer } = session.call_or_print_json(request).await?;
     if args.current {
-        print_message(msg!("wishes-typed-current", offer, from = args.from))
+        print_message(msg!(
+            "quote-requests-typed-current",
+            offer,
+            from = args.from
+        ))
     } else {
-        print_message(msg!("wishes-typed", offer, from = args.from))
+        print_message(msg!("quote-requests-typed", offer, from = args.from))
     }
 }
 
 async fn list(session: &Session, args: ListArgs) -> CliResult {
     let request = CompareOffers {
-        id: args.intent,
+        id: args.quote_request,
         offline: args.offline,
     };
 
@@ -221,7 +241,7 @@ async fn list(session: &Session, args: ListArgs) -> CliResult {
     let comparison: ComparisonJson = parse_or_print_json(&answer)?;
 
     if comparison.items.is_empty() {
-        print_message("wishes-offers-none")?;
+        print_message("quote-requests-offers-none")?;
     }
     print_table(&comparison.items, offer_row)?;
 
@@ -236,11 +256,15 @@ async fn list(session: &Session, args: ListArgs) -> CliResult {
 
 /// What makes a comparison inexact or incomplete, then the state of the choice or the next command.
 fn comparison_notes(comparison: &ComparisonJson) -> Vec<String> {
-    let ComparisonJson { items, wish, .. } = comparison;
+    let ComparisonJson {
+        items,
+        quote_request,
+        ..
+    } = comparison;
     let mut notes = price_notes(items);
     if let Some(billed) = &comparison.billed_kwh {
         notes.push(translate(msg!(
-            "wishes-yearly-on-bill",
+            "quote-requests-yearly-on-bill",
             kwh = &billed.value,
             document = &billed.document
         )));
@@ -248,12 +272,12 @@ fn comparison_notes(comparison: &ComparisonJson) -> Vec<String> {
     notes.extend(relay_problems(&comparison.relays));
     if comparison.blocked > 0 {
         notes.push(translate(msg!(
-            "wishes-left-out",
+            "quote-requests-left-out",
             count = comparison.blocked
         )));
     }
-    notes.extend(wish.choice.as_ref().map(choice_status));
-    if wish.has_ended() {
+    notes.extend(quote_request.choice.as_ref().map(choice_status));
+    if quote_request.has_ended() {
         return notes;
     }
 
@@ -261,16 +285,19 @@ fn comparison_notes(comparison: &ComparisonJson) -> Vec<String> {
         .iter()
         .any(|offer| offer.eligible && !offer.current && offer.takes_terms != Some(false));
     if can_choose {
-        notes.push(translate("wishes-next-choose"));
+        notes.push(translate("quote-requests-next-choose"));
     } else if items.len() < 2 {
-        notes.push(translate(msg!("wishes-next-type", id = &wish.intent)));
+        notes.push(translate(msg!(
+            "quote-requests-next-type",
+            id = &quote_request.quote_request
+        )));
     }
     notes
 }
 
 async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
     let mut request = ChoiceRequest {
-        wish: args.intent.clone(),
+        quote_request: args.quote_request.clone(),
         only: (!args.only.is_empty()).then(|| args.only.clone()),
         terms: args.terms.clone(),
         digest: None,
@@ -285,7 +312,10 @@ async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
     let is_ready =
         preview.missing.is_empty() && (preview.delicate.is_empty() || request.only.is_some());
     if is_ready {
-        let question = msg!("wishes-ask-choose", from = company_name(&preview.offer));
+        let question = msg!(
+            "quote-requests-ask-choose",
+            from = company_name(&preview.offer)
+        );
         let consent = args.consent.require_obtainable()?;
         consent.preview(&choice_preview(&preview))?;
         if consent.has_human_reader() {
@@ -294,7 +324,7 @@ async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
         consent.confirm(question).await?;
     }
 
-    request.wish = Some(preview.wish);
+    request.quote_request = Some(preview.quote_request);
     request.digest = Some(preview.digest);
     let choice = session
         .call_or_print_json(ChooseOffer::new(preview.offer.offer, request))
@@ -331,12 +361,12 @@ fn require_revealed_answers_named(preview: &ChoicePreviewJson, args: &AcceptArgs
     if let Some(terms) = &args.terms {
         command.push(format!("--terms {}", for_shell(terms)));
     }
-    if let Some(wish) = &args.intent {
-        command.push(format!("--intent {}", for_shell(wish)));
+    if let Some(quote_request) = &args.quote_request {
+        command.push(format!("--quote-request {}", for_shell(quote_request)));
     }
 
     Err(CliError::usage(msg!(
-        "wishes-reveals-unnamed",
+        "quote-requests-reveals-unnamed",
         example = command.join(" "),
         from = company_name(&preview.offer),
         ..criterion_facts(unnamed)
@@ -351,14 +381,14 @@ fn choice_preview(preview: &ChoicePreviewJson) -> Vec<String> {
 
     if offer.is_typed() {
         lines.push(translate(msg!(
-            "wishes-typed-untold",
+            "quote-requests-typed-untold",
             from = company_name(offer)
         )));
-        lines.push(translate("wishes-page-choice-closes"));
+        lines.push(translate("quote-requests-page-choice-closes"));
     } else {
         lines.extend(grant_lines(preview));
         lines.extend(disclosure_lines(preview));
-        lines.push(translate("wishes-waits"));
+        lines.push(translate("quote-requests-waits"));
     }
     lines
 }
@@ -372,11 +402,11 @@ fn grant_lines(preview: &ChoicePreviewJson) -> Vec<String> {
         day = preview.until
     );
     let heading_id = if !preview.values.is_empty() {
-        "wishes-lends"
+        "quote-requests-lends"
     } else if offer.asks.is_empty() {
-        "wishes-lends-nothing"
+        "quote-requests-lends-nothing"
     } else {
-        "wishes-lends-none-named"
+        "quote-requests-lends-none-named"
     };
 
     let mut lines = vec![translate(msg!(heading_id, ..facts))];
@@ -394,13 +424,16 @@ fn disclosure_lines(preview: &ChoicePreviewJson) -> Vec<String> {
     let from = &company_name(&preview.offer);
     let mut lines = Vec::new();
     if let Some(name) = &preview.introduced_as {
-        lines.push(translate(msg!("wishes-introduced", name, from)));
+        lines.push(translate(msg!("quote-requests-introduced", name, from)));
     }
 
     let notes = [
-        ("wishes-learns-met", !preview.offer.requires.is_empty()),
-        ("wishes-asks-site", preview.site.is_some()),
-        ("wishes-asks-relays", !preview.relays.is_empty()),
+        (
+            "quote-requests-learns-met",
+            !preview.offer.requires.is_empty(),
+        ),
+        ("quote-requests-asks-site", preview.site.is_some()),
+        ("quote-requests-asks-relays", !preview.relays.is_empty()),
     ];
     let facts = facts!(
         from,
@@ -411,7 +444,7 @@ fn disclosure_lines(preview: &ChoicePreviewJson) -> Vec<String> {
 
     for criterion in &preview.reveals {
         lines.push(translate(msg!(
-            "wishes-reveals",
+            "quote-requests-reveals",
             from,
             ..criterion_facts(criterion)
         )));
@@ -419,7 +452,7 @@ fn disclosure_lines(preview: &ChoicePreviewJson) -> Vec<String> {
     for usage in &preview.watched {
         let peer = usage.peer.as_text();
         lines.push(translate(msg!(
-            "wishes-watched",
+            "quote-requests-watched",
             relay = &usage.relay,
             peer
         )));

@@ -26,20 +26,20 @@ use crate::terminal::{
 pub fn offer_row(offer: &ComparedJson) -> Row {
     let money = |amount: &OfferAmount| locale().money(amount.number, &amount.currency);
     let price = match offer.price.as_ref().map(money) {
-        Some(price) if offer.estimated => translate(msg!("wishes-cell-about", price)),
+        Some(price) if offer.estimated => translate(msg!("quote-requests-cell-about", price)),
         Some(price) => price,
-        None => translate("wishes-page-no-price"),
+        None => translate("quote-requests-page-no-price"),
     };
 
     row! {
-        "wishes-column-offer" => short_id(&offer.offer),
-        "wishes-column-company" => company_name(offer),
-        "wishes-column-name" => (offer.name != offer.from).then(|| quoted(&offer.name)),
-        "wishes-column-price" => price,
-        "wishes-column-saving" => offer.saves.as_ref().map(money),
-        "wishes-column-asks" => (!offer.is_typed()).then(|| describe_selectors(&offer.asks)),
-        "wishes-column-terms" => offer.takes_terms.map(yes_or_no),
-        "wishes-column-notes" => caveats(offer),
+        "quote-requests-column-offer" => short_id(&offer.offer),
+        "quote-requests-column-company" => company_name(offer),
+        "quote-requests-column-name" => (offer.name != offer.from).then(|| quoted(&offer.name)),
+        "quote-requests-column-price" => price,
+        "quote-requests-column-saving" => offer.saves.as_ref().map(money),
+        "quote-requests-column-asks" => (!offer.is_typed()).then(|| describe_selectors(&offer.asks)),
+        "quote-requests-column-terms" => offer.takes_terms.map(yes_or_no),
+        "quote-requests-column-notes" => caveats(offer),
     }
 }
 
@@ -48,8 +48,8 @@ pub fn offer_details(offer: &ComparedJson) -> Vec<String> {
     let requirements = offer.requires.iter().map(describe_criterion).join(", ");
     let mut properties = offer_row(offer);
     properties.extend(row! {
-        "wishes-page-row-price" => price_breakdown(&offer.tariff),
-        "wishes-page-row-criteria" => requirements,
+        "quote-requests-page-row-price" => price_breakdown(&offer.tariff),
+        "quote-requests-page-row-criteria" => requirements,
         "column-expires" => offer.valid,
     });
 
@@ -86,11 +86,11 @@ pub fn price_notes(offers: &[ComparedJson]) -> Vec<String> {
 
 fn unpriced_reason_id(offer: &ComparedJson) -> Option<&'static str> {
     Some(match offer.unpriced_because.as_deref()? {
-        "no_readings" => "wishes-unpriced-no-readings",
-        "no_off_peak" => "wishes-unpriced-no-off-peak",
-        "unknown_zone" => "wishes-unpriced-unknown-zone",
-        "two_clocks" => "wishes-unpriced-two-clocks",
-        "out_of_range" => "wishes-unpriced-out-of-range",
+        "no_readings" => "quote-requests-unpriced-no-readings",
+        "no_off_peak" => "quote-requests-unpriced-no-off-peak",
+        "unknown_zone" => "quote-requests-unpriced-unknown-zone",
+        "two_clocks" => "quote-requests-unpriced-two-clocks",
+        "out_of_range" => "quote-requests-unpriced-out-of-range",
         _ => return None,
     })
 }
@@ -99,18 +99,18 @@ fn unpriced_reason_id(offer: &ComparedJson) -> Option<&'static str> {
 fn caveats(offer: &ComparedJson) -> Vec<String> {
     let is_verified = offer.is_typed() || offer.checked_by.is(CheckedBy::Me);
     let flags = [
-        ("wishes-cell-current", offer.current),
-        ("wishes-cell-over-max", offer.over_max),
-        ("wishes-cell-omits-kwh", offer.omits_kwh),
-        ("wishes-cell-other-currency", offer.other_currency),
-        ("wishes-cell-unverified", !is_verified),
+        ("quote-requests-cell-current", offer.current),
+        ("quote-requests-cell-over-max", offer.over_max),
+        ("quote-requests-cell-omits-kwh", offer.omits_kwh),
+        ("quote-requests-cell-other-currency", offer.other_currency),
+        ("quote-requests-cell-unverified", !is_verified),
     ];
     let mut caveats = translate_applicable(&flags, &Facts::none());
 
     for criterion in offer.requires.iter().filter(|criterion| !criterion.met) {
         let id = match criterion.because.as_deref() {
-            Some("missing" | "unknown" | "other_currency") => "wishes-cell-unchecked",
-            _ => "wishes-cell-unmet",
+            Some("missing" | "unknown" | "other_currency") => "quote-requests-cell-unchecked",
+            _ => "quote-requests-cell-unmet",
         };
         caveats.push(translate(msg!(
             id,
@@ -124,21 +124,21 @@ fn caveats(offer: &ComparedJson) -> Vec<String> {
 fn origin_note(offer: &ComparedJson) -> Vec<String> {
     let is_from_peer = offer.peer.is_some();
     let origins = [
-        ("wishes-offer-typed", offer.is_typed()),
+        ("quote-requests-offer-typed", offer.is_typed()),
         (
-            "wishes-offer-of-peer",
+            "quote-requests-offer-of-peer",
             is_from_peer && offer.checked_by.is_some(),
         ),
         (
-            "wishes-offer-unchecked",
+            "quote-requests-offer-unchecked",
             is_from_peer && offer.checked_by.is_none(),
         ),
         (
-            "wishes-offer-by-relay",
+            "quote-requests-offer-by-relay",
             offer.checked_by.is(CheckedBy::Relay),
         ),
         (
-            "wishes-offer-by-me",
+            "quote-requests-offer-by-me",
             !is_from_peer && offer.checked_by.is(CheckedBy::Me),
         ),
     ];
@@ -154,17 +154,27 @@ fn price_breakdown(tariff: &TariffJson) -> Vec<String> {
     let mut parts = Vec::new();
     let money = |number: &OfferNumber| locale().money(number.0, &tariff.currency);
     if !tariff.once.is_zero() {
-        parts.push(msg!("wishes-price-once", price = money(&tariff.once)));
+        parts.push(msg!(
+            "quote-requests-price-once",
+            price = money(&tariff.once)
+        ));
     }
     if !tariff.monthly.is_zero() {
-        parts.push(msg!("wishes-price-monthly", price = money(&tariff.monthly)));
+        parts.push(msg!(
+            "quote-requests-price-monthly",
+            price = money(&tariff.monthly)
+        ));
     }
     if let Some(kwh) = &tariff.kwh {
-        parts.push(msg!("wishes-price-kwh", price = money(kwh)));
+        parts.push(msg!("quote-requests-price-kwh", price = money(kwh)));
     }
     for rate in &tariff.rates {
         let when = rate_period(rate, tariff.zone.as_deref());
-        parts.push(msg!("wishes-price-rate", when, price = money(&rate.kwh)));
+        parts.push(msg!(
+            "quote-requests-price-rate",
+            when,
+            price = money(&rate.kwh)
+        ));
     }
     parts.into_iter().map(translate).collect()
 }
@@ -172,13 +182,13 @@ fn price_breakdown(tariff: &TariffJson) -> Vec<String> {
 /// The weekdays and the hours in which a rate applies.
 fn rate_period(rate: &TariffRateJson, zone: Option<&str>) -> String {
     let hours = if rate.is_by_meter() {
-        translate("wishes-price-meter")
+        translate("quote-requests-price-meter")
     } else {
         with_zone(lang(), plain(&rate.hours), zone)
     };
 
     // Monday is day 1.
-    let weekdays = translate("wishes-weekdays");
+    let weekdays = translate("quote-requests-weekdays");
     let weekday = |day: &u8| weekdays.split('|').nth(usize::from(day.checked_sub(1)?));
     rate.days
         .iter()
@@ -188,7 +198,10 @@ fn rate_period(rate: &TariffRateJson, zone: Option<&str>) -> String {
 }
 
 fn describe_criterion(criterion: &RequirementJson) -> String {
-    translate(msg!("wishes-criterion", ..criterion_facts(criterion)))
+    translate(msg!(
+        "quote-requests-criterion",
+        ..criterion_facts(criterion)
+    ))
 }
 
 /// The facts of a message about a criterion: the answer's `label`, and the range that is `wanted`.
@@ -196,13 +209,13 @@ pub fn criterion_facts(criterion: &RequirementJson) -> Facts {
     let mut wanted = Vec::new();
     if let Some(min) = &criterion.min {
         wanted.push(translate(msg!(
-            "wishes-needs-min",
+            "quote-requests-needs-min",
             number = format_number(lang(), min)
         )));
     }
     if let Some(max) = &criterion.max {
         wanted.push(translate(msg!(
-            "wishes-needs-max",
+            "quote-requests-needs-max",
             number = format_number(lang(), max)
         )));
     }
@@ -242,7 +255,11 @@ fn fact_line(name: &str, value: &Value, currency: &str) -> String {
         Some(fact) => preview_line(fact.label(lang()), &value),
         None => format!(
             "  {}",
-            translate(msg!("wishes-offer-adds", name = quotable(name), value))
+            translate(msg!(
+                "quote-requests-offer-adds",
+                name = quotable(name),
+                value
+            ))
         ),
     }
 }
@@ -253,5 +270,5 @@ fn yes_or_no(is_true: bool) -> String {
 
 /// A stranger's text, in quotation marks that it can't close.
 fn quoted(text: &str) -> String {
-    translate(msg!("wishes-quoted", text = quotable(text)))
+    translate(msg!("quote-requests-quoted", text = quotable(text)))
 }

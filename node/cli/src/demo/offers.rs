@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use allod_api::{ComparisonJson, Items, WishJson};
+use allod_api::{ComparisonJson, Items, QuoteRequestJson};
 use serde_json::{Value, json};
 
 use super::{
@@ -69,7 +69,7 @@ pub fn collect_offers(progress: &mut DemoProgress, folder: &Path) -> DemoResult 
     )])?;
 
     let title = translate("demo-quote-request");
-    let request: WishJson = ana.run_json(&[
+    let request: QuoteRequestJson = ana.run_json(&[
         "intent",
         "add",
         &title,
@@ -84,7 +84,7 @@ pub fn collect_offers(progress: &mut DemoProgress, folder: &Path) -> DemoResult 
     ana.run(&[
         "offer",
         "add",
-        &request.intent,
+        &request.quote_request,
         "--from",
         ELECTRICITY,
         "--file",
@@ -96,12 +96,18 @@ pub fn collect_offers(progress: &mut DemoProgress, folder: &Path) -> DemoResult 
         let supplier = DemoNode::new(*actor, folder);
         supplier.run(&["terms", "accept", TERMS])?;
         supplier.pair_with(&ana)?;
-        ana.run(&["intent", "send", &request.intent, &supplier.name, "--yes"])?;
+        ana.run(&[
+            "intent",
+            "send",
+            &request.quote_request,
+            &supplier.name,
+            "--yes",
+        ])?;
         make_offer(&supplier, tariff, &title)?;
     }
 
     let offers = ana.wait_for(
-        &["offer", "list", &request.intent],
+        &["offer", "list", &request.quote_request],
         |comparison: ComparisonJson| {
             let received: Vec<_> = comparison
                 .items
@@ -121,8 +127,8 @@ pub fn collect_offers(progress: &mut DemoProgress, folder: &Path) -> DemoResult 
 /// Waits for the quote request, checks that it lacks the title that Ana keeps to herself, and makes
 /// the offer.
 fn make_offer(supplier: &DemoNode, tariff: &Tariff, private_title: &str) -> DemoResult {
-    let request = supplier.wait_for(&["intents"], |wishes: Items<Value>| {
-        wishes.items.into_iter().next()
+    let request = supplier.wait_for(&["intents"], |quote_requests: Items<Value>| {
+        quote_requests.items.into_iter().next()
     })?;
     ensure(
         !request.to_string().contains(private_title),
@@ -133,7 +139,7 @@ fn make_offer(supplier: &DemoNode, tariff: &Tariff, private_title: &str) -> Demo
     let mut offer = tariff.to_json();
     offer["asks"] = json!(["contact/me/name", street, postcode, city]);
     let file = supplier.write_file("offer.json", &offer.to_string())?;
-    let id = request["intent"]
+    let id = request["quote_request"]
         .as_str()
         .ok_or("the quote request has no id")?;
     supplier.run(&["offer", "make", id, "--file", &file])

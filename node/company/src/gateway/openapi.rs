@@ -82,7 +82,7 @@ pub fn build_gateway_document(entries: &[Arc<OperationEntry>]) -> Value {
 
 /// Describes the offer file in the bodies that publish an offer and that make a quote.
 fn describe_offer_bodies(document: &mut Value) {
-    let quote = &mut document["components"]["schemas"]["QuoteRequest"];
+    let quote = &mut document["components"]["schemas"]["QuoteInput"];
     // The quote's own `name` may stand in for the file's, so only the other members are shared.
     quote["properties"]["file"]["properties"] = offer_file_schema()["properties"].take();
     quote["oneOf"] = json!([
@@ -188,7 +188,11 @@ fn enum_members() -> Vec<MemberKeywords> {
         ("CodeJson", "reach", enum_of::<CodeReach>()),
         ("CodeJson", "risk", enum_of::<CodeRisk>()),
         ("ErrorBody", "code", enum_of::<Code>()),
-        ("IntentJson", "category", enum_of::<Category>()),
+        (
+            "ReceivedQuoteRequestJson",
+            "category",
+            enum_of::<Category>(),
+        ),
         ("MessageJson", "state", enum_of::<MessageState>()),
         ("OfferPlaceJson", "state", enum_of::<OfferDelivery>()),
         ("OwnOfferJson", "state", enum_of::<OfferDelivery>()),

@@ -46,7 +46,10 @@ fn routes_by_scope() -> [(&'static str, Routes); 11] {
         scope!("read", [people::read_person, people::used, people::passed]),
         scope!("give", [people::give_record, people::send_invoice]),
         scope!("rights", [rights::list_rights, rights::put_part]),
-        scope!("offers", [selling::list_intents, selling::make_quote]),
+        scope!(
+            "offers",
+            [selling::list_received_quote_requests, selling::make_quote]
+        ),
         scope!(
             "offers",
             [
@@ -177,7 +180,7 @@ mod tests {
             let is_named = match Vec::from_iter(route.path.split('/').skip(2))[..] {
                 ["people", "{person}", ..] => matches!(route.routing, Routing::Customer),
                 ["pairings", ..] => matches!(route.routing, Routing::Pairing),
-                ["intents" | "offers" | "selling", ..] => {
+                ["received-quote-requests" | "offers" | "selling", ..] => {
                     matches!(route.routing, Routing::Selling(_))
                 }
                 _ => true,

@@ -1,14 +1,15 @@
-//! The gateway's calls by which a pricing program reads wishes and makes offers. They name
+//! The gateway's calls by which a pricing program reads quote requests and makes offers. They name
 //! customers only by their ids.
 
 use allod_api::{
-    GatewayListIntents, GatewayListOffers, GatewayMakeQuote, GatewayPublishOffer, GatewayShowOffer,
-    GatewayWithdrawOffer, IntentsJson, Items, ListIntents, OwnOfferJson,
+    GatewayListOffers, GatewayListQuoteRequests, GatewayMakeQuote, GatewayPublishOffer,
+    GatewayShowOffer, GatewayWithdrawOffer, Items, ListReceivedQuoteRequests, OwnOfferJson,
+    ReceivedQuoteRequestsJson,
 };
 use allod_app::server::{Api, Reply, parse_page};
 use allod_core::failure::Failure;
 use allod_protocol::{
-    model::relay::{OfferId, WishId},
+    model::relay::{OfferId, QuoteRequestId},
     sharing::api_keys::UseKey,
 };
 use tokio::time::Instant;
@@ -19,17 +20,17 @@ use crate::{
     gateway_errors::replace_peer,
     selling::{
         offers::{self, Audience},
-        wishes::{self, WishFilter, no_such_case},
+        quote_requests::{self, QuoteRequestFilter, no_such_case},
     },
 };
 
-/// Lists the open wishes. If none matches, it waits for as long as the caller asks.
-pub async fn list_intents(
+/// Lists the open quote requests. If none matches, it waits for as long as the caller asks.
+pub async fn list_received_quote_requests(
     api: Api,
     caller: Caller,
-    request: GatewayListIntents,
-) -> Reply<IntentsJson> {
-    let GatewayListIntents {
+    request: GatewayListQuoteRequests,
+) -> Reply<ReceivedQuoteRequestsJson> {
+    let GatewayListQuoteRequests {
         category,
         area,
         from,
@@ -39,31 +40,31 @@ pub async fn list_intents(
     } = request;
     let deadline = Instant::now() + parse_wait(wait)?;
 
-    let filter = WishFilter::parse(ListIntents {
+    let filter = QuoteRequestFilter::parse(ListReceivedQuoteRequests {
         category,
         area,
         from,
         limit,
         after,
-        ..ListIntents::new()
+        ..ListReceivedQuoteRequests::new()
     })?;
-    let mut listing = wishes::list_or_wait(&api, &filter, deadline).await?;
+    let mut listing = quote_requests::list_or_wait(&api, &filter, deadline).await?;
 
     // The key may have expired or been removed while the call waited.
     api.run(UseKey(caller.hash)).await?;
 
-    for wish in &mut listing.items {
-        wish.peer = wish.who.take().map(|name| name.person);
+    for quote_request in &mut listing.items {
+        quote_request.peer = quote_request.who.take().map(|name| name.person);
     }
     Ok(listing)
 }
 
-/// Answers the wish that has this whole id with a quote.
+/// Answers the quote request that has this whole id with a quote.
 pub async fn make_quote(
     api: Api,
     GatewayMakeQuote { id, body: request }: GatewayMakeQuote,
 ) -> Reply<OwnOfferJson> {
-    WishId::parse(&id).ok_or_else(|| no_such_case(&id, "intents"))?;
+    QuoteRequestId::parse(&id).ok_or_else(|| no_such_case(&id, "intents"))?;
     offers::make_quote(&api, &id, request, Audience::Program)
         .await
         .map_err(hide_customer_name)

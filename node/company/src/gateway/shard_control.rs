@@ -35,7 +35,7 @@ const ALLOWED_SEGMENTS: &[&str] = &[
     "gifts",
     "grants",
     "history",
-    "intents",
+    "received-quote-requests",
     "invitations",
     "kinds",
     "latest",

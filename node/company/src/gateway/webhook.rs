@@ -1,11 +1,11 @@
-//! Notifies a company's systems that the feed moved or that a wish arrived, following Standard
-//! Webhooks 1.0.0.
+//! Notifies a company's systems that the feed moved or that a quote request arrived, following
+//! Standard Webhooks 1.0.0.
 //!
 //! A notification names nobody and holds no value, since what lands in a log can't be revoked. So
 //! nothing is queued or stored: a system is notified when it is behind and has not been notified of
 //! the feed's present end. One notification covers all changes before it, and a start notifies
-//! every system that is behind. Wishes have their own notification, which goes to the systems that
-//! have a key with the scope `offers`.
+//! every system that is behind. Quote requests have their own notification, which goes to the
+//! systems that have a key with the scope `offers`.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -27,7 +27,7 @@ use allod_daemon::Node;
 use allod_formats::time_text::{format_sortable, now};
 use allod_protocol::sharing::{
     feed::Cursor,
-    systems::{EndWebhook, ListDueWebhooks, ListWishWebhooks, Webhook, WebhookTarget},
+    systems::{EndWebhook, ListDueWebhooks, ListQuoteRequestWebhooks, Webhook, WebhookTarget},
 };
 use data_encoding::{BASE64, HEXLOWER};
 use rand_core::Rng;
@@ -198,15 +198,15 @@ impl Notification {
 enum News {
     /// The feed ends here.
     Feed(Cursor),
-    /// The number of the newest event about a wish.
-    Wishes(u64),
+    /// The number of the newest event about a quote request.
+    QuoteRequests(u64),
 }
 
 impl News {
     const fn event_type(self) -> &'static str {
         match self {
             Self::Feed(_) => "lent.changed",
-            Self::Wishes(_) => "intent",
+            Self::QuoteRequests(_) => "quote_request",
         }
     }
 }
@@ -349,20 +349,20 @@ pub async fn deliver_forever(
         deliveries: BTreeMap::new(),
         running: JoinSet::new(),
     };
-    let mut last_wish = 0;
+    let mut last_quote_request = 0;
 
     loop {
         feed.mark_unchanged();
-        let wake_at = match list_due(&node, last_wish).await {
+        let wake_at = match list_due(&node, last_quote_request).await {
             Ok(pending) => dispatcher.start_attempts(pending),
             Err(_) => Instant::now() + LOCKED_PAUSE,
         };
 
         tokio::select! {
             Ok(()) = feed.changed() => sleep(POLL_PAUSE).await,
-            (number, _) = node.event_buffer.wait_for("intent", last_wish) => {
+            (number, _) = node.event_buffer.wait_for("quote_request", last_quote_request) => {
                 sleep(POLL_PAUSE).await;
-                last_wish = node.event_buffer.newest_number().max(number);
+                last_quote_request = node.event_buffer.newest_number().max(number);
             }
             () = sleep_until(wake_at) => {}
             () = changed.0.notified() => {}
@@ -375,18 +375,21 @@ pub async fn deliver_forever(
     }
 }
 
-/// Lists the webhooks that have news, whether or not they were notified of it already. `last_wish`
-/// is 0 until a wish has arrived.
-async fn list_due(node: &Node, last_wish: u64) -> Result<Vec<(WebhookTarget, News)>, Failure> {
+/// Lists the webhooks that have news, whether or not they were notified of it already.
+/// `last_quote_request` is 0 until a quote request has arrived.
+async fn list_due(
+    node: &Node,
+    last_quote_request: u64,
+) -> Result<Vec<(WebhookTarget, News)>, Failure> {
     let mut pending = Vec::new();
     let (feed_end, behind) = node.engine.output(ListDueWebhooks).await?;
     for target in behind {
         pending.push((target, News::Feed(feed_end)));
     }
 
-    if last_wish != 0 {
-        for target in node.engine.output(ListWishWebhooks).await? {
-            pending.push((target, News::Wishes(last_wish)));
+    if last_quote_request != 0 {
+        for target in node.engine.output(ListQuoteRequestWebhooks).await? {
+            pending.push((target, News::QuoteRequests(last_quote_request)));
         }
     }
     Ok(pending)

@@ -89,10 +89,10 @@ fn specific_advice(id: &str) -> Option<&'static str> {
         "peer-pending" | "pairing-unheard" => "follow the pairing with GET /v1/pairings/{id}",
         "code-not-found" | "code-too-many" => "list the codes with GET /v1/codes",
         "no-such-case" | "case-is-over" => {
-            "a whole id from GET /v1/rights, GET /v1/intents or GET /v1/offers"
+            "a whole id from GET /v1/rights, GET /v1/received-quote-requests or GET /v1/offers"
         }
-        "node-offers-wish-over" | "trade-too-many-quotes" => {
-            "another quote request from GET /v1/intents"
+        "node-offers-quote-request-over" | "trade-too-many-quotes" => {
+            "another quote request from GET /v1/received-quote-requests"
         }
         "trade-too-many-offers" => "withdraw one with DELETE /v1/offers/{id}",
         _ => return None,

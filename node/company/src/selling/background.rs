@@ -4,7 +4,7 @@ use allod_app::{relays, server::Api};
 use allod_core::system::wait_for_flag;
 use futures::future::join_all;
 
-use super::{choices, wishes};
+use super::{choices, quote_requests};
 use crate::selling::{board_sync, outbox};
 
 /// Works at a company's markets until the node stops. It restarts when they change, and pauses
@@ -29,7 +29,7 @@ pub async fn sell_forever(api: Api) {
 async fn work_at_relays(api: &Api) {
     api.state::<outbox::Outbox>().clear();
     let Ok(mut clients) = relays::own_relays::clients(api).await else {
-        wishes::clear_cache(api).await;
+        quote_requests::clear_cache(api).await;
         api.state::<board_sync::BoardSync>().follow(&[]);
         // An unlock cancels this pause. It runs to its end only if the engine was busy.
         tokio::time::sleep(outbox::POLL_INTERVAL).await;

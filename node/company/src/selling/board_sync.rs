@@ -1,4 +1,4 @@
-//! Reads the boards of wishes at the company's markets, in the background and on request.
+//! Reads the boards of quote requests at the company's markets, in the background and on request.
 
 use std::{
     collections::BTreeMap,
@@ -14,19 +14,19 @@ use allod_core::{failure::Failure, relay::client::RelayClient, system::locked};
 use allod_formats::time_text::now;
 use allod_protocol::{
     exchanges::offers::SELLING_SHARD,
-    model::relay::{Board, Category, RelayUrl, WishId},
+    model::relay::{Board, Category, QuoteRequestId, RelayUrl},
     peer::relays::Relay,
     step::command::WatchEvent,
-    wire::post::Wish,
+    wire::post::QuoteRequest,
 };
 use futures::future::join_all;
 use tokio::time::{Instant, sleep, timeout};
 
-use super::boards::{Boards, WishLocation, decode_wishes};
+use super::boards::{Boards, QuoteRequestLocation, decode_quote_requests};
 use crate::shards::HasShards;
 
-/// The event that announces a new wish.
-pub const WISH_EVENT: &str = "intent";
+/// The event that announces a new quote request.
+pub const QUOTE_REQUEST_EVENT: &str = "quote_request";
 /// A board is read once a round, but within these bounds, since the market names its own round.
 const PAUSE_MIN: Duration = Duration::from_secs(1);
 const PAUSE_MAX: Duration = Duration::from_secs(60);
@@ -35,7 +35,7 @@ const RETRY_PAUSE: Duration = Duration::from_secs(10);
 /// How many pages of one market are read at full speed. They fill the cache twice over.
 const PAGE_BURST: u32 = 2_500;
 /// Beyond those, one more page is read in this time. That is eight times the design's million
-/// wishes a day.
+/// quote requests a day.
 const PAGE_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The cached boards, and how far each market has been read.
@@ -106,9 +106,9 @@ impl BoardSync {
             .collect()
     }
 
-    /// Whether a wish has left the boards of its category. That is known only while all of them are
-    /// read to their end.
-    pub fn is_wish_gone(&self, wish: WishId, category: Category) -> bool {
+    /// Whether a quote request has left the boards of its category. That is known only while all of
+    /// them are read to their end.
+    pub fn is_quote_request_gone(&self, quote_request: QuoteRequestId, category: Category) -> bool {
         let urls: Vec<_> = locked(&self.relays).keys().cloned().collect();
         let is_current = self.lagging_relays().is_empty();
         let boards = self.boards();
@@ -116,7 +116,10 @@ impl BoardSync {
             .iter()
             .flat_map(|url| boards.boards_at(url))
             .any(|board| board.category == category);
-        is_current && is_followed && !boards.is_truncated() && boards.locate(wish).is_none()
+        is_current
+            && is_followed
+            && !boards.is_truncated()
+            && boards.locate(quote_request).is_none()
     }
 
     /// Reads what is new at one market. Returns whether all of it was read.
@@ -151,8 +154,8 @@ impl BoardSync {
         is_current
     }
 
-    /// Reads the next page of a board into the cache, and announces its new wishes. Returns whether
-    /// another page follows, or `None` if there was no usable answer.
+    /// Reads the next page of a board into the cache, and announces its new quote requests. Returns
+    /// whether another page follows, or `None` if there was no usable answer.
     async fn read_page(
         &self,
         api: &Api,
@@ -166,16 +169,17 @@ impl BoardSync {
             rate_limit.record_page(Instant::now());
         }
 
-        let new_wishes = self
+        let new_quote_requests = self
             .boards()
             .apply_page((client.url(), board), &after, &page, now())
             .ok()?;
-        if !new_wishes.is_empty() {
-            let event = |id: WishId| WatchEvent {
+        if !new_quote_requests.is_empty() {
+            let event = |id: QuoteRequestId| WatchEvent {
                 id: Some(id.to_full_string()),
-                ..WatchEvent::new(WISH_EVENT, now())
+                ..WatchEvent::new(QUOTE_REQUEST_EVENT, now())
             };
-            api.event_buffer().push(new_wishes.into_iter().map(event));
+            api.event_buffer()
+                .push(new_quote_requests.into_iter().map(event));
         }
         Some(page.more)
     }
@@ -233,14 +237,17 @@ pub async fn sync_now(api: &Api) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Returns a wish with its key, and reads its page again if the cache no longer has the key. It is
-/// `None` if no market lists the wish now.
-pub async fn fetch_wish(api: &Api, id: WishId) -> Result<Option<Wish>, Failure> {
+/// Returns a quote request with its key, and reads its page again if the cache no longer has the
+/// key. It is `None` if no market lists the quote request now.
+pub async fn fetch_quote_request(
+    api: &Api,
+    id: QuoteRequestId,
+) -> Result<Option<QuoteRequest>, Failure> {
     let location = api.state::<BoardSync>().boards().locate(id);
     let (board, pages) = match location {
         None => return Ok(None),
-        Some(WishLocation::Cached(wish)) => return Ok(Some(wish)),
-        Some(WishLocation::OnPage(board, pages)) => (board, pages),
+        Some(QuoteRequestLocation::Cached(quote_request)) => return Ok(Some(quote_request)),
+        Some(QuoteRequestLocation::OnPage(board, pages)) => (board, pages),
     };
 
     let mut failure = None;
@@ -248,8 +255,10 @@ pub async fn fetch_wish(api: &Api, id: WishId) -> Result<Option<Wish>, Failure> 
         let client = relays::own_relays::client(api, &relay).await?;
         match client.read_board(&board, Some(&after)).await {
             Ok(page) => {
-                if let Some((_, wish)) = decode_wishes(&page).find(|(listed, _)| *listed == id) {
-                    return Ok(Some(wish));
+                if let Some((_, quote_request)) =
+                    decode_quote_requests(&page).find(|(listed, _)| *listed == id)
+                {
+                    return Ok(Some(quote_request));
                 }
             }
             Err(error) => failure = Some(error.to_failure(&relay)),
@@ -273,8 +282,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_wish_is_not_called_closed_before_its_boards_are_read() {
-        assert!(!BoardSync::default().is_wish_gone(WishId::from_bytes([1; 16]), Category::Energy));
+    fn a_quote_request_is_not_called_closed_before_its_boards_are_read() {
+        assert!(
+            !BoardSync::default()
+                .is_quote_request_gone(QuoteRequestId::from_bytes([1; 16]), Category::Energy)
+        );
     }
 
     #[test]

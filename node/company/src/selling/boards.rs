@@ -1,40 +1,42 @@
-//! The wishes that a company has read on the boards of its markets, merged and in the order in
-//! which they arrived.
+//! The quote requests that a company has read on the boards of its markets, merged and in the order
+//! in which they arrived.
 //!
 //! This is a cache in memory, which a start or an unlock fills again. No market is trusted. An id
-//! is computed from the wish's own bytes, and a market can remove only what no other lists. When
-//! the cache is full, the market that fills most of it loses its oldest wishes.
+//! is computed from the quote request's own bytes, and a market can remove only what no other
+//! lists. When the cache is full, the market that fills most of it loses its oldest quote requests.
 //!
-//! A wish's key is three quarters of its size and is needed only for a quote. So only the newest
-//! keys are cached, and for any other wish the cursor of its page, by which it can be read again.
+//! A quote request's key is three quarters of its size and is needed only for a quote. So only the
+//! newest keys are cached, and for any other quote request the cursor of its page, by which it can
+//! be read again.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
 use allod_core::relay::json::{BoardPage, PAGE_MAX, is_cursor};
 use allod_protocol::{
     model::{
-        limits::WISH_LIFETIME_MAX,
-        relay::{Area, Board, BoardKind, RelayUrl, WishId},
+        limits::QUOTE_REQUEST_LIFETIME_MAX,
+        relay::{Area, Board, BoardKind, QuoteRequestId, RelayUrl},
         time::Timestamp,
     },
     peer::relays::Relay,
-    wire::post::{Inbox, Need, Post, Wish},
+    wire::post::{Inbox, Need, Post, QuoteRequest},
 };
 use data_encoding::HEXLOWER;
 
-/// The most memory for wishes, which holds over 100,000 with a short sentence.
+/// The most memory for quote requests, which holds over 100,000 with a short sentence.
 const BYTES_MAX: usize = 48 << 20;
-/// What a wish takes beside its sentence: its row, three answers and its entries in three maps.
-const WISH_BYTES: usize = 400;
-/// How many wishes keep their key. That is 3 MiB.
+/// What a quote request takes beside its sentence: its row, three answers and its entries in three
+/// maps.
+const QUOTE_REQUEST_BYTES: usize = 400;
+/// How many quote requests keep their key. That is 3 MiB.
 const KEYS_MAX: usize = 2_000;
-/// A wish is open for the rest of its last day, and its owner's clock may be a day ahead.
+/// A quote request is open for the rest of its last day, and its owner's clock may be a day ahead.
 const LIFETIME_SLACK: Duration = Duration::from_secs(2 * 86_400);
 
-/// The open wishes on the boards that we follow.
+/// The open quote requests on the boards that we follow.
 pub struct Boards {
     relays: BTreeMap<RelayUrl, FollowedRelay>,
-    merged: MergedWishes,
+    merged: MergedQuoteRequests,
     bytes_max: usize,
 }
 
@@ -50,34 +52,34 @@ struct FollowedRelay {
 struct BoardListing {
     /// The cursor from which the next page is read.
     cursor: Arc<str>,
-    /// The number of each wish, with the cursor that led to its page.
-    wishes: BTreeMap<u64, Arc<str>>,
+    /// The number of each quote request, with the cursor that led to its page.
+    quote_requests: BTreeMap<u64, Arc<str>>,
     bytes: usize,
-    /// The latest end of a wish that was evicted because the cache was full.
+    /// The latest end of a quote request that was evicted because the cache was full.
     truncated_until: Option<Timestamp>,
 }
 
-/// Each wish once, under a number that grows.
+/// Each quote request once, under a number that grows.
 #[derive(Default)]
-struct MergedWishes {
-    wishes: BTreeMap<u64, BoardWish>,
-    numbers: BTreeMap<WishId, u64>,
+struct MergedQuoteRequests {
+    quote_requests: BTreeMap<u64, BoardQuoteRequest>,
+    numbers: BTreeMap<QuoteRequestId, u64>,
     keys: BTreeMap<u64, Inbox>,
     last_number: u64,
 }
 
-/// One wish on a board.
-pub struct BoardWish {
-    pub id: WishId,
+/// One quote request on a board.
+pub struct BoardQuoteRequest {
+    pub id: QuoteRequestId,
     pub need: Need,
     /// How many markets list it.
     listed_by: u8,
 }
 
-/// Where a wish can be had with its key.
+/// Where a quote request can be had with its key.
 #[derive(Debug, PartialEq, Eq)]
-pub enum WishLocation {
-    Cached(Wish),
+pub enum QuoteRequestLocation {
+    Cached(QuoteRequest),
     /// On the page after this cursor, at each of these markets.
     OnPage(Board, Vec<(RelayUrl, Arc<str>)>),
 }
@@ -90,7 +92,7 @@ impl Default for Boards {
     fn default() -> Self {
         Self {
             relays: BTreeMap::new(),
-            merged: MergedWishes::default(),
+            merged: MergedQuoteRequests::default(),
             bytes_max: BYTES_MAX,
         }
     }
@@ -102,8 +104,8 @@ impl Boards {
     pub fn follow(&mut self, relays: &[Relay]) {
         let mut previous = std::mem::take(&mut self.relays);
         for relay in relays {
-            // Wishes outside our areas were skipped, so other areas need the boards from their
-            // start.
+            // Quote requests outside our areas were skipped, so other areas need the boards from
+            // their start.
             let reusable = previous
                 .get_mut(&relay.url)
                 .filter(|known| known.areas == relay.areas);
@@ -118,15 +120,15 @@ impl Boards {
         }
     }
 
-    /// Applies the page that followed the cursor `after`, and returns the wishes that are new. A
-    /// page for a cursor or a board that is no longer followed changes nothing.
+    /// Applies the page that followed the cursor `after`, and returns the quote requests that are
+    /// new. A page for a cursor or a board that is no longer followed changes nothing.
     pub fn apply_page(
         &mut self,
         (relay, board): (&RelayUrl, &Board),
         after: &str,
         page: &BoardPage,
         now: Timestamp,
-    ) -> Result<Vec<WishId>, BadPage> {
+    ) -> Result<Vec<QuoteRequestId>, BadPage> {
         let is_stuck = page.more && page.next == after;
         if page.items.len() > PAGE_MAX || !is_cursor(&page.next) || is_stuck {
             return Err(BadPage);
@@ -143,18 +145,18 @@ impl Boards {
             listing.clear(&mut self.merged);
         }
 
-        let mut new_wishes = Vec::new();
-        let latest_end = now.after(WISH_LIFETIME_MAX + LIFETIME_SLACK);
-        for (id, wish) in decode_wishes(page) {
-            let need = &wish.need;
+        let mut new_quote_requests = Vec::new();
+        let latest_end = now.after(QUOTE_REQUEST_LIFETIME_MAX + LIFETIME_SLACK);
+        for (id, quote_request) in decode_quote_requests(page) {
+            let need = &quote_request.need;
             let is_on_its_board =
                 need.category == board.category && need.area.country() == board.country;
             let is_open = now < need.until() && need.until() <= latest_end;
             let is_in_area = areas.iter().any(|area| area.overlaps(&need.area));
             if is_on_its_board && is_open && is_in_area {
-                let is_new = listing.add(&mut self.merged, id, wish);
+                let is_new = listing.add(&mut self.merged, id, quote_request);
                 if is_new {
-                    new_wishes.push(id);
+                    new_quote_requests.push(id);
                 }
             }
         }
@@ -167,15 +169,15 @@ impl Boards {
 
         listing.cursor = page.next.as_str().into();
         self.evict_to_limit();
-        new_wishes.retain(|id| self.merged.numbers.contains_key(id));
-        Ok(new_wishes)
+        new_quote_requests.retain(|id| self.merged.numbers.contains_key(id));
+        Ok(new_quote_requests)
     }
 
-    /// Drops the wishes whose last day is over. Markets do not announce that.
+    /// Drops the quote requests whose last day is over. Markets do not announce that.
     pub fn expire(&mut self, now: Timestamp) {
         let mut expired = Vec::new();
-        for (number, wish) in &self.merged.wishes {
-            if wish.need.until() <= now {
+        for (number, quote_request) in &self.merged.quote_requests {
+            if quote_request.need.until() <= now {
                 expired.push(*number);
             }
         }
@@ -190,7 +192,7 @@ impl Boards {
         }
     }
 
-    /// Allocates the next number, for a customer's wish that is listed among these.
+    /// Allocates the next number, for a customer's quote request that is listed among these.
     pub fn allocate_number(&mut self) -> u64 {
         self.merged.last_number += 1;
         self.merged.last_number
@@ -216,20 +218,20 @@ impl Boards {
         Some(Arc::clone(&listing.cursor))
     }
 
-    /// All wishes by their numbers.
-    pub fn wishes(&self) -> &BTreeMap<u64, BoardWish> {
-        &self.merged.wishes
+    /// All quote requests by their numbers.
+    pub fn quote_requests(&self) -> &BTreeMap<u64, BoardQuoteRequest> {
+        &self.merged.quote_requests
     }
 
-    /// The wishes whose id begins with this text.
-    pub fn find_by_prefix(&self, prefix: &str) -> impl Iterator<Item = &BoardWish> {
+    /// The quote requests whose id begins with this text.
+    pub fn find_by_prefix(&self, prefix: &str) -> impl Iterator<Item = &BoardQuoteRequest> {
         // The text fixes the id's leading bytes, and may fix some bits of the next one.
-        let leading = WishId::parse_prefix(prefix);
+        let leading = QuoteRequestId::parse_prefix(prefix);
         let mut lowest = [0; 16];
         for (byte, given) in lowest.iter_mut().zip(leading.iter().flatten()) {
             *byte = *given;
         }
-        let has_leading_bytes = move |id: &WishId| {
+        let has_leading_bytes = move |id: &QuoteRequestId| {
             leading
                 .as_ref()
                 .is_some_and(|bytes| id.as_bytes().starts_with(bytes))
@@ -237,36 +239,37 @@ impl Boards {
 
         self.merged
             .numbers
-            .range(WishId::from_bytes(lowest)..)
+            .range(QuoteRequestId::from_bytes(lowest)..)
             .take_while(move |(id, _)| has_leading_bytes(id))
             .filter(move |(id, _)| id.to_full_string().starts_with(prefix))
-            .filter_map(|(_, number)| self.merged.wishes.get(number))
+            .filter_map(|(_, number)| self.merged.quote_requests.get(number))
     }
 
-    /// The wish with its key, or where to read it again. It is `None` if no market lists it.
-    pub fn locate(&self, id: WishId) -> Option<WishLocation> {
+    /// The quote request with its key, or where to read it again. It is `None` if no market lists
+    /// it.
+    pub fn locate(&self, id: QuoteRequestId) -> Option<QuoteRequestLocation> {
         let number = self.merged.numbers.get(&id)?;
-        let need = self.merged.wishes.get(number)?.need.clone();
+        let need = self.merged.quote_requests.get(number)?.need.clone();
         if let Some(inbox) = self.merged.keys.get(number) {
-            return Some(WishLocation::Cached(Wish {
+            return Some(QuoteRequestLocation::Cached(QuoteRequest {
                 need,
                 inbox: inbox.clone(),
             }));
         }
 
-        let board = Board::new(BoardKind::Wishes, need.category, &need.area);
+        let board = Board::new(BoardKind::QuoteRequests, need.category, &need.area);
         let mut pages = Vec::new();
         for (url, followed) in &self.relays {
             if let Some(listing) = followed.boards.get(&board)
-                && let Some(cursor) = listing.wishes.get(number)
+                && let Some(cursor) = listing.quote_requests.get(number)
             {
                 pages.push((url.clone(), Arc::clone(cursor)));
             }
         }
-        Some(WishLocation::OnPage(board, pages))
+        Some(QuoteRequestLocation::OnPage(board, pages))
     }
 
-    /// Whether wishes that may still be open were evicted because the cache was full.
+    /// Whether quote requests that may still be open were evicted because the cache was full.
     pub fn is_truncated(&self) -> bool {
         self.relays
             .values()
@@ -274,8 +277,8 @@ impl Boards {
             .any(|listing| listing.truncated_until.is_some())
     }
 
-    /// Evicts the oldest wishes of the fullest board at the fullest market, until the cache is
-    /// within its limit.
+    /// Evicts the oldest quote requests of the fullest board at the fullest market, until the cache
+    /// is within its limit.
     fn evict_to_limit(&mut self) {
         while self
             .relays
@@ -292,7 +295,7 @@ impl Boards {
             let Some(listing) = listings.max_by_key(|listing| listing.bytes) else {
                 return;
             };
-            let Some(&oldest) = listing.wishes.keys().next() else {
+            let Some(&oldest) = listing.quote_requests.keys().next() else {
                 return;
             };
 
@@ -304,12 +307,12 @@ impl Boards {
 
 impl FollowedRelay {
     /// The boards to follow at a market. Those that `previous` has are moved out of it, with their
-    /// wishes.
+    /// quote requests.
     fn new(relay: &Relay, mut previous: Option<&mut Self>) -> Self {
         let mut boards = BTreeMap::new();
         for category in &relay.sells {
             for area in &relay.areas {
-                let board = Board::new(BoardKind::Wishes, *category, area);
+                let board = Board::new(BoardKind::QuoteRequests, *category, area);
                 let known = previous
                     .as_mut()
                     .and_then(|previous| previous.boards.remove(&board));
@@ -329,21 +332,29 @@ impl FollowedRelay {
 }
 
 impl BoardListing {
-    /// Lists a wish on this board. Returns whether no market has listed it so far.
-    fn add(&mut self, merged: &mut MergedWishes, id: WishId, wish: Wish) -> bool {
-        let Wish { need, inbox } = wish;
+    /// Lists a quote request on this board. Returns whether no market has listed it so far.
+    fn add(
+        &mut self,
+        merged: &mut MergedQuoteRequests,
+        id: QuoteRequestId,
+        quote_request: QuoteRequest,
+    ) -> bool {
+        let QuoteRequest { need, inbox } = quote_request;
         let is_new = !merged.numbers.contains_key(&id);
         if is_new {
             merged.last_number += 1;
         }
         let number = *merged.numbers.entry(id).or_insert(merged.last_number);
-        let entry = merged.wishes.entry(number).or_insert(BoardWish {
-            id,
-            need,
-            listed_by: 0,
-        });
+        let entry = merged
+            .quote_requests
+            .entry(number)
+            .or_insert(BoardQuoteRequest {
+                id,
+                need,
+                listed_by: 0,
+            });
 
-        let former_cursor = self.wishes.insert(number, Arc::clone(&self.cursor));
+        let former_cursor = self.quote_requests.insert(number, Arc::clone(&self.cursor));
         if former_cursor.is_none() {
             entry.listed_by += 1;
             self.bytes += entry.bytes();
@@ -356,11 +367,11 @@ impl BoardListing {
         is_new
     }
 
-    /// Removes a wish from this board, and from the cache if no other market lists it. Returns the
-    /// wish's end, if it was listed here.
-    fn remove(&mut self, merged: &mut MergedWishes, number: u64) -> Option<Timestamp> {
-        self.wishes.remove(&number)?;
-        let entry = merged.wishes.get_mut(&number)?;
+    /// Removes a quote request from this board, and from the cache if no other market lists it.
+    /// Returns the quote request's end, if it was listed here.
+    fn remove(&mut self, merged: &mut MergedQuoteRequests, number: u64) -> Option<Timestamp> {
+        self.quote_requests.remove(&number)?;
+        let entry = merged.quote_requests.get_mut(&number)?;
         let until = entry.need.until();
 
         self.bytes -= entry.bytes();
@@ -368,39 +379,41 @@ impl BoardListing {
         if entry.listed_by == 0 {
             merged.numbers.remove(&entry.id);
             merged.keys.remove(&number);
-            merged.wishes.remove(&number);
+            merged.quote_requests.remove(&number);
         }
         Some(until)
     }
 
-    fn clear(&mut self, merged: &mut MergedWishes) {
-        while let Some(&number) = self.wishes.keys().next() {
+    fn clear(&mut self, merged: &mut MergedQuoteRequests) {
+        while let Some(&number) = self.quote_requests.keys().next() {
             self.remove(merged, number);
         }
         *self = Self::default();
     }
 }
 
-impl BoardWish {
+impl BoardQuoteRequest {
     fn bytes(&self) -> usize {
-        WISH_BYTES + self.need.says.len()
+        QUOTE_REQUEST_BYTES + self.need.says.len()
     }
 }
 
-/// Parses a wish's id as a market writes it.
-fn parse_hex_id(hex: &str) -> Option<WishId> {
+/// Parses a quote request's id as a market writes it.
+fn parse_hex_id(hex: &str) -> Option<QuoteRequestId> {
     let bytes = HEXLOWER.decode(hex.as_bytes()).ok()?;
-    Some(WishId::from_bytes(bytes.try_into().ok()?))
+    Some(QuoteRequestId::from_bytes(bytes.try_into().ok()?))
 }
 
-/// The valid wishes of a page, each under the id of its own bytes.
-pub fn decode_wishes(page: &BoardPage) -> impl Iterator<Item = (WishId, Wish)> {
+/// The valid quote requests of a page, each under the id of its own bytes.
+pub fn decode_quote_requests(
+    page: &BoardPage,
+) -> impl Iterator<Item = (QuoteRequestId, QuoteRequest)> {
     page.items.iter().filter_map(|item| {
         let bytes = item.decode_body()?;
-        let Ok(Post::Wish(wish)) = Post::decode(&bytes) else {
+        let Ok(Post::QuoteRequest(quote_request)) = Post::decode(&bytes) else {
             return None;
         };
-        Some((Post::id(&bytes).into(), wish))
+        Some((Post::id(&bytes).into(), quote_request))
     })
 }
 

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use allod_api::{
-    Items, OfferDelivery, OfferEnding, OfferPlaceJson, OwnChoiceJson, OwnOfferJson, QuoteRequest,
+    Items, OfferDelivery, OfferEnding, OfferPlaceJson, OwnChoiceJson, OwnOfferJson, QuoteInput,
     SellingJson, Time,
 };
 use allod_app::server::{Api, bad_parameter};
@@ -25,8 +25,8 @@ use serde_json::Value;
 use tokio::time::sleep;
 
 use super::{
-    wishes,
-    wishes::{OpenWish, require_company},
+    quote_requests,
+    quote_requests::{OpenQuoteRequest, require_company},
 };
 use crate::{
     customers::roster::{self, Roster},
@@ -79,18 +79,18 @@ pub async fn withdraw(
     show(api, &view.id.to_full_string(), audience).await
 }
 
-/// Answers the wish whose id begins with `prefix` with a quote.
+/// Answers the quote request whose id begins with `prefix` with a quote.
 pub async fn make_quote(
     api: &Api,
     prefix: &str,
-    request: QuoteRequest,
+    request: QuoteInput,
     audience: Audience,
 ) -> Result<OwnOfferJson, Failure> {
-    let OpenWish {
-        id: wish_id,
+    let OpenQuoteRequest {
+        id: quote_request_id,
         need,
         from_customer: of_customer,
-    } = wishes::resolve(api, prefix).await?;
+    } = quote_requests::resolve(api, prefix).await?;
 
     let category = need.category;
     let takes_terms = request.takes_terms;
@@ -103,16 +103,16 @@ pub async fn make_quote(
     if offer.category != category {
         return Err(NodeRefusal::OtherCategory {
             offer: offer.category.as_str().to_owned(),
-            wish: category.as_str().to_owned(),
+            quote_request: category.as_str().to_owned(),
         }
         .into());
     }
 
     if of_customer.is_some() {
-        let wish = wish_id.to_full_string();
+        let quote_request = quote_request_id.to_full_string();
         let view = api
             .output(QuotePeer {
-                wish,
+                quote_request,
                 offer,
                 takes_terms,
             })
@@ -121,14 +121,20 @@ pub async fn make_quote(
     }
 
     let not_open = || {
-        Failure::from(NodeRefusal::WishNotOpen {
-            id: wish_id.to_full_string(),
+        Failure::from(NodeRefusal::QuoteRequestNotOpen {
+            id: quote_request_id.to_full_string(),
         })
     };
-    let wish = board_sync::fetch_wish(api, wish_id)
+    let quote_request = board_sync::fetch_quote_request(api, quote_request_id)
         .await?
         .ok_or_else(not_open)?;
-    let id = api.output(QuoteBoard { wish, offer }).await?.id;
+    let id = api
+        .output(QuoteBoard {
+            quote_request,
+            offer,
+        })
+        .await?
+        .id;
     let refusal = outbox::post_now(api, id).await;
 
     let json = show(api, &id.to_full_string(), audience).await?;
@@ -139,7 +145,7 @@ pub async fn make_quote(
 }
 
 /// The offer's file that a quote stands for.
-fn to_offer_file(quote: QuoteRequest) -> Result<Value, Failure> {
+fn to_offer_file(quote: QuoteInput) -> Result<Value, Failure> {
     let mut file = match (quote.price, quote.file) {
         (Some(text), None) => {
             let amount = Amount::parse(&text).ok_or_else(|| NodeRefusal::BadAmount {
@@ -173,13 +179,13 @@ fn to_offer_file(quote: QuoteRequest) -> Result<Value, Failure> {
 pub async fn show(api: &Api, prefix: &str, audience: Audience) -> Result<OwnOfferJson, Failure> {
     require_company(api)?;
     let view = api.output(ShowOffer(prefix.to_owned())).await?;
-    let followers = if view.wish.is_none() {
+    let followers = if view.quote_request.is_none() {
         api.output(CountFollowers).await?
     } else {
         FollowerCounts::default()
     };
 
-    let closed = wishes::is_wish_closed(api, &view).await?;
+    let closed = quote_requests::is_quote_request_closed(api, &view).await?;
     let roster = roster::lock_including(api, choosers(std::slice::from_ref(&view))).await?;
     Ok(OwnOfferJson {
         closed,
@@ -200,7 +206,7 @@ pub async fn list(
 
     let mut items = Vec::new();
     for view in listing.items {
-        let closed = wishes::is_wish_closed(api, &view).await?;
+        let closed = quote_requests::is_quote_request_closed(api, &view).await?;
         items.push(OwnOfferJson {
             closed,
             ..offer_json(api, view, &followers, &roster, audience)
@@ -215,7 +221,7 @@ pub async fn list(
 
 /// The standing offers, the markets and the counts with which the screens about selling begin.
 pub async fn overview(api: &Api) -> Result<SellingJson, Failure> {
-    let wishes = wishes::count(api).await?;
+    let quote_requests = quote_requests::count(api).await?;
     let standing = api.output(ListStandingOffers).await?;
     let followers = api.output(CountFollowers).await?;
     let relays = api.output(ManageRelays::List).await?;
@@ -234,8 +240,8 @@ pub async fn overview(api: &Api) -> Result<SellingJson, Failure> {
             .filter(|relay| !relay.sells.is_empty())
             .map(|relay| relay.url.to_string())
             .collect(),
-        unanswered: wishes.unanswered,
-        on_boards: wishes.on_boards,
+        unanswered: quote_requests.unanswered,
+        on_boards: quote_requests.on_boards,
     })
 }
 
@@ -251,7 +257,7 @@ fn choosers(offers: &[OwnOfferView]) -> Vec<RelationshipId> {
 /// Whether a market or a customer has the offer. Once it has ended, whether all have its
 /// withdrawal.
 fn delivery_state(view: &OwnOfferView, followers: &FollowerCounts) -> OfferDelivery {
-    let is_quote = view.wish.is_some();
+    let is_quote = view.quote_request.is_some();
     let is_chosen = !view.chosen_by.is_empty();
     if is_quote && view.person.is_some() {
         return sent_if(view.is_delivered || (view.ended.is_none() && is_chosen));
@@ -259,7 +265,7 @@ fn delivery_state(view: &OwnOfferView, followers: &FollowerCounts) -> OfferDeliv
     if is_quote && is_chosen {
         return OfferDelivery::Sent;
     }
-    if is_quote && !wishes::can_be_chosen(view) {
+    if is_quote && !quote_requests::can_be_chosen(view) {
         return OfferDelivery::Unsent;
     }
 
@@ -331,7 +337,7 @@ fn offer_json(
         }
     }
 
-    let is_standing = view.wish.is_none() && view.ended.is_none();
+    let is_standing = view.quote_request.is_none() && view.ended.is_none();
     let follower_count = followers.by_category.get(&view.offer.category).copied();
 
     OwnOfferJson {
@@ -341,7 +347,7 @@ fn offer_json(
         ended: view.ended.map(|ending| OfferEnding::from(ending).into()),
         until: Time(view.offer.until),
         issued_ms: api.shards().map(|_| view.offer.issued.as_millis()),
-        intent: view.wish.map(|id| id.to_full_string()),
+        quote_request: view.quote_request.map(|id| id.to_full_string()),
         closed: false,
         peer,
         takes_terms: view.takes_terms,

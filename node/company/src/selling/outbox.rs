@@ -1,8 +1,8 @@
 //! Posts offers, quotes and withdrawals to markets, and tries again until each market has them.
 //!
 //! The engine stores what is still to be posted, so nothing is lost at a restart. This module
-//! remembers only what went wrong, and when to try again. A wish can name any market, so a silent
-//! one holds up no other.
+//! remembers only what went wrong, and when to try again. A quote request can name any market, so a
+//! silent one holds up no other.
 
 use std::{
     collections::{BTreeMap, HashMap},
@@ -207,7 +207,7 @@ impl Outbox {
             }
         }
 
-        // Our own markets go first, so that those which wishes name can't delay them.
+        // Our own markets go first, so that those which quote requests name can't delay them.
         calls.append(&mut foreign_calls);
         let refusals: Vec<_> = stream::iter(calls)
             .buffer_unordered(CONCURRENT_RELAYS_MAX)
@@ -269,7 +269,8 @@ impl Outbox {
 
         if is_final(&posting.to, &error) {
             let _ = api.run(RecordPostResult::Refused(posting)).await;
-            // A wish's mailbox is closed with it, so a missing mailbox means that the wish is over.
+            // A quote request's mailbox is closed with it, so a missing mailbox means that the
+            // quote request is over.
             let error = match error {
                 RelayError::Refused {
                     code: ProblemCode::NotFound,

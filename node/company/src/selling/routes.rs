@@ -1,12 +1,14 @@
-//! Routes under `/v1/intents` and `/v1/offers`, by which a company sees wishes and makes offers.
+//! Routes under `/v1/received-quote-requests` and `/v1/offers`, by which a company sees quote
+//! requests and makes offers.
 
 use allod_api::{
-    IntentJson, IntentsJson, Items, ListIntents, ListOwnOffers, MakeQuote, OwnOfferJson,
-    PublishOffer, SellingJson, ShowIntent, ShowOwnOffer, ShowSelling, WithdrawOffer,
+    Items, ListOwnOffers, ListReceivedQuoteRequests, MakeQuote, OwnOfferJson, PublishOffer,
+    ReceivedQuoteRequestJson, ReceivedQuoteRequestsJson, SellingJson, ShowOwnOffer,
+    ShowReceivedQuoteRequest, ShowSelling, WithdrawOffer,
 };
 use allod_app::server::{Api, Reply, Routes, internal_failure, parse_page};
 
-use super::{wishes, wishes::WishFilter};
+use super::{quote_requests, quote_requests::QuoteRequestFilter};
 use crate::selling::{board_sync, offers, offers::Audience};
 
 /// The routes of this module.
@@ -14,8 +16,8 @@ pub fn routes() -> Routes {
     routes!(
         "offers",
         [
-            list_intents,
-            show_intent,
+            list_received_quote_requests,
+            show_received_quote_request,
             make_quote,
             list_own_offers,
             publish_offer,
@@ -26,22 +28,28 @@ pub fn routes() -> Routes {
     )
 }
 
-async fn list_intents(api: Api, request: ListIntents) -> Reply<IntentsJson> {
-    wishes::require_company(&api)?;
+async fn list_received_quote_requests(
+    api: Api,
+    request: ListReceivedQuoteRequests,
+) -> Reply<ReceivedQuoteRequestsJson> {
+    quote_requests::require_company(&api)?;
     let is_offline = request.offline;
-    let filter = WishFilter::parse(request)?;
+    let filter = QuoteRequestFilter::parse(request)?;
     if !is_offline && filter.begins_with_relays() {
         board_sync::sync_now(&api).await?;
     }
-    wishes::list(&api, &filter).await
+    quote_requests::list(&api, &filter).await
 }
 
-async fn show_intent(api: Api, ShowIntent { id }: ShowIntent) -> Reply<IntentJson> {
-    let wish = wishes::resolve(&api, &id).await?;
-    wishes::describe_wishes(&api, vec![wish])
+async fn show_received_quote_request(
+    api: Api,
+    ShowReceivedQuoteRequest { id }: ShowReceivedQuoteRequest,
+) -> Reply<ReceivedQuoteRequestJson> {
+    let quote_request = quote_requests::resolve(&api, &id).await?;
+    quote_requests::describe_quote_requests(&api, vec![quote_request])
         .await?
         .pop()
-        .ok_or_else(|| internal_failure("describing a wish"))
+        .ok_or_else(|| internal_failure("describing a quote request"))
 }
 
 async fn make_quote(api: Api, MakeQuote { id, body: request }: MakeQuote) -> Reply<OwnOfferJson> {

@@ -32,7 +32,7 @@ pub fn merge_views(
     if coverage == Coverage::SomeMissing {
         // The followers of a missing shard may still hold a standing offer that was withdrawn.
         for offer in &mut all {
-            if offer.intent.is_none() && offer.is_taken_down() {
+            if offer.quote_request.is_none() && offer.is_taken_down() {
                 offer.state = OfferDelivery::Queued.into();
             }
         }

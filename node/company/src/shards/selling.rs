@@ -1,15 +1,16 @@
-//! Makes one answer about wishes and offers from those of all shards, on the control socket and at
-//! the gateway.
+//! Makes one answer about quote requests and offers from those of all shards, on the control socket
+//! and at the gateway.
 //!
-//! Each shard has every standing offer, with its own followers and choosers. A wish and its quotes
-//! are on one shard: the customer's, or for a board's wish the one that works at markets. Only this
-//! node's own shard can refuse a listing. Any other that gives no part is noted as missing.
+//! Each shard has every standing offer, with its own followers and choosers. A quote request and
+//! its quotes are on one shard: the customer's, or for a board's quote request the one that works
+//! at markets. Only this node's own shard can refuse a listing. Any other that gives no part is
+//! noted as missing.
 
 use std::{collections::BTreeMap, time::Duration};
 
 use allod_api::{
-    GatewayListIntents, IntentsJson, ListIntents, ListOwnOffers, OfferDelivery, OwnOfferJson,
-    Request, SellingSubject, ShowOwnOffer,
+    GatewayListQuoteRequests, ListOwnOffers, ListReceivedQuoteRequests, OfferDelivery,
+    OwnOfferJson, ReceivedQuoteRequestsJson, Request, SellingSubject, ShowOwnOffer,
 };
 use allod_app::{server::parse_page, shards::MergedCursor};
 use allod_core::{failure::NodeRefusal, system::wait_for_flag};
@@ -44,17 +45,17 @@ const WAITING_PAUSE: Duration = Duration::from_secs(1);
 const POSTING_POLLS: usize = 10;
 const POSTING_PAUSE: Duration = Duration::from_millis(300);
 
-/// Answers a request about wishes or offers for the whole company.
+/// Answers a request about quote requests or offers for the whole company.
 pub(super) async fn answer(call: &ShardCall, subject: SellingSubject) -> ShardResult {
     let own = call.shards.own_shard();
     let all = call.shards.numbers()?;
     let others: Vec<_> = all.iter().copied().filter(|shard| *shard != own).collect();
 
     Ok(match subject {
-        SellingSubject::Wishes => json_response(list_wishes(call, &all).await?),
-        SellingSubject::Wish => {
-            let (_, wish) = find_owning_shard::<Value>(call, &others).await?;
-            json_response(wish)
+        SellingSubject::QuoteRequests => json_response(list_quote_requests(call, &all).await?),
+        SellingSubject::QuoteRequest => {
+            let (_, quote_request) = find_owning_shard::<Value>(call, &others).await?;
+            json_response(quote_request)
         }
         SellingSubject::Offers => {
             let limit = parse_page(call.parse_operation::<ListOwnOffers>()?.limit, None)?.limit;
@@ -98,7 +99,7 @@ async fn merge_offer(
     first_view: OwnOfferJson,
 ) -> Response {
     // A quote is on one shard only.
-    if first_view.intent.is_some() {
+    if first_view.quote_request.is_some() {
         return json_response(first_view);
     }
 
@@ -126,10 +127,14 @@ async fn merge_offer(
     }
 }
 
-/// Lists the wishes of one shard after those of the other, and waits for one if that is asked.
-async fn list_wishes(call: &ShardCall, shards: &[u8]) -> ShardResult<IntentsJson> {
+/// Lists the quote requests of one shard after those of the other, and waits for one if that is
+/// asked.
+async fn list_quote_requests(
+    call: &ShardCall,
+    shards: &[u8],
+) -> ShardResult<ReceivedQuoteRequestsJson> {
     let wait = call
-        .parse_operation::<GatewayListIntents>()?
+        .parse_operation::<GatewayListQuoteRequests>()?
         .wait
         .unwrap_or(0);
     if wait > WAIT_MAX_S {
@@ -137,12 +142,13 @@ async fn list_wishes(call: &ShardCall, shards: &[u8]) -> ShardResult<IntentsJson
         return ask_shard(call, call.shards.own_shard()).await;
     }
 
-    let mut filter: ListIntents = call.parse_operation()?;
+    let mut filter: ListReceivedQuoteRequests = call.parse_operation()?;
     let page = parse_page(filter.limit.take(), filter.after.take())?;
     let deadline = Instant::now() + Duration::from_secs(wait);
     let mut cursor = MergedCursor::parse(page.after.as_deref());
     loop {
-        let listing = page_of_wishes(call, shards, &filter, page.limit, &mut cursor).await?;
+        let listing =
+            page_of_quote_requests(call, shards, &filter, page.limit, &mut cursor).await?;
         if !listing.items.is_empty() || listing.next.is_some() || Instant::now() >= deadline {
             return Ok(listing);
         }
@@ -154,21 +160,21 @@ async fn list_wishes(call: &ShardCall, shards: &[u8]) -> ShardResult<IntentsJson
 }
 
 /// Fills one page, and moves the cursor of each shard past what it gave.
-async fn page_of_wishes(
+async fn page_of_quote_requests(
     call: &ShardCall,
     shards: &[u8],
-    filter: &ListIntents,
+    filter: &ListReceivedQuoteRequests,
     limit: usize,
     cursor: &mut MergedCursor,
-) -> ShardResult<IntentsJson> {
-    let mut all = IntentsJson::default();
+) -> ShardResult<ReceivedQuoteRequestsJson> {
+    let mut all = ReceivedQuoteRequestsJson::default();
     let mut has_more = false;
     for &shard in shards {
         // A shard is asked for its count even if the page is full.
         let capacity = limit.saturating_sub(all.items.len());
         let after = cursor.0.get(&shard).map(String::as_str);
         let request = call.with_request(filter.to_call().page(capacity.max(1), after));
-        let Some(page) = fetch_part::<IntentsJson>(&request, shard).await? else {
+        let Some(page) = fetch_part::<ReceivedQuoteRequestsJson>(&request, shard).await? else {
             continue;
         };
 
@@ -191,7 +197,7 @@ async fn page_of_wishes(
         all.items.extend(page.items);
     }
 
-    Ok(IntentsJson {
+    Ok(ReceivedQuoteRequestsJson {
         next: has_more.then(|| cursor.encode()),
         cursor: cursor.encode(),
         ..all
@@ -205,8 +211,8 @@ fn exhausted_cursor(cursor: &str) -> String {
     format!("{epoch}.0")
 }
 
-/// Finds the first shard that has the wish or offer in the path, and returns it with its answer.
-/// That is reported as unknown only if all shards have said so.
+/// Finds the first shard that has the quote request or offer in the path, and returns it with its
+/// answer. That is reported as unknown only if all shards have said so.
 async fn find_owning_shard<T: DeserializeOwned>(
     call: &ShardCall,
     others: &[u8],
@@ -282,12 +288,12 @@ async fn ask_shard<T: DeserializeOwned>(call: &ShardCall, shard: u8) -> ShardRes
     read_json(shard, response, READ_MAX_BYTES).await
 }
 
-/// Whether a shard does not have this wish or offer, and has changed nothing.
+/// Whether a shard does not have this quote request or offer, and has changed nothing.
 fn is_unknown_case(refused: &ErrorResponse) -> bool {
     let no_case = Refusal::NoSuchCase {
         id: String::new(),
         verb: String::new(),
     };
-    let not_open = NodeRefusal::WishNotOpen { id: String::new() };
+    let not_open = NodeRefusal::QuoteRequestNotOpen { id: String::new() };
     refused.id == no_case.id() || refused.id == not_open.id()
 }

@@ -300,7 +300,7 @@ impl RelayClient {
         Ok(names.map(MailboxName).collect())
     }
 
-    /// Closes a mailbox, with its wish. One that is not there counts as closed.
+    /// Closes a mailbox, with its quote request. One that is not there counts as closed.
     pub async fn close_mailbox(&self, secret: &MailboxSecret) -> Result<(), RelayError> {
         let path = mailbox_path(secret.name());
         self.call::<IgnoredAny>(Method::DELETE, path, Some(secret), Vec::new(), 0)
@@ -359,7 +359,7 @@ impl RelayClient {
         Ok(())
     }
 
-    /// Posts to a board. A wish needs the secret of its open mailbox at this relay.
+    /// Posts to a board. A quote request needs the secret of its open mailbox at this relay.
     pub async fn post_to_board(
         &self,
         board: &Board,

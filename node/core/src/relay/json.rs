@@ -46,7 +46,7 @@ pub struct RelayInfo {
     /// Always 1.
     pub format: u32,
     pub url: String,
-    /// New wishes and closings appear together, once in this many seconds.
+    /// New quote requests and closings appear together, once in this many seconds.
     pub round_s: u64,
     /// Each limit by the name that a refusal gives it.
     pub limits: std::collections::BTreeMap<String, u64>,
@@ -275,12 +275,12 @@ pub enum ProblemCode {
     Forbidden,
     /// 403: the seller's domain does not name its key, or could not be asked.
     Unproven,
-    /// 403: the operator banned the domain or the wish.
+    /// 403: the operator banned the domain or the quote request.
     Banned,
     /// 404: no such mailbox or route, or a board that this relay does not carry.
     NotFound,
-    /// 409: the wish is closed, or the offer was replaced or withdrawn, or the backup has another
-    /// version.
+    /// 409: the quote request is closed, or the offer was replaced or withdrawn, or the backup has
+    /// another version.
     Over,
     /// 413.
     TooLarge,

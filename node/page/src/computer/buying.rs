@@ -3,7 +3,7 @@
 mod choice_confirmation;
 mod comparison;
 mod monthly_chart;
-mod new_wish;
+mod new_quote_request;
 pub(crate) mod news;
 mod offer_card;
 mod parts;
@@ -14,11 +14,13 @@ mod tariff;
 mod usage;
 mod visits;
 
-use allod_api::{CancelChoice, CloseWish, ListWishes, ShowWish, WishJson};
+use allod_api::{
+    CancelChoice, CloseQuoteRequest, ListQuoteRequests, QuoteRequestJson, ShowQuoteRequest,
+};
 use allod_messages::buying;
 use maud::{Markup, Render, html};
 
-use self::parts::{render_recipients, state_tag, still_listed_message, wish_path};
+use self::parts::{quote_request_path, render_recipients, state_tag, still_listed_message};
 use crate::{
     computer::tabs::contracts_tabs,
     framework::{PageContext, PageResult, Routes, Tab, bdi, parts::*},
@@ -27,7 +29,11 @@ use crate::{
 pub fn routes() -> Routes {
     Routes::new()
         .get("/buy", show_list)
-        .get_post("/buy/new", new_wish::show_form, new_wish::save)
+        .get_post(
+            "/buy/new",
+            new_quote_request::show_form,
+            new_quote_request::save,
+        )
         .get("/buy/sources", sources::show)
         .get_post("/buy/sources/block", sources::ask_to_block, sources::block)
         .post("/buy/sources/follow", sources::follow)
@@ -52,20 +58,25 @@ pub fn routes() -> Routes {
 }
 
 async fn show_list(context: PageContext) -> PageResult {
-    let mut wishes = context.list_first_page(ListWishes::new()).await?;
-    wishes.sort_by_key(|wish| !wish.is_open());
+    let mut quote_requests = context.list_first_page(ListQuoteRequests::new()).await?;
+    quote_requests.sort_by_key(|quote_request| !quote_request.is_open());
 
     let header = PageHeader::new("page-place-buy")
-        .action(button_to("/buy/new", "wishes-page-new"))
-        .menu(Menu::new("page-place-buy").link("/buy/sources", "wishes-page-sources"));
-    let content = if wishes.is_empty() {
-        empty_state(Icon::Offer, "wishes-page-none", Markup::default())
+        .action(button_to("/buy/new", "quote-requests-page-new"))
+        .menu(Menu::new("page-place-buy").link("/buy/sources", "quote-requests-page-sources"));
+    let content = if quote_requests.is_empty() {
+        empty_state(Icon::Offer, "quote-requests-page-none", Markup::default())
     } else {
-        Table::new("page-place-buy", "wishes-column-wish")
-            .column("wishes-column-sent")
-            .column("wishes-last-day")
+        Table::new("page-place-buy", "quote-requests-column-quote-request")
+            .column("quote-requests-column-sent")
+            .column("quote-requests-last-day")
             .state_column("page-status")
-            .lines(context.current_page(&wishes).iter().map(wish_line))
+            .lines(
+                context
+                    .current_page(&quote_requests)
+                    .iter()
+                    .map(quote_request_line),
+            )
             .render()
     };
 
@@ -75,43 +86,52 @@ async fn show_list(context: PageContext) -> PageResult {
             (header)
             (contracts_tabs("/buy"))
             (card(content))
-            (context.pager(wishes.len()))
+            (context.pager(quote_requests.len()))
         })
 }
 
-fn wish_line(wish: &WishJson) -> TableLine {
-    TableLine::new(name_link(wish_path(&wish.intent), &wish.text))
-        .badge(icon_badge(Tone::Plain, Icon::Offer))
-        .line(buying::category(lang(), wish.category.as_str()).render())
-        .line(still_listed_message(wish).map(say).unwrap_or_default())
-        .cell(render_recipients(wish))
-        .cell(html! { @if wish.is_open() { (locale().day(&wish.until)) } })
-        .cell(state_tag(wish))
+fn quote_request_line(quote_request: &QuoteRequestJson) -> TableLine {
+    TableLine::new(name_link(
+        quote_request_path(&quote_request.quote_request),
+        &quote_request.text,
+    ))
+    .badge(icon_badge(Tone::Plain, Icon::Offer))
+    .line(buying::category(lang(), quote_request.category.as_str()).render())
+    .line(
+        still_listed_message(quote_request)
+            .map(say)
+            .unwrap_or_default(),
+    )
+    .cell(render_recipients(quote_request))
+    .cell(html! { @if quote_request.is_open() { (locale().day(&quote_request.until)) } })
+    .cell(state_tag(quote_request))
 }
 
 async fn cancel_choice(context: PageContext, id: String) -> PageResult {
     context.call(CancelChoice::new(&id)).await?;
-    Ok(context.redirect_with_success(wish_path(&id), "wishes-cancelled"))
+    Ok(context.redirect_with_success(quote_request_path(&id), "quote-requests-cancelled"))
 }
 
 async fn ask_to_close(context: PageContext, id: String) -> PageResult {
-    let wish = context.call(ShowWish::new(&id)).await?;
-    let is_shared = !wish.sent_to.is_empty() || !wish.relays.is_empty();
+    let quote_request = context.call(ShowQuoteRequest::new(&id)).await?;
+    let is_shared = !quote_request.sent_to.is_empty() || !quote_request.relays.is_empty();
     let consequences = html! {
-        (say("wishes-page-close-what"))
-        @if is_shared { " " (say("wishes-page-close-told")) }
-        @if wish.is_waiting() { " " (bold("wishes-page-close-choice")) }
+        (say("quote-requests-page-close-what"))
+        @if is_shared { " " (say("quote-requests-page-close-told")) }
+        @if quote_request.is_waiting() { " " (bold("quote-requests-page-close-choice")) }
     };
-    let no = secondary_button_to(wish_path(&id), "page-not-now");
-    let buttons = decision(consequences, no, main_button("wishes-page-close"));
+    let no = secondary_button_to(quote_request_path(&id), "page-not-now");
+    let buttons = decision(consequences, no, main_button("quote-requests-page-close"));
 
-    context.sheet("wishes-page-close-title").show(html! {
-        (heading("wishes-page-close-title", bdi(&wish.text)))
-        (context.form(wish_path(&id).literal_segment("close"), buttons))
-    })
+    context
+        .sheet("quote-requests-page-close-title")
+        .show(html! {
+            (heading("quote-requests-page-close-title", bdi(&quote_request.text)))
+            (context.form(quote_request_path(&id).literal_segment("close"), buttons))
+        })
 }
 
 async fn close(context: PageContext, id: String) -> PageResult {
-    context.call(CloseWish { id }).await?;
-    Ok(context.redirect_with_success("/buy", "wishes-closed"))
+    context.call(CloseQuoteRequest { id }).await?;
+    Ok(context.redirect_with_success("/buy", "quote-requests-closed"))
 }

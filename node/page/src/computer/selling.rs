@@ -3,7 +3,7 @@
 mod draft;
 mod form;
 pub(crate) mod news;
-mod wishes;
+mod quote_requests;
 
 use allod_api::{
     ChosenOfferJson, ListOwnOffers, OfferDelivery, OwnOfferJson, PublishOffer, SellingJson,
@@ -34,7 +34,7 @@ use crate::{
 
 const OFFERS_PATH: &str = "/shop/offers";
 const NEW_OFFER_PATH: &str = "/shop/offers/new";
-const WISHES_PATH: &str = "/shop/wishes";
+const QUOTE_REQUESTS_PATH: &str = "/shop/quote-requests";
 const ALL_OFFERS_PATH: &str = "/shop/all-offers";
 
 /// The node stops counting followers here.
@@ -50,16 +50,20 @@ pub fn routes() -> Routes {
         .get("/shop/offers/{id}", show_offer)
         .get_post("/shop/offers/{id}/change", show_change_form, change)
         .get_post("/shop/offers/{id}/withdraw", ask_to_withdraw, withdraw)
-        .get(WISHES_PATH, wishes::show_list)
-        .get_post("/shop/wishes/{id}", wishes::show, wishes::answer)
-        .post("/shop/wishes/{id}/reuse", wishes::reuse)
+        .get(QUOTE_REQUESTS_PATH, quote_requests::show_list)
+        .get_post(
+            "/shop/quote-requests/{id}",
+            quote_requests::show,
+            quote_requests::answer,
+        )
+        .post("/shop/quote-requests/{id}/reuse", quote_requests::reuse)
 }
 
 /// The header and the tabs that the three lists share.
 fn render_top(current_path: &str) -> Markup {
     let links = [
         (OFFERS_PATH, "offers-place-standing"),
-        (WISHES_PATH, "offers-place-wishes"),
+        (QUOTE_REQUESTS_PATH, "offers-place-quote-requests"),
         (ALL_OFFERS_PATH, "offers-place-all"),
     ];
     html! {
@@ -137,7 +141,7 @@ fn render_offers<'o>(offers: impl ExactSizeIterator<Item = &'o OwnOfferJson>) ->
 
 fn offer_line(offer: &OwnOfferJson) -> TableLine {
     let is_running = offer.ended.is_none() && !offer.closed && !offer.is_won();
-    let audience = match (&offer.peer, &offer.intent) {
+    let audience = match (&offer.peer, &offer.quote_request) {
         (Some(peer), _) => say_about("offers-for-customer", peer),
         (None, Some(_)) => say("offers-for-stranger"),
         (None, None) => selling::category(lang(), category_of(offer).as_str()).render(),
@@ -241,7 +245,7 @@ fn delivery_card(offer: &OwnOfferJson) -> Card {
         .iter()
         .any(|place| place.state == OfferDelivery::Queued && place.problem.is_none());
 
-    Card::new("wishes-column-sent").part(html! {
+    Card::new("quote-requests-column-sent").part(html! {
         @if !sentences.is_empty() {
             div.part.small data-wait[is_untried] { @for sentence in sentences { p { (sentence) } } }
         }
@@ -282,7 +286,7 @@ fn render_offer_facts(offer: &OwnOfferJson) -> Markup {
             }
         }
         (fact("offers-who-may", html! {
-            @if offer.followers.is_none() { (paragraph("offers-only-wisher")) }
+            @if offer.followers.is_none() { (paragraph("offers-only-requester")) }
             @else if file.requires.is_empty() { (say("offers-no-criteria")) }
             @for criterion in &file.requires { p { (render_criterion(criterion)) } }
         }))
@@ -290,7 +294,7 @@ fn render_offer_facts(offer: &OwnOfferJson) -> Markup {
             @if asks.is_empty() { (say("label-nothing")) }
             @else { (with_hint(asks.join(", ").render(), msg!("offers-kept-for", purpose, span))) }
         }))
-        (fact("offers-wish-terms", html! {
+        (fact("offers-quote-request-terms", html! {
             @if offer.takes_terms { (say("offers-terms-theirs")) }
             @else if file.terms.is_empty() { (link_to("/shop/terms", "offers-terms-none")) }
             @else { (file.terms.join(", ")) }
@@ -305,8 +309,8 @@ fn render_criterion(criterion: &Criterion) -> Markup {
 
     let mut bounds = Vec::new();
     for (id, bound) in [
-        ("wishes-needs-min", &criterion.min),
-        ("wishes-needs-max", &criterion.max),
+        ("quote-requests-needs-min", &criterion.min),
+        ("quote-requests-needs-max", &criterion.max),
     ] {
         if let Some(number) = bound {
             bounds.push(say(msg!(
@@ -342,7 +346,7 @@ async fn show_new_form(context: PageContext, asked: FormData) -> PageResult {
         (headline("offers-which-category"))
         form.stack action=(NEW_OFFER_PATH) {
             fieldset.card {
-                legend.unseen { (say("wishes-column-category")) }
+                legend.unseen { (say("quote-requests-column-category")) }
                 @for word in Category::iter().map(Category::as_str) {
                     (Choice::radio("category", word, word).required(true)
                         .label(selling::category(lang(), word).render()))
@@ -390,7 +394,7 @@ fn render_form(
                 (no_default_button())
                 (hidden_field("category", category.as_str()))
                 (form)
-                (decision(consequence, no, main_button("wishes-page-publish")))
+                (decision(consequence, no, main_button("quote-requests-page-publish")))
             }
         })
 }
@@ -441,7 +445,10 @@ async fn publish(
     }
 
     let Some(file) = draft::file(category, sent, rest_of(former)) else {
-        return show_again(context, Mistake::at("hours", "wishes-page-hours-wrong"));
+        return show_again(
+            context,
+            Mistake::at("hours", "quote-requests-page-hours-wrong"),
+        );
     };
     if file.areas.is_none() {
         return show_again(context, Mistake::at("areas", "offers-wrong-areas"));
@@ -465,7 +472,7 @@ async fn publish(
 
 async fn ask_to_withdraw(context: PageContext, id: String) -> PageResult {
     let offer = load_offer(&context, &id).await?;
-    let is_for_stranger = offer.intent.is_some() && offer.peer.is_none();
+    let is_for_stranger = offer.quote_request.is_some() && offer.peer.is_none();
     let consequence = if is_for_stranger {
         "offers-withdrawal-unsent"
     } else {

@@ -591,7 +591,7 @@ fn is_technical(path: &str) -> bool {
             | ("company_log", _, "addresses" | "lines")
             | ("health", _, "offset" | "samples")
             | ("event", _, "repeats")
-            | ("renewal", _, "payments" | "wish")
+            | ("renewal", _, "payments" | "quote_request")
     )
 }
 

@@ -17,13 +17,15 @@ use allod_core::{domain_file, failure::NodeRefusal};
 use allod_formats::{text::registered_domain, time_text::now};
 use allod_messages::fields::is_in_filled_address;
 use allod_protocol::{
-    exchanges::wishes::{self, DealState, Origin, Plan, Route, ShowWish, WishState, WishView},
+    exchanges::quote_requests::{
+        self, DealState, Origin, Plan, QuoteRequestState, QuoteRequestView, Route, ShowQuoteRequest,
+    },
     model::{
         id::join_first_ids,
         path::{FieldPath, Selector},
         purpose::Purpose,
         refusal::Refusal,
-        relay::{ComputedAnswer, OfferId, RelayUrl, WishId},
+        relay::{ComputedAnswer, OfferId, QuoteRequestId, RelayUrl},
         time::Timestamp,
     },
     operations::{older_grants::ListOlderGrants, view},
@@ -54,7 +56,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// What a choice would send, both as the engine takes it and as the user sees it.
 pub struct ChoicePreview {
-    wish: WishView,
+    quote_request: QuoteRequestView,
     offer: FoundOffer,
     command: ChooseOffer,
     lent_paths: Vec<FieldPath>,
@@ -63,40 +65,47 @@ pub struct ChoicePreview {
     pub json: ChoicePreviewJson,
 }
 
-/// An offer with the wish for which it was found.
+/// An offer with the quote request for which it was found.
 #[derive(Clone)]
 struct Candidate {
-    wish: WishView,
+    quote_request: QuoteRequestView,
     offer: FoundOffer,
 }
 
-fn can_choose(wish: &WishView) -> bool {
-    !matches!(wish.state, WishState::Chosen | WishState::Closed)
+fn can_choose(quote_request: &QuoteRequestView) -> bool {
+    !matches!(
+        quote_request.state,
+        QuoteRequestState::Chosen | QuoteRequestState::Closed
+    )
 }
 
-/// Finds the one offer whose id starts with `id_prefix`, for the given wish or for any. Markets are
-/// contacted only if it is not cached, as after a restart.
-async fn find_offer(api: &Api, id_prefix: &str, wish_id: Option<String>) -> Reply<Candidate> {
+/// Finds the one offer whose id starts with `id_prefix`, for the given quote request or for any.
+/// Markets are contacted only if it is not cached, as after a restart.
+async fn find_offer(
+    api: &Api,
+    id_prefix: &str,
+    quote_request_id: Option<String>,
+) -> Reply<Candidate> {
     let not_found = || Refusal::NoSuchOffer {
         id: excerpt(id_prefix),
     };
     OfferId::parse_prefix(id_prefix).ok_or_else(not_found)?;
-    let wishes = match wish_id {
-        Some(id) => vec![api.output(ShowWish(id)).await?],
-        None => api.output(wishes::ListWishes).await?,
+    let quote_requests = match quote_request_id {
+        Some(id) => vec![api.output(ShowQuoteRequest(id)).await?],
+        None => api.output(quote_requests::ListQuoteRequests).await?,
     };
 
-    let mut candidates = find_cached_candidates(api, &wishes, id_prefix).await?;
+    let mut candidates = find_cached_candidates(api, &quote_requests, id_prefix).await?;
     if candidates.is_empty() {
-        candidates = find_candidates_at_relays(api, &wishes, id_prefix).await?;
+        candidates = find_candidates_at_relays(api, &quote_requests, id_prefix).await?;
     }
 
-    // Wishes that are still open take precedence.
+    // Quote requests that are still open take precedence.
     if candidates
         .iter()
-        .any(|candidate| can_choose(&candidate.wish))
+        .any(|candidate| can_choose(&candidate.quote_request))
     {
-        candidates.retain(|candidate| can_choose(&candidate.wish));
+        candidates.retain(|candidate| can_choose(&candidate.quote_request));
     }
 
     let first = candidates.first().cloned().ok_or_else(not_found)?;
@@ -111,10 +120,10 @@ async fn find_offer(api: &Api, id_prefix: &str, wish_id: Option<String>) -> Repl
         }
         .into());
     }
-    if can_choose(&first.wish) && candidates.len() > 1 {
+    if can_choose(&first.quote_request) && candidates.len() > 1 {
         return Err(NodeRefusal::OfferFitsSeveral {
             id: first.offer.view.id.to_full_string(),
-            wish: first.wish.id.to_full_string(),
+            quote_request: first.quote_request.id.to_full_string(),
         }
         .into());
     }
@@ -124,51 +133,60 @@ async fn find_offer(api: &Api, id_prefix: &str, wish_id: Option<String>) -> Repl
 /// Searches the offers that are known locally, including those that were already chosen.
 async fn find_cached_candidates(
     api: &Api,
-    wishes: &[WishView],
+    quote_requests: &[QuoteRequestView],
     id_prefix: &str,
 ) -> Reply<Vec<Candidate>> {
     let mut candidates = Vec::new();
-    for wish in wishes {
-        let mut offers = fetch_offers(api, wish, FetchMode::CachedOnly).await?.offers;
-        if let Some(deal) = &wish.deal
-            && !can_choose(wish)
+    for quote_request in quote_requests {
+        let mut offers = fetch_offers(api, quote_request, FetchMode::CachedOnly)
+            .await?
+            .offers;
+        if let Some(deal) = &quote_request.deal
+            && !can_choose(quote_request)
         {
             offers.push(FoundOffer {
                 view: deal.offer.clone(),
                 signed: None,
             });
         }
-        candidates.extend(filter_by_id_prefix(wish, offers, id_prefix));
+        candidates.extend(filter_by_id_prefix(quote_request, offers, id_prefix));
     }
     Ok(candidates)
 }
 
 async fn find_candidates_at_relays(
     api: &Api,
-    wishes: &[WishView],
+    quote_requests: &[QuoteRequestView],
     id_prefix: &str,
 ) -> Reply<Vec<Candidate>> {
     // Reading a board reveals its category to the market, so a mistyped id must not reveal all the
-    // user's wishes.
-    let mut searched = wishes.iter().filter(|wish| can_choose(wish)).collect_vec();
+    // user's quote requests.
+    let mut searched = quote_requests
+        .iter()
+        .filter(|quote_request| can_choose(quote_request))
+        .collect_vec();
     if searched.len() > 1 {
-        searched.retain(|wish| wish.published.is_some());
+        searched.retain(|quote_request| quote_request.published.is_some());
     }
 
     let fetches = searched
         .iter()
-        .map(|wish| fetch_offers(api, wish, FetchMode::ContactRelays));
+        .map(|quote_request| fetch_offers(api, quote_request, FetchMode::ContactRelays));
     let results = try_join_all(fetches).await?;
 
     let mut candidates = Vec::new();
-    for (wish, fetched) in searched.into_iter().zip(results) {
-        candidates.extend(filter_by_id_prefix(wish, fetched.offers, id_prefix));
+    for (quote_request, fetched) in searched.into_iter().zip(results) {
+        candidates.extend(filter_by_id_prefix(
+            quote_request,
+            fetched.offers,
+            id_prefix,
+        ));
     }
     Ok(candidates)
 }
 
 fn filter_by_id_prefix(
-    wish: &WishView,
+    quote_request: &QuoteRequestView,
     offers: Vec<FoundOffer>,
     id_prefix: &str,
 ) -> Vec<Candidate> {
@@ -176,7 +194,7 @@ fn filter_by_id_prefix(
         .into_iter()
         .filter(|offer| offer.view.id.to_full_string().starts_with(id_prefix))
         .map(|offer| Candidate {
-            wish: wish.clone(),
+            quote_request: quote_request.clone(),
             offer,
         })
         .collect()
@@ -188,7 +206,7 @@ fn is_sensitive_answer(path: &str) -> bool {
 
 /// Builds the engine's command for a choice.
 fn build_command(
-    wish: WishId,
+    quote_request: QuoteRequestId,
     found: &FoundOffer,
     request: &ChoiceRequest,
     avoided_relays: &[(RelayUrl, RelayUseJson)],
@@ -203,7 +221,7 @@ fn build_command(
     };
 
     Ok(ChooseOffer {
-        wish,
+        quote_request,
         offer,
         only,
         terms: request.terms.clone(),
@@ -345,19 +363,21 @@ async fn find_relays_to_avoid(api: &Api, origin: &Origin) -> Reply<Vec<(RelayUrl
 /// Prices an offer as the comparison does, and refuses it if the user does not meet its criteria.
 async fn evaluate_eligible_offer(
     api: &Api,
-    wish: &WishView,
+    quote_request: &QuoteRequestView,
     found: &FoundOffer,
 ) -> Reply<ComparedJson> {
-    let all_offers = fetch_offers(api, wish, FetchMode::CachedOnly).await?.offers;
+    let all_offers = fetch_offers(api, quote_request, FetchMode::CachedOnly)
+        .await?
+        .offers;
     let running = all_offers.iter().filter(|other| !other.has_expired());
     let is_any_metered = any_priced_per_kwh(running.map(|other| &other.view));
 
-    let ranker = Ranker::load(api, wish).await?;
+    let ranker = Ranker::load(api, quote_request).await?;
     let (offer, _) = ranker.evaluate(&found.view, is_any_metered);
     if let Some(unmet) = offer.requires.iter().find(|requirement| !requirement.met) {
         return Err(NodeRefusal::NotEligible {
             answer: unmet.answer.clone(),
-            wish: wish.id.to_full_string(),
+            quote_request: quote_request.id.to_full_string(),
         }
         .into());
     }
@@ -367,10 +387,13 @@ async fn evaluate_eligible_offer(
 /// Runs all local checks for choosing the offer `id`, and describes what would be sent. Nothing is
 /// sent to the seller or stored.
 pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<ChoicePreview> {
-    let Candidate { wish, offer: found } = find_offer(api, id, request.wish.clone()).await?;
+    let Candidate {
+        quote_request,
+        offer: found,
+    } = find_offer(api, id, request.quote_request.clone()).await?;
     let origin = &found.view.origin;
     let mut avoided_relays = find_relays_to_avoid(api, origin).await?;
-    let command = build_command(wish.id, &found, request, &avoided_relays)?;
+    let command = build_command(quote_request.id, &found, request, &avoided_relays)?;
 
     // The company of a typed offer is sent nothing, so there is nothing to plan.
     let is_typed_alternative = matches!(
@@ -380,14 +403,14 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
             ..
         }
     );
-    let plan: Option<Plan> = if is_typed_alternative && can_choose(&wish) {
+    let plan: Option<Plan> = if is_typed_alternative && can_choose(&quote_request) {
         None
     } else {
-        let planned = build_command(wish.id, &found, request, &avoided_relays)?;
-        Some(api.output(wishes::PreviewChoice(planned)).await?)
+        let planned = build_command(quote_request.id, &found, request, &avoided_relays)?;
+        Some(api.output(quote_requests::PreviewChoice(planned)).await?)
     };
 
-    let mut offer = evaluate_eligible_offer(api, &wish, &found).await?;
+    let mut offer = evaluate_eligible_offer(api, &quote_request, &found).await?;
     offer.takes_terms = plan.as_ref().map(|plan| plan.takes_terms);
     let (lent_paths, terms, route) = match plan {
         Some(plan) if plan.lends.is_empty() => (Vec::new(), None, plan.route),
@@ -425,7 +448,7 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
     let until = now().after(Duration::from_secs(found.view.offer.keeps_s));
     let older_loans = find_older_loans(api, &found, &lent_paths, until).await?;
     let mut json = ChoicePreviewJson {
-        wish: wish.id.to_full_string(),
+        quote_request: quote_request.id.to_full_string(),
         reveals: revealed_criteria,
         offer,
         introduced_as,
@@ -448,7 +471,7 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
     json.digest = consent_digest(found.view.id, &json);
 
     Ok(ChoicePreview {
-        wish,
+        quote_request,
         offer: found,
         command,
         lent_paths,
@@ -508,7 +531,7 @@ fn require_consent(preview: &ChoicePreviewJson, request: &ChoiceRequest) -> Repl
 /// Chooses the offer `id`, and waits at most [`WAIT_MAX`] for the grant.
 pub async fn choose(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<ChoiceJson> {
     let ChoicePreview {
-        wish,
+        quote_request,
         offer,
         claim,
         json,
@@ -516,20 +539,20 @@ pub async fn choose(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choic
     } = preview(api, id, request).await?;
     require_consent(&json, request)?;
     if json.offer.is_typed() {
-        return choose_typed_offer(api, wish, offer.view.id).await;
+        return choose_typed_offer(api, quote_request, offer.view.id).await;
     }
 
     if offer.signed.is_some() {
-        require_still_on_board(api, &wish, offer.view.id).await?;
+        require_still_on_board(api, &quote_request, offer.view.id).await?;
     }
     if let Some(claim) = claim {
         verify_seller_domain(api, claim).await?;
     }
-    switches::begin_switch(api, &wish, None).await?;
+    switches::begin_switch(api, &quote_request, None).await?;
 
     // Those calls took time, in which a value or the user's terms may have changed.
     let pinned_request = ChoiceRequest {
-        wish: Some(json.wish),
+        quote_request: Some(json.quote_request),
         digest: Some(json.digest),
         ..request.clone()
     };
@@ -545,7 +568,7 @@ pub async fn choose(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choic
     let deadline = Instant::now() + WAIT_MAX;
     let choose = command::Ending(request.end.clone(), fresh.command);
     let (_, deliveries) = api.run(WithAnswers(answers, choose)).await?;
-    let mut choice = wait_for_outcome(api, wish.id, deadline).await?;
+    let mut choice = wait_for_outcome(api, quote_request.id, deadline).await?;
 
     let is_seller_offline = deliveries
         .iter()
@@ -557,24 +580,33 @@ pub async fn choose(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choic
     Ok(choice)
 }
 
-/// Records the choice of an offer that the user typed in, which closes the wish at its markets.
-async fn choose_typed_offer(api: &Api, wish: WishView, offer: OfferId) -> Reply<ChoiceJson> {
-    switches::begin_switch(api, &wish, Some(offer)).await?;
-    market_sync::run_wish_jobs(api, wish.id, Instant::now() + WAIT_MAX).await?;
-    describe_choice_of(api, wish).await
+/// Records the choice of an offer that the user typed in, which closes the quote request at its
+/// markets.
+async fn choose_typed_offer(
+    api: &Api,
+    quote_request: QuoteRequestView,
+    offer: OfferId,
+) -> Reply<ChoiceJson> {
+    switches::begin_switch(api, &quote_request, Some(offer)).await?;
+    market_sync::run_quote_request_jobs(api, quote_request.id, Instant::now() + WAIT_MAX).await?;
+    describe_choice_of(api, quote_request).await
 }
 
 /// Reads the boards again, and refuses an offer that its seller has withdrawn.
-async fn require_still_on_board(api: &Api, wish: &WishView, offer: OfferId) -> Reply<()> {
-    let listed = fetch_offers(api, wish, FetchMode::ContactRelays)
+async fn require_still_on_board(
+    api: &Api,
+    quote_request: &QuoteRequestView,
+    offer: OfferId,
+) -> Reply<()> {
+    let listed = fetch_offers(api, quote_request, FetchMode::ContactRelays)
         .await?
         .offers;
     if listed.iter().any(|found| found.view.id == offer) {
         return Ok(());
     }
 
-    let wish = wish.id.to_full_string();
-    Err(NodeRefusal::OfferGone { wish }.into())
+    let quote_request = quote_request.id.to_full_string();
+    Err(NodeRefusal::OfferGone { quote_request }.into())
 }
 
 /// Fetches the domain's file, and refuses unless it names the seller's key.
@@ -588,28 +620,28 @@ async fn verify_seller_domain(api: &Api, claim: DomainClaim) -> Reply<()> {
     }
 }
 
-/// Posts a wish's choice, and polls until it is settled or `deadline` passes. A failed choice is an
-/// error.
-async fn wait_for_outcome(api: &Api, id: WishId, deadline: Instant) -> Reply<ChoiceJson> {
-    market_sync::run_wish_jobs(api, id, deadline).await?;
+/// Posts a quote request's choice, and polls until it is settled or `deadline` passes. A failed
+/// choice is an error.
+async fn wait_for_outcome(api: &Api, id: QuoteRequestId, deadline: Instant) -> Reply<ChoiceJson> {
+    market_sync::run_quote_request_jobs(api, id, deadline).await?;
 
-    let wish = loop {
-        let wish = api.output(ShowWish(id.to_full_string())).await?;
-        let is_waiting = wish
+    let quote_request = loop {
+        let quote_request = api.output(ShowQuoteRequest(id.to_full_string())).await?;
+        let is_waiting = quote_request
             .deal
             .as_ref()
             .is_some_and(|deal| deal.state.is_waiting());
         if !is_waiting || Instant::now() >= deadline {
-            break wish;
+            break quote_request;
         }
         sleep(POLL_INTERVAL).await;
     };
 
-    let has_failed = wish
+    let has_failed = quote_request
         .deal
         .as_ref()
         .is_some_and(|deal| matches!(deal.state, DealState::Failed(_)));
-    let choice = describe_choice_of(api, wish).await?;
+    let choice = describe_choice_of(api, quote_request).await?;
     if has_failed && let Some(why) = choice.because {
         let from = choice.from;
         return Err(NodeRefusal::ChoiceFailed { from, why }.into());
@@ -617,8 +649,8 @@ async fn wait_for_outcome(api: &Api, id: WishId, deadline: Instant) -> Reply<Cho
     Ok(choice)
 }
 
-/// Describes the choice of a wish that is known to have one.
-async fn describe_choice_of(api: &Api, wish: WishView) -> Reply<ChoiceJson> {
-    let json = views::describe_wish(api, wish).await?;
+/// Describes the choice of a quote request that is known to have one.
+async fn describe_choice_of(api: &Api, quote_request: QuoteRequestView) -> Reply<ChoiceJson> {
+    let json = views::describe_quote_request(api, quote_request).await?;
     json.choice.ok_or_else(|| internal_failure("choice"))
 }

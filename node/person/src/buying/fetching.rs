@@ -1,4 +1,5 @@
-//! Fetches the offers for a wish from the engine and from markets' boards, without duplicates.
+//! Fetches the offers for a quote request from the engine and from markets' boards, without
+//! duplicates.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -10,7 +11,9 @@ use allod_app::{
 use allod_formats::time_text::now;
 use allod_messages::quotable;
 use allod_protocol::{
-    exchanges::wishes::{BlockedDomains, ListWishOffers, OfferView, Origin, TermsFor, WishView},
+    exchanges::quote_requests::{
+        BlockedDomains, ListQuoteRequestOffers, OfferView, Origin, QuoteRequestView, TermsFor,
+    },
     model::{
         path::FieldPath,
         relay::{Board, BoardKind, RelayUrl},
@@ -52,7 +55,7 @@ struct StandingOfferKey {
 }
 
 impl FoundOffer {
-    /// Whether the offer has expired. A typed offer lasts as long as its wish.
+    /// Whether the offer has expired. A typed offer lasts as long as its quote request.
     pub fn has_expired(&self) -> bool {
         !matches!(self.view.origin, Origin::Typed { .. }) && self.view.offer.until <= now()
     }
@@ -79,7 +82,7 @@ impl FoundOffer {
     }
 }
 
-/// Everything that was found for a wish.
+/// Everything that was found for a quote request.
 pub struct FetchedOffers {
     /// Expired offers are included.
     pub offers: Vec<FoundOffer>,
@@ -89,23 +92,27 @@ pub struct FetchedOffers {
     pub blocked_count: u64,
 }
 
-/// Whether a wish has neither ended nor expired.
-pub fn is_open(wish: &WishView) -> bool {
-    wish.ended.is_none() && now() < wish.until
+/// Whether a quote request has neither ended nor expired.
+pub fn is_open(quote_request: &QuoteRequestView) -> bool {
+    quote_request.ended.is_none() && now() < quote_request.until
 }
 
-/// Collects the offers for a wish that could be chosen. It waits for markets for at most
-/// [`WAIT_MAX`], and contacts none for a wish that has ended.
-pub async fn fetch_offers(api: &Api, wish: &WishView, mode: FetchMode) -> Reply<FetchedOffers> {
+/// Collects the offers for a quote request that could be chosen. It waits for markets for at most
+/// [`WAIT_MAX`], and contacts none for a quote request that has ended.
+pub async fn fetch_offers(
+    api: &Api,
+    quote_request: &QuoteRequestView,
+    mode: FetchMode,
+) -> Reply<FetchedOffers> {
     let mut relays = Vec::new();
     let mut board_offers = Vec::new();
-    if let Some(area) = &wish.area
-        && is_open(wish)
+    if let Some(area) = &quote_request.area
+        && is_open(quote_request)
     {
-        let board = Board::new(BoardKind::Offers, wish.category, area);
+        let board = Board::new(BoardKind::Offers, quote_request.category, area);
         let mut own_relays = views::load_own_relays(api).await?;
         if mode == FetchMode::ContactRelays {
-            refresh_from_relays(api, wish, &board, &mut own_relays).await?;
+            refresh_from_relays(api, quote_request, &board, &mut own_relays).await?;
         }
 
         let cache = api.state::<BoardCache>();
@@ -117,12 +124,14 @@ pub async fn fetch_offers(api: &Api, wish: &WishView, mode: FetchMode) -> Reply<
         }
     }
 
-    let stored_offers = api.output(ListWishOffers(wish.id.to_full_string())).await?;
+    let stored_offers = api
+        .output(ListQuoteRequestOffers(quote_request.id.to_full_string()))
+        .await?;
     let mut offers: Vec<_> = stored_offers
         .into_iter()
         .map(|view| FoundOffer { view, signed: None })
         .collect();
-    offers.extend(convert_board_offers(api, wish, board_offers).await?);
+    offers.extend(convert_board_offers(api, quote_request, board_offers).await?);
 
     let mut offers = drop_older_versions(offers);
     retain_choosable(api, &mut offers).await?;
@@ -186,10 +195,11 @@ fn is_choosable(view: &OfferView, own_urls: &[String], peer_keys: &[[u8; 32]]) -
     }
 }
 
-/// Reads the board and the wish's mailbox at each usable market, and records each market's problem.
+/// Reads the board and the quote request's mailbox at each usable market, and records each market's
+/// problem.
 async fn refresh_from_relays(
     api: &Api,
-    wish: &WishView,
+    quote_request: &QuoteRequestView,
     board: &Board,
     own_relays: &mut [OwnRelay],
 ) -> Reply<()> {
@@ -205,14 +215,16 @@ async fn refresh_from_relays(
         }
     }
 
-    let mailbox_reads = market_sync::run_wish_jobs(api, wish.id, deadline);
+    let mailbox_reads = market_sync::run_quote_request_jobs(api, quote_request.id, deadline);
     let (board_results, slow_relays) = tokio::join!(join_all(board_reads), mailbox_reads);
     let slow_relays = slow_relays?;
 
     let schedule = api.state::<JobSchedule>();
     for ((json, url), result) in usable.into_iter().zip(board_results) {
-        let lacks_quotes =
-            slow_relays.contains(url) || schedule.last_error(wish.id, url, JobKind::Read).is_some();
+        let lacks_quotes = slow_relays.contains(url)
+            || schedule
+                .last_error(quote_request.id, url, JobKind::Read)
+                .is_some();
         let code = match result {
             Err(error) => Some(problem_code(&error)),
             Ok(ReadExtent::Whole) if !lacks_quotes => None,
@@ -223,19 +235,24 @@ async fn refresh_from_relays(
     Ok(())
 }
 
-/// Converts the offers of boards that are available in the wish's area, and compares each with the
-/// user's terms. If the user has removed those terms, no offer counts as accepting them.
+/// Converts the offers of boards that are available in the quote request's area, and compares each
+/// with the user's terms. If the user has removed those terms, no offer counts as accepting them.
 async fn convert_board_offers(
     api: &Api,
-    wish: &WishView,
+    quote_request: &QuoteRequestView,
     board_offers: Vec<Arc<SignedOffer>>,
 ) -> Reply<Vec<FoundOffer>> {
-    let is_wish_area = |other: &_| wish.area.as_ref().is_some_and(|area| area.overlaps(other));
+    let is_quote_request_area = |other: &_| {
+        quote_request
+            .area
+            .as_ref()
+            .is_some_and(|area| area.overlaps(other))
+    };
 
     let mut offers = Vec::new();
     let mut terms_by_purpose = BTreeMap::new();
     for signed in board_offers {
-        if !signed.offer.areas.iter().any(is_wish_area) {
+        if !signed.offer.areas.iter().any(is_quote_request_area) {
             continue;
         }
 
@@ -244,7 +261,7 @@ async fn convert_board_offers(
         let key = purpose.is_known().then(|| purpose.as_str().to_owned());
         if !terms_by_purpose.contains_key(&key) {
             let query = TermsFor {
-                named: wish.terms.clone(),
+                named: quote_request.terms.clone(),
                 purpose: purpose.clone(),
             };
             let terms = api.find(query).await?;

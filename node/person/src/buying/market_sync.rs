@@ -1,5 +1,5 @@
-//! Runs the engine's pending work at markets: posting wishes and choices, reading quotes, and
-//! closing mailboxes.
+//! Runs the engine's pending work at markets: posting quote requests and choices, reading quotes,
+//! and closing mailboxes.
 //!
 //! The pending jobs are durable in the engine, so they continue after a restart. Memory holds only
 //! when each job is due and why it last failed. A lock for each market lets one job run there at a
@@ -24,12 +24,12 @@ use allod_core::{
 };
 use allod_formats::time_text::now;
 use allod_protocol::{
-    exchanges::wishes::{
-        ChoicePost, ListRelayWork, MailboxState, RelayReport, StoreQuotes, WishMailbox,
+    exchanges::quote_requests::{
+        ChoicePost, ListRelayWork, MailboxState, QuoteRequestMailbox, RelayReport, StoreQuotes,
     },
     model::{
         refusal::Code,
-        relay::{RelayAccess, RelayUrl, WishId},
+        relay::{QuoteRequestId, RelayAccess, RelayUrl},
         time::Timestamp,
     },
     wire::post::Post,
@@ -63,7 +63,7 @@ const BUSY_DELAY: Duration = Duration::from_secs(10);
 const READS_MAX: usize = 4;
 /// The events after which the engine may have new jobs.
 const JOB_EVENTS: [&str; 4] = [
-    "intent_changed",
+    "quote_request_changed",
     "choice_due",
     "choice_lent",
     "choice_failed",
@@ -77,14 +77,14 @@ struct Backoff {
 
 /// One piece of work at a market.
 enum Job {
-    Mailbox(WishMailbox),
+    Mailbox(QuoteRequestMailbox),
     Choice(ChoicePost),
 }
 
 /// What a job does.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum JobKind {
-    /// Opens a wish's mailbox, and posts the wish.
+    /// Opens a quote request's mailbox, and posts the quote request.
     Post,
     /// Reads the quotes in that mailbox.
     Read,
@@ -97,7 +97,7 @@ pub enum JobKind {
 /// Identifies a job across its attempts.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct JobKey {
-    wish: WishId,
+    quote_request: QuoteRequestId,
     relay: RelayUrl,
     kind: JobKind,
 }
@@ -113,10 +113,10 @@ impl Job {
             .collect())
     }
 
-    fn wish(&self) -> WishId {
+    fn quote_request(&self) -> QuoteRequestId {
         match self {
-            Self::Mailbox(mailbox) => mailbox.wish,
-            Self::Choice(choice) => choice.wish,
+            Self::Mailbox(mailbox) => mailbox.quote_request,
+            Self::Choice(choice) => choice.quote_request,
         }
     }
 
@@ -137,7 +137,7 @@ impl Job {
             },
         };
         JobKey {
-            wish: self.wish(),
+            quote_request: self.quote_request(),
             relay: self.relay().url.clone(),
             kind,
         }
@@ -162,9 +162,18 @@ pub struct JobSchedule {
 
 impl JobSchedule {
     /// The error of a job's last attempt, if that failed.
-    pub fn last_error(&self, wish: WishId, relay: &RelayUrl, kind: JobKind) -> Option<RelayError> {
+    pub fn last_error(
+        &self,
+        quote_request: QuoteRequestId,
+        relay: &RelayUrl,
+        kind: JobKind,
+    ) -> Option<RelayError> {
         let relay = relay.clone();
-        let key = JobKey { wish, relay, kind };
+        let key = JobKey {
+            quote_request,
+            relay,
+            kind,
+        };
         locked(&self.attempts).get(&key)?.error.clone()
     }
 
@@ -314,22 +323,26 @@ async fn run_due_jobs(api: &Api) -> Reply<Duration> {
     Ok(Duration::ZERO)
 }
 
-/// Runs the jobs of one wish now, and waits for them until `deadline`. Returns the markets at which
-/// they did not finish.
-pub async fn run_wish_jobs(api: &Api, wish: WishId, deadline: Instant) -> Reply<Vec<RelayUrl>> {
+/// Runs the jobs of one quote request now, and waits for them until `deadline`. Returns the markets
+/// at which they did not finish.
+pub async fn run_quote_request_jobs(
+    api: &Api,
+    quote_request: QuoteRequestId,
+    deadline: Instant,
+) -> Reply<Vec<RelayUrl>> {
     let jobs = Job::load_all(api).await?;
     let relays: BTreeSet<RelayUrl> = jobs
         .iter()
-        .filter(|job| job.wish() == wish)
+        .filter(|job| job.quote_request() == quote_request)
         .map(|job| job.relay().url.clone())
         .collect();
 
     let runs = relays.into_iter().map(|relay| async move {
         // As a task of its own, it finishes even after the caller has stopped waiting.
-        let task = tokio::spawn(run_wish_jobs_at_relay(
+        let task = tokio::spawn(run_quote_request_jobs_at_relay(
             api.clone(),
             relay.clone(),
-            wish,
+            quote_request,
             deadline,
         ));
         let has_finished = matches!(timeout_at(deadline, task).await, Ok(Ok(true)));
@@ -338,12 +351,12 @@ pub async fn run_wish_jobs(api: &Api, wish: WishId, deadline: Instant) -> Reply<
     Ok(join_all(runs).await.into_iter().flatten().collect())
 }
 
-/// Runs the jobs of one wish at a market, if it gets that market's lock before `deadline`. Returns
-/// whether they finished.
-async fn run_wish_jobs_at_relay(
+/// Runs the jobs of one quote request at a market, if it gets that market's lock before `deadline`.
+/// Returns whether they finished.
+async fn run_quote_request_jobs_at_relay(
     api: Api,
     relay: RelayUrl,
-    wish: WishId,
+    quote_request: QuoteRequestId,
     deadline: Instant,
 ) -> bool {
     let schedule = api.state::<JobSchedule>();
@@ -351,7 +364,12 @@ async fn run_wish_jobs_at_relay(
 
     let has_finished = match timeout_at(deadline, schedule.lock_relay(&relay)).await {
         Ok(guard) => {
-            let run = run_jobs_at_relay(&api, &relay, JobFilter::OfWish(wish), guard);
+            let run = run_jobs_at_relay(
+                &api,
+                &relay,
+                JobFilter::OfQuoteRequest(quote_request),
+                guard,
+            );
             tokio::select! {
                 result = run => result.is_ok(),
                 _ = relay_changes.changed() => false,
@@ -365,16 +383,19 @@ async fn run_wish_jobs_at_relay(
     has_finished
 }
 
-/// Withdraws a wish that every market refused, so that it is not posted after its failure was
-/// reported.
-pub async fn unpublish(api: &Api, wish: WishId, deadline: Instant) -> Reply<()> {
+/// Withdraws a quote request that every market refused, so that it is not posted after its failure
+/// was reported.
+pub async fn unpublish(api: &Api, quote_request: QuoteRequestId, deadline: Instant) -> Reply<()> {
     let schedule = api.state::<JobSchedule>();
     let (mailboxes, _) = api.output(ListRelayWork).await?;
 
-    for mailbox in mailboxes.into_iter().filter(|mailbox| mailbox.wish == wish) {
+    for mailbox in mailboxes
+        .into_iter()
+        .filter(|mailbox| mailbox.quote_request == quote_request)
+    {
         let relay = &mailbox.relay;
         let _guard = schedule.lock_relay(&relay.url).await;
-        api.run(RelayReport::Closed(wish, relay.url.clone()))
+        api.run(RelayReport::Closed(quote_request, relay.url.clone()))
             .await?;
 
         // An empty mailbox that stays open harms nobody, and expires by itself.
@@ -388,8 +409,8 @@ pub async fn unpublish(api: &Api, wish: WishId, deadline: Instant) -> Reply<()> 
 #[derive(Clone, Copy)]
 enum JobFilter {
     Due,
-    /// All jobs of this wish, whether they are due or not.
-    OfWish(WishId),
+    /// All jobs of this quote request, whether they are due or not.
+    OfQuoteRequest(QuoteRequestId),
 }
 
 /// Runs the selected jobs at one market in turn, under that market's lock. Once the market is found
@@ -406,7 +427,7 @@ async fn run_jobs_at_relay(
     for job in Job::load_all(api).await? {
         let is_selected = match filter {
             JobFilter::Due => schedule.is_due(&job),
-            JobFilter::OfWish(wish) => job.wish() == wish,
+            JobFilter::OfQuoteRequest(quote_request) => job.quote_request() == quote_request,
         };
         if !is_selected || job.relay().url != *relay {
             continue;
@@ -431,7 +452,7 @@ async fn run_job(api: &Api, job: &Job) -> JobOutcome {
     match job {
         Job::Choice(choice) => post_choice(api, &client, choice).await,
         Job::Mailbox(mailbox) => match mailbox.state {
-            MailboxState::ToPost => post_wish(api, &client, mailbox).await,
+            MailboxState::ToPost => post_quote_request(api, &client, mailbox).await,
             MailboxState::ToRead => read_quotes(api, &client, mailbox).await,
             MailboxState::ToClose => close_mailbox(api, &client, mailbox).await,
         },
@@ -457,12 +478,16 @@ async fn post_choice(api: &Api, client: &RelayClient, choice: &ChoicePost) -> Jo
         .map(drop);
 
     let relay = choice.relay.url.clone();
-    let report = RelayReport::ChoicePosted(choice.wish, relay, Post::id(&choice.post));
+    let report = RelayReport::ChoicePosted(choice.quote_request, relay, Post::id(&choice.post));
     report_if_ok(api, outcome, report).await
 }
 
-/// Opens the mailbox for quotes, and posts the wish to its board.
-async fn post_wish(api: &Api, client: &RelayClient, mailbox: &WishMailbox) -> JobOutcome {
+/// Opens the mailbox for quotes, and posts the quote request to its board.
+async fn post_quote_request(
+    api: &Api,
+    client: &RelayClient,
+    mailbox: &QuoteRequestMailbox,
+) -> JobOutcome {
     if let Err(error) = client.open_mailbox(&mailbox.secret).await {
         return Ok(Err(error));
     }
@@ -471,26 +496,31 @@ async fn post_wish(api: &Api, client: &RelayClient, mailbox: &WishMailbox) -> Jo
         .await
         .map(drop);
 
-    let report = RelayReport::Posted(mailbox.wish, mailbox.relay.url.clone());
+    let report = RelayReport::Posted(mailbox.quote_request, mailbox.relay.url.clone());
     report_if_ok(api, outcome, report).await
 }
 
-async fn close_mailbox(api: &Api, client: &RelayClient, mailbox: &WishMailbox) -> JobOutcome {
-    // After its last day a wish expires by itself, so a market that has gone is not tried forever.
+async fn close_mailbox(
+    api: &Api,
+    client: &RelayClient,
+    mailbox: &QuoteRequestMailbox,
+) -> JobOutcome {
+    // After its last day a quote request expires by itself, so a market that has gone is not tried
+    // forever.
     let has_expired = match Post::decode(&mailbox.post) {
-        Ok(Post::Wish(wish)) => wish.need.until() <= now(),
+        Ok(Post::QuoteRequest(quote_request)) => quote_request.need.until() <= now(),
         _ => false,
     };
     let closed = client.close_mailbox(&mailbox.secret).await;
     let outcome = if has_expired { Ok(()) } else { closed };
 
-    let report = RelayReport::Closed(mailbox.wish, mailbox.relay.url.clone());
+    let report = RelayReport::Closed(mailbox.quote_request, mailbox.relay.url.clone());
     report_if_ok(api, outcome, report).await
 }
 
-/// Passes the new quotes in a wish's mailbox to the engine. If the market has lost the mailbox, the
-/// wish is posted again.
-async fn read_quotes(api: &Api, client: &RelayClient, mailbox: &WishMailbox) -> JobOutcome {
+/// Passes the new quotes in a quote request's mailbox to the engine. If the market has lost the
+/// mailbox, the quote request is posted again.
+async fn read_quotes(api: &Api, client: &RelayClient, mailbox: &QuoteRequestMailbox) -> JobOutcome {
     let name = HEXLOWER.encode(&mailbox.secret.name().0);
     let relay = &mailbox.relay.url;
     let mut cursor = mailbox.cursor.clone();
@@ -503,9 +533,9 @@ async fn read_quotes(api: &Api, client: &RelayClient, mailbox: &WishMailbox) -> 
         };
 
         if response.missing.contains(&name) {
-            api.run(RelayReport::Lost(mailbox.wish, relay.clone()))
+            api.run(RelayReport::Lost(mailbox.quote_request, relay.clone()))
                 .await?;
-            return post_wish(api, client, mailbox).await;
+            return post_quote_request(api, client, mailbox).await;
         }
         let Some(page) = response
             .mailboxes
@@ -523,7 +553,7 @@ async fn read_quotes(api: &Api, client: &RelayClient, mailbox: &WishMailbox) -> 
             .collect();
         cursor = is_cursor(&page.next).then_some(page.next);
         api.run(StoreQuotes {
-            wish: mailbox.wish,
+            quote_request: mailbox.quote_request,
             relay: relay.clone(),
             posts,
             cursor: cursor.clone(),

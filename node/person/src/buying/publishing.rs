@@ -1,11 +1,11 @@
-//! Sends a wish to markets, to a connected company, or as a letter. Each of these begins with a
-//! preview.
+//! Sends a quote request to markets, to a connected company, or as a letter. Each of these begins
+//! with a preview.
 
 use std::time::Duration;
 
 use allod_api::{
-    RelayUseJson, SendWish, TellRequest, Who, WishChannel, WishJson, WishPreviewJson, WishSentJson,
-    deliveries_json, needs_letter,
+    QuoteRequestChannel, QuoteRequestJson, QuoteRequestPreviewJson, QuoteRequestSentJson,
+    RelayUseJson, SendQuoteRequest, TellRequest, Who, deliveries_json, needs_letter,
 };
 use allod_app::{
     computed,
@@ -16,12 +16,13 @@ use allod_core::failure::NodeRefusal;
 use allod_formats::{json::scalar_to_json, time_text::format_sortable};
 use allod_messages::Lang;
 use allod_protocol::{
-    exchanges::wishes::{
-        DraftNeed, PublishWish, SendWish as SendWishTask, ShowWish, TermsFor, WishView,
+    exchanges::quote_requests::{
+        DraftNeed, PublishQuoteRequest, QuoteRequestView, SendQuoteRequest as SendQuoteRequestTask,
+        ShowQuoteRequest, TermsFor,
     },
     model::{
         answer::MonthlyAnswers,
-        limits::WISH_ANSWERS_MAX,
+        limits::QUOTE_REQUEST_ANSWERS_MAX,
         purpose::Purpose,
         refusal::Refusal,
         relay::{ComputedAnswer, RelayUrl},
@@ -40,17 +41,18 @@ use super::{
 };
 use crate::{companies::lookup, excerpt, non_empty};
 
-/// What a wish would send, both as the engine takes it and as the user sees it.
-pub struct WishPreview {
-    wish: WishView,
+/// What a quote request would send, both as the engine takes it and as the user sees it.
+pub struct QuoteRequestPreview {
+    quote_request: QuoteRequestView,
     need: Need,
     answers: MonthlyAnswers,
-    /// The petname of the company, if the wish goes to it through Allod.
+    /// The petname of the company, if the quote request goes to it through Allod.
     peer: Option<String>,
-    pub json: WishPreviewJson,
+    pub json: QuoteRequestPreviewJson,
 }
 
-/// Computes the answers at `paths` that a wish would disclose, without fixing their values yet.
+/// Computes the answers at `paths` that a quote request would disclose, without fixing their values
+/// yet.
 ///
 /// # Errors
 /// Fails if a path names no computed answer, or a sensitive one.
@@ -61,7 +63,7 @@ async fn compute_disclosed_answers(api: &Api, paths: &[String]) -> Reply<Monthly
             path: excerpt(path),
         })?;
         if answer.is_sensitive() {
-            let most = WISH_ANSWERS_MAX as u64;
+            let most = QUOTE_REQUEST_ANSWERS_MAX as u64;
             return Err(Refusal::BadTells { most }.into());
         }
         selectors.push(answer.selector());
@@ -70,10 +72,10 @@ async fn compute_disclosed_answers(api: &Api, paths: &[String]) -> Reply<Monthly
     computed::answers_to_lend(api, &selectors).await
 }
 
-/// Runs all local checks for sending the wish `id`, and describes what would be sent. Nothing is
-/// sent or stored.
-pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<WishPreview> {
-    let wish = api.output(ShowWish(id)).await?;
+/// Runs all local checks for sending the quote request `id`, and describes what would be sent.
+/// Nothing is sent or stored.
+pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<QuoteRequestPreview> {
+    let quote_request = api.output(ShowQuoteRequest(id)).await?;
     let answers = compute_disclosed_answers(api, &request.tell).await?;
     let company = match &request.who {
         Some(name) => Some(lookup::find_company(api, name).await?.who),
@@ -81,14 +83,14 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
     };
 
     let draft_for = |peer| DraftNeed {
-        wish: wish.id.to_full_string(),
+        quote_request: quote_request.id.to_full_string(),
         peer,
         tells: answers.values.clone(),
         says: request.say.clone().unwrap_or_default(),
     };
     let mut peer = company.as_ref().and_then(|company| company.peer.clone());
     let drafted = match api.output(draft_for(peer.clone())).await {
-        // This peer can't receive the wish over Allod, so it gets a letter.
+        // This peer can't receive the quote request over Allod, so it gets a letter.
         Err(failure) if needs_letter(failure.id) => {
             peer = None;
             api.output(draft_for(None)).await
@@ -103,14 +105,22 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
     let mut json = describe_need(&need);
     match company {
         Some(company) => {
-            add_recipient(api, &mut json, &wish, company, peer.as_deref(), request).await?
+            add_recipient(
+                api,
+                &mut json,
+                &quote_request,
+                company,
+                peer.as_deref(),
+                request,
+            )
+            .await?
         }
-        None => json.relays = select_relays(api, &wish).await?,
+        None => json.relays = select_relays(api, &quote_request).await?,
     }
     json.digest = views::preview_digest(&json);
 
-    Ok(WishPreview {
-        wish,
+    Ok(QuoteRequestPreview {
+        quote_request,
         need,
         answers,
         peer,
@@ -119,15 +129,15 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
 }
 
 /// The part of a preview that does not depend on the recipient.
-fn describe_need(need: &Need) -> WishPreviewJson {
+fn describe_need(need: &Need) -> QuoteRequestPreviewJson {
     let last_second = need.until().before(Duration::from_secs(1));
     let last_day = format_sortable(last_second)
         .chars()
         .take("YYYY-MM-DD".len())
         .collect();
 
-    WishPreviewJson {
-        via: WishChannel::Relay.into(),
+    QuoteRequestPreviewJson {
+        via: QuoteRequestChannel::Relay.into(),
         category: need.category.as_str().to_owned(),
         area: need.area.to_string(),
         last_day,
@@ -137,29 +147,29 @@ fn describe_need(need: &Need) -> WishPreviewJson {
             .map(|(answer, value)| (answer.as_str().to_owned(), scalar_to_json(value)))
             .collect(),
         says: non_empty(&need.says),
-        ..WishPreviewJson::default()
+        ..QuoteRequestPreviewJson::default()
     }
 }
 
-/// Completes a preview for one company, with the user's terms. The wish goes over Allod if `peer`
-/// has the company's petname, and otherwise as a letter.
+/// Completes a preview for one company, with the user's terms. The quote request goes over Allod if
+/// `peer` has the company's petname, and otherwise as a letter.
 async fn add_recipient(
     api: &Api,
-    json: &mut WishPreviewJson,
-    wish: &WishView,
+    json: &mut QuoteRequestPreviewJson,
+    quote_request: &QuoteRequestView,
     company: Who,
     peer: Option<&str>,
     request: &TellRequest,
 ) -> Reply<()> {
     let purpose = Purpose::parse("CustomerCare").expect("it is in the list of purposes");
-    let named = wish.terms.clone();
+    let named = quote_request.terms.clone();
     let terms = api.output(TermsFor { named, purpose }).await?;
 
     // The built-in terms describe what Allod does, and mean nothing to a company without it.
     if peer.is_some() || terms.name != BUILT_IN {
         json.clauses = terms.clauses.iter().map(Into::into).collect();
     }
-    json.published_at = wish
+    json.published_at = quote_request
         .relays
         .iter()
         .map(|(relay, _)| relay.to_string())
@@ -167,24 +177,24 @@ async fn add_recipient(
 
     if let Some(peer) = peer {
         json.to = Some(peer.to_owned());
-        json.via = WishChannel::Allod.into();
+        json.via = QuoteRequestChannel::Allod.into();
     } else {
         let lang = Lang::from_locale(request.lang.as_deref().unwrap_or_default());
         json.to = Some(company.company.clone());
-        json.via = WishChannel::Letter.into();
+        json.via = QuoteRequestChannel::Letter.into();
         json.letter = Some(letter::compose(api, company, json, lang).await?);
     }
     Ok(())
 }
 
-/// The markets that a wish would go to. A published wish names its markets in its bytes, so they
-/// can't change.
+/// The markets that a quote request would go to. A published quote request names its markets in its
+/// bytes, so they can't change.
 ///
 /// # Errors
 /// Fails if the user has no market, or only markets that peers run.
-async fn select_relays(api: &Api, wish: &WishView) -> Reply<Vec<RelayUseJson>> {
-    if !wish.relays.is_empty() {
-        return Ok(wish
+async fn select_relays(api: &Api, quote_request: &QuoteRequestView) -> Reply<Vec<RelayUseJson>> {
+    if !quote_request.relays.is_empty() {
+        return Ok(quote_request
             .relays
             .iter()
             .map(|(relay, _)| RelayUseJson::new(relay, None))
@@ -214,18 +224,18 @@ async fn require_unchanged_preview(
     api: &Api,
     id: String,
     request: &TellRequest,
-) -> Reply<WishPreview> {
+) -> Reply<QuoteRequestPreview> {
     let fresh = preview(api, id, request).await?;
     views::require_same_digest(request.digest.as_deref(), &fresh.json.digest)?;
     Ok(fresh)
 }
 
-/// Posts a wish to the user's markets at once. If no market answers it stays queued.
+/// Posts a quote request to the user's markets at once. If no market answers it stays queued.
 ///
 /// # Errors
-/// Fails if the preview has changed. If all markets refuse, it fails and the wish stays
+/// Fails if the preview has changed. If all markets refuse, it fails and the quote request stays
 /// unpublished.
-pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<WishJson> {
+pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<QuoteRequestJson> {
     if request.who.is_some() {
         return Err(bad_parameter(
             "who",
@@ -233,8 +243,8 @@ pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
         ));
     }
 
-    let WishPreview {
-        wish,
+    let QuoteRequestPreview {
+        quote_request,
         need,
         answers,
         json,
@@ -246,8 +256,8 @@ pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
         .filter(|relay| relay.problem.is_none())
         .filter_map(|relay| RelayUrl::parse(&relay.relay))
         .collect();
-    let command = PublishWish {
-        wish: wish.id.to_full_string(),
+    let command = PublishQuoteRequest {
+        quote_request: quote_request.id.to_full_string(),
         tells: need.tells,
         says: need.says,
         relays,
@@ -255,27 +265,32 @@ pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
     api.run(WithAnswers(answers, command)).await?;
 
     let deadline = Instant::now() + WAIT_MAX;
-    market_sync::run_wish_jobs(api, wish.id, deadline).await?;
+    market_sync::run_quote_request_jobs(api, quote_request.id, deadline).await?;
 
-    let wish = api.output(ShowWish(wish.id.to_full_string())).await?;
-    if let Some(refusal) = refusal_if_all_relays_refused(api, &wish) {
-        market_sync::unpublish(api, wish.id, deadline).await?;
+    let quote_request = api
+        .output(ShowQuoteRequest(quote_request.id.to_full_string()))
+        .await?;
+    if let Some(refusal) = refusal_if_all_relays_refused(api, &quote_request) {
+        market_sync::unpublish(api, quote_request.id, deadline).await?;
         return Err(refusal.into());
     }
-    views::describe_wish(api, wish).await
+    views::describe_quote_request(api, quote_request).await
 }
 
-/// Returns the first market's refusal, if every market refused to post the wish.
-fn refusal_if_all_relays_refused(api: &Api, wish: &WishView) -> Option<NodeRefusal> {
+/// Returns the first market's refusal, if every market refused to post the quote request.
+fn refusal_if_all_relays_refused(
+    api: &Api,
+    quote_request: &QuoteRequestView,
+) -> Option<NodeRefusal> {
     let schedule = api.state::<JobSchedule>();
     let mut refusals = Vec::new();
-    for (relay, is_posted) in &wish.relays {
-        let error = schedule.last_error(wish.id, relay, JobKind::Post)?;
+    for (relay, is_posted) in &quote_request.relays {
+        let error = schedule.last_error(quote_request.id, relay, JobKind::Post)?;
         if *is_posted || !is_refusal(&error) {
             return None;
         }
 
-        refusals.push(NodeRefusal::WishRefused {
+        refusals.push(NodeRefusal::QuoteRequestRefused {
             relay: relay.to_string(),
             problem: market_sync::problem_code(&error).to_owned(),
         });
@@ -283,23 +298,26 @@ fn refusal_if_all_relays_refused(api: &Api, wish: &WishView) -> Option<NodeRefus
     refusals.into_iter().next()
 }
 
-/// Sends a wish to one company in the user's name. For a company without Allod it only writes a
-/// letter, which the user sends.
-pub async fn send_wish(api: Api, SendWish { id, body: request }: SendWish) -> Reply<WishSentJson> {
+/// Sends a quote request to one company in the user's name. For a company without Allod it only
+/// writes a letter, which the user sends.
+pub async fn send_quote_request(
+    api: Api,
+    SendQuoteRequest { id, body: request }: SendQuoteRequest,
+) -> Reply<QuoteRequestSentJson> {
     if request.who.is_none() {
         return Err(bad_parameter("who", "is missing"));
     }
 
-    let WishPreview {
-        wish,
+    let QuoteRequestPreview {
+        quote_request,
         need,
         answers,
         peer,
         json,
     } = require_unchanged_preview(&api, id, &request).await?;
     let deliveries = if let Some(peer) = peer {
-        let command = SendWishTask {
-            wish: wish.id.to_full_string(),
+        let command = SendQuoteRequestTask {
+            quote_request: quote_request.id.to_full_string(),
             peer,
             tells: need.tells,
             says: need.says,
@@ -312,7 +330,7 @@ pub async fn send_wish(api: Api, SendWish { id, body: request }: SendWish) -> Re
         deliveries
     };
 
-    Ok(WishSentJson {
+    Ok(QuoteRequestSentJson {
         via: json.via,
         files: Vec::new(),
         told: deliveries_json(deliveries),

@@ -22,7 +22,7 @@ use allod_finance::{
 use allod_formats::{json::scalar_to_json, offer, offer::Amount};
 use allod_messages::quotable;
 use allod_protocol::{
-    exchanges::wishes::{OfferView, Origin, WishView},
+    exchanges::quote_requests::{OfferView, Origin, QuoteRequestView},
     model::{
         relay::{Category, ComputedAnswer},
         value::Scalar,
@@ -61,11 +61,11 @@ struct StatedUsage {
 }
 
 impl StatedUsage {
-    /// What the user typed beats any bill. Bills are read only for a wish for energy.
-    async fn load(api: &Api, wish: &WishView) -> Reply<Option<Self>> {
+    /// What the user typed beats any bill. Bills are read only for a quote request for energy.
+    async fn load(api: &Api, quote_request: &QuoteRequestView) -> Reply<Option<Self>> {
         let stated = match with_index(api, |index| computed::typed_kwh(index)).await? {
             Some(kwh) => Some((kwh, None)),
-            None if wish.category == Category::Energy => {
+            None if quote_request.category == Category::Energy => {
                 let bills = ConfirmedBills::load(api).await?;
                 let billed = bills.suggest_yearly_kwh(api).await?;
                 billed.map(|(kwh, bill)| (kwh, Some(bill)))
@@ -95,14 +95,14 @@ pub struct Ranking {
 }
 
 impl Ranker {
-    /// Loads the data for ranking the offers for `wish`.
-    pub async fn load(api: &Api, wish: &WishView) -> Reply<Self> {
+    /// Loads the data for ranking the offers for `quote_request`.
+    pub async fn load(api: &Api, quote_request: &QuoteRequestView) -> Reply<Self> {
         let peers = api.output(command::Peers {}).await?;
         let books = books(api).await?;
 
         let mut stated_usage = None;
         if books.newest_year().days() < READING_DAYS_ENOUGH {
-            stated_usage = StatedUsage::load(api, wish).await?;
+            stated_usage = StatedUsage::load(api, quote_request).await?;
         }
 
         Ok(Self {
@@ -114,8 +114,8 @@ impl Ranker {
                 .filter_map(|peer| peer.domain)
                 .filter(is_proven)
                 .collect(),
-            price_max: views::highest_price(wish),
-            is_for_energy: wish.category == Category::Energy,
+            price_max: views::highest_price(quote_request),
+            is_for_energy: quote_request.category == Category::Energy,
         })
     }
 

@@ -1,11 +1,11 @@
-//! The routes for wishes, offers and choices, and for blocking and following sellers.
+//! The routes for quote requests, offers and choices, and for blocking and following sellers.
 
 use allod_api::{
-    AddWish, BlockDomain, BlockedJson, CancelChoice, ChoiceJson, ChoicePreviewJson, ChooseOffer,
-    CloseWish, CompareOffers, ComparisonJson, FollowOffers, FollowedJson, Items, ListBlocked,
-    ListFollowed, ListWishes, NoteSwitch, OfferIdJson, PreviewChoice, PreviewWish, PublishWish,
-    RemoveTypedOffer, ShowWish, TypeOffer, UnblockDomain, UnfollowOffers, WishJson,
-    WishPreviewJson, deliveries_json,
+    AddQuoteRequest, BlockDomain, BlockedJson, CancelChoice, ChoiceJson, ChoicePreviewJson,
+    ChooseOffer, CloseQuoteRequest, CompareOffers, ComparisonJson, FollowOffers, FollowedJson,
+    Items, ListBlocked, ListFollowed, ListQuoteRequests, NoteSwitch, OfferIdJson, PreviewChoice,
+    PreviewQuoteRequest, PublishQuoteRequest, QuoteRequestJson, QuoteRequestPreviewJson,
+    RemoveTypedOffer, ShowQuoteRequest, TypeOffer, UnblockDomain, UnfollowOffers, deliveries_json,
 };
 use allod_app::{
     records::sender::load_sender,
@@ -21,10 +21,11 @@ use allod_formats::{
 };
 use allod_protocol::{
     exchanges::{
-        wishes,
-        wishes::{
+        quote_requests,
+        quote_requests::{
             AddOffer, BlockedDomains, DealState, Follow, FollowView,
-            ListFollowed as ListFollowedTask, RemoveOffer, ShowWish as ShowWishTask,
+            ListFollowed as ListFollowedTask, RemoveOffer,
+            ShowQuoteRequest as ShowQuoteRequestTask,
         },
     },
     model::{
@@ -42,7 +43,7 @@ use super::{
     choosing,
     fetching::{FetchMode, fetch_offers},
     market_sync, publishing,
-    publishing::send_wish,
+    publishing::send_quote_request,
     ranking::Ranker,
     switches::{self, Switches},
     views,
@@ -52,17 +53,17 @@ use crate::{companies::lookup, excerpt};
 /// The routes for buying.
 pub fn routes() -> Routes {
     routes!(
-        "wishes",
+        "quote_requests",
         [
-            list_wishes,
-            add_wish,
-            show_wish,
-            close_wish,
+            list_quote_requests,
+            add_quote_request,
+            show_quote_request,
+            close_quote_request,
             cancel_choice,
             note_switch,
-            preview_wish,
-            publish_wish,
-            send_wish,
+            preview_quote_request,
+            publish_quote_request,
+            send_quote_request,
             compare_offers,
             type_offer,
             remove_typed_offer,
@@ -106,18 +107,18 @@ fn parse_amount(text: &str) -> Result<Amount, NodeRefusal> {
     })
 }
 
-async fn list_wishes(api: Api, _: ListWishes) -> Reply<Items<WishJson>> {
-    let wishes = api.output(wishes::ListWishes).await?;
+async fn list_quote_requests(api: Api, _: ListQuoteRequests) -> Reply<Items<QuoteRequestJson>> {
+    let quote_requests = api.output(quote_requests::ListQuoteRequests).await?;
     Ok(Items::single_page(
-        views::describe_wishes(&api, wishes).await?,
+        views::describe_quote_requests(&api, quote_requests).await?,
     ))
 }
 
-async fn add_wish(api: Api, request: AddWish) -> Reply<WishJson> {
+async fn add_quote_request(api: Api, request: AddQuoteRequest) -> Reply<QuoteRequestJson> {
     let category = parse_category(request.category.as_str())?;
     let until = parse_optional_timestamp(&request.until)?;
     let max = request.max.as_deref().map(parse_amount).transpose()?;
-    let price_max = max.map(|max| wishes::Amount {
+    let price_max = max.map(|max| quote_requests::Amount {
         value: max.to_decimal(),
         currency: max.currency,
     });
@@ -134,7 +135,7 @@ async fn add_wish(api: Api, request: AddWish) -> Reply<WishJson> {
         .filter(is_in_known_country)
         .ok_or(NodeRefusal::BadArea {})?;
 
-    let command = wishes::AddWish {
+    let command = quote_requests::AddQuoteRequest {
         text: request.text,
         category,
         area: Some(area),
@@ -142,37 +143,46 @@ async fn add_wish(api: Api, request: AddWish) -> Reply<WishJson> {
         until,
         terms: request.terms,
     };
-    let wish = api.output(command).await?;
-    views::describe_wish(&api, wish).await
+    let quote_request = api.output(command).await?;
+    views::describe_quote_request(&api, quote_request).await
 }
 
-async fn show_wish(api: Api, ShowWish { id }: ShowWish) -> Reply<WishJson> {
-    let wish = api.output(ShowWishTask(id)).await?;
-    views::describe_wish(&api, wish).await
+async fn show_quote_request(
+    api: Api,
+    ShowQuoteRequest { id }: ShowQuoteRequest,
+) -> Reply<QuoteRequestJson> {
+    let quote_request = api.output(ShowQuoteRequestTask(id)).await?;
+    views::describe_quote_request(&api, quote_request).await
 }
 
-async fn close_wish(api: Api, CloseWish { id }: CloseWish) -> Reply<WishJson> {
-    let wish = api.output(wishes::CloseWish(id)).await?;
-    market_sync::run_wish_jobs(&api, wish.id, Instant::now() + WAIT_MAX).await?;
-    views::describe_wish(&api, wish).await
+async fn close_quote_request(
+    api: Api,
+    CloseQuoteRequest { id }: CloseQuoteRequest,
+) -> Reply<QuoteRequestJson> {
+    let quote_request = api.output(quote_requests::CloseQuoteRequest(id)).await?;
+    market_sync::run_quote_request_jobs(&api, quote_request.id, Instant::now() + WAIT_MAX).await?;
+    views::describe_quote_request(&api, quote_request).await
 }
 
-async fn cancel_choice(api: Api, CancelChoice { id }: CancelChoice) -> Reply<WishJson> {
-    let wish = api.output(wishes::CancelChoice(id)).await?;
-    views::describe_wish(&api, wish).await
+async fn cancel_choice(api: Api, CancelChoice { id }: CancelChoice) -> Reply<QuoteRequestJson> {
+    let quote_request = api.output(quote_requests::CancelChoice(id)).await?;
+    views::describe_quote_request(&api, quote_request).await
 }
 
-async fn note_switch(api: Api, request: NoteSwitch) -> Reply<WishJson> {
-    let wish = switches::update_switch(&api, request).await?;
-    views::describe_wish(&api, wish).await
+async fn note_switch(api: Api, request: NoteSwitch) -> Reply<QuoteRequestJson> {
+    let quote_request = switches::update_switch(&api, request).await?;
+    views::describe_quote_request(&api, quote_request).await
 }
 
-async fn preview_wish(api: Api, request: PreviewWish) -> Reply<WishPreviewJson> {
+async fn preview_quote_request(
+    api: Api,
+    request: PreviewQuoteRequest,
+) -> Reply<QuoteRequestPreviewJson> {
     let preview = publishing::preview(&api, request.id, &request.body).await?;
     Ok(preview.json)
 }
 
-async fn publish_wish(api: Api, request: PublishWish) -> Reply<WishJson> {
+async fn publish_quote_request(api: Api, request: PublishQuoteRequest) -> Reply<QuoteRequestJson> {
     api.run_to_completion(|api| async move {
         publishing::publish(&api, request.id, &request.body).await
     })
@@ -188,9 +198,11 @@ async fn compare_offers(
     } else {
         FetchMode::ContactRelays
     };
-    let wish = api.output(ShowWishTask(id)).await?;
-    let (fetched, ranker) =
-        tokio::try_join!(fetch_offers(&api, &wish, mode), Ranker::load(&api, &wish))?;
+    let quote_request = api.output(ShowQuoteRequestTask(id)).await?;
+    let (fetched, ranker) = tokio::try_join!(
+        fetch_offers(&api, &quote_request, mode),
+        Ranker::load(&api, &quote_request)
+    )?;
 
     let mut offers = fetched
         .offers
@@ -200,7 +212,7 @@ async fn compare_offers(
         .collect_vec();
 
     // The chosen offer stays listed after its seller withdraws it.
-    if let Some(deal) = wish.deal
+    if let Some(deal) = quote_request.deal
         && !matches!(deal.state, DealState::Failed(_))
         && offers.iter().all(|offer| offer.id != deal.offer.id)
     {
@@ -211,11 +223,13 @@ async fn compare_offers(
         .await
         .map_err(|_| internal_failure("comparison"))?;
 
-    // Contacting the markets may have changed the wish.
-    let wish = api.output(ShowWishTask(wish.id.to_full_string())).await?;
+    // Contacting the markets may have changed the quote request.
+    let quote_request = api
+        .output(ShowQuoteRequestTask(quote_request.id.to_full_string()))
+        .await?;
     Ok(ComparisonJson {
         items: ranking.items,
-        wish: views::describe_wish(&api, wish).await?,
+        quote_request: views::describe_quote_request(&api, quote_request).await?,
         currency: ranking.currency,
         usage: ranking.usage,
         typed_kwh: ranking.typed_kwh,
@@ -227,15 +241,15 @@ async fn compare_offers(
 
 /// Adds an offer that the user typed in, either as one price or as an offer file.
 async fn type_offer(api: Api, request: TypeOffer) -> Reply<OfferIdJson> {
-    let wish = api.output(ShowWishTask(request.id)).await?;
+    let quote_request = api.output(ShowQuoteRequestTask(request.id)).await?;
     let from = request.from.trim().to_owned();
     if from.is_empty() {
         let failure = bad_parameter("from", "is missing");
-        return Err(views::usage_error("wishes-from-missing", failure));
+        return Err(views::usage_error("quote-requests-from-missing", failure));
     }
 
     let defaults = Defaults {
-        category: Some(wish.category),
+        category: Some(quote_request.category),
         ..Defaults::default()
     };
     let offer = match (request.price, request.file) {
@@ -253,7 +267,7 @@ async fn type_offer(api: Api, request: TypeOffer) -> Reply<OfferIdJson> {
     };
 
     let command = AddOffer {
-        wish: wish.id.to_full_string(),
+        quote_request: quote_request.id.to_full_string(),
         from,
         offer,
         is_current: request.current,
@@ -294,7 +308,7 @@ fn parse_seller_domain(text: &str) -> Reply<String> {
     parse_domain(text).ok_or_else(|| {
         // The refusal quotes no more than the longest domain name.
         let name = text.chars().take(253).collect();
-        views::usage_error("wishes-bad-site", Refusal::BadDomain { name })
+        views::usage_error("quote-requests-bad-site", Refusal::BadDomain { name })
     })
 }
 
@@ -304,7 +318,7 @@ async fn block_domain(api: Api, request: BlockDomain) -> Reply<BlockedJson> {
     // Blocking a public suffix would block unrelated sellers.
     if registered_domain(&domain).is_none() {
         let refusal = Refusal::BadDomain { name: domain };
-        return Err(views::usage_error("wishes-shared-ending", refusal));
+        return Err(views::usage_error("quote-requests-shared-ending", refusal));
     }
 
     api.run(BlockedDomains::Add(domain.clone())).await?;

@@ -2,8 +2,8 @@
 //! the user has come.
 //!
 //! The engine stores a choice of which a seller is notified. The choice of a typed offer is stored
-//! here, since it only closes the wish. The row holds ids and no names, so nothing remains in it of
-//! a company or a payment that is removed.
+//! here, since it only closes the quote request. The row holds ids and no names, so nothing remains
+//! in it of a company or a payment that is removed.
 
 use std::collections::BTreeMap;
 
@@ -24,13 +24,14 @@ use allod_finance::{
 };
 use allod_messages::insights::decimal_text;
 use allod_protocol::{
-    exchanges::wishes::{
-        self, DealState, ListWishOffers, OfferView, Origin, ShowWish, WishState, WishView,
+    exchanges::quote_requests::{
+        self, DealState, ListQuoteRequestOffers, OfferView, Origin, QuoteRequestState,
+        QuoteRequestView, ShowQuoteRequest,
     },
     model::{
         codec::Coded,
         refusal::Refusal,
-        relay::{Category, OfferId, WishId},
+        relay::{Category, OfferId, QuoteRequestId},
     },
     step::{command, table::Key, task::Task},
     wire::offer::Price,
@@ -53,17 +54,17 @@ const CONTRACT_CATEGORIES: [Category; 4] = [
 /// A supplier takes its first payment within this many days of the choice.
 pub const FIRST_PAYMENT_DAYS: i64 = 120;
 
-/// The stored switches, at most one for each wish that the engine has.
+/// The stored switches, at most one for each quote request that the engine has.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct Switches(BTreeMap<WishId, Switch>);
+pub struct Switches(BTreeMap<QuoteRequestId, Switch>);
 
 impl Coded for Switches {}
 
 impl SingletonRow for Switches {
-    const NAME: &'static str = "wishes.switches";
+    const NAME: &'static str = "quote_requests.switches";
 }
 
-/// The change from an old contract to the offer that was chosen for a wish.
+/// The change from an old contract to the offer that was chosen for a quote request.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 struct Switch {
     /// The chosen offer, if it was typed in.
@@ -110,24 +111,30 @@ impl Switches {
         self.0.retain(|_, switch| switch.typed != Some(offer));
     }
 
-    /// Returns the switch of a wish, or `None` if no offer is chosen for it.
-    fn for_wish(&self, wish: &WishView) -> Option<Switch> {
-        let switch = self.0.get(&wish.id).cloned().unwrap_or_default();
-        let is_chosen = switch.typed.is_some() || wish.state == WishState::Chosen;
+    /// Returns the switch of a quote request, or `None` if no offer is chosen for it.
+    fn for_quote_request(&self, quote_request: &QuoteRequestView) -> Option<Switch> {
+        let switch = self.0.get(&quote_request.id).cloned().unwrap_or_default();
+        let is_chosen = switch.typed.is_some() || quote_request.state == QuoteRequestState::Chosen;
         is_chosen.then_some(switch)
     }
 
-    /// Describes the choice for this wish, if it is of a typed offer.
+    /// Describes the choice for this quote request, if it is of a typed offer.
     pub async fn describe_typed_choice(
         &self,
         api: &Api,
-        wish: &WishView,
+        quote_request: &QuoteRequestView,
     ) -> Reply<Option<ChoiceJson>> {
-        let Some(id) = self.for_wish(wish).and_then(|switch| switch.typed) else {
+        let Some(id) = self
+            .for_quote_request(quote_request)
+            .and_then(|switch| switch.typed)
+        else {
             return Ok(None);
         };
 
-        for view in api.output(ListWishOffers(wish.id.to_full_string())).await? {
+        for view in api
+            .output(ListQuoteRequestOffers(quote_request.id.to_full_string()))
+            .await?
+        {
             if view.id == id
                 && let Origin::Typed { from, .. } = view.origin
             {
@@ -145,19 +152,23 @@ impl Switches {
         Ok(None)
     }
 
-    /// Describes the switch of a wish, if it has one. It counts as done once the old contract is
-    /// cancelled, whether or not the user has marked it so.
-    pub async fn describe(&self, api: &Api, wish: &WishView) -> Reply<Option<SwitchJson>> {
-        let Some(switch) = self.for_wish(wish) else {
+    /// Describes the switch of a quote request, if it has one. It counts as done once the old
+    /// contract is cancelled, whether or not the user has marked it so.
+    pub async fn describe(
+        &self,
+        api: &Api,
+        quote_request: &QuoteRequestView,
+    ) -> Reply<Option<SwitchJson>> {
+        let Some(switch) = self.for_quote_request(quote_request) else {
             return Ok(None);
         };
 
-        let old = load_old_contract(api, wish, &switch).await?;
+        let old = load_old_contract(api, quote_request, &switch).await?;
         let cancelled_on = old.as_ref().and_then(|old| old.cancelled_on);
         let is_done = match switch.stage() {
             SwitchStage::Confirmed => old.is_none() || cancelled_on.is_some(),
             // A user who cancelled before choosing still needs the new contract.
-            SwitchStage::Chosen => match (wish.ended, cancelled_on) {
+            SwitchStage::Chosen => match (quote_request.ended, cancelled_on) {
                 (Some(chosen_at), Some(cancelled_on)) => {
                     Day::from_timestamp(chosen_at) <= cancelled_on
                 }
@@ -197,8 +208,14 @@ struct CurrentCompany {
     ids: Vec<String>,
 }
 
-async fn find_current_company(api: &Api, wish: &WishView) -> Reply<Option<CurrentCompany>> {
-    for view in api.output(ListWishOffers(wish.id.to_full_string())).await? {
+async fn find_current_company(
+    api: &Api,
+    quote_request: &QuoteRequestView,
+) -> Reply<Option<CurrentCompany>> {
+    for view in api
+        .output(ListQuoteRequestOffers(quote_request.id.to_full_string()))
+        .await?
+    {
         if let Origin::Typed {
             from: name,
             is_current: true,
@@ -224,7 +241,7 @@ struct OldContract {
 /// Loads the contract that a switch replaces. There is none once its payments have stopped.
 async fn load_old_contract(
     api: &Api,
-    wish: &WishView,
+    quote_request: &QuoteRequestView,
     switch: &Switch,
 ) -> Reply<Option<OldContract>> {
     let Some(replaced) = switch.old else {
@@ -239,15 +256,15 @@ async fn load_old_contract(
     };
 
     let cancellation = if replaced == ReplacedContract::Current {
-        let Some(company) = find_current_company(api, wish).await? else {
+        let Some(company) = find_current_company(api, quote_request).await? else {
             return Ok(None);
         };
         json.company = company.name;
 
         // An earlier cancellation was of another contract, since the user called this one current.
-        let wish_added_on = Day::from_timestamp(wish.added);
+        let quote_request_added_on = Day::from_timestamp(quote_request.added);
         cancellations.iter().find(|cancellation| {
-            cancellation.was_sent_to(&company.ids) && wish_added_on <= cancellation.sent_on
+            cancellation.was_sent_to(&company.ids) && quote_request_added_on <= cancellation.sent_on
         })
     } else {
         let Some(contract) = replaced.find_in(&books) else {
@@ -273,25 +290,32 @@ async fn load_old_contract(
 }
 
 /// Guesses the replaced contract among those with the current company, or else among those of the
-/// wish's category.
-async fn guess_replaced_contract(api: &Api, wish: &WishView) -> Reply<Option<ReplacedContract>> {
+/// quote request's category.
+async fn guess_replaced_contract(
+    api: &Api,
+    quote_request: &QuoteRequestView,
+) -> Reply<Option<ReplacedContract>> {
     let books = books(api).await?;
-    let current_company = find_current_company(api, wish).await?;
+    let current_company = find_current_company(api, quote_request).await?;
 
-    let has_wish_category = |contract: &Contract| contract.category == wish.category.as_str();
+    let has_quote_request_category =
+        |contract: &Contract| contract.category == quote_request.category.as_str();
     let candidates = books
         .contracts
         .iter()
         .filter(|contract| match &current_company {
             Some(company) => company.ids.contains(&addressee_id("", &contract.name)),
-            None => CONTRACT_CATEGORIES.contains(&wish.category) && has_wish_category(contract),
+            None => {
+                CONTRACT_CATEGORIES.contains(&quote_request.category)
+                    && has_quote_request_category(contract)
+            }
         });
 
     // The likeliest reasons to switch are a recent price rise, and then a high cost.
     let likeliest = candidates.max_by_key(|contract| {
         let price_rose_on = contract.price_rise.map(|(_, since)| since);
         (
-            has_wish_category(contract),
+            has_quote_request_category(contract),
             price_rose_on,
             contract.yearly_cost(),
         )
@@ -307,13 +331,17 @@ async fn guess_replaced_contract(api: &Api, wish: &WishView) -> Reply<Option<Rep
 }
 
 /// Stores a new switch for a choice that is being made. With a `typed_offer`, this is the choice
-/// itself, and closes the wish.
+/// itself, and closes the quote request.
 ///
 /// # Errors
-/// [`Refusal::CaseIsOver`] if the wish is closed, or an offer is already chosen.
-pub async fn begin_switch(api: &Api, wish: &WishView, typed_offer: Option<OfferId>) -> Reply<()> {
-    let id = wish.id;
-    let old = guess_replaced_contract(api, wish).await?;
+/// [`Refusal::CaseIsOver`] if the quote request is closed, or an offer is already chosen.
+pub async fn begin_switch(
+    api: &Api,
+    quote_request: &QuoteRequestView,
+    typed_offer: Option<OfferId>,
+) -> Reply<()> {
+    let id = quote_request.id;
+    let old = guess_replaced_contract(api, quote_request).await?;
     let switch = Switch {
         typed: typed_offer,
         old,
@@ -322,9 +350,13 @@ pub async fn begin_switch(api: &Api, wish: &WishView, typed_offer: Option<OfferI
     };
 
     api.step(move |tx| {
-        let all_wishes = wishes::ListWishes.run(tx)?;
-        let is_over = all_wishes.iter().any(|wish| {
-            wish.id == id && matches!(wish.state, WishState::Chosen | WishState::Closed)
+        let all_quote_requests = quote_requests::ListQuoteRequests.run(tx)?;
+        let is_over = all_quote_requests.iter().any(|quote_request| {
+            quote_request.id == id
+                && matches!(
+                    quote_request.state,
+                    QuoteRequestState::Chosen | QuoteRequestState::Closed
+                )
         });
         if is_over {
             return Err(Refusal::CaseIsOver {
@@ -335,15 +367,17 @@ pub async fn begin_switch(api: &Api, wish: &WishView, typed_offer: Option<OfferI
         }
 
         if typed_offer.is_some() {
-            wishes::CloseWish(id.to_full_string()).run(tx)?;
+            quote_requests::CloseQuoteRequest(id.to_full_string()).run(tx)?;
         }
 
-        // The switches of wishes that the engine has dropped are removed on the way.
+        // The switches of quote requests that the engine has dropped are removed on the way.
         let key = Key::meta(Switches::NAME);
         let mut switches: Switches = tx.get(&key)?.unwrap_or_default();
-        switches
-            .0
-            .retain(|id, _| all_wishes.iter().any(|wish| wish.id == *id));
+        switches.0.retain(|id, _| {
+            all_quote_requests
+                .iter()
+                .any(|quote_request| quote_request.id == *id)
+        });
         switches.0.insert(id, switch);
         tx.put(&key, &switches);
         Ok(())
@@ -351,15 +385,21 @@ pub async fn begin_switch(api: &Api, wish: &WishView, typed_offer: Option<OfferI
     .await
 }
 
-/// Stores the stage or the replaced contract that the user sets for a switch, and returns its wish.
-pub async fn update_switch(api: &Api, request: NoteSwitch) -> Reply<WishView> {
+/// Stores the stage or the replaced contract that the user sets for a switch, and returns its quote
+/// request.
+pub async fn update_switch(api: &Api, request: NoteSwitch) -> Reply<QuoteRequestView> {
     let NoteSwitch {
         id,
         stage,
         replaces,
     } = request;
-    let wish = api.output(ShowWish(id)).await?;
-    if api.load_row::<Switches>().await?.for_wish(&wish).is_none() {
+    let quote_request = api.output(ShowQuoteRequest(id)).await?;
+    if api
+        .load_row::<Switches>()
+        .await?
+        .for_quote_request(&quote_request)
+        .is_none()
+    {
         return Err(bad_parameter(
             "id",
             "names a quote request without a chosen offer",
@@ -386,7 +426,7 @@ pub async fn update_switch(api: &Api, request: NoteSwitch) -> Reply<WishView> {
         }
     };
 
-    let id = wish.id;
+    let id = quote_request.id;
     api.change_row(move |switches: &mut Switches| {
         let switch = switches.0.entry(id).or_default();
         if let Some(stage) = stage {
@@ -398,13 +438,13 @@ pub async fn update_switch(api: &Api, request: NoteSwitch) -> Reply<WishView> {
         }
     })
     .await?;
-    Ok(wish)
+    Ok(quote_request)
 }
 
 /// An offer that the user chose, and whose switch was not given up.
 pub struct ChosenOffer {
-    /// The id of its wish.
-    pub wish: String,
+    /// The id of its quote request.
+    pub quote_request: String,
     pub category: Category,
     pub chosen_on: Date,
     pub stage: SwitchStage,
@@ -431,25 +471,30 @@ pub async fn load_chosen_offers(api: &Api, books: &Books) -> Reply<Vec<ChosenOff
     }
 
     let mut chosen = Vec::new();
-    for wish in api.output(wishes::ListWishes).await?.iter().rev() {
-        let Some(switch) = switches.for_wish(wish) else {
+    for quote_request in api
+        .output(quote_requests::ListQuoteRequests)
+        .await?
+        .iter()
+        .rev()
+    {
+        let Some(switch) = switches.for_quote_request(quote_request) else {
             continue;
         };
         let stage = match switch.stage() {
             SwitchStage::Dropped => continue,
             SwitchStage::Done => SwitchStage::Done,
             open => {
-                let described = switches.describe(api, wish).await?;
+                let described = switches.describe(api, quote_request).await?;
                 described.and_then(|it| it.stage.known()).unwrap_or(open)
             }
         };
-        let Some(view) = find_chosen_offer(api, wish, &switch).await? else {
+        let Some(view) = find_chosen_offer(api, quote_request, &switch).await? else {
             continue;
         };
 
-        let chosen_on = Day::from_timestamp(wish.ended.unwrap_or(wish.added));
+        let chosen_on = Day::from_timestamp(quote_request.ended.unwrap_or(quote_request.added));
         let price = &view.offer.price;
-        let rhythm = rhythm_of(price, wish.category);
+        let rhythm = rhythm_of(price, quote_request.category);
         let replaced = switch.old.and_then(|old| old.find_in(books));
         let replaces = replaced.and_then(|old| {
             let mut contracts = books.contracts.iter();
@@ -457,42 +502,44 @@ pub async fn load_chosen_offers(api: &Api, books: &Books) -> Reply<Vec<ChosenOff
         });
 
         chosen.push(ChosenOffer {
-            wish: wish.id.to_full_string(),
-            category: wish.category,
+            quote_request: quote_request.id.to_full_string(),
+            category: quote_request.category,
             chosen_on: chosen_on.date(),
             stage,
             seller: seller_label(&view.origin).to_owned(),
             is_typed: switch.typed.is_some(),
-            peer_id: find_seller_id(api, wish).await,
+            peer_id: find_seller_id(api, quote_request).await,
             currency: price.currency.clone(),
             rhythm,
-            price: price_one_payment(api, wish, price, chosen_on).await?,
+            price: price_one_payment(api, quote_request, price, chosen_on).await?,
             replaces,
         });
     }
     Ok(chosen)
 }
 
-/// Finds the offer that was chosen for a wish, unless the choice has failed.
+/// Finds the offer that was chosen for a quote request, unless the choice has failed.
 async fn find_chosen_offer(
     api: &Api,
-    wish: &WishView,
+    quote_request: &QuoteRequestView,
     switch: &Switch,
 ) -> Reply<Option<OfferView>> {
     if let Some(id) = switch.typed {
-        let offers = api.output(ListWishOffers(wish.id.to_full_string())).await?;
+        let offers = api
+            .output(ListQuoteRequestOffers(quote_request.id.to_full_string()))
+            .await?;
         return Ok(offers.into_iter().find(|view| view.id == id));
     }
 
-    Ok(match &wish.deal {
+    Ok(match &quote_request.deal {
         Some(deal) if !matches!(deal.state, DealState::Failed(_)) => Some(deal.offer.clone()),
         _ => None,
     })
 }
 
-/// The `c-` id of the seller that was chosen for a wish, if it is connected.
-async fn find_seller_id(api: &Api, wish: &WishView) -> Option<String> {
-    let name = wish.deal.as_ref()?.peer.clone()?;
+/// The `c-` id of the seller that was chosen for a quote request, if it is connected.
+async fn find_seller_id(api: &Api, quote_request: &QuoteRequestView) -> Option<String> {
+    let name = quote_request.deal.as_ref()?.peer.clone()?;
     let peer = api.output(command::Peer { name }).await.ok()?;
     Some(peer.id.to_full_string())
 }
@@ -517,7 +564,7 @@ fn rhythm_of(price: &Price, category: Category) -> Option<Rhythm> {
 /// What one payment would be, without the one-off fee of a monthly price.
 async fn price_one_payment(
     api: &Api,
-    wish: &WishView,
+    quote_request: &QuoteRequestView,
     price: &Price,
     chosen_on: Day,
 ) -> Reply<Option<Decimal>> {
@@ -537,7 +584,10 @@ async fn price_one_payment(
         return Ok(None);
     }
 
-    let cost = Ranker::load(api, wish).await?.compute_cost(price).ok();
+    let cost = Ranker::load(api, quote_request)
+        .await?
+        .compute_cost(price)
+        .ok();
     let yearly = cost.and_then(|cost| to_decimal(cost.fees_cents + cost.energy_cents, 2));
     Ok(yearly.map(|yearly| (yearly / Decimal::from(12)).round_dp(2)))
 }

@@ -1,7 +1,7 @@
-//! Converts the engine's wishes and choices to JSON, and decides which markets may be used for a
-//! wish.
+//! Converts the engine's quote requests and choices to JSON, and decides which markets may be used
+//! for a quote request.
 
-use allod_api::{ChoiceJson, ChoiceState, RelayUseJson, Time, WishJson};
+use allod_api::{ChoiceJson, ChoiceState, QuoteRequestJson, RelayUseJson, Time};
 use allod_app::{
     relays,
     server::{Api, Reply, rows::short_digest},
@@ -14,10 +14,10 @@ use allod_formats::{offer::Amount, text::registered_domain};
 use allod_messages::quotable;
 use allod_protocol::{
     exchanges::{
-        wishes,
-        wishes::{
-            ChoicePost, DealState, DealView, ListRelayWork, MailboxState, Origin, WishMailbox,
-            WishState, WishView,
+        quote_requests,
+        quote_requests::{
+            ChoicePost, DealState, DealView, ListRelayWork, MailboxState, Origin,
+            QuoteRequestMailbox, QuoteRequestState, QuoteRequestView,
         },
     },
     model::{refusal::Code, relay::RelayUrl},
@@ -122,37 +122,46 @@ pub fn seller_label(origin: &Origin) -> &str {
     }
 }
 
-/// The user's highest price for a wish, in whole cents.
-pub fn highest_price(wish: &WishView) -> Option<Amount> {
-    let max = wish.price_max.as_ref()?;
+/// The user's highest price for a quote request, in whole cents.
+pub fn highest_price(quote_request: &QuoteRequestView) -> Option<Amount> {
+    let max = quote_request.price_max.as_ref()?;
     Some(Amount {
         cents: max.value.millionths()? / 10_000,
         currency: max.currency.clone(),
     })
 }
 
-/// Describes one wish, as [`describe_wishes()`] does.
-pub async fn describe_wish(api: &Api, wish: WishView) -> Reply<WishJson> {
-    Ok(describe_wishes(api, vec![wish]).await?.remove(0))
+/// Describes one quote request, as [`describe_quote_requests()`] does.
+pub async fn describe_quote_request(
+    api: &Api,
+    quote_request: QuoteRequestView,
+) -> Reply<QuoteRequestJson> {
+    Ok(describe_quote_requests(api, vec![quote_request])
+        .await?
+        .remove(0))
 }
 
-/// Describes wishes, each with its state at the markets, its choice and its switch.
-pub async fn describe_wishes(api: &Api, wishes: Vec<WishView>) -> Reply<Vec<WishJson>> {
+/// Describes quote requests, each with its state at the markets, its choice and its switch.
+pub async fn describe_quote_requests(
+    api: &Api,
+    quote_requests: Vec<QuoteRequestView>,
+) -> Reply<Vec<QuoteRequestJson>> {
     let schedule = api.state::<JobSchedule>();
     let (mailboxes, unposted_choices) = api.output(ListRelayWork).await?;
     let switches = api.load_row::<Switches>().await?;
 
     let mut descriptions = Vec::new();
-    for wish in wishes {
-        let typed_choice = switches.describe_typed_choice(api, &wish).await?;
-        let switch = switches.describe(api, &wish).await?;
+    for quote_request in quote_requests {
+        let typed_choice = switches.describe_typed_choice(api, &quote_request).await?;
+        let switch = switches.describe(api, &quote_request).await?;
 
-        let mut json = describe_without_switch(wish, &schedule, &mailboxes, &unposted_choices);
+        let mut json =
+            describe_without_switch(quote_request, &schedule, &mailboxes, &unposted_choices);
         json.switch = switch;
 
-        // To the engine, a wish whose typed offer was chosen is only closed.
+        // To the engine, a quote request whose typed offer was chosen is only closed.
         if typed_choice.is_some() {
-            json.state = WishState::Chosen.into();
+            json.state = QuoteRequestState::Chosen.into();
             json.choice = typed_choice;
         }
         descriptions.push(json);
@@ -160,54 +169,60 @@ pub async fn describe_wishes(api: &Api, wishes: Vec<WishView>) -> Reply<Vec<Wish
     Ok(descriptions)
 }
 
-/// Describes a wish as the engine has it. `mailboxes` and `unposted_choices` are those of all
-/// wishes.
+/// Describes a quote request as the engine has it. `mailboxes` and `unposted_choices` are those of
+/// all quote requests.
 fn describe_without_switch(
-    wish: WishView,
+    quote_request: QuoteRequestView,
     schedule: &JobSchedule,
-    mailboxes: &[WishMailbox],
+    mailboxes: &[QuoteRequestMailbox],
     unposted_choices: &[ChoicePost],
-) -> WishJson {
+) -> QuoteRequestJson {
     let posted_at = mailboxes
         .iter()
-        .filter(|mailbox| mailbox.wish == wish.id && mailbox.state != MailboxState::ToPost)
+        .filter(|mailbox| {
+            mailbox.quote_request == quote_request.id && mailbox.state != MailboxState::ToPost
+        })
         .map(|mailbox| mailbox.relay.url.to_string())
         .collect();
 
     let mut waits_for = Vec::new();
-    for (relay, is_posted) in &wish.relays {
+    for (relay, is_posted) in &quote_request.relays {
         if !is_posted {
-            let error = schedule.last_error(wish.id, relay, JobKind::Post);
+            let error = schedule.last_error(quote_request.id, relay, JobKind::Post);
             waits_for.push(RelayUseJson::new(relay, error.as_ref().map(problem_code)));
         }
     }
 
     let unposted_count = unposted_choices
         .iter()
-        .filter(|choice| choice.wish == wish.id)
+        .filter(|choice| choice.quote_request == quote_request.id)
         .count();
 
-    WishJson {
-        intent: wish.id.to_full_string(),
-        category: wish.category.into(),
-        area: wish
+    QuoteRequestJson {
+        quote_request: quote_request.id.to_full_string(),
+        category: quote_request.category.into(),
+        area: quote_request
             .area
             .as_ref()
             .map(ToString::to_string)
             .unwrap_or_default(),
-        until: Time(wish.until),
-        state: wish.state.into(),
-        max: highest_price(&wish).map(Into::into),
+        until: Time(quote_request.until),
+        state: quote_request.state.into(),
+        max: highest_price(&quote_request).map(Into::into),
         relays: posted_at,
         waits_for,
-        sent_to: wish.sent.iter().map(|sent| sent.peer.clone()).collect(),
-        choice: wish
+        sent_to: quote_request
+            .sent
+            .iter()
+            .map(|sent| sent.peer.clone())
+            .collect(),
+        choice: quote_request
             .deal
             .as_ref()
             .map(|deal| describe_choice(deal, unposted_count)),
         switch: None,
-        terms: wish.terms,
-        text: wish.text,
+        terms: quote_request.terms,
+        text: quote_request.text,
     }
 }
 
@@ -238,15 +253,15 @@ fn describe_choice(deal: &DealView, unposted_count: usize) -> ChoiceJson {
 }
 
 /// The value of [`ChoiceJson::because`] for a failed choice.
-fn deal_failure_code(failure: &wishes::DealFailure) -> &'static str {
+fn deal_failure_code(failure: &quote_requests::DealFailure) -> &'static str {
     match failure {
-        wishes::DealFailure::Cancelled => ChoiceJson::CANCELLED,
-        wishes::DealFailure::OfferEnded => "ended",
-        wishes::DealFailure::TermsDeclined => "declined",
-        wishes::DealFailure::SellerGone => "gone",
-        wishes::DealFailure::CannotLend => "impossible",
-        wishes::DealFailure::TimedOut => "late",
-        wishes::DealFailure::Unproven => "unproven",
+        quote_requests::DealFailure::Cancelled => ChoiceJson::CANCELLED,
+        quote_requests::DealFailure::OfferEnded => "ended",
+        quote_requests::DealFailure::TermsDeclined => "declined",
+        quote_requests::DealFailure::SellerGone => "gone",
+        quote_requests::DealFailure::CannotLend => "impossible",
+        quote_requests::DealFailure::TimedOut => "late",
+        quote_requests::DealFailure::Unproven => "unproven",
     }
 }
 

@@ -88,7 +88,7 @@ async fn load_yearly_renewal(
 ) -> Reply<Option<Day>> {
     let subject = NoteSubject {
         contract,
-        wish: None,
+        quote_request: None,
     };
     let note = contract_notes::load_notes(api, books, &[subject])
         .await?

@@ -33,7 +33,10 @@ use crate::{
     store::{Ledger, Store},
     tests::{
         HOME, ROUND, Stall, World, link,
-        posts::{OFFERS, START, WISHES, key, offer, secret, wish, wish_with, withdrawal},
+        posts::{
+            OFFERS, QUOTE_REQUESTS, START, key, offer, quote_request, quote_request_with, secret,
+            withdrawal,
+        },
         until, url,
     },
 };
@@ -60,11 +63,11 @@ impl Evil {
             .key
             .parse()
             .unwrap();
-        topics.add(board_topic(WISHES).hash());
+        topics.add(board_topic(QUOTE_REQUESTS).hash());
         swarm
             .behaviour_mut()
             .gossip
-            .subscribe(&board_topic(WISHES))
+            .subscribe(&board_topic(QUOTE_REQUESTS))
             .unwrap();
         swarm.behaviour_mut().linked.allow_peer(peer);
         swarm
@@ -84,7 +87,7 @@ impl Evil {
             loop {
                 tokio::select! {
                     Some(order) = ordered.recv() => match order {
-                        Some(bytes) => drop(swarm.behaviour_mut().gossip.publish(board_topic(WISHES), bytes)),
+                        Some(bytes) => drop(swarm.behaviour_mut().gossip.publish(board_topic(QUOTE_REQUESTS), bytes)),
                         None => _ = swarm.behaviour_mut().catch_up.send_request(&peer, Request::News.encode()),
                     },
                     event = swarm.select_next_some() => match event {
@@ -177,7 +180,7 @@ fn posted(origin: &str, board: &str, post: &[u8]) -> Vec<u8> {
 
 fn closing(post: &[u8]) -> Content {
     Content::Closing {
-        wish: Post::id(post),
+        quote_request: Post::id(post),
         until: START.after(7 * DAY),
     }
 }
@@ -188,22 +191,22 @@ async fn gossip_alone_carries_a_notice_out_in_and_onward() {
     let one = world.relay("one").await;
     let two = world.relay("two").await;
     let (evil, ()) = tokio::join!(Evil::linked_with(&world, &one), link(&one, &two));
-    let ours = wish(1, &["one"]);
-    let theirs = wish(2, &["evil"]);
-    one.wish(&secret(1), &ours, HOME).await.unwrap();
+    let ours = quote_request(1, &["one"]);
+    let theirs = quote_request(2, &["evil"]);
+    one.quote_request(&secret(1), &ours, HOME).await.unwrap();
     world.pass(ROUND);
-    until("our own wish", async || evil.has_heard(&ours)).await;
+    until("our own quote request", async || evil.has_heard(&ours)).await;
     evil.orders
-        .send(Some(posted("evil", WISHES, &theirs)))
+        .send(Some(posted("evil", QUOTE_REQUESTS, &theirs)))
         .unwrap();
-    two.shows(WISHES, &[&ours, &theirs]).await;
+    two.shows(QUOTE_REQUESTS, &[&ours, &theirs]).await;
 
-    // Catching up may be quicker for one wish, which is then not forwarded.
+    // Catching up may be quicker for one quote request, which is then not forwarded.
     let mut onward = Vec::new();
     let is_forwarded = async || {
         let number = 3 + onward.len();
-        onward.push(wish(number, &["two"]));
-        two.wish(
+        onward.push(quote_request(number, &["two"]));
+        two.quote_request(
             &secret(number),
             &onward[number - 3],
             &format!("2001:db8:{number}::"),
@@ -213,7 +216,7 @@ async fn gossip_alone_carries_a_notice_out_in_and_onward() {
         world.pass(ROUND);
         onward.iter().any(|post| evil.has_heard(post))
     };
-    until("a wish from two links away", is_forwarded).await;
+    until("a quote request from two links away", is_forwarded).await;
 }
 
 #[tokio::test]
@@ -235,7 +238,7 @@ async fn only_the_first_copy_of_a_notice_counts_as_stored() {
         url("evil"),
         Arc::default(),
     );
-    let bytes = posted("evil", WISHES, &wish(1, &["evil"]));
+    let bytes = posted("evil", QUOTE_REQUESTS, &quote_request(1, &["evil"]));
     assert_eq!(
         intake.ingest(&[&bytes, &bytes]).await.unwrap(),
         [Verdict::Stored, Verdict::Known]
@@ -248,10 +251,10 @@ async fn gossip_under_another_boards_topic_is_invalid() {
     let world = Arc::<World>::default();
     let one = world.relay("one").await;
     let evil = Evil::linked_with(&world, &one).await;
-    let ours = wish(1, &["one"]);
-    one.wish(&secret(1), &ours, HOME).await.unwrap();
+    let ours = quote_request(1, &["one"]);
+    one.quote_request(&secret(1), &ours, HOME).await.unwrap();
     world.pass(ROUND);
-    until("our own wish", async || evil.has_heard(&ours)).await;
+    until("our own quote request", async || evil.has_heard(&ours)).await;
     for number in 0..INVALID_MAX {
         evil.orders
             .send(Some(posted(
@@ -272,54 +275,58 @@ async fn no_lie_of_a_linked_relay_reaches_a_board_or_takes_anything_off_it() {
     let one = world.relay("one").await;
     let two = world.relay("two").await;
     let (evil, ()) = tokio::join!(Evil::linked_with(&world, &one), link(&one, &two));
-    let honest = wish(1, &["two"]);
-    let shared = wish(2, &["evil", "two"]);
+    let honest = quote_request(1, &["two"]);
+    let shared = quote_request(2, &["evil", "two"]);
     for (number, post) in [(1, &honest), (2, &shared)] {
-        two.wish(&secret(number), post, HOME).await.unwrap();
+        two.quote_request(&secret(number), post, HOME)
+            .await
+            .unwrap();
     }
 
     world.pass(ROUND);
-    one.shows(WISHES, &[&honest, &shared]).await;
+    one.shows(QUOTE_REQUESTS, &[&honest, &shared]).await;
     locked(&world.sites).insert("fake.example".to_owned(), CheckResult::NotNamed);
-    let mut altered = posted("evil", WISHES, &wish(3, &["evil"]));
+    let mut altered = posted("evil", QUOTE_REQUESTS, &quote_request(3, &["evil"]));
     *altered.last_mut().unwrap() ^= 1;
-    let post = |relays: &[&str]| Content::Post(wish(4, relays));
-    let last = wish(9, &["evil"]);
+    let post = |relays: &[&str]| Content::Post(quote_request(4, relays));
+    let last = quote_request(9, &["evil"]);
     evil.says([
         altered,
-        notice("two", "evil", WISHES, post(&["two"])),
-        notice("one", "evil", WISHES, post(&["one"])),
-        notice("nowhere", "evil", WISHES, post(&["nowhere"])),
-        notice("two", "evil", WISHES, closing(&honest)),
-        notice("evil", "evil", WISHES, closing(&honest)),
-        notice("evil", "evil", WISHES, closing(&shared)),
+        notice("two", "evil", QUOTE_REQUESTS, post(&["two"])),
+        notice("one", "evil", QUOTE_REQUESTS, post(&["one"])),
+        notice("nowhere", "evil", QUOTE_REQUESTS, post(&["nowhere"])),
+        notice("two", "evil", QUOTE_REQUESTS, closing(&honest)),
+        notice("evil", "evil", QUOTE_REQUESTS, closing(&honest)),
+        notice("evil", "evil", QUOTE_REQUESTS, closing(&shared)),
         notice(
             "evil",
             "evil",
-            WISHES,
+            QUOTE_REQUESTS,
             Content::Closing {
-                wish: [0; 16],
+                quote_request: [0; 16],
                 until: Timestamp::NEVER,
             },
         ),
-        posted("evil", WISHES, &wish(5, &["two"])),
-        posted("evil", "wishes/bank/FR", &wish(6, &["evil"])),
+        posted("evil", QUOTE_REQUESTS, &quote_request(5, &["two"])),
+        posted("evil", "wishes/bank/FR", &quote_request(6, &["evil"])),
         posted(
             "evil",
-            WISHES,
-            &wish_with(7, &["evil"], |need| need.last_day = 20_000),
+            QUOTE_REQUESTS,
+            &quote_request_with(7, &["evil"], |need| need.last_day = 20_000),
         ),
         posted(
             "evil",
-            WISHES,
-            &wish_with(8, &["evil"], |need| need.last_day = u16::MAX),
+            QUOTE_REQUESTS,
+            &quote_request_with(8, &["evil"], |need| need.last_day = u16::MAX),
         ),
         posted("evil", OFFERS, &offer("fake.example", "Night", 0)),
-        posted("evil", WISHES, &last),
+        posted("evil", QUOTE_REQUESTS, &last),
     ]);
 
     for relay in [&one, &two] {
-        relay.shows(WISHES, &[&honest, &shared, &last]).await;
+        relay
+            .shows(QUOTE_REQUESTS, &[&honest, &shared, &last])
+            .await;
         assert!(
             relay.board(OFFERS).await.is_empty() && relay.board("wishes/bank/FR").await.is_empty()
         );
@@ -331,12 +338,12 @@ async fn a_replay_revives_nothing_in_whichever_order_it_comes() {
     let world = Arc::<World>::default();
     let mut one = world.relay("one").await;
     let evil = Evil::linked_with(&world, &one).await;
-    let [first, second, last] = [1, 2, 3].map(|number| wish(number, &["evil"]));
+    let [first, second, last] = [1, 2, 3].map(|number| quote_request(number, &["evil"]));
     let [old, new, withdrawn] =
         [("A", 0), ("A", 1), ("B", 0)].map(|(name, at)| offer("volt.example", name, at));
-    let close = |post| notice("evil", "evil", WISHES, closing(post));
+    let close = |post| notice("evil", "evil", QUOTE_REQUESTS, closing(post));
     evil.says([
-        posted("evil", WISHES, &first),
+        posted("evil", QUOTE_REQUESTS, &first),
         close(&first),
         close(&second),
         posted("evil", OFFERS, &new),
@@ -351,19 +358,19 @@ async fn a_replay_revives_nothing_in_whichever_order_it_comes() {
     let replayed = [
         (OFFERS, &old),
         (OFFERS, &withdrawn),
-        (WISHES, &first),
-        (WISHES, &second),
-        (WISHES, &last),
+        (QUOTE_REQUESTS, &first),
+        (QUOTE_REQUESTS, &second),
+        (QUOTE_REQUESTS, &last),
     ];
     evil.says(replayed.map(|(board, post)| posted("evil", board, post)));
-    one.shows(WISHES, &[&last]).await;
+    one.shows(QUOTE_REQUESTS, &[&last]).await;
     assert_eq!(one.board(OFFERS).await, [new]);
 }
 
 #[tokio::test]
 async fn a_flood_fills_only_the_shares_of_its_origins_and_its_link() {
     let world = Arc::<World>::default();
-    // Each of two links gets 256 KiB, and an origin a quarter of that: 24 wishes.
+    // Each of two links gets 256 KiB, and an origin a quarter of that: 24 quote requests.
     let one = world
         .relay_with("one", |config| config.size_max_bytes = 1 << 20)
         .await;
@@ -371,7 +378,7 @@ async fn a_flood_fills_only_the_shares_of_its_origins_and_its_link() {
     let (evil, ()) = tokio::join!(Evil::linked_with(&world, &one), link(&one, &two));
     let flood = |origin: &str| {
         (0..30)
-            .map(|number| posted(origin, WISHES, &wish(number, &[origin])))
+            .map(|number| posted(origin, QUOTE_REQUESTS, &quote_request(number, &[origin])))
             .collect::<Vec<_>>()
     };
 
@@ -379,19 +386,22 @@ async fn a_flood_fills_only_the_shares_of_its_origins_and_its_link() {
         evil.says([notice(
             "evil",
             "evil",
-            WISHES,
-            closing(&wish(name.len(), &["evil"])),
+            QUOTE_REQUESTS,
+            closing(&quote_request(name.len(), &["evil"])),
         )]);
         until("the closing", async || {
-            !one.board(WISHES)
+            !one.board(QUOTE_REQUESTS)
                 .await
-                .contains(&wish(name.len(), &["evil"]))
+                .contains(&quote_request(name.len(), &["evil"]))
         })
         .await;
-        one.board(WISHES).await.len()
+        one.board(QUOTE_REQUESTS).await.len()
     };
     evil.says(flood("evil"));
-    until("the flood", async || !one.board(WISHES).await.is_empty()).await;
+    until("the flood", async || {
+        !one.board(QUOTE_REQUESTS).await.is_empty()
+    })
+    .await;
     assert_eq!(marked("a").await, 23);
 
     for origin in ["a", "b", "c", "d", "e"] {
@@ -400,20 +410,20 @@ async fn a_flood_fills_only_the_shares_of_its_origins_and_its_link() {
     }
     assert!((90..=96).contains(&marked("ab").await));
 
-    let near = wish(1, &["two"]);
-    let own = wish(2, &["one"]);
-    two.wish(&secret(1), &near, HOME).await.unwrap();
-    one.wish(&secret(2), &own, HOME).await.unwrap();
+    let near = quote_request(1, &["two"]);
+    let own = quote_request(2, &["one"]);
+    two.quote_request(&secret(1), &near, HOME).await.unwrap();
+    one.quote_request(&secret(2), &own, HOME).await.unwrap();
     world.pass(ROUND);
     let has_both = async || {
-        one.board(WISHES)
+        one.board(QUOTE_REQUESTS)
             .await
             .iter()
             .filter(|body| [&near, &own].contains(body))
             .count()
             == 2
     };
-    until("the honest wishes", has_both).await;
+    until("the honest quote requests", has_both).await;
 }
 
 #[tokio::test]
@@ -423,11 +433,18 @@ async fn one_domain_makes_only_a_few_origins_and_junk_cuts_a_link_off() {
     let evil = Evil::linked_with(&world, &one).await;
     for origin in (0..8).map(|number| format!("m{number}.many")) {
         register(&world, &origin, "");
-        evil.says([posted(&origin, WISHES, &wish(0, &[&origin]))]);
+        evil.says([posted(
+            &origin,
+            QUOTE_REQUESTS,
+            &quote_request(0, &[&origin]),
+        )]);
     }
     evil.says(vec![b"\x01\0junk".to_vec(); INVALID_MAX]);
     one.awaits_link(&url("evil"), LinkState::Unreachable).await;
-    assert_eq!(one.board(WISHES).await.len() as u64, ORIGINS_A_DOMAIN);
+    assert_eq!(
+        one.board(QUOTE_REQUESTS).await.len() as u64,
+        ORIGINS_A_DOMAIN
+    );
 }
 
 #[tokio::test]

@@ -112,7 +112,7 @@ impl Server {
         Ok(answer.body)
     }
 
-    /// Reads mailboxes that are watched for this one request, such as that of a wish.
+    /// Reads mailboxes that are watched for this one request, such as that of a quote request.
     async fn read_once(
         &self,
         mailboxes: NamedMailboxes,

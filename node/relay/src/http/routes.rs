@@ -351,8 +351,8 @@ impl Server {
         self.json_body(&Posted { id }, from)
     }
 
-    /// Posts a wish, an offer or a withdrawal. A wish needs `owned_mailbox`, whose secret came with
-    /// it.
+    /// Posts a quote request, an offer or a withdrawal. A quote request needs `owned_mailbox`,
+    /// whose secret came with it.
     async fn post_to_board(
         &self,
         board: Board,
@@ -370,8 +370,8 @@ impl Server {
         }
 
         let work = move |ledger: &mut Ledger| match &post {
-            Post::Wish(wish) => ledger.post_wish(
-                wish,
+            Post::QuoteRequest(quote_request) => ledger.post_quote_request(
+                quote_request,
                 &entry,
                 &body,
                 owned_mailbox.ok_or(Refusal::Forbidden)?,

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use allod_protocol::model::relay::{RelayUrl, WishId};
+use allod_protocol::model::relay::{QuoteRequestId, RelayUrl};
 
 use super::ledger::Ledger;
 use crate::refusal::{Refusal, RequestResult};
@@ -12,7 +12,7 @@ use crate::refusal::{Refusal, RequestResult};
 pub enum Ban {
     /// The offers and quotes of this domain and of all below it.
     Domain(String),
-    Wish(WishId),
+    QuoteRequest(QuoteRequestId),
     /// All that was posted at this other market.
     Origin(RelayUrl),
 }
@@ -21,7 +21,7 @@ impl fmt::Display for Ban {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Domain(domain) => domain.fmt(f),
-            Self::Wish(id) => id.fmt(f),
+            Self::QuoteRequest(id) => id.fmt(f),
             Self::Origin(url) => url.fmt(f),
         }
     }
@@ -41,8 +41,8 @@ impl Ledger {
                     self.execute(&format!("DELETE FROM messages WHERE {IN_DOMAIN}"), [domain])?;
                 Ok(offers + quotes)
             }
-            Ban::Wish(id) => {
-                self.close_wish(*id.as_bytes())?;
+            Ban::QuoteRequest(id) => {
+                self.close_quote_request(*id.as_bytes())?;
                 self.remove_notices("domain IS NULL AND id = ?", [id.as_bytes()])
             }
             Ban::Origin(url) => self.remove_notices("origin = ?", [url.as_str()]),
@@ -64,22 +64,25 @@ impl Ledger {
         self.query_column("SELECT name FROM bans", [])
     }
 
-    /// The known wishes whose written ids begin with this text.
-    pub(crate) fn find_wishes_by_prefix(&self, text: &str) -> RequestResult<Vec<WishId>> {
-        let Some(bytes) = WishId::parse_prefix(text) else {
+    /// The known quote requests whose written ids begin with this text.
+    pub(crate) fn find_quote_requests_by_prefix(
+        &self,
+        text: &str,
+    ) -> RequestResult<Vec<QuoteRequestId>> {
+        let Some(bytes) = QuoteRequestId::parse_prefix(text) else {
             return Ok(Vec::new());
         };
-        // Only a wish's notice has no seller's domain.
+        // Only a quote request's notice has no seller's domain.
         let sql = "SELECT DISTINCT id FROM notices \
             WHERE domain IS NULL AND substr(id, 1, length(?1)) = ?1";
         let ids: Vec<[u8; 16]> = self.query_column(sql, [bytes])?;
-        let ids = ids.into_iter().map(WishId::from);
+        let ids = ids.into_iter().map(QuoteRequestId::from);
         Ok(ids
             .filter(|id| id.to_full_string().starts_with(text))
             .collect())
     }
 
-    /// Refuses a domain, a wish or a market, in its written form, if it is banned.
+    /// Refuses a domain, a quote request or a market, in its written form, if it is banned.
     pub(crate) fn check_not_banned(&self, name: &str) -> RequestResult<()> {
         if self.query_number("SELECT count(*) FROM bans WHERE name = ?", [name])? == 0 {
             Ok(())

@@ -1,16 +1,16 @@
 //! The boards: each origin's notices, and the one listing that readers see of them.
 //!
-//! A wish is listed while the copy of any of its origins is open, and only an origin's own closing
-//! ends its copy. Of a seller's offers and withdrawals of one name, the latest wins, whichever
-//! origin brought it. A closing or a withdrawal is kept until the message that it ended would have
-//! expired, which for a seller means the longest life of any offer.
+//! A quote request is listed while the copy of any of its origins is open, and only an origin's own
+//! closing ends its copy. Of a seller's offers and withdrawals of one name, the latest wins,
+//! whichever origin brought it. A closing or a withdrawal is kept until the message that it ended
+//! would have expired, which for a seller means the longest life of any offer.
 
 use std::cmp::Ordering;
 
 use allod_core::relay::json::{BoardPage, PAGE_MAX};
 use allod_protocol::model::{
     codec::Coded,
-    relay::{Board, RelayUrl, WishId},
+    relay::{Board, QuoteRequestId, RelayUrl},
 };
 use data_encoding::HEXLOWER;
 use rusqlite::{Params, params};
@@ -106,11 +106,11 @@ impl Ledger {
         let signed = notice.encode();
         let weight = signed.len() + (1 + gone_count as usize) * WEIGHT_MIN_BYTES;
 
-        // What ends a stored message needs no space, and a wish of our own was checked when it was
-        // posted.
+        // What ends a stored message needs no space, and a quote request of our own was checked
+        // when it was posted.
         let ends_stored_message = !entry.is_open() && replaces;
-        let is_own_wish = via.is_none() && entry.seller.is_none();
-        if !ends_stored_message && !is_own_wish {
+        let is_own_quote_request = via.is_none() && entry.seller.is_none();
+        if !ends_stored_message && !is_own_quote_request {
             self.require_free_space()?;
             if let Some(via) = via {
                 self.check_share(via, origin, weight as u64)?;
@@ -147,9 +147,9 @@ impl Ledger {
         Ok(true)
     }
 
-    /// Loads the stored notices that compete with a new entry for its slot, which is one wish or
-    /// one named offer of a seller. A seller's messages compete across origins, and a wish's only
-    /// within one.
+    /// Loads the stored notices that compete with a new entry for its slot, which is one quote
+    /// request or one named offer of a seller. A seller's messages compete across origins, and a
+    /// quote request's only within one.
     fn load_rivals(
         &self,
         board: &str,
@@ -252,8 +252,9 @@ impl Ledger {
         .sign(&self.key)
     }
 
-    /// Takes the wishes and offers that the SQL `condition` selects off their boards, and returns
-    /// how many there were. Their rows stay without a body. An even rank means a wish or an offer.
+    /// Takes the quote requests and offers that the SQL `condition` selects off their boards, and
+    /// returns how many there were. Their rows stay without a body. An even rank means a quote
+    /// request or an offer.
     pub(super) fn remove_notices(
         &self,
         condition: &str,
@@ -275,8 +276,9 @@ impl Ledger {
     }
 
     /// Updates what readers of a board see for one slot, after its notices have changed. The item
-    /// that was listed is marked as gone, and the slot's open wish or offer (even rank, with a
-    /// body) is listed instead. Both get new positions, so that readers with a cursor see them.
+    /// that was listed is marked as gone, and the slot's open quote request or offer (even rank,
+    /// with a body) is listed instead. Both get new positions, so that readers with a cursor see
+    /// them.
     fn update_listing(&self, board: &str, slot: [u8; 16]) -> RequestResult<()> {
         let sql = "SELECT id, until FROM notices \
             WHERE board = ? AND slot = ? AND rank % 2 = 0 AND signed IS NOT NULL";
@@ -305,14 +307,14 @@ impl Ledger {
         Ok(())
     }
 
-    /// Refuses an entry whose origin, seller or wish is banned. The closing of a banned wish
-    /// passes.
+    /// Refuses an entry whose origin, seller or quote request is banned. The closing of a banned
+    /// quote request passes.
     fn check_entry_not_banned(&self, entry: &BoardEntry, origin: &str) -> RequestResult<()> {
         self.check_not_banned(origin)?;
         match &entry.seller {
             Some(claim) => self.check_domain_not_banned(&claim.domain),
             None if entry.is_open() => {
-                self.check_not_banned(&WishId::from(entry.id).to_full_string())
+                self.check_not_banned(&QuoteRequestId::from(entry.id).to_full_string())
             }
             None => Ok(()),
         }

@@ -90,7 +90,7 @@ impl Ledger {
         head: Option<FrameHead>,
         (id, body): ([u8; 16], Vec<u8>),
     ) -> RequestResult<()> {
-        self.reject_wish_mailbox(to)?;
+        self.reject_quote_request_mailbox(to)?;
         self.require_mailbox(to)?;
 
         let now = self.now();

@@ -42,8 +42,8 @@ pub(crate) const FILE: &str = "relay.sqlite";
 const FORMAT: i64 = 2;
 /// How long the relay and an operator's command wait for each other.
 const BUSY_WAIT: Duration = Duration::from_secs(20);
-/// `secure_delete` overwrites what is removed, so that the file does not keep closed wishes and old
-/// messages.
+/// `secure_delete` overwrites what is removed, so that the file does not keep closed quote requests
+/// and old messages.
 const SETTINGS: &str =
     "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON;
     PRAGMA secure_delete = ON; PRAGMA cache_size = -16384; PRAGMA journal_size_limit = 16777216;
@@ -82,7 +82,7 @@ pub(crate) struct Ledger {
 
 /// What each address has used today.
 pub(super) struct DailyQuotas {
-    pub(super) wishes: AddressQuota,
+    pub(super) quote_requests: AddressQuota,
     pub(super) choices: AddressQuota,
     pub(super) mailboxes: AddressQuota,
     pub(super) frame_bytes: AddressQuota,
@@ -110,7 +110,7 @@ impl DailyQuotas {
     fn new() -> Self {
         let quota = AddressQuota::new;
         Self {
-            wishes: quota(limits::WISHES_A_DAY, DAY),
+            quote_requests: quota(limits::QUOTE_REQUESTS_A_DAY, DAY),
             choices: quota(limits::CHOICES_A_DAY, DAY),
             mailboxes: quota(limits::MAILBOXES_A_DAY, DAY),
             frame_bytes: quota(limits::FRAME_BYTES_A_DAY, DAY),
@@ -282,7 +282,7 @@ impl Ledger {
         let stale = to_sql_millis(self.now().before(PROOF_STALE));
         let tables = [
             ("messages", "seq", "until", now),
-            ("wishes", "id", "until", now),
+            ("quote_requests", "id", "until", now),
             ("notices", "seq", "kept_until", now),
             ("listings", "seq", "until", now),
             ("origins", "url", "checked", stale),

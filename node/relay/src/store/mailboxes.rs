@@ -12,7 +12,7 @@ use super::ledger::{Ledger, registered_name, to_sql_millis};
 use crate::{
     limits::{
         CHOICE_LIFE, KEPT_GRACE_BYTES, KEPT_LIFE, MAILBOX_BYTES, QUOTE_GRACE, QUOTES_A_MAILBOX,
-        QUOTES_A_WISH, SLOTS_A_MAILBOX, weight,
+        QUOTES_A_QUOTE_REQUEST, SLOTS_A_MAILBOX, weight,
     },
     notice::seller_claim,
     quota::ClientAddress,
@@ -101,13 +101,13 @@ impl Ledger {
         Ok(())
     }
 
-    /// Removes a mailbox with all that it holds, and closes its wish. The mailbox of a listed wish
-    /// answers others as before until the round, or anybody could find the second of the closing by
-    /// posting to it.
+    /// Removes a mailbox with all that it holds, and closes its quote request. The mailbox of a
+    /// listed quote request answers others as before until the round, or anybody could find the
+    /// second of the closing by posting to it.
     pub(crate) fn close_mailbox(&mut self, name: MailboxName) -> RequestResult<()> {
-        self.close_wish_by_mailbox(name)?;
+        self.close_quote_request_by_mailbox(name)?;
 
-        let sql = "SELECT count(*) FROM wishes WHERE mailbox = ? AND state = 'closing'";
+        let sql = "SELECT count(*) FROM quote_requests WHERE mailbox = ? AND state = 'closing'";
         let awaits_round = self.query_number(sql, [name.0])? > 0;
         if awaits_round {
             self.execute(
@@ -142,7 +142,7 @@ impl Ledger {
             _ => return Err(Refusal::Malformed("This message is for a board.")),
         };
         if kind != MessageKind::Quote {
-            self.reject_wish_mailbox(to)?;
+            self.reject_quote_request_mailbox(to)?;
         }
         self.require_mailbox(to)?;
 
@@ -268,15 +268,19 @@ impl Ledger {
             .ok_or(NO_MAILBOX)
     }
 
-    /// Refuses a mailbox that belongs to a wish, since that takes only quotes. The refusal is the
-    /// same whether the wish is open or closed.
-    pub(super) fn reject_wish_mailbox(&self, name: MailboxName) -> RequestResult<()> {
-        let is_free =
-            self.query_number("SELECT count(*) FROM wishes WHERE mailbox = ?", [name.0])? == 0;
+    /// Refuses a mailbox that belongs to a quote request, since that takes only quotes. The refusal
+    /// is the same whether the quote request is open or closed.
+    pub(super) fn reject_quote_request_mailbox(&self, name: MailboxName) -> RequestResult<()> {
+        let is_free = self.query_number(
+            "SELECT count(*) FROM quote_requests WHERE mailbox = ?",
+            [name.0],
+        )? == 0;
         if is_free {
             Ok(())
         } else {
-            Err(Refusal::Malformed("A wish's mailbox takes only quotes."))
+            Err(Refusal::Malformed(
+                "A quote request's mailbox takes only quotes.",
+            ))
         }
     }
 
@@ -338,14 +342,16 @@ impl Ledger {
         self.daily.bytes.charge(from, weight(body), self.now())
     }
 
-    /// When a quote expires. It refuses a banned seller, and a wish that is not open.
+    /// When a quote expires. It refuses a banned seller, and a quote request that is not open.
     fn quote_expiry(&self, to: MailboxName, quote: &Quote) -> RequestResult<Timestamp> {
         self.check_domain_not_banned(&quote.seller.domain)?;
-        Ok(self.open_wish_expiry(to, &quote.wish)?.after(QUOTE_GRACE))
+        Ok(self
+            .open_quote_request_expiry(to, &quote.quote_request)?
+            .after(QUOTE_GRACE))
     }
 
-    /// Checks the limits on quotes for one wish, and that the seller's domain has confirmed its
-    /// key.
+    /// Checks the limits on quotes for one quote request, and that the seller's domain has
+    /// confirmed its key.
     fn check_quote(&self, to: MailboxName, quote: &Quote) -> RequestResult<()> {
         let sellers: Vec<String> = self.query_column(
             "SELECT domain FROM messages WHERE mailbox = ? AND kind = ?",
@@ -354,7 +360,7 @@ impl Ledger {
         let same_seller = sellers
             .iter()
             .filter(|domain| registered_name(domain) == registered_name(&quote.seller.domain));
-        QUOTES_A_WISH.check_total(same_seller.count() as u64 + 1)?;
+        QUOTES_A_QUOTE_REQUEST.check_total(same_seller.count() as u64 + 1)?;
         QUOTES_A_MAILBOX.check_total(sellers.len() as u64 + 1)?;
         self.check_proven(&seller_claim(&quote.seller))
     }

@@ -35,11 +35,11 @@ impl Ledger {
     }
 
     /// Flags the mailboxes as restored, so that each reads as missing until its owner opens it
-    /// again. The mailboxes of wishes are left out, since they take no revocation. Returns how many
-    /// mailboxes are flagged.
+    /// again. The mailboxes of quote requests are left out, since they take no revocation. Returns
+    /// how many mailboxes are flagged.
     pub(crate) fn note_restore(&mut self) -> RequestResult<u64> {
         let mark = "INSERT OR IGNORE INTO restored_mailboxes
-            SELECT name FROM mailboxes WHERE name NOT IN (SELECT mailbox FROM wishes)";
+            SELECT name FROM mailboxes WHERE name NOT IN (SELECT mailbox FROM quote_requests)";
         self.execute(mark, [])?;
         let count =
             "INSERT INTO restores VALUES (0, 1) ON CONFLICT DO UPDATE SET count = count + 1";

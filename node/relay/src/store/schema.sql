@@ -28,8 +28,8 @@ CREATE INDEX messages_by_kind ON messages (mailbox, kind, until, weight);
 CREATE UNIQUE INDEX messages_by_slot ON messages (mailbox, kind, slot);
 CREATE INDEX messages_by_until ON messages (until);
 
--- The wishes that were posted here. They are ordered by id, so the table does not tell which came first.
-CREATE TABLE wishes (
+-- The quote requests that were posted here. They are ordered by id, so the table does not tell which came first.
+CREATE TABLE quote_requests (
     id BLOB PRIMARY KEY,
     mailbox BLOB NOT NULL,
     board TEXT NOT NULL,
@@ -37,9 +37,9 @@ CREATE TABLE wishes (
     state TEXT NOT NULL CHECK (state IN ('waiting', 'released', 'closing', 'closed')),
     body BLOB
 ) WITHOUT ROWID;
-CREATE INDEX wishes_by_mailbox ON wishes (mailbox);
-CREATE INDEX wishes_by_until ON wishes (until);
-CREATE INDEX wishes_due ON wishes (state) WHERE state IN ('waiting', 'closing');
+CREATE INDEX quote_requests_by_mailbox ON quote_requests (mailbox);
+CREATE INDEX quote_requests_by_until ON quote_requests (until);
+CREATE INDEX quote_requests_due ON quote_requests (state) WHERE state IN ('waiting', 'closing');
 
 -- Each origin's last word about each slot. A row without `signed` was removed here, and is only remembered.
 CREATE TABLE notices (
@@ -101,7 +101,7 @@ CREATE TABLE sellers (
 ) WITHOUT ROWID;
 CREATE INDEX sellers_by_due ON sellers (due);
 
--- A domain, a wish's id in its written form, or an origin's address.
+-- A domain, a quote request's id in its written form, or an origin's address.
 CREATE TABLE bans (name TEXT PRIMARY KEY) WITHOUT ROWID;
 
 -- `state` is missing until the running relay has seen the link, and `trying` until it knows.

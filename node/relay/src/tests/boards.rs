@@ -1,9 +1,9 @@
-//! Wishes and offers on the boards of one market.
+//! Quote requests and offers on the boards of one market.
 
 use allod_protocol::{model::relay::Category, wire::post::Post};
 
 use super::{
-    posts::{forgery, offer, offer_for, secret, wish, wish_with, withdrawal},
+    posts::{forgery, offer, offer_for, quote_request, quote_request_with, secret, withdrawal},
     *,
 };
 use crate::{Ban, limits::DAY};
@@ -13,90 +13,105 @@ fn id(body: &[u8]) -> String {
 }
 
 #[tokio::test]
-async fn a_wish_needs_the_secret_of_its_open_mailbox_here_its_own_board_and_a_lifetime() {
+async fn a_quote_request_needs_the_secret_of_its_open_mailbox_here_its_own_board_and_a_lifetime() {
     let relay = Arc::<World>::default().relay("one").await;
     let mine = secret(1);
-    let good = wish(1, &["one"]);
-    let route = format!("POST boards/{WISHES}");
+    let good = quote_request(1, &["one"]);
+    let route = format!("POST boards/{QUOTE_REQUESTS}");
     assert_eq!(relay.call(&route, "", &good).await, refused("forbidden"));
     assert_eq!(
         relay.call(&route, &headers(Some(&mine), HOME), &good).await,
         refused("not_found")
     );
     assert_eq!(
-        relay.wish(&secret(2), &good, HOME).await,
+        relay.quote_request(&secret(2), &good, HOME).await,
         refused("forbidden")
     );
 
     for bad in [
-        wish(1, &["two"]),
-        wish_with(1, &["one"], |need| need.category = Category::Bank),
-        wish_with(1, &["one"], |need| need.last_day = 20_799),
-        wish_with(1, &["one"], |need| need.last_day = 20_831),
+        quote_request(1, &["two"]),
+        quote_request_with(1, &["one"], |need| need.category = Category::Bank),
+        quote_request_with(1, &["one"], |need| need.last_day = 20_799),
+        quote_request_with(1, &["one"], |need| need.last_day = 20_831),
     ] {
-        assert_eq!(relay.wish(&mine, &bad, HOME).await, refused("malformed"));
+        assert_eq!(
+            relay.quote_request(&mine, &bad, HOME).await,
+            refused("malformed")
+        );
     }
 
     relay
-        .wish(
+        .quote_request(
             &mine,
-            &wish_with(1, &["one"], |need| need.last_day = 20_830),
+            &quote_request_with(1, &["one"], |need| need.last_day = 20_830),
             HOME,
         )
         .await
         .unwrap();
-    assert_eq!(relay.wish(&mine, &good, HOME).await, refused("malformed"));
+    assert_eq!(
+        relay.quote_request(&mine, &good, HOME).await,
+        refused("malformed")
+    );
 }
 
 #[tokio::test]
-async fn wishes_and_closings_appear_with_the_round_shuffled_and_a_replay_revives_nothing() {
+async fn quote_requests_and_closings_appear_with_the_round_shuffled_and_a_replay_revives_nothing() {
     let world = Arc::<World>::default();
     let mut relay = world.relay("one").await;
-    let wishes: Vec<_> = (0..20).map(|number| wish(number, &["one"])).collect();
-    let before = relay.page(WISHES, "").await;
+    let quote_requests: Vec<_> = (0..20)
+        .map(|number| quote_request(number, &["one"]))
+        .collect();
+    let before = relay.page(QUOTE_REQUESTS, "").await;
     for number in (0..20).chain([0]) {
         assert_eq!(
             relay
-                .wish(&secret(number), &wishes[number], HOME)
+                .quote_request(&secret(number), &quote_requests[number], HOME)
                 .await
                 .unwrap()["id"],
-            id(&wishes[number])
+            id(&quote_requests[number])
         );
     }
     assert_eq!(
-        relay.wish(&secret(20), &wish(20, &["one"]), HOME).await,
-        refused("wishes_a_day")
+        relay
+            .quote_request(&secret(20), &quote_request(20, &["one"]), HOME)
+            .await,
+        refused("quote_requests_a_day")
     );
 
     relay.close(&secret(19)).await;
     relay.stop().await;
     relay.start().await;
-    assert_eq!(relay.page(WISHES, "").await, before);
+    assert_eq!(relay.page(QUOTE_REQUESTS, "").await, before);
 
     world.pass(ROUND);
     relay
-        .shows(WISHES, &wishes[..19].iter().collect::<Vec<_>>())
+        .shows(
+            QUOTE_REQUESTS,
+            &quote_requests[..19].iter().collect::<Vec<_>>(),
+        )
         .await;
-    assert_ne!(relay.board(WISHES).await, wishes[..19]);
+    assert_ne!(relay.board(QUOTE_REQUESTS).await, quote_requests[..19]);
 
-    let page = relay.page(WISHES, &before.next).await;
+    let page = relay.page(QUOTE_REQUESTS, &before.next).await;
     relay.close(&secret(0)).await;
-    assert!(page.gone.is_empty() && relay.page(WISHES, &page.next).await.gone.is_empty());
+    assert!(page.gone.is_empty() && relay.page(QUOTE_REQUESTS, &page.next).await.gone.is_empty());
 
     world.pass(ROUND);
     until("the closing", async || {
-        relay.page(WISHES, &page.next).await.gone == [id(&wishes[0])]
+        relay.page(QUOTE_REQUESTS, &page.next).await.gone == [id(&quote_requests[0])]
     })
     .await;
     for number in [0, 19] {
         assert_eq!(
-            relay.wish(&secret(number), &wishes[number], HOME).await,
+            relay
+                .quote_request(&secret(number), &quote_requests[number], HOME)
+                .await,
             refused("over")
         );
     }
 
     world.pass(7 * DAY);
-    assert!(relay.board(WISHES).await.is_empty());
+    assert!(relay.board(QUOTE_REQUESTS).await.is_empty());
 }
 
 #[tokio::test]
@@ -147,11 +162,13 @@ async fn the_latest_word_of_a_seller_about_a_name_counts() {
         .unwrap();
     world.pass(2 * ROUND);
     relay
-        .wish(&secret(1), &wish(1, &["one"]), HOME)
+        .quote_request(&secret(1), &quote_request(1, &["one"]), HOME)
         .await
         .unwrap();
     world.pass(ROUND);
-    relay.shows(WISHES, &[&wish(1, &["one"])]).await;
+    relay
+        .shows(QUOTE_REQUESTS, &[&quote_request(1, &["one"])])
+        .await;
     assert_eq!(relay.offer(&rival).await, refused("over"));
 }
 
@@ -324,34 +341,39 @@ async fn a_ban_takes_hold_while_the_relay_serves() {
     let relay = world.relay("one").await;
     let bad = offer("www.volt.example", "A", 0);
     let good = offer("revolt.example", "A", 0);
-    let wished = wish(1, &["one"]);
+    let wished = quote_request(1, &["one"]);
     for post in [&bad, &good] {
         relay.offer(post).await.unwrap();
     }
 
-    relay.wish(&secret(1), &wished, HOME).await.unwrap();
+    relay
+        .quote_request(&secret(1), &wished, HOME)
+        .await
+        .unwrap();
     world.pass(ROUND);
-    relay.shows(WISHES, &[&wished]).await;
+    relay.shows(QUOTE_REQUESTS, &[&wished]).await;
     let mut operator = relay.operator();
     let cursor = relay.page(OFFERS, "").await.next;
     let domain = Ban::Domain("volt.example".to_owned());
-    let wish_id = allod_protocol::model::relay::WishId::from(Post::id(&wished));
+    let quote_request_id = allod_protocol::model::relay::QuoteRequestId::from(Post::id(&wished));
     assert_eq!(
-        operator.find_wishes_by_prefix(&wish_id.short()).unwrap(),
-        [wish_id]
+        operator
+            .find_quote_requests_by_prefix(&quote_request_id.short())
+            .unwrap(),
+        [quote_request_id]
     );
     assert_eq!(
         (
             operator.ban(&domain).unwrap(),
-            operator.ban(&Ban::Wish(wish_id)).unwrap()
+            operator.ban(&Ban::QuoteRequest(quote_request_id)).unwrap()
         ),
         (1, 1)
     );
     assert_eq!(relay.page(OFFERS, &cursor).await.gone, [id(&bad)]);
-    assert!(relay.board(WISHES).await.is_empty());
+    assert!(relay.board(QUOTE_REQUESTS).await.is_empty());
     assert_eq!(relay.offer(&bad).await, refused("banned"));
     assert_eq!(
-        relay.wish(&secret(1), &wished, HOME).await,
+        relay.quote_request(&secret(1), &wished, HOME).await,
         refused("banned")
     );
     assert!(operator.lift_ban(&domain).unwrap());

@@ -3,7 +3,7 @@
 use allod_protocol::model::relay::Category;
 
 use super::{
-    posts::{offer, secret, wish, withdrawal},
+    posts::{offer, quote_request, secret, withdrawal},
     *,
 };
 use crate::Ban;
@@ -46,13 +46,13 @@ async fn all_travels_over_two_links_also_what_came_while_the_middle_was_away() {
     let mut two = world.relay("two").await;
     let three = world.relay("three").await;
     tokio::join!(link(&one, &two), link(&two, &three));
-    let first = wish(1, &["one"]);
-    let second = wish(2, &["one"]);
+    let first = quote_request(1, &["one"]);
+    let second = quote_request(2, &["one"]);
     let night = offer("volt.example", "Night", 0);
-    one.wish(&secret(1), &first, HOME).await.unwrap();
+    one.quote_request(&secret(1), &first, HOME).await.unwrap();
     three.offer(&night).await.unwrap();
     world.pass(ROUND);
-    three.shows(WISHES, &[&first]).await;
+    three.shows(QUOTE_REQUESTS, &[&first]).await;
     one.shows(OFFERS, &[&night]).await;
     assert_eq!(
         *locked(&world.strangers),
@@ -66,41 +66,41 @@ async fn all_travels_over_two_links_also_what_came_while_the_middle_was_away() {
 
     two.stop().await;
     one.close(&secret(1)).await;
-    one.wish(&secret(2), &second, HOME).await.unwrap();
+    one.quote_request(&secret(2), &second, HOME).await.unwrap();
     one.offer(&withdrawal("volt.example", "Night", 1))
         .await
         .unwrap();
     world.pass(ROUND);
-    one.shows(WISHES, &[&second]).await;
+    one.shows(QUOTE_REQUESTS, &[&second]).await;
     two.start().await;
-    three.shows(WISHES, &[&second]).await;
+    three.shows(QUOTE_REQUESTS, &[&second]).await;
     three.shows(OFFERS, &[]).await;
 }
 
 #[tokio::test]
-async fn a_wish_of_two_origins_is_listed_once_and_until_both_have_closed_it() {
+async fn a_quote_request_of_two_origins_is_listed_once_and_until_both_have_closed_it() {
     let world = Arc::<World>::default();
     let one = world.relay("one").await;
     let two = world.relay("two").await;
     link(&one, &two).await;
-    let both = wish(1, &["one", "two"]);
-    let later = wish(2, &["one"]);
-    let last = wish(3, &["two"]);
+    let both = quote_request(1, &["one", "two"]);
+    let later = quote_request(2, &["one"]);
+    let last = quote_request(3, &["two"]);
     for relay in [&one, &two] {
-        relay.wish(&secret(1), &both, HOME).await.unwrap();
+        relay.quote_request(&secret(1), &both, HOME).await.unwrap();
     }
 
-    two.wish(&secret(3), &last, HOME).await.unwrap();
+    two.quote_request(&secret(3), &last, HOME).await.unwrap();
     world.pass(ROUND);
-    one.shows(WISHES, &[&both, &last]).await;
-    two.shows(WISHES, &[&both, &last]).await;
+    one.shows(QUOTE_REQUESTS, &[&both, &last]).await;
+    two.shows(QUOTE_REQUESTS, &[&both, &last]).await;
     one.close(&secret(1)).await;
-    one.wish(&secret(2), &later, HOME).await.unwrap();
+    one.quote_request(&secret(2), &later, HOME).await.unwrap();
     world.pass(ROUND);
-    two.shows(WISHES, &[&both, &later, &last]).await;
+    two.shows(QUOTE_REQUESTS, &[&both, &later, &last]).await;
     two.close(&secret(1)).await;
     world.pass(ROUND);
-    one.shows(WISHES, &[&later, &last]).await;
+    one.shows(QUOTE_REQUESTS, &[&later, &last]).await;
 }
 
 #[tokio::test]
@@ -167,20 +167,20 @@ async fn a_relay_that_lost_its_disk_is_linked_again_under_its_new_key() {
     let mut one = world.relay("one").await;
     let two = world.relay("two").await;
     link(&one, &two).await;
-    let wished = wish(1, &["one"]);
-    one.wish(&secret(1), &wished, HOME).await.unwrap();
+    let wished = quote_request(1, &["one"]);
+    one.quote_request(&secret(1), &wished, HOME).await.unwrap();
     world.pass(ROUND);
-    two.shows(WISHES, &[&wished]).await;
+    two.shows(QUOTE_REQUESTS, &[&wished]).await;
     one.stop().await;
     std::fs::remove_dir_all(&one.config.home).unwrap();
     one.start().await;
     link(&one, &two).await;
-    one.wish(&secret(1), &wished, HOME).await.unwrap();
+    one.quote_request(&secret(1), &wished, HOME).await.unwrap();
     world.pass(ROUND);
-    one.shows(WISHES, &[&wished]).await;
+    one.shows(QUOTE_REQUESTS, &[&wished]).await;
     one.close(&secret(1)).await;
     world.pass(ROUND);
-    two.shows(WISHES, &[]).await;
+    two.shows(QUOTE_REQUESTS, &[]).await;
 }
 
 #[tokio::test]

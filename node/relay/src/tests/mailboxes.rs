@@ -1,7 +1,7 @@
 //! Mailboxes, their limits, and the port.
 
 use super::{
-    posts::{choice, frame, kept, quote, secret, wish},
+    posts::{choice, frame, kept, quote, quote_request, secret},
     *,
 };
 use crate::{RelayError, limits::DAY};
@@ -114,8 +114,8 @@ async fn a_cursor_of_a_lost_disk_starts_over() {
     let (_, mut relay, mine) = with_a_mailbox().await;
     relay.post(&mine, &choice(1), HOME).await.unwrap();
     let cursor = relay.read(&mine, "").await.1;
-    let board = relay.page(WISHES, "").await;
-    assert!(!board.restarted && !relay.page(WISHES, &board.next).await.restarted);
+    let board = relay.page(QUOTE_REQUESTS, "").await;
+    assert!(!board.restarted && !relay.page(QUOTE_REQUESTS, &board.next).await.restarted);
 
     relay.stop().await;
     std::fs::remove_dir_all(&relay.config.home).unwrap();
@@ -124,7 +124,7 @@ async fn a_cursor_of_a_lost_disk_starts_over() {
 
     relay.post(&mine, &choice(2), HOME).await.unwrap();
     assert_eq!(relay.read(&mine, &cursor).await.0, [choice(2)]);
-    assert!(relay.page(WISHES, &board.next).await.restarted);
+    assert!(relay.page(QUOTE_REQUESTS, &board.next).await.restarted);
 }
 
 #[tokio::test]
@@ -311,7 +311,7 @@ async fn a_full_relay_keeps_what_it_has_and_still_takes_what_ends_something() {
     let (world, mut relay, mine) = with_a_mailbox().await;
     relay.post(&mine, &kept(1, b"lent"), HOME).await.unwrap();
     relay
-        .wish(&secret(1), &wish(1, &["one"]), HOME)
+        .quote_request(&secret(1), &quote_request(1, &["one"]), HOME)
         .await
         .unwrap();
     relay.stop().await;
@@ -338,10 +338,12 @@ async fn a_full_relay_keeps_what_it_has_and_still_takes_what_ends_something() {
     );
 
     world.pass(ROUND);
-    relay.shows(WISHES, &[&wish(1, &["one"])]).await;
+    relay
+        .shows(QUOTE_REQUESTS, &[&quote_request(1, &["one"])])
+        .await;
     relay.close(&secret(1)).await;
     world.pass(ROUND);
-    relay.shows(WISHES, &[]).await;
+    relay.shows(QUOTE_REQUESTS, &[]).await;
 }
 
 #[tokio::test]
@@ -425,11 +427,11 @@ async fn one_address_calls_and_pairs_at_a_mailbox_only_so_often_and_others_still
 }
 
 #[tokio::test]
-async fn a_quote_goes_only_to_the_mailbox_of_its_open_wish_within_the_limits() {
+async fn a_quote_goes_only_to_the_mailbox_of_its_open_quote_request_within_the_limits() {
     let (world, relay, other) = with_a_mailbox().await;
     let mine = secret(1);
-    let wished = wish(1, &["one"]);
-    relay.wish(&mine, &wished, HOME).await.unwrap();
+    let wished = quote_request(1, &["one"]);
+    relay.quote_request(&mine, &wished, HOME).await.unwrap();
     assert_eq!(
         relay
             .post(&other, &quote("volt.example", &wished, 0), HOME)
@@ -462,7 +464,7 @@ async fn a_quote_goes_only_to_the_mailbox_of_its_open_wish_within_the_limits() {
         relay
             .post(&mine, &quote("www.volt.example", &wished, 3), HOME)
             .await,
-        refused("quotes_a_wish")
+        refused("quotes_a_quote_request")
     );
 
     for number in 3..100 {
@@ -510,10 +512,10 @@ async fn a_wishs_mailbox_answers_strangers_the_same_until_the_round_tells_of_the
     let world = Arc::<World>::default();
     let relay = world.relay("one").await;
     let mine = secret(1);
-    let wished = wish(1, &["one"]);
-    relay.wish(&mine, &wished, HOME).await.unwrap();
+    let wished = quote_request(1, &["one"]);
+    relay.quote_request(&mine, &wished, HOME).await.unwrap();
     world.pass(ROUND);
-    relay.shows(WISHES, &[&wished]).await;
+    relay.shows(QUOTE_REQUESTS, &[&wished]).await;
     for number in 0..3 {
         relay
             .post(&mine, &quote("volt.example", &wished, number), HOME)
@@ -529,7 +531,7 @@ async fn a_wishs_mailbox_answers_strangers_the_same_until_the_round_tells_of_the
             relay
                 .post(&mine, &quote("volt.example", &wished, 3), HOME)
                 .await,
-            refused("quotes_a_wish")
+            refused("quotes_a_quote_request")
         );
 
         relay
@@ -550,7 +552,7 @@ async fn a_wishs_mailbox_answers_strangers_the_same_until_the_round_tells_of_the
     );
 
     world.pass(ROUND);
-    relay.shows(WISHES, &[]).await;
+    relay.shows(QUOTE_REQUESTS, &[]).await;
     assert_eq!(
         relay
             .post(&mine, &quote("watt.example", &wished, 2), HOME)
@@ -597,7 +599,7 @@ async fn the_port_answers_browsers_and_refuses_what_is_too_large_unread() {
     );
     assert_eq!(relay.post(&mine, b"junk", HOME).await, refused("malformed"));
     assert_eq!(
-        relay.post(&mine, &wish(0, &["one"]), HOME).await,
+        relay.post(&mine, &quote_request(0, &["one"]), HOME).await,
         refused("malformed")
     );
     assert_eq!(

@@ -13,7 +13,8 @@ use allod_protocol::{
     wire::{
         offer::{Offer, Price},
         post::{
-            Envelope, Inbox, Need, Post, Quote, SellerSignature, SignedOffer, Wish, Withdrawal,
+            Envelope, Inbox, Need, Post, Quote, QuoteRequest, SellerSignature, SignedOffer,
+            Withdrawal,
         },
     },
 };
@@ -23,7 +24,7 @@ use crate::limits::DAY;
 
 /// A midnight.
 pub(crate) const START: Timestamp = Timestamp::from_millis(20_800 * 86_400_000);
-pub(crate) const WISHES: &str = "wishes/energy/FR";
+pub(crate) const QUOTE_REQUESTS: &str = "wishes/energy/FR";
 pub(crate) const OFFERS: &str = "offers/energy/FR";
 
 pub(crate) fn secret(number: usize) -> MailboxSecret {
@@ -35,14 +36,18 @@ pub(crate) fn key(name: &str) -> SigningIdentity {
     SigningIdentity::from_bytes(&sha256(&[name.as_bytes()]))
 }
 
-/// A wish for a week, with the mailbox of this number at these relays.
-pub(crate) fn wish(number: usize, relays: &[&str]) -> Vec<u8> {
-    wish_with(number, relays, |_| ())
+/// A quote request for a week, with the mailbox of this number at these relays.
+pub(crate) fn quote_request(number: usize, relays: &[&str]) -> Vec<u8> {
+    quote_request_with(number, relays, |_| ())
 }
 
-pub(crate) fn wish_with(number: usize, relays: &[&str], change: impl FnOnce(&mut Need)) -> Vec<u8> {
+pub(crate) fn quote_request_with(
+    number: usize,
+    relays: &[&str],
+    change: impl FnOnce(&mut Need),
+) -> Vec<u8> {
     let area = Area::parse("FR-69").unwrap();
-    let says = format!("wish number {number}");
+    let says = format!("quote request number {number}");
     let mut need = Need {
         category: Category::Energy,
         area,
@@ -51,7 +56,7 @@ pub(crate) fn wish_with(number: usize, relays: &[&str], change: impl FnOnce(&mut
         says,
     };
     change(&mut need);
-    Post::Wish(Wish {
+    Post::QuoteRequest(QuoteRequest {
         need,
         inbox: inbox(number, relays),
     })
@@ -90,17 +95,17 @@ pub(crate) fn offer_for(valid: Duration, domain: &str, name: &str, issued_s: u64
         terms: Vec::new(),
     };
     let inbox = inbox(0, &["one"]);
-    let wish = None;
+    let quote_request = None;
     let seller = seller(
         domain,
         SignedOffer::SIGNATURE_DOMAIN,
-        &(&offer, &inbox, &wish),
+        &(&offer, &inbox, &quote_request),
     );
 
     Post::Offer(Box::new(SignedOffer {
         offer,
         inbox,
-        wish,
+        quote_request,
         seller,
     }))
     .encode()
@@ -129,12 +134,16 @@ pub(crate) fn withdrawal(domain: &str, name: &str, at_s: u64) -> Vec<u8> {
     .encode()
 }
 
-pub(crate) fn quote(domain: &str, wish: &[u8], number: usize) -> Vec<u8> {
-    let wish = Post::hash(wish);
+pub(crate) fn quote(domain: &str, quote_request: &[u8], number: usize) -> Vec<u8> {
+    let quote_request = Post::hash(quote_request);
     let envelope = envelope(number);
-    let seller = seller(domain, Quote::SIGNATURE_DOMAIN, &(&wish, &envelope));
+    let seller = seller(
+        domain,
+        Quote::SIGNATURE_DOMAIN,
+        &(&quote_request, &envelope),
+    );
     Post::Quote(Quote {
-        wish,
+        quote_request,
         envelope,
         seller,
     })

@@ -26,18 +26,26 @@ fn notices() -> Vec<(&'static str, Vec<u8>, bool)> {
         }
         .sign(&key("one"))
     };
-    let body = posts::wish(1, &["one"]);
+    let body = posts::quote_request(1, &["one"]);
     let closing = Content::Closing {
-        wish: Post::id(&body),
+        quote_request: Post::id(&body),
         until: START,
     };
-    let wish = Content::Post(body);
-    let mut moved = signed("one", WISHES, &closing);
+    let quote_request = Content::Post(body);
+    let mut moved = signed("one", QUOTE_REQUESTS, &closing);
     moved.statement.origin = url("two");
 
     vec![
-        ("a wish", signed("one", WISHES, &wish).encode(), true),
-        ("a closing", signed("one", WISHES, &closing).encode(), true),
+        (
+            "a quote request",
+            signed("one", QUOTE_REQUESTS, &quote_request).encode(),
+            true,
+        ),
+        (
+            "a closing",
+            signed("one", QUOTE_REQUESTS, &closing).encode(),
+            true,
+        ),
         ("another origin than was signed", moved.encode(), false),
         (
             "a closing on a board of offers",
@@ -51,7 +59,7 @@ fn notices() -> Vec<(&'static str, Vec<u8>, bool)> {
         ),
         (
             "a byte too many",
-            [signed("one", WISHES, &closing).encode(), vec![0]].concat(),
+            [signed("one", QUOTE_REQUESTS, &closing).encode(), vec![0]].concat(),
             false,
         ),
     ]

@@ -4,7 +4,7 @@ use crate::{
     engine::{EngineState, mailboxes},
     exchanges::{
         offers,
-        wishes::{self, DealContext},
+        quote_requests::{self, DealContext},
     },
     model::{
         id::{GrantId, InvitationId},
@@ -40,15 +40,15 @@ impl DealContext for EngineState {
 }
 
 impl EngineState {
-    /// Chooses an offer for a wish. The reply says whether all that the offer needs is lent
-    /// already. If the seller is a peer, the reply waits for the delivery to it.
+    /// Chooses an offer for a quote request. The reply says whether all that the offer needs is
+    /// lent already. If the seller is a peer, the reply waits for the delivery to it.
     pub(super) fn choose_offer(
         &mut self,
         tx: &mut Tx<'_>,
         ticket: Ticket,
         choice: ChooseOffer,
     ) -> StepResult<()> {
-        let (seller, is_lent) = wishes::choose(tx, self, choice)?;
+        let (seller, is_lent) = quote_requests::choose(tx, self, choice)?;
         let mut deliveries = Vec::new();
         if let Some(id) = seller {
             let peer = Relationship::load(tx, id)?;

@@ -429,7 +429,7 @@ impl EngineState {
         relationship.state = PeerState::Closed;
         relationship.save(tx);
         crate::exchanges::rights::parcel::send_withheld_parts(tx, &relationship)?;
-        crate::exchanges::wishes::handle_closed(tx, &relationship)?;
+        crate::exchanges::quote_requests::handle_closed(tx, &relationship)?;
         crate::exchanges::devices::handle_closed_by_us(tx, &relationship)?;
 
         let deliveries = vec![self.revocation_delivery(tx, &relationship)?];

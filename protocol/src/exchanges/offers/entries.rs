@@ -1,12 +1,12 @@
-//! The bodies of the entries about wishes and offers, and the payload of a wish.
+//! The bodies of the entries about quote requests and offers, and the payload of a quote request.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{
         codec::Coded,
-        limits::WISH_BYTES,
-        relay::{Area, Category, ComputedAnswer, OfferId, WishId},
+        limits::QUOTE_REQUEST_BYTES,
+        relay::{Area, Category, ComputedAnswer, OfferId, QuoteRequestId},
         value::Scalar,
     },
     sharing::clauses::{TermsText, is_within_limits},
@@ -16,11 +16,11 @@ use crate::{
     },
 };
 
-/// A person asks a company for a quote. Its payload is a [`WishPayload`].
+/// A person asks a company for a quote. Its payload is a [`QuoteRequestPayload`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Wished {
+pub struct QuoteRequestSent {
     /// It is drawn for this company alone.
-    pub wish: WishId,
+    pub quote_request: QuoteRequestId,
     /// What kind of thing is wanted.
     pub category: Category,
     /// Where it is wanted.
@@ -31,25 +31,26 @@ pub struct Wished {
     pub terms: Vec<Clause>,
 }
 
-/// What a wish reveals about its owner. It is a payload, so that it is in no log once the wish has
-/// ended.
+/// What a quote request reveals about its owner. It is a payload, so that it is in no log once the
+/// quote request has ended.
 #[derive(Debug, Default, Serialize, Deserialize)]
-pub struct WishPayload {
+pub struct QuoteRequestPayload {
     /// The computed answers that the person chose to reveal, with their values.
     pub tells: Vec<(ComputedAnswer, Scalar)>,
-    /// The person's own description of the wish.
+    /// The person's own description of the quote request.
     pub says: String,
 }
 
-impl Coded for WishPayload {
-    const MAX_BYTES: usize = WISH_BYTES;
+impl Coded for QuoteRequestPayload {
+    const MAX_BYTES: usize = QUOTE_REQUEST_BYTES;
 }
 
-/// A wish is over. It gives no reason, so a company that lost does not learn that another won.
+/// A quote request is over. It gives no reason, so a company that lost does not learn that another
+/// won.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct WishEnded {
-    /// The id under which this company knows the wish.
-    pub wish: WishId,
+pub struct QuoteRequestEnded {
+    /// The id under which this company knows the quote request.
+    pub quote_request: QuoteRequestId,
 }
 
 /// The categories in which a person wants a company's standing offers from now on, in strictly
@@ -65,10 +66,10 @@ pub struct Followed {
 pub struct Offered {
     /// The company's id for it.
     pub id: OfferId,
-    /// The wish that it answers, if it is a quote.
-    pub wish: Option<WishId>,
-    /// Whether the company signs that wish's terms when the quote is chosen.
-    pub takes_wish_terms: bool,
+    /// The quote request that it answers, if it is a quote.
+    pub quote_request: Option<QuoteRequestId>,
+    /// Whether the company signs that quote request's terms when the quote is chosen.
+    pub takes_quote_request_terms: bool,
     /// What is offered.
     pub offer: Offer,
 }
@@ -89,7 +90,7 @@ pub struct Chosen {
     pub stands: bool,
 }
 
-impl WithinLimits for Wished {
+impl WithinLimits for QuoteRequestSent {
     fn is_within_limits(&self) -> bool {
         is_within_limits(&TermsText {
             salt: [0; 16],
@@ -107,11 +108,12 @@ impl WithinLimits for Followed {
 
 impl WithinLimits for Offered {
     fn is_within_limits(&self) -> bool {
-        self.offer.is_within_limits() && (self.wish.is_some() || !self.takes_wish_terms)
+        self.offer.is_within_limits()
+            && (self.quote_request.is_some() || !self.takes_quote_request_terms)
     }
 }
 
-impl WithinLimits for WishEnded {
+impl WithinLimits for QuoteRequestEnded {
     fn is_within_limits(&self) -> bool {
         true
     }

@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use super::{
     entries::{Followed, Offered, Withdrawn},
     own::{OwnOffer, STANDING_MAX},
-    peer_wish::PeerWish,
+    peer_quote_request::PeerQuoteRequest,
 };
 use crate::{
     model::{
@@ -204,8 +204,8 @@ impl Following {
         {
             let body = Offered {
                 id: own.id,
-                wish: None,
-                takes_wish_terms: false,
+                quote_request: None,
+                takes_quote_request_terms: false,
                 offer: own.offer.clone(),
             };
             ignore_peer_too_old(log::append(tx, peer, &body, None))?;
@@ -438,25 +438,27 @@ impl EntryHandler for Followed {
 }
 
 impl EntryHandler for Offered {
-    /// The wish that it answers.
-    type Row = Option<PeerWish>;
+    /// The quote request that it answers.
+    type Row = Option<PeerQuoteRequest>;
     const LINES: LogMessages = &[("log-offered", &["name"]), ("log-quoted", &["name"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    /// Accepts only what the user asked for, within the limits: a quote for an open wish of ours,
-    /// or a standing offer in a category that we follow. Returns `Some(Some(wish))` for a quote,
-    /// and `Some(None)` for a standing offer.
+    /// Accepts only what the user asked for, within the limits: a quote for an open quote request
+    /// of ours, or a standing offer in a category that we follow. Returns
+    /// `Some(Some(quote_request))` for a quote, and `Some(None)` for a standing offer.
     fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
         let category = self.offer.category;
-        if let Some(id) = self.wish {
-            let accepts_quote = |wish: &PeerWish| {
-                wish.quotes.len() < QUOTES_PER_SELLER_MAX
-                    && wish.quotes.iter().all(|quote| quote.id != self.id)
+        if let Some(id) = self.quote_request {
+            let accepts_quote = |quote_request: &PeerQuoteRequest| {
+                quote_request.quotes.len() < QUOTES_PER_SELLER_MAX
+                    && quote_request.quotes.iter().all(|quote| quote.id != self.id)
             };
-            let wish = PeerWish::find(tx, peer.id, id)?;
-            return Ok(wish
-                .filter(|wish| {
-                    wish.is_ours() && wish.need.category == category && accepts_quote(wish)
+            let quote_request = PeerQuoteRequest::find(tx, peer.id, id)?;
+            return Ok(quote_request
+                .filter(|quote_request| {
+                    quote_request.is_ours()
+                        && quote_request.need.category == category
+                        && accepts_quote(quote_request)
                 })
                 .map(Some));
         }
@@ -470,14 +472,14 @@ impl EntryHandler for Offered {
 
     fn apply(
         entry: &Authorized<Self>,
-        wish: Self::Row,
+        quote_request: Self::Row,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        match wish {
-            Some(mut wish) => {
-                wish.quotes.push(entry.body().clone());
-                wish.save(tx);
+        match quote_request {
+            Some(mut quote_request) => {
+                quote_request.quotes.push(entry.body().clone());
+                quote_request.save(tx);
             }
             None => tx.put(
                 &received_offers_key(peer.id).join(entry.body().id.as_bytes()),
@@ -490,7 +492,7 @@ impl EntryHandler for Offered {
     }
 
     fn log_line(&self, _: &LogContext<'_, '_>) -> StoreResult<LogLine> {
-        let line = match self.wish {
+        let line = match self.quote_request {
             Some(_) => LogLine::new("log-quoted"),
             None => LogLine::new("log-offered"),
         };
@@ -499,21 +501,25 @@ impl EntryHandler for Offered {
 }
 
 impl EntryHandler for Withdrawn {
-    /// The wish whose quote it is.
-    type Row = Option<PeerWish>;
+    /// The quote request whose quote it is.
+    type Row = Option<PeerQuoteRequest>;
     const LINES: LogMessages = &[("log-offer-withdrawn", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    /// Accepts the withdrawal of an offer that we have from this peer. Returns `Some(Some(wish))`
-    /// for a quote, and `Some(None)` for a standing offer.
+    /// Accepts the withdrawal of an offer that we have from this peer. Returns
+    /// `Some(Some(quote_request))` for a quote, and `Some(None)` for a standing offer.
     fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
         if tx.has(&received_offers_key(peer.id).join(self.offer.as_bytes()))? {
             return Ok(Some(None));
         }
-        let has_quote = |wish: &PeerWish| {
-            wish.is_ours() && wish.quotes.iter().any(|quote| quote.id == self.offer)
+        let has_quote = |quote_request: &PeerQuoteRequest| {
+            quote_request.is_ours()
+                && quote_request
+                    .quotes
+                    .iter()
+                    .any(|quote| quote.id == self.offer)
         };
-        Ok(PeerWish::load_open_with(tx, peer.id)?
+        Ok(PeerQuoteRequest::load_open_with(tx, peer.id)?
             .into_iter()
             .find(has_quote)
             .map(Some))
@@ -521,15 +527,15 @@ impl EntryHandler for Withdrawn {
 
     fn apply(
         entry: &Authorized<Self>,
-        wish: Self::Row,
+        quote_request: Self::Row,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
         let id = entry.body().offer;
-        match wish {
-            Some(mut wish) => {
-                wish.quotes.retain(|quote| quote.id != id);
-                wish.save(tx);
+        match quote_request {
+            Some(mut quote_request) => {
+                quote_request.quotes.retain(|quote| quote.id != id);
+                quote_request.save(tx);
             }
             None => tx.delete(&received_offers_key(peer.id).join(id.as_bytes())),
         }

@@ -10,7 +10,7 @@ use crate::{
         id::RelationshipId,
         limits::{CLOCK_AHEAD_MAX, STEP_WRITES_MAX},
         refusal::Refusal,
-        relay::{Area, Category, MailboxName, OfferId, RelayUrl, WishId},
+        relay::{Area, Category, MailboxName, OfferId, QuoteRequestId, RelayUrl},
         time::Timestamp,
     },
     peer::{domain::DomainClaim, subject},
@@ -54,12 +54,12 @@ pub enum Ending {
 pub enum Target {
     /// The board of offers of this category and country.
     Board(Category, Area),
-    /// The mailbox of a wish.
+    /// The mailbox of a quote request.
     Box(MailboxName),
 }
 
 /// The stored row of an offer or quote that we made. It is deleted a week after the offer and its
-/// wish have expired, or a year later if somebody chose it.
+/// quote request have expired, or a year later if somebody chose it.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct OwnOffer {
     pub(super) id: OfferId,
@@ -84,15 +84,15 @@ impl Coded for OwnOffer {}
 pub(super) enum Audience {
     /// A standing offer.
     Everybody,
-    /// A quote for a wish on a market's board.
-    Stranger { wish: WishId },
-    /// A quote for a connected customer's wish.
+    /// A quote for a quote request on a market's board.
+    Stranger { quote_request: QuoteRequestId },
+    /// A quote for a connected customer's quote request.
     Peer {
         relationship: RelationshipId,
-        wish: WishId,
-        /// The id of that wish that users see.
-        shown: WishId,
-        /// The wish's terms, if the quote takes them.
+        quote_request: QuoteRequestId,
+        /// The id of that quote request that users see.
+        shown: QuoteRequestId,
+        /// The quote request's terms, if the quote takes them.
         terms: Option<Vec<Clause>>,
     },
 }
@@ -175,7 +175,7 @@ pub(super) enum OfferIndex {
     Posts,
     /// An offer and a person who chose it, to the time.
     Choosers,
-    /// A board's wish and a quote for it.
+    /// A board's quote request and a quote for it.
     Quotes,
     /// The offers with something to post.
     Unposted,
@@ -203,13 +203,13 @@ fn issued_key(at: Timestamp) -> Key {
 impl OwnOffer {
     /// Validates a new offer and enters it in the indexes. The caller saves it.
     ///
-    /// For a quote, `wish_until` is the end of its wish. The quote is retained at least that long,
-    /// since it counts towards the limit of quotes for that wish.
+    /// For a quote, `quote_request_until` is the end of its quote request. The quote is retained at
+    /// least that long, since it counts towards the limit of quotes for that quote request.
     pub(super) fn create(
         tx: &mut Tx<'_>,
         mut offer: Offer,
         audience: Audience,
-        wish_until: Timestamp,
+        quote_request_until: Timestamp,
     ) -> StepResult<Self> {
         subject::require_company(tx)?;
         if offer.terms.is_empty() {
@@ -240,7 +240,13 @@ impl OwnOffer {
         }
 
         let id = OfferId::random(tx.rng);
-        Ok(Self::register(tx, id, offer, audience, wish_until)?)
+        Ok(Self::register(
+            tx,
+            id,
+            offer,
+            audience,
+            quote_request_until,
+        )?)
     }
 
     /// Returns our own row for a standing offer that another shard has validated and issued, and
@@ -270,10 +276,10 @@ impl OwnOffer {
         id: OfferId,
         offer: Offer,
         audience: Audience,
-        wish_until: Timestamp,
+        quote_request_until: Timestamp,
     ) -> StoreResult<Self> {
         SellerRow::update(tx, |shop| shop.stored_count += 1)?;
-        let retained_until = offer.until.max(wish_until).after(RETENTION);
+        let retained_until = offer.until.max(quote_request_until).after(RETENTION);
         tx.put(&issued_key(offer.issued), &id);
         let own = Self {
             id,
@@ -476,11 +482,11 @@ impl OwnOffer {
         for id in &self.post_ids {
             tx.delete(&OfferIndex::Posts.key().join(id.as_bytes()));
         }
-        if let Audience::Stranger { wish } = self.audience {
+        if let Audience::Stranger { quote_request } = self.audience {
             tx.delete(
                 &OfferIndex::Quotes
                     .key()
-                    .join(wish.as_bytes())
+                    .join(quote_request.as_bytes())
                     .join(self.id.as_bytes()),
             );
         }

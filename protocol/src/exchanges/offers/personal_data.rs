@@ -4,7 +4,7 @@
 //! None of it is a record, so an answer to their request about their data collects it here.
 
 use super::{
-    Following, PeerWish,
+    Following, PeerQuoteRequest,
     own::{OfferIndex, OwnOffer},
 };
 use crate::{
@@ -27,7 +27,7 @@ use crate::{
 /// One item of personal data that is not a record.
 #[derive(Debug)]
 pub(crate) enum PersonalItem {
-    Wish(Box<PeerWish>),
+    QuoteRequest(Box<PeerQuoteRequest>),
     Following(Following),
     Quote(Box<CustomerQuote>),
     Choice {
@@ -46,9 +46,9 @@ impl PersonalItem {
     /// Loads all that we hold of this person.
     pub(crate) fn load_all(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Self>> {
         let mut items = Vec::new();
-        for wish in PeerWish::load_open_with(tx, peer.id)? {
-            if !wish.is_ours() {
-                items.push(Self::Wish(wish.into()));
+        for quote_request in PeerQuoteRequest::load_open_with(tx, peer.id)? {
+            if !quote_request.is_ours() {
+                items.push(Self::QuoteRequest(quote_request.into()));
             }
         }
         for following in Following::load_open_with(tx, peer.id)? {
@@ -84,7 +84,9 @@ impl PersonalItem {
     /// request.
     pub(crate) fn kind_and_id(&self) -> (&'static str, String) {
         match self {
-            Self::Wish(wish) => ("quote_request", wish.shown_id.to_full_string()),
+            Self::QuoteRequest(quote_request) => {
+                ("quote_request", quote_request.shown_id.to_full_string())
+            }
             Self::Quote(quote) => ("quote", quote.0.id.to_full_string()),
             Self::Following(_) => ("followed_offers", "all".to_owned()),
             Self::Choice { offer, .. } => ("chosen_offer", offer.to_full_string()),
@@ -105,19 +107,22 @@ impl PersonalItem {
                     ("open_until", Value::from(offer.until)),
                 ]
             }
-            Self::Wish(wish) => {
-                let answers = wish
+            Self::QuoteRequest(quote_request) => {
+                let answers = quote_request
                     .need
                     .tells
                     .iter()
                     .map(|(answer, value)| format!("{}: {value}", answer.path()));
                 vec![
-                    ("category", Value::text(wish.need.category.as_str())),
-                    ("area", Value::text(wish.need.area.to_string())),
-                    ("description", Value::text(&wish.need.says)),
+                    (
+                        "category",
+                        Value::text(quote_request.need.category.as_str()),
+                    ),
+                    ("area", Value::text(quote_request.need.area.to_string())),
+                    ("description", Value::text(&quote_request.need.says)),
                     ("answers", text_list(answers)),
-                    ("received_at", Value::from(wish.at)),
-                    ("open_until", Value::from(wish.need.until())),
+                    ("received_at", Value::from(quote_request.at)),
+                    ("open_until", Value::from(quote_request.need.until())),
                 ]
             }
             Self::Following(row) => {
@@ -145,7 +150,7 @@ impl PersonalItem {
     pub(crate) fn erase(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         match self {
             Self::Message(stored) => stored.erase(tx),
-            Self::Wish(wish) => wish.remove(tx),
+            Self::QuoteRequest(quote_request) => quote_request.remove(tx),
             Self::Quote(quote) => quote.0.erase(tx),
             Self::Following(row) => row.remove(tx),
             Self::Choice { row, .. } => {
@@ -167,10 +172,10 @@ pub(crate) fn end_erased(
     peer: &Relationship,
     is_erased: impl Fn(&str) -> bool,
 ) -> StepResult<()> {
-    let wishes = PeerWish::load_open_with(tx, peer.id)?;
+    let quote_requests = PeerQuoteRequest::load_open_with(tx, peer.id)?;
     if is_erased("quote_request") {
-        for wish in wishes {
-            wish.end(tx, peer)?;
+        for quote_request in quote_requests {
+            quote_request.end(tx, peer)?;
         }
     }
 

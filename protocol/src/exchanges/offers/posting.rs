@@ -64,14 +64,14 @@ pub(super) fn sign_as_seller(
 }
 
 /// Signs an offer together with our inbox: the public key and the market mailboxes to which buyers
-/// send their choice. The inbox's secrets are created on first use. For a quote, `wish` is the hash
-/// of the wish.
+/// send their choice. The inbox's secrets are created on first use. For a quote, `quote_request` is
+/// the hash of the quote request.
 ///
 /// Returns `None` without a domain, or without a market at which we sell.
 pub(super) fn sign_offer(
     tx: &mut Tx<'_>,
     offer: Offer,
-    wish: Option<Hash>,
+    quote_request: Option<Hash>,
 ) -> StoreResult<Option<SignedOffer>> {
     let relays = selling_relays(tx)?;
     if relays.is_empty() {
@@ -92,12 +92,16 @@ pub(super) fn sign_offer(
             mailboxes: relays.into_iter().map(address).collect(),
         }
     })?;
-    let seller = sign_as_seller(tx, SignedOffer::SIGNATURE_DOMAIN, &(&offer, &inbox, &wish))?;
+    let seller = sign_as_seller(
+        tx,
+        SignedOffer::SIGNATURE_DOMAIN,
+        &(&offer, &inbox, &quote_request),
+    )?;
 
     Ok(seller.map(|seller| SignedOffer {
         offer,
         inbox,
-        wish,
+        quote_request,
         seller,
     }))
 }
@@ -325,8 +329,8 @@ fn pending_postings(tx: &Tx<'_>, own: &OwnOffer, own_relays: &[Relay]) -> Vec<Po
 
     let mut postings = Vec::new();
     for destination in &outgoing.destinations {
-        // A quote goes to the markets that its wish names. A board of a market that was removed
-        // gets nothing more.
+        // A quote goes to the markets that its quote request names. A board of a market that was
+        // removed gets nothing more.
         let is_quote = matches!(destination.to, Target::Box(_));
         let is_own_relay = own_relays
             .iter()
@@ -348,7 +352,8 @@ fn pending_postings(tx: &Tx<'_>, own: &OwnOffer, own_relays: &[Relay]) -> Vec<Po
 pub enum RecordPostResult {
     /// The market has stored it.
     Stored(Posting),
-    /// It will never take it, for example since the wish has ended. It is not tried there again.
+    /// It will never take it, for example since the quote request has ended. It is not tried there
+    /// again.
     Refused(Posting),
 }
 

@@ -1,7 +1,7 @@
-//! The wishes that a company can answer, and its quotes for them.
+//! The quote requests that a company can answer, and its quotes for them.
 
 use super::{
-    Offered, OwnOfferView, PeerWish,
+    Offered, OwnOfferView, PeerQuoteRequest,
     own::{Audience, Destination, OfferIndex, OutgoingPost, OwnOffer, Target},
     posting, to_view, to_views,
 };
@@ -10,7 +10,7 @@ use crate::{
         id::RelationshipId,
         limits::QUOTES_PER_SELLER_MAX,
         refusal::Refusal,
-        relay::{MailboxAddress, OfferId, WishId},
+        relay::{MailboxAddress, OfferId, QuoteRequestId},
         time::Timestamp,
     },
     peer::{
@@ -32,15 +32,15 @@ use crate::{
     wire::{
         extras::Clause,
         offer::Offer,
-        post::{Need, Post, Quote, Wish},
+        post::{Need, Post, Quote, QuoteRequest},
     },
 };
 
-/// A customer's open wish.
+/// A customer's open quote request.
 #[derive(Clone, Debug)]
-pub struct PeerWishView {
+pub struct PeerQuoteRequestView {
     /// The id that people see.
-    pub id: WishId,
+    pub id: QuoteRequestId,
     /// The customer's petname.
     pub peer: String,
     /// The relationship with the customer.
@@ -61,52 +61,58 @@ pub struct PeerWishView {
     pub quotes_left: usize,
 }
 
-/// Builds the company's view of a customer's wish, with whether we accept its terms and how many
-/// quotes we may still make.
-fn wish_view(tx: &Tx<'_>, wish: PeerWish) -> StepResult<PeerWishView> {
-    let terms_code = sets::code_of(&wish.terms);
+/// Builds the company's view of a customer's quote request, with whether we accept its terms and
+/// how many quotes we may still make.
+fn quote_request_view(
+    tx: &Tx<'_>,
+    quote_request: PeerQuoteRequest,
+) -> StepResult<PeerQuoteRequestView> {
+    let terms_code = sets::code_of(&quote_request.terms);
     let is_accepted = sets::load_accepted(tx)?
         .iter()
-        .any(|set| are_same(&set.clauses, &wish.terms));
-    Ok(PeerWishView {
-        id: wish.shown_id,
-        peer: Relationship::load(tx, wish.relationship)?.petname,
-        person: wish.relationship,
-        arrived: wish.at,
+        .any(|set| are_same(&set.clauses, &quote_request.terms));
+    Ok(PeerQuoteRequestView {
+        id: quote_request.shown_id,
+        peer: Relationship::load(tx, quote_request.relationship)?.petname,
+        person: quote_request.relationship,
+        arrived: quote_request.at,
         accepts_terms: is_accepted || terms_code.as_deref() == Some(BUILT_IN),
         terms_code,
-        quotes: wish.quotes.iter().map(|quote| quote.id).collect(),
-        quotes_left: QUOTES_PER_SELLER_MAX.saturating_sub(wish.quote_count.into()),
-        need: wish.need,
-        terms: wish.terms,
+        quotes: quote_request.quotes.iter().map(|quote| quote.id).collect(),
+        quotes_left: QUOTES_PER_SELLER_MAX.saturating_sub(quote_request.quote_count.into()),
+        need: quote_request.need,
+        terms: quote_request.terms,
     })
 }
 
-/// Whether this is a customer's wish that has not expired.
-fn is_open_incoming(tx: &Tx<'_>, wish: &PeerWish) -> bool {
-    !wish.is_ours() && tx.wall() < wish.need.until()
+/// Whether this is a customer's quote request that has not expired.
+fn is_open_incoming(tx: &Tx<'_>, quote_request: &PeerQuoteRequest) -> bool {
+    !quote_request.is_ours() && tx.wall() < quote_request.need.until()
 }
 
-/// Lists the open wishes of customers, grouped by customer. A page may be shorter than its limit
-/// and still have a next.
+/// Lists the open quote requests of customers, grouped by customer. A page may be shorter than its
+/// limit and still have a next.
 #[derive(Debug)]
-pub struct ListPeerWishes(pub Page);
+pub struct ListPeerQuoteRequests(pub Page);
 
-impl Task for ListPeerWishes {
-    type Output = Listing<PeerWishView>;
+impl Task for ListPeerQuoteRequests {
+    type Output = Listing<PeerQuoteRequestView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let Self(page) = self;
-        let prefix = PeerWish::key_prefix(CaseTable::Open);
+        let prefix = PeerQuoteRequest::key_prefix(CaseTable::Open);
         let after = page.after.as_deref().and_then(parse_cursor);
-        let rows = tx.scan::<PeerWish>(&prefix, after.as_ref(), page.limit.saturating_add(1))?;
+        let rows =
+            tx.scan::<PeerQuoteRequest>(&prefix, after.as_ref(), page.limit.saturating_add(1))?;
 
-        let Listing { items, next } =
-            page.collect(rows.into_iter().map(|(_, wish)| wish), cursor_of);
+        let Listing { items, next } = page.collect(
+            rows.into_iter().map(|(_, quote_request)| quote_request),
+            cursor_of,
+        );
         let views = items
             .into_iter()
-            .filter(|wish| is_open_incoming(tx, wish))
-            .map(|wish| wish_view(tx, wish));
+            .filter(|quote_request| is_open_incoming(tx, quote_request))
+            .map(|quote_request| quote_request_view(tx, quote_request));
         Ok(Listing {
             items: views.collect::<Result<_, _>>()?,
             next,
@@ -114,33 +120,35 @@ impl Task for ListPeerWishes {
     }
 }
 
-fn cursor_of(wish: &PeerWish) -> String {
-    let (peer, id) = wish.key();
+fn cursor_of(quote_request: &PeerQuoteRequest) -> String {
+    let (peer, id) = quote_request.key();
     format!("{peer}.{id}")
 }
 
-/// The key of the wish that a cursor names.
+/// The key of the quote request that a cursor names.
 fn parse_cursor(cursor: &str) -> Option<Key> {
-    let (peer, wish) = cursor.split_once('.')?;
+    let (peer, quote_request) = cursor.split_once('.')?;
     let peer = RelationshipId::parse(peer)?;
-    let wish = WishId::parse(wish)?;
+    let quote_request = QuoteRequestId::parse(quote_request)?;
     Some(
-        PeerWish::key_prefix(CaseTable::Open)
+        PeerQuoteRequest::key_prefix(CaseTable::Open)
             .join(peer.as_bytes())
-            .join(wish.as_bytes()),
+            .join(quote_request.as_bytes()),
     )
 }
 
-/// Shows the customer's open wish whose id begins like this.
+/// Shows the customer's open quote request whose id begins like this.
 #[derive(Debug)]
-pub struct ShowPeerWish(pub String);
+pub struct ShowPeerQuoteRequest(pub String);
 
-impl Task for ShowPeerWish {
-    type Output = PeerWishView;
+impl Task for ShowPeerQuoteRequest {
+    type Output = PeerQuoteRequestView;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<PeerWishView> {
-        let wish = PeerWish::find_by_prefix_where(tx, &self.0, |wish| is_open_incoming(tx, wish))?;
-        wish_view(tx, wish)
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<PeerQuoteRequestView> {
+        let quote_request = PeerQuoteRequest::find_by_prefix_where(tx, &self.0, |quote_request| {
+            is_open_incoming(tx, quote_request)
+        })?;
+        quote_request_view(tx, quote_request)
     }
 }
 
@@ -151,11 +159,11 @@ fn too_many_quotes() -> StepError {
     .into()
 }
 
-/// Answers a customer's wish. The offer gets the wish's category.
+/// Answers a customer's quote request. The offer gets the quote request's category.
 #[derive(Debug)]
 pub struct QuotePeer {
-    /// A prefix of the wish's id.
-    pub wish: String,
+    /// A prefix of the quote request's id.
+    pub quote_request: String,
     /// What is offered.
     pub offer: Offer,
     /// Promises to sign the customer's terms if they choose it, even if the company does not accept
@@ -167,51 +175,56 @@ impl Task for QuotePeer {
     type Output = OwnOfferView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnOfferView> {
-        let mut wish =
-            PeerWish::find_by_prefix_where(tx, &self.wish, |wish| is_open_incoming(tx, wish))?;
-        let peer =
-            Relationship::resolve_paired(tx, &Relationship::load(tx, wish.relationship)?.petname)?;
-        if usize::from(wish.quote_count) >= QUOTES_PER_SELLER_MAX {
+        let mut quote_request =
+            PeerQuoteRequest::find_by_prefix_where(tx, &self.quote_request, |quote_request| {
+                is_open_incoming(tx, quote_request)
+            })?;
+        let peer = Relationship::resolve_paired(
+            tx,
+            &Relationship::load(tx, quote_request.relationship)?.petname,
+        )?;
+        if usize::from(quote_request.quote_count) >= QUOTES_PER_SELLER_MAX {
             return Err(too_many_quotes());
         }
 
-        let takes_wish_terms = self.takes_terms || wish_view(tx, wish.clone())?.accepts_terms;
-        let (_, id) = wish.key();
-        let terms = takes_wish_terms.then(|| wish.terms.clone());
+        let takes_quote_request_terms =
+            self.takes_terms || quote_request_view(tx, quote_request.clone())?.accepts_terms;
+        let (_, id) = quote_request.key();
+        let terms = takes_quote_request_terms.then(|| quote_request.terms.clone());
         let audience = Audience::Peer {
             relationship: peer.id,
-            wish: id,
-            shown: wish.shown_id,
+            quote_request: id,
+            shown: quote_request.shown_id,
             terms,
         };
 
         let offer = Offer {
-            category: wish.need.category,
+            category: quote_request.need.category,
             ..self.offer
         };
-        let own = OwnOffer::create(tx, offer, audience, wish.need.until())?;
+        let own = OwnOffer::create(tx, offer, audience, quote_request.need.until())?;
 
         let quote = Offered {
             id: own.id,
-            wish: Some(id),
-            takes_wish_terms,
+            quote_request: Some(id),
+            takes_quote_request_terms,
             offer: own.offer.clone(),
         };
         log::append(tx, &peer, &quote, None)?;
-        wish.quotes.push(quote);
-        wish.quote_count += 1;
-        wish.save(tx);
+        quote_request.quotes.push(quote);
+        quote_request.quote_count += 1;
+        quote_request.save(tx);
         own.save(tx);
         Ok(to_view(tx, own)?)
     }
 }
 
-/// Answers a board's wish with a sealed quote, which [`super::ListPostings`] then lists. The offer
-/// gets the wish's category.
+/// Answers a board's quote request with a sealed quote, which [`super::ListPostings`] then lists.
+/// The offer gets the quote request's category.
 #[derive(Debug)]
 pub struct QuoteBoard {
-    /// The wish, as its board shows it.
-    pub wish: Wish,
+    /// The quote request, as its board shows it.
+    pub quote_request: QuoteRequest,
     /// What is offered.
     pub offer: Offer,
 }
@@ -220,36 +233,40 @@ impl Task for QuoteBoard {
     type Output = OwnOfferView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnOfferView> {
-        let Self { wish, offer } = self;
-        let id = wish.id();
-        let hash = wish.hash();
-        let quotes_prefix = OfferIndex::Quotes.key().join(wish.id().as_bytes());
-        let wish_is_over = || Refusal::CaseIsOver {
+        let Self {
+            quote_request,
+            offer,
+        } = self;
+        let id = quote_request.id();
+        let hash = quote_request.hash();
+        let quotes_prefix = OfferIndex::Quotes.key().join(quote_request.id().as_bytes());
+        let quote_request_is_over = || Refusal::CaseIsOver {
             id: id.to_string(),
             verb: "intents".to_owned(),
         };
-        if wish.need.until() <= tx.wall() {
-            return Err(wish_is_over().into());
+        if quote_request.need.until() <= tx.wall() {
+            return Err(quote_request_is_over().into());
         }
         if tx.count_up_to(&quotes_prefix, QUOTES_PER_SELLER_MAX)? == QUOTES_PER_SELLER_MAX {
             return Err(too_many_quotes());
         }
 
         // A stranger's last day must not keep our rows for years.
-        let until = wish
+        let until = quote_request
             .need
             .until()
-            .min(tx.wall().after(PeerWish::LIFETIME_MAX));
+            .min(tx.wall().after(PeerQuoteRequest::LIFETIME_MAX));
         let offer = Offer {
-            category: wish.need.category,
+            category: quote_request.need.category,
             ..offer
         };
-        let mut own = OwnOffer::create(tx, offer, Audience::Stranger { wish: id }, until)?;
+        let mut own = OwnOffer::create(tx, offer, Audience::Stranger { quote_request: id }, until)?;
 
         ManageDomain::Show.run(tx)?.ok_or(Refusal::NoDomain {})?;
         let signed = posting::sign_offer(tx, own.offer.clone(), Some(hash))?
             .ok_or(Refusal::NoRelayToUse {})?;
-        let envelope = Quote::seal(&signed, &wish, tx.rng).ok_or_else(wish_is_over)?;
+        let envelope =
+            Quote::seal(&signed, &quote_request, tx.rng).ok_or_else(quote_request_is_over)?;
         let seller = posting::sign_as_seller(tx, Quote::SIGNATURE_DOMAIN, &(&hash, &envelope))?
             .ok_or(Refusal::NoDomain {})?;
 
@@ -260,7 +277,7 @@ impl Task for QuoteBoard {
         };
 
         let post = Post::Quote(Quote {
-            wish: hash,
+            quote_request: hash,
             envelope,
             seller,
         })
@@ -269,7 +286,12 @@ impl Task for QuoteBoard {
         own.outgoing = Some(OutgoingPost {
             post,
             until,
-            destinations: wish.inbox.mailboxes.into_iter().map(destination).collect(),
+            destinations: quote_request
+                .inbox
+                .mailboxes
+                .into_iter()
+                .map(destination)
+                .collect(),
         });
 
         own.note_post(tx, signed.id());
@@ -280,18 +302,18 @@ impl Task for QuoteBoard {
     }
 }
 
-/// Lists our quotes for each of these wishes of boards, withdrawn ones included, since they count
-/// towards the limit.
+/// Lists our quotes for each of these quote requests of boards, withdrawn ones included, since they
+/// count towards the limit.
 #[derive(Debug)]
-pub struct ListQuotesFor(pub Vec<WishId>);
+pub struct ListQuotesFor(pub Vec<QuoteRequestId>);
 
 impl Task for ListQuotesFor {
     type Output = Vec<Vec<OwnOfferView>>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut views = Vec::new();
-        for wish in &self.0 {
-            let prefix = OfferIndex::Quotes.key().join(wish.as_bytes());
+        for quote_request in &self.0 {
+            let prefix = OfferIndex::Quotes.key().join(quote_request.as_bytes());
             let quotes = OwnOffer::load_from_index(tx, &prefix, None, QUOTES_PER_SELLER_MAX)?;
             views.push(to_views(tx, quotes)?);
         }

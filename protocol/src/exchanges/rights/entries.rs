@@ -400,8 +400,8 @@ impl EntryHandler for Answered {
     }
 }
 
-/// Acts on what the company did: ends the wishes and the following that it erased, and begins to
-/// fetch the records of its answer.
+/// Acts on what the company did: ends the quote requests and the following that it erased, and
+/// begins to fetch the records of its answer.
 fn apply_outcome(tx: &mut Tx<'_>, peer: &Relationship, request: &Request) -> StepResult<()> {
     if request.is_ours && request.body.right == Right::Erase {
         let is_erased = |kind: &str| {

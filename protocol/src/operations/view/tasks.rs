@@ -2,7 +2,7 @@
 
 use crate::{
     dispatch::kinds::Body,
-    exchanges::{threads, wishes},
+    exchanges::{quote_requests, threads},
     model::{
         id::RelationshipId,
         path::{FieldPath, Kind, RecordPath, Selector},
@@ -66,7 +66,7 @@ impl Task for Export {
             for exported in &mut listing.items {
                 gift::acceptance::annotate_export(tx, exported)?;
             }
-            wishes::add_to_export(tx, kind, &mut listing)?;
+            quote_requests::add_to_export(tx, kind, &mut listing)?;
             Ok(listing)
         })
     }

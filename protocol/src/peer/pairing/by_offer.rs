@@ -24,7 +24,7 @@ use crate::{
     peer::{relationship::Relationship, relays},
     step::{
         command::{ChoiceStatus, NodeKind, PairingStage},
-        deadline::{Deadline, WISH},
+        deadline::{Deadline, QUOTE_REQUEST},
         store::StoreResult,
         table::Key,
         tx::{StepError, StepResult, Tx},
@@ -51,14 +51,14 @@ const RETRIES_RATE: Rate = Rate {
 /// How long after its invitation was used a choice is checked, in case the pairing broke.
 const CHECK_AFTER_USE: Duration = Duration::from_secs(60);
 
-/// If this invitation was made for the seller of a chosen offer, schedules a check of that wish
-/// soon after the invitation's use, in case the pairing breaks off.
-pub(super) fn schedule_wish_check(tx: &mut Tx<'_>, row: &InvitationRow) {
+/// If this invitation was made for the seller of a chosen offer, schedules a check of that quote
+/// request soon after the invitation's use, in case the pairing breaks off.
+pub(super) fn schedule_quote_request_check(tx: &mut Tx<'_>, row: &InvitationRow) {
     if let Some(awaited) = &row.awaited_seller {
-        Deadline::without_relationship(WISH).schedule(
+        Deadline::without_relationship(QUOTE_REQUEST).schedule(
             tx,
             tx.wall().after(CHECK_AFTER_USE),
-            awaited.wish,
+            awaited.quote_request,
         );
     }
 }

@@ -14,7 +14,7 @@ use crate::{
         id::RelationshipId,
         limits::RELAYS_MAX,
         refusal::Refusal,
-        relay::{MailboxAddress, MailboxName, RelayUrl, WishId},
+        relay::{MailboxAddress, MailboxName, QuoteRequestId, RelayUrl},
         time::Timestamp,
     },
     peer::{arrival::PlannedAsk, domain::DomainClaim, platform::Platform},
@@ -61,11 +61,11 @@ impl InvitationRow {
     }
 }
 
-/// The only scanner that an invitation admits, and the wish that waits for it.
+/// The only scanner that an invitation admits, and the quote request that waits for it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct AwaitedSeller {
     pub(crate) seller: DomainClaim,
-    pub(crate) wish: WishId,
+    pub(crate) quote_request: QuoteRequestId,
 }
 
 /// What an invitation says about whoever uses it.

@@ -343,7 +343,7 @@ impl Pairings {
 
         self.get_or_load(tx, id)?.ask = row.ask.take();
         let secrets = BundleSecrets::from_bytes(&row.secrets);
-        by_offer::schedule_wish_check(tx, &row);
+        by_offer::schedule_quote_request_check(tx, &row);
         self.use_up(tx, id, row);
 
         let Ok(secrets) = secrets else {

@@ -1,10 +1,10 @@
-//! An action in which a person wishes, follows and chooses, or a company offers, quotes and
+//! An action in which a person quote requests, follows and chooses, or a company offers, quotes and
 //! withdraws.
 
 use std::time::Duration;
 
 use allod_protocol::{
-    exchanges::{offers, wishes},
+    exchanges::{offers, quote_requests},
     model::relay::Category,
     step::command::{AnyCommand, ChooseOffer, ChosenOffer, Command, NodeKind},
 };
@@ -12,7 +12,7 @@ use allod_protocol::{
 use super::{Actors, FIELDS};
 use crate::{network::NodeId, offer_fixtures, scenario::full_page};
 
-/// The two take turns, so that a wish often gets as far as a choice.
+/// The two take turns, so that a quote request often gets as far as a choice.
 pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(first) = actors.someone() else {
         return;
@@ -43,36 +43,38 @@ fn sell(actors: &mut Actors<'_>, shop: NodeId) -> Option<AnyCommand> {
     let asked = *actors.rng.pick(&FIELDS)?;
     let valid = actors.pace * Duration::from_secs(actors.rng.between(3_000, 60_000));
     let offer = offer_fixtures::offer(name, &[asked], actors.world.wall_clock(shop).after(valid));
-    let wishes = output(actors, shop, offers::ListPeerWishes(full_page()))?.items;
-    Some(match (actors.rng.pick(&wishes), actors.rng.below(6)) {
-        (Some(wish), 0..5) => offers::QuotePeer {
-            wish: wish.id.to_full_string(),
-            offer,
-            takes_terms: actors.rng.below(4) > 0,
-        }
-        .into_any(),
-        (_, 5) => {
-            let own = output(actors, shop, offers::ListOffers(full_page()))?.items;
-            offers::WithdrawOffer(actors.rng.pick(&own)?.id.to_full_string()).into_any()
-        }
-        _ => offers::PublishOffer(offer).into_any(),
-    })
+    let quote_requests = output(actors, shop, offers::ListPeerQuoteRequests(full_page()))?.items;
+    Some(
+        match (actors.rng.pick(&quote_requests), actors.rng.below(6)) {
+            (Some(quote_request), 0..5) => offers::QuotePeer {
+                quote_request: quote_request.id.to_full_string(),
+                offer,
+                takes_terms: actors.rng.below(4) > 0,
+            }
+            .into_any(),
+            (_, 5) => {
+                let own = output(actors, shop, offers::ListOffers(full_page()))?.items;
+                offers::WithdrawOffer(actors.rng.pick(&own)?.id.to_full_string()).into_any()
+            }
+            _ => offers::PublishOffer(offer).into_any(),
+        },
+    )
 }
 
 fn buy(actors: &mut Actors<'_>, person: NodeId) -> Option<AnyCommand> {
-    let mut open = output(actors, person, wishes::ListWishes)?;
-    open.retain(|wish| wish.ended.is_none());
-    let wish = match open.pop() {
-        Some(wish) => wish.id,
+    let mut open = output(actors, person, quote_requests::ListQuoteRequests)?;
+    open.retain(|quote_request| quote_request.ended.is_none());
+    let quote_request = match open.pop() {
+        Some(quote_request) => quote_request.id,
         None => {
             let terms = (actors.rng.below(2) == 0).then_some("SD-BASE-DP");
-            output(actors, person, offer_fixtures::wish(terms))?.id
+            output(actors, person, offer_fixtures::quote_request(terms))?.id
         }
     };
     let found = output(
         actors,
         person,
-        wishes::ListWishOffers(wish.to_full_string()),
+        quote_requests::ListQuoteRequestOffers(quote_request.to_full_string()),
     )?;
     let (_, peer) = actors.peer(person)?;
 
@@ -84,7 +86,7 @@ fn buy(actors: &mut Actors<'_>, person: NodeId) -> Option<AnyCommand> {
                 .entry(person)
                 .or_insert(actors.world.now_us);
             ChooseOffer {
-                wish,
+                quote_request,
                 offer: ChosenOffer::Held(offer.id),
                 only: None,
                 terms: None,
@@ -92,19 +94,19 @@ fn buy(actors: &mut Actors<'_>, person: NodeId) -> Option<AnyCommand> {
             }
             .into_any()
         }
-        (_, 5) => wishes::CloseWish(wish.to_full_string()).into_any(),
-        (_, 6) => wishes::Follow {
+        (_, 5) => quote_requests::CloseQuoteRequest(quote_request.to_full_string()).into_any(),
+        (_, 6) => quote_requests::Follow {
             peer,
             categories: Vec::new(),
         }
         .into_any(),
-        (_, 7 | 8) => wishes::Follow {
+        (_, 7 | 8) => quote_requests::Follow {
             peer,
             categories: vec![Category::Energy],
         }
         .into_any(),
-        _ => wishes::SendWish {
-            wish: wish.to_full_string(),
+        _ => quote_requests::SendQuoteRequest {
+            quote_request: quote_request.to_full_string(),
             peer,
             tells: Vec::new(),
             says: "green power".to_owned(),

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use allod_protocol::{
     dispatch::cases,
-    exchanges::offers::PeerWish,
-    model::{id::RelationshipId, relay::WishId},
+    exchanges::offers::PeerQuoteRequest,
+    model::{id::RelationshipId, relay::QuoteRequestId},
     peer::case::Case,
     sharing::grant::Grant,
     step::{
@@ -19,8 +19,8 @@ use crate::network::NodeId;
 
 /// How long after a grant's end both sides have exchanged their entries about it.
 const HEARD_AFTER: Duration = Duration::from_secs(900);
-/// How long the wishes of a life are open.
-const WISH_LIFETIME: Duration = Duration::from_secs(30 * 86_400);
+/// How long the quote requests of a life are open.
+const QUOTE_REQUEST_LIFETIME: Duration = Duration::from_secs(30 * 86_400);
 
 impl Life {
     /// Checks that both sides have the first node's log, and agree on each case that it began.
@@ -80,7 +80,7 @@ impl Life {
             })
         });
         let mut differ = differ.expect("both stores are intact");
-        differ.retain(|id| !self.is_wish_that_timed_out((one, other), theirs.id, id));
+        differ.retain(|id| !self.is_quote_request_that_timed_out((one, other), theirs.id, id));
         assert!(
             differ.is_empty(),
             "{peer} has all that {name} wrote, and lacks or sees differently: {differ:?}"
@@ -132,15 +132,15 @@ impl Life {
         }
     }
 
-    /// Whether a company may have deleted this wish by its own clock, while a wrong clock keeps it
-    /// open for the person.
-    fn is_wish_that_timed_out(
+    /// Whether a company may have deleted this quote request by its own clock, while a wrong clock
+    /// keeps it open for the person.
+    fn is_quote_request_that_timed_out(
         &self,
         (person, company): (NodeId, NodeId),
         peer: RelationshipId,
         id: &str,
     ) -> bool {
-        let Some(wish) = WishId::parse(id) else {
+        let Some(quote_request) = QuoteRequestId::parse(id) else {
             return false;
         };
 
@@ -149,9 +149,9 @@ impl Life {
         [person, company]
             .iter()
             .any(|node| !self.model.had_the_right_time(*node))
-            && latest_clock >= WISH_LIFETIME
+            && latest_clock >= QUOTE_REQUEST_LIFETIME
             && self.world.inspect(company, |tx| {
-                matches!(PeerWish::find(tx, peer, wish), Ok(None))
+                matches!(PeerQuoteRequest::find(tx, peer, quote_request), Ok(None))
             })
     }
 

@@ -33,9 +33,9 @@ use allod_sim::{
 };
 
 use super::{
+    quote_requests::has_seen,
     restore::backup,
     rights_answers::{ask, done},
-    wishes::has_seen,
 };
 
 const HOME: &str = "contact/me";

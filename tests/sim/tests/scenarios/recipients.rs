@@ -5,9 +5,8 @@ use std::time::Duration;
 
 use allod_protocol::{
     exchanges::{
-        offers,
+        offers, quote_requests,
         rules::{AddRule, Rule},
-        wishes,
     },
     model::{purpose::Purpose, refusal::Refusal, relay::Category},
     peer::case::Case,
@@ -27,8 +26,8 @@ use allod_protocol::{
 use allod_sim::{World, malicious_peer::MaliciousPeer, network::NodeId, offer_fixtures};
 
 use super::{
+    quote_requests::{choice, found},
     restore::backup,
-    wishes::{choice, found},
 };
 
 const NAME: &str = "contact/me/name";
@@ -405,14 +404,17 @@ fn a_chosen_offer_is_followed_by_a_request_that_names_the_recipient() {
     );
     wine.world.run_ok(
         wine.ana,
-        wishes::Follow {
+        quote_requests::Follow {
             peer: "shop".to_owned(),
             categories: vec![Category::Energy],
         },
     );
-    let wish = wine.world.run_ok(wine.ana, offer_fixtures::wish(None)).id;
-    let offer = found(&mut wine.world, wine.ana, wish)[0].id;
-    wine.world.run_ok(wine.ana, choice(wish, offer));
+    let quote_request = wine
+        .world
+        .run_ok(wine.ana, offer_fixtures::quote_request(None))
+        .id;
+    let offer = found(&mut wine.world, wine.ana, quote_request)[0].id;
+    wine.world.run_ok(wine.ana, choice(quote_request, offer));
     wine.world.settle();
     assert!(wine.passes("DPD").is_empty());
 

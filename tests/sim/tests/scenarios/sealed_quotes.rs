@@ -1,5 +1,5 @@
-//! Wishes to strangers, sealed quotes, and the pairing that a choice begins. The tests carry the
-//! posts by hand.
+//! Quote requests to strangers, sealed quotes, and the pairing that a choice begins. The tests
+//! carry the posts by hand.
 
 use std::time::Duration;
 
@@ -7,13 +7,14 @@ use allod_crypto::Invitation;
 use allod_protocol::{
     exchanges::{
         offers::{self, RecordPostResult, Target},
-        wishes::{
-            self, BlockedDomains, DealFailure, DealState, MailboxState, RelayReport, WishState,
+        quote_requests::{
+            self, BlockedDomains, DealFailure, DealState, MailboxState, QuoteRequestState,
+            RelayReport,
         },
     },
     model::{
         refusal::Refusal,
-        relay::{Area, Category, WishId},
+        relay::{Area, Category, QuoteRequestId},
     },
     peer::{
         domain::ManageDomain,
@@ -30,12 +31,12 @@ use allod_protocol::{
     },
     wire::{
         offer::Offer,
-        post::{Choice, Post, SignedOffer, Wish},
+        post::{Choice, Post, QuoteRequest, SignedOffer},
     },
 };
 use allod_sim::{World, network::NodeId, node::Reach, offer_fixtures, relay::url, rng::TestRng};
 
-use super::wishes::{DAY, NAME, choice, deal, found, has_seen, offer};
+use super::quote_requests::{DAY, NAME, choice, deal, found, has_seen, offer};
 
 const MINUTE: Duration = Duration::from_secs(60);
 
@@ -61,34 +62,37 @@ fn seller(world: &mut World, name: &str) -> NodeId {
     shop
 }
 
-/// A person with a published wish, and that wish as a board shows it.
-fn buyer(world: &mut World, name: &str) -> (NodeId, WishId, Wish) {
+/// A person with a published quote request, and that quote request as a board shows it.
+fn buyer(world: &mut World, name: &str) -> (NodeId, QuoteRequestId, QuoteRequest) {
     let person = world.person_at_home(name, &["one", "suppliers"]);
     world.set(person, NAME, "Anastasia");
-    let wish = world
-        .run_ok(person, offer_fixtures::wish(Some("SD-BASE-DP")))
+    let quote_request = world
+        .run_ok(person, offer_fixtures::quote_request(Some("SD-BASE-DP")))
         .id;
-    let publish = wishes::PublishWish {
-        wish: wish.to_full_string(),
+    let publish = quote_requests::PublishQuoteRequest {
+        quote_request: quote_request.to_full_string(),
         tells: Vec::new(),
         says: String::new(),
         relays: vec![url("one")],
     };
-    assert_eq!(world.run_ok(person, publish).state, WishState::Queued);
+    assert_eq!(
+        world.run_ok(person, publish).state,
+        QuoteRequestState::Queued
+    );
 
-    let [own] = &world.run_ok(person, wishes::ListRelayWork).0[..] else {
+    let [own] = &world.run_ok(person, quote_requests::ListRelayWork).0[..] else {
         panic!("one relay has it")
     };
 
-    world.run_ok(person, RelayReport::Posted(wish, url("one")));
-    let Ok(Post::Wish(posted)) = Post::decode(&own.post) else {
-        panic!("a wish")
+    world.run_ok(person, RelayReport::Posted(quote_request, url("one")));
+    let Ok(Post::QuoteRequest(posted)) = Post::decode(&own.post) else {
+        panic!("a quote request")
     };
     assert_eq!(
         (own.state, posted.inbox.mailboxes[0].name),
         (MailboxState::ToPost, own.secret.name())
     );
-    (person, wish, posted)
+    (person, quote_request, posted)
 }
 
 /// What a seller has to post, which the relays then store.
@@ -103,16 +107,16 @@ fn posts(world: &mut World, shop: NodeId) -> Vec<(Target, Vec<u8>)> {
         .collect()
 }
 
-fn quote(world: &mut World, shop: NodeId, wish: &Wish) -> Vec<u8> {
+fn quote(world: &mut World, shop: NodeId, quote_request: &QuoteRequest) -> Vec<u8> {
     world.run_ok(
         shop,
         offers::QuoteBoard {
-            wish: wish.clone(),
+            quote_request: quote_request.clone(),
             offer: offer(world, shop, "Quote"),
         },
     );
     let (to, post) = posts(world, shop).remove(0);
-    assert_eq!(to, Target::Box(wish.inbox.mailboxes[0].name));
+    assert_eq!(to, Target::Box(quote_request.inbox.mailboxes[0].name));
     post
 }
 
@@ -124,11 +128,16 @@ fn standing(world: &mut World, shop: NodeId) -> Box<SignedOffer> {
     signed
 }
 
-fn take(world: &mut World, person: NodeId, wish: WishId, posts: &[Vec<u8>]) -> usize {
+fn take(
+    world: &mut World,
+    person: NodeId,
+    quote_request: QuoteRequestId,
+    posts: &[Vec<u8>],
+) -> usize {
     world.run_ok(
         person,
-        wishes::StoreQuotes {
-            wish,
+        quote_requests::StoreQuotes {
+            quote_request,
             relay: url("one"),
             posts: posts.to_vec(),
             cursor: Some("7".into()),
@@ -138,23 +147,31 @@ fn take(world: &mut World, person: NodeId, wish: WishId, posts: &[Vec<u8>]) -> u
 
 /// Her newest choice, which the seller's relay then stores.
 fn choice_post(world: &mut World, person: NodeId) -> Option<Vec<u8>> {
-    let one = world.run_ok(person, wishes::ListRelayWork).1.pop()?;
+    let one = world
+        .run_ok(person, quote_requests::ListRelayWork)
+        .1
+        .pop()?;
     world.run_ok(
         person,
-        RelayReport::ChoicePosted(one.wish, one.relay.url, Post::id(&one.post)),
+        RelayReport::ChoicePosted(one.quote_request, one.relay.url, Post::id(&one.post)),
     );
     Some(one.post)
 }
 
-fn choosing(wish: WishId, signed: &SignedOffer) -> ChooseOffer {
+fn choosing(quote_request: QuoteRequestId, signed: &SignedOffer) -> ChooseOffer {
     ChooseOffer {
         offer: ChosenOffer::Board(Box::new(signed.clone())),
-        ..choice(wish, signed.id())
+        ..choice(quote_request, signed.id())
     }
 }
 
-fn choose_standing(world: &mut World, person: NodeId, wish: WishId, signed: &SignedOffer) -> bool {
-    world.run_ok(person, choosing(wish, signed))
+fn choose_standing(
+    world: &mut World,
+    person: NodeId,
+    quote_request: QuoteRequestId,
+    signed: &SignedOffer,
+) -> bool {
+    world.run_ok(person, choosing(quote_request, signed))
 }
 
 fn deliver(world: &mut World, shop: NodeId, post: &[u8]) -> ChoiceStatus {
@@ -176,7 +193,7 @@ fn deliver(world: &mut World, shop: NodeId, post: &[u8]) -> ChoiceStatus {
 #[test]
 fn a_chosen_stranger_connects_unattended_and_a_loser_learns_nothing() {
     let mut world = World::seeded(31_100);
-    let (ana, wish, posted) = buyer(&mut world, "anastasia");
+    let (ana, quote_request, posted) = buyer(&mut world, "anastasia");
     let [volt, watt] = ["volt", "watt"].map(|name| seller(&mut world, name));
     world.pair(volt, ana);
     world.run_for(MINUTE);
@@ -184,25 +201,29 @@ fn a_chosen_stranger_connects_unattended_and_a_loser_learns_nothing() {
     let quotes = [volt, watt].map(|shop| quote(&mut world, shop, &posted));
     assert_eq!(
         (
-            take(&mut world, ana, wish, &quotes),
-            take(&mut world, ana, wish, &quotes)
+            take(&mut world, ana, quote_request, &quotes),
+            take(&mut world, ana, quote_request, &quotes)
         ),
         (2, 0)
     );
-    let is_watts = |one: &&wishes::OfferView| format!("{:?}", one.origin).contains("watt.example");
-    let picked = found(&mut world, ana, wish)
+    let is_watts =
+        |one: &&quote_requests::OfferView| format!("{:?}", one.origin).contains("watt.example");
+    let picked = found(&mut world, ana, quote_request)
         .iter()
         .find(is_watts)
         .unwrap()
         .id;
-    assert!(!world.run_ok(ana, choice(wish, picked)));
+    assert!(!world.run_ok(ana, choice(quote_request, picked)));
     let post = choice_post(&mut world, ana).unwrap();
     world.crash(ana);
     world.start(ana);
     assert_eq!(deliver(&mut world, volt, &post), ChoiceStatus::Refused);
     assert_ne!(deliver(&mut world, watt, &post), ChoiceStatus::Waiting);
     assert_eq!(world.text(watt, ana, NAME), "Anastasia");
-    assert!(matches!(deal(&mut world, ana, wish), DealState::Lent(_)));
+    assert!(matches!(
+        deal(&mut world, ana, quote_request),
+        DealState::Lent(_)
+    ));
     assert_eq!(
         world.run_ok(watt, offers::ListQuotesFor(vec![posted.id()]))[0][0]
             .chosen_by
@@ -236,19 +257,24 @@ fn a_chosen_stranger_connects_unattended_and_a_loser_learns_nothing() {
 
     world.crash(ana);
     world.start(ana);
-    let (mailboxes, choices) = world.run_ok(ana, wishes::ListRelayWork);
+    let (mailboxes, choices) = world.run_ok(ana, quote_requests::ListRelayWork);
     assert_eq!(
         (mailboxes[0].state, choices.len()),
         (MailboxState::ToClose, 0)
     );
-    world.run_ok(ana, RelayReport::Closed(wish, url("one")));
-    assert!(world.run_ok(ana, wishes::ListRelayWork).0.is_empty());
+    world.run_ok(ana, RelayReport::Closed(quote_request, url("one")));
+    assert!(
+        world
+            .run_ok(ana, quote_requests::ListRelayWork)
+            .0
+            .is_empty()
+    );
 }
 
 #[test]
-fn a_wish_keeps_only_genuine_quotes_for_itself_and_three_of_a_domain() {
+fn a_quote_request_keeps_only_genuine_quotes_for_itself_and_three_of_a_domain() {
     let mut world = World::seeded(31_101);
-    let (ana, wish, posted) = buyer(&mut world, "ana");
+    let (ana, quote_request, posted) = buyer(&mut world, "ana");
     let (_, _, his) = buyer(&mut world, "bob");
     let [volt, watt] = ["volt", "watt"].map(|name| seller(&mut world, name));
     let mut flipped = quote(&mut world, watt, &posted);
@@ -256,16 +282,21 @@ fn a_wish_keeps_only_genuine_quotes_for_itself_and_three_of_a_domain() {
     let anothers = quote(&mut world, watt, &his);
     let blocked = quote(&mut world, watt, &posted);
     assert_eq!(
-        take(&mut world, ana, wish, &[flipped, anothers, vec![1, 0, 9]]),
+        take(
+            &mut world,
+            ana,
+            quote_request,
+            &[flipped, anothers, vec![1, 0, 9]]
+        ),
         0
     );
     world.run_ok(ana, BlockedDomains::Add("watt.example".to_owned()));
-    assert_eq!(take(&mut world, ana, wish, &[blocked]), 0);
+    assert_eq!(take(&mut world, ana, quote_request, &[blocked]), 0);
 
     let copy = super::restore::backup(&world, volt);
     let mut quotes = [(); 3].map(|()| quote(&mut world, volt, &posted)).to_vec();
     let fourth = offers::QuoteBoard {
-        wish: posted.clone(),
+        quote_request: posted.clone(),
         offer: offer(&world, volt, "Quote"),
     };
     assert_eq!(
@@ -274,29 +305,33 @@ fn a_wish_keeps_only_genuine_quotes_for_itself_and_three_of_a_domain() {
     );
     world.stop_and_restore(volt, copy);
     quotes.push(quote(&mut world, volt, &posted));
-    assert_eq!(take(&mut world, ana, wish, &quotes), 3);
+    assert_eq!(take(&mut world, ana, quote_request, &quotes), 3);
     assert_eq!(
-        world.run_ok(ana, wishes::ListRelayWork).0[0]
+        world.run_ok(ana, quote_requests::ListRelayWork).0[0]
             .cursor
             .as_deref(),
         Some("7")
     );
-    world.run_ok(ana, RelayReport::Lost(wish, url("one")));
-    let again = world.run_ok(ana, wishes::ListRelayWork).0.remove(0);
+    world.run_ok(ana, RelayReport::Lost(quote_request, url("one")));
+    let again = world.run_ok(ana, quote_requests::ListRelayWork).0.remove(0);
     assert_eq!(
         (again.state, again.cursor, again.post),
-        (MailboxState::ToPost, None, Post::Wish(posted).encode())
+        (
+            MailboxState::ToPost,
+            None,
+            Post::QuoteRequest(posted).encode()
+        )
     );
 }
 
 #[test]
 fn a_scanner_without_the_offers_domain_key_never_gets_her_profile() {
     let mut world = World::seeded(31_102);
-    let (ana, wish, _) = buyer(&mut world, "anastasia");
+    let (ana, quote_request, _) = buyer(&mut world, "anastasia");
     let volt = seller(&mut world, "volt");
     let signed = standing(&mut world, volt);
     let genuine = super::restore::backup(&world, volt);
-    choose_standing(&mut world, ana, wish, &signed);
+    choose_standing(&mut world, ana, quote_request, &signed);
 
     // It can open the choice, and has no domain at first, then the same one with another key.
     for change in [
@@ -319,10 +354,10 @@ fn a_scanner_without_the_offers_domain_key_never_gets_her_profile() {
 #[test]
 fn a_choice_is_renewed_hourly_waits_for_a_sleeper_and_reuses_a_relationship() {
     let mut world = World::seeded(31_103);
-    let (ana, wish, _) = buyer(&mut world, "ana");
+    let (ana, quote_request, _) = buyer(&mut world, "ana");
     let volt = seller(&mut world, "volt");
     let signed = standing(&mut world, volt);
-    choose_standing(&mut world, ana, wish, &signed);
+    choose_standing(&mut world, ana, quote_request, &signed);
     let first = choice_post(&mut world, ana).unwrap();
     world.run_for(59 * MINUTE);
     assert_eq!(choice_post(&mut world, ana), None);
@@ -346,7 +381,7 @@ fn a_choice_is_renewed_hourly_waits_for_a_sleeper_and_reuses_a_relationship() {
 
     world.run_for(5 * MINUTE);
     let next = world
-        .run_ok(ana, offer_fixtures::wish(Some("SD-BASE-DP")))
+        .run_ok(ana, offer_fixtures::quote_request(Some("SD-BASE-DP")))
         .id;
     assert!(
         choose_standing(&mut world, ana, next, &signed),
@@ -368,24 +403,27 @@ fn a_cancelled_choice_and_a_withdrawn_offer_connect_nobody() {
     let mut world = World::seeded(31_104);
     let volt = seller(&mut world, "volt");
     let signed = standing(&mut world, volt);
-    let (ana, wish, _) = buyer(&mut world, "ana");
-    choose_standing(&mut world, ana, wish, &signed);
+    let (ana, quote_request, _) = buyer(&mut world, "ana");
+    choose_standing(&mut world, ana, quote_request, &signed);
     let post = choice_post(&mut world, ana).unwrap();
-    world.run_ok(ana, wishes::CloseWish(wish.to_full_string()));
+    world.run_ok(
+        ana,
+        quote_requests::CloseQuoteRequest(quote_request.to_full_string()),
+    );
     deliver(&mut world, volt, &post);
     assert_eq!(
-        deal(&mut world, ana, wish),
+        deal(&mut world, ana, quote_request),
         DealState::Failed(DealFailure::Cancelled)
     );
 
-    let (bob, wish, _) = buyer(&mut world, "bob");
+    let (bob, quote_request, _) = buyer(&mut world, "bob");
     let mut forged = signed.clone();
     forged.offer.keeps_s += 1;
     assert!(matches!(
-        world.try_run(bob, choosing(wish, &forged)),
+        world.try_run(bob, choosing(quote_request, &forged)),
         Err(Refusal::NoSuchOffer { .. })
     ));
-    choose_standing(&mut world, bob, wish, &signed);
+    choose_standing(&mut world, bob, quote_request, &signed);
     let own = world.run_ok(volt, offers::ListStandingOffers)[0].id;
     world.run_ok(volt, offers::WithdrawOffer(own.to_full_string()));
     let post = choice_post(&mut world, bob).unwrap();
@@ -400,10 +438,10 @@ fn a_cancelled_choice_and_a_withdrawn_offer_connect_nobody() {
 #[test]
 fn a_seller_that_drops_its_proof_after_the_pairing_is_not_invited_again() {
     let mut world = World::seeded(31_107);
-    let (ana, wish, _) = buyer(&mut world, "ana");
+    let (ana, quote_request, _) = buyer(&mut world, "ana");
     let volt = seller(&mut world, "volt");
     let signed = standing(&mut world, volt);
-    choose_standing(&mut world, ana, wish, &signed);
+    choose_standing(&mut world, ana, quote_request, &signed);
     let post = choice_post(&mut world, ana).unwrap();
     let _ = world.submit(volt, TakeChoice { post });
     while world.rows(ana, Table::Relationships) == 0 {
@@ -413,7 +451,7 @@ fn a_seller_that_drops_its_proof_after_the_pairing_is_not_invited_again() {
     world.run_ok(volt, ManageDomain::Remove);
     world.run_for(120 * MINUTE);
     assert_eq!(
-        deal(&mut world, ana, wish),
+        deal(&mut world, ana, quote_request),
         DealState::Failed(DealFailure::Unproven)
     );
     assert!(
@@ -422,12 +460,13 @@ fn a_seller_that_drops_its_proof_after_the_pairing_is_not_invited_again() {
 }
 
 #[test]
-fn a_choice_ends_after_three_days_on_her_word_or_on_a_block_and_leaves_the_wish_with_its_quotes() {
+fn a_choice_ends_after_three_days_on_her_word_or_on_a_block_and_leaves_the_quote_request_with_its_quotes()
+ {
     let mut world = World::seeded(31_108);
-    let (ana, wish, posted) = buyer(&mut world, "ana");
+    let (ana, quote_request, posted) = buyer(&mut world, "ana");
     let [volt, watt] = ["volt", "watt"].map(|name| seller(&mut world, name));
     let quotes = [quote(&mut world, watt, &posted)];
-    take(&mut world, ana, wish, &quotes);
+    take(&mut world, ana, quote_request, &quotes);
     world.run_ok(
         volt,
         offers::PublishOffer(offer_fixtures::offer(
@@ -442,9 +481,12 @@ fn a_choice_ends_after_three_days_on_her_word_or_on_a_block_and_leaves_the_wish_
     };
 
     for end in ["cancel", "wait", "block"] {
-        choose_standing(&mut world, ana, wish, &bait);
+        choose_standing(&mut world, ana, quote_request, &bait);
         match end {
-            "cancel" => drop(world.run_ok(ana, wishes::CancelChoice(wish.to_full_string()))),
+            "cancel" => drop(world.run_ok(
+                ana,
+                quote_requests::CancelChoice(quote_request.to_full_string()),
+            )),
             "wait" => world.run_for(3 * DAY + MINUTE),
             _ => drop(world.run_ok(ana, BlockedDomains::Add("https://Volt.example/".to_owned()))),
         }
@@ -455,30 +497,36 @@ fn a_choice_ends_after_three_days_on_her_word_or_on_a_block_and_leaves_the_wish_
             DealFailure::Cancelled
         };
         assert_eq!(
-            (deal(&mut world, ana, wish), choice_post(&mut world, ana)),
+            (
+                deal(&mut world, ana, quote_request),
+                choice_post(&mut world, ana)
+            ),
             (DealState::Failed(why), None)
         );
         assert_eq!(
             world
-                .run_ok(ana, wishes::ShowWish(wish.to_full_string()))
+                .run_ok(
+                    ana,
+                    quote_requests::ShowQuoteRequest(quote_request.to_full_string())
+                )
                 .state,
-            WishState::Published
+            QuoteRequestState::Published
         );
-        assert_eq!(found(&mut world, ana, wish).len(), 1);
+        assert_eq!(found(&mut world, ana, quote_request).len(), 1);
     }
 }
 
 #[test]
 fn an_offer_from_the_future_is_neither_kept_nor_chosen() {
     let mut world = World::seeded(31_109);
-    let (ana, wish, posted) = buyer(&mut world, "ana");
+    let (ana, quote_request, posted) = buyer(&mut world, "ana");
     let volt = seller(&mut world, "volt");
     world.set_clock_ahead(volt, 2 * 86_400_000);
     let quotes = [quote(&mut world, volt, &posted)];
     let signed = standing(&mut world, volt);
-    assert_eq!(take(&mut world, ana, wish, &quotes), 0);
+    assert_eq!(take(&mut world, ana, quote_request, &quotes), 0);
     assert!(matches!(
-        world.try_run(ana, choosing(wish, &signed)),
+        world.try_run(ana, choosing(quote_request, &signed)),
         Err(Refusal::NoSuchOffer { .. })
     ));
 }
@@ -486,17 +534,20 @@ fn an_offer_from_the_future_is_neither_kept_nor_chosen() {
 #[test]
 fn a_choice_avoids_her_suppliers_relay_while_there_is_another() {
     let mut world = World::seeded(31_110);
-    let (ana, wish, _) = buyer(&mut world, "ana");
+    let (ana, quote_request, _) = buyer(&mut world, "ana");
     let volt = seller(&mut world, "volt");
     sell_at(&mut world, volt, "suppliers");
     let signed = standing(&mut world, volt);
     let shunning = |names: &[&str]| ChooseOffer {
         avoided_relays: names.iter().map(|name| url(name)).collect(),
-        ..choosing(wish, &signed)
+        ..choosing(quote_request, &signed)
     };
     assert_eq!(
         world
-            .run_ok(ana, wishes::PreviewChoice(shunning(&["suppliers", "two"])))
+            .run_ok(
+                ana,
+                quote_requests::PreviewChoice(shunning(&["suppliers", "two"]))
+            )
             .route
             .theirs
             .len(),
@@ -504,7 +555,7 @@ fn a_choice_avoids_her_suppliers_relay_while_there_is_another() {
     );
 
     world.run_ok(ana, shunning(&["suppliers"]));
-    let [only] = &world.run_ok(ana, wishes::ListRelayWork).1[..] else {
+    let [only] = &world.run_ok(ana, quote_requests::ListRelayWork).1[..] else {
         panic!("it goes to one relay")
     };
     assert_eq!(only.relay.url, url("two"));
@@ -527,7 +578,7 @@ fn a_choice_avoids_her_suppliers_relay_while_there_is_another() {
 #[test]
 fn a_lying_relay_displaces_no_quote_of_another_and_blocked_ones_make_room() {
     let mut world = World::seeded(31_111);
-    let (ana, wish, posted) = buyer(&mut world, "ana");
+    let (ana, quote_request, posted) = buyer(&mut world, "ana");
     let mut quotes_of = |name: &str, domain: &str| {
         let shop = seller(&mut world, name);
         world.run_ok(shop, ManageDomain::Prove(domain.to_owned()));
@@ -540,14 +591,14 @@ fn a_lying_relay_displaces_no_quote_of_another_and_blocked_ones_make_room() {
     );
     assert_eq!(
         (
-            take(&mut world, ana, wish, &forged),
-            take(&mut world, ana, wish, &late)
+            take(&mut world, ana, quote_request, &forged),
+            take(&mut world, ana, quote_request, &late)
         ),
         (100, 0)
     );
 
-    let elsewhere = wishes::StoreQuotes {
-        wish,
+    let elsewhere = quote_requests::StoreQuotes {
+        quote_request,
         relay: url("suppliers"),
         posts: honest.to_vec(),
         cursor: None,
@@ -557,8 +608,8 @@ fn a_lying_relay_displaces_no_quote_of_another_and_blocked_ones_make_room() {
     world.run_ok(ana, BlockedDomains::Add("volt.example".to_owned()));
     assert_eq!(
         (
-            take(&mut world, ana, wish, &late),
-            world.rows(ana, Table::WishOffers)
+            take(&mut world, ana, quote_request, &late),
+            world.rows(ana, Table::QuoteRequestOffers)
         ),
         (3, 103)
     );

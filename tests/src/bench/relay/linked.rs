@@ -1,7 +1,8 @@
 //! Ten markets in a ring with five chords, so that most are two or three links apart.
 //!
-//! Each gets a tenth of the wishes. Three are killed on the way, and start again two seconds later.
-//! One reader follows each board from the beginning, and counts how often it is given each wish.
+//! Each gets a tenth of the quote requests. Three are killed on the way, and start again two
+//! seconds later. One reader follows each board from the beginning, and counts how often it is
+//! given each quote request.
 
 use std::{
     collections::HashMap,
@@ -13,7 +14,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_harness::relay::{Caller, wish};
+use allod_harness::relay::{Caller, quote_request};
 use allod_relay::Operator;
 use serde_json::Value;
 use tokio::{task::JoinSet, time::sleep};
@@ -24,11 +25,11 @@ use crate::bench::{measure, node::Dir};
 const RELAYS: usize = 10;
 const KILLED: [usize; 3] = [2, 3, 7];
 const PAUSE: Duration = Duration::from_millis(100);
-/// The time between two wishes at one market, which spreads 10,000 over many rounds.
-const WISH_EVERY: Duration = Duration::from_millis(20);
+/// The time between two quote requests at one market, which spreads 10,000 over many rounds.
+const QUOTE_REQUEST_EVERY: Duration = Duration::from_millis(20);
 const GIVE_UP: Duration = Duration::from_secs(600);
 
-pub(super) async fn run(wishes: u32) {
+pub(super) async fn run(quote_requests: u32) {
     let dir = Dir::new();
     let places = Place::several(&dir, RELAYS);
     let mut relays: Vec<_> = places.iter().map(Place::start).collect();
@@ -48,14 +49,14 @@ pub(super) async fn run(wishes: u32) {
     for (first, place) in (0..).zip(&places) {
         posters.spawn(post(
             place.clone(),
-            (first..wishes).step_by(RELAYS).collect(),
+            (first..quote_requests).step_by(RELAYS).collect(),
             Arc::clone(&posted),
         ));
-        readers.spawn(follow(place.clone(), wishes as usize, began));
+        readers.spawn(follow(place.clone(), quote_requests as usize, began));
     }
 
     for (quarter, index) in (1..).zip(KILLED) {
-        while posted.load(Ordering::Relaxed) < wishes / 4 * quarter {
+        while posted.load(Ordering::Relaxed) < quote_requests / 4 * quarter {
             sleep(PAUSE / 10).await;
         }
         relays[index].kill();
@@ -68,7 +69,7 @@ pub(super) async fn run(wishes: u32) {
     let boards = readers.join_all().await;
     let missing: usize = boards
         .iter()
-        .map(|board| wishes as usize - board.len())
+        .map(|board| quote_requests as usize - board.len())
         .sum();
     let repeated = boards
         .iter()
@@ -78,19 +79,27 @@ pub(super) async fn run(wishes: u32) {
     let later = began.elapsed() - all_posted;
     let verdict = measure::verdict(&[((missing + repeated) as f64, 0.0)]);
     let said = format_args!(
-        "{wishes} posted in {all_posted:.1?}; {later:.1?} later {missing} missing and {repeated} repeated: {verdict}"
+        "{quote_requests} posted in {all_posted:.1?}; {later:.1?} later {missing} missing and {repeated} repeated: {verdict}"
     );
-    measure::line("LINKED wishes on ten boards, three killed", "sqlite", said);
+    measure::line(
+        "LINKED quote requests on ten boards, three killed",
+        "sqlite",
+        said,
+    );
 }
 
-/// Posts each wish until its market has acknowledged it, as a node does.
+/// Posts each quote request until its market has acknowledged it, as a node does.
 async fn post(place: Place, mut numbers: Vec<u32>, posted: Arc<AtomicU32>) {
     while !numbers.is_empty() {
         let connected = async {
             let mut caller = Caller::to(&place.address).await?;
             while let Some(number) = numbers.last().copied() {
-                let wish = wish(number, &place.url);
-                tokio::join!(caller.wish(number, &wish), sleep(WISH_EVERY)).0?;
+                let quote_request = quote_request(number, &place.url);
+                tokio::join!(
+                    caller.quote_request(number, &quote_request),
+                    sleep(QUOTE_REQUEST_EVERY)
+                )
+                .0?;
                 numbers.pop();
                 posted.fetch_add(1, Ordering::Relaxed);
             }
@@ -103,10 +112,10 @@ async fn post(place: Place, mut numbers: Vec<u32>, posted: Arc<AtomicU32>) {
 }
 
 /// How often a board gave each id to a reader who kept its cursor.
-async fn follow(place: Place, wishes: usize, began: Instant) -> HashMap<Value, u32> {
+async fn follow(place: Place, quote_requests: usize, began: Instant) -> HashMap<Value, u32> {
     let mut seen = HashMap::new();
     let mut after = Value::Null;
-    while seen.len() < wishes && began.elapsed() < GIVE_UP {
+    while seen.len() < quote_requests && began.elapsed() < GIVE_UP {
         let page = async { Caller::to(&place.address).await?.board(&after).await }
             .await
             .unwrap_or_default();

@@ -1,8 +1,8 @@
-//! One relay under the design's million wishes a day, with readers that wait.
+//! One relay under the design's million quote requests a day, with readers that wait.
 //!
-//! Each second, eleven people open a mailbox and post a wish, and each wish gets ten quotes: 132
-//! writes. A hundred callers make 19 reads each, of those mailboxes and of the board. At the end
-//! every waiting reader must hear a frame.
+//! Each second, eleven people open a mailbox and post a quote request, and each quote request gets
+//! ten quotes: 132 writes. A hundred callers make 19 reads each, of those mailboxes and of the
+//! board. At the end every waiting reader must hear a frame.
 
 use std::{
     collections::HashMap,
@@ -10,7 +10,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_harness::relay::{Caller, quote, wish};
+use allod_harness::relay::{Caller, quote, quote_request};
 use allod_protocol::wire::post::Post;
 use serde_json::Value;
 use tokio::{task::JoinSet, time::interval};
@@ -22,7 +22,7 @@ const WRITERS: u32 = 11;
 const QUOTES: u32 = 10;
 const READERS: u32 = 100;
 const READS_A_SECOND: u32 = 19;
-/// The number of the first waiting reader's mailbox, above those of all wishes.
+/// The number of the first waiting reader's mailbox, above those of all quote requests.
 const WAITING: u32 = 1 << 24;
 
 pub(super) async fn run(seconds: u32, waiting: u32) {
@@ -113,13 +113,13 @@ async fn write(place: Place, writer: u32, seconds: u32) -> io::Result<Vec<Durati
     let mut spans = Vec::new();
     let mut pace = interval(Duration::from_secs(1) / (1 + QUOTES));
     for number in (0..seconds).map(|second| second * WRITERS + writer) {
-        let wish = wish(number, &place.url);
+        let quote_request = quote_request(number, &place.url);
         pace.tick().await;
         let began = Instant::now();
-        caller.wish(number, &wish).await?;
+        caller.quote_request(number, &quote_request).await?;
         spans.extend([began.elapsed() / 2; 2]);
         for seller in 0..QUOTES {
-            let quote = quote(&format!("seller{seller}.example"), &wish);
+            let quote = quote(&format!("seller{seller}.example"), &quote_request);
             pace.tick().await;
             let began = Instant::now();
             caller.post(number, &quote).await?;
@@ -129,8 +129,8 @@ async fn write(place: Place, writer: u32, seconds: u32) -> io::Result<Vec<Durati
     Ok(spans)
 }
 
-/// Follows the board once a second, and otherwise the mailboxes of the wishes so far, so that new
-/// quotes are delivered.
+/// Follows the board once a second, and otherwise the mailboxes of the quote requests so far, so
+/// that new quotes are delivered.
 async fn read(place: Place, reader: u32, seconds: u32) -> io::Result<Vec<Duration>> {
     let mut caller = Caller::to(&place.address).await?;
     let mut spans = Vec::new();
@@ -140,11 +140,11 @@ async fn read(place: Place, reader: u32, seconds: u32) -> io::Result<Vec<Duratio
     for call in 0..seconds * READS_A_SECOND {
         pace.tick().await;
         let began = Instant::now();
-        let wishes = call / READS_A_SECOND * WRITERS;
+        let quote_requests = call / READS_A_SECOND * WRITERS;
         if call % READS_A_SECOND == reader % READS_A_SECOND {
             board = caller.board(&board).await?["next"].take();
         } else {
-            let own = wishes.saturating_sub(reader).div_ceil(READERS);
+            let own = quote_requests.saturating_sub(reader).div_ceil(READERS);
             let number = if own == 0 {
                 WAITING
             } else {

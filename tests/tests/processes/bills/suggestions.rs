@@ -86,8 +86,8 @@ fn a_confirmed_bill_fills_in_letters_and_comparisons_and_a_newer_forgery_does_no
     );
     assert!(!form.body.contains("relance"), "{}", form.body);
 
-    let wish = ana.run("intent add Power --category energy")["intent"].clone();
-    let home = format!("/buy/{}", wish.as_str().unwrap());
+    let quote_request = ana.run("intent add Power --category energy")["quote_request"].clone();
+    let home = format!("/buy/{}", quote_request.as_str().unwrap());
     let tariff = format!("{home}/tariff");
     page.submit(&tariff, &tariff, "from=Lumen&kwh=0,20&currency=EUR");
     has(&page.get(&home).body, &[r#"value="3420""#, &link]);

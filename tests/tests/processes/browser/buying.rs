@@ -157,7 +157,7 @@ impl Visit {
             json!(["energy", "FR"])
         );
         browser.click("main summary");
-        browser.audit_screen("wish");
+        browser.audit_screen("quote_request");
         browser.follow(SUBMIT);
         browser.fill("#monthly", "12,50");
         browser.fill("#kwh", "twenty");
@@ -216,9 +216,9 @@ impl Visit {
         let lumen = &self.lumen;
         browser.follow("a[href$='tell']");
         browser.fill("#other", "Tilleul");
-        self.step(SUBMIT, "wish-letter");
+        self.step(SUBMIT, "quote-request-letter");
         browser.click("[value=eml]");
-        let letter = self.world.directory().join("wish-tilleul.eml");
+        let letter = self.world.directory().join("quote-request-tilleul.eml");
         until("the letter is saved", 30, || letter.exists());
         browser.follow("main a.back");
 
@@ -230,19 +230,21 @@ impl Visit {
         browser.run_script("who.value = 'Lumen'");
         browser.click("input[value$='yearly']");
         browser.fill("#say", "Green power");
-        browser.audit_screen("wish-ask");
-        self.step(SUBMIT, "wish-leaves");
+        browser.audit_screen("quote-request-ask");
+        self.step(SUBMIT, "quote-request-leaves");
         assert!(lumen.items("intents").is_empty());
         browser.follow("[value=send]");
-        let wish = eventually("the wish arrives", 60, || lumen.items("intents").pop());
+        let quote_request = eventually("the quote request arrives", 60, || {
+            lumen.items("intents").pop()
+        });
         assert_eq!(
-            (&wish["tells"], &wish["says"]),
+            (&quote_request["tells"], &quote_request["says"]),
             (
                 &json!({"answer/energy/yearly": 3000}),
                 &json!("Green power")
             )
         );
-        assert!(!wish.to_string().contains("Ondelle"));
+        assert!(!quote_request.to_string().contains("Ondelle"));
 
         browser.go("/");
         let night = json!({"name": self.says("Night", "Nuit"), "asks": [NAME, "contact/me/phone"], "keeps": "1y",
@@ -252,7 +254,7 @@ impl Visit {
             "facts": {"binding_months": 12, "exit_fee": "49.5", "renewable_percent": 100}});
         lumen.run(&format!(
             "offer make {} --file {}",
-            wish["intent"].as_str().unwrap(),
+            quote_request["quote_request"].as_str().unwrap(),
             self.file(&night)
         ));
         browser.wait_for_text("#todo", "Lumen");
@@ -280,13 +282,13 @@ impl Visit {
         // nothing.
         lumen.run(&format!(
             "offer make {} --file {}",
-            wish["intent"].as_str().unwrap(),
+            quote_request["quote_request"].as_str().unwrap(),
             self.file(&night)
         ));
         let flat = json!({"name": "Flat", "price": {"currency": "EUR", "monthly": "8"}});
         lumen.run(&format!(
             "offer make {} --file {}",
-            wish["intent"].as_str().unwrap(),
+            quote_request["quote_request"].as_str().unwrap(),
             self.file(&flat)
         ));
         browser.wait_for_text(
@@ -306,7 +308,7 @@ impl Visit {
     fn publish(&self) {
         let browser = &self.browser;
         let home = self.browser.run_script("return location.pathname");
-        self.step("a[href$='public=yes']", "wish-no-relay");
+        self.step("a[href$='public=yes']", "quote-request-no-relay");
         browser.find("a[href='/settings/relays']");
         let port = allod_harness::free_port();
         let url = format!("http://127.0.0.1:{port}");
@@ -315,7 +317,7 @@ impl Visit {
             "relay", "serve", "--json", "--url", &url, "--listen", &listen,
         ];
 
-        // A market refuses a wish whose last day is far from its own clock.
+        // A market refuses a quote request whose last day is far from its own clock.
         let mut relay = BackgroundCommand::start(
             self.world
                 .uninitialised_node("relay")
@@ -325,8 +327,8 @@ impl Visit {
         relay.next_json();
         self.ana.run(&format!("relay add {url} --yes"));
         browser.go(home.as_str().unwrap());
-        self.step("a[href$='public=yes']", "wish-publish");
-        self.step(SUBMIT, "wish-public");
+        self.step("a[href$='public=yes']", "quote-request-publish");
+        self.step(SUBMIT, "quote-request-public");
         browser.wait_for_text(
             ".decide",
             self.says("The relay sees your IP address", "votre adresse IP"),
@@ -382,7 +384,7 @@ impl Visit {
         browser.fill("#text", "<img src=x> A desk lamp");
         browser.run_script("category.value = 'shopping'");
         self.step(SUBMIT, "offers-none");
-        self.step("a[href$=close]", "wish-close");
+        self.step("a[href$=close]", "quote-request-close");
         self.step(super::BUTTON, "buy");
         assert_eq!(self.ana.items("intent list")[0]["state"], "closed");
     }
@@ -403,11 +405,12 @@ impl Visit {
         }
 
         self.ana.run("offer follow Brise --category bank");
-        let wish = self
+        let quote_request = self
             .ana
-            .run("intent add Bank --category bank --terms SD-BASE-DP")["intent"]
+            .run("intent add Bank --category bank --terms SD-BASE-DP")["quote_request"]
             .take();
-        self.browser.go(&format!("/buy/{}", wish.as_str().unwrap()));
+        self.browser
+            .go(&format!("/buy/{}", quote_request.as_str().unwrap()));
         self.browser
             .wait_for_text(".compared > :nth-child(3)", "Ads");
         self.brise.stop();
@@ -451,7 +454,7 @@ impl Visit {
             self.says("You cancelled your choice", "Vous avez annulé votre choix"),
         );
         browser.go("/");
-        let links = format!("return document.querySelector('main a[href*={wish}]')");
+        let links = format!("return document.querySelector('main a[href*={quote_request}]')");
         assert_eq!(browser.run_script(&links), Value::Null);
     }
 }

@@ -1,4 +1,4 @@
-//! A shop writes an offer on its page, changes it, answers a wish, and sees who chose.
+//! A shop writes an offer on its page, changes it, answers a quote request, and sees who chose.
 
 use allod_harness::{
     Engine, World,
@@ -10,7 +10,7 @@ use serde_json::json;
 use super::BUTTON;
 
 #[test]
-fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
+fn a_shop_writes_an_offer_and_answers_a_quote_request_in_both_languages() {
     for habits in super::RUNS[..2].iter().copied() {
         let world = World::new(Engine::Sled);
         let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));
@@ -89,22 +89,22 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
         let standing = browser.run_script("return location.pathname");
 
         let mine =
-            ana.run("intent add Power --category energy --area FR-69 --terms SD-BASE-DP")["intent"]
+            ana.run("intent add Power --category energy --area FR-69 --terms SD-BASE-DP")["quote_request"]
                 .take();
         let mine = mine.as_str().unwrap();
         ana.run(&format!(
             "intent send {mine} shop --say <b>Green</b> --tell answer/age/over-18 --yes"
         ));
         browser.go("/");
-        browser.follow("#todo a[href^='/shop/wishes']");
+        browser.follow("#todo a[href^='/shop/quote-requests']");
         browser.wait_for_text(".table", "<b>Green</b>");
-        browser.audit_screen("wishes");
+        browser.audit_screen("quote_requests");
         browser.follow(".table a");
         browser.wait_for_text("main", said("Not proven", "Non prouvé"));
-        browser.audit_screen("wish");
+        browser.audit_screen("quote_request");
         browser.click("#reuse [type=radio]");
         browser.follow("#reuse .actions button");
-        browser.go("/shop/wishes");
+        browser.go("/shop/quote-requests");
         browser.follow(".table a");
         browser.fill("#price-once", "640");
         browser.click("#asks-name");

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::{Shop, answer, refusal, text, webhooks::bell};
 
 #[test]
-fn a_pricing_program_hears_of_a_wish_and_quotes_and_reads_nothing_else_of_the_customer() {
+fn a_pricing_program_hears_of_a_quote_request_and_quotes_and_reads_nothing_else_of_the_customer() {
     let world = World::new(Engine::Sled);
     let home = world.home("shop", "vendor");
     let ana = world.person("Ana");
@@ -29,24 +29,31 @@ fn a_pricing_program_hears_of_a_wish_and_quotes_and_reads_nothing_else_of_the_cu
         answer
     };
 
-    // The call that waits is answered by the wish, which the cursor then leaves behind.
-    let cursor = text(&ok("GET /v1/intents", Value::Null)["cursor"]);
+    // The call that waits is answered by the quote request, which the cursor then leaves behind.
+    let cursor = text(&ok("GET /v1/received-quote-requests", Value::Null)["cursor"]);
     let waiting = shop.send(
         &key,
-        &format!("GET /v1/intents?after={cursor}&wait=60"),
+        &format!("GET /v1/received-quote-requests?after={cursor}&wait=60"),
         &Value::Null,
     );
-    let mine = text(&ana.run("intent add Van --category moving --area FR-69")["intent"]);
+    let mine = text(&ana.run("intent add Van --category moving --area FR-69")["quote_request"]);
     ana.run(&format!("intent send {mine} shop --say Piano --yes"));
     let page = answer(waiting).json();
-    let wish = &page["items"][0];
+    let quote_request = &page["items"][0];
     let cursor = text(&page["cursor"]);
     assert_eq!(
-        (&wish["says"], &wish["peer"], &wish["who"]),
+        (
+            &quote_request["says"],
+            &quote_request["peer"],
+            &quote_request["who"]
+        ),
         (&json!("Piano"), &json!(person), &Value::Null)
     );
     let count = |query: &str| {
-        ok(&format!("GET /v1/intents?{query}"), Value::Null)["items"]
+        ok(
+            &format!("GET /v1/received-quote-requests?{query}"),
+            Value::Null,
+        )["items"]
             .as_array()
             .unwrap()
             .len()
@@ -70,10 +77,13 @@ fn a_pricing_program_hears_of_a_wish_and_quotes_and_reads_nothing_else_of_the_cu
         "/v1/offers/{}",
         text(&ok("POST /v1/offers", van.clone())["offer"])
     );
-    let quote = format!("POST /v1/intents/{}/offers", text(&wish["intent"]));
+    let quote = format!(
+        "POST /v1/received-quote-requests/{}/offers",
+        text(&quote_request["quote_request"])
+    );
     let price = json!({ "price": "700 EUR" });
     for call in [
-        "GET /v1/intents",
+        "GET /v1/received-quote-requests",
         "GET /v1/offers",
         "POST /v1/offers",
         &quote,
@@ -134,17 +144,17 @@ fn a_pricing_program_hears_of_a_wish_and_quotes_and_reads_nothing_else_of_the_cu
             "{call}"
         );
     }
-    until("the wish's end", 30, || count("area=FR") == 0);
+    until("the quote request's end", 30, || count("area=FR") == 0);
     assert_eq!(
         shop.refused(&key, &quote, price),
-        refusal(403, "node-offers-wish-over")
+        refusal(403, "node-offers-quote-request-over")
     );
     assert_eq!(
         ok(&format!("DELETE {standing}"), Value::Null)["ended"],
         "withdrawn"
     );
 
-    // A system with such a key is rung, and a cursor from before a restart misses no wish.
+    // A system with such a key is rung, and a cursor from before a restart misses no quote request.
     let receiver = TcpListener::bind("127.0.0.1:0").unwrap();
     receiver.set_nonblocking(true).unwrap();
     let added = shop.node.run(&format!(
@@ -152,18 +162,18 @@ fn a_pricing_program_hears_of_a_wish_and_quotes_and_reads_nothing_else_of_the_cu
         receiver.local_addr().unwrap()
     ));
     shop.key("erp --system erp --scope offers");
-    let mine = text(&ana.run("intent add Loan --category bank --area FR")["intent"]);
+    let mine = text(&ana.run("intent add Loan --category bank --area FR")["quote_request"]);
     ana.run(&format!("intent send {mine} shop --yes"));
     let next_bell = || Some(bell(&receiver, &text(&added["webhook_secret"]), "204 Fine").1);
     assert_eq!(
         eventually("its bell", 60, || next_bell()
-            .filter(|body| body["type"] == "intent"))["data"],
+            .filter(|body| body["type"] == "quote_request"))["data"],
         json!({})
     );
     shop.node.kill();
     shop.start();
     assert_eq!(
-        shop.get(&key, &format!("/v1/intents?after={cursor}"))["items"][0]["category"],
+        shop.get(&key, &format!("/v1/received-quote-requests?after={cursor}"))["items"][0]["category"],
         "bank"
     );
 }

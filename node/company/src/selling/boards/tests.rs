@@ -1,4 +1,4 @@
-//! The cache of wishes against markets that lie.
+//! The cache of quote requests against markets that lie.
 
 use allod_core::relay::json::Item;
 use allod_protocol::model::relay::{Category, MailboxAddress, MailboxName};
@@ -12,9 +12,9 @@ const HONEST: &str = "honest.example";
 const LIAR: &str = "liar.example";
 
 #[test]
-fn a_wish_counts_once_and_stays_while_any_relay_lists_it() {
+fn a_quote_request_counts_once_and_stays_while_any_relay_lists_it() {
     let mut boards = following();
-    let one = wish(1);
+    let one = quote_request(1);
     assert_eq!(
         read(&mut boards, HONEST, page(std::slice::from_ref(&one))),
         Ok(vec![one.id()])
@@ -39,7 +39,7 @@ fn a_wish_counts_once_and_stays_while_any_relay_lists_it() {
         read(&mut boards, LIAR, lie).unwrap();
         assert_eq!(
             boards.locate(one.id()),
-            Some(WishLocation::Cached(one.clone()))
+            Some(QuoteRequestLocation::Cached(one.clone()))
         );
     }
     assert_eq!(
@@ -51,18 +51,18 @@ fn a_wish_counts_once_and_stays_while_any_relay_lists_it() {
 
     read(&mut boards, HONEST, gone()).unwrap();
     assert!(
-        boards.wishes().is_empty()
+        boards.quote_requests().is_empty()
             && boards.merged.numbers.is_empty()
             && boards.merged.keys.is_empty()
     );
 }
 
 #[test]
-fn only_open_wishes_of_the_board_and_our_areas_are_taken_and_under_their_own_ids() {
+fn only_open_quote_requests_of_the_board_and_our_areas_are_taken_and_under_their_own_ids() {
     let with = |change: &dyn Fn(&mut Need)| {
-        let mut wish = wish(1);
-        change(&mut wish.need);
-        wish
+        let mut quote_request = quote_request(1);
+        change(&mut quote_request.need);
+        quote_request
     };
     let mut lies = page(&[
         with(&|need| need.category = Category::Bank),
@@ -71,80 +71,88 @@ fn only_open_wishes_of_the_board_and_our_areas_are_taken_and_under_their_own_ids
         with(&|need| need.last_day = TODAY - 1),
         with(&|need| need.last_day = u16::MAX),
         with(&|need| need.says = "\u{1b}[2J".to_owned()),
-        wish(2),
+        quote_request(2),
     ]);
 
     lies.items
         .iter_mut()
-        .for_each(|item| item.id = HEXLOWER.encode(wish(3).id().as_bytes()));
+        .for_each(|item| item.id = HEXLOWER.encode(quote_request(3).id().as_bytes()));
     lies.items.push(Item {
         id: String::new(),
         body: "no Base64".to_owned(),
     });
     let mut boards = following();
-    assert_eq!(read(&mut boards, LIAR, lies), Ok(vec![wish(2).id()]));
-    boards.expire(wish(2).need.until());
-    assert!(boards.wishes().is_empty());
+    assert_eq!(
+        read(&mut boards, LIAR, lies),
+        Ok(vec![quote_request(2).id()])
+    );
+    boards.expire(quote_request(2).need.until());
+    assert!(boards.quote_requests().is_empty());
 }
 
 #[test]
 fn a_page_that_is_too_long_or_leads_nowhere_is_refused() {
     let mut boards = following();
     for lie in [
-        page(&vec![wish(1); PAGE_MAX + 1]),
+        page(&vec![quote_request(1); PAGE_MAX + 1]),
         BoardPage {
             next: String::new(),
             more: true,
-            ..page(&[wish(1)])
+            ..page(&[quote_request(1)])
         },
         BoardPage {
             next: "a".repeat(allod_core::relay::json::CURSOR_MAX_BYTES + 1),
-            ..page(&[wish(1)])
+            ..page(&[quote_request(1)])
         },
         BoardPage {
             next: "1&x".to_owned(),
-            ..page(&[wish(1)])
+            ..page(&[quote_request(1)])
         },
     ] {
         assert_eq!(read(&mut boards, LIAR, lie), Err(BadPage));
     }
-    assert!(boards.wishes().is_empty());
+    assert!(boards.quote_requests().is_empty());
 }
 
 #[test]
-fn an_endless_board_stays_within_its_room_and_displaces_no_wish_of_another_relay() {
+fn an_endless_board_stays_within_its_room_and_displaces_no_quote_request_of_another_relay() {
     let mut boards = Boards {
-        bytes_max: 250 * (WISH_BYTES + 8),
+        bytes_max: 250 * (QUOTE_REQUEST_BYTES + 8),
         ..following()
     };
-    read(&mut boards, HONEST, page(&[wish(0)])).unwrap();
+    read(&mut boards, HONEST, page(&[quote_request(0)])).unwrap();
     for first in (1..=1_000).step_by(PAGE_MAX) {
         read(
             &mut boards,
             LIAR,
-            page(&Vec::from_iter((first..).take(PAGE_MAX).map(wish))),
+            page(&Vec::from_iter((first..).take(PAGE_MAX).map(quote_request))),
         )
         .unwrap();
     }
     assert!(
-        boards.is_truncated() && boards.wishes().len() == 250 && boards.merged.keys.len() == 250
+        boards.is_truncated()
+            && boards.quote_requests().len() == 250
+            && boards.merged.keys.len() == 250
     );
-    assert!(boards.locate(wish(0).id()).is_some() && boards.locate(wish(1).id()).is_none());
+    assert!(
+        boards.locate(quote_request(0).id()).is_some()
+            && boards.locate(quote_request(1).id()).is_none()
+    );
     boards.follow(&[relay(HONEST)]);
-    assert!(!boards.is_truncated() && boards.wishes().len() == 1);
+    assert!(!boards.is_truncated() && boards.quote_requests().len() == 1);
 }
 
 #[test]
-fn an_older_wish_keeps_the_cursor_of_its_page_in_place_of_its_key() {
+fn an_older_quote_request_keeps_the_cursor_of_its_page_in_place_of_its_key() {
     let mut boards = following();
     for first in (0..=KEYS_MAX + PAGE_MAX).step_by(PAGE_MAX) {
-        let wishes = Vec::from_iter((first..).take(PAGE_MAX).map(wish));
+        let quote_requests = Vec::from_iter((first..).take(PAGE_MAX).map(quote_request));
         read(
             &mut boards,
             HONEST,
             BoardPage {
                 next: first.to_string(),
-                ..page(&wishes)
+                ..page(&quote_requests)
             },
         )
         .unwrap();
@@ -153,8 +161,8 @@ fn an_older_wish_keeps_the_cursor_of_its_page_in_place_of_its_key() {
 
     let pages = vec![(relay(HONEST).url, "0".into())];
     assert_eq!(
-        boards.locate(wish(PAGE_MAX).id()),
-        Some(WishLocation::OnPage(board(), pages))
+        boards.locate(quote_request(PAGE_MAX).id()),
+        Some(QuoteRequestLocation::OnPage(board(), pages))
     );
 }
 
@@ -163,7 +171,7 @@ fn area(text: &str) -> Area {
 }
 
 fn board() -> Board {
-    Board::new(BoardKind::Wishes, Category::Moving, &area("FR"))
+    Board::new(BoardKind::QuoteRequests, Category::Moving, &area("FR"))
 }
 
 fn relay(host: &str) -> Relay {
@@ -182,7 +190,7 @@ fn following() -> Boards {
     boards
 }
 
-fn wish(number: usize) -> Wish {
+fn quote_request(number: usize) -> QuoteRequest {
     let says = format!("{number:08}");
     let tells = Vec::new();
     let need = Need {
@@ -197,7 +205,7 @@ fn wish(number: usize) -> Wish {
         name: MailboxName([0; 16]),
     }];
 
-    Wish {
+    QuoteRequest {
         need,
         inbox: Inbox {
             receiver: vec![0; allod_crypto::xwing::PUBLIC_BYTES],
@@ -206,19 +214,19 @@ fn wish(number: usize) -> Wish {
     }
 }
 
-fn page(wishes: &[Wish]) -> BoardPage {
-    let item = |wish: &Wish| Item {
+fn page(quote_requests: &[QuoteRequest]) -> BoardPage {
+    let item = |quote_request: &QuoteRequest| Item {
         id: String::new(),
-        body: BASE64.encode(&Post::Wish(wish.clone()).encode()),
+        body: BASE64.encode(&Post::QuoteRequest(quote_request.clone()).encode()),
     };
     BoardPage {
-        items: wishes.iter().map(item).collect(),
+        items: quote_requests.iter().map(item).collect(),
         next: "1".to_owned(),
         ..BoardPage::default()
     }
 }
 
-fn read(boards: &mut Boards, host: &str, page: BoardPage) -> Result<Vec<WishId>, BadPage> {
+fn read(boards: &mut Boards, host: &str, page: BoardPage) -> Result<Vec<QuoteRequestId>, BadPage> {
     let url = relay(host).url;
     let after = boards.cursor(&url, &board()).unwrap();
     boards.apply_page((&url, &board()), &after, &page, NOW)

@@ -15,7 +15,7 @@ use maud::{Markup, Render, html};
 
 use super::{
     offer_card::{render_criterion, render_origin, render_price, render_price_tags},
-    parts::{join_relays, pass_on, seller, wish_path},
+    parts::{join_relays, pass_on, quote_request_path, seller},
 };
 use crate::{
     asks::older_loans::OlderLoans,
@@ -29,7 +29,7 @@ use crate::{
 
 fn read_request(id: &str, sent: &FormData) -> ChoiceRequest {
     ChoiceRequest {
-        wish: Some(id.to_owned()),
+        quote_request: Some(id.to_owned()),
         terms: sent.non_empty("terms").map(str::to_owned),
         only: None,
         digest: None,
@@ -37,8 +37,8 @@ fn read_request(id: &str, sent: &FormData) -> ChoiceRequest {
     }
 }
 
-/// Leads back to the wish with the reason, in which things and terms have their names in place of
-/// their codes.
+/// Leads back to the quote request with the reason, in which things and terms have their names in
+/// place of their codes.
 fn redirect_with_reason(context: &PageContext, id: &str, mut error: ClientError) -> PageError {
     if let ClientError::Rejected(error) = &mut error {
         let is_about_terms = error.id == "trade-offer-against-terms";
@@ -52,11 +52,11 @@ fn redirect_with_reason(context: &PageContext, id: &str, mut error: ClientError)
                 _ => None,
             };
             if let Some(name) = name {
-                *value = say_text(msg!("wishes-quoted", text = name)).into();
+                *value = say_text(msg!("quote-requests-quoted", text = name)).into();
             }
         }
     }
-    context.redirect_with_refusal(wish_path(id), &error)
+    context.redirect_with_refusal(quote_request_path(id), &error)
 }
 
 pub async fn ask(context: PageContext, id: String, wanted: FormData) -> PageResult {
@@ -64,10 +64,10 @@ pub async fn ask(context: PageContext, id: String, wanted: FormData) -> PageResu
     let preview = context.try_call(request).await;
     let preview = preview.map_err(|error| redirect_with_reason(&context, &id, error))?;
     let offer = &preview.offer;
-    let title = msg!("wishes-page-choose-title", peer = seller(offer));
+    let title = msg!("quote-requests-page-choose-title", peer = seller(offer));
     let origin = html! {
         (render_origin(offer))
-        @if offer.via == OfferSource::Peer && offer.checked_by.is_none() { " " (say("wishes-page-unconfirmed")) }
+        @if offer.via == OfferSource::Peer && offer.checked_by.is_none() { " " (say("quote-requests-page-unconfirmed")) }
     };
 
     context.sheet(&title).show(html! {
@@ -86,8 +86,8 @@ pub async fn ask(context: PageContext, id: String, wanted: FormData) -> PageResu
 
 fn render_offer_card(ChoicePreviewJson { offer, .. }: &ChoicePreviewJson) -> Markup {
     card(facts(html! {
-        @if offer.name != offer.from { (fact("wishes-column-offer", quoted(&offer.name))) }
-        (fact("wishes-page-first-year", html! { b { (render_price(offer)) } div { (render_price_tags(offer)) } }))
+        @if offer.name != offer.from { (fact("quote-requests-column-offer", quoted(&offer.name))) }
+        (fact("quote-requests-page-first-year", html! { b { (render_price(offer)) } div { (render_price_tags(offer)) } }))
     }))
 }
 
@@ -95,25 +95,27 @@ fn render_offer_card(ChoicePreviewJson { offer, .. }: &ChoicePreviewJson) -> Mar
 fn disclosure_card(preview: &ChoicePreviewJson) -> Card {
     let offer = &preview.offer;
     if offer.is_typed() {
-        return Card::untitled()
-            .padded(paragraph(msg!("wishes-typed-untold", from = seller(offer))));
+        return Card::untitled().padded(paragraph(msg!(
+            "quote-requests-typed-untold",
+            from = seller(offer)
+        )));
     }
 
     let (sensitive, ordinary): (Vec<_>, Vec<_>) = groups_of_fields(&locale(), &preview.values)
         .into_iter()
         .partition(FieldGroup::is_sensitive);
     let learned = facts(html! {
-        @if offer.asks.is_empty() { (fact("wishes-page-row-learns", say("label-nothing"))) }
+        @if offer.asks.is_empty() { (fact("quote-requests-page-row-learns", say("label-nothing"))) }
         @for detail in &ordinary { (fact(bdi(&detail.label), marked(&detail.value))) }
-        @if let Some(name) = &preview.introduced_as { (fact("wishes-page-introduced", marked(bdi(name)))) }
+        @if let Some(name) = &preview.introduced_as { (fact("quote-requests-page-introduced", marked(bdi(name)))) }
         @if !offer.requires.is_empty() {
-            (fact("wishes-page-learns-met", html! {
+            (fact("quote-requests-page-learns-met", html! {
                 @for requirement in &offer.requires { p { (marked(render_criterion(offer, requirement))) } }
             }))
         }
     });
 
-    Card::new(say_about("wishes-page-goes", seller(offer)))
+    Card::new(say_about("quote-requests-page-goes", seller(offer)))
         .part(learned)
         .part(render_sensitive_choices(preview, &sensitive))
         .part(render_loan_facts(preview))
@@ -131,9 +133,9 @@ fn render_loan_facts(preview: &ChoicePreviewJson) -> Markup {
         .any(|field| ComputedAnswer::parse(&field.path).is_none());
     facts(html! {
         (fact("column-purpose", html! { div.sentence { (purpose(&locale(), &preview.offer.purpose)) } }))
-        (fact("wishes-page-lent-until", html! {
+        (fact("quote-requests-page-lent-until", html! {
             (locale().day(&preview.until))
-            @if gets_changes { " " span.hint { (say("wishes-page-gets-changes")) } }
+            @if gets_changes { " " span.hint { (say("quote-requests-page-gets-changes")) } }
         }))
     })
 }
@@ -149,11 +151,11 @@ fn render_sensitive_choices(preview: &ChoicePreviewJson, details: &[FieldGroup])
             @for (index, detail) in details.iter().enumerate() {
                 @let label = html! { (bdi(&detail.label)) (say("label-colon")) (marked(&detail.value)) };
                 @let selectors = detail.selectors.join(" ");
-                (required_checkbox(&format!("only{index}"), Some(&selectors), with_hint(label, "wishes-page-delicate")))
+                (required_checkbox(&format!("only{index}"), Some(&selectors), with_hint(label, "quote-requests-page-delicate")))
             }
             @for (index, requirement) in preview.reveals.iter().enumerate() {
                 @let label = marked(render_criterion(&preview.offer, requirement));
-                (required_checkbox(&format!("reveals{index}"), None, with_hint(label, "wishes-page-reveals")))
+                (required_checkbox(&format!("reveals{index}"), None, with_hint(label, "quote-requests-page-reveals")))
             }
         }
     }
@@ -177,7 +179,10 @@ fn render_terms(preview: &ChoicePreviewJson, are_theirs: bool) -> Markup {
 
     let clauses = numbered(&preview.clauses);
     if are_theirs {
-        let warning = bold(say_about("wishes-page-their-terms", seller(&preview.offer)));
+        let warning = bold(say_about(
+            "quote-requests-page-their-terms",
+            seller(&preview.offer),
+        ));
         html! { div.part { (paragraph(warning)) } (clauses) }
     } else {
         fold("terms-page", clauses)
@@ -192,7 +197,7 @@ fn render_watchers(preview: &ChoicePreviewJson) -> Markup {
 
     let text = html! {
         @for usage in &preview.watched {
-            (msg!("wishes-watched", relay = &usage.relay, peer = usage.peer.as_text())) " "
+            (msg!("quote-requests-watched", relay = &usage.relay, peer = usage.peer.as_text())) " "
         }
     };
     Notice::warning(text).render()
@@ -206,13 +211,13 @@ fn render_choice_form(
 ) -> Markup {
     let offer = &preview.offer;
     let consequences = html! {
-        (say("wishes-page-outside"))
-        @if !offer.asks.is_empty() && !offer.is_typed() { " " (say_about("wishes-page-may-remember", seller(offer))) }
+        (say("quote-requests-page-outside"))
+        @if !offer.asks.is_empty() && !offer.is_typed() { " " (say_about("quote-requests-page-may-remember", seller(offer))) }
     };
-    let no = secondary_button_to(wish_path(id), "page-not-now");
+    let no = secondary_button_to(quote_request_path(id), "page-not-now");
 
     html! {
-        form.stack #choose method="post" action=(context.form_action(wish_path(id).literal_segment("choose"))) {
+        form.stack #choose method="post" action=(context.form_action(quote_request_path(id).literal_segment("choose"))) {
             (no_default_button())
             (pass_on(wanted, &["offer", "terms"]))
             (hidden_field("digest", &preview.digest))
@@ -231,11 +236,11 @@ fn render_choice_form(
 /// Says who sees the user's IP address when the choice leaves.
 fn render_connection_line(preview: &ChoicePreviewJson) -> Markup {
     let line = html! {
-        @if let Some(site) = &preview.site { (msg!("wishes-page-asks-site", site)) " " }
+        @if let Some(site) = &preview.site { (msg!("quote-requests-page-asks-site", site)) " " }
         @if !preview.relays.is_empty() {
-            (msg!("wishes-page-asks-relays", relays = join_relays(&preview.relays))) " "
+            (msg!("quote-requests-page-asks-relays", relays = join_relays(&preview.relays))) " "
         }
-        @if preview.introduced_as.is_some() { (say_about("wishes-page-connects", seller(&preview.offer))) }
+        @if preview.introduced_as.is_some() { (say_about("quote-requests-page-connects", seller(&preview.offer))) }
     };
     html! { @if !line.0.is_empty() { (footnote(line)) } }
 }
@@ -251,11 +256,11 @@ fn render_missing_form(
     let (computed, typed): (Vec<&str>, Vec<&str>) = missing
         .iter()
         .partition(|path| ComputedAnswer::parse(path).is_some());
-    let this_screen = wish_path(id)
+    let this_screen = quote_request_path(id)
         .literal_segment("choose")
         .with_param("offer", wanted.value("offer"))
         .with_optional_param("terms", wanted.non_empty("terms"));
-    let no = secondary_button_to(wish_path(id), "page-not-now");
+    let no = secondary_button_to(quote_request_path(id), "page-not-now");
 
     // The address has a form of its own, which comes first.
     let lacks_address = is_own_address(&preview.offer.asks) && typed.contains(&"contact/me/street");
@@ -263,18 +268,18 @@ fn render_missing_form(
         (not_computed(&computed))
         @if lacks_address {
             (context.form(Url::new("/me").with_param("then", this_screen.as_str()), html! {
-                fieldset { (legend("wishes-page-missing")) (AddressForm::new(&Address::default())) }
-                (decision("wishes-page-missing-how", no, main_button("page-save")))
+                fieldset { (legend("quote-requests-page-missing")) (AddressForm::new(&Address::default())) }
+                (decision("quote-requests-page-missing-how", no, main_button("page-save")))
             }))
         } @else if typed.is_empty() {
             div.actions { (no) }
         } @else {
             (context.form(Url::new("/set/again").with_param("then", this_screen.as_str()), html! {
                 fieldset {
-                    (legend("wishes-page-missing"))
+                    (legend("quote-requests-page-missing"))
                     div.fields { @for path in typed { (Field::text(path, bdi(&selector_label(&locale(), path)), "")) } }
                 }
-                (decision("wishes-page-missing-how", no, main_button("page-save")))
+                (decision("quote-requests-page-missing-how", no, main_button("page-save")))
             }))
         }
     }
@@ -297,5 +302,5 @@ pub async fn choose(context: PageContext, id: String, sent: FormData) -> PageRes
         .try_call(ChooseOffer::new(sent.value("offer"), body))
         .await;
     chosen.map_err(|error| redirect_with_reason(&context, &id, error))?;
-    Ok(redirect(wish_path(&id)))
+    Ok(redirect(quote_request_path(&id)))
 }

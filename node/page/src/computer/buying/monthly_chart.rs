@@ -5,7 +5,7 @@ use allod_messages::insights::figures::{format_month, parse_day};
 use itertools::chain;
 use maud::{Markup, Render, html};
 
-use super::parts::{offer_title, wish_path};
+use super::parts::{offer_title, quote_request_path};
 use crate::{
     computer::insights::chart::{Chart, Column, short_month},
     framework::{PageContext, bdi, parts::*},
@@ -47,7 +47,7 @@ pub fn render(
         Column {
             short: short_month(first),
             long: if *partial {
-                say_text(msg!("wishes-page-part-of", month = long))
+                say_text(msg!("quote-requests-page-part-of", month = long))
             } else {
                 long
             },
@@ -59,21 +59,22 @@ pub fn render(
     };
     let names = Vec::from_iter(pair.iter().map(|offer| offer_title(offer)));
     let sides = match &names[..] {
-        [left, right] => say(msg!("wishes-page-chart-sides", left, right)),
+        [left, right] => say(msg!("quote-requests-page-chart-sides", left, right)),
         _ => bdi(&names[0]),
     };
 
     let chart = Chart {
-        caption: say_text("wishes-page-chart"),
+        caption: say_text("quote-requests-page-chart"),
         titles: [vec![say_text("insights-column-month")], names.clone()].concat(),
         columns: (0..base.months.len()).map(column).collect(),
         average: None,
-        note: Some(say_text("wishes-page-chart-note")),
+        note: Some(say_text("quote-requests-page-chart-note")),
         written: &|amount| locale().money(amount, &base.tariff.currency),
     };
 
     let link = |offer: &ComparedJson| {
-        let url = wish_path(&comparison.wish.intent).with_param("chart", &offer.offer);
+        let url = quote_request_path(&comparison.quote_request.quote_request)
+            .with_param("chart", &offer.offer);
         format!(
             "{}#months",
             url.with_optional_param("skip", context.query.non_empty("skip"))
@@ -83,11 +84,11 @@ pub fn render(
     let offer_tabs = html! {
         @if others.len() > 1 {
             @let links = others.iter().map(|offer| (link(offer), bdi(&offer_title(offer))));
-            (tabs("wishes-page-chart-which", &other.map(link).unwrap_or_default(), links))
+            (tabs("quote-requests-page-chart-which", &other.map(link).unwrap_or_default(), links))
         }
     };
 
-    let card = Card::new("wishes-page-chart")
+    let card = Card::new("quote-requests-page-chart")
         .id("months")
         .hint(sides)
         .part(offer_tabs);

@@ -1,13 +1,13 @@
 //! News for Today: offers that the user has not looked at, and what follows a choice. No market is
 //! asked for it.
 
-use allod_api::{CompareOffers, ComparedJson, ListWishes, SwitchStage, WishJson};
+use allod_api::{CompareOffers, ComparedJson, ListQuoteRequests, QuoteRequestJson, SwitchStage};
 use allod_client::ClientError;
 use itertools::Itertools;
 use maud::html;
 
 use super::{
-    parts::{card_id, chosen_seller, failed_choice, seller, wish_path},
+    parts::{card_id, chosen_seller, failed_choice, quote_request_path, seller},
     visits,
 };
 use crate::{
@@ -17,47 +17,53 @@ use crate::{
 
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let mut news = Vec::new();
-    let wishes = reader.list_first_page(ListWishes::new()).await?;
-    for wish in wishes.iter().filter(|wish| wish.is_open()) {
-        if let Some(item) = failed_choice_item(wish) {
+    let quote_requests = reader.list_first_page(ListQuoteRequests::new()).await?;
+    for quote_request in quote_requests
+        .iter()
+        .filter(|quote_request| quote_request.is_open())
+    {
+        if let Some(item) = failed_choice_item(quote_request) {
             news.push(item);
             continue;
         }
 
         let comparison = reader
-            .call(CompareOffers::new(&wish.intent).offline(true))
+            .call(CompareOffers::new(&quote_request.quote_request).offline(true))
             .await?;
         let unseen = visits::unseen(reader.page(), comparison);
         if !unseen.is_empty() {
-            news.push(new_offers_item(wish, &unseen));
+            news.push(new_offers_item(quote_request, &unseen));
         }
     }
 
     news.extend(
-        wishes
+        quote_requests
             .iter()
-            .filter_map(|wish| next_step_item(reader, wish)),
+            .filter_map(|quote_request| next_step_item(reader, quote_request)),
     );
     Ok(news)
 }
 
-fn failed_choice_item(wish: &WishJson) -> Option<NewsItem> {
-    let choice = failed_choice(wish)?;
+fn failed_choice_item(quote_request: &QuoteRequestJson) -> Option<NewsItem> {
+    let choice = failed_choice(quote_request)?;
     let item = NewsItem::new(
         Rank::Waits,
-        bdi(&wish.text),
-        wish_path(&wish.intent),
-        "wishes-page-news-failed",
+        bdi(&quote_request.text),
+        quote_request_path(&quote_request.quote_request),
+        "quote-requests-page-news-failed",
     )
     .icon(Icon::Offer)
-    .tag(Tone::Bad, "wishes-page-state-failed")
+    .tag(Tone::Bad, "quote-requests-page-state-failed")
     .cause(&choice.offer)
-    .notification("wishes-page-notice-failed", "wishes-page-notice-line");
+    .notification(
+        "quote-requests-page-notice-failed",
+        "quote-requests-page-notice-line",
+    );
     Some(item)
 }
 
-fn new_offers_item(wish: &WishJson, unseen: &[ComparedJson]) -> NewsItem {
-    let path = wish_path(&wish.intent);
+fn new_offers_item(quote_request: &QuoteRequestJson, unseen: &[ComparedJson]) -> NewsItem {
+    let path = quote_request_path(&quote_request.quote_request);
     let sellers = join_short_names(unseen.iter().map(seller).sorted().dedup());
     let count = unseen.iter().map(card_id).unique().count();
     // The user waits for a quote. A standing offer is no reason to disturb them.
@@ -66,34 +72,40 @@ fn new_offers_item(wish: &WishJson, unseen: &[ComparedJson]) -> NewsItem {
 
     let item = NewsItem::new(
         rank,
-        bdi(&wish.text),
+        bdi(&quote_request.text),
         &path,
-        msg!("wishes-page-news", count, sellers),
+        msg!("quote-requests-page-news", count, sellers),
     )
     .icon(Icon::Offer)
-    .deadline(locale().local_date(wish.until.0))
+    .deadline(locale().local_date(quote_request.until.0))
     .tag(
         Tone::Plain,
-        msg!("wishes-page-news-until", day = locale().day(&wish.until)),
+        msg!(
+            "quote-requests-page-news-until",
+            day = locale().day(&quote_request.until)
+        ),
     )
     .cause(unseen.iter().map(card_id).sorted().join(" "))
-    .action(&path, "wishes-page-compare-offers");
+    .action(&path, "quote-requests-page-compare-offers");
     if has_quote {
-        item.notification("wishes-page-notice", "wishes-page-notice-line")
+        item.notification(
+            "quote-requests-page-notice",
+            "quote-requests-page-notice-line",
+        )
     } else {
         item
     }
 }
 
-/// What is left to do for a chosen offer. Its menu moves the switch on, so the wish's screen says
-/// the same.
-fn next_step_item(reader: &NewsContext, wish: &WishJson) -> Option<NewsItem> {
-    let choice = wish.chosen()?;
-    let switch = wish.switch.as_ref()?;
-    let path = wish_path(&wish.intent);
+/// What is left to do for a chosen offer. Its menu moves the switch on, so the quote request's
+/// screen says the same.
+fn next_step_item(reader: &NewsContext, quote_request: &QuoteRequestJson) -> Option<NewsItem> {
+    let choice = quote_request.chosen()?;
+    let switch = quote_request.switch.as_ref()?;
+    let path = quote_request_path(&quote_request.quote_request);
     let seller = bdi(chosen_seller(choice));
-    if wish.is_waiting() {
-        let item = NewsItem::new(Rank::Ends, seller, path, "wishes-page-news-waiting");
+    if quote_request.is_waiting() {
+        let item = NewsItem::new(Rank::Ends, seller, path, "quote-requests-page-news-waiting");
         return Some(
             item.icon(Icon::Offer)
                 .tag(Tone::Ask, "label-waiting")
@@ -108,35 +120,39 @@ fn next_step_item(reader: &NewsContext, wish: &WishJson) -> Option<NewsItem> {
     let (item, next_stage, button) = match switch.stage.known()? {
         SwitchStage::Chosen => {
             let line = if old.is_some() {
-                "wishes-switch-news-wait"
+                "quote-requests-switch-news-wait"
             } else {
-                "wishes-switch-news-confirm"
+                "quote-requests-switch-news-confirm"
             };
             let item = NewsItem::new(Rank::Waits, seller, &path, line);
-            (item, SwitchStage::Confirmed, "wishes-switch-is-confirmed")
+            (
+                item,
+                SwitchStage::Confirmed,
+                "quote-requests-switch-is-confirmed",
+            )
         }
         SwitchStage::Confirmed => {
             let old = old?;
             let line = if old.guessed {
-                "wishes-switch-news-guessed"
+                "quote-requests-switch-news-guessed"
             } else {
-                "wishes-switch-news-end"
+                "quote-requests-switch-news-end"
             };
             let item = NewsItem::new(Rank::Waits, bdi(&old.company), &path, line)
                 .matter(contract_matter(&old.company));
-            (item, SwitchStage::Done, "wishes-switch-is-done")
+            (item, SwitchStage::Done, "quote-requests-switch-is-done")
         }
         SwitchStage::Done | SwitchStage::Dropped => return None,
     };
 
     let finish = html! {
-        form method="post" action=(reader.form_action(wish_path(&wish.intent).literal_segment("switch"))) {
+        form method="post" action=(reader.form_action(quote_request_path(&quote_request.quote_request).literal_segment("switch"))) {
             button name="stage" value=(next_stage.as_str()) { (say(button)) }
         }
     };
     let item = item
         .icon(Icon::Contract)
-        .action(&path, "wishes-switch-title")
+        .action(&path, "quote-requests-switch-title")
         .menu_item(finish);
     Some(item.cause(next_stage.as_str()).without_done_button())
 }

@@ -4,8 +4,8 @@
 use std::cmp::Ordering;
 
 use allod_api::{
-    CheckedBy, ComparedJson, OfferAmount, OfferNumber, OfferSource, OptionalWord, RequirementJson,
-    SwitchStage, TariffJson, Url, WishJson,
+    CheckedBy, ComparedJson, OfferAmount, OfferNumber, OfferSource, OptionalWord, QuoteRequestJson,
+    RequirementJson, SwitchStage, TariffJson, Url,
 };
 use allod_formats::offer::facts::for_category;
 use allod_messages::{buying, fields};
@@ -16,7 +16,7 @@ use rust_decimal::Decimal;
 use serde_json::Value;
 
 use super::{
-    parts::{offer_title, seller, wish_path},
+    parts::{offer_title, quote_request_path, seller},
     tariff::fits_the_form,
 };
 use crate::{
@@ -27,7 +27,7 @@ use crate::{
 /// Renders one of the offers `shown`, with the facts that at least one of them states.
 pub fn offer_card(
     context: &PageContext,
-    wish: &WishJson,
+    quote_request: &QuoteRequestJson,
     shown: &[ComparedJson],
     offer: &ComparedJson,
     is_cheapest: bool,
@@ -42,13 +42,13 @@ pub fn offer_card(
         @if offer.name != offer.from && offer.name != seller(offer) { " " span.hint { (quoted(&offer.name)) } }
     };
     let tags = html! {
-        (render_role_tag(wish, offer))
-        @if is_cheapest { (tag(Tone::Good, "wishes-page-lowest")) }
+        (render_role_tag(quote_request, offer))
+        @if is_cheapest { (tag(Tone::Good, "quote-requests-page-lowest")) }
         (render_price_tags(offer))
-        @if !offer.eligible { (tag(Tone::Bad, "wishes-page-not-eligible")) }
+        @if !offer.eligible { (tag(Tone::Bad, "quote-requests-page-not-eligible")) }
     };
     let price = html! {
-        (footnote("wishes-page-first-year"))
+        (footnote("quote-requests-page-first-year"))
         p.value { b { (render_price(offer)) } }
         @if !tags.0.is_empty() { p.marks { (tags) } }
         @if let Some(id) = unpriced_reason_id(offer) { (footnote(id)) }
@@ -58,16 +58,16 @@ pub fn offer_card(
         .padded(html! { div { (price) } })
         .part(facts(html! {
             (fact("offers-column-price", render_tariff(&offer.tariff)))
-            (render_stated_facts(wish, shown, offer))
+            (render_stated_facts(quote_request, shown, offer))
             (render_conditions(shown, offer))
         }))
-        .footer(render_actions(context, wish, offer))
+        .footer(render_actions(context, quote_request, offer))
 }
 
 /// The cost of the first year.
 pub fn render_price(offer: &ComparedJson) -> Markup {
     let Some(price) = &offer.price else {
-        return say("wishes-page-no-price");
+        return say("quote-requests-page-no-price");
     };
     render_amount(offer, price.number, &price.currency)
 }
@@ -75,7 +75,7 @@ pub fn render_price(offer: &ComparedJson) -> Markup {
 fn render_amount(offer: &ComparedJson, number: Decimal, currency: &str) -> Markup {
     let price = locale().money(number, currency);
     if offer.estimated {
-        say(msg!("wishes-cell-about", price))
+        say(msg!("quote-requests-cell-about", price))
     } else {
         price.render()
     }
@@ -87,33 +87,33 @@ pub fn render_price_tags(offer: &ComparedJson) -> Markup {
         @if offer.eligible && !offer.current {
             @if let Some(saving) = &offer.saves { (render_saving_tag(offer, saving)) }
         }
-        @if offer.omits_kwh { (capitalised_tag(Tone::Bad, "wishes-cell-omits-kwh")) }
-        @if offer.over_max { (capitalised_tag(Tone::Plain, "wishes-cell-over-max")) }
-        @if offer.other_currency { (capitalised_tag(Tone::Plain, "wishes-cell-other-currency")) }
+        @if offer.omits_kwh { (capitalised_tag(Tone::Bad, "quote-requests-cell-omits-kwh")) }
+        @if offer.over_max { (capitalised_tag(Tone::Plain, "quote-requests-cell-over-max")) }
+        @if offer.other_currency { (capitalised_tag(Tone::Plain, "quote-requests-cell-other-currency")) }
     }
 }
 
 fn render_saving_tag(offer: &ComparedJson, saving: &OfferAmount) -> Markup {
     let amount = render_amount(offer, saving.number.abs(), &saving.currency);
     match saving.number.cmp(&Decimal::ZERO) {
-        Ordering::Greater => capitalised_tag(Tone::Good, msg!("wishes-page-saves", amount)),
-        Ordering::Equal => tag(Tone::Plain, "wishes-page-same"),
-        Ordering::Less => capitalised_tag(Tone::Plain, msg!("wishes-page-dearer", amount)),
+        Ordering::Greater => capitalised_tag(Tone::Good, msg!("quote-requests-page-saves", amount)),
+        Ordering::Equal => tag(Tone::Plain, "quote-requests-page-same"),
+        Ordering::Less => capitalised_tag(Tone::Plain, msg!("quote-requests-page-dearer", amount)),
     }
 }
 
 /// A tag for the chosen offer, and for what the user has now.
-fn render_role_tag(wish: &WishJson, offer: &ComparedJson) -> Markup {
-    let has_switched = wish
+fn render_role_tag(quote_request: &QuoteRequestJson, offer: &ComparedJson) -> Markup {
+    let has_switched = quote_request
         .switch
         .as_ref()
         .is_some_and(|switch| switch.stage == SwitchStage::Done);
-    if wish.has_chosen(offer) {
-        tag(Tone::Good, "wishes-page-your-choice")
+    if quote_request.has_chosen(offer) {
+        tag(Tone::Good, "quote-requests-page-your-choice")
     } else if offer.current && has_switched {
-        tag(Tone::Plain, "wishes-page-previous")
+        tag(Tone::Plain, "quote-requests-page-previous")
     } else if offer.current {
-        capitalised_tag(Tone::Plain, "wishes-cell-current")
+        capitalised_tag(Tone::Plain, "quote-requests-cell-current")
     } else {
         Markup::default()
     }
@@ -122,9 +122,9 @@ fn render_role_tag(wish: &WishJson, offer: &ComparedJson) -> Markup {
 /// Why the offer has no price, unless a form above the offers asks for what is missing.
 fn unpriced_reason_id(offer: &ComparedJson) -> Option<&'static str> {
     match offer.unpriced_because.as_deref()? {
-        "unknown_zone" => Some("wishes-unpriced-unknown-zone"),
-        "two_clocks" => Some("wishes-unpriced-two-clocks"),
-        "out_of_range" => Some("wishes-unpriced-out-of-range"),
+        "unknown_zone" => Some("quote-requests-unpriced-unknown-zone"),
+        "two_clocks" => Some("quote-requests-unpriced-two-clocks"),
+        "out_of_range" => Some("quote-requests-unpriced-out-of-range"),
         _ => None,
     }
 }
@@ -134,8 +134,16 @@ fn not_stated() -> Markup {
 }
 
 /// What the companies state beside their prices, such as a minimum term.
-fn render_stated_facts(wish: &WishJson, shown: &[ComparedJson], offer: &ComparedJson) -> Markup {
-    let known = wish.category.known().map(for_category).unwrap_or_default();
+fn render_stated_facts(
+    quote_request: &QuoteRequestJson,
+    shown: &[ComparedJson],
+    offer: &ComparedJson,
+) -> Markup {
+    let known = quote_request
+        .category
+        .known()
+        .map(for_category)
+        .unwrap_or_default();
     let is_other = |name: &String| known.iter().all(|fact| fact.name != *name);
     let names = || shown.iter().flat_map(|offer| offer.facts.keys());
     let others = Vec::from_iter(offer.facts.iter().filter(|(name, _)| is_other(name)));
@@ -146,7 +154,7 @@ fn render_stated_facts(wish: &WishJson, shown: &[ComparedJson], offer: &Compared
             (fact(kind.label(lang()).render(), value.unwrap_or_else(not_stated)))
         }
         @if names().any(is_other) {
-            (fact("wishes-page-row-other", html! {
+            (fact("quote-requests-page-row-other", html! {
                 @if others.is_empty() { (not_stated()) }
                 @for (name, value) in &others {
                     p { (quoted(name)) " " (render_stated_value(offer, Type::Text, value)) }
@@ -166,23 +174,23 @@ fn render_conditions(shown: &[ComparedJson], offer: &ComparedJson) -> Markup {
         }
     };
     let terms = if offer.takes_terms == Some(true) {
-        say("wishes-page-terms-accepted")
+        say("quote-requests-page-terms-accepted")
     } else if offer.is_against_terms() {
-        tag(Tone::Bad, "wishes-page-terms-refused")
+        tag(Tone::Bad, "quote-requests-page-terms-refused")
     } else {
-        say("wishes-page-terms-refused")
+        say("quote-requests-page-terms-refused")
     };
     let last_day = offer.valid.as_ref().map(|day| locale().day(day).render());
 
     html! {
         @if shown.iter().any(|offer| !offer.requires.is_empty()) {
-            (fact("wishes-page-row-criteria", render_criteria(offer)))
+            (fact("quote-requests-page-row-criteria", render_criteria(offer)))
         }
         @if !shown.iter().all(ComparedJson::is_typed) {
-            (fact("wishes-page-row-learns", unless_typed(render_asked_details(offer))))
+            (fact("quote-requests-page-row-learns", unless_typed(render_asked_details(offer))))
             (fact("terms-page", unless_typed(terms)))
             (fact("column-expires", last_day.unwrap_or_else(not_stated)))
-            (fact("wishes-page-row-origin", render_origin(offer)))
+            (fact("quote-requests-page-row-origin", render_origin(offer)))
         }
     }
 }
@@ -190,14 +198,14 @@ fn render_conditions(shown: &[ComparedJson], offer: &ComparedJson) -> Markup {
 /// The parts of a price, as its company states them.
 fn render_tariff(tariff: &TariffJson) -> Markup {
     let price = |number: OfferNumber| locale().money(number.0, &tariff.currency);
-    let weekdays = say_text("wishes-weekdays");
+    let weekdays = say_text("quote-requests-weekdays");
     let day = |day: &u8| weekdays.split('|').nth(usize::from(day.checked_sub(1)?));
-    let meter = say_text("wishes-price-meter");
+    let meter = say_text("quote-requests-price-meter");
     let has_no_other = tariff.kwh.is_none() && tariff.monthly.is_zero();
     html! {
-        @if !tariff.once.is_zero() || has_no_other { p { (msg!("wishes-price-once", price = price(tariff.once))) } }
-        @if !tariff.monthly.is_zero() { p { (msg!("wishes-price-monthly", price = price(tariff.monthly))) } }
-        @if let Some(kwh) = tariff.kwh { p { (msg!("wishes-price-kwh", price = price(kwh))) } }
+        @if !tariff.once.is_zero() || has_no_other { p { (msg!("quote-requests-price-once", price = price(tariff.once))) } }
+        @if !tariff.monthly.is_zero() { p { (msg!("quote-requests-price-monthly", price = price(tariff.monthly))) } }
+        @if let Some(kwh) = tariff.kwh { p { (msg!("quote-requests-price-kwh", price = price(kwh))) } }
         @for rate in &tariff.rates {
             @let hours = if rate.is_by_meter() { &meter } else { &rate.hours };
             @let is_whole_day = hours == "00:00-00:00" && !rate.days.is_empty();
@@ -205,7 +213,7 @@ fn render_tariff(tariff: &TariffJson) -> Markup {
             @let when = rate.days.iter().filter_map(day).chain(hours).join(" ");
             @let zone = if rate.is_by_meter() { None } else { tariff.zone.as_deref() };
             @let when = buying::with_zone(lang(), when, zone);
-            p { (msg!("wishes-price-rate", price = price(rate.kwh), when)) }
+            p { (msg!("quote-requests-price-rate", price = price(rate.kwh), when)) }
         }
     }
 }
@@ -226,7 +234,7 @@ pub fn render_criterion(offer: &ComparedJson, one: &RequirementJson) -> Markup {
         let figure = match ComputedAnswer::parse(&one.answer) {
             Some(ComputedAnswer::EnergyYearly) => format!("{}\u{a0}kWh", locale().amount(digits)),
             Some(ComputedAnswer::NightShare) => {
-                say_text(msg!("wishes-page-percent", number = digits))
+                say_text(msg!("quote-requests-page-percent", number = digits))
             }
             Some(ComputedAnswer::SpendMonthly | ComputedAnswer::IncomeMonthly) => {
                 locale().money(number.0, &offer.tariff.currency)
@@ -237,8 +245,8 @@ pub fn render_criterion(offer: &ComparedJson, one: &RequirementJson) -> Markup {
     };
 
     let wanted = chain!(
-        one.min.map(|min| bound("wishes-needs-min", min)),
-        one.max.map(|max| bound("wishes-needs-max", max)),
+        one.min.map(|min| bound("quote-requests-needs-min", min)),
+        one.max.map(|max| bound("quote-requests-needs-max", max)),
         one.is
             .as_ref()
             .map(|is| bdi(&buying::describe_answer(lang(), &one.answer, is).1)),
@@ -250,7 +258,7 @@ pub fn render_criterion(offer: &ComparedJson, one: &RequirementJson) -> Markup {
 fn render_criteria(offer: &ComparedJson) -> Markup {
     html! {
         @if offer.requires.is_empty() {
-            @if offer.is_typed() { (not_stated()) } @else { (say("wishes-switch-none")) }
+            @if offer.is_typed() { (not_stated()) } @else { (say("quote-requests-switch-none")) }
         }
         @for requirement in &offer.requires {
             p { (render_verdict(requirement)) " " span.hint { (render_criterion(offer, requirement)) } }
@@ -261,13 +269,13 @@ fn render_criteria(offer: &ComparedJson) -> Markup {
 /// Whether the user meets a criterion, and why not.
 fn render_verdict(requirement: &RequirementJson) -> Markup {
     match requirement.because.as_deref() {
-        None => say("wishes-page-met"),
-        Some("missing") => link_to("/answers", "wishes-page-answer-missing"),
-        Some("unknown") => failure_text("wishes-page-answer-unknown"),
+        None => say("quote-requests-page-met"),
+        Some("missing") => link_to("/answers", "quote-requests-page-answer-missing"),
+        Some("unknown") => failure_text("quote-requests-page-answer-unknown"),
         Some(_) => {
             let own = requirement.value.as_ref().unwrap_or(&Value::Null);
             let (_, value) = buying::describe_answer(lang(), &requirement.answer, own);
-            failure_text(msg!("wishes-page-not-met", value))
+            failure_text(msg!("quote-requests-page-not-met", value))
         }
     }
 }
@@ -288,29 +296,33 @@ fn render_asked_details(offer: &ComparedJson) -> Markup {
 /// Whether the offer's company is verified, with the whole name of its web site.
 pub fn render_origin(offer: &ComparedJson) -> Markup {
     let is_verified = match offer.via.known() {
-        Some(OfferSource::Typed) => return say("wishes-page-typed"),
+        Some(OfferSource::Typed) => return say("quote-requests-page-typed"),
         Some(OfferSource::Peer) => offer.checked_by.is_some(),
         _ => offer.checked_by.is(CheckedBy::Me),
     };
 
     html! {
         @if is_verified {
-            (tag(Tone::Good, "wishes-page-verified")) " " span.hint { (bdi(&offer.from)) }
+            (tag(Tone::Good, "quote-requests-page-verified")) " " span.hint { (bdi(&offer.from)) }
         } @else {
             (tag(Tone::Doubt, "page-domain-unverified"))
             @if offer.via == OfferSource::Relay {
-                " " span.hint { (msg!("wishes-page-by-relay", site = &offer.from)) }
+                " " span.hint { (msg!("quote-requests-page-by-relay", site = &offer.from)) }
             }
         }
     }
 }
 
-fn render_actions(context: &PageContext, wish: &WishJson, offer: &ComparedJson) -> Markup {
-    if !wish.is_open() {
+fn render_actions(
+    context: &PageContext,
+    quote_request: &QuoteRequestJson,
+    offer: &ComparedJson,
+) -> Markup {
+    if !quote_request.is_open() {
         return Markup::default();
     }
 
-    let path = |action| wish_path(&wish.intent).literal_segment(action);
+    let path = |action| quote_request_path(&quote_request.quote_request).literal_segment(action);
     let named = |text| with_screen_reader_text(text, bdi(&offer_title(offer)));
     let choose_path = path("choose").with_param("offer", &offer.offer);
     let button = if !offer.eligible || offer.current {
@@ -320,7 +332,7 @@ fn render_actions(context: &PageContext, wish: &WishJson, offer: &ComparedJson) 
     } else if let Some(theirs) = offer.terms.first() {
         secondary_button_to(
             choose_path.with_param("terms", theirs),
-            named("wishes-page-see-terms"),
+            named("quote-requests-page-see-terms"),
         )
     } else {
         Markup::default()
@@ -339,8 +351,11 @@ fn render_actions(context: &PageContext, wish: &WishJson, offer: &ComparedJson) 
     } else if offer.via == OfferSource::Relay {
         let block_path = Url::new("/buy/sources/block")
             .with_param("domain", seller(offer))
-            .with_param("then", wish_path(&wish.intent).as_str());
-        menu = menu.link(block_path, "wishes-page-block");
+            .with_param(
+                "then",
+                quote_request_path(&quote_request.quote_request).as_str(),
+            );
+        menu = menu.link(block_path, "quote-requests-page-block");
     }
     html! { (button) (menu) }
 }

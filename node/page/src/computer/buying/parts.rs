@@ -1,9 +1,9 @@
-//! What the screens for buying share: their addresses, the state of a wish, and the names of
-//! sellers.
+//! What the screens for buying share: their addresses, the state of a quote request, and the names
+//! of sellers.
 
 use allod_api::{
     ChoiceJson, ChoiceState, CompareOffers, ComparedJson, ComparisonJson, OfferSource,
-    RelayUseJson, Text, Url, WishJson,
+    QuoteRequestJson, RelayUseJson, Text, Url,
 };
 use allod_formats::text::registered_domain;
 use allod_messages::{Message, buying, plain};
@@ -14,8 +14,8 @@ use crate::{
     framework::{FormData, PageContext, PageError, call_with_index, parts::*},
 };
 
-/// The screen of a wish.
-pub fn wish_path(id: &str) -> Url {
+/// The screen of a quote request.
+pub fn quote_request_path(id: &str) -> Url {
     Url::new("/buy").segment(id)
 }
 
@@ -29,50 +29,53 @@ pub fn card_id(offer: &ComparedJson) -> String {
     offer.same_as.as_ref().unwrap_or(&offer.offer).clone()
 }
 
-/// The wish's last choice, if it failed and the user did not cancel it.
-pub fn failed_choice(wish: &WishJson) -> Option<&ChoiceJson> {
-    let choice = wish.choice.as_ref();
+/// The quote request's last choice, if it failed and the user did not cancel it.
+pub fn failed_choice(quote_request: &QuoteRequestJson) -> Option<&ChoiceJson> {
+    let choice = quote_request.choice.as_ref();
     choice.filter(|choice| choice.state == ChoiceState::Failed && !choice.is_cancelled())
 }
 
-/// A tag that says how far the wish has gone, or how it ended.
-pub fn state_tag(wish: &WishJson) -> Markup {
-    let (tone, id) = if wish.is_waiting() {
+/// A tag that says how far the quote request has gone, or how it ended.
+pub fn state_tag(quote_request: &QuoteRequestJson) -> Markup {
+    let (tone, id) = if quote_request.is_waiting() {
         (Tone::Ask, "label-waiting")
-    } else if wish.chosen().is_some() {
-        (Tone::Good, "wishes-state-chosen")
-    } else if !wish.is_open() {
-        (Tone::Plain, "wishes-state-closed")
-    } else if failed_choice(wish).is_some() {
-        (Tone::Bad, "wishes-page-state-failed")
-    } else if !wish.relays.is_empty() {
-        (Tone::Ask, "wishes-state-published")
-    } else if !wish.waits_for.is_empty() {
+    } else if quote_request.chosen().is_some() {
+        (Tone::Good, "quote-requests-state-chosen")
+    } else if !quote_request.is_open() {
+        (Tone::Plain, "quote-requests-state-closed")
+    } else if failed_choice(quote_request).is_some() {
+        (Tone::Bad, "quote-requests-page-state-failed")
+    } else if !quote_request.relays.is_empty() {
+        (Tone::Ask, "quote-requests-state-published")
+    } else if !quote_request.waits_for.is_empty() {
         (Tone::Ask, "label-waiting")
-    } else if !wish.sent_to.is_empty() {
-        (Tone::Ask, "wishes-page-state-sent")
+    } else if !quote_request.sent_to.is_empty() {
+        (Tone::Ask, "quote-requests-page-state-sent")
     } else {
-        (Tone::Plain, "wishes-state-private")
+        (Tone::Plain, "quote-requests-state-private")
     };
     capitalised_tag(tone, id)
 }
 
-/// The companies that the wish was sent to, and the markets that list it while it is open.
-pub fn render_recipients(wish: &WishJson) -> Markup {
+/// The companies that the quote request was sent to, and the markets that list it while it is open.
+pub fn render_recipients(quote_request: &QuoteRequestJson) -> Markup {
     html! {
-        @if !wish.sent_to.is_empty() { p { (join_short_names(&wish.sent_to)) } }
-        @if wish.is_open() && !wish.relays.is_empty() {
-            p { (msg!("wishes-page-public", relays = join_relays(&wish.relays))) }
+        @if !quote_request.sent_to.is_empty() { p { (join_short_names(&quote_request.sent_to)) } }
+        @if quote_request.is_open() && !quote_request.relays.is_empty() {
+            p { (msg!("quote-requests-page-public", relays = join_relays(&quote_request.relays))) }
         }
     }
 }
 
-/// Says which markets may still list a wish that has ended.
-pub fn still_listed_message(wish: &WishJson) -> Option<Message> {
-    if wish.is_open() || wish.is_waiting() || wish.relays.is_empty() {
+/// Says which markets may still list a quote request that has ended.
+pub fn still_listed_message(quote_request: &QuoteRequestJson) -> Option<Message> {
+    if quote_request.is_open() || quote_request.is_waiting() || quote_request.relays.is_empty() {
         return None;
     }
-    Some(msg!("wishes-closing", relays = join_relays(&wish.relays)))
+    Some(msg!(
+        "quote-requests-closing",
+        relays = join_relays(&quote_request.relays)
+    ))
 }
 
 /// Lists markets by their hosts.
@@ -138,7 +141,7 @@ pub fn typed_currency(sent: &FormData) -> Result<String, Mistake> {
     let is_code = text.len() == 3 && text.bytes().all(|byte| byte.is_ascii_alphabetic());
     is_code
         .then(|| text.to_ascii_uppercase())
-        .ok_or_else(|| Mistake::at("currency", "wishes-page-currency-wrong"))
+        .ok_or_else(|| Mistake::at("currency", "quote-requests-page-currency-wrong"))
 }
 
 /// Passes these values on to the next step.

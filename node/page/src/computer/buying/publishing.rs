@@ -1,22 +1,25 @@
-//! The screens that send a wish to one company in the user's name, or with `public` to markets.
+//! The screens that send a quote request to one company in the user's name, or with `public` to
+//! markets.
 //!
 //! The user first picks what goes along, and then sees all that would leave. Only the last button
 //! sends it.
 
 use allod_api::{
     AddCompany, CompanyJson, ComputedAnswerJson, IntoField, ListCompanies, ListComputedAnswers,
-    PreviewWish, PublishWish, SendWish, ShowCompany, TellRequest, Text, WishChannel,
-    WishPreviewJson, company_letter_stem, to_texts,
+    PreviewQuoteRequest, PublishQuoteRequest, QuoteRequestChannel, QuoteRequestPreviewJson,
+    SendQuoteRequest, ShowCompany, TellRequest, Text, company_letter_stem, to_texts,
 };
 use allod_client::ClientError;
 use allod_messages::{Message, buying, letter_format, plain};
-use allod_protocol::{model::limits::WISH_ANSWERS_MAX, step::command::Delivery};
+use allod_protocol::{model::limits::QUOTE_REQUEST_ANSWERS_MAX, step::command::Delivery};
 use axum::response::Response;
 use itertools::{Itertools, chain};
 use maud::{Markup, Render, html};
 use serde_json::Value;
 
-use super::parts::{join_relays, join_sentences, load_offers, pass_on, relay_problems, wish_path};
+use super::parts::{
+    join_relays, join_sentences, load_offers, pass_on, quote_request_path, relay_problems,
+};
 use crate::{
     computer::{
         companies,
@@ -56,9 +59,15 @@ async fn render_first_step(
     };
     let form = FilledForm::new(&mut context, typed, mistake);
     let (title, line) = if is_public {
-        ("wishes-page-publish-title", "wishes-page-without-name")
+        (
+            "quote-requests-page-publish-title",
+            "quote-requests-page-without-name",
+        )
     } else {
-        ("wishes-page-ask-title", "wishes-page-in-your-name")
+        (
+            "quote-requests-page-ask-title",
+            "quote-requests-page-in-your-name",
+        )
     };
 
     if is_public
@@ -68,31 +77,31 @@ async fn render_first_step(
             .all(|relay| relay.problem.is_some())
     {
         let problems = relay_problems(&comparison.relays);
-        let text = html! { (say("wishes-page-no-relay")) " " (join_sentences(&problems)) };
+        let text = html! { (say("quote-requests-page-no-relay")) " " (join_sentences(&problems)) };
         return context.sheet(title).show(html! {
-            (back_link(wish_path(id), bdi(&comparison.wish.text)))
+            (back_link(quote_request_path(id), bdi(&comparison.quote_request.text)))
             (headline(title))
             (card(empty_state(Icon::Shop, text, button_to("/settings/relays", "page-relays-add"))))
         });
     }
 
-    let no = secondary_button_to(wish_path(id), "page-not-now");
+    let no = secondary_button_to(quote_request_path(id), "page-not-now");
     let yes = html! { button name="step" value="look" { (say("page-go-on")) } };
     context.sheet(title).show(html! {
         (heading(title, line))
-        (context.form(wish_path(id).literal_segment("tell"), html! {
+        (context.form(quote_request_path(id).literal_segment("tell"), html! {
             (pass_on(typed, &["public"]))
             @if !is_public { (render_company_fields(&form, &companies)) }
             (render_answer_choices(typed, &answers))
             (form.text("say", "page-request-text"))
-            (decision("wishes-page-look", no, yes))
+            (decision("quote-requests-page-look", no, yes))
         }))
     })
 }
 
 fn render_company_fields(form: &FilledForm<'_>, companies: &[CompanyJson]) -> Markup {
     if companies.is_empty() {
-        return form.text("other", "wishes-column-company");
+        return form.text("other", "quote-requests-column-company");
     }
 
     let options = companies
@@ -101,20 +110,23 @@ fn render_company_fields(form: &FilledForm<'_>, companies: &[CompanyJson]) -> Ma
         .sorted_by_cached_key(|who| who.peer.is_none())
         .map(|who| {
             let id = if who.peer.is_some() {
-                "wishes-page-who-connected"
+                "quote-requests-page-who-connected"
             } else {
-                "wishes-page-who-letter"
+                "quote-requests-page-who-letter"
             };
             (
                 who.handle.as_str(),
                 say_text(msg!(id, peer = plain(&who.company))),
             )
         });
-    let options = chain([("", say_text("wishes-page-category-none"))], options);
+    let options = chain(
+        [("", say_text("quote-requests-page-category-none"))],
+        options,
+    );
     html! {
         div.fields {
-            (form.select("who", "wishes-column-company", options))
-            (form.text("other", "wishes-page-who-other"))
+            (form.select("who", "quote-requests-column-company", options))
+            (form.text("other", "quote-requests-page-who-other"))
         }
     }
 }
@@ -133,7 +145,7 @@ fn render_answer_choices(typed: &FormData, answers: &[ComputedAnswerJson]) -> Ma
     };
     html! {
         fieldset {
-            (legend(msg!("wishes-page-tell", count = WISH_ANSWERS_MAX)))
+            (legend(msg!("quote-requests-page-tell", count = QUOTE_REQUEST_ANSWERS_MAX)))
             div.card.asked { @for (index, answer) in answers.iter().enumerate() { (choice(index, answer)) } }
         }
     }
@@ -154,9 +166,11 @@ pub async fn submit_step(context: PageContext, id: String, sent: FormData) -> Pa
     };
     let mistake = match sent.value("step") {
         "change" => None,
-        _ if !is_public && who.is_none() => Some(Mistake::at("other", "wishes-page-from-wrong")),
-        _ if sent.values("tell").len() > WISH_ANSWERS_MAX => {
-            Some(Mistake::at("", "wishes-page-tell-wrong"))
+        _ if !is_public && who.is_none() => {
+            Some(Mistake::at("other", "quote-requests-page-from-wrong"))
+        }
+        _ if sent.values("tell").len() > QUOTE_REQUEST_ANSWERS_MAX => {
+            Some(Mistake::at("", "quote-requests-page-tell-wrong"))
         }
         _ => {
             // A letter goes only to a company of the user's list.
@@ -166,7 +180,7 @@ pub async fn submit_step(context: PageContext, id: String, sent: FormData) -> Pa
                 context
                     .call_or_redirect(
                         AddCompany::new(name),
-                        wish_path(&id).literal_segment("tell"),
+                        quote_request_path(&id).literal_segment("tell"),
                     )
                     .await?;
             }
@@ -179,15 +193,15 @@ pub async fn submit_step(context: PageContext, id: String, sent: FormData) -> Pa
     render_first_step(context, &id, &sent, mistake).await
 }
 
-/// Shows what would leave, sends the wish, or returns its letter in the format that the form's
-/// `step` names.
+/// Shows what would leave, sends the quote request, or returns its letter in the format that the
+/// form's `step` names.
 async fn send(
     context: &PageContext,
     id: &str,
     sent: &FormData,
     who: Option<&str>,
 ) -> Result<Response, ClientError> {
-    let home = wish_path(id);
+    let home = quote_request_path(id);
     let step = sent.value("step");
     let body = TellRequest {
         tell: to_texts(sent.values("tell")),
@@ -197,31 +211,37 @@ async fn send(
         digest: sent.non_empty("digest").into_field(),
     };
     if step == "look" {
-        let preview = context.try_call(PreviewWish::new(id, body)).await?;
+        let preview = context.try_call(PreviewQuoteRequest::new(id, body)).await?;
         return Ok(render_preview(context, id, sent, &preview).await);
     }
 
     let Some(who) = who else {
-        let wish = context.try_call(PublishWish::new(id, body)).await?;
-        if wish.relays.is_empty() {
+        let quote_request = context.try_call(PublishQuoteRequest::new(id, body)).await?;
+        if quote_request.relays.is_empty() {
             return Ok(redirect(&home));
         }
-        let published = msg!("wishes-page-published", relays = join_relays(&wish.relays));
+        let published = msg!(
+            "quote-requests-page-published",
+            relays = join_relays(&quote_request.relays)
+        );
         return Ok(context.redirect_with_success(&home, published));
     };
 
-    let sent = context.try_call(SendWish::new(id, body)).await?;
+    let sent = context.try_call(SendQuoteRequest::new(id, body)).await?;
     Ok(match (sent.letter, sent.told.first()) {
-        (Some(written), _) => {
-            letter_format::download(&written, &company_letter_stem("wish", who), step, &[])
-        }
+        (Some(written), _) => letter_format::download(
+            &written,
+            &company_letter_stem("quote_request", who),
+            step,
+            &[],
+        ),
         (None, Some(told)) if told.state == Delivery::Delivered => {
-            context.redirect_with_success(&home, say_about("wishes-page-sent", &told.peer))
+            context.redirect_with_success(&home, say_about("quote-requests-page-sent", &told.peer))
         }
         (None, told) => context.redirect_with_message(
             &home,
             say_about(
-                "wishes-page-sent-later",
+                "quote-requests-page-sent-later",
                 told.map_or(who, |told| &told.peer),
             ),
         ),
@@ -233,12 +253,12 @@ async fn render_preview(
     context: &PageContext,
     id: &str,
     sent: &FormData,
-    preview: &WishPreviewJson,
+    preview: &QuoteRequestPreviewJson,
 ) -> Response {
     let to = preview.to.as_text();
     let form = |content: Markup| {
         context.form(
-            wish_path(id).literal_segment("tell"),
+            quote_request_path(id).literal_segment("tell"),
             html! {
                 (no_default_button())
                 (pass_on(sent, &PASSED_ON))
@@ -253,10 +273,10 @@ async fn render_preview(
         let is_guessed = companies::read(context, who)
             .await
             .is_ok_and(|company| company.who.guessed);
-        let title = msg!("wishes-page-leaves-letter", peer = to);
+        let title = msg!("quote-requests-page-leaves-letter", peer = to);
         return context.screen(Tab::Contracts, &title).response(html! {
-            (back_link(wish_path(id), "wishes-column-offers"))
-            (heading(title, "wishes-page-letter-lead"))
+            (back_link(quote_request_path(id), "quote-requests-column-offers"))
+            (heading(title, "quote-requests-page-letter-lead"))
             @if is_guessed { (Notice::new(Icon::Warning, say_about("letter-guessed", to))) }
             (letter_format::markup(letter))
             (form(html! {
@@ -269,12 +289,15 @@ async fn render_preview(
         });
     }
 
-    let (title, button) = if preview.via == WishChannel::Relay {
-        (Message::from("wishes-ask-publish"), "wishes-page-publish")
+    let (title, button) = if preview.via == QuoteRequestChannel::Relay {
+        (
+            Message::from("quote-requests-ask-publish"),
+            "quote-requests-page-publish",
+        )
     } else {
-        (msg!("wishes-ask-send", peer = to), "label-send")
+        (msg!("quote-requests-ask-send", peer = to), "label-send")
     };
-    let no = secondary_button_to(wish_path(id), "page-not-now");
+    let no = secondary_button_to(quote_request_path(id), "page-not-now");
     let yes = html! { button name="step" value="send" { (say(button)) } };
 
     context.sheet(&title).response(html! {
@@ -283,10 +306,10 @@ async fn render_preview(
     })
 }
 
-/// Says who can read the wish.
-fn describe_readers(preview: &WishPreviewJson) -> Markup {
+/// Says who can read the quote request.
+fn describe_readers(preview: &QuoteRequestPreviewJson) -> Markup {
     if preview.to.is_some() {
-        return say("wishes-page-in-your-name");
+        return say("quote-requests-page-in-your-name");
     }
 
     let usable = preview
@@ -294,28 +317,28 @@ fn describe_readers(preview: &WishPreviewJson) -> Markup {
         .iter()
         .filter(|usage| usage.problem.is_none());
     say(msg!(
-        "wishes-page-readers",
+        "quote-requests-page-readers",
         relays = join_relays(usable.map(|usage| &usage.relay))
     ))
 }
 
-/// All that leaves with the wish.
-fn sent_values_card(preview: &WishPreviewJson) -> Card {
+/// All that leaves with the quote request.
+fn sent_values_card(preview: &QuoteRequestPreviewJson) -> Card {
     let values = facts(html! {
-        (fact("wishes-column-category", marked(buying::category(lang(), &preview.category))))
-        (fact("wishes-letter-area", marked(&preview.area)))
-        (fact("wishes-last-day", marked(date(&preview.last_day))))
+        (fact("quote-requests-column-category", marked(buying::category(lang(), &preview.category))))
+        (fact("quote-requests-letter-area", marked(&preview.area)))
+        (fact("quote-requests-last-day", marked(date(&preview.last_day))))
         @for (path, value) in &preview.tells {
             @let (label, value) = buying::describe_answer(lang(), path, value);
             (fact(label.render(), marked(value)))
         }
-        @if let Some(says) = &preview.says { (fact("wishes-sentence", marked(says))) }
+        @if let Some(says) = &preview.says { (fact("quote-requests-sentence", marked(says))) }
     });
     let problems = relay_problems(&preview.relays);
     let what_stays = if preview.to.is_some() {
-        "wishes-stays-peer"
+        "quote-requests-stays-peer"
     } else {
-        "wishes-stays-relay"
+        "quote-requests-stays-relay"
     };
 
     Card::untitled()
@@ -328,16 +351,16 @@ fn sent_values_card(preview: &WishPreviewJson) -> Card {
         })
 }
 
-/// What can't be undone once the wish has left.
-fn describe_risks(preview: &WishPreviewJson) -> Markup {
+/// What can't be undone once the quote request has left.
+fn describe_risks(preview: &QuoteRequestPreviewJson) -> Markup {
     html! {
         @if let Some(peer) = preview.to.as_deref() {
             @if !preview.published_at.is_empty() {
-                (msg!("wishes-also-published", peer, relays = join_relays(&preview.published_at))) " "
+                (msg!("quote-requests-also-published", peer, relays = join_relays(&preview.published_at))) " "
             }
         } @else {
-            (say("wishes-relay-sees")) " "
+            (say("quote-requests-relay-sees")) " "
         }
-        (say("wishes-page-stays-read"))
+        (say("quote-requests-page-stays-read"))
     }
 }

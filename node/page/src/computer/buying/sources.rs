@@ -3,14 +3,14 @@
 
 use allod_api::{
     BlockDomain, BlockedJson, FollowOffers, FollowedJson, ListBlocked, ListFollowed, ListPeers,
-    OptionalWord, PeerJson, Request, UnblockDomain, UnfollowOffers, WishJson, to_texts,
+    OptionalWord, PeerJson, QuoteRequestJson, Request, UnblockDomain, UnfollowOffers, to_texts,
 };
 use allod_messages::buying;
 use allod_protocol::{model::relay::Category, step::command::PeerState, wire::body::NodeKind};
 use maud::{Markup, Render, html};
 use strum::IntoEnumIterator;
 
-use super::parts::wish_path;
+use super::parts::quote_request_path;
 use crate::framework::{
     Choice, FormData, LINES_PER_PAGE, PageContext, PageError, PageResult, Tab, bdi,
     company_page_link, company_path, parts::*,
@@ -41,22 +41,36 @@ pub async fn show(context: PageContext) -> PageResult {
         Row::new(company_page_link(peer))
             .badge(letter_badge(peer))
             .line(join_categories(categories))
-            .action(removal(FOLLOW_PATH, "peer", peer, "wishes-page-unfollow"))
+            .action(removal(
+                FOLLOW_PATH,
+                "peer",
+                peer,
+                "quote-requests-page-unfollow",
+            ))
     };
     let blocked_row = |BlockedJson { domain }: &BlockedJson| {
-        Row::new(bdi(domain)).action(removal(BLOCK_PATH, "domain", domain, "wishes-page-unblock"))
+        Row::new(bdi(domain)).action(removal(
+            BLOCK_PATH,
+            "domain",
+            domain,
+            "quote-requests-page-unblock",
+        ))
     };
     let followed_list = if followed.is_empty() {
-        empty_state(Icon::Shop, "wishes-page-followed-none", Markup::default())
+        empty_state(
+            Icon::Shop,
+            "quote-requests-page-followed-none",
+            Markup::default(),
+        )
     } else {
         rows(followed.iter().map(followed_row))
     };
 
-    context.screen(Tab::Contracts, "wishes-page-sources").show(html! {
+    context.screen(Tab::Contracts, "quote-requests-page-sources").show(html! {
         (back_link("/buy", "page-place-buy"))
-        (PageHeader::new("wishes-page-sources").action(secondary_button_to("/settings/relays", "page-relays-title")))
-        (Card::new("wishes-page-followed").part(followed_list))
-        (Card::new("wishes-page-blocked").part(rows(blocked.iter().map(blocked_row))))
+        (PageHeader::new("quote-requests-page-sources").action(secondary_button_to("/settings/relays", "page-relays-title")))
+        (Card::new("quote-requests-page-followed").part(followed_list))
+        (Card::new("quote-requests-page-blocked").part(rows(blocked.iter().map(blocked_row))))
     })
 }
 
@@ -65,9 +79,9 @@ pub async fn ask_to_block(context: PageContext, wanted: FormData) -> PageResult 
     let then = wanted.return_path();
     let hidden = [("domain", domain), ("then", &then)];
 
-    context.sheet("wishes-page-block").show(html! {
-        (heading(say_about("devices-page-block-title", domain), "wishes-page-block-what"))
-        (context.confirmation_form(BLOCK_PATH, &hidden, "wishes-page-block", &then, "page-not-now"))
+    context.sheet("quote-requests-page-block").show(html! {
+        (heading(say_about("devices-page-block-title", domain), "quote-requests-page-block-what"))
+        (context.confirmation_form(BLOCK_PATH, &hidden, "quote-requests-page-block", &then, "page-not-now"))
     })
 }
 
@@ -75,9 +89,12 @@ pub async fn block(context: PageContext, sent: FormData) -> PageResult {
     let domain = sent.value("domain");
     let then = sent.return_path();
     let (call, said) = if sent.has("remove") {
-        (UnblockDomain::new(domain).to_call(), "wishes-unblocked")
+        (
+            UnblockDomain::new(domain).to_call(),
+            "quote-requests-unblocked",
+        )
     } else {
-        (BlockDomain::new(domain).to_call(), "wishes-blocked")
+        (BlockDomain::new(domain).to_call(), "quote-requests-blocked")
     };
     context.call_or_redirect(call, &then).await?;
     Ok(context.redirect_with_success(&then, msg!(said, domain)))
@@ -102,11 +119,14 @@ pub async fn follow(context: PageContext, sent: FormData) -> PageResult {
     }
 
     let (call, said) = if wanted.is_empty() {
-        (UnfollowOffers::new(peer).to_call(), "wishes-unfollowed")
+        (
+            UnfollowOffers::new(peer).to_call(),
+            "quote-requests-unfollowed",
+        )
     } else {
         (
             FollowOffers::new(peer).categories(&wanted).to_call(),
-            "wishes-follows",
+            "quote-requests-follows",
         )
     };
     context.call_or_redirect(call, &then).await?;
@@ -116,19 +136,22 @@ pub async fn follow(context: PageContext, sent: FormData) -> PageResult {
     ))
 }
 
-/// The fold on a wish's screen that asks a connected company for its standing offers. It is empty
-/// if none is left.
-pub async fn load_follow_form(context: &PageContext, wish: &WishJson) -> Result<Markup, PageError> {
-    if !wish.is_open() {
+/// The fold on a quote request's screen that asks a connected company for its standing offers. It
+/// is empty if none is left.
+pub async fn load_follow_form(
+    context: &PageContext,
+    quote_request: &QuoteRequestJson,
+) -> Result<Markup, PageError> {
+    if !quote_request.is_open() {
         return Ok(Markup::default());
     }
 
     let followed = context.list_first_page(ListFollowed::new()).await?;
     let mut peers = context.list_first_page(ListPeers::new()).await?;
     let is_followed = |peer: &str| {
-        followed
-            .iter()
-            .any(|one| one.peer == peer && one.categories.contains(&wish.category.to_string()))
+        followed.iter().any(|one| {
+            one.peer == peer && one.categories.contains(&quote_request.category.to_string())
+        })
     };
     peers.retain(|one| {
         one.kind.is(NodeKind::Company) && one.state == PeerState::Paired && !is_followed(&one.peer)
@@ -139,15 +162,15 @@ pub async fn load_follow_form(context: &PageContext, wish: &WishJson) -> Result<
     }
 
     let buttons = context.actions_form(FOLLOW_PATH, html! {
-        (hidden_field("also", wish.category.as_str()))
-        (hidden_field("then", wish_path(&wish.intent).as_str()))
+        (hidden_field("also", quote_request.category.as_str()))
+        (hidden_field("then", quote_request_path(&quote_request.quote_request).as_str()))
         @for PeerJson { peer, .. } in peers.iter().take(LINES_PER_PAGE) {
-            button.quiet name="peer" value=(peer) { span { (say_about("wishes-page-follow", peer)) } }
+            button.quiet name="peer" value=(peer) { span { (say_about("quote-requests-page-follow", peer)) } }
         }
     });
     Ok(fold(
-        "wishes-page-way-follow",
-        html! { (footnote("wishes-page-way-follow-how")) (buttons) },
+        "quote-requests-page-way-follow",
+        html! { (footnote("quote-requests-page-way-follow-how")) (buttons) },
     ))
 }
 
@@ -162,7 +185,7 @@ pub async fn of_company(context: &PageContext, peer: &PeerJson) -> Result<Markup
         (hidden_field("peer", name))
         (hidden_field("then", company_path(name)))
         fieldset {
-            legend.hint { (say_about("wishes-page-follow-which", name)) }
+            legend.hint { (say_about("quote-requests-page-follow-which", name)) }
             @for word in Category::iter().map(Category::as_str) {
                 (Choice::checkbox("category", &format!("follow-{word}"), word)
                     .checked(ticked.iter().any(|category| category == word))
@@ -172,12 +195,17 @@ pub async fn of_company(context: &PageContext, peer: &PeerJson) -> Result<Markup
     };
     let summary = facts(html! {
         @if let Some(followed) = followed {
-            (fact("wishes-page-following", join_categories(ticked)))
-            (fact("wishes-column-offers", link_to("/buy", followed.offers.render())))
+            (fact("quote-requests-page-following", join_categories(ticked)))
+            (fact("quote-requests-column-offers", link_to("/buy", followed.offers.render())))
         }
     });
 
-    let form = context.folded_form("wishes-page-follow-begin", FOLLOW_PATH, "page-save", fields);
+    let form = context.folded_form(
+        "quote-requests-page-follow-begin",
+        FOLLOW_PATH,
+        "page-save",
+        fields,
+    );
     Ok(Card::untitled()
         .id("offers")
         .part(summary)

@@ -1,8 +1,8 @@
 //! The steps after a choice: the new company confirms, and then the old contract is ended.
 
 use allod_api::{
-    ChoiceJson, ComparisonJson, ContractJson, NoteSwitch, OldContractJson, ShowInsights,
-    SwitchStage, Text, Url, WishJson, Word, addressee_id,
+    ChoiceJson, ComparisonJson, ContractJson, NoteSwitch, OldContractJson, QuoteRequestJson,
+    ShowInsights, SwitchStage, Text, Url, Word, addressee_id,
 };
 use allod_formats::payee::key;
 use allod_messages::{buying, insights::figures::full_name, plain, rights};
@@ -10,41 +10,42 @@ use allod_protocol::model::relay::Category;
 use itertools::{Itertools, chain};
 use maud::{Markup, Render, html};
 
-use super::parts::{chosen_seller, wish_path};
+use super::parts::{chosen_seller, quote_request_path};
 use crate::{
     computer::{insights::amounts::money, tabs::payee_link},
     framework::{FormData, PageContext, PageError, PageResult, Select, bdi, parts::*},
     rights::new_request::request_path,
 };
 
-/// The steps on a wish's screen. There are none until a choice has gone through.
+/// The steps on a quote request's screen. There are none until a choice has gone through.
 pub async fn load_card(
     context: &PageContext,
     comparison: &ComparisonJson,
 ) -> Result<Markup, PageError> {
-    let wish = &comparison.wish;
-    if wish.is_waiting() {
+    let quote_request = &comparison.quote_request;
+    if quote_request.is_waiting() {
         return Ok(Markup::default());
     }
-    let Some((choice, switch)) = wish.chosen().zip(wish.switch.as_ref()) else {
+    let Some((choice, switch)) = quote_request.chosen().zip(quote_request.switch.as_ref()) else {
         return Ok(Markup::default());
     };
 
     let steps = Steps {
         context,
-        wish,
+        quote_request,
         choice,
         stage: switch.stage.known().unwrap_or(SwitchStage::Done),
         old: switch.replaces.as_ref(),
     };
-    let mut card = Card::new("wishes-switch-title")
+    let mut card = Card::new("quote-requests-switch-title")
         .id("next")
         .part(rows(steps.rows()));
     if steps.stage != SwitchStage::Dropped {
         // Only a contract that its payments show can be replaced, and none replaces itself.
         let mut contracts = context.call(ShowInsights::new()).await?.contracts;
         contracts.retain(|contract| {
-            contract.paid.is_some() && contract.chosen_for.as_ref() != Some(&wish.intent)
+            contract.paid.is_some()
+                && contract.chosen_for.as_ref() != Some(&quote_request.quote_request)
         });
         card = card.part(render_correction(
             context,
@@ -59,7 +60,7 @@ pub async fn load_card(
 /// A switch to the chosen offer, and how far it has come.
 struct Steps<'s> {
     context: &'s PageContext,
-    wish: &'s WishJson,
+    quote_request: &'s QuoteRequestJson,
     choice: &'s ChoiceJson,
     stage: SwitchStage,
     old: Option<&'s OldContractJson>,
@@ -68,7 +69,9 @@ struct Steps<'s> {
 impl Steps<'_> {
     fn rows(&self) -> Vec<Row> {
         let row = match self.stage {
-            SwitchStage::Dropped => Row::new("wishes-switch-dropped").action(self.undo_button()),
+            SwitchStage::Dropped => {
+                Row::new("quote-requests-switch-dropped").action(self.undo_button())
+            }
             SwitchStage::Done => self.done_row(),
             SwitchStage::Chosen | SwitchStage::Confirmed => {
                 let ending = self.old.map(|old| self.old_contract_row(old));
@@ -79,7 +82,7 @@ impl Steps<'_> {
     }
 
     fn done_row(&self) -> Row {
-        let row = Row::new("wishes-switch-done")
+        let row = Row::new("quote-requests-switch-done")
             .badge(icon_badge(Tone::Good, Icon::Check))
             .line(self.old.map(describe_old_contract).unwrap_or_default());
         row.action(
@@ -92,21 +95,24 @@ impl Steps<'_> {
     fn confirmation_row(&self) -> Row {
         let seller = chosen_seller(self.choice);
         if self.stage == SwitchStage::Confirmed {
-            return Row::new(say_about("wishes-switch-confirmed", seller))
+            return Row::new(say_about("quote-requests-switch-confirmed", seller))
                 .badge(icon_badge(Tone::Good, Icon::Check))
                 .action(self.undo_button());
         }
 
-        let give_up = self.stage_form(SwitchStage::Dropped, main_button("wishes-switch-drop"));
-        Row::new(say_about("wishes-switch-confirm", seller))
+        let give_up = self.stage_form(
+            SwitchStage::Dropped,
+            main_button("quote-requests-switch-drop"),
+        );
+        Row::new(say_about("quote-requests-switch-confirm", seller))
             .badge(icon_badge(Tone::Ask, Icon::Clock))
             .line(say_about(buying::next_step_id(self.choice), seller))
-            .action(self.stage_button(SwitchStage::Confirmed, "wishes-switch-is-confirmed"))
+            .action(self.stage_button(SwitchStage::Confirmed, "quote-requests-switch-is-confirmed"))
             .menu(Menu::new(bdi(seller)).item(give_up))
     }
 
     fn old_contract_row(&self, old: &OldContractJson) -> Row {
-        let mut row = Row::new("wishes-switch-end-old")
+        let mut row = Row::new("quote-requests-switch-end-old")
             .badge(icon_badge(Tone::Plain, Icon::Contract))
             .line(describe_old_contract(old));
         if let Some(link) = cancellation_link(old) {
@@ -114,29 +120,32 @@ impl Steps<'_> {
         }
 
         if self.stage == SwitchStage::Confirmed {
-            row = row.action(self.stage_button(SwitchStage::Done, "wishes-switch-is-done"));
+            row = row.action(self.stage_button(SwitchStage::Done, "quote-requests-switch-is-done"));
         } else {
-            row = row.line(bold("wishes-switch-wait"));
+            row = row.line(bold("quote-requests-switch-wait"));
         }
-        row.line(self.who_ends_it_id(old)).menu(
-            Menu::new(bdi(&old.company))
-                .link(cancellation_letter_path(old), "wishes-switch-cancel"),
-        )
+        row.line(self.who_ends_it_id(old))
+            .menu(Menu::new(bdi(&old.company)).link(
+                cancellation_letter_path(old),
+                "quote-requests-switch-cancel",
+            ))
     }
 
     /// The message that says who usually ends the old contract.
     fn who_ends_it_id(&self, old: &OldContractJson) -> &'static str {
-        match self.wish.category.known() {
-            _ if key(chosen_seller(self.choice)) == key(&old.company) => "wishes-switch-ends-same",
-            Some(Category::Energy) => "wishes-switch-ends-energy",
-            Some(Category::Phone) => "wishes-switch-ends-phone",
-            Some(Category::Insurance) => "wishes-switch-ends-insurance",
-            _ => "wishes-switch-ends-other",
+        match self.quote_request.category.known() {
+            _ if key(chosen_seller(self.choice)) == key(&old.company) => {
+                "quote-requests-switch-ends-same"
+            }
+            Some(Category::Energy) => "quote-requests-switch-ends-energy",
+            Some(Category::Phone) => "quote-requests-switch-ends-phone",
+            Some(Category::Insurance) => "quote-requests-switch-ends-insurance",
+            _ => "quote-requests-switch-ends-other",
         }
     }
 
     fn undo_button(&self) -> Markup {
-        self.stage_button(SwitchStage::Chosen, "wishes-switch-undo")
+        self.stage_button(SwitchStage::Chosen, "quote-requests-switch-undo")
     }
 
     fn stage_button(&self, stage: SwitchStage, text: &'static str) -> Markup {
@@ -144,7 +153,8 @@ impl Steps<'_> {
     }
 
     fn stage_form(&self, stage: SwitchStage, button: Markup) -> Markup {
-        let action = wish_path(&self.wish.intent).literal_segment("switch");
+        let action =
+            quote_request_path(&self.quote_request.quote_request).literal_segment("switch");
         self.context.post_form(
             action,
             html! { (hidden_field("stage", stage.as_str())) (button) },
@@ -167,7 +177,7 @@ fn cancellation_link(old: &OldContractJson) -> Option<Markup> {
     let request = old.cancellation.as_ref()?;
     Some(row_link(
         rights::path(request),
-        "wishes-switch-cancellation",
+        "quote-requests-switch-cancellation",
         bdi(&old.company),
     ))
 }
@@ -183,9 +193,9 @@ fn describe_old_contract(old: &OldContractJson) -> Markup {
     let is_guess = old.guessed && old.cancellation.is_none();
     say(msg!(
         if is_guess {
-            "wishes-switch-old-guessed"
+            "quote-requests-switch-old-guessed"
         } else {
-            "wishes-switch-old"
+            "quote-requests-switch-old"
         },
         contract
     ))
@@ -194,7 +204,11 @@ fn describe_old_contract(old: &OldContractJson) -> Markup {
 /// The form that says which contract is replaced. It is empty if there is none to pick.
 fn render_correction(
     context: &PageContext,
-    ComparisonJson { items, wish, .. }: &ComparisonJson,
+    ComparisonJson {
+        items,
+        quote_request,
+        ..
+    }: &ComparisonJson,
     contracts: &[ContractJson],
     old: Option<&OldContractJson>,
 ) -> Markup {
@@ -214,26 +228,36 @@ fn render_correction(
         return Markup::default();
     }
 
-    let paid = contracts
-        .iter()
-        .sorted_by_key(|contract| (contract.category != wish.category.as_str(), &contract.group));
+    let paid = contracts.iter().sorted_by_key(|contract| {
+        (
+            contract.category != quote_request.category.as_str(),
+            &contract.group,
+        )
+    });
     let describe = |contract: &ContractJson| {
         html! { (full_name(&locale(), contract)) ", " (money(&contract.value, &contract.unit)) }
     };
-    let select = Select::new("replaces", "wishes-switch-which")
-        .option(OldContractJson::NONE, "wishes-switch-none")
+    let select = Select::new("replaces", "quote-requests-switch-which")
+        .option(OldContractJson::NONE, "quote-requests-switch-none")
         .options(current.map(|offer| (OldContractJson::CURRENT, plain(&offer.from).render())))
         .options(paid.map(|contract| (&contract.record, describe(contract))))
         .selected(selected);
 
-    let action = wish_path(&wish.intent).literal_segment("switch");
-    context.folded_form("wishes-switch-pick", action, "page-save", select.render())
+    let action = quote_request_path(&quote_request.quote_request).literal_segment("switch");
+    context.folded_form(
+        "quote-requests-switch-pick",
+        action,
+        "page-save",
+        select.render(),
+    )
 }
 
 pub async fn save(context: PageContext, id: String, sent: FormData) -> PageResult {
     let request = NoteSwitch::new(&id)
         .stage(sent.non_empty("stage").map(Word::parse))
         .replaces(sent.non_empty("replaces"));
-    context.call_or_redirect(request, wish_path(&id)).await?;
-    Ok(context.redirect_with_success(wish_path(&id), "page-saved"))
+    context
+        .call_or_redirect(request, quote_request_path(&id))
+        .await?;
+    Ok(context.redirect_with_success(quote_request_path(&id), "page-saved"))
 }

@@ -1,6 +1,6 @@
 //! The form for what the user pays now, or for an offer that they found elsewhere.
 
-use allod_api::{ComparedJson, OfferNumber, RemoveTypedOffer, ShowWish, TypeOffer};
+use allod_api::{ComparedJson, OfferNumber, RemoveTypedOffer, ShowQuoteRequest, TypeOffer};
 use allod_formats::time_text;
 use allod_messages::buying;
 use allod_protocol::model::relay::Category;
@@ -8,7 +8,7 @@ use itertools::Itertools;
 use jiff::tz::TimeZone;
 use maud::html;
 
-use super::parts::{load_offers, pass_on, typed_currency, wish_path};
+use super::parts::{load_offers, pass_on, quote_request_path, typed_currency};
 use crate::{
     computer::{
         offer_file::{OfferFile, Price, Rate},
@@ -40,10 +40,13 @@ pub async fn show_form(context: PageContext, id: String, wanted: FormData) -> Pa
     let typed = if let Some(offer) = changed {
         fill_form(offer, zone)
     } else {
-        let currency = comparison
-            .currency
-            .as_deref()
-            .unwrap_or(allod_core::country::usual_currency(&comparison.wish.area));
+        let currency =
+            comparison
+                .currency
+                .as_deref()
+                .unwrap_or(allod_core::country::usual_currency(
+                    &comparison.quote_request.area,
+                ));
         FormData::from_pairs(&[
             ("from", wanted.value("from")),
             ("current", wanted.value("current")),
@@ -101,44 +104,44 @@ async fn render_form(
     typed: &FormData,
     mistake: Option<Mistake>,
 ) -> PageResult {
-    let wish = context.call(ShowWish::new(id)).await?;
+    let quote_request = context.call(ShowQuoteRequest::new(id)).await?;
     let form = FilledForm::new(&mut context, typed, mistake);
     let is_current = typed.has("current");
     let title = if is_current {
-        "wishes-page-way-current"
+        "quote-requests-page-way-current"
     } else {
-        "wishes-page-type-title"
+        "quote-requests-page-type-title"
     };
-    let is_energy = wish.category == Category::Energy || typed.has("kwh");
+    let is_energy = quote_request.category == Category::Energy || typed.has("kwh");
     let has_off_peak = typed.has("off_peak") || typed.has("hours");
 
     context.sheet(title).show(html! {
-        (heading(title, "wishes-page-type-lead"))
-        (context.form(wish_path(id).literal_segment("tariff"), html! {
+        (heading(title, "quote-requests-page-type-lead"))
+        (context.form(quote_request_path(id).literal_segment("tariff"), html! {
             (pass_on(typed, &["offer"]))
             div.fields {
-                (form.text("from", "wishes-column-company"))
-                (form.text("name", "wishes-page-name"))
+                (form.text("from", "quote-requests-column-company"))
+                (form.text("name", "quote-requests-page-name"))
             }
             div.fields {
-                (form.number("monthly", "wishes-page-monthly"))
-                @if is_energy { (form.number("kwh", with_hint("offers-form-price-kwh", "wishes-page-kwh-hint"))) }
+                (form.number("monthly", "quote-requests-page-monthly"))
+                @if is_energy { (form.number("kwh", with_hint("offers-form-price-kwh", "quote-requests-page-kwh-hint"))) }
                 div.pair {
                     (form.text("currency", "label-currency"))
                     (form.number("once", "offers-form-price-once"))
                 }
             }
             @if is_energy {
-                (fold_open_if("wishes-page-hours", has_off_peak, html! {
+                (fold_open_if("quote-requests-page-hours", has_off_peak, html! {
                     div.fields {
                         (form.number("off_peak", "offers-form-price-rates"))
-                        (form.text("hours", with_hint("wishes-page-hours", "wishes-page-hours-hint")))
-                        (form.text("zone", "wishes-page-zone"))
+                        (form.text("hours", with_hint("quote-requests-page-hours", "quote-requests-page-hours-hint")))
+                        (form.text("zone", "quote-requests-page-zone"))
                     }
                 }))
             }
-            (Choice::checkbox("current", "current", "yes").checked(is_current).label("wishes-page-is-current"))
-            (submit_or("page-save", wish_path(id), "page-not-now"))
+            (Choice::checkbox("current", "current", "yes").checked(is_current).label("quote-requests-page-is-current"))
+            (submit_or("page-save", quote_request_path(id), "page-not-now"))
         }))
     })
 }
@@ -152,25 +155,25 @@ fn read_offer_file(sent: &FormData) -> Result<OfferFile, Mistake> {
     };
     let from = sent
         .non_empty("from")
-        .ok_or_else(|| Mistake::at("from", "wishes-page-from-wrong"))?;
-    let monthly = price("monthly", 2, "wishes-page-amount-wrong")?;
-    let kwh = price("kwh", 6, "wishes-page-kwh-wrong")?;
-    let off_peak = price("off_peak", 6, "wishes-page-kwh-wrong")?;
-    let once = price("once", 2, "wishes-page-amount-wrong")?;
+        .ok_or_else(|| Mistake::at("from", "quote-requests-page-from-wrong"))?;
+    let monthly = price("monthly", 2, "quote-requests-page-amount-wrong")?;
+    let kwh = price("kwh", 6, "quote-requests-page-kwh-wrong")?;
+    let off_peak = price("off_peak", 6, "quote-requests-page-kwh-wrong")?;
+    let once = price("once", 2, "quote-requests-page-amount-wrong")?;
 
     let rates = match (&off_peak, sent.non_empty("hours")) {
         (None, None) => Ok(Vec::new()),
-        (None, Some(_)) => Err(Mistake::at("off_peak", "wishes-page-kwh-wrong")),
-        _ if kwh.is_none() => Err(Mistake::at("kwh", "wishes-page-kwh-wrong")),
+        (None, Some(_)) => Err(Mistake::at("off_peak", "quote-requests-page-kwh-wrong")),
+        _ if kwh.is_none() => Err(Mistake::at("kwh", "quote-requests-page-kwh-wrong")),
         _ if time_text::find_zone(sent.value("zone")).is_none() => {
-            Err(Mistake::at("zone", "wishes-page-zone-wrong"))
+            Err(Mistake::at("zone", "quote-requests-page-zone-wrong"))
         }
         (_, hours) => Rate::off_peak(hours, off_peak)
-            .ok_or_else(|| Mistake::at("hours", "wishes-page-hours-wrong")),
+            .ok_or_else(|| Mistake::at("hours", "quote-requests-page-hours-wrong")),
     }?;
 
     if monthly.is_none() && kwh.is_none() && once.is_none() {
-        return Err(Mistake::at("monthly", "wishes-page-price-wrong"));
+        return Err(Mistake::at("monthly", "quote-requests-page-price-wrong"));
     }
 
     let zone = if rates.is_empty() {
@@ -230,12 +233,12 @@ pub async fn save(context: PageContext, id: String, sent: FormData) -> PageResul
     {
         context.call(RemoveTypedOffer::new(&before.offer)).await?;
     }
-    Ok(context.redirect_with_success(wish_path(&id), "page-saved"))
+    Ok(context.redirect_with_success(quote_request_path(&id), "page-saved"))
 }
 
 pub async fn remove(context: PageContext, id: String, sent: FormData) -> PageResult {
     context
         .call(RemoveTypedOffer::new(sent.value("offer")))
         .await?;
-    Ok(context.redirect_with_success(wish_path(&id), "wishes-removed"))
+    Ok(context.redirect_with_success(quote_request_path(&id), "quote-requests-removed"))
 }

@@ -10,7 +10,7 @@ use allod_messages::insights::figures::{format_month, format_quantity, parse_day
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 
-use super::parts::wish_path;
+use super::parts::quote_request_path;
 use crate::{
     computer::suggestions::source_link,
     framework::{Field, FormData, PageContext, PageError, PageResult, parts::*},
@@ -54,13 +54,16 @@ pub async fn load_forms(
 /// Whether a price per kWh lacks readings.
 fn needs_yearly_kwh(
     ComparisonJson {
-        items, wish, usage, ..
+        items,
+        quote_request,
+        usage,
+        ..
     }: &ComparisonJson,
 ) -> bool {
     let has_readings = usage
         .as_ref()
         .is_some_and(|usage| usage.days >= u64::from(READING_DAYS_ENOUGH));
-    !has_readings && wish.is_open() && items.iter().any(|offer| offer.tariff.kwh.is_some())
+    !has_readings && quote_request.is_open() && items.iter().any(|offer| offer.tariff.kwh.is_some())
 }
 
 impl UsageForms {
@@ -73,14 +76,14 @@ impl UsageForms {
         let billed = comparison.billed_kwh.as_ref();
         let kwh = comparison.typed_kwh.or_else(|| billed?.value.parse().ok());
         let known = kwh.map(|kwh| kwh.to_string()).unwrap_or_default();
-        let field = Field::text("kwh", "wishes-page-yearly", wrong.unwrap_or(&known));
+        let field = Field::text("kwh", "quote-requests-page-yearly", wrong.unwrap_or(&known));
         let form = context.part_form(
-            wish_path(&comparison.wish.intent).literal_segment("usage"),
+            quote_request_path(&comparison.quote_request.quote_request).literal_segment("usage"),
             html! {
                 div.inline {
                     (field.render_invalid_if(wrong.is_some()))
                     (secondary_button("page-save"))
-                    (link_to("/import", "wishes-page-yearly-import"))
+                    (link_to("/import", "quote-requests-page-yearly-import"))
                 }
             },
         );
@@ -88,9 +91,9 @@ impl UsageForms {
         match kwh {
             Some(kwh) if wrong.is_none() => {
                 let kwh = format_quantity(&locale(), kwh.into(), "kWh");
-                self.add_correction(msg!("wishes-page-yearly-known", kwh), form);
+                self.add_correction(msg!("quote-requests-page-yearly-known", kwh), form);
             }
-            _ => self.add_question("wishes-page-yearly-needed", form),
+            _ => self.add_question("quote-requests-page-yearly-needed", form),
         }
     }
 
@@ -100,9 +103,12 @@ impl UsageForms {
         comparison: &ComparisonJson,
         hours: &str,
     ) {
-        let label = with_hint("wishes-page-hours", "wishes-page-hours-example");
+        let label = with_hint(
+            "quote-requests-page-hours",
+            "quote-requests-page-hours-example",
+        );
         let form = context.part_form(
-            wish_path(&comparison.wish.intent).literal_segment("hours"),
+            quote_request_path(&comparison.quote_request.quote_request).literal_segment("hours"),
             html! {
                 div.inline { (Field::text("hours", label, hours)) (secondary_button("page-save")) }
             },
@@ -113,9 +119,9 @@ impl UsageForms {
             .iter()
             .map(|offer| offer.unpriced_because.as_deref());
         if hours.is_empty() || reasons.contains(&Some("no_off_peak")) {
-            self.add_question("wishes-page-meter-needed", form);
+            self.add_question("quote-requests-page-meter-needed", form);
         } else {
-            self.add_correction(msg!("wishes-page-meter-known", hours), form);
+            self.add_correction(msg!("quote-requests-page-meter-known", hours), form);
         }
     }
 
@@ -125,7 +131,9 @@ impl UsageForms {
     }
 
     fn add_question(&mut self, title: &'static str, form: Markup) {
-        let card = Card::new(title).hint("wishes-page-on-your-bill").part(form);
+        let card = Card::new(title)
+            .hint("quote-requests-page-on-your-bill")
+            .part(form);
         card.render_to(&mut self.questions.0);
     }
 }
@@ -133,7 +141,7 @@ impl UsageForms {
 /// The readings or the bill that the prices are based on, if there are any.
 pub fn readings_fact(comparison: &ComparisonJson) -> Markup {
     if let Some(billed) = &comparison.billed_kwh {
-        return fact("wishes-page-yearly-source", source_link(billed));
+        return fact("quote-requests-page-yearly-source", source_link(billed));
     }
     let Some(usage) = &comparison.usage else {
         return Markup::default();
@@ -141,21 +149,22 @@ pub fn readings_fact(comparison: &ComparisonJson) -> Markup {
 
     let month = |written: &str| format_month(&locale(), parse_day(&format!("{written}-01")));
     let kwh = format_quantity(&locale(), usage.kwh.0, "kWh");
-    let used = msg!("wishes-page-usage", kwh, days = usage.days);
+    let used = msg!("quote-requests-page-usage", kwh, days = usage.days);
     let period = html! { (month(&usage.from)) " – " (month(&usage.to)) };
-    fact("wishes-page-readings", with_hint(used, period))
+    fact("quote-requests-page-readings", with_hint(used, period))
 }
 
 pub async fn save_off_peak_hours(context: PageContext, id: String, sent: FormData) -> PageResult {
     let Some(ranges) = HourRange::parse_all(sent.value("hours")) else {
-        return Ok(
-            context.redirect_with_message(wish_path(&id), failure_text("wishes-page-hours-wrong"))
-        );
+        return Ok(context.redirect_with_message(
+            quote_request_path(&id),
+            failure_text("quote-requests-page-hours-wrong"),
+        ));
     };
 
     let item = SetItemJson::new(OFF_PEAK_HOURS, ranges.iter().join(", "));
     context.call(SetFields::new(vec![item])).await?;
-    Ok(context.redirect_with_success(wish_path(&id), "page-saved"))
+    Ok(context.redirect_with_success(quote_request_path(&id), "page-saved"))
 }
 
 /// Reads a whole number as a bill prints it, with or without its unit.

@@ -1,12 +1,12 @@
-//! What the user saw at the last visit to each wish. It lives in memory, and is dropped when Allod
-//! is locked.
+//! What the user saw at the last visit to each quote request. It lives in memory, and is dropped
+//! when Allod is locked.
 
 use std::{
     collections::{HashMap, HashSet},
     sync::Mutex,
 };
 
-use allod_api::{ComparedJson, ComparisonJson, RelayUseJson, WishJson};
+use allod_api::{ComparedJson, ComparisonJson, QuoteRequestJson, RelayUseJson};
 
 use crate::framework::{Page, locked};
 
@@ -20,17 +20,21 @@ struct Visit {
 
 type Visits = Mutex<HashMap<String, Visit>>;
 
-fn with_visit<T>(page: &Page, wish: &WishJson, work: impl FnOnce(&mut Visit) -> T) -> T {
+fn with_visit<T>(
+    page: &Page,
+    quote_request: &QuoteRequestJson,
+    work: impl FnOnce(&mut Visit) -> T,
+) -> T {
     work(
         locked(&page.screen_state::<Visits>())
-            .entry(wish.intent.clone())
+            .entry(quote_request.quote_request.clone())
             .or_default(),
     )
 }
 
 /// Notes that the user saw these offers. Returns what each market did when it was last asked.
 pub fn note(page: &Page, comparison: &ComparisonJson, has_asked_relays: bool) -> Vec<RelayUseJson> {
-    with_visit(page, &comparison.wish, |visit| {
+    with_visit(page, &comparison.quote_request, |visit| {
         visit.offers = comparison
             .items
             .iter()
@@ -47,10 +51,12 @@ pub fn note(page: &Page, comparison: &ComparisonJson, has_asked_relays: bool) ->
 pub fn unseen(
     page: &Page,
     ComparisonJson {
-        wish, mut items, ..
+        quote_request,
+        mut items,
+        ..
     }: ComparisonJson,
 ) -> Vec<ComparedJson> {
-    with_visit(page, &wish, |visit| {
+    with_visit(page, &quote_request, |visit| {
         items.retain(|offer| !offer.is_typed() && !visit.offers.contains(&offer.offer))
     });
     items

@@ -1,6 +1,6 @@
 //! The quote requests that went to one company, and its offers.
 
-use allod_api::{CompanyJson, CompareOffers, ComparedJson, ListWishes, Url};
+use allod_api::{CompanyJson, CompareOffers, ComparedJson, ListQuoteRequests, Url};
 
 use crate::framework::{PageContext, PageError, parts::*};
 
@@ -24,33 +24,37 @@ pub(super) async fn load_card(
     let mut lines = Vec::new();
     let mut compared = 0;
     let is_its = |peer: &String| company.peers.contains(peer);
-    let mut wishes = context.list_optional(ListWishes::new()).await?;
-    wishes.sort_by_key(|wish| !wish.is_open());
-    for wish in wishes {
+    let mut quote_requests = context.list_optional(ListQuoteRequests::new()).await?;
+    quote_requests.sort_by_key(|quote_request| !quote_request.is_open());
+    for quote_request in quote_requests {
         let mut offers = Vec::new();
-        if (wish.is_open() || wish.chosen().is_some()) && compared < COMPARED_MAX {
+        if (quote_request.is_open() || quote_request.chosen().is_some()) && compared < COMPARED_MAX
+        {
             compared += 1;
             let found = context
-                .call_optional(CompareOffers::new(&wish.intent).offline(true))
+                .call_optional(CompareOffers::new(&quote_request.quote_request).offline(true))
                 .await?;
             offers = found.map(|found| found.items).unwrap_or_default();
             offers.retain(|offer| {
                 !offer.current
-                    && (wish.is_open() || wish.has_chosen(offer))
+                    && (quote_request.is_open() || quote_request.has_chosen(offer))
                     && is_from(offer, company)
             });
         }
 
-        let state = match wish.chosen() {
+        let state = match quote_request.chosen() {
             Some(choice) if !offers.is_empty() || choice.peer.iter().any(is_its) => {
                 say("company-page-chosen")
             }
             _ if !offers.is_empty() => say(msg!("company-page-offered", count = offers.len())),
-            _ if wish.sent_to.iter().any(is_its) => say("company-page-asked"),
+            _ if quote_request.sent_to.iter().any(is_its) => say("company-page-asked"),
             _ => continue,
         };
 
-        let link = name_link(Url::new("/buy").segment(&wish.intent), &wish.text);
+        let link = name_link(
+            Url::new("/buy").segment(&quote_request.quote_request),
+            &quote_request.text,
+        );
         lines.push(Row::new(link).line(state));
     }
     Ok(Card::new("label-offers").part(rows(lines)))

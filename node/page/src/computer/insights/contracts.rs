@@ -144,13 +144,14 @@ fn render_changes(contract: &ContractJson) -> Markup {
     }
 }
 
-/// The screen of what gave its price: its payments, a document, a wish, or the person's correction.
+/// The screen of what gave its price: its payments, a document, a quote request, or the person's
+/// correction.
 fn source_path(context: &PageContext, contract: &ContractJson) -> Url {
     let id = contract.source_id.as_deref().unwrap_or_default();
     match contract.source {
         PriceSource::Payments => payments_url(contract),
         PriceSource::Bill | PriceSource::Notice => document_path(id),
-        PriceSource::Offer | PriceSource::Former | PriceSource::Unknown => wish_path(id),
+        PriceSource::Offer | PriceSource::Former | PriceSource::Unknown => quote_request_path(id),
         PriceSource::Correction => edit_path(contract, &context.current_uri.to_string()),
     }
 }
@@ -159,7 +160,7 @@ fn document_path(id: &str) -> Url {
     Url::new("/documents").segment(id)
 }
 
-fn wish_path(id: &str) -> Url {
+fn quote_request_path(id: &str) -> Url {
     Url::new("/buy").segment(id)
 }
 
@@ -296,7 +297,7 @@ pub(super) fn offers_link(contract: &ContractJson) -> Option<(Url, &'static str)
         &contract.replaced_by
     };
     match choice {
-        Some(wish) => Some((wish_path(wish), "contracts-see-choice")),
+        Some(quote_request) => Some((quote_request_path(quote_request), "contracts-see-choice")),
         None if contract.can_compare() => Some((compare_path(contract), "contracts-compare")),
         None => None,
     }
@@ -325,7 +326,9 @@ fn add_endings(mut menu: Menu, context: &PageContext, contract: &ContractJson) -
 /// The screen of a contract: its company's page, or that of its choice until it is paid.
 pub(super) fn path_of(contract: &ContractJson) -> String {
     match &contract.chosen_for {
-        Some(wish) if contract.count == 0 => wish_path(wish).as_str().to_owned(),
+        Some(quote_request) if contract.count == 0 => {
+            quote_request_path(quote_request).as_str().to_owned()
+        }
         _ => payee_company_path(&contract.group),
     }
 }
@@ -415,8 +418,8 @@ pub(super) fn cancel_path(contract: &ContractJson) -> Url {
     request_path(&contract.group, "cancel").with_param("price", contract.paid_price())
 }
 
-/// Leads to the user's wish of that category, or else to a new one with what the payments suggest
-/// filled in.
+/// Leads to the user's quote request of that category, or else to a new one with what the payments
+/// suggest filled in.
 fn compare_path(contract: &ContractJson) -> Url {
     let currency = (!contract.unit.is_empty()).then_some(contract.unit.as_str());
     Url::new("/buy/new")

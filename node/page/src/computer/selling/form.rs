@@ -1,4 +1,4 @@
-//! The form in which a company writes an offer, for everybody or for one wish.
+//! The form in which a company writes an offer, for everybody or for one quote request.
 //!
 //! A control is named after its member of the offer's file, so that a refusal of the route finds
 //! its place.
@@ -52,10 +52,10 @@ fn mistake_id(control_or_fault: &str) -> Option<&'static str> {
     Some(match control_or_fault {
         "name" => "offers-wrong-name",
         "areas" => "offers-wrong-areas",
-        "price" => "wishes-page-price-wrong",
-        "price-currency" => "wishes-page-currency-wrong",
-        "price-zone" => "wishes-page-zone-wrong",
-        "hours" => "wishes-page-hours-wrong",
+        "price" => "quote-requests-page-price-wrong",
+        "price-currency" => "quote-requests-page-currency-wrong",
+        "price-zone" => "quote-requests-page-zone-wrong",
+        "hours" => "quote-requests-page-hours-wrong",
         "valid" => "offers-wrong-valid",
         "requires" => "offers-wrong-requires",
         "missing" => "offers-wrong-missing",
@@ -81,7 +81,7 @@ pub struct OfferForm<'f> {
     pub category: Category,
     pub filled: FilledForm<'f>,
     pub rest: &'f Rest,
-    /// Whether it answers one wish, and so names no areas.
+    /// Whether it answers one quote request, and so names no areas.
     pub is_quote: bool,
 }
 
@@ -117,8 +117,8 @@ impl OfferForm<'_> {
         let off_peak = html! {
             div.fields {
                 (form.number("price-rates", "offers-form-price-rates"))
-                (form.text("hours", with_hint("wishes-page-hours", "wishes-page-hours-hint")))
-                (form.text("price-zone", "wishes-page-zone"))
+                (form.text("hours", with_hint("quote-requests-page-hours", "quote-requests-page-hours-hint")))
+                (form.text("price-zone", "quote-requests-page-zone"))
             }
         };
         let off_peak_controls = ["price-rates", "hours", "price-zone"];
@@ -133,7 +133,7 @@ impl OfferForm<'_> {
             fieldset {
                 (legend("offers-form-price"))
                 div.fields {
-                    (form.number("price-monthly", "wishes-page-monthly"))
+                    (form.number("price-monthly", "quote-requests-page-monthly"))
                     @if has_energy_prices {
                         (form.number("price-kwh", with_hint("offers-form-price-kwh", "offers-form-kwh-how")))
                     }
@@ -142,7 +142,7 @@ impl OfferForm<'_> {
                         (form.number("price-once", "offers-form-price-once"))
                     }
                 }
-                @if has_energy_prices { (fold_open_if("wishes-page-hours", is_off_peak_open, off_peak)) }
+                @if has_energy_prices { (fold_open_if("quote-requests-page-hours", is_off_peak_open, off_peak)) }
             }
         }
     }

@@ -1,4 +1,4 @@
-//! What a company's Today and its notifications say of wishes and choices.
+//! What a company's Today and its notifications say of quote requests and choices.
 
 use std::time::Duration;
 
@@ -8,7 +8,7 @@ use allod_formats::time_text::now;
 use allod_messages::customers::name;
 use maud::{Markup, Render};
 
-use super::{WISHES_PATH, offer_path};
+use super::{QUOTE_REQUESTS_PATH, offer_path};
 use crate::framework::{NewsContext, NewsItem, Rank, bdi, customer_path, parts::*};
 
 /// A choice stays on Today for this long, unless it is marked as done.
@@ -28,14 +28,22 @@ fn unanswered_item(selling: &SellingJson) -> Option<NewsItem> {
         return None;
     }
 
-    let path = format!("{WISHES_PATH}?from=customers");
-    let line = say_text(msg!("offers-today-wishes", count = selling.unanswered));
-    let item = NewsItem::new(Rank::Waits, "offers-place-wishes", &path, line.render())
-        .icon(Icon::Offer)
-        .action(&path, "label-reply")
-        .cause(selling.unanswered)
-        .without_done_button()
-        .notification("offers-place-wishes", line);
+    let path = format!("{QUOTE_REQUESTS_PATH}?from=customers");
+    let line = say_text(msg!(
+        "offers-today-quote-requests",
+        count = selling.unanswered
+    ));
+    let item = NewsItem::new(
+        Rank::Waits,
+        "offers-place-quote-requests",
+        &path,
+        line.render(),
+    )
+    .icon(Icon::Offer)
+    .action(&path, "label-reply")
+    .cause(selling.unanswered)
+    .without_done_button()
+    .notification("offers-place-quote-requests", line);
     Some(item)
 }
 
@@ -68,7 +76,7 @@ fn choice_items(offer: &OwnOfferJson) -> Vec<NewsItem> {
     recent.into_iter().map(single_item).collect()
 }
 
-/// What waits for the company, and a card with what does not: the wishes of strangers.
+/// What waits for the company, and a card with what does not: the quote requests of strangers.
 pub async fn today(reader: &NewsContext) -> Result<(Vec<NewsItem>, Option<Markup>), ClientError> {
     let selling = reader.call(ShowSelling::new()).await?;
     let newest = reader
@@ -85,12 +93,15 @@ pub async fn today(reader: &NewsContext) -> Result<(Vec<NewsItem>, Option<Markup
     Ok((items, render_relay_card(selling.on_boards)))
 }
 
-fn render_relay_card(wish_count: usize) -> Option<Markup> {
-    if wish_count == 0 {
+fn render_relay_card(quote_request_count: usize) -> Option<Markup> {
+    if quote_request_count == 0 {
         return None;
     }
 
-    let link = link_to(format!("{WISHES_PATH}?from=relays"), "offers-today-relays");
-    let row = Row::new(link).tag(Tone::Plain, wish_count.render());
+    let link = link_to(
+        format!("{QUOTE_REQUESTS_PATH}?from=relays"),
+        "offers-today-relays",
+    );
+    let row = Row::new(link).tag(Tone::Plain, quote_request_count.render());
     Some(card(rows([row])))
 }

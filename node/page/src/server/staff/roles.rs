@@ -54,8 +54,8 @@ const SERVE_ROUTES: &[&str] = &[
     "GET /requests",
     "GET /requests/received",
     "GET /requests/earlier",
-    "GET /shop/wishes",
-    "GET /shop/wishes/{id}",
+    "GET /shop/quote-requests",
+    "GET /shop/quote-requests/{id}",
 ];
 
 /// The paths that no login may use, each with all below it. They concern the vault, the computer's

@@ -45,7 +45,7 @@ pub fn apply_offer(records: &mut Vec<Record>, books: &Books, offer: &ChosenOffer
 
     if let Some(old) = offer.replaces {
         let old = &mut records[old];
-        old.replaced_by = Some(offer.wish.clone());
+        old.replaced_by = Some(offer.quote_request.clone());
         old.is_switched = has_begun && has_stopped(&old.observed, offer.chosen_on, first_paid);
     }
 }
@@ -74,7 +74,7 @@ fn change_tariff(record: &mut Record, offer: &ChosenOffer) {
         return;
     }
     if offer.stage == SwitchStage::Chosen {
-        record.replaced_by = Some(offer.wish.clone());
+        record.replaced_by = Some(offer.quote_request.clone());
         return;
     }
 
@@ -83,7 +83,12 @@ fn change_tariff(record: &mut Record, offer: &ChosenOffer) {
     {
         let yearly = price * Decimal::from(rhythm.per_year());
         let price = (yearly / Decimal::from(record.terms.per_year.max(1))).round_dp(2);
-        record.set_price(price, offer.chosen_on, PriceSource::Offer, &offer.wish);
+        record.set_price(
+            price,
+            offer.chosen_on,
+            PriceSource::Offer,
+            &offer.quote_request,
+        );
         record.terms.price_rise = None;
     }
 }
@@ -208,7 +213,7 @@ fn begin_contract(
         record.terms.category = parse_category(offer.category.as_str()).unwrap_or(OTHER);
     }
     record.choice = Some(Choice {
-        wish: offer.wish.clone(),
+        quote_request: offer.quote_request.clone(),
         day: offer.chosen_on,
         peer_id: offer.peer_id.clone(),
     });
@@ -280,7 +285,7 @@ fn build_unpaid(
     });
 
     record.source = source;
-    record.source_id = Some(offer.wish.clone());
+    record.source_id = Some(offer.quote_request.clone());
     record.company_id = match &offer.peer_id {
         _ if offer.is_typed => addressee_id("", &offer.seller),
         Some(peer_id) => peer_id.clone(),

@@ -21,7 +21,7 @@ pub struct Record {
     /// The same after the newer evidence.
     pub terms: Contract,
     pub source: PriceSource,
-    /// The id of the bill, notice or wish that gave the price.
+    /// The id of the bill, notice or quote request that gave the price.
     pub source_id: Option<String>,
     /// One of its company's ids, or empty if it has none.
     pub company_id: String,
@@ -36,7 +36,7 @@ pub struct Record {
     pub printed_renewal: Option<Date>,
     /// The choice that it came from.
     pub choice: Option<Choice>,
-    /// The wish whose chosen offer replaces it.
+    /// The quote request whose chosen offer replaces it.
     pub replaced_by: Option<String>,
     pub is_switched: bool,
     note: ContractNote,
@@ -52,7 +52,7 @@ pub struct AnnouncedPrice {
 
 /// The choice of an offer.
 pub struct Choice {
-    pub wish: String,
+    pub quote_request: String,
     pub day: Date,
     /// The `c-` id of the seller.
     pub peer_id: Option<String>,
@@ -88,7 +88,8 @@ impl Record {
         }
     }
 
-    /// Takes a price that applies from `day` on, and that the bill, notice or wish `id` gives.
+    /// Takes a price that applies from `day` on, and that the bill, notice or quote request `id`
+    /// gives.
     pub fn set_price(&mut self, price: Decimal, day: Date, source: PriceSource, id: &str) {
         let former = self.terms.price;
         if price != former {
@@ -120,29 +121,33 @@ impl Record {
     pub fn note_subject(&self) -> NoteSubject<'_> {
         NoteSubject {
             contract: &self.observed,
-            wish: self.wish(),
+            quote_request: self.quote_request(),
         }
     }
 
-    fn wish(&self) -> Option<&str> {
-        self.choice.as_ref().map(|choice| choice.wish.as_str())
+    fn quote_request(&self) -> Option<&str> {
+        self.choice
+            .as_ref()
+            .map(|choice| choice.quote_request.as_str())
     }
 
-    /// The id of its last payment, or else of its wish.
+    /// The id of its last payment, or else of its quote request.
     pub fn id<'r>(&'r self, books: &'r Books) -> &'r str {
         match self.observed.payments.last() {
             Some(index) => &books.payments[*index].record,
-            None => self.wish().unwrap_or_default(),
+            None => self.quote_request().unwrap_or_default(),
         }
     }
 
-    /// Whether this is the id of one of its payments, or of its wish.
+    /// Whether this is the id of one of its payments, or of its quote request.
     pub fn has_id(&self, books: &Books, id: &str) -> bool {
         let mut payments = self.observed.payments.iter();
-        self.wish() == Some(id) || payments.any(|index| &*books.payments[*index].record == id)
+        self.quote_request() == Some(id)
+            || payments.any(|index| &*books.payments[*index].record == id)
     }
 
-    /// Whether a cancellation ends it. One from before its offer was chosen was of another contract.
+    /// Whether a cancellation ends it. One from before its offer was chosen was of another
+    /// contract.
     pub fn is_ended_by(&self, cancellation: &Cancellation) -> bool {
         if let Some(choice) = &self.choice
             && cancellation.sent_on.date() < choice.day
@@ -176,7 +181,7 @@ impl Record {
                 from: announced.from.to_string(),
                 document: announced.document.clone(),
             }),
-            chosen_for: self.wish().map(str::to_owned),
+            chosen_for: self.quote_request().map(str::to_owned),
             replaced_by: self.replaced_by.clone(),
             switched: self.is_switched,
             ..contract_json(&self.terms)

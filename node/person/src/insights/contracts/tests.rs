@@ -66,7 +66,7 @@ impl Household {
     /// Chooses an offer of €62 a month on 6 January 2031, in place of the first contract.
     fn choose(&mut self, seller: &str, stage: SwitchStage) -> &mut ChosenOffer {
         self.offer.insert(ChosenOffer {
-            wish: "wish".to_owned(),
+            quote_request: "quote_request".to_owned(),
             category: Category::Energy,
             chosen_on: date("2031-01-06"),
             stage,
@@ -292,7 +292,7 @@ fn through_a_switch_the_total_has_exactly_one_supplier() {
     }
     let contract = household.only_contract("2031-05-06");
     assert_eq!(contract.count, 4);
-    assert_eq!(contract.chosen_for.as_deref(), Some("wish"));
+    assert_eq!(contract.chosen_for.as_deref(), Some("quote_request"));
 }
 
 #[test]

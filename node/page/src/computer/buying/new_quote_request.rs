@@ -1,7 +1,8 @@
-//! The form for a new wish. A contract whose price went up fills it in, with `from`, `category` and
-//! `currency`. If the user is already looking in that category, it leads to that wish instead.
+//! The form for a new quote request. A contract whose price went up fills it in, with `from`,
+//! `category` and `currency`. If the user is already looking in that category, it leads to that
+//! quote request instead.
 
-use allod_api::{AddWish, ListTerms, ListWishes, Text, Url, WishJson, Word};
+use allod_api::{AddQuoteRequest, ListQuoteRequests, ListTerms, QuoteRequestJson, Text, Url, Word};
 use allod_core::country;
 use allod_messages::{buying, terms::title};
 use allod_protocol::model::relay::{Area, Category};
@@ -10,7 +11,7 @@ use itertools::chain;
 use maud::html;
 use strum::IntoEnumIterator;
 
-use super::parts::{pass_on, typed_currency, wish_path};
+use super::parts::{pass_on, quote_request_path, typed_currency};
 use crate::{
     computer::offer_form::{FilledForm, Input, Mistake, typed_price},
     framework::{
@@ -19,14 +20,17 @@ use crate::{
 };
 
 pub async fn show_form(context: PageContext, wanted: FormData) -> PageResult {
-    let wishes = context.list_first_page(ListWishes::new()).await?;
-    // Wishes that have ended are ignored, so that another price rise gets a new one.
-    let lasts = |wish: &WishJson| wish.is_open() || wish.is_waiting();
-    if let Some(wish) = wishes
-        .iter()
-        .find(|wish| lasts(wish) && wish.category.as_str() == wanted.value("category"))
-    {
-        return Ok(context.redirect_with_message(wish_path(&wish.intent), "wishes-page-exists"));
+    let quote_requests = context.list_first_page(ListQuoteRequests::new()).await?;
+    // Quote requests that have ended are ignored, so that another price rise gets a new one.
+    let lasts =
+        |quote_request: &QuoteRequestJson| quote_request.is_open() || quote_request.is_waiting();
+    if let Some(quote_request) = quote_requests.iter().find(|quote_request| {
+        lasts(quote_request) && quote_request.category.as_str() == wanted.value("category")
+    }) {
+        return Ok(context.redirect_with_message(
+            quote_request_path(&quote_request.quote_request),
+            "quote-requests-page-exists",
+        ));
     }
 
     let own_details = load_own_details(&context).await?;
@@ -36,7 +40,7 @@ pub async fn show_form(context: PageContext, wanted: FormData) -> PageResult {
     let from = wanted.value("from");
     let text = wanted
         .non_empty("from")
-        .map(|from| say_text(msg!("wishes-page-less-than", from)));
+        .map(|from| say_text(msg!("quote-requests-page-less-than", from)));
     let typed = FormData::from_pairs(&[
         ("text", text.as_text()),
         ("category", wanted.value("category")),
@@ -61,7 +65,7 @@ async fn render_form(
         mistake.is_some() && ["max", "until", "terms"].iter().any(|name| typed.has(name));
     let form = FilledForm::new(&mut context, typed, mistake);
     let categories = chain(
-        [("", say_text("wishes-page-category-none"))],
+        [("", say_text("quote-requests-page-category-none"))],
         Category::iter().map(|category| {
             (
                 category.as_str(),
@@ -70,30 +74,30 @@ async fn render_form(
         }),
     );
     let terms = chain(
-        [("", say_text("wishes-page-terms-usual"))],
+        [("", say_text("quote-requests-page-terms-usual"))],
         sets.iter()
             .map(|set| (set.terms.as_str(), title(&set.terms, lang()))),
     );
     let no = secondary_button_to("/buy", "page-not-now");
 
-    context.sheet("wishes-page-new").show(html! {
-        (heading("wishes-page-new", "wishes-page-new-lead"))
+    context.sheet("quote-requests-page-new").show(html! {
+        (heading("quote-requests-page-new", "quote-requests-page-new-lead"))
         (context.form("/buy/new", html! {
             (pass_on(typed, &["guessed"]))
             div.fields {
-                (form.text("text", "wishes-page-text"))
-                (form.select("category", "wishes-column-category", categories))
-                (form.text("area", with_hint("wishes-letter-area", "wishes-page-area-hint")))
-                (form.text("from", "wishes-page-paid-now"))
+                (form.text("text", "quote-requests-page-text"))
+                (form.select("category", "quote-requests-column-category", categories))
+                (form.text("area", with_hint("quote-requests-letter-area", "quote-requests-page-area-hint")))
+                (form.text("from", "quote-requests-page-paid-now"))
             }
-            (fold_open_if("wishes-page-more", has_more, html! {
+            (fold_open_if("quote-requests-page-more", has_more, html! {
                 div.fields {
-                    div.pair { (form.text("currency", "label-currency")) (form.number("max", "wishes-page-max")) }
-                    (form.field(Input::Date, "until", with_hint("wishes-last-day", "wishes-page-until-hint")))
+                    div.pair { (form.text("currency", "label-currency")) (form.number("max", "quote-requests-page-max")) }
+                    (form.field(Input::Date, "until", with_hint("quote-requests-last-day", "quote-requests-page-until-hint")))
                     (form.select("terms", "terms-page", terms))
                 }
             }))
-            (decision("wishes-page-new-relays", no, main_button("page-save")))
+            (decision("quote-requests-page-new-relays", no, main_button("page-save")))
         }))
     })
 }
@@ -103,31 +107,31 @@ fn typed_area(text: &str) -> Option<Area> {
     Area::parse(country::find_code(text).unwrap_or(text))
 }
 
-fn read_request(sent: &FormData) -> Result<AddWish, Mistake> {
+fn read_request(sent: &FormData) -> Result<AddQuoteRequest, Mistake> {
     let text = sent
         .non_empty("text")
-        .ok_or_else(|| Mistake::at("text", "wishes-page-text-wrong"))?;
+        .ok_or_else(|| Mistake::at("text", "quote-requests-page-text-wrong"))?;
     let category = sent
         .non_empty("category")
-        .ok_or_else(|| Mistake::at("category", "wishes-page-category-wrong"))?;
+        .ok_or_else(|| Mistake::at("category", "quote-requests-page-category-wrong"))?;
     let area = typed_area(sent.value("area"))
-        .ok_or_else(|| Mistake::at("area", "wishes-page-area-wrong"))?;
+        .ok_or_else(|| Mistake::at("area", "quote-requests-page-area-wrong"))?;
     let most = |typed| {
-        let number =
-            typed_price(typed, 2).ok_or_else(|| Mistake::at("max", "wishes-page-amount-wrong"))?;
+        let number = typed_price(typed, 2)
+            .ok_or_else(|| Mistake::at("max", "quote-requests-page-amount-wrong"))?;
         Ok(format!("{number} {}", typed_currency(sent)?))
     };
     let until = |day| {
         locale()
             .end_of_day(day)
-            .ok_or_else(|| Mistake::at("until", "wishes-page-until-wrong"))
+            .ok_or_else(|| Mistake::at("until", "quote-requests-page-until-wrong"))
     };
     let max = sent.non_empty("max").map(most).transpose()?;
     let until = sent.non_empty("until").map(until).transpose()?;
 
-    Ok(AddWish {
+    Ok(AddQuoteRequest {
         max,
-        ..AddWish::new(text, Word::parse(category))
+        ..AddQuoteRequest::new(text, Word::parse(category))
             .until(until)
             .area(area.as_str())
             .terms(sent.non_empty("terms"))
@@ -137,10 +141,10 @@ fn read_request(sent: &FormData) -> Result<AddWish, Mistake> {
 pub async fn save(context: PageContext, sent: FormData) -> PageResult {
     let mistake = match read_request(&sent) {
         Ok(request) => match context.try_call(request).await {
-            Ok(wish) => {
-                return Ok(redirect_to_new_wish(
+            Ok(quote_request) => {
+                return Ok(redirect_to_new_quote_request(
                     &context,
-                    wish_path(&wish.intent),
+                    quote_request_path(&quote_request.quote_request),
                     &sent,
                 ));
             }
@@ -151,10 +155,14 @@ pub async fn save(context: PageContext, sent: FormData) -> PageResult {
     render_form(context, &sent, Some(mistake)).await
 }
 
-/// Leads to the new wish, or to the form for the price that the user pays now.
-fn redirect_to_new_wish(context: &PageContext, wish: Url, sent: &FormData) -> Response {
+/// Leads to the new quote request, or to the form for the price that the user pays now.
+fn redirect_to_new_quote_request(
+    context: &PageContext,
+    quote_request: Url,
+    sent: &FormData,
+) -> Response {
     let Some(from) = sent.non_empty("from") else {
-        return redirect(wish);
+        return redirect(quote_request);
     };
 
     let currency = if sent.has("guessed") {
@@ -162,7 +170,7 @@ fn redirect_to_new_wish(context: &PageContext, wish: Url, sent: &FormData) -> Re
     } else {
         None
     };
-    let next = wish
+    let next = quote_request
         .literal_segment("tariff")
         .with_param("current", "yes")
         .with_param("from", from);

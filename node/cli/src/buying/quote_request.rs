@@ -1,14 +1,16 @@
-//! The command `intent`, which keeps a wish private, publishes it, or sends it to one company.
+//! The command `intent`, which keeps a quote request private, publishes it, or sends it to one
+//! company.
 
 use std::path::PathBuf;
 
 use allod_api::{
-    AddWish, ChoiceJson, ChoiceState, CloseWish, Letter, ListWishes, OrText, PreviewWish,
-    PublishWish, SendWish, ShowCompany, TellRequest, Text, WishChannel, WishJson, WishPreviewJson,
-    WishSentJson, Word, company_letter_stem,
+    AddQuoteRequest, ChoiceJson, ChoiceState, CloseQuoteRequest, Letter, ListQuoteRequests, OrText,
+    PreviewQuoteRequest, PublishQuoteRequest, QuoteRequestChannel, QuoteRequestJson,
+    QuoteRequestPreviewJson, QuoteRequestSentJson, SendQuoteRequest, ShowCompany, TellRequest,
+    Text, Word, company_letter_stem,
 };
 use allod_messages::{buying, plain_lines};
-use allod_protocol::exchanges::wishes::WishState;
+use allod_protocol::exchanges::quote_requests::QuoteRequestState;
 use clap::{Args, Subcommand};
 use itertools::Itertools;
 
@@ -38,7 +40,7 @@ pub enum Action {
     Send(SendArgs),
     Close {
         #[arg(value_name = "REQUEST")]
-        intent: String,
+        quote_request: String,
     },
 }
 
@@ -60,7 +62,7 @@ pub struct AddArgs {
 #[derive(Args)]
 pub struct TellArgs {
     #[arg(value_name = "REQUEST")]
-    intent: String,
+    quote_request: String,
     #[arg(long, value_name = "ANSWER")]
     tell: Vec<String>,
     #[arg(long, value_name = "TEXT")]
@@ -78,22 +80,24 @@ pub struct SendArgs {
     to: Option<PathBuf>,
 }
 
-/// Runs an action of `intent`. Without one, it lists the wishes.
-pub async fn intent(session: &Session, args: ActionArgs<Action>) -> CliResult {
+/// Runs an action of `quote_request`. Without one, it lists the quote requests.
+pub async fn quote_request(session: &Session, args: ActionArgs<Action>) -> CliResult {
     match args.action.unwrap_or(Action::List(PagingArgs::default())) {
         Action::Add(args) => add(session, args).await,
         Action::List(page) => {
-            let wishes = session.unpaged_listing(ListWishes::new(), &page);
-            wishes.print("wishes-none", wish_row).await
+            let quote_requests = session.unpaged_listing(ListQuoteRequests::new(), &page);
+            quote_requests
+                .print("quote-requests-none", quote_request_row)
+                .await
         }
         Action::Publish(args) => publish(session, args).await,
         Action::Send(args) => send(session, args).await,
-        Action::Close { intent } => close(session, intent).await,
+        Action::Close { quote_request } => close(session, quote_request).await,
     }
 }
 
 async fn add(session: &Session, args: AddArgs) -> CliResult {
-    let request = AddWish {
+    let request = AddQuoteRequest {
         text: args.text,
         category: Word::parse(&args.category),
         area: args.area,
@@ -101,39 +105,53 @@ async fn add(session: &Session, args: AddArgs) -> CliResult {
         until: args.until.parse_future()?.map(OrText::Value),
         terms: args.terms,
     };
-    let wish = session.call_or_print_json(request).await?;
-    print_message(msg!("wishes-added", id = &wish.intent, day = wish.until))
+    let quote_request = session.call_or_print_json(request).await?;
+    print_message(msg!(
+        "quote-requests-added",
+        id = &quote_request.quote_request,
+        day = quote_request.until
+    ))
 }
 
 async fn close(session: &Session, id: String) -> CliResult {
-    let wish = session.call_or_print_json(CloseWish::new(id)).await?;
-    print_message("wishes-closed")?;
-    if !wish.relays.is_empty() {
-        print_message(msg!("wishes-closing", relays = wish.relays.join(", ")))?;
+    let quote_request = session
+        .call_or_print_json(CloseQuoteRequest::new(id))
+        .await?;
+    print_message("quote-requests-closed")?;
+    if !quote_request.relays.is_empty() {
+        print_message(msg!(
+            "quote-requests-closing",
+            relays = quote_request.relays.join(", ")
+        ))?;
     }
     Ok(())
 }
 
-fn wish_row(wish: &WishJson) -> Row {
-    let is_only_sent =
-        wish.state == WishState::Published && wish.relays.is_empty() && !wish.sent_to.is_empty();
+fn quote_request_row(quote_request: &QuoteRequestJson) -> Row {
+    let is_only_sent = quote_request.state == QuoteRequestState::Published
+        && quote_request.relays.is_empty()
+        && !quote_request.sent_to.is_empty();
     let state = if is_only_sent {
-        translate("wishes-state-sent")
+        translate("quote-requests-state-sent")
     } else {
-        translate_term("wishes-state", &wish.state)
+        translate_term("quote-requests-state", &quote_request.state)
     };
-    let pending_relays = wish.waits_for.iter().map(|usage| &usage.relay).join(", ");
+    let pending_relays = quote_request
+        .waits_for
+        .iter()
+        .map(|usage| &usage.relay)
+        .join(", ");
 
     row! {
-        "wishes-column-wish" => short_id(&wish.intent),
-        "column-what" => fit_cell(&wish.text),
-        "wishes-column-category" => buying::category(lang(), wish.category.as_str()),
-        "column-where" => wish.area,
-        "column-until" => wish.until,
+        "quote-requests-column-quote-request" => short_id(&quote_request.quote_request),
+        "column-what" => fit_cell(&quote_request.text),
+        "quote-requests-column-category" => buying::category(lang(), quote_request.category.as_str()),
+        "column-where" => quote_request.area,
+        "column-until" => quote_request.until,
         "column-state" => state,
-        "wishes-column-sent" => wish.relays.iter().chain(&wish.sent_to).join(", "),
-        "wishes-column-unsent" => pending_relays,
-        "wishes-column-choice" => wish.choice.as_ref().map(choice_cell),
+        "quote-requests-column-sent" => quote_request.relays.iter().chain(&quote_request.sent_to).join(", "),
+        "quote-requests-column-unsent" => pending_relays,
+        "quote-requests-column-choice" => quote_request.choice.as_ref().map(choice_cell),
     }
 }
 
@@ -141,9 +159,9 @@ fn wish_row(wish: &WishJson) -> Row {
 fn choice_cell(choice: &ChoiceJson) -> String {
     let from = &choice.from;
     match choice.state.known() {
-        _ if choice.is_cancelled() => translate(msg!("wishes-cell-cancelled", from)),
-        Some(ChoiceState::Queued) => translate(msg!("wishes-cell-pending", from)),
-        Some(ChoiceState::Failed) => translate(msg!("wishes-cell-failed", from)),
+        _ if choice.is_cancelled() => translate(msg!("quote-requests-cell-cancelled", from)),
+        Some(ChoiceState::Queued) => translate(msg!("quote-requests-cell-pending", from)),
+        Some(ChoiceState::Failed) => translate(msg!("quote-requests-cell-failed", from)),
         Some(ChoiceState::Lent | ChoiceState::Noted) | None => from.clone(),
     }
 }
@@ -153,7 +171,7 @@ async fn fetch_preview(
     session: &Session,
     args: &TellArgs,
     who: Option<String>,
-) -> CliResult<(WishPreviewJson, TellRequest)> {
+) -> CliResult<(QuoteRequestPreviewJson, TellRequest)> {
     let mut request = TellRequest {
         tell: args.tell.clone(),
         say: args.say.clone(),
@@ -162,7 +180,10 @@ async fn fetch_preview(
         digest: None,
     };
     let preview = session
-        .call(PreviewWish::new(&args.intent, request.clone()))
+        .call(PreviewQuoteRequest::new(
+            &args.quote_request,
+            request.clone(),
+        ))
         .await?;
     request.digest = Some(preview.digest.clone());
     Ok((preview, request))
@@ -177,32 +198,35 @@ async fn publish(session: &Session, args: TellArgs) -> CliResult {
         .map(|usage| &usage.relay)
         .join(", ");
 
-    let mut lines = vec![translate(msg!("wishes-leaves-relay", relays))];
+    let mut lines = vec![translate(msg!("quote-requests-leaves-relay", relays))];
     lines.extend(disclosure_lines(&preview));
-    lines.push(translate("wishes-stays-relay"));
-    lines.push(translate("wishes-relay-sees"));
+    lines.push(translate("quote-requests-stays-relay"));
+    lines.push(translate("quote-requests-relay-sees"));
     lines.extend(relay_problems(&preview.relays));
-    confirm_preview(args.consent, &lines, "wishes-ask-publish".into()).await?;
+    confirm_preview(args.consent, &lines, "quote-requests-ask-publish".into()).await?;
 
-    let wish = session
-        .call_or_print_json(PublishWish::new(args.intent, request))
+    let quote_request = session
+        .call_or_print_json(PublishQuoteRequest::new(args.quote_request, request))
         .await?;
-    if wish.relays.is_empty() {
-        print_message("wishes-queued")?;
+    if quote_request.relays.is_empty() {
+        print_message("quote-requests-queued")?;
     } else {
-        print_message(msg!("wishes-now-at", relays = wish.relays.join(", ")))?;
+        print_message(msg!(
+            "quote-requests-now-at",
+            relays = quote_request.relays.join(", ")
+        ))?;
     }
-    print_lines(relay_problems(&wish.waits_for))
+    print_lines(relay_problems(&quote_request.waits_for))
 }
 
-/// One indented line for each detail that a wish discloses.
-fn disclosure_lines(preview: &WishPreviewJson) -> Vec<String> {
+/// One indented line for each detail that a quote request discloses.
+fn disclosure_lines(preview: &QuoteRequestPreviewJson) -> Vec<String> {
     let category = buying::category(lang(), &preview.category);
     let last_day = format_utc_day(&format!("{}T00:00:00Z", preview.last_day));
     let mut lines = vec![
-        preview_line(&translate("wishes-column-category"), &category),
+        preview_line(&translate("quote-requests-column-category"), &category),
         preview_line(&translate("column-where"), &preview.area),
-        preview_line(&translate("wishes-last-day"), &last_day),
+        preview_line(&translate("quote-requests-last-day"), &last_day),
     ];
 
     for (path, value) in &preview.tells {
@@ -211,36 +235,41 @@ fn disclosure_lines(preview: &WishPreviewJson) -> Vec<String> {
     }
     if let Some(sentence) = &preview.says {
         lines.push(preview_line(
-            &translate("wishes-sentence"),
+            &translate("quote-requests-sentence"),
             &safe_text(sentence),
         ));
     }
     lines
 }
 
-/// Sends a wish to one company: over Allod if it is connected, and otherwise as a letter.
+/// Sends a quote request to one company: over Allod if it is connected, and otherwise as a letter.
 async fn send(session: &Session, args: SendArgs) -> CliResult {
     let (preview, request) = fetch_preview(session, &args.telling, Some(args.who.clone())).await?;
     let peer = preview.to.as_text();
     let relays = preview.published_at.join(", ");
-    let warning = (!relays.is_empty()).then(|| msg!("wishes-also-published", relays, peer));
+    let warning = (!relays.is_empty()).then(|| msg!("quote-requests-also-published", relays, peer));
 
     // A letter leaves only when the user sends it, so nothing has to be asked.
     if preview.letter.is_none() {
-        let mut lines = vec![translate(msg!("wishes-leaves-peer", peer))];
+        let mut lines = vec![translate(msg!("quote-requests-leaves-peer", peer))];
         lines.extend(disclosure_lines(&preview));
         lines.extend(clause_lines(&preview.clauses));
-        lines.push(translate("wishes-stays-peer"));
+        lines.push(translate("quote-requests-stays-peer"));
         lines.extend(warning.map(translate));
-        confirm_preview(args.telling.consent, &lines, msg!("wishes-ask-send", peer)).await?;
+        confirm_preview(
+            args.telling.consent,
+            &lines,
+            msg!("quote-requests-ask-send", peer),
+        )
+        .await?;
     } else if let Some(warning) = warning {
         eprint_unless_json(warning);
     }
 
     let answer = session
-        .call_raw(SendWish::new(&args.telling.intent, request))
+        .call_raw(SendQuoteRequest::new(&args.telling.quote_request, request))
         .await?;
-    let sent: WishSentJson = response::parse(&answer)?;
+    let sent: QuoteRequestSentJson = response::parse(&answer)?;
     if let Some(letter) = &sent.letter {
         return save_letter(session, &args, letter).await;
     }
@@ -253,11 +282,11 @@ async fn send(session: &Session, args: SendArgs) -> CliResult {
 async fn save_letter(session: &Session, args: &SendArgs, letter: &Letter) -> CliResult {
     let company = session.call(ShowCompany::new(&args.who)).await?;
     let who = company.who.with_contract_addresses();
-    let stem = company_letter_stem("wish", &who.company);
+    let stem = company_letter_stem("quote_request", &who.company);
     let files = letter_files::save(letter, args.to.as_deref(), &stem, &[])?;
 
-    end_if_json(&WishSentJson {
-        via: WishChannel::Letter.into(),
+    end_if_json(&QuoteRequestSentJson {
+        via: QuoteRequestChannel::Letter.into(),
         files: files.clone(),
         told: Vec::new(),
         letter: None,
@@ -268,8 +297,8 @@ async fn save_letter(session: &Session, args: &SendArgs, letter: &Letter) -> Cli
     }
 
     print_message(msg!(
-        "wishes-letter-written",
-        id = &args.telling.intent,
+        "quote-requests-letter-written",
+        id = &args.telling.quote_request,
         peer = who.company,
         files = files.join(", ")
     ))

@@ -1,11 +1,11 @@
-//! A wish at markets: its bytes, its mailboxes, and the quotes that come out of them.
+//! A quote request at markets: its bytes, its mailboxes, and the quotes that come out of them.
 
 use allod_crypto::{SecretKey, XWingSecret};
 
 use super::{
-    WishView,
+    QuoteRequestView,
     comparison::{self, BlockedDomains, from_signed_offer},
-    row::{HeldOffer, MailboxRow, OfferSource, Publication, WishRow},
+    row::{HeldOffer, MailboxRow, OfferSource, Publication, QuoteRequestRow},
     to_view,
 };
 use crate::{
@@ -14,7 +14,7 @@ use crate::{
         refusal::Refusal,
         relay::{
             Board, BoardKind, ComputedAnswer, MailboxAddress, MailboxName, MailboxSecret, NamedBy,
-            RelayAccess, RelayUrl, WishId,
+            QuoteRequestId, RelayAccess, RelayUrl,
         },
         time::Timestamp,
         value::Scalar,
@@ -28,54 +28,56 @@ use crate::{
         task::Task,
         tx::{StepResult, Tx},
     },
-    wire::post::{Inbox, Need, Post, SellerSignature, Wish},
+    wire::post::{Inbox, Need, Post, QuoteRequest, SellerSignature},
 };
 
-/// The most quotes that a wish stores from one market. Each market has its own share, so that a
-/// dishonest one displaces no other's quotes.
+/// The most quotes that a quote request stores from one market. Each market has its own share, so
+/// that a dishonest one displaces no other's quotes.
 const QUOTES_MAX: usize = 100;
 
-/// Makes a wish's post, for [`ListRelayWork`] to list. Publishing the same again changes nothing.
+/// Makes a quote request's post, for [`ListRelayWork`] to list. Publishing the same again changes
+/// nothing.
 #[derive(Debug)]
-pub struct PublishWish {
-    /// A prefix of the wish's id.
-    pub wish: String,
+pub struct PublishQuoteRequest {
+    /// A prefix of the quote request's id.
+    pub quote_request: String,
     /// The computed answers to reveal, with their values.
     pub tells: Vec<(ComputedAnswer, Scalar)>,
-    /// The user's public description of the wish.
+    /// The user's public description of the quote request.
     pub says: String,
     /// Those of our markets that may have it.
     pub relays: Vec<RelayUrl>,
 }
 
-impl Task for PublishWish {
-    type Output = WishView;
+impl Task for PublishQuoteRequest {
+    type Output = QuoteRequestView;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
-        let mut wish = WishRow::find_open(tx, &self.wish)?;
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<QuoteRequestView> {
+        let mut quote_request = QuoteRequestRow::find_open(tx, &self.quote_request)?;
         let mut own_relays = relays::load_ours(tx)?;
         own_relays.retain(|relay| self.relays.contains(&relay.url));
         if own_relays.is_empty() {
             return Err(Refusal::NoRelayToUse {}.into());
         }
 
-        let need = wish.to_need(tx.wall(), self.tells, &self.says)?;
-        if let Some(earlier) = wish.published.as_ref()
-            && wish.publication.is_some()
+        let need = quote_request.to_need(tx.wall(), self.tells, &self.says)?;
+        if let Some(earlier) = quote_request.published.as_ref()
+            && quote_request.publication.is_some()
         {
-            wish.require_same_need(earlier, &need)?;
-            return to_view(tx, wish);
+            quote_request.require_same_need(earlier, &need)?;
+            return to_view(tx, quote_request);
         }
 
-        wish.publication = Some(Publication::new(tx, need.clone(), own_relays));
-        wish.published = Some(need);
-        wish.save(tx);
-        to_view(tx, wish)
+        quote_request.publication = Some(Publication::new(tx, need.clone(), own_relays));
+        quote_request.published = Some(need);
+        quote_request.save(tx);
+        to_view(tx, quote_request)
     }
 }
 
 impl Publication {
-    /// Makes fresh secrets for a wish, and its post with a mailbox at each of these markets.
+    /// Makes fresh secrets for a quote request, and its post with a mailbox at each of these
+    /// markets.
     fn new(tx: &mut Tx<'_>, need: Need, relays: Vec<Relay>) -> Self {
         let receiver = XWingSecret::generate(tx.rng);
         let seed = SecretKey::random(tx.rng);
@@ -102,24 +104,24 @@ impl Publication {
         Self {
             receiver: StoredKey::from_bytes(&receiver.to_bytes()),
             mailbox_seed: StoredKey::from_key(&seed),
-            post: Post::Wish(Wish { need, inbox }).encode(),
+            post: Post::QuoteRequest(QuoteRequest { need, inbox }).encode(),
             mailboxes,
         }
     }
 }
 
-/// A wish's mailbox at one market.
+/// A quote request's mailbox at one market.
 #[derive(Clone, Debug)]
-pub struct WishMailbox {
-    /// The wish that it belongs to.
-    pub wish: WishId,
+pub struct QuoteRequestMailbox {
+    /// The quote request that it belongs to.
+    pub quote_request: QuoteRequestId,
     /// The market, and how it is reached.
     pub relay: RelayAccess,
     /// What opens and reads the mailbox.
     pub secret: MailboxSecret,
-    /// The board to which the wish is posted.
+    /// The board to which the quote request is posted.
     pub board: Board,
-    /// The wish's bytes, which are the same at every market and every time.
+    /// The quote request's bytes, which are the same at every market and every time.
     pub post: Vec<u8>,
     /// How far the mailbox was read.
     pub cursor: Option<String>,
@@ -130,11 +132,11 @@ pub struct WishMailbox {
 /// What a mailbox needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MailboxState {
-    /// Open the mailbox, post the wish, and report [`RelayReport::Posted`].
+    /// Open the mailbox, post the quote request, and report [`RelayReport::Posted`].
     ToPost,
     /// Read it, and pass what it holds to [`StoreQuotes`].
     ToRead,
-    /// Close it, and report [`RelayReport::Closed`]. The wish has ended, or the market was
+    /// Close it, and report [`RelayReport::Closed`]. The quote request has ended, or the market was
     /// removed.
     ToClose,
 }
@@ -143,8 +145,8 @@ pub enum MailboxState {
 /// [`RelayReport::ChoicePosted`].
 #[derive(Clone, Debug)]
 pub struct ChoicePost {
-    /// The wish for which the offer was chosen.
-    pub wish: WishId,
+    /// The quote request for which the offer was chosen.
+    pub quote_request: QuoteRequestId,
     /// The seller's market, and how it is reached.
     pub relay: RelayAccess,
     /// The seller's mailbox there.
@@ -153,35 +155,40 @@ pub struct ChoicePost {
     pub post: Vec<u8>,
 }
 
-/// Lists the work at markets. The watch events `intent_changed` and `choice_due` say that the
-/// engine added some.
+/// Lists the work at markets. The watch events `quote_request_changed` and `choice_due` say that
+/// the engine added some.
 #[derive(Debug)]
 pub struct ListRelayWork;
 
 impl Task for ListRelayWork {
-    type Output = (Vec<WishMailbox>, Vec<ChoicePost>);
+    type Output = (Vec<QuoteRequestMailbox>, Vec<ChoicePost>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let own_relays = relays::load_with_logins(tx)?;
         let mut mailboxes = Vec::new();
         let mut choices = Vec::new();
-        for wish in WishRow::load_all(tx)? {
-            mailboxes.extend(mailboxes_of(&wish, &own_relays, tx.wall()));
-            choices.extend(unposted_choices(&wish, &own_relays));
+        for quote_request in QuoteRequestRow::load_all(tx)? {
+            mailboxes.extend(mailboxes_of(&quote_request, &own_relays, tx.wall()));
+            choices.extend(unposted_choices(&quote_request, &own_relays));
         }
 
         // A mailbox at a market that was removed has the proxy from its own row.
-        for wish_mailbox in &mut mailboxes {
-            relays::add_proxy_login(tx, &mut wish_mailbox.relay)?;
+        for quote_request_mailbox in &mut mailboxes {
+            relays::add_proxy_login(tx, &mut quote_request_mailbox.relay)?;
         }
         Ok((mailboxes, choices))
     }
 }
 
-/// Lists the mailboxes in which a published wish receives quotes, one for each market, each with
-/// whether the node must now post the wish, read the mailbox or close it.
-fn mailboxes_of(wish: &WishRow, own_relays: &[Relay], now: Timestamp) -> Vec<WishMailbox> {
-    let (Some(publication), Some(need)) = (&wish.publication, &wish.published) else {
+/// Lists the mailboxes in which a published quote request receives quotes, one for each market,
+/// each with whether the node must now post the quote request, read the mailbox or close it.
+fn mailboxes_of(
+    quote_request: &QuoteRequestRow,
+    own_relays: &[Relay],
+    now: Timestamp,
+) -> Vec<QuoteRequestMailbox> {
+    let (Some(publication), Some(need)) = (&quote_request.publication, &quote_request.published)
+    else {
         return Vec::new();
     };
 
@@ -189,7 +196,7 @@ fn mailboxes_of(wish: &WishRow, own_relays: &[Relay], now: Timestamp) -> Vec<Wis
     for row in &publication.mailboxes {
         let own_relay = own_relays.iter().find(|relay| relay.url == row.relay);
         let proxy = own_relay.map_or(&row.proxy, |relay| &relay.proxy).clone();
-        let state = if own_relay.is_none() || !wish.is_open(now) {
+        let state = if own_relay.is_none() || !quote_request.is_open(now) {
             MailboxState::ToClose
         } else if row.is_posted {
             MailboxState::ToRead
@@ -197,14 +204,14 @@ fn mailboxes_of(wish: &WishRow, own_relays: &[Relay], now: Timestamp) -> Vec<Wis
             MailboxState::ToPost
         };
 
-        mailboxes.push(WishMailbox {
-            wish: wish.id,
+        mailboxes.push(QuoteRequestMailbox {
+            quote_request: quote_request.id,
             relay: RelayAccess {
                 url: row.relay.clone(),
                 named_by: NamedBy::Us { proxy },
             },
             secret: MailboxSecret::derive(&publication.mailbox_seed.key(), &row.relay),
-            board: Board::new(BoardKind::Wishes, need.category, &need.area),
+            board: Board::new(BoardKind::QuoteRequests, need.category, &need.area),
             post: publication.post.clone(),
             cursor: row.cursor.clone(),
             state,
@@ -215,8 +222,8 @@ fn mailboxes_of(wish: &WishRow, own_relays: &[Relay], now: Timestamp) -> Vec<Wis
 
 /// The posts that still have to carry the user's choice to the seller: one for each of the seller's
 /// markets that does not have it yet.
-fn unposted_choices(wish: &WishRow, own_relays: &[Relay]) -> Vec<ChoicePost> {
-    let Some(deal) = &wish.deal else {
+fn unposted_choices(quote_request: &QuoteRequestRow, own_relays: &[Relay]) -> Vec<ChoicePost> {
+    let Some(deal) = &quote_request.deal else {
         return Vec::new();
     };
     let (Some(invited), OfferSource::Relay { inbox, .. }) = (&deal.invited, &deal.offer.source)
@@ -228,7 +235,7 @@ fn unposted_choices(wish: &WishRow, own_relays: &[Relay]) -> Vec<ChoicePost> {
     for address in &inbox.mailboxes {
         if deal.route.theirs.contains(&address.relay) && !invited.posted.contains(&address.relay) {
             posts.push(ChoicePost {
-                wish: wish.id,
+                quote_request: quote_request.id,
                 relay: relays::access_for(own_relays, &address.relay),
                 to: address.name,
                 post: invited.post.clone(),
@@ -238,17 +245,17 @@ fn unposted_choices(wish: &WishRow, own_relays: &[Relay]) -> Vec<ChoicePost> {
     posts
 }
 
-/// What a market answered about a wish. A report that comes too late changes nothing.
+/// What a market answered about a quote request. A report that comes too late changes nothing.
 #[derive(Debug)]
 pub enum RelayReport {
-    /// The market has the wish and its mailbox.
-    Posted(WishId, RelayUrl),
-    /// The market no longer knows the mailbox, so the wish is to be posted again.
-    Lost(WishId, RelayUrl),
+    /// The market has the quote request and its mailbox.
+    Posted(QuoteRequestId, RelayUrl),
+    /// The market no longer knows the mailbox, so the quote request is to be posted again.
+    Lost(QuoteRequestId, RelayUrl),
     /// The market has closed the mailbox.
-    Closed(WishId, RelayUrl),
+    Closed(QuoteRequestId, RelayUrl),
     /// The market has the choice with this [`Post::id`].
-    ChoicePosted(WishId, RelayUrl, [u8; 16]),
+    ChoicePosted(QuoteRequestId, RelayUrl, [u8; 16]),
 }
 
 impl Task for RelayReport {
@@ -261,17 +268,20 @@ impl Task for RelayReport {
         | Self::Lost(id, relay)
         | Self::Closed(id, relay)
         | Self::ChoicePosted(id, relay, _)) = &self;
-        let Some(mut wish) = WishRow::find(tx, *id)? else {
+        let Some(mut quote_request) = QuoteRequestRow::find(tx, *id)? else {
             return Ok(());
         };
 
-        let mailboxes = wish
+        let mailboxes = quote_request
             .publication
             .as_mut()
             .map(|publication| &mut publication.mailboxes);
         match (&self, mailboxes) {
             (Self::ChoicePosted(.., post), _) => {
-                let invited = wish.deal.as_mut().and_then(|deal| deal.invited.as_mut());
+                let invited = quote_request
+                    .deal
+                    .as_mut()
+                    .and_then(|deal| deal.invited.as_mut());
                 if let Some(invited) = invited
                     && Post::id(&invited.post) == *post
                     && !invited.posted.contains(relay)
@@ -291,23 +301,24 @@ impl Task for RelayReport {
             (_, None) => {}
         }
 
-        wish.publication
+        quote_request
+            .publication
             .take_if(|publication| publication.mailboxes.is_empty());
-        wish.save(tx);
+        quote_request.save(tx);
         Ok(())
     }
 }
 
-/// Stores the quotes among the posts of a wish's mailbox, and how far it was read. The output is
-/// how many are new.
+/// Stores the quotes among the posts of a quote request's mailbox, and how far it was read. The
+/// output is how many are new.
 ///
-/// Whatever does not open or verify, answers another wish, comes from a blocked domain, has ended,
-/// is postdated or exceeds a limit is dropped. Quotes that have ended or were blocked since are
-/// evicted for new ones.
+/// Whatever does not open or verify, answers another quote request, comes from a blocked domain,
+/// has ended, is postdated or exceeds a limit is dropped. Quotes that have ended or were blocked
+/// since are evicted for new ones.
 #[derive(Debug)]
 pub struct StoreQuotes {
-    /// The wish whose mailbox was read.
-    pub wish: WishId,
+    /// The quote request whose mailbox was read.
+    pub quote_request: QuoteRequestId,
     /// The market of that mailbox.
     pub relay: RelayUrl,
     /// A page at most, since each costs two signatures and a decapsulation.
@@ -320,17 +331,18 @@ impl Task for StoreQuotes {
     type Output = usize;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<usize> {
-        let Some(mut wish) = WishRow::find(tx, self.wish)?.filter(|wish| wish.is_open(tx.wall()))
+        let Some(mut quote_request) = QuoteRequestRow::find(tx, self.quote_request)?
+            .filter(|quote_request| quote_request.is_open(tx.wall()))
         else {
             return Ok(0);
         };
-        let Some(publication) = &wish.publication else {
+        let Some(publication) = &quote_request.publication else {
             return Ok(0);
         };
 
         let hash = Post::hash(&publication.post);
         let blocked = comparison::load_blocked_domains(tx)?;
-        let mut stored = wish.load_offers(tx)?;
+        let mut stored = quote_request.load_offers(tx)?;
         let mut new_count = 0;
         let now = tx.wall();
         let is_live = |held: &HeldOffer| {
@@ -353,7 +365,7 @@ impl Task for StoreQuotes {
                 .filter(|held| held.is_signed_by(&quote.seller))
                 .count();
             let from_relay_count = live().filter(|held| is_from_here(held)).count();
-            if quote.wish != hash
+            if quote.quote_request != hash
                 || from_seller >= QUOTES_PER_SELLER_MAX
                 || from_relay_count >= QUOTES_MAX
             {
@@ -365,7 +377,7 @@ impl Task for StoreQuotes {
             };
 
             let held = from_signed_offer(signed, Some(self.relay.clone()));
-            let is_valid = held.offer.category == wish.category
+            let is_valid = held.offer.category == quote_request.category
                 && is_live(&held)
                 && !held.offer.is_postdated(now);
             if !is_valid || stored.iter().any(|known| known.id == held.id) {
@@ -378,23 +390,23 @@ impl Task for StoreQuotes {
                     .position(|held| is_from_here(held) && !is_live(held))
             {
                 let evicted = stored.swap_remove(spare);
-                tx.delete(&wish.offers_key().join(evicted.id.as_bytes()));
+                tx.delete(&quote_request.offers_key().join(evicted.id.as_bytes()));
             }
 
-            wish.store_offer(tx, &held);
-            watch_event::emit(tx, "offer_quoted", wish.id);
+            quote_request.store_offer(tx, &held);
+            watch_event::emit(tx, "offer_quoted", quote_request.id);
             stored.push(held);
             new_count += 1;
         }
 
         let cursor = self.cursor.filter(|cursor| cursor.len() <= LABEL_MAX_BYTES);
-        let mut mailboxes = wish
+        let mut mailboxes = quote_request
             .publication
             .iter_mut()
             .flat_map(|publication| &mut publication.mailboxes);
         if let Some(row) = mailboxes.find(|row| row.relay == self.relay && row.cursor != cursor) {
             row.cursor = cursor;
-            wish.save(tx);
+            quote_request.save(tx);
         }
         Ok(new_count)
     }

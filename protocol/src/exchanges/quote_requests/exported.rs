@@ -3,9 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use super::row::WishRow;
+use super::row::QuoteRequestRow;
 use crate::{
-    exchanges::offers::PeerWish,
+    exchanges::offers::PeerQuoteRequest,
     model::{
         path::{FieldName, Kind, RecordPath},
         value::{Scalar, Value},
@@ -21,8 +21,8 @@ use crate::{
 
 const KIND: &str = "intent";
 
-/// Adds the user's wishes to the last page of an export. On every page, it removes the records that
-/// importing an earlier export made of the same wishes.
+/// Adds the user's quote requests to the last page of an export. On every page, it removes the
+/// records that importing an earlier export made of the same quote requests.
 pub(crate) fn add_to_export(
     tx: &Tx<'_>,
     kind: Option<&Kind>,
@@ -37,8 +37,8 @@ pub(crate) fn add_to_export(
         return Ok(());
     }
 
-    for wish in WishRow::load_all(tx)? {
-        let exported = to_exported_record(tx, &wish)?;
+    for quote_request in QuoteRequestRow::load_all(tx)? {
+        let exported = to_exported_record(tx, &quote_request)?;
         page.items.retain(|item| item.record != exported.record);
         if page.next.is_none() {
             page.items.push(exported);
@@ -47,21 +47,22 @@ pub(crate) fn add_to_export(
     Ok(())
 }
 
-/// Converts a wish into a record of the export, with what was revealed about it and to whom.
-fn to_exported_record(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<ExportedRecord> {
-    let record: RecordPath = format!("{KIND}/{}", wish.id.to_full_string())
+/// Converts a quote request into a record of the export, with what was revealed about it and to
+/// whom.
+fn to_exported_record(tx: &Tx<'_>, quote_request: &QuoteRequestRow) -> StoreResult<ExportedRecord> {
+    let record: RecordPath = format!("{KIND}/{}", quote_request.id.to_full_string())
         .parse()
         .expect("an id is a plain name");
     let mut sent_to = Vec::new();
-    for (peer, _) in &wish.copies {
+    for (peer, _) in &quote_request.copies {
         sent_to.extend(Relationship::find(tx, *peer)?.map(|peer| peer.petname));
     }
 
     // What the user revealed to a company is stored only while that copy is open.
-    let copies = PeerWish::load_open(tx, &wish.copies)?;
+    let copies = PeerQuoteRequest::load_open(tx, &quote_request.copies)?;
     let mut descriptions = BTreeSet::new();
     let mut answers = BTreeSet::new();
-    for need in wish
+    for need in quote_request
         .published
         .iter()
         .chain(copies.iter().map(|copy| &copy.need))
@@ -74,21 +75,30 @@ fn to_exported_record(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<ExportedRecord
         }
     }
 
-    let area = wish.area.as_ref().map(|area| Value::text(area.to_string()));
-    let price = wish.price_max.as_ref();
+    let area = quote_request
+        .area
+        .as_ref()
+        .map(|area| Value::text(area.to_string()));
+    let price = quote_request.price_max.as_ref();
     let price_max = price.map(|price| Value::Scalar(Scalar::Decimal(price.value)));
-    let chosen_name = wish.deal.as_ref().map(|deal| &deal.offer.offer.name);
+    let chosen_name = quote_request
+        .deal
+        .as_ref()
+        .map(|deal| &deal.offer.offer.name);
     let values = [
-        ("item", Some(Value::text(&wish.text))),
+        ("item", Some(Value::text(&quote_request.text))),
         ("description", text_list(descriptions)),
         ("answers", text_list(answers)),
-        ("category", Some(Value::text(wish.category.as_str()))),
+        (
+            "category",
+            Some(Value::text(quote_request.category.as_str())),
+        ),
         ("area", area),
         ("price_max", price_max),
         ("currency", price.map(|price| Value::text(&price.currency))),
-        ("open_until", Some(Value::from(wish.until))),
-        ("terms", wish.terms.as_ref().map(Value::text)),
-        ("ended_at", wish.ended.map(Value::from)),
+        ("open_until", Some(Value::from(quote_request.until))),
+        ("terms", quote_request.terms.as_ref().map(Value::text)),
+        ("ended_at", quote_request.ended.map(Value::from)),
         ("sent_to", text_list(sent_to)),
         ("chosen_offer", chosen_name.map(Value::text)),
     ];
@@ -98,7 +108,7 @@ fn to_exported_record(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<ExportedRecord
         let Some(value) = value else { continue };
         let name = FieldName::from_literal(name);
         let path = record.field(name.clone()).text();
-        let view = FieldView::new(path, value, 1, wish.added, SOURCE_TYPED.to_owned());
+        let view = FieldView::new(path, value, 1, quote_request.added, SOURCE_TYPED.to_owned());
         fields.push((name, view));
     }
     Ok(ExportedRecord::new(record, fields))

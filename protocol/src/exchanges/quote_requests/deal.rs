@@ -5,9 +5,9 @@
 //! ```
 //!
 //! A stranger is invited until it has connected with the offer's domain key. Then the seller is
-//! notified of the choice, the user's terms are signed, and only then is anything lent. The wish
-//! stays open until that moment, so that the user can choose another offer if this one comes to
-//! nothing.
+//! notified of the choice, the user's terms are signed, and only then is anything lent. The quote
+//! request stays open until that moment, so that the user can choose another offer if this one
+//! comes to nothing.
 
 use std::time::Duration;
 
@@ -17,7 +17,10 @@ use serde::{Deserialize, Serialize};
 use super::{
     comparison,
     plan::plan_choice,
-    row::{Deal, DealFailure, DealState, OfferSource, RETENTION, Route, SentInvitation, WishRow},
+    row::{
+        Deal, DealFailure, DealState, OfferSource, QuoteRequestRow, RETENTION, Route,
+        SentInvitation,
+    },
 };
 use crate::{
     exchanges::offers::Chosen,
@@ -27,7 +30,7 @@ use crate::{
         limits::{INVITATION_LIFETIME_MAX, PENDING_LIFETIME},
         path::{FieldPath, Selector},
         refusal::Refusal,
-        relay::{RelayUrl, WishId},
+        relay::{QuoteRequestId, RelayUrl},
         time::Timestamp,
     },
     peer::{
@@ -86,31 +89,32 @@ pub(crate) trait DealContext {
     ) -> StepResult<GrantId>;
 }
 
-/// The wishes whose choice waits, so that a peer's message need not read all wishes.
+/// The quote requests whose choice waits, so that a peer's message need not read all quote
+/// requests.
 #[derive(Default, Serialize, Deserialize)]
-struct WaitingChoices(Vec<WishId>);
+struct WaitingChoices(Vec<QuoteRequestId>);
 
 impl Coded for WaitingChoices {}
 
 impl WaitingChoices {
-    fn load(tx: &Tx<'_>) -> StoreResult<Vec<WishId>> {
+    fn load(tx: &Tx<'_>) -> StoreResult<Vec<QuoteRequestId>> {
         Ok(tx.get::<Self>(&Key::meta("choices"))?.unwrap_or_default().0)
     }
 
-    /// Adds a wish to the list or removes it, according to whether its choice waits.
-    fn update(tx: &mut Tx<'_>, wish: &WishRow) -> StoreResult<()> {
+    /// Adds a quote request to the list or removes it, according to whether its choice waits.
+    fn update(tx: &mut Tx<'_>, quote_request: &QuoteRequestRow) -> StoreResult<()> {
         let mut ids = Self::load(tx)?;
-        ids.retain(|id| *id != wish.id);
-        if wish.has_waiting_choice() {
-            ids.push(wish.id);
+        ids.retain(|id| *id != quote_request.id);
+        if quote_request.has_waiting_choice() {
+            ids.push(quote_request.id);
         }
         tx.put(&Key::meta("choices"), &Self(ids));
         Ok(())
     }
 }
 
-/// Records the user's choice of an offer for a wish, and takes it as far as is possible now:
-/// inviting the seller, proposing terms, lending. Returns the seller's relationship if it was
+/// Records the user's choice of an offer for a quote request, and takes it as far as is possible
+/// now: inviting the seller, proposing terms, lending. Returns the seller's relationship if it was
 /// notified of the choice, and whether the choice is complete, with all its fields lent.
 pub(crate) fn choose(
     tx: &mut Tx<'_>,
@@ -118,7 +122,7 @@ pub(crate) fn choose(
     choice: ChooseOffer,
 ) -> StepResult<(Option<RelationshipId>, bool)> {
     let has_named_fields = choice.only.is_some();
-    let (mut wish, offer, plan) = plan_choice(tx, choice)?;
+    let (mut quote_request, offer, plan) = plan_choice(tx, choice)?;
 
     let connected_seller = offer.find_seller(tx)?.map(|peer| peer.id);
     let selectors: Vec<Selector> = plan.lends.iter().cloned().map(Selector::Field).collect();
@@ -150,15 +154,15 @@ pub(crate) fn choose(
         invited: None,
         wasted_invitations: 0,
     };
-    wish.set_deadline(tx, deal.waits_until());
-    wish.deal = Some(deal);
+    quote_request.set_deadline(tx, deal.waits_until());
+    quote_request.deal = Some(deal);
 
-    advance(tx, context, &mut wish)?;
-    WaitingChoices::update(tx, &wish)?;
-    wish.save(tx);
+    advance(tx, context, &mut quote_request)?;
+    WaitingChoices::update(tx, &quote_request)?;
+    quote_request.save(tx);
 
-    let seller = wish.deal.as_ref().and_then(|deal| deal.peer);
-    Ok((seller, !wish.has_waiting_choice()))
+    let seller = quote_request.deal.as_ref().and_then(|deal| deal.peer);
+    Ok((seller, !quote_request.has_waiting_choice()))
 }
 
 impl Deal {
@@ -264,7 +268,7 @@ impl Deal {
         &mut self,
         tx: &mut Tx<'_>,
         context: &mut impl DealContext,
-        wish: WishId,
+        quote_request: QuoteRequestId,
     ) -> StepResult<Timestamp> {
         let OfferSource::Relay {
             seller,
@@ -299,8 +303,14 @@ impl Deal {
             }
         }
 
-        let (id, invitation) =
-            context.invite_seller(tx, AwaitedSeller { seller, wish }, &self.route.theirs)?;
+        let (id, invitation) = context.invite_seller(
+            tx,
+            AwaitedSeller {
+                seller,
+                quote_request,
+            },
+            &self.route.theirs,
+        )?;
         let sealed = Choice {
             offer: hash,
             invitation,
@@ -315,7 +325,7 @@ impl Deal {
             post,
             posted: Vec::new(),
         });
-        watch_event::emit(tx, "choice_due", wish);
+        watch_event::emit(tx, "choice_due", quote_request);
         Ok(tx.wall().after(INVITATION_LIFETIME_MAX))
     }
 
@@ -436,17 +446,21 @@ impl Deal {
     }
 }
 
-/// Takes the wish's chosen offer to its next stages, as far as is possible now: invites the seller
-/// if we are not connected, notifies it of the choice, proposes the terms, and once they are signed
-/// lends the fields and ends the wish. The caller saves the wish.
-fn advance(tx: &mut Tx<'_>, context: &mut impl DealContext, wish: &mut WishRow) -> StepResult<()> {
-    let Some(deal) = wish.deal.as_mut() else {
+/// Takes the quote request's chosen offer to its next stages, as far as is possible now: invites
+/// the seller if we are not connected, notifies it of the choice, proposes the terms, and once they
+/// are signed lends the fields and ends the quote request. The caller saves the quote request.
+fn advance(
+    tx: &mut Tx<'_>,
+    context: &mut impl DealContext,
+    quote_request: &mut QuoteRequestRow,
+) -> StepResult<()> {
+    let Some(deal) = quote_request.deal.as_mut() else {
         return Ok(());
     };
 
     let Some(peer) = deal.find_seller(tx)? else {
-        let retry_at = deal.ensure_invited(tx, context, wish.id)?;
-        wish.set_deadline(tx, retry_at);
+        let retry_at = deal.ensure_invited(tx, context, quote_request.id)?;
+        quote_request.set_deadline(tx, retry_at);
         return Ok(());
     };
 
@@ -464,20 +478,24 @@ fn advance(tx: &mut Tx<'_>, context: &mut impl DealContext, wish: &mut WishRow) 
 
     if let Some(grants) = deal.lend(tx, context, &peer)? {
         deal.state = DealState::Lent(grants);
-        watch_event::emit_for_case(tx, &peer, "choice_lent", wish.id);
-        wish.end(tx)?;
+        watch_event::emit_for_case(tx, &peer, "choice_lent", quote_request.id);
+        quote_request.end(tx)?;
     }
     Ok(())
 }
 
 /// Ends a waiting choice without a grant, and notifies a seller who knew of it. The caller saves
-/// the wish.
+/// the quote request.
 pub(super) fn fail_choice(
     tx: &mut Tx<'_>,
-    wish: &mut WishRow,
+    quote_request: &mut QuoteRequestRow,
     failure_reason: DealFailure,
 ) -> StepResult<()> {
-    let Some(deal) = wish.deal.as_mut().filter(|deal| deal.state.is_waiting()) else {
+    let Some(deal) = quote_request
+        .deal
+        .as_mut()
+        .filter(|deal| deal.state.is_waiting())
+    else {
         return Ok(());
     };
 
@@ -489,65 +507,65 @@ pub(super) fn fail_choice(
         ignore_peer_too_old(log::append(tx, &peer, &deal.to_entry(), None))?;
     }
     if failure_reason != DealFailure::Cancelled {
-        watch_event::emit(tx, "choice_failed", wish.id);
+        watch_event::emit(tx, "choice_failed", quote_request.id);
     }
-    Ok(WaitingChoices::update(tx, wish)?)
+    Ok(WaitingChoices::update(tx, quote_request)?)
 }
 
-/// Does what is due for a wish: advances or fails its waiting choice, ends the wish if it has
-/// expired, and deletes it after its retention time. A refusal here would block a peer's log or a
-/// timer, so it makes the choice fail or retry later instead.
+/// Does what is due for a quote request: advances or fails its waiting choice, ends the quote
+/// request if it has expired, and deletes it after its retention time. A refusal here would block a
+/// peer's log or a timer, so it makes the choice fail or retry later instead.
 pub(crate) fn handle_due(
     tx: &mut Tx<'_>,
     context: &mut impl DealContext,
-    id: WishId,
+    id: QuoteRequestId,
 ) -> StepResult<()> {
-    let Some(mut wish) = WishRow::find(tx, id)? else {
+    let Some(mut quote_request) = QuoteRequestRow::find(tx, id)? else {
         return Ok(());
     };
 
-    if let Some(deal) = &wish.deal
+    if let Some(deal) = &quote_request.deal
         && deal.state.is_waiting()
         && let Some(failure_reason) = deal.find_failure(tx)?
     {
-        fail_choice(tx, &mut wish, failure_reason)?;
-        wish.save(tx);
+        fail_choice(tx, &mut quote_request, failure_reason)?;
+        quote_request.save(tx);
     }
 
-    if wish.has_waiting_choice() {
-        let before = Zeroizing::new(wish.encode());
-        match tx.with_savepoint(|tx| advance(tx, context, &mut wish)) {
-            Ok(()) if Zeroizing::new(wish.encode()) == before => {}
+    if quote_request.has_waiting_choice() {
+        let before = Zeroizing::new(quote_request.encode());
+        match tx.with_savepoint(|tx| advance(tx, context, &mut quote_request)) {
+            Ok(()) if Zeroizing::new(quote_request.encode()) == before => {}
             Ok(()) => {
-                WaitingChoices::update(tx, &wish)?;
-                wish.save(tx);
+                WaitingChoices::update(tx, &quote_request)?;
+                quote_request.save(tx);
             }
             Err(StepError::Refused(refusal)) => {
-                // `advance` may have changed `wish` before its writes were undone.
-                let Some(stored) = WishRow::find(tx, id)? else {
+                // `advance` may have changed `quote_request` before its writes were undone.
+                let Some(stored) = QuoteRequestRow::find(tx, id)? else {
                     return Ok(());
                 };
-                wish = stored;
+                quote_request = stored;
                 match failure_for(&refusal) {
-                    Some(failure_reason) => fail_choice(tx, &mut wish, failure_reason)?,
-                    None => wish.set_deadline(tx, tx.wall().after(PENDING_LIFETIME)),
+                    Some(failure_reason) => fail_choice(tx, &mut quote_request, failure_reason)?,
+                    None => quote_request.set_deadline(tx, tx.wall().after(PENDING_LIFETIME)),
                 }
-                wish.save(tx);
+                quote_request.save(tx);
             }
             Err(error) => return Err(error),
         }
     }
 
-    match wish.ended {
-        None if wish.until <= tx.wall() => {
-            watch_event::emit(tx, "intent_changed", id);
-            wish.end(tx)
+    match quote_request.ended {
+        None if quote_request.until <= tx.wall() => {
+            watch_event::emit(tx, "quote_request_changed", id);
+            quote_request.end(tx)
         }
-        Some(at) if at.after(RETENTION) <= tx.wall() && !wish.has_waiting_choice() => {
-            Ok(wish.remove(tx)?)
+        Some(at) if at.after(RETENTION) <= tx.wall() && !quote_request.has_waiting_choice() => {
+            Ok(quote_request.remove(tx)?)
         }
         Some(at) if at.after(RETENTION) <= tx.wall() => {
-            wish.set_deadline(tx, tx.wall().after(RETENTION));
+            quote_request.set_deadline(tx, tx.wall().after(RETENTION));
             Ok(())
         }
         _ => Ok(()),
@@ -565,11 +583,11 @@ fn failure_for(refusal: &Refusal) -> Option<DealFailure> {
     }
 }
 
-/// The wishes whose waiting choice has this peer as its seller, or invited it.
-fn choices_waiting_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<WishId>> {
+/// The quote requests whose waiting choice has this peer as its seller, or invited it.
+fn choices_waiting_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<QuoteRequestId>> {
     let mut found = Vec::new();
     for id in WaitingChoices::load(tx)? {
-        let deal = WishRow::find(tx, id)?.and_then(|wish| wish.deal);
+        let deal = QuoteRequestRow::find(tx, id)?.and_then(|quote_request| quote_request.deal);
         let peer = Relationship::find(tx, peer)?;
         if let Some(deal) = deal
             && let Some(peer) = peer
@@ -585,12 +603,12 @@ fn choices_waiting_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Wis
 /// they wait for.
 pub(crate) fn recheck_choices(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
     for id in choices_waiting_for(tx, peer)? {
-        tx.note(Note::WishDue(id));
+        tx.note(Note::QuoteRequestDue(id));
     }
     Ok(())
 }
 
-/// Drops all that a relationship held of wishes and offers, once it is closed.
+/// Drops all that a relationship held of quote requests and offers, once it is closed.
 pub(crate) fn handle_closed(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     crate::exchanges::offers::handle_closed(tx, peer)?;
     recheck_choices(tx, peer.id)
@@ -599,12 +617,16 @@ pub(crate) fn handle_closed(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult
 /// Cancels the choices that waited when the backup was made, since the user may have cancelled them
 /// later.
 pub(crate) fn cancel_choices_after_restore(tx: &mut Tx<'_>) -> StoreResult<()> {
-    for mut wish in WishRow::load_all(tx)? {
-        if let Some(deal) = wish.deal.as_mut().filter(|deal| deal.state.is_waiting()) {
+    for mut quote_request in QuoteRequestRow::load_all(tx)? {
+        if let Some(deal) = quote_request
+            .deal
+            .as_mut()
+            .filter(|deal| deal.state.is_waiting())
+        {
             deal.state = DealState::Failed(DealFailure::Cancelled);
             deal.invited = None;
-            WaitingChoices::update(tx, &wish)?;
-            wish.save(tx);
+            WaitingChoices::update(tx, &quote_request)?;
+            quote_request.save(tx);
         }
     }
     Ok(())
@@ -613,9 +635,9 @@ pub(crate) fn cancel_choices_after_restore(tx: &mut Tx<'_>) -> StoreResult<()> {
 /// Sends a seller again what became of the user's choices, since a restore may have lost those
 /// entries.
 pub(crate) fn resend_choices(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-    for deal in WishRow::load_all(tx)?
+    for deal in QuoteRequestRow::load_all(tx)?
         .into_iter()
-        .filter_map(|wish| wish.deal)
+        .filter_map(|quote_request| quote_request.deal)
     {
         // If our own side was restored, we don't know what we sent after the backup.
         if deal.peer == Some(peer.id) && peer.state == PeerState::Paired {

@@ -1,17 +1,17 @@
-//! A wish at a connected company, with its quotes. Both sides store this row, and delete it when
-//! the wish ends.
+//! A quote request at a connected company, with its quotes. Both sides store this row, and delete
+//! it when the quote request ends.
 
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::entries::{Offered, WishEnded, WishPayload, Wished};
+use super::entries::{Offered, QuoteRequestEnded, QuoteRequestPayload, QuoteRequestSent};
 use crate::{
     model::{
         codec::Coded,
         id::{LogId, RelationshipId},
         refusal::Refusal,
-        relay::WishId,
+        relay::QuoteRequestId,
         time::Timestamp,
     },
     peer::{
@@ -34,19 +34,19 @@ use crate::{
     },
 };
 
-/// The most wishes that a person has open at one company.
+/// The most quote requests that a person has open at one company.
 const OPEN_MAX: usize = 16;
 /// A company retains the row a little past the last day, since its clock may be ahead.
 const GRACE: Duration = Duration::from_secs(86_400);
 /// The most rows that a company admits. It is more than [`OPEN_MAX`] because of [`GRACE`].
 const STORED_MAX: usize = 3 * OPEN_MAX;
 
-/// A wish at one connected company, as either side stores it.
+/// A quote request at one connected company, as either side stores it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct PeerWish {
+pub struct PeerQuoteRequest {
     pub(crate) relationship: RelationshipId,
-    id: WishId,
-    pub(super) shown_id: WishId,
+    id: QuoteRequestId,
+    pub(super) shown_id: QuoteRequestId,
     /// Our entry that carried it, if we are the person.
     pub(crate) entry: Option<(LogId, u64)>,
     pub(super) at: Timestamp,
@@ -57,13 +57,20 @@ pub struct PeerWish {
     pub(super) quote_count: u8,
 }
 
-impl Coded for PeerWish {}
+impl Coded for PeerQuoteRequest {}
 
-impl PeerWish {
-    /// A wish's thirty days, the rest of its last one, and a day for a clock that is behind.
+impl PeerQuoteRequest {
+    /// A quote request's thirty days, the rest of its last one, and a day for a clock that is
+    /// behind.
     pub(super) const LIFETIME_MAX: Duration = Duration::from_secs(32 * 86_400);
 
-    fn new(peer: &Relationship, id: WishId, at: Timestamp, need: Need, terms: Vec<Clause>) -> Self {
+    fn new(
+        peer: &Relationship,
+        id: QuoteRequestId,
+        at: Timestamp,
+        need: Need,
+        terms: Vec<Clause>,
+    ) -> Self {
         Self {
             relationship: peer.id,
             id,
@@ -77,14 +84,14 @@ impl PeerWish {
         }
     }
 
-    /// Sends a wish to a connected company under a fresh id, stores it, and returns the id. Refuses
-    /// if too many wishes are open at that company.
+    /// Sends a quote request to a connected company under a fresh id, stores it, and returns the
+    /// id. Refuses if too many quote requests are open at that company.
     pub(crate) fn send(
         tx: &mut Tx<'_>,
         peer: &Relationship,
         need: Need,
         terms: Vec<Clause>,
-    ) -> StepResult<WishId> {
+    ) -> StepResult<QuoteRequestId> {
         if Self::load_open_with(tx, peer.id)?.len() >= OPEN_MAX {
             let peer = peer.petname.clone();
             let verb = "intent".to_owned();
@@ -96,7 +103,7 @@ impl PeerWish {
             .into());
         }
 
-        let id = WishId::random(tx.rng);
+        let id = QuoteRequestId::random(tx.rng);
         let Need {
             category,
             area,
@@ -104,14 +111,19 @@ impl PeerWish {
             tells,
             says,
         } = need.clone();
-        let body = Wished {
-            wish: id,
+        let body = QuoteRequestSent {
+            quote_request: id,
             category,
             area,
             last_day,
             terms: terms.clone(),
         };
-        let sequence = log::append(tx, peer, &body, Some(&WishPayload { tells, says }.encode()))?;
+        let sequence = log::append(
+            tx,
+            peer,
+            &body,
+            Some(&QuoteRequestPayload { tells, says }.encode()),
+        )?;
         let entry = Some((log::load_own(tx, peer)?.log, sequence));
         Self {
             entry,
@@ -121,36 +133,43 @@ impl PeerWish {
         Ok(id)
     }
 
-    /// Loads those of these wishes that are still open.
+    /// Loads those of these quote requests that are still open.
     pub(crate) fn load_open(
         tx: &Tx<'_>,
-        ids: &[(RelationshipId, WishId)],
+        ids: &[(RelationshipId, QuoteRequestId)],
     ) -> StoreResult<Vec<Self>> {
         ids.iter()
             .filter_map(|(peer, id)| Self::find(tx, *peer, *id).transpose())
             .collect()
     }
 
-    /// Whether the payload of this entry of ours belongs to an open wish at this peer.
-    pub(crate) fn is_open_wish_entry(
+    /// Whether the payload of this entry of ours belongs to an open quote request at this peer.
+    pub(crate) fn is_open_quote_request_entry(
         tx: &Tx<'_>,
         peer: RelationshipId,
         entry: (LogId, u64),
     ) -> StoreResult<bool> {
         Ok(Self::load_open_with(tx, peer)?
             .iter()
-            .any(|wish| wish.entry == Some(entry)))
+            .any(|quote_request| quote_request.entry == Some(entry)))
     }
 
-    /// Ends our wish, and notifies the company.
+    /// Ends our quote request, and notifies the company.
     pub(crate) fn end(self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
         if peer.may_notify() {
-            ignore_peer_too_old(log::append(tx, peer, &WishEnded { wish: self.id }, None))?;
+            ignore_peer_too_old(log::append(
+                tx,
+                peer,
+                &QuoteRequestEnded {
+                    quote_request: self.id,
+                },
+                None,
+            ))?;
         }
         Ok(self.remove(tx)?)
     }
 
-    /// Deletes the row. The wish's payload is no longer sent, and a company shreds it.
+    /// Deletes the row. The quote request's payload is no longer sent, and a company shreds it.
     pub(super) fn remove(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         self.drop_payload(tx);
         let key = Self::key_prefix(CaseTable::Open)
@@ -167,7 +186,8 @@ impl PeerWish {
         }
     }
 
-    /// Drops the payload of our entry that carried this wish, so that it is not sent again.
+    /// Drops the payload of our entry that carried this quote request, so that it is not sent
+    /// again.
     fn drop_payload(&self, tx: &mut Tx<'_>) {
         if let Some((log, sequence)) = self.entry {
             log::drop_payload(tx, self.relationship.scope(log), sequence);
@@ -175,17 +195,17 @@ impl PeerWish {
     }
 }
 
-impl Case for PeerWish {
-    type Id = WishId;
+impl Case for PeerQuoteRequest {
+    type Id = QuoteRequestId;
     const TYPE: u16 = 7;
     const OUTLIVES_RELATIONSHIP: bool = false;
     const DEADLINE_CAN_CHANGE: bool = false;
 
-    fn key(&self) -> (RelationshipId, WishId) {
+    fn key(&self) -> (RelationshipId, QuoteRequestId) {
         (self.relationship, self.id)
     }
 
-    fn set_shown_id(&mut self, id: WishId) {
+    fn set_shown_id(&mut self, id: QuoteRequestId) {
         self.shown_id = id;
     }
 
@@ -204,8 +224,8 @@ impl Case for PeerWish {
         }
     }
 
-    /// When the wish is deleted. A company caps the end that the customer gave, and adds a day in
-    /// case its own clock is ahead.
+    /// When the quote request is deleted. A company caps the end that the customer gave, and adds a
+    /// day in case its own clock is ahead.
     fn deadline(&self) -> Option<Timestamp> {
         let until = self.need.until();
         Some(if self.is_ours() {
@@ -227,9 +247,10 @@ impl Case for PeerWish {
         Vec::new()
     }
 
-    /// Reconciles the wish after a restore. If both sides know it, the user's side drops its quotes
-    /// and the company resends them. If only one side knows it, it is deleted: the user may have
-    /// closed it since the backup, and a restored company gets none of their data for some days.
+    /// Reconciles the quote request after a restore. If both sides know it, the user's side drops
+    /// its quotes and the company resends them. If only one side knows it, it is deleted: the user
+    /// may have closed it since the backup, and a restored company gets none of their data for some
+    /// days.
     fn reconcile(
         mut self,
         theirs: Option<&OpenCase>,
@@ -261,14 +282,17 @@ impl Case for PeerWish {
     }
 }
 
-impl EntryHandler for Wished {
+impl EntryHandler for QuoteRequestSent {
     type Row = ();
     const LINES: LogMessages = &[("log-wished", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
-        let open = PeerWish::load_open_with(tx, peer.id)?;
-        let is_new = open.len() < STORED_MAX && open.iter().all(|wish| wish.id != self.wish);
+        let open = PeerQuoteRequest::load_open_with(tx, peer.id)?;
+        let is_new = open.len() < STORED_MAX
+            && open
+                .iter()
+                .all(|quote_request| quote_request.id != self.quote_request);
         Ok((is_new && subject::is_company(tx)?).then_some(()))
     }
 
@@ -279,17 +303,19 @@ impl EntryHandler for Wished {
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
         let Self {
-            wish,
+            quote_request,
             category,
             area,
             last_day,
             terms,
         } = entry.body().clone();
 
-        // The entry has no payload if the wish ended before it was sent.
-        let WishPayload { tells, says } = match entry.payload() {
-            Some(payload) => WishPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?,
-            None => WishPayload::default(),
+        // The entry has no payload if the quote request ended before it was sent.
+        let QuoteRequestPayload { tells, says } = match entry.payload() {
+            Some(payload) => {
+                QuoteRequestPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?
+            }
+            None => QuoteRequestPayload::default(),
         };
         let need = Need {
             category,
@@ -302,29 +328,30 @@ impl EntryHandler for Wished {
             return Err(Misbehaviour::Malformed.into());
         }
 
-        let mut wish = PeerWish::new(peer, wish, tx.wall(), need, terms);
-        wish.insert(tx)?;
-        watch_event::emit_for_case(tx, peer, "intent", wish.shown_id);
+        let mut quote_request = PeerQuoteRequest::new(peer, quote_request, tx.wall(), need, terms);
+        quote_request.insert(tx)?;
+        watch_event::emit_for_case(tx, peer, "quote_request", quote_request.shown_id);
         Ok(())
     }
 }
 
-impl EntryHandler for WishEnded {
-    type Row = PeerWish;
-    const LINES: LogMessages = &[("log-wish-ended", &[])];
+impl EntryHandler for QuoteRequestEnded {
+    type Row = PeerQuoteRequest;
+    const LINES: LogMessages = &[("log-quote-request-ended", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<PeerWish>> {
-        Ok(PeerWish::find(tx, peer.id, self.wish)?.filter(|wish| !wish.is_ours()))
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<PeerQuoteRequest>> {
+        Ok(PeerQuoteRequest::find(tx, peer.id, self.quote_request)?
+            .filter(|quote_request| !quote_request.is_ours()))
     }
 
     fn apply(
         _: &Authorized<Self>,
-        wish: PeerWish,
+        quote_request: PeerQuoteRequest,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        watch_event::emit_for_case(tx, peer, "intent_ended", wish.shown_id);
-        Ok(wish.remove(tx)?)
+        watch_event::emit_for_case(tx, peer, "quote_request_ended", quote_request.shown_id);
+        Ok(quote_request.remove(tx)?)
     }
 }

@@ -1,18 +1,20 @@
-//! Wishes and offers between a person and the companies that she is connected with.
+//! Quote requests and offers between a person and the companies that she is connected with.
 
 use std::time::Duration;
 
 use allod_protocol::{
     dispatch::kinds::Body,
     exchanges::{
-        offers::{self, Chosen, Followed, Offered, Wished},
+        offers::{self, Chosen, Followed, Offered, QuoteRequestSent},
+        quote_requests::{
+            self, BlockedDomains, DealFailure, DealState, OfferView, QuoteRequestState,
+        },
         rights::Right,
-        wishes::{self, BlockedDomains, DealFailure, DealState, OfferView, WishState},
     },
     model::{
         answer::{Month, MonthlyAnswers},
         refusal::{Code, Refusal},
-        relay::{Area, Category, ComputedAnswer, OfferId, WishId},
+        relay::{Area, Category, ComputedAnswer, OfferId, QuoteRequestId},
         value::Scalar,
     },
     operations::view,
@@ -46,14 +48,17 @@ pub fn offer(world: &World, shop: NodeId, name: &str) -> Offer {
     offer_fixtures::offer(name, &[NAME], world.wall_clock(shop).after(DAY))
 }
 
-pub fn found(world: &mut World, person: NodeId, wish: WishId) -> Vec<OfferView> {
+pub fn found(world: &mut World, person: NodeId, quote_request: QuoteRequestId) -> Vec<OfferView> {
     world.settle();
-    world.run_ok(person, wishes::ListWishOffers(wish.to_full_string()))
+    world.run_ok(
+        person,
+        quote_requests::ListQuoteRequestOffers(quote_request.to_full_string()),
+    )
 }
 
-pub fn choice(wish: WishId, offer: OfferId) -> ChooseOffer {
+pub fn choice(quote_request: QuoteRequestId, offer: OfferId) -> ChooseOffer {
     ChooseOffer {
-        wish,
+        quote_request,
         offer: ChosenOffer::Held(offer),
         only: None,
         terms: None,
@@ -61,9 +66,12 @@ pub fn choice(wish: WishId, offer: OfferId) -> ChooseOffer {
     }
 }
 
-pub fn deal(world: &mut World, person: NodeId, wish: WishId) -> DealState {
+pub fn deal(world: &mut World, person: NodeId, quote_request: QuoteRequestId) -> DealState {
     world
-        .run_ok(person, wishes::ShowWish(wish.to_full_string()))
+        .run_ok(
+            person,
+            quote_requests::ShowQuoteRequest(quote_request.to_full_string()),
+        )
         .deal
         .expect("she chose")
         .state
@@ -78,39 +86,39 @@ pub fn has_seen(world: &World, node: NodeId, text: &str) -> bool {
     )
 }
 
-fn customer(seed: u64, terms: Option<&str>) -> (World, NodeId, NodeId, WishId) {
+fn customer(seed: u64, terms: Option<&str>) -> (World, NodeId, NodeId, QuoteRequestId) {
     let mut world = World::seeded(seed);
     let (ana, volt) = world.paired("ana", "volt");
     world.set(ana, NAME, "Anastasia");
     world.set(ana, PHONE, "06 39 98");
-    let wish = world.run_ok(ana, offer_fixtures::wish(terms)).id;
-    (world, ana, volt, wish)
+    let quote_request = world.run_ok(ana, offer_fixtures::quote_request(terms)).id;
+    (world, ana, volt, quote_request)
 }
 
-fn sending(wish: WishId, peer: &str) -> wishes::SendWish {
+fn sending(quote_request: QuoteRequestId, peer: &str) -> quote_requests::SendQuoteRequest {
     let tells = vec![(ComputedAnswer::EnergyYearly, Scalar::Integer(3_000))];
-    wishes::SendWish {
-        wish: wish.to_full_string(),
+    quote_requests::SendQuoteRequest {
+        quote_request: quote_request.to_full_string(),
         peer: peer.to_owned(),
         tells,
         says: SAYS.to_owned(),
     }
 }
 
-fn open_at(world: &mut World, shop: NodeId) -> Vec<offers::PeerWishView> {
+fn open_at(world: &mut World, shop: NodeId) -> Vec<offers::PeerQuoteRequestView> {
     world.settle();
     world
-        .run_ok(shop, offers::ListPeerWishes(full_page()))
+        .run_ok(shop, offers::ListPeerQuoteRequests(full_page()))
         .items
 }
 
 fn quote(world: &mut World, shop: NodeId, offer: Offer) -> Result<OfferId, Refusal> {
-    let wish = open_at(world, shop)[0].id.short();
+    let quote_request = open_at(world, shop)[0].id.short();
     Ok(world
         .try_run(
             shop,
             offers::QuotePeer {
-                wish,
+                quote_request,
                 offer,
                 takes_terms: true,
             },
@@ -125,7 +133,7 @@ fn quoted(world: &mut World, shop: NodeId, name: &str) -> OfferId {
 fn follow(world: &mut World, person: NodeId, categories: &[Category]) {
     world.run_ok(
         person,
-        wishes::Follow {
+        quote_requests::Follow {
             peer: "volt".to_owned(),
             categories: categories.to_vec(),
         },
@@ -143,8 +151,8 @@ fn save_terms(world: &mut World, node: NodeId, name: &str, clause: &str) {
     );
 }
 
-fn names(world: &mut World, person: NodeId, wish: WishId) -> Vec<String> {
-    let mut names: Vec<String> = found(world, person, wish)
+fn names(world: &mut World, person: NodeId, quote_request: QuoteRequestId) -> Vec<String> {
+    let mut names: Vec<String> = found(world, person, quote_request)
         .into_iter()
         .map(|one| one.offer.name)
         .collect();
@@ -163,7 +171,7 @@ fn chosen_by(world: &mut World, shop: NodeId, offer: OfferId) -> Vec<String> {
 
 #[test]
 fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_end() {
-    let (mut world, ana, volt, wish) = customer(31_000, Some(TERMS));
+    let (mut world, ana, volt, quote_request) = customer(31_000, Some(TERMS));
     let [watt, ohm] = ["watt", "ohm"].map(|name| world.company(name));
     [watt, ohm]
         .into_iter()
@@ -172,11 +180,13 @@ fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_e
         world.nodes[shop.0].disk.record_all_writes();
     }
     for peer in ["volt", "watt", "watt"] {
-        world.run_ok(ana, sending(wish, peer));
+        world.run_ok(ana, sending(quote_request, peer));
     }
     assert_eq!(
-        world.run_ok(ana, wishes::ShowWish(wish.short())).state,
-        WishState::Published
+        world
+            .run_ok(ana, quote_requests::ShowQuoteRequest(quote_request.short()))
+            .state,
+        QuoteRequestState::Published
     );
     let at_volt = open_at(&mut world, volt).remove(0);
     let at_watt = open_at(&mut world, watt);
@@ -189,7 +199,7 @@ fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_e
         ),
         (SAYS, Some(TERMS), 1)
     );
-    assert!(at_volt.id != wish && at_volt.id != at_watt[0].id && !at_volt.accepts_terms);
+    assert!(at_volt.id != quote_request && at_volt.id != at_watt[0].id && !at_volt.accepts_terms);
     let [_, _, _] = ["A", "B", "C"].map(|name| quoted(&mut world, volt, name));
     let fourth = offer(&world, volt, "D");
     assert_eq!(
@@ -197,17 +207,20 @@ fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_e
         Err(Refusal::TooManyQuotes { most: 3 })
     );
     let best = quoted(&mut world, watt, "Best");
-    let seen = found(&mut world, ana, wish);
+    let seen = found(&mut world, ana, quote_request);
     assert!(seen.len() == 4 && seen.iter().all(|one| one.takes_terms && one.is_quote));
 
     let before = [volt, ohm].map(|shop| world.peer(shop, ana).their_sequence);
     let picked = seen.iter().find(|one| one.offer.name == "Best").unwrap().id;
     assert!(
-        !world.run_ok(ana, choice(wish, picked)),
+        !world.run_ok(ana, choice(quote_request, picked)),
         "the terms are not signed yet"
     );
     let at = world
-        .run_ok(ana, wishes::ShowWish(wish.to_full_string()))
+        .run_ok(
+            ana,
+            quote_requests::ShowQuoteRequest(quote_request.to_full_string()),
+        )
         .deal
         .unwrap()
         .at;
@@ -233,8 +246,10 @@ fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_e
     );
     assert_eq!(chosen_by(&mut world, watt, best), ["ana"]);
     assert_eq!(
-        world.run_ok(ana, wishes::ShowWish(wish.short())).state,
-        WishState::Chosen
+        world
+            .run_ok(ana, quote_requests::ShowQuoteRequest(quote_request.short()))
+            .state,
+        QuoteRequestState::Chosen
     );
 
     assert_eq!(
@@ -253,7 +268,7 @@ fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_e
 fn a_seller_gets_the_address_that_it_was_lent_before_although_her_home_is_empty() {
     const CITY: &str = "contact/me/city";
 
-    let (mut world, ana, volt, wish) = customer(78_012, None);
+    let (mut world, ana, volt, quote_request) = customer(78_012, None);
     world.set(ana, "address/office/city", "Bristol");
     let earlier = super::postal_addresses::lend_address(
         &mut world,
@@ -264,29 +279,32 @@ fn a_seller_gets_the_address_that_it_was_lent_before_although_her_home_is_empty(
         "address/office",
     );
     world.revoke(ana, &earlier);
-    world.run_ok(ana, sending(wish, "volt"));
+    world.run_ok(ana, sending(quote_request, "volt"));
     let offer = offer_fixtures::offer("A", &[CITY], world.wall_clock(volt).after(DAY));
     quote(&mut world, volt, offer).unwrap();
 
-    let picked = found(&mut world, ana, wish)[0].id;
-    world.run_ok(ana, choice(wish, picked));
+    let picked = found(&mut world, ana, quote_request)[0].id;
+    world.run_ok(ana, choice(quote_request, picked));
     world.settle();
     assert_eq!(world.text(volt, ana, CITY), "Bristol");
 }
 
 #[test]
-fn a_wish_that_is_closed_before_it_has_left_tells_nothing() {
-    let (mut world, ana, volt, wish) = customer(31_001, None);
+fn a_quote_request_that_is_closed_before_it_has_left_tells_nothing() {
+    let (mut world, ana, volt, quote_request) = customer(31_001, None);
     world.stop(volt);
     assert_eq!(
-        world.run_ok(ana, sending(wish, "volt")).state,
-        WishState::Queued
+        world.run_ok(ana, sending(quote_request, "volt")).state,
+        QuoteRequestState::Queued
     );
     assert_eq!(
         world
-            .run_ok(ana, wishes::CloseWish(wish.to_full_string()))
+            .run_ok(
+                ana,
+                quote_requests::CloseQuoteRequest(quote_request.to_full_string())
+            )
             .state,
-        WishState::Closed
+        QuoteRequestState::Closed
     );
 
     world.start(volt);
@@ -295,7 +313,7 @@ fn a_wish_that_is_closed_before_it_has_left_tells_nothing() {
     assert_eq!(world.peer(ana, volt).queued, 0);
     assert_eq!(
         world
-            .try_run(ana, sending(wish, "volt"))
+            .try_run(ana, sending(quote_request, "volt"))
             .unwrap_err()
             .code(),
         Code::Conflict
@@ -304,13 +322,13 @@ fn a_wish_that_is_closed_before_it_has_left_tells_nothing() {
 
 #[test]
 fn nothing_is_lent_against_her_terms_or_when_the_company_declines_them_after_all() {
-    let (mut world, ana, volt, wish) = customer(31_002, Some(TERMS));
+    let (mut world, ana, volt, quote_request) = customer(31_002, Some(TERMS));
     follow(&mut world, ana, &[Category::Energy]);
     world.run_ok(volt, offers::PublishOffer(offer(&world, volt, "Plain")));
-    let plain = found(&mut world, ana, wish).remove(0);
+    let plain = found(&mut world, ana, quote_request).remove(0);
     assert!(!plain.takes_terms);
     assert!(matches!(
-        world.try_run(ana, choice(wish, plain.id)),
+        world.try_run(ana, choice(quote_request, plain.id)),
         Err(Refusal::OfferAgainstTerms { .. })
     ));
 
@@ -321,16 +339,16 @@ fn nothing_is_lent_against_her_terms_or_when_the_company_declines_them_after_all
         ..offer(&world, volt, "Plain")
     };
     let own = world.run_ok(volt, offers::PublishOffer(listed)).id;
-    let seen = found(&mut world, ana, wish).remove(0).id;
+    let seen = found(&mut world, ana, quote_request).remove(0).id;
     world.cut(ana, volt);
     world.run_ok(volt, offers::WithdrawOffer(own.to_full_string()));
-    world.run_ok(ana, choice(wish, seen));
+    world.run_ok(ana, choice(quote_request, seen));
     world.crash(ana);
     world.start(ana);
     world.heal();
     world.run_for(Duration::from_secs(600));
     assert!(matches!(
-        deal(&mut world, ana, wish),
+        deal(&mut world, ana, quote_request),
         DealState::AwaitsTerms(_)
     ));
     assert_eq!(chosen_by(&mut world, volt, own), ["ana"]);
@@ -356,7 +374,7 @@ fn nothing_is_lent_against_her_terms_or_when_the_company_declines_them_after_all
     );
     world.settle();
     assert_eq!(
-        deal(&mut world, ana, wish),
+        deal(&mut world, ana, quote_request),
         DealState::Failed(DealFailure::TermsDeclined)
     );
     assert!(
@@ -366,40 +384,41 @@ fn nothing_is_lent_against_her_terms_or_when_the_company_declines_them_after_all
 
     world.run_ok(volt, SetsTask::Accept(vec![TERMS.to_owned()]));
     world.run_ok(volt, offers::PublishOffer(offer(&world, volt, "Plain")));
-    let again = found(&mut world, ana, wish).remove(0).id;
-    world.run_ok(ana, choice(wish, again));
+    let again = found(&mut world, ana, quote_request).remove(0).id;
+    world.run_ok(ana, choice(quote_request, again));
     world.settle();
     assert_eq!(world.text(volt, ana, NAME), "Anastasia");
 }
 
 #[test]
-fn a_waiting_choice_ends_with_the_wish_the_offer_or_the_relationship() {
+fn a_waiting_choice_ends_with_the_quote_request_the_offer_or_the_relationship() {
     for why in [
         DealFailure::Cancelled,
         DealFailure::OfferEnded,
         DealFailure::SellerGone,
         DealFailure::CannotLend,
     ] {
-        let (mut world, ana, volt, wish) = customer(31_003, Some(TERMS));
-        world.run_ok(ana, sending(wish, "volt"));
+        let (mut world, ana, volt, quote_request) = customer(31_003, Some(TERMS));
+        world.run_ok(ana, sending(quote_request, "volt"));
         let short = offer_fixtures::offer(
             "Short",
             &[NAME],
             world.wall_clock(volt).after(Duration::from_secs(600)),
         );
         quote(&mut world, volt, short).unwrap();
-        let seen = found(&mut world, ana, wish).remove(0).id;
+        let seen = found(&mut world, ana, quote_request).remove(0).id;
         world.stop(volt);
-        world.run_ok(ana, choice(wish, seen));
+        world.run_ok(ana, choice(quote_request, seen));
         assert!(matches!(
-            world.try_run(ana, choice(wish, seen)),
+            world.try_run(ana, choice(quote_request, seen)),
             Err(Refusal::ChoiceWaits { .. })
         ));
 
         match why {
-            DealFailure::Cancelled => {
-                drop(world.run_ok(ana, wishes::CloseWish(wish.to_full_string())))
-            }
+            DealFailure::Cancelled => drop(world.run_ok(
+                ana,
+                quote_requests::CloseQuoteRequest(quote_request.to_full_string()),
+            )),
             DealFailure::SellerGone => world.forget(ana, volt),
             DealFailure::CannotLend => world.remove(ana, NAME),
             _ => world.run_for(Duration::from_secs(601)),
@@ -407,7 +426,7 @@ fn a_waiting_choice_ends_with_the_wish_the_offer_or_the_relationship() {
 
         world.start(volt);
         world.run_for(Duration::from_secs(400));
-        assert_eq!(deal(&mut world, ana, wish), DealState::Failed(why));
+        assert_eq!(deal(&mut world, ana, quote_request), DealState::Failed(why));
         assert!(world.grants(volt, Direction::Held).is_empty(), "{why:?}");
     }
 }
@@ -418,10 +437,12 @@ fn a_late_loan_has_the_end_and_the_terms_that_she_saw() {
         let (mut world, ana, volt, _) = customer(31_014, None);
         let save = |world: &mut World, clause| save_terms(world, ana, "mine", clause);
         save(&mut world, "no-sharing");
-        let wish = world.run_ok(ana, offer_fixtures::wish(Some("mine"))).id;
-        world.run_ok(ana, sending(wish, "volt"));
+        let quote_request = world
+            .run_ok(ana, offer_fixtures::quote_request(Some("mine")))
+            .id;
+        world.run_ok(ana, sending(quote_request, "volt"));
         quoted(&mut world, volt, "Quote");
-        let seen = found(&mut world, ana, wish).remove(0).id;
+        let seen = found(&mut world, ana, quote_request).remove(0).id;
 
         // This loan keeps her restored home waiting for her yes.
         world.set(ana, "contact/me/nickname", "An");
@@ -430,14 +451,17 @@ fn a_late_loan_has_the_end_and_the_terms_that_she_saw() {
         let copy = backup(&world, ana);
         world.stop_and_restore(ana, copy);
         world.run_for(Duration::from_secs(600));
-        world.run_ok(ana, choice(wish, seen));
+        world.run_ok(ana, choice(quote_request, seen));
         let at = world
-            .run_ok(ana, wishes::ShowWish(wish.to_full_string()))
+            .run_ok(
+                ana,
+                quote_requests::ShowQuoteRequest(quote_request.to_full_string()),
+            )
             .deal
             .unwrap()
             .at;
         assert_eq!(
-            deal(&mut world, ana, wish),
+            deal(&mut world, ana, quote_request),
             DealState::AwaitsSeller,
             "a restored home lends nothing yet"
         );
@@ -466,7 +490,7 @@ fn a_late_loan_has_the_end_and_the_terms_that_she_saw() {
             }
         );
         assert_eq!(
-            deal(&mut world, ana, wish) == DealState::Failed(DealFailure::CannotLend),
+            deal(&mut world, ana, quote_request) == DealState::Failed(DealFailure::CannotLend),
             is_changed
         );
     }
@@ -474,7 +498,7 @@ fn a_late_loan_has_the_end_and_the_terms_that_she_saw() {
 
 #[test]
 fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_offer() {
-    let (mut world, ana, volt, wish) = customer(31_015, None);
+    let (mut world, ana, volt, quote_request) = customer(31_015, None);
     world.run_ok(
         ana,
         SetsTask::Default {
@@ -523,18 +547,21 @@ fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_of
             response: Response::Accept,
         },
     );
-    world.run_ok(ana, sending(wish, "volt"));
+    world.run_ok(ana, sending(quote_request, "volt"));
     quoted(&mut world, volt, "Quote");
-    let seen = found(&mut world, ana, wish).remove(0).id;
+    let seen = found(&mut world, ana, quote_request).remove(0).id;
     assert_eq!(
         world
-            .run_ok(ana, wishes::PreviewChoice(choice(wish, seen)))
+            .run_ok(
+                ana,
+                quote_requests::PreviewChoice(choice(quote_request, seen))
+            )
             .terms
             .name,
         TERMS
     );
 
-    world.run_ok(ana, choice(wish, seen));
+    world.run_ok(ana, choice(quote_request, seen));
     world.settle();
     let agreement = Some(world.stored_grants(ana, Direction::Given)[0].agreement);
     let signed = world
@@ -561,15 +588,15 @@ fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_of
 #[test]
 fn a_delicate_thing_is_lent_only_by_name_and_an_answer_only_once() {
     const INCOME: &str = "answer/income/monthly";
-    let (mut world, ana, volt, wish) = customer(31_004, None);
-    world.run_ok(ana, sending(wish, "volt"));
+    let (mut world, ana, volt, quote_request) = customer(31_004, None);
+    world.run_ok(ana, sending(quote_request, "volt"));
     let curious = offer_fixtures::offer(
         "Curious",
         &[NAME, PHONE, INCOME],
         world.wall_clock(volt).after(DAY),
     );
     quote(&mut world, volt, curious).unwrap();
-    let seen = found(&mut world, ana, wish).remove(0).id;
+    let seen = found(&mut world, ana, quote_request).remove(0).id;
     let month = Month {
         year: 2026,
         month: 12,
@@ -589,7 +616,7 @@ fn a_delicate_thing_is_lent_only_by_name_and_an_answer_only_once() {
             answers.clone(),
             ChooseOffer {
                 only,
-                ..choice(wish, seen)
+                ..choice(quote_request, seen)
             },
         )
     };
@@ -621,7 +648,7 @@ fn a_delicate_thing_is_lent_only_by_name_and_an_answer_only_once() {
 
 #[test]
 fn only_followers_get_standing_offers_with_their_replacements_and_withdrawals() {
-    let (mut world, ana, volt, wish) = customer(31_005, None);
+    let (mut world, ana, volt, quote_request) = customer(31_005, None);
     let bob = world.person("bob");
     world.pair(volt, bob);
     world.settle();
@@ -639,10 +666,15 @@ fn only_followers_get_standing_offers_with_their_replacements_and_withdrawals() 
         ..offer(&world, volt, "Paris")
     };
     world.run_ok(volt, offers::PublishOffer(paris));
-    assert!(names(&mut world, ana, wish).is_empty());
+    assert!(names(&mut world, ana, quote_request).is_empty());
     follow(&mut world, ana, &[Category::Energy]);
-    let old = found(&mut world, ana, wish).remove(0).id;
-    assert_eq!(world.run_ok(ana, wishes::ListFollowed)[0].offers.len(), 2);
+    let old = found(&mut world, ana, quote_request).remove(0).id;
+    assert_eq!(
+        world.run_ok(ana, quote_requests::ListFollowed)[0]
+            .offers
+            .len(),
+        2
+    );
 
     let night = world
         .run_ok(volt, offers::PublishOffer(offer(&world, volt, "Night")))
@@ -655,18 +687,18 @@ fn only_followers_get_standing_offers_with_their_replacements_and_withdrawals() 
             world.wall_clock(volt).after(DAY),
         )),
     );
-    assert_eq!(names(&mut world, ana, wish), ["Flat", "Night"]);
+    assert_eq!(names(&mut world, ana, quote_request), ["Flat", "Night"]);
     assert!(matches!(
-        world.try_run(ana, choice(wish, old)),
+        world.try_run(ana, choice(quote_request, old)),
         Err(Refusal::NoSuchOffer { .. })
     ));
     world.run_ok(volt, offers::WithdrawOffer(night.short()));
-    assert_eq!(names(&mut world, ana, wish), ["Flat"]);
+    assert_eq!(names(&mut world, ana, quote_request), ["Flat"]);
     assert_eq!(world.peer(bob, volt).their_sequence, before);
 
     world.run_ok(volt, ManageDomain::Prove("shop.volt.example".to_owned()));
     world.run_ok(ana, BlockedDomains::Add("Volt.example".to_owned()));
-    assert!(names(&mut world, ana, wish).is_empty());
+    assert!(names(&mut world, ana, quote_request).is_empty());
     follow(&mut world, ana, &[]);
     world.settle();
     let before = world.peer(ana, volt).their_sequence;
@@ -706,35 +738,38 @@ fn more_followers_than_one_step_takes_all_get_an_offer_although_the_company_cras
 
 #[test]
 fn a_restored_company_gets_the_following_and_the_choice_again_and_what_it_lost_ends() {
-    let (mut world, ana, volt, wish) = customer(31_007, None);
+    let (mut world, ana, volt, quote_request) = customer(31_007, None);
     let flat = world
         .run_ok(volt, offers::PublishOffer(offer(&world, volt, "Flat")))
         .id;
     let copy = backup(&world, volt);
     follow(&mut world, ana, &[Category::Energy]);
-    let first = world.run_ok(ana, offer_fixtures::wish(None)).id;
+    let first = world.run_ok(ana, offer_fixtures::quote_request(None)).id;
     let seen = found(&mut world, ana, first).remove(0).id;
     assert!(world.run_ok(ana, choice(first, seen)));
 
-    world.run_ok(ana, sending(wish, "volt"));
+    world.run_ok(ana, sending(quote_request, "volt"));
     world.run_ok(volt, offers::PublishOffer(offer(&world, volt, "Lost")));
     quoted(&mut world, volt, "Lost too");
-    assert_eq!(names(&mut world, ana, wish).len(), 3);
+    assert_eq!(names(&mut world, ana, quote_request).len(), 3);
 
     world.stop_and_restore_unannounced(volt, copy);
     world.run_for(Duration::from_secs(600));
     assert_eq!(
-        names(&mut world, ana, wish).len(),
+        names(&mut world, ana, quote_request).len(),
         3,
         "a claim changes nothing"
     );
 
     world.confirm_restore(ana, volt);
-    assert_eq!(names(&mut world, ana, wish), ["Flat"]);
+    assert_eq!(names(&mut world, ana, quote_request), ["Flat"]);
     assert!(
         open_at(&mut world, volt).is_empty()
             && world
-                .run_ok(ana, wishes::ShowWish(wish.to_full_string()))
+                .run_ok(
+                    ana,
+                    quote_requests::ShowQuoteRequest(quote_request.to_full_string())
+                )
                 .sent
                 .is_empty()
     );
@@ -745,15 +780,18 @@ fn a_restored_company_gets_the_following_and_the_choice_again_and_what_it_lost_e
 fn a_restored_person_revives_nothing_that_she_ended_and_gets_her_quotes_again() {
     let (mut world, ana, volt, closed) = customer(31_008, None);
     world.run_ok(ana, sending(closed, "volt"));
-    let kept = world.run_ok(ana, offer_fixtures::wish(None)).id;
+    let kept = world.run_ok(ana, offer_fixtures::quote_request(None)).id;
     world.run_ok(ana, sending(kept, "volt"));
     follow(&mut world, ana, &[Category::Energy]);
     world.settle();
     let copy = backup(&world, ana);
-    world.run_ok(ana, wishes::CloseWish(closed.to_full_string()));
+    world.run_ok(
+        ana,
+        quote_requests::CloseQuoteRequest(closed.to_full_string()),
+    );
     follow(&mut world, ana, &[]);
     quoted(&mut world, volt, "Quote");
-    let later = world.run_ok(ana, offer_fixtures::wish(None)).id;
+    let later = world.run_ok(ana, offer_fixtures::quote_request(None)).id;
     world.run_ok(ana, sending(later, "volt"));
     world.stop_and_restore(ana, copy);
     world.run_for(Duration::from_secs(600));
@@ -761,47 +799,53 @@ fn a_restored_person_revives_nothing_that_she_ended_and_gets_her_quotes_again() 
     assert_eq!(names(&mut world, ana, kept), ["Quote"]);
     assert_eq!(
         world
-            .run_ok(ana, wishes::ShowWish(closed.to_full_string()))
+            .run_ok(
+                ana,
+                quote_requests::ShowQuoteRequest(closed.to_full_string())
+            )
             .state,
-        WishState::Private
+        QuoteRequestState::Private
     );
-    assert!(world.run_ok(ana, wishes::ListFollowed).is_empty());
+    assert!(world.run_ok(ana, quote_requests::ListFollowed).is_empty());
 }
 
 #[test]
 fn a_choice_that_she_cancelled_after_her_backup_lends_nothing() {
-    let (mut world, ana, volt, wish) = customer(31_013, Some(TERMS));
+    let (mut world, ana, volt, quote_request) = customer(31_013, Some(TERMS));
     world.run_ok(volt, SetsTask::Accept(vec![TERMS.to_owned()]));
-    world.run_ok(ana, sending(wish, "volt"));
+    world.run_ok(ana, sending(quote_request, "volt"));
     quoted(&mut world, volt, "Quote");
-    let seen = found(&mut world, ana, wish).remove(0).id;
+    let seen = found(&mut world, ana, quote_request).remove(0).id;
     world.stop(volt);
-    world.run_ok(ana, choice(wish, seen));
+    world.run_ok(ana, choice(quote_request, seen));
     let copy = backup(&world, ana);
-    world.run_ok(ana, wishes::CloseWish(wish.to_full_string()));
+    world.run_ok(
+        ana,
+        quote_requests::CloseQuoteRequest(quote_request.to_full_string()),
+    );
     world.stop_and_restore(ana, copy);
     world.start(volt);
     world.run_for(Duration::from_secs(600));
     assert_eq!(
-        deal(&mut world, ana, wish),
+        deal(&mut world, ana, quote_request),
         DealState::Failed(DealFailure::Cancelled)
     );
     assert!(world.grants(volt, Direction::Held).is_empty());
 }
 
 #[test]
-fn the_end_of_a_relationship_or_of_their_time_leaves_no_wishes_and_offers() {
+fn the_end_of_a_relationship_or_of_their_time_leaves_no_quote_requests_and_offers() {
     for is_forgotten in [true, false] {
-        let (mut world, ana, volt, wish) = customer(31_009, None);
-        world.run_ok(ana, sending(wish, "volt"));
+        let (mut world, ana, volt, quote_request) = customer(31_009, None);
+        world.run_ok(ana, sending(quote_request, "volt"));
         follow(&mut world, ana, &[Category::Energy]);
         world.run_ok(volt, offers::PublishOffer(offer(&world, volt, "Flat")));
         quoted(&mut world, volt, "Quote");
-        assert_eq!(names(&mut world, ana, wish).len(), 2);
+        assert_eq!(names(&mut world, ana, quote_request).len(), 2);
 
         if is_forgotten {
             world.forget(volt, ana);
-            assert!(names(&mut world, ana, wish).is_empty());
+            assert!(names(&mut world, ana, quote_request).is_empty());
             assert_eq!(
                 [ana, volt].map(|node| world.rows(node, Table::Cases)),
                 [0, 0]
@@ -818,7 +862,7 @@ fn the_end_of_a_relationship_or_of_their_time_leaves_no_wishes_and_offers() {
         }
 
         let tables = [
-            Table::Wishes,
+            Table::QuoteRequests,
             Table::FollowedOffers,
             Table::Offers,
             Table::OfferIndex,
@@ -834,42 +878,46 @@ fn the_end_of_a_relationship_or_of_their_time_leaves_no_wishes_and_offers() {
 
 #[test]
 fn a_lying_company_cannot_push_offers_or_change_the_one_that_she_saw() {
-    let (mut world, ana, volt, wish) = customer(31_010, None);
-    world.run_ok(ana, sending(wish, "volt"));
+    let (mut world, ana, volt, quote_request) = customer(31_010, None);
+    world.run_ok(ana, sending(quote_request, "volt"));
     let theirs = open_at(&mut world, volt)[0].id;
     let mut evil = MaliciousPeer::take_over(&mut world, volt, ana);
-    let mut offers = |world: &mut World, id: u8, wish: Option<WishId>, asks: &[&str]| {
-        let offer = Offer {
-            issued: world.wall_clock(volt),
-            ..offer_fixtures::offer("Offer", asks, world.wall_clock(volt).after(DAY))
+    let mut offers =
+        |world: &mut World, id: u8, quote_request: Option<QuoteRequestId>, asks: &[&str]| {
+            let offer = Offer {
+                issued: world.wall_clock(volt),
+                ..offer_fixtures::offer("Offer", asks, world.wall_clock(volt).after(DAY))
+            };
+            evil.append_and_send(
+                world,
+                &Body::Offered(Offered {
+                    id: [id; 16].into(),
+                    quote_request,
+                    takes_quote_request_terms: false,
+                    offer,
+                }),
+                None,
+            );
         };
-        evil.append_and_send(
-            world,
-            &Body::Offered(Offered {
-                id: [id; 16].into(),
-                wish,
-                takes_wish_terms: false,
-                offer,
-            }),
-            None,
-        );
-    };
     offers(&mut world, 0, None, &[NAME]);
-    offers(&mut world, 0, Some(wish), &[NAME]);
-    assert!(found(&mut world, ana, wish).is_empty() && world.rows(ana, Table::FollowedOffers) == 0);
+    offers(&mut world, 0, Some(quote_request), &[NAME]);
+    assert!(
+        found(&mut world, ana, quote_request).is_empty()
+            && world.rows(ana, Table::FollowedOffers) == 0
+    );
     (0..5).for_each(|id| offers(&mut world, id, Some(theirs), &[NAME]));
-    assert_eq!(found(&mut world, ana, wish).len(), 3);
+    assert_eq!(found(&mut world, ana, quote_request).len(), 3);
 
     follow(&mut world, ana, &[Category::Energy]);
     offers(&mut world, 9, None, &[NAME]);
-    let seen = found(&mut world, ana, wish)
+    let seen = found(&mut world, ana, quote_request)
         .into_iter()
         .find(|one| !one.is_quote)
         .unwrap()
         .id;
     offers(&mut world, 9, None, &[NAME, PHONE]);
     assert!(matches!(
-        world.try_run(ana, choice(wish, seen)),
+        world.try_run(ana, choice(quote_request, seen)),
         Err(Refusal::NoSuchOffer { .. })
     ));
     // Her own entry was never acknowledged, so that session does not last.
@@ -880,8 +928,8 @@ fn a_lying_company_cannot_push_offers_or_change_the_one_that_she_saw() {
     };
     let more = |id| Offered {
         id: [id; 16].into(),
-        wish: None,
-        takes_wish_terms: false,
+        quote_request: None,
+        takes_quote_request_terms: false,
         offer: offer.clone(),
     };
     let written: Vec<u64> = (10..70)
@@ -894,10 +942,10 @@ fn a_lying_company_cannot_push_offers_or_change_the_one_that_she_saw() {
 
 #[test]
 fn a_lying_customer_cannot_flood_a_company_or_choose_anothers_quote() {
-    let (mut world, ana, volt, wish) = customer(31_011, None);
+    let (mut world, ana, volt, quote_request) = customer(31_011, None);
     let eve = world.person("eve");
     world.pair(volt, eve);
-    world.run_ok(ana, sending(wish, "volt"));
+    world.run_ok(ana, sending(quote_request, "volt"));
     let hers = quoted(&mut world, volt, "For Ana");
     world.run_ok(volt, offers::PublishOffer(offer(&world, volt, "Flat")));
     let mut evil = MaliciousPeer::take_over(&mut world, eve, volt);
@@ -922,14 +970,14 @@ fn a_lying_customer_cannot_flood_a_company_or_choose_anothers_quote() {
         let area = area.clone();
         let terms = terms.clone();
         let category = Category::Energy;
-        let body = Wished {
-            wish: [id; 16].into(),
+        let body = QuoteRequestSent {
+            quote_request: [id; 16].into(),
             category,
             area,
             last_day: u16::MAX,
             terms,
         };
-        evil.append_and_send(&mut world, &Body::Wished(body), None);
+        evil.append_and_send(&mut world, &Body::QuoteRequestSent(body), None);
         let categories = Vec::from_iter((id % 2 == 0).then_some(category));
         evil.append_and_send(&mut world, &Body::Followed(Followed { categories }), None);
     }
@@ -943,7 +991,7 @@ fn a_lying_customer_cannot_flood_a_company_or_choose_anothers_quote() {
 
 #[test]
 fn nothing_is_written_to_a_company_whose_program_is_too_old() {
-    let (mut world, ana, volt, wish) = customer(31_012, None);
+    let (mut world, ana, volt, quote_request) = customer(31_012, None);
     follow(&mut world, ana, &[Category::Phone]);
     world.settle();
     MaliciousPeer::take_over(&mut world, volt, ana).append_and_send(
@@ -954,28 +1002,34 @@ fn nothing_is_written_to_a_company_whose_program_is_too_old() {
     let too_old = Some(Refusal::PeerTooOld {
         peer: "volt".to_owned(),
     });
-    assert_eq!(world.try_run(ana, sending(wish, "volt")).err(), too_old);
+    assert_eq!(
+        world.try_run(ana, sending(quote_request, "volt")).err(),
+        too_old
+    );
 
-    let following = wishes::Follow {
+    let following = quote_requests::Follow {
         peer: "volt".to_owned(),
         categories: vec![Category::Energy],
     };
     assert_eq!(world.try_run(ana, following).err(), too_old);
 
     follow(&mut world, ana, &[]);
-    assert!(world.run_ok(ana, wishes::ListFollowed).is_empty());
+    assert!(world.run_ok(ana, quote_requests::ListFollowed).is_empty());
     assert_eq!(
         world
-            .run_ok(ana, wishes::ShowWish(wish.to_full_string()))
+            .run_ok(
+                ana,
+                quote_requests::ShowQuoteRequest(quote_request.to_full_string())
+            )
             .state,
-        WishState::Private
+        QuoteRequestState::Private
     );
 }
 
 #[test]
 fn a_quote_request_is_in_her_export_and_in_the_answers_to_access_and_erasure() {
-    let (mut world, ana, volt, wish) = customer(48_501, None);
-    world.run_ok(ana, sending(wish, "volt"));
+    let (mut world, ana, volt, quote_request) = customer(48_501, None);
+    world.run_ok(ana, sending(quote_request, "volt"));
     follow(&mut world, ana, &[Category::Energy]);
     let exported = world
         .run_ok(
@@ -986,7 +1040,7 @@ fn a_quote_request_is_in_her_export_and_in_the_answers_to_access_and_erasure() {
             },
         )
         .items;
-    let [intent] = &Vec::from_iter(
+    let [quote_request] = &Vec::from_iter(
         exported
             .iter()
             .filter(|one| one.record.kind.as_str() == "intent"),
@@ -994,7 +1048,7 @@ fn a_quote_request_is_in_her_export_and_in_the_answers_to_access_and_erasure() {
         panic!("one")
     };
     assert!(
-        intent
+        quote_request
             .fields
             .iter()
             .any(|(_, field)| field.value.to_string().contains(SAYS))
@@ -1015,26 +1069,32 @@ fn a_quote_request_is_in_her_export_and_in_the_answers_to_access_and_erasure() {
 }
 
 #[test]
-fn a_company_keeps_a_wish_for_33_days_at_most_even_if_the_customers_clock_was_ahead() {
+fn a_company_keeps_a_quote_request_for_33_days_at_most_even_if_the_customers_clock_was_ahead() {
     let mut world = World::seeded(91_230_551);
     let (ana, volt) = world.paired("ana", "volt");
     world.set_clock_ahead(ana, 9 * 86_400_000);
-    let wish = world.run_ok(ana, offer_fixtures::wish(None)).id;
-    world.run_ok(ana, sending(wish, "volt"));
+    let quote_request = world.run_ok(ana, offer_fixtures::quote_request(None)).id;
+    world.run_ok(ana, sending(quote_request, "volt"));
     world.set_clock_ahead(ana, 0);
     assert_eq!(open_at(&mut world, volt).len(), 1);
 
     world.run_for(34 * DAY);
     assert!(open_at(&mut world, volt).is_empty());
-    // The end of a wish that the company no longer knows does no harm.
+    // The end of a quote request that the company no longer knows does no harm.
     assert!(
         world
-            .run_ok(ana, wishes::ShowWish(wish.to_full_string()))
+            .run_ok(
+                ana,
+                quote_requests::ShowQuoteRequest(quote_request.to_full_string())
+            )
             .ended
             .is_none()
     );
 
-    world.run_ok(ana, wishes::CloseWish(wish.to_full_string()));
+    world.run_ok(
+        ana,
+        quote_requests::CloseQuoteRequest(quote_request.to_full_string()),
+    );
     world.settle();
     assert_eq!(world.peer(ana, volt).queued, 0);
     world.verify(volt);

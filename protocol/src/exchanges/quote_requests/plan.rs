@@ -2,7 +2,7 @@
 
 use super::{
     comparison::{self, BlockedDomains, from_signed_offer, gather_offers, terms_for},
-    row::{HeldOffer, OfferSource, Route, WishRow},
+    row::{HeldOffer, OfferSource, QuoteRequestRow, Route},
 };
 use crate::{
     model::{path::FieldPath, refusal::Refusal, relay::RelayUrl},
@@ -46,24 +46,24 @@ impl Task for PreviewChoice {
     }
 }
 
-/// Checks a choice, and works out what it would do. Returns the wish, the chosen offer and the
-/// plan.
+/// Checks a choice, and works out what it would do. Returns the quote request, the chosen offer and
+/// the plan.
 pub(super) fn plan_choice(
     tx: &mut Tx<'_>,
     choice: ChooseOffer,
-) -> StepResult<(WishRow, HeldOffer, Plan)> {
+) -> StepResult<(QuoteRequestRow, HeldOffer, Plan)> {
     let ChooseOffer {
-        wish,
+        quote_request,
         offer,
         only,
         terms,
         avoided_relays: shunned,
     } = choice;
-    let wish = WishRow::find_open(tx, &wish.to_full_string())?;
-    let held = find_picked_offer(tx, &wish, offer)?;
+    let quote_request = QuoteRequestRow::find_open(tx, &quote_request.to_full_string())?;
+    let held = find_picked_offer(tx, &quote_request, offer)?;
     let id = held.id.to_string();
     let offer = &held.offer;
-    let named = terms.or_else(|| wish.terms.clone());
+    let named = terms.or_else(|| quote_request.terms.clone());
 
     if let OfferSource::Typed { from, .. } = held.source {
         return Err(Refusal::OfferIsTyped { from }.into());
@@ -89,7 +89,7 @@ pub(super) fn plan_choice(
     let mut lends = offer.asks.clone();
     lends.retain(|path| only.as_ref().is_none_or(|only| only.contains(path)));
     let mut terms = terms_for(tx, named.as_deref(), &offer.purpose)?;
-    let takes_terms = held.takes_terms(tx, Some(&wish), &terms)?;
+    let takes_terms = held.takes_terms(tx, Some(&quote_request), &terms)?;
     if !lends.is_empty() && !takes_terms {
         return Err(Refusal::OfferAgainstTerms {
             id,
@@ -122,20 +122,25 @@ pub(super) fn plan_choice(
         takes_terms,
         route,
     };
-    Ok((wish, held, plan))
+    Ok((quote_request, held, plan))
 }
 
-/// Finds the offer that the user picked. One from a board must suit the wish and be validly signed.
-fn find_picked_offer(tx: &Tx<'_>, wish: &WishRow, offer: ChosenOffer) -> StepResult<HeldOffer> {
+/// Finds the offer that the user picked. One from a board must suit the quote request and be
+/// validly signed.
+fn find_picked_offer(
+    tx: &Tx<'_>,
+    quote_request: &QuoteRequestRow,
+    offer: ChosenOffer,
+) -> StepResult<HeldOffer> {
     let (id, found) = match offer {
         ChosenOffer::Held(id) => (
             id,
-            gather_offers(tx, wish)?
+            gather_offers(tx, quote_request)?
                 .into_iter()
                 .find(|held| held.id == id),
         ),
         ChosenOffer::Board(signed) => {
-            let is_valid = wish.is_met_by(&signed.offer)
+            let is_valid = quote_request.is_met_by(&signed.offer)
                 && !signed.offer.is_postdated(tx.wall())
                 && !BlockedDomains::covers(
                     &comparison::load_blocked_domains(tx)?,

@@ -1,12 +1,12 @@
-//! The offers that are compared for a wish: typed in, quoted at a market, or sent by a connected
-//! company.
+//! The offers that are compared for a quote request: typed in, quoted at a market, or sent by a
+//! connected company.
 
 use allod_crypto::sha256;
 use serde::{Deserialize, Serialize};
 
-use super::row::{HeldOffer, OfferSource, WishRow};
+use super::row::{HeldOffer, OfferSource, QuoteRequestRow};
 use crate::{
-    exchanges::offers::{Following, Offered, PeerWish},
+    exchanges::offers::{Following, Offered, PeerQuoteRequest},
     model::{
         address::parse_domain,
         codec::Coded,
@@ -14,7 +14,7 @@ use crate::{
         limits::LABEL_MAX_BYTES,
         purpose::Purpose,
         refusal::Refusal,
-        relay::{OfferId, RelayUrl, WishId, truncate_hash},
+        relay::{OfferId, QuoteRequestId, RelayUrl, truncate_hash},
     },
     peer::{
         case::Case,
@@ -38,7 +38,7 @@ use crate::{
     wire::{extras::WithinLimits, offer::Offer, post::SignedOffer},
 };
 
-/// The most offers that can be typed in for one wish.
+/// The most offers that can be typed in for one quote request.
 const TYPED_MAX: usize = 100;
 const BLOCKED_MAX: usize = 1_000;
 
@@ -51,7 +51,7 @@ pub struct OfferView {
     pub offer: Offer,
     /// Who offers it.
     pub origin: Origin,
-    /// Whether it answers the user's wish. If not, it is a standing offer or was typed in.
+    /// Whether it answers the user's quote request. If not, it is a standing offer or was typed in.
     pub is_quote: bool,
     /// Whether its seller says that it signs the user's terms, or has signed them. False if it was
     /// typed in.
@@ -125,7 +125,7 @@ pub(super) fn from_signed_offer(signed: SignedOffer, quoted_at: Option<RelayUrl>
     let SignedOffer {
         offer,
         inbox,
-        wish,
+        quote_request,
         seller,
     } = signed;
     let seller = DomainClaim {
@@ -140,7 +140,7 @@ pub(super) fn from_signed_offer(signed: SignedOffer, quoted_at: Option<RelayUrl>
             seller,
             inbox,
             hash,
-            is_quote: wish.is_some(),
+            is_quote: quote_request.is_some(),
             quoted_at,
         },
     }
@@ -157,8 +157,8 @@ pub(super) fn from_peer_offer(relationship: RelationshipId, offered: Offered) ->
     .into();
     let Offered {
         id,
-        wish,
-        takes_wish_terms,
+        quote_request,
+        takes_quote_request_terms,
         offer,
     } = offered;
 
@@ -168,8 +168,8 @@ pub(super) fn from_peer_offer(relationship: RelationshipId, offered: Offered) ->
         source: OfferSource::Peer {
             relationship,
             id,
-            is_quote: wish.is_some(),
-            takes_wish_terms,
+            is_quote: quote_request.is_some(),
+            takes_quote_request_terms,
         },
     }
 }
@@ -265,32 +265,35 @@ impl HeldOffer {
     }
 
     /// Whether the offer's seller accepts the user's `terms`: the offer lists them, it is a quote
-    /// that promises to sign the terms sent with `wish`, or the seller has signed them before.
-    /// Always false for an offer that was typed in.
+    /// that promises to sign the terms sent with `quote_request`, or the seller has signed them
+    /// before. Always false for an offer that was typed in.
     pub(super) fn takes_terms(
         &self,
         tx: &Tx<'_>,
-        wish: Option<&WishRow>,
+        quote_request: Option<&QuoteRequestRow>,
         terms: &ClauseSet,
     ) -> StoreResult<bool> {
         let OfferSource::Peer {
             relationship,
-            takes_wish_terms,
+            takes_quote_request_terms,
             ..
         } = self.source
         else {
             return Ok(self.signing_domain().is_some() && lists_terms(&self.offer, terms));
         };
 
-        let copies = PeerWish::load_open(tx, wish.map_or(&[][..], |wish| &wish.copies))?;
-        let were_sent = |copy: &PeerWish| {
+        let copies = PeerQuoteRequest::load_open(
+            tx,
+            quote_request.map_or(&[][..], |quote_request| &quote_request.copies),
+        )?;
+        let were_sent = |copy: &PeerQuoteRequest| {
             copy.relationship == relationship && are_same(&copy.terms, &terms.clauses)
         };
         let is_agreement = |proposal: &Proposal| {
             proposal.agreement.is_some() && are_same(&proposal.body.text().clauses, &terms.clauses)
         };
         Ok(lists_terms(&self.offer, terms)
-            || (takes_wish_terms && copies.iter().any(were_sent))
+            || (takes_quote_request_terms && copies.iter().any(were_sent))
             || Proposal::load_all_with(tx, relationship)?
                 .iter()
                 .any(is_agreement))
@@ -312,7 +315,7 @@ pub(super) fn terms_for(
 /// The terms under which the user would lend for a purpose.
 #[derive(Debug)]
 pub struct TermsFor {
-    /// The wish's terms, or those that the user names in their place.
+    /// The quote request's terms, or those that the user names in their place.
     pub named: Option<String>,
     /// The purpose, which selects the default.
     pub purpose: Purpose,
@@ -326,19 +329,24 @@ impl Task for TermsFor {
     }
 }
 
-/// Collects the stored offers for a wish: those typed in, the quotes from markets and connected
-/// companies, and matching standing offers of the companies that we follow. Offers from blocked
-/// domains, and those dated in the future, are left out.
-pub(super) fn gather_offers(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<Vec<HeldOffer>> {
+/// Collects the stored offers for a quote request: those typed in, the quotes from markets and
+/// connected companies, and matching standing offers of the companies that we follow. Offers from
+/// blocked domains, and those dated in the future, are left out.
+pub(super) fn gather_offers(
+    tx: &Tx<'_>,
+    quote_request: &QuoteRequestRow,
+) -> StoreResult<Vec<HeldOffer>> {
     let mut received = Following::received_offers(tx, None)?;
-    received.retain(|(_, offered)| wish.is_open(tx.wall()) && wish.is_met_by(&offered.offer));
-    for copy in PeerWish::load_open(tx, &wish.copies)? {
+    received.retain(|(_, offered)| {
+        quote_request.is_open(tx.wall()) && quote_request.is_met_by(&offered.offer)
+    });
+    for copy in PeerQuoteRequest::load_open(tx, &quote_request.copies)? {
         for quote in copy.quotes {
             received.push((copy.relationship, quote));
         }
     }
 
-    let mut candidates = wish.load_offers(tx)?;
+    let mut candidates = quote_request.load_offers(tx)?;
     for (peer, offered) in received {
         if !offered.offer.is_postdated(tx.wall()) {
             candidates.push(from_peer_offer(peer, offered));
@@ -359,14 +367,14 @@ pub(super) fn gather_offers(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<Vec<Held
 /// false if the user has deleted those terms.
 pub(super) fn offer_views(
     tx: &Tx<'_>,
-    wish: Option<&WishRow>,
+    quote_request: Option<&QuoteRequestRow>,
     offers: Vec<HeldOffer>,
 ) -> StepResult<Vec<OfferView>> {
-    let named_terms = wish.and_then(|wish| wish.terms.as_deref());
+    let named_terms = quote_request.and_then(|quote_request| quote_request.terms.as_deref());
     let mut views = Vec::new();
     for held in offers {
         let takes_terms = match terms_for(tx, named_terms, &held.offer.purpose) {
-            Ok(terms) => held.takes_terms(tx, wish, &terms)?,
+            Ok(terms) => held.takes_terms(tx, quote_request, &terms)?,
             Err(StepError::Refused(_)) => false,
             Err(error) => return Err(error),
         };
@@ -375,25 +383,25 @@ pub(super) fn offer_views(
     Ok(views)
 }
 
-/// Lists the offers for the wish whose id begins like this, in no order. Expired quotes are among
-/// them, and the standing offers of boards are not.
+/// Lists the offers for the quote request whose id begins like this, in no order. Expired quotes
+/// are among them, and the standing offers of boards are not.
 #[derive(Debug)]
-pub struct ListWishOffers(pub String);
+pub struct ListQuoteRequestOffers(pub String);
 
-impl Task for ListWishOffers {
+impl Task for ListQuoteRequestOffers {
     type Output = Vec<OfferView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<OfferView>> {
-        let wish = WishRow::find_by_prefix(tx, &self.0)?;
-        offer_views(tx, Some(&wish), gather_offers(tx, &wish)?)
+        let quote_request = QuoteRequestRow::find_by_prefix(tx, &self.0)?;
+        offer_views(tx, Some(&quote_request), gather_offers(tx, &quote_request)?)
     }
 }
 
-/// Types an offer in. It gets the wish's category.
+/// Types an offer in. It gets the quote request's category.
 #[derive(Debug)]
 pub struct AddOffer {
-    /// A prefix of the wish's id.
-    pub wish: String,
+    /// A prefix of the quote request's id.
+    pub quote_request: String,
     /// The seller's name.
     pub from: String,
     /// What is offered.
@@ -407,14 +415,14 @@ impl Task for AddOffer {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<OfferId> {
         let Self {
-            wish,
+            quote_request,
             from,
             offer,
             is_current,
         } = self;
-        let wish = WishRow::find_open(tx, &wish)?;
+        let quote_request = QuoteRequestRow::find_open(tx, &quote_request)?;
         let offer = Offer {
-            category: wish.category,
+            category: quote_request.category,
             ..offer
         };
         Refusal::check_length("name", &from, LABEL_MAX_BYTES)?;
@@ -422,7 +430,7 @@ impl Task for AddOffer {
             return Err(Refusal::BadOffer {}.into());
         }
 
-        let mut typed = wish.load_offers(tx)?;
+        let mut typed = quote_request.load_offers(tx)?;
         // A stored offer without a signing domain was typed in.
         typed.retain(|held| held.signing_domain().is_none());
         if typed.len() >= TYPED_MAX {
@@ -441,29 +449,30 @@ impl Task for AddOffer {
                     && *was_current
                 {
                     *was_current = false;
-                    wish.store_offer(tx, &held);
+                    quote_request.store_offer(tx, &held);
                 }
             }
         }
 
         let id = OfferId::random(tx.rng);
         let source = OfferSource::Typed { from, is_current };
-        wish.store_offer(tx, &HeldOffer { id, offer, source });
+        quote_request.store_offer(tx, &HeldOffer { id, offer, source });
         Ok(id)
     }
 }
 
-/// Removes the typed-in offer whose id begins like this. The output is its wish and its whole id.
+/// Removes the typed-in offer whose id begins like this. The output is its quote request and its
+/// whole id.
 #[derive(Debug)]
 pub struct RemoveOffer(pub String);
 
 impl Task for RemoveOffer {
-    type Output = (WishId, OfferId);
+    type Output = (QuoteRequestId, OfferId);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let id = |key: &Key| OfferId::from_bytes(key.last_id());
         let mut matches = Vec::new();
-        for key in tx.scan_keys(&Key::table(Table::WishOffers))? {
+        for key in tx.scan_keys(&Key::table(Table::QuoteRequestOffers))? {
             let has_prefix = OfferId::parse_prefix(&self.0).is_some()
                 && id(&key).to_full_string().starts_with(&self.0);
             // A stored offer without a signing domain was typed in.
@@ -549,11 +558,11 @@ impl Task for BlockedDomains {
 
         tx.put(&Key::meta("blocked"), &BlockedRow(list.clone()));
         // Waiting choices are checked again, so that one with a blocked seller is cancelled.
-        for wish in WishRow::load_all(tx)?
+        for quote_request in QuoteRequestRow::load_all(tx)?
             .iter()
-            .filter(|wish| wish.has_waiting_choice())
+            .filter(|quote_request| quote_request.has_waiting_choice())
         {
-            tx.note(Note::WishDue(wish.id));
+            tx.note(Note::QuoteRequestDue(quote_request.id));
         }
         Ok(list)
     }

@@ -1,26 +1,28 @@
-//! What is stored of a wish: its own row, and one for each offer that was typed in or came from a
-//! market.
+//! What is stored of a quote request: its own row, and one for each offer that was typed in or came
+//! from a market.
 
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    exchanges::offers::PeerWish,
+    exchanges::offers::PeerQuoteRequest,
     model::{
         codec::Coded,
         id::{GrantId, InvitationId, RelationshipId},
-        limits::{WISH_ANSWERS_MAX, WISH_LIFETIME_MAX, WISH_SENTENCE_MAX_BYTES},
+        limits::{
+            QUOTE_REQUEST_ANSWERS_MAX, QUOTE_REQUEST_LIFETIME_MAX, QUOTE_REQUEST_SENTENCE_MAX_BYTES,
+        },
         path::{FieldPath, RecordPath},
         refusal::Refusal,
-        relay::{Area, Category, ComputedAnswer, OfferId, Proxy, RelayUrl, WishId},
+        relay::{Area, Category, ComputedAnswer, OfferId, Proxy, QuoteRequestId, RelayUrl},
         time::Timestamp,
         value::{Decimal, Scalar},
     },
     peer::{domain::DomainClaim, relationship::Relationship},
     sharing::terms::ProposalId,
     step::{
-        deadline::{Deadline, WISH},
+        deadline::{Deadline, QUOTE_REQUEST},
         job::Job,
         secret::StoredKey,
         store::StoreResult,
@@ -35,9 +37,9 @@ use crate::{
     },
 };
 
-/// How long a wish is retained after its end.
+/// How long a quote request is retained after its end.
 pub(super) const RETENTION: Duration = Duration::from_secs(90 * 86_400);
-/// The command that lists wishes, which refusals mention.
+/// The command that lists quote requests, which refusals mention.
 const LIST_COMMAND: &str = "intent";
 
 /// A sum of money.
@@ -49,11 +51,11 @@ pub struct Amount {
     pub currency: String,
 }
 
-/// The stored row of a person's wish. It is created when the user adds the wish, and deleted
-/// [`RETENTION`] after the wish has ended.
+/// The stored row of a person's quote request. It is created when the user adds the quote request,
+/// and deleted [`RETENTION`] after the quote request has ended.
 #[derive(Debug, Serialize, Deserialize)]
-pub(super) struct WishRow {
-    pub(super) id: WishId,
+pub(super) struct QuoteRequestRow {
+    pub(super) id: QuoteRequestId,
     pub(super) text: String,
     pub(super) category: Category,
     pub(super) area: Option<Area>,
@@ -63,17 +65,17 @@ pub(super) struct WishRow {
     pub(super) terms: Option<String>,
     pub(super) ended: Option<Timestamp>,
     pub(super) published: Option<Need>,
-    /// The wish's secrets and mailboxes at markets. `None` before it is published, and once all its
-    /// mailboxes are closed.
+    /// The quote request's secrets and mailboxes at markets. `None` before it is published, and
+    /// once all its mailboxes are closed.
     pub(super) publication: Option<Publication>,
     /// The companies that it was sent to, each with the id under which that company knows it.
-    pub(super) copies: Vec<(RelationshipId, WishId)>,
+    pub(super) copies: Vec<(RelationshipId, QuoteRequestId)>,
     pub(super) deal: Option<Deal>,
 }
 
-impl Coded for WishRow {}
+impl Coded for QuoteRequestRow {}
 
-/// A wish at markets, with the secrets that serve it alone.
+/// A quote request at markets, with the secrets that serve it alone.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Publication {
     /// The secret X-Wing key that opens the quotes.
@@ -84,7 +86,7 @@ pub(super) struct Publication {
     pub(super) mailboxes: Vec<MailboxRow>,
 }
 
-/// The stored state of a wish's mailbox at one market.
+/// The stored state of a quote request's mailbox at one market.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct MailboxRow {
     pub(super) relay: RelayUrl,
@@ -95,7 +97,7 @@ pub(super) struct MailboxRow {
     pub(super) cursor: Option<String>,
 }
 
-/// An offer that the user can compare for a wish, and where it came from.
+/// An offer that the user can compare for a quote request, and where it came from.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct HeldOffer {
     pub(super) id: OfferId,
@@ -116,7 +118,7 @@ pub(super) enum OfferSource {
         relationship: RelationshipId,
         id: OfferId,
         is_quote: bool,
-        takes_wish_terms: bool,
+        takes_quote_request_terms: bool,
     },
     Relay {
         seller: DomainClaim,
@@ -178,7 +180,7 @@ pub enum DealState {
     AwaitsTerms(ProposalId),
     /// Computed answers have a grant of their own, since they are lent once.
     Lent(Vec<GrantId>),
-    /// Nothing was lent. The user can choose again while the wish is open.
+    /// Nothing was lent. The user can choose again while the quote request is open.
     Failed(DealFailure),
 }
 
@@ -193,8 +195,8 @@ impl DealState {
 /// Why a choice came to nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DealFailure {
-    /// The user cancelled it, closed the wish or blocked the seller, or the home was restored from
-    /// a backup.
+    /// The user cancelled it, closed the quote request or blocked the seller, or the home was
+    /// restored from a backup.
     Cancelled,
     /// The offer expired while the choice waited.
     OfferEnded,
@@ -211,50 +213,55 @@ pub enum DealFailure {
     Unproven,
 }
 
-impl WishRow {
-    fn key(id: WishId) -> Key {
-        Key::table(Table::Wishes).join(id.as_bytes())
+impl QuoteRequestRow {
+    fn key(id: QuoteRequestId) -> Key {
+        Key::table(Table::QuoteRequests).join(id.as_bytes())
     }
 
-    pub(super) fn find(tx: &Tx<'_>, id: WishId) -> StoreResult<Option<Self>> {
+    pub(super) fn find(tx: &Tx<'_>, id: QuoteRequestId) -> StoreResult<Option<Self>> {
         tx.get(&Self::key(id))
     }
 
     pub(super) fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
-        tx.scan_values(&Key::table(Table::Wishes))
+        tx.scan_values(&Key::table(Table::QuoteRequests))
     }
 
-    /// Finds the one wish whose id has this prefix, and refuses if there is none or several.
+    /// Finds the one quote request whose id has this prefix, and refuses if there is none or
+    /// several.
     pub(super) fn find_by_prefix(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {
         let missing = || Refusal::NoSuchCase {
             id: id_prefix.to_owned(),
             verb: LIST_COMMAND.to_owned(),
         };
-        let prefix =
-            Key::table(Table::Wishes).join(&WishId::parse_prefix(id_prefix).ok_or_else(missing)?);
+        let prefix = Key::table(Table::QuoteRequests)
+            .join(&QuoteRequestId::parse_prefix(id_prefix).ok_or_else(missing)?);
         let mut matches = tx.scan_all::<Self>(&prefix)?;
-        matches.retain(|(_, wish)| wish.id.to_full_string().starts_with(id_prefix));
+        matches
+            .retain(|(_, quote_request)| quote_request.id.to_full_string().starts_with(id_prefix));
         if matches.len() > 1 {
             return Err(Refusal::ambiguous(
                 id_prefix,
-                matches.iter().map(|(_, wish)| wish.id.to_full_string()),
+                matches
+                    .iter()
+                    .map(|(_, quote_request)| quote_request.id.to_full_string()),
             )
             .into());
         }
-        let (_, wish) = matches.pop().ok_or_else(missing)?;
-        Ok(wish)
+        let (_, quote_request) = matches.pop().ok_or_else(missing)?;
+        Ok(quote_request)
     }
 
-    /// Like [`Self::find_by_prefix`], but refuses a wish that has ended or whose choice waits.
+    /// Like [`Self::find_by_prefix`], but refuses a quote request that has ended or whose choice
+    /// waits.
     pub(super) fn find_open(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {
-        let wish = Self::find_by_prefix(tx, id_prefix)?;
-        let id = wish.id.to_string();
-        if wish.has_waiting_choice() {
+        let quote_request = Self::find_by_prefix(tx, id_prefix)?;
+        let id = quote_request.id.to_string();
+        if quote_request.has_waiting_choice() {
             return Err(Refusal::ChoiceWaits { id }.into());
         }
 
-        if wish.is_open(tx.wall()) {
-            Ok(wish)
+        if quote_request.is_open(tx.wall()) {
+            Ok(quote_request)
         } else {
             Err(Refusal::CaseIsOver {
                 id,
@@ -269,13 +276,13 @@ impl WishRow {
     }
 
     pub(super) fn set_deadline(&self, tx: &mut Tx<'_>, at: Timestamp) {
-        Deadline::without_relationship(WISH).schedule(tx, at, self.id);
+        Deadline::without_relationship(QUOTE_REQUEST).schedule(tx, at, self.id);
     }
 
-    /// Ends the wish, notifies every company that it was sent to, and saves it. Its mailboxes at
-    /// markets are left for the node to close.
+    /// Ends the quote request, notifies every company that it was sent to, and saves it. Its
+    /// mailboxes at markets are left for the node to close.
     pub(super) fn end(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        for copy in PeerWish::load_open(tx, &std::mem::take(&mut self.copies))? {
+        for copy in PeerQuoteRequest::load_open(tx, &std::mem::take(&mut self.copies))? {
             let peer = Relationship::load(tx, copy.relationship)?;
             copy.end(tx, &peer)?;
         }
@@ -313,7 +320,7 @@ impl WishRow {
     }
 
     pub(super) fn offers_key(&self) -> Key {
-        Key::table(Table::WishOffers).join(self.id.as_bytes())
+        Key::table(Table::QuoteRequestOffers).join(self.id.as_bytes())
     }
 
     /// The offers that were typed in, and the quotes from markets.
@@ -325,34 +332,37 @@ impl WishRow {
         tx.put(&self.offers_key().join(held.id.as_bytes()), held);
     }
 
-    /// Refuses if the wish is about to be sent again with other computed answers or another
-    /// description than the first time.
+    /// Refuses if the quote request is about to be sent again with other computed answers or
+    /// another description than the first time.
     pub(super) fn require_same_need(&self, earlier: &Need, new: &Need) -> Result<(), Refusal> {
         if earlier.tells != new.tells || earlier.says != new.says {
-            return Err(Refusal::WishIsOut {
+            return Err(Refusal::QuoteRequestIsOut {
                 id: self.id.to_string(),
             });
         }
         Ok(())
     }
 
-    /// Builds the part of the wish that markets or companies get: its category, area and last day,
-    /// with these computed answers and this description on one line. Refuses a wish without an
-    /// area, and anything beyond the limits.
+    /// Builds the part of the quote request that markets or companies get: its category, area and
+    /// last day, with these computed answers and this description on one line. Refuses a quote
+    /// request without an area, and anything beyond the limits.
     pub(super) fn to_need(
         &self,
         now: Timestamp,
         mut answers: Vec<(ComputedAnswer, Scalar)>,
         description: &str,
     ) -> Result<Need, Refusal> {
-        let area = self.area.clone().ok_or(Refusal::WishWithoutArea {})?;
+        let area = self
+            .area
+            .clone()
+            .ok_or(Refusal::QuoteRequestWithoutArea {})?;
 
         let lines: Vec<&str> = description
             .split(char::is_control)
             .filter(|line| !line.is_empty())
             .collect();
         let description = lines.join(" ").trim().to_owned();
-        Refusal::check_length("text", &description, WISH_SENTENCE_MAX_BYTES)?;
+        Refusal::check_length("text", &description, QUOTE_REQUEST_SENTENCE_MAX_BYTES)?;
 
         answers.sort_by_key(|(answer, _)| *answer);
         answers.dedup_by_key(|(answer, _)| *answer);
@@ -360,8 +370,9 @@ impl WishRow {
         let last_moment = self
             .until
             .before(Duration::from_millis(1))
-            .min(now.after(WISH_LIFETIME_MAX));
-        let last_day = u16::try_from(last_moment.day()).map_err(|_| Refusal::BadWishEnd {})?;
+            .min(now.after(QUOTE_REQUEST_LIFETIME_MAX));
+        let last_day =
+            u16::try_from(last_moment.day()).map_err(|_| Refusal::BadQuoteRequestEnd {})?;
 
         let need = Need {
             category: self.category,
@@ -374,7 +385,7 @@ impl WishRow {
             Ok(need)
         } else {
             Err(Refusal::BadTells {
-                most: WISH_ANSWERS_MAX as u64,
+                most: QUOTE_REQUEST_ANSWERS_MAX as u64,
             })
         }
     }

@@ -1,13 +1,13 @@
-//! What a person asks of a connected company: a quote for a wish, or its standing offers.
+//! What a person asks of a connected company: a quote for a quote request, or its standing offers.
 
 use super::{
-    OfferView, WishView,
+    OfferView, QuoteRequestView,
     comparison::{from_peer_offer, offer_views, terms_for},
-    row::WishRow,
+    row::QuoteRequestRow,
     to_view,
 };
 use crate::{
-    exchanges::offers::{Following, PeerWish, Wished},
+    exchanges::offers::{Following, PeerQuoteRequest, QuoteRequestSent},
     model::{
         purpose::Purpose,
         refusal::Refusal,
@@ -26,7 +26,7 @@ use crate::{
 /// Finds a paired company by name. Refuses in a company's own home.
 fn find_company(tx: &Tx<'_>, name: &str) -> StepResult<Relationship> {
     if subject::is_company(tx)? {
-        return Err(Refusal::OnlyPeopleWish {}.into());
+        return Err(Refusal::OnlyPeopleQuoteRequest {}.into());
     }
     let peer = Relationship::resolve_paired(tx, name)?;
     if peer.their_profile.kind == NodeKind::Company {
@@ -36,11 +36,12 @@ fn find_company(tx: &Tx<'_>, name: &str) -> StepResult<Relationship> {
     }
 }
 
-/// Shows what would leave of a wish, for markets or for a connected company. It changes nothing.
+/// Shows what would leave of a quote request, for markets or for a connected company. It changes
+/// nothing.
 #[derive(Debug)]
 pub struct DraftNeed {
-    /// A prefix of the wish's id.
-    pub wish: String,
+    /// A prefix of the quote request's id.
+    pub quote_request: String,
     /// The company's petname. `None` for markets.
     pub peer: Option<String>,
     /// The computed answers to reveal, with their values.
@@ -53,24 +54,24 @@ impl Task for DraftNeed {
     type Output = Need;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Need> {
-        let wish = WishRow::find_open(tx, &self.wish)?;
+        let quote_request = QuoteRequestRow::find_open(tx, &self.quote_request)?;
         if let Some(name) = &self.peer {
             let peer = find_company(tx, name)?;
-            if !peer_reads(tx, peer.id, (Wished::KIND, 1), &Extras::default())? {
+            if !peer_reads(tx, peer.id, (QuoteRequestSent::KIND, 1), &Extras::default())? {
                 return Err(Refusal::PeerTooOld { peer: peer.petname }.into());
             }
         }
-        Ok(wish.to_need(tx.wall(), self.tells, &self.says)?)
+        Ok(quote_request.to_need(tx.wall(), self.tells, &self.says)?)
     }
 }
 
-/// Sends a wish to a connected company, in the user's name and with their terms. Sending the same
-/// again changes nothing. The view is from before it left, and the answer's delivery status says
-/// whether it has arrived.
+/// Sends a quote request to a connected company, in the user's name and with their terms. Sending
+/// the same again changes nothing. The view is from before it left, and the answer's delivery
+/// status says whether it has arrived.
 #[derive(Debug)]
-pub struct SendWish {
-    /// A prefix of the wish's id.
-    pub wish: String,
+pub struct SendQuoteRequest {
+    /// A prefix of the quote request's id.
+    pub quote_request: String,
     /// The company's petname.
     pub peer: String,
     /// The computed answers to reveal, with their values.
@@ -79,29 +80,29 @@ pub struct SendWish {
     pub says: String,
 }
 
-impl Task for SendWish {
-    type Output = WishView;
+impl Task for SendQuoteRequest {
+    type Output = QuoteRequestView;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
-        let mut wish = WishRow::find_open(tx, &self.wish)?;
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<QuoteRequestView> {
+        let mut quote_request = QuoteRequestRow::find_open(tx, &self.quote_request)?;
         let peer = find_company(tx, &self.peer)?;
 
-        let need = wish.to_need(tx.wall(), self.tells, &self.says)?;
-        if let Some(copy) = PeerWish::load_open(tx, &wish.copies)?
+        let need = quote_request.to_need(tx.wall(), self.tells, &self.says)?;
+        if let Some(copy) = PeerQuoteRequest::load_open(tx, &quote_request.copies)?
             .iter()
             .find(|copy| copy.relationship == peer.id)
         {
-            wish.require_same_need(&copy.need, &need)?;
-            return to_view(tx, wish);
+            quote_request.require_same_need(&copy.need, &need)?;
+            return to_view(tx, quote_request);
         }
 
         let purpose = Purpose::parse("CustomerCare").expect("it is in the list of purposes");
-        let terms = terms_for(tx, wish.terms.as_deref(), &purpose)?;
-        let id = PeerWish::send(tx, &peer, need, terms.clauses)?;
-        wish.copies.retain(|(known, _)| *known != peer.id);
-        wish.copies.push((peer.id, id));
-        wish.save(tx);
-        to_view(tx, wish)
+        let terms = terms_for(tx, quote_request.terms.as_deref(), &purpose)?;
+        let id = PeerQuoteRequest::send(tx, &peer, need, terms.clauses)?;
+        quote_request.copies.retain(|(known, _)| *known != peer.id);
+        quote_request.copies.push((peer.id, id));
+        quote_request.save(tx);
+        to_view(tx, quote_request)
     }
 }
 

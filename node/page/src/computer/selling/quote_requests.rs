@@ -1,9 +1,10 @@
-//! A company's screens of the open wishes, and of answering one.
+//! A company's screens of the open quote requests, and of answering one.
 
 use std::time::Duration;
 
 use allod_api::{
-    IntentJson, IntentsJson, ListIntents, MakeQuote, OwnOfferJson, QuoteRequest, ShowIntent, Url,
+    ListReceivedQuoteRequests, MakeQuote, OwnOfferJson, QuoteInput, ReceivedQuoteRequestJson,
+    ReceivedQuoteRequestsJson, ShowReceivedQuoteRequest, Url,
 };
 use allod_client::ClientError;
 use allod_messages::{customers::name, selling};
@@ -14,7 +15,7 @@ use serde_json::Value;
 use strum::IntoEnumIterator;
 
 use super::{
-    WISHES_PATH, category_of,
+    QUOTE_REQUESTS_PATH, category_of,
     draft::{self, Rest},
     form::{self, OfferForm},
     load_offer, load_selling, next_page_link, offer_path, reach_card, render_offers, render_top,
@@ -33,14 +34,14 @@ use crate::{
 
 const FILTERS: [&str; 3] = ["category", "area", "from"];
 
-fn wish_path(wish: &str) -> Url {
-    Url::new(WISHES_PATH).segment(wish)
+fn quote_request_path(quote_request: &str) -> Url {
+    Url::new(QUOTE_REQUESTS_PATH).segment(quote_request)
 }
 
 pub async fn show_list(context: PageContext, asked: FormData) -> PageResult {
     let selling = load_selling(&context).await?;
     let [category, area, from] = FILTERS.map(|name| asked.non_empty(name));
-    let request = ListIntents::new()
+    let request = ListReceivedQuoteRequests::new()
         .category(category)
         .area(area)
         .from(from)
@@ -48,20 +49,24 @@ pub async fn show_list(context: PageContext, asked: FormData) -> PageResult {
         .offline(true)
         .limit(LINES_PER_PAGE)
         .after(asked.non_empty("after"));
-    let page = context.call_or_redirect(request, WISHES_PATH).await?;
+    let page = context
+        .call_or_redirect(request, QUOTE_REQUESTS_PATH)
+        .await?;
 
     let is_filtered = FILTERS.iter().any(|name| asked.has(name));
-    let filtered_path = FILTERS.iter().fold(Url::new(WISHES_PATH), |url, name| {
-        url.with_optional_param(name, asked.non_empty(name))
-    });
-    let list = Card::with_count("offers-place-wishes", page.found)
+    let filtered_path = FILTERS
+        .iter()
+        .fold(Url::new(QUOTE_REQUESTS_PATH), |url, name| {
+            url.with_optional_param(name, asked.non_empty(name))
+        });
+    let list = Card::with_count("offers-place-quote-requests", page.found)
         .padded(html! { @if page.found > 1 || is_filtered { (render_filters(&asked)) } })
-        .part(render_wishes(&page.items));
+        .part(render_quote_requests(&page.items));
 
     context
-        .screen(Tab::Offers, "offers-place-wishes")
+        .screen(Tab::Offers, "offers-place-quote-requests")
         .show(html! {
-            (render_top(WISHES_PATH))
+            (render_top(QUOTE_REQUESTS_PATH))
             (render_gaps(&page))
             (list)
             (next_page_link(filtered_path, page.next))
@@ -69,8 +74,8 @@ pub async fn show_list(context: PageContext, asked: FormData) -> PageResult {
         })
 }
 
-/// Says why some wishes may be missing from the list.
-fn render_gaps(page: &IntentsJson) -> Markup {
+/// Says why some quote requests may be missing from the list.
+fn render_gaps(page: &ReceivedQuoteRequestsJson) -> Markup {
     let text = html! {
         @for relay in &page.behind { (msg!("offers-behind", relay)) " " }
         @if page.cut { (say("offers-cut")) }
@@ -93,79 +98,91 @@ fn render_filters(asked: &FormData) -> Markup {
         .map(|word| (word, selling::category(lang(), word).render()));
 
     html! {
-        form.inline action=(WISHES_PATH) {
+        form.inline action=(QUOTE_REQUESTS_PATH) {
             (select("from", "offers-column-from").options(sources))
-            (select("category", "wishes-column-category").options(categories))
+            (select("category", "quote-requests-column-category").options(categories))
             (Field::text("area", "offers-filter-area", asked.value("area")))
             (secondary_button("label-filter"))
         }
     }
 }
 
-fn render_wishes(wishes: &[IntentJson]) -> Markup {
-    if wishes.is_empty() {
-        return empty_state(Icon::Message, "offers-wishes-none", Markup::default());
+fn render_quote_requests(quote_requests: &[ReceivedQuoteRequestJson]) -> Markup {
+    if quote_requests.is_empty() {
+        return empty_state(
+            Icon::Message,
+            "offers-quote-requests-none",
+            Markup::default(),
+        );
     }
 
-    Table::new("offers-place-wishes", "offers-column-wish")
+    Table::new("offers-place-quote-requests", "offers-column-quote-request")
         .column("offers-column-from")
         .column("offers-column-tells")
-        .column("wishes-last-day")
+        .column("quote-requests-last-day")
         .state_column("page-status")
-        .lines(wishes.iter().map(wish_line))
+        .lines(quote_requests.iter().map(quote_request_line))
         .render()
 }
 
-fn wish_line(wish: &IntentJson) -> TableLine {
-    let answers = selling::shared_answers(lang(), wish);
+fn quote_request_line(quote_request: &ReceivedQuoteRequestJson) -> TableLine {
+    let answers = selling::shared_answers(lang(), quote_request);
     let sender = html! {
-        @if let Some(who) = &wish.who { (name(&locale(), who)) } @else { (say("offers-wish-of-stranger")) }
+        @if let Some(who) = &quote_request.who { (name(&locale(), who)) } @else { (say("offers-quote-request-of-stranger")) }
     };
 
-    TableLine::new(link_to(wish_path(&wish.intent), render_title(wish)))
-        .line(wish.says.as_deref().map(quoted).unwrap_or_default())
+    TableLine::new(link_to(quote_request_path(&quote_request.quote_request), render_title(quote_request)))
+        .line(quote_request.says.as_deref().map(quoted).unwrap_or_default())
         .cell(sender)
         .cell(html! { @for (label, value) in answers { p { (label) (say("label-colon")) (bdi(&value)) } } })
-        .cell(last_day(wish))
-        .cell(state_tag(wish))
+        .cell(last_day(quote_request))
+        .cell(state_tag(quote_request))
 }
 
-fn render_title(wish: &IntentJson) -> Markup {
+fn render_title(quote_request: &ReceivedQuoteRequestJson) -> Markup {
     say(msg!(
-        "offers-wish-title",
-        category = selling::category(lang(), &wish.category),
-        area = &wish.area
+        "offers-quote-request-title",
+        category = selling::category(lang(), &quote_request.category),
+        area = &quote_request.area
     ))
 }
 
-fn last_day(wish: &IntentJson) -> String {
+fn last_day(quote_request: &ReceivedQuoteRequestJson) -> String {
     // It ends with its last day in UTC, which is the next day further east.
-    locale().date(wish.until.0.before(Duration::from_secs(12 * 3_600)))
+    locale().date(
+        quote_request
+            .until
+            .0
+            .before(Duration::from_secs(12 * 3_600)),
+    )
 }
 
-fn state_tag(wish: &IntentJson) -> Markup {
-    if wish.quotes.is_empty() {
-        tag(Tone::Ask, "offers-wish-unanswered")
+fn state_tag(quote_request: &ReceivedQuoteRequestJson) -> Markup {
+    if quote_request.quotes.is_empty() {
+        tag(Tone::Ask, "offers-quote-request-unanswered")
     } else {
-        tag(Tone::Good, "offers-wish-answered")
+        tag(Tone::Good, "offers-quote-request-answered")
     }
 }
 
-/// Loads an open wish. One that is over leads back to the list.
-async fn load_open_wish(
+/// Loads an open quote request. One that is over leads back to the list.
+async fn load_open_quote_request(
     context: &PageContext,
     id: &str,
-) -> Result<(IntentJson, Category), PageError> {
-    match context.try_call(ShowIntent::new(id)).await {
-        Ok(wish) => {
-            let category = Category::parse(&wish.category).unwrap_or(Category::Other);
-            Ok((wish, category))
+) -> Result<(ReceivedQuoteRequestJson, Category), PageError> {
+    match context.try_call(ShowReceivedQuoteRequest::new(id)).await {
+        Ok(quote_request) => {
+            let category = Category::parse(&quote_request.category).unwrap_or(Category::Other);
+            Ok((quote_request, category))
         }
         Err(ClientError::Rejected(error))
             if matches!(error.code.as_str(), "expired" | "not_found") =>
         {
             Err(context
-                .redirect_with_message(WISHES_PATH, failure_text("offers-wish-gone"))
+                .redirect_with_message(
+                    QUOTE_REQUESTS_PATH,
+                    failure_text("offers-quote-request-gone"),
+                )
                 .into())
         }
         Err(error) => Err(context.error_screen(&error)),
@@ -176,16 +193,17 @@ pub async fn show(context: PageContext, id: String) -> PageResult {
     render_screen(context, &id, None).await
 }
 
-/// The wish, and beside it the form that answers it. `refused` is a form that was turned down.
+/// The quote request, and beside it the form that answers it. `refused` is a form that was turned
+/// down.
 async fn render_screen(
     mut context: PageContext,
     id: &str,
     refused: Option<(&FormData, Mistake)>,
 ) -> PageResult {
     let selling = load_selling(&context).await?;
-    let (wish, category) = load_open_wish(&context, id).await?;
+    let (quote_request, category) = load_open_quote_request(&context, id).await?;
     let mut quotes = Vec::new();
-    for quote in &wish.quotes {
+    for quote in &quote_request.quotes {
         quotes.push(load_offer(&context, quote).await?);
     }
 
@@ -204,78 +222,90 @@ async fn render_screen(
             .filter(|offer| category_of(offer) == category),
     );
 
-    context.screen(Tab::Offers, "offers-column-wish").bad_request_if(form.filled.has_mistake()).show(html! {
-        (back_link(WISHES_PATH, "offers-place-wishes"))
-        div data-still { (heading(render_title(&wish), state_tag(&wish))) }
+    context.screen(Tab::Offers, "offers-column-quote-request").bad_request_if(form.filled.has_mistake()).show(html! {
+        (back_link(QUOTE_REQUESTS_PATH, "offers-place-quote-requests"))
+        div data-still { (heading(render_title(&quote_request), state_tag(&quote_request))) }
         @if !quotes.is_empty() { (Card::new("offers-column-quotes").part(render_offers(quotes.iter()))) }
-        @if wish.quotes_left == Some(0) {
-            (details_card(&wish).footer(footnote("offers-wish-full")))
+        @if quote_request.quotes_left == Some(0) {
+            (details_card(&quote_request).footer(footnote("offers-quote-request-full")))
         } @else {
             (even_sides(
-                html! { (details_card(&wish)) (render_reuse_form(&context, &wish, &fitting)) },
-                render_answer_form(&context, &wish, &form),
+                html! { (details_card(&quote_request)) (render_reuse_form(&context, &quote_request, &fitting)) },
+                render_answer_form(&context, &quote_request, &form),
             ))
         }
     })
 }
 
-/// All that the wish holds.
-fn details_card(wish: &IntentJson) -> Card {
+/// All that the quote request holds.
+fn details_card(quote_request: &ReceivedQuoteRequestJson) -> Card {
     let details = facts(html! {
-        (fact("offers-column-from", wish.who.as_ref().map_or_else(|| say("offers-wish-of-stranger"), link)))
-        (fact("wishes-last-day", last_day(wish)))
-        @if let Some(says) = &wish.says { (fact("offers-column-says", quoted(says))) }
-        @for (label, value) in selling::shared_answers(lang(), wish) {
-            (fact(label.render(), html! { (bdi(&value)) " " (tag(Tone::Doubt, "offers-wish-unproven")) }))
+        (fact("offers-column-from", quote_request.who.as_ref().map_or_else(|| say("offers-quote-request-of-stranger"), link)))
+        (fact("quote-requests-last-day", last_day(quote_request)))
+        @if let Some(says) = &quote_request.says { (fact("offers-column-says", quoted(says))) }
+        @for (label, value) in selling::shared_answers(lang(), quote_request) {
+            (fact(label.render(), html! { (bdi(&value)) " " (tag(Tone::Doubt, "offers-quote-request-unproven")) }))
         }
     });
     let terms = html! {
-        @if let Some(is_accepted) = wish.accepts_terms {
-            @let summary = if is_accepted { "offers-wish-terms-accepted" } else { "offers-wish-terms-open" };
-            (fold_open_if(summary, !is_accepted, terms::numbered(&wish.clauses)))
+        @if let Some(is_accepted) = quote_request.accepts_terms {
+            @let summary = if is_accepted { "offers-quote-request-terms-accepted" } else { "offers-quote-request-terms-open" };
+            (fold_open_if(summary, !is_accepted, terms::numbered(&quote_request.clauses)))
         }
     };
     Card::untitled().part(details).part(terms)
 }
 
-fn render_answer_form(context: &PageContext, wish: &IntentJson, form: &OfferForm<'_>) -> Markup {
+fn render_answer_form(
+    context: &PageContext,
+    quote_request: &ReceivedQuoteRequestJson,
+    form: &OfferForm<'_>,
+) -> Markup {
     let answer = context.part_form(
-        wish_path(&wish.intent),
+        quote_request_path(&quote_request.quote_request),
         html! {
             (no_default_button())
             (form)
-            (render_terms_choice(wish, "terms", form.filled.typed.has("terms")))
-            (footnote(who_reads_id(wish)))
+            (render_terms_choice(quote_request, "terms", form.filled.typed.has("terms")))
+            (footnote(who_reads_id(quote_request)))
             (submit("offers-answer"))
         },
     );
     Card::new("offers-write").id("answer").part(answer).render()
 }
 
-/// The message that says who sees an answer to the wish.
-const fn who_reads_id(wish: &IntentJson) -> &'static str {
-    if wish.who.is_some() {
+/// The message that says who sees an answer to the quote request.
+const fn who_reads_id(quote_request: &ReceivedQuoteRequestJson) -> &'static str {
+    if quote_request.who.is_some() {
         "offers-answer-how"
     } else {
         "offers-answer-relay-how"
     }
 }
 
-fn render_terms_choice(wish: &IntentJson, id: &str, is_checked: bool) -> Markup {
+fn render_terms_choice(
+    quote_request: &ReceivedQuoteRequestJson,
+    id: &str,
+    is_checked: bool,
+) -> Markup {
     html! {
-        @if wish.accepts_terms == Some(false) {
+        @if quote_request.accepts_terms == Some(false) {
             (Choice::checkbox("terms", id, "yes").checked(is_checked).label("offers-take-terms"))
         }
     }
 }
 
 /// The form that answers with one of the company's standing offers.
-fn render_reuse_form(context: &PageContext, wish: &IntentJson, offers: &[&OwnOfferJson]) -> Markup {
+fn render_reuse_form(
+    context: &PageContext,
+    quote_request: &ReceivedQuoteRequestJson,
+    offers: &[&OwnOfferJson],
+) -> Markup {
     if offers.is_empty() {
         return Markup::default();
     }
 
-    let form = context.part_form(wish_path(&wish.intent).literal_segment("reuse"), html! {
+    let form = context.part_form(quote_request_path(&quote_request.quote_request).literal_segment("reuse"), html! {
         (no_default_button())
         fieldset {
             legend.unseen { (say("offers-column-offer")) }
@@ -284,8 +314,8 @@ fn render_reuse_form(context: &PageContext, wish: &IntentJson, offers: &[&OwnOff
                     .label_with_title(bdi(&offer.name), selling::price(lang(), &offer.file).render()))
             }
         }
-        (render_terms_choice(wish, "reused-terms", false))
-        (footnote(who_reads_id(wish)))
+        (render_terms_choice(quote_request, "reused-terms", false))
+        (footnote(who_reads_id(quote_request)))
         (secondary_submit("offers-answer"))
     });
     Card::new("offers-reuse-title")
@@ -295,9 +325,9 @@ fn render_reuse_form(context: &PageContext, wish: &IntentJson, offers: &[&OwnOff
 }
 
 pub async fn answer(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let (_, category) = load_open_wish(&context, &id).await?;
+    let (_, category) = load_open_quote_request(&context, &id).await?;
     let mistake = match draft::file(category, &sent, Rest::default()) {
-        None => Mistake::at("hours", "wishes-page-hours-wrong"),
+        None => Mistake::at("hours", "quote-requests-page-hours-wrong"),
         Some(file) => match send_quote(&context, &id, file.to_json(), &sent).await {
             Ok(response) => return Ok(response),
             Err(error) => form::mistake_of_refusal(&context, &error)?,
@@ -310,7 +340,7 @@ pub async fn reuse(context: PageContext, id: String, sent: FormData) -> PageResu
     let offer = load_offer(&context, sent.value("offer")).await?;
     send_quote(&context, &id, offer.file, &sent)
         .await
-        .map_err(|error| context.redirect_with_refusal(wish_path(&id), &error))
+        .map_err(|error| context.redirect_with_refusal(quote_request_path(&id), &error))
 }
 
 async fn send_quote(
@@ -319,10 +349,10 @@ async fn send_quote(
     file: Value,
     sent: &FormData,
 ) -> Result<Response, ClientError> {
-    let body = QuoteRequest {
+    let body = QuoteInput {
         file: Some(file),
         takes_terms: sent.has("terms"),
-        ..QuoteRequest::default()
+        ..QuoteInput::default()
     };
     let quote = context.try_call(MakeQuote::new(id, body)).await?;
     Ok(context.redirect_with_success(offer_path(&quote.offer), "page-saved"))

@@ -1,7 +1,8 @@
-//! Lists the open wishes of customers and of boards as one list, in the order in which they came.
+//! Lists the open quote requests of customers and of boards as one list, in the order in which they
+//! came.
 //!
-//! Both kinds are numbered in memory. Of a customer's wish only what a filter needs is cached, so
-//! that its answers are gone when the wish ends.
+//! Both kinds are numbered in memory. Of a customer's quote request only what a filter needs is
+//! cached, so that its answers are gone when the quote request ends.
 
 use std::{
     cmp::Reverse,
@@ -9,7 +10,10 @@ use std::{
     time::Duration,
 };
 
-use allod_api::{IntentJson, IntentsJson, ListIntents, Time, convert_all, to_texts};
+use allod_api::{
+    ListReceivedQuoteRequests, ReceivedQuoteRequestJson, ReceivedQuoteRequestsJson, Time,
+    convert_all, to_texts,
+};
 use allod_app::server::{Api, bad_parameter, parse_page};
 use allod_core::{
     failure::{Failure, NodeRefusal},
@@ -18,12 +22,15 @@ use allod_core::{
 use allod_formats::{json::to_json, time_text::now};
 use allod_messages::quotable;
 use allod_protocol::{
-    exchanges::offers::{ListPeerWishes, ListQuotesFor, OwnOfferView, PeerWishView, ShowPeerWish},
+    exchanges::offers::{
+        ListPeerQuoteRequests, ListQuotesFor, OwnOfferView, PeerQuoteRequestView,
+        ShowPeerQuoteRequest,
+    },
     model::{
         id::join_first_ids,
         limits::QUOTES_PER_SELLER_MAX,
         refusal::Refusal,
-        relay::{Area, Category, WishId},
+        relay::{Area, Category, QuoteRequestId},
         time::Timestamp,
         value::Value,
     },
@@ -40,46 +47,47 @@ use crate::{
     customers::roster::{self, Roster},
     selling::{
         board_sync,
-        board_sync::{BoardSync, WISH_EVENT},
+        board_sync::{BoardSync, QUOTE_REQUEST_EVENT},
         boards::Boards,
     },
 };
 
-/// The customers' wishes that one step reads.
-const WISHES_PER_STEP: usize = 200;
-/// A listing that waits is rebuilt at most this often, however fast wishes arrive that don't match.
+/// The customers' quote requests that one step reads.
+const QUOTE_REQUESTS_PER_STEP: usize = 200;
+/// A listing that waits is rebuilt at most this often, however fast quote requests arrive that
+/// don't match.
 const POLL_PAUSE: Duration = Duration::from_millis(100);
 
-/// The open wishes of customers.
-struct CustomerWishes {
+/// The open quote requests of customers.
+struct CustomerQuoteRequests {
     /// A random number that distinguishes the cursors of this cache from those of an earlier one.
     epoch: u64,
     /// The revision of the relationships at which it was read.
     revision: Option<u64>,
-    wishes: BTreeMap<u64, WishSummary>,
+    quote_requests: BTreeMap<u64, QuoteRequestSummary>,
 }
 
-impl Default for CustomerWishes {
+impl Default for CustomerQuoteRequests {
     fn default() -> Self {
         Self {
             epoch: allod_platform::rng().next_u64(),
             revision: None,
-            wishes: BTreeMap::new(),
+            quote_requests: BTreeMap::new(),
         }
     }
 }
 
-/// What a filter needs to know of a customer's wish.
-struct WishSummary {
-    id: WishId,
+/// What a filter needs to know of a customer's quote request.
+struct QuoteRequestSummary {
+    id: QuoteRequestId,
     category: Category,
     area: Area,
     until: Timestamp,
     is_answered: bool,
 }
 
-impl From<PeerWishView> for WishSummary {
-    fn from(view: PeerWishView) -> Self {
+impl From<PeerQuoteRequestView> for QuoteRequestSummary {
+    fn from(view: PeerQuoteRequestView) -> Self {
         Self {
             id: view.id,
             until: view.need.until(),
@@ -90,15 +98,15 @@ impl From<PeerWishView> for WishSummary {
     }
 }
 
-/// Where a wish came from.
+/// Where a quote request came from.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Source {
     Customers,
     Relays,
 }
 
-/// Which wishes are listed.
-pub struct WishFilter {
+/// Which quote requests are listed.
+pub struct QuoteRequestFilter {
     category: Option<Category>,
     area: Option<Area>,
     source: Option<Source>,
@@ -106,9 +114,9 @@ pub struct WishFilter {
     is_newest_first: bool,
 }
 
-impl WishFilter {
+impl QuoteRequestFilter {
     /// Checks the parameters of a listing.
-    pub fn parse(request: ListIntents) -> Result<Self, Failure> {
+    pub fn parse(request: ListReceivedQuoteRequests) -> Result<Self, Failure> {
         let invalid = |what: &str| NodeRefusal::BadSelling {
             what: what.to_owned(),
         };
@@ -133,7 +141,7 @@ impl WishFilter {
         })
     }
 
-    /// Whether this is the first page of a listing that includes the wishes at markets.
+    /// Whether this is the first page of a listing that includes the quote requests at markets.
     pub fn begins_with_relays(&self) -> bool {
         self.page.after.is_none() && self.source != Some(Source::Customers)
     }
@@ -162,12 +170,12 @@ impl WishFilter {
     }
 }
 
-/// An open wish, of either kind.
-pub struct OpenWish {
-    pub id: WishId,
+/// An open quote request, of either kind.
+pub struct OpenQuoteRequest {
+    pub id: QuoteRequestId,
     pub need: Need,
-    /// It is `None` for a wish on a board.
-    pub from_customer: Option<PeerWishView>,
+    /// It is `None` for a quote request on a board.
+    pub from_customer: Option<PeerQuoteRequestView>,
 }
 
 /// Refuses on a person's node.
@@ -181,13 +189,18 @@ pub fn require_company(api: &Api) -> Result<(), Failure> {
 
 /// Drops the cache. The engine must be locked already.
 pub async fn clear_cache(api: &Api) {
-    *api.state::<Mutex<CustomerWishes>>().lock().await = CustomerWishes::default();
+    *api.state::<Mutex<CustomerQuoteRequests>>().lock().await = CustomerQuoteRequests::default();
 }
 
-/// Brings the cache of customers' wishes up to date, and locks it.
-async fn lock_customer_wishes(api: &Api) -> Result<OwnedMutexGuard<CustomerWishes>, Failure> {
+/// Brings the cache of customers' quote requests up to date, and locks it.
+async fn lock_customer_quote_requests(
+    api: &Api,
+) -> Result<OwnedMutexGuard<CustomerQuoteRequests>, Failure> {
     require_company(api)?;
-    let mut cache = api.state::<Mutex<CustomerWishes>>().lock_owned().await;
+    let mut cache = api
+        .state::<Mutex<CustomerQuoteRequests>>()
+        .lock_owned()
+        .await;
     let (revision, _) = api.event_buffer().changes.changed_since(None);
     if cache.revision == Some(revision) {
         return Ok(cache);
@@ -195,37 +208,37 @@ async fn lock_customer_wishes(api: &Api) -> Result<OwnedMutexGuard<CustomerWishe
 
     let summaries = load_summaries(api).await?;
 
-    // A wish retains its number, so that cursors stay valid.
+    // A quote request retains its number, so that cursors stay valid.
     let known_numbers: HashMap<_, _> = cache
-        .wishes
+        .quote_requests
         .iter()
         .map(|(number, summary)| (summary.id, *number))
         .collect();
     let sync = api.state::<BoardSync>();
-    cache.wishes.clear();
+    cache.quote_requests.clear();
     for summary in summaries {
         let number = match known_numbers.get(&summary.id) {
             Some(number) => *number,
             None => sync.boards().allocate_number(),
         };
-        cache.wishes.insert(number, summary);
+        cache.quote_requests.insert(number, summary);
     }
 
     cache.revision = Some(revision);
     Ok(cache)
 }
 
-/// Reads all open wishes of customers from the engine, in the order of their arrival.
-async fn load_summaries(api: &Api) -> Result<Vec<WishSummary>, Failure> {
+/// Reads all open quote requests of customers from the engine, in the order of their arrival.
+async fn load_summaries(api: &Api) -> Result<Vec<QuoteRequestSummary>, Failure> {
     let mut summaries = Vec::new();
     let mut page = Page {
-        limit: WISHES_PER_STEP,
+        limit: QUOTE_REQUESTS_PER_STEP,
         after: None,
     };
     loop {
-        let listing = api.output(ListPeerWishes(page.clone())).await?;
+        let listing = api.output(ListPeerQuoteRequests(page.clone())).await?;
         for view in listing.items {
-            summaries.push((view.arrived, WishSummary::from(view)));
+            summaries.push((view.arrived, QuoteRequestSummary::from(view)));
         }
 
         page.after = listing.next;
@@ -238,87 +251,98 @@ async fn load_summaries(api: &Api) -> Result<Vec<WishSummary>, Failure> {
     Ok(summaries.into_iter().map(|(_, summary)| summary).collect())
 }
 
-/// How many wishes wait for the company.
-pub struct WishCounts {
-    /// The customers' wishes without a quote.
+/// How many quote requests wait for the company.
+pub struct QuoteRequestCounts {
+    /// The customers' quote requests without a quote.
     pub unanswered: usize,
     pub on_boards: usize,
 }
 
-/// Counts the open wishes.
-pub async fn count(api: &Api) -> Result<WishCounts, Failure> {
-    let cache = lock_customer_wishes(api).await?;
+/// Counts the open quote requests.
+pub async fn count(api: &Api) -> Result<QuoteRequestCounts, Failure> {
+    let cache = lock_customer_quote_requests(api).await?;
     let now = now();
     let unanswered = cache
-        .wishes
+        .quote_requests
         .values()
         .filter(|summary| !summary.is_answered && now < summary.until)
         .count();
-    let on_boards = api.state::<BoardSync>().boards().wishes().len();
-    Ok(WishCounts {
+    let on_boards = api.state::<BoardSync>().boards().quote_requests().len();
+    Ok(QuoteRequestCounts {
         unanswered,
         on_boards,
     })
 }
 
-/// Lists one page of the cached wishes. It calls no market.
-pub async fn list(api: &Api, filter: &WishFilter) -> Result<IntentsJson, Failure> {
+/// Lists one page of the cached quote requests. It calls no market.
+pub async fn list(
+    api: &Api,
+    filter: &QuoteRequestFilter,
+) -> Result<ReceivedQuoteRequestsJson, Failure> {
     let sync = api.state::<BoardSync>();
-    let cache = lock_customer_wishes(api).await?;
+    let cache = lock_customer_quote_requests(api).await?;
     let (mut listing, selected) = select_page(&sync, &cache, filter)?;
     drop(cache);
 
-    let mut wishes = Vec::new();
+    let mut quote_requests = Vec::new();
     for (id, board_need) in selected {
         match board_need {
-            Some(need) => wishes.push(OpenWish {
+            Some(need) => quote_requests.push(OpenQuoteRequest {
                 id,
                 need,
                 from_customer: None,
             }),
-            None => wishes.extend(find_customer_wish(api, &id.to_full_string()).await?),
+            None => {
+                quote_requests.extend(find_customer_quote_request(api, &id.to_full_string()).await?)
+            }
         }
     }
 
-    listing.items = describe_wishes(api, wishes).await?;
+    listing.items = describe_quote_requests(api, quote_requests).await?;
     Ok(listing)
 }
 
-/// The ids of the wishes on a page. Those of boards come with their need.
-type PageIds = Vec<(WishId, Option<Need>)>;
+/// The ids of the quote requests on a page. Those of boards come with their need.
+type PageIds = Vec<(QuoteRequestId, Option<Need>)>;
 
-/// A wish that matches a filter.
+/// A quote request that matches a filter.
 struct Candidate<'a> {
     number: u64,
-    id: WishId,
-    /// It is `None` for a customer's wish, which only the engine has in full.
+    id: QuoteRequestId,
+    /// It is `None` for a customer's quote request, which only the engine has in full.
     need: Option<&'a Need>,
 }
 
-/// The open wishes of both kinds that match a filter, on any page.
+/// The open quote requests of both kinds that match a filter, on any page.
 fn find_candidates<'a>(
-    cache: &CustomerWishes,
+    cache: &CustomerQuoteRequests,
     boards: &'a Boards,
-    filter: &WishFilter,
+    filter: &QuoteRequestFilter,
     now: Timestamp,
 ) -> Vec<Candidate<'a>> {
     let mut candidates = Vec::new();
-    for (&number, wish) in &cache.wishes {
-        if now < wish.until && filter.matches(Source::Customers, wish.category, &wish.area) {
+    for (&number, quote_request) in &cache.quote_requests {
+        if now < quote_request.until
+            && filter.matches(
+                Source::Customers,
+                quote_request.category,
+                &quote_request.area,
+            )
+        {
             candidates.push(Candidate {
                 number,
-                id: wish.id,
+                id: quote_request.id,
                 need: None,
             });
         }
     }
 
-    for (&number, wish) in boards.wishes() {
-        let need = &wish.need;
+    for (&number, quote_request) in boards.quote_requests() {
+        let need = &quote_request.need;
         if now < need.until() && filter.matches(Source::Relays, need.category, &need.area) {
             candidates.push(Candidate {
                 number,
-                id: wish.id,
+                id: quote_request.id,
                 need: Some(need),
             });
         }
@@ -326,12 +350,12 @@ fn find_candidates<'a>(
     candidates
 }
 
-/// Selects the wishes of a page. Returns the page without its items, and their ids.
+/// Selects the quote requests of a page. Returns the page without its items, and their ids.
 fn select_page(
     sync: &BoardSync,
-    cache: &CustomerWishes,
-    filter: &WishFilter,
-) -> Result<(IntentsJson, PageIds), Failure> {
+    cache: &CustomerQuoteRequests,
+    filter: &QuoteRequestFilter,
+) -> Result<(ReceivedQuoteRequestsJson, PageIds), Failure> {
     let behind = sync.lagging_relays();
     let after = filter.parse_cursor(cache.epoch)?;
     let now = now();
@@ -340,11 +364,11 @@ fn select_page(
     let found = candidates.len();
 
     if filter.is_newest_first {
-        candidates.retain(|wish| after.is_none_or(|after| wish.number < after));
-        candidates.sort_by_key(|wish| Reverse(wish.number));
+        candidates.retain(|quote_request| after.is_none_or(|after| quote_request.number < after));
+        candidates.sort_by_key(|quote_request| Reverse(quote_request.number));
     } else {
-        candidates.retain(|wish| after.is_none_or(|after| wish.number > after));
-        candidates.sort_by_key(|wish| wish.number);
+        candidates.retain(|quote_request| after.is_none_or(|after| quote_request.number > after));
+        candidates.sort_by_key(|quote_request| quote_request.number);
     }
 
     let limit = filter.page.limit;
@@ -352,7 +376,7 @@ fn select_page(
     let next = (candidates.len() > limit).then(|| cursor_at(candidates[limit - 1].number));
     candidates.truncate(limit);
 
-    let listing = IntentsJson {
+    let listing = ReceivedQuoteRequestsJson {
         items: Vec::new(),
         cursor: next
             .clone()
@@ -364,17 +388,17 @@ fn select_page(
     };
     let ids = candidates
         .into_iter()
-        .map(|wish| (wish.id, wish.need.cloned()))
+        .map(|quote_request| (quote_request.id, quote_request.need.cloned()))
         .collect();
     Ok((listing, ids))
 }
 
-/// Like [`list`], but waits until a wish matches or the deadline has passed.
+/// Like [`list`], but waits until a quote request matches or the deadline has passed.
 pub async fn list_or_wait(
     api: &Api,
-    filter: &WishFilter,
+    filter: &QuoteRequestFilter,
     deadline: Instant,
-) -> Result<IntentsJson, Failure> {
+) -> Result<ReceivedQuoteRequestsJson, Failure> {
     let events = api.event_buffer();
     loop {
         let last_event = events.newest_number();
@@ -385,7 +409,7 @@ pub async fn list_or_wait(
                 biased;
                 () = sleep_until(deadline) => false,
                 () = wait_for_flag(api.stopping()) => false,
-                _ = events.wait_for(WISH_EVENT, last_event) => true,
+                _ = events.wait_for(QUOTE_REQUEST_EVENT, last_event) => true,
             };
 
         if !has_news {
@@ -395,11 +419,12 @@ pub async fn list_or_wait(
     }
 }
 
-/// Finds the one open wish whose id begins with `prefix`. The markets are read if none is known.
+/// Finds the one open quote request whose id begins with `prefix`. The markets are read if none is
+/// known.
 ///
 /// # Errors
-/// If no wish or several have such an id.
-pub async fn resolve(api: &Api, prefix: &str) -> Result<OpenWish, Failure> {
+/// If no quote request or several have such an id.
+pub async fn resolve(api: &Api, prefix: &str) -> Result<OpenQuoteRequest, Failure> {
     require_company(api)?;
     let mut matches = find_known(api, prefix).await?;
     if matches.is_empty() {
@@ -408,7 +433,11 @@ pub async fn resolve(api: &Api, prefix: &str) -> Result<OpenWish, Failure> {
     }
 
     if matches.len() > 1 {
-        let fits = join_first_ids(matches.iter().map(|wish| wish.id.to_full_string()));
+        let fits = join_first_ids(
+            matches
+                .iter()
+                .map(|quote_request| quote_request.id.to_full_string()),
+        );
         return Err(Refusal::Ambiguous {
             beginning: prefix.to_owned(),
             fits,
@@ -417,30 +446,30 @@ pub async fn resolve(api: &Api, prefix: &str) -> Result<OpenWish, Failure> {
     }
 
     match matches.pop() {
-        Some(wish) => Ok(wish),
-        // Nothing is stored of a wish that has ended. A whole id was copied from a listing, so its
-        // wish was open once.
-        None if WishId::parse(prefix).is_some() => {
+        Some(quote_request) => Ok(quote_request),
+        // Nothing is stored of a quote request that has ended. A whole id was copied from a
+        // listing, so its quote request was open once.
+        None if QuoteRequestId::parse(prefix).is_some() => {
             let id = prefix.to_owned();
-            Err(NodeRefusal::WishNotOpen { id }.into())
+            Err(NodeRefusal::QuoteRequestNotOpen { id }.into())
         }
         None => Err(no_such_case(prefix, "intents")),
     }
 }
 
-/// The wishes of customers and of the cached boards whose id begins with `prefix`.
-async fn find_known(api: &Api, prefix: &str) -> Result<Vec<OpenWish>, Failure> {
+/// The quote requests of customers and of the cached boards whose id begins with `prefix`.
+async fn find_known(api: &Api, prefix: &str) -> Result<Vec<OpenQuoteRequest>, Failure> {
     /// Enough to report an ambiguous prefix.
     const BOARD_MATCHES_MAX: usize = 8;
 
     let mut matches = Vec::new();
-    matches.extend(find_customer_wish(api, prefix).await?);
+    matches.extend(find_customer_quote_request(api, prefix).await?);
 
     let sync = api.state::<BoardSync>();
-    for wish in sync.boards().find_by_prefix(prefix).take(BOARD_MATCHES_MAX) {
-        matches.push(OpenWish {
-            id: wish.id,
-            need: wish.need.clone(),
+    for quote_request in sync.boards().find_by_prefix(prefix).take(BOARD_MATCHES_MAX) {
+        matches.push(OpenQuoteRequest {
+            id: quote_request.id,
+            need: quote_request.need.clone(),
             from_customer: None,
         });
     }
@@ -456,48 +485,55 @@ pub fn no_such_case(id: &str, verb: &str) -> Failure {
     .into()
 }
 
-/// Finds the customer's open wish whose id begins with `prefix`.
-async fn find_customer_wish(api: &Api, prefix: &str) -> Result<Option<OpenWish>, Failure> {
-    let found = api.find(ShowPeerWish(prefix.to_owned())).await?;
-    Ok(found.map(|wish| OpenWish {
-        id: wish.id,
-        need: wish.need.clone(),
-        from_customer: Some(wish),
+/// Finds the customer's open quote request whose id begins with `prefix`.
+async fn find_customer_quote_request(
+    api: &Api,
+    prefix: &str,
+) -> Result<Option<OpenQuoteRequest>, Failure> {
+    let found = api.find(ShowPeerQuoteRequest(prefix.to_owned())).await?;
+    Ok(found.map(|quote_request| OpenQuoteRequest {
+        id: quote_request.id,
+        need: quote_request.need.clone(),
+        from_customer: Some(quote_request),
     }))
 }
 
-impl OpenWish {
-    /// The wish without its customer and our quotes.
-    fn public_json(&self) -> IntentJson {
+impl OpenQuoteRequest {
+    /// The quote request without its customer and our quotes.
+    fn public_json(&self) -> ReceivedQuoteRequestJson {
         let need = &self.need;
         let answers = need.tells.iter().map(|(answer, value)| {
             let value = to_json(&Value::Scalar(value.clone()));
             (answer.as_str().to_owned(), value)
         });
 
-        IntentJson {
-            intent: self.id.to_full_string(),
+        ReceivedQuoteRequestJson {
+            quote_request: self.id.to_full_string(),
             category: need.category.as_str().to_owned(),
             area: need.area.to_string(),
             until: Time(need.until()),
             tells: answers.collect(),
             says: Some(quotable(&need.says)).filter(|says| !says.is_empty()),
-            ..IntentJson::default()
+            ..ReceivedQuoteRequestJson::default()
         }
     }
 
-    /// The wish with its customer and our quotes. `quotes` is used only for a wish on a board,
-    /// since a customer's comes with its own.
-    fn into_json(self, quotes: &[OwnOfferView], roster: &Roster) -> IntentJson {
+    /// The quote request with its customer and our quotes. `quotes` is used only for a quote
+    /// request on a board, since a customer's comes with its own.
+    fn into_json(self, quotes: &[OwnOfferView], roster: &Roster) -> ReceivedQuoteRequestJson {
         let mut json = self.public_json();
-        let quotes_left = if let Some(wish) = self.from_customer {
-            json.who = Some(roster.name_of(wish.person));
-            json.clauses = convert_all(&wish.terms);
-            json.quotes = wish.quotes.iter().map(|id| id.to_full_string()).collect();
-            json.terms = Some(wish.terms_code.unwrap_or_else(|| "own".to_owned()));
-            json.peer = Some(wish.peer);
-            json.accepts_terms = Some(wish.accepts_terms);
-            wish.quotes_left
+        let quotes_left = if let Some(quote_request) = self.from_customer {
+            json.who = Some(roster.name_of(quote_request.person));
+            json.clauses = convert_all(&quote_request.terms);
+            json.quotes = quote_request
+                .quotes
+                .iter()
+                .map(|id| id.to_full_string())
+                .collect();
+            json.terms = Some(quote_request.terms_code.unwrap_or_else(|| "own".to_owned()));
+            json.peer = Some(quote_request.peer);
+            json.accepts_terms = Some(quote_request.accepts_terms);
+            quote_request.quotes_left
         } else {
             json.quotes = quotes
                 .iter()
@@ -512,21 +548,27 @@ impl OpenWish {
     }
 }
 
-/// Describes wishes with their customers and our quotes.
-pub async fn describe_wishes(api: &Api, wishes: Vec<OpenWish>) -> Result<Vec<IntentJson>, Failure> {
-    let ids = wishes.iter().map(|wish| wish.id).collect();
-    let quotes = api.output(ListQuotesFor(ids)).await?;
-    let customers = wishes
+/// Describes quote requests with their customers and our quotes.
+pub async fn describe_quote_requests(
+    api: &Api,
+    quote_requests: Vec<OpenQuoteRequest>,
+) -> Result<Vec<ReceivedQuoteRequestJson>, Failure> {
+    let ids = quote_requests
         .iter()
-        .filter_map(|wish| wish.from_customer.as_ref())
+        .map(|quote_request| quote_request.id)
+        .collect();
+    let quotes = api.output(ListQuotesFor(ids)).await?;
+    let customers = quote_requests
+        .iter()
+        .filter_map(|quote_request| quote_request.from_customer.as_ref())
         .map(|view| view.person)
         .collect();
     let roster = roster::lock_including(api, customers).await?;
 
-    Ok(wishes
+    Ok(quote_requests
         .into_iter()
         .zip(quotes)
-        .map(|(wish, quotes)| wish.into_json(&quotes, &roster))
+        .map(|(quote_request, quotes)| quote_request.into_json(&quotes, &roster))
         .collect())
 }
 
@@ -535,21 +577,23 @@ pub fn can_be_chosen(quote: &OwnOfferView) -> bool {
     quote.ended.is_none() && !quote.relays.is_empty()
 }
 
-/// Whether this is a running quote that was not chosen, and whose wish is no longer open.
-pub async fn is_wish_closed(api: &Api, quote: &OwnOfferView) -> Result<bool, Failure> {
+/// Whether this is a running quote that was not chosen, and whose quote request is no longer open.
+pub async fn is_quote_request_closed(api: &Api, quote: &OwnOfferView) -> Result<bool, Failure> {
     if quote.ended.is_some() || !quote.chosen_by.is_empty() {
         return Ok(false);
     }
-    let Some(wish) = quote.wish else {
+    let Some(quote_request) = quote.quote_request else {
         return Ok(false);
     };
 
     if quote.person.is_some() {
-        return Ok(find_customer_wish(api, &wish.to_full_string())
-            .await?
-            .is_none());
+        return Ok(
+            find_customer_quote_request(api, &quote_request.to_full_string())
+                .await?
+                .is_none(),
+        );
     }
 
     let sync = api.state::<BoardSync>();
-    Ok(can_be_chosen(quote) && sync.is_wish_gone(wish, quote.offer.category))
+    Ok(can_be_chosen(quote) && sync.is_quote_request_gone(quote_request, quote.offer.category))
 }
