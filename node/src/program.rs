@@ -44,10 +44,10 @@ pub(crate) static JOBS: [&Job; 9] = [
     &import::confined::RECORDS,
     &import::mail::HEADERS_JOB,
     &import::opening::OPEN_JOB,
-    &import::paper::PAPER_JOB,
+    &import::document::DOCUMENT_JOB,
     &allod_formats::qr::PICTURE_JOB,
     &allod_formats::reply::REPLY_JOB,
-    &allod_formats::import::paper::mail::UNWRAP_JOB,
+    &allod_formats::import::document::mail::UNWRAP_JOB,
     &companies::directory_files::PARSE_LIST_JOB,
     &letters::EXTRACT_TEXT,
 ];

@@ -1,17 +1,17 @@
 //! Bills and other documents, and what the person says about them.
 
-mod paper;
+mod paper_bill;
 
 use std::collections::BTreeMap;
 
-pub use allod_formats::import::paper::Subtype;
+pub use allod_formats::import::document::Subtype;
 use allod_protocol::model::value::Type;
 use jiff::civil::Date;
 
-pub use self::paper::*;
+pub use self::paper_bill::*;
 use crate::{Items, Standing};
 
-/// The kind of the records of bills and other papers.
+/// The kind of the records of bills and other documents.
 pub const DOCUMENT_KIND: &str = "document";
 /// The kind under which a mail's document waits while documents are lent. A loan of documents does
 /// not cover it.
@@ -42,8 +42,8 @@ pub const ACCOUNT_SEPARATOR: &str = ", ";
 pub const DOCUMENT_NEW_DAYS: i64 = 7;
 
 operations! {
-    /// The documents, newest first. The papers of one debt are listed as one, by the paper that
-    /// states it.
+    /// The documents, newest first. The documents of one debt are listed as one, by the document
+    /// that states it.
     GET "/v1/documents" ListDocuments {
         /// A company of the register, or a printed seller
         company: Option<String>,
@@ -84,10 +84,10 @@ operations! {
         undo: bool,
     } -> DocumentJson;
 
-    /// Says that a paper is about the same debt as another. That vouches for no sender and no bank
-    /// account.
+    /// Says that a document is about the same debt as another. That vouches for no sender and no
+    /// bank account.
     POST "/v1/documents/{id}/join" JoinDocument[id] {
-        /// The other document. Without it, this paper is a bill of its own.
+        /// The other document. Without it, this document is a bill of its own.
         to: Option<String>,
     } -> DocumentJson;
 
@@ -147,14 +147,14 @@ json_enums! {
         Credit,
         /// The person said that it is a scam.
         Scam,
-        /// It is not a bill, or another paper states its debt.
+        /// It is not a bill, or another document states its debt.
         #[default]
         None,
     }
 }
 
 json_structs! {
-    /// A bill or another paper.
+    /// A bill or another document.
     #[derive(Clone, Default)]
     pub struct DocumentJson {
         document: String,
@@ -194,7 +194,7 @@ json_structs! {
         amount?: Option<String>,
         /// What the bill itself says is left to pay.
         payable?: Option<String>,
-        /// What is owed after all papers and payments. It is negative if money is due back.
+        /// What is owed after all documents and payments. It is negative if money is due back.
         left?: Option<String>,
         /// The VAT in a shop's invoice.
         vat?: Option<String>,
@@ -225,14 +225,14 @@ json_structs! {
         payment_is_part?: bool,
         /// Its sure payments and refunds, oldest first.
         payments?: Vec<SettlingPaymentJson>,
-        /// All papers of its debt, oldest first, if there are several or it has changed.
-        papers?: Vec<PaperJson>,
-        /// The further papers that changed its amount, its due day or its account, oldest first.
+        /// All documents of its debt, oldest first, if there are several or it has changed.
+        documents?: Vec<DocumentSummaryJson>,
+        /// The further documents that changed its amount, its due day or its account, oldest first.
         changes?: Vec<BillChangeJson>,
         /// The document that states its debt, if that is another.
         part_of?: Option<String>,
         /// A bill that it may belong to. The person is asked.
-        maybe_part_of?: Option<PaperJson>,
+        maybe_part_of?: Option<DocumentSummaryJson>,
         /// The day of a reminder that came after it was paid.
         reminded?: Option<String>,
         /// The person said that it is paid.
@@ -316,19 +316,19 @@ impl DocumentJson {
         self.state == BillState::Paid && !self.payments.is_empty()
     }
 
-    /// The ids of its papers that wait to be accepted.
+    /// The ids of its documents that wait to be accepted.
     pub fn waiting_ids(&self) -> Vec<&str> {
-        let papers = self
-            .papers
+        let documents = self
+            .documents
             .iter()
-            .filter(|paper| paper.waiting)
-            .map(|paper| &paper.document);
-        let own = if self.waiting && self.papers.is_empty() {
+            .filter(|document| document.waiting)
+            .map(|document| &document.document);
+        let own = if self.waiting && self.documents.is_empty() {
             Some(&self.document)
         } else {
             None
         };
-        papers
+        documents
             .chain(own)
             .filter_map(|document| document.rsplit('/').next())
             .collect()
@@ -358,9 +358,9 @@ impl DocumentJson {
 }
 
 json_structs! {
-    /// One of the papers about a debt.
+    /// One of the documents about a debt.
     #[derive(Clone)]
-    pub struct PaperJson {
+    pub struct DocumentSummaryJson {
         document: String,
         category: String,
         subtype?: Option<Subtype> as Option<String>,
@@ -374,17 +374,17 @@ json_structs! {
         waiting?: bool,
     }
 
-    /// What a further paper did to a bill.
+    /// What a further document did to a bill.
     #[derive(Clone)]
     pub struct BillChangeJson {
-        paper: PaperJson,
-        /// What the papers asked for until then, with fees and without payments.
+        document: DocumentSummaryJson,
+        /// What the documents asked for until then, with fees and without payments.
         before?: Option<String>,
         /// What they asked for with this one.
         after?: Option<String>,
-        /// The due day, if this paper changed it.
+        /// The due day, if this document changed it.
         due?: Option<String>,
-        /// The accounts to pay, if this paper changed them.
+        /// The accounts to pay, if this document changed them.
         iban?: Option<String>,
     }
 

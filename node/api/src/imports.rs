@@ -101,7 +101,7 @@ json_structs! {
         /// With `ask_number`: the columns of a table of contacts. Nothing was written then.
         columns?: Vec<ListColumnJson>,
         /// How many PDFs are kept as documents without being read as bills.
-        other_papers?: Option<u64>,
+        other_documents?: Option<u64>,
         /// How many files of an export went back to their records.
         originals?: Option<u64>,
         /// The command adds how many mails it read.
@@ -148,7 +148,7 @@ impl ImportedJson {
         }
         self.numbered = sum(self.numbered, more.numbered);
         self.originals = sum(self.originals, more.originals);
-        self.other_papers = sum(self.other_papers, more.other_papers);
+        self.other_documents = sum(self.other_documents, more.other_documents);
         self.mails = sum(self.mails, more.mails);
     }
 }

@@ -1,7 +1,7 @@
 //! The command `bills`, which lists bills and other documents, and acts on one of them.
 
 mod owed;
-mod paper;
+mod paper_bill;
 mod senders;
 
 use std::path::{Path, PathBuf};
@@ -65,7 +65,7 @@ pub struct DocumentsArgs {
 
 #[derive(Subcommand)]
 enum Action {
-    Add(paper::AddArgs),
+    Add(paper_bill::AddArgs),
     Show {
         document: String,
     },
@@ -152,7 +152,7 @@ async fn documents(session: &Session, args: DocumentsArgs) -> CliResult {
         return list(session, &args).await;
     };
     match action {
-        Action::Add(args) => paper::add(session, args).await,
+        Action::Add(args) => paper_bill::add(session, args).await,
         Action::Show { document } => show(session, &document).await,
         Action::Save { document, to } => save(session, &document, &to).await,
         Action::Correct { document, values } => correct(session, &document, *values).await,
@@ -233,7 +233,7 @@ async fn show(session: &Session, document: &str) -> CliResult {
     let bill = session.call_or_print_json(request).await?;
     print_properties(&detail_row(&bill))?;
 
-    if !bill.papers.is_empty() || !bill.payments.is_empty() {
+    if !bill.documents.is_empty() || !bill.payments.is_empty() {
         print("")?;
         show_table(table_from_rows(history_rows(&bill)))?;
     }
@@ -241,16 +241,16 @@ async fn show(session: &Session, document: &str) -> CliResult {
     print_warnings(&bill)
 }
 
-/// Prints one line for each paper that changed a bill.
+/// Prints one line for each document that changed a bill.
 fn print_changes(bill: &Worded<'_>) -> CliResult {
     if bill.changes.is_empty() {
         return Ok(());
     }
 
     let lines = bill.changes.iter().map(|change| {
-        let [paper, day, _] = bill.paper_words(&change.paper);
+        let [document, day, _] = bill.paper_words(&change.document);
         let changes = bill.change_messages(change).into_iter().map(translate);
-        [paper, day].into_iter().chain(changes).join(" · ")
+        [document, day].into_iter().chain(changes).join(" · ")
     });
     print(&format!("\n{}", lines.collect_vec().join("\n")))
 }
@@ -288,7 +288,10 @@ fn print_warnings(bill: &DocumentJson) -> CliResult {
         print(&format!("\n{lines}"))?;
     }
 
-    let duplicate_id = bill.maybe_part_of.as_ref().map(|paper| &paper.document);
+    let duplicate_id = bill
+        .maybe_part_of
+        .as_ref()
+        .map(|document| &document.document);
     let notes = [
         ("documents-warning-advice", bill.is_alarming()),
         ("documents-confirm-next", bill.is_alarming()),
@@ -360,13 +363,17 @@ fn detail_row(bill: &DocumentJson) -> Row {
     properties
 }
 
-/// The papers and payments of a bill, oldest first.
+/// The documents and payments of a bill, oldest first.
 fn history_rows(bill: &DocumentJson) -> Vec<Row> {
     let bill = Worded::new(bill, locale());
     let mut rows = Vec::new();
-    for paper in &bill.papers {
-        let id = short_id(&paper.document);
-        rows.push(history_row(paper.date.as_text(), bill.paper(paper), id));
+    for document in &bill.documents {
+        let id = short_id(&document.document);
+        rows.push(history_row(
+            document.date.as_text(),
+            bill.document(document),
+            id,
+        ));
     }
     for payment in &bill.payments {
         let words = bill.payment_words(payment);
@@ -381,7 +388,7 @@ fn history_rows(bill: &DocumentJson) -> Vec<Row> {
 fn history_row(date: &str, [what, _, amount]: [String; 3], id: &str) -> Row {
     row! {
         "documents-label-date" => date,
-        "documents-label-papers" => what,
+        "documents-label-documents" => what,
         "column-amount" => amount,
         "documents-label-id" => id,
     }

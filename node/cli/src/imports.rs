@@ -320,10 +320,10 @@ fn print_counts(args: &ImportArgs, answer: &ImportedJson) -> CliResult {
         print_message(msg!("files-returned", count))?;
     }
 
-    if let Some(count) = answer.other_papers
+    if let Some(count) = answer.other_documents
         && answer.new > 0
     {
-        print_message(msg!("import-other-papers", count))?;
+        print_message(msg!("import-other-documents", count))?;
     }
     Ok(())
 }

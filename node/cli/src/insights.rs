@@ -120,7 +120,7 @@ async fn search(session: &Session, args: SearchArgs) -> CliResult {
         .await
 }
 
-/// Maps the record of each paper whose sender is not confirmed to a name that says so, since its
+/// Maps the record of each document whose sender is not confirmed to a name that says so, since its
 /// own title is whatever the sender chose.
 async fn name_unconfirmed_senders(session: &Session) -> HashMap<String, String> {
     let mut names = HashMap::new();
@@ -136,8 +136,8 @@ async fn name_unconfirmed_senders(session: &Session) -> HashMap<String, String> 
             Standing::Unanswered => translate(msg!("search-unconfirmed", sender)),
             Standing::Scam => translate(msg!("senders-scam-from", address = sender)),
         };
-        let papers = bill.papers.iter().map(|paper| &paper.document);
-        for record in papers.chain([&bill.document]) {
+        let documents = bill.documents.iter().map(|document| &document.document);
+        for record in documents.chain([&bill.document]) {
             names.insert(record.clone(), name.clone());
         }
     }

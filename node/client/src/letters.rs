@@ -164,7 +164,7 @@ impl AnswerFiler<'_> {
     async fn read_file(&mut self, name: &str, bytes: Bytes) -> Result<(), ClientError> {
         // Its record would describe the file, and be taken for what the company holds about the
         // person.
-        if allod_formats::import::paper::is_pdf(&bytes) {
+        if allod_formats::import::document::is_pdf(&bytes) {
             return Ok(());
         }
 

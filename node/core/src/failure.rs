@@ -279,7 +279,7 @@ allod_protocol::refusals! {
     ImportTooLarge { bytes: Number, most: Number } = "node-import-too-large", Invalid;
     ImportTooManyRecords { most: Number } = "node-import-too-many-records", Invalid;
     ImportItemTooLarge { item: Number, most: Number } = "node-import-item-too-large", Invalid;
-    ImportPaperTooLarge { bytes: Number, most: Number } = "node-import-paper-too-large", Invalid;
+    ImportDocumentTooLarge { bytes: Number, most: Number } = "node-import-document-too-large", Invalid;
     ImportTooManyColumns { columns: Number, most: Number }
         = "node-import-too-many-columns", Invalid;
     /// The format is unknown. `looks_like` names the apparent file type.

@@ -20,6 +20,7 @@ pub mod confined;
 mod csv;
 mod detect;
 mod digest;
+pub mod document;
 mod drafts;
 mod edf;
 mod enedis;
@@ -36,7 +37,6 @@ mod names;
 mod ofx;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod opening;
-pub mod paper;
 mod power;
 mod qif;
 mod reasons;
@@ -143,8 +143,8 @@ pub struct Notes {
 pub enum ImportError {
     /// The file exceeds [`limits::FILE_MAX_BYTES`].
     TooLarge { bytes: usize },
-    /// A PDF or an invoice exceeds [`limits::PAPER_MAX_BYTES`].
-    PaperTooLarge { bytes: usize },
+    /// A PDF or an invoice exceeds [`limits::DOCUMENT_MAX_BYTES`].
+    DocumentTooLarge { bytes: usize },
     /// Too many records for one import.
     TooManyRecords,
     /// Reading was aborted. A reader returns this only for its own budget, and its caller fills in

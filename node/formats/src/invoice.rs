@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::{
-    import::paper::{iban, is_pdf},
+    import::document::{iban, is_pdf},
     text::plain,
 };
 

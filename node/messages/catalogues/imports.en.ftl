@@ -13,7 +13,7 @@ node-several-own-cards = Several contacts in this file could be you: { $fits }.
     .try = allod import FILE --me, with a file that contains only your own card
 node-import-too-large = The file is { $bytes } bytes. The limit is { $most }.
     .try = split the file, and import the parts one at a time
-node-import-paper-too-large = The document is { $bytes } bytes. The limit is { $most }.
+node-import-document-too-large = The document is { $bytes } bytes. The limit is { $most }.
     .try = scan it again at a lower resolution, or save it in several parts
 node-import-too-many-records = The file has more than { $most } records.
     .try = split the file, and import the parts one at a time
@@ -425,7 +425,7 @@ import-where = { $place ->
    *[further-on] further on
  }
 import-where-why = { $place }: { $why }
-import-other-papers = Allod found no bills in { $count } { $count ->
+import-other-documents = Allod found no bills in { $count } { $count ->
     [one] PDF
    *[other] PDFs
  }. To import payments from a bank statement, get it as a CSV file: allod import --how bank

@@ -13,7 +13,7 @@ node-several-own-cards = Plusieurs contacts de ce fichier pourraient être vous 
     .try = allod import FICHIER --me, avec un fichier qui ne contient que votre carte
 node-import-too-large = Le fichier fait { $bytes } octets. Le maximum est de { $most }.
     .try = découper le fichier, puis importer les parties une à une
-node-import-paper-too-large = Le document fait { $bytes } octets. Le maximum est de { $most }.
+node-import-document-too-large = Le document fait { $bytes } octets. Le maximum est de { $most }.
     .try = le numériser de nouveau à une résolution plus basse, ou l’enregistrer en plusieurs parties
 node-import-too-many-records = Le fichier contient plus de { $most } fiches.
     .try = découper le fichier, puis importer les parties une à une
@@ -423,7 +423,7 @@ import-where = { $place ->
    *[further-on] plus loin
  }
 import-where-why = { $place } : { $why }
-import-other-papers = Allod n’a trouvé aucune facture dans { $count } PDF. Pour les paiements d’un relevé, prenez son fichier CSV : allod import --how bank
+import-other-documents = Allod n’a trouvé aucune facture dans { $count } PDF. Pour les paiements d’un relevé, prenez son fichier CSV : allod import --how bank
 import-looks-like = { $looks_like ->
     [pdf] un PDF
     [zip] une archive ZIP ou un document de bureautique

@@ -4,8 +4,8 @@ use std::ops::Deref;
 
 use allod_api::{
     ACCOUNT_SEPARATOR, BillChangeJson, BillState, BillWarning, DOCUMENT_CATEGORIES,
-    DOCUMENT_FIELDS, DocumentCategory, DocumentJson, PaperJson, SettlingPaymentJson, Standing,
-    Subtype, Url,
+    DOCUMENT_FIELDS, DocumentCategory, DocumentJson, DocumentSummaryJson, SettlingPaymentJson,
+    Standing, Subtype, Url,
 };
 use allod_finance::days_between;
 use allod_formats::import::mail::{name_key, short_name_key};
@@ -139,31 +139,31 @@ impl<'w> Worded<'w> {
     }
 
     /// Works like [`Self::paper_words`], and labels a guessed amount as one.
-    pub fn paper(&self, paper: &PaperJson) -> [String; 3] {
-        let [name, day, amount] = self.paper_words(paper);
-        let is_guessed = paper.amount_guessed && paper.amount.is_some();
+    pub fn document(&self, document: &DocumentSummaryJson) -> [String; 3] {
+        let [name, day, amount] = self.paper_words(document);
+        let is_guessed = document.amount_guessed && document.amount.is_some();
         [name, day, self.label_guess(amount, is_guessed)]
     }
 
     /// Describes another document about the same debt in three texts: its type with its reference
     /// number, its date, and its amount.
-    pub fn paper_words(&self, paper: &PaperJson) -> [String; 3] {
-        let name = [self.sort(&paper.category, paper.subtype)]
+    pub fn paper_words(&self, document: &DocumentSummaryJson) -> [String; 3] {
+        let name = [self.sort(&document.category, document.subtype)]
             .into_iter()
-            .chain(paper.reference.as_deref().map(crate::plain));
-        let amount = paper
+            .chain(document.reference.as_deref().map(crate::plain));
+        let amount = document
             .amount
             .as_deref()
-            .map(|amount| self.money(amount, paper.currency.as_deref()));
+            .map(|amount| self.money(amount, document.currency.as_deref()));
         [
             name.collect_vec().join(" "),
-            self.day(paper.date.as_deref().unwrap_or_default()),
+            self.day(document.date.as_deref().unwrap_or_default()),
             amount.unwrap_or_default(),
         ]
     }
 
-    /// Describes a payment or a refund in three texts, as [`Self::paper`] does: which of the two it
-    /// is, its date, and its amount.
+    /// Describes a payment or a refund in three texts, as [`Self::document`] does: which of the two
+    /// it is, its date, and its amount.
     pub fn payment_words(&self, payment: &SettlingPaymentJson) -> [String; 3] {
         let id = if payment.amount.starts_with('-') {
             "documents-refund"
@@ -222,9 +222,9 @@ impl<'w> Worded<'w> {
 
         let credit_note = DocumentCategory::CreditNote.as_str();
         let is_credited = self
-            .papers
+            .documents
             .iter()
-            .any(|paper| paper.category == credit_note);
+            .any(|document| document.category == credit_note);
         let is_refunded = self
             .payments
             .last()
@@ -244,7 +244,7 @@ impl<'w> Worded<'w> {
         })
     }
 
-    /// Says what a further paper changed: the amount, the due day and the bank account.
+    /// Says what a further document changed: the amount, the due day and the bank account.
     pub fn change_messages(&self, change: &BillChangeJson) -> Vec<Message> {
         let money = |amount: &String| self.money(amount, self.currency.as_deref());
         let mut messages = Vec::new();

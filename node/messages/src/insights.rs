@@ -9,7 +9,7 @@ use allod_finance::contracts::{Contract, Rhythm};
 use rust_decimal::Decimal;
 
 /// Converts a detected contract to its JSON. What only the home knows is left empty: its record,
-/// its names, its papers, its corrections and its end.
+/// its names, its documents, its corrections and its end.
 pub fn contract_json(contract: &Contract) -> ContractJson {
     let (before, since) = contract
         .price_rise

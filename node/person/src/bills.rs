@@ -1,11 +1,11 @@
 //! Bills and other documents.
 //!
-//! A *paper* is one stored document, such as an invoice, a reminder or a credit note. A *debt*
-//! groups the papers about one bill, and is matched with payments to find what is left to pay.
+//! A *document* is one stored document, such as an invoice, a reminder or a credit note. A *debt*
+//! groups the documents about one bill, and is matched with payments to find what is left to pay.
 
 pub mod attachments;
 pub(crate) mod collected_statements;
-pub(crate) mod contract_paper;
+pub(crate) mod contract_document;
 mod corrections;
 mod debts;
 pub mod details;
@@ -13,7 +13,7 @@ pub mod document;
 mod fraud_warnings;
 pub mod listing;
 mod owed;
-pub mod paper;
+pub mod paper_bill;
 mod payment_history;
 mod payment_matching;
 mod quota;

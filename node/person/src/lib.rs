@@ -50,7 +50,7 @@ pub fn routes() -> Routes {
         bills::routes::routes(),
         bills::senders::routes(),
         bills::attachments::routes(),
-        bills::paper::routes(),
+        bills::paper_bill::routes(),
         buying::routes::routes(),
         collect::routes::routes(),
         companies::routes::routes(),

@@ -1,6 +1,6 @@
 //! Suggests values from confirmed bills: a customer number, a recipient, and the yearly use.
 //!
-//! A bill prints what its author likes. So only the papers of a confirmed sender are read, each
+//! A bill prints what its author likes. So only the documents of a confirmed sender are read, each
 //! value names its bill, and nothing is stored: a recipient counts once the person has seen it and
 //! added it to the register.
 
@@ -17,8 +17,8 @@ use allod_app::{
 use allod_formats::{
     address::Line,
     import::{
+        document::Details,
         mail::{is_no_reply, name_key},
-        paper::Details,
     },
 };
 use rust_decimal::{Decimal, prelude::ToPrimitive};
@@ -32,11 +32,12 @@ use crate::{
     companies::lookup,
 };
 
-/// How many of a company's papers are read. Nearly every bill repeats the number and the address.
-const COMPANY_PAPERS_MAX: usize = 6;
-/// How many papers are read for the yearly use, which may stand on one bill a year. A household
+/// How many of a company's documents are read. Nearly every bill repeats the number and the
+/// address.
+const COMPANY_DOCUMENTS_MAX: usize = 6;
+/// How many documents are read for the yearly use, which may stand on one bill a year. A household
 /// gets fewer in that time.
-const USAGE_PAPERS_MAX: usize = 300;
+const USAGE_DOCUMENTS_MAX: usize = 300;
 
 /// The route that suggests what a letter needs.
 pub fn routes() -> Routes {
@@ -51,68 +52,68 @@ async fn show_suggestions(api: Api, request: ShowSuggestions) -> Reply<Suggestio
         .await
 }
 
-/// One paper of a confirmed sender.
-struct ConfirmedPaper {
+/// One document of a confirmed sender.
+struct ConfirmedDocument {
     company_id: String,
     company: String,
-    paper: Document,
+    document: Document,
 }
 
-impl ConfirmedPaper {
+impl ConfirmedDocument {
     fn suggest(&self, value: String) -> SuggestionJson {
         SuggestionJson {
             value,
-            not_a_bill: self.paper.category == OTHER,
-            document: self.paper.id.clone(),
+            not_a_bill: self.document.category == OTHER,
+            document: self.document.id.clone(),
             company: self.company.clone(),
-            date: self.paper.day().map(Day::from),
+            date: self.document.day().map(Day::from),
         }
     }
 }
 
-/// The papers from which values may be suggested, newest first.
+/// The documents from which values may be suggested, newest first.
 pub struct ConfirmedBills {
-    papers: Vec<ConfirmedPaper>,
+    documents: Vec<ConfirmedDocument>,
     person: LetterSender,
 }
 
 impl ConfirmedBills {
-    /// Loads the papers of all confirmed senders, except those of suspect bills.
+    /// Loads the documents of all confirmed senders, except those of suspect bills.
     pub async fn load(api: &Api) -> Reply<Self> {
         let listing = load_listing(api).await?;
-        let mut papers = Vec::from_iter(listing.documents.iter().flat_map(confirmed_papers));
-        papers.sort_by_key(|confirmed| Reverse(confirmed.paper.day()));
+        let mut documents = Vec::from_iter(listing.documents.iter().flat_map(confirmed_documents));
+        documents.sort_by_key(|confirmed| Reverse(confirmed.document.day()));
         Ok(Self {
-            papers,
+            documents,
             person: load_sender(api).await?,
         })
     }
 
     /// Suggests what a letter to this company needs.
     pub async fn suggest_for(&self, api: &Api, company: &CompanyJson) -> Reply<SuggestionsJson> {
-        let mut papers: Vec<_> = self
-            .papers
+        let mut documents: Vec<_> = self
+            .documents
             .iter()
             .filter(|confirmed| company.ids.contains(&confirmed.company_id))
             .collect();
         // A yes to a peer's bills must not lead the company's letters to it.
-        papers.retain(|confirmed| match &confirmed.paper.origin {
+        documents.retain(|confirmed| match &confirmed.document.origin {
             DocumentOrigin::Shop(peer) => company.ids.contains(peer),
             _ => true,
         });
         // Anybody can write a file, so what the company itself sent comes first.
-        papers.sort_by_key(|confirmed| !confirmed.paper.has_proven_sender());
+        documents.sort_by_key(|confirmed| !confirmed.document.has_proven_sender());
 
         let mut found = SuggestionsJson::default();
-        for confirmed in papers.into_iter().take(COMPANY_PAPERS_MAX) {
+        for confirmed in documents.into_iter().take(COMPANY_DOCUMENTS_MAX) {
             let Details {
                 customer_number,
                 author_address,
                 author_email,
                 ..
-            } = load_details(api, &confirmed.paper).await?;
+            } = load_details(api, &confirmed.document).await?;
 
-            let sender = confirmed.paper.confirmed_sender();
+            let sender = confirmed.document.confirmed_sender();
             let own_mail = company
                 .mail
                 .iter()
@@ -134,8 +135,8 @@ impl ConfirmedBills {
 
     /// Suggests the electricity that the person uses in a year, in whole kWh.
     pub async fn suggest_yearly_kwh(&self, api: &Api) -> Reply<Option<(u32, SuggestionJson)>> {
-        for confirmed in self.papers.iter().take(USAGE_PAPERS_MAX) {
-            let printed = load_details(api, &confirmed.paper).await?.yearly_kwh;
+        for confirmed in self.documents.iter().take(USAGE_DOCUMENTS_MAX) {
+            let printed = load_details(api, &confirmed.document).await?.yearly_kwh;
             let kwh = printed
                 .and_then(|kwh| kwh.to_string().parse::<Decimal>().ok())
                 .and_then(|kwh| kwh.round().to_u32())
@@ -148,22 +149,22 @@ impl ConfirmedBills {
     }
 }
 
-fn confirmed_papers(listed: &ListedDocument) -> Vec<ConfirmedPaper> {
+fn confirmed_documents(listed: &ListedDocument) -> Vec<ConfirmedDocument> {
     let Some(company_id) = listed.confirmed_company() else {
         return Vec::new();
     };
 
-    let confirm = |paper: &Document| ConfirmedPaper {
+    let confirm = |document: &Document| ConfirmedDocument {
         company_id: company_id.to_owned(),
         company: listed.json.name().to_owned(),
-        paper: paper.clone(),
+        document: document.clone(),
     };
-    listed.confirmed_papers().map(confirm).collect()
+    listed.confirmed_documents().map(confirm).collect()
 }
 
-/// Whether a letter could go to an email address that a paper gives. A bill also prints addresses
-/// of the customer and of a mediator, so one that came by mail counts only with an address of its
-/// own `sender`, which is a domain or a whole address.
+/// Whether a letter could go to an email address that a document gives. A bill also prints
+/// addresses of the customer and of a mediator, so one that came by mail counts only with an
+/// address of its own `sender`, which is a domain or a whole address.
 fn is_recipient(email: &str, sender: Option<&str>, own_email: &str) -> bool {
     let email = email.to_lowercase();
     let Some((_, host)) = email.split_once('@') else {

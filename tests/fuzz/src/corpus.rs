@@ -39,7 +39,7 @@ const TARGETS: &[(&str, Target)] = &[
     ("mt940", files::mt940),
     ("camt", files::camt),
     ("espi", files::espi),
-    ("paper", files::paper),
+    ("document", files::document),
     ("xlsx", files::xlsx),
     ("exports", files::exports),
     ("health", files::health),

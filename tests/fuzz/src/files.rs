@@ -110,22 +110,22 @@ pub fn json(bytes: &[u8]) {
 
 /// Invoices in XML, and the text of a PDF. The PDF parser itself is known to fail, which is why it
 /// runs in a sandbox.
-pub fn paper(bytes: &[u8]) {
+pub fn document(bytes: &[u8]) {
     if !bytes.windows(4).any(|four| four == b"%PDF") {
         imported(bytes, Some(Format::Cii), "bill.xml", "document");
     }
-    let guess = import::paper::guess(&String::from_utf8_lossy(bytes));
+    let guess = import::document::guess(&String::from_utf8_lossy(bytes));
     assert!(!guess.is_exact, "a guess passes for exact");
 
     // The node itself runs these on a stored text and on a subject.
     let text = String::from_utf8_lossy(bytes);
-    let details = import::paper::Details::guess(&text, text.split_whitespace().next());
+    let details = import::document::Details::guess(&text, text.split_whitespace().next());
     assert!(details.author_email.is_none_or(|email| email.contains('@')));
     assert!(
-        !import::paper::looks_like_bill(&text, false)
-            || import::paper::looks_like_bill(&text, true)
+        !import::document::looks_like_bill(&text, false)
+            || import::document::looks_like_bill(&text, true)
     );
-    assert!(!import::paper::is_named_like_invoice(&text) || text.contains('.'));
+    assert!(!import::document::is_named_like_invoice(&text) || text.contains('.'));
 }
 
 /// Makes a target for each of these readers.
@@ -262,10 +262,11 @@ pub fn reply(bytes: &[u8]) {
         }));
     }
 
-    let unwrapped = import::paper::mail::Unwrapped::parse(bytes);
-    let received = import::paper::mail::receive(import::paper::mail::UNWRAP_JOB.replay(bytes, b""));
+    let unwrapped = import::document::mail::Unwrapped::parse(bytes);
+    let received =
+        import::document::mail::receive(import::document::mail::UNWRAP_JOB.replay(bytes, b""));
     for all in std::iter::once(unwrapped).chain(received) {
-        assert!(all.files.len() <= import::paper::mail::FILES_MAX && !all.reading.is_exact);
+        assert!(all.files.len() <= import::document::mail::FILES_MAX && !all.reading.is_exact);
         assert!(
             all.reading
                 .fields("")

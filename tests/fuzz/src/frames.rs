@@ -3,16 +3,16 @@
 use allod_core::failure::Failure;
 use allod_formats::import::{
     confined::{self, RECORDS},
+    document::{self, DOCUMENT_JOB, DocumentFile},
     mail::{HEADERS_JOB, HeaderReader},
     opening::{self, OPEN_JOB, Opened},
-    paper::{self, PAPER_JOB, Paper},
 };
 use allod_protocol::model::limits::FIELDS_PER_RECORD_MAX;
 
 /// The file of which the child may ask for parts.
 const FILE: &[u8] = b"Date;Label;Amount\n2024-01-15;Rent;-26,99\n";
 
-/// The streams about records, a paper, an archive or mail. Whatever the node accepts keeps the
+/// The streams about records, a document, an archive or mail. Whatever the node accepts keeps the
 /// limits of records.
 pub fn frames(bytes: &[u8]) {
     match confined::receive(RECORDS.replay(bytes, FILE), FILE.len()) {
@@ -51,16 +51,16 @@ pub fn frames(bytes: &[u8]) {
         assert!(heads.len() == 1 && !heads[0].subject.contains(char::is_control));
     }
 
-    if let Ok(Some((format, reading))) = paper::receive(PAPER_JOB.replay(bytes, FILE)) {
-        let paper = Paper {
-            original: paper::fingerprint(FILE),
+    if let Ok(Some((format, reading))) = document::receive(DOCUMENT_JOB.replay(bytes, FILE)) {
+        let document = DocumentFile {
+            original: document::fingerprint(FILE),
             size_bytes: 1,
             file_name: String::new(),
             format,
             content: reading,
         };
         assert!(
-            paper
+            document
                 .fields()
                 .into_iter()
                 .all(|(_, value)| value.validated().is_ok())

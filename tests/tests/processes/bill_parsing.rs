@@ -4,7 +4,7 @@ use std::fs;
 
 use allod_formats::import::{
     self, Format, Hints, ImportError,
-    paper::{self, PAPER_JOB, PAPER_MAX_BYTES},
+    document::{self, DOCUMENT_JOB, DOCUMENT_MAX_BYTES},
 };
 use allod_harness::{Engine, World};
 use allod_platform::sandbox::encode_frames;
@@ -41,7 +41,7 @@ fn read(bytes: &[u8], names: &[&str]) -> String {
     let read = import::read(bytes, Hints::new("mail/scan 1.dat", None, None)).unwrap();
     assert_eq!(
         read.records[0].record,
-        paper::record_path_for(&paper::fingerprint(bytes))
+        document::record_path_for(&document::fingerprint(bytes))
     );
 
     let value = |name: &&str| {
@@ -151,8 +151,8 @@ fn only_the_total_of_one_whole_invoice_counts() {
     let refusal = |bytes: &[u8]| import::read(bytes, Hints::default()).unwrap_err();
     assert!(matches!(refusal(cut), ImportError::NothingFound { .. }));
     assert!(matches!(
-        refusal(&[&b"%PDF"[..], &vec![0; PAPER_MAX_BYTES]].concat()),
-        ImportError::PaperTooLarge { .. }
+        refusal(&[&b"%PDF"[..], &vec![0; DOCUMENT_MAX_BYTES]].concat()),
+        ImportError::DocumentTooLarge { .. }
     ));
 }
 
@@ -181,7 +181,7 @@ fn the_node_takes_no_malformed_value_from_a_child() {
         "direct_debit": false, "is_exact": true, "is_sign_guessed": false, "text": "\u{202e}tea",
     }]);
     let frames = encode_frames(&[lie.to_string().as_bytes(), b"no reading"]);
-    let (format, kept) = paper::receive(PAPER_JOB.replay(&frames, b""))
+    let (format, kept) = document::receive(DOCUMENT_JOB.replay(&frames, b""))
         .unwrap()
         .unwrap();
     assert!(
@@ -199,7 +199,7 @@ fn the_node_takes_no_malformed_value_from_a_child() {
 fn hostile_pdfs_are_kept_and_stop_no_other_file() {
     let world = World::new(Engine::Sled);
     let ana = world.home("ana", "person").started();
-    let folder = world.directory().join("papers");
+    let folder = world.directory().join("documents");
     let bills = [
         ("exact-bomb.pdf", sample_bills::bomb(&[&bill().cii()])),
         ("z.pdf", bill().plain_pdf()),

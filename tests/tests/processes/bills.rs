@@ -3,7 +3,7 @@
 
 mod debts;
 mod owed;
-mod paper;
+mod paper_bill;
 mod senders;
 mod suggestions;
 

@@ -3,7 +3,7 @@
 
 use std::{fs, process::Command};
 
-use allod_formats::import::paper::{fingerprint, record_path_for};
+use allod_formats::import::document::{fingerprint, record_path_for};
 use allod_harness::{Engine, Node, World, control, http::Http, pair, raw_store, until};
 use allod_protocol::{record::files::PART_BYTES, step::table::Table};
 use allod_tests::sample_bills::{self, Invoice};

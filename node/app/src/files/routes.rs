@@ -4,7 +4,7 @@ use allod_api::{
     DownloadFile, FILE_NAME_HEADER, INVOICE_KIND, StoredFileJson, UploadFile, safe_name_for,
 };
 use allod_core::failure::NodeRefusal;
-use allod_formats::{import::paper, invoice::ORIGINAL_FIELDS};
+use allod_formats::{import::document, invoice::ORIGINAL_FIELDS};
 use allod_protocol::{
     model::value::{Scalar, Value},
     sharing::gift,
@@ -99,7 +99,11 @@ async fn download_invoice_original(api: &Api, id: &str) -> Reply<Response> {
         .ok_or(NodeRefusal::NoFile {})?
         .to_string();
     let stem = name.rsplit_once('.').map_or(&*name, |(stem, _)| stem);
-    let extension = if paper::is_pdf(&bytes) { "pdf" } else { "xml" };
+    let extension = if document::is_pdf(&bytes) {
+        "pdf"
+    } else {
+        "xml"
+    };
     let name = safe_name_for(&format!("{stem}.{extension}"), &bytes);
     Ok((download_headers(&name, bytes.len() as u64), bytes).into_response())
 }

@@ -57,15 +57,15 @@ pub(super) async fn list_invoices(api: Api, _: ListInvoices) -> Reply<Items<Invo
         let mut invoices = Vec::new();
         for decision in &decisions {
             let records = index.list_gifts(decision.giver, INVOICE_KIND, &FIELDS, PER_COMPANY_MAX);
-            let papers = records.iter().map(|(record, fields)| {
-                let mut paper = Paper::new(decision, record, fields);
-                paper.arrived = index.first_written_at(record);
-                let added = &mut paper.json.added_later;
+            let documents = records.iter().map(|(record, fields)| {
+                let mut document = Document::new(decision, record, fields);
+                document.arrived = index.first_written_at(record);
+                let added = &mut document.json.added_later;
                 *added = index.fields_given_after(record, "number");
                 added.retain(|field| DEMAND_FIELDS.contains(&field.as_str()));
-                paper
+                document
             });
-            invoices.extend(describe_all(papers.collect()));
+            invoices.extend(describe_all(documents.collect()));
         }
         invoices
     })
@@ -80,7 +80,7 @@ pub(super) async fn list_invoices(api: Api, _: ListInvoices) -> Reply<Items<Invo
 }
 
 /// One invoice, with the numbers by which it is settled against the others of its sender.
-struct Paper {
+struct Document {
     json: InvoiceJson,
     /// What it asks for by itself, or `None` if its amount is missing.
     balance: Option<Decimal>,
@@ -92,7 +92,7 @@ struct Paper {
     arrived: Option<Timestamp>,
 }
 
-impl Paper {
+impl Document {
     fn new(sender: &Decision, record: &str, fields: &Json) -> Self {
         let text = |name| {
             let text = plain(&text_in(fields, name));
@@ -133,7 +133,14 @@ impl Paper {
 
     /// Whether both seem to be versions of one invoice, or of one credit note.
     fn is_version_of(&self, other: &Self) -> bool {
-        let day = |paper: &Self| paper.json.date.as_ref()?.parse::<jiff::civil::Date>().ok();
+        let day = |document: &Self| {
+            document
+                .json
+                .date
+                .as_ref()?
+                .parse::<jiff::civil::Date>()
+                .ok()
+        };
         self.json.number == other.json.number
             && self.is_credit == other.is_credit
             && day(self)
@@ -160,59 +167,60 @@ impl Paper {
 
 /// Describes the invoices of one sender, after its corrections and credit notes. A record without a
 /// number is none, since its sender can still change it.
-fn describe_all(mut papers: Vec<Paper>) -> Vec<InvoiceJson> {
-    papers.retain(|paper| !paper.json.number.is_empty());
+fn describe_all(mut documents: Vec<Document>) -> Vec<InvoiceJson> {
+    documents.retain(|document| !document.json.number.is_empty());
 
     // A sender chooses dates and ids, so the first to arrive counts, or else the lowest.
-    for index in 0..papers.len() {
-        let rank = |index: usize| (papers[index].arrived, papers[index].balance, index);
-        let is_repeated = (0..papers.len())
-            .any(|other| rank(other) < rank(index) && papers[index].is_version_of(&papers[other]));
-        papers[index].is_repeated = is_repeated;
+    for index in 0..documents.len() {
+        let rank = |index: usize| (documents[index].arrived, documents[index].balance, index);
+        let is_repeated = (0..documents.len()).any(|other| {
+            rank(other) < rank(index) && documents[index].is_version_of(&documents[other])
+        });
+        documents[index].is_repeated = is_repeated;
     }
 
-    let targets: Vec<Option<usize>> = (0..papers.len())
-        .map(|index| find_target(&papers, index))
+    let targets: Vec<Option<usize>> = (0..documents.len())
+        .map(|index| find_target(&documents, index))
         .collect();
 
     for (index, target) in targets.iter().enumerate() {
         let Some(target) = *target else { continue };
-        if papers[index].is_credit {
+        if documents[index].is_credit {
             continue;
         }
-        papers[target].is_replaced = true;
+        documents[target].is_replaced = true;
 
         // A sender could make its corrections refer to each other in a circle.
         let earlier = std::iter::successors(Some(target), |earlier| targets[*earlier]);
         let mut earlier = earlier.take(targets.len());
-        if let Some(paid) = earlier.find(|earlier| papers[*earlier].is_marked_paid) {
-            let paid = papers[paid].balance.unwrap_or_default();
-            papers[index].left = papers[index].left.map(|left| left - paid);
+        if let Some(paid) = earlier.find(|earlier| documents[*earlier].is_marked_paid) {
+            let paid = documents[paid].balance.unwrap_or_default();
+            documents[index].left = documents[index].left.map(|left| left - paid);
         }
     }
 
     for (index, target) in targets.iter().enumerate() {
         let Some(target) = *target else { continue };
-        let is_open = !papers[target].is_marked_paid && !papers[target].is_replaced;
-        if let (Some(credit), Some(owed)) = (papers[index].left, papers[target].left)
-            && papers[index].is_credit
+        let is_open = !documents[target].is_marked_paid && !documents[target].is_replaced;
+        if let (Some(credit), Some(owed)) = (documents[index].left, documents[target].left)
+            && documents[index].is_credit
             && is_open
         {
             let used = owed.min(-credit).max(Decimal::ZERO);
-            papers[target].left = Some(owed - used);
-            papers[index].left = Some(credit + used);
+            documents[target].left = Some(owed - used);
+            documents[index].left = Some(credit + used);
         }
     }
-    papers.into_iter().map(Paper::into_json).collect()
+    documents.into_iter().map(Document::into_json).collect()
 }
 
 /// The index of the invoice that the one at `index` replaces or credits.
-fn find_target(papers: &[Paper], index: usize) -> Option<usize> {
-    let own = &papers[index].json;
-    if papers[index].is_repeated || own.refers_to.is_empty() || own.refers_to == own.number {
+fn find_target(documents: &[Document], index: usize) -> Option<usize> {
+    let own = &documents[index].json;
+    if documents[index].is_repeated || own.refers_to.is_empty() || own.refers_to == own.number {
         return None;
     }
-    papers.iter().position(|other| {
+    documents.iter().position(|other| {
         other.json.number == own.refers_to
             && other.json.currency == own.currency
             && !other.is_credit
@@ -254,14 +262,14 @@ mod tests {
             (format!("invoice/{number}"), fields)
         }));
 
-        let papers = records
+        let documents = records
             .iter()
             .zip((0..100).rev())
-            .map(|((record, fields), millis)| Paper {
+            .map(|((record, fields), millis)| Document {
                 arrived: Some(Timestamp::from_millis(millis)),
-                ..Paper::new(&sender, record, fields)
+                ..Document::new(&sender, record, fields)
             });
-        describe_all(papers.collect())
+        describe_all(documents.collect())
             .into_iter()
             .map(|invoice| format!("{:?} {}", invoice.state, invoice.left.unwrap_or_default()))
             .collect()

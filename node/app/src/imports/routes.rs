@@ -43,7 +43,7 @@ use allod_protocol::{
 
 use self::writing::append_held_back;
 pub use self::{
-    contradictions::find_contradiction, originals::is_other_paper, writing::ImportWriter,
+    contradictions::find_contradiction, originals::is_other_document, writing::ImportWriter,
 };
 use super::{health, mailed::MailImports};
 use crate::{
@@ -159,7 +159,7 @@ async fn import_file(api: Api, file: BufferedBody, request: ImportFile) -> Reply
 
     let kinds = records.kinds();
     // The answer counts this file if it is a document, but neither a bill nor a credit note.
-    let other_papers = originals::is_other_paper(format, &records).then_some(1);
+    let other_documents = originals::is_other_document(format, &records).then_some(1);
     if from.is_some() {
         reject_foreign_export(format, &kinds)?;
         if !yes && would_disclose(&api, &kinds).await? {
@@ -198,7 +198,7 @@ async fn import_file(api: Api, file: BufferedBody, request: ImportFile) -> Reply
     let imported = match original {
         Some(original) => {
             writer
-                .write_paper(&api, format, records, original.as_ref())
+                .write_document(&api, format, records, original.as_ref())
                 .await?
         }
         None => {
@@ -226,7 +226,7 @@ async fn import_file(api: Api, file: BufferedBody, request: ImportFile) -> Reply
         table,
         skipped,
         numbered,
-        other_papers,
+        other_documents,
         ..imported
     })
 }

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use allod_api::{
     LetOthersReach, ListOfKind, Operation, ReadHistory, Route, RunQuery, Search, SetReach,
 };
-use allod_formats::import::paper::iban;
+use allod_formats::import::document::iban;
 use allod_protocol::{
     model::refusal::Code,
     sharing::{audit, staff::CheckAccounts},

@@ -2,7 +2,7 @@
 
 use allod_formats::import::{
     ImportError, LooksLike, Skipped,
-    limits::{COLUMNS_MAX, FILE_MAX_BYTES, JSON_ITEM_MAX_BYTES, PAPER_MAX_BYTES, RECORDS_MAX},
+    limits::{COLUMNS_MAX, DOCUMENT_MAX_BYTES, FILE_MAX_BYTES, JSON_ITEM_MAX_BYTES, RECORDS_MAX},
 };
 use allod_platform::sandbox::Stopped;
 
@@ -30,9 +30,9 @@ impl From<ImportError> for Failure {
                 bytes: bytes as u64,
                 most: FILE_MAX_BYTES as u64,
             },
-            ImportError::PaperTooLarge { bytes } => NodeRefusal::ImportPaperTooLarge {
+            ImportError::DocumentTooLarge { bytes } => NodeRefusal::ImportDocumentTooLarge {
                 bytes: bytes as u64,
-                most: PAPER_MAX_BYTES as u64,
+                most: DOCUMENT_MAX_BYTES as u64,
             },
             ImportError::TooManyRecords => NodeRefusal::ImportTooManyRecords {
                 most: RECORDS_MAX as u64,

@@ -16,11 +16,11 @@ use serde::Deserialize;
 use super::{
     EncodedImport, Format, Hints, ImportError, Records, TableMap, TableMaps,
     budget::Budget,
+    document,
     limits::{
         FILE_MAX_BYTES, LABEL_MAX_BYTES, OUTCOME_MAX_BYTES, READER_LIMITS, WORD_MAX_BYTES,
         WORDS_MAX,
     },
-    paper,
 };
 
 /// The most bytes of one record's frame. No record is larger than the largest file.
@@ -44,9 +44,9 @@ pub fn read(bytes: impl AsRef<[u8]>, hints: Hints<'_>) -> Result<EncodedImport, 
     // A PDF gets the narrower limits of its own job, and is kept even if it kills that child.
     if hints.about.is_none()
         && hints.format.is_none_or(Format::is_document)
-        && paper::is_pdf(bytes.as_ref())
+        && document::is_pdf(bytes.as_ref())
     {
-        return paper::import_confined(bytes.as_ref(), &hints);
+        return document::import_confined(bytes.as_ref(), &hints);
     }
 
     // The child can't look up the system's zone.
@@ -223,7 +223,7 @@ mod tests {
     #[test]
     fn a_child_reads_what_the_reader_itself_reads() {
         const NAME: &str = "import::confined::tests::a_child_reads_what_the_reader_itself_reads";
-        allod_platform::sandbox::start_children_as_test(NAME, &[&RECORDS, &paper::PAPER_JOB]);
+        allod_platform::sandbox::start_children_as_test(NAME, &[&RECORDS, &document::DOCUMENT_JOB]);
         for bytes in [
             TABLE,
             EVENT,

@@ -5,7 +5,7 @@ use std::{io::Cursor, path::Path};
 use zip::ZipArchive;
 
 use super::{
-    Format, LooksLike, limits::SNIFF_MAX_BYTES, paper, signature::detect_signature, text, vcard,
+    Format, LooksLike, document, limits::SNIFF_MAX_BYTES, signature::detect_signature, text, vcard,
 };
 
 /// The part that makes a ZIP archive a workbook.
@@ -16,7 +16,7 @@ pub(super) fn detect_format(bytes: &[u8], name: &str) -> Result<Format, LooksLik
     if super::health::is_condensed(bytes) {
         return Ok(Format::AppleHealth);
     }
-    if paper::is_pdf(bytes) {
+    if document::is_pdf(bytes) {
         return Ok(Format::Pdf);
     }
 

@@ -7,8 +7,8 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    EncodedImport, Hints, ImportError, amazon, calendar, camt, csv, edf, enedis, google_contacts,
-    green_button, health, json, mt940, ofx, paper, qif, vcard, xlsx,
+    EncodedImport, Hints, ImportError, amazon, calendar, camt, csv, document, edf, enedis,
+    google_contacts, green_button, health, json, mt940, ofx, qif, vcard, xlsx,
 };
 
 /// Each line is `Variant = name, detector, reader, export instructions;`.
@@ -79,11 +79,11 @@ formats! {
     /// Amazon's history of orders.
     Amazon = "amazon", amazon::recognises, amazon::read, Some("orders");
     /// Any PDF, with or without an invoice in XML inside. It is detected by its first bytes.
-    Pdf = "pdf", never, paper::import, None;
+    Pdf = "pdf", never, document::import, None;
     /// An invoice: UN/CEFACT Cross Industry Invoice, or ZUGFeRD 1.
-    Cii = "cii", paper::is_cii, paper::import, None;
+    Cii = "cii", document::is_cii, document::import, None;
     /// An invoice or a credit note: OASIS UBL 2.
-    Ubl = "ubl", paper::is_ubl, paper::import, None;
+    Ubl = "ubl", document::is_ubl, document::import, None;
     /// A workbook, whose sheets are read as tables. It is detected by its ZIP members.
     Xlsx = "xlsx", never, xlsx::read, Some("bank");
     /// Any other table.

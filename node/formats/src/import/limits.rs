@@ -78,10 +78,10 @@ pub(crate) const HEALTH_DAYS_MAX: usize = 250_000;
 /// The most sources of a health export, and the most lists that are named as left out. HealthKit
 /// has about 200 types.
 pub(crate) const HEALTH_NAMES_MAX: usize = 1_000;
-/// The largest bill or other paper, enough for a long contract from a scanner.
-pub const PAPER_MAX_BYTES: usize = 32 * 1024 * 1024;
-/// The text of a paper that is kept for search, about twenty full pages.
-pub(crate) const PAPER_TEXT_MAX_BYTES: usize = 64 * 1024;
+/// The largest bill or other document, enough for a long contract from a scanner.
+pub const DOCUMENT_MAX_BYTES: usize = 32 * 1024 * 1024;
+/// The text of a document that is kept for search, about twenty full pages.
+pub(crate) const DOCUMENT_TEXT_MAX_BYTES: usize = 64 * 1024;
 /// The most pages of a PDF whose text is read. A bill has its total long before.
 pub(crate) const PAGES_MAX: usize = 50;
 /// The most letters of one page. Small print has 20,000.
@@ -100,6 +100,6 @@ pub(crate) const PRODUCED_BYTES: Allowance = Allowance {
 /// The files of a collected archive together get the budget of one file of this many times the
 /// archive's size.
 pub(crate) const COLLECTED_RATIO_MAX: u64 = 4;
-/// The papers of a collected archive may take this much in any case, since invoices in XML shrink
-/// far more than that.
+/// The documents of a collected archive may take this much in any case, since invoices in XML
+/// shrink far more than that.
 pub(crate) const COLLECTED_ORIGINALS_BYTES: u64 = MIB;

@@ -178,8 +178,8 @@ fn an_exception_is_no_version_and_a_shared_uid_loses_no_event() {
     );
     assert_eq!((series.records.len(), reasons(&series)), (2, vec![]));
 
-    let bins = calendar(&["UID:1|SUMMARY:Glass", "UID:1|SUMMARY:Paper"], "");
-    assert_eq!(rows(&bins, "title"), ["Glass", "Paper"]);
+    let bins = calendar(&["UID:1|SUMMARY:Glass", "UID:1|SUMMARY:Document"], "");
+    assert_eq!(rows(&bins, "title"), ["Glass", "Document"]);
     assert!(
         bins.records
             .iter()

@@ -5,7 +5,7 @@ mod bill_screen;
 mod correction;
 mod debt;
 pub(crate) mod news;
-pub(crate) mod paper;
+pub(crate) mod paper_bill;
 mod questions;
 mod senders;
 mod table;
@@ -45,7 +45,7 @@ pub fn routes() -> Routes {
         .post("/documents/{id}/paid", bill_screen::mark_paid)
         .post("/documents/{id}/due", bill_screen::set_due_day)
         .post("/documents/{id}/join", debt::join)
-        .merge([paper::routes, questions::routes, senders::routes])
+        .merge([paper_bill::routes, questions::routes, senders::routes])
 }
 
 /// The tabs of the list.
@@ -113,7 +113,7 @@ async fn show_list(context: PageContext, query: FormData) -> PageResult {
     let view = View::from_query(&query);
 
     context.screen(Tab::Bills, "documents-place").show(html! {
-        (PageHeader::new("documents-place").action(secondary_button_to(paper::PATH, "paper-bill-add")))
+        (PageHeader::new("documents-place").action(secondary_button_to(paper_bill::PATH, "paper-bill-add")))
         @if bills.is_empty() {
             (card(empty_state(Icon::Bill, "documents-empty", button_to("/mail", "page-mail-account-add"))))
         } @else {

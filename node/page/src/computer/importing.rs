@@ -28,7 +28,7 @@ use http_body_util::{BodyExt, Full};
 use maud::{Markup, Render, html};
 
 use crate::{
-    computer::{bills::paper, collected_folders, mail_accounts},
+    computer::{bills::paper_bill, collected_folders, mail_accounts},
     framework::{
         FormData, PageContext, PageError, PageResult, Routes, Select, Tab, Topic, bdi, get,
         is_refusal, labelled_control, locked, parts::*, redirect,
@@ -333,8 +333,8 @@ async fn import_possible_bill(
         import_file(context, request, name, bytes.clone()).await?
     };
 
-    if is_photo || matches!(&outcome.read, Ok(answer) if answer.other_papers.is_some()) {
-        outcome.bill_form = paper::hold_for_form(context, &outcome.name, bytes);
+    if is_photo || matches!(&outcome.read, Ok(answer) if answer.other_documents.is_some()) {
+        outcome.bill_form = paper_bill::hold_for_form(context, &outcome.name, bytes);
     }
     Ok(outcome)
 }

@@ -5,7 +5,7 @@ use allod_api::{
     AddLogin, AuditJson, CloseStaffPage, ListAudit, ListCustomers, ListStaff, LoginJson,
     OpenStaffPage, RemoveLogin, ShowStaffPage, StaffPageJson, Url, Word,
 };
-use allod_formats::import::paper::iban;
+use allod_formats::import::document::iban;
 use allod_messages::customers::petname_text;
 use allod_messages::customers::purpose_name;
 use allod_protocol::{

@@ -29,8 +29,8 @@ use allod_app::{
 };
 use allod_core::{computer::blocking, failure::Failure};
 use allod_formats::import::{
+    document::{self, Category, DocumentContent, DocumentFile, Subtype},
     mail::Sender,
-    paper::{self, Category, Paper, PaperContent, Subtype},
 };
 use allod_protocol::{
     model::{
@@ -119,9 +119,9 @@ pub struct SourceMail<'m> {
 /// A document that came by mail.
 pub enum MailedDocument {
     /// An attachment, parsed and with its bytes.
-    File(Paper, Vec<u8>),
+    File(DocumentFile, Vec<u8>),
     /// The mail's own text.
-    Body(PaperContent),
+    Body(DocumentContent),
 }
 
 /// Parses an attachment in the sandbox. Returns `None` unless it is a PDF or an invoice.
@@ -129,8 +129,8 @@ pub enum MailedDocument {
 /// # Errors
 /// Fails if the sandbox can't run. No file causes an error by its content.
 pub async fn parse_attachment(name: String, bytes: Vec<u8>) -> Reply<Option<MailedDocument>> {
-    let parse = move || match paper::read(&bytes, &name) {
-        Ok(paper) => Ok(paper.map(|paper| MailedDocument::File(paper, bytes))),
+    let parse = move || match document::read(&bytes, &name) {
+        Ok(document) => Ok(document.map(|document| MailedDocument::File(document, bytes))),
         Err(stopped) => Err(Failure::from_stopped_reader(stopped, &safe_name(&name))),
     };
     blocking(parse).await
@@ -138,14 +138,14 @@ pub async fn parse_attachment(name: String, bytes: Vec<u8>) -> Reply<Option<Mail
 
 impl MailedDocument {
     /// The values that were extracted from the document.
-    pub fn content(&self) -> &PaperContent {
-        let (Self::File(Paper { content, .. }, _) | Self::Body(content)) = self;
+    pub fn content(&self) -> &DocumentContent {
+        let (Self::File(DocumentFile { content, .. }, _) | Self::Body(content)) = self;
         content
     }
 
-    pub fn content_mut(&mut self) -> &mut PaperContent {
+    pub fn content_mut(&mut self) -> &mut DocumentContent {
         match self {
-            Self::File(Paper { content, .. }, _) | Self::Body(content) => content,
+            Self::File(DocumentFile { content, .. }, _) | Self::Body(content) => content,
         }
     }
 
@@ -156,10 +156,10 @@ impl MailedDocument {
 
     /// A placeholder for a mail that may hold a bill which could not be parsed.
     pub fn unparsed(text: String) -> Self {
-        Self::Body(PaperContent {
+        Self::Body(DocumentContent {
             subtype: Some(Subtype::Unread),
             text,
-            ..PaperContent::default()
+            ..DocumentContent::default()
         })
     }
 }
@@ -182,13 +182,13 @@ pub async fn import_document(
     let (last_arrival_millis, quota) = &mut *guard;
 
     let (mut original, mut item, size) = match &content {
-        MailedDocument::File(paper, _) => (
-            paper.original.clone(),
-            paper.to_import_item(),
-            paper.size_bytes,
+        MailedDocument::File(document, _) => (
+            document.original.clone(),
+            document.to_import_item(),
+            document.size_bytes,
         ),
         MailedDocument::Body(body) => {
-            let body_fingerprint = paper::fingerprint(
+            let body_fingerprint = document::fingerprint(
                 format!("mail {} {digest} {}", sender.sender, body.text).as_bytes(),
             );
             let title = if subject.is_empty() {
@@ -197,7 +197,7 @@ pub async fn import_document(
                 subject
             };
             let mut item = ImportItem::new(
-                paper::record_path_for(&body_fingerprint),
+                document::record_path_for(&body_fingerprint),
                 body.fields(title),
             );
             item.identity.source_id = Some(format!("sha256:{body_fingerprint}"));
@@ -208,13 +208,13 @@ pub async fn import_document(
     // Whoever sends a company's file first must not make it theirs, so another confirmed sender's
     // copy is kept too.
     if sender.proven && came_from_other_sender(api, &item.record, &sender.sender).await? {
-        original = paper::fingerprint(format!("{original} {}", sender.sender).as_bytes());
-        item.record = paper::record_path_for(&original);
+        original = document::fingerprint(format!("{original} {}", sender.sender).as_bytes());
+        item.record = document::record_path_for(&original);
         item.identity.source_id = Some(format!("sha256:{original}"));
     }
 
     let seen_digest = short_digest(original.as_bytes());
-    let record = paper::record_path_for(&original);
+    let record = document::record_path_for(&original);
     if api
         .load_row::<SeenFiles>()
         .await?
@@ -246,8 +246,8 @@ pub async fn import_document(
     {
         let all = listing::load_listing(api).await?;
         let documents = Vec::from_iter(all.documents.iter().flat_map(|listed| {
-            let papers = listed.papers.iter();
-            papers.map(move |paper| (paper.clone(), listed.is_trusted))
+            let documents = listed.documents.iter();
+            documents.map(move |document| (document.clone(), listed.is_trusted))
         }));
         if !quota
             .insert(Quota::from_documents(&documents))
@@ -301,8 +301,8 @@ pub async fn import_document(
 
     // The file is deleted unless this guard or a record names it.
     let _file = match &content {
-        MailedDocument::File(paper, bytes) => {
-            Some(files::store_file(api, &paper.file_name, bytes).await?)
+        MailedDocument::File(document, bytes) => {
+            Some(files::store_file(api, &document.file_name, bytes).await?)
         }
         MailedDocument::Body(_) => None,
     };

@@ -1,4 +1,4 @@
-//! The person's changes to documents: correcting values, joining papers, and marking a bill as
+//! The person's changes to documents: correcting values, joining documents, and marking a bill as
 //! paid.
 
 use allod_api::{CorrectDocument, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS};
@@ -99,9 +99,9 @@ pub async fn mark_paid(api: &Api, bill: &ListedDocument, payment: Option<String>
         None => PAID_BY_HAND.to_owned(),
     };
 
-    // The mark is on the newest paper, so that a correction or a credit note that comes later still
-    // counts.
-    let newest = bill.papers.last().unwrap_or(&bill.document);
+    // The mark is on the newest document, so that a correction or a credit note that comes later
+    // still counts.
+    let newest = bill.documents.last().unwrap_or(&bill.document);
     stored_record::set_fields(
         api,
         &newest.record_path(),
@@ -144,17 +144,17 @@ pub async fn mark_unpaid(api: &Api, bill: &ListedDocument, payment: Option<Strin
     })
     .await?;
 
-    for paper in bill.papers.iter().filter(|paper| {
+    for document in bill.documents.iter().filter(|document| {
         selected
             .as_ref()
-            .is_none_or(|selected| paper.paid_by == *selected)
+            .is_none_or(|selected| document.paid_by == *selected)
     }) {
-        remove_field(api, &paper.record_path(), "paid_by").await?;
+        remove_field(api, &document.record_path(), "paid_by").await?;
     }
 
     // This also answers the question about the bills from before the statements.
     if selected.is_none() {
-        let ids = Vec::from_iter(bill.papers.iter().map(|paper| paper.id.clone()));
+        let ids = Vec::from_iter(bill.documents.iter().map(|document| document.id.clone()));
         let change = move |answers: &mut EarlierAnswers| {
             for id in ids {
                 answers.record(&id, false);
@@ -175,19 +175,19 @@ pub async fn mark_unpaid(api: &Api, bill: &ListedDocument, payment: Option<Strin
     Ok(())
 }
 
-/// Records that `paper` is about the same debt as `other`, or with `None` that it stands alone.
+/// Records that `document` is about the same debt as `other`, or with `None` that it stands alone.
 ///
 /// # Errors
-/// Fails if both are the same paper, their currencies differ, or either is not a bill or a credit
-/// note.
-pub async fn join_papers(api: &Api, paper: &Document, other: Option<&Document>) -> Reply<()> {
+/// Fails if both are the same document, their currencies differ, or either is not a bill or a
+/// credit note.
+pub async fn join_documents(api: &Api, document: &Document, other: Option<&Document>) -> Reply<()> {
     if let Some(other) = other {
-        let currencies_differ = !paper.currency.is_empty()
+        let currencies_differ = !document.currency.is_empty()
             && !other.currency.is_empty()
-            && paper.currency != other.currency;
+            && document.currency != other.currency;
         if currencies_differ
-            || paper.id == other.id
-            || [paper, other]
+            || document.id == other.id
+            || [document, other]
                 .iter()
                 .any(|document| document.category == OTHER)
         {
@@ -195,7 +195,7 @@ pub async fn join_papers(api: &Api, paper: &Document, other: Option<&Document>) 
         }
     }
 
-    let id = paper.id.clone();
+    let id = document.id.clone();
     let other = other.map(|other| other.id.clone());
     api.change_row(move |joins: &mut Joins| drop(joins.0.insert(id, other)))
         .await

@@ -1,7 +1,7 @@
-//! Groups the papers that are about one debt, and computes what they ask for together.
+//! Groups the documents that are about one debt, and computes what they ask for together.
 //!
-//! Papers are grouped automatically only if they have the same proven issuer or came in one mail,
-//! so that no stranger's paper changes a bill. For any other pair, the person is asked.
+//! Documents are grouped automatically only if they have the same proven issuer or came in one
+//! mail, so that no stranger's document changes a bill. For any other pair, the person is asked.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 
 use super::document::{BILL, CREDIT_NOTE, Document, DocumentOrigin};
 
-/// A paper is compared with at most this many others that share a number or an amount, since a
+/// A document is compared with at most this many others that share a number or an amount, since a
 /// stranger can send thousands.
 const COMPARED_MAX: usize = 16;
 /// A bill with the same number is a new version of an earlier one within this time. Numbers may
@@ -32,8 +32,8 @@ const FEE_MAX: i64 = 40;
 /// The most changes that are listed for a debt. The first of them includes all that came before.
 const CHANGES_MAX: usize = 16;
 
-/// The person's decisions on grouping. The id of a paper maps to that of another paper about the
-/// same debt, or to `None` if it stands alone.
+/// The person's decisions on grouping. The id of a document maps to that of another document about
+/// the same debt, or to `None` if it stands alone.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Joins(pub BTreeMap<String, Option<String>>);
 
@@ -43,16 +43,17 @@ impl SingletonRow for Joins {
     const NAME: &'static str = "documents.joins";
 }
 
-/// The papers about one bill. A document that is not a bill forms a group of its own.
+/// The documents about one bill. A document that is not a bill forms a group of its own.
 pub struct Debt {
-    /// Its papers, oldest first.
-    pub papers: Vec<Document>,
-    /// The main paper, which states the debt, with the accounts and the due day of later ones.
+    /// Its documents, oldest first.
+    pub documents: Vec<Document>,
+    /// The main document, which states the debt, with the accounts and the due day of later ones.
     pub bill: Document,
-    /// The day of its first paper. Without one, it is its due day or the day on which it was
+    /// The day of its first document. Without one, it is its due day or the day on which it was
     /// stored, whichever is earlier.
     pub first_day: Option<Date>,
-    /// What its papers ask for, without a reminder's fee. It is negative if the company owes money.
+    /// What its documents ask for, without a reminder's fee. It is negative if the company owes
+    /// money.
     pub owed: Option<Decimal>,
     /// The day of the last reminder, and the fee that it adds.
     pub reminder: Option<(Date, Decimal)>,
@@ -60,7 +61,7 @@ pub struct Debt {
     pub reminder_sums: Vec<ReminderSum>,
     /// What was owed when the person marked it as paid.
     pub marked_paid: Option<Decimal>,
-    /// What its further papers changed, in the order in which they came, and then what its shop
+    /// What its further documents changed, in the order in which they came, and then what its shop
     /// added to them.
     pub changes: Vec<Change>,
 }
@@ -80,7 +81,7 @@ pub fn is_plausible_fee(fee: Decimal, owed: Decimal) -> bool {
         && fee <= Decimal::from(FEE_MAX) + owed / Decimal::from(5)
 }
 
-/// What a debt's papers ask of the person.
+/// What a debt's documents ask of the person.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Demand {
     /// With a reminder's fee, and without payments.
@@ -89,32 +90,37 @@ pub struct Demand {
     pub account_list: String,
 }
 
-/// What a further paper did to a debt.
+/// What a further document did to a debt.
 pub struct Change {
-    pub paper: Document,
+    pub document: Document,
     pub before: Demand,
     pub after: Demand,
 }
 
 impl Debt {
-    /// Sums up papers as one debt. `is_joined_by_hand` selects those that the person joined to it.
-    fn from_papers(
-        mut papers: Vec<Document>,
+    /// Sums up documents as one debt. `is_joined_by_hand` selects those that the person joined to
+    /// it.
+    fn from_documents(
+        mut documents: Vec<Document>,
         is_joined_by_hand: &dyn Fn(&Document) -> bool,
     ) -> Self {
-        papers.sort_by_cached_key(|paper| (paper.day(), is_follow_up(paper), paper.received));
-        let (main_index, owed) = main_paper_and_balance(&papers, is_joined_by_hand);
-        let marked = papers.iter().rposition(|paper| !paper.paid_by.is_empty());
+        documents.sort_by_cached_key(|document| {
+            (document.day(), is_follow_up(document), document.received)
+        });
+        let (main_index, owed) = main_document_and_balance(&documents, is_joined_by_hand);
+        let marked = documents
+            .iter()
+            .rposition(|document| !document.paid_by.is_empty());
         let marked = marked.map(|last| {
-            main_paper_and_balance(&papers[..=last], is_joined_by_hand)
+            main_document_and_balance(&documents[..=last], is_joined_by_hand)
                 .1
                 .unwrap_or_default()
         });
-        let mut bill = papers[main_index].clone();
-        let is_later_reminder = |paper: &&Document| {
-            paper.subtype == Some(Subtype::Reminder) && paper.day() >= bill.day()
+        let mut bill = documents[main_index].clone();
+        let is_later_reminder = |document: &&Document| {
+            document.subtype == Some(Subtype::Reminder) && document.day() >= bill.day()
         };
-        let reminders = papers.iter().filter(is_later_reminder).collect_vec();
+        let reminders = documents.iter().filter(is_later_reminder).collect_vec();
 
         let fee = |reminder: &Document, owed: Decimal| {
             let fee = reminder.balance()? - owed;
@@ -142,9 +148,9 @@ impl Debt {
             })
             .collect();
 
-        let copies = papers
+        let copies = documents
             .iter()
-            .filter(|paper| paper.category == BILL && paper.day() >= bill.day());
+            .filter(|document| document.category == BILL && document.day() >= bill.day());
         let accounts = bill
             .accounts()
             .chain(copies.flat_map(Document::accounts))
@@ -156,27 +162,28 @@ impl Debt {
             .filter_map(|reminder| reminder.due)
             .chain(bill.due)
             .max();
-        let paper_with_due = due.and_then(|due| papers.iter().find(|paper| paper.due == Some(due)));
+        let document_with_due =
+            due.and_then(|due| documents.iter().find(|document| document.due == Some(due)));
 
-        if let Some(paper) = paper_with_due.or(papers
+        if let Some(document) = document_with_due.or(documents
             .iter()
-            .rfind(|paper| paper.category == BILL && paper.due.is_some()))
+            .rfind(|document| document.category == BILL && document.due.is_some()))
             && !bill.is_due_typed
-            && paper.due != bill.due
+            && document.due != bill.due
         {
-            bill.due = paper.due;
+            bill.due = document.due;
             bill.guessed.retain(|field| field != "due");
-            if paper.is_guessed("due") {
+            if document.is_guessed("due") {
                 bill.guessed.push("due".to_owned());
             }
         }
 
-        let since = papers
+        let since = documents
             .iter()
             .find_map(Document::day)
             .or_else(|| bill.due.into_iter().chain(bill.stored_on()).min());
         Self {
-            papers,
+            documents,
             bill,
             first_day: since,
             owed,
@@ -187,25 +194,25 @@ impl Debt {
         }
     }
 
-    /// The last day that one of its papers bears.
+    /// The last day that one of its documents bears.
     pub fn last_day(&self) -> Option<Date> {
-        let days = self.papers.iter().filter_map(Document::day);
+        let days = self.documents.iter().filter_map(Document::day);
         days.chain(self.first_day).max()
     }
 
     /// The numbers that a payment may quote, each with whether it is certain.
     pub fn references(&self) -> impl Iterator<Item = (String, bool)> {
-        let references = self.papers.iter().map(|paper| {
+        let references = self.documents.iter().map(|document| {
             (
-                compact_reference(&paper.reference),
-                !paper.is_guessed("reference"),
+                compact_reference(&document.reference),
+                !document.is_guessed("reference"),
             )
         });
         references
             .filter(|(reference, _)| reference.contains(|letter: char| letter.is_ascii_digit()))
     }
 
-    /// The amounts with which one payment may have settled it, now or before a later paper.
+    /// The amounts with which one payment may have settled it, now or before a later document.
     pub fn settling_amounts(&self) -> Vec<Decimal> {
         let Some(owed) = self.owed else {
             return Vec::new();
@@ -222,7 +229,7 @@ impl Debt {
         let amounts = [owed, owed + self.reminder_fee()]
             .into_iter()
             .chain(discounted)
-            .chain(self.papers.iter().filter_map(Document::owed));
+            .chain(self.documents.iter().filter_map(Document::owed));
         amounts
             .filter(|amount| *amount > Decimal::ZERO)
             .unique()
@@ -235,55 +242,63 @@ impl Debt {
     }
 }
 
-/// What these papers ask for as one debt, with a reminder's fee. There must be at least one.
-pub fn asked_by(papers: Vec<Document>) -> Decimal {
-    let debt = Debt::from_papers(papers, &|_| false);
+/// What these documents ask for as one debt, with a reminder's fee. There must be at least one.
+pub fn asked_by(documents: Vec<Document>) -> Decimal {
+    let debt = Debt::from_documents(documents, &|_| false);
     debt.owed.unwrap_or_default() + debt.reminder_fee()
 }
 
 /// Finds what a shop changed by adding values to an invoice that it had delivered.
-fn find_addition(paper: &Document) -> Option<Change> {
-    if paper.added_later.is_empty() {
+fn find_addition(document: &Document) -> Option<Change> {
+    if document.added_later.is_empty() {
         return None;
     }
 
     let after = Demand {
-        amount: paper.balance(),
-        due: paper.due,
-        account_list: paper.account_list.clone(),
+        amount: document.balance(),
+        due: document.due,
+        account_list: document.account_list.clone(),
     };
     let mut before = after.clone();
-    if paper.is_added_later("total") {
+    if document.is_added_later("total") {
         before.amount = None;
-    } else if paper.is_added_later("payable") {
-        before.amount = paper.amount;
+    } else if document.is_added_later("payable") {
+        before.amount = document.amount;
     }
-    if paper.is_added_later("due") {
+    if document.is_added_later("due") {
         before.due = None;
     }
-    if paper.is_added_later("iban") {
+    if document.is_added_later("iban") {
         before.account_list.clear();
     }
 
     (before != after).then(|| Change {
-        paper: paper.clone(),
+        document: document.clone(),
         before,
         after,
     })
 }
 
-/// Finds what each further paper changed. It goes by their arrival, since a sender chooses a
-/// paper's date.
-fn list_changes(papers: &[Document], is_joined_by_hand: &dyn Fn(&Document) -> bool) -> Vec<Change> {
-    if papers.len() < 2 {
+/// Finds what each further document changed. It goes by their arrival, since a sender chooses a
+/// document's date.
+fn list_changes(
+    documents: &[Document],
+    is_joined_by_hand: &dyn Fn(&Document) -> bool,
+) -> Vec<Change> {
+    if documents.len() < 2 {
         return Vec::new();
     }
 
-    // A paper that the person joined came after the bill that it was joined to.
-    let mut papers = papers.to_vec();
-    papers.sort_by_key(|paper| (is_joined_by_hand(paper), paper.received.or(paper.stored)));
+    // A document that the person joined came after the bill that it was joined to.
+    let mut documents = documents.to_vec();
+    documents.sort_by_key(|document| {
+        (
+            is_joined_by_hand(document),
+            document.received.or(document.stored),
+        )
+    });
     let demand_of_first = |count: usize| {
-        let debt = Debt::from_papers(papers[..count].to_vec(), is_joined_by_hand);
+        let debt = Debt::from_documents(documents[..count].to_vec(), is_joined_by_hand);
         Demand {
             amount: debt.owed.map(|owed| owed + debt.reminder_fee()),
             due: debt.bill.due,
@@ -292,21 +307,21 @@ fn list_changes(papers: &[Document], is_joined_by_hand: &dyn Fn(&Document) -> bo
     };
 
     // The files of the first mail are one invoice in several formats.
-    let is_copy = |paper: &&Document| {
-        !paper.mail_digest.is_empty()
-            && paper.mail_digest == papers[0].mail_digest
-            && !is_follow_up(paper)
+    let is_copy = |document: &&Document| {
+        !document.mail_digest.is_empty()
+            && document.mail_digest == documents[0].mail_digest
+            && !is_follow_up(document)
     };
-    let original_count = 1 + papers[1..].iter().take_while(is_copy).count();
-    let first_listed = original_count.max(papers.len().saturating_sub(CHANGES_MAX));
+    let original_count = 1 + documents[1..].iter().take_while(is_copy).count();
+    let first_listed = original_count.max(documents.len().saturating_sub(CHANGES_MAX));
 
     let mut changes = Vec::new();
     let mut before = demand_of_first(original_count);
-    for (index, paper) in papers.iter().enumerate().skip(first_listed) {
+    for (index, document) in documents.iter().enumerate().skip(first_listed) {
         let after = demand_of_first(index + 1);
         if after != before {
             changes.push(Change {
-                paper: paper.clone(),
+                document: document.clone(),
                 before,
                 after: after.clone(),
             });
@@ -316,21 +331,24 @@ fn list_changes(papers: &[Document], is_joined_by_hand: &dyn Fn(&Document) -> bo
     changes
 }
 
-/// Whether a paper refers to an earlier bill: it is a credit note, a reminder or a correction.
-pub fn is_follow_up(paper: &Document) -> bool {
-    paper.category == CREDIT_NOTE
-        || matches!(paper.subtype, Some(Subtype::Reminder | Subtype::Correction))
+/// Whether a document refers to an earlier bill: it is a credit note, a reminder or a correction.
+pub fn is_follow_up(document: &Document) -> bool {
+    document.category == CREDIT_NOTE
+        || matches!(
+            document.subtype,
+            Some(Subtype::Reminder | Subtype::Correction)
+        )
 }
 
-/// Returns the index of the main paper, and what all papers ask for together. They must be sorted
-/// by time.
-fn main_paper_and_balance(
-    papers: &[Document],
+/// Returns the index of the main document, and what all documents ask for together. They must be
+/// sorted by time.
+fn main_document_and_balance(
+    documents: &[Document],
     is_joined_by_hand: &dyn Fn(&Document) -> bool,
 ) -> (usize, Option<Decimal>) {
-    let rank = |paper: &Document| {
-        let priority = match paper.subtype {
-            _ if paper.category != BILL => 0,
+    let rank = |document: &Document| {
+        let priority = match document.subtype {
+            _ if document.category != BILL => 0,
             Some(Subtype::Reminder) => 1,
             Some(Subtype::Announcement) => 2,
             Some(Subtype::Correction) => 4,
@@ -338,21 +356,21 @@ fn main_paper_and_balance(
         };
 
         // The first reminder has no fee yet.
-        let day = if priority > 1 { paper.day() } else { None };
+        let day = if priority > 1 { document.day() } else { None };
         (
             priority,
-            !is_joined_by_hand(paper) || priority == 4,
+            !is_joined_by_hand(document) || priority == 4,
             day,
-            !paper.is_guessed("amount"),
-            paper.file_name.ends_with(".pdf"),
+            !document.is_guessed("amount"),
+            document.file_name.ends_with(".pdf"),
         )
     };
 
-    let main_index = (0..papers.len())
+    let main_index = (0..documents.len())
         .rev()
-        .max_by_key(|index| rank(&papers[*index]))
+        .max_by_key(|index| rank(&documents[*index]))
         .unwrap_or_default();
-    let bill = &papers[main_index];
+    let bill = &documents[main_index];
 
     // A correction is often preceded by a credit note for the whole of the invoice that it
     // replaces.
@@ -367,7 +385,7 @@ fn main_paper_and_balance(
     };
     // Credit notes of one amount and day are copies, unless they state different numbers.
     let mut numbers_by_credit = HashMap::<_, HashSet<String>>::new();
-    for credit in papers.iter().filter(is_deductible) {
+    for credit in documents.iter().filter(is_deductible) {
         let amount = credit.amount.unwrap_or_default().abs();
         let numbers = numbers_by_credit.entry((amount, credit.day())).or_default();
         if !credit.reference.is_empty() && !credit.is_guessed("reference") {
@@ -396,22 +414,25 @@ pub fn group_into_debts(documents: Vec<Document>, joins: &Joins) -> Vec<Debt> {
     let mut earlier = HashMap::<(String, String), Vec<usize>>::new();
 
     for index in order {
-        let paper = &documents[index];
-        let issuer = paper.proven_issuer();
+        let document = &documents[index];
+        let issuer = document.proven_issuer();
         let key = |number: &str| {
             Some((issuer.clone()?, compact_reference(number)))
                 .filter(|(_, number)| !number.is_empty())
         };
-        let mail_key = if paper.mail_digest.is_empty() {
+        let mail_key = if document.mail_digest.is_empty() {
             None
         } else {
-            Some((format!("{:?}", paper.origin), paper.mail_digest.clone()))
+            Some((
+                format!("{:?}", document.origin),
+                document.mail_digest.clone(),
+            ))
         };
-        let keys = [key(&paper.refers_to), mail_key, key(&paper.reference)];
+        let keys = [key(&document.refers_to), mail_key, key(&document.reference)];
         let others = keys.iter().flatten().filter_map(|key| earlier.get(key));
         let mut others = others.flat_map(|indexes| indexes.iter().rev().take(COMPARED_MAX));
-        if let Some(other) = others.find(|other| is_same_debt(paper, &documents[**other]))
-            && !joins.0.contains_key(&paper.id)
+        if let Some(other) = others.find(|other| is_same_debt(document, &documents[**other]))
+            && !joins.0.contains_key(&document.id)
         {
             group_of[index] = group_of[*other];
         }
@@ -427,14 +448,14 @@ pub fn group_into_debts(documents: Vec<Document>, joins: &Joins) -> Vec<Debt> {
         .enumerate()
         .map(|(index, document)| (document.id.as_str(), index))
         .collect();
-    for (paper, other) in &joins.0 {
-        if let (Some(paper), Some(other)) = (
-            index_by_id.get(paper.as_str()),
+    for (document, other) in &joins.0 {
+        if let (Some(document), Some(other)) = (
+            index_by_id.get(document.as_str()),
             other.as_deref().and_then(|id| index_by_id.get(id)),
-        ) && !documents[*paper].is_scam()
+        ) && !documents[*document].is_scam()
             && !documents[*other].is_scam()
         {
-            let from = group_of[*paper];
+            let from = group_of[*document];
             let to = group_of[*other];
             group_of
                 .iter_mut()
@@ -443,72 +464,79 @@ pub fn group_into_debts(documents: Vec<Document>, joins: &Joins) -> Vec<Debt> {
         }
     }
 
-    let is_joined_by_hand = |paper: &Document| joins.0.get(&paper.id).is_some_and(Option::is_some);
+    let is_joined_by_hand =
+        |document: &Document| joins.0.get(&document.id).is_some_and(Option::is_some);
     let mut groups = BTreeMap::<usize, Vec<Document>>::new();
     group_of
         .into_iter()
         .zip(documents)
-        .for_each(|(group, paper)| groups.entry(group).or_default().push(paper));
+        .for_each(|(group, document)| groups.entry(group).or_default().push(document));
     groups
         .into_values()
-        .map(|papers| {
-            let mut changes = list_changes(&papers, &is_joined_by_hand);
-            changes.extend(papers.iter().filter_map(find_addition).take(CHANGES_MAX));
+        .map(|documents| {
+            let mut changes = list_changes(&documents, &is_joined_by_hand);
+            changes.extend(documents.iter().filter_map(find_addition).take(CHANGES_MAX));
             Debt {
                 changes,
-                ..Debt::from_papers(papers, &is_joined_by_hand)
+                ..Debt::from_documents(documents, &is_joined_by_hand)
             }
         })
         .collect()
 }
 
-/// Whether a paper is a bill or a credit note, and no scam.
-fn may_be_grouped(paper: &Document) -> bool {
-    [BILL, CREDIT_NOTE].contains(&paper.category.as_str()) && !paper.is_scam()
+/// Whether a document is a bill or a credit note, and no scam.
+fn may_be_grouped(document: &Document) -> bool {
+    [BILL, CREDIT_NOTE].contains(&document.category.as_str()) && !document.is_scam()
 }
 
-/// Whether a paper is certainly about the same debt as an earlier one of the same issuer or mail.
-fn is_same_debt(paper: &Document, other: &Document) -> bool {
-    let paper_number = compact_reference(&paper.reference);
+/// Whether a document is certainly about the same debt as an earlier one of the same issuer or
+/// mail.
+fn is_same_debt(document: &Document, other: &Document) -> bool {
+    let document_number = compact_reference(&document.reference);
     let other_number = compact_reference(&other.reference);
-    let has_same_number = !paper_number.is_empty() && paper_number == other_number;
+    let has_same_number = !document_number.is_empty() && document_number == other_number;
     let refers_to_other =
-        !other_number.is_empty() && compact_reference(&paper.refers_to) == other_number;
-    let gap_days = days_apart(other, paper).unwrap_or_default();
+        !other_number.is_empty() && compact_reference(&document.refers_to) == other_number;
+    let gap_days = days_apart(other, document).unwrap_or_default();
 
-    let is_same_mail = !paper.mail_digest.is_empty() && paper.mail_digest == other.mail_digest;
+    let is_same_mail =
+        !document.mail_digest.is_empty() && document.mail_digest == other.mail_digest;
 
     // A sender's mail account may be in other hands. The real bill then stays as it is.
     let is_redirected =
-        !is_same_mail && !other.account_list.is_empty() && names_another_account(paper, other);
+        !is_same_mail && !other.account_list.is_empty() && names_another_account(document, other);
     match () {
-        () if is_redirected || differ_in_currency(paper, other) => false,
+        () if is_redirected || differ_in_currency(document, other) => false,
         // Any employee sends a shop's invoices. Only its owner changes one, by a correction or a
         // credit note.
-        () if matches!(paper.origin, DocumentOrigin::Shop(_)) && !is_follow_up(paper) => false,
+        () if matches!(document.origin, DocumentOrigin::Shop(_)) && !is_follow_up(document) => {
+            false
+        }
         // A billing service writes for many sellers, whose numbers may coincide.
-        () if differ_in_seller(paper, other) => false,
-        () if is_same_mail && paper.category == other.category => {
+        () if differ_in_seller(document, other) => false,
+        () if is_same_mail && document.category == other.category => {
             let is_unsure = |number: &str, document: &Document| {
                 number.is_empty() || document.is_guessed("reference")
             };
-            let is_one_exact = paper.is_guessed("amount") != other.is_guessed("amount");
+            let is_one_exact = document.is_guessed("amount") != other.is_guessed("amount");
             refers_to_other
-                || paper.amount == other.amount
+                || document.amount == other.amount
                     && (has_same_number
                         || is_one_exact
-                            && (is_unsure(&paper_number, paper) || is_unsure(&other_number, other)))
-                || has_same_number && (is_one_exact || is_follow_up(paper))
+                            && (is_unsure(&document_number, document)
+                                || is_unsure(&other_number, other)))
+                || has_same_number && (is_one_exact || is_follow_up(document))
         }
-        () if is_follow_up(paper) => {
+        () if is_follow_up(document) => {
             (refers_to_other || has_same_number)
                 && (-SAME_WITHIN_DAYS..=FOLLOWS_WITHIN_DAYS).contains(&gap_days)
         }
         // A guessed number may be the customer's, which each month's bill has.
-        () if paper.is_guessed("reference") || other.is_guessed("reference") => {
+        () if document.is_guessed("reference") || other.is_guessed("reference") => {
             has_same_number
-                && paper.amount == other.amount
-                && (gap_days == 0 || paper.subtype != other.subtype && gap_days <= SAME_WITHIN_DAYS)
+                && document.amount == other.amount
+                && (gap_days == 0
+                    || document.subtype != other.subtype && gap_days <= SAME_WITHIN_DAYS)
         }
         () => has_same_number && gap_days <= REISSUED_WITHIN_DAYS,
     }
@@ -518,22 +546,24 @@ fn days_apart(earlier: &Document, later: &Document) -> Option<i64> {
     Some(days_between(earlier.day()?, later.day()?))
 }
 
-fn differ_in_currency(paper: &Document, other: &Document) -> bool {
-    !paper.currency.is_empty() && !other.currency.is_empty() && paper.currency != other.currency
+fn differ_in_currency(document: &Document, other: &Document) -> bool {
+    !document.currency.is_empty()
+        && !other.currency.is_empty()
+        && document.currency != other.currency
 }
 
-/// Whether both papers state their seller exactly, and it is not the same.
-fn differ_in_seller(paper: &Document, other: &Document) -> bool {
+/// Whether both documents state their seller exactly, and it is not the same.
+fn differ_in_seller(document: &Document, other: &Document) -> bool {
     let is_exact =
         |document: &Document| !document.author.is_empty() && !document.is_guessed("author");
-    is_exact(paper)
+    is_exact(document)
         && is_exact(other)
-        && compact_reference(&paper.author) != compact_reference(&other.author)
+        && compact_reference(&document.author) != compact_reference(&other.author)
 }
 
-/// Whether `paper` names a bank account that `other` does not.
-fn names_another_account(paper: &Document, other: &Document) -> bool {
-    paper
+/// Whether `document` names a bank account that `other` does not.
+fn names_another_account(document: &Document, other: &Document) -> bool {
+    document
         .accounts()
         .any(|account| !other.accounts().contains(&account))
 }
@@ -541,8 +571,8 @@ fn names_another_account(paper: &Document, other: &Document) -> bool {
 /// For each debt, finds the index of another debt that it may be a part of, to suggest to the
 /// person. `is_doubtful` marks the debts with a warning about their sender.
 ///
-/// The suggestion is attached to the doubtful paper, and never to the bill that it resembles. There
-/// is none if that paper names a new account.
+/// The suggestion is attached to the doubtful document, and never to the bill that it resembles.
+/// There is none if that document names a new account.
 pub fn suggest_joins(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec<Option<usize>> {
     let mut order = Vec::from_iter(
         (0..debts.len())
@@ -559,14 +589,15 @@ pub fn suggest_joins(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec
     let mut earlier = HashMap::<String, Vec<usize>>::new();
 
     for index in order {
-        let paper = &debts[index].bill;
-        let numbers = [&paper.refers_to, &paper.reference].map(|number| compact_reference(number));
-        let amount = paper
+        let document = &debts[index].bill;
+        let numbers =
+            [&document.refers_to, &document.reference].map(|number| compact_reference(number));
+        let amount = document
             .amount
-            .map(|amount| format!("{} {}", paper.company_id, amount.abs().normalize()));
+            .map(|amount| format!("{} {}", document.company_id, amount.abs().normalize()));
         // A copy is compared with its original first, since sellers reuse numbers.
-        let copy_key = match paper.balance() {
-            Some(balance) if !numbers[1].is_empty() && !is_follow_up(paper) => {
+        let copy_key = match document.balance() {
+            Some(balance) if !numbers[1].is_empty() && !is_follow_up(document) => {
                 format!("{} {}", numbers[1], balance.normalize())
             }
             _ => String::new(),
@@ -584,17 +615,17 @@ pub fn suggest_joins(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec
 
         for other in others
             .copied()
-            .filter(|other| may_be_same_debt(paper, &debts[*other].bill))
+            .filter(|other| may_be_same_debt(document, &debts[*other].bill))
         {
-            let issuer = paper.proven_issuer();
+            let issuer = document.proven_issuer();
             let has_same_issuer = issuer.is_some() && issuer == debts[other].bill.proven_issuer();
             let is_collected = |debt: usize| debts[debt].bill.origin == DocumentOrigin::Collected;
             let proves_less = is_collected(other) && !is_collected(index)
                 || is_doubtful[other]
                     && debts[other].bill.origin == DocumentOrigin::Unconfirmed
-                    && paper.has_proven_sender();
+                    && document.has_proven_sender();
             let is_other_weaker = is_doubtful[other] && !is_doubtful[index] && !has_same_issuer
-                || proves_less && !is_follow_up(paper);
+                || proves_less && !is_follow_up(document);
             let (part, whole) = if is_other_weaker {
                 (other, index)
             } else {
@@ -603,9 +634,9 @@ pub fn suggest_joins(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec
             let part_bill = &debts[part].bill;
             let bill = &debts[whole].bill;
             let is_declined = debts[part]
-                .papers
+                .documents
                 .iter()
-                .chain(&debts[whole].papers)
+                .chain(&debts[whole].documents)
                 .any(|member| joins.0.get(&member.id) == Some(&None));
 
             if !is_declined
@@ -623,49 +654,51 @@ pub fn suggest_joins(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec
     suggestions
 }
 
-/// Whether a paper may be about the debt of an earlier one that has its number or its amount.
-fn may_be_same_debt(paper: &Document, other: &Document) -> bool {
-    let paper_number = compact_reference(&paper.reference);
+/// Whether a document may be about the debt of an earlier one that has its number or its amount.
+fn may_be_same_debt(document: &Document, other: &Document) -> bool {
+    let document_number = compact_reference(&document.reference);
     let other_number = compact_reference(&other.reference);
     let is_named_like = |first: &Document, other: &Document| {
         !other.company_id.is_empty() && first.lookalike_company_ids().contains(&other.company_id)
     };
     let has_same_number = !other_number.is_empty()
-        && (paper_number == other_number || compact_reference(&paper.refers_to) == other_number);
+        && (document_number == other_number
+            || compact_reference(&document.refers_to) == other_number);
     let lacks_number = other_number.is_empty()
-        || if is_follow_up(paper) {
-            paper.refers_to.is_empty() && (paper_number.is_empty() || paper.category != BILL)
+        || if is_follow_up(document) {
+            document.refers_to.is_empty()
+                && (document_number.is_empty() || document.category != BILL)
         } else {
-            paper_number.is_empty()
+            document_number.is_empty()
         };
-    let has_same_amount = paper.amount.map(|amount| amount.abs()) == other.amount;
-    let gap_days = days_apart(other, paper).unwrap_or_default();
+    let has_same_amount = document.amount.map(|amount| amount.abs()) == other.amount;
+    let gap_days = days_apart(other, document).unwrap_or_default();
 
-    let is_plausible = match is_follow_up(paper) {
+    let is_plausible = match is_follow_up(document) {
         true => {
             (has_same_number || lacks_number && has_same_amount)
                 && (0..=FOLLOWS_WITHIN_DAYS).contains(&gap_days)
         }
         // Two mails that each announce the same amount are as likely two purchases.
         false => {
-            let arrival_gap_days = paper
+            let arrival_gap_days = document
                 .received_on()
                 .zip(other.received_on())
                 .map(|(first, other)| days_between(other, first).abs());
             let is_close = gap_days <= SAME_WITHIN_DAYS
                 || arrival_gap_days.is_some_and(|days| days <= 2)
                     && gap_days <= 2 * SAME_WITHIN_DAYS
-                    && paper.subtype != other.subtype;
+                    && document.subtype != other.subtype;
             is_close
                 && (has_same_number
                     || lacks_number
                         && has_same_amount
-                        && (paper.subtype != other.subtype || gap_days == 0))
+                        && (document.subtype != other.subtype || gap_days == 0))
         }
     };
 
     is_plausible
         && other.category == BILL
-        && !differ_in_currency(paper, other)
-        && (is_named_like(paper, other) || is_named_like(other, paper))
+        && !differ_in_currency(document, other)
+        && (is_named_like(document, other) || is_named_like(other, document))
 }

@@ -1,17 +1,17 @@
-//! The customer number, the issuer's addresses and the other [`Details`] that a paper prints.
+//! The customer number, the issuer's addresses and the other [`Details`] that a document prints.
 
 use allod_app::{
     index::with_index,
     server::{Api, Reply},
 };
-use allod_formats::import::paper::Details;
+use allod_formats::import::document::Details;
 use allod_protocol::model::value::{Date, Decimal};
 
 use super::document::Document;
 
-/// Loads the details of a paper from its record.
-pub async fn load_details(api: &Api, paper: &Document) -> Reply<Details> {
-    let record = paper.record_path();
+/// Loads the details of a document from its record.
+pub async fn load_details(api: &Api, document: &Document) -> Reply<Details> {
+    let record = document.record_path();
     with_index(api, move |index| {
         let field = |name: &str| index.field_text(&record, name);
         Details {

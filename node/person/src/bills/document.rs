@@ -49,7 +49,7 @@ pub enum DocumentOrigin {
     Shop(String),
 }
 
-/// One paper, such as an invoice, a reminder or a credit note. A missing text is empty.
+/// One document, such as an invoice, a reminder or a credit note. A missing text is empty.
 #[derive(Clone, Default)]
 pub struct Document {
     pub id: String,
@@ -361,9 +361,9 @@ impl Document {
             .map(|at| TimeZone::system().to_datetime(at).date())
     }
 
-    /// A key that no paper of anybody else can have: its confirmed sender, its shop, or the company
-    /// that the person typed. What a file prints proves nothing, so a file has none. A paper that
-    /// came through a service has one only if the person vouched for it.
+    /// A key that no document of anybody else can have: its confirmed sender, its shop, or the
+    /// company that the person typed. What a file prints proves nothing, so a file has none. A
+    /// document that came through a service has one only if the person vouched for it.
     pub fn proven_issuer(&self) -> Option<String> {
         match &self.origin {
             DocumentOrigin::Mail(sender) if !is_shared_sender(sender) => {

@@ -133,11 +133,16 @@ pub fn assess_debts<'p>(
     debts.iter().zip(ledgers).map(assess).collect()
 }
 
-/// Orders a sender's papers so that the first one has its usual account. The provider's time of
+/// Orders a sender's documents so that the first one has its usual account. The provider's time of
 /// arrival decides, so that neither repeating nor backdating makes a new account the usual one.
-pub fn precedence(paper: &Document) -> impl Ord + use<> {
-    let may_omit_account = paper.category != BILL || paper.subtype == Some(Subtype::Announcement);
-    (paper.category == OTHER, may_omit_account, paper.received)
+pub fn precedence(document: &Document) -> impl Ord + use<> {
+    let may_omit_account =
+        document.category != BILL || document.subtype == Some(Subtype::Announcement);
+    (
+        document.category == OTHER,
+        may_omit_account,
+        document.received,
+    )
 }
 
 /// What all bills under one company's name show about it.
@@ -181,48 +186,48 @@ impl<'h> SenderHistory<'h> {
             companies: HashMap::new(),
         };
 
-        let papers = debts.iter().flat_map(|debt| &debt.papers);
-        let papers = papers.filter(|paper| !paper.is_scam());
-        for paper in papers.sorted_by_key(|paper| precedence(paper)) {
-            history.add(paper);
+        let documents = debts.iter().flat_map(|debt| &debt.documents);
+        let documents = documents.filter(|document| !document.is_scam());
+        for document in documents.sorted_by_key(|document| precedence(document)) {
+            history.add(document);
         }
         history.companies.remove("");
         history
     }
 
-    fn add(&mut self, paper: &'h Document) {
-        let is_bill = paper.category != OTHER;
-        let is_confirmed = self.standing(paper) == Standing::Confirmed;
-        let holder = account_holder(paper);
+    fn add(&mut self, document: &'h Document) {
+        let is_bill = document.category != OTHER;
+        let is_confirmed = self.standing(document) == Standing::Confirmed;
+        let holder = account_holder(document);
         let has_holder = holder.is_some();
         let mut is_first = false;
         if let Some(holder) = holder
             && is_bill
         {
             is_first = !self.first_bills.contains_key(&holder);
-            self.first_bills.entry(holder).or_insert(paper);
+            self.first_bills.entry(holder).or_insert(document);
         }
-        let confirmed_accounts = paper
+        let confirmed_accounts = document
             .accounts()
-            .filter(|account| is_confirmed && self.is_confirmed_account(paper, account))
+            .filter(|account| is_confirmed && self.is_confirmed_account(document, account))
             .collect_vec();
 
-        let company = self.companies.entry(&paper.company_id).or_default();
+        let company = self.companies.entry(&document.company_id).or_default();
         company.confirmed_accounts.extend(confirmed_accounts);
         if is_bill && has_holder {
-            company.first_origin.get_or_insert(&paper.origin);
+            company.first_origin.get_or_insert(&document.origin);
         }
-        if is_bill && is_file(paper) && !paper.account_list.is_empty() {
-            company.accounts_in_files.insert(&paper.account_list);
+        if is_bill && is_file(document) && !document.account_list.is_empty() {
+            company.accounts_in_files.insert(&document.account_list);
         }
-        if is_confirmed && is_bill && has_holder && paper.is_direct_debit {
-            company.debiting_origin.get_or_insert(&paper.origin);
+        if is_confirmed && is_bill && has_holder && document.is_direct_debit {
+            company.debiting_origin.get_or_insert(&document.origin);
         }
         if is_confirmed && is_first {
-            company.first_confirmed.get_or_insert(paper);
-            company.first_accounts.extend(paper.accounts());
+            company.first_confirmed.get_or_insert(document);
+            company.first_accounts.extend(document.accounts());
         }
-        if let Some(sender) = paper.confirmed_sender()
+        if let Some(sender) = document.confirmed_sender()
             && is_confirmed
             && !company.senders.contains(&sender)
         {
@@ -446,22 +451,22 @@ impl<'h> SenderHistory<'h> {
     }
 }
 
-fn is_file(paper: &Document) -> bool {
+fn is_file(document: &Document) -> bool {
     matches!(
-        paper.origin,
+        document.origin,
         DocumentOrigin::File | DocumentOrigin::Collected
     )
 }
 
 /// A key for the bills whose accounts are compared with that of the first one. Files and
 /// unconfirmed mails have none, since a stranger could make his own the first.
-fn account_holder(paper: &Document) -> Option<String> {
-    match paper.sender_kind() {
-        SenderKind::Mail | SenderKind::Connected => Some(paper.sender_key()),
+fn account_holder(document: &Document) -> Option<String> {
+    match document.sender_kind() {
+        SenderKind::Mail | SenderKind::Connected => Some(document.sender_key()),
         SenderKind::Service => Some(format!(
             "{} {}",
-            paper.confirmed_sender()?,
-            paper.company_id
+            document.confirmed_sender()?,
+            document.company_id
         )),
         SenderKind::UnconfirmedMail | SenderKind::File => None,
     }

@@ -46,10 +46,10 @@ const ID_MIN: usize = 4;
 /// A debt or another document, with all that is shown about it.
 #[derive(Clone)]
 pub struct ListedDocument {
-    /// The main paper, which states the debt.
+    /// The main document, which states the debt.
     pub document: Document,
-    /// All its papers, oldest first.
-    pub papers: Vec<Document>,
+    /// All its documents, oldest first.
+    pub documents: Vec<Document>,
     pub json: DocumentJson,
     /// Whether its sender is confirmed.
     pub is_trusted: bool,
@@ -95,14 +95,15 @@ impl ListedDocument {
         self.json.payment_is_part && self.json.paid_by.as_deref() == Some(record)
     }
 
-    /// Those of its papers that are from its confirmed sender. A suspect bill has none.
-    pub fn confirmed_papers(&self) -> impl Iterator<Item = &Document> {
+    /// Those of its documents that are from its confirmed sender. A suspect bill has none.
+    pub fn confirmed_documents(&self) -> impl Iterator<Item = &Document> {
         let main = &self.document;
-        self.papers.iter().filter(move |paper| {
-            let is_from_same = paper.id == main.id
-                || paper.origin == main.origin
+        self.documents.iter().filter(move |document| {
+            let is_from_same = document.id == main.id
+                || document.origin == main.origin
                     && (main.has_proven_sender()
-                        || !main.mail_digest.is_empty() && paper.mail_digest == main.mail_digest);
+                        || !main.mail_digest.is_empty()
+                            && document.mail_digest == main.mail_digest);
             self.json.is_trusted() && is_from_same
         })
     }
@@ -138,7 +139,7 @@ struct CachedListing {
     listing: Arc<Listing>,
 }
 
-/// Finds the debts and other documents in one of whose papers each of the `words` begins a word.
+/// Finds the debts and other documents in one of whose documents each of the `words` begins a word.
 pub async fn search<'l>(
     api: &Api,
     listing: &'l Arc<Listing>,
@@ -154,10 +155,13 @@ pub async fn search<'l>(
     }
 
     let all = Arc::clone(listing);
-    let found = with_index(api, move |index| find_papers(index, &all.documents, &words)).await?;
+    let found = with_index(api, move |index| {
+        find_documents(index, &all.documents, &words)
+    })
+    .await?;
     documents.retain(|listed| {
-        let mut papers = listed.papers.iter();
-        papers.any(|paper| found.contains(&paper.record_path()))
+        let mut documents = listed.documents.iter();
+        documents.any(|document| found.contains(&document.record_path()))
     });
     Ok(documents)
 }
@@ -173,7 +177,8 @@ pub async fn load_listing(api: &Api) -> Reply<Arc<Listing>> {
         return Ok(Arc::default());
     }
 
-    // The revisions are read before the papers, so a change in between makes the next call build.
+    // The revisions are read before the documents, so a change in between makes the next call
+    // build.
     let sources = RegisterSources::load_without_peers(api).await?;
     let inputs = ListingInputs {
         today: Day::from_timestamp(api.now()).date(),
@@ -200,7 +205,7 @@ pub async fn load_listing(api: &Api) -> Reply<Arc<Listing>> {
     Ok(Arc::clone(&slot.insert(cached).listing))
 }
 
-/// Reads the papers, groups them into debts, and describes those.
+/// Reads the documents, groups them into debts, and describes those.
 async fn build_listing(
     api: &Api,
     sources: RegisterSources,
@@ -215,7 +220,7 @@ async fn build_listing(
         accepted,
         ..
     } = inputs;
-    let mut documents = with_index(api, move |index| read_papers(index, &shops)).await?;
+    let mut documents = with_index(api, move |index| read_documents(index, &shops)).await?;
     if documents.is_empty() {
         return Ok(Listing::default());
     }
@@ -256,14 +261,14 @@ async fn build_listing(
         };
         let listed = izip!(debts, verdicts, suggestions).map(|(debt, verdict, whole)| {
             let mut json = views::describe_debt(&debt, &verdict, &context);
-            json.maybe_part_of = whole.as_ref().map(views::summarize_paper);
+            json.maybe_part_of = whole.as_ref().map(views::summarize_document);
             json.in_doubt = views::is_in_doubt(&debt.bill, whole.as_ref(), &json);
             ListedDocument {
                 json,
                 is_trusted: verdict.is_trusted,
                 awaited_statements: verdict.ledger.awaited_statements(),
                 document: debt.bill,
-                papers: debt.papers,
+                documents: debt.documents,
             }
         });
 
@@ -284,8 +289,8 @@ async fn build_listing(
     listing.await
 }
 
-/// Reads all papers from the index.
-fn read_papers(index: &Index, shops: &[Decision]) -> Vec<Document> {
+/// Reads all documents from the index.
+fn read_documents(index: &Index, shops: &[Decision]) -> Vec<Document> {
     let mut documents = Vec::new();
     let mut add = |mut document: Document| {
         let record = document.record_path();
@@ -321,45 +326,51 @@ fn read_papers(index: &Index, shops: &[Decision]) -> Vec<Document> {
     documents
 }
 
-/// Finds the paper with this id, or the only one whose id starts with it. Returns its debt and the
-/// paper.
+/// Finds the document with this id, or the only one whose id starts with it. Returns its debt and
+/// the document.
 pub async fn find_document(api: &Api, id: &str) -> Reply<(ListedDocument, Document)> {
     let listing = load_listing(api).await?;
     let debts = &listing.documents;
-    let papers = || {
+    let documents = || {
         debts
             .iter()
             .enumerate()
-            .flat_map(|(index, debt)| debt.papers.iter().map(move |paper| (index, paper)))
+            .flat_map(|(index, debt)| debt.documents.iter().map(move |document| (index, document)))
     };
-    let exact_match = papers().find(|(_, paper)| paper.id == id);
+    let exact_match = documents().find(|(_, document)| document.id == id);
     let prefix_match = || {
-        papers()
-            .filter(|(_, paper)| id.len() >= ID_MIN && paper.id.starts_with(id))
+        documents()
+            .filter(|(_, document)| id.len() >= ID_MIN && document.id.starts_with(id))
             .exactly_one()
             .ok()
     };
     let not_found = || Refusal::NoRecord {
         record: format!("{DOCUMENT_KIND}/{}", excerpt(id)),
     };
-    let (index, paper) = exact_match
+    let (index, document) = exact_match
         .or_else(prefix_match)
-        .map(|(index, paper)| (index, paper.clone()))
+        .map(|(index, document)| (index, document.clone()))
         .ok_or_else(not_found)?;
-    Ok((debts[index].clone(), paper))
+    Ok((debts[index].clone(), document))
 }
 
-/// The record paths of those papers of `documents` that have all `words`.
-fn find_papers(index: &Index, documents: &[ListedDocument], words: &[String]) -> HashSet<String> {
-    let papers = documents.iter().flat_map(|listed| &listed.papers);
-    let by_path: HashMap<_, _> = papers.map(|paper| (paper.record_path(), paper)).collect();
+/// The record paths of those documents of `documents` that have all `words`.
+fn find_documents(
+    index: &Index,
+    documents: &[ListedDocument],
+    words: &[String],
+) -> HashSet<String> {
+    let documents = documents.iter().flat_map(|listed| &listed.documents);
+    let by_path: HashMap<_, _> = documents
+        .map(|document| (document.record_path(), document))
+        .collect();
 
     let mut found = HashSet::new();
     for kind in [DOCUMENT_KIND, WAITING_DOCUMENT_KIND, INVOICE_KIND] {
         index.for_each_row(kind, &mut |row| {
             let record = format!("{kind}/{}", row.id);
-            if let Some(paper) = by_path.get(&record)
-                && matches_words(paper, row, words)
+            if let Some(document) = by_path.get(&record)
+                && matches_words(document, row, words)
             {
                 found.insert(record);
             }
@@ -368,7 +379,7 @@ fn find_papers(index: &Index, documents: &[ListedDocument], words: &[String]) ->
     found
 }
 
-/// Whether a paper's searchable fields contain all `words`, each of which starts with a space.
+/// Whether a document's searchable fields contain all `words`, each of which starts with a space.
 fn matches_words(document: &Document, row: &Row, words: &[String]) -> bool {
     const SEARCHED: [&str; 9] = [
         "company",

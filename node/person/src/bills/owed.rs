@@ -23,7 +23,7 @@ use super::{
     payment_history::statement_id,
 };
 
-/// What the person said about the bills from before their statements, by the digest of a paper's
+/// What the person said about the bills from before their statements, by the digest of a document's
 /// id. One row holds it all, so that one answer about a thousand bills is one durable step.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct EarlierAnswers {
@@ -38,7 +38,7 @@ impl SingletonRow for EarlierAnswers {
 }
 
 impl EarlierAnswers {
-    /// Records the answer about the paper with this id, in place of any other.
+    /// Records the answer about the document with this id, in place of any other.
     pub fn record(&mut self, id: &str, is_paid: bool) {
         let digest = short_digest(id.as_bytes());
         if is_paid {
@@ -50,12 +50,12 @@ impl EarlierAnswers {
         }
     }
 
-    pub fn is_paid(&self, paper: &Document) -> bool {
-        self.paid.contains(&short_digest(paper.id.as_bytes()))
+    pub fn is_paid(&self, document: &Document) -> bool {
+        self.paid.contains(&short_digest(document.id.as_bytes()))
     }
 
-    pub fn is_unpaid(&self, paper: &Document) -> bool {
-        self.unpaid.contains(&short_digest(paper.id.as_bytes()))
+    pub fn is_unpaid(&self, document: &Document) -> bool {
+        self.unpaid.contains(&short_digest(document.id.as_bytes()))
     }
 }
 
@@ -74,9 +74,12 @@ pub async fn answer_earlier(
     let mut answers = Vec::new();
     for bill in bills {
         if bill.json.state == BillState::Earlier {
-            let is_exception = bill.papers.iter().any(|paper| except.contains(&*paper.id));
-            // The answer is about the newest paper, so that one that comes later still counts.
-            let newest = bill.papers.last().unwrap_or(&bill.document);
+            let is_exception = bill
+                .documents
+                .iter()
+                .any(|document| except.contains(&*document.id));
+            // The answer is about the newest document, so that one that comes later still counts.
+            let newest = bill.documents.last().unwrap_or(&bill.document);
             answers.push((newest.id.clone(), are_paid != is_exception));
         }
     }

@@ -240,10 +240,10 @@ pub fn build_history(
         }
     }
 
-    let papers = || debts.iter().flat_map(|debt| &debt.papers);
+    let documents = || debts.iter().flat_map(|debt| &debt.documents);
     let amounts: HashSet<Decimal> = debts.iter().flat_map(Debt::settling_amounts).collect();
-    let marked_payments: HashSet<&str> = papers()
-        .filter_map(|paper| paper.paid_by.strip_prefix(PAYMENT_PREFIX))
+    let marked_payments: HashSet<&str> = documents()
+        .filter_map(|document| document.paid_by.strip_prefix(PAYMENT_PREFIX))
         .collect();
     let numbers: HashSet<String> = debts
         .iter()

@@ -137,12 +137,12 @@ pub struct Settlement<'d> {
     pub evidence: Evidence,
     /// Whether it is only suggested to the person, and not counted.
     pub is_guess: bool,
-    /// Whether it has one of the amounts that the papers ask for.
+    /// Whether it has one of the amounts that the documents ask for.
     pub is_full_amount: bool,
 }
 
 impl<'d> Settlement<'d> {
-    /// A certain payment to the bill's company, of an amount that no paper states.
+    /// A certain payment to the bill's company, of an amount that no document states.
     fn by_company(transaction: &'d Transaction) -> Self {
         Self {
             transaction,
@@ -370,14 +370,14 @@ pub fn match_payments<'d>(
     let candidates = TransactionIndex::new(debts, history);
     let first_arrivals = debts
         .iter()
-        .filter_map(|debt| Some((debt.bill.issuer(), debt.papers[0].received?)))
+        .filter_map(|debt| Some((debt.bill.issuer(), debt.documents[0].received?)))
         .into_grouping_map()
         .min();
     let is_denied = |debt: &Debt, debit: &Transaction| {
-        debt.papers.iter().any(|paper| {
+        debt.documents.iter().any(|document| {
             confirmations
                 .not_paid_by
-                .contains(&(paper.id.clone(), debit.record.clone()))
+                .contains(&(document.id.clone(), debit.record.clone()))
         })
     };
     let mut claims = Vec::new();
@@ -387,7 +387,7 @@ pub fn match_payments<'d>(
             continue;
         }
 
-        let received = debt.papers[0].received;
+        let received = debt.documents[0].received;
         for (mut settlement, distance) in candidates.find_claims(debt) {
             let is_automatic = settlement.evidence != Evidence::Person;
             let is_collected = settlement.transaction.collected_from.is_some();
@@ -566,8 +566,8 @@ pub fn match_payments<'d>(
 
 /// Whether the person said that this payment, which was offered to them, paid a part of the debt.
 fn is_confirmed_part(debt: &Debt, payment: &Transaction, confirmations: &Confirmations) -> bool {
-    debt.papers.iter().any(|paper| {
-        let entry = Confirmations::part_payment(&paper.id, &payment.record);
+    debt.documents.iter().any(|document| {
+        let entry = Confirmations::part_payment(&document.id, &payment.record);
         confirmations.confirmed.contains(&entry)
     })
 }
@@ -629,9 +629,9 @@ impl<'d> TransactionIndex<'d> {
     fn find_claims(&self, debt: &Debt) -> Vec<(Settlement<'d>, i64)> {
         let bill = &debt.bill;
         let named = debt
-            .papers
+            .documents
             .iter()
-            .filter_map(|paper| self.by_record.get(paper.paid_by.as_str()).copied());
+            .filter_map(|document| self.by_record.get(document.paid_by.as_str()).copied());
         let claim_by_person = |debit| {
             (
                 Settlement {

@@ -57,25 +57,29 @@ async fn list_documents(api: Api, request: ListDocuments) -> Reply<Items<Documen
         documents.retain(|listed| is_from_company(listed, &ids));
     }
 
-    documents.retain(|ListedDocument { papers, json, .. }| {
-        let new_for_days = if json.subtype == Some(Subtype::PriceNotice) {
-            NOTICE_DAYS
-        } else {
-            DOCUMENT_NEW_DAYS
-        };
-        let is_new = papers.iter().any(|paper| {
-            paper
-                .received_on()
-                .is_some_and(|day| days_between(day, today) <= new_for_days)
-        });
-        let is_open = json.waiting || matches!(json.state, BillState::Due | BillState::Credit);
-        if only_due {
-            let is_credit = json.left.as_ref().is_some_and(|left| left.starts_with('-'));
-            matches!(json.state, BillState::Due | BillState::Earlier) && !is_credit
-        } else {
-            !only_current || is_open || is_new && json.state != BillState::Earlier
-        }
-    });
+    documents.retain(
+        |ListedDocument {
+             documents, json, ..
+         }| {
+            let new_for_days = if json.subtype == Some(Subtype::PriceNotice) {
+                NOTICE_DAYS
+            } else {
+                DOCUMENT_NEW_DAYS
+            };
+            let is_new = documents.iter().any(|document| {
+                document
+                    .received_on()
+                    .is_some_and(|day| days_between(day, today) <= new_for_days)
+            });
+            let is_open = json.waiting || matches!(json.state, BillState::Due | BillState::Credit);
+            if only_due {
+                let is_credit = json.left.as_ref().is_some_and(|left| left.starts_with('-'));
+                matches!(json.state, BillState::Due | BillState::Earlier) && !is_credit
+            } else {
+                !only_current || is_open || is_new && json.state != BillState::Earlier
+            }
+        },
+    );
     Ok(documents.iter().map(|listed| listed.json.clone()).collect())
 }
 
@@ -115,11 +119,11 @@ async fn one_document(api: Api, ShowDocument { id }: ShowDocument) -> Reply<Docu
     describe_with_text(&api, &id).await
 }
 
-/// Describes the whole debt if `id` names its main paper, and otherwise that paper alone. Either
-/// way it includes the paper's text.
+/// Describes the whole debt if `id` names its main document, and otherwise that document alone.
+/// Either way it includes the document's text.
 async fn describe_with_text(api: &Api, id: &str) -> Reply<DocumentJson> {
-    let (ListedDocument { document, json, .. }, paper) = listing::find_document(api, id).await?;
-    let record = paper.record_path();
+    let (ListedDocument { document, json, .. }, named) = listing::find_document(api, id).await?;
+    let record = named.record_path();
     let text = with_index(api, move |index| {
         let lines = index
             .field_text(&record, "lines")
@@ -133,7 +137,7 @@ async fn describe_with_text(api: &Api, id: &str) -> Reply<DocumentJson> {
         .join("\n")
     });
     let text = crate::non_empty(&allod_formats::text::plain_lines(&text.await?));
-    if paper.id == document.id {
+    if named.id == document.id {
         return Ok(DocumentJson { text, ..json });
     }
 
@@ -147,14 +151,14 @@ async fn describe_with_text(api: &Api, id: &str) -> Reply<DocumentJson> {
         usual_sender: json.usual_sender,
         company: json.company,
         company_id: json.company_id,
-        ..views::describe_document(&paper)
+        ..views::describe_document(&named)
     })
 }
 
 async fn correct_document(api: Api, request: CorrectDocument) -> Reply<DocumentJson> {
-    let (_, paper) = listing::find_document(&api, &request.id).await?;
-    corrections::correct_values(&api, &paper, request).await?;
-    describe_with_text(&api, &paper.id).await
+    let (_, document) = listing::find_document(&api, &request.id).await?;
+    corrections::correct_values(&api, &document, request).await?;
+    describe_with_text(&api, &document.id).await
 }
 
 async fn pay_document(api: Api, request: PayDocument) -> Reply<DocumentJson> {
@@ -167,24 +171,24 @@ async fn pay_document(api: Api, request: PayDocument) -> Reply<DocumentJson> {
 }
 
 async fn confirm_document(api: Api, request: ConfirmDocument) -> Reply<DocumentJson> {
-    let (bill, paper) = listing::find_document(&api, &request.id).await?;
+    let (bill, document) = listing::find_document(&api, &request.id).await?;
     if !request.undo {
         // The person confirms the accounts that they saw, which for a debt are those of all its
-        // papers.
-        let seen = if paper.id == bill.document.id {
+        // documents.
+        let seen = if document.id == bill.document.id {
             &bill.document
         } else {
-            &paper
+            &document
         };
         senders::confirm_bill(&api, &bill, seen).await?;
     } else if let Some(id) = &bill.json.sender_id {
         senders::undo_answer(&api, id).await?;
     }
-    describe_with_text(&api, &paper.id).await
+    describe_with_text(&api, &document.id).await
 }
 
 async fn join_document(api: Api, request: JoinDocument) -> Reply<DocumentJson> {
-    let (_, paper) = listing::find_document(&api, &request.id).await?;
+    let (_, document) = listing::find_document(&api, &request.id).await?;
     let other = match &request.to {
         Some(other) => Some(
             listing::find_document(&api, other.rsplit('/').next().unwrap_or_default())
@@ -193,10 +197,14 @@ async fn join_document(api: Api, request: JoinDocument) -> Reply<DocumentJson> {
         ),
         None => None,
     };
-    corrections::join_papers(&api, &paper, other.as_ref()).await?;
+    corrections::join_documents(&api, &document, other.as_ref()).await?;
     describe_with_text(
         &api,
-        &listing::find_document(&api, &paper.id).await?.0.document.id,
+        &listing::find_document(&api, &document.id)
+            .await?
+            .0
+            .document
+            .id,
     )
     .await
 }

@@ -119,7 +119,7 @@ impl<'d> Sender<'d> {
         if bills.iter().any(is_unanswered) {
             bills.retain(is_unanswered);
         }
-        bills.sort_by_key(|bill| own_papers(bill).map(precedence).min());
+        bills.sort_by_key(|bill| own_documents(bill).map(precedence).min());
 
         let first = bills[0];
         let kind = first.document.sender_kind();
@@ -139,10 +139,11 @@ impl<'d> Sender<'d> {
             },
         };
 
-        // A later paper of a proven sender, such as a forged reminder, may have added an account.
-        let first_paper = own_papers(first).min_by_key(|paper| precedence(paper));
-        let accounts = match first_paper {
-            Some(paper) if kind.is_proven() => &paper.account_list,
+        // A later document of a proven sender, such as a forged reminder, may have added an
+        // account.
+        let first_document = own_documents(first).min_by_key(|document| precedence(document));
+        let accounts = match first_document {
+            Some(document) if kind.is_proven() => &document.account_list,
             _ => &first.document.account_list,
         };
         let identity = &first.document.identity;
@@ -321,23 +322,26 @@ impl<'d> Sender<'d> {
         }
     }
 
-    /// Builds the answer that one of its bills is a scam. If a later paper changed the bill's
-    /// account, only that paper is.
+    /// Builds the answer that one of its bills is a scam. If a later document changed the bill's
+    /// account, only that document is.
     fn scam_of_one(&self, id: &str) -> Option<SenderAnswer> {
-        let has_id = |bill: &&&ListedDocument| bill.papers.iter().any(|paper| paper.id == id);
+        let has_id =
+            |bill: &&&ListedDocument| bill.documents.iter().any(|document| document.id == id);
         let bill = self.bills.iter().find(has_id)?;
-        let first = own_papers(bill).min_by_key(|paper| precedence(paper))?;
-        let is_redirected = |paper: &&Document| {
-            paper
+        let first = own_documents(bill).min_by_key(|document| precedence(document))?;
+        let is_redirected = |document: &&Document| {
+            document
                 .accounts()
                 .any(|account| !first.accounts().contains(&account))
         };
 
-        let mut forged = bill.papers.iter().filter(is_redirected).collect_vec();
+        let mut forged = bill.documents.iter().filter(is_redirected).collect_vec();
         if forged.is_empty() {
-            forged.extend(own_papers(bill));
+            forged.extend(own_documents(bill));
         }
-        let covers = forged.iter().map(|paper| digest(&paper.document_key()));
+        let covers = forged
+            .iter()
+            .map(|document| digest(&document.document_key()));
         Some(SenderAnswer {
             is_scam: true,
             address: String::new(),
@@ -358,8 +362,8 @@ impl<'d> Sender<'d> {
     fn confirmation_keys(&self) -> HashSet<String> {
         let mut keys = HashSet::new();
         for bill in &self.bills {
-            for paper in own_papers(bill).chain([&bill.document]) {
-                keys.extend([paper.issuer(), accepted_key(&paper.sender_key())]);
+            for document in own_documents(bill).chain([&bill.document]) {
+                keys.extend([document.issuer(), accepted_key(&document.sender_key())]);
             }
         }
         keys
@@ -394,10 +398,10 @@ impl<'d> Sender<'d> {
     }
 }
 
-/// The papers of a debt that came in the same way as its main one.
-fn own_papers(bill: &ListedDocument) -> impl Iterator<Item = &Document> {
-    let papers = bill.papers.iter();
-    papers.filter(|paper| paper.origin == bill.document.origin)
+/// The documents of a debt that came in the same way as its main one.
+fn own_documents(bill: &ListedDocument) -> impl Iterator<Item = &Document> {
+    let documents = bill.documents.iter();
+    documents.filter(|document| document.origin == bill.document.origin)
 }
 
 /// The unpaid bills that name other accounts than their sender's `usual_accounts`.
@@ -418,26 +422,28 @@ fn find_odd_bills(bills: &[&ListedDocument], usual_accounts: &str) -> Vec<OddBil
         .collect()
 }
 
-/// The digests of these keys of the senders' own papers.
+/// The digests of these keys of the senders' own documents.
 fn covered_digests(bills: &[&ListedDocument], key: fn(&Document) -> String) -> Vec<String> {
-    let keys = bills.iter().flat_map(|bill| own_papers(bill).map(key));
+    let keys = bills.iter().flat_map(|bill| own_documents(bill).map(key));
     let digests = keys.unique().take(COVERED_MAX).map(|key| digest(&key));
     digests.sorted().collect()
 }
 
-/// The digests by which a yes vouches for papers that came through a service. Naming another
+/// The digests by which a yes vouches for documents that came through a service. Naming another
 /// company later vouches for no further one.
 fn vouched_digests(bills: &[&ListedDocument]) -> Vec<String> {
-    let papers = bills.iter().flat_map(|bill| {
+    let documents = bills.iter().flat_map(|bill| {
         let is_asked = bill.json.standing == Standing::Unanswered;
-        own_papers(bill).filter(move |paper| is_asked || paper.identity.is_vouched_for)
+        own_documents(bill).filter(move |document| is_asked || document.identity.is_vouched_for)
     });
-    let keys = papers.filter_map(Document::vouching_key).take(COVERED_MAX);
+    let keys = documents
+        .filter_map(Document::vouching_key)
+        .take(COVERED_MAX);
     keys.map(|key| digest(&key)).sorted().collect()
 }
 
 /// Describes those of a sender's bills that are left to pay after a yes, which joins their further
-/// papers and the payments that `is_paid_to_sender` selects.
+/// documents and the payments that `is_paid_to_sender` selects.
 pub(super) fn unpaid_after_yes(
     bills: &[&ListedDocument],
     is_paid_to_sender: impl Fn(&ListedDocument) -> bool,
@@ -457,7 +463,7 @@ pub(super) fn unpaid_after_yes(
                 parts
                     .entry(&whole.document)
                     .or_default()
-                    .extend(&bill.papers);
+                    .extend(&bill.documents);
             }
             _ if bill.json.state == BillState::Due => wholes.push(*bill),
             _ => {}
@@ -470,8 +476,8 @@ pub(super) fn unpaid_after_yes(
             return Some(json);
         };
         if let Some(parts) = parts.get(&bill.json.document) {
-            let all = bill.papers.iter().chain(parts.iter().copied());
-            left += asked_by(all.cloned().collect()) - asked_by(bill.papers.clone());
+            let all = bill.documents.iter().chain(parts.iter().copied());
+            left += asked_by(all.cloned().collect()) - asked_by(bill.documents.clone());
         }
         if json.standing == Standing::Unanswered
             && !json.is_suspect()
@@ -699,9 +705,13 @@ pub(super) async fn undo_answer(api: &Api, id: &str) -> Reply<SenderJson> {
     Ok(sender.json)
 }
 
-/// Confirms the accounts on `paper`, which belongs to `bill`. If the bill's sender is unanswered, it
-/// also says yes to the suggested company.
-pub(super) async fn confirm_bill(api: &Api, bill: &ListedDocument, paper: &Document) -> Reply<()> {
+/// Confirms the accounts on `document`, which belongs to `bill`. If the bill's sender is
+/// unanswered, it also says yes to the suggested company.
+pub(super) async fn confirm_bill(
+    api: &Api,
+    bill: &ListedDocument,
+    document: &Document,
+) -> Reply<()> {
     let Some(id) = &bill.json.sender_id else {
         return Ok(());
     };
@@ -712,7 +722,12 @@ pub(super) async fn confirm_bill(api: &Api, bill: &ListedDocument, paper: &Docum
         sender.require_answerable()?;
         sender.yes(&sender.suggestion, &[bill]).store(api).await?;
     }
-    accept(api, &bill.document.sender_key(), paper.account_list.clone()).await
+    accept(
+        api,
+        &bill.document.sender_key(),
+        document.account_list.clone(),
+    )
+    .await
 }
 
 /// Accepts a private address as a company of its own, even before anything from it is stored. That

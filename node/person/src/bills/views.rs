@@ -1,7 +1,7 @@
-//! Computes the state of a debt, and converts it and its papers to JSON.
+//! Computes the state of a debt, and converts it and its documents to JSON.
 
 use allod_api::{
-    BillChangeJson, BillState, DiscountJson, DocumentJson, PaperJson, SettlingPaymentJson,
+    BillChangeJson, BillState, DiscountJson, DocumentJson, DocumentSummaryJson, SettlingPaymentJson,
 };
 use allod_finance::days_between;
 use allod_formats::{invoice::format_with_cents, time_text};
@@ -23,7 +23,7 @@ const EARLIER_DAYS: i64 = 60;
 /// A reminder that is dated at most this many days after the payment crossed with it.
 const CROSSED_DAYS: i64 = 10;
 
-/// What a debt's state depends on besides its papers and its payments.
+/// What a debt's state depends on besides its documents and its payments.
 pub struct StateContext<'c> {
     pub earlier_answers: &'c EarlierAnswers,
     /// The day of the first payment in the person's bank statements.
@@ -61,9 +61,9 @@ pub fn describe_debt(
             || last_payment.map(|settlement| settlement.transaction.amount) != bill.amount
     });
     let has_guessed_credit = debt
-        .papers
+        .documents
         .iter()
-        .any(|paper| paper.category == CREDIT_NOTE && paper.is_guessed("amount"));
+        .any(|document| document.category == CREDIT_NOTE && document.is_guessed("amount"));
     let amount_field = if bill.payable.is_some() {
         "payable"
     } else {
@@ -87,13 +87,13 @@ pub fn describe_debt(
     let paid_on = last_payment
         .map(|settlement| settlement.transaction.day)
         .or_else(|| {
-            debt.papers
+            debt.documents
                 .iter()
-                .rfind(|paper| !paper.paid_by.is_empty())?
+                .rfind(|document| !document.paid_by.is_empty())?
                 .day()
         });
     let is_newest_marked_paid = debt
-        .papers
+        .documents
         .last()
         .is_some_and(|newest| !newest.paid_by.is_empty());
     let is_after_payment =
@@ -129,14 +129,14 @@ pub fn describe_debt(
             .iter()
             .map(|(settlement, _)| describe_payment(settlement))
             .collect(),
-        papers: if debt.papers.len() > 1 || !debt.changes.is_empty() {
-            debt.papers.iter().map(summarize_paper).collect()
+        documents: if debt.documents.len() > 1 || !debt.changes.is_empty() {
+            debt.documents.iter().map(summarize_document).collect()
         } else {
             Vec::new()
         },
         reminded: reminded.map(|day| day.to_string()),
         marked_paid: debt.marked_paid.is_some(),
-        waiting: debt.papers.iter().any(|paper| paper.is_waiting),
+        waiting: debt.documents.iter().any(|document| document.is_waiting),
         ..describe_document(bill)
     };
     sender.describe(bill, &mut json);
@@ -168,17 +168,17 @@ fn compute_state(debt: &Debt, account: &Ledger<'_>, context: &StateContext<'_>) 
 /// said so or denied it. It goes by the day on which Allod got it, so no bill turns earlier by
 /// lying unpaid.
 fn is_earlier(debt: &Debt, context: &StateContext<'_>) -> bool {
-    let is_known_unpaid = |paper: &Document| {
-        paper.origin == DocumentOrigin::Typed || context.earlier_answers.is_unpaid(paper)
+    let is_known_unpaid = |document: &Document| {
+        document.origin == DocumentOrigin::Typed || context.earlier_answers.is_unpaid(document)
     };
     let Some(last_day) = debt.last_day() else {
         return false;
     };
-    if debt.papers.iter().any(is_known_unpaid) {
+    if debt.documents.iter().any(is_known_unpaid) {
         return false;
     }
 
-    let stored_on = debt.papers.iter().filter_map(Document::stored_on).min();
+    let stored_on = debt.documents.iter().filter_map(Document::stored_on).min();
     let time_to_pay_ends = debt.bill.due.map_or(last_day, |due| due.max(last_day));
     let late_days = days_between(time_to_pay_ends, stored_on.unwrap_or(context.today));
     match context.statements_begin {
@@ -188,11 +188,11 @@ fn is_earlier(debt: &Debt, context: &StateContext<'_>) -> bool {
 }
 
 /// Whether an unsettled bill stays out of the total until the person has answered a question about
-/// it. `bill` is its main paper, `whole` is that of the debt which it may be a part of, and `json`
-/// describes its debt.
+/// it. `bill` is its main document, `whole` is that of the debt which it may be a part of, and
+/// `json` describes its debt.
 pub fn is_in_doubt(bill: &Document, whole: Option<&Document>, json: &DocumentJson) -> bool {
-    // Sellers reuse numbers, so an invoice that the person imported and that asks for another amount
-    // is a debt of its own until they join it.
+    // Sellers reuse numbers, so an invoice that the person imported and that asks for another
+    // amount is a debt of its own until they join it.
     let asks_the_same = |whole: &Document| {
         let is_exact = !bill.is_guessed("amount") && !whole.is_guessed("amount");
         whole.amount == bill.amount && (!is_exact || whole.balance() == bill.balance())
@@ -209,12 +209,12 @@ pub fn is_in_doubt(bill: &Document, whole: Option<&Document>, json: &DocumentJso
 
 fn describe_change(change: &Change) -> BillChangeJson {
     let Change {
-        paper,
+        document,
         before,
         after,
     } = change;
     BillChangeJson {
-        paper: summarize_paper(paper),
+        document: summarize_document(document),
         before: before.amount.map(format_with_cents),
         after: after.amount.map(format_with_cents),
         due: after
@@ -225,60 +225,60 @@ fn describe_change(change: &Change) -> BillChangeJson {
     }
 }
 
-/// Describes a paper with its own values only, without the state of its debt.
-pub fn describe_document(paper: &Document) -> DocumentJson {
+/// Describes a document with its own values only, without the state of its debt.
+pub fn describe_document(document: &Document) -> DocumentJson {
     DocumentJson {
-        document: paper.record_path(),
-        title: paper.title.clone(),
-        category: paper.category.clone(),
-        subtype: paper.subtype,
-        company: non_empty(&paper.company),
-        company_id: if paper.is_company_listed {
-            non_empty(&paper.company_id)
+        document: document.record_path(),
+        title: document.title.clone(),
+        category: document.category.clone(),
+        subtype: document.subtype,
+        company: non_empty(&document.company),
+        company_id: if document.is_company_listed {
+            non_empty(&document.company_id)
         } else {
             None
         },
-        author: non_empty(&paper.author),
-        sender_host: non_empty(&paper.sender_host),
-        sender: paper.confirmed_sender().map(str::to_owned),
-        received: paper
+        author: non_empty(&document.author),
+        sender_host: non_empty(&document.sender_host),
+        sender: document.confirmed_sender().map(str::to_owned),
+        received: document
             .received
             .and_then(time_text::from_jiff)
             .map(time_text::rfc3339),
-        date: paper.date.map(|date| date.to_string()),
-        due: paper.due.map(|due| due.to_string()),
-        amount: paper.amount.map(format_with_cents),
-        payable: paper.payable.map(format_with_cents),
-        vat: paper.vat.map(format_with_cents),
-        former_amount: paper.former_amount.map(format_with_cents),
-        currency: non_empty(&paper.currency),
-        reference: non_empty(&paper.reference),
-        iban: non_empty(&paper.account_list),
-        direct_debit: paper.is_direct_debit,
-        guessed: paper.guessed.clone(),
-        waiting: paper.is_waiting,
-        bytes: paper.size_bytes,
-        original: non_empty(&paper.original),
-        picture: paper.is_picture,
-        collected: paper.origin == DocumentOrigin::Collected,
-        from_shop: matches!(paper.origin, DocumentOrigin::Shop(_)),
+        date: document.date.map(|date| date.to_string()),
+        due: document.due.map(|due| due.to_string()),
+        amount: document.amount.map(format_with_cents),
+        payable: document.payable.map(format_with_cents),
+        vat: document.vat.map(format_with_cents),
+        former_amount: document.former_amount.map(format_with_cents),
+        currency: non_empty(&document.currency),
+        reference: non_empty(&document.reference),
+        iban: non_empty(&document.account_list),
+        direct_debit: document.is_direct_debit,
+        guessed: document.guessed.clone(),
+        waiting: document.is_waiting,
+        bytes: document.size_bytes,
+        original: non_empty(&document.original),
+        picture: document.is_picture,
+        collected: document.origin == DocumentOrigin::Collected,
+        from_shop: matches!(document.origin, DocumentOrigin::Shop(_)),
         ..DocumentJson::default()
     }
 }
 
-/// Describes a paper as an item in a debt's list of papers.
-pub fn summarize_paper(paper: &Document) -> PaperJson {
-    PaperJson {
-        document: paper.record_path(),
-        category: paper.category.clone(),
-        subtype: paper.subtype,
-        reference: non_empty(&paper.reference),
-        date: paper.day().map(|day| day.to_string()),
-        amount: paper.amount.map(format_with_cents),
-        amount_guessed: paper.is_guessed("amount"),
-        currency: non_empty(&paper.currency),
-        file_name: non_empty(&paper.file_name),
-        waiting: paper.is_waiting,
+/// Describes a document as an item in a debt's list of documents.
+pub fn summarize_document(document: &Document) -> DocumentSummaryJson {
+    DocumentSummaryJson {
+        document: document.record_path(),
+        category: document.category.clone(),
+        subtype: document.subtype,
+        reference: non_empty(&document.reference),
+        date: document.day().map(|day| day.to_string()),
+        amount: document.amount.map(format_with_cents),
+        amount_guessed: document.is_guessed("amount"),
+        currency: non_empty(&document.currency),
+        file_name: non_empty(&document.file_name),
+        waiting: document.is_waiting,
     }
 }
 

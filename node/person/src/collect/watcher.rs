@@ -22,7 +22,7 @@ use allod_app::{
     imports::{
         health,
         routes::{
-            ImportWriter, find_contradiction, is_other_paper, parse_import_id, strip_origins,
+            ImportWriter, find_contradiction, is_other_document, parse_import_id, strip_origins,
             undo_import, would_disclose,
         },
     },
@@ -502,7 +502,7 @@ impl<'a> FolderScan<'a> {
             || kinds.iter().any(Kind::is_reserved)
             || !records.subjects().is_empty();
         // A downloads folder is full of manuals and tickets, which are not worth storing.
-        if is_forbidden || is_other_paper(format, &records) {
+        if is_forbidden || is_other_document(format, &records) {
             return Ok(None);
         }
 
@@ -535,7 +535,7 @@ impl<'a> FolderScan<'a> {
         let imported = match original {
             Some(original) => {
                 writer
-                    .write_paper(self.api, format, records, &original)
+                    .write_document(self.api, format, records, &original)
                     .await?
             }
             None => {

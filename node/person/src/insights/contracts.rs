@@ -1,11 +1,11 @@
 //! Makes one record of each contract, from all that is known about it.
 //!
-//! The payments come first. A chosen offer (`offers`) and confirmed papers (`papers`) change a
-//! record where they are newer than its last payment, and each can show a contract that the
+//! The payments come first. A chosen offer (`offers`) and confirmed documents (`documents`) change
+//! a record where they are newer than its last payment, and each can show a contract that the
 //! payments don't show yet. The person's corrections come last. Every screen reads this one list.
 
+mod documents;
 mod offers;
-mod papers;
 mod record;
 #[cfg(test)]
 mod tests;
@@ -30,7 +30,7 @@ use super::names;
 use crate::{
     bills::{
         collected_statements::believed_books,
-        contract_paper::{Paper, printed_renewal},
+        contract_document::{ContractDocument, printed_renewal},
         listing::load_listing,
     },
     buying::switches::load_chosen_offers,
@@ -120,15 +120,15 @@ async fn load_records(api: &Api, books: &Books, today: Date) -> Reply<Vec<Record
     }
 
     let listing = load_listing(api).await?;
-    let papers: Vec<Paper> = listing
+    let documents: Vec<ContractDocument> = listing
         .documents
         .iter()
-        .filter_map(|listed| Paper::read(listed, today))
+        .filter_map(|listed| ContractDocument::read(listed, today))
         .collect();
-    if !papers.is_empty() {
+    if !documents.is_empty() {
         let register = RegisterSources::load_without_peers(api).await?.register();
         let register_id = |name: &str| register.find_payee(&name_key(name)).map(|it| it.id());
-        papers::identify_contracts(&mut records, books, &papers, register_id);
+        documents::identify_contracts(&mut records, books, &documents, register_id);
     }
 
     let subjects: Vec<NoteSubject<'_>> = records.iter().map(Record::note_subject).collect();
@@ -137,14 +137,18 @@ async fn load_records(api: &Api, books: &Books, today: Date) -> Reply<Vec<Record
         record.set_note(note);
     }
 
-    papers::apply_papers(&mut records, &papers, today);
-    load_printed_renewals(api, &mut records, &papers).await?;
+    documents::apply_documents(&mut records, &documents, today);
+    load_printed_renewals(api, &mut records, &documents).await?;
     Ok(records)
 }
 
 /// Gives each record the renewal date that its newest bill prints.
-async fn load_printed_renewals(api: &Api, records: &mut [Record], papers: &[Paper]) -> Reply<()> {
-    let paths = papers::newest_bill_paths(records, papers);
+async fn load_printed_renewals(
+    api: &Api,
+    records: &mut [Record],
+    documents: &[ContractDocument],
+) -> Reply<()> {
+    let paths = documents::newest_bill_paths(records, documents);
     if paths.is_empty() {
         return Ok(());
     }

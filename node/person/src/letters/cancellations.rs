@@ -30,7 +30,7 @@ use super::{
 };
 use crate::{
     bills::{
-        contract_paper::{Paper, printed_renewal},
+        contract_document::{ContractDocument, printed_renewal},
         listing::load_listing,
     },
     companies::lookup,
@@ -119,9 +119,9 @@ async fn load_printed_renewal(
     let newest = listing
         .documents
         .iter()
-        .filter_map(|listed| Paper::read(listed, day))
-        .filter(|paper| company_ids.contains(&paper.company_id))
-        .find(|paper| paper.is_bill_for(contract.price, contract_count));
+        .filter_map(|listed| ContractDocument::read(listed, day))
+        .filter(|document| company_ids.contains(&document.company_id))
+        .find(|document| document.is_bill_for(contract.price, contract_count));
 
     match newest {
         Some(bill) => with_index(api, move |index| printed_renewal(index, &bill.path)).await,

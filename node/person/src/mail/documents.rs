@@ -7,11 +7,11 @@ use allod_api::MailWhy;
 use allod_app::server::{Api, Reply};
 use allod_core::{computer::blocking, failure::Failure};
 use allod_formats::import::{
-    mail::Sender,
-    paper::{
+    document::{
         Category, Subtype, is_about_money,
         mail::{self, Unwrapped},
     },
+    mail::Sender,
 };
 use allod_platform::sandbox::Stopped;
 use allod_protocol::model::refusal::Code;
@@ -33,7 +33,7 @@ pub struct MailOutcome {
 /// What is imported from a mail.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Wanted {
-    AllPapers,
+    AllDocuments,
     /// Somebody who bills the person from a private address also writes about other things.
     AttachedBills,
 }

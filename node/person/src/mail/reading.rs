@@ -20,8 +20,8 @@ use allod_app::{
 use allod_core::{computer::blocking, failure::Failure};
 use allod_formats::{
     import::{
+        document::{is_named_like_invoice, looks_like_bill, mail::MAIL_MAX_BYTES},
         mail::{HeaderReader, HeaderSummary, Provider, Sender},
-        paper::{is_named_like_invoice, looks_like_bill, mail::MAIL_MAX_BYTES},
     },
     text::plain,
     time_text::format_sortable,
@@ -712,7 +712,7 @@ impl<'r> MailAccountReader<'r> {
             && !context.known_digests.contains(&header.digest)
         {
             let envelope = source_mail(company, &header, arrived);
-            self.import_documents(&mail, &envelope, Wanted::AllPapers, folder)
+            self.import_documents(&mail, &envelope, Wanted::AllDocuments, folder)
                 .await?;
         }
         if let Some(person) = &header.person
@@ -768,7 +768,7 @@ impl<'r> MailAccountReader<'r> {
             }
             Some(Decision::Keep) if is_new && (is_like_bill || mail.may_have_files) => {
                 let wanted = if is_like_bill {
-                    Wanted::AllPapers
+                    Wanted::AllDocuments
                 } else {
                     Wanted::AttachedBills
                 };
@@ -814,7 +814,7 @@ impl<'r> MailAccountReader<'r> {
         let outcome = if mail.size_bytes as usize <= MAIL_MAX_BYTES {
             let raw_mail = self.connection.fetch_mail(mail.uid, MAIL_MAX_BYTES).await?;
             documents::import_mail(self.api, raw_mail, envelope, wanted).await?
-        } else if wanted == Wanted::AllPapers {
+        } else if wanted == Wanted::AllDocuments {
             documents::skip_oversized_mail(self.api, envelope).await?
         } else {
             return Ok(());

@@ -54,7 +54,7 @@ enum Ground {
 /// Draws what a terminal of 90 columns would show, as a PNG file. Knows half blocks, the 256
 /// colours used here, and no other sequence.
 fn screenshot(text: &str, ground: Ground, font: Font) -> Vec<u8> {
-    let (own_paper, own_ink) = match ground {
+    let (own_document, own_ink) = match ground {
         Ground::Dark => (30, 220),
         Ground::Light => (245, 20),
     };
@@ -65,8 +65,8 @@ fn screenshot(text: &str, ground: Ground, font: Font) -> Vec<u8> {
         .collect();
     let line_height = font.height + font.line_gap;
     let height = line_height * u32::try_from(lines.len()).unwrap();
-    let mut screen = GrayImage::from_pixel(90 * font.width, height, Luma([own_paper]));
-    let mut paper = own_paper;
+    let mut screen = GrayImage::from_pixel(90 * font.width, height, Luma([own_document]));
+    let mut document = own_document;
     let mut ink = own_ink;
 
     for (row, line) in (0..).zip(lines) {
@@ -75,9 +75,9 @@ fn screenshot(text: &str, ground: Ground, font: Font) -> Vec<u8> {
         while let Some(character) = characters.next() {
             if character == '\x1b' {
                 let sequence: String = characters.by_ref().take_while(|end| *end != 'm').collect();
-                (ink, paper) = match sequence.as_str() {
+                (ink, document) = match sequence.as_str() {
                     "[38;5;16;48;5;231" => (0, 255),
-                    "[0" => (own_ink, own_paper),
+                    "[0" => (own_ink, own_document),
                     other => panic!("the terminal does not know {other}"),
                 };
                 continue;
@@ -94,7 +94,7 @@ fn screenshot(text: &str, ground: Ground, font: Font) -> Vec<u8> {
                 };
                 let x = column * font.width + x;
                 let y = row * line_height + y;
-                screen.put_pixel(x, y, Luma([if inked { ink } else { paper }]));
+                screen.put_pixel(x, y, Luma([if inked { ink } else { document }]));
             }
             column += 1;
         }

@@ -11,7 +11,7 @@ fn letter(domain: &str, subject: &str, text: &str, files: &[&[u8]]) -> Vec<u8> {
     };
     let parts: String = files.iter().map(part).collect();
     let id =
-        allod_formats::import::paper::fingerprint(format!("{subject}{text}{parts}").as_bytes());
+        allod_formats::import::document::fingerprint(format!("{subject}{text}{parts}").as_bytes());
     let mail = format!(
         "Authentication-Results: mx.post.example; dmarc=pass header.from={domain}\r\nFrom: <billing@{domain}>\r\n\
          Subject: {subject}\r\nMessage-ID: <{id}@{domain}>\r\nContent-Type: multipart/mixed; boundary=b\r\n\r\n\
@@ -56,10 +56,10 @@ fn a_year_of_bills_ends_with_exactly_the_unpaid_ones_due() {
             pays(on + 10, "VIR SEPA Ondelle", "-29,90");
         }
     }
-    let belvoir = |on, paper: Invoice| sends(on, "belvoir.example", &[&paper.cii()]);
-    let about = |number: &str, paper: Invoice| Invoice {
+    let belvoir = |on, document: Invoice| sends(on, "belvoir.example", &[&document.cii()]);
+    let about = |number: &str, document: Invoice| Invoice {
         refers_to: number.to_owned(),
-        ..paper
+        ..document
     };
     let credit = |number, total, on| Invoice {
         is_credit: true,

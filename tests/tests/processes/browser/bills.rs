@@ -53,7 +53,7 @@ fn a_bill_is_checked_corrected_paid_and_found() {
         "#todo a[id^='item-'][href^='/documents/']",
         "Is the bank account right?",
     );
-    browser.wait_for_text("#paper b", "64.20");
+    browser.wait_for_text("#document b", "64.20");
     assert_eq!(
         browser.texts("main").concat().matches("Unchecked").count(),
         1

@@ -195,7 +195,7 @@ impl Story {
 
         browser.go(&format!("{}/documents?all=true", self.home));
         browser.follow("tbody .name a");
-        browser.wait_for_text("#paper", "Six bottles");
+        browser.wait_for_text("#document", "Six bottles");
         assert!(self.shows("2027/014"));
         browser.audit_screen("invoice-as-bill");
     }

@@ -39,7 +39,7 @@ pub async fn find_contradiction(
     format: Format,
     records: &Records,
 ) -> Reply<Option<NodeRefusal>> {
-    // Each export of health data holds newer sums for the same days, and a paper is named by its
+    // Each export of health data holds newer sums for the same days, and a document is named by its
     // content.
     if format == Format::AppleHealth || format.is_document() {
         return Ok(None);

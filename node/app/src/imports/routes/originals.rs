@@ -3,7 +3,7 @@
 
 use allod_api::{ImportedJson, ZIP_FORMAT};
 use allod_core::failure::NodeRefusal;
-use allod_formats::import::{Format, Records, paper};
+use allod_formats::import::{Format, Records, document};
 use allod_protocol::{
     model::{path::Path, value::Value},
     step::command,
@@ -15,9 +15,9 @@ use crate::{
     server::{Api, Reply},
 };
 
-/// Whether these are the records of a paper that is neither a bill nor a credit note.
+/// Whether these are the records of a document that is neither a bill nor a credit note.
 #[must_use]
-pub fn is_other_paper(format: Format, records: &Records) -> bool {
+pub fn is_other_document(format: Format, records: &Records) -> bool {
     let mut fields = records.iter().flat_map(|item| item.fields);
     format.is_document()
         && fields.any(|(name, value)| name.as_str() == "category" && value == Value::text("other"))
@@ -27,7 +27,7 @@ impl ImportWriter {
     /// Imports a document, such as a PDF bill: stores its `bytes` as the original, and then writes
     /// its record. If the same file was imported before, its record is left unchanged, with what
     /// the person or a mail has added.
-    pub async fn write_paper(
+    pub async fn write_document(
         self,
         api: &Api,
         format: Format,
@@ -44,7 +44,7 @@ impl ImportWriter {
             None => files::fingerprint(bytes),
         };
 
-        let record = Path::Record(paper::record_path_for(&fingerprint));
+        let record = Path::Record(document::record_path_for(&fingerprint));
         let existing = api.find(command::Get::new(vec![record], None)).await?;
         if existing.is_some() {
             let format = format.as_str().to_owned();

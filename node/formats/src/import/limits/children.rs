@@ -65,9 +65,9 @@ pub(crate) const MAIL_HEADER_LIMITS: Limits = Limits {
     },
     children: 2,
 };
-/// The limits of the child that reads a paper. Anybody can mail one, so they don't grow with the
+/// The limits of the child that reads a document. Anybody can mail one, so they don't grow with the
 /// file.
-pub(crate) const PAPER_LIMITS: Limits = Limits {
+pub(crate) const DOCUMENT_LIMITS: Limits = Limits {
     memory_bytes: Allowance::fixed(512 * MIB),
     processor_seconds: Allowance::fixed(10),
     output_bytes: Allowance::fixed(MIB),

@@ -75,7 +75,7 @@ static PURCHASE_WORDS: WordSet = LazyLock::new(|| {
     )
 });
 
-/// The names of a bill and its further papers that a friend hardly writes, unlike "ticket",
+/// The names of a bill and its further documents that a friend hardly writes, unlike "ticket",
 /// "contract" or "Bill".
 const INVOICE_WORDS: [&str; 8] = [
     "invoice",
@@ -87,7 +87,7 @@ const INVOICE_WORDS: [&str; 8] = [
     "stornorechnung",
     "rechnungskorrektur",
 ];
-/// These name a credit note or a reminder only beside a paper's number.
+/// These name a credit note or a reminder only beside a document's number.
 const FOLLOW_UP_WORDS: [&str; 5] = ["credit", "reminder", "avoir", "relance", "rappel"];
 /// The fewest digits of such a number. A year has fewer.
 const NUMBER_DIGITS_MIN: usize = 5;

@@ -18,8 +18,8 @@ use super::{
 };
 use crate::{
     import::{
+        document,
         limits::{MAIL_HEAD_MAX_BYTES, MAIL_HEADER_LIMITS},
-        paper,
     },
     text::{plain, registered_domain},
 };
@@ -125,7 +125,7 @@ impl HeaderSummary {
             has_failed: verdict.is_none(),
             message_id: message_id.unwrap_or_default(),
             thread,
-            is_about_money: paper::is_about_money(&subject),
+            is_about_money: document::is_about_money(&subject),
             subject: plain(&subject).trim().chars().take(SUBJECT_MAX).collect(),
             is_automatic,
             is_report,

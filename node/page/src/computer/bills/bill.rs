@@ -23,7 +23,7 @@ pub enum Status {
     Suspect,
     Overdue,
     ToPay,
-    /// It may be another paper of a bill that is counted already, or has a warning.
+    /// It may be another document of a bill that is counted already, or has a warning.
     ToCheck,
     /// The person has not answered the question about its sender.
     NewSender,
@@ -200,7 +200,7 @@ impl<'b> Bill<'b> {
         }
     }
 
-    /// Renders what its newest paper changed, if any did.
+    /// Renders what its newest document changed, if any did.
     pub fn render_last_change(&self) -> Markup {
         let change = self.changes.last();
         join_with_dots(

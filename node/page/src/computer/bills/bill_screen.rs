@@ -14,7 +14,7 @@ use maud::{Markup, Render, html};
 use super::{
     bill::{Bill, LIST_PATH, Status, WAITING_PATH, is_typed},
     correction::{self, Refused},
-    debt, paper,
+    debt, paper_bill,
     questions::EARLIER_PATH,
     senders,
 };
@@ -50,7 +50,7 @@ async fn show_document(
         } @else {
             (figures(build_figures(&bill)))
             (confirmation)
-            (debt::render_pending_papers(context, &bill, &Bill::all(&all, &locale)))
+            (debt::render_pending_documents(context, &bill, &Bill::all(&all, &locale)))
             (render_payment_question(context, &bill))
             (render_due_question(context, &bill))
             (details)
@@ -65,7 +65,7 @@ async fn show_document(
             (back_link(LIST_PATH, "documents-place"))
             (build_header(context, &bill))
             @if let Some(notice) = find_notice(&bill) { (notice) }
-            (even_sides(main, html! { (paper::render_picture(document)) (debt::render_text(&bill)) }))
+            (even_sides(main, html! { (paper_bill::render_picture(document)) (debt::render_text(&bill)) }))
         })
 }
 
@@ -161,7 +161,7 @@ fn build_figures(bill: &Bill<'_>) -> Vec<Figure> {
         } else if bill.changes.is_empty() {
             figure
         } else {
-            figure.hint(link_to("#papers", bill.render_last_change()))
+            figure.hint(link_to("#documents", bill.render_last_change()))
         });
     }
 

@@ -1,7 +1,7 @@
-//! The cards of a bill's screen that show its papers and payments, its own words, and the bill that
-//! it may belong to.
+//! The cards of a bill's screen that show its documents and payments, its own words, and the bill
+//! that it may belong to.
 
-use allod_api::{JoinDocument, PaperJson, SettlingPaymentJson, Text, Url};
+use allod_api::{DocumentSummaryJson, JoinDocument, SettlingPaymentJson, Text, Url};
 use allod_messages::bills::id_of;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
@@ -12,9 +12,9 @@ use crate::{
     framework::{FormData, PageContext, PageResult, bdi, parts::*, record_path},
 };
 
-/// How many lines of a paper are shown. A bill has its values on its first pages.
+/// How many lines of a document are shown. A bill has its values on its first pages.
 const LINES_SHOWN: usize = 150;
-/// How many papers that may change a bill are asked about on its screen. Anybody can send more.
+/// How many documents that may change a bill are asked about on its screen. Anybody can send more.
 const QUESTIONS_MAX: usize = 3;
 
 fn document_path(document: &str) -> Url {
@@ -43,29 +43,30 @@ pub fn render_join_question(context: &PageContext, bill: &Bill<'_>) -> Markup {
     card.id("join").render()
 }
 
-/// Renders a card with the papers among `all` that would change this bill after the person's yes.
-/// A suspect one is asked about only on its own screen, beside its warning.
-pub fn render_pending_papers(context: &PageContext, bill: &Bill<'_>, all: &[Bill<'_>]) -> Card {
-    let is_pending = |paper: &&Bill<'_>| {
-        let whole = paper.maybe_part_of.as_ref();
-        whole.is_some_and(|whole| whole.document == bill.document) && !paper.is_distrusted()
+/// Renders a card with the documents among `all` that would change this bill after the person's
+/// yes. A suspect one is asked about only on its own screen, beside its warning.
+pub fn render_pending_documents(context: &PageContext, bill: &Bill<'_>, all: &[Bill<'_>]) -> Card {
+    let is_pending = |document: &&Bill<'_>| {
+        let whole = document.maybe_part_of.as_ref();
+        whole.is_some_and(|whole| whole.document == bill.document) && !document.is_distrusted()
     };
-    let build_row = |paper: &Bill<'_>| {
-        let name = html! { (paper.type_name()) " " (render_optional(paper.reference.as_ref())) };
+    let build_row = |document: &Bill<'_>| {
+        let name =
+            html! { (document.type_name()) " " (render_optional(document.reference.as_ref())) };
         let line = join_with_dots([
-            bdi(&paper.listed_name()),
-            render_optional(paper.formatted("date")),
-            render_optional(paper.formatted("amount")),
+            bdi(&document.listed_name()),
+            render_optional(document.formatted("date")),
+            render_optional(document.formatted("amount")),
         ]);
         let buttons = html! {
             (row_button("documents-is-not-part", &name))
             button.quiet name="to" value=(bill.id()) { (with_screen_reader_text("documents-is-part", &name)) }
         };
-        let mut row = Row::new(link_to(paper.path(), name)).line(line);
-        if paper.status == Status::NewSender {
+        let mut row = Row::new(link_to(document.path(), name)).line(line);
+        if document.status == Status::NewSender {
             row = row.tag(Tone::Ask, "documents-tag-new-sender");
         }
-        row.action(context.actions_form(paper.path() + "/join", buttons))
+        row.action(context.actions_form(document.path() + "/join", buttons))
     };
 
     let pending = all.iter().filter(is_pending).take(QUESTIONS_MAX);
@@ -87,53 +88,54 @@ pub async fn join(context: PageContext, id: String, form: FormData) -> PageResul
     Ok(context.redirect_with_success(document_path(&bill.document), message))
 }
 
-/// Renders the papers and the payments in the order of time, unless the details have said it all.
+/// Renders the documents and the payments in the order of time, unless the details have said it
+/// all.
 pub fn render_history(context: &PageContext, bill: &Bill<'_>) -> Markup {
-    if bill.papers.is_empty() && bill.payments.len() <= usize::from(bill.is_settled()) {
+    if bill.documents.is_empty() && bill.payments.len() <= usize::from(bill.is_settled()) {
         return Markup::default();
     }
 
-    let papers = bill
-        .papers
+    let documents = bill
+        .documents
         .iter()
-        .map(|paper| (paper.date.as_text(), build_paper_line(bill, paper)));
+        .map(|document| (document.date.as_text(), build_document_line(bill, document)));
     let payments = bill.payments.iter().map(|payment| {
         (
             payment.date.as_str(),
             build_payment_line(context, bill, payment),
         )
     });
-    let lines = papers
+    let lines = documents
         .chain(payments)
         .sorted_by_key(|(day, _)| *day)
         .map(|(_, line)| line);
 
-    let table = Table::new("documents-label-papers", "documents-label-category")
+    let table = Table::new("documents-label-documents", "documents-label-category")
         .column("documents-label-date")
         .number_column("documents-label-amount")
         .lines(lines);
-    Card::new("documents-label-papers")
-        .id("papers")
+    Card::new("documents-label-documents")
+        .id("documents")
         .part(table)
         .render()
 }
 
-fn build_paper_line(bill: &Bill<'_>, paper: &PaperJson) -> TableLine {
-    let [what, day, amount] = bill.paper_words(paper);
-    let name = if paper.document == bill.document {
+fn build_document_line(bill: &Bill<'_>, document: &DocumentSummaryJson) -> TableLine {
+    let [what, day, amount] = bill.paper_words(document);
+    let name = if document.document == bill.document {
         bdi(&what)
     } else {
-        name_link(document_path(&paper.document), &what)
+        name_link(document_path(&document.document), &what)
     };
 
     // The details have the mark of the bill's own amount.
-    let mark = html! { @if paper.amount_guessed && paper.document != bill.document { (say("documents-unchecked")) } };
+    let mark = html! { @if document.amount_guessed && document.document != bill.document { (say("documents-unchecked")) } };
     let changes = bill
         .changes
         .iter()
-        .filter(|change| change.paper.document == paper.document)
+        .filter(|change| change.document.document == document.document)
         .flat_map(|change| bill.change_messages(change));
-    let line = join_with_dots([render_optional(paper.file_name.as_ref()), mark]);
+    let line = join_with_dots([render_optional(document.file_name.as_ref()), mark]);
     TableLine::new(name)
         .line(join_with_dots(changes.map(say)))
         .line(line)
@@ -162,7 +164,7 @@ fn build_payment_line(
         .menu(menu)
 }
 
-/// Renders the words that the sandbox took from the paper, and the link to its file.
+/// Renders the words that the sandbox took from the document, and the link to its file.
 pub fn render_text(bill: &Bill<'_>) -> Markup {
     let lines = bill
         .text
@@ -174,9 +176,12 @@ pub fn render_text(bill: &Bill<'_>) -> Markup {
         return Markup::default();
     }
 
-    let mut card = Card::new("documents-its-text").id("paper");
+    let mut card = Card::new("documents-its-text").id("document");
     if !lines.is_empty() {
-        card = card.part(render_paper(bill, &lines[..lines.len().min(LINES_SHOWN)]));
+        card = card.part(render_document(
+            bill,
+            &lines[..lines.len().min(LINES_SHOWN)],
+        ));
     }
 
     if let Some(original) = &bill.original {
@@ -194,8 +199,8 @@ pub fn render_text(bill: &Bill<'_>) -> Markup {
     card.render()
 }
 
-/// Renders a paper's lines. The cells that hold its amounts or its number are bold.
-fn render_paper(bill: &Bill<'_>, lines: &[&str]) -> Markup {
+/// Renders a document's lines. The cells that hold its amounts or its number are bold.
+fn render_document(bill: &Bill<'_>, lines: &[&str]) -> Markup {
     let digits_of = |text: &str| String::from_iter(text.chars().filter(char::is_ascii_digit));
     let values = [&bill.amount, &bill.payable, &bill.reference]
         .into_iter()
@@ -210,7 +215,7 @@ fn render_paper(bill: &Bill<'_>, lines: &[&str]) -> Markup {
     };
 
     html! {
-        div.paper {
+        div.document {
             @for line in lines {
                 p {
                     @for cell in line.split('\t') {

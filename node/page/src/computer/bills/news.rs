@@ -89,7 +89,7 @@ fn is_new(bill: &Bill<'_>) -> bool {
         .or(bill.due.as_ref())
         .and_then(|date| date.parse().ok());
     let is_dealt_with = bill.state == BillState::Paid
-        && (bill.marked_paid || bill.is_settled() || !bill.papers.is_empty());
+        && (bill.marked_paid || bill.is_settled() || !bill.documents.is_empty());
 
     bill.is_bill_or_credit()
         && !is_dealt_with
@@ -100,7 +100,7 @@ fn is_new(bill: &Bill<'_>) -> bool {
         && written.is_none_or(|day| bill.age_of(day) <= NEW_AGE_MAX_DAYS)
 }
 
-/// Begins the item of one document. A paper that may change a bill shares that bill's row.
+/// Begins the item of one document. A document that may change a bill shares that bill's row.
 fn begin_item(rank: Rank, bill: &Bill<'_>, line: Markup) -> NewsItem {
     let matter = match &bill.maybe_part_of {
         Some(whole) if bill.status != Status::Suspect => id_of(&whole.document),
@@ -147,8 +147,8 @@ fn build_counted_items(reader: &NewsContext, bills: &[Bill<'_>]) -> Vec<NewsItem
 
     let questioned: HashSet<&str> = bills
         .iter()
-        .filter(|paper| paper.status == Status::ToCheck)
-        .filter_map(|paper| Some(paper.maybe_part_of.as_ref()?.document.as_str()))
+        .filter(|document| document.status == Status::ToCheck)
+        .filter_map(|document| Some(document.maybe_part_of.as_ref()?.document.as_str()))
         .collect();
     let mut items = Vec::new();
     for (rank, bills) in [(Rank::Unpaid, overdue), (Rank::NewBill, others)] {
@@ -183,7 +183,7 @@ fn build_shared_item(rank: Rank, name: Markup, bills: &[&Bill<'_>]) -> NewsItem 
         .without_done_button()
 }
 
-/// Returns a bill's item. It `is_questioned` if another paper would change it after the person's
+/// Returns a bill's item. It `is_questioned` if another document would change it after the person's
 /// yes.
 fn build_counted_item(reader: &NewsContext, bill: &Bill<'_>, is_questioned: bool) -> NewsItem {
     let is_far = days_to_pay(bill).is_some_and(|days| days > AHEAD_DAYS);

@@ -235,7 +235,7 @@ fn render_remarks(outcome: &Outcome, answer: &ImportedJson) -> Markup {
         @if let Some(count) = answer.mails { (paragraph(msg!("companies-mail-read", count))) }
         @if !locale().for_company {
             @if answer.format == "mail" { (footnote("companies-mail-no-bills")) }
-            @if answer.other_papers.is_some() && !outcome.is_packed {
+            @if answer.other_documents.is_some() && !outcome.is_packed {
                 (link_line("/import/how/bank", "page-import-pdf"))
             }
         }

@@ -60,10 +60,10 @@ pub struct Identity {
     pub petname: String,
     /// Whether the person joined its connected sender to a company.
     pub is_joined_peer: bool,
-    /// Whether it came through a service, and was among the papers that the person said yes to.
+    /// Whether it came through a service, and was among the documents that the person said yes to.
     pub is_vouched_for: bool,
-    /// Whether it is from a kept address, and an unanswered sender used one of its names earlier, or
-    /// from a connected company, and another one bills under a name that looks the same.
+    /// Whether it is from a kept address, and an unanswered sender used one of its names earlier,
+    /// or from a connected company, and another one bills under a name that looks the same.
     pub is_name_contested: bool,
 }
 
@@ -113,8 +113,8 @@ impl Document {
         format!("document {}", self.id)
     }
 
-    /// The key by which a yes to a user of a service vouches for this very paper. Anybody can send
-    /// a later one under that name and with that account.
+    /// The key by which a yes to a user of a service vouches for this very document. Anybody can
+    /// send a later one under that name and with that account.
     pub fn vouching_key(&self) -> Option<String> {
         let is_shared = self.sender_kind() == SenderKind::Service && !self.account_list.is_empty();
         is_shared.then(|| format!("vouched {}", self.id))
@@ -207,23 +207,31 @@ pub fn identify(
     let by_sender = kept
         .into_iter()
         .into_group_map_by(|document| document.sender_key());
-    let by_arrival = by_sender.into_iter().sorted_by_cached_key(|(key, papers)| {
-        let first = papers.iter().filter_map(|paper| paper.received).min();
-        (first, key.clone())
-    });
-    for (_, mut papers) in by_arrival {
-        let first = papers.iter().filter_map(|paper| paper.received).min();
-        for paper in &mut papers {
-            known.mark_claim(paper);
-            let is_contested = name_keys(paper)
+    let by_arrival = by_sender
+        .into_iter()
+        .sorted_by_cached_key(|(key, documents)| {
+            let first = documents
+                .iter()
+                .filter_map(|document| document.received)
+                .min();
+            (first, key.clone())
+        });
+    for (_, mut documents) in by_arrival {
+        let first = documents
+            .iter()
+            .filter_map(|document| document.received)
+            .min();
+        for document in &mut documents {
+            known.mark_claim(document);
+            let is_contested = name_keys(document)
                 .iter()
                 .filter_map(|key| first_uses.get(key))
                 .any(|used| Some(*used) < first);
-            paper.identity.is_name_contested = is_contested;
+            document.identity.is_name_contested = is_contested;
         }
-        for paper in papers {
-            if paper.identity.claim.is_none() && !paper.identity.is_name_contested {
-                known.add(paper);
+        for document in documents {
+            if document.identity.claim.is_none() && !document.identity.is_name_contested {
+                known.add(document);
             }
         }
     }
@@ -247,10 +255,13 @@ fn mark_shops_with_one_name(documents: &mut [Document], answers: &SenderAnswers)
         look_alike_key(&short_name_key(without_number(&document.company)))
     });
 
-    for papers in by_name.into_values() {
-        let is_shared = !papers.iter().map(|paper| &paper.origin).all_equal();
-        for paper in papers {
-            paper.identity.is_name_contested = is_shared;
+    for documents in by_name.into_values() {
+        let is_shared = !documents
+            .iter()
+            .map(|document| &document.origin)
+            .all_equal();
+        for document in documents {
+            document.identity.is_name_contested = is_shared;
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The papers and the payments of one debt.
+//! The documents and the payments of one debt.
 
 use allod_api::Subtype;
 use rust_decimal::Decimal;
@@ -16,7 +16,7 @@ fn invoice(on: i64, amount: i64) -> Document {
     }
 }
 
-/// A later paper about the invoice of day 0.
+/// A later document about the invoice of day 0.
 fn later(on: i64, amount: i64, subtype: Option<Subtype>) -> Document {
     let category = if amount < 0 { CREDIT_NOTE } else { BILL }.to_owned();
     Document {
@@ -37,8 +37,8 @@ fn paid(on: i64, amount: i64, quotes: &[&str]) -> Transaction {
 }
 
 /// What is left of each debt.
-fn left(papers: &[Document], debits: &[Transaction], joins: &Joins) -> Vec<i64> {
-    let debts = group_into_debts(papers.to_vec(), joins);
+fn left(documents: &[Document], debits: &[Transaction], joins: &Joins) -> Vec<i64> {
+    let debts = group_into_debts(documents.to_vec(), joins);
     let paid = paying(debits.to_vec());
     let verdicts = assess_debts(&debts, &paid, &Confirmations::default());
     debts
@@ -67,7 +67,7 @@ fn corrections_credit_notes_and_reminders_change_one_debt() {
         ..later(9, -30, None)
     };
 
-    for (place, (papers, debits, expected)) in [
+    for (place, (documents, debits, expected)) in [
         (vec![first.clone(), copy], vec![], 100),
         (vec![first.clone(), correction.clone()], vec![], 130),
         (
@@ -113,7 +113,7 @@ fn corrections_credit_notes_and_reminders_change_one_debt() {
     .into_iter()
     .enumerate()
     {
-        assert_eq!(left(&papers, &debits, &none), [expected], "{place}");
+        assert_eq!(left(&documents, &debits, &none), [expected], "{place}");
     }
 }
 
@@ -143,7 +143,7 @@ fn part_payments_prepayments_discounts_and_other_currencies_count() {
         ..converted.clone()
     };
 
-    for (place, (paper, debits, expected)) in [
+    for (place, (document, debits, expected)) in [
         (&first, vec![paid(5, 60, &number)], 40),
         (&first, vec![paid(5, 60, &number), paid(25, 40, &[])], 0),
         (&first, vec![paid(5, 60, &[])], 100),
@@ -183,7 +183,7 @@ fn part_payments_prepayments_discounts_and_other_currencies_count() {
     .enumerate()
     {
         assert_eq!(
-            left(std::slice::from_ref(paper), &debits, &none),
+            left(std::slice::from_ref(document), &debits, &none),
             [expected],
             "{place}"
         );
@@ -203,7 +203,7 @@ fn part_payments_prepayments_discounts_and_other_currencies_count() {
 }
 
 #[test]
-fn a_strangers_paper_changes_no_bill_until_she_says_so() {
+fn a_strangers_document_changes_no_bill_until_she_says_so() {
     let first = invoice(0, 100);
     let mut joins = Joins::default();
     for origin in [
@@ -211,22 +211,25 @@ fn a_strangers_paper_changes_no_bill_until_she_says_so() {
         DocumentOrigin::Unconfirmed,
         DocumentOrigin::Shop("p-1".to_owned()),
     ] {
-        for paper in [
+        for document in [
             later(3, -100, None),
             later(3, 900, Some(Subtype::Correction)),
         ] {
-            let papers = [
+            let documents = [
                 first.clone(),
                 Document {
                     origin: origin.clone(),
-                    ..paper
+                    ..document
                 },
             ];
-            assert_eq!(left(&papers, &[], &joins)[0], 100);
-            assert_eq!(left(&papers, &[paid(5, 60, &["F2027000"])], &joins)[0], 40);
+            assert_eq!(left(&documents, &[], &joins)[0], 100);
+            assert_eq!(
+                left(&documents, &[paid(5, 60, &["F2027000"])], &joins)[0],
+                40
+            );
             assert_eq!(
                 suggest_joins(
-                    &group_into_debts(papers.to_vec(), &joins),
+                    &group_into_debts(documents.to_vec(), &joins),
                     &[false, true],
                     &joins
                 ),
@@ -234,10 +237,10 @@ fn a_strangers_paper_changes_no_bill_until_she_says_so() {
             );
         }
     }
-    let file = |paper: Document| Document {
+    let file = |document: Document| Document {
         origin: DocumentOrigin::File,
         received: None,
-        ..paper
+        ..document
     };
     let forged = [
         file(first.clone()),
@@ -253,9 +256,9 @@ fn a_strangers_paper_changes_no_bill_until_she_says_so() {
         amount: first.amount,
         ..bill("ondelle.xyz", -1, account)
     };
-    let likely = |papers: [Document; 2]| {
+    let likely = |documents: [Document; 2]| {
         suggest_joins(
-            &group_into_debts(papers.to_vec(), &Joins::default()),
+            &group_into_debts(documents.to_vec(), &Joins::default()),
             &[true, false],
             &Joins::default(),
         )
@@ -267,21 +270,21 @@ fn a_strangers_paper_changes_no_bill_until_she_says_so() {
     );
     assert_eq!(likely([stranger(HIS), first.clone()]), [None, None]);
 
-    let papers = [
+    let documents = [
         first.clone(),
         Document {
             origin: DocumentOrigin::Mail("ondelle.xyz".to_owned()),
             ..later(3, 130, Some(Subtype::Correction))
         },
     ];
-    joins.0.insert(papers[1].id.clone(), Some(first.id));
-    assert_eq!(left(&papers, &[], &joins), [130]);
+    joins.0.insert(documents[1].id.clone(), Some(first.id));
+    assert_eq!(left(&documents, &[], &joins), [130]);
     let history = paying(vec![Transaction {
         amount: 130.into(),
         ..debit(9, COMPANY, "F2027003")
     }]);
     let verdicts = assess_debts(
-        &group_into_debts(papers.to_vec(), &joins),
+        &group_into_debts(documents.to_vec(), &joins),
         &history,
         &Confirmations::default(),
     );
@@ -299,17 +302,17 @@ fn a_guessed_number_that_each_month_has_joins_no_bills() {
         guessed: vec!["reference".to_owned()],
         ..invoice(on, 20)
     };
-    let papers = [monthly(0), monthly(30), monthly(60)];
+    let documents = [monthly(0), monthly(30), monthly(60)];
     let none = Joins::default();
     assert_eq!(
-        left(&papers, &[paid(33, 20, &["KUNDE77012"])], &none)
+        left(&documents, &[paid(33, 20, &["KUNDE77012"])], &none)
             .iter()
             .sum::<i64>(),
         40
     );
     assert_eq!(
         suggest_joins(
-            &group_into_debts(papers.to_vec(), &none),
+            &group_into_debts(documents.to_vec(), &none),
             &[false; 3],
             &none
         ),

@@ -5,7 +5,7 @@ use allod_finance::row::{Cell, Row};
 
 use super::{COMPANY, HIS, OURS, bill, day, debit, paying};
 use crate::bills::{
-    contract_paper::{Paper, PaperKind},
+    contract_document::{ContractDocument, ContractDocumentKind},
     debts::{Joins, group_into_debts, suggest_joins},
     document::{CREDIT_NOTE, Confirmations, Document, DocumentOrigin, OTHER},
     fraud_warnings::assess_debts,
@@ -13,13 +13,13 @@ use crate::bills::{
     owed::{EarlierAnswers, sum_to_pay, sum_up},
     payment_matching::Transaction,
     senders::unpaid_after_yes,
-    views::{StateContext, describe_debt, is_in_doubt, summarize_paper},
+    views::{StateContext, describe_debt, is_in_doubt, summarize_document},
 };
 
-/// The day on which Allod stores each paper.
+/// The day on which Allod stores each document.
 const STORED: i64 = 100;
 
-/// What a debt's state depends on besides its papers.
+/// What a debt's state depends on besides its documents.
 #[derive(Default)]
 struct Household {
     payments: Vec<Transaction>,
@@ -30,13 +30,13 @@ struct Household {
 }
 
 impl Household {
-    fn list(&self, papers: &[Document]) -> Listing {
-        let debts = group_into_debts(papers.to_vec(), &Joins::default());
+    fn list(&self, documents: &[Document]) -> Listing {
+        let debts = group_into_debts(documents.to_vec(), &Joins::default());
         let history = paying(self.payments.clone());
         let confirmations = Confirmations {
-            confirmed: papers
+            confirmed: documents
                 .iter()
-                .map(|paper| (paper.issuer(), OURS.to_owned()))
+                .map(|document| (document.issuer(), OURS.to_owned()))
                 .chain(self.part_payments.clone())
                 .collect(),
             ..Confirmations::default()
@@ -53,7 +53,7 @@ impl Household {
             .zip(&assessments)
             .map(|(debt, assessment)| ListedDocument {
                 document: debt.bill.clone(),
-                papers: debt.papers.clone(),
+                documents: debt.documents.clone(),
                 json: describe_debt(debt, assessment, &context),
                 is_trusted: true,
                 awaited_statements: assessment.ledger.awaited_statements(),
@@ -64,14 +64,14 @@ impl Household {
         }
     }
 
-    fn describe(&self, papers: &[Document]) -> DocumentJson {
-        let mut documents = self.list(papers).documents;
+    fn describe(&self, documents: &[Document]) -> DocumentJson {
+        let mut documents = self.list(documents).documents;
         assert_eq!(documents.len(), 1);
         documents.remove(0).json
     }
 
-    fn state_of(&self, paper: Document) -> BillState {
-        self.describe(&[paper]).state
+    fn state_of(&self, document: Document) -> BillState {
+        self.describe(&[document]).state
     }
 }
 
@@ -84,14 +84,14 @@ fn invoice(on: i64, amount: i64) -> Document {
     }
 }
 
-fn due_on(due: i64, paper: Document) -> Document {
+fn due_on(due: i64, document: Document) -> Document {
     Document {
         due: Some(day(due)),
-        ..paper
+        ..document
     }
 }
 
-/// A further paper about the invoice of day 90.
+/// A further document about the invoice of day 90.
 fn further(on: i64, amount: i64, subtype: Subtype) -> Document {
     Document {
         subtype: Some(subtype),
@@ -121,12 +121,12 @@ fn a_bill_stays_due_with_or_without_a_due_day_however_old_it_gets() {
             ..due_on(95, invoice(90, 20))
         };
 
-        for (paper, is_overdue) in [
+        for (document, is_overdue) in [
             (invoice(90, 20), false),
             (due_on(95, invoice(90, 20)), true),
             (debited, false),
         ] {
-            let json = years_later.describe(&[paper]);
+            let json = years_later.describe(&[document]);
             assert_eq!((json.state, json.overdue), (BillState::Due, is_overdue));
         }
     }
@@ -161,7 +161,7 @@ fn the_total_has_what_is_left_in_each_currency_and_no_credit() {
         statements_begin: Some(10),
         ..Household::default()
     };
-    let papers = [
+    let documents = [
         due_on(90, invoice(80, 100)),
         Document {
             is_direct_debit: true,
@@ -180,7 +180,7 @@ fn the_total_has_what_is_left_in_each_currency_and_no_credit() {
         invoice(2, -40),
     ];
 
-    let owed = sum_up(&household.list(&papers));
+    let owed = sum_up(&household.list(&documents));
     assert_eq!(shown(&owed.total), "3: 50.00 CHF, 87.00 EUR");
     assert_eq!(shown(&owed.overdue), "1: 80.00 EUR");
     assert_eq!(shown(&owed.by_debit), "1: 7.00 EUR");
@@ -222,13 +222,13 @@ fn a_collected_statement_only_suggests_its_payments() {
 
 #[test]
 fn a_late_payment_a_card_and_a_payment_after_a_bill_without_an_amount_settle() {
-    let state = |paper: Document, payment: Transaction| {
+    let state = |document: Document, payment: Transaction| {
         let household = Household {
             payments: vec![payment],
             statements_begin: Some(0),
             ..Household::default()
         };
-        household.state_of(paper)
+        household.state_of(document)
     };
     let by_card = Transaction {
         is_card_payment: true,
@@ -255,18 +255,18 @@ fn a_late_payment_a_card_and_a_payment_after_a_bill_without_an_amount_settle() {
 }
 
 #[test]
-fn each_change_is_listed_even_if_its_paper_is_backdated() {
+fn each_change_is_listed_even_if_its_document_is_backdated() {
     let backdated = Document {
         date: Some(day(89)),
         ..further(92, 130, Subtype::Correction)
     };
-    let papers = [
+    let documents = [
         invoice(90, 100),
         backdated,
         due_on(120, further(99, 135, Subtype::Reminder)),
     ];
 
-    let changes = Household::default().describe(&papers).changes;
+    let changes = Household::default().describe(&documents).changes;
     let changes = changes.iter().map(|change| {
         [&change.before, &change.after, &change.due].map(|text| text.as_deref().unwrap_or("-"))
     });
@@ -280,19 +280,19 @@ fn each_change_is_listed_even_if_its_paper_is_backdated() {
 }
 
 #[test]
-fn a_printed_seller_a_shared_sender_and_a_new_account_join_no_papers() {
+fn a_printed_seller_a_shared_sender_and_a_new_account_join_no_documents() {
     let joins = Joins::default();
     for origin in [
         DocumentOrigin::File,
         DocumentOrigin::Collected,
         DocumentOrigin::Mail("ondelle via @sendgrid.net".to_owned()),
     ] {
-        let papers = [invoice(90, 249), further(92, 749, Subtype::Correction)];
-        let papers = papers.map(|paper| Document {
+        let documents = [invoice(90, 249), further(92, 749, Subtype::Correction)];
+        let documents = documents.map(|document| Document {
             origin: origin.clone(),
-            ..paper
+            ..document
         });
-        let debts = group_into_debts(papers.to_vec(), &joins);
+        let debts = group_into_debts(documents.to_vec(), &joins);
         assert_eq!(suggest_joins(&debts, &[false; 2], &joins), [None, Some(0)]);
     }
 
@@ -372,26 +372,26 @@ fn credit_notes_of_one_amount_and_day_count_once_for_each_number() {
         refers_to: "F-2027-090".to_owned(),
         ..invoice(92, -10)
     };
-    let papers = [
+    let documents = [
         invoice(90, 100),
         credit("first", "A-1"),
         credit("copy", "A-1"),
         credit("second", "A-2"),
     ];
-    let left = Household::default().describe(&papers).left;
+    let left = Household::default().describe(&documents).left;
     assert_eq!(left.as_deref(), Some("80.00"));
 }
 
 #[test]
-fn only_a_recent_paper_that_is_confirmed_and_not_suspect_feeds_a_contract() {
+fn only_a_recent_document_that_is_confirmed_and_not_suspect_feeds_a_contract() {
     let kind_after = |change: fn(&mut ListedDocument)| {
         let mut listing = Household::default().list(&[invoice(90, 20)]);
         let mut listed = listing.documents.remove(0);
         listed.json.standing = Standing::Confirmed;
         change(&mut listed);
-        Paper::read(&listed, day(STORED)).map(|paper| paper.kind)
+        ContractDocument::read(&listed, day(STORED)).map(|document| document.kind)
     };
-    assert!(kind_after(|_| {}) == Some(PaperKind::Unpaid));
+    assert!(kind_after(|_| {}) == Some(ContractDocumentKind::Unpaid));
 
     let doubts: [fn(&mut ListedDocument); 7] = [
         |listed| listed.json.standing = Standing::Unanswered,
@@ -421,15 +421,18 @@ fn paying_under_another_name() -> Household {
 #[test]
 fn a_yes_to_a_smaller_payment_leaves_the_rest_to_pay() {
     let mut household = paying_under_another_name();
-    let papers = [invoice(90, 100)];
-    let offered = household.list(&papers).documents.remove(0);
+    let documents = [invoice(90, 100)];
+    let offered = household.list(&documents).documents.remove(0);
     assert_eq!(offered.json.left.as_deref(), Some("100.00"));
     assert!(offered.is_offered_as_part("transaction/92"));
     let whole = household.list(&[invoice(90, 20)]).documents.remove(0);
     assert!(!whole.is_offered_as_part("transaction/92"));
 
-    household.part_payments = vec![Confirmations::part_payment(&papers[0].id, "transaction/92")];
-    let json = household.describe(&papers);
+    household.part_payments = vec![Confirmations::part_payment(
+        &documents[0].id,
+        "transaction/92",
+    )];
+    let json = household.describe(&documents);
     assert_eq!(json.state, BillState::Due);
     assert_eq!(json.left.as_deref(), Some("80.00"));
 }
@@ -441,12 +444,12 @@ fn the_question_about_a_sender_counts_what_is_left_after_a_yes() {
         refers_to: "F-2027-080".to_owned(),
         ..invoice(85, -5)
     };
-    let papers = [invoice(80, 100), credit, invoice(90, 20)].map(|paper| Document {
+    let documents = [invoice(80, 100), credit, invoice(90, 20)].map(|document| Document {
         origin: DocumentOrigin::Mail("ondelle via @xero.com".to_owned()),
-        ..paper
+        ..document
     });
-    let mut bills = paying_under_another_name().list(&papers).documents;
-    bills[1].json.maybe_part_of = Some(summarize_paper(&papers[0]));
+    let mut bills = paying_under_another_name().list(&documents).documents;
+    bills[1].json.maybe_part_of = Some(summarize_document(&documents[0]));
     for bill in &mut bills {
         bill.json.standing = Standing::Unanswered;
     }

@@ -50,11 +50,16 @@ impl Home {
         });
     }
 
-    fn describe(&self, papers: &[Document]) -> Vec<DocumentJson> {
-        let mut papers = papers.to_vec();
+    fn describe(&self, documents: &[Document]) -> Vec<DocumentJson> {
+        let mut documents = documents.to_vec();
         let register = Register::default();
-        identify(&mut papers, &register, &self.answers, &self.confirmations);
-        let debts = group_into_debts(papers, &Joins::default());
+        identify(
+            &mut documents,
+            &register,
+            &self.answers,
+            &self.confirmations,
+        );
+        let debts = group_into_debts(documents, &Joins::default());
         let assessments = assess_debts(&debts, &self.payments, &self.confirmations);
 
         let mut described = Vec::new();
@@ -68,8 +73,8 @@ impl Home {
     }
 
     /// Describes a document that came after [`genuine`].
-    fn describe_second(&self, paper: Document) -> DocumentJson {
-        self.describe(&[genuine(), paper]).remove(1)
+    fn describe_second(&self, document: Document) -> DocumentJson {
+        self.describe(&[genuine(), document]).remove(1)
     }
 }
 
@@ -164,25 +169,29 @@ fn connected_companies_with_one_name_are_asked_about_until_the_forger_is_known()
         company: name.to_owned(),
         ..printing("", "", on, "")
     };
-    let standings = |home: &Home, papers: &[Document]| {
-        Vec::from_iter(home.describe(papers).into_iter().map(|bill| bill.standing))
+    let standings = |home: &Home, documents: &[Document]| {
+        Vec::from_iter(
+            home.describe(documents)
+                .into_iter()
+                .map(|bill| bill.standing),
+        )
     };
 
     for copy in ["Cave-2", "C\u{430}ve"] {
         let mut home = Home::default();
-        let papers = [from("c-1", "Cave", 0), from("c-2", copy, 40)];
-        assert_eq!(standings(&home, &papers), [Standing::Unanswered; 2]);
+        let documents = [from("c-1", "Cave", 0), from("c-2", copy, 40)];
+        assert_eq!(standings(&home, &documents), [Standing::Unanswered; 2]);
 
-        home.answer(&papers[1].sender_key(), true, &[]);
+        home.answer(&documents[1].sender_key(), true, &[]);
         assert_eq!(
-            standings(&home, &papers),
+            standings(&home, &documents),
             [Standing::Confirmed, Standing::Scam]
         );
     }
 
-    let papers = [from("c-1", "Cave", 0), from("c-2", "Mill", 40)];
+    let documents = [from("c-1", "Cave", 0), from("c-2", "Mill", 40)];
     assert_eq!(
-        standings(&Home::default(), &papers),
+        standings(&Home::default(), &documents),
         [Standing::Confirmed; 2]
     );
 }
@@ -229,11 +238,11 @@ fn an_accepted_private_address_is_asked_about_only_under_a_known_name() {
 
 #[test]
 fn unconfirmed_mails_with_one_name_and_account_share_a_question() {
-    let papers = [(0, OURS), (30, OURS), (31, HIS)].map(|(on, account)| Document {
+    let documents = [(0, OURS), (30, OURS), (31, HIS)].map(|(on, account)| Document {
         origin: DocumentOrigin::Unconfirmed,
         ..printing("Roux", "", on, account)
     });
-    let described = Home::default().describe(&papers);
+    let described = Home::default().describe(&documents);
     assert_eq!(described[0].sender_id, described[1].sender_id);
     assert_ne!(described[0].sender_id, described[2].sender_id);
 }
@@ -251,22 +260,22 @@ fn a_name_with_its_words_in_another_order_leads_to_the_question() {
 }
 
 #[test]
-fn a_yes_to_a_user_of_a_service_joins_the_papers_that_it_was_about_and_no_later_one() {
+fn a_yes_to_a_user_of_a_service_joins_the_documents_that_it_was_about_and_no_later_one() {
     let through = |on| printing("Roux", "roux via @xero.com", on, OURS);
     let credit = |on| Document {
         category: CREDIT_NOTE.to_owned(),
         refers_to: through(0).reference,
         ..through(on)
     };
-    let papers = [through(0), credit(5), credit(9)];
+    let documents = [through(0), credit(5), credit(9)];
     let mut home = Home::default();
-    assert_eq!(home.describe(&papers).len(), 3);
+    assert_eq!(home.describe(&documents).len(), 3);
 
-    home.answer(&papers[0].sender_key(), false, &[OURS]);
-    for paper in &papers[..2] {
-        home.answer(&paper.vouching_key().unwrap(), false, &[OURS]);
+    home.answer(&documents[0].sender_key(), false, &[OURS]);
+    for document in &documents[..2] {
+        home.answer(&document.vouching_key().unwrap(), false, &[OURS]);
     }
-    let described = home.describe(&papers);
+    let described = home.describe(&documents);
     let numbers = described.iter().map(|bill| bill.reference.as_deref());
     assert_eq!(
         Vec::from_iter(numbers),
@@ -276,25 +285,26 @@ fn a_yes_to_a_user_of_a_service_joins_the_papers_that_it_was_about_and_no_later_
 
 #[test]
 fn keeping_the_mail_of_a_second_address_under_a_kept_name_confirms_nothing() {
-    let papers = [
+    let documents = [
         ("leroux44@orange.fr", 0, OURS),
         ("leroux.44@orange.fr", 9, HIS),
     ];
-    let papers = papers.map(|(sender, on, account)| printing("Yann Leroux", sender, on, account));
+    let documents =
+        documents.map(|(sender, on, account)| printing("Yann Leroux", sender, on, account));
     let mut home = Home::default();
-    for paper in &papers {
-        let key = accepted_key(&paper.sender_key());
+    for document in &documents {
+        let key = accepted_key(&document.sender_key());
         home.confirmations.confirmed.insert((key, String::new()));
     }
 
-    let described = home.describe(&papers);
+    let described = home.describe(&documents);
     assert!(described[0].is_trusted());
     assert_eq!(described[1].warnings, [Imitation, AccountChanged]);
 
-    for paper in &papers {
-        home.answer(&paper.sender_key(), false, &[]);
+    for document in &documents {
+        home.answer(&document.sender_key(), false, &[]);
     }
-    assert_eq!(home.describe(&papers)[1].warnings, [AccountChanged]);
+    assert_eq!(home.describe(&documents)[1].warnings, [AccountChanged]);
 }
 
 #[test]
@@ -333,8 +343,8 @@ fn an_account_from_elsewhere_is_a_change_for_a_company_that_only_debits() {
         ..printing("Aqua Loire", "", 2, HIS)
     };
 
-    for paper in [mailed, dropped] {
-        let described = home.describe(&[debited.clone(), paper]);
+    for document in [mailed, dropped] {
+        let described = home.describe(&[debited.clone(), document]);
         assert!(described[0].is_trusted());
         assert!(described[1].warnings.contains(&AccountChanged));
     }
@@ -348,14 +358,14 @@ fn keeping_an_address_confirms_no_later_one_with_its_name_or_a_near_address() {
         ("Comptabilité", "yann.legoff.44@orange.fr"),
         ("Comptabilité", "yann.leg0ff@gmail.com"),
     ] {
-        let papers = [printing(author, address, 5, HIS), plumber(0), plumber(9)];
+        let documents = [printing(author, address, 5, HIS), plumber(0), plumber(9)];
         let mut home = Home::default();
-        for paper in &papers {
-            let key = accepted_key(&paper.sender_key());
+        for document in &documents {
+            let key = accepted_key(&document.sender_key());
             home.confirmations.confirmed.insert((key, String::new()));
         }
 
-        let described = home.describe(&papers);
+        let described = home.describe(&documents);
         assert_eq!(described[0].warnings, [Imitation, AccountChanged]);
         assert!(described[1..].iter().all(DocumentJson::is_trusted));
     }

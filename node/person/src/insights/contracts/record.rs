@@ -25,8 +25,8 @@ pub struct Record {
     pub source_id: Option<String>,
     /// One of its company's ids, or empty if it has none.
     pub company_id: String,
-    /// The id under which its company's papers are filed.
-    pub papers_id: Option<String>,
+    /// The id under which its company's documents are filed.
+    pub documents_id: Option<String>,
     /// The id of the unpaid bill for the next payment.
     pub bill: Option<String>,
     /// Whether that bill states the day.
@@ -75,7 +75,7 @@ impl Record {
             source: PriceSource::Payments,
             source_id: None,
             company_id: addressee_id("", &contract.name),
-            papers_id: None,
+            documents_id: None,
             bill: None,
             is_day_stated: false,
             announced: None,
@@ -108,7 +108,8 @@ impl Record {
         self.source_id = Some(id.to_owned());
     }
 
-    /// Takes the person's corrections. The rhythm applies at once, since papers are matched by it.
+    /// Takes the person's corrections. The rhythm applies at once, since documents are matched by
+    /// it.
     pub fn set_note(&mut self, note: ContractNote) {
         if let Some(rhythm) = note.rhythm {
             self.terms.rhythm = rhythm;

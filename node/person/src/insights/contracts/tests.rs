@@ -1,4 +1,4 @@
-//! Tests how payments, papers, offers and corrections make up a contract.
+//! Tests how payments, documents, offers and corrections make up a contract.
 
 use allod_api::{ContractJson, ContractPeriod, PriceSource, SwitchStage, addressee_id};
 use allod_finance::{
@@ -10,9 +10,9 @@ use allod_protocol::model::relay::Category;
 use itertools::Itertools;
 use jiff::civil::Date;
 
-use super::{offers::apply_offer, papers, record::Record};
+use super::{documents, offers::apply_offer, record::Record};
 use crate::{
-    bills::contract_paper::{Paper, PaperKind},
+    bills::contract_document::{ContractDocument, ContractDocumentKind},
     buying::switches::ChosenOffer,
     contract_notes::ContractNote,
 };
@@ -24,7 +24,7 @@ struct Household {
     payments: Vec<[String; 3]>,
     /// Whether the statement names no currency.
     lacks_currency: bool,
-    papers: Vec<Paper>,
+    documents: Vec<ContractDocument>,
     offer: Option<ChosenOffer>,
     /// The note of every contract.
     note: ContractNote,
@@ -47,8 +47,8 @@ impl Household {
         }
     }
 
-    fn receive(&mut self, kind: PaperKind, company: &str, amount: &str, day: &str) {
-        self.papers.push(Paper {
+    fn receive(&mut self, kind: ContractDocumentKind, company: &str, amount: &str, day: &str) {
+        self.documents.push(ContractDocument {
             id: day.to_owned(),
             path: format!("document/{day}"),
             company_id: addressee_id("", company),
@@ -118,11 +118,11 @@ impl Household {
         }
 
         let register_id = |name: &str| Some(addressee_id("", name));
-        papers::identify_contracts(&mut records, &books, &self.papers, register_id);
+        documents::identify_contracts(&mut records, &books, &self.documents, register_id);
         for record in &mut records {
             record.set_note(self.note.clone());
         }
-        papers::apply_papers(&mut records, &self.papers, today);
+        documents::apply_documents(&mut records, &self.documents, today);
 
         let described = records.iter().map(|record| record.describe(&books, today));
         described.collect()
@@ -170,7 +170,7 @@ fn a_renewal_notice_gives_the_price_and_the_day_until_it_is_paid() {
         for year in years {
             household.pay(&format!("{year}-01-09"), "561.80", MAIF);
         }
-        household.receive(PaperKind::Unpaid, "MAIF", "598.40", "2031-01-11");
+        household.receive(ContractDocumentKind::Unpaid, "MAIF", "598.40", "2031-01-11");
 
         assert_eq!(household.terms("2031-01-01"), "598.4 Bill 2031-01-11 561.8");
         let contract = household.only_contract("2031-01-01");
@@ -194,7 +194,7 @@ fn a_bill_for_something_else_changes_no_contract() {
         ("Engie", "85.00", "2031-01-09"),
     ] {
         let mut household = electricity();
-        household.receive(PaperKind::Unpaid, company, amount, day);
+        household.receive(ContractDocumentKind::Unpaid, company, amount, day);
         assert_eq!(
             household.terms("2031-01-02"),
             "79 Payments 2031-01-09 -",
@@ -208,7 +208,7 @@ fn a_bill_goes_to_the_contract_with_the_nearest_price() {
     let mut household = Household::default();
     household.pay_monthly(5, "41.00", MAIF);
     household.pay_monthly(7, "30.00", MAIF);
-    household.receive(PaperKind::Unpaid, "MAIF", "43.00", "2031-01-06");
+    household.receive(ContractDocumentKind::Unpaid, "MAIF", "43.00", "2031-01-06");
 
     assert_eq!(household.running("2031-01-02"), "30 43");
 }
@@ -217,7 +217,12 @@ fn a_bill_goes_to_the_contract_with_the_nearest_price() {
 fn an_announced_price_applies_from_its_day_until_a_payment_is_newer() {
     let mut household = Household::default();
     household.pay_monthly(22, "14.99", "CB NETFLIX.COM");
-    household.receive(PaperKind::Notice, "Netflix", "16.99", "2031-01-19");
+    household.receive(
+        ContractDocumentKind::Notice,
+        "Netflix",
+        "16.99",
+        "2031-01-19",
+    );
 
     let before = household.only_contract("2031-01-18");
     assert_eq!(before.value, "14.99");
@@ -236,14 +241,14 @@ fn an_announced_price_applies_from_its_day_until_a_payment_is_newer() {
 #[test]
 fn a_correction_beats_a_newer_bill_and_shows_what_it_overrules() {
     let mut household = electricity();
-    household.receive(PaperKind::Unpaid, "EDF", "85.00", "2031-01-10");
+    household.receive(ContractDocumentKind::Unpaid, "EDF", "85.00", "2031-01-10");
     household.note.price = Some(80.into());
 
     assert_eq!(household.terms("2031-01-02"), "80 Correction 2031-01-10 -");
     let overruled = household.only_contract("2031-01-02").overruled;
     assert_eq!(overruled.as_deref(), Some("85"));
 
-    household.papers.clear();
+    household.documents.clear();
     household.note.rhythm = Some(Rhythm::Months(2));
     assert_eq!(household.terms("2031-01-02"), "80 Correction 2031-02-09 -");
     assert_eq!(household.only_contract("2031-01-02").per_year, 6);
@@ -355,7 +360,12 @@ fn a_bill_that_was_paid_exactly_gives_all_contracts_the_currency_that_the_statem
         let mut household = electricity();
         household.lacks_currency = true;
         household.pay_monthly(5, "41.00", MAIF);
-        household.receive(PaperKind::Superseded, "EDF", amount, "2030-12-09");
+        household.receive(
+            ContractDocumentKind::Superseded,
+            "EDF",
+            amount,
+            "2030-12-09",
+        );
 
         let contracts = household.contracts("2031-01-02");
         let units = contracts.iter().map(|contract| contract.unit.as_str());
@@ -366,11 +376,16 @@ fn a_bill_that_was_paid_exactly_gives_all_contracts_the_currency_that_the_statem
 #[test]
 fn after_the_yearly_bill_the_next_instalment_is_the_first_of_the_new_schedule() {
     let mut household = electricity();
-    household.receive(PaperKind::Notice, "EDF", "91.00", "2031-02-09");
-    household.papers[0].is_schedule = true;
+    household.receive(ContractDocumentKind::Notice, "EDF", "91.00", "2031-02-09");
+    household.documents[0].is_schedule = true;
     assert_eq!(household.only_contract("2031-01-02").to, "2031-01-09");
 
-    household.receive(PaperKind::Superseded, "EDF", "1011.35", "2031-01-11");
+    household.receive(
+        ContractDocumentKind::Superseded,
+        "EDF",
+        "1011.35",
+        "2031-01-11",
+    );
     assert_eq!(household.only_contract("2031-01-02").to, "2031-02-09");
 }
 
@@ -391,8 +406,13 @@ fn a_tax_in_ten_instalments_comes_again_in_january() {
 fn the_balance_of_a_yearly_bill_is_not_the_monthly_price() {
     let mut household = electricity();
     household.pay("2031-01-11", "63.35", EDF);
-    household.receive(PaperKind::Superseded, "EDF", "1011.35", "2031-01-11");
-    household.papers[0].balance = "63.35".parse().ok();
+    household.receive(
+        ContractDocumentKind::Superseded,
+        "EDF",
+        "1011.35",
+        "2031-01-11",
+    );
+    household.documents[0].balance = "63.35".parse().ok();
 
     assert_eq!(household.only_contract("2031-01-20").value, "79");
 }

@@ -13,7 +13,7 @@ use allod_app::{
     server::{Api, Reply, Routes, bad_parameter, input::BufferedBody},
 };
 use allod_core::{country, failure::NodeRefusal};
-use allod_formats::import::paper::record_path_for;
+use allod_formats::import::document::record_path_for;
 use allod_protocol::model::value::{Scalar, Type, Value};
 use rust_decimal::Decimal;
 

@@ -1,6 +1,6 @@
 //! A bill on paper, which the person adds as a photo and three values.
 
-use allod_formats::{import::paper::is_pdf, photo::PhotoFormat};
+use allod_formats::{import::document::is_pdf, photo::PhotoFormat};
 
 use super::DocumentJson;
 

@@ -10,7 +10,7 @@ use allod_api::{
 };
 use allod_client::{Body, ClientError, letters::download_original};
 use allod_core::country;
-use allod_formats::{import::paper::fingerprint, photo::PhotoFormat};
+use allod_formats::{import::document::fingerprint, photo::PhotoFormat};
 use axum::{
     body::Bytes,
     extract::Multipart,

@@ -1,5 +1,5 @@
-//! Guesses the [`Details`] of a paper. The reader's own address and email are printed on it too, so
-//! a doubtful value is left out.
+//! Guesses the [`Details`] of a document. The reader's own address and email are printed on it too,
+//! so a doubtful value is left out.
 
 use allod_protocol::model::value::{Date, Decimal};
 use itertools::Itertools;
@@ -10,8 +10,8 @@ use super::{
     values,
 };
 use crate::import::{
+    document::{Details, rows},
     mail::{first_label, is_provider, name_key},
-    paper::{Details, rows},
 };
 
 /// The most groups in which a customer number is printed.
@@ -40,7 +40,7 @@ const TITLE_LINES: usize = 15;
 const YEARLY_BILL: &str = "regularisation jahresabrechnung jahresrechnung jaarafrekening jaarnota";
 
 impl LabelledRows<'_> {
-    /// The details of a paper that `author` issued.
+    /// The details of a document that `author` issued.
     pub(super) fn details(&self, author: Option<&str>, is_month_first: bool) -> Details {
         let text = rows::to_text(self.rows);
         Details {
@@ -224,7 +224,7 @@ fn find_author_email(text: &str, author: &str) -> Option<String> {
 }
 
 /// The kilowatt hours of electricity on a line that calls them a year's, or else the use on a bill
-/// for a year. Gas is billed in the same unit, so a paper or a line about gas gives none.
+/// for a year. Gas is billed in the same unit, so a document or a line about gas gives none.
 fn find_yearly_kwh(text: &str, is_month_first: bool) -> Option<Decimal> {
     let count_lines = |words: &str| {
         text.lines()

@@ -13,15 +13,15 @@ use std::{
 use pdf_extract::{Dictionary, Document, Object, output_doc_page};
 
 use super::{
-    PaperContent, guess, invoice,
+    DocumentContent, guess, invoice,
     rows::{self, PdfPage},
 };
-use crate::import::limits::{PAGES_MAX, PAPER_TEXT_MAX_BYTES};
+use crate::import::limits::{DOCUMENT_TEXT_MAX_BYTES, PAGES_MAX};
 
 /// Reads a PDF, and calls `on_progress` with its content so far: for the embedded invoice if there
 /// is one, after the first page, and after the last. Without an embedded invoice the values are
 /// guessed from the text. There is no call if the file is unreadable or needs a password.
-pub(super) fn read(bytes: &[u8], on_progress: &mut dyn FnMut(PaperContent)) {
+pub(super) fn read(bytes: &[u8], on_progress: &mut dyn FnMut(DocumentContent)) {
     // A file that opens without a password is decrypted while it is loaded.
     let Ok(Ok(mut document)) = catch_unwind(|| Document::load_mem(bytes)) else {
         return;
@@ -54,7 +54,7 @@ pub(super) fn read(bytes: &[u8], on_progress: &mut dyn FnMut(PaperContent)) {
         }));
         rows.extend(page.into_rows());
         let text_bytes: usize = rows.iter().flatten().map(|cell| cell.text.len()).sum();
-        if text_bytes > PAPER_TEXT_MAX_BYTES {
+        if text_bytes > DOCUMENT_TEXT_MAX_BYTES {
             break;
         }
     }
@@ -63,7 +63,7 @@ pub(super) fn read(bytes: &[u8], on_progress: &mut dyn FnMut(PaperContent)) {
 
 /// The first invoice in XML among the PDF's attachments, whatever its name. If another one has a
 /// different number or amount, the result is marked as not exact.
-fn embedded_invoice(document: &Document) -> Option<PaperContent> {
+fn embedded_invoice(document: &Document) -> Option<DocumentContent> {
     let mut invoices = attachments(document).into_iter().filter_map(|file| {
         let stream = file
             .get_deref(b"F", document)
@@ -75,7 +75,7 @@ fn embedded_invoice(document: &Document) -> Option<PaperContent> {
     let first = invoices.next()?;
     let is_exact =
         invoices.all(|other| (&other.reference, other.amount) == (&first.reference, first.amount));
-    Some(PaperContent { is_exact, ..first })
+    Some(DocumentContent { is_exact, ..first })
 }
 
 /// The dictionaries of the embedded files. One that an update has replaced can't be reached, and is

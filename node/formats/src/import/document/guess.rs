@@ -1,7 +1,7 @@
 //! Guesses what a bill says from the rows of its text.
 //!
-//! A value comes after its label or below it. No rule knows one company's layout. A paper is taken
-//! for a bill only if it calls itself one and has a total.
+//! A value comes after its label or below it. No rule knows one company's layout. A document is
+//! taken for a bill only if it calls itself one and has a total.
 
 mod details;
 mod labels;
@@ -18,12 +18,12 @@ use itertools::Itertools;
 
 use self::{labels::Role, values::Money};
 use super::{
-    Category, Details, PaperContent, Subtype, iban,
+    Category, Details, DocumentContent, Subtype, iban,
     rows::{self, Cell, Row},
 };
 use crate::import::cell_parsing::parse_plain_number;
 
-/// A paper names itself within this many rows, in a cell of at most this many words.
+/// A document names itself within this many rows, in a cell of at most this many words.
 const HEAD_ROWS: usize = 40;
 const HEADING_WORDS_MAX: usize = 8;
 /// Another column may put one row between a label and the value below it.
@@ -42,8 +42,8 @@ const LEGAL_FORMS: [&str; 28] = [
     "Srl", "SRL",
 ];
 
-/// Guesses a paper's values from its rows. One of no known sort gets only its text.
-pub(super) fn guess_content(rows: &[Row]) -> PaperContent {
+/// Guesses a document's values from its rows. One of no known sort gets only its text.
+pub(super) fn guess_content(rows: &[Row]) -> DocumentContent {
     let sheet = LabelledRows::new(rows);
     let text = rows::to_text(rows);
     let known = sheet
@@ -51,15 +51,15 @@ pub(super) fn guess_content(rows: &[Row]) -> PaperContent {
         .or_else(|| sheet.as_other(&text))
         .or_else(|| sheet.as_price_notice(&text));
     let Some(content) = known else {
-        return PaperContent {
+        return DocumentContent {
             text,
-            ..PaperContent::default()
+            ..DocumentContent::default()
         };
     };
 
     let author = sheet.author();
     let is_month_first = sheet.is_month_first_with(content.currency.as_deref());
-    PaperContent {
+    DocumentContent {
         details: sheet.details(author.as_deref(), is_month_first),
         author,
         text,
@@ -67,14 +67,14 @@ pub(super) fn guess_content(rows: &[Row]) -> PaperContent {
     }
 }
 
-/// Guesses the details of a paper that `author` issued.
+/// Guesses the details of a document that `author` issued.
 pub(super) fn guess_details(rows: &[Row], author: Option<&str>) -> Details {
     let sheet = LabelledRows::new(rows);
     sheet.details(author, sheet.is_month_first_with(None))
 }
 
 /// Gives an exact invoice the text of its pages, and guesses from them what its XML leaves out.
-pub(super) fn complete_invoice(mut invoice: PaperContent, rows: &[Row]) -> PaperContent {
+pub(super) fn complete_invoice(mut invoice: DocumentContent, rows: &[Row]) -> DocumentContent {
     let sheet = LabelledRows::new(rows);
     let is_month_first = sheet.is_month_first_with(invoice.currency.as_deref());
     invoice.text = rows::to_text(rows);
@@ -89,7 +89,7 @@ pub(super) fn complete_invoice(mut invoice: PaperContent, rows: &[Row]) -> Paper
     invoice
 }
 
-/// The rows of a paper, and the labels in them in the order of reading.
+/// The rows of a document, and the labels in them in the order of reading.
 struct LabelledRows<'r> {
     rows: &'r [Row],
     labels: Vec<Label<'r>>,
@@ -144,8 +144,8 @@ impl<'r> LabelledRows<'r> {
         Self { rows, labels }
     }
 
-    /// The paper as a bill or a credit note, if it calls itself one and has a total.
-    fn as_bill(&self, text: &str) -> Option<PaperContent> {
+    /// The document as a bill or a credit note, if it calls itself one and has a total.
+    fn as_bill(&self, text: &str) -> Option<DocumentContent> {
         if self.denies_being_bill() {
             return None;
         }
@@ -160,8 +160,8 @@ impl<'r> LabelledRows<'r> {
         Some(self.to_content(category?, total?, text.to_owned()))
     }
 
-    /// The paper as a schedule, a payslip, a quote, a pro forma invoice or a receipt.
-    fn as_other(&self, text: &str) -> Option<PaperContent> {
+    /// The document as a schedule, a payslip, a quote, a pro forma invoice or a receipt.
+    fn as_other(&self, text: &str) -> Option<DocumentContent> {
         let heading = self.heading();
         let heading = match heading.filter(|label| other_subtype(label.role).is_some()) {
             None if self.denies_being_bill() => self.labels_with_role(Role::Schedule).next(),
@@ -174,31 +174,31 @@ impl<'r> LabelledRows<'r> {
         } else {
             &heading.cell.text[heading.range.clone()]
         };
-        Some(PaperContent {
+        Some(DocumentContent {
             heading: Some(title.to_owned()),
             reference: self.reference_for(heading),
             ..other
         })
     }
 
-    /// The paper as a letter that announces a higher price.
-    fn as_price_notice(&self, text: &str) -> Option<PaperContent> {
+    /// The document as a letter that announces a higher price.
+    fn as_price_notice(&self, text: &str) -> Option<DocumentContent> {
         let cells = self.rows.iter().take(HEAD_ROWS).flatten();
         let headings = cells
             .map(|cell| cell.text.as_str())
             .filter(|cell| cell.split_whitespace().count() <= HEADING_WORDS_MAX);
         let notice = mail::find_notice_in_letter(headings, text)?;
         let date = self.date(self.is_month_first_with(notice.currency.as_deref()));
-        Some(PaperContent {
-            // Without a date of its own, the first one on the paper is that of the change.
+        Some(DocumentContent {
+            // Without a date of its own, the first one on the document is that of the change.
             date: date.filter(|date| Some(*date) != notice.due),
             ..notice
         })
     }
 
-    /// Gathers the values of a paper that asks for no payment. The amount of a schedule is its
+    /// Gathers the values of a document that asks for no payment. The amount of a schedule is its
     /// usual instalment, and a payslip has none.
-    fn to_other(&self, subtype: Subtype, total: Option<Money>, text: String) -> PaperContent {
+    fn to_other(&self, subtype: Subtype, total: Option<Money>, text: String) -> DocumentContent {
         let is_month_first = self.is_month_first_with(values::currency_code(None, &text));
         let mut instalments = Vec::new();
         let mut date = self.date(is_month_first);
@@ -213,7 +213,7 @@ impl<'r> LabelledRows<'r> {
         };
 
         let currency = money.and_then(|money| values::currency_code(money.currency, &text));
-        PaperContent {
+        DocumentContent {
             subtype: Some(subtype),
             date,
             due: instalments.iter().map(|(day, _)| *day).min(),
@@ -224,7 +224,7 @@ impl<'r> LabelledRows<'r> {
                 .map(|(day, money)| (day, money.amount))
                 .collect(),
             text,
-            ..PaperContent::default()
+            ..DocumentContent::default()
         }
     }
 
@@ -256,7 +256,8 @@ impl<'r> LabelledRows<'r> {
         instalments
     }
 
-    /// Whether the paper says that it is no bill. One with an invoice number says that of an annex.
+    /// Whether the document says that it is no bill. One with an invoice number says that of an
+    /// annex.
     fn denies_being_bill(&self) -> bool {
         let is_numbered = |label: &Label<'r>| self.reference_for(label).is_some();
         self.labels_with_role(Role::Disclaimer).next().is_some()
@@ -284,7 +285,7 @@ impl<'r> LabelledRows<'r> {
     }
 
     /// Gathers the other values of a bill whose category and total are known.
-    fn to_content(&self, category: Category, total: Money, text: String) -> PaperContent {
+    fn to_content(&self, category: Category, total: Money, text: String) -> DocumentContent {
         let is_credit =
             category == Category::CreditNote || total.amount.is_negative() || self.is_self_billed();
         let currency = values::currency_code(total.currency, &text);
@@ -318,7 +319,7 @@ impl<'r> LabelledRows<'r> {
             .find(|due| Some(*due) >= date);
         let former = self.largest_amount(&[Role::Former]);
 
-        let mut reading = PaperContent {
+        let mut reading = DocumentContent {
             category,
             subtype,
             refers_to,
@@ -332,7 +333,7 @@ impl<'r> LabelledRows<'r> {
             iban: iban::join_valid(text.lines().flat_map(iban::find)),
             direct_debit: self.labels_with_role(Role::Collected).next().is_some(),
             text,
-            ..PaperContent::default()
+            ..DocumentContent::default()
         };
         if self.is_self_billed() {
             reading.mark_self_billed();
@@ -351,9 +352,9 @@ impl<'r> LabelledRows<'r> {
         reading
     }
 
-    /// The amount that is left to pay, according to the paper's labels. It is zero if the paper is
-    /// marked as paid, and negative if the company owes a refund. Returns `None` if no label gives
-    /// it.
+    /// The amount that is left to pay, according to the document's labels. It is zero if the
+    /// document is marked as paid, and negative if the company owes a refund. Returns `None` if no
+    /// label gives it.
     fn remaining_amount(&self) -> Option<Decimal> {
         if self.labels_with_role(Role::Paid).next().is_some() {
             return Some(Decimal::new(0, 0));
@@ -384,7 +385,7 @@ impl<'r> LabelledRows<'r> {
             .find(|sum| sum.millionths() > open.millionths())
     }
 
-    /// Whether the paper is a correction or a reminder, by the first such label near its top.
+    /// Whether the document is a correction or a reminder, by the first such label near its top.
     fn subtype(&self) -> Option<Subtype> {
         self.top_labels().find_map(|label| match label.role {
             Role::Correction => Some(Subtype::Correction),
@@ -393,7 +394,7 @@ impl<'r> LabelledRows<'r> {
         })
     }
 
-    /// Whether a label that means "reminder" is the paper's heading. Its cell must be short. A
+    /// Whether a label that means "reminder" is the document's heading. Its cell must be short. A
     /// vague word, which may also head other things, must be nearly alone in the cell, or come with
     /// the number of a bill.
     fn is_reminder_heading(&self, label: &Label<'r>) -> bool {
@@ -413,7 +414,7 @@ impl<'r> LabelledRows<'r> {
             .any(|other| parse_reference(&text[other.range.end..]).is_some())
     }
 
-    /// What the paper calls itself in the largest type near its top. The label of an invoice's
+    /// What the document calls itself in the largest type near its top. The label of an invoice's
     /// number or date serves as a heading too.
     fn heading(&self) -> Option<&Label<'r>> {
         let headings = self.top_labels().filter(|label| {
@@ -436,7 +437,7 @@ impl<'r> LabelledRows<'r> {
         headings.min_by_key(|label| Reverse(label.cell.size.round() as i64))
     }
 
-    /// Whether the paper is a bill or a credit note. Returns `None` if it has no heading, or one
+    /// Whether the document is a bill or a credit note. Returns `None` if it has no heading, or one
     /// that names something else, such as a quote.
     fn category(&self) -> Option<Category> {
         let has_balance = || {
@@ -489,8 +490,8 @@ impl<'r> LabelledRows<'r> {
         }
     }
 
-    /// Whether the paper writes the month before the day, judged by its first date that is valid in
-    /// only one order, or else by its `currency`.
+    /// Whether the document writes the month before the day, judged by its first date that is valid
+    /// in only one order, or else by its `currency`.
     fn is_month_first_with(&self, currency: Option<&str>) -> bool {
         let mut days = self
             .rows
@@ -501,9 +502,9 @@ impl<'r> LabelledRows<'r> {
             .map_or(currency == Some("USD"), |day| day.day_first.is_none())
     }
 
-    /// The date on which the paper was issued. It is the date with the best label, or one beside a
-    /// heading, or else the first one near the top whose row has no label for a due date or another
-    /// day.
+    /// The date on which the document was issued. It is the date with the best label, or one beside
+    /// a heading, or else the first one near the top whose row has no label for a due date or
+    /// another day.
     fn date(&self, is_month_first: bool) -> Option<Date> {
         let labelled = [Role::Issued, Role::Date]
             .into_iter()
@@ -544,7 +545,7 @@ impl<'r> LabelledRows<'r> {
             .filter_map(move |label| self.texts_near(label).find_map(day))
     }
 
-    /// The invoice numbers that the paper mentions, best first. Its own comes before that of the
+    /// The invoice numbers that the document mentions, best first. Its own comes before that of the
     /// bill which it corrects or credits.
     fn references(&self) -> impl Iterator<Item = String> {
         let is_heading =
@@ -577,7 +578,7 @@ impl<'r> LabelledRows<'r> {
             .find_map(parse_reference)
     }
 
-    /// Guesses who issued the paper. It is the first company name that is not labelled as the
+    /// Guesses who issued the document. It is the first company name that is not labelled as the
     /// customer's, or else the first cell, if that looks like a name. A self-billed invoice is the
     /// customer's.
     fn author(&self) -> Option<String> {
@@ -655,7 +656,7 @@ impl<'r> LabelledRows<'r> {
     }
 }
 
-/// The subtype of a paper that is no bill, by the role of its heading.
+/// The subtype of a document that is no bill, by the role of its heading.
 const fn other_subtype(role: Role) -> Option<Subtype> {
     match role {
         Role::Schedule => Some(Subtype::Schedule),
@@ -685,7 +686,7 @@ fn as_negative(amount: Decimal) -> Decimal {
 /// Adds the discount of a line such as "2 % Skonto within 10 days" to the bill. Without a date or a
 /// number of days, it lasts until the bill is due. Returns `None` if the line gives no plausible
 /// discount.
-fn add_discount(reading: &mut PaperContent, line: &str, is_month_first: bool) -> Option<()> {
+fn add_discount(reading: &mut DocumentContent, line: &str, is_month_first: bool) -> Option<()> {
     let (before_percent, _) = line.split_once('%')?;
     let percent = before_percent
         .trim_end()

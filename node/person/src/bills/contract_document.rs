@@ -1,4 +1,4 @@
-//! The papers that may say something about a contract. None is in doubt or suspect.
+//! The documents that may say something about a contract. None is in doubt or suspect.
 
 use allod_api::{BillState, Subtype};
 use allod_finance::days_between;
@@ -8,17 +8,17 @@ use rust_decimal::Decimal;
 
 use super::{document::BILL, listing::ListedDocument};
 
-/// An older paper says nothing about the next payment, even of a yearly contract.
+/// An older document says nothing about the next payment, even of a yearly contract.
 const AGE_DAYS_MAX: i64 = 430;
 
 /// A confirmed bill, price notice or schedule.
-pub struct Paper {
+pub struct ContractDocument {
     pub id: String,
     /// The path of its record.
     pub path: String,
     /// The register's id of the company that it is confirmed for.
     pub company_id: String,
-    pub kind: PaperKind,
+    pub kind: ContractDocumentKind,
     pub amount: Decimal,
     /// What a bill asks for, if instalments have paid the rest of `amount`.
     pub balance: Option<Decimal>,
@@ -34,17 +34,17 @@ pub struct Paper {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum PaperKind {
+pub enum ContractDocumentKind {
     /// A bill that is still to pay in full.
     Unpaid,
     /// A bill that the person marked as paid, and that no statement shows.
     MarkedPaid,
-    /// A bill that a payment or another paper has changed, which then tells more.
+    /// A bill that a payment or another document has changed, which then tells more.
     Superseded,
     Notice,
 }
 
-impl Paper {
+impl ContractDocument {
     /// Returns `None` for any other document, for an old one, and for one that is in doubt.
     pub fn read(listed: &ListedDocument, today: Date) -> Option<Self> {
         let ListedDocument { document, json, .. } = listed;
@@ -58,12 +58,14 @@ impl Paper {
         let left: Option<Decimal> = json.left.as_ref().and_then(|left| left.parse().ok());
         let payable: Option<Decimal> = json.payable.as_ref().and_then(|it| it.parse().ok());
         let kind = match document.subtype {
-            Some(Subtype::PriceNotice | Subtype::Schedule) => PaperKind::Notice,
+            Some(Subtype::PriceNotice | Subtype::Schedule) => ContractDocumentKind::Notice,
             _ if document.category != BILL => return None,
-            _ if json.payment.is_some() => PaperKind::Superseded,
-            _ if json.state == BillState::Due && left == Some(amount) => PaperKind::Unpaid,
-            _ if json.marked_paid => PaperKind::MarkedPaid,
-            _ => PaperKind::Superseded,
+            _ if json.payment.is_some() => ContractDocumentKind::Superseded,
+            _ if json.state == BillState::Due && left == Some(amount) => {
+                ContractDocumentKind::Unpaid
+            }
+            _ if json.marked_paid => ContractDocumentKind::MarkedPaid,
+            _ => ContractDocumentKind::Superseded,
         };
         Some(Self {
             id: document.id.clone(),
@@ -83,11 +85,11 @@ impl Paper {
     /// Whether it is a bill for a contract of this price. Its amount matters only if its company
     /// has several contracts.
     pub fn is_bill_for(&self, price: Decimal, contract_count: usize) -> bool {
-        self.kind != PaperKind::Notice && (contract_count == 1 || self.amount == price)
+        self.kind != ContractDocumentKind::Notice && (contract_count == 1 || self.amount == price)
     }
 }
 
-/// The renewal date that the paper at this path prints.
+/// The renewal date that the document at this path prints.
 pub fn printed_renewal(index: &Index, path: &str) -> Option<Date> {
     index.field_text(path, "renews_on")?.parse().ok()
 }

@@ -10,7 +10,7 @@ use super::{
     labels::{Role, has_any_word, has_role, is_listed, split_sentences, split_words},
     values,
 };
-use crate::import::paper::{add_days, end_of_month};
+use crate::import::document::{add_days, end_of_month};
 
 // The words are in lower case without accents. One that ends with `*` is the beginning of a word.
 const PAYING: &str = "pay payable payment due terms net settle remit debited collected charged \
@@ -57,14 +57,14 @@ const CLAUSE_MAX_BYTES: usize = 400;
 const LABEL_WORDS_MAX: usize = 4;
 
 /// The due day by a text that holds only terms of payment, for a bill of the day `issued`.
-pub(in crate::import::paper) fn due_by_terms(terms: &str, issued: Date) -> Option<Date> {
+pub(in crate::import::document) fn due_by_terms(terms: &str, issued: Date) -> Option<Date> {
     clauses(terms)
         .iter()
         .find_map(|clause| due_by_clause(clause, issued, false))
 }
 
 /// The due day by the terms that stand somewhere in the text of a bill of the day `issued`.
-pub(in crate::import::paper) fn due_by_text(
+pub(in crate::import::document) fn due_by_text(
     text: &str,
     issued: Date,
     is_month_first: bool,

@@ -12,7 +12,7 @@ use super::{
     terms,
     values::{self, Money},
 };
-use crate::import::paper::{Category, PaperContent, Subtype, rows};
+use crate::import::document::{Category, DocumentContent, Subtype, rows};
 
 // The words are in lower case without accents. One that ends with `*` is the beginning of a word.
 const ADVERTISING: &str = "beat buy shop profit* save saving* cut reduce lower win off discount* \
@@ -60,7 +60,7 @@ pub fn looks_like_bill(text: &str, has_files: bool) -> bool {
         let words = text[range].to_lowercase();
         let is_vague = ["bill", "nota", "avoir", "reçu", "recu", "relance"].contains(&&*words)
             || VAGUE_REMINDERS.contains(&&*words);
-        let is_paper = matches!(
+        let is_document = matches!(
             role,
             Role::Bill
                 | Role::Reference
@@ -71,7 +71,7 @@ pub fn looks_like_bill(text: &str, has_files: bool) -> bool {
                 | Role::SelfBilled
                 | Role::Receipt
         );
-        is_paper && (has_files || !is_vague)
+        is_document && (has_files || !is_vague)
     })
 }
 
@@ -105,16 +105,16 @@ pub fn is_named_like_invoice(file_name: &str) -> bool {
     target_arch = "wasm32",
     expect(dead_code, reason = "a phone reads no mail")
 )]
-pub(in crate::import::paper) fn guess_content(
+pub(in crate::import::document) fn guess_content(
     subject: &str,
     text: &str,
     sent: Option<Date>,
-) -> PaperContent {
+) -> DocumentContent {
     let text = format!("{}\n\n{}", without_links(subject), without_links(text));
     if let Some(notice) = find_price_notice(subject, &text) {
         let names_both_prices = notice.former_amount.is_some() && has_any_word(&text, PRICES);
         if is_about_a_price(subject) || names_both_prices {
-            return PaperContent { text, ..notice };
+            return DocumentContent { text, ..notice };
         }
     }
 
@@ -124,15 +124,15 @@ pub(in crate::import::paper) fn guess_content(
         let total = find_billed_amount(&text).or_else(|| sheet.total());
         let other = sheet.to_other(subtype, total, text.clone());
         if other.amount.is_none() {
-            return PaperContent::default();
+            return DocumentContent::default();
         }
-        return PaperContent {
+        return DocumentContent {
             date: None,
             ..other
         };
     }
     if sheet.denies_being_bill() && category_of_subject(subject).is_none() {
-        return PaperContent::default();
+        return DocumentContent::default();
     }
 
     let bill_sentence = if has_any_word(subject, ADVERTISING) {
@@ -143,7 +143,7 @@ pub(in crate::import::paper) fn guess_content(
     let category = match category_of_subject(subject) {
         Some(category) => category,
         None if bill_sentence.is_some() => Category::Bill,
-        None => return PaperContent::default(),
+        None => return DocumentContent::default(),
     };
 
     let is_paid = is_receipt(subject);
@@ -153,10 +153,10 @@ pub(in crate::import::paper) fn guess_content(
         .or_else(|| find_billed_amount(&text))
         .or_else(|| sheet.total());
     let Some(total) = total else {
-        return PaperContent {
+        return DocumentContent {
             subtype: (!is_paid).then_some(Subtype::Unread),
             text,
-            ..PaperContent::default()
+            ..DocumentContent::default()
         };
     };
 
@@ -308,9 +308,9 @@ fn other_subtype_of_subject(subject: &str) -> Option<Subtype> {
 pub(super) fn find_notice_in_letter<'h>(
     mut headings: impl Iterator<Item = &'h str>,
     text: &str,
-) -> Option<PaperContent> {
+) -> Option<DocumentContent> {
     let heading = headings.find(|heading| is_about_a_price(heading))?;
-    Some(PaperContent {
+    Some(DocumentContent {
         heading: Some(heading.to_owned()),
         ..find_price_notice(heading, text).filter(|notice| notice.amount.is_some())?
     })
@@ -334,7 +334,7 @@ fn is_about_a_price(subject: &str) -> bool {
 /// Finds the announcement of a price rise in a mail, and returns its date and its old and new
 /// price, as far as the mail gives them. Two amounts in one sentence are taken for the old and the
 /// new price. Returns `None` if there is no sign of a rise.
-fn find_price_notice(subject: &str, text: &str) -> Option<PaperContent> {
+fn find_price_notice(subject: &str, text: &str) -> Option<DocumentContent> {
     let announces_change = |sentence: &String| {
         has_any_word(sentence, RISES)
             || has_any_word(sentence, CHANGES)
@@ -380,13 +380,13 @@ fn find_price_notice(subject: &str, text: &str) -> Option<PaperContent> {
     let due = sentences(text)
         .filter(announces_change)
         .find_map(|sentence| first_date(&sentence, is_month_first));
-    Some(PaperContent {
+    Some(DocumentContent {
         subtype: Some(Subtype::PriceNotice),
         amount: new.map(|new| new.amount),
         former_amount: former,
         currency: currency.map(str::to_owned),
         due,
-        ..PaperContent::default()
+        ..DocumentContent::default()
     })
 }
 
@@ -454,7 +454,7 @@ mod tests {
     use super::*;
 
     fn said(subject: &str, text: &str) -> String {
-        let PaperContent {
+        let DocumentContent {
             subtype,
             former_amount,
             amount,

@@ -1,4 +1,4 @@
-use crate::import::paper::{Category, Details, PaperContent, guess};
+use crate::import::document::{Category, Details, DocumentContent, guess};
 
 fn shown(value: Option<impl ToString>) -> String {
     value.map_or("-".to_owned(), |value| value.to_string())
@@ -6,7 +6,7 @@ fn shown(value: Option<impl ToString>) -> String {
 
 /// The author, reference, date, due day, amount and currency of a text.
 fn said(text: &str) -> String {
-    let PaperContent {
+    let DocumentContent {
         author,
         reference,
         date,
@@ -80,7 +80,7 @@ fn the_order_of_day_and_month_comes_from_another_day_or_from_the_currency() {
 }
 
 #[test]
-fn credit_is_negative_and_other_papers_have_no_amount() {
+fn credit_is_negative_and_other_documents_have_no_amount() {
     for text in [
         "Avoir\nTotal 9,90 €\nsur la facture n° 7",
         "Invoice\nTotal -€9.90",
@@ -106,9 +106,9 @@ fn credit_is_negative_and_other_papers_have_no_amount() {
     ] {
         assert_eq!(
             guess(text),
-            PaperContent {
+            DocumentContent {
                 text: text.to_owned(),
-                ..PaperContent::default()
+                ..DocumentContent::default()
             }
         );
     }
@@ -175,7 +175,7 @@ fn what_is_left_to_pay_stands_beside_the_total_and_the_first_line_names_the_sell
 #[test]
 fn a_reminder_a_correction_and_a_credit_note_name_their_invoice() {
     let sort = |text: &str| {
-        let PaperContent {
+        let DocumentContent {
             subtype,
             reference,
             refers_to,

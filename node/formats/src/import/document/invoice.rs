@@ -13,7 +13,7 @@ use allod_protocol::model::{
 use itertools::Itertools;
 
 use super::{
-    Category, Details, PaperContent, Subtype,
+    Category, Details, DocumentContent, Subtype,
     guess::terms::{due_by_terms, due_by_text},
     iban,
 };
@@ -22,7 +22,7 @@ use crate::{
     import::{
         Format,
         cell_parsing::{parse_compact_date, parse_plain_number},
-        limits::PAPER_TEXT_MAX_BYTES,
+        limits::DOCUMENT_TEXT_MAX_BYTES,
         markup::{Document, Tree},
         text::decode,
     },
@@ -83,7 +83,7 @@ pub(in crate::import) fn is_ubl(text: &str) -> bool {
 
 /// Reads an invoice in XML, and returns its format and its values. An amount that is owed to the
 /// person is negative. Returns `None` unless the file is one whole invoice with a total.
-pub(super) fn read(bytes: &[u8]) -> Option<(Format, PaperContent)> {
+pub(super) fn read(bytes: &[u8]) -> Option<(Format, DocumentContent)> {
     let document = Document::parse(&decode(bytes).0)
         .ok()
         .filter(|document| document.broken_at.is_none())?;
@@ -126,8 +126,8 @@ pub(super) fn read(bytes: &[u8]) -> Option<(Format, PaperContent)> {
 }
 
 /// Makes the amounts negative if they are owed to the person, and the category fit them.
-fn set_signs(reading: &mut PaperContent) {
-    let is_negative = |reading: &PaperContent| reading.amount.is_some_and(Decimal::is_negative);
+fn set_signs(reading: &mut DocumentContent) {
+    let is_negative = |reading: &DocumentContent| reading.amount.is_some_and(Decimal::is_negative);
     let is_credit_note = reading.category == Category::CreditNote;
     let is_self_billed = reading.subtype == Some(Subtype::SelfBilled);
 
@@ -135,7 +135,7 @@ fn set_signs(reading: &mut PaperContent) {
     // it.
     reading.is_sign_guessed = is_credit_note && is_negative(reading);
     let is_unsigned_credit = is_credit_note && !is_negative(reading);
-    // Whoever receives a self-billed paper is its seller, so it counts the other way round.
+    // Whoever receives a self-billed document is its seller, so it counts the other way round.
     if is_unsigned_credit != is_self_billed {
         reading.amount = reading.amount.map(Decimal::negated);
         reading.payable = reading.payable.map(Decimal::negated);
@@ -152,7 +152,7 @@ fn set_signs(reading: &mut PaperContent) {
 }
 
 /// Guesses the due day of an invoice that states none, from its terms or else from its notes.
-fn guess_due(root: Tree<'_>, reading: &PaperContent) -> Option<Date> {
+fn guess_due(root: Tree<'_>, reading: &DocumentContent) -> Option<Date> {
     let issued = reading.date?;
     let terms = root
         .find_all(&["SpecifiedTradePaymentTerms", "PaymentTerms"])
@@ -160,7 +160,7 @@ fn guess_due(root: Tree<'_>, reading: &PaperContent) -> Option<Date> {
         .flat_map(|terms| terms.find_all(&["Description", "Note"]))
         .map(Tree::own_text)
         .join("\n");
-    let terms = &terms[..terms.floor_char_boundary(PAPER_TEXT_MAX_BYTES)];
+    let terms = &terms[..terms.floor_char_boundary(DOCUMENT_TEXT_MAX_BYTES)];
 
     // XRechnung codes the period without a discount as one of 0 per cent.
     let coded = terms.split("#SKONTO#TAGE=").skip(1).find_map(|coded| {
@@ -199,7 +199,7 @@ fn yearly_kwh(root: Tree<'_>) -> Option<Decimal> {
         .max_by_key(|kwh| kwh.millionths())
 }
 
-/// Orders the seller and the buyer as the party that issued the paper, and the person.
+/// Orders the seller and the buyer as the party that issued the document, and the person.
 fn issuer_and_person<'d>(code: Tree<'_>, seller: Tree<'d>, buyer: Tree<'d>) -> [Tree<'d>; 2] {
     if SELF_BILLED.contains(&code.own_text()) {
         [buyer, seller]
@@ -269,7 +269,7 @@ fn searchable_text(root: Tree<'_>) -> String {
 
     let mut text = String::new();
     for line in lines.into_iter().chain(other_texts).dedup() {
-        if text.len() < PAPER_TEXT_MAX_BYTES {
+        if text.len() < DOCUMENT_TEXT_MAX_BYTES {
             text.extend([line.as_str(), "\n"]);
         }
     }
@@ -278,7 +278,7 @@ fn searchable_text(root: Tree<'_>) -> String {
 
 /// Extracts the values of a Cross Industry Invoice, or of one in ZUGFeRD 1, from its root element.
 /// The amounts have the signs that the file gives them.
-fn read_cii(root: Tree<'_>) -> PaperContent {
+fn read_cii(root: Tree<'_>) -> DocumentContent {
     // Each version begins these names in its own way.
     fn child_ending_with<'d>(tree: Tree<'d>, ending: &str) -> Tree<'d> {
         tree.children()
@@ -313,7 +313,7 @@ fn read_cii(root: Tree<'_>) -> PaperContent {
         agreement.child("SellerTradeParty"),
         agreement.child("BuyerTradeParty"),
     );
-    let mut reading = PaperContent {
+    let mut reading = DocumentContent {
         category: category_of_code(head.child("TypeCode")),
         subtype: subtype_of_code(head.child("TypeCode")),
         refers_to: non_empty_text(earlier.child("IssuerAssignedID"))
@@ -338,7 +338,7 @@ fn read_cii(root: Tree<'_>) -> PaperContent {
         direct_debit: means
             .iter()
             .any(|means| DIRECT_DEBITS.contains(&means.child("TypeCode").own_text())),
-        ..PaperContent::default()
+        ..DocumentContent::default()
     };
 
     for terms in &terms {
@@ -359,7 +359,7 @@ fn read_cii(root: Tree<'_>) -> PaperContent {
 
 /// Extracts the values of a UBL invoice or credit note from its root element. The amounts have the
 /// signs that the file gives them.
-fn read_ubl(root: Tree<'_>) -> PaperContent {
+fn read_ubl(root: Tree<'_>) -> DocumentContent {
     let sums = root.child("LegalMonetaryTotal");
     let currency = root.child("DocumentCurrencyCode");
     let is_invoice = root.name() == "Invoice";
@@ -387,7 +387,7 @@ fn read_ubl(root: Tree<'_>) -> PaperContent {
         .chain(root.find_all(&["PaymentTerms"]))
         .map(|element| element.child("PaymentDueDate"));
 
-    let mut reading = PaperContent {
+    let mut reading = DocumentContent {
         subtype: subtype_of_code(code),
         refers_to: non_empty_text(
             root.child("BillingReference")
@@ -420,7 +420,7 @@ fn read_ubl(root: Tree<'_>) -> PaperContent {
         direct_debit: means
             .iter()
             .any(|means| DIRECT_DEBITS.contains(&means.child("PaymentMeansCode").own_text())),
-        ..PaperContent::default()
+        ..DocumentContent::default()
     };
 
     for terms in root.find_all(&["PaymentTerms"]) {
@@ -440,7 +440,7 @@ fn read_ubl(root: Tree<'_>) -> PaperContent {
 /// `percent_name` as a percentage. It lasts until `until`, or else until the bill is due. Returns
 /// `None` if there is no usable discount.
 fn add_stated_discount(
-    reading: &mut PaperContent,
+    reading: &mut DocumentContent,
     terms: Tree<'_>,
     [percent_name, amount_name]: [&str; 2],
     until: Option<Date>,
@@ -456,7 +456,7 @@ fn add_stated_discount(
 
 /// Adds the discounts that XRechnung writes into the terms as
 /// `#SKONTO#TAGE=14#PROZENT=3.00#BASISBETRAG=20.00#`.
-fn add_coded_discounts(reading: &mut PaperContent, terms: &str) {
+fn add_coded_discounts(reading: &mut DocumentContent, terms: &str) {
     for coded in terms.split("#SKONTO#").skip(1).take(super::DISCOUNTS_MAX) {
         let value = |name: &str| coded.split('#').find_map(|part| part.strip_prefix(name));
         let base = value("BASISBETRAG=")
@@ -524,7 +524,7 @@ mod tests {
     use super::*;
 
     /// An invoice of 10 March 2026 from Ana to Grid, in both syntaxes.
-    fn invoices(code: &str, total: &str, terms: &str) -> [PaperContent; 2] {
+    fn invoices(code: &str, total: &str, terms: &str) -> [DocumentContent; 2] {
         let ubl = format!(
             "<Invoice><ID>7</ID><IssueDate>2026-03-10</IssueDate><InvoiceTypeCode>{code}</InvoiceTypeCode>\
              <InvoicePeriod><StartDate>2025-03-01</StartDate><EndDate>2026-02-28</EndDate></InvoicePeriod>\

@@ -95,7 +95,7 @@ fn an_imported_photo_leads_to_a_form_that_keeps_it_through_mistakes() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
     let mut page = enter(&ana);
-    let fingerprint = allod_formats::import::paper::fingerprint(PHOTO.as_bytes());
+    let fingerprint = allod_formats::import::document::fingerprint(PHOTO.as_bytes());
     let picture = format!("/documents/photos/{fingerprint}");
 
     send(&mut page, "/import", &[], Some(PHOTO));

@@ -1,9 +1,9 @@
-//! Reads a bill or another paper into a `document` record.
+//! Reads a bill or another document into a `document` record.
 //!
-//! A paper is a PDF or an invoice in XML. An invoice in XML is exact, alone or inside a PDF. All
+//! A document is a PDF or an invoice in XML. An invoice in XML is exact, alone or inside a PDF. All
 //! that is taken from the text of a PDF is a guess, and the record lists it as one. A PDF of which
-//! nothing can be read is still a paper. Variables call the [`PaperContent`] that was extracted
-//! from a paper its reading.
+//! nothing can be read is still a document. Variables call the [`DocumentContent`] that was
+//! extracted from a document its reading.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod confined;
@@ -29,10 +29,10 @@ use strum::{EnumString, IntoStaticStr};
 pub use self::confined::*;
 pub use self::guess::mail::{is_about_money, is_named_like_invoice, looks_like_bill};
 pub(super) use self::invoice::{is_cii, is_ubl};
-pub use super::limits::PAPER_MAX_BYTES;
+pub use super::limits::DOCUMENT_MAX_BYTES;
 use super::{
     EncodedImport, Format, Hints, ImportError, ImportItem, Imported, LooksLike, Notes,
-    budget::truncate_label, limits::PAPER_TEXT_MAX_BYTES, signature::detect_signature,
+    budget::truncate_label, limits::DOCUMENT_TEXT_MAX_BYTES, signature::detect_signature,
     vocabulary::is_currency_code,
 };
 use crate::text::{plain, plain_lines};
@@ -46,22 +46,22 @@ const INSTALMENTS_MAX: usize = 24;
 
 /// A PDF or an invoice in XML, and the values that were extracted from it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Paper {
+pub struct DocumentFile {
     /// The file's [`fingerprint`].
     pub original: String,
     pub size_bytes: u64,
     pub file_name: String,
     pub format: Format,
-    pub content: PaperContent,
+    pub content: DocumentContent,
 }
 
-/// The values that were extracted from a paper, such as a bill's author, date and amount.
+/// The values that were extracted from a document, such as a bill's author, date and amount.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct PaperContent {
+pub struct DocumentContent {
     pub category: Category,
     pub subtype: Option<Subtype>,
-    /// What a paper that is no bill calls itself.
+    /// What a document that is no bill calls itself.
     pub heading: Option<String>,
     /// Who issued it, as printed. That is the seller, unless the invoice is self-billed.
     pub author: Option<String>,
@@ -93,11 +93,11 @@ pub struct PaperContent {
     /// Whether the due day of an exact invoice comes from terms in words.
     pub is_due_guessed: bool,
     pub details: Details,
-    /// The words by which the paper is found.
+    /// The words by which the document is found.
     pub text: String,
 }
 
-/// What a paper says about the person's contract, and about how to reach its issuer. Anybody can
+/// What a document says about the person's contract, and about how to reach its issuer. Anybody can
 /// print these, so they prove nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
@@ -113,10 +113,10 @@ pub struct Details {
 }
 
 impl Details {
-    /// Guesses the details from the stored text of a paper that `author` issued.
+    /// Guesses the details from the stored text of a document that `author` issued.
     #[must_use]
     pub fn guess(text: &str, author: Option<&str>) -> Self {
-        let text = &text[..text.floor_char_boundary(PAPER_TEXT_MAX_BYTES)];
+        let text = &text[..text.floor_char_boundary(DOCUMENT_TEXT_MAX_BYTES)];
         guess::guess_details(&rows::from_text(text), author).sanitised()
     }
 
@@ -143,7 +143,7 @@ impl Details {
     }
 }
 
-/// The sort of a paper.
+/// The sort of a document.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Category {
     Bill,
@@ -152,7 +152,7 @@ pub enum Category {
     Other,
 }
 
-/// What a paper is besides its [`Category`].
+/// What a document is besides its [`Category`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
@@ -221,14 +221,18 @@ pub fn record_path_for(fingerprint: &str) -> RecordPath {
 /// Guesses a bill's values from a text whose columns are separated by tabs. Tests and fuzzers reach
 /// the guessing rules through this function.
 #[must_use]
-pub fn guess(text: &str) -> PaperContent {
+pub fn guess(text: &str) -> DocumentContent {
     guess::guess_content(&rows::from_text(text)).sanitised()
 }
 
-impl Paper {
-    /// Describes a file by what was `parsed` from it. A PDF is a paper even if nothing was, but any
-    /// other file must be an invoice.
-    fn from_file(bytes: &[u8], name: &str, parsed: Option<(Format, PaperContent)>) -> Option<Self> {
+impl DocumentFile {
+    /// Describes a file by what was `parsed` from it. A PDF is a document even if nothing was, but
+    /// any other file must be an invoice.
+    fn from_file(
+        bytes: &[u8],
+        name: &str,
+        parsed: Option<(Format, DocumentContent)>,
+    ) -> Option<Self> {
         let (format, reading) = if is_pdf(bytes) {
             (
                 Format::Pdf,
@@ -248,7 +252,7 @@ impl Paper {
         })
     }
 
-    /// The path of the record for this paper, which is derived from its original.
+    /// The path of the record for this document, which is derived from its original.
     #[must_use]
     pub fn record_path(&self) -> RecordPath {
         record_path_for(&self.original)
@@ -293,8 +297,8 @@ impl Paper {
         item
     }
 
-    /// The title of the paper's record: its heading, or else its author and reference, or else the
-    /// file's name without its extension, or else its id.
+    /// The title of the document's record: its heading, or else its author and reference, or else
+    /// the file's name without its extension, or else its id.
     fn title(&self) -> String {
         if let Some(heading) = &self.content.heading {
             return heading.clone();
@@ -316,7 +320,7 @@ impl Paper {
     }
 }
 
-impl PaperContent {
+impl DocumentContent {
     /// The fields of a record with these values and this title. The field `guessed` lists those
     /// whose values are not exact.
     #[must_use]
@@ -379,7 +383,7 @@ impl PaperContent {
             .collect()
     }
 
-    /// Whether the sort of the paper is known, so that its values mean something.
+    /// Whether the sort of the document is known, so that its values mean something.
     #[must_use]
     pub fn has_values(&self) -> bool {
         self.category != Category::Other
@@ -418,18 +422,18 @@ impl PaperContent {
         Some(())
     }
 
-    /// The paper's date plus `days`, which is a number up to 255 as text. Returns `None` if the
-    /// paper has no date or the number is invalid.
+    /// The document's date plus `days`, which is a number up to 255 as text. Returns `None` if the
+    /// document has no date or the number is invalid.
     fn date_plus_days(&self, days: &str) -> Option<Date> {
         add_days(self.date?, days.trim().parse::<u8>().ok()?.into())
     }
 
     /// This content without the values that are out of bounds or malformed, and with its texts
-    /// cleaned and shortened. A paper of no known sort keeps only its text, and the subtype
+    /// cleaned and shortened. A document of no known sort keeps only its text, and the subtype
     /// `Unread`.
     fn sanitised(mut self) -> Self {
         let text = plain_lines(&self.text);
-        let text = text[..text.floor_char_boundary(PAPER_TEXT_MAX_BYTES)]
+        let text = text[..text.floor_char_boundary(DOCUMENT_TEXT_MAX_BYTES)]
             .trim()
             .to_owned();
         if !self.has_values() {
@@ -562,23 +566,26 @@ fn find_pdf(bytes: &[u8]) -> Option<&[u8]> {
         .then(|| &bytes[start..])
 }
 
-/// Imports a paper in this process.
+/// Imports a document in this process.
 pub(super) fn import(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let mut last = None;
-    if bytes.len() <= PAPER_MAX_BYTES {
+    if bytes.len() <= DOCUMENT_MAX_BYTES {
         parse(bytes, &mut |format, reading| last = Some((format, reading)));
     }
-    to_import_result(bytes, Paper::from_file(bytes, hints.name, last))
+    to_import_result(bytes, DocumentFile::from_file(bytes, hints.name, last))
 }
 
-/// Turns the `paper` that was read from `bytes` into an import of one record. Fails if the file is
-/// too large, or if it gave no paper.
-fn to_import_result(bytes: &[u8], paper: Option<Paper>) -> Result<EncodedImport, ImportError> {
-    if bytes.len() > PAPER_MAX_BYTES {
-        return Err(ImportError::PaperTooLarge { bytes: bytes.len() });
+/// Turns the `document` that was read from `bytes` into an import of one record. Fails if the file
+/// is too large, or if it gave no document.
+fn to_import_result(
+    bytes: &[u8],
+    document: Option<DocumentFile>,
+) -> Result<EncodedImport, ImportError> {
+    if bytes.len() > DOCUMENT_MAX_BYTES {
+        return Err(ImportError::DocumentTooLarge { bytes: bytes.len() });
     }
 
-    let Some(paper) = paper else {
+    let Some(document) = document else {
         let looks_like = detect_signature(bytes).unwrap_or(LooksLike::NoInvoice);
         return Err(ImportError::NothingFound {
             looks_like,
@@ -586,9 +593,9 @@ fn to_import_result(bytes: &[u8], paper: Option<Paper>) -> Result<EncodedImport,
         });
     };
 
-    let records = [paper.to_import_item()].into_iter().collect();
+    let records = [document.to_import_item()].into_iter().collect();
     Ok(Imported {
-        format: paper.format,
+        format: document.format,
         records,
         skipped: Vec::new(),
         notes: Notes::default(),
@@ -598,7 +605,7 @@ fn to_import_result(bytes: &[u8], paper: Option<Paper>) -> Result<EncodedImport,
 
 /// Parses a PDF or an invoice in XML, and calls `on_progress` with the content each time that more
 /// of it is known. The last call has the best result. There is no call if nothing can be read.
-fn parse(bytes: &[u8], on_progress: &mut dyn FnMut(Format, PaperContent)) {
+fn parse(bytes: &[u8], on_progress: &mut dyn FnMut(Format, DocumentContent)) {
     if let Some(bytes) = find_pdf(bytes) {
         pdf::read(bytes, &mut |reading| {
             on_progress(Format::Pdf, reading.sanitised())

@@ -1,5 +1,5 @@
-//! Finds the papers in a company's mail, however they are wrapped, and guesses what the mail itself
-//! says.
+//! Finds the documents in a company's mail, however they are wrapped, and guesses what the mail
+//! itself says.
 //!
 //! A stranger wrote the mail, so [`read`] parses it in a child process. The files that it returns
 //! are still unread.
@@ -14,14 +14,14 @@ use memchr::memmem;
 use serde::{Deserialize, Serialize};
 use zip::ZipArchive;
 
-use super::{PAPER_MAX_BYTES, PaperContent, guess, is_pdf};
+use super::{DOCUMENT_MAX_BYTES, DocumentContent, guess, is_pdf};
 use crate::{import::budget::truncate_label, mime, text::plain};
 
-/// The largest mail that is read. A file of [`PAPER_MAX_BYTES`] takes 44 MiB in Base64.
+/// The largest mail that is read. A file of [`DOCUMENT_MAX_BYTES`] takes 44 MiB in Base64.
 pub const MAIL_MAX_BYTES: usize = 48 << 20;
-/// The most papers of one mail. A hostile one takes ten seconds.
+/// The most documents of one mail. A hostile one takes ten seconds.
 pub const FILES_MAX: usize = 10;
-/// How many wrappings are opened around a paper, and how many members of one archive.
+/// How many wrappings are opened around a document, and how many members of one archive.
 const DEPTH_MAX: usize = 4;
 const MEMBERS_MAX: usize = 100;
 /// How much of a mail's text is read, about five pages.
@@ -33,7 +33,7 @@ const LIMITS: Limits = Limits {
     output_bytes: Allowance::fixed((2 * MAIL_MAX_BYTES + 2 * SUMMARY_MAX_BYTES) as u64),
     children: 1,
 };
-/// How the files begin that may hold a paper and can't be opened: 7-Zip, RAR, Outlook's MSG, and
+/// How the files begin that may hold a document and can't be opened: 7-Zip, RAR, Outlook's MSG, and
 /// OpenPGP.
 const UNOPENABLE_SIGNATURES: [&[u8]; 4] = [
     b"7z\xBC\xAF",
@@ -65,8 +65,8 @@ pub struct Unwrapped {
     /// The PDFs, and the XML files that may be invoices.
     pub files: Vec<Attachment>,
     /// The values that were guessed from the mail's subject and text.
-    pub reading: PaperContent,
-    /// A part may hold a paper, and could not be opened.
+    pub reading: DocumentContent,
+    /// A part may hold a document, and could not be opened.
     pub has_closed_part: bool,
     pub has_large_file: bool,
     pub has_more_files: bool,
@@ -104,12 +104,12 @@ pub fn receive(mut stream: Stream<impl Read + Seek>) -> Result<Unwrapped, Stoppe
     let mut unwrapped = stream.require_json::<Unwrapped>(SUMMARY_MAX_BYTES)?;
     unwrapped.files.truncate(FILES_MAX);
     for file in &mut unwrapped.files {
-        file.bytes = stream.require_frame(PAPER_MAX_BYTES)?;
+        file.bytes = stream.require_frame(DOCUMENT_MAX_BYTES)?;
     }
 
     stream.require_end()?;
     Ok(Unwrapped {
-        reading: PaperContent {
+        reading: DocumentContent {
             is_exact: false,
             ..unwrapped.reading.sanitised()
         },
@@ -179,7 +179,7 @@ impl Unwrapped {
         unwrapped
     }
 
-    /// Looks for papers in each part of a mail, and in attached mails. `depth` is the number of
+    /// Looks for documents in each part of a mail, and in attached mails. `depth` is the number of
     /// wrappings around this mail. A part that is encrypted or can't be decoded sets
     /// `has_closed_part`.
     fn open_mail(&mut self, mail: &Message<'_>, nesting: Nesting, depth: usize) {
@@ -206,8 +206,8 @@ impl Unwrapped {
         }
     }
 
-    /// Adds a file if it is a paper, or else looks for papers inside it. `depth` is the number of
-    /// wrappings around the file. One that may hold a paper and can't be opened sets
+    /// Adds a file if it is a document, or else looks for documents inside it. `depth` is the
+    /// number of wrappings around the file. One that may hold a document and can't be opened sets
     /// `has_closed_part`.
     fn open_file(&mut self, file: Attachment, depth: usize) {
         let bytes = &file.bytes[..];
@@ -256,11 +256,11 @@ impl Unwrapped {
         }
     }
 
-    /// Looks for papers among the members of a ZIP file. Returns `None` if the archive or a member
-    /// could not be opened, or if it has too many members.
+    /// Looks for documents among the members of a ZIP file. Returns `None` if the archive or a
+    /// member could not be opened, or if it has too many members.
     fn open_archive(&mut self, file: &Attachment, depth: usize) -> Option<()> {
         let mut archive = ZipArchive::new(Cursor::new(&file.bytes)).ok()?;
-        // An office document is an archive too, and its parts are no papers.
+        // An office document is an archive too, and its parts are no documents.
         if ["[Content_Types].xml", "META-INF/manifest.xml"]
             .iter()
             .any(|name| archive.index_for_name(name).is_some())
@@ -323,9 +323,9 @@ impl Unwrapped {
         }
     }
 
-    /// Adds a paper to the result, or sets the flag that says it was too large or one too many.
+    /// Adds a document to the result, or sets the flag that says it was too large or one too many.
     fn add_file(&mut self, file: Attachment) {
-        if file.bytes.len() > PAPER_MAX_BYTES {
+        if file.bytes.len() > DOCUMENT_MAX_BYTES {
             self.has_large_file = true;
         } else if self.files.len() == FILES_MAX {
             self.has_more_files = true;
@@ -370,7 +370,7 @@ mod tests {
     }
 
     #[test]
-    fn a_paper_is_found_whole_in_each_wrapping() {
+    fn a_document_is_found_whole_in_each_wrapping() {
         let pieces = [&PDF[..4], &PDF[4..]]
             .map(|piece| BASE64_MIME.encode(piece))
             .concat();

@@ -1,6 +1,6 @@
 //! What confirmed bills and price notices do to the contracts.
 //!
-//! A paper counts only while no payment is newer. It must fit a contract by its company, its
+//! A document counts only while no payment is newer. It must fit a contract by its company, its
 //! currency, its amount and its day, since a company also bills other things.
 
 use std::collections::HashMap;
@@ -17,13 +17,13 @@ use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 use super::record::{AnnouncedPrice, Record, is_denied};
-use crate::bills::contract_paper::{Paper, PaperKind};
+use crate::bills::contract_document::{ContractDocument, ContractDocumentKind};
 
 /// A bill without a due day is written at most this many days before it is paid.
 const AHEAD_DAYS_MAX: i64 = 62;
 /// A due day may be this many days further from the expected day than a payment may.
 const DUE_SLACK_DAYS: i64 = 3;
-/// By how much a paper's amount may differ from a steady price, from one that varies, and from
+/// By how much a document's amount may differ from a steady price, from one that varies, and from
 /// last year's only payment. The payments of one contract are held to the same.
 const STEADY_PERCENT: i64 = 60;
 const VARIABLE_PERCENT: i64 = 200;
@@ -31,7 +31,7 @@ const YEARLY_PERCENT: i64 = 25;
 /// In these categories most bills are for purchases, so they change no price.
 const SHOP_CATEGORIES: [&str; 4] = ["groceries", "restaurants", "shopping", "travel"];
 
-impl Paper {
+impl ContractDocument {
     fn is_in(&self, currency: &str) -> bool {
         self.currency.is_empty() || currency.is_empty() || self.currency == currency
     }
@@ -42,7 +42,7 @@ impl Paper {
         if !self.is_in(&terms.currency) || record.is_switched {
             return None;
         }
-        if self.kind != PaperKind::Notice {
+        if self.kind != ContractDocumentKind::Notice {
             self.payment_day(record)?;
         } else if self.day <= terms.last_day {
             return None;
@@ -51,7 +51,11 @@ impl Paper {
         let percent = match record.source {
             PriceSource::Unknown => return Some(Decimal::ZERO),
             PriceSource::Offer | PriceSource::Former => VARIABLE_PERCENT,
-            _ if self.kind != PaperKind::Notice && SHOP_CATEGORIES.contains(&terms.category) => 0,
+            _ if self.kind != ContractDocumentKind::Notice
+                && SHOP_CATEGORIES.contains(&terms.category) =>
+            {
+                0
+            }
             _ if terms.is_variable => VARIABLE_PERCENT,
             _ => STEADY_PERCENT,
         };
@@ -84,46 +88,49 @@ impl Paper {
     }
 }
 
-/// Finds the id under which each record's papers are filed, and adds the yearly contracts that a
+/// Finds the id under which each record's documents are filed, and adds the yearly contracts that a
 /// bill shows. `register_id` gives the register's id of a payee.
 pub fn identify_contracts(
     records: &mut Vec<Record>,
     books: &Books,
-    papers: &[Paper],
+    documents: &[ContractDocument],
     register_id: impl Fn(&str) -> Option<String>,
 ) {
     for record in records.iter_mut() {
-        record.papers_id = if record.company_id.starts_with(ID_PREFIX) {
+        record.documents_id = if record.company_id.starts_with(ID_PREFIX) {
             register_id(&record.observed.name)
         } else {
             Some(record.company_id.clone())
         };
-        pass_over_balance(record, books, papers);
+        pass_over_balance(record, books, documents);
     }
 
-    for paper in papers {
-        let is_open = matches!(paper.kind, PaperKind::Unpaid | PaperKind::MarkedPaid);
-        let company = Some(&paper.company_id);
-        if !is_open || records.iter().any(|it| it.papers_id.as_ref() == company) {
+    for document in documents {
+        let is_open = matches!(
+            document.kind,
+            ContractDocumentKind::Unpaid | ContractDocumentKind::MarkedPaid
+        );
+        let company = Some(&document.company_id);
+        if !is_open || records.iter().any(|it| it.documents_id.as_ref() == company) {
             continue;
         }
 
-        if let Some(contract) = find_yearly_contract(books, paper, &register_id) {
+        if let Some(contract) = find_yearly_contract(books, document, &register_id) {
             let mut record = Record::assumed(contract);
-            record.papers_id = company.cloned();
+            record.documents_id = company.cloned();
             records.push(record);
         }
     }
 }
 
 /// Keeps the price before, if the last payment was the balance of a bill and so no instalment.
-fn pass_over_balance(record: &mut Record, books: &Books, papers: &[Paper]) {
+fn pass_over_balance(record: &mut Record, books: &Books, documents: &[ContractDocument]) {
     let [.., previous, last] = record.observed.payments[..] else {
         return;
     };
-    let is_balance = papers.iter().any(|paper| {
-        record.papers_id.as_ref() == Some(&paper.company_id)
-            && paper.balance == Some(books.payments[last].amount)
+    let is_balance = documents.iter().any(|document| {
+        record.documents_id.as_ref() == Some(&document.company_id)
+            && document.balance == Some(books.payments[last].amount)
     });
     let is_price = record.terms.price == books.payments[last].amount;
     if is_balance && is_price && record.source == PriceSource::Payments {
@@ -136,7 +143,7 @@ fn pass_over_balance(record: &mut Record, books: &Books, papers: &[Paper]) {
 /// premium or a direct debit of about that amount.
 fn find_yearly_contract(
     books: &Books,
-    bill: &Paper,
+    bill: &ContractDocument,
     register_id: &impl Fn(&str) -> Option<String>,
 ) -> Option<Contract> {
     let rhythm = Rhythm::Months(12);
@@ -168,58 +175,58 @@ fn find_yearly_contract(
     Some(contract)
 }
 
-/// The positions of the records, by the id under which their papers are filed.
+/// The positions of the records, by the id under which their documents are filed.
 fn group_by_company(records: &[Record]) -> HashMap<String, Vec<usize>> {
-    let ids = records.iter().map(|record| record.papers_id.clone());
+    let ids = records.iter().map(|record| record.documents_id.clone());
     ids.enumerate()
         .filter_map(|(position, id)| Some((id?, position)))
         .into_group_map()
 }
 
-/// Applies each paper to the contract that it fits best, the earliest first.
-pub fn apply_papers(records: &mut [Record], papers: &[Paper], today: Date) {
+/// Applies each document to the contract that it fits best, the earliest first.
+pub fn apply_documents(records: &mut [Record], documents: &[ContractDocument], today: Date) {
     let by_company = group_by_company(records);
 
     // Of a notice and a bill for one day, the bill is the last word.
-    let current = papers
+    let current = documents
         .iter()
         .rev()
-        .filter(|paper| paper.kind != PaperKind::Superseded)
-        .sorted_by_key(|paper| (paper.day, paper.kind != PaperKind::Notice));
-    for paper in current {
-        let candidates = by_company.get(&paper.company_id).into_iter().flatten();
+        .filter(|document| document.kind != ContractDocumentKind::Superseded)
+        .sorted_by_key(|document| (document.day, document.kind != ContractDocumentKind::Notice));
+    for document in current {
+        let candidates = by_company.get(&document.company_id).into_iter().flatten();
         let nearest = candidates
-            .filter_map(|position| Some((paper.distance_to(&records[*position])?, *position)))
+            .filter_map(|position| Some((document.distance_to(&records[*position])?, *position)))
             .min();
         let Some((_, position)) = nearest else {
             continue;
         };
 
-        if paper.kind == PaperKind::Notice {
-            apply_notice(&mut records[position], paper, today);
-            apply_schedule(&mut records[position], paper, papers);
+        if document.kind == ContractDocumentKind::Notice {
+            apply_notice(&mut records[position], document, today);
+            apply_schedule(&mut records[position], document, documents);
         } else {
-            apply_bill(&mut records[position], paper, today);
+            apply_bill(&mut records[position], document, today);
         }
     }
-    fill_in_currency(records, papers);
+    fill_in_currency(records, documents);
 }
 
-/// Gives a currency to the contracts whose statements name none. A paper shows it if its company
+/// Gives a currency to the contracts whose statements name none. A document shows it if its company
 /// was paid exactly its amount, and so does a chosen offer, unless they disagree.
-fn fill_in_currency(records: &mut [Record], papers: &[Paper]) {
-    let is_paid_exactly = |paper: &&Paper| {
+fn fill_in_currency(records: &mut [Record], documents: &[ContractDocument]) {
+    let is_paid_exactly = |document: &&ContractDocument| {
         records.iter().any(|record| {
             record.observed.currency.is_empty()
-                && record.observed.price == paper.amount
-                && record.papers_id.as_ref() == Some(&paper.company_id)
+                && record.observed.price == document.amount
+                && record.documents_id.as_ref() == Some(&document.company_id)
         })
     };
-    let paid = papers.iter().filter(is_paid_exactly);
-    let of_papers = paid.map(|paper| &paper.currency);
+    let paid = documents.iter().filter(is_paid_exactly);
+    let of_documents = paid.map(|document| &document.currency);
     let chosen = records.iter().filter(|record| record.choice.is_some());
     let of_offers = chosen.map(|record| &record.terms.currency);
-    let mut currencies = of_papers.chain(of_offers).filter(|it| !it.is_empty());
+    let mut currencies = of_documents.chain(of_offers).filter(|it| !it.is_empty());
     let Some(currency) = currencies.all_equal_value().ok().cloned() else {
         return;
     };
@@ -231,17 +238,22 @@ fn fill_in_currency(records: &mut [Record], papers: &[Paper]) {
     }
 }
 
-/// Takes the first day of a schedule for the next payment, if a bill has closed the schedule before.
-fn apply_schedule(record: &mut Record, schedule: &Paper, papers: &[Paper]) {
+/// Takes the first day of a schedule for the next payment, if a bill has closed the schedule
+/// before.
+fn apply_schedule(
+    record: &mut Record,
+    schedule: &ContractDocument,
+    documents: &[ContractDocument],
+) {
     if !schedule.is_schedule || !schedule.has_due_day || record.bill.is_some() {
         return;
     }
 
-    let is_closed = papers.iter().any(|paper| {
-        paper.kind != PaperKind::Notice
-            && paper.company_id == schedule.company_id
-            && paper.day > record.terms.last_day
-            && paper.day < schedule.day
+    let is_closed = documents.iter().any(|document| {
+        document.kind != ContractDocumentKind::Notice
+            && document.company_id == schedule.company_id
+            && document.day > record.terms.last_day
+            && document.day < schedule.day
     });
     if is_closed {
         record.terms.next_day = schedule.day;
@@ -249,7 +261,7 @@ fn apply_schedule(record: &mut Record, schedule: &Paper, papers: &[Paper]) {
     }
 }
 
-fn apply_notice(record: &mut Record, notice: &Paper, today: Date) {
+fn apply_notice(record: &mut Record, notice: &ContractDocument, today: Date) {
     if notice.day <= today {
         record.set_price(notice.amount, notice.day, PriceSource::Notice, &notice.id);
     } else if notice.amount != record.terms.price {
@@ -261,7 +273,7 @@ fn apply_notice(record: &mut Record, notice: &Paper, today: Date) {
     }
 }
 
-fn apply_bill(record: &mut Record, bill: &Paper, today: Date) {
+fn apply_bill(record: &mut Record, bill: &ContractDocument, today: Date) {
     let Some(day) = bill.payment_day(record) else {
         return;
     };
@@ -274,7 +286,7 @@ fn apply_bill(record: &mut Record, bill: &Paper, today: Date) {
 
     record.set_price(bill.amount, day, PriceSource::Bill, &bill.id);
     record.announced = None;
-    if bill.kind == PaperKind::Unpaid {
+    if bill.kind == ContractDocumentKind::Unpaid {
         record.terms.next_day = day;
         record.bill = Some(bill.id.clone());
         record.is_day_stated = bill.has_due_day;
@@ -285,13 +297,16 @@ fn apply_bill(record: &mut Record, bill: &Paper, today: Date) {
     }
 }
 
-/// The position of each record that has a bill, with the path of its newest. `papers` come newest
-/// first.
-pub fn newest_bill_paths(records: &[Record], papers: &[Paper]) -> Vec<(usize, String)> {
+/// The position of each record that has a bill, with the path of its newest. `documents` come
+/// newest first.
+pub fn newest_bill_paths(
+    records: &[Record],
+    documents: &[ContractDocument],
+) -> Vec<(usize, String)> {
     let by_company = group_by_company(records);
 
     let mut paths = HashMap::new();
-    for bill in papers {
+    for bill in documents {
         let Some(positions) = by_company.get(&bill.company_id) else {
             continue;
         };
