@@ -68,7 +68,7 @@ pub enum Domain {
     /// A quote or a choice, under a secret that was encapsulated for its reader.
     RelayMessage,
     /// A message that a relay keeps for a peer, under a key from the forward key.
-    KeptMessage,
+    RelayedMessage,
 }
 
 impl Domain {
@@ -85,7 +85,7 @@ impl Domain {
         Domain::PairingMessage,
         Domain::Backup,
         Domain::RelayMessage,
-        Domain::KeptMessage,
+        Domain::RelayedMessage,
     ];
 
     /// The domain's label in key derivation. Changing one would make existing ciphertexts
@@ -103,7 +103,7 @@ impl Domain {
             Domain::PairingMessage => "allod/pairing-message/1",
             Domain::Backup => "allod/backup/1",
             Domain::RelayMessage => "allod/market-message/1",
-            Domain::KeptMessage => "allod/kept/1",
+            Domain::RelayedMessage => "allod/kept/1",
         }
     }
 }

@@ -405,7 +405,7 @@ mod contract {
             "post /v1/peers/{name}/rename",
             "post /v1/peers/{name}/moved",
             "get /v1/unreachable",
-            "get /v1/untold",
+            "get /v1/undelivered-revocations",
             "post /v1/peers/{name}/account",
             "post /v1/sync",
             "post /v1/peers/{name}/forget",

@@ -30,7 +30,6 @@ mod hostile_peer_tests;
 mod incoming;
 mod intake;
 mod jobs;
-mod kept_messages;
 #[cfg(test)]
 mod key_rotation_tests;
 mod limits;
@@ -43,6 +42,7 @@ mod pause_ends;
 mod pending_replies;
 mod presence;
 mod recall_delivery;
+mod relayed_messages;
 mod resuming;
 mod retirement;
 mod starting;

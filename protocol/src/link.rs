@@ -1,4 +1,4 @@
-//! Reaching a peer: dialling, encrypted sessions, kept messages, and the gossip hints that ask a
+//! Reaching a peer: dialling, encrypted sessions, relayed messages, and the gossip hints that ask a
 //! peer to connect.
 
 pub mod dialler;

@@ -177,7 +177,7 @@ def marks(text):
 
 
 def customers_voice(lab):
-    "A volunteered plan goes to chosen vendors with terms, and offers come back; no market is needed."
+    "A volunteered plan goes to chosen companies with terms, and offers come back; no market is needed."
     ana = person(lab)
     volt, watt, ohm = shops = [lab.company(name) for name in ("volt", "watt", "ohm")]
     names = [pair(shop, ana)[1] for shop in shops]
@@ -378,7 +378,7 @@ def shards(lab):
     second.start()
     ben.do("revoke", "volt", "--yes")
     lab.sites[volt.domain] = second.do("domain")["file"]
-    eventually(lambda: not ben.do("peers", "show", "volt").get("untold"), 120, 1, "the revocation at the moved shard")
+    eventually(lambda: not ben.do("peers", "show", "volt").get("undelivered"), 120, 1, "the revocation at the moved shard")
 
 
 def gossip(lab):

@@ -188,7 +188,7 @@ class Lab:
         return node
 
     def company(self, name, *relays, sells=None, router=None):
-        node = self.node(name, "vendor", router, "0.0.0.0" if router else WEB)
+        node = self.node(name, "company", router, "0.0.0.0" if router else WEB)
         node.domain = f"{name}.example"
         self.sites[node.domain] = node.do("domain", "prove", node.domain)["file"]
         assert node.do("domain", "prove", node.domain)["state"] == "proven"
@@ -199,11 +199,11 @@ class Lab:
 
     @contextlib.contextmanager
     def until_kept(self, node):
-        """Waits afterwards until this node has posted a kept message, and then none for longer than it rests."""
+        """Waits afterwards until this node has posted a relayed message, and then none for longer than it rests."""
         count = lambda: sum(caller == node.ip and b"\n\n\1\0\6" in sent for caller, _, sent in self.heard)
         seen = count()
         yield
-        eventually(lambda: count() > seen, seconds=45, what="a kept message")
+        eventually(lambda: count() > seen, seconds=45, what="a relayed message")
         while seen < (seen := count()):
             time.sleep(6)
 

@@ -106,11 +106,11 @@ class Node:
         return answer["value"]
 
 
-def pair(owner, vendor):
+def pair(owner, company):
     """Pairs two running nodes by an invitation. Returns what each calls the other, and the invitation."""
     waiting = subprocess.Popen(owner.argv("invite", "--yes", "--json"), stdout=subprocess.PIPE, text=True)
     invitation = json.loads(waiting.stdout.readline())["invitation"]
-    accepted = vendor.do("accept", invitation, "--yes")
+    accepted = company.do("accept", invitation, "--yes")
     accepted = accepted[-1] if isinstance(accepted, list) else accepted
     rest, _ = waiting.communicate(timeout=30)
     shown = json.loads(rest.strip().splitlines()[-1])

@@ -74,7 +74,7 @@ def connect(customer, shop):
 
 def forwarded_port(lab):
     "After the owner's yes the router forwards one port, also after restarts and a new address, until it is turned off."
-    shop = lab.node("cellar", "vendor", "ordinary", "0.0.0.0")
+    shop = lab.node("cellar", "company", "ordinary", "0.0.0.0")
     router, port = Router(shop).start("11.0.0.1"), outside(shop)["port"]
     both = [(str(port), f"{shop.inner}:{port}")] * 2
     shop.stop()
@@ -118,7 +118,7 @@ def forwarded_port(lab):
 
 def providers_nat(lab):
     "A router that has no public address is recognised, also later on, and a relay then brings the first customer."
-    shop = lab.node("cellar", "vendor", "ordinary", "0.0.0.0")
+    shop = lab.node("cellar", "company", "ordinary", "0.0.0.0")
     router = Router(shop).start("100.64.0.7")
     refusal = shop.refused("reach", "router")
     assert "no public address" in refusal.error["message"] and "CGNAT" in refusal.error["message"], refusal

@@ -92,7 +92,7 @@ def hard_routers(lab):
 
 def counter_code(lab):
     "A small shop's counter code works through its relay, which the customer contacts only after she has agreed."
-    m, shop, ana = lab.relay(), lab.node("bakery", "vendor", "ordinary", "0.0.0.0"), lab.person("ana")
+    m, shop, ana = lab.relay(), lab.node("bakery", "company", "ordinary", "0.0.0.0"), lab.person("ana")
     assert "doctor-listen-private" in findings(shop)
     shop.do("relay", "add", m.url, "--yes")
     code = shop.do("code", "add", "--ask", CITY, "--purpose", "CustomerCare")
@@ -145,7 +145,7 @@ def asleep(lab):
 
     ana.start()
     with lab.until_kept(ana):
-        assert ana.do("revoke", b, "--yes")["told"][0]["state"] != "delivered"
+        assert ana.do("revoke", b, "--yes")["deliveries"][0]["state"] != "delivered"
     ana.stop()
     m.kill()
     m.start()

@@ -134,7 +134,7 @@ def job(program, shops_program, kills, mail):
     Node(program, None).says("demo")
     with Node(program, NAME) as person, Node(shops_program, "shop") as shop:
         person.init(NAME, "person")
-        shop.init("shop", "vendor").does("set", "price/1/net=12.50")
+        shop.init("shop", "company").does("set", "price/1/net=12.50")
         step("lending and taking back")
         lend_and_take_back(person, shop)
         step("files and a letter")

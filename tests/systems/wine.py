@@ -156,7 +156,7 @@ def main(folder, installer, shops_program):
         wine("start", "/unix", str(entry))
         browser.go(opened())
         first_visit(browser)
-        lend_on_the_page(browser, shop.init("shop", "vendor"), programs / "allodw.exe")
+        lend_on_the_page(browser, shop.init("shop", "company"), programs / "allodw.exe")
         eventually("the upload", lambda: person.does("list", "transaction"))
         type_as_on_windows(person)
         assert home.stat().st_mode & 0o007 == 0, "Wine shows Everyone as these bits"

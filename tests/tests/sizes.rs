@@ -33,7 +33,7 @@ const FIELD: &str = change::FIELD;
 fn lending() -> Pair {
     let mut pair = change::lent();
     pair.person.stop_clocks();
-    pair.vendor.stop_clocks();
+    pair.company.stop_clocks();
     pair
 }
 
@@ -81,8 +81,8 @@ fn a_changed_field_of_twenty_bytes_takes_two_messages_of_the_smallest_size() {
 #[test]
 fn a_change_takes_three_commits_and_24_rows_until_the_company_has_it() {
     let mut pair = lending();
-    let commits = |pair: &Pair| pair.person.commits() + pair.vendor.commits();
-    let rows = |pair: &Pair| pair.person.rows_written() + pair.vendor.rows_written();
+    let commits = |pair: &Pair| pair.person.commits() + pair.company.commits();
+    let rows = |pair: &Pair| pair.person.rows_written() + pair.company.rows_written();
     let commits_before = commits(&pair);
     let rows_before = rows(&pair);
 
@@ -256,10 +256,10 @@ fn what_is_at_hand_follows_every_change_that_reading_depends_on() {
     .unwrap();
     assert_eq!(value(get(&mut pair, &field)), Value::text("Brest"));
 
-    // The vendor hears nothing for longer than the lease: only its own clock goes on.
+    // The company hears nothing for longer than the lease: only its own clock goes on.
     pair.cut();
     pair.settle();
-    pair.vendor.let_pass(Duration::from_secs(8 * 86_400));
+    pair.company.let_pass(Duration::from_secs(8 * 86_400));
     let refused = ask_offline(&mut pair, &field);
     assert!(
         matches!(refused, Err(Refusal::LeaseOver { .. })),
@@ -279,12 +279,12 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
     for (wide, kept) in [(200, 1), (300, 0)] {
         let mut pair = lending();
         lent(&mut pair, Vec::clone(&columns));
-        let stranger = fixtures::relationships(&pair.vendor, std::iter::once(STRANGER.to_owned()));
-        pair.vendor.commit(&stranger);
+        let stranger = fixtures::relationships(&pair.company, std::iter::once(STRANGER.to_owned()));
+        pair.company.commit(&stranger);
         let copies = {
-            let vault = pair.vendor.vault();
+            let vault = pair.company.vault();
             let mut rng = rand_core::UnwrapErr(getrandom::SysRng);
-            let mut tx = Tx::new(pair.vendor.view(), &vault, &mut rng, pair.vendor.now());
+            let mut tx = Tx::new(pair.company.view(), &vault, &mut rng, pair.company.now());
             let [owner, stranger] = [fixtures::owner(), STRANGER.to_owned()]
                 .map(|name| Relationship::resolve(&tx, &name).unwrap().id);
             let held = Grant::load_open_with(&tx, owner).unwrap();
@@ -307,12 +307,12 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
             }
             tx.finish().0
         };
-        pair.vendor.commit(&copies);
+        pair.company.commit(&copies);
 
         for _ in 0..2 {
             assert_eq!(value(get(&mut pair, &path(FIELD))), Value::text("Lyon"));
             assert_eq!(
-                pair.vendor.cached_keys(),
+                pair.company.cached_keys(),
                 kept,
                 "{wide} grants of {SELECTORS_MAX} selectors"
             );
@@ -327,7 +327,7 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
                 "{refused:?}"
             );
             assert_eq!(
-                pair.vendor.cached_keys(),
+                pair.company.cached_keys(),
                 0,
                 "the one makes room for the other"
             );
@@ -335,12 +335,12 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
     }
 }
 
-/// A read by the vendor while no messages are carried.
+/// A read by the company while no messages are carried.
 fn ask_offline(pair: &mut Pair, field: &FieldPath) -> Outcome<Vec<command::FieldView>> {
     let command = command::Get::new(vec![Path::Field(field.clone())], Some(fixtures::owner()));
-    let (_, event) = pair.vendor.event_of(command);
+    let (_, event) = pair.company.event_of(command);
     let reply = pair
-        .vendor
+        .company
         .step(event)
         .into_iter()
         .find_map(|effect| match effect {

@@ -285,7 +285,7 @@ def is_canonical(value):
 
 # 8, 9. Messages and bodies
 
-NODE = Enum(Person=None, Vendor=None, Agent=None)
+NODE = Enum(Person=None, Company=None, Agent=None)
 MODE = Enum(Follow=None, Once=None, Reference=None, Give=None)
 ACKNOWLEDGED = Struct(log=ID, sequence=U64, hash=HASH)
 HEAD = Struct(head=Struct(log=ID, sequence=U64, hash=HASH, at=U64, until=U64), signature=OPEN)
@@ -645,7 +645,7 @@ EXTRAS = {
     33: Extra((1, 2, 21), Many(Struct(relay=STRING, name=ID)), lambda mailboxes: _is_mailbox_list(mailboxes) and len(mailboxes) <= 3),
     35: Extra((21,), OPEN, lambda signature: len(signature) == 64),
     37: Extra((7, 21), Many(SWEEP), lambda sweeps: 1 <= len(sweeps) <= 8),
-    39: Extra((34,), Many(Struct(grant=ID, is_taken_back=Bool(), is_kept=Bool())), lambda loans: 1 <= len(loans) <= 6_144),
+    39: Extra((34,), Many(Struct(grant=ID, is_taken_back=Bool(), is_relayed=Bool())), lambda loans: 1 <= len(loans) <= 6_144),
     41: Extra((1, 2), COMPANY_PROOF, lambda proof: len(proof["signature"]) == 64),
     43: Extra((7,), U32, lambda number: number > 0),
 }

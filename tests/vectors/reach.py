@@ -1,4 +1,4 @@
-"""Sections 15.4 and 27 of docs/protocol/: recalls, mailboxes and kept messages."""
+"""Sections 15.4 and 27 of docs/protocol/: recalls, mailboxes and relayed messages."""
 
 import base64
 
@@ -12,7 +12,7 @@ LOANS = Many(Struct(at=U64, revoked=BODIES[10]))
 RECALL = Struct(loans=LOANS, sweep=Maybe(SWEEP), signature=OPEN)
 OUTCOMES = Many(Enum(Unknown=None, Ended=None, Purged=None))
 RECEIPT = Struct(outcomes=OUTCOMES, signature=OPEN)
-POST_OF_KEPT = b"\1\0\6"
+POST_OF_RELAYED = b"\1\0\6"
 
 
 def _named(name):
@@ -41,7 +41,7 @@ def used_mailboxes(mailboxes):
 
 def open_kept(post, key, bound_to):
     try:
-        if post[:3] != POST_OF_KEPT:
+        if post[:3] != POST_OF_RELAYED:
             raise Refused("malformed")
         kept = decode(KEPT, unseal(key, "allod/kept/1", bound_to, post[19:], "steps"), 1024 * 1024)
     except Refused:
@@ -82,7 +82,7 @@ def _check_recall(check, recall):
     check.same("recall", un(recall["route"]) + sealed, recall["bytes"])
     opened = open_recall(un(recall["bytes"]), key, bound_to, lender)
     check.same("opened recall", encode(RECALL, opened), plain.hex())
-    check.same("posted recall", POST_OF_KEPT + un(recall["slot"]) + un(recall["bytes"]), recall["post"])
+    check.same("posted recall", POST_OF_RELAYED + un(recall["slot"]) + un(recall["bytes"]), recall["post"])
     for case in recall["refused"]:
         check.refused(case["name"], case["outcome"], open_recall, un(case["bytes"]), key, bound_to, lender)
 
@@ -137,10 +137,10 @@ def protocol_reach(check, file, _):
     bound_to = aad(b"kept", un(kept["tag"]), b"\1", un(kept["writers_log"]), un(kept["readers_log"]))
     plain = encode(KEPT, kept["content"])
     sealed = sealed_with(sha256(b"vector dice kept"), key, "allod/kept/1", bound_to, plain, "steps")
-    check.same("post", POST_OF_KEPT + slot + sealed, kept["post"])
+    check.same("post", POST_OF_RELAYED + slot + sealed, kept["post"])
     check.same("opened", encode(KEPT, open_kept(un(kept["post"]), key, bound_to)), plain.hex())
     for case in kept["refused"]:
         check.refused(case["name"], case["outcome"], open_kept, un(case["post"]), key, bound_to)
-    check.refused("a recall is no kept message", "dropped", open_kept, un(file["recall"]["post"]), key, bound_to)
+    check.refused("a recall is no relayed message", "dropped", open_kept, un(file["recall"]["post"]), key, bound_to)
     _check_recall(check, file["recall"])
     _check_passes(check, file["passes"])

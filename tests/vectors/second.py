@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A second implementation, from docs/protocol/ alone: a vendor that pairs, is granted, reads, is revoked, and answers a request.
+"""A second implementation, from docs/protocol/ alone: a company that pairs, is granted, reads, is revoked, and answers a request.
 
     second.py PATH-TO-ALLOD
 
@@ -47,14 +47,14 @@ def require(what, holds):
         raise SystemExit(f"FAILED: {what}")
 
 
-class Vendor:
+class Company:
     """One relationship, as its scanner and holder."""
 
     def __init__(self, text):
         self.invitation = read_invitation(text)
         _, host, _, port = next(a for a in self.invitation["addresses"] if a[0] == 4 and a[2] == 1)
         self.connection = Connection(".".join(map(str, host)), port, {SESSION}, self.serve)
-        self.profile = {"name": "Second", "kind": "Vendor", "addresses": [], "hint_topic": 3}
+        self.profile = {"name": "Second", "kind": "Company", "addresses": [], "hint_topic": 3}
         self.sessions, self.entries, self.have, self.counter = {}, [], 0, 0
         self.lock = threading.RLock()
 
@@ -248,14 +248,14 @@ def main(program):
     with node(program) as (allod, start):
         allod("set", "contact/me/city=Paris", "transaction/a/amount:decimal=9.99", "transaction/b/amount:decimal=-120")
         invite = start("invite", "--yes")
-        vendor = Vendor(json.loads(invite.stdout.readline())["invitation"])
-        places, name = vendor.pair()
+        company = Company(json.loads(invite.stdout.readline())["invitation"])
+        places, name = company.pair()
         require("their profile is theirs", name == "Alice")
-        with vendor.lock:
-            vendor.append(PAIRED, {"profile": vendor.profile}, {1: SPOKEN})
-        vendor.hello()
-        vendor.request()
-        require("both are paired", vendor.waits_for(lambda: vendor.holder.headers and vendor.have))
+        with company.lock:
+            company.append(PAIRED, {"profile": company.profile}, {1: SPOKEN})
+        company.hello()
+        company.request()
+        require("both are paired", company.waits_for(lambda: company.holder.headers and company.have))
         shown = json.loads(invite.communicate()[0].splitlines()[-1])
         require("paired as the inviter sees it", shown["confirmed"])
         page = (pathlib.Path(__file__).resolve().parents[2] / "docs/protocol/core.md").read_text(encoding="utf-8")
@@ -265,41 +265,41 @@ def main(program):
 
         city = ("contact/me/city", None)
         allod("grant", "Second", "contact/me/city", "transaction/*/amount", "--purpose", "delivery", "--yes")
-        require("cells arrive", vendor.waits_for(lambda: vendor.holder.reads(*city) == {"Scalar": {"Text": "Paris"}}))
-        grant = next(iter(vendor.holder.grants.values()))
-        require("a column has two records", vendor.waits_for(lambda: len(grant["cells"]) == 3))
-        require("it may be read", vendor.holder.may_read(now_ms(), grant) == "read")
+        require("cells arrive", company.waits_for(lambda: company.holder.reads(*city) == {"Scalar": {"Text": "Paris"}}))
+        grant = next(iter(company.holder.grants.values()))
+        require("a column has two records", company.waits_for(lambda: len(grant["cells"]) == 3))
+        require("it may be read", company.holder.may_read(now_ms(), grant) == "read")
         allod("set", "contact/me/city=Lyon")
-        require("the newer one arrives", vendor.waits_for(lambda: vendor.holder.reads(*city) == {"Scalar": {"Text": "Lyon"}}))
+        require("the newer one arrives", company.waits_for(lambda: company.holder.reads(*city) == {"Scalar": {"Text": "Lyon"}}))
         print("granted: read Paris, then Lyon, and two amounts of a column")
 
-        require("they say what they read", {"kind": 10, "version": 1, "extras": []} in vendor.holder.speaks)
-        profile = write_body(2, vendor.profile)
+        require("they say what they read", {"kind": 10, "version": 1, "extras": []} in company.holder.speaks)
+        profile = write_body(2, company.profile)
         unreadable = [(4242, b"\1\0"), (2, b"\2\0"), (2, profile + EXTRA.write((98, b""))), (2, b"\1\0\0\x4d\0\0")]
-        with vendor.lock:
-            vendor.append_bytes(2, profile + EXTRA.write((99, b"")))
+        with company.lock:
+            company.append_bytes(2, profile + EXTRA.write((99, b"")))
             notices = []
             for kind, data in unreadable:
-                vendor.append_bytes(kind, data)
-                notices.append({"TooOld": {"sequence": len(vendor.entries), "kind": kind}})
-        vendor.request()
-        require("they name what they cannot read", vendor.waits_for(lambda: vendor.holder.notices == notices))
+                company.append_bytes(kind, data)
+                notices.append({"TooOld": {"sequence": len(company.entries), "kind": kind}})
+        company.request()
+        require("they name what they cannot read", company.waits_for(lambda: company.holder.notices == notices))
         print("newer: an odd extra is skipped; a new kind, version, even extra and case of an enum each get a notice")
 
         allod("revoke", "Second", "--yes")
-        require("the revocation arrives", vendor.waits_for(lambda: not grant["keys"] and not grant["cells"]))
-        vendor.request()
+        require("the revocation arrives", company.waits_for(lambda: not grant["keys"] and not grant["cells"]))
+        company.request()
         confirmed = any(item["purge"] == "confirmed" for item in allod("grants")[0]["items"])
         require("the purge is confirmed", confirmed)
         require("the logs hold together", allod("log", "--verify")[0]["ok"])
         print("revoked: keys and cells dropped, and the other side knows")
 
         asked = allod("rights", "request", "Second", "erase", "contact/me", "--yes")[0]["request"]
-        require("the request arrives", vendor.waits_for(lambda: vendor.holder.requests))
-        with vendor.lock:
-            vendor.holder.answer(now_ms(), next(iter(vendor.holder.requests)), "Done")
-            vendor.append_what_is_owed()
-        vendor.request()
+        require("the request arrives", company.waits_for(lambda: company.holder.requests))
+        with company.lock:
+            company.holder.answer(now_ms(), next(iter(company.holder.requests)), "Done")
+            company.append_what_is_owed()
+        company.request()
         require("the answer counts", allod("rights", "show", asked)[0]["state"] == "answered")
         print("asked to erase: receipt and answer signed, and the other side knows")
 

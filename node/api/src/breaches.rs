@@ -8,7 +8,7 @@ use allod_protocol::{
 };
 use strum::IntoEnumIterator;
 
-use crate::{DoneJson, Items, OrText, Time, ToldJson, Word, to_texts};
+use crate::{DeliveryJson, DoneJson, Items, OrText, Time, Word, to_texts};
 
 operations! {
     /// Tells everybody whose lent fields a breach touches, also those who have left. After an
@@ -22,7 +22,7 @@ operations! {
         #[schema(value_type = Option<String>)]
         since: Option<OrText<Timestamp>>,
         dry_run: bool,
-    } -> BreachToldJson;
+    } -> ReportedBreachJson;
 
     /// The notices that we received, newest first.
     GET "/v1/breaches" ListBreaches -> Items<BreachJson>;
@@ -45,11 +45,11 @@ states! {
 json_structs! {
     /// Who hears of a breach.
     #[derive(Default)]
-    pub struct BreachToldJson {
-        told: Vec<ToldJson>,
+    pub struct ReportedBreachJson {
+        deliveries: Vec<DeliveryJson>,
         /// Who is touched and gets no notice: a peer whose program reads none, and everybody in a
         /// dry run.
-        untold: Vec<String>,
+        undelivered: Vec<String>,
     }
 
     /// A notice that we received.

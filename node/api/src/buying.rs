@@ -19,7 +19,7 @@ use serde_json::Value;
 
 pub use self::{amount::*, switch::*};
 use crate::{
-    ClauseJson, FieldJson, Items, Letter, Listing, OrText, Time, ToldJson, Word, to_texts,
+    ClauseJson, DeliveryJson, FieldJson, Items, Letter, Listing, OrText, Time, Word, to_texts,
 };
 
 operations! {
@@ -313,7 +313,7 @@ json_structs! {
         via: Word<QuoteRequestChannel> as String,
         /// The files of a letter. The command line writes them, so the route leaves this empty.
         files: Vec<String>,
-        told: Vec<ToldJson>,
+        deliveries: Vec<DeliveryJson>,
         letter?: Option<Letter>,
     }
 
@@ -598,6 +598,6 @@ json_structs! {
             to_texts(view.categories.iter().map(|category| category.as_str())),
         /// How many of its standing offers are here.
         offers: u64 = view.offers.len() as u64,
-        told?: Vec<ToldJson> = Vec::new(),
+        deliveries?: Vec<DeliveryJson> = Vec::new(),
     }
 }

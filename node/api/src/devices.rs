@@ -7,7 +7,7 @@ use allod_protocol::{
     step::command::Delivery,
 };
 
-use crate::{Items, Secret, Time, ToldJson, Word, convert_all, to_texts};
+use crate::{DeliveryJson, Items, Secret, Time, Word, convert_all, to_texts};
 
 operations! {
     /// The devices that are linked, wait to be, or were blocked.
@@ -87,7 +87,7 @@ json_structs! {
     /// A request to another device.
     pub struct DeviceRequestJson {
         device: String,
-        told: Vec<ToldJson>,
+        deliveries: Vec<DeliveryJson>,
     }
 
     /// How far the end of a lost phone's loans has come.
@@ -125,7 +125,7 @@ impl SweptCompanyJson {
     pub fn message_id(&self) -> &'static str {
         match self.delivery.known() {
             Some(Delivery::Delivered | Delivery::Confirmed) => "devices-lost-delivered",
-            Some(Delivery::Kept) => "devices-lost-kept",
+            Some(Delivery::Relayed) => "devices-lost-relayed",
             Some(Delivery::Queued) | None => "devices-lost-queued",
         }
     }
@@ -185,7 +185,7 @@ impl DeviceRequestJson {
     #[must_use]
     pub fn message_id(&self) -> &'static str {
         let is_delivered = self
-            .told
+            .deliveries
             .iter()
             .any(|delivery| delivery.state == Delivery::Delivered);
         if is_delivered {

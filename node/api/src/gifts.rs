@@ -2,7 +2,7 @@
 
 use allod_protocol::{model::path::Kind, sharing::gift::acceptance::Decision};
 
-use crate::{Items, ToldJson};
+use crate::{DeliveryJson, Items};
 
 operations! {
     /// Each giver and kind that has records or a decision, by name and kind.
@@ -41,7 +41,7 @@ json_structs! {
         /// The newest five records; only where one gift is asked for.
         newest?: Vec<String>,
         /// After a no: who was told, if it ended a running gift.
-        told?: Vec<ToldJson>,
+        deliveries?: Vec<DeliveryJson>,
     }
 }
 

@@ -11,7 +11,7 @@ use allod_protocol::{
 };
 
 use crate::{
-    EntryJson, FieldJson, Items, OrText, RecipientJson, Time, ToldJson, Word, deliveries_json,
+    DeliveryJson, EntryJson, FieldJson, Items, OrText, RecipientJson, Time, Word, deliveries_json,
     field::IntoField, word::DirectionSchema,
 };
 
@@ -173,7 +173,7 @@ json_structs! {
         /// values.
         purge: Word<PurgeState> as String,
         purged_at: Option<Time>,
-        /// While the purge is awaited: `untold` if the end has not arrived, `heard` if it has,
+        /// While the purge is awaited: `undelivered` if the end has not arrived, `heard` if it has,
         /// `lost` if the holder has no record of the grant since a restore.
         unconfirmed?: Option<Word<UnconfirmedPurge>> as Option<String>,
         /// For a grant of ours: how far it has come, or its end once any of it was taken back.
@@ -319,7 +319,7 @@ json_structs! {
         lease_until: Option<Time>,
         /// The id of its agreement, unless that is the built-in one.
         signed?: Option<String>,
-        told: Vec<ToldJson> = Vec::new(),
+        deliveries: Vec<DeliveryJson> = Vec::new(),
     }
 }
 
@@ -364,7 +364,7 @@ impl UseTotalsJson {
 impl From<Answer<GrantedView>> for GrantedJson {
     fn from((granted, deliveries): Answer<GrantedView>) -> Self {
         Self {
-            told: deliveries_json(deliveries),
+            deliveries: deliveries_json(deliveries),
             ..granted.into()
         }
     }
@@ -384,7 +384,7 @@ json_structs! {
         revoked: Vec<RevokedGrantJson>,
         /// What the peer still gets under another grant.
         still_lent: Vec<StillLentJson>,
-        told: Vec<ToldJson> = Vec::new(),
+        deliveries: Vec<DeliveryJson> = Vec::new(),
         /// `awaited` or `confirmed`.
         purge: Word<PurgeState> as String,
         /// Until when an honest node that hears nothing may still read.
@@ -405,7 +405,7 @@ json_structs! {
 impl From<Answer<RevokedView>> for RevokedJson {
     fn from((view, deliveries): Answer<RevokedView>) -> Self {
         Self {
-            told: deliveries_json(deliveries),
+            deliveries: deliveries_json(deliveries),
             ..view.into()
         }
     }
@@ -433,7 +433,7 @@ json_structs! {
     /// A grant that its holder ended.
     pub struct GaveBackJson {
         grant: String,
-        told: Vec<ToldJson>,
+        deliveries: Vec<DeliveryJson>,
         /// How many values were removed, if that was asked for.
         removed?: Option<u64>,
     }

@@ -10,7 +10,7 @@ use allod_protocol::{
 };
 
 use crate::{
-    DoneJson, ErrorBody, Items, PlannedAskJson, Time, ToldJson, Word, to_texts,
+    DeliveryJson, DoneJson, ErrorBody, Items, PlannedAskJson, Time, Word, to_texts,
     word::PairingStageSchema,
 };
 
@@ -215,7 +215,7 @@ json_structs! {
         /// The invitation's addresses, at one of which it has proved itself.
         addresses: Vec<String>,
         /// Whether it now has what was waiting for it; left out if nothing was.
-        told?: Vec<ToldJson>,
+        deliveries?: Vec<DeliveryJson>,
     }
 }
 

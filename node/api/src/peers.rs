@@ -11,8 +11,8 @@ use allod_protocol::{
 };
 
 use crate::{
-    AskJson, DomainJson, DoneJson, FieldJson, GrantJson, Items, OptionalWord, OrText, ProposalJson,
-    RequestJson, RestoreCheckJson, RevokedJson, Time, ToldJson, Word, convert_all,
+    AskJson, DeliveryJson, DomainJson, DoneJson, FieldJson, GrantJson, Items, OptionalWord, OrText,
+    ProposalJson, RequestJson, RestoreCheckJson, RevokedJson, Time, Word, convert_all,
     field::IntoField,
 };
 
@@ -27,7 +27,7 @@ operations! {
     } -> Items<PeerJson>;
 
     /// The peers that have not heard that something was taken back.
-    GET "/v1/untold" ListUntold -> Items<UntoldPeerJson>;
+    GET "/v1/undelivered-revocations" ListUndeliveredRevocations -> Items<UndeliveredPeerJson>;
 
     /// The peers whose name, state, grants, asks or logs changed after a revision.
     GET "/v1/changes" ListChanges { after: Option<u64> } -> ChangesJson;
@@ -132,7 +132,7 @@ json_structs! {
         id: String,
         /// Our own name for it.
         peer: String,
-        /// `person` or `vendor`, as it says itself.
+        /// `person` or `company`, as it says itself.
         kind: Option<Word<NodeKind>> as Option<String>,
         /// Its own name for itself, which nothing proves.
         calls_itself: String = peer.announced_name,
@@ -212,7 +212,7 @@ json_structs! {
         /// Problems that do not stop the relationship.
         concerns?: Vec<ConcernJson>,
         /// What was taken back, if it has not heard of that.
-        untold?: Option<UntoldJson> = peer.undelivered_revocations.into_field(),
+        undelivered?: Option<UndeliveredRevocationsJson> = peer.undelivered_revocations.into_field(),
     }
 }
 
@@ -408,28 +408,28 @@ impl DoubtJson {
 
 json_structs! {
     /// What was taken back from a peer that has not heard of it.
-    pub struct UntoldJson from untold: UndeliveredRevocations {
+    pub struct UndeliveredRevocationsJson from undelivered: UndeliveredRevocations {
         /// It may be empty with `everything`.
         selectors: Vec<String>,
         /// All was taken back, and the peer may hold more than `selectors` from another copy of
         /// this home.
-        everything?: bool = untold.is_everything,
+        everything?: bool = undelivered.is_everything,
         /// `queued` (not sent yet) or `kept` (waiting at a relay), for the one that has come least
         /// far.
-        delivery?: Option<Word<Delivery>> as Option<String> = Some(untold.delivery.into()),
+        delivery?: Option<Word<Delivery>> as Option<String> = Some(undelivered.delivery.into()),
         /// The relays that were offered the last post, if none of them took it.
-        failing_relays?: Vec<String> = crate::to_texts(untold.failing_relays),
+        failing_relays?: Vec<String> = crate::to_texts(undelivered.failing_relays),
         /// The relays through which it can't leave until their proxy has its login again.
-        needs_login?: Vec<String> = crate::to_texts(untold.relays_lacking_login),
+        needs_login?: Vec<String> = crate::to_texts(undelivered.relays_lacking_login),
         /// A node says that it is the peer, restored. Its answer counts only once it is believed.
-        paused?: bool = untold.is_paused,
+        paused?: bool = undelivered.is_paused,
         /// It follows another copy of this home, which may get its answer.
-        superseded?: bool = untold.is_superseded,
+        superseded?: bool = undelivered.is_superseded,
         /// When the peer was last heard.
         since: Time,
         /// Until when its node lets it read them, which may have passed; `null` if it can until it
         /// hears.
-        readable_until: Option<Time> = Time::unless_never(untold.readable_until),
+        readable_until: Option<Time> = Time::unless_never(undelivered.readable_until),
     }
 
     /// What changed.
@@ -443,9 +443,9 @@ json_structs! {
     }
 
     /// A peer that has not heard that something was taken back.
-    pub struct UntoldPeerJson {
+    pub struct UndeliveredPeerJson {
         peer: String,
-        untold: UntoldJson,
+        undelivered: UndeliveredRevocationsJson,
     }
 
     /// What goes on with one peer besides grants. Each list has at most 50 items: the open ones,
@@ -505,7 +505,7 @@ json_structs! {
         peer: String,
         /// The grants that ended with it.
         revoked: Vec<String>,
-        told: Vec<ToldJson>,
+        deliveries: Vec<DeliveryJson>,
         /// Those to whom the peer was ever allowed to pass anything on. Ending does not reach them.
         recipients?: Vec<crate::RecipientJson>,
     }

@@ -8,7 +8,7 @@ use allod_protocol::{
 };
 use serde_json::{Map, Value};
 
-use crate::{Items, Listing, Time, ToldJson, Word};
+use crate::{DeliveryJson, Items, Listing, Time, Word};
 
 operations! {
     /// Writes a record about a customer and gives it for good, all or nothing. Repeating it changes
@@ -101,9 +101,9 @@ operations! {
 
 json_structs! {
     /// Whether the customer has heard of it. The list is empty if nothing changed.
-    #[schema(as = Told)]
+    #[schema(as = Deliveries)]
     pub struct GivenJson {
-        told: Vec<ToldJson>,
+        deliveries: Vec<DeliveryJson>,
     }
 
     /// One field to write: exactly one of `value` and `bytes` is there. Neither is where only
@@ -147,7 +147,7 @@ json_structs! {
     /// What was written.
     pub struct WrittenJson {
         written: Vec<VersionJson>,
-        told: Vec<ToldJson>,
+        deliveries: Vec<DeliveryJson>,
     }
 
     /// A field and the number of its newest version.
@@ -235,7 +235,7 @@ json_structs! {
     /// What was removed.
     pub struct RemovedJson {
         removed: u64,
-        told: Vec<ToldJson>,
+        deliveries: Vec<DeliveryJson>,
         /// Until when a daily backup may still hold it.
         backup_until?: Option<Time>,
     }

@@ -68,23 +68,23 @@ impl<T, U: Into<T>> From<Answer<Vec<U>>> for Items<T> {
 json_structs! {
     /// Whether a peer has been told, or will be.
     #[derive(Debug)]
-    pub struct ToldJson from told: DeliveryStatus {
+    pub struct DeliveryJson from status: DeliveryStatus {
         peer: String,
         /// `queued` (not sent yet), `kept` (waiting at a relay) or `delivered`.
         state: Word<Delivery> as String,
         /// Why it is not delivered: `offline`, `relay` (no relay took it), `unanswered`,
         /// `suspended`, `paused`, `paused_there`, `contested`, `older_copy` or
         /// `forked`. The last three let only revocations out.
-        because?: Option<Word<DeliveryObstacle>> as Option<String> = told.obstacle.into_field(),
+        because?: Option<Word<DeliveryObstacle>> as Option<String> = status.obstacle.into_field(),
         /// The relays that were offered it, if none took it.
-        failing_relays?: Vec<String> = crate::to_texts(told.failing_relays),
+        failing_relays?: Vec<String> = crate::to_texts(status.failing_relays),
         /// The relays through which it can't leave until their proxy has its login again.
-        needs_login?: Vec<String> = crate::to_texts(told.relays_lacking_login),
+        needs_login?: Vec<String> = crate::to_texts(status.relays_lacking_login),
     }
 }
 
 /// Says for each peer how far a change has come.
-pub fn deliveries_json(deliveries: Vec<DeliveryStatus>) -> Vec<ToldJson> {
+pub fn deliveries_json(deliveries: Vec<DeliveryStatus>) -> Vec<DeliveryJson> {
     convert_all(deliveries)
 }
 

@@ -16,7 +16,7 @@ use serde_json::Value;
 
 pub use self::outcome::*;
 use crate::{
-    FieldJson, Items, LetterJson, LetterReply, Mailing, OrText, Time, ToldJson, Word,
+    DeliveryJson, FieldJson, Items, LetterJson, LetterReply, Mailing, OrText, Time, Word,
     deliveries_json, word::AskDirectionSchema,
 };
 
@@ -326,7 +326,7 @@ json_structs! {
         via: String,
         /// The letters that were written; none when it goes by Allod.
         files: Vec<String>,
-        told: Vec<ToldJson>,
+        deliveries: Vec<DeliveryJson>,
         /// The unlinked records that may be about the person, and that an answer left out. They are
         /// not told.
         left_out?: Vec<UnlinkedJson>,
@@ -338,12 +338,12 @@ json_structs! {
 impl SentRequestJson {
     /// A request that went out `via` Allod or a letter, without files or records that were left
     /// out.
-    pub fn new(request: RequestJson, via: &str, told: Vec<ToldJson>) -> Self {
+    pub fn new(request: RequestJson, via: &str, deliveries: Vec<DeliveryJson>) -> Self {
         Self {
             request,
             via: via.to_owned(),
             files: Vec::new(),
-            told,
+            deliveries,
             left_out: Vec::new(),
             left_out_more: None,
         }

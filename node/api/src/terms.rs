@@ -21,7 +21,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::ToSchema;
 
-use crate::{AskWay, Items, Letter, OrText, Time, ToldJson, Word, convert_all, placeholder_id};
+use crate::{AskWay, DeliveryJson, Items, Letter, OrText, Time, Word, convert_all, placeholder_id};
 
 operations! {
     /// The ready sets of terms, and our own.
@@ -178,7 +178,7 @@ json_structs! {
         until: Option<Time>,
         /// Its time is over or the relationship is closed.
         ended: bool,
-        told?: Vec<ToldJson>,
+        deliveries?: Vec<DeliveryJson>,
     }
 }
 
@@ -246,7 +246,7 @@ impl From<ProposalView> for ProposalJson {
                 .unwrap_or_default(),
             until: body.until.map(Time),
             ended: has_ended,
-            told: Vec::new(),
+            deliveries: Vec::new(),
         }
     }
 }

@@ -104,7 +104,7 @@ impl MessageJson {
         match self.state.known() {
             Some(MessageState::Received) => "threads-received",
             Some(MessageState::Waiting) => "threads-waiting",
-            Some(MessageState::Kept) => "threads-kept",
+            Some(MessageState::Relayed) => "threads-relayed",
             Some(MessageState::Delivered) => "threads-delivered",
             Some(MessageState::NotDelivered) => "threads-not-delivered",
             Some(MessageState::Unconfirmed) | None => "threads-unconfirmed",

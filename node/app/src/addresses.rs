@@ -94,7 +94,7 @@ async fn set_address(api: Api, request: SetAddress) -> Reply<WrittenJson> {
     let (written, deliveries) = api.run(set).await?;
     Ok(WrittenJson {
         written: convert_all(written),
-        told: deliveries_json(deliveries),
+        deliveries: deliveries_json(deliveries),
     })
 }
 

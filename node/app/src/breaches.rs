@@ -1,7 +1,7 @@
 //! Routes under `/v1/breaches`, with which a company reports a breach and a person reads such
 //! reports.
 
-use allod_api::{BreachToldJson, CloseBreach, ListBreaches, ReportBreach, deliveries_json};
+use allod_api::{CloseBreach, ListBreaches, ReportBreach, ReportedBreachJson, deliveries_json};
 use allod_protocol::exchanges::breach::{self, NotifyBreach};
 
 use crate::{
@@ -30,24 +30,31 @@ async fn report_breach(
     api: Api,
     others: OtherShards,
     request: ReportBreach,
-) -> Reply<BreachToldJson> {
+) -> Reply<ReportedBreachJson> {
     let (own, other_shards) = futures::future::join(
         notify_affected(&api, request),
-        others.forward_request::<BreachToldJson>(),
+        others.forward_request::<ReportedBreachJson>(),
     )
     .await;
     let mut total = own?;
-    for (_, BreachToldJson { told, untold }) in other_shards {
-        total.told.extend(told);
-        total.untold.extend(untold);
+    for (
+        _,
+        ReportedBreachJson {
+            deliveries,
+            undelivered,
+        },
+    ) in other_shards
+    {
+        total.deliveries.extend(deliveries);
+        total.undelivered.extend(undelivered);
     }
     Ok(total)
 }
 
 /// Notifies the customers of this shard whom the breach affects, a page at a time. In the result,
-/// `told` has the delivery status of each notice, and `untold` names the affected customers for
-/// whom none was written.
-async fn notify_affected(api: &Api, request: ReportBreach) -> Reply<BreachToldJson> {
+/// `deliveries` has the delivery status of each notice, and `undelivered` names the affected
+/// customers for whom none was written.
+async fn notify_affected(api: &Api, request: ReportBreach) -> Reply<ReportedBreachJson> {
     let since = parse_optional_timestamp(&request.since)?;
     // `contact/me/address` stands for the lines of the address, and for a field that has this path.
     let mut selectors = parse_selectors(&request.selectors)?;
@@ -60,16 +67,16 @@ async fn notify_affected(api: &Api, request: ReportBreach) -> Reply<BreachToldJs
         dry_run: request.dry_run,
         after: None,
     };
-    let mut total = BreachToldJson::default();
+    let mut total = ReportedBreachJson::default();
 
     loop {
         let ((affected, next), deliveries) = api.run(command.clone()).await?;
         for name in affected {
             if deliveries.iter().all(|delivery| delivery.peer != name) {
-                total.untold.push(name);
+                total.undelivered.push(name);
             }
         }
-        total.told.extend(deliveries_json(deliveries));
+        total.deliveries.extend(deliveries_json(deliveries));
         if next.is_none() {
             return Ok(total);
         }

@@ -122,7 +122,7 @@ async fn revoke_on_device(
     let (device, deliveries) = api.run(RequestRevocation(grant)).await?;
     Ok(DeviceRequestJson {
         device,
-        told: deliveries_json(deliveries),
+        deliveries: deliveries_json(deliveries),
     })
 }
 

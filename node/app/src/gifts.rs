@@ -108,7 +108,7 @@ async fn decide(api: &Api, command: Decide) -> Reply<GiftJson> {
 }
 
 /// Stores the decision on a giver's gifts of one kind, and ends the active grants that a refusal
-/// makes unwanted. The result's `told` is the delivery status of the last of these endings.
+/// makes unwanted. The result's `deliveries` is the delivery status of the last of these endings.
 async fn decide_and_give_back(api: Api, command: Decide) -> Reply<GiftJson> {
     let (decision, unwanted_grants) = api.output(command).await?;
 
@@ -123,7 +123,7 @@ async fn decide_and_give_back(api: Api, command: Decide) -> Reply<GiftJson> {
                 grant: grant.to_full_string(),
             })
             .await?;
-        gift.told = deliveries_json(deliveries);
+        gift.deliveries = deliveries_json(deliveries);
     }
     Ok(gift)
 }

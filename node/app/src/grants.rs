@@ -203,7 +203,7 @@ async fn give_back(api: Api, GiveBack { id, remove }: GiveBack) -> Reply<GaveBac
     };
     Ok(GaveBackJson {
         grant: grant.grant,
-        told: deliveries_json(deliveries),
+        deliveries: deliveries_json(deliveries),
         removed,
     })
 }

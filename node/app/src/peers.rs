@@ -1,9 +1,9 @@
 //! Routes that list, rename and sync paired peers: `/v1/peers` and `/v1/sync`.
 
 use allod_api::{
-    ChangesJson, DomainJson, FollowRelays, Items, ListChanges, ListPeers, ListUnreachable,
-    ListUntold, PeerJson, ProblemJson, RenamePeer, SetPeerAccount, SetPeerCustomer, ShowPeer,
-    SyncPeers, Time, UntoldPeerJson, to_texts,
+    ChangesJson, DomainJson, FollowRelays, Items, ListChanges, ListPeers,
+    ListUndeliveredRevocations, ListUnreachable, PeerJson, ProblemJson, RenamePeer, SetPeerAccount,
+    SetPeerCustomer, ShowPeer, SyncPeers, Time, UndeliveredPeerJson, to_texts,
 };
 use allod_core::{domain_file::format_key, failure::NodeRefusal, relay::client::RelayError};
 use allod_protocol::{
@@ -35,7 +35,7 @@ pub fn routes() -> Routes {
         [
             peers,
             unreachable,
-            untold,
+            undelivered,
             changes,
             peer,
             rename = |RenamePeer { name, to }| Ok(command::Rename { old: name, new: to }),
@@ -201,9 +201,9 @@ async fn unreachable(api: Api, request: ListUnreachable) -> Reply<Items<PeerJson
         .collect())
 }
 
-/// Handles `GET /v1/untold`, which lists the peers that have not yet received one of our
-/// revocations or removals.
-async fn untold(api: Api, _: ListUntold) -> Reply<Items<UntoldPeerJson>> {
+/// Handles `GET /v1/undelivered-revocations`, which lists the peers that have not yet received one
+/// of our revocations or removals.
+async fn undelivered(api: Api, _: ListUndeliveredRevocations) -> Reply<Items<UndeliveredPeerJson>> {
     let peers = match api.host.kind {
         #[cfg(not(target_arch = "wasm32"))]
         allod_core::kind::ConfiguredKind::Company => {
@@ -216,9 +216,9 @@ async fn untold(api: Api, _: ListUntold) -> Reply<Items<UntoldPeerJson>> {
     };
     Ok(peers
         .into_iter()
-        .map(|(peer, untold)| UntoldPeerJson {
+        .map(|(peer, undelivered)| UndeliveredPeerJson {
             peer,
-            untold: untold.into(),
+            undelivered: undelivered.into(),
         })
         .collect())
 }

@@ -2,7 +2,7 @@
 //! `breaches`, which lists the notices that a person has received.
 
 use allod_api::{
-    BreachAdvice, BreachJson, BreachToldJson, CloseBreach, ListBreaches, ReportBreach, Word,
+    BreachAdvice, BreachJson, CloseBreach, ListBreaches, ReportBreach, ReportedBreachJson, Word,
     placeholder_id,
 };
 use allod_client::IMPORT_DEADLINE;
@@ -22,7 +22,7 @@ use crate::terminal::{
 
 commands! {
     Breach(BreachArgs) => breach,
-        HelpNotes::json::<BreachToldJson>().example(
+        HelpNotes::json::<ReportedBreachJson>().example(
             "allod breach contact/me/email --since 7d --text 'Our mailing list was copied.'"
         );
     Breaches(ListingArgs<Action>) => breaches, HelpNotes::items::<BreachJson>();
@@ -53,7 +53,9 @@ async fn breach(session: &Session, args: BreachArgs) -> CliResult {
 
     if consent.will_prompt() {
         let preview = send_report(session, new_request().dry_run(true)).await?;
-        let affected = response::parse::<BreachToldJson>(&preview)?.untold.len();
+        let affected = response::parse::<ReportedBreachJson>(&preview)?
+            .undelivered
+            .len();
         session.warn_of_missing_shards();
         consent
             .confirm(msg!("watching-ask", count = affected, text = &args.text))
@@ -74,13 +76,13 @@ async fn send_report(session: &Session, request: ReportBreach) -> CliResult<serd
     session.call_raw_within(request, IMPORT_DEADLINE).await
 }
 
-fn print_affected_customers(report: BreachToldJson) -> CliResult {
-    let count = report.told.len() + report.untold.len();
+fn print_affected_customers(report: ReportedBreachJson) -> CliResult {
+    let count = report.deliveries.len() + report.undelivered.len();
     print_message(msg!("watching-touched", count))?;
 
     let mut delivered = Vec::new();
     let mut queued = Vec::new();
-    for status in report.told {
+    for status in report.deliveries {
         if status.state == Delivery::Delivered {
             delivered.push(status.peer);
         } else {
@@ -91,7 +93,7 @@ fn print_affected_customers(report: BreachToldJson) -> CliResult {
     for (id, peers) in [
         ("watching-told", delivered),
         ("watching-queued", queued),
-        ("watching-untold", report.untold),
+        ("watching-undelivered", report.undelivered),
     ] {
         if !peers.is_empty() {
             print_message(msg!(id, peers = peers.join(", ")))?;

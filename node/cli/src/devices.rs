@@ -113,7 +113,7 @@ fn print_device(device: &DeviceJson) -> CliResult {
     let print_indented = |message| print(&format!("  {}", translate(message)));
     for grant in &device.loans {
         if grant.ended_with_sheet {
-            print_indented(msg!("devices-lost-kept", peer = &grant.peer))?;
+            print_indented(msg!("devices-lost-relayed", peer = &grant.peer))?;
             continue;
         }
 

@@ -110,7 +110,7 @@ async fn refuse(session: &Session, peer: &str, kind: &str) -> CliResult {
         .call_or_print_json(RefuseGift::new(peer, kind))
         .await?;
     print_message(gift_message("gifts-refused", &gift))?;
-    if let Some(status) = gift.told.first() {
+    if let Some(status) = gift.deliveries.first() {
         let id = if status.state == Delivery::Delivered {
             "give-back-told"
         } else {

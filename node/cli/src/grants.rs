@@ -9,9 +9,9 @@ pub(crate) mod revoke;
 use std::collections::BTreeMap;
 
 use allod_api::{
-    CopyAccess, FieldJson, GaveBackJson, GrantDetailJson, GrantDirection, GrantJson, GrantedJson,
-    Lend, ListGrants, ListOlderLoans, ListRecords, ListUses, OptionalWord, PreviewGrant,
-    RevokedJson, ShowGrant, ShowPeer, ToldJson, UsedJson, Word, placeholder_id,
+    CopyAccess, DeliveryJson, FieldJson, GaveBackJson, GrantDetailJson, GrantDirection, GrantJson,
+    GrantedJson, Lend, ListGrants, ListOlderLoans, ListRecords, ListUses, OptionalWord,
+    PreviewGrant, RevokedJson, ShowGrant, ShowPeer, UsedJson, Word, placeholder_id,
 };
 use allod_formats::time_text;
 use allod_messages::delivery::Progress;
@@ -319,7 +319,7 @@ pub fn print_granted(answer: GrantedJson) -> CliResult {
         None => msg!("grant-done", ..facts),
         until => msg!("grant-done-until", until, ..facts),
     })?;
-    print_delivery_statuses(&answer.told)?;
+    print_delivery_statuses(&answer.deliveries)?;
     if let Some(id) = &answer.signed {
         print_message(msg!("terms-lent-under", id, ..facts))?;
     }
@@ -405,11 +405,11 @@ fn purge_label(grant: &GrantJson) -> String {
 
     // An undelivered grant or revocation matters more than the state of the purge.
     let is_active = grant.state == GrantState::Active;
-    let is_revocation_undelivered = grant.unconfirmed.is(UnconfirmedPurge::Untold);
+    let is_revocation_undelivered = grant.unconfirmed.is(UnconfirmedPurge::Undelivered);
     if is_active || is_revocation_undelivered {
         match grant.delivery.as_ref().and_then(Word::known) {
-            Some(Delivery::Queued) => return translate("told-word-queued"),
-            Some(Delivery::Kept) => return translate("told-word-kept"),
+            Some(Delivery::Queued) => return translate("delivery-word-queued"),
+            Some(Delivery::Relayed) => return translate("delivery-word-relayed"),
             Some(Delivery::Delivered | Delivery::Confirmed) | None => {}
         }
     }
@@ -426,7 +426,7 @@ fn purge_label(grant: &GrantJson) -> String {
 
 const fn unconfirmed_purge_id(reason: UnconfirmedPurge) -> &'static str {
     match reason {
-        UnconfirmedPurge::Untold => "purge-untold",
+        UnconfirmedPurge::Undelivered => "purge-undelivered",
         UnconfirmedPurge::Heard => "purge-heard",
         UnconfirmedPurge::Lost => "purge-lost",
     }
@@ -466,7 +466,7 @@ fn describe_purge(grant: &GrantJson) -> String {
         (Some(PurgeState::Confirmed), _) => "purge-said",
         (_, Some(UnconfirmedPurge::Heard)) => "purge-unconfirmed-heard",
         (_, Some(UnconfirmedPurge::Lost)) => "purge-unconfirmed-lost",
-        (_, Some(UnconfirmedPurge::Untold)) => "purge-unconfirmed-untold",
+        (_, Some(UnconfirmedPurge::Undelivered)) => "purge-unconfirmed-undelivered",
         (Some(PurgeState::Awaited), _) => "purge-not-said",
         _ => return String::new(),
     };
@@ -673,7 +673,10 @@ async fn used(session: &Session, args: UsedArgs) -> CliResult {
 }
 
 /// Prints whether the peer knows that a grant ended, and if not, until when it can read its copy.
-pub fn print_revocation_status(statuses: &[ToldJson], revoked: Option<&RevokedJson>) -> CliResult {
+pub fn print_revocation_status(
+    statuses: &[DeliveryJson],
+    revoked: Option<&RevokedJson>,
+) -> CliResult {
     let Some(status) = statuses.first() else {
         return Ok(());
     };

@@ -88,7 +88,6 @@ pub struct InitArgs {
 #[derive(ValueEnum, Debug, Clone, Copy, PartialEq, Eq)]
 pub enum KindArg {
     Person,
-    #[value(alias = "vendor")]
     Company,
 }
 
@@ -180,7 +179,7 @@ fn print_new_home(
     print_paragraph("init-backup")?;
     if kind == KindArg::Company {
         print_paragraph("restore-key-init")?;
-        return print_paragraph("init-next-vendor");
+        return print_paragraph("init-next-company");
     }
     print_paragraph("init-next")
 }

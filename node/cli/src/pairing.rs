@@ -471,7 +471,7 @@ async fn reconnect_moved_peer(
     let moved: MovedJson = parse_or_print_json(&answer)?;
     print_message(msg!("moved-done", ..facts))?;
 
-    match moved.told.first() {
+    match moved.deliveries.first() {
         Some(status) if status.state == Delivery::Delivered => {
             print_message(msg!("moved-caught-up", ..facts))
         }

@@ -4,8 +4,8 @@ pub(crate) mod descriptions;
 pub(crate) mod doubts;
 
 use allod_api::{
-    ListPeers, ListUntold, OptionalWord, PeerJson, RenamePeer, SetPeerAccount, SetPeerCustomer,
-    ShowPeer, SyncPeers, Text,
+    ListPeers, ListUndeliveredRevocations, OptionalWord, PeerJson, RenamePeer, SetPeerAccount,
+    SetPeerCustomer, ShowPeer, SyncPeers, Text,
 };
 use allod_messages::plain;
 use allod_protocol::step::command::{NodeKind, PeerState, Via};
@@ -145,7 +145,7 @@ fn describe_state(peer: &PeerJson) -> String {
 fn paired_state_id(peer: &PeerJson) -> &'static str {
     if peer.may_be_restored() {
         "peer-state-paused"
-    } else if peer.is_within_reach() && peer.untold.is_some() {
+    } else if peer.is_within_reach() && peer.undelivered.is_some() {
         "peer-state-unanswered"
     } else if peer.online {
         "peer-state-paired"
@@ -169,7 +169,7 @@ fn describe_kind(peer: &PeerJson) -> String {
 const fn kind_id(kind: NodeKind) -> &'static str {
     match kind {
         NodeKind::Person => "kind-person",
-        NodeKind::Company => "kind-vendor",
+        NodeKind::Company => "kind-company",
         NodeKind::Agent => "kind-agent",
     }
 }
@@ -197,8 +197,8 @@ async fn list(session: &Session, page: &PagingArgs) -> CliResult {
         return Ok(());
     }
 
-    for item in session.call(ListUntold::new()).await?.items {
-        descriptions::print_undelivered_revocation(&item.peer, Some(&item.untold), None)?;
+    for item in session.call(ListUndeliveredRevocations::new()).await?.items {
+        descriptions::print_undelivered_revocation(&item.peer, Some(&item.undelivered), None)?;
     }
     Ok(())
 }
@@ -234,7 +234,7 @@ async fn show_peer(session: &Session, name: &str) -> CliResult {
     }
 
     descriptions::print_reconnect_advice(&peer)?;
-    descriptions::print_undelivered_revocation(&peer.peer, peer.untold.as_ref(), Some(&peer))?;
+    descriptions::print_undelivered_revocation(&peer.peer, peer.undelivered.as_ref(), Some(&peer))?;
     descriptions::print_peer_doubts(name, &peer)?;
     doubts::print_restore_check(name, peer.restore_check.as_ref())?;
     for concern in &peer.concerns {

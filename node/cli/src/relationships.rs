@@ -166,21 +166,21 @@ async fn forget(session: &Session, args: ForgetArgs) -> CliResult {
         &answer.recipients,
     ))?;
 
-    let status = answer.told.first();
+    let status = answer.deliveries.first();
     if revoked == 0 && status.is_some_and(|status| status.state == Delivery::Delivered) {
         return print_message(msg!("forget-told", peer));
     }
-    grants::print_revocation_status(&answer.told, None)?;
+    grants::print_revocation_status(&answer.deliveries, None)?;
     if revoked == 0 {
         return Ok(());
     }
 
     if let Some(status) = status
-        && status.state == Delivery::Kept
+        && status.state == Delivery::Relayed
     {
         // The relationship has ended, so a failure to learn the day must not fail the command.
         let details = session.call(ShowPeer::new(&status.peer)).await.ok();
-        let undelivered = details.and_then(|details| details.untold);
+        let undelivered = details.and_then(|details| details.undelivered);
         let until = undelivered
             .map(|revocation| format_local_time(&revocation.readable_until))
             .unwrap_or_default();

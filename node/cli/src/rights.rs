@@ -170,7 +170,7 @@ fn print_sent(answer: &Value, done: &str) -> CliResult {
     outcome::print_effects(&sent.request, &facts)?;
     outcome::print_left_out(&sent)?;
 
-    let Some(status) = sent.told.first() else {
+    let Some(status) = sent.deliveries.first() else {
         return print_message(msg!("rights-not-told", ..facts));
     };
     let Some(hindrance) = &status.because else {
@@ -181,7 +181,7 @@ fn print_sent(answer: &Value, done: &str) -> CliResult {
             DeliveryObstacle::OlderCopy | DeliveryObstacle::Forked | DeliveryObstacle::Contested,
         )
         | None => print_with_hint(msg!("rights-stuck", ..facts)),
-        Some(_) => crate::terminal::formatting::print_delivery_statuses(&sent.told),
+        Some(_) => crate::terminal::formatting::print_delivery_statuses(&sent.deliveries),
     }
 }
 

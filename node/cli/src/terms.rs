@@ -354,7 +354,7 @@ fn print_proposal(proposal: &ProposalJson, detail: ClauseDetail) -> CliResult {
     }
 
     if proposal
-        .told
+        .deliveries
         .iter()
         .any(|status| status.state != Delivery::Delivered)
     {

@@ -37,7 +37,7 @@ async fn message(session: &Session, MessageArgs { peer, text }: MessageArgs) -> 
     let id = match sent.state.known() {
         Some(MessageState::Delivered) => "threads-sent-delivered",
         Some(MessageState::Waiting) => "threads-sent-waiting",
-        Some(MessageState::Kept) => "threads-sent-kept",
+        Some(MessageState::Relayed) => "threads-sent-relayed",
         Some(MessageState::NotDelivered) => "threads-sent-not-delivered",
         _ => "threads-sent-unconfirmed",
     };

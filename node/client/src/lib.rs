@@ -566,18 +566,18 @@ impl EventParser {
 
 #[cfg(test)]
 mod tests {
-    use allod_api::ToldJson;
+    use allod_api::DeliveryJson;
 
     use super::*;
 
     #[test]
     fn an_answer_that_does_not_fit_its_type_is_an_error() {
         assert!(
-            parse_answer::<ToldJson>(serde_json::json!({ "peer": "acme", "state": "queued" }))
+            parse_answer::<DeliveryJson>(serde_json::json!({ "peer": "acme", "state": "queued" }))
                 .is_ok()
         );
         assert!(matches!(
-            parse_answer::<ToldJson>(serde_json::json!({ "peer": "acme" })),
+            parse_answer::<DeliveryJson>(serde_json::json!({ "peer": "acme" })),
             Err(ClientError::Broken(_))
         ));
     }

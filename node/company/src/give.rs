@@ -39,7 +39,7 @@ pub fn routes() -> Routes {
 async fn send_invoice(api: Api, request: SendInvoice) -> Reply<GivenJson> {
     let deliveries = give_invoice(&api, request.name, &request.body).await?;
     Ok(GivenJson {
-        told: deliveries_json(deliveries),
+        deliveries: deliveries_json(deliveries),
     })
 }
 
@@ -163,7 +163,7 @@ async fn give_to_peer(api: Api, headers: HeaderMap, request: GiveToPeer) -> Repl
     } = request;
     let deliveries = give_fields(&api, name, &record, fields, language_of(&headers)).await?;
     Ok(GivenJson {
-        told: deliveries_json(deliveries),
+        deliveries: deliveries_json(deliveries),
     })
 }
 

@@ -8,7 +8,6 @@ use serde::Deserialize;
 #[serde(rename_all = "lowercase")]
 pub enum ConfiguredKind {
     Person,
-    #[serde(rename = "vendor")]
     Company,
 }
 

@@ -520,12 +520,12 @@ fn is_phone(peer: &PeerView) -> bool {
 /// ended.
 fn check_undelivered_revocations(peers: &[PeerView], now: Timestamp) -> Option<Check> {
     let may_read = |peer: &&PeerView| {
-        let Some(untold) = &peer.undelivered_revocations else {
+        let Some(undelivered) = &peer.undelivered_revocations else {
             return false;
         };
-        // `Kept` means that the revocation waits at a relay, where the phone will collect it.
-        let awaits_phone = is_phone(peer) && untold.delivery == Delivery::Kept;
-        !peer.online && !awaits_phone && now < untold.readable_until
+        // `Relayed` means that the revocation waits at a relay, where the phone will collect it.
+        let awaits_phone = is_phone(peer) && undelivered.delivery == Delivery::Relayed;
+        !peer.online && !awaits_phone && now < undelivered.readable_until
     };
     let first = peers.iter().find(may_read)?;
 
@@ -537,11 +537,11 @@ fn check_undelivered_revocations(peers: &[PeerView], now: Timestamp) -> Option<C
     let waiting = first.undelivered_revocations.as_ref()?;
     let failing_relays = &waiting.failing_relays;
     let check = if let Some(relay) = waiting.relays_lacking_login.first() {
-        Check::problem("peers", "doctor-peers-untold-login").with_text("relay", relay.as_str())
+        Check::problem("peers", "doctor-peers-undelivered-login").with_text("relay", relay.as_str())
     } else if failing_relays.is_empty() {
-        Check::problem("peers", "doctor-peers-untold")
+        Check::problem("peers", "doctor-peers-undelivered")
     } else {
-        Check::problem("peers", "doctor-peers-untold-relay")
+        Check::problem("peers", "doctor-peers-undelivered-relay")
             .with_text("relay", failing_relays.iter().join(", "))
     };
     Some(
@@ -691,7 +691,7 @@ mod tests {
             },
         ];
 
-        let named = Check::problem("peers", "doctor-peers-untold")
+        let named = Check::problem("peers", "doctor-peers-undelivered")
             .with_text("peers", "shop")
             .with_text("peer", "shop");
         assert_eq!(check_undelivered_revocations(&peers, at(9)), Some(named));

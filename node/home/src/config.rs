@@ -406,7 +406,7 @@ impl Settings {
              node = {node}\n\
              # What this node calls itself to its peers.\n\
              name = {name}\n\
-             # \"person\" or \"vendor\".\n\
+             # \"person\" or \"company\".\n\
              kind = {kind}\n\
              # Where to listen: only this machine reaches 127.0.0.1. The system chooses a port 0 \
              once, and the node keeps it.\n\
@@ -414,7 +414,7 @@ impl Settings {
              # Where others are told to call, if that is a name or the outer address of a \
              forwarded port.\n\
              {announce}\n\
-             # Whether hints of others are carried; a vendor's node does unless told not to.\n\
+             # Whether hints of others are carried; a company's node does unless told not to.\n\
              {carry}\n\
              \n\
              {store}\
@@ -702,7 +702,7 @@ mod tests {
     }
 
     #[test]
-    fn a_vendor_carries_unless_it_is_told_not_to_and_a_person_if_told_to() {
+    fn a_company_carries_unless_it_is_told_not_to_and_a_person_if_told_to() {
         for (kind, expected) in [
             (ConfiguredKind::Company, [true, true, false]),
             (ConfiguredKind::Person, [false, true, false]),

@@ -16,7 +16,7 @@ watching-ask = { $count ->
     }
 watching-told = Your report has reached { $peers }.
 watching-queued = It hasn’t reached { $peers } yet. Allod will keep trying, but tell them another way too.
-watching-untold = Nothing was sent to { $peers }.
+watching-undelivered = Nothing was sent to { $peers }.
 watching-authority = Allod doesn’t notify your data protection authority. You may have to do this within 72 hours of finding out about the leak.
 watching-none = No company has reported a data leak.
 watching-reported = { $peer } reported a data leak ({ $when }): “{ $text }”

@@ -16,7 +16,7 @@ watching-ask = { $count ->
     }
 watching-told = Votre signalement est parvenu à { $peers }.
 watching-queued = Il n’est pas encore parvenu à { $peers }. Allod réessaie ; utilisez aussi un autre moyen.
-watching-untold = Rien n’a été envoyé à { $peers }.
+watching-undelivered = Rien n’a été envoyé à { $peers }.
 watching-authority = Allod ne prévient pas votre autorité de protection des données. Vous devez peut-être le faire, dans les 72 heures après la découverte.
 watching-none = Aucune entreprise n’a signalé de fuite de données.
 watching-reported = { $peer } a signalé une fuite de données ({ $when }) : « { $text } »

@@ -160,7 +160,7 @@ page-serve-leak-queued = { $count ->
         [one] One person will get it when they can be reached.
        *[other] { $count } people will get it when they can be reached.
     } Contact them another way too.
-page-serve-leak-untold = { $peers } can’t receive it because their version of Allod is too old. Contact them another way.
+page-serve-leak-undelivered = { $peers } can’t receive it because their version of Allod is too old. Contact them another way.
 
 page-serve-site = Verify your website
 page-serve-site-lead = Shows customers that your name is really yours.

@@ -160,7 +160,7 @@ page-serve-leak-queued = { $count ->
         [one] Une personne le recevra une fois joignable. Prévenez-la aussi autrement.
        *[other] { $count } personnes le recevront une fois joignables. Prévenez-les aussi autrement.
     }
-page-serve-leak-untold = Impossible de l’envoyer à { $peers }, dont la version d’Allod est trop ancienne. Utilisez un autre moyen.
+page-serve-leak-undelivered = Impossible de l’envoyer à { $peers }, dont la version d’Allod est trop ancienne. Utilisez un autre moyen.
 
 page-serve-site = Faire vérifier votre site web
 page-serve-site-lead = Montre à vos clients que ce nom est bien le vôtre.

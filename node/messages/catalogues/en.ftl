@@ -326,26 +326,26 @@ things-and = { $things } and { $last }
 
 ## Who was told.
 
-told-delivered = { told-word-delivered } to { $peers }.
-told-word-queued = Not sent yet
-told-word-kept = Waiting at the relay
-told-word-delivered = Delivered
-told-word-confirmed = Confirmed
-told-keep-open = { told-word-queued }. Keep Allod open.
-told-kept = { told-word-kept }. { $peers } { $count ->
+delivery-delivered = { delivery-word-delivered } to { $peers }.
+delivery-word-queued = Not sent yet
+delivery-word-relayed = Waiting at the relay
+delivery-word-delivered = Delivered
+delivery-word-confirmed = Confirmed
+delivery-keep-open = { delivery-word-queued }. Keep Allod open.
+delivery-kept = { delivery-word-relayed }. { $peers } { $count ->
     [one] hasn’t
    *[other] haven’t
  } received it yet.
-told-offline = { told-keep-open } { $peers } will get it as soon as they can be reached.
-told-unanswered = { told-keep-open } { $peers } { $count ->
+delivery-offline = { delivery-keep-open } { $peers } will get it as soon as they can be reached.
+delivery-unanswered = { delivery-keep-open } { $peers } { $count ->
     [one] is online but hasn’t answered.
    *[other] are online but haven’t answered.
  }
-told-suspended = { $peer } won’t get this: your data was restored, so your loans to them are paused.
+delivery-suspended = { $peer } won’t get this: your data was restored, so your loans to them are paused.
     .try = allod resume { $peer }
-told-older-copy = { $peer } won’t get this: your data is older than the version they last saw, so sharing with them has stopped.
+delivery-older-copy = { $peer } won’t get this: your data is older than the version they last saw, so sharing with them has stopped.
     .try = allod forget { $peer }, and ask the other side to do the same; then connect again
-told-forked = { $peer } won’t get this: your histories don’t match, so sharing with them has stopped.
+delivery-forked = { $peer } won’t get this: your histories don’t match, so sharing with them has stopped.
     .try = allod forget { $peer }, and ask the other side to do the same; then connect again
 no-end = no end date
 

@@ -327,26 +327,26 @@ things-and = { $things } et { $last }
 
 ## Qui est prévenu.
 
-told-delivered = { told-word-delivered } à { $peers }.
-told-word-queued = Pas encore envoyé
-told-word-kept = En attente au relais
-told-word-delivered = Remis
-told-word-confirmed = Confirmé
-told-keep-open = { told-word-queued }. Laissez Allod ouvert.
-told-kept = { told-word-kept }. { $peers } { $count ->
+delivery-delivered = { delivery-word-delivered } à { $peers }.
+delivery-word-queued = Pas encore envoyé
+delivery-word-relayed = En attente au relais
+delivery-word-delivered = Remis
+delivery-word-confirmed = Confirmé
+delivery-keep-open = { delivery-word-queued }. Laissez Allod ouvert.
+delivery-kept = { delivery-word-relayed }. { $peers } { $count ->
     [one] ne l’a
    *[other] ne l’ont
  } pas encore reçu.
-told-offline = { told-keep-open } L’envoi à { $peers } se fera dès que la liaison reprendra.
-told-unanswered = { told-keep-open } { $peers } { $count ->
+delivery-offline = { delivery-keep-open } L’envoi à { $peers } se fera dès que la liaison reprendra.
+delivery-unanswered = { delivery-keep-open } { $peers } { $count ->
     [one] est en ligne, mais n’a pas répondu.
    *[other] sont en ligne, mais n’ont pas répondu.
  }
-told-suspended = { $peer } ne le recevra pas : ce que vous lui prêtez est en pause depuis que vos données ont été restaurées.
+delivery-suspended = { $peer } ne le recevra pas : ce que vous lui prêtez est en pause depuis que vos données ont été restaurées.
     .try = allod resume { $peer }
-told-older-copy = { $peer } ne le recevra pas : vos données sont plus anciennes que la dernière version vue de son côté, et plus rien n’est partagé.
+delivery-older-copy = { $peer } ne le recevra pas : vos données sont plus anciennes que la dernière version vue de son côté, et plus rien n’est partagé.
     .try = allod forget { $peer }, et demander à l’autre partie d’en faire autant ; puis vous relier de nouveau
-told-forked = { $peer } ne le recevra pas : vos historiques divergent, et plus rien n’est partagé.
+delivery-forked = { $peer } ne le recevra pas : vos historiques divergent, et plus rien n’est partagé.
     .try = allod forget { $peer }, et demander à l’autre partie d’en faire autant ; puis vous relier de nouveau
 no-end = sans date de fin
 

@@ -127,21 +127,21 @@ revoke-done = { $peer } no longer gets { $things }.
 revoke-done-undelivered = { $peer } won’t get { $things }. This device hadn’t sent it yet.
 revoke-still-lent = { $peer } can still read { $thing } because you lent it twice.
     .try = allod take-back { $grant }
-revoke-heard = { told-word-delivered }. { $peer } hasn’t yet said it has removed its copy.
-revoke-purge-confirmed = { told-word-confirmed }. { $peer } says it has removed its copy.
-revoke-away = { told-keep-open } { $peer } will be told as soon as they can be reached.
-revoke-kept = { told-word-kept }. A relay can lose a message, so open Allod and look again until { $peer } has confirmed.
-revoke-kept-failing = { told-word-kept }, but { $relay } { $relay_count ->
+revoke-heard = { delivery-word-delivered }. { $peer } hasn’t yet said it has removed its copy.
+revoke-purge-confirmed = { delivery-word-confirmed }. { $peer } says it has removed its copy.
+revoke-away = { delivery-keep-open } { $peer } will be told as soon as they can be reached.
+revoke-relayed = { delivery-word-relayed }. A relay can lose a message, so open Allod and look again until { $peer } has confirmed.
+revoke-relayed-failing = { delivery-word-relayed }, but { $relay } { $relay_count ->
     [1] isn’t
    *[other] aren’t
  } working now. { $peer } may not get it from there.
-revoke-kept-copy = { told-word-kept }. { $peer } may already have it: while another copy of your data is running, that one may get the confirmation.
-revoke-doubted = { told-keep-open } { $peer } says it restored a backup, so its answer only counts once that’s confirmed.
+revoke-relayed-copy = { delivery-word-relayed }. { $peer } may already have it: while another copy of your data is running, that one may get the confirmation.
+revoke-doubted = { delivery-keep-open } { $peer } says it restored a backup, so its answer only counts once that’s confirmed.
 revoke-readable = { $peer } can read its copy until { $until } at the latest.
 revoke-everything = You’ve taken everything back from { $peer }, including what another copy of your data has lent.
 loans-unlisted = This copy of your data may not list all that { $peer } gets from you. Taking everything back ends the rest too.
     .try = allod take-back { $peer }
-loans-all-taken-back = { told-word-delivered }: you took everything back from { $peer } on { $day }. This copy of your data can’t show whether another has lent anything since.
+loans-all-taken-back = { delivery-word-delivered }: you took everything back from { $peer } on { $day }. This copy of your data can’t show whether another has lent anything since.
 page-take-back-since = End any loans made since
 revoke-everything-ask = This copy of your data may not list all your loans. Take everything back from { $peer }?
 revoke-anything = anything
@@ -164,7 +164,7 @@ access-has = { $peer } gets { $thing } { $has-until ->
 access-suspended = { $peer } has { $thing } but isn’t getting updates, because your loans to it are paused.
 access-had = { $peer } had { $thing } until { $ended } and may remember it.
 access-had-and-has = { $peer } had { $thing } until { $ended } and may remember it. It hasn’t yet said it has removed its copy.
-access-untold = { $peer } hasn’t been told that it no longer gets { $thing }. { $reading ->
+access-undelivered = { $peer } hasn’t been told that it no longer gets { $thing }. { $reading ->
     [until] It can still read its copy until { $readable } at the latest.
     [over] Its access to its copy expired on { $readable }.
    *[open] It can read its copy until it’s been told.
@@ -187,8 +187,8 @@ purge-not-said = { $peer } hasn’t yet said it has removed its copy.{ $has-unti
     [yes] {" "}It can read it until { $until } at the latest.
    *[no] {""}
  }
-purge-untold = not delivered yet
-purge-unconfirmed-untold = { $peer } hasn’t been told yet. { $reading ->
+purge-undelivered = not delivered yet
+purge-unconfirmed-undelivered = { $peer } hasn’t been told yet. { $reading ->
     [until] It can still read its copy until { $readable } at the latest.
     [over] Its access to its copy expired on { $readable }.
    *[open] It can read its copy until it’s been told.

@@ -127,21 +127,21 @@ revoke-done = { $peer } ne reçoit plus { $things }.
 revoke-done-undelivered = { $peer } ne reçoit pas { $things } : cet appareil n’avait encore rien envoyé.
 revoke-still-lent = { $peer } peut encore lire { $thing }, que vous aviez prêté deux fois.
     .try = allod take-back { $grant }
-revoke-heard = { told-word-delivered }. { $peer } n’a pas encore dit avoir supprimé sa copie.
-revoke-purge-confirmed = { told-word-confirmed }. { $peer } dit avoir supprimé sa copie.
-revoke-away = { told-keep-open } { $peer } l’apprendra dès que la liaison reprendra.
-revoke-kept = { told-word-kept }. Un relais peut perdre un message : rouvrez Allod et vérifiez, jusqu’à ce que ce soit confirmé par { $peer }.
-revoke-kept-failing = { told-word-kept }, mais { $relay } { $relay_count ->
+revoke-heard = { delivery-word-delivered }. { $peer } n’a pas encore dit avoir supprimé sa copie.
+revoke-purge-confirmed = { delivery-word-confirmed }. { $peer } dit avoir supprimé sa copie.
+revoke-away = { delivery-keep-open } { $peer } l’apprendra dès que la liaison reprendra.
+revoke-relayed = { delivery-word-relayed }. Un relais peut perdre un message : rouvrez Allod et vérifiez, jusqu’à ce que ce soit confirmé par { $peer }.
+revoke-relayed-failing = { delivery-word-relayed }, mais { $relay } { $relay_count ->
     [1] ne fonctionne
    *[other] ne fonctionnent
  } plus. { $peer } risque de ne pas le recevoir par là.
-revoke-kept-copy = { told-word-kept }. { $peer } l’a peut-être déjà reçu : tant qu’une autre copie de vos données tourne, la confirmation peut arriver là-bas.
-revoke-doubted = { told-keep-open } { $peer } dit avoir restauré une sauvegarde : sa réponse ne comptera qu’une fois cela confirmé.
+revoke-relayed-copy = { delivery-word-relayed }. { $peer } l’a peut-être déjà reçu : tant qu’une autre copie de vos données tourne, la confirmation peut arriver là-bas.
+revoke-doubted = { delivery-keep-open } { $peer } dit avoir restauré une sauvegarde : sa réponse ne comptera qu’une fois cela confirmé.
 revoke-readable = { $peer } peut lire sa copie jusqu’au { $until } au plus tard.
 revoke-everything = Vous avez tout repris à { $peer }, y compris ce qu’une autre copie de vos données a prêté.
 loans-unlisted = Cette copie de vos données ne connaît peut-être pas tout ce que reçoit { $peer }. Tout reprendre met aussi fin au reste.
     .try = allod take-back { $peer }
-loans-all-taken-back = { told-word-delivered } : vous avez tout repris à { $peer } le { $day }. Cette copie de vos données ignore si une autre a prêté quelque chose depuis.
+loans-all-taken-back = { delivery-word-delivered } : vous avez tout repris à { $peer } le { $day }. Cette copie de vos données ignore si une autre a prêté quelque chose depuis.
 page-take-back-since = Mettre fin aux prêts faits depuis
 revoke-everything-ask = Cette copie de vos données ne connaît peut-être pas tous vos prêts. Tout reprendre à { $peer } ?
 revoke-anything = rien
@@ -164,7 +164,7 @@ access-has = { $peer } reçoit { $thing } { $has-until ->
 access-suspended = { $peer } a { $thing }, et ne reçoit rien de plus récent : ce que vous lui prêtez est en pause.
 access-had = { $peer } avait { $thing } jusqu’au { $ended } et peut s’en souvenir.
 access-had-and-has = { $peer } avait { $thing } jusqu’au { $ended } et peut s’en souvenir. { $peer } n’a pas encore dit avoir supprimé sa copie.
-access-untold = { $peer } ne sait pas encore que vous ne lui prêtez plus { $thing }. { $reading ->
+access-undelivered = { $peer } ne sait pas encore que vous ne lui prêtez plus { $thing }. { $reading ->
     [until] Sa copie reste lisible, jusqu’au { $readable } au plus tard.
     [over] Sa copie n’était lisible que jusqu’au { $readable }.
    *[open] Sa copie reste lisible tant que le message ne lui est pas parvenu.
@@ -181,8 +181,8 @@ purge-not-said = { $peer } n’a pas encore dit avoir supprimé sa copie.{ $has-
     [yes] {" "}Elle reste lisible jusqu’au { $until } au plus tard.
    *[no] {""}
  }
-purge-untold = pas encore remis
-purge-unconfirmed-untold = { $peer } ne le sait pas encore. { $reading ->
+purge-undelivered = pas encore remis
+purge-unconfirmed-undelivered = { $peer } ne le sait pas encore. { $reading ->
     [until] Sa copie reste lisible, jusqu’au { $readable } au plus tard.
     [over] Sa copie n’était lisible que jusqu’au { $readable }.
    *[open] Sa copie reste lisible tant que le message ne lui est pas parvenu.

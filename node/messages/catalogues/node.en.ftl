@@ -28,11 +28,11 @@ init-next = What to do next:
     {"  "}allod start     starts Allod in the background.
     {"  "}allod me        saves your name, address and phone number, ready to lend.
     {"  "}allod pair      connects you with a company.
-init-next-vendor = What to do next:
+init-next-company = What to do next:
     {"  "}allod start     starts Allod in the background.
     {"  "}allod pair      connects you with a customer.
 init-ask-name = { $kind ->
-    [vendor] What is your company called? Customers will see this name:
+    [company] What is your company called? Customers will see this name:
    *[person] What is your name? Companies you connect with will see it:
  }{" "}
 init-ask-name-again = Type a name.
@@ -223,11 +223,11 @@ doctor-peers-refused = A computer at the address for { $peers } responded but di
     .try = the other computer, if there is one; otherwise ask them
 doctor-peers-waiting = Couldn’t reach: { $peers }
     .try = allod peers show NAME
-doctor-peers-untold = What you took back may still be readable by { $peers }. No confirmation has arrived yet.
+doctor-peers-undelivered = What you took back may still be readable by { $peers }. No confirmation has arrived yet.
     .try = leave Allod running; allod peers show { $peer } says more
-doctor-peers-untold-relay = { doctor-peers-untold } { told-failing-relays }
-    .try = { doctor-peers-untold.try }
-doctor-peers-untold-login = { doctor-peers-untold } The proxy for { $relay } needs its password again.
+doctor-peers-undelivered-relay = { doctor-peers-undelivered } { delivery-failing-relays }
+    .try = { doctor-peers-undelivered.try }
+doctor-peers-undelivered-login = { doctor-peers-undelivered } The proxy for { $relay } needs its password again.
     .try = allod relay login { $relay }
 doctor-peers-older = Your data is older than the version last seen by { $peers }. Sharing with them has stopped.
     .try = the newer version of your data, if you have it; otherwise allod forget NAME, and ask the other side to do the same; then connect again

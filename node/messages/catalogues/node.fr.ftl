@@ -28,11 +28,11 @@ init-next = Et maintenant :
     {"  "}allod start     démarre Allod en arrière-plan.
     {"  "}allod me        note votre nom, votre adresse et votre téléphone, que vous pourrez prêter.
     {"  "}allod pair      vous relie à une entreprise.
-init-next-vendor = Et maintenant :
+init-next-company = Et maintenant :
     {"  "}allod start     démarre Allod en arrière-plan.
     {"  "}allod pair      vous relie à un client.
 init-ask-name = { $kind ->
-    [vendor] Comment s’appelle votre entreprise ? Vos clients verront ce nom :
+    [company] Comment s’appelle votre entreprise ? Vos clients verront ce nom :
    *[person] Comment vous appelez-vous ? Les entreprises auxquelles vous vous reliez verront ce nom :
  }{" "}
 init-ask-name-again = Saisissez un nom.
@@ -220,11 +220,11 @@ doctor-peers-refused = Un ordinateur a répondu à l’adresse connue pour { $pe
     .try = l’autre ordinateur, s’il y en a un ; sinon, leur poser la question
 doctor-peers-waiting = Impossible de joindre { $peers }
     .try = allod peers show NOM
-doctor-peers-untold = Ce que vous avez repris est peut-être encore lisible par { $peers }. Aucune confirmation n’est arrivée.
+doctor-peers-undelivered = Ce que vous avez repris est peut-être encore lisible par { $peers }. Aucune confirmation n’est arrivée.
     .try = laisser Allod tourner ; allod peers show { $peer } en dit plus
-doctor-peers-untold-relay = { doctor-peers-untold } { told-failing-relays }
-    .try = { doctor-peers-untold.try }
-doctor-peers-untold-login = { doctor-peers-untold } Le proxy du relais { $relay } a de nouveau besoin de son mot de passe.
+doctor-peers-undelivered-relay = { doctor-peers-undelivered } { delivery-failing-relays }
+    .try = { doctor-peers-undelivered.try }
+doctor-peers-undelivered-login = { doctor-peers-undelivered } Le proxy du relais { $relay } a de nouveau besoin de son mot de passe.
     .try = allod relay login { $relay }
 doctor-peers-older = Vos données sont plus anciennes que la version vue par { $peers }. Plus rien n’est partagé entre vous.
     .try = la version plus récente de vos données, si vous l’avez ; sinon allod forget NOM, et demander à l’autre partie d’en faire autant ; puis vous relier de nouveau

@@ -227,7 +227,7 @@ page-change-goes = The new version will be sent to { $peers }.
 page-source-typed = Entered by you
 page-source-file = From { $file }
 page-saved = Saved.
-page-saved-have = { told-word-delivered }. { $count ->
+page-saved-have = { delivery-word-delivered }. { $count ->
         [one] { $peers } has the new version.
        *[other] { $peers } have the new version.
     }
@@ -368,19 +368,19 @@ page-company-paused = <b>Your loans to { $peer } are paused</b> because your dat
 page-company-unheard = <b>You haven’t heard from { $peer } since your data was restored.</b> Sharing is paused in the meantime.
 page-company-pending = <b>Not connected yet:</b> { $peer } hasn’t confirmed.
 page-resume = Resume lending
-page-untold-title = { $peer } hasn’t been told that it no longer gets { $things }
-page-untold-login = Enter password
-page-untold-new-code = Enter new code
-page-untold-line = { $reading ->
+page-undelivered-title = { $peer } hasn’t been told that it no longer gets { $things }
+page-undelivered-login = Enter password
+page-undelivered-new-code = Enter new code
+page-undelivered-line = { $reading ->
     [until] It can still read its copy { $until }.
     [over] It could read its copy { $until }.
    *[open] It can still read its copy.
 }
-page-untold-away = { told-keep-open } { $peer } has been unreachable { $since }.
-page-untold-do = You can also write to { $peer } yourself.
-page-untold-title-copy = { $peer } hasn’t confirmed here that it no longer gets { $things }
-page-untold-notice = { $peer } hasn’t been told that you took something back
-page-untold-notice-then = Allod will keep trying. See what else you can do.
+page-undelivered-away = { delivery-keep-open } { $peer } has been unreachable { $since }.
+page-undelivered-do = You can also write to { $peer } yourself.
+page-undelivered-title-copy = { $peer } hasn’t confirmed here that it no longer gets { $things }
+page-undelivered-notice = { $peer } hasn’t been told that you took something back
+page-undelivered-notice-then = Allod will keep trying. See what else you can do.
 page-ended-early = This device’s clock was ahead, so your loan of { $things } to { $peer } ended early. You can lend it again.
 page-relocated-which = Is it one of these, at a new address?
 page-relocated-choose = Reconnect
@@ -487,7 +487,7 @@ page-take-back-leave = Keep lending
 page-taken-title = Taken back
 page-taken-done = Done
 page-taken-you = You took it back
-page-taken-heard = { told-word-delivered } to { $peer }
+page-taken-heard = { delivery-word-delivered } to { $peer }
 page-taken-unheard = { $peer } hasn’t been told yet
 page-taken-waiting = Waiting for { $peer } to confirm deletion
 page-taken-dropped = { $peer } says it has removed its copy

@@ -227,7 +227,7 @@ page-change-goes = La nouvelle version sera envoyée à { $peers }.
 page-source-typed = Saisi par vous
 page-source-file = Source : { $file }
 page-saved = Enregistré.
-page-saved-have = { told-word-delivered }. { $count ->
+page-saved-have = { delivery-word-delivered }. { $count ->
         [one] { $peers } a la nouvelle version.
        *[other] { $peers } ont la nouvelle version.
     }
@@ -368,19 +368,19 @@ page-company-paused = <b>Ce que vous prêtez à { $peer } est en pause</b> depui
 page-company-unheard = <b>{ $peer } n’a pas donné de nouvelles depuis la restauration de vos données.</b> En attendant, le partage est en pause.
 page-company-pending = <b>Pas encore en relation :</b> { $peer } n’a pas confirmé.
 page-resume = Prêter de nouveau
-page-untold-title = { $peer } ne sait pas encore que vous ne lui prêtez plus { $things }
-page-untold-login = Saisir le mot de passe
-page-untold-new-code = Saisir un nouveau code
-page-untold-line = { $reading ->
+page-undelivered-title = { $peer } ne sait pas encore que vous ne lui prêtez plus { $things }
+page-undelivered-login = Saisir le mot de passe
+page-undelivered-new-code = Saisir un nouveau code
+page-undelivered-line = { $reading ->
     [until] Sa copie reste lisible { $until }.
     [over] Sa copie était lisible { $until }.
    *[open] Sa copie reste lisible.
 }
-page-untold-away = { told-keep-open } { $peer } est injoignable { $since }.
-page-untold-do = Vous pouvez aussi écrire à { $peer } de votre côté.
-page-untold-title-copy = { $peer } n’a pas confirmé ici ne plus recevoir { $things }
-page-untold-notice = { $peer } ne sait pas encore que vous avez repris quelque chose
-page-untold-notice-then = Allod réessaie. Voyez ce que vous pouvez faire d’autre.
+page-undelivered-away = { delivery-keep-open } { $peer } est injoignable { $since }.
+page-undelivered-do = Vous pouvez aussi écrire à { $peer } de votre côté.
+page-undelivered-title-copy = { $peer } n’a pas confirmé ici ne plus recevoir { $things }
+page-undelivered-notice = { $peer } ne sait pas encore que vous avez repris quelque chose
+page-undelivered-notice-then = Allod réessaie. Voyez ce que vous pouvez faire d’autre.
 page-ended-early = L’horloge de cet appareil a pris de l’avance, ce qui a mis fin trop tôt à votre prêt de { $things } à { $peer }. Vous pouvez le prêter de nouveau.
 page-relocated-which = Est-ce l’une d’elles, à une nouvelle adresse ?
 page-relocated-choose = Retrouver
@@ -484,7 +484,7 @@ page-take-back-leave = Laisser en prêt
 page-taken-title = Prêt repris
 page-taken-done = Terminé
 page-taken-you = Vous l’avez repris
-page-taken-heard = { told-word-delivered } à { $peer }
+page-taken-heard = { delivery-word-delivered } à { $peer }
 page-taken-unheard = { $peer } ne le sait pas encore
 page-taken-waiting = En attente : { $peer } doit confirmer la suppression
 page-taken-dropped = { $peer } dit avoir supprimé sa copie

@@ -188,7 +188,7 @@ page-receipt-to = To
 page-receipt-lent-to = Lent to { $peer }
 page-receipt-at = Your receipt for { $peer }
 page-receipt-received = Received. Scanned: { $when }
-page-receipt-kept = Waiting at the relay. Not received yet.
+page-receipt-relayed = Waiting at the relay. Not received yet.
 page-receipt-show = Show this at the counter
 page-unsent = Not sent yet
 page-unsent-open = Keep Allod open.
@@ -212,7 +212,7 @@ customer-needs-account = An invitation with a customer number must also name an 
 help-accept-account = Your account at the company, if the invitation names one
 check-in-here = { $peer } knows that you’re here. Nothing new was lent.
 check-in-lent = { $peer } has received what you lent.
-check-in-kept = Waiting at the relay. { $peer } hasn’t received it yet.
+check-in-relayed = Waiting at the relay. { $peer } hasn’t received it yet.
 check-in-unsent = Not sent to { $peer } yet. Allod keeps trying while it’s running.
 check-in-receipt = Show this at the counter: No. { $number }
       { $words }

@@ -188,7 +188,7 @@ page-receipt-to = Pour
 page-receipt-lent-to = Prêté à { $peer }
 page-receipt-at = Votre reçu pour { $peer }
 page-receipt-received = Bien reçu. Scanné : { $when }
-page-receipt-kept = En attente au relais. Pas encore reçu.
+page-receipt-relayed = En attente au relais. Pas encore reçu.
 page-receipt-show = À montrer au comptoir
 page-unsent = Pas encore envoyé
 page-unsent-open = Laissez Allod ouvert.
@@ -212,7 +212,7 @@ customer-needs-account = Une invitation avec un numéro de client doit aussi nom
 help-accept-account = Votre compte chez l’entreprise, si l’invitation en nomme un
 check-in-here = { $peer } sait que vous êtes là. Rien de plus n’a été prêté.
 check-in-lent = { $peer } a bien reçu ce que vous avez prêté.
-check-in-kept = En attente au relais. { $peer } ne l’a pas encore reçu.
+check-in-relayed = En attente au relais. { $peer } ne l’a pas encore reçu.
 check-in-unsent = Pas encore envoyé à { $peer }. Allod réessaie tant qu’il est en marche.
 check-in-receipt = À montrer au comptoir : n° { $number }
       { $words }

@@ -45,21 +45,21 @@ claim-changed = Another restored backup of { $peer } has appeared since you look
 claim-unlisted = No restored backup of { $peer } has these six words so far. Check them with { $peer }. If they’re right, it will be accepted when it next connects.
 peer-no-answer = { $peer } doesn’t answer. If it restored a backup from before you connected, it no longer knows you. Ask it first: a thief of its backup can also show you its code.
     .try = if it says so: allod forget { $peer }, then connect again
-told-paused = { told-word-queued }. { $peer } says it restored its data from a backup, and gets this once that’s confirmed.
+delivery-paused = { delivery-word-queued }. { $peer } says it restored its data from a backup, and gets this once that’s confirmed.
     .try = allod peers show { $peer }
-told-contested = { $peer } won’t get this because its data or yours is in use on two computers.
+delivery-contested = { $peer } won’t get this because its data or yours is in use on two computers.
     .try = allod peers show { $peer }
-told-paused-there = { told-word-queued }. { $peer } will accept this once it has confirmed your restore.
+delivery-paused-there = { delivery-word-queued }. { $peer } will accept this once it has confirmed your restore.
     .try = allod peers show { $peer }
-told-relay = { told-keep-open } { $relay_count ->
+delivery-relay = { delivery-keep-open } { $relay_count ->
     [0] No relay through which you reach { $peer } is working.
     [1] You reach { $peer } through { $relay }, which isn’t working.
    *[other] You reach { $peer } through { $relay }, which aren’t working.
  }
     .try = allod peers show { $peer }
-told-login = { told-word-queued }. You reach { $peer } through { $relay }, whose proxy needs its password again.
+delivery-login = { delivery-word-queued }. You reach { $peer } through { $relay }, whose proxy needs its password again.
     .try = allod relay login { $relay }
-told-failing-relays = Allod can’t reach { $peer } through { $relay }.
+delivery-failing-relays = Allod can’t reach { $peer } through { $relay }.
 peer-state-paused = says it restored a backup
 peer-state-contested = stopped: two computers using one name
 event-doubt = a second computer says it is { $peer }, or you; for details, see allod peers show
@@ -142,30 +142,30 @@ peer-column-next-visit = Next contact by
 peer-state-offline = offline
 peer-state-unreached = not reached
 peer-state-unanswered = hasn’t responded
-peer-untold = { $peer } hasn’t been told that it no longer gets { $things }. { $status } { $reading ->
+peer-undelivered = { $peer } hasn’t been told that it no longer gets { $things }. { $status } { $reading ->
     [until] It can still read its copy until { $until } at the latest.
     [over] Its access to its copy ended on { $until }.
    *[open] It can read its copy until it hears about this.
  }
     .try = leave Allod running so it can keep trying; if they have moved, ask them for a new invitation, then: allod accept --moved { $peer }
-peer-untold-relay = { peer-untold }
+peer-undelivered-relay = { peer-undelivered }
     .try = leave Allod running in case the relay comes back; if { $peer } has a new one: allod relay follow { $peer }
-peer-untold-login = { peer-untold }
+peer-undelivered-login = { peer-undelivered }
     .try = enter that password; allod relays shows the command
-peer-untold-paused = { peer-untold }
+peer-undelivered-paused = { peer-undelivered }
     .try = ask { $peer } whether it restored a backup, then: allod resume { $peer } --backup
-peer-untold-online = { peer-untold }
+peer-undelivered-online = { peer-undelivered }
     .try = leave Allod running, and look again in a few minutes: allod peers show { $peer }
-peer-untold-copy = { $peer } hasn’t confirmed to this copy of your data that it no longer gets { $things }. { $status }
+peer-undelivered-copy = { $peer } hasn’t confirmed to this copy of your data that it no longer gets { $things }. { $status }
     .try = look on the other copy, or run allod stop there and leave this one running
-peer-untold-away = { told-word-queued }: Allod hasn’t reached it since { $since }.
+peer-undelivered-away = { delivery-word-queued }: Allod hasn’t reached it since { $since }.
 peer-state-pending = not confirmed yet
 peer-state-frozen = stopped: your histories differ
 peer-state-older = stopped: your data is an older version
 peer-state-restored = paused after a restore
 peer-state-closed = disconnected
 kind-person = person
-kind-vendor = company
+kind-company = company
 kind-agent = assistant
 peer-unreachable = no response from any of its addresses
 peer-refused = a computer at its address responded but didn’t recognise you

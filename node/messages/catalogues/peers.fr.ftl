@@ -45,21 +45,21 @@ claim-changed = Une autre sauvegarde restaurée de { $peer } est apparue entre-t
 claim-unlisted = Aucune sauvegarde restaurée de { $peer } n’a ces six mots pour l’instant. Vérifiez-les avec { $peer }. S’ils sont exacts, Allod l’acceptera à sa prochaine connexion.
 peer-no-answer = { $peer } ne répond pas. Si cette entreprise a restauré une sauvegarde antérieure à votre relation, elle ne vous connaît plus. Posez-lui d’abord la question : un voleur de sa sauvegarde peut aussi vous montrer son code.
     .try = si elle le confirme : allod forget { $peer }, puis reliez-vous de nouveau
-told-paused = { told-word-queued }. { $peer } dit avoir restauré une sauvegarde, et le recevra une fois cela confirmé.
+delivery-paused = { delivery-word-queued }. { $peer } dit avoir restauré une sauvegarde, et le recevra une fois cela confirmé.
     .try = allod peers show { $peer }
-told-contested = { $peer } ne reçoit pas ceci : ses données ou les vôtres servent sur deux ordinateurs.
+delivery-contested = { $peer } ne reçoit pas ceci : ses données ou les vôtres servent sur deux ordinateurs.
     .try = allod peers show { $peer }
-told-paused-there = { told-word-queued }. { $peer } le recevra après avoir confirmé votre restauration.
+delivery-paused-there = { delivery-word-queued }. { $peer } le recevra après avoir confirmé votre restauration.
     .try = allod peers show { $peer }
-told-relay = { told-keep-open } { $relay_count ->
+delivery-relay = { delivery-keep-open } { $relay_count ->
     [0] Aucun relais par lequel vous joignez { $peer } ne fonctionne.
     [1] Vous joignez { $peer } par { $relay }, qui ne fonctionne pas.
    *[other] Vous joignez { $peer } par { $relay }, qui ne fonctionnent pas.
  }
     .try = allod peers show { $peer }
-told-login = { told-word-queued }. Vous joignez { $peer } par { $relay }, dont le proxy a de nouveau besoin de son mot de passe.
+delivery-login = { delivery-word-queued }. Vous joignez { $peer } par { $relay }, dont le proxy a de nouveau besoin de son mot de passe.
     .try = allod relay login { $relay }
-told-failing-relays = Allod ne peut pas joindre { $peer } par { $relay }.
+delivery-failing-relays = Allod ne peut pas joindre { $peer } par { $relay }.
 peer-state-paused = dit avoir restauré une sauvegarde
 peer-state-contested = arrêté : deux ordinateurs sous un même nom
 event-doubt = un deuxième ordinateur dit être { $peer }, ou vous ; allod peers show en dit plus
@@ -142,30 +142,30 @@ peer-column-next-visit = Prochain contact d’ici le
 peer-state-offline = hors ligne
 peer-state-unreached = injoignable
 peer-state-unanswered = n’a pas répondu
-peer-untold = { $peer } ne sait pas encore que vous ne lui prêtez plus { $things }. { $status } { $reading ->
+peer-undelivered = { $peer } ne sait pas encore que vous ne lui prêtez plus { $things }. { $status } { $reading ->
     [until] Sa copie reste lisible, jusqu’au { $until } au plus tard.
     [over] Sa copie n’était lisible que jusqu’au { $until }.
    *[open] Sa copie reste lisible tant que la nouvelle n’est pas arrivée.
  }
     .try = laissez Allod tourner, il réessaie ; en cas de déménagement, demandez une nouvelle invitation, puis : allod accept --moved { $peer }
-peer-untold-relay = { peer-untold }
+peer-undelivered-relay = { peer-undelivered }
     .try = laissez Allod tourner, le relais peut revenir ; si { $peer } en a un nouveau : allod relay follow { $peer }
-peer-untold-login = { peer-untold }
+peer-undelivered-login = { peer-undelivered }
     .try = saisir ce mot de passe ; allod relays indique la commande
-peer-untold-paused = { peer-untold }
+peer-undelivered-paused = { peer-undelivered }
     .try = vérifiez la restauration auprès de { $peer }, puis : allod resume { $peer } --backup
-peer-untold-online = { peer-untold }
+peer-undelivered-online = { peer-undelivered }
     .try = laissez Allod tourner, et regardez de nouveau dans quelques minutes : allod peers show { $peer }
-peer-untold-copy = { $peer } n’a pas confirmé à cette copie de vos données ne plus recevoir { $things }. { $status }
+peer-undelivered-copy = { $peer } n’a pas confirmé à cette copie de vos données ne plus recevoir { $things }. { $status }
     .try = regardez sur l’autre copie, ou tapez-y allod stop et laissez tourner celle-ci
-peer-untold-away = { told-word-queued } : aucun contact depuis le { $since }.
+peer-undelivered-away = { delivery-word-queued } : aucun contact depuis le { $since }.
 peer-state-pending = pas encore confirmé
 peer-state-frozen = à l’arrêt : vos historiques divergent
 peer-state-older = arrêté : vos données sont une version plus ancienne
 peer-state-restored = en pause après restauration
 peer-state-closed = relation terminée
 kind-person = personne
-kind-vendor = entreprise
+kind-company = entreprise
 kind-agent = assistant
 peer-unreachable = aucune réponse à ses adresses
 peer-refused = un ordinateur a répondu à son adresse sans vous reconnaître

@@ -18,8 +18,8 @@ event-message = { $peer } sent a message. To read it: allod messages
 ## Output.
 
 threads-sent-delivered = Your message was delivered to { $peer }.
-threads-sent-waiting = { told-keep-open } Your message is waiting until { $peer } can receive it.
-threads-sent-kept = { told-word-kept }. { $peer } hasn’t received your message yet.
+threads-sent-waiting = { delivery-keep-open } Your message is waiting until { $peer } can receive it.
+threads-sent-relayed = { delivery-word-relayed }. { $peer } hasn’t received your message yet.
 threads-sent-not-delivered = Your message was not delivered to { $peer }.
 threads-sent-unconfirmed = Your message may not have been delivered to { $peer }.
 threads-to-unmute = { $peer } is muted. To change that: allod messages unmute { $name }

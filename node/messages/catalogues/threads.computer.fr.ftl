@@ -18,8 +18,8 @@ event-message = { $peer } a envoyé un message. Pour le lire : allod messages
 ## Output.
 
 threads-sent-delivered = Votre message a été remis à { $peer }.
-threads-sent-waiting = { told-keep-open } Votre message attend que { $peer } puisse le recevoir.
-threads-sent-kept = { told-word-kept }. { $peer } n’a pas encore reçu votre message.
+threads-sent-waiting = { delivery-keep-open } Votre message attend que { $peer } puisse le recevoir.
+threads-sent-relayed = { delivery-word-relayed }. { $peer } n’a pas encore reçu votre message.
 threads-sent-not-delivered = Votre message n’a pas été remis à { $peer }.
 threads-sent-unconfirmed = Votre message n’a peut-être pas été remis à { $peer }.
 threads-to-unmute = { $peer } est en sourdine. Pour changer cela : allod messages unmute { $name }

@@ -6,7 +6,8 @@
 //! does not know counts as not sent.
 
 use allod_api::{
-    DeviceLoanJson, GrantJson, OptionalWord, PeerJson, SweptCompanyJson, ToldJson, UntoldJson, Word,
+    DeliveryJson, DeviceLoanJson, GrantJson, OptionalWord, PeerJson, SweptCompanyJson,
+    UndeliveredRevocationsJson, Word,
 };
 use allod_protocol::step::command::{
     Delivery, DeliveryObstacle, GrantState, PurgeState, UnconfirmedPurge,
@@ -16,14 +17,14 @@ use crate::Message;
 
 /// The messages that name several peers at once. Each of the others is about one, and has advice.
 pub const GROUPED: [&str; 4] = [
-    "told-delivered",
-    "told-kept",
-    "told-unanswered",
-    "told-offline",
+    "delivery-delivered",
+    "delivery-kept",
+    "delivery-unanswered",
+    "delivery-offline",
 ];
 
 /// The sentence about what waits for the login of a relay's proxy.
-const LOGIN_ID: &str = "told-login";
+const LOGIN_ID: &str = "delivery-login";
 
 /// The delivery status of a grant, a change or a revocation, and what delays it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,32 +40,32 @@ pub struct Progress {
 impl Progress {
     /// The progress that the reply to a command reports for one peer.
     #[must_use]
-    pub fn from_reply(told: &ToldJson) -> Self {
+    pub fn from_reply(status: &DeliveryJson) -> Self {
         Self {
-            delivery: told.state.known().unwrap_or(Delivery::Queued),
-            because: told.because.as_ref().and_then(Word::known),
-            failing_relays: told.failing_relays.clone(),
-            needs_login: told.needs_login.clone(),
+            delivery: status.state.known().unwrap_or(Delivery::Queued),
+            because: status.because.as_ref().and_then(Word::known),
+            failing_relays: status.failing_relays.clone(),
+            needs_login: status.needs_login.clone(),
         }
     }
 
     /// The progress of the revocations that a peer has not received.
     #[must_use]
-    pub fn from_undelivered(untold: &UntoldJson) -> Self {
-        let because = if untold.paused {
+    pub fn from_undelivered(undelivered: &UndeliveredRevocationsJson) -> Self {
+        let because = if undelivered.paused {
             Some(DeliveryObstacle::Paused)
-        } else if !untold.failing_relays.is_empty() {
+        } else if !undelivered.failing_relays.is_empty() {
             Some(DeliveryObstacle::Relay)
-        } else if untold.superseded {
+        } else if undelivered.superseded {
             Some(DeliveryObstacle::OlderCopy)
         } else {
             None
         };
         Self {
-            delivery: known_or_queued(untold.delivery.as_ref()),
+            delivery: known_or_queued(undelivered.delivery.as_ref()),
             because,
-            failing_relays: untold.failing_relays.clone(),
-            needs_login: untold.needs_login.clone(),
+            failing_relays: undelivered.failing_relays.clone(),
+            needs_login: undelivered.needs_login.clone(),
         }
     }
 
@@ -96,10 +97,10 @@ impl Progress {
     /// does not know.
     #[must_use]
     pub fn from_revocations(grants: &[GrantJson], peer: &PeerJson) -> Self {
-        let untold = peer.untold.as_ref();
-        let unlisted = untold
-            .filter(|untold| untold.everything)
-            .map(|untold| Self::from_undelivered(untold).delivery);
+        let undelivered = peer.undelivered.as_ref();
+        let unlisted = undelivered
+            .filter(|undelivered| undelivered.everything)
+            .map(|undelivered| Self::from_undelivered(undelivered).delivery);
         let delivery = grants
             .iter()
             .map(revocation_delivery)
@@ -107,7 +108,7 @@ impl Progress {
             .min()
             .unwrap_or(Delivery::Delivered);
 
-        let progress = match untold.map(Self::from_undelivered) {
+        let progress = match undelivered.map(Self::from_undelivered) {
             Some(cause) => Self { delivery, ..cause },
             None => Self {
                 delivery,
@@ -162,7 +163,7 @@ impl Progress {
     /// relay.
     #[must_use]
     pub fn may_go_to_copy(&self) -> bool {
-        self.delivery == Delivery::Kept && self.because == Some(DeliveryObstacle::OlderCopy)
+        self.delivery == Delivery::Relayed && self.because == Some(DeliveryObstacle::OlderCopy)
     }
 
     /// The id of the message about revocations that have not arrived. Its advice fits what holds
@@ -170,13 +171,13 @@ impl Progress {
     #[must_use]
     pub fn undelivered_id(&self) -> &'static str {
         match self.because {
-            _ if self.may_go_to_copy() => "peer-untold-copy",
-            _ if self.waits_for_login() => "peer-untold-login",
-            _ if self.waits_for_relay() => "peer-untold-relay",
-            Some(DeliveryObstacle::Relay) => "peer-untold-relay",
-            Some(DeliveryObstacle::Paused) => "peer-untold-paused",
-            Some(DeliveryObstacle::Unanswered) => "peer-untold-online",
-            _ => "peer-untold",
+            _ if self.may_go_to_copy() => "peer-undelivered-copy",
+            _ if self.waits_for_login() => "peer-undelivered-login",
+            _ if self.waits_for_relay() => "peer-undelivered-relay",
+            Some(DeliveryObstacle::Relay) => "peer-undelivered-relay",
+            Some(DeliveryObstacle::Paused) => "peer-undelivered-paused",
+            Some(DeliveryObstacle::Unanswered) => "peer-undelivered-online",
+            _ => "peer-undelivered",
         }
     }
 
@@ -185,21 +186,21 @@ impl Progress {
     #[must_use]
     pub fn change_id(&self) -> &'static str {
         match (self.delivery, self.because) {
-            (Delivery::Delivered | Delivery::Confirmed, _) => "told-delivered",
-            (Delivery::Kept, _) => "told-kept",
+            (Delivery::Delivered | Delivery::Confirmed, _) => "delivery-delivered",
+            (Delivery::Relayed, _) => "delivery-kept",
             (
                 Delivery::Queued,
                 None | Some(DeliveryObstacle::Offline | DeliveryObstacle::Relay),
             ) if self.waits_for_login() => LOGIN_ID,
-            (Delivery::Queued, None | Some(DeliveryObstacle::Offline)) => "told-offline",
-            (Delivery::Queued, Some(DeliveryObstacle::Unanswered)) => "told-unanswered",
-            (Delivery::Queued, Some(DeliveryObstacle::Relay)) => "told-relay",
-            (Delivery::Queued, Some(DeliveryObstacle::Suspended)) => "told-suspended",
-            (Delivery::Queued, Some(DeliveryObstacle::Paused)) => "told-paused",
-            (Delivery::Queued, Some(DeliveryObstacle::PausedThere)) => "told-paused-there",
-            (Delivery::Queued, Some(DeliveryObstacle::Contested)) => "told-contested",
-            (Delivery::Queued, Some(DeliveryObstacle::OlderCopy)) => "told-older-copy",
-            (Delivery::Queued, Some(DeliveryObstacle::Forked)) => "told-forked",
+            (Delivery::Queued, None | Some(DeliveryObstacle::Offline)) => "delivery-offline",
+            (Delivery::Queued, Some(DeliveryObstacle::Unanswered)) => "delivery-unanswered",
+            (Delivery::Queued, Some(DeliveryObstacle::Relay)) => "delivery-relay",
+            (Delivery::Queued, Some(DeliveryObstacle::Suspended)) => "delivery-suspended",
+            (Delivery::Queued, Some(DeliveryObstacle::Paused)) => "delivery-paused",
+            (Delivery::Queued, Some(DeliveryObstacle::PausedThere)) => "delivery-paused-there",
+            (Delivery::Queued, Some(DeliveryObstacle::Contested)) => "delivery-contested",
+            (Delivery::Queued, Some(DeliveryObstacle::OlderCopy)) => "delivery-older-copy",
+            (Delivery::Queued, Some(DeliveryObstacle::Forked)) => "delivery-forked",
         }
     }
 
@@ -215,11 +216,11 @@ impl Progress {
         let id = match (self.delivery, self.because) {
             (Delivery::Confirmed, _) => "revoke-purge-confirmed",
             (Delivery::Delivered, _) => "revoke-heard",
-            _ if self.may_go_to_copy() => "revoke-kept-copy",
-            (Delivery::Kept, Some(DeliveryObstacle::Relay)) => "revoke-kept-failing",
-            (Delivery::Kept, _) => "revoke-kept",
+            _ if self.may_go_to_copy() => "revoke-relayed-copy",
+            (Delivery::Relayed, Some(DeliveryObstacle::Relay)) => "revoke-relayed-failing",
+            (Delivery::Relayed, _) => "revoke-relayed",
             _ if self.waits_for_login() => LOGIN_ID,
-            _ if self.waits_for_relay() => "told-relay",
+            _ if self.waits_for_relay() => "delivery-relay",
             (Delivery::Queued, Some(DeliveryObstacle::Paused)) => "revoke-doubted",
             (Delivery::Queued, Some(DeliveryObstacle::Relay | DeliveryObstacle::Unanswered)) => {
                 self.change_id()
@@ -245,8 +246,8 @@ impl Progress {
 pub fn device_grant_id(loan: &DeviceLoanJson) -> Option<&'static str> {
     match loan.delivery.as_ref()?.known()? {
         Delivery::Queued => Some("devices-loan-unsent"),
-        Delivery::Kept if loan.taken_back => Some("devices-loan-end-kept"),
-        Delivery::Kept => Some("devices-loan-kept"),
+        Delivery::Relayed if loan.taken_back => Some("devices-loan-end-relayed"),
+        Delivery::Relayed => Some("devices-loan-relayed"),
         Delivery::Delivered | Delivery::Confirmed => None,
     }
 }
@@ -255,7 +256,8 @@ pub fn device_grant_id(loan: &DeviceLoanJson) -> Option<&'static str> {
 #[must_use]
 pub fn failing_relays_message(company: &SweptCompanyJson) -> Option<Message> {
     let relays = &company.failing_relays;
-    (!relays.is_empty()).then(|| message_about_peer("told-failing-relays", &company.peer, relays))
+    (!relays.is_empty())
+        .then(|| message_about_peer("delivery-failing-relays", &company.peer, relays))
 }
 
 /// The delivery status of this grant's revocation. It is `Delivered` if the holder has no copy to
@@ -315,7 +317,7 @@ mod tests {
     fn a_revocation_begins_with_its_status_whatever_holds_it_up() {
         for messages in Lang::iter().map(Messages::of) {
             for delivery in Delivery::iter() {
-                let status = messages.text(format!("told-word-{}", delivery.as_str()));
+                let status = messages.text(format!("delivery-word-{}", delivery.as_str()));
                 for because in DeliveryObstacle::iter().map(Some).chain([None]) {
                     let said =
                         messages.text(progress(delivery, because, &[]).revocation_message("shop"));
@@ -345,7 +347,7 @@ mod tests {
     #[test]
     fn a_relay_that_fails_while_a_revocation_waits_there_is_named() {
         let progress = progress(
-            Delivery::Kept,
+            Delivery::Relayed,
             Some(DeliveryObstacle::Relay),
             &["https://one.example"],
         );
@@ -374,7 +376,7 @@ mod tests {
                 said.contains("password") && !said.contains("open"),
                 "{said}"
             );
-            assert_eq!(progress.undelivered_id(), "peer-untold-login");
+            assert_eq!(progress.undelivered_id(), "peer-undelivered-login");
         }
     }
 
@@ -402,14 +404,14 @@ mod tests {
             ("paused", json!(true), "allod resume shop --backup"),
             ("superseded", json!(true), "allod stop"),
         ] {
-            let untold = json!({
+            let undelivered = json!({
                 "selectors": [],
-                "delivery": "kept",
+                "delivery": "relayed",
                 "since": "2027-01-01T00:00:00Z",
                 "readable_until": null,
                 (cause): value,
             });
-            let id = Progress::from_undelivered(&serde_json::from_value(untold).unwrap())
+            let id = Progress::from_undelivered(&serde_json::from_value(undelivered).unwrap())
                 .undelivered_id();
             for messages in Lang::iter().map(Messages::of) {
                 let message = msg!(
@@ -431,7 +433,7 @@ mod tests {
 
     #[test]
     fn an_older_copy_is_told_that_the_newer_one_may_get_its_confirmation() {
-        let progress = progress(Delivery::Kept, Some(DeliveryObstacle::OlderCopy), &[]);
+        let progress = progress(Delivery::Relayed, Some(DeliveryObstacle::OlderCopy), &[]);
         let said = Messages::of(Lang::English).text(progress.revocation_message("shop"));
         assert!(said.contains("another copy"), "{said}");
     }

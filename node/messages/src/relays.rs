@@ -79,13 +79,13 @@ pub fn codes_only_at<'c>(codes: &'c [CodeJson], relay: &str) -> Vec<&'c CodeJson
 /// The peers among `names` that hold an open grant of ours, or have not received a revocation.
 pub fn holders(names: &[String], peers: &[PeerJson], given: &[GrantJson]) -> Vec<String> {
     let open = given.iter().filter(|grant| grant.is_open());
-    let untold = peers
+    let undelivered = peers
         .iter()
-        .filter(|peer| peer.untold.is_some())
+        .filter(|peer| peer.undelivered.is_some())
         .map(|peer| peer.peer.as_str());
     let holding: BTreeSet<&str> = open
         .map(|grant| grant.peer.as_str())
-        .chain(untold)
+        .chain(undelivered)
         .collect();
     names
         .iter()

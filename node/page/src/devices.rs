@@ -168,7 +168,7 @@ fn loan_row(device: &DeviceJson, loan: &DeviceLoanJson) -> Row {
         .below(render_marks(&loan.selectors))
         .below(html! { span.hint.sentence { (locale().until(timestamp_of(&loan.until))) } });
     if loan.ended_with_sheet {
-        let status = say_about("devices-lost-kept", &loan.peer);
+        let status = say_about("devices-lost-relayed", &loan.peer);
         return row.line(status).tag(Tone::Ask, "label-taking-back");
     }
     if let Some(status) = delivery::device_grant_id(loan) {

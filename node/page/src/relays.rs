@@ -106,7 +106,7 @@ pub async fn offers(context: &PageContext) -> Result<Vec<NewsItem>, PageError> {
             .cause(format!(
                 "{:?} {}",
                 peer.offered_relays,
-                peer.untold.is_some()
+                peer.undelivered.is_some()
             ))
     };
     Ok(peers

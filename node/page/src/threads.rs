@@ -331,7 +331,7 @@ fn message_row(peer: &PeerJson, message: &MessageJson, sites: &KnownSites) -> Ro
 }
 
 fn is_uncollected(message: &MessageJson) -> bool {
-    message.state == MessageState::Waiting || message.state == MessageState::Kept
+    message.state == MessageState::Waiting || message.state == MessageState::Relayed
 }
 
 async fn send(mut context: PageContext, id: String, form: FormData) -> PageResult {

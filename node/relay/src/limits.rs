@@ -7,7 +7,7 @@
 use std::time::Duration;
 
 use allod_core::relay::json::BACKUP_MAX_BYTES;
-use allod_protocol::model::limits::{self, KEPT_SMALL_BYTES, QUOTES_PER_SELLER_MAX};
+use allod_protocol::model::limits::{self, QUOTES_PER_SELLER_MAX, RELAYED_SMALL_BYTES};
 
 /// A bound that a refusal names, and that `GET /v1/relay` lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -122,9 +122,9 @@ listed! {
     /// The quotes of all sellers for one quote request.
     QUOTES_A_MAILBOX: "quotes_a_mailbox" = 100;
     /// The bytes of each kind of message in one mailbox, so that one kind can't crowd out another.
-    /// Small kept messages don't count.
+    /// Small relayed messages don't count.
     MAILBOX_BYTES: "mailbox_bytes" = 4 << 20;
-    /// The slots of kept messages in one mailbox.
+    /// The slots of relayed messages in one mailbox.
     SLOTS_A_MAILBOX: "slots_a_mailbox" = 256;
     /// The new slots that one address opens in one mailbox in one UTC day. Replacing a message
     /// opens none.
@@ -190,11 +190,11 @@ pub const NETWORK_FACTOR: u64 = 4;
 pub const WEIGHT_MIN_BYTES: usize = 512;
 /// A frame below this size holds no message of a session, since those are padded.
 pub const SHORT_FRAME_BYTES: usize = 4_096;
-/// A kept message may be this much larger than the space that its slot was given, since it may be a
-/// revocation.
-pub const KEPT_GRACE_BYTES: usize = KEPT_SMALL_BYTES;
-/// The kept messages of that size that a mailbox takes even if the relay is full: the news and the
-/// recall of two copies of a peer's home.
+/// A relayed message may be this much larger than the space that its slot was given, since it may
+/// be a revocation.
+pub const RELAYED_GRACE_BYTES: usize = RELAYED_SMALL_BYTES;
+/// The relayed messages of that size that a mailbox takes even if the relay is full: the news and
+/// the recall of two copies of a peer's home.
 pub const RESERVED_SLOTS: u64 = 4;
 /// A sender who holds no more unread slots in a mailbox than this, which is one copy's, loses none
 /// to another sender.
@@ -230,8 +230,8 @@ pub const DAY: Duration = Duration::from_secs(86_400);
 pub const FRAME_LIFE: Duration = Duration::from_secs(30);
 /// How long a mailbox stores a choice.
 pub const CHOICE_LIFE: Duration = Duration::from_secs(3_600);
-/// How long a mailbox stores a kept message.
-pub const KEPT_LIFE: Duration = Duration::from_secs(30 * 86_400);
+/// How long a mailbox stores a relayed message.
+pub const RELAYED_LIFE: Duration = Duration::from_secs(30 * 86_400);
 /// A quote outlives its quote request by this, for a person who was away on the last day.
 pub const QUOTE_GRACE: Duration = Duration::from_secs(7 * 86_400);
 /// A mailbox that nobody reads or renews for this many days is removed.

@@ -83,7 +83,7 @@ async fn a_field_is_written_and_status_counts_it() {
         (status, body),
         (
             200,
-            json!({ "written": [{ "path": "contact/me/city", "version": 1 }], "told": [] })
+            json!({ "written": [{ "path": "contact/me/city", "version": 1 }], "deliveries": [] })
         )
     );
 

@@ -487,15 +487,6 @@ mod tests {
                 Some(name)
             );
         }
-
-        for kind in ["company", "vendor"] {
-            assert!(
-                grammar()
-                    .try_get_matches_from(["allod", "init", "--kind", kind])
-                    .is_ok(),
-                "{kind}"
-            );
-        }
     }
 
     #[test]

@@ -157,8 +157,7 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
         r#"{{"ask": "a-9k2m3n4p", "peer": "acme", "direction": "in", "state": "open", "purpose": "DeliveryOfGoods",
             "selectors": [{{"selector": "contact/me/city", "required": true}}], "mode": "follow", "values": {values}}}"#
     );
-    let granted =
-        r#"{"grant": "g-7f1k2m3n", "peer": "acme", "selectors": ["contact/me/city"], "told": []}"#;
+    let granted = r#"{"grant": "g-7f1k2m3n", "peer": "acme", "selectors": ["contact/me/city"], "deliveries": []}"#;
     let erasure = answer(
         ("GET", "/v1/rights/r-1"),
         r#"{"request": "r-1", "who": "acme", "direction": "in", "right": "erase", "next": {}}"#,
@@ -180,7 +179,7 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
             line: "revoke acme",
             before: held.to_vec(),
             order: ("POST", "/v1/peers/acme/revoke"),
-            done: r#"{"revoked": [], "still_lent": [], "told": []}"#,
+            done: r#"{"revoked": [], "still_lent": [], "deliveries": []}"#,
             shown: "g-1aaaaaaa",
         },
         Case {
@@ -204,7 +203,7 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
             line: "forget acme",
             before: held.to_vec(),
             order: ("POST", "/v1/peers/acme/forget"),
-            done: r#"{"peer": "acme", "revoked": [], "told": []}"#,
+            done: r#"{"peer": "acme", "revoked": [], "deliveries": []}"#,
             shown: "g-1aaaaaaa",
         },
         Case {
@@ -214,7 +213,7 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
                 r#"{"items": [{"id": "contact/me", "fields": ["city", "email"]}]}"#,
             )],
             order: ("POST", "/v1/remove"),
-            done: r#"{"removed": 2, "told": []}"#,
+            done: r#"{"removed": 2, "deliveries": []}"#,
             shown: "city, email",
         },
         Case {
@@ -304,7 +303,7 @@ fn a_breach_is_reported_only_after_a_yes() {
     let answers = vec![
         answer(
             ("POST", "/v1/breaches"),
-            r#"{"told": [], "untold": ["ana", "ben"]}"#
+            r#"{"deliveries": [], "undelivered": ["ana", "ben"]}"#
         );
         2
     ];
@@ -380,7 +379,7 @@ fn what_is_optional_in_an_ask_is_lent_only_to_whoever_says_so() {
                 {"path": "contact/me/street", "value": "3 rue des Lilas", "selector": "contact/me/street"}]}"#,
     );
     let order = ("POST", "/v1/asks/a-9k/answer");
-    let granted = r#"{"grant": "g-7f1k2m3n", "peer": "acme", "selectors": [], "told": []}"#;
+    let granted = r#"{"grant": "g-7f1k2m3n", "peer": "acme", "selectors": [], "deliveries": []}"#;
 
     for (optional, lent, shows_it) in [
         ("", r#"["contact/me/city"]"#, false),
@@ -496,7 +495,7 @@ fn what_is_asked_for_and_stands_elsewhere_is_copied_only_to_whoever_says_so() {
     let copied = talk(
         &[
             asked,
-            answer(order, r#"{"written": [], "told": []}"#),
+            answer(order, r#"{"written": [], "deliveries": []}"#),
             afterwards,
         ],
         "asks show a-9k",
@@ -524,7 +523,7 @@ fn ones_own_details_are_asked_for_and_enter_keeps_what_is_there() {
             {"path": "contact/me/city", "value": "Paris", "type": "text"}]}"#,
     );
     let order = ("POST", "/v1/set");
-    let written = answer(order, r#"{"written": [], "told": []}"#);
+    let written = answer(order, r#"{"written": [], "deliveries": []}"#);
     let typed = [
         ("Name [Ana]: ", ""),
         ("Street: ", " 3 rue des Lilas "),

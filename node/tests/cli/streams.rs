@@ -114,7 +114,7 @@ fn a_line_that_is_no_text_is_kept_as_its_bytes() {
     let fake = Fake::answering([answer(
         "POST",
         "/v1/set",
-        &json!({ "written": [], "told": [] }),
+        &json!({ "written": [], "deliveries": [] }),
     )]);
     fake.run(
         &mut fake.command(&arguments("set contact/me/city contact/me/note"), "C"),
@@ -283,7 +283,7 @@ fn of_many_values_that_leave_it_is_said_how_many_are_not_shown() {
     let selector = "transaction/*/amount";
     let item = |n: u32| json!({ "path": format!("transaction/{n}/amount"), "value": "1.50", "selector": selector });
     let granted =
-        json!({ "grant": "g-7f1k2m3n", "peer": "acme", "selectors": [selector], "told": [] });
+        json!({ "grant": "g-7f1k2m3n", "peer": "acme", "selectors": [selector], "deliveries": [] });
     let fake = Fake::answering([
         answer("GET", "/v1/peers/acme", &json!({ "peer": "acme" })),
         answer(

@@ -49,7 +49,7 @@ fn the_three_modes_differ() {
         let line =
             format!("grant shop contact/me/{field} --purpose care --until 30d --mode {mode} --yes");
         let given = alice.run(&line);
-        assert_eq!(given["told"][0]["state"], "delivered", "{given}");
+        assert_eq!(given["deliveries"][0]["state"], "delivered", "{given}");
     }
     for field in ["a", "b", "c"] {
         shop.wait_for_value(&format!("contact/me/{field}"), from, "1");
@@ -121,7 +121,7 @@ fn what_ended_is_dropped_at_its_time_by_nodes_that_sleep_until_then() {
 }
 
 #[test]
-fn what_the_vendor_knows_is_lent_back_with_its_source_and_time() {
+fn what_the_company_knows_is_lent_back_with_its_source_and_time() {
     let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
     shop.run(&format!(

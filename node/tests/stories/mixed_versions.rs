@@ -1,5 +1,5 @@
-//! The main job between two programs. `ALLOD_ALICE` and `ALLOD_SHOP` name another one for that side,
-//! which `cargo xtask long older` uses to try an earlier version against this one.
+//! The main job between two programs. `ALLOD_ALICE` and `ALLOD_SHOP` name another one for that
+//! side, which `cargo xtask long older` uses to try an earlier version against this one.
 
 use std::{env, path::PathBuf};
 
@@ -12,7 +12,7 @@ const STREET: &str = "contact/me/street";
 fn two_programs_ask_lend_and_take_back() {
     let world = World::new(Engine::Sled);
     let alice = start(&world, "alice", "person", "ALLOD_ALICE");
-    let mut shop = start(&world, "shop", "vendor", "ALLOD_SHOP");
+    let mut shop = start(&world, "shop", "company", "ALLOD_SHOP");
     alice.run(&format!("set {CITY}=Paris '{STREET}=3 rue des Lilas'"));
     let from = pair(&shop, &alice).scanner;
 

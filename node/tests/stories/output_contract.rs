@@ -114,7 +114,7 @@ fn each_answer_has_the_keys_that_the_contract_names() {
         &given,
         "grant peer selectors until lease_until told",
     );
-    check("answer.told", &given["told"][0], "peer state");
+    check("answer.deliveries", &given["deliveries"][0], "peer state");
     check("asks.grant", &alice.items("asks --in")[0], "grant");
     let grant = alice.run("grant shop contact/me/email --purpose care --until 5d --yes");
     check(

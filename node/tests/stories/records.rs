@@ -172,7 +172,7 @@ fn all_of_a_set_is_written_or_nothing() {
         Some(2),
         "{written}"
     );
-    assert_eq!(written["told"], json!([]));
+    assert_eq!(written["deliveries"], json!([]));
 }
 
 #[test]

@@ -1,13 +1,13 @@
-//! Tests of revoking in full and while the vendor is offline, of answering in part, and of
+//! Tests of revoking in full and while the company is offline, of answering in part, and of
 //! forgetting.
 
 use allod_harness::{
     Engine, World, alice_and_shop, eventually, lent_grant_id, on_both_engines, pair, until,
 };
 
-on_both_engines![taking_back_while_the_vendor_is_away_survives_a_kill_right_after_the_answer];
+on_both_engines![taking_back_while_the_company_is_away_survives_a_kill_right_after_the_answer];
 
-fn taking_back_while_the_vendor_is_away_survives_a_kill_right_after_the_answer(engine: Engine) {
+fn taking_back_while_the_company_is_away_survives_a_kill_right_after_the_answer(engine: Engine) {
     let world = World::new(engine);
     let (mut alice, mut shop, names) = alice_and_shop(&world);
     let grant = lent_grant_id(&alice.run("grant shop contact/me/city --purpose care --yes"));
@@ -18,7 +18,7 @@ fn taking_back_while_the_vendor_is_away_survives_a_kill_right_after_the_answer(e
     assert_eq!(taken["revoked"][0]["grant"], grant.as_str(), "{taken}");
     assert_eq!(taken["revoked"][0]["delivered_through"], 1, "{taken}");
     assert_eq!(
-        (&taken["purge"], &taken["told"][0]["state"]),
+        (&taken["purge"], &taken["deliveries"][0]["state"]),
         (&"awaited".into(), &"queued".into()),
         "{taken}"
     );
@@ -139,7 +139,7 @@ fn an_answer_in_part_lends_that_part() {
         "no_grant"
     );
 
-    until("the vendor sees a part", 20, || {
+    until("the company sees a part", 20, || {
         shop.items("asks --out")[0]["state"] == "partly"
     });
     assert_eq!(shop.items("asks --out")[0]["grant"], given["grant"]);

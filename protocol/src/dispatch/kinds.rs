@@ -21,9 +21,9 @@ use crate::{
         dismissal::Dismissal,
         doubt::Doubt,
         extras::{Extras, Speaks, SupportedKind, WithinLimits, known_even_extras},
-        kept::KeptMessage,
         kind::{Draft, EntryKind},
         notice::Notice,
+        relayed::RelayedMessage,
     },
 };
 
@@ -209,7 +209,7 @@ impl Body {
         // These two are not entries. They have kind numbers only so that a node can announce that
         // it reads them.
         kinds.extend(
-            [Dismissal::KIND, KeptMessage::KIND].map(|kind| SupportedKind {
+            [Dismissal::KIND, RelayedMessage::KIND].map(|kind| SupportedKind {
                 kind,
                 version: 1,
                 extras: Vec::new(),

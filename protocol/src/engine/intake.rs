@@ -1,6 +1,6 @@
 //! Receives a peer's acknowledgements, entries and heads (`docs/protocol/core.md` §11).
 //!
-//! This is the only way in, for the message of a session and for a kept message alike.
+//! This is the only way in, for the message of a session and for a relayed message alike.
 
 use super::{EngineState, sync::WaitEvent};
 use crate::{
@@ -42,7 +42,7 @@ pub(super) enum Source {
     Session(SessionRef),
     /// A relay kept it, perhaps for weeks. It is fresh if it is newer than all that came that way
     /// before.
-    Kept {
+    Relayed {
         peer: RelationshipId,
         is_fresh: bool,
     },
@@ -59,7 +59,7 @@ impl EngineState {
         sync: SyncMessage,
     ) -> StepResult<()> {
         let (id, session) = match source {
-            Source::Kept { peer, .. } => (peer, None),
+            Source::Relayed { peer, .. } => (peer, None),
             Source::Session(session) => match self.sessions.get_mut(session) {
                 Some(state) => (state.relationship, Some(session)),
                 None => return Ok(()),
@@ -69,7 +69,7 @@ impl EngineState {
         let noted_before = StoredConcerns::load_or_default(tx, id)?;
         let mut noted = noted_before;
         let claims = self.verify_have(tx, id, &sync, &mut noted)?;
-        if let Source::Kept {
+        if let Source::Relayed {
             is_fresh: false, ..
         } = source
         {
@@ -278,7 +278,7 @@ impl EngineState {
             }
             HeadReceived::Fork => self.freeze(tx, relationship, Freeze::Forked)?,
             // A peer that is ahead sends the missing entries once it sees our `have`. A lower head
-            // is late, or from a restored home. The head of a kept message releases no waiting
+            // is late, or from a restored home. The head of a relayed message releases no waiting
             // read, since another relay may hold a newer one.
             _ => {}
         }

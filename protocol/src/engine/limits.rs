@@ -22,8 +22,8 @@ const REPORTED_FOR: Duration = Duration::from_secs(86_400);
 impl EngineState {
     /// Whether this peer may get a session or a receipt over this link. Over a direct link it
     /// always may, and through a relay only while the peer is within its rate limit. Otherwise this
-    /// reports that the limit was reached. The two then use kept messages, which carry revocations
-    /// regardless of the limit.
+    /// reports that the limit was reached. The two then use relayed messages, which carry
+    /// revocations regardless of the limit.
     pub(super) fn check_relay_share(
         &self,
         tx: &mut Tx<'_>,

@@ -120,7 +120,7 @@ impl EngineState {
         let mut awaited = Vec::new();
         for relay in &peer.mailboxes.own_relays {
             let marker: [u8; 32] = tx.random_bytes();
-            let post = Post::Kept {
+            let post = Post::Relayed {
                 slot: derive_slot(&seed),
                 sealed: marker.to_vec(),
             }

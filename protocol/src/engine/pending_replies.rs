@@ -187,7 +187,7 @@ impl PendingReplies {
     }
 
     /// Moves each awaited relay post to this peer from the stage `from` to `to`, and sends the
-    /// replies that are then ready. A stored post raises its delivery's status to `Kept`.
+    /// replies that are then ready. A stored post raises its delivery's status to `Relayed`.
     pub fn advance_post(
         &mut self,
         tx: &mut Tx<'_>,
@@ -199,7 +199,7 @@ impl PendingReplies {
             if pending.post_stage == from {
                 pending.post_stage = to;
                 if to == PostStage::Stored {
-                    *delivery = Delivery::Kept.max(*delivery);
+                    *delivery = Delivery::Relayed.max(*delivery);
                 }
             }
         }
@@ -218,7 +218,7 @@ impl PendingReplies {
             if recall.post_stage == from {
                 recall.post_stage = to;
                 if to == PostStage::Stored {
-                    *delivery = Delivery::Kept.max(*delivery);
+                    *delivery = Delivery::Relayed.max(*delivery);
                 }
             }
         }
@@ -434,7 +434,7 @@ impl PendingDelivery {
             post_stage == PostStage::Refused && self.hindrance == DeliveryObstacle::Offline;
         let because = match state {
             Delivery::Queued if is_relay_at_fault => Some(DeliveryObstacle::Relay),
-            Delivery::Queued | Delivery::Kept => Some(self.hindrance),
+            Delivery::Queued | Delivery::Relayed => Some(self.hindrance),
             Delivery::Delivered | Delivery::Confirmed => None,
         };
         let mut failing_relays = Vec::new();

@@ -266,12 +266,12 @@ impl EngineState {
         }
 
         let sealed = seal_recall(tx, peer, &outgoing.recall)?;
-        let post = Post::Kept {
+        let post = Post::Relayed {
             slot: recalls.slot,
             sealed,
         }
         .encode();
-        // The type is shared with kept messages. For a recall, `through` holds its version, and
+        // The type is shared with relayed messages. For a recall, `through` holds its version, and
         // `log` and `acknowledges` are not used.
         let flight = PostInFlight {
             peer: peer.id,
@@ -435,7 +435,7 @@ impl EngineState {
         only_from: Option<RelationshipId>,
         post: &[u8],
     ) -> StepResult<()> {
-        if let Ok(Post::Kept { sealed, .. }) = Post::decode(post)
+        if let Ok(Post::Relayed { sealed, .. }) = Post::decode(post)
             && let Some((peer, recall)) = open_recall(tx, &sealed)?
             && only_from.is_none_or(|sender| sender == peer.id)
         {

@@ -212,7 +212,7 @@ fn a_node_that_only_its_own_machine_reaches_now_tells_its_name_all_the_same() {
 }
 
 #[test]
-fn a_vendor_that_starts_where_it_was_calls_nobody_for_it_and_one_that_moved_does() {
+fn a_company_that_starts_where_it_was_calls_nobody_for_it_and_one_that_moved_does() {
     let (mut ours, mut peer) = with_one(Side::Inviter);
     can_be_dialled(&mut ours, &mut peer);
     let [itself, elsewhere] =
@@ -252,7 +252,8 @@ fn a_vendor_that_starts_where_it_was_calls_nobody_for_it_and_one_that_moved_does
 }
 
 #[test]
-fn a_vendor_that_moved_and_stopped_before_a_peer_heard_of_it_calls_the_peer_after_its_next_start() {
+fn a_company_that_moved_and_stopped_before_a_peer_heard_of_it_calls_the_peer_after_its_next_start()
+{
     let (mut ours, mut peer) = with_one(Side::Inviter);
     can_be_dialled(&mut ours, &mut peer);
     was_told(&mut ours, &mut peer);
@@ -282,7 +283,7 @@ fn calls_in_vain(ours: &mut Ours) -> BTreeSet<String> {
 }
 
 #[test]
-fn a_vendor_calls_all_for_whom_there_is_something_however_many_they_are() {
+fn a_company_calls_all_for_whom_there_is_something_however_many_they_are() {
     for moves in [false, true] {
         let (mut ours, peer) = with_one(Side::Inviter);
         let first = peer.ours;

@@ -123,7 +123,7 @@ const TIMERS: &[Timer] = &[
     Timer {
         runs: Runs::WhenDue,
         due_in: |state, now| until_monotonic(state.post_scheduler.next_at(), now),
-        work: EngineState::post_next_kept_message,
+        work: EngineState::post_next_relayed_message,
     },
     Timer {
         runs: Runs::EveryTick,

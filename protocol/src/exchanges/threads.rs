@@ -5,7 +5,7 @@
 //! nothing of it. A message that the reader does not accept is answered by `Notice::Dropped`, which
 //! does not say why.
 //!
-//! One of ours goes `Waiting -> Kept -> Delivered | NotDelivered | Unconfirmed`. If the peer is
+//! One of ours goes `Waiting -> Relayed -> Delivered | NotDelivered | Unconfirmed`. If the peer is
 //! restored from a backup that lacks it, it waits again, and is resent once the peer's pause is
 //! over.
 
@@ -84,7 +84,7 @@ pub enum MessageState {
     /// not resent.
     Unconfirmed,
     /// It is waiting at a relay.
-    Kept,
+    Relayed,
 }
 
 impl MessageState {

@@ -788,7 +788,7 @@ pub(super) mod tests {
     }
 
     #[test]
-    fn a_vendor_that_reached_as_many_as_it_keeps_in_mind_calls_the_next_one_and_a_person_keeps_its_own()
+    fn a_company_that_reached_as_many_as_it_keeps_in_mind_calls_the_next_one_and_a_person_keeps_its_own()
      {
         for (kind, most) in [
             (NodeKind::Company, CONTACTS_MAX + 1),

@@ -1,4 +1,4 @@
-//! Assembles a `Sync` from the store, for a session and for a kept message alike.
+//! Assembles a `Sync` from the store, for a session and for a relayed message alike.
 
 use crate::{
     link::invariants,

@@ -1,6 +1,6 @@
-//! Decides when to check whether a peer needs a kept message (`docs/protocol/reach.md` §27.4). That
-//! is a sync message which we post to the mailbox of an offline peer, and which the relay stores
-//! for it.
+//! Decides when to check whether a peer needs a relayed message (`docs/protocol/reach.md` §27.4).
+//! That is a sync message which we post to the mailbox of an offline peer, and which the relay
+//! stores for it.
 //!
 //! A peer has one post in flight at a time. Posts are five seconds apart, and the first comes five
 //! seconds after a session or a start, so that a session has time to begin. Only the end of a grant
@@ -61,7 +61,7 @@ struct Plan {
     failures: u32,
 }
 
-/// The offline peers that may need a kept message, and the posts in flight. It lives only in
+/// The offline peers that may need a relayed message, and the posts in flight. It lives only in
 /// memory, from the engine's start.
 #[derive(Debug)]
 pub(crate) struct PostScheduler {
@@ -82,7 +82,7 @@ impl PostScheduler {
             plans: BTreeMap::new(),
             queue: BTreeSet::new(),
             flights: BTreeMap::new(),
-            shares: Shares::new(shares::KEPT_MESSAGE_RATES),
+            shares: Shares::new(shares::RELAYED_MESSAGE_RATES),
         }
     }
 

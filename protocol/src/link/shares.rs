@@ -48,8 +48,8 @@ pub(crate) const FRAME_RATES: Rates = Rates {
         bytes_per_day: 48 * MIB,
     },
 };
-/// Kept messages, of the 64 MiB a day that frames can't take.
-pub(crate) const KEPT_MESSAGE_RATES: Rates = Rates {
+/// Relayed messages, of the 64 MiB a day that frames can't take.
+pub(crate) const RELAYED_MESSAGE_RATES: Rates = Rates {
     per_peer: Rate {
         burst_bytes: 4 * MIB,
         bytes_per_day: 17 * MIB,
@@ -117,7 +117,7 @@ mod tests {
     fn fifty_greedy_peers_stay_within_a_relays_day_and_a_modest_one_is_still_served() {
         for (rates, message_bytes, allowed_bytes) in [
             (FRAME_RATES, 256 << 10, 192 << 20),
-            (KEPT_MESSAGE_RATES, 128 << 10, 64 << 20),
+            (RELAYED_MESSAGE_RATES, 128 << 10, 64 << 20),
         ] {
             let mut shares = Shares::new(rates);
             let mut sent_bytes = 0;

@@ -258,11 +258,11 @@ pub const PEER_MAILBOXES_MAX: usize = 2 * RELAYS_MAX;
 pub const RELAY_URL_MAX_BYTES: usize = 100;
 /// Largest post at a relay: a frame that holds a whole message of a session.
 pub const POST_MAX_BYTES: usize = MESSAGE_MAX_BYTES + 8 * 1_024;
-/// Total size of the entries in one kept message. It fits [`KEPT_AHEAD_MAX_BYTES`], one more entry
-/// of the largest size, and an entry that ends a grant.
-pub(crate) const KEPT_MAX_BYTES: usize = 768 * 1024;
+/// Total size of the entries in one relayed message. It fits [`RELAYED_AHEAD_MAX_BYTES`], one more
+/// entry of the largest size, and an entry that ends a grant.
+pub(crate) const RELAYED_MAX_BYTES: usize = 768 * 1024;
 /// The largest post that a full relay still keeps in a mailbox.
-pub const KEPT_SMALL_BYTES: usize = 32 * 1024;
+pub const RELAYED_SMALL_BYTES: usize = 32 * 1024;
 /// The plaintext of a recall, about 500 grants of an address. Its padding makes it 16 KiB, so its
 /// post is a small one.
 pub const RECALL_MAX_BYTES: usize = 16_000;
@@ -276,13 +276,13 @@ pub(crate) const FORMER_MAILBOXES_RETENTION: Duration = LEASE_MAX;
 /// Most such mailboxes of one peer: those of two lists.
 pub(crate) const FORMER_MAILBOXES_MAX: usize = 2 * PEER_MAILBOXES_MAX;
 /// No more entries of values are written for an offline peer once this many entries wait for it.
-pub const KEPT_AHEAD_MAX: u64 = 64;
-/// Like [`KEPT_AHEAD_MAX`], for the total size of the waiting entries.
-pub(crate) const KEPT_AHEAD_MAX_BYTES: usize = 192 * 1024;
+pub const RELAYED_AHEAD_MAX: u64 = 64;
+/// Like [`RELAYED_AHEAD_MAX`], for the total size of the waiting entries.
+pub(crate) const RELAYED_AHEAD_MAX_BYTES: usize = 192 * 1024;
 /// The messages that we write to one peer in a day.
 pub const MESSAGES_SENT_A_DAY: u32 = 50;
-/// Our messages that wait for one peer. With [`KEPT_AHEAD_MAX`] they leave room for values and for
-/// a revocation.
+/// Our messages that wait for one peer. With [`RELAYED_AHEAD_MAX`] they leave room for values and
+/// for a revocation.
 pub const MESSAGES_WAITING_MAX: usize = 20;
 /// A peer's messages that are stored or answered in a day. An honest one stays below: what waited,
 /// and two of its days.

@@ -1,9 +1,9 @@
 //! Decides what a backup holds of each row (`docs/protocol/files.md` §21).
 //!
 //! A backup allows a restore, a revocation and the use of printed codes, and nothing else. So the
-//! keys of sessions, logs, hints, kept messages and mailboxes stay out, and so do the values that
-//! others have lent to us. A restore replaces or fetches all of these anyway. The secrets that open
-//! something outside Allod stay out too, and the owner enters them again.
+//! keys of sessions, logs, hints, relayed messages and mailboxes stay out, and so do the values
+//! that others have lent to us. A restore replaces or fetches all of these anyway. The secrets that
+//! open something outside Allod stay out too, and the owner enters them again.
 
 use std::borrow::Cow;
 

@@ -391,7 +391,7 @@ impl UndeliveredRevocations {
             ended: since,
             since,
             readable_until: Timestamp::default(),
-            delivery: Delivery::Kept,
+            delivery: Delivery::Relayed,
             failing_relays: Vec::new(),
             relays_lacking_login: Vec::new(),
             is_paused: false,
@@ -582,7 +582,7 @@ impl<'a, 'tx> PeerCache<'a, 'tx> {
             let is_expired =
                 matches!(grant.ended, Some(Ended::Expired { .. })) && !view.ended_early;
             if evidence.is_end_undelivered(grant, self.tx.wall()) {
-                view.unconfirmed = Some(UnconfirmedPurge::Untold);
+                view.unconfirmed = Some(UnconfirmedPurge::Undelivered);
             } else if !grant.is_purge_lost()
                 && delivery == Delivery::Delivered
                 && !is_expired

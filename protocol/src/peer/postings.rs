@@ -1,4 +1,4 @@
-//! What we last left at a relay for a peer, and when the next kept message is due
+//! What we last left at a relay for a peer, and when the next relayed message is due
 //! (`docs/protocol/reach.md` §27.4).
 
 use std::time::Duration;
@@ -36,9 +36,9 @@ pub(crate) struct Postings {
     pub(crate) pending_reply: PendingReply,
     /// When uses were last reported without a session.
     pub(crate) reported_at: Timestamp,
-    /// The time in the peer's newest kept message. One that is not later is a replay.
+    /// The time in the peer's newest relayed message. One that is not later is a replay.
     pub(crate) last_received_at: Timestamp,
-    /// The sequence of our log that the peer's newest kept message acknowledged, if that is less
+    /// The sequence of our log that the peer's newest relayed message acknowledged, if that is less
     /// than it acknowledged before. Its home was then rolled back.
     pub(crate) went_back_to: Option<u64>,
     /// How far the last stored post carries our log.
@@ -47,7 +47,7 @@ pub(crate) struct Postings {
 
 impl Coded for Postings {}
 
-/// What the peer's kept messages call for.
+/// What the peer's relayed messages call for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) enum PendingReply {
     #[default]

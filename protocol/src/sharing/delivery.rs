@@ -3,8 +3,8 @@
 //!
 //! A change marks the field as due for each grant that follows it. Cells are cut only while the
 //! peer is connected, from the newest versions, and a follow grant has one `Cells` entry in flight
-//! at a time. A peer that is away for a year therefore costs one mark per field. For a kept message
-//! they are cut without these two rules, until the message is full.
+//! at a time. A peer that is away for a year therefore costs one mark per field. For a relayed
+//! message they are cut without these two rules, until the message is full.
 //!
 //! A `once` grant is cut immediately, even if its peer is offline, because it lends the versions of
 //! that moment. Those versions are recorded, so that a cell that is cut again holds the same value.

@@ -222,11 +222,11 @@ impl Recalls {
         Ok(open.map(|open| (self.version_delivery(open.version), open.sweep.at)))
     }
 
-    /// Returns `Kept` if a relay stores a post with the revocation of this version, and otherwise
-    /// `Queued`.
+    /// Returns `Relayed` if a relay stores a post with the revocation of this version, and
+    /// otherwise `Queued`.
     fn version_delivery(&self, version: u64) -> Delivery {
         if self.stored.is_some_and(|stored| version <= stored.version) {
-            Delivery::Kept
+            Delivery::Relayed
         } else {
             Delivery::Queued
         }

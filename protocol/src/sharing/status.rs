@@ -65,7 +65,7 @@ impl DeliveryEvidence {
         if self.own_log.is_acknowledged(entry) {
             Delivery::Delivered
         } else if self.own_log.current_sequence_of(entry) <= self.stored_through {
-            Delivery::Kept
+            Delivery::Relayed
         } else {
             Delivery::Queued
         }

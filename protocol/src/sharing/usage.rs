@@ -104,7 +104,7 @@ const DOWNLOAD_REASON: &str = "downloaded as a file / téléchargé dans un fich
 /// reason that a reader gives can have it.
 const DOWNLOAD_TAG: [u8; 16] = [0; 16];
 /// Like [`DOWNLOAD_TAG`], for the note that a system retains a grant's values.
-const KEPT_TAG: [u8; 16] = [1; 16];
+const RELAYED_TAG: [u8; 16] = [1; 16];
 /// The key of a stored report has this byte more if it is about a download.
 const DOWNLOAD_MARK: u8 = 1;
 
@@ -272,7 +272,7 @@ pub(crate) fn count_download(tx: &mut Tx<'_>, grant: &Grant, indexes: &[u16]) ->
 /// It is stored as a count of zero, and not in the grant's row. A mirror's first fill writes one
 /// for every grant, and new rows share the database's pages, while those of grants are scattered.
 pub(crate) fn note_retained(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
-    let key = Key::uses(grant.relationship, grant.id, 0, KEPT_TAG);
+    let key = Key::uses(grant.relationship, grant.id, 0, RELAYED_TAG);
     let now = tx.wall();
     if !tx.has(&key)? {
         tx.put(&key, &PendingCount::zero(now, ""));
@@ -421,7 +421,7 @@ fn take_counted_lines(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<Vec<R
             continue;
         };
 
-        if tag != KEPT_TAG {
+        if tag != RELAYED_TAG {
             grant.uses = grant.uses.saturating_add(count.count);
             grant.last_use = Some(count.to);
             lines.push(ReportLine {

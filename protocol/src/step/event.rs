@@ -64,7 +64,7 @@ pub enum Event {
         /// The id of the request to store it.
         outbound_id: OutboundId,
     },
-    /// A kept message was in our mailbox for a peer. The same one may come again.
+    /// A relayed message was in our mailbox for a peer. The same one may come again.
     Collected {
         /// The peer.
         peer: RelationshipId,

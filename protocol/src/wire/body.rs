@@ -88,8 +88,6 @@ pub enum NodeKind {
     /// A person.
     Person,
     /// A company.
-    #[serde(rename = "Vendor")]
-    #[strum(serialize = "vendor")]
     Company,
     /// A person's own assistant, which borrows as a company does.
     Agent,

@@ -500,7 +500,7 @@ pub struct UndeliveredGrant {
     /// Whether it is the revocation of the whole grant that has not arrived.
     pub is_taken_back: bool,
     /// Whether a relay keeps it.
-    pub is_kept: bool,
+    pub is_relayed: bool,
 }
 
 impl WithinLimits for UndeliveredGrants {

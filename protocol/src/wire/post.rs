@@ -54,7 +54,7 @@ pub enum Post {
     /// A part of a live connection between two nodes. A relay does not look inside.
     Frame(Vec<u8>),
     /// What a node leaves for a peer that is away. It replaces the earlier one with the same slot.
-    Kept {
+    Relayed {
         /// Names what the message replaces.
         slot: [u8; 16],
         /// The sealed message.
@@ -71,7 +71,7 @@ enum PostHead {
     Quote(Quote),
     Choice(Envelope),
     Frame,
-    Kept { slot: [u8; 16] },
+    Relayed { slot: [u8; 16] },
 }
 
 /// The slot of a post that answers a warning of a rival begins with these bytes. A pass holds one
@@ -86,10 +86,10 @@ pub fn to_answer_slot(mut slot: [u8; 16]) -> [u8; 16] {
 }
 
 impl Post {
-    /// Whether it is a kept message in a slot of [`to_answer_slot`].
+    /// Whether it is a relayed message in a slot of [`to_answer_slot`].
     #[must_use]
     pub fn answers_warning(&self) -> bool {
-        matches!(self, Self::Kept { slot, .. } if slot.starts_with(&ANSWER_SLOT_PREFIX))
+        matches!(self, Self::Relayed { slot, .. } if slot.starts_with(&ANSWER_SLOT_PREFIX))
     }
 
     /// Encodes the post, and pads a quote request, a quote or a choice to its fixed size. It checks
@@ -105,7 +105,7 @@ impl Post {
             Self::Quote(quote) => (PostHead::Quote(quote.clone()), &[]),
             Self::Choice(envelope) => (PostHead::Choice(envelope.clone()), &[]),
             Self::Frame(bytes) => (PostHead::Frame, bytes),
-            Self::Kept { slot, sealed } => (PostHead::Kept { slot: *slot }, sealed),
+            Self::Relayed { slot, sealed } => (PostHead::Relayed { slot: *slot }, sealed),
         };
 
         let mut bytes = VERSION.to_le_bytes().to_vec();
@@ -137,8 +137,8 @@ impl Post {
 
         let post = match codec::decode_prefix(&mut tail)? {
             PostHead::Frame => return Ok(Self::Frame(tail.to_vec())),
-            PostHead::Kept { slot } => {
-                return Ok(Self::Kept {
+            PostHead::Relayed { slot } => {
+                return Ok(Self::Relayed {
                     slot,
                     sealed: tail.to_vec(),
                 });
@@ -193,7 +193,7 @@ impl Post {
             Self::QuoteRequest(_) => Some(QUOTE_REQUEST_BYTES),
             Self::Quote(_) => Some(QUOTE_BYTES),
             Self::Choice(_) => Some(CHOICE_BYTES),
-            Self::Offer(_) | Self::Withdrawal(_) | Self::Frame(_) | Self::Kept { .. } => None,
+            Self::Offer(_) | Self::Withdrawal(_) | Self::Frame(_) | Self::Relayed { .. } => None,
         }
     }
 }

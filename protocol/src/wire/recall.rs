@@ -57,7 +57,7 @@ impl RecallBinding {
     fn seal(&self, kind: &'static [u8], value: &impl Coded, rng: &mut dyn CryptoRng) -> Vec<u8> {
         seal(
             &self.key(),
-            Domain::KeptMessage,
+            Domain::RelayedMessage,
             &self.aad(kind),
             &value.encode(),
             Padding::Steps,
@@ -70,7 +70,7 @@ impl RecallBinding {
     fn open<T: Coded>(&self, kind: &'static [u8], sealed: &[u8]) -> Option<T> {
         let plain = open(
             &self.key(),
-            Domain::KeptMessage,
+            Domain::RelayedMessage,
             &self.aad(kind),
             sealed,
             Padding::Steps,

@@ -26,8 +26,8 @@ use allod_protocol::{
         dismissal::Dismissal,
         doubt::Doubt,
         extras::WithinLimits,
-        kept::KeptMessage,
         notice::Notice,
+        relayed::RelayedMessage,
         statement::OpenCase,
     },
 };
@@ -436,7 +436,7 @@ fn the_body_of_every_kind_keeps_to_its_vector() {
         .kinds
         .iter()
         .map(|spoken| spoken.kind)
-        .filter(|kind| ![Dismissal::KIND, KeptMessage::KIND].contains(kind))
+        .filter(|kind| ![Dismissal::KIND, RelayedMessage::KIND].contains(kind))
     {
         assert!(kinds.contains(&kind), "no vector of kind {kind}");
     }

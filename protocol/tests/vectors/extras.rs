@@ -121,7 +121,7 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
     let undelivered = UndeliveredGrant {
         grant: bytes16("grant").into(),
         is_taken_back: true,
-        is_kept: false,
+        is_relayed: false,
     };
     let terms = |languages: [&str; 2]| {
         let sentences = vec![

@@ -1,4 +1,4 @@
-//! Vectors for the mailboxes in invitations, codes and relationships, and for kept messages.
+//! Vectors for the mailboxes in invitations, codes and relationships, and for relayed messages.
 
 use allod_crypto::{
     Invitation, Role, SigningIdentity,
@@ -8,7 +8,7 @@ use allod_protocol::{
     model::{
         address::parse_multiaddr,
         id::{GrantId, LogId, RouteId},
-        limits::KEPT_SMALL_BYTES,
+        limits::RELAYED_SMALL_BYTES,
         pass::{Pass, PassId},
         relay::{MailboxSecret, RelayUrl},
     },
@@ -16,9 +16,9 @@ use allod_protocol::{
     peer::{mailboxes, pairing::invitation::parse_scanned, passes},
     wire::{
         body::{Acknowledged, Revoked},
-        kept::{KeptBinding, KeptMessage},
         post::Post,
         recall::{Recall, RecallBinding, RecallOutcome, RecallReceipt, RecalledGrant, Sweep},
+        relayed::{RelayedBinding, RelayedMessage},
         session::SyncMessage,
     },
 };
@@ -163,7 +163,7 @@ fn recalls() -> Value {
             .collect(),
         &lender,
     ));
-    assert!(longest.len() + 64 <= KEPT_SMALL_BYTES && open(&longest).unwrap().loans.len() > 500);
+    assert!(longest.len() + 64 <= RELAYED_SMALL_BYTES && open(&longest).unwrap().loans.len() > 500);
     let refused = [
         (
             "signed by somebody else",
@@ -219,7 +219,7 @@ fn recalls() -> Value {
     });
 
     let slot = bytes16("recall slot");
-    let post = Post::Kept {
+    let post = Post::Relayed {
         slot,
         sealed: seal(&recall),
     };
@@ -233,13 +233,13 @@ fn recalls() -> Value {
 }
 
 #[test]
-fn mailboxes_and_kept_messages_keep_to_their_vectors() {
+fn mailboxes_and_relayed_messages_keep_to_their_vectors() {
     let seed = mailboxes::derive_seed(&bytes32("signing"));
     let relay = RelayUrl::parse("market.example").unwrap();
     let secret = MailboxSecret::derive(&seed, &relay);
     let [writers_log, readers_log] =
         ["writer's log", "reader's log"].map(|name| LogId::from_bytes(bytes16(name)));
-    let binding = KeptBinding {
+    let binding = RelayedBinding {
         tag: bytes32("tag"),
         writer: Role::Inviter,
         writers_log,
@@ -251,14 +251,14 @@ fn mailboxes_and_kept_messages_keep_to_their_vectors() {
         hash: bytes32("newest"),
     };
 
-    let with = |count| KeptMessage {
+    let with = |count| RelayedMessage {
         at: at(1_795_000_000_000),
         sync: SyncMessage {
             have: vec![have; count],
             ..SyncMessage::empty()
         },
     };
-    let seal = |kept: &KeptMessage, forward, binding| {
+    let seal = |kept: &RelayedMessage, forward, binding| {
         kept.seal(
             &key(forward),
             &binding,
@@ -268,7 +268,7 @@ fn mailboxes_and_kept_messages_keep_to_their_vectors() {
     };
     let post = seal(&with(1), "forward", binding);
     assert_eq!(
-        KeptMessage::open(&post, &key("forward"), &binding),
+        RelayedMessage::open(&post, &key("forward"), &binding),
         Some(with(1))
     );
 
@@ -283,7 +283,7 @@ fn mailboxes_and_kept_messages_keep_to_their_vectors() {
             seal(
                 &with(1),
                 "forward",
-                KeptBinding {
+                RelayedBinding {
                     tag: bytes32("other tag"),
                     ..binding
                 },
@@ -294,7 +294,7 @@ fn mailboxes_and_kept_messages_keep_to_their_vectors() {
             seal(
                 &with(1),
                 "forward",
-                KeptBinding {
+                RelayedBinding {
                     writer: Role::Scanner,
                     ..binding
                 },
@@ -305,7 +305,7 @@ fn mailboxes_and_kept_messages_keep_to_their_vectors() {
             seal(
                 &with(1),
                 "forward",
-                KeptBinding {
+                RelayedBinding {
                     writers_log: another,
                     ..binding
                 },
@@ -316,7 +316,7 @@ fn mailboxes_and_kept_messages_keep_to_their_vectors() {
             seal(
                 &with(1),
                 "forward",
-                KeptBinding {
+                RelayedBinding {
                     readers_log: another,
                     ..binding
                 },
@@ -330,7 +330,7 @@ fn mailboxes_and_kept_messages_keep_to_their_vectors() {
 
     let refused = refused.map(|(name, post)| {
         assert_eq!(
-            KeptMessage::open(&post, &key("forward"), &binding),
+            RelayedMessage::open(&post, &key("forward"), &binding),
             None,
             "{name}"
         );
@@ -338,7 +338,7 @@ fn mailboxes_and_kept_messages_keep_to_their_vectors() {
     });
     check(
         "reach.json",
-        "A relationship's mailbox, invitations and a code with mailboxes, and a kept message of the inviter. In the texts, the \
+        "A relationship's mailbox, invitations and a code with mailboxes, and a relayed message of the inviter. In the texts, the \
          address is 192.168.1.2, TCP port 4001, and a mailbox's name is the id named like its relay. The seals draw the \
          dice `kept`. The recall and the passes are the inviter's. The recall's seals draw the dice `recall`, and \
          those of its receipt `receipt`. Each list `refused` is read with the keys, tag, logs, route and \

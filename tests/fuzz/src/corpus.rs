@@ -20,7 +20,7 @@ const TARGETS: &[(&str, Target)] = &[
     ("mailbox_frame", wire::mailbox_frame),
     ("hint", wire::hint),
     ("post", wire::post),
-    ("kept", wire::kept),
+    ("relayed", wire::relayed),
     ("gossip", gossip::gossip),
     ("stored", wire::stored),
     ("path", wire::path),

@@ -46,14 +46,14 @@ impl<'a> Script<'a> {
 struct Play {
     world: World,
     person: NodeId,
-    vendor: NodeId,
+    company: NodeId,
     /// The active grant.
     grant: Option<String>,
     /// A grant may exist unacknowledged, since the node stopped before it answered.
     unsure: bool,
     /// How often the city changed.
     changes: u32,
-    /// The last city that the vendor may know: none while it may know all.
+    /// The last city that the company may know: none while it may know all.
     last: Option<u32>,
 }
 
@@ -64,23 +64,23 @@ impl Play {
             /// most inputs.
             static PAIRED: (World, NodeId, NodeId) = {
                 let mut world = World::seeded(7);
-                let (person, vendor) = world.paired("alice", "shop");
+                let (person, company) = world.paired("alice", "shop");
                 world.set(person, KEPT, "KEPT");
                 world.set(person, LENT, "city 0");
                 world.settle();
-                (world.stopped_copy(), person, vendor)
+                (world.stopped_copy(), person, company)
             };
         }
 
-        let (mut world, person, vendor) =
-            PAIRED.with(|(world, person, vendor)| (world.stopped_copy(), *person, *vendor));
+        let (mut world, person, company) =
+            PAIRED.with(|(world, person, company)| (world.stopped_copy(), *person, *company));
         world.wiretap = Some(Vec::new());
         world.start(person);
-        world.start(vendor);
+        world.start(company);
         Self {
             world,
             person,
-            vendor,
+            company,
             grant: None,
             unsure: false,
             changes: 0,
@@ -105,7 +105,7 @@ impl Play {
 
         let command = self
             .world
-            .grant_command(self.person, self.vendor, &[LENT], &terms);
+            .grant_command(self.person, self.company, &[LENT], &terms);
         self.last = None;
         match self.world.command(self.person, command) {
             CommandResult::Answer(Ok((view, _))) => self.grant = Some(view.grant),
@@ -115,7 +115,7 @@ impl Play {
     }
 
     fn take_back(&mut self, what: u8) {
-        let peer = self.world.name(self.vendor).to_owned();
+        let peer = self.world.name(self.company).to_owned();
         let all = command::RevokePeer {
             peer,
             selectors: vec![LENT.parse().expect("a selector")],
@@ -140,7 +140,7 @@ impl Play {
     fn read(&mut self) {
         for path in [LENT, KEPT] {
             let command = self.world.get_command(self.person, path);
-            let CommandResult::Answer(Ok((fields, _))) = self.world.command(self.vendor, command)
+            let CommandResult::Answer(Ok((fields, _))) = self.world.command(self.company, command)
             else {
                 continue;
             };
@@ -177,7 +177,7 @@ impl Play {
         let node = if what & 0x80 == 0 {
             self.person
         } else {
-            self.vendor
+            self.company
         };
         match what & 0x0f {
             0 => self.lend(what),
@@ -201,7 +201,7 @@ impl Play {
                 self.world.crash(node);
                 self.world.start(node);
             }
-            6 => self.world.cut(self.person, self.vendor),
+            6 => self.world.cut(self.person, self.company),
             7 if what & 0x10 != 0 => self.verify(node),
             7 => self.world.heal(),
             8 => self
@@ -243,9 +243,10 @@ impl Play {
         {
             self.world.start(self.person);
         }
-        if self.world.nodes[self.vendor.0].engine.is_none() && !self.world.starts_later(self.vendor)
+        if self.world.nodes[self.company.0].engine.is_none()
+            && !self.world.starts_later(self.company)
         {
-            self.world.start(self.vendor);
+            self.world.start(self.company);
         }
     }
 
@@ -275,7 +276,7 @@ pub fn engines(bytes: &[u8]) {
     play.world.settle();
     play.read();
     play.verify(play.person);
-    play.verify(play.vendor);
+    play.verify(play.company);
     let fault = play
         .world
         .stops

@@ -30,11 +30,11 @@ use allod_protocol::{
         frame::Frame,
         header::{Header, SignedHead, WireEntry},
         hint,
-        kept::{KeptBinding, KeptMessage},
         pair::{PairAnswer, PairRequest},
         post::Post,
         preview::SignedPreview,
         recall::{Recall, RecallBinding, RecallReceipt},
+        relayed::{RelayedBinding, RelayedMessage},
         session::{Resumption, SessionAnswer, SessionRequest, SyncMessage},
     },
 };
@@ -207,10 +207,10 @@ pub fn hint(bytes: &[u8]) {
     }
 }
 
-/// A kept message, a recall or its receipt: its plaintext, and a post that anybody may have put
+/// A relayed message, a recall or its receipt: its plaintext, and a post that anybody may have put
 /// into a mailbox.
-pub fn kept(bytes: &[u8]) {
-    coded::<KeptMessage>(bytes);
+pub fn relayed(bytes: &[u8]) {
+    coded::<RelayedMessage>(bytes);
     coded::<Recall>(bytes);
     coded::<RecallReceipt>(bytes);
     let restore_psk = allod_crypto::SecretKey::from_bytes([3; 32]);
@@ -226,14 +226,14 @@ pub fn kept(bytes: &[u8]) {
     );
 
     let log = LogId::from_bytes([2; 16]);
-    let binding = KeptBinding {
+    let binding = RelayedBinding {
         tag: [1; 32],
         writer: allod_crypto::Role::Inviter,
         writers_log: log,
         readers_log: log,
     };
     assert!(
-        KeptMessage::open(
+        RelayedMessage::open(
             bytes,
             &allod_crypto::SecretKey::from_bytes([3; 32]),
             &binding

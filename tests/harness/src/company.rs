@@ -73,7 +73,7 @@ impl<'world> Company<'world> {
     /// Shard 0 of a new company with this name. It runs.
     #[must_use]
     pub fn start_first_shard(&self, name: &str) -> Member {
-        self.migrate_in(self.world.home(name, "vendor")).started()
+        self.migrate_in(self.world.home(name, "company")).started()
     }
 
     /// Moves the rows of a stopped node in, as shard 0. It does not run yet.

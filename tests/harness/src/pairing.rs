@@ -42,7 +42,7 @@ pub fn pair(inviter: &Node, scanner: &Node) -> Paired {
     let peer = |side: &Value| side["peer"].as_str().expect("a name").to_owned();
     for (node, name) in [(inviter, peer(&shown)), (scanner, peer(&accepted))] {
         if std::fs::read_to_string(node.home.join("config.toml"))
-            .is_ok_and(|text| text.contains("kind = \"vendor\""))
+            .is_ok_and(|text| text.contains("kind = \"company\""))
         {
             super::Outcome::from_command(
                 &mut node.command(&["peers", "rename", &name, &name]),

@@ -96,7 +96,7 @@ impl World {
 
     /// A company's node that runs.
     pub fn company(&self, name: &str) -> Node {
-        self.home(name, "vendor").started()
+        self.home(name, "company").started()
     }
 
     /// A home without a passphrase, in which no node runs yet.

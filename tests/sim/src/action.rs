@@ -1,4 +1,4 @@
-//! The random actions of people and vendors in a run, whose results update the model.
+//! The random actions of people and companies in a run, whose results update the model.
 
 mod address_change;
 mod announcements;
@@ -411,26 +411,26 @@ impl Actors<'_> {
 
     /// A company says whom some of its records are about.
     pub fn assign_subjects(&mut self) {
-        let vendors = self
+        let companies = self
             .world
             .nodes
             .iter()
             .filter(|node| node.engine.is_some() && node.kind == NodeKind::Company);
-        let vendors: Vec<NodeId> = vendors.map(|node| node.id).collect();
-        let Some(vendor) = self.rng.pick(&vendors).copied() else {
+        let companies: Vec<NodeId> = companies.map(|node| node.id).collect();
+        let Some(company) = self.rng.pick(&companies).copied() else {
             return;
         };
 
         let present = self
             .model
-            .present(vendor)
+            .present(company)
             .filter(|(_, present)| present.is_some());
         let there: BTreeSet<RecordPath> = present.map(|(path, _)| path.record.clone()).collect();
         let there: Vec<RecordPath> = there.into_iter().collect();
         let records: BTreeSet<RecordPath> = (0..self.rng.between(1, 12))
             .filter_map(|_| self.rng.pick(&there).cloned())
             .collect();
-        let peer = self.peer(vendor).map(|(_, petname)| petname);
+        let peer = self.peer(company).map(|(_, petname)| petname);
         let whom = match (self.rng.below(8), peer) {
             (0, _) => NOBODY.to_owned(),
             (1, _) | (_, None) => EVERYBODY.to_owned(),
@@ -440,17 +440,17 @@ impl Actors<'_> {
         self.say(|world| {
             format!(
                 "{} says that {} records are about {whom}",
-                world.name(vendor),
+                world.name(company),
                 records.len()
             )
         });
         let about = records
             .iter()
-            .map(|record| (record.clone(), self.world.id_of(vendor, &whom)))
+            .map(|record| (record.clone(), self.world.id_of(company, &whom)))
             .collect();
 
         let done = self.command(
-            vendor,
+            company,
             command::Set {
                 items: Vec::new(),
                 about,
@@ -459,7 +459,7 @@ impl Actors<'_> {
         for record in &records {
             self.model
                 .abouts
-                .observe(self.world, vendor, record, done.span);
+                .observe(self.world, company, record, done.span);
         }
     }
 
@@ -705,8 +705,8 @@ impl Actors<'_> {
         self.took_back(owner, &done);
     }
 
-    fn ask(&mut self, vendor: NodeId) {
-        let Some((peer, petname)) = self.peer(vendor) else {
+    fn ask(&mut self, company: NodeId) {
+        let Some((peer, petname)) = self.peer(company) else {
             return;
         };
 
@@ -714,7 +714,7 @@ impl Actors<'_> {
         self.say(|world| {
             format!(
                 "{} asks {} for {}",
-                world.name(vendor),
+                world.name(company),
                 world.name(peer),
                 named(&selectors)
             )
@@ -730,7 +730,7 @@ impl Actors<'_> {
         };
 
         self.command(
-            vendor,
+            company,
             command::Ask {
                 lending,
                 optional: Vec::new(),

@@ -24,7 +24,7 @@ impl World {
     /// Describes each missing or stray index row in a node's home.
     #[must_use]
     pub fn find_index_errors(&self, id: NodeId) -> Vec<String> {
-        let is_vendor = self.nodes[id.0].kind == NodeKind::Company;
+        let is_company = self.nodes[id.0].kind == NodeKind::Company;
         self.inspect(id, |tx| {
             let grants = intact(Grant::load_all(tx));
             let mut stray = keys_of_what_is_over(tx, &grants);
@@ -35,8 +35,8 @@ impl World {
             stray.extend(among(tx));
             for relationship in intact(Relationship::load_all(tx)) {
                 stray.extend(on_their_way(tx, &relationship, &grants));
-                if is_vendor {
-                    stray.extend(untold(tx, &relationship));
+                if is_company {
+                    stray.extend(undelivered(tx, &relationship));
                 }
             }
             stray
@@ -197,9 +197,9 @@ fn on_their_way(tx: &Tx<'_>, relationship: &Relationship, grants: &[Grant]) -> O
     ))
 }
 
-/// Checks that a vendor with an undelivered revocation has stored that it must dial the peer, until
-/// the peer has all of its log.
-fn untold(tx: &Tx<'_>, relationship: &Relationship) -> Option<String> {
+/// Checks that a company with an undelivered revocation has stored that it must dial the peer,
+/// until the peer has all of its log.
+fn undelivered(tx: &Tx<'_>, relationship: &Relationship) -> Option<String> {
     // After a restore, the two statements decide which grants continue, and no entry revokes by
     // itself.
     let began_anew = intact(incarnation::all_logs(tx, relationship)).len() > 2;

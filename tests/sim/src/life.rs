@@ -1,5 +1,5 @@
-//! One random run, in which people and vendors act for a day or for weeks under the faults of their
-//! seed.
+//! One random run, in which people and companies act for a day or for weeks under the faults of
+//! their seed.
 //!
 //! The invariants hold throughout. At the end all faults stop, and more is checked: both sides of
 //! each pair agree, lent values are current, revoked ones are confirmed as deleted, and the nodes
@@ -94,7 +94,7 @@ impl Life {
 
         let most = if seed % 50 == 49 { 10 } else { 3 };
         let persons = rng.between(1, most);
-        let vendors = rng.between(1, most);
+        let companies = rng.between(1, most);
         let mut relay_rng = TestRng::stream(seed, "markets");
         let mut reach = |usual, number| {
             relay_faults_for_seed(seed).map_or(usual, |_| relays::reach(&mut relay_rng, number))
@@ -111,9 +111,9 @@ impl Life {
             world.node(&format!("person {number}"), NodeKind::Person, reach);
         }
 
-        for number in 0..vendors {
+        for number in 0..companies {
             world.node(
-                &format!("vendor {number}"),
+                &format!("company {number}"),
                 NodeKind::Company,
                 reach(Reach::Anyone, number),
             );
@@ -202,7 +202,7 @@ impl Life {
             .sum();
         events.insert("keys changed", changed);
         events.insert(
-            "kept messages posted",
+            "relayed messages posted",
             self.world.relays.posted.len() as u64,
         );
         events
@@ -219,7 +219,7 @@ impl Life {
         }
     }
 
-    /// Pairs people with most vendors before the faults begin.
+    /// Pairs people with most companies before the faults begin.
     fn meet(&mut self) {
         let of_kind = |world: &World, kind| -> Vec<NodeId> {
             world
@@ -231,9 +231,9 @@ impl Life {
         };
 
         for person in of_kind(&self.world, NodeKind::Person) {
-            for vendor in of_kind(&self.world, NodeKind::Company) {
+            for company in of_kind(&self.world, NodeKind::Company) {
                 if self.rng.below(3) > 0 {
-                    self.actors().pair(person, vendor);
+                    self.actors().pair(person, company);
                 }
             }
         }
@@ -533,7 +533,7 @@ impl Life {
         for restored in self.restores.keys() {
             self.world.announce_restore(*restored);
         }
-        self.have_vendors_meet();
+        self.have_companies_meet();
         // Heads signed in the future are accepted only when their time has come.
         self.world
             .run_for(Duration::from_millis(self.wrong_by_ms) + Duration::from_secs(2_700));
@@ -585,15 +585,15 @@ impl Life {
         }
     }
 
-    /// Makes vendors sync with each other, since neither dials without a reason. They stay
+    /// Makes companies sync with each other, since neither dials without a reason. They stay
     /// connected afterwards.
-    fn have_vendors_meet(&mut self) {
-        let is_vendor = |world: &World, id: NodeId| world.nodes[id.0].kind == NodeKind::Company;
+    fn have_companies_meet(&mut self) {
+        let is_company = |world: &World, id: NodeId| world.nodes[id.0].kind == NodeKind::Company;
         for id in self.ids() {
             for known in self.world.known_peers(id) {
                 let other = self.world.named(&known.calls_itself);
-                if is_vendor(&self.world, id)
-                    && other.is_some_and(|other| is_vendor(&self.world, other))
+                if is_company(&self.world, id)
+                    && other.is_some_and(|other| is_company(&self.world, other))
                 {
                     self.world.command(
                         id,
@@ -681,8 +681,8 @@ impl Life {
     /// Whether one of two nodes can be dialled where the other believes it to be. If both moved
     /// before one could tell, they have lost each other until somebody tells one of them.
     fn find_each_other(&self, ((one, other), tag): Both<'_>) -> bool {
-        // A vendor calls when it has news or has moved. One that can't be dialled does not know who
-        // looks for it.
+        // A company calls when it has news or has moved. One that can't be dialled does not know
+        // who looks for it.
         let calls = |node: NodeId| {
             let node = &self.world.nodes[node.0];
             node.kind == NodeKind::Person || matches!(node.reach, Reach::Anyone | Reach::Public)
@@ -700,7 +700,7 @@ impl Life {
     }
 
     /// Whether a restored node is rightly still waiting for its peer. It has only an outdated
-    /// address, and the peer has closed the relationship or is a vendor with nothing to send.
+    /// address, and the peer has closed the relationship or is a company with nothing to send.
     fn wait_for_each_other(&self, ((one, other), tag): Both<'_>) -> bool {
         let mut waits = false;
         for (back, away) in [(one, other), (other, one)] {

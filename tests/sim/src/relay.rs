@@ -60,7 +60,7 @@ impl RelayFaults {
     };
 }
 
-/// A kept message that a node gave to a relay.
+/// A relayed message that a node gave to a relay.
 #[derive(Clone, Debug)]
 pub struct Posted {
     pub from: NodeId,

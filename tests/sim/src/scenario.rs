@@ -81,17 +81,17 @@ impl World {
         );
     }
 
-    /// A vendor.
+    /// A company.
     pub fn company(&mut self, name: &str) -> NodeId {
         self.node(name, NodeKind::Company, Reach::Anyone)
     }
 
-    /// A person and a vendor who are paired and call each other by their names.
-    pub fn paired(&mut self, person: &str, vendor: &str) -> (NodeId, NodeId) {
+    /// A person and a company who are paired and call each other by their names.
+    pub fn paired(&mut self, person: &str, company: &str) -> (NodeId, NodeId) {
         let person = self.person(person);
-        let vendor = self.company(vendor);
-        self.pair(person, vendor);
-        (person, vendor)
+        let company = self.company(company);
+        self.pair(person, company);
+        (person, company)
     }
 
     /// What came of a command that must be answered, with who has received what it wrote.
@@ -287,32 +287,33 @@ impl World {
     pub fn grant<const N: usize>(
         &mut self,
         owner: NodeId,
-        vendor: NodeId,
+        company: NodeId,
         selectors: [&str; N],
     ) -> String {
-        self.grant_on(owner, vendor, selectors, GrantOptions::default())
+        self.grant_on(owner, company, selectors, GrantOptions::default())
     }
 
     /// Lends on terms.
     pub fn grant_on<const N: usize>(
         &mut self,
         owner: NodeId,
-        vendor: NodeId,
+        company: NodeId,
         selectors: [&str; N],
         terms: GrantOptions,
     ) -> String {
-        self.grant_with_view(owner, vendor, &selectors, terms).grant
+        self.grant_with_view(owner, company, &selectors, terms)
+            .grant
     }
 
     /// Lends on terms, and returns all that the command answers.
     pub fn grant_with_view(
         &mut self,
         owner: NodeId,
-        vendor: NodeId,
+        company: NodeId,
         selectors: &[&str],
         terms: GrantOptions,
     ) -> GrantedView {
-        let command = self.grant_command(owner, vendor, selectors, &terms);
+        let command = self.grant_command(owner, company, selectors, &terms);
         self.run_ok(owner, command)
     }
 
@@ -321,11 +322,11 @@ impl World {
     pub fn grant_command(
         &self,
         owner: NodeId,
-        vendor: NodeId,
+        company: NodeId,
         selectors: &[&str],
         terms: &GrantOptions,
     ) -> command::Grant {
-        let lending = self.lending(owner, vendor, selectors, terms.mode, terms.until);
+        let lending = self.lending(owner, company, selectors, terms.mode, terms.until);
         command::Grant {
             lending,
             lease: terms.lease,
@@ -336,13 +337,13 @@ impl World {
     fn lending(
         &self,
         owner: NodeId,
-        vendor: NodeId,
+        company: NodeId,
         selectors: &[&str],
         mode: Mode,
         until: Option<Duration>,
     ) -> Lending {
         Lending {
-            peer: self.name_at(owner, vendor),
+            peer: self.name_at(owner, company),
             selectors: selectors
                 .iter()
                 .map(|selector| selector.parse().expect("a selector"))
@@ -394,14 +395,14 @@ impl World {
     pub fn revoke_fields(
         &mut self,
         owner: NodeId,
-        vendor: NodeId,
+        company: NodeId,
         selectors: &[&str],
     ) -> RevokedView {
         let selectors = selectors
             .iter()
             .map(|selector| selector.parse().expect("a selector"))
             .collect();
-        let peer = self.name(vendor).to_owned();
+        let peer = self.name(company).to_owned();
         self.run_ok(owner, command::RevokePeer { peer, selectors })
     }
 
@@ -537,12 +538,12 @@ impl World {
     /// Asks another for fields. Returns the ask's id.
     pub fn ask(
         &mut self,
-        vendor: NodeId,
+        company: NodeId,
         person: NodeId,
         required: &[&str],
         optional: &[&str],
     ) -> String {
-        let lending = self.lending(vendor, person, required, Mode::Follow, None);
+        let lending = self.lending(company, person, required, Mode::Follow, None);
         let optional = optional
             .iter()
             .map(|selector| selector.parse().expect("a selector"))
@@ -553,7 +554,7 @@ impl World {
             reason: Some("to deliver order 7".to_owned()),
             benefit: None,
         };
-        self.run_ok(vendor, command)
+        self.run_ok(company, command)
     }
 
     /// Lends what was asked for: all of it, or only some.

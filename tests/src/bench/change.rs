@@ -1,8 +1,8 @@
-//! W2: the time from a person's change of a field until the vendor's node has it durably.
+//! W2: the time from a person's change of a field until the company's node has it durably.
 //!
 //! Floor: commit one row, send it over the same connection, commit it on the other side. Figure:
-//! `set` as an event, until the vendor's commit that holds the cell has returned. Each node has its
-//! own thread and store, on one disk and with a loopback TCP connection.
+//! `set` as an event, until the company's commit that holds the cell has returned. Each node has
+//! its own thread and store, on one disk and with a loopback TCP connection.
 //!
 //! The ratio has no goal, since it mostly tells how quick the disk is. The test `sizes` holds the
 //! commits and rows of a change instead.
@@ -30,7 +30,7 @@ use super::{
 const ITERATIONS: usize = 150;
 /// What changes: a text of so many bytes.
 const VALUE_BYTES: usize = 20;
-/// The floor's row: about what the vendor keeps of a change. Bytes.
+/// The floor's row: about what the company keeps of a change. Bytes.
 const FLOOR_BYTES: usize = 400;
 
 /// Measures and prints.
@@ -41,7 +41,7 @@ pub fn run() {
     }
 }
 
-/// A person who lends one field, and the vendor that follows it.
+/// A person who lends one field, and the company that follows it.
 pub fn lent() -> Pair {
     let mut pair = fixtures::with_records(1_000, VALUE_BYTES);
     let selector = Selector::Field(path(FIELD));
@@ -71,7 +71,7 @@ pub fn measure(prepared: &Pair, engine: EngineName) -> Comparison {
     let moved = |who: &str, node: &super::node::Node| node.moved_to(engine, &dir.at(who));
     let (mut near, far) = tcp_pair::connect(
         moved("person", &prepared.person),
-        moved("vendor", &prepared.vendor),
+        moved("company", &prepared.company),
     );
     let mut series = Series::default();
     let mut told = Vec::new();
@@ -96,14 +96,14 @@ pub fn measure(prepared: &Pair, engine: EngineName) -> Comparison {
         };
         assert!(
             told.iter().all(|told| told.state == Delivery::Delivered),
-            "the vendor has it"
+            "the company has it"
         );
         series.push(floor, figure, 1);
     }
 
-    let mut vendor = far.stop(&mut near);
+    let mut company = far.stop(&mut near);
     let paths = vec![Path::Field(path(FIELD))];
-    let fields = vendor.ask(command::Get::new(paths, Some(fixtures::owner())));
+    let fields = company.ask(command::Get::new(paths, Some(fixtures::owner())));
     assert_eq!(
         fields[0].value,
         Value::text(fixtures::text(ITERATIONS - 1, VALUE_BYTES)),
@@ -111,7 +111,7 @@ pub fn measure(prepared: &Pair, engine: EngineName) -> Comparison {
     );
 
     print(
-        "W2 set until the vendor has it",
+        "W2 set until the company has it",
         engine.as_str(),
         &series,
         format_args!(""),

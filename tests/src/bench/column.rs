@@ -1,8 +1,8 @@
-//! W8: lending a column of 10,000 rows, until the vendor holds all of it durably.
+//! W8: lending a column of 10,000 rows, until the company holds all of it durably.
 //!
 //! Floor: 10,000 seals and 10,000 opens on one core, and as many rows of a cell's size put into
 //! both stores in as many commits as the figure takes, one after the other. Figure: `grant` as an
-//! event, until the vendor's commit with the last cells has returned.
+//! event, until the company's commit with the last cells has returned.
 
 use std::time::{Duration, Instant};
 
@@ -47,13 +47,13 @@ fn measure(prepared: &super::memory_pair::Pair, engine: EngineName) {
     let moved = |who: &str, node: &Node| node.moved_to(engine, &dir.at(who));
     let (mut near, far) = tcp_pair::connect(
         moved("person", &prepared.person),
-        moved("vendor", &prepared.vendor),
+        moved("company", &prepared.company),
     );
     let open_store = |name: &str| {
         allod_store::open(engine, &dir.at(name), allod_store::IfMissing::Create)
             .expect("an empty directory takes a new store")
     };
-    let mut floors = [open_store("floor-person"), open_store("floor-vendor")];
+    let mut floors = [open_store("floor-person"), open_store("floor-company")];
     let mut series = Series::default();
 
     for number in 0..ITERATIONS {
@@ -67,7 +67,7 @@ fn measure(prepared: &super::memory_pair::Pair, engine: EngineName) {
         ))
         .expect("it is lent");
 
-        // The answer may come before the last entry arrives, so the vendor's commits decide.
+        // The answer may come before the last entry arrives, so the company's commits decide.
         let mut held = 0;
         let mut figure = Duration::ZERO;
         while held < ROWS {
@@ -82,8 +82,8 @@ fn measure(prepared: &super::memory_pair::Pair, engine: EngineName) {
         series.push(floor, figure, 1);
     }
 
-    let mut vendor = far.stop(&mut near);
-    check(&mut vendor);
+    let mut company = far.stop(&mut near);
+    check(&mut company);
     let reached = verdict(&[(series.figure().median, 0.5)]);
     print(
         "W8 lend 10,000 rows until held",
@@ -93,7 +93,7 @@ fn measure(prepared: &super::memory_pair::Pair, engine: EngineName) {
     );
 }
 
-fn check(vendor: &mut Node) {
+fn check(company: &mut Node) {
     let selector: Selector = column(fixtures::COLUMN);
     let page = allod_protocol::step::command::Page {
         limit: ROWS + 1,
@@ -105,13 +105,13 @@ fn check(vendor: &mut Node) {
         from: Some(fixtures::owner()),
         page,
     };
-    let listed = vendor.ask(command);
-    assert_eq!(listed.items.len(), ROWS, "the vendor holds the column");
+    let listed = company.ask(command);
+    assert_eq!(listed.items.len(), ROWS, "the company holds the column");
 
     let path: Path = format!("{}/amount", listed.items[0].id)
         .parse()
         .expect("what is listed is a path");
-    vendor.ask(command::Get::new(vec![path], Some(fixtures::owner())));
+    company.ask(command::Get::new(vec![path], Some(fixtures::owner())));
 }
 
 fn floor(stores: &mut [Box<dyn Store>; 2], number: usize) -> Duration {

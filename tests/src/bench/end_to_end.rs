@@ -61,9 +61,9 @@ pub(super) fn binary() -> Option<PathBuf> {
 fn measure(engine: &str, binary: &Path) {
     let dir = Dir::new();
     let mut person = Node::made(binary, &dir.at("alice"), "alice", engine);
-    let mut vendor = Node::made(binary, &dir.at("shop"), "shop", engine);
+    let mut company = Node::made(binary, &dir.at("shop"), "shop", engine);
     person.must_start();
-    vendor.must_start();
+    company.must_start();
     for page in 0..FIELDS / 100 {
         let item = |number| {
             json!({ "path": format!("note/n{number}/text"), "type": "text",
@@ -75,23 +75,23 @@ fn measure(engine: &str, binary: &Path) {
             .post("/v1/set", &json!({ "items": items }))
             .expect("fields are set");
     }
-    let pair = pairing::pair(&vendor, &person).expect("they pair");
+    let pair = pairing::pair(&company, &person).expect("they pair");
     let selectors: Vec<String> = (0..FIELDS)
         .map(|number| format!("note/n{number}/text"))
         .collect();
     lend(&person, &pair.acceptors, &selectors);
 
-    read(engine, &vendor, &pair.inviters);
+    read(engine, &company, &pair.inviters);
     change(engine, &person);
-    revoke(engine, &person, &pair.acceptors, "with the vendor there");
+    revoke(engine, &person, &pair.acceptors, "with the company there");
     columns(engine, &person, &pair.acceptors);
-    vendor.stop().expect("it stops in order");
-    revoke(engine, &person, &pair.acceptors, "with the vendor gone");
-    drop((person, vendor));
+    company.stop().expect("it stops in order");
+    revoke(engine, &person, &pair.acceptors, "with the company gone");
+    drop((person, company));
     rest(engine, binary);
 }
 
-/// Lends, and waits until the vendor has all of it.
+/// Lends, and waits until the company has all of it.
 pub(super) fn lend(person: &Node, peer: &str, selectors: &[String]) -> String {
     let body = json!({ "peer": peer, "selectors": selectors, "purpose": "DeliveryOfGoods" });
     let granted = person.api().post("/v1/grants", &body).expect("it is lent");
@@ -116,8 +116,8 @@ fn settled(person: &Node, peer: &str) {
     }
 }
 
-fn read(engine: &str, vendor: &Node, owner: &str) {
-    let mut open = Open::to(vendor);
+fn read(engine: &str, company: &Node, owner: &str) {
+    let mut open = Open::to(company);
     let mut echo = Echo::start(open.get(&target(0, owner)).1);
     let mut series = Series::default();
     for number in 0..READS {
@@ -153,13 +153,13 @@ fn change(engine: &str, person: &Node) {
         let start = Instant::now();
         let written = api.post("/v1/set", &items).expect("it is set");
         let took = start.elapsed().as_secs_f64();
-        assert_eq!(written["told"][0]["state"], "delivered", "the vendor has it: {written}");
+        assert_eq!(written["deliveries"][0]["state"], "delivered", "the company has it: {written}");
         took
     });
     let spread = Spread::of(times.collect::<Vec<_>>());
 
     print_alone(
-        "W2 set, answered when the vendor has it",
+        "W2 set, answered when the company has it",
         engine,
         spread,
         format_args!(""),
@@ -239,10 +239,10 @@ pub fn rest(engine: &str, binary: &Path) -> Comparison {
     }
 
     for name in (0..PEERS).map(|number| format!("shop{number}")) {
-        let mut vendor = Node::made(binary, &dir.at(&name), &name, engine);
-        vendor.must_start();
-        pairing::pair(&vendor, &person).expect("they pair");
-        vendor.stop().expect("it stops in order");
+        let mut company = Node::made(binary, &dir.at(&name), &name, engine);
+        company.must_start();
+        pairing::pair(&company, &person).expect("they pair");
+        company.stop().expect("it stops in order");
     }
 
     person.stop().expect("it stops in order");

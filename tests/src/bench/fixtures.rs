@@ -1,4 +1,4 @@
-//! The records, vendors and grants that workloads start from, built in memory and not timed.
+//! The records, companies and grants that workloads start from, built in memory and not timed.
 
 use std::{fmt::Write, time::Duration};
 
@@ -147,7 +147,7 @@ pub fn import(items: Vec<ImportItem>) -> command::Import {
     command::Import::new(items, "import")
 }
 
-/// A person with so many records of one field, and a vendor that met her.
+/// A person with so many records of one field, and a company that met her.
 pub fn with_records(records: usize, value_bytes: usize) -> Pair {
     let mut pair = Pair::in_memory();
     for page in pages(records, 1, value_bytes) {
@@ -161,7 +161,7 @@ pub fn with_records(records: usize, value_bytes: usize) -> Pair {
 /// The column of all records' amounts.
 pub const COLUMN: &str = "transaction/*/amount";
 
-/// The vendor holds the whole column.
+/// The company holds the whole column.
 pub fn lend_column(pair: &mut Pair) {
     pair.command(
         Who::Person,
@@ -170,7 +170,7 @@ pub fn lend_column(pair: &mut Pair) {
     .expect("it is lent");
 }
 
-/// What the vendor calls the person.
+/// What the company calls the person.
 pub fn owner() -> String {
     customer(0)
 }

@@ -12,7 +12,7 @@ use allod_store::EngineName;
 use super::{
     ENGINES, fixtures,
     measure::{Series, line, print, verdict},
-    node::{Dir, Kept, Node},
+    node::{Dir, Node, Storage},
 };
 
 const RECORDS: usize = 10_000;
@@ -31,7 +31,7 @@ fn measure(engine: EngineName) {
     let mut node = Node::create(
         "alice",
         NodeKind::Person,
-        Kept::OnDisk(engine),
+        Storage::OnDisk(engine),
         &dir.at("home"),
     );
     let mut raw = allod_store::open(engine, &dir.at("raw"), allod_store::IfMissing::Create)

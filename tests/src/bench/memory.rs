@@ -2,7 +2,7 @@
 //!
 //! A process of its own opens a store with 1,000 records and 10 relationships, does what is due
 //! until it would sleep, and reads its own resident size. Then the same with 100,000 more
-//! relationships that nobody is connected for, on a vendor's node. Network and control API are not
+//! relationships that nobody is connected for, on a company's node. Network and control API are not
 //! in it.
 
 use std::{path::Path, process::Command as Process, time::Duration};
@@ -17,7 +17,7 @@ use allod_store::EngineName;
 use super::{
     ENGINES, fixtures, machine,
     measure::{line, verdict},
-    node::{Dir, Kept, Node},
+    node::{Dir, Node, Storage},
 };
 
 /// The first argument of the child.
@@ -57,7 +57,7 @@ pub fn run() {
 pub fn measure(engine: EngineName, relationships: usize) -> f64 {
     let dir = Dir::new();
     let home = dir.at("home");
-    let mut node = Node::create("shop", NodeKind::Company, Kept::OnDisk(engine), &home);
+    let mut node = Node::create("shop", NodeKind::Company, Storage::OnDisk(engine), &home);
     for page in fixtures::pages(RECORDS, 1, 100) {
         node.ask(fixtures::import(page));
     }

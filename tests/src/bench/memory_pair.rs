@@ -1,7 +1,7 @@
 //! Two nodes connected in memory on one thread, for preparing workloads.
 //!
-//! A person and a vendor pair through the usual commands. The vendor listens, and the person dials.
-//! [`Pair::settle`] carries messages until both are idle.
+//! A person and a company pair through the usual commands. The company listens, and the person
+//! dials. [`Pair::settle`] carries messages until both are idle.
 
 use std::{
     collections::VecDeque,
@@ -25,7 +25,7 @@ use allod_protocol::{
     },
 };
 
-use super::node::{Kept, Node};
+use super::node::{Node, Storage};
 
 /// Which of the two.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,12 +50,12 @@ pub struct Wire {
     pub size_bytes: usize,
 }
 
-/// A person's node and a vendor's.
+/// A person's node and a company's.
 pub struct Pair {
     pub person: Node,
-    pub vendor: Node,
-    /// How long the vendor's steps and their commits have taken while messages were carried.
-    pub vendor_busy: Duration,
+    pub company: Node,
+    /// How long the company's steps and their commits have taken while messages were carried.
+    pub company_busy: Duration,
     links: u64,
     /// The exchanges that wait for an answer, each with its sender and outbound id.
     exchanges: Vec<(Exchange, Who, OutboundId)>,
@@ -64,12 +64,12 @@ pub struct Pair {
     wire: Wire,
 }
 
-/// What a person calls the n-th vendor.
+/// What a person calls the n-th company.
 pub fn petname(n: usize) -> String {
     format!("shop{n}")
 }
 
-/// What a vendor calls the n-th person.
+/// What a company calls the n-th person.
 pub fn customer(n: usize) -> String {
     format!("alice-{n}")
 }
@@ -122,17 +122,17 @@ impl Pair {
     /// Two new nodes in memory that have not met.
     pub fn in_memory() -> Pair {
         let nowhere = std::path::Path::new("");
-        let person = Node::create("alice", NodeKind::Person, Kept::InMemory, nowhere);
-        let vendor = Node::create("shop", NodeKind::Company, Kept::InMemory, nowhere);
-        Pair::of(person, vendor)
+        let person = Node::create("alice", NodeKind::Person, Storage::InMemory, nowhere);
+        let company = Node::create("shop", NodeKind::Company, Storage::InMemory, nowhere);
+        Pair::of(person, company)
     }
 
     /// Two nodes, whatever they know of each other. Nothing connects them yet.
-    pub fn of(person: Node, vendor: Node) -> Pair {
+    pub fn of(person: Node, company: Node) -> Pair {
         let mut pair = Pair {
             person,
-            vendor,
-            vendor_busy: Duration::ZERO,
+            company,
+            company_busy: Duration::ZERO,
             links: 0,
             exchanges: Vec::new(),
             next_exchange: 0,
@@ -154,7 +154,10 @@ impl Pair {
 
     /// Returns a new pair of the nodes that `moved` makes from these two.
     pub fn moved(&self, mut moved: impl FnMut(&Node, &str) -> Node) -> Pair {
-        Pair::of(moved(&self.person, "person"), moved(&self.vendor, "vendor"))
+        Pair::of(
+            moved(&self.person, "person"),
+            moved(&self.company, "company"),
+        )
     }
 
     /// Pairs them once more, which creates a new relationship with the n-th names.
@@ -162,10 +165,10 @@ impl Pair {
         // A node accepts only so many first messages a second.
         self.let_pass(Duration::from_millis(20));
         let (ticket, event) = self
-            .vendor
+            .company
             .event_of(command::Invite::new(Duration::from_secs(60)));
         self.run(Who::Company, event);
-        let Some(Ok(((invited, text, _), _))) = self.vendor.take_reply::<command::Invite>(ticket)
+        let Some(Ok(((invited, text, _), _))) = self.company.take_reply::<command::Invite>(ticket)
         else {
             panic!("an invitation is made")
         };
@@ -206,24 +209,24 @@ impl Pair {
 
         let known_as = self.newest_customer();
         if known_as != customer(n) {
-            self.vendor.ask(command::Rename {
+            self.company.ask(command::Rename {
                 old: known_as,
                 new: customer(n),
             });
         }
     }
 
-    /// The vendor's name for its newest customer, before that one is renamed.
+    /// The company's name for its newest customer, before that one is renamed.
     fn newest_customer(&mut self) -> String {
-        let Ok((peer, _)) = self.try_ask_vendor(command::Peer {
+        let Ok((peer, _)) = self.try_ask_company(command::Peer {
             name: "alice".to_owned(),
         }) else {
-            panic!("the vendor calls a new customer by the name that it gives itself")
+            panic!("the company calls a new customer by the name that it gives itself")
         };
         peer.peer
     }
 
-    fn try_ask_vendor<C: Command>(&mut self, command: C) -> Outcome<C::Output> {
+    fn try_ask_company<C: Command>(&mut self, command: C) -> Outcome<C::Output> {
         self.command(Who::Company, command)
     }
 
@@ -231,7 +234,7 @@ impl Pair {
     pub fn node(&mut self, who: Who) -> &mut Node {
         match who {
             Who::Person => &mut self.person,
-            Who::Company => &mut self.vendor,
+            Who::Company => &mut self.company,
         }
     }
 
@@ -260,7 +263,7 @@ impl Pair {
                 let began = Instant::now();
                 let effects = self.node(who).step(event);
                 if who == Who::Company {
-                    self.vendor_busy += began.elapsed();
+                    self.company_busy += began.elapsed();
                 }
                 for effect in effects {
                     self.perform(who, effect);
@@ -281,7 +284,7 @@ impl Pair {
     /// Advances the clocks of both nodes.
     pub fn let_pass(&mut self, span: Duration) {
         self.person.let_pass(span);
-        self.vendor.let_pass(span);
+        self.company.let_pass(span);
     }
 
     /// What went over the wire since this was last asked.

@@ -33,7 +33,7 @@ const COPY_ROWS: usize = 500;
 
 /// Which store a node under measurement keeps its rows in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kept {
+pub enum Storage {
     /// On the disk, by one of the daemon's engines.
     OnDisk(EngineName),
     /// Nowhere: for what is prepared before anything is measured.
@@ -72,13 +72,15 @@ pub struct Rows {
 
 impl Node {
     /// A new node. A directory is where it keeps its rows, if it keeps them.
-    pub fn create(name: &str, kind: NodeKind, kept: Kept, dir: &Path) -> Node {
+    pub fn create(name: &str, kind: NodeKind, storage: Storage, dir: &Path) -> Node {
         let mut rng = UnwrapErr(SysRng);
         let (vault, _) = Vault::create(Protection::None, &mut rng);
-        let store: Box<dyn Store> = match kept {
-            Kept::InMemory => Box::new(MemoryStore::new()),
-            Kept::OnDisk(engine) => allod_store::open(engine, dir, allod_store::IfMissing::Create)
-                .expect("an empty directory takes a new store"),
+        let store: Box<dyn Store> = match storage {
+            Storage::InMemory => Box::new(MemoryStore::new()),
+            Storage::OnDisk(engine) => {
+                allod_store::open(engine, dir, allod_store::IfMissing::Create)
+                    .expect("an empty directory takes a new store")
+            }
         };
         Node::start(vault, store, Settings::new(name, kind), Duration::ZERO)
     }

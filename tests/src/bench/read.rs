@@ -1,4 +1,4 @@
-//! W1: a vendor reads one of 100,000 lent values of 200 bytes, uniformly at random.
+//! W1: a company reads one of 100,000 lent values of 200 bytes, uniformly at random.
 //!
 //! Floor: a plain get of the same store and one committing open, over as many rows of the same
 //! size, with the key in memory. Figure: the command `get --from` as an event to the engine, until
@@ -51,18 +51,18 @@ const AAD_BYTES: usize = 180;
 pub fn run() {
     let mut pair = fixtures::with_records(VALUES, VALUE_BYTES);
     fixtures::lend_column(&mut pair);
-    let column = column_paths(&pair.vendor);
-    assert_eq!(column.len(), VALUES, "the vendor holds the column");
+    let column = column_paths(&pair.company);
+    assert_eq!(column.len(), VALUES, "the company holds the column");
 
     for engine in ENGINES {
-        measure("W1 read, column of 100,000", &pair.vendor, engine, &column);
+        measure("W1 read, column of 100,000", &pair.company, engine, &column);
     }
 
     let (pair, single) = lent_one_by_one();
     for engine in ENGINES {
         measure(
             "W1 read, 10,240 single fields",
-            &pair.vendor,
+            &pair.company,
             engine,
             &single,
         );
@@ -71,21 +71,21 @@ pub fn run() {
 
 fn measure(heading: &str, prepared: &Node, engine: EngineName, paths: &[FieldPath]) {
     let dir = Dir::new();
-    let mut vendor = prepared.moved_to(engine, &dir.at("vendor"));
-    let floor = Floor::beside(&mut vendor, paths.len());
+    let mut company = prepared.moved_to(engine, &dir.at("company"));
+    let floor = Floor::beside(&mut company, paths.len());
     let mut picks = Picks::new(paths.len());
-    read(&mut vendor, paths, &picks.take(READS));
+    read(&mut company, paths, &picks.take(READS));
     let mut series = Series::default();
     for iteration in 0..ITERATIONS {
         let first = picks.take(READS);
         let second = picks.take(READS);
         // The second to run finds its code cold, so the order alternates.
         let (floor_time, figure) = if iteration % 2 == 0 {
-            let floor_time = floor.read(&mut vendor, &first);
-            (floor_time, read(&mut vendor, paths, &second))
+            let floor_time = floor.read(&mut company, &first);
+            (floor_time, read(&mut company, paths, &second))
         } else {
-            let figure = read(&mut vendor, paths, &first);
-            (floor.read(&mut vendor, &second), figure)
+            let figure = read(&mut company, paths, &first);
+            (floor.read(&mut company, &second), figure)
         };
         series.push(floor_time, figure, READS);
     }
@@ -103,10 +103,10 @@ fn measure(heading: &str, prepared: &Node, engine: EngineName, paths: &[FieldPat
     let mut series = Series::default();
     for number in 0..200 {
         let picked = picks.take(2);
-        commit_one(&mut vendor, number);
-        let floor_time = floor.read(&mut vendor, &picked[..1]);
-        commit_one(&mut vendor, number);
-        series.push(floor_time, read(&mut vendor, paths, &picked[1..]), 1);
+        commit_one(&mut company, number);
+        let floor_time = floor.read(&mut company, &picked[..1]);
+        commit_one(&mut company, number);
+        series.push(floor_time, read(&mut company, paths, &picked[1..]), 1);
     }
     print(
         &format!("{heading}, each after a commit"),
@@ -117,20 +117,20 @@ fn measure(heading: &str, prepared: &Node, engine: EngineName, paths: &[FieldPat
 }
 
 /// So many reads through the engine, with commands that stand ready as the API hands them over.
-fn read(vendor: &mut Node, paths: &[FieldPath], picks: &[usize]) -> Duration {
+fn read(company: &mut Node, paths: &[FieldPath], picks: &[usize]) -> Duration {
     let from = fixtures::owner();
     let mut events: Vec<Event> = picks
         .iter()
         .map(|pick| {
             let command =
                 command::Get::new(vec![Path::Field(paths[*pick].clone())], Some(from.clone()));
-            vendor.event_of(command).1
+            company.event_of(command).1
         })
         .collect();
     let start = Instant::now();
 
     for event in events.drain(..) {
-        let effects = vendor.step(event);
+        let effects = company.step(event);
         let [
             Effect::Reply {
                 outcome: Ok((output, _)),
@@ -150,10 +150,10 @@ fn read(vendor: &mut Node, paths: &[FieldPath], picks: &[usize]) -> Duration {
     start.elapsed()
 }
 
-fn commit_one(vendor: &mut Node, number: u64) {
+fn commit_one(company: &mut Node, number: u64) {
     let mut batch = Batch::new();
     batch.put(floor_key(u64::MAX - number), vec![3; 200]);
-    vendor.commit(&batch);
+    company.commit(&batch);
 }
 
 /// As many sealed rows as there are cells, in the same store, under one key that is in memory.
@@ -163,7 +163,7 @@ struct Floor {
 }
 
 impl Floor {
-    fn beside(vendor: &mut Node, rows: usize) -> Floor {
+    fn beside(company: &mut Node, rows: usize) -> Floor {
         let mut rng = UnwrapErr(SysRng);
         let floor = Floor {
             key: SecretKey::random(&mut rng),
@@ -183,16 +183,16 @@ impl Floor {
                 );
                 batch.put(scattered(number), sealed);
             }
-            vendor.commit(&batch);
+            company.commit(&batch);
         }
         floor
     }
 
-    fn read(&self, vendor: &mut Node, picks: &[usize]) -> Duration {
+    fn read(&self, company: &mut Node, picks: &[usize]) -> Duration {
         let keys: Vec<Vec<u8>> = picks.iter().map(|pick| scattered(*pick)).collect();
         let start = Instant::now();
         for key in &keys {
-            let stored = vendor
+            let stored = company
                 .view()
                 .get(key)
                 .expect("it can be read")
@@ -232,9 +232,9 @@ impl Picks {
     }
 }
 
-/// The vendor's names for the cells of a column.
-fn column_paths(vendor: &Node) -> Vec<FieldPath> {
-    let cells = vendor
+/// The company's names for the cells of a column.
+fn column_paths(company: &Node) -> Vec<FieldPath> {
+    let cells = company
         .view()
         .scan(&[Table::Cells.byte()], None, usize::MAX)
         .expect("memory can be read");
@@ -251,7 +251,7 @@ fn column_paths(vendor: &Node) -> Vec<FieldPath> {
         .collect()
 }
 
-/// A vendor to whom fields are lent one by one, as many in a grant as one holds.
+/// A company to whom fields are lent one by one, as many in a grant as one holds.
 fn lent_one_by_one() -> (Pair, Vec<FieldPath>) {
     let mut pair = fixtures::with_records(SINGLE_VALUES, VALUE_BYTES);
     let paths: Vec<FieldPath> = (0..SINGLE_VALUES)

@@ -1,8 +1,8 @@
 //! W3: the time from a revoke command until it is durable and acknowledged.
 //!
 //! Floor: one durable commit of one row of 200 bytes in the same store. Figure: `revoke` of a grant
-//! as an event, until its commit has returned. The vendor is offline. It holds 10 or 10,000 cells,
-//! and 1, 100 or 1,000 other vendors hold the same field under their own grants. The output also
+//! as an event, until its commit has returned. The company is offline. It holds 10 or 10,000 cells,
+//! and 1, 100 or 1,000 other companies hold the same field under their own grants. The output also
 //! has the commit's rows and bytes, and the bytes that belong to anyone else.
 
 use std::time::{Duration, Instant};
@@ -28,10 +28,10 @@ use super::{
     node::{Dir, Node},
 };
 
-/// Iterations of each case: each lends afresh, so that what is taken back is all that this vendor
+/// Iterations of each case: each lends afresh, so that what is taken back is all that this company
 /// has.
 const ITERATIONS: usize = 12;
-/// Vendors besides.
+/// Companies besides.
 const OTHERS: [usize; 3] = [1, 100, 1_000];
 /// Cells of the small and of the large grants.
 const FEW: usize = 10;
@@ -59,8 +59,8 @@ pub fn run() {
             let person = pair
                 .person
                 .moved_to(engine, &dir.at(&format!("{engine}-{others}")));
-            let vendor = pair.vendor.copied();
-            let mut pair = Pair::of(person, vendor);
+            let company = pair.company.copied();
+            let mut pair = Pair::of(person, company);
             pair.settle();
             crowds.push(Crowd {
                 engine,
@@ -85,7 +85,7 @@ pub fn run() {
     }
 }
 
-/// One person who lends to one vendor, and to so many others.
+/// One person who lends to one company, and to so many others.
 struct Crowd {
     engine: EngineName,
     others: usize,
@@ -94,7 +94,7 @@ struct Crowd {
 }
 
 impl Crowd {
-    /// Lends few cells and many, and revokes both while the vendor is offline.
+    /// Lends few cells and many, and revokes both while the company is offline.
     fn one(&mut self, number: usize) {
         let few =
             (0..FEW).map(|n| Selector::Field(path(&format!("{}/amount", fixtures::record(n)))));
@@ -106,20 +106,20 @@ impl Crowd {
             one(&mut self.pair.person, number, grant, case);
         }
 
-        // Long enough to dial again; the vendor drops what it held.
+        // Long enough to dial again; the company drops what it held.
         self.pair.let_pass(Duration::from_secs(600));
         self.pair.settle();
     }
 }
 
-/// Lends, until the vendor holds all of it.
+/// Lends, until the company holds all of it.
 fn lend(pair: &mut Pair, selectors: Vec<Selector>) -> String {
     let (view, told) = pair
         .command(Who::Person, grant(&petname(0), selectors, Mode::Follow))
         .expect("it is lent");
     assert!(
         told.iter().all(|told| told.state == Delivery::Delivered),
-        "the vendor is there"
+        "the company is there"
     );
     view.grant
 }

@@ -31,7 +31,7 @@ use super::{
     ENGINES, fixtures,
     measure::{Seconds, Spread, line, print_alone, verdict},
     memory_pair::{item, path},
-    node::{Dir, Kept, Node},
+    node::{Dir, Node, Storage},
 };
 
 /// The first argument of the child.
@@ -57,7 +57,7 @@ pub fn run() {
 fn measure(engine: EngineName) {
     let dir = Dir::new();
     let home = dir.at("home");
-    let mut node = Node::create("alice", NodeKind::Person, Kept::OnDisk(engine), &home);
+    let mut node = Node::create("alice", NodeKind::Person, Storage::OnDisk(engine), &home);
     let start = Instant::now();
     for page in fixtures::pages(RECORDS, FIELDS, VALUE_BYTES) {
         node.ask(fixtures::import(page));

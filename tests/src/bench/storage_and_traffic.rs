@@ -12,7 +12,7 @@ use super::{
     fixtures,
     measure::{line, verdict},
     memory_pair::{Pair, Who, Wire, item, path},
-    node::{Dir, Kept, Node},
+    node::{Dir, Node, Storage},
 };
 
 /// Changes that are counted.
@@ -72,7 +72,7 @@ fn of_one_field(engine: allod_store::EngineName) -> f64 {
     let mut node = Node::create(
         "alice",
         allod_protocol::step::command::NodeKind::Person,
-        Kept::OnDisk(engine),
+        Storage::OnDisk(engine),
         &dir.at("home"),
     );
     for page in fixtures::pages(RECORDS, FIELDS, 100) {

@@ -1,7 +1,7 @@
 //! REACH: the time of a change and of a revocation between two real daemons that meet through a
 //! real relay on loopback.
 //!
-//! Figure: `set` or `revoke` over the control socket, answered when the vendor has it. Floor: what
+//! Figure: `set` or `revoke` over the control socket, answered when the company has it. Floor: what
 //! that needs at the least, by bare HTTP calls to the same relay. Each side commits one row and
 //! posts one padded frame, which a waiting read receives.
 
@@ -63,7 +63,7 @@ pub fn run() {
     }
 }
 
-/// How long each took until the vendor had confirmed it.
+/// How long each took until the company had confirmed it.
 pub struct Times {
     pub change: Comparison,
     pub revocation: Comparison,
@@ -73,7 +73,7 @@ pub struct Times {
 pub fn measure(engine: EngineName, binary: &Path) -> Times {
     let dir = Dir::new();
     let relay = Relay::start(binary, &dir.at("relay"));
-    let [person, vendor] =
+    let [person, company] =
         ["alice", "shop"].map(|name| unreachable(binary, &dir.at(name), name, engine, &relay));
     let set = |number| {
         let item = json!({ "path": FIELD, "type": "text", "text": fixtures::text(number, 20) });
@@ -83,7 +83,7 @@ pub fn measure(engine: EngineName, binary: &Path) -> Times {
             .expect("it is set")
     };
     set(CHANGES);
-    let pair = pairing::pair(&vendor, &person).expect("they pair");
+    let pair = pairing::pair(&company, &person).expect("they pair");
     let mut grant = lend(&person, &pair.acceptors, &[FIELD.to_owned()]);
     let mut sides =
         [1, 2].map(|number| Side::open(&relay, number, engine, &dir.at(&format!("floor{number}"))));
@@ -101,8 +101,8 @@ pub fn measure(engine: EngineName, binary: &Path) -> Times {
         let answer = action();
         series.push(floor, start.elapsed(), 1);
         assert_eq!(
-            answer["told"][0]["state"], "delivered",
-            "the vendor has it: {answer}"
+            answer["deliveries"][0]["state"], "delivered",
+            "the company has it: {answer}"
         );
     };
 

@@ -1,6 +1,6 @@
 //! A flood of a hundred thousand hints over real sockets, with the node's memory measured.
 //!
-//! Strangers send a vendor's node well-formed hints in the right topics: noise, unknown tags,
+//! Strangers send a company's node well-formed hints in the right topics: noise, unknown tags,
 //! expired or far-future times, and repeats. Memory must stay within its bound and return to its
 //! former level, no peer may be dialled, and nothing may be written. Meanwhile a change must still
 //! be delivered. `tests/tests/processes/network_paths.rs` tests that honest hints arrive.

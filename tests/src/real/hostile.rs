@@ -1,9 +1,9 @@
 //! Network attacks on a node while an honest pair keeps working.
 //!
-//! A vendor's node is attacked on loopback in turn by silent connections, half-open handshakes,
+//! A company's node is attacked on loopback in turn by silent connections, half-open handshakes,
 //! junk, libp2p streams that announce gigabytes and stay open, gossip floods, and malicious gossip
 //! control messages. Meanwhile a paired person changes a lent field. The test times its delivery
-//! and a call to the vendor's socket, before, during and after each attack. The node must stay
+//! and a call to the company's socket, before, during and after each attack. The node must stay
 //! within its memory bound, neither exit nor panic, return to its normal latency within ten
 //! seconds, and let nobody in.
 
@@ -57,7 +57,7 @@ pub fn run(plan: &Plan) -> Findings {
         .collect()
 }
 
-/// A person's and a vendor's node, paired, with one field lent that an honest caller changes.
+/// A person's and a company's node, paired, with one field lent that an honest caller changes.
 pub(super) fn lent(plan: &Plan, dir: &Path, engine: &str) -> (Node, Node, Pair) {
     let mut alice = Node::made(&plan.exe, &dir.join("alice"), "alice", engine);
     let mut shop = Node::made(&plan.exe, &dir.join("shop"), "shop", engine);

@@ -7,7 +7,7 @@
 //!
 //! Loss comes from nft's random numbers, and delay from a small program between tap devices
 //! (`delay.py`), since not every kernel has netem. `tests/tests/processes/network_paths.rs` tests a
-//! vendor behind a firewall.
+//! company behind a firewall.
 
 use std::{
     collections::BTreeSet,
@@ -62,7 +62,7 @@ pub fn run(plan: &Plan) -> Findings {
         ("loss", loss),
         ("partition", partition),
         ("the person's address changes", persons_address),
-        ("the vendor's address changes", vendors_address),
+        ("the company's address changes", companies_address),
     ];
     for (name, story) in stories {
         lab.heal();
@@ -215,7 +215,7 @@ impl Lab {
             .map(str::to_owned)
             .to_vec();
         fs::create_dir_all(dir).expect("a directory can be made");
-        node.init(engine, if name == "alice" { "person" } else { "vendor" });
+        node.init(engine, if name == "alice" { "person" } else { "company" });
         node
     }
 
@@ -596,9 +596,9 @@ fn persons_address(plan: &Plan, engine: &str, lab: &Lab) -> Findings {
     findings
 }
 
-/// The vendor moves; the person can be dialled.
-fn vendors_address(plan: &Plan, engine: &str, lab: &Lab) -> Findings {
-    let world = World::begin(plan, engine, lab, "vendor-moves");
+/// The company moves; the person can be dialled.
+fn companies_address(plan: &Plan, engine: &str, lab: &Lab) -> Findings {
+    let world = World::begin(plan, engine, lab, "company-moves");
     let name = &lab.names[1];
     let mut findings = world.work(plan, lasts(plan, 4, 20), || {
         assert!(
@@ -610,7 +610,7 @@ fn vendors_address(plan: &Plan, engine: &str, lab: &Lab) -> Findings {
             "an address can be added"
         );
     });
-    findings.extend(world.end("a vendor's new address"));
+    findings.extend(world.end("a company's new address"));
     assert!(
         ip(&format!("-n {name} addr del 10.88.0.102/24 dev eth0")),
         "an address can be removed"

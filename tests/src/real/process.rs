@@ -93,7 +93,7 @@ impl Node {
         node.init(
             engine,
             if name.contains("shop") {
-                "vendor"
+                "company"
             } else {
                 "person"
             },

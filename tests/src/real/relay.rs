@@ -103,7 +103,7 @@ fn node(plan: &Plan, engine: &str, dir: &Path, name: &str) -> (Node, u16) {
         vec![format!("/ip4/0.0.0.0/tcp/{port}")],
     );
     fs::create_dir_all(dir).expect("a directory can be made");
-    node.init(engine, if name == "alice" { "person" } else { "vendor" });
+    node.init(engine, if name == "alice" { "person" } else { "company" });
     (node, port)
 }
 
@@ -540,7 +540,7 @@ fn settled(api: &Api, person: bool) -> String {
     )
 }
 
-/// The vendor keeps sending purges for a while. Checks that the person never has more of its log
+/// The company keeps sending purges for a while. Checks that the person never has more of its log
 /// than it wrote.
 fn said_by_the_shop(alice: &Api, shop: &Api) -> Result<(), String> {
     let at = |api: &Api, side: &str| {

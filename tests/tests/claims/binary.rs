@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 /// Longer than any step of two nodes on a busy machine took, by far.
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// A person and a vendor.
+/// A person and a company.
 pub struct Two {
     pub ana: Node,
     pub shop: Node,

@@ -295,7 +295,7 @@ fn vault_of(node: &Node) -> Vault {
 }
 
 /// The files of real stores, with all that they have not overwritten yet: at the owner after
-/// removals, at the vendor after `Purged`.
+/// removals, at the company after `Purged`.
 #[test]
 fn nothing_that_real_stores_still_hold_opens_with_the_present_vaults() {
     let names: Vec<String> = ["city", "street", "note", "kept"]

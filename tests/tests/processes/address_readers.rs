@@ -57,7 +57,7 @@ fn a_leak_of_addresses_affects_whoever_lent_a_line_of_hers() {
     let shop = world.company("shop");
     let _ana = customer(&world, &shop, "ana", "city");
     let report = shop.run("breach contact/me/address --text Stolen --dry-run");
-    assert_eq!(report["untold"], json!(["ana"]));
+    assert_eq!(report["undelivered"], json!(["ana"]));
 }
 
 #[test]

@@ -25,9 +25,9 @@ on_both_engines![
     a_restore_that_was_cut_off_is_begun_again,
     a_backup_shows_one_moment_while_writes_go_on,
     no_canary_is_in_a_backup_or_in_the_home_that_comes_of_it,
-    a_person_whose_disk_died_goes_on_with_her_vendors,
+    a_person_whose_disk_died_goes_on_with_her_companies,
     what_was_lent_waits_for_the_peer_and_for_its_person,
-    a_vendor_whose_disk_died_gets_what_is_lent_to_it,
+    a_company_whose_disk_died_gets_what_is_lent_to_it,
 ];
 
 /// A value that nearly fills one part of a backup.
@@ -108,7 +108,7 @@ pub fn confirm_restore(node: &Node, peer: &str) {
     });
 }
 
-fn a_person_whose_disk_died_goes_on_with_her_vendors(engine: Engine) {
+fn a_person_whose_disk_died_goes_on_with_her_companies(engine: Engine) {
     let world = World::new(engine);
     let (alice, shop, names) = alice_and_shop(&world);
     let from = names.inviter.as_str();
@@ -202,7 +202,7 @@ fn what_was_lent_waits_for_the_peer_and_for_its_person(engine: Engine) {
     });
 }
 
-fn a_vendor_whose_disk_died_gets_what_is_lent_to_it(engine: Engine) {
+fn a_company_whose_disk_died_gets_what_is_lent_to_it(engine: Engine) {
     let world = World::new(engine);
     let (alice, shop, names) = alice_and_shop(&world);
     let from = names.inviter.as_str();

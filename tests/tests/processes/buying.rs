@@ -124,7 +124,7 @@ fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home
 fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_with() {
     require_tools(&["faketime"]);
     let world = World::new(Engine::Sled);
-    let [mut ana, loser] = [("ana", "person"), ("loser", "vendor")].map(|(name, kind)| {
+    let [mut ana, loser] = [("ana", "person"), ("loser", "company")].map(|(name, kind)| {
         let mut node = world.home(name, kind);
         node.environment = clock_at("2031-01-06");
         node.started()
@@ -278,7 +278,7 @@ fn after_a_switch_the_new_supplier_counts_and_hears_of_a_move() {
         .iter()
         .find(|task| task["company"] == "Lumen")
         .unwrap();
-    assert_eq!([&lumen["role"], &lumen["state"]], ["energy", "untold"]);
+    assert_eq!([&lumen["role"], &lumen["state"]], ["energy", "undelivered"]);
     assert!(read(&mut page, "/move").contains("End the supply, and read the meter"));
 
     bring_statement(

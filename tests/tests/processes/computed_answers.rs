@@ -12,7 +12,7 @@ const SPEND: &str = "answer/spend/monthly";
 const INCOME: &str = "answer/income/monthly";
 
 fn shop_of(world: &World, ana: &Node, name: &str) -> Node {
-    let mut shop = world.home(name, "vendor");
+    let mut shop = world.home(name, "company");
     shop.environment.clone_from(&ana.environment);
     shop.start();
     pair(&shop, ana);

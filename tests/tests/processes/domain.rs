@@ -77,7 +77,7 @@ fn a_company_that_moved_is_found_by_the_file_of_its_domain() {
     let ana = home(&world, &web, "ana", "person")
         .only_dialling()
         .started();
-    let mut shop = home(&world, &web, "shop", "vendor");
+    let mut shop = home(&world, &web, "shop", "company");
     shop.listen = vec!["/ip4/203.0.113.7/tcp/4001".to_owned()];
     shop.start();
     let publish = |own: Value| {
@@ -103,7 +103,7 @@ fn a_company_that_moved_is_found_by_the_file_of_its_domain() {
     assert_eq!(own["is_outdated"], true, "{own}");
     publish(own).unwrap();
     until("the shop has lost it", 120, || {
-        ana.run("peers show shop")["untold"].is_null()
+        ana.run("peers show shop")["undelivered"].is_null()
     });
     shop.wait_for_refusal("contact/me/city", "ana", "revoked");
 }
@@ -115,7 +115,7 @@ fn a_customer_follows_the_new_key_of_a_company_by_herself() {
     let ana = home(&world, &web, "ana", "person")
         .only_dialling()
         .started();
-    let shop = home(&world, &web, "shop", "vendor").started();
+    let shop = home(&world, &web, "shop", "company").started();
     let publish = |own: &Value| {
         fs::write(
             world.directory().join("www/.well-known/allod.json"),
@@ -153,7 +153,7 @@ fn a_restored_company_is_believed_after_publishing_its_new_file() {
     let ana = home(&world, &web, "ana", "person")
         .only_dialling()
         .started();
-    let mut shop = home(&world, &web, "shop", "vendor");
+    let mut shop = home(&world, &web, "shop", "company");
     shop.listen = vec!["/ip4/203.0.113.7/tcp/4001".to_owned()];
     shop.start();
     let publish = |own: &Value| {
@@ -220,7 +220,7 @@ fn a_restored_company_is_believed_after_publishing_its_new_file() {
 fn a_domain_is_proven_only_while_its_own_file_names_the_key() {
     let world = World::new(Engine::Sled);
     let mut web = web(&world);
-    let [ana, shop, fake] = [("ana", "person"), ("shop", "vendor"), ("fake", "vendor")]
+    let [ana, shop, fake] = [("ana", "person"), ("shop", "company"), ("fake", "company")]
         .map(|(name, kind)| home(&world, &web, name, kind).started());
     let file = world.directory().join("www/.well-known/allod.json");
     let own = shop.run("domain prove shop.example");

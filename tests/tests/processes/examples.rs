@@ -10,7 +10,7 @@ use serde_json::Value;
 
 /// A running shop with a gateway, and the address of that.
 fn shop(world: &World) -> (Node, String) {
-    let mut shop = world.home("shop", "vendor");
+    let mut shop = world.home("shop", "company");
     shop.run_with = vec!["--gateway".to_owned(), "127.0.0.1:0".to_owned()];
     let gateway = shop.start()["gateway"].as_str().unwrap().to_owned();
     (shop, gateway)

@@ -146,7 +146,7 @@ fn refusal(status: u16, id: &str) -> (u16, String) {
 #[test]
 fn a_connector_follows_the_feed_and_a_purge_waits_for_its_word() {
     let world = World::new(Engine::Sled);
-    let mut shop = Shop::of(world.home("shop", "vendor"));
+    let mut shop = Shop::of(world.home("shop", "company"));
     let ana = world.person("Ana");
     let person = shop.meets(&ana);
     ana.run("set contact/me/city=Perpignan contact/me/email=ana@example.org");
@@ -188,7 +188,7 @@ fn a_connector_follows_the_feed_and_a_purge_waits_for_its_word() {
         refusal(403, "no-grant")
     );
     assert_eq!(
-        shop.ok(&crm, &used, report("contact/me/city", "delivery"))["told"][0]["peer"],
+        shop.ok(&crm, &used, report("contact/me/city", "delivery"))["deliveries"][0]["peer"],
         person
     );
     has_used("contact/me/city", &|used| {
@@ -292,7 +292,7 @@ impl Drop for Invented {
 #[test]
 fn a_web_site_connects_an_invented_customer_whose_request_a_system_answers() {
     let world = World::new(Engine::Redb);
-    let shop = Shop::of(world.home("shop", "vendor"));
+    let shop = Shop::of(world.home("shop", "company"));
     shop.node.run("systems add crm --rights");
     let site = shop.key("site --scope connect ask feed read:delivery");
     let crm = shop.key("crm --system crm --scope rights");
@@ -406,7 +406,7 @@ fn a_web_site_connects_an_invented_customer_whose_request_a_system_answers() {
 #[test]
 fn a_record_reaches_its_customer_alone_once_and_takes_nothing_else_along() {
     let world = World::new(Engine::Sled);
-    let shop = Shop::of(world.home("shop", "vendor"));
+    let shop = Shop::of(world.home("shop", "company"));
     let ana = world.person("Ana");
     let ben = world.person("Ben");
     let hers = shop.meets(&ana);
@@ -442,7 +442,7 @@ fn a_record_reaches_its_customer_alone_once_and_takes_nothing_else_along() {
             &hers,
             "invoice/7",
             json!({ "total": "42.00", "paid": false })
-        )["told"][0]["peer"],
+        )["deliveries"][0]["peer"],
         hers
     );
     give(&hers, "invoice/8", json!({ "total": "9.90" }));
@@ -454,7 +454,7 @@ fn a_record_reaches_its_customer_alone_once_and_takes_nothing_else_along() {
             "invoice/7",
             json!({ "total": "42.00", "paid": false })
         ),
-        json!({ "told": [] })
+        json!({ "deliveries": [] })
     );
     assert_eq!(
         (entries(), shop.node.items("grants --given").len()),
@@ -525,7 +525,7 @@ fn a_record_reaches_its_customer_alone_once_and_takes_nothing_else_along() {
     give(&hers, "note/2", json!({ "text": "Thank you" }));
     assert_eq!(
         give("everybody", "price/tea", json!({ "amount": 3.5 })),
-        json!({ "told": [] })
+        json!({ "deliveries": [] })
     );
     until("the note", 30, || has(&ana, "note") > 0);
     assert_eq!(

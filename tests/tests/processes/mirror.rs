@@ -363,7 +363,7 @@ fn a_database_is_set_only_over_a_connection_that_can_be_trusted() {
     ];
     shop.init(&[
         "--kind",
-        "vendor",
+        "company",
         "--passphrase-file",
         passphrase.to_str().unwrap(),
     ]);

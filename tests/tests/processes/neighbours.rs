@@ -26,7 +26,7 @@ struct Street {
 impl Street {
     fn new() -> Self {
         let world = World::new(Engine::Sled);
-        let shop = world.home("shop", "vendor").only_dialling().started();
+        let shop = world.home("shop", "company").only_dialling().started();
         let (relay, url) = relay_of(&world, &shop);
         let code = shop.run(&format!("code add --ask {CITY} --purpose delivery"));
         Self {
@@ -95,7 +95,7 @@ impl Street {
                 let mut sealed = number.to_le_bytes().to_vec();
                 sealed.resize(size_bytes, 0);
                 let slot = [0; 16];
-                self.call("POST", 0, "", &Post::Kept { slot, sealed }.encode())
+                self.call("POST", 0, "", &Post::Relayed { slot, sealed }.encode())
             };
             assert!((0..1_000).take_while(&mut junk).count() < 1_000);
         }
@@ -123,7 +123,7 @@ fn a_neighbour_stops_neither_a_revocation_nor_a_restore_nor_the_counter() {
     street.shop.stop();
     ana.run("revoke shop --yes");
     until("the relay keeps her revocation", 90, || {
-        ana.items("grants --given")[0]["delivery"] == "kept"
+        ana.items("grants --given")[0]["delivery"] == "relayed"
     });
     ana.kill();
     street.shop.start();

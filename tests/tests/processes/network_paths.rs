@@ -57,7 +57,7 @@ fn joined(carrier: &Node, shop: &Node, carrier_at_shop: &str) {
     thread::sleep(Duration::from_millis(2_500));
 }
 
-/// Checks that with no direct route, a hint brings a change to the vendor that has a carrier, and
+/// Checks that with no direct route, a hint brings a change to the company that has a carrier, and
 /// not to the other.
 fn only_a_hint_carries(
     alice: &Node,
@@ -78,7 +78,7 @@ fn only_a_hint_carries(
 
     let mut at_shop = watching(shop);
     let mut at_lonely = watching(lonely);
-    let told = alice.run("set contact/me/city=Lyon")["told"].clone();
+    let told = alice.run("set contact/me/city=Lyon")["deliveries"].clone();
     assert!(
         told.as_array()
             .is_some_and(|told| told.len() == 2 && told.iter().all(|one| one["state"] == "queued")),
@@ -104,7 +104,7 @@ fn only_a_hint_carries(
 }
 
 #[test]
-fn a_vendor_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint() {
+fn a_company_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint() {
     let network = Network::new(4);
     let world = World::new(Engine::Sled);
     let started = |name: &str, kind: &str, host: usize| {
@@ -116,9 +116,9 @@ fn a_vendor_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint() {
         node.started()
     };
     let alice = started("alice", "person", 0);
-    let carrier = started("carrier", "vendor", 1);
-    let mut shop = started("shop", "vendor", 2);
-    let mut lonely = started("lonely", "vendor", 3);
+    let carrier = started("carrier", "company", 1);
+    let mut shop = started("shop", "company", 2);
+    let mut lonely = started("lonely", "company", 3);
     alice.run("set contact/me/city=Paris");
 
     let names = [
@@ -127,20 +127,20 @@ fn a_vendor_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint() {
         pair(&alice, &carrier),
         pair(&carrier, &shop),
     ];
-    for (vendor, names) in [(&shop, &names[0]), (&lonely, &names[1])] {
+    for (company, names) in [(&shop, &names[0]), (&lonely, &names[1])] {
         alice.run(&format!(
             "grant {} contact/me/city --purpose care --yes",
             names.scanner
         ));
-        vendor.wait_for_value("contact/me/city", &names.inviter, "Paris");
+        company.wait_for_value("contact/me/city", &names.inviter, "Paris");
     }
 
     until("use is reported", 20, || alice.items("used").len() >= 2);
     // From now on Alice's host reaches neither of them; they reach hers.
     network.block_outgoing(0, &[2, 3]);
-    for vendor in [&mut shop, &mut lonely] {
-        vendor.stop();
-        vendor.start();
+    for company in [&mut shop, &mut lonely] {
+        company.stop();
+        company.start();
     }
 
     until("alice has noticed", 20, || {
@@ -229,7 +229,7 @@ fn both_transports_carry_all_of_it() {
             node.started()
         };
         let alice = node("alice", "person");
-        let shop = node("shop", "vendor");
+        let shop = node("shop", "company");
         alice.run("set contact/me/city=Paris");
         let names = pair(&alice, &shop);
         let grant = allod_harness::lent_grant_id(
@@ -277,8 +277,8 @@ fn a_person_is_called_by_others_once_she_says_so() {
     };
     let alice = started("alice", "person", 0, Vec::new());
     let at = |host: usize| format!("/ip4/{}/udp/4001/quic-v1", network.address(host));
-    let shop = started("shop", "vendor", 1, vec![at(1)]);
-    let bank = started("bank", "vendor", 2, vec![at(2)]);
+    let shop = started("shop", "company", 1, vec![at(1)]);
+    let bank = started("bank", "company", 2, vec![at(2)]);
     assert_eq!(alice.run("status")["reachable"], false);
 
     // She still dials them, and announces no address that they cannot use.
@@ -289,8 +289,8 @@ fn a_person_is_called_by_others_once_she_says_so() {
         names.inviter
     ));
     shop.wait_for_value("contact/me/city", &names.scanner, "Paris");
-    let addresses = |vendor: &Node, name: &str| {
-        vendor.run(&format!("peers show {name}"))["addresses"].to_string()
+    let addresses = |company: &Node, name: &str| {
+        company.run(&format!("peers show {name}"))["addresses"].to_string()
     };
     assert_eq!(addresses(&shop, &names.scanner), "[]");
 
@@ -337,6 +337,6 @@ fn a_home_that_is_an_older_copy_says_so_as_soon_as_a_peer_is_there() {
             .daemon_stderr()
             .contains("this home is an older copy than peers know")
     });
-    let told = alice.run("set contact/me/city=Nice")["told"].clone();
+    let told = alice.run("set contact/me/city=Nice")["deliveries"].clone();
     assert_eq!(told[0]["because"], "older_copy", "{told}");
 }

@@ -119,7 +119,7 @@ fn renews(server: &BackgroundCommand, port: &str, url: &str, folder: &Path, file
 fn sighup_renews_the_certificates_of_a_company_even_under_nohup_and_a_bad_one_changes_nothing() {
     require_tools(&["openssl", "curl"]);
     let world = World::new(Engine::Sled);
-    let mut shop = world.home("shop", "vendor");
+    let mut shop = world.home("shop", "company");
     let folder = world.directory();
     let gateway = folder.join("gateway.pem");
     let staff = shop.home.join("staff.pem");
@@ -184,7 +184,7 @@ fn a_relay_answers_probes_speaks_tls_and_renews_its_certificate() {
 #[test]
 fn a_company_at_a_terminal_outlives_a_sighup_and_stops_when_the_terminal_is_closed() {
     let world = World::new(Engine::Sled);
-    let shop = world.home("shop", "vendor");
+    let shop = world.home("shop", "company");
     let run = in_shell(&shop, "run --listen /ip4/127.0.0.1/tcp/0");
     let mut terminal = shell(&format!("exec env --default-signal=HUP {run}"));
     terminal.wait_for_line("/ip4/127.0.0.1/tcp/");

@@ -233,7 +233,7 @@ fn her_backup_opens_neither_her_mail_nor_her_proxy_and_the_restored_home_asks_fo
 
     // A revocation waits for the login too, and does not go around the proxy.
     back.run("take-back shop --yes");
-    let revocation = || back.run("peers show shop")["untold"].clone();
+    let revocation = || back.run("peers show shop")["undelivered"].clone();
     assert_eq!(revocation()["delivery"], "queued");
     assert_eq!((relay.stray_calls(), logins()), (0, logins_before));
 
@@ -251,7 +251,7 @@ fn her_backup_opens_neither_her_mail_nor_her_proxy_and_the_restored_home_asks_fo
     browser.follow("form[action*='/relays/login'] button");
     browser.wait_for_text("#said", "through its proxy");
     until("the revocation is at the relay", 60, || {
-        revocation()["delivery"] == "kept"
+        revocation()["delivery"] == "relayed"
     });
     assert_eq!(back.run("review")["missing_secrets"], Value::Null);
     assert_eq!(relay.stray_calls(), 0);

@@ -359,7 +359,7 @@ fn what_others_wrote_is_text_wherever_it_stands() {
     let alice = world.person("alice");
     let mut shop = world.uninitialised_node("shop");
     shop.name = "<img src=x onerror=alert(1)>&\"".to_owned();
-    shop.init(&["--kind", "vendor", "--no-passphrase"]);
+    shop.init(&["--kind", "company", "--no-passphrase"]);
     let shop = shop.started();
     let names = pair(&alice, &shop);
     alice.run("set 'contact/me/name=<script>alert(1)</script>'");

@@ -135,7 +135,7 @@ fn a_peer_has_a_name_of_ours_and_a_clash_gets_a_number() {
     let mut second = world.uninitialised_node("shop-two");
     for shop in [&mut first, &mut second] {
         shop.name = "Corner Shop".to_owned();
-        shop.init(&["--kind", "vendor", "--no-passphrase"]);
+        shop.init(&["--kind", "company", "--no-passphrase"]);
         shop.start();
     }
 
@@ -150,7 +150,7 @@ fn a_peer_has_a_name_of_ours_and_a_clash_gets_a_number() {
     assert!(
         peers
             .iter()
-            .all(|peer| peer["calls_itself"] == "Corner Shop" && peer["kind"] == "vendor"),
+            .all(|peer| peer["calls_itself"] == "Corner Shop" && peer["kind"] == "company"),
         "{peers:?}"
     );
     assert!(

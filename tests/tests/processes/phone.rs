@@ -104,7 +104,7 @@ impl Counter {
         let port = free_port();
         let traffic = Arc::<Mutex<Vec<u8>>>::default();
         let relay_url = tap(port, traffic.clone());
-        let mut shop = world.home(SHOP, "vendor");
+        let mut shop = world.home(SHOP, "company");
         let (clock, environment) = Clock::beside(&shop.home);
         let serve = [
             "relay",

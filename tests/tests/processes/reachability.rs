@@ -21,8 +21,8 @@ fn person(world: &World, network: &Network, host: usize) -> Node {
 }
 
 /// A shop that listens at port 4001 of all IPv4 addresses of its host.
-fn vendor(world: &World, network: &Network, host: usize) -> Node {
-    let mut shop = world.home("shop", "vendor");
+fn company(world: &World, network: &Network, host: usize) -> Node {
+    let mut shop = world.home("shop", "company");
     shop.listen = both("/ip4/0.0.0.0", 4001);
     shop.inside = network.command_prefix(host);
     shop
@@ -87,7 +87,7 @@ fn a_shop_behind_a_forwarded_port_is_reached_at_the_address_that_it_announces() 
     );
     let world = World::new(Engine::Sled);
     let alice = person(&world, &network, 0).started();
-    let mut shop = vendor(&world, &network, 2);
+    let mut shop = company(&world, &network, 2);
     shop.run_with = announcing(&[format!("{outer}:5001")]);
     assert_eq!(
         Outcome::from_command(&mut shop.daemon_command(), b"").exit,
@@ -139,7 +139,7 @@ fn a_shop_that_moved_hears_how_many_customers_know_only_the_old_address() {
 #[test]
 fn a_shop_whose_port_is_taken_neither_takes_nor_proposes_another() {
     let world = World::new(Engine::Sled);
-    let mut shop = world.home("shop", "vendor");
+    let mut shop = world.home("shop", "company");
     let host = shop.listen[0].split('/').nth(2).unwrap().to_owned();
     shop.listen = vec![format!("/ip4/{host}/tcp/0")];
     let first = shop.start()["listen"].clone();
@@ -163,7 +163,7 @@ fn a_shop_that_opens_up_to_other_computers_keeps_its_port() {
     let network = Network::new(2);
     let world = World::new(Engine::Sled);
     let alice = person(&world, &network, 0).started();
-    let mut shop = vendor(&world, &network, 1);
+    let mut shop = company(&world, &network, 1);
     let settings = shop.home.join("config.toml");
     let here = format!("listen = {}", json!(both("/ip4/127.0.0.1", 4001)));
     let text = fs::read_to_string(&settings).unwrap();
@@ -209,7 +209,7 @@ fn a_shop_with_a_name_is_found_after_it_moved() {
         |host| fs::write(&hosts, format!("{} shop.example\n", network.address(host))).unwrap();
     name_leads_to(1);
     let mut alice = person(&world, &network, 0);
-    let mut shop = vendor(&world, &network, 1);
+    let mut shop = company(&world, &network, 1);
     let own_hosts = [
         "unshare",
         "--mount",
@@ -242,7 +242,7 @@ fn a_shops_private_address_is_dialled_only_where_she_scanned_and_by_a_revocation
     let network = Network::new(2);
     let world = World::new(Engine::Sled);
     let mut alice = person(&world, &network, 0);
-    let shop = vendor(&world, &network, 1).started();
+    let shop = company(&world, &network, 1).started();
 
     // All her networks have the same subnet, and the shop could be reached in each.
     let router = network.address(9);
@@ -301,7 +301,7 @@ fn a_person_with_only_ipv6_connects_with_a_shop_that_has_both_families() {
     );
     let world = World::new(Engine::Sled);
     let alice = person(&world, &network, 0).started();
-    let mut shop = vendor(&world, &network, 1);
+    let mut shop = company(&world, &network, 1);
     shop.listen.extend(both("/ip6/::", 4001));
     shop.start();
 
@@ -360,7 +360,7 @@ fn a_revocation_waits_through(outage: &str, end: &str) {
     let net = network.address(0).rsplit_once('.').unwrap().0.to_owned();
     let world = World::new(Engine::Sled);
     let mut alice = person(&world, &network, 0);
-    let mut shop = vendor(&world, &network, 1);
+    let mut shop = company(&world, &network, 1);
 
     // A dead TCP connection stays for a minute, where QUIC's ends by itself.
     shop.listen.retain(|address| address.contains("/tcp/"));

@@ -18,8 +18,8 @@ fn serve(home: &Node) -> (BackgroundCommand, String) {
     (relay, address)
 }
 
-/// Posts quote requests and kept messages until the connection breaks, and reports the id of each
-/// that was acknowledged.
+/// Posts quote requests and relayed messages until the connection breaks, and reports the id of
+/// each that was acknowledged.
 async fn post(
     address: String,
     first: u32,
@@ -39,7 +39,7 @@ async fn post(
         // A quote request's mailbox takes only quotes.
         let number = number + 1_000_000;
         caller.open(number).await?;
-        let kept = Post::Kept {
+        let kept = Post::Relayed {
             slot: [1; 16],
             sealed: number.to_le_bytes().to_vec(),
         }

@@ -124,7 +124,7 @@ fn a_company_that_moved_hears_of_a_revocation_once_the_person_says_whose_invitat
     );
     shop.wait_for_refusal(CITY, "ana", "revoked");
     until("she hears of it", 30, || {
-        ana.run("peers show shop")["untold"].is_null()
+        ana.run("peers show shop")["undelivered"].is_null()
     });
     assert_eq!(ana.items("peers").len(), 1);
 }
@@ -254,5 +254,5 @@ fn a_home_that_was_copied_and_runs_twice_is_told_so_on_both_copies() {
             .iter()
             .all(|grant| grant["state"] == "revoked")
     });
-    assert!(ana.run("set contact/me/city=Metz")["told"][0].is_null());
+    assert!(ana.run("set contact/me/city=Metz")["deliveries"][0].is_null());
 }

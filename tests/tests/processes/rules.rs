@@ -125,7 +125,7 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
     );
 
     assert_eq!(
-        shop.run("breach contact/me/email --text '<b>Copied' --yes")["told"][0]["peer"],
+        shop.run("breach contact/me/email --text '<b>Copied' --yes")["deliveries"][0]["peer"],
         "ana"
     );
     until("the notice arrives", 60, || {
@@ -181,7 +181,7 @@ fn an_unusual_month_shows_its_reasons_and_can_be_asked_about() {
     require_tools(&["faketime"]);
     let world = World::new(Engine::Sled);
     let mut ana = world.home("ana", "person");
-    let mut shop = world.home("shop", "vendor");
+    let mut shop = world.home("shop", "company");
     let start = |node: &mut Node, day: &str| {
         let clock = [
             ("LD_PRELOAD", allod_tests::real::clock::library().unwrap()),

@@ -32,7 +32,7 @@ fn no_canary_is_in_a_home_a_log_or_a_process(engine: Engine) {
     for (place, name) in [("one", "Canaryalice"), ("two", "Canaryshop")] {
         let mut node = world.uninitialised_node(place);
         node.name = name.to_owned();
-        node.init(&["--kind", "vendor", "--no-passphrase"]);
+        node.init(&["--kind", "company", "--no-passphrase"]);
         node.environment = vec![("ALLOD_LOG".to_owned(), "trace".to_owned())];
         node.start();
         nodes.push(node);

@@ -748,7 +748,7 @@ fn no_login_unlocks_the_vault_guessing_is_slowed_and_a_restore_revives_nobody() 
     let mut shop = world.uninitialised_node("shop");
     let file = world.directory().join("passphrase").display().to_string();
     fs::write(&file, "a long enough passphrase").unwrap();
-    shop.init(&["--kind", "vendor", "--passphrase-file", &file]);
+    shop.init(&["--kind", "company", "--passphrase-file", &file]);
     shop.run_with = vec!["--passphrase-file".to_owned(), file.clone()];
     shop.start();
     let (mut stranger, _) = Tablet::at(&shop);
@@ -806,7 +806,7 @@ fn a_tablet_elsewhere_trusts_the_certificate_and_signs_in_without_a_terminal() {
     require_tools(&["curl"]);
     let network = Network::new(2);
     let world = World::new(Engine::Sled);
-    let mut shop = world.home("shop", "vendor");
+    let mut shop = world.home("shop", "company");
     shop.inside = network.command_prefix(0);
     shop.listen = vec!["/ip4/127.0.0.1/tcp/0".to_owned()];
     shop.start();

@@ -114,7 +114,7 @@ fn a_move_that_ends_at_any_step_leaves_one_copy_to_serve_and_is_repeated() {
     ];
     shop.init(&[
         "--kind",
-        "vendor",
+        "company",
         "--passphrase-file",
         passphrase.to_str().unwrap(),
     ]);
@@ -232,7 +232,7 @@ fn a_wrong_url_secret_version_or_home_changes_nothing() {
     let database = Postgres::start();
     let world = World::new(Engine::Redb);
     let company = Company::at(&world, &database.url());
-    let other = world.home("other", "vendor");
+    let other = world.home("other", "company");
     let joining = world.uninitialised_node("joining");
     let all_refuse = |named: &str, exit, words: &str| {
         let dump = || {
@@ -307,7 +307,7 @@ fn a_wrong_url_secret_version_or_home_changes_nothing() {
         "t"
     );
 
-    let shop = company.migrate_in(world.home("shop", "vendor"));
+    let shop = company.migrate_in(world.home("shop", "company"));
     all_refuse(&Company::at(&world, &url).files(), 6, "a different secret");
     assert!(
         other
@@ -411,7 +411,7 @@ fn a_move_keeps_the_folder_of_daily_backups_unless_the_home_was_restored() {
     let world = World::new(Engine::Sled);
     let folder = world.directory().join("backups");
     fs::create_dir(&folder).unwrap();
-    let mut shop = world.home("shop", "vendor");
+    let mut shop = world.home("shop", "company");
     shop.start();
     let chosen = shop.run(&format!("backups set {}", folder.display()));
     // Only a backup that was made after the choice names the folder.
@@ -569,7 +569,7 @@ fn doctor_fails_on_a_database_that_can_lose_a_commit() {
         ));
         until(setting, 60, || database.sql(shown) == wanted);
     };
-    let mut shop = company.migrate_in(world.home("shop", "vendor"));
+    let mut shop = company.migrate_in(world.home("shop", "company"));
     assert_doctor(
         &shop,
         0,

@@ -107,7 +107,7 @@ async fn revoke(api: &Api, sheet: &RecoverySheet) -> Reply<SheetRevocationJson> 
         let holder = peers.iter().find(|peer| peer.peer == grant.peer);
         let delivery = holder.map_or(Delivery::Queued, sweep_delivery);
         if delivery != Delivery::Queued {
-            ended.insert(grant.grant, delivery != Delivery::Kept);
+            ended.insert(grant.grant, delivery != Delivery::Relayed);
         }
     }
     note_ended(api, ended).await?;

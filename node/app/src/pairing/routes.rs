@@ -247,7 +247,7 @@ async fn moved(api: Api, request: ReportMove) -> Reply<MovedJson> {
     Ok(MovedJson {
         peer,
         addresses,
-        told: convert_all(deliveries),
+        deliveries: convert_all(deliveries),
     })
 }
 

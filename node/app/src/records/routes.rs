@@ -77,7 +77,7 @@ async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJ
     labels::remember(&api, new_labels).await?;
     Ok(WrittenJson {
         written: convert_all(written),
-        told: deliveries_json(deliveries),
+        deliveries: deliveries_json(deliveries),
     })
 }
 
@@ -418,7 +418,7 @@ async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
     };
     Ok(RemovedJson {
         removed,
-        told: deliveries_json(deliveries),
+        deliveries: deliveries_json(deliveries),
         backup_until,
     })
 }

@@ -38,7 +38,7 @@ async fn forget(api: Api, ForgetPeer { name }: ForgetPeer) -> Reply<ForgottenJso
     Ok(ForgottenJson {
         peer: name,
         revoked,
-        told: deliveries_json(deliveries),
+        deliveries: deliveries_json(deliveries),
         recipients,
     })
 }

@@ -110,7 +110,7 @@ async fn reload_proposal(
         .output(terms::ShowProposal(view.proposal.shown_id.to_full_string()))
         .await?;
     Ok(ProposalJson {
-        told: deliveries_json(deliveries),
+        deliveries: deliveries_json(deliveries),
         ..current.into()
     })
 }

@@ -188,7 +188,7 @@ async fn change_following(
     let followed = session.call_or_print_json(request).await?;
     let categories = category_names(&followed);
     print_message(msg!(success_id, peer = &followed.peer, categories))?;
-    print_delivery_statuses(&followed.told)
+    print_delivery_statuses(&followed.deliveries)
 }
 
 async fn change_blocking(

@@ -275,7 +275,7 @@ async fn send(session: &Session, args: SendArgs) -> CliResult {
     }
 
     end_if_json(&answer)?;
-    print_delivery_statuses(&sent.told)
+    print_delivery_statuses(&sent.deliveries)
 }
 
 /// Writes the letter to files, and shows it with advice on its address.
@@ -288,7 +288,7 @@ async fn save_letter(session: &Session, args: &SendArgs, letter: &Letter) -> Cli
     end_if_json(&QuoteRequestSentJson {
         via: QuoteRequestChannel::Letter.into(),
         files: files.clone(),
-        told: Vec::new(),
+        deliveries: Vec::new(),
         letter: None,
     })?;
     print(&plain_lines(&letter.text()))?;

@@ -119,7 +119,7 @@ fn is_open_and_given(grant: &GrantJson) -> bool {
 }
 
 fn is_revocation_undelivered(grant: &GrantJson) -> bool {
-    grant.unconfirmed.is(UnconfirmedPurge::Untold)
+    grant.unconfirmed.is(UnconfirmedPurge::Undelivered)
 }
 
 /// Describes what a grant covers of `path`. Of the whole address, that may be only some lines.
@@ -154,7 +154,7 @@ fn describe_access(path: &str, grant: &GrantJson) -> String {
         _ if grant.is_held() => "access-held",
         Some(GrantState::Active) => "access-has",
         Some(GrantState::Suspended) => "access-suspended",
-        _ if is_revocation_undelivered(grant) => "access-untold",
+        _ if is_revocation_undelivered(grant) => "access-undelivered",
         _ if grant.ended_early => "access-ended-early",
         _ if grant.purge == PurgeState::Awaited => "access-had-and-has",
         _ => "access-had",
@@ -173,7 +173,11 @@ async fn show_peer_access(session: &Session, args: AccessArgs) -> CliResult {
     if !is_json() {
         let peer = session.call(ShowPeer::new(&args.target)).await?;
         print(&descriptions::introduce(&peer))?;
-        descriptions::print_undelivered_revocation(&peer.peer, peer.untold.as_ref(), Some(&peer))?;
+        descriptions::print_undelivered_revocation(
+            &peer.peer,
+            peer.undelivered.as_ref(),
+            Some(&peer),
+        )?;
     }
 
     session

@@ -35,7 +35,7 @@ pub async fn give_back(session: &Session, args: GiveBackArgs) -> CliResult {
     };
     print_message(msg!(id, ..facts))?;
 
-    if let Some(status) = answer.told.first() {
+    if let Some(status) = answer.deliveries.first() {
         let id = if status.state == Delivery::Delivered {
             "give-back-told"
         } else {

@@ -74,7 +74,7 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> CliResult {
         return print_with_hint("relocation-revoked");
     }
 
-    if is_partial && let Some(status) = answer.told.first() {
+    if is_partial && let Some(status) = answer.deliveries.first() {
         // A locked home may refuse to show the peer.
         let peer = session.call(ShowPeer::new(&status.peer)).await;
         if peer.is_ok_and(|peer| peer.needs_sweep()) {
@@ -115,11 +115,11 @@ async fn confirm_revoking_all(session: &Session, consent: Consent, peer: &str) -
 }
 
 fn print_revoked(answer: &RevokedJson) -> CliResult {
-    let peer = answer.told.first().map_or("", |status| &status.peer);
+    let peer = answer.deliveries.first().map_or("", |status| &status.peer);
     let revoked = &answer.revoked;
     if revoked.is_empty() {
         print_message(msg!("revoke-everything", peer))?;
-        super::print_revocation_status(&answer.told, None)?;
+        super::print_revocation_status(&answer.deliveries, None)?;
         return print_message(msg!("revoke-limits", peer));
     }
 
@@ -140,7 +140,7 @@ fn print_revoked(answer: &RevokedJson) -> CliResult {
         return Ok(());
     }
 
-    super::print_revocation_status(&answer.told, Some(answer))?;
+    super::print_revocation_status(&answer.deliveries, Some(answer))?;
     print_lines(crate::recipients::describe_for_grant(
         peer,
         &answer.recipients,

@@ -240,7 +240,7 @@ async fn wait_for_arrival(
 fn print_receipt(check_in: &OwnCheckInJson) -> CliResult {
     let id = match check_in.delivery.known() {
         Some(Delivery::Queued) | None => "check-in-unsent",
-        Some(Delivery::Kept) => "check-in-kept",
+        Some(Delivery::Relayed) => "check-in-relayed",
         Some(_) if check_in.lend.is_empty() => "check-in-here",
         Some(_) => "check-in-lent",
     };

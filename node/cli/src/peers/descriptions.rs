@@ -2,7 +2,7 @@
 
 use allod_api::{
     CheckDomain, CopyAccess, DomainJson, DomainState, MaybeTime, NamesakeJson, PeerJson,
-    ProblemJson, ShowPeer, UntoldJson,
+    ProblemJson, ShowPeer, UndeliveredRevocationsJson,
 };
 use allod_formats::time_text;
 use allod_messages::delivery::Progress;
@@ -157,33 +157,35 @@ pub fn describe_problem(problem: Option<&ProblemJson>) -> String {
 /// With `details` it can say more about the cause.
 pub fn print_undelivered_revocation(
     peer: &str,
-    untold: Option<&UntoldJson>,
+    undelivered: Option<&UndeliveredRevocationsJson>,
     details: Option<&PeerJson>,
 ) -> CliResult {
-    let Some(untold) = untold else { return Ok(()) };
+    let Some(undelivered) = undelivered else {
+        return Ok(());
+    };
 
-    let mut progress = Progress::from_undelivered(untold);
+    let mut progress = Progress::from_undelivered(undelivered);
     if let Some(details) = details {
         progress = progress.with_peer_state(details);
     }
     let status = if progress.is_unreached() {
-        msg!("peer-untold-away", since = untold.since)
+        msg!("peer-undelivered-away", since = undelivered.since)
     } else {
         progress.revocation_message(peer)
     };
 
-    let things = if untold.everything {
+    let things = if undelivered.everything {
         translate("revoke-anything")
     } else {
-        describe_selectors(&untold.selectors)
+        describe_selectors(&undelivered.selectors)
     };
     print_with_hint(msg!(
         progress.undelivered_id(),
         peer,
         things,
         status = translate(status),
-        reading = CopyAccess::at(time_text::now(), untold.readable_until).as_str(),
-        until = format_local_time(&untold.readable_until)
+        reading = CopyAccess::at(time_text::now(), undelivered.readable_until).as_str(),
+        until = format_local_time(&undelivered.readable_until)
     ))
 }
 

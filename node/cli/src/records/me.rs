@@ -120,7 +120,7 @@ async fn ask_for_details(session: &Session, card: &[FieldJson]) -> CliResult<boo
 
     let answer = session.call(SetFields::new(changes)).await?;
     print("")?;
-    print_delivery_statuses(&answer.told)?;
+    print_delivery_statuses(&answer.deliveries)?;
     Ok(true)
 }
 

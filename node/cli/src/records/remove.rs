@@ -31,7 +31,7 @@ pub async fn remove(session: &Session, args: RemoveArgs) -> CliResult {
     if let Some(day) = answer.backup_until {
         print_message(msg!("backups-hold", day))?;
     }
-    print_delivery_statuses(&answer.told)
+    print_delivery_statuses(&answer.deliveries)
 }
 
 /// Names the record's fields, and asks whether to remove it.

@@ -99,7 +99,7 @@ pub async fn set(session: &Session, args: SetArgs) -> CliResult {
         print_message("set-concluded")?;
     }
 
-    print_delivery_statuses(&answer.told)?;
+    print_delivery_statuses(&answer.deliveries)?;
     let has_moved = answer
         .written
         .iter()

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use allod_api::{FieldJson, MaybeTime, Text, ToldJson, value_text};
+use allod_api::{DeliveryJson, FieldJson, MaybeTime, Text, value_text};
 use allod_formats::time_text;
 use allod_messages::delivery::{GROUPED, Progress};
 use allod_messages::{
@@ -198,8 +198,8 @@ fn describe_own_contact_field(selector: &str) -> Option<String> {
 
 /// Prints delivery statuses. Peers that have the change or will get it later are grouped. Each peer
 /// from which it is withheld gets its own message with advice.
-pub fn print_delivery_statuses(statuses: &[ToldJson]) -> CliResult {
-    let message_id = |status: &ToldJson| Progress::from_reply(status).change_id();
+pub fn print_delivery_statuses(statuses: &[DeliveryJson]) -> CliResult {
+    let message_id = |status: &DeliveryJson| Progress::from_reply(status).change_id();
     for id in GROUPED {
         let peers = statuses
             .iter()

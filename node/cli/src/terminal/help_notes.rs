@@ -130,17 +130,17 @@ fn summarize_scalar(schema: &Value) -> String {
 
 #[cfg(test)]
 mod tests {
-    use allod_api::{DoneJson, ToldJson};
+    use allod_api::{DeliveryJson, DoneJson};
 
     use super::*;
 
     #[test]
     fn the_keys_in_help_come_from_the_type() {
         assert_eq!(
-            HelpNotes::items::<ToldJson>()
+            HelpNotes::items::<DeliveryJson>()
                 .with_option::<DoneJson>("--undo")
                 .json_keys(),
-            r#"{"items":[{"because"?,"failing_relays"?:[],"needs_login"?:[],"peer","state":"queued"|"kept"|"delivered"}],"next"?}; --undo {"done"}"#
+            r#"{"items":[{"because"?,"failing_relays"?:[],"needs_login"?:[],"peer","state":"queued"|"relayed"|"delivered"}],"next"?}; --undo {"done"}"#
         );
     }
 }

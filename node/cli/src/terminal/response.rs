@@ -88,17 +88,17 @@ fn fill_missing_keys(value: &mut Value, schema: &Value, definitions: &Value) {
 
 #[cfg(test)]
 mod tests {
-    use allod_api::ToldJson;
+    use allod_api::DeliveryJson;
 
     use super::*;
 
     #[test]
     fn a_missing_key_is_empty_an_unknown_one_is_ignored_and_a_wrong_type_is_a_failure() {
-        let told: ToldJson = parse(&json!({ "peer": "acme", "of_2031": 1 })).unwrap();
+        let status: DeliveryJson = parse(&json!({ "peer": "acme", "of_2031": 1 })).unwrap();
         assert_eq!(
-            (&*told.peer, told.state.as_str(), told.because),
+            (&*status.peer, status.state.as_str(), status.because),
             ("acme", "", None)
         );
-        assert!(parse::<ToldJson>(&json!({ "peer": 7 })).is_err());
+        assert!(parse::<DeliveryJson>(&json!({ "peer": 7 })).is_err());
     }
 }

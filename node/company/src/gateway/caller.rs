@@ -1,6 +1,6 @@
 //! The key that a call carries, and the customer that its path names.
 
-use allod_api::ToldJson;
+use allod_api::DeliveryJson;
 use allod_app::server::{Api, ApiError};
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_protocol::{
@@ -60,10 +60,10 @@ pub async fn find_customer(api: &Api, id: String) -> Result<RelationshipId, Fail
 pub fn deliveries_by_id(
     customer: RelationshipId,
     deliveries: Vec<DeliveryStatus>,
-) -> Vec<ToldJson> {
+) -> Vec<DeliveryJson> {
     deliveries
         .into_iter()
-        .map(|delivery| ToldJson {
+        .map(|delivery| DeliveryJson {
             peer: customer.to_full_string(),
             ..delivery.into()
         })

@@ -198,8 +198,8 @@ fn enum_members() -> Vec<MemberKeywords> {
         ("OwnOfferJson", "state", enum_of::<OfferDelivery>()),
         ("OwnOfferJson", "ended", enum_of::<OfferEnding>()),
         ("PairingJson", "stage", enum_of::<PairingState>()),
-        ("ToldJson", "state", enum_of::<Delivery>()),
-        ("ToldJson", "because", enum_of::<DeliveryObstacle>()),
+        ("DeliveryJson", "state", enum_of::<Delivery>()),
+        ("DeliveryJson", "because", enum_of::<DeliveryObstacle>()),
     ]
 }
 

@@ -201,7 +201,7 @@ pub async fn used(api: Api, caller: Caller, request: GatewayUsed) -> Reply<Given
         .await?;
 
     Ok(GivenJson {
-        told: deliveries_by_id(id, deliveries),
+        deliveries: deliveries_by_id(id, deliveries),
     })
 }
 
@@ -221,11 +221,11 @@ pub async fn give_record(api: Api, request: GatewayGiveRecord) -> Reply<GivenJso
 
     let record = format!("{kind}/{id}");
     let deliveries = give::give_fields(&api, receiver, &record, fields, Lang::English).await?;
-    let told = match customer {
+    let deliveries = match customer {
         Some(customer) => deliveries_by_id(customer, deliveries),
         None => Vec::new(),
     };
-    Ok(GivenJson { told })
+    Ok(GivenJson { deliveries })
 }
 
 /// Gives an invoice to a customer.
@@ -233,6 +233,6 @@ pub async fn send_invoice(api: Api, request: GatewaySendInvoice) -> Reply<GivenJ
     let customer = find_customer(&api, request.person).await?;
     let deliveries = give::give_invoice(&api, customer.to_full_string(), &request.body).await?;
     Ok(GivenJson {
-        told: deliveries_by_id(customer, deliveries),
+        deliveries: deliveries_by_id(customer, deliveries),
     })
 }

@@ -59,7 +59,7 @@ const ALLOWED_SEGMENTS: &[&str] = &[
     "status",
     "sync",
     "terms",
-    "untold",
+    "undelivered-revocations",
     "used",
     "verify",
     "watch",

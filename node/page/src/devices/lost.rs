@@ -86,7 +86,7 @@ fn outcome_screen(context: &PageContext, revocation: &SheetRevocationJson) -> Pa
 fn company_row(company: &SweptCompanyJson) -> Row {
     let tone = match company.delivery.known() {
         Some(Delivery::Delivered | Delivery::Confirmed) => Tone::Good,
-        Some(Delivery::Kept) => Tone::Ask,
+        Some(Delivery::Relayed) => Tone::Ask,
         Some(Delivery::Queued) | None => Tone::Bad,
     };
     Row::new(bdi(&company.peer))

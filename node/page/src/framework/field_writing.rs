@@ -27,21 +27,21 @@ const WITHHELD_SHOWN: usize = 10;
 #[must_use]
 pub fn render_saved(answer: &WrittenJson, fields: &[(String, &str)]) -> Markup {
     let sentence = |id, shown| {
-        let told = answer
-            .told
+        let statuses = answer
+            .deliveries
             .iter()
-            .filter(|told| Progress::from_reply(told).change_id() == id);
-        let peers = Vec::from_iter(told.map(|told| told.peer.as_str()));
+            .filter(|status| Progress::from_reply(status).change_id() == id);
+        let peers = Vec::from_iter(statuses.map(|status| status.peer.as_str()));
         html! { @if !peers.is_empty() { " " (say_about_peers(shown, &peers)) } }
     };
 
     let withheld = answer
-        .told
+        .deliveries
         .iter()
-        .filter(|told| !GROUPED.contains(&Progress::from_reply(told).change_id()));
+        .filter(|status| !GROUPED.contains(&Progress::from_reply(status).change_id()));
     html! {
         (success_text("page-saved"))
-        @for id in GROUPED { (sentence(id, if id == "told-delivered" { "page-saved-have" } else { id })) }
+        @for id in GROUPED { (sentence(id, if id == "delivery-delivered" { "page-saved-have" } else { id })) }
         @for told in withheld.take(WITHHELD_SHOWN) { " " (Progress::from_reply(told).change_message(&told.peer)) }
         (ambiguous_date_notes(fields))
     }

@@ -234,18 +234,18 @@ impl Receipt<'_> {
         } else {
             msg!("page-receipt-at", peer)
         };
-        let is_kept = delivery == Some(Delivery::Kept);
+        let is_relayed = delivery == Some(Delivery::Relayed);
         let status = html! {
-            @if is_kept {
-                (say("page-receipt-kept"))
+            @if is_relayed {
+                (say("page-receipt-relayed"))
             } @else if let Some(check_in) = self.check_in {
                 (msg!("page-receipt-received", when = locale().moment(check_in.at.0)))
             }
         };
 
         let cover = html! {
-            div.cover #receipt data-wait[is_kept] {
-                span.badge { @if is_kept { (Icon::Clock) } @else { (Icon::Check) } }
+            div.cover #receipt data-wait[is_relayed] {
+                span.badge { @if is_relayed { (Icon::Clock) } @else { (Icon::Check) } }
                 div role="status" { h1 { (title) } p.soft { (status) } }
                 div {
                     p.hint { (say("page-receipt-show")) }

@@ -2,7 +2,10 @@
 
 use std::time::Duration;
 
-use allod_api::{CopyAccess, ListUntold, PeerJson, ShowPeer, UntoldJson, UntoldPeerJson, Url};
+use allod_api::{
+    CopyAccess, ListUndeliveredRevocations, PeerJson, ShowPeer, UndeliveredPeerJson,
+    UndeliveredRevocationsJson, Url,
+};
 use allod_client::ClientError;
 use allod_formats::time_text;
 use allod_messages::delivery::Progress;
@@ -26,7 +29,7 @@ pub fn moved_path(peer: &str) -> Url {
 
 /// Renders the tag for lists, if a revocation has not reached the peer.
 pub fn state_tag(peer: &PeerJson) -> Option<Markup> {
-    peer.untold
+    peer.undelivered
         .as_ref()
         .map(|_| tag(Tone::Ask, "label-taking-back"))
 }
@@ -34,72 +37,76 @@ pub fn state_tag(peer: &PeerJson) -> Option<Markup> {
 /// Returns the notice for a company's page, if a revocation has not reached it.
 pub fn notice(peer: &PeerJson) -> Option<Notice> {
     let name = &peer.peer;
-    let untold = peer.untold.as_ref()?;
-    let progress = Progress::from_undelivered(untold).with_peer_state(peer);
+    let undelivered = peer.undelivered.as_ref()?;
+    let progress = Progress::from_undelivered(undelivered).with_peer_state(peer);
     let title_id = if progress.may_go_to_copy() {
-        "page-untold-title-copy"
+        "page-undelivered-title-copy"
     } else {
-        "page-untold-title"
+        "page-undelivered-title"
     };
 
     let text = html! {
-        (describe_delivery(peer, untold)) " " (describe_access(untold)) " " (say_about("page-untold-do", name))
+        (describe_delivery(peer, undelivered)) " " (describe_access(undelivered)) " " (say_about("page-undelivered-do", name))
     };
     let mut notice = Notice::new(Icon::Clock, text).title(msg!(
         title_id,
         peer = name,
-        things = list_revoked_details(untold)
+        things = list_revoked_details(undelivered)
     ));
 
     let can_only_wait =
         progress.may_go_to_copy() || progress.because == Some(DeliveryObstacle::Paused);
     if progress.waits_for_login() {
-        notice = notice.link(RELAYS_PATH, "page-untold-login");
+        notice = notice.link(RELAYS_PATH, "page-undelivered-login");
     } else if !can_only_wait {
-        notice = notice.link(moved_path(name), "page-untold-new-code");
+        notice = notice.link(moved_path(name), "page-undelivered-new-code");
     }
     Some(notice)
 }
 
 /// Returns a news item for each peer that a revocation has not reached.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
-    let all = reader.list_first_page(ListUntold::new()).await?;
+    let all = reader
+        .list_first_page(ListUndeliveredRevocations::new())
+        .await?;
     let now = time_text::now();
-    let is_recent = |one: &UntoldPeerJson| {
-        one.untold
+    let is_recent = |one: &UndeliveredPeerJson| {
+        one.undelivered
             .readable_until
             .is_none_or(|until| now < until.0.after(SHOWN_AFTER))
     };
 
     let mut items = Vec::new();
-    for UntoldPeerJson { peer, untold } in all.into_iter().filter(is_recent).take(LINES_PER_PAGE) {
-        items.push(untold_item(
+    for UndeliveredPeerJson { peer, undelivered } in
+        all.into_iter().filter(is_recent).take(LINES_PER_PAGE)
+    {
+        items.push(undelivered_item(
             &reader.call(ShowPeer::new(&peer)).await?,
-            &untold,
+            &undelivered,
         ));
     }
     Ok(items)
 }
 
-fn untold_item(peer: &PeerJson, untold: &UntoldJson) -> NewsItem {
+fn undelivered_item(peer: &PeerJson, undelivered: &UndeliveredRevocationsJson) -> NewsItem {
     let name = &peer.peer;
-    let rank = if copy_access(untold) == CopyAccess::Over {
+    let rank = if copy_access(undelivered) == CopyAccess::Over {
         Rank::Ends
     } else {
         Rank::Overdue
     };
-    let progress = Progress::from_undelivered(untold).with_peer_state(peer);
+    let progress = Progress::from_undelivered(undelivered).with_peer_state(peer);
     let line = html! {
         @if progress.is_unreached() {
-            (say("told-keep-open")) " " (describe_access(untold))
+            (say("delivery-keep-open")) " " (describe_access(undelivered))
         } @else {
-            (describe_delivery(peer, untold)) " " (describe_access(untold))
+            (describe_delivery(peer, undelivered)) " " (describe_access(undelivered))
         }
     };
 
     let path = company_path(name);
     let (action_path, action) = if progress.waits_for_login() {
-        (RELAYS_PATH, "page-untold-login")
+        (RELAYS_PATH, "page-undelivered-login")
     } else {
         (path.as_str(), "label-review")
     };
@@ -107,42 +114,42 @@ fn untold_item(peer: &PeerJson, untold: &UntoldJson) -> NewsItem {
         .icon(Icon::TakeBack)
         .tag(Tone::Ask, "label-taking-back")
         .action(action_path, action)
-        .cause(format!("{} {:?}", untold.since, untold.selectors))
+        .cause(format!("{} {:?}", undelivered.since, undelivered.selectors))
         .notification(
-            msg!("page-untold-notice", peer = name),
-            "page-untold-notice-then",
+            msg!("page-undelivered-notice", peer = name),
+            "page-undelivered-notice-then",
         )
 }
 
-fn copy_access(untold: &UntoldJson) -> CopyAccess {
-    CopyAccess::at(time_text::now(), untold.readable_until)
+fn copy_access(undelivered: &UndeliveredRevocationsJson) -> CopyAccess {
+    CopyAccess::at(time_text::now(), undelivered.readable_until)
 }
 
 /// Lists what was taken back, highlighted while the peer can still read it.
-fn list_revoked_details(untold: &UntoldJson) -> Markup {
-    if untold.everything {
+fn list_revoked_details(undelivered: &UndeliveredRevocationsJson) -> Markup {
+    if undelivered.everything {
         say("revoke-anything")
-    } else if copy_access(untold) == CopyAccess::Over {
-        list_own_details(&untold.selectors)
+    } else if copy_access(undelivered) == CopyAccess::Over {
+        list_own_details(&undelivered.selectors)
     } else {
-        list_held_details(&untold.selectors)
+        list_held_details(&undelivered.selectors)
     }
 }
 
 /// Says how far the revocation has come.
-fn describe_delivery(peer: &PeerJson, untold: &UntoldJson) -> Markup {
-    let progress = Progress::from_undelivered(untold).with_peer_state(peer);
+fn describe_delivery(peer: &PeerJson, undelivered: &UndeliveredRevocationsJson) -> Markup {
+    let progress = Progress::from_undelivered(undelivered).with_peer_state(peer);
     if progress.is_unreached() {
-        let since = locale().since(untold.since.0);
-        say(msg!("page-untold-away", peer = &peer.peer, since))
+        let since = locale().since(undelivered.since.0);
+        say(msg!("page-undelivered-away", peer = &peer.peer, since))
     } else {
         say(progress.revocation_message(&peer.peer))
     }
 }
 
 /// Says how long the peer can read its copy.
-fn describe_access(untold: &UntoldJson) -> Markup {
-    let until = locale().until(timestamp_of(&untold.readable_until));
-    let reading = copy_access(untold).as_str().to_owned();
-    say(msg!("page-untold-line", until, reading))
+fn describe_access(undelivered: &UndeliveredRevocationsJson) -> Markup {
+    let until = locale().until(timestamp_of(&undelivered.readable_until));
+    let reading = copy_access(undelivered).as_str().to_owned();
+    say(msg!("page-undelivered-line", until, reading))
 }

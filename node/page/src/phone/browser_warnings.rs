@@ -109,7 +109,7 @@ pub async fn on_today(context: &PageContext) -> Result<Markup, PageError> {
 
     Ok(html! {
         @if !unsent.is_empty() {
-            div #undelivered { (Notice::new(Icon::Clock, locale().say_about_peers("told-offline", &unsent))) }
+            div #undelivered { (Notice::new(Icon::Clock, locale().say_about_peers("delivery-offline", &unsent))) }
         } @else {
             (backup_notice(context, &loans).await?)
         }

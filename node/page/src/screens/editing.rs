@@ -487,7 +487,7 @@ async fn set_own_details(mut context: PageContext, sent: FormData) -> PageResult
 
     Ok(match answer {
         None => redirect(&then),
-        Some(answer) if answer.told.is_empty() => context.redirect_with_message(
+        Some(answer) if answer.deliveries.is_empty() => context.redirect_with_message(
             &then,
             html! { (success_text("page-details-kept")) (ambiguous_date_notes(&fields)) },
         ),

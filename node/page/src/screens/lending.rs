@@ -238,8 +238,8 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
                 let message = html! {
                     (success_text(done))
                     // A person's next screen shows the status as it is then.
-                    @if let Some(told) = lent.told.first() {
-                        @if context.is_company() { " " (Progress::from_reply(told).change_message(&peer.peer)) }
+                    @if let Some(status) = lent.deliveries.first() {
+                        @if context.is_company() { " " (Progress::from_reply(status).change_message(&peer.peer)) }
                     }
                 };
                 return Ok(context.redirect_with_message(company_path(&peer.peer), message));

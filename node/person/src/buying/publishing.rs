@@ -333,7 +333,7 @@ pub async fn send_quote_request(
     Ok(QuoteRequestSentJson {
         via: json.via,
         files: Vec::new(),
-        told: deliveries_json(deliveries),
+        deliveries: deliveries_json(deliveries),
         letter: json.letter,
     })
 }

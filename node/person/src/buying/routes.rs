@@ -362,7 +362,7 @@ async fn set_followed_categories(
         offers: Vec::new(),
     });
     Ok(FollowedJson {
-        told: deliveries_json(deliveries),
+        deliveries: deliveries_json(deliveries),
         ..view.into()
     })
 }

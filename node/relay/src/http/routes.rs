@@ -307,7 +307,7 @@ impl Server {
     }
 
     /// Delivers a post to a mailbox, and answers with its id. A frame of a live connection stays in
-    /// memory. A quote, a choice or a kept message is stored on disk.
+    /// memory. A quote, a choice or a relayed message is stored on disk.
     async fn post_to_mailbox(
         &self,
         to: MailboxName,
@@ -333,12 +333,12 @@ impl Server {
                     .await?;
             }
             mut post => {
-                if let Post::Kept { sealed, .. } = &mut post {
+                if let Post::Relayed { sealed, .. } = &mut post {
                     *sealed = Vec::new();
                 }
                 self.write_with_proof(from, move |ledger| {
                     ledger.post_as(to, &caller, &post, body.as_ref())?;
-                    if urgency == Urgency::News && matches!(post, Post::Kept { .. }) {
+                    if urgency == Urgency::News && matches!(post, Post::Relayed { .. }) {
                         ledger.mark_news(to)?;
                     }
                     Ok(())

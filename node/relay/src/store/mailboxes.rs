@@ -11,8 +11,8 @@ use rusqlite::params;
 use super::ledger::{Ledger, registered_name, to_sql_millis};
 use crate::{
     limits::{
-        CHOICE_LIFE, KEPT_GRACE_BYTES, KEPT_LIFE, MAILBOX_BYTES, QUOTE_GRACE, QUOTES_A_MAILBOX,
-        QUOTES_A_QUOTE_REQUEST, SLOTS_A_MAILBOX, weight,
+        CHOICE_LIFE, MAILBOX_BYTES, QUOTE_GRACE, QUOTES_A_MAILBOX, QUOTES_A_QUOTE_REQUEST,
+        RELAYED_GRACE_BYTES, RELAYED_LIFE, SLOTS_A_MAILBOX, weight,
     },
     notice::seller_claim,
     quota::ClientAddress,
@@ -30,8 +30,8 @@ pub(super) const CLOSING: i64 = i64::MAX;
 pub(super) enum MessageKind {
     Quote = 0,
     Choice = 1,
-    Kept = 2,
-    /// A kept message in the slot of a pass.
+    Relayed = 2,
+    /// A relayed message in the slot of a pass.
     Recall = 3,
 }
 
@@ -123,9 +123,9 @@ impl Ledger {
         Ok(())
     }
 
-    /// Stores a quote, a choice or a kept message in the mailbox `to`, and wakes the mailbox's
-    /// readers. A kept message replaces the one in its slot. Posting the same message again stores
-    /// nothing new.
+    /// Stores a quote, a choice or a relayed message in the mailbox `to`, and wakes the mailbox's
+    /// readers. A relayed message replaces the one in its slot. Posting the same message again
+    /// stores nothing new.
     pub(crate) fn post_message(
         &mut self,
         to: MailboxName,
@@ -138,7 +138,7 @@ impl Ledger {
         let (kind, slot, until) = match post {
             Post::Quote(quote) => (MessageKind::Quote, id, self.quote_expiry(to, quote)?),
             Post::Choice(_) => (MessageKind::Choice, id, now.after(CHOICE_LIFE)),
-            Post::Kept { slot, .. } => (MessageKind::Kept, *slot, now.after(KEPT_LIFE)),
+            Post::Relayed { slot, .. } => (MessageKind::Relayed, *slot, now.after(RELAYED_LIFE)),
             _ => return Err(Refusal::Malformed("This message is for a board.")),
         };
         if kind != MessageKind::Quote {
@@ -168,7 +168,7 @@ impl Ledger {
             "DELETE FROM messages WHERE mailbox = ? AND kind = ? AND slot = ?",
             params![to.0, kind.to_sql(), slot],
         )?;
-        let opens_slot = kind == MessageKind::Kept && previous.is_none();
+        let opens_slot = kind == MessageKind::Relayed && previous.is_none();
         if opens_slot {
             self.daily.slots.check_for(from, to, 1, now)?;
         }
@@ -197,7 +197,7 @@ impl Ledger {
             "INSERT INTO messages VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
             row,
         )?;
-        if kind == MessageKind::Kept {
+        if kind == MessageKind::Relayed {
             self.record_sender(to, seq, from)?;
         }
         if opens_slot {
@@ -233,7 +233,7 @@ impl Ledger {
     }
 
     /// Makes sure that a mailbox has space for a message, which may replace another. A new small
-    /// kept message may evict an older one. Returns the size in bytes to record for the message.
+    /// relayed message may evict an older one. Returns the size in bytes to record for the message.
     fn find_space(
         &mut self,
         to: MailboxName,
@@ -243,8 +243,8 @@ impl Ledger {
         replaced: Option<&StoredMessage>,
     ) -> RequestResult<i64> {
         let weight = weight(body) as i64;
-        let grace = KEPT_GRACE_BYTES as i64;
-        let space = if kind == MessageKind::Kept && replaced.is_none() && weight <= grace {
+        let grace = RELAYED_GRACE_BYTES as i64;
+        let space = if kind == MessageKind::Relayed && replaced.is_none() && weight <= grace {
             self.allocate_slot(to, from)
         } else {
             self.check_mailbox_capacity(to, kind, weight)
@@ -294,8 +294,12 @@ impl Ledger {
     ) -> RequestResult<()> {
         self.require_free_space()?;
 
-        let is_kept = kind == MessageKind::Kept;
-        let exempt_bytes = if is_kept { KEPT_GRACE_BYTES as i64 } else { 0 };
+        let is_relayed = kind == MessageKind::Relayed;
+        let exempt_bytes = if is_relayed {
+            RELAYED_GRACE_BYTES as i64
+        } else {
+            0
+        };
         let sql = "SELECT count(*), ifnull(sum(weight) FILTER (WHERE weight > ?), 0) FROM messages
             WHERE mailbox = ? AND kind = ? AND until > ?";
         let values = params![
@@ -307,7 +311,7 @@ impl Ledger {
         let (count, stored_weight): (i64, i64) =
             self.query_rows(sql, values)?.pop().unwrap_or_default();
 
-        if is_kept {
+        if is_relayed {
             SLOTS_A_MAILBOX.check_total(count.cast_unsigned() + 1)?;
         }
         if weight <= exempt_bytes {

@@ -24,7 +24,7 @@ use super::{
     mailboxes::MessageKind,
 };
 use crate::{
-    limits::{DAY, KEPT_LIFE, PASS_ROWS_A_MAILBOX, RECALL_POST_MAX_BYTES, weight},
+    limits::{DAY, PASS_ROWS_A_MAILBOX, RECALL_POST_MAX_BYTES, RELAYED_LIFE, weight},
     quota::ClientAddress,
     refusal::{Refusal, RequestResult},
 };
@@ -163,9 +163,10 @@ impl Ledger {
         Ok(())
     }
 
-    /// Stores a message as [`Self::post_message`] does. With a pass, a kept message of a recall's
-    /// size also goes into the pass's own slot, and either place is enough. Nobody can evict it
-    /// from the pass's slot, and another holder of the pass can't replace it in the ordinary one.
+    /// Stores a message as [`Self::post_message`] does. With a pass, a relayed message of a
+    /// recall's size also goes into the pass's own slot, and either place is enough. Nobody can
+    /// evict it from the pass's slot, and another holder of the pass can't replace it in the
+    /// ordinary one.
     pub(crate) fn post_as(
         &mut self,
         to: MailboxName,
@@ -175,7 +176,7 @@ impl Ledger {
     ) -> RequestResult<()> {
         let account = self.account_of(caller)?;
         let may_be_recall =
-            matches!(post, Post::Kept { .. }) && body.len() <= RECALL_POST_MAX_BYTES;
+            matches!(post, Post::Relayed { .. }) && body.len() <= RECALL_POST_MAX_BYTES;
         let Some(pass) = self.find_pass(to, caller)?.filter(|_| may_be_recall) else {
             return self.post_message(to, account, post, body);
         };
@@ -216,7 +217,7 @@ impl Ledger {
             MessageKind::Recall.to_sql(),
             pass.digest(slot),
             weight(body).cast_signed(),
-            to_sql_millis(now.after(KEPT_LIFE)),
+            to_sql_millis(now.after(RELAYED_LIFE)),
             body
         ];
         let sql = "INSERT OR REPLACE INTO messages VALUES (?, ?, ?, ?, ?, NULL, ?, ?, ?)";

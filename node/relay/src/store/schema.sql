@@ -154,7 +154,7 @@ CREATE TRIGGER backup_terms_removed AFTER DELETE ON backup_terms BEGIN
     UPDATE backup_spare SET spare = spare - old.spare;
 END;
 
--- Which kept messages of a mailbox came from the same place. A tag is a hash under a key that is never stored, so it
+-- Which relayed messages of a mailbox came from the same place. A tag is a hash under a key that is never stored, so it
 -- tells no address, and it differs from mailbox to mailbox.
 CREATE TABLE senders (seq INTEGER PRIMARY KEY REFERENCES messages ON DELETE CASCADE, tag INTEGER NOT NULL);
 

@@ -1,8 +1,8 @@
-//! Decides which kept messages a mailbox takes, so that nobody who knows its name can keep a
+//! Decides which relayed messages a mailbox takes, so that nobody who knows its name can keep a
 //! revocation out of it.
 //!
-//! A small kept message may be a revocation. It needs only a slot, whatever bytes others have left
-//! in the mailbox. If no slot is free, it gets that of a message which the mailbox's owner has
+//! A small relayed message may be a revocation. It needs only a slot, whatever bytes others have
+//! left in the mailbox. If no slot is free, it gets that of a message which the mailbox's owner has
 //! read, or else one of the sender who holds the most. So filling a mailbox takes as many addresses
 //! as half its slots, and an owner who is away.
 
@@ -19,7 +19,7 @@ use super::{
     mailboxes::MessageKind,
 };
 use crate::{
-    limits::{KEPT_GRACE_BYTES, KEYS_MAX, RESERVED_SLOTS, SENDER_SAFE_SLOTS, SLOTS_A_MAILBOX},
+    limits::{KEYS_MAX, RELAYED_GRACE_BYTES, RESERVED_SLOTS, SENDER_SAFE_SLOTS, SLOTS_A_MAILBOX},
     quota::ClientAddress,
     refusal::{Refusal, RequestResult},
 };
@@ -29,7 +29,7 @@ use crate::{
 pub(super) struct Slots {
     /// The key of the senders' tags. After a restart, a sender's new messages form a second group.
     tags: RandomState,
-    /// How far the owner has read each mailbox that has more kept messages than usual.
+    /// How far the owner has read each mailbox that has more relayed messages than usual.
     read_through: HashMap<MailboxName, i64>,
 }
 
@@ -56,9 +56,9 @@ impl Slots {
 }
 
 impl Ledger {
-    /// Makes sure that a mailbox has a slot for a new small kept message. If all slots are taken,
-    /// or the relay is full and the mailbox's reserved slots are used, it evicts another message or
-    /// refuses.
+    /// Makes sure that a mailbox has a slot for a new small relayed message. If all slots are
+    /// taken, or the relay is full and the mailbox's reserved slots are used, it evicts another
+    /// message or refuses.
     pub(super) fn allocate_slot(
         &mut self,
         name: MailboxName,
@@ -67,9 +67,9 @@ impl Ledger {
         let sql = "SELECT count(*), count(*) FILTER (WHERE weight <= ?) FROM messages
             WHERE mailbox = ? AND kind = ? AND until > ?";
         let values = params![
-            KEPT_GRACE_BYTES as i64,
+            RELAYED_GRACE_BYTES as i64,
             name.0,
-            MessageKind::Kept.to_sql(),
+            MessageKind::Relayed.to_sql(),
             to_sql_millis(self.now())
         ];
         let (total, small): (i64, i64) = self.query_rows(sql, values)?.pop().unwrap_or_default();
@@ -88,7 +88,7 @@ impl Ledger {
         // In a full relay a small message must give way, or the number of small ones would grow
         // beyond the reserve.
         let weight_max = if refusal == Refusal::FULL {
-            KEPT_GRACE_BYTES as i64
+            RELAYED_GRACE_BYTES as i64
         } else {
             i64::MAX
         };
@@ -99,7 +99,7 @@ impl Ledger {
         Ok(())
     }
 
-    /// Stores an anonymous tag for the sender of the kept message at position `seq`, by which
+    /// Stores an anonymous tag for the sender of the relayed message at position `seq`, by which
     /// eviction groups a mailbox's messages.
     pub(super) fn record_sender(
         &self,
@@ -112,8 +112,8 @@ impl Ledger {
         Ok(())
     }
 
-    /// Chooses the kept message, of at most `weight_max` bytes, to evict from a mailbox for a new
-    /// one from this address. Returns its position, or `None` if no message may be evicted.
+    /// Chooses the relayed message, of at most `weight_max` bytes, to evict from a mailbox for a
+    /// new one from this address. Returns its position, or `None` if no message may be evicted.
     fn find_evictable(
         &self,
         name: MailboxName,
@@ -124,7 +124,7 @@ impl Ledger {
             WHERE mailbox = ? AND kind = ? AND until > ? AND weight <= ? ORDER BY seq";
         let values = params![
             name.0,
-            MessageKind::Kept.to_sql(),
+            MessageKind::Relayed.to_sql(),
             to_sql_millis(self.now()),
             weight_max
         ];

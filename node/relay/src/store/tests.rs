@@ -18,7 +18,7 @@ use crate::{
     refusal::{Refusal, RequestResult},
     tests::{
         World,
-        posts::{OFFERS, START, choice, kept, key, offer_for, withdrawal},
+        posts::{OFFERS, START, choice, key, offer_for, relayed, withdrawal},
         url,
     },
 };
@@ -68,11 +68,11 @@ fn the_slots_of_a_mailbox_the_items_of_an_answer_and_the_reading_of_an_address_a
         post(
             &mut ledger,
             ClientAddress::V4(slot.into()),
-            &kept(slot, b"a"),
+            &relayed(slot, b"a"),
         )
         .unwrap();
     }
-    let more = Post::Kept {
+    let more = Post::Relayed {
         slot: *b"yet another slot",
         sealed: Vec::new(),
     };
@@ -80,7 +80,7 @@ fn the_slots_of_a_mailbox_the_items_of_an_answer_and_the_reading_of_an_address_a
         ledger.post_message(MAILBOX, ONE, &more, b""),
         Err(Refusal::Limit("slots_a_mailbox"))
     );
-    post(&mut ledger, ONE, &kept(0, b"b")).unwrap();
+    post(&mut ledger, ONE, &relayed(0, b"b")).unwrap();
     post(&mut ledger, ONE, &choice(0)).unwrap();
     let first = ledger
         .read_mailboxes(&[(MAILBOX, String::new())], ONE)
@@ -141,7 +141,7 @@ fn a_flood_at_one_mailbox_keeps_no_revocation_in_another() {
         .read_mailboxes(&[(counter, String::new())], ONE)
         .unwrap();
     ledger.reads.add(ONE, READ_BYTES_A_MINUTE.max + 1, START);
-    post(&mut ledger, ONE, &kept(0, b"taken back")).unwrap();
+    post(&mut ledger, ONE, &relayed(0, b"taken back")).unwrap();
     let mail = ledger
         .read_mailboxes(&[(counter, String::new()), (MAILBOX, String::new())], ONE)
         .unwrap();
@@ -162,7 +162,7 @@ fn an_address_that_was_made_to_answer_frames_all_day_can_still_take_something_ba
         ledger.post_frame(MAILBOX, &ONE.into(), None, ([0; 16], vec![0; 99])),
         Err(Refusal::Limit("frame_bytes_a_day"))
     );
-    post(&mut ledger, ONE, &kept(0, b"a")).unwrap();
+    post(&mut ledger, ONE, &relayed(0, b"a")).unwrap();
 }
 
 #[test]
@@ -176,7 +176,7 @@ fn a_tiny_message_counts_its_weight_and_a_48_has_four_addresses_worth() {
             .unwrap();
     }
 
-    let tiny = kept(0, b"a");
+    let tiny = relayed(0, b"a");
     assert_eq!(
         post(&mut ledger, ClientAddress::V6(0), &tiny),
         Err(Refusal::Limit("bytes_a_day"))
@@ -260,7 +260,7 @@ fn a_flooded_mailbox_is_read_after_the_others() {
             .unwrap();
     }
 
-    post(&mut ledger, ONE, &kept(0, b"taken back")).unwrap();
+    post(&mut ledger, ONE, &relayed(0, b"taken back")).unwrap();
     let mail = ledger
         .read_mailboxes(&[(counter, String::new()), (MAILBOX, String::new())], ONE)
         .unwrap();
@@ -271,7 +271,7 @@ fn a_flooded_mailbox_is_read_after_the_others() {
 fn junk_that_used_up_a_shops_reads_keeps_no_caller_from_its_counter() {
     let (_, mut ledger, _home) = ledger();
     ledger.reads.add(ONE, READ_BYTES_A_MINUTE.max + 1, START);
-    post(&mut ledger, ONE, &kept(0, &vec![0; 500_000])).unwrap();
+    post(&mut ledger, ONE, &relayed(0, &vec![0; 500_000])).unwrap();
     ledger
         .post_frame(
             MAILBOX,
@@ -299,7 +299,7 @@ fn junk_that_used_up_a_shops_reads_keeps_no_caller_from_its_counter() {
     assert_eq!(
         [count(), count()],
         [2, 1],
-        "the large frame is handed out once, and the kept message waits"
+        "the large frame is handed out once, and the relayed message waits"
     );
 }
 
@@ -312,7 +312,7 @@ fn bodies(ledger: &mut Ledger) -> Vec<Vec<u8>> {
 fn recall(number: u8) -> Vec<u8> {
     let mut slot = *b"a slot of hers  ";
     slot[15] = number;
-    Post::Kept {
+    Post::Relayed {
         slot,
         sealed: b"taken back".to_vec(),
     }
@@ -323,27 +323,27 @@ fn recall(number: u8) -> Vec<u8> {
 fn an_address_opens_sixteen_slots_a_day_in_a_mailbox_and_replaces_its_own_freely() {
     let (world, mut ledger, _home) = ledger();
     for slot in 0..16 {
-        post(&mut ledger, ONE, &kept(slot, b"a")).unwrap();
+        post(&mut ledger, ONE, &relayed(slot, b"a")).unwrap();
     }
     assert_eq!(
-        post(&mut ledger, ONE, &kept(16, b"a")),
+        post(&mut ledger, ONE, &relayed(16, b"a")),
         Err(Refusal::Limit(SLOTS_A_DAY.name))
     );
 
-    post(&mut ledger, ONE, &kept(0, b"b")).unwrap();
-    post(&mut ledger, ClientAddress::V4(2), &kept(16, b"a")).unwrap();
+    post(&mut ledger, ONE, &relayed(0, b"b")).unwrap();
+    post(&mut ledger, ClientAddress::V4(2), &relayed(16, b"a")).unwrap();
     world.pass(DAY);
-    post(&mut ledger, ONE, &kept(17, b"a")).unwrap();
+    post(&mut ledger, ONE, &relayed(17, b"a")).unwrap();
 }
 
 #[test]
 fn a_mailbox_that_is_full_of_large_messages_takes_a_recall() {
     let (_, mut ledger, _home) = ledger();
     for slot in 0..4 {
-        post(&mut ledger, ONE, &kept(slot, &vec![0; (1 << 20) - 19])).unwrap();
+        post(&mut ledger, ONE, &relayed(slot, &vec![0; (1 << 20) - 19])).unwrap();
     }
     assert_eq!(
-        post(&mut ledger, ONE, &kept(4, &vec![0; 40_000])),
+        post(&mut ledger, ONE, &relayed(4, &vec![0; 40_000])),
         Err(Refusal::Limit("mailbox_bytes"))
     );
 
@@ -359,7 +359,7 @@ fn whoever_fills_a_boxs_slots_over_weeks_gives_way_to_a_recall_and_cannot_push_i
         post(
             &mut ledger,
             ClientAddress::V6(slot.into()),
-            &kept(slot, b"junk"),
+            &relayed(slot, b"junk"),
         )
         .unwrap();
         if slot % 16 == 15 {
@@ -388,7 +388,7 @@ fn what_the_owner_has_read_gives_way_in_a_full_mailbox() {
         post(
             &mut ledger,
             ClientAddress::V4(slot.into()),
-            &kept(slot, b"a"),
+            &relayed(slot, b"a"),
         )
         .unwrap();
     }
@@ -406,7 +406,7 @@ fn what_the_owner_has_read_gives_way_in_a_full_mailbox() {
 
     ledger.read_mailboxes(&[(MAILBOX, next)], ONE).unwrap();
     post(&mut ledger, ONE, &recall(0)).unwrap();
-    assert!(!bodies(&mut ledger).contains(&kept(0, b"a")));
+    assert!(!bodies(&mut ledger).contains(&relayed(0, b"a")));
 }
 
 /// Makes one read with the same reader, which names these mailboxes. Returns the answer's cursor.

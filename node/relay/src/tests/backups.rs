@@ -4,7 +4,7 @@ use allod_core::relay::json::{BACKUP_MAX_BYTES, BackupVersion};
 use data_encoding::BASE64;
 
 use super::{
-    posts::{kept, secret},
+    posts::{relayed, secret},
     *,
 };
 use crate::limits::{BACKUP_GROWTH_A_DAY, BACKUP_LIFE, BACKUPS_A_DAY, DAY};
@@ -174,7 +174,7 @@ async fn a_flood_of_backups_stops_neither_a_revocation_nor_the_renewal_of_a_back
         .unwrap();
     relay.open(&mine, HOME).await.unwrap();
     relay
-        .post(&mine, &kept(1, b"taken back"), HOME)
+        .post(&mine, &relayed(1, b"taken back"), HOME)
         .await
         .unwrap();
 }

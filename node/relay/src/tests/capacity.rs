@@ -1,7 +1,7 @@
 //! A crowded relay, its probes and its metrics.
 
 use super::{
-    posts::{kept, secret},
+    posts::{relayed, secret},
     *,
 };
 use crate::limits::{NETWORK_SHARES, WATCHED_MAILBOXES};
@@ -94,7 +94,7 @@ async fn a_stranger_with_a_whole_48_stops_nobodys_posts_or_reads() {
     );
 
     let shop = secret(0);
-    let revocation = kept(1, b"taken back");
+    let revocation = relayed(1, b"taken back");
     relay.open(&shop, HOME).await.unwrap();
     let (mail, posted) = tokio::join!(
         relay.mail(&shop, "", 25),
@@ -138,7 +138,7 @@ async fn the_metrics_count_what_is_stored_and_which_limit_refused() {
     let relay = measured().await;
     relay.open(&secret(0), HOME).await.unwrap();
     for slot in 0..17 {
-        let _ = relay.post(&secret(0), &kept(slot, b"a"), HOME).await;
+        let _ = relay.post(&secret(0), &relayed(slot, b"a"), HOME).await;
     }
     assert_eq!(
         [

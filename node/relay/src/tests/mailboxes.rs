@@ -1,7 +1,7 @@
 //! Mailboxes, their limits, and the port.
 
 use super::{
-    posts::{choice, frame, kept, quote, quote_request, secret},
+    posts::{choice, frame, quote, quote_request, relayed, secret},
     *,
 };
 use crate::{RelayError, limits::DAY};
@@ -58,7 +58,7 @@ async fn frames_and_stored_messages_share_a_cursor_and_only_the_stored_outlive_a
     let (_, mut relay, mine) = with_a_mailbox().await;
     let posts = [
         frame(b"first frame"),
-        kept(1, b"a"),
+        relayed(1, b"a"),
         frame(b"second frame"),
         choice(1),
     ];
@@ -82,7 +82,7 @@ async fn frames_and_stored_messages_share_a_cursor_and_only_the_stored_outlive_a
     }
 
     relay.start().await;
-    assert_eq!(relay.read(&mine, "").await.0, [kept(1, b"a"), choice(1)]);
+    assert_eq!(relay.read(&mine, "").await.0, [relayed(1, b"a"), choice(1)]);
     relay.post(&mine, &frame(b"later"), HOME).await.unwrap();
     assert_eq!(relay.read(&mine, &cursor).await.0, [frame(b"later")]);
 }
@@ -93,7 +93,7 @@ async fn no_file_holds_the_address_of_a_caller() {
     let address = std::net::Ipv4Addr::new(203, 0, 113, 77);
     let from = address.to_string();
     relay.open(&secret(1), &from).await.unwrap();
-    for post in [kept(1, b"is stored"), choice(1), frame(b"x")] {
+    for post in [relayed(1, b"is stored"), choice(1), frame(b"x")] {
         relay.post(&mine, &post, &from).await.unwrap();
     }
     relay.stop().await;
@@ -144,14 +144,14 @@ async fn a_waiting_read_ends_with_a_post_or_a_closing() {
 }
 
 #[tokio::test]
-async fn a_kept_message_replaces_its_slot_and_a_repeat_changes_nothing() {
+async fn a_relayed_message_replaces_its_slot_and_a_repeat_changes_nothing() {
     let (_, relay, mine) = with_a_mailbox().await;
-    for post in [kept(1, b"old"), kept(2, b"other"), kept(1, b"new")] {
+    for post in [relayed(1, b"old"), relayed(2, b"other"), relayed(1, b"new")] {
         relay.post(&mine, &post, HOME).await.unwrap();
     }
     let (all, cursor) = relay.read(&mine, "").await;
-    assert_eq!(all, [kept(2, b"other"), kept(1, b"new")]);
-    relay.post(&mine, &kept(1, b"new"), HOME).await.unwrap();
+    assert_eq!(all, [relayed(2, b"other"), relayed(1, b"new")]);
+    relay.post(&mine, &relayed(1, b"new"), HOME).await.unwrap();
     assert!(relay.read(&mine, &cursor).await.0.is_empty());
 }
 
@@ -159,7 +159,7 @@ async fn a_kept_message_replaces_its_slot_and_a_repeat_changes_nothing() {
 async fn each_kind_lives_its_time_and_an_unread_mailbox_ninety_days() {
     let (world, relay, mine) = with_a_mailbox().await;
     relay.open(&secret(1), HOME).await.unwrap();
-    for post in [frame(b"x"), choice(1), choice(2), kept(1, b"a")] {
+    for post in [frame(b"x"), choice(1), choice(2), relayed(1, b"a")] {
         relay.post(&mine, &post, HOME).await.unwrap();
     }
 
@@ -168,7 +168,7 @@ async fn each_kind_lives_its_time_and_an_unread_mailbox_ninety_days() {
     world.pass(2_000 * SECOND);
     relay.post(&mine, &choice(2), HOME).await.unwrap();
     world.pass(2_000 * SECOND);
-    assert_eq!(relay.read(&mine, "").await.0, [choice(2), kept(1, b"a")]);
+    assert_eq!(relay.read(&mine, "").await.0, [choice(2), relayed(1, b"a")]);
 
     world.pass(30 * DAY);
     assert!(relay.read(&mine, "").await.0.is_empty());
@@ -216,7 +216,10 @@ async fn a_mailbox_holds_four_mebibytes_of_a_kind_and_read_frames_make_room() {
     let large = vec![0; 1_040_000];
     relay.open(&secret(1), HOME).await.unwrap();
     for slot in 0..4 {
-        relay.post(&mine, &kept(slot, &large), HOME).await.unwrap();
+        relay
+            .post(&mine, &relayed(slot, &large), HOME)
+            .await
+            .unwrap();
         relay
             .post(
                 &secret(1),
@@ -227,7 +230,7 @@ async fn a_mailbox_holds_four_mebibytes_of_a_kind_and_read_frames_make_room() {
             .unwrap();
     }
     assert_eq!(
-        relay.post(&mine, &kept(4, &large), HOME).await,
+        relay.post(&mine, &relayed(4, &large), HOME).await,
         refused("mailbox_bytes")
     );
     assert_eq!(
@@ -261,7 +264,7 @@ async fn a_mailbox_holds_four_mebibytes_of_a_kind_and_read_frames_make_room() {
 
     for bytes in [30_000, 60_000] {
         relay
-            .post(&mine, &kept(5, &vec![0; bytes]), HOME)
+            .post(&mine, &relayed(5, &vec![0; bytes]), HOME)
             .await
             .unwrap();
     }
@@ -291,17 +294,17 @@ async fn an_address_posts_256_mebibytes_a_day() {
 
     for number in 0..64 {
         relay
-            .post(&mine, &kept(1, &vec![number; (1 << 20) - 19]), HOME)
+            .post(&mine, &relayed(1, &vec![number; (1 << 20) - 19]), HOME)
             .await
             .unwrap();
     }
     assert_eq!(
-        relay.post(&mine, &kept(1, b"a"), HOME).await,
+        relay.post(&mine, &relayed(1, b"a"), HOME).await,
         refused("bytes_a_day")
     );
 
     relay
-        .post(&mine, &kept(1, b"a"), "192.0.2.2")
+        .post(&mine, &relayed(1, b"a"), "192.0.2.2")
         .await
         .unwrap();
 }
@@ -309,7 +312,7 @@ async fn an_address_posts_256_mebibytes_a_day() {
 #[tokio::test]
 async fn a_full_relay_keeps_what_it_has_and_still_takes_what_ends_something() {
     let (world, mut relay, mine) = with_a_mailbox().await;
-    relay.post(&mine, &kept(1, b"lent"), HOME).await.unwrap();
+    relay.post(&mine, &relayed(1, b"lent"), HOME).await.unwrap();
     relay
         .quote_request(&secret(1), &quote_request(1, &["one"]), HOME)
         .await
@@ -319,21 +322,21 @@ async fn a_full_relay_keeps_what_it_has_and_still_takes_what_ends_something() {
     relay.start().await;
     assert_eq!(relay.open(&secret(2), HOME).await, refused("size_bytes"));
     assert_eq!(
-        relay.post(&mine, &kept(2, &vec![0; 40_000]), HOME).await,
+        relay.post(&mine, &relayed(2, &vec![0; 40_000]), HOME).await,
         refused("size_bytes")
     );
     assert_eq!(
         relay.offer(&posts::offer("volt.example", "Night", 0)).await,
         refused("size_bytes")
     );
-    assert_eq!(relay.read(&mine, "").await.0, [kept(1, b"lent")]);
+    assert_eq!(relay.read(&mine, "").await.0, [relayed(1, b"lent")]);
 
     relay
-        .post(&mine, &kept(1, &vec![0; 30_000]), HOME)
+        .post(&mine, &relayed(1, &vec![0; 30_000]), HOME)
         .await
         .unwrap();
     assert_eq!(
-        relay.post(&mine, &kept(1, &vec![0; 60_000]), HOME).await,
+        relay.post(&mine, &relayed(1, &vec![0; 60_000]), HOME).await,
         refused("size_bytes")
     );
 
@@ -347,38 +350,38 @@ async fn a_full_relay_keeps_what_it_has_and_still_takes_what_ends_something() {
 }
 
 #[tokio::test]
-async fn a_full_relay_takes_four_small_kept_messages_for_each_mailbox_and_one_sender_cannot_hold_them_all()
+async fn a_full_relay_takes_four_small_relayed_messages_for_each_mailbox_and_one_sender_cannot_hold_them_all()
  {
     let (_, mut relay, mine) = with_a_mailbox().await;
     relay
-        .post(&mine, &kept(0, &vec![0; 40_000]), HOME)
+        .post(&mine, &relayed(0, &vec![0; 40_000]), HOME)
         .await
         .unwrap();
     relay.stop().await;
     relay.config.size_max_bytes = 1;
     relay.start().await;
     assert_eq!(
-        relay.post(&mine, &kept(1, &vec![0; 40_000]), HOME).await,
+        relay.post(&mine, &relayed(1, &vec![0; 40_000]), HOME).await,
         refused("size_bytes")
     );
     for slot in 1..=4 {
         relay
-            .post(&mine, &kept(slot, b"a thief's"), HOME)
+            .post(&mine, &relayed(slot, b"a thief's"), HOME)
             .await
             .unwrap();
     }
     assert_eq!(
-        relay.post(&mine, &kept(5, b"more"), HOME).await,
+        relay.post(&mine, &relayed(5, b"more"), HOME).await,
         refused("size_bytes")
     );
 
-    let hers = [kept(6, b"taken back"), kept(7, b"a recall")];
+    let hers = [relayed(6, b"taken back"), relayed(7, b"a recall")];
     for post in &hers {
         relay.post(&mine, post, "192.0.2.2").await.unwrap();
     }
     for from in [HOME, "192.0.2.3"] {
         assert_eq!(
-            relay.post(&mine, &kept(8, b"more"), from).await,
+            relay.post(&mine, &relayed(8, b"more"), from).await,
             refused("size_bytes")
         );
     }
@@ -524,7 +527,7 @@ async fn a_wishs_mailbox_answers_strangers_the_same_until_the_round_tells_of_the
     }
 
     let probe = async |number| {
-        for post in [frame(b"x"), kept(1, b"a"), choice(1)] {
+        for post in [frame(b"x"), relayed(1, b"a"), choice(1)] {
             assert_eq!(relay.post(&mine, &post, HOME).await, refused("malformed"));
         }
         assert_eq!(

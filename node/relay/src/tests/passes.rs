@@ -4,7 +4,7 @@ use allod_core::relay::credentials::Credentials;
 use allod_protocol::model::pass::{Pass, PassId};
 
 use super::{
-    posts::{kept, key, secret},
+    posts::{key, relayed, secret},
     *,
 };
 use crate::limits::{REQUESTS, SHARES, SLOTS_A_DAY};
@@ -43,10 +43,10 @@ async fn a_pass_needs_its_signature_for_this_relay_and_outlasts_a_restart() {
     relay.stop().await;
     relay.start().await;
     for slot in 0..SLOTS_A_DAY.max as u8 {
-        let junk = kept(slot, b"junk");
+        let junk = relayed(slot, b"junk");
         relay.post(&counter, &junk, HOME).await.unwrap();
     }
-    let recall = kept(99, b"taken back");
+    let recall = relayed(99, b"taken back");
     let post_with = async |pass: Pass| {
         let request = format!("POST mailboxes/{}", name(&counter));
         relay.call(&request, &showing(&[], &[pass]), &recall).await
@@ -85,7 +85,7 @@ async fn a_neighbour_who_holds_all_requests_of_an_address_keeps_no_post_out() {
     })
     .await;
 
-    let recall = kept(1, b"taken back");
+    let recall = relayed(1, b"taken back");
     relay.post(&shop, &recall, HOME).await.unwrap();
     until("one of his is refused", async || {
         capacity::metric(&relay, "requests_total{outcome=\"refused\"}").await == 1

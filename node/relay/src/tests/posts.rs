@@ -170,8 +170,8 @@ pub(crate) fn choice(number: usize) -> Vec<u8> {
     Post::Choice(envelope(number)).encode()
 }
 
-pub(crate) fn kept(slot: u8, sealed: &[u8]) -> Vec<u8> {
-    Post::Kept {
+pub(crate) fn relayed(slot: u8, sealed: &[u8]) -> Vec<u8> {
+    Post::Relayed {
         slot: [slot; 16],
         sealed: sealed.to_vec(),
     }

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use super::{
     HOME, Said, Stall, World, headers, name,
-    posts::{START, kept, secret},
+    posts::{START, relayed, secret},
     refused, until,
 };
 use crate::{
@@ -41,7 +41,7 @@ impl Stall {
 
     async fn post_news(&self, to: &MailboxSecret, text: &str) -> Said {
         let request = format!("POST mailboxes/{}?wake=1", name(to));
-        self.call(&request, "", &kept(1, text.as_bytes())).await
+        self.call(&request, "", &relayed(1, text.as_bytes())).await
     }
 
     /// Lets time pass, and returns how many pushes went to [`ENDPOINT`] in all. Pushes are taken in
@@ -77,7 +77,10 @@ async fn subscribed() -> (Stall, MailboxSecret) {
 #[tokio::test]
 async fn news_is_pushed_once_until_it_is_read_and_a_fourth_push_waits_for_the_next_day() {
     let (mut relay, ana) = subscribed().await;
-    relay.post(&ana, &kept(1, b"routine"), HOME).await.unwrap();
+    relay
+        .post(&ana, &relayed(1, b"routine"), HOME)
+        .await
+        .unwrap();
     assert_eq!(relay.pushes_after(PUSH_DELAY).await, 0);
 
     relay.post_news(&ana, "first").await.unwrap();

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::{
-    posts::{frame, kept, secret},
+    posts::{frame, relayed, secret},
     *,
 };
 use crate::limits::{ITEMS_A_TURN, ITEMS_AN_ANSWER, READER_LIFE, SHARES, WATCHED_MAILBOXES};
@@ -87,7 +87,7 @@ async fn watched(mailboxes: Range<usize>) -> (Stall, Shop) {
 #[tokio::test]
 async fn one_cursor_waits_for_all_mailboxes_and_a_lost_answer_comes_again() {
     let (relay, mut shop) = watched(0..300).await;
-    let revocation = kept(1, b"taken back");
+    let revocation = relayed(1, b"taken back");
     let customer = secret(217);
     let (lost, _) = tokio::join!(
         shop.send(&relay, json!({ "wait_s": 25 })),
@@ -117,7 +117,7 @@ async fn a_flooded_mailbox_gets_one_turn_of_each_answer_and_delays_no_other() {
         let junk = frame(&[number]);
         relay.post(&secret(0), &junk, "192.0.2.66").await.unwrap();
     }
-    let revocation = kept(1, b"taken back");
+    let revocation = relayed(1, b"taken back");
     relay.post(&secret(1), &revocation, HOME).await.unwrap();
 
     let mut all = bodies(&shop.next(&relay).await);
@@ -145,7 +145,7 @@ async fn a_revocation_passes_the_backlog_of_a_shop_that_has_just_started() {
     let first = shop.watch(&relay, 0..MAILBOXES + 1).await;
     assert_eq!(bodies(&first).len(), ITEMS_AN_ANSWER);
     // It weighs more than any mailbox of the backlog.
-    let revocation = kept(1, &[0; 30_000]);
+    let revocation = relayed(1, &[0; 30_000]);
     relay
         .post(&secret(MAILBOXES), &revocation, HOME)
         .await
@@ -175,7 +175,7 @@ async fn mailboxes_that_are_refilled_before_each_answer_hold_back_no_waiting_rev
         }
     };
     // It weighs more than any flooded mailbox.
-    let revocation = kept(1, &[0; 30_000]);
+    let revocation = relayed(1, &[0; 30_000]);
     relay
         .post(&secret(FLOODED), &revocation, HOME)
         .await
@@ -196,20 +196,23 @@ async fn whoever_has_the_counters_secret_gets_no_other_mailbox_and_takes_nothing
     thief.after.clone_from(&shop.after);
     thief.watch(&relay, 0..1).await;
     for number in 0..2 {
-        let post = kept(1, &[number]);
+        let post = relayed(1, &[number]);
         relay
             .post(&secret(number.into()), &post, HOME)
             .await
             .unwrap();
     }
 
-    assert_eq!(bodies(&thief.next(&relay).await), [kept(1, &[0])]);
+    assert_eq!(bodies(&thief.next(&relay).await), [relayed(1, &[0])]);
     let forget = json!({ "reader": { "forget": [name(&secret(0)), name(&secret(1))] } });
     thief.read(&relay, forget).await;
     let mail = shop.next(&relay).await;
-    assert_eq!(bodies(&mail), [kept(1, &[0]), kept(1, &[1])]);
+    assert_eq!(bodies(&mail), [relayed(1, &[0]), relayed(1, &[1])]);
 
-    relay.post(&secret(0), &kept(1, b"b"), HOME).await.unwrap();
+    relay
+        .post(&secret(0), &relayed(1, b"b"), HOME)
+        .await
+        .unwrap();
     assert!(thief.next(&relay).await.mailboxes.is_empty());
 }
 
@@ -222,7 +225,7 @@ async fn a_read_that_arrives_late_does_not_forget_a_mailbox_that_was_named_again
     let forget = json!({ "reader": { "forget": [name(&secret(0))] } });
     late.send(&relay, forget).await;
 
-    let revocation = kept(1, b"taken back");
+    let revocation = relayed(1, b"taken back");
     relay.post(&secret(0), &revocation, HOME).await.unwrap();
     assert_eq!(bodies(&shop.next(&relay).await), [revocation]);
 }
@@ -235,8 +238,11 @@ async fn a_closed_mailbox_is_reported_once_and_read_again_when_it_is_back() {
     assert!(shop.next(&relay).await.missing.is_empty());
 
     shop.open(&relay, 1..2).await.unwrap();
-    relay.post(&secret(1), &kept(1, b"a"), HOME).await.unwrap();
-    assert_eq!(bodies(&shop.next(&relay).await), [kept(1, b"a")]);
+    relay
+        .post(&secret(1), &relayed(1, b"a"), HOME)
+        .await
+        .unwrap();
+    assert_eq!(bodies(&shop.next(&relay).await), [relayed(1, b"a")]);
 }
 
 #[tokio::test]
@@ -256,27 +262,33 @@ async fn a_reader_starts_over_after_a_restart_even_if_that_answer_is_lost() {
 #[tokio::test]
 async fn a_restore_that_is_declared_while_the_relay_runs_reaches_its_readers() {
     let (relay, mut shop) = watched(0..2).await;
-    relay.post(&secret(0), &kept(1, b"a"), HOME).await.unwrap();
+    relay
+        .post(&secret(0), &relayed(1, b"a"), HOME)
+        .await
+        .unwrap();
     shop.next(&relay).await;
     relay.operator().restored().unwrap();
     assert!(is_restarted(&shop.next(&relay).await));
     assert_eq!(shop.watch(&relay, 0..2).await.missing.len(), 2);
 
     shop.open(&relay, 0..2).await.unwrap();
-    assert_eq!(bodies(&shop.next(&relay).await), [kept(1, b"a")]);
+    assert_eq!(bodies(&shop.next(&relay).await), [relayed(1, b"a")]);
 }
 
 #[tokio::test]
 async fn mailboxes_beyond_an_addresss_room_are_still_read_and_silent_readers_free_it() {
     let (relay, mut shop) = watched(0..1).await;
-    relay.post(&secret(0), &kept(1, b"a"), HOME).await.unwrap();
+    relay
+        .post(&secret(0), &relayed(1, b"a"), HOME)
+        .await
+        .unwrap();
     for number in 0..WATCHED_MAILBOXES.max / SHARES / 1_000 {
         let mail = Shop::new(2 + number as u8).watch(&relay, 0..1_000).await;
         assert!(mail.reader.unwrap().remembered);
     }
 
     let mail = Shop::new(0).watch(&relay, 0..1_000).await;
-    assert_eq!(bodies(&mail), [kept(1, b"a")]);
+    assert_eq!(bodies(&mail), [relayed(1, b"a")]);
     assert!(!mail.reader.unwrap().remembered);
 
     relay.world.pass(READER_LIFE);

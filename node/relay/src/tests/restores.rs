@@ -3,7 +3,7 @@
 use std::{fs, path::PathBuf};
 
 use super::{
-    posts::{kept, secret},
+    posts::{relayed, secret},
     *,
 };
 use crate::store::FILE;
@@ -12,7 +12,10 @@ use crate::store::FILE;
 async fn copied() -> (Stall, PathBuf) {
     let mut relay = Arc::<World>::default().relay("one").await;
     relay.open(&secret(0), HOME).await.unwrap();
-    relay.post(&secret(0), &kept(0, b"a"), HOME).await.unwrap();
+    relay
+        .post(&secret(0), &relayed(0, b"a"), HOME)
+        .await
+        .unwrap();
     relay.stop().await;
 
     let copy = relay.config.home.with_extension("copy");
@@ -31,7 +34,10 @@ async fn a_mailbox_of_a_restored_copy_is_missing_until_it_is_opened_and_keeps_it
     relay.start().await;
     assert!(is_missing(&relay).await);
 
-    relay.post(&secret(0), &kept(1, b"b"), HOME).await.unwrap();
+    relay
+        .post(&secret(0), &relayed(1, b"b"), HOME)
+        .await
+        .unwrap();
     relay.stop().await;
     relay.start().await;
     assert!(is_missing(&relay).await);
@@ -41,7 +47,7 @@ async fn a_mailbox_of_a_restored_copy_is_missing_until_it_is_opened_and_keeps_it
     relay.start().await;
     assert_eq!(
         relay.read(&secret(0), "").await.0,
-        [kept(0, b"a"), kept(1, b"b")]
+        [relayed(0, b"a"), relayed(1, b"b")]
     );
 }
 
@@ -51,7 +57,7 @@ async fn an_older_copy_that_is_written_into_the_same_file_is_noticed() {
     relay.start().await;
     assert!(!is_missing(&relay).await);
     relay
-        .post(&secret(0), &kept(0, b"taken back"), HOME)
+        .post(&secret(0), &relayed(0, b"taken back"), HOME)
         .await
         .unwrap();
     relay.stop().await;

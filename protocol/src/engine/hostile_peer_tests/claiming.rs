@@ -86,7 +86,7 @@ fn a_revocation_is_heard_by_a_have_and_confirmed_only_by_an_entry_which_cannot_b
     let purge = |view: GrantView| (view.purge, view.unconfirmed);
     assert_eq!(
         purge(shown(&mut ours, &peer, grant)),
-        (PurgeState::Awaited, Some(UnconfirmedPurge::Untold))
+        (PurgeState::Awaited, Some(UnconfirmedPurge::Undelivered))
     );
 
     fetches(&mut ours, &mut peer);

@@ -128,7 +128,7 @@ impl DeviceState {
                 undelivered.push(UndeliveredGrant {
                     grant: grant.id,
                     is_taken_back: is_revoked,
-                    is_kept: delivery == Delivery::Kept,
+                    is_relayed: delivery == Delivery::Relayed,
                 });
             }
         }

@@ -193,7 +193,7 @@ impl DeviceRow {
             is_requested: self.requested.contains(&listed.grant),
             is_revoked: undelivered.is_some_and(|undelivered| undelivered.is_taken_back),
             delivery: match undelivered {
-                Some(undelivered) if undelivered.is_kept => Delivery::Kept,
+                Some(undelivered) if undelivered.is_relayed => Delivery::Relayed,
                 Some(_) => Delivery::Queued,
                 None => Delivery::Delivered,
             },

@@ -223,7 +223,7 @@ impl Thread {
         if let Some((sequence, _)) = self.recent.iter().find(|(_, sent)| *sent == number) {
             return match evidence.entry_delivery((own_log, *sequence)) {
                 Delivery::Queued => MessageState::Waiting,
-                Delivery::Kept => MessageState::Kept,
+                Delivery::Relayed => MessageState::Relayed,
                 _ => MessageState::Delivered,
             };
         }

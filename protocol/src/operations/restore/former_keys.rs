@@ -23,7 +23,7 @@ use crate::{
         table::{Key, Table},
         tx::Tx,
     },
-    wire::kept::{KeptBinding, KeptMessage},
+    wire::relayed::{RelayedBinding, RelayedMessage},
 };
 
 /// The keys of the homes that a peer's recent restores replaced, oldest first. The row is created
@@ -78,7 +78,7 @@ impl FormerHome {
 
     /// Whether this home wrote the post after it was said to be lost.
     fn wrote_since_restore(&self, peer: &Relationship, post: &[u8]) -> bool {
-        let binding = KeptBinding {
+        let binding = RelayedBinding {
             tag: peer.tag,
             writer: peer.side.role().other(),
             writers_log: self.its_log,
@@ -86,7 +86,7 @@ impl FormerHome {
         };
         self.forward_keys
             .iter()
-            .filter_map(|key| KeptMessage::open(post, &key.key(), &binding))
+            .filter_map(|key| RelayedMessage::open(post, &key.key(), &binding))
             .any(|message| message.at > self.silent_since)
     }
 }

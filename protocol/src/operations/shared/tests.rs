@@ -28,7 +28,7 @@ use crate::{
 struct Company(BTreeMap<String, Item>);
 
 impl Company {
-    /// Publishes as a node does, but leaves the engine untold.
+    /// Publishes as a node does, but leaves the engine undelivered.
     fn takes(&mut self, shard: &mut Ours) -> Vec<Item> {
         let (mut items, _) = does(shard, ListUnpublished);
         items

@@ -250,7 +250,7 @@ impl PurgeState {
 #[strum(serialize_all = "snake_case")]
 pub enum UnconfirmedPurge {
     /// The holder has not received the end of the grant, so it can still read its copy.
-    Untold,
+    Undelivered,
     /// The holder has received the revocation.
     Heard,
     /// Since a restore the holder's node does not know the grant. Another copy of its data may.

@@ -40,7 +40,7 @@ pub enum Delivery {
     /// It is not sent yet, and goes out only while this node runs.
     Queued,
     /// It is waiting at a relay, which says that it keeps it for the peer.
-    Kept,
+    Relayed,
     /// The peer has stored it durably.
     Delivered,
     /// The peer has signed that its copies are gone. Only the end of a grant comes this far.
@@ -413,7 +413,7 @@ pub struct UndeliveredRevocations {
     /// Until when an honest peer can read its copies. It may be in the past, or
     /// [`Timestamp::NEVER`].
     pub readable_until: Timestamp,
-    /// The stage of the one that has come least far: [`Delivery::Queued`] or [`Delivery::Kept`].
+    /// The stage of the one that has come least far: [`Delivery::Queued`] or [`Delivery::Relayed`].
     pub delivery: Delivery,
     /// The relays that were offered the last post, if none of them took it.
     pub failing_relays: Vec<RelayUrl>,

@@ -22,18 +22,18 @@ impl Actors<'_> {
 
     /// Writes an invoice about a peer, and half of the time gives it or all of that peer's
     /// invoices.
-    fn give(&mut self, vendor: NodeId) {
-        let Some((peer, petname)) = self.peer(vendor) else {
+    fn give(&mut self, company: NodeId) {
+        let Some((peer, petname)) = self.peer(company) else {
             return;
         };
 
         let record: RecordPath = format!("invoice/r{}", self.rng.below(4))
             .parse()
             .expect("a record");
-        self.write(vendor, &format!("{record}/total"));
-        let about = vec![(record.clone(), self.world.id_of(vendor, &petname))];
+        self.write(company, &format!("{record}/total"));
+        let about = vec![(record.clone(), self.world.id_of(company, &petname))];
         let done = self.command(
-            vendor,
+            company,
             command::Set {
                 items: Vec::new(),
                 about,
@@ -41,7 +41,7 @@ impl Actors<'_> {
         );
         self.model
             .abouts
-            .observe(self.world, vendor, &record, done.span);
+            .observe(self.world, company, &record, done.span);
         let selector = match self.rng.below(4) {
             0 => format!("{record}/total"),
             1 => "invoice/*/total".to_owned(),
@@ -52,13 +52,13 @@ impl Actors<'_> {
         // accepted beforehand.
         if self.world.is_running(peer)
             && self.rng.below(2) == 0
-            && let Some(giver) = self.world.petname(peer, vendor)
+            && let Some(giver) = self.world.petname(peer, company)
         {
             self.say(|world| {
                 format!(
                     "{} accepts the invoices of {}",
                     world.name(peer),
-                    world.name(vendor)
+                    world.name(company)
                 )
             });
             let decide = Decide {
@@ -72,7 +72,7 @@ impl Actors<'_> {
         self.say(|world| {
             format!(
                 "{} gives {selector} to {}",
-                world.name(vendor),
+                world.name(company),
                 world.name(peer)
             )
         });
@@ -87,14 +87,14 @@ impl Actors<'_> {
         };
 
         let done = self.command(
-            vendor,
+            company,
             command::Grant {
                 lending,
                 lease: None,
                 address: None,
             },
         );
-        self.gave(vendor, &done);
+        self.gave(company, &done);
     }
 
     fn give_back(&mut self, holder: NodeId) {

@@ -304,8 +304,8 @@ impl Actors<'_> {
 
     // Asking.
 
-    fn ask_in_detail(&mut self, vendor: NodeId) {
-        let Some((peer, petname)) = self.peer(vendor) else {
+    fn ask_in_detail(&mut self, company: NodeId) {
+        let Some((peer, petname)) = self.peer(company) else {
             return;
         };
 
@@ -317,9 +317,15 @@ impl Actors<'_> {
             .expect("three modes");
         let until = self
             .world
-            .wall_clock(vendor)
+            .wall_clock(company)
             .after(self.pace * Duration::from_secs(self.rng.between(600, 40_000)));
-        self.say(|world| format!("{} asks {} in detail", world.name(vendor), world.name(peer)));
+        self.say(|world| {
+            format!(
+                "{} asks {} in detail",
+                world.name(company),
+                world.name(peer)
+            )
+        });
 
         let lending = Lending {
             peer: petname,
@@ -333,7 +339,7 @@ impl Actors<'_> {
         let benefit = Some("it comes sooner".to_owned());
 
         self.command(
-            vendor,
+            company,
             command::Ask {
                 lending,
                 optional,
@@ -343,9 +349,9 @@ impl Actors<'_> {
         );
     }
 
-    fn withdraw_ask(&mut self, vendor: NodeId) {
+    fn withdraw_ask(&mut self, company: NodeId) {
         let done = self.command(
-            vendor,
+            company,
             view::ListAsks {
                 direction: Some(AskDirection::Out),
                 only_open: false,
@@ -366,8 +372,8 @@ impl Actors<'_> {
             return;
         };
 
-        self.say(|world| format!("{} withdraws the ask {ask}", world.name(vendor)));
-        self.command(vendor, command::WithdrawAsk { ask });
+        self.say(|world| format!("{} withdraws the ask {ask}", world.name(company)));
+        self.command(company, command::WithdrawAsk { ask });
     }
 
     // Reading.

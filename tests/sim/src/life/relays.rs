@@ -35,7 +35,7 @@ pub fn relay_faults_for_seed(seed: u64) -> Option<RelayFaults> {
     }
 }
 
-/// Where a node of a life with relays can be dialled. The first person and the first vendor are
+/// Where a node of a life with relays can be dialled. The first person and the first company are
 /// behind routers.
 pub(super) fn reach(rng: &mut TestRng, number: u64) -> Reach {
     let all = [
@@ -53,7 +53,7 @@ pub(super) fn reach(rng: &mut TestRng, number: u64) -> Reach {
 }
 
 impl Life {
-    /// Gives all vendors and most persons a relay.
+    /// Gives all companies and most persons a relay.
     pub(super) fn choose_relays(&mut self) {
         for id in self.ids() {
             if id.0 == 0
@@ -65,27 +65,27 @@ impl Life {
         }
     }
 
-    /// In every second life with relays, the first person and the first vendor pair, and then
+    /// In every second life with relays, the first person and the first company pair, and then
     /// never meet again.
     pub(super) fn part_two(&mut self) {
-        let vendor = self
+        let company = self
             .world
             .nodes
             .iter()
             .find(|node| node.kind == NodeKind::Company)
             .map(|node| node.id);
-        let Some(vendor) = vendor else {
+        let Some(company) = company else {
             return;
         };
         if self.world.seed / 7 % 2 != 1 {
             return;
         }
-        if self.world.known_peer(vendor, NodeId(0)).is_none() {
-            self.actors().pair(vendor, NodeId(0));
+        if self.world.known_peer(company, NodeId(0)).is_none() {
+            self.actors().pair(company, NodeId(0));
             self.world.settle();
         }
 
-        self.world.keep_apart(NodeId(0), vendor);
+        self.world.keep_apart(NodeId(0), company);
         self.world.note_fault("two that are never online together");
     }
 

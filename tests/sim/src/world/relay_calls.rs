@@ -1,7 +1,7 @@
 //! Performs a node's errands at the simulated relays.
 
 use allod_protocol::{
-    model::limits::KEPT_SMALL_BYTES,
+    model::limits::RELAYED_SMALL_BYTES,
     model::{
         id::{Link, OutboundId},
         relay::{MailboxAddress, MailboxName, RelayAccess},
@@ -275,15 +275,15 @@ impl World {
 
     /// Takes a post. Returns whether the relay says that it stored it.
     fn keep(&mut self, posted: Posted) -> bool {
-        let Ok(Post::Kept { slot, .. }) = Post::decode(&posted.bytes) else {
-            panic!("a node posts only kept messages")
+        let Ok(Post::Relayed { slot, .. }) = Post::decode(&posted.bytes) else {
+            panic!("a node posts only relayed messages")
         };
 
         self.trace.note(self.now_us, &[&posted.bytes]);
         let place = posted.to.clone();
         let index = self.relays.posted.len();
         let temper = self.relays.temper;
-        let is_large = posted.bytes.len() > KEPT_SMALL_BYTES;
+        let is_large = posted.bytes.len() > RELAYED_SMALL_BYTES;
         self.relays.posted.push(posted);
         if self.befalls(temper.forgets, "relay forgot") {
             self.wipe_relays();

@@ -39,8 +39,8 @@ pub(super) struct Together {
     overflow: Option<Batch>,
     effects: Vec<Effect>,
     replaces_vault: bool,
-    /// When the kept message that it takes left its writer. Such a message has a commit of its own,
-    /// so that the checks know what came by it.
+    /// When the relayed message that it takes left its writer. Such a message has a commit of its
+    /// own, so that the checks know what came by it.
     posted_us: Option<u64>,
 }
 

@@ -1,6 +1,6 @@
-//! C1: a vendor's whole state opens exactly the cells granted to it.
+//! C1: a company's whole state opens exactly the cells granted to it.
 //!
-//! Random grants of fields and columns, in all modes, to three vendors. Of each the attacker gets
+//! Random grants of fields and columns, in all modes, to three companies. Of each the attacker gets
 //! every byte that its node ever wrote, every number that it ever drew, and all that was on any
 //! line; it must open every value that was lent, and none of the others.
 
@@ -37,16 +37,16 @@ fn covers(selector: &str, path: &str) -> bool {
 }
 
 struct Lent {
-    vendor: usize,
+    company: usize,
     selectors: Vec<&'static str>,
     mode: Mode,
 }
 
-/// What happens in one seed, and what each vendor may know by then.
+/// What happens in one seed, and what each company may know by then.
 struct Life {
     world: World,
     alice: NodeId,
-    vendors: Vec<NodeId>,
+    companies: Vec<NodeId>,
     grants: Vec<Lent>,
     chance: TestRng,
     values: Vec<(&'static str, String)>,
@@ -57,24 +57,24 @@ impl Life {
     fn begin(seed: u64) -> Self {
         let mut world = World::seeded(seed);
         let alice = world.person("alice");
-        let vendors: Vec<NodeId> = ["shop", "bank", "gym"]
+        let companies: Vec<NodeId> = ["shop", "bank", "gym"]
             .iter()
             .map(|name| world.company(name))
             .collect();
-        for vendor in &vendors {
-            world.expose(*vendor);
+        for company in &companies {
+            world.expose(*company);
         }
 
-        for vendor in &vendors {
-            world.pair(alice, *vendor);
+        for company in &companies {
+            world.pair(alice, *company);
         }
 
-        let allowed = vec![BTreeSet::new(); vendors.len()];
+        let allowed = vec![BTreeSet::new(); companies.len()];
         let chance = TestRng::stream(seed, "grants");
         Self {
             world,
             alice,
-            vendors,
+            companies,
             grants: Vec::new(),
             chance,
             values: Vec::new(),
@@ -96,7 +96,7 @@ impl Life {
                 .iter()
                 .any(|selector| covers(selector, path))
             {
-                self.allowed[grant.vendor].insert(text.clone());
+                self.allowed[grant.company].insert(text.clone());
             }
         }
         self.values.push((path, text));
@@ -111,7 +111,7 @@ impl Life {
     }
 
     fn lend(&mut self) {
-        let vendor = usize::try_from(self.chance.below(3)).unwrap();
+        let company = usize::try_from(self.chance.below(3)).unwrap();
         let mode = *self
             .chance
             .pick(&[Mode::Follow, Mode::Once, Mode::Reference])
@@ -131,7 +131,7 @@ impl Life {
             ..GrantOptions::default()
         };
         self.world
-            .grant_with_view(self.alice, self.vendors[vendor], &selectors, terms);
+            .grant_with_view(self.alice, self.companies[company], &selectors, terms);
         self.world.settle();
         let lent = FIELDS
             .iter()
@@ -141,10 +141,10 @@ impl Life {
         if mode == Mode::Reference {
             // One live read, of a field that is named.
             if let Some(path) = selectors.iter().find(|selector| !selector.contains('*')) {
-                // A copy under another grant is read first; either way it is what this vendor may
+                // A copy under another grant is read first; either way it is what this company may
                 // know.
-                let text = self.world.text(self.vendors[vendor], self.alice, path);
-                self.allowed[vendor].insert(text);
+                let text = self.world.text(self.companies[company], self.alice, path);
+                self.allowed[company].insert(text);
             }
         } else {
             let texts: Vec<String> = lent
@@ -152,11 +152,11 @@ impl Life {
                 .filter_map(|path| self.present(path))
                 .cloned()
                 .collect();
-            self.allowed[vendor].extend(texts);
+            self.allowed[company].extend(texts);
         }
 
         self.grants.push(Lent {
-            vendor,
+            company,
             selectors,
             mode,
         });
@@ -184,18 +184,18 @@ fn check(life: &Life, search: Search) -> (usize, u64) {
     let mut opened = 0;
     let mut tries = 0;
     let spoils: Vec<_> = life
-        .vendors
+        .companies
         .iter()
-        .map(|vendor| decrypt_all(&life.world.loot(*vendor, Vec::new()), search))
+        .map(|company| decrypt_all(&life.world.loot(*company, Vec::new()), search))
         .collect();
-    for (vendor, spoils) in spoils.iter().enumerate() {
+    for (company, spoils) in spoils.iter().enumerate() {
         let known = spoils.known_among(life.values.iter().map(|(_, text)| text.as_str()));
-        let allowed: BTreeSet<&str> = life.allowed[vendor].iter().map(String::as_str).collect();
+        let allowed: BTreeSet<&str> = life.allowed[company].iter().map(String::as_str).collect();
         let beyond: Vec<_> = known.difference(&allowed).collect();
         let missed: Vec<_> = allowed.difference(&known).collect();
         assert!(
             beyond.is_empty(),
-            "seed {seed}, vendor {vendor} opens what was not lent: {beyond:?}"
+            "seed {seed}, company {company} opens what was not lent: {beyond:?}"
         );
         assert!(
             missed.is_empty(),
@@ -205,9 +205,9 @@ fn check(life: &Life, search: Search) -> (usize, u64) {
         tries += spoils.tries;
     }
 
-    // Each vendor's keys are tried on the other vendors' cells, with the correct AAD.
-    for (vendor, spoils_of_vendor) in spoils.iter().enumerate() {
-        let keys: Vec<SecretKey> = spoils_of_vendor
+    // Each company's keys are tried on the other companies' cells, with the correct AAD.
+    for (company, spoils_of_company) in spoils.iter().enumerate() {
+        let keys: Vec<SecretKey> = spoils_of_company
             .keys
             .iter()
             .map(|bytes| SecretKey::from_bytes(*bytes))
@@ -215,12 +215,12 @@ fn check(life: &Life, search: Search) -> (usize, u64) {
         for (other, theirs) in spoils
             .iter()
             .enumerate()
-            .filter(|(other, _)| *other != vendor)
+            .filter(|(other, _)| *other != company)
         {
             let (stolen, tried) = try_all(&keys, &theirs.sealed);
             assert!(
                 stolen.is_empty(),
-                "seed {seed}: a key of vendor {vendor} opens a value of vendor {other}"
+                "seed {seed}: a key of company {company} opens a value of company {other}"
             );
             tries += tried;
         }
@@ -229,7 +229,7 @@ fn check(life: &Life, search: Search) -> (usize, u64) {
 }
 
 #[test]
-fn a_vendors_whole_state_opens_exactly_what_was_lent() {
+fn a_companies_whole_state_opens_exactly_what_was_lent() {
     let mut opened = 0;
     let mut tries = 0;
     for seed in 1_000..1_040 {
@@ -239,7 +239,7 @@ fn a_vendors_whole_state_opens_exactly_what_was_lent() {
     }
 
     println!(
-        "40 seeds, 3 vendors each: {opened} values opened, all of them lent; {tries} keys tried on values"
+        "40 seeds, 3 companies each: {opened} values opened, all of them lent; {tries} keys tried on values"
     );
     assert!(opened > 300, "{opened}");
 }
@@ -263,9 +263,9 @@ fn a_live_read_under_a_grant_to_somebody_else_is_answered_with_nothing() {
     let mut world = World::seeded(3_000);
     let alice = world.person("alice");
     let [shop, bank] = ["shop", "bank"].map(|name| world.company(name));
-    for vendor in [shop, bank] {
-        world.expose(vendor);
-        world.pair(alice, vendor);
+    for company in [shop, bank] {
+        world.expose(company);
+        world.pair(alice, company);
     }
 
     world.set(alice, "contact/me/city", "CANARY-city!");

@@ -1,8 +1,8 @@
-//! C4: a revoked vendor opens nothing that was written later, even with all its old keys and all
+//! C4: a revoked company opens nothing that was written later, even with all its old keys and all
 //! traffic.
 //!
-//! The attacker has everything that the revoked vendor ever wrote and drew, all traffic, and
-//! another revoked vendor's loot. It also rolls a vendor's node back and asks the owner again.
+//! The attacker has everything that the revoked company ever wrote and drew, all traffic, and
+//! another revoked company's loot. It also rolls a company's node back and asks the owner again.
 //! After `Purged`, nothing may be left in the live store, and nothing in old bytes may open.
 
 use std::{collections::BTreeSet, time::Duration};
@@ -41,12 +41,13 @@ impl Values {
     }
 }
 
-fn pooled(world: &World, loots: Vec<StolenData>, vendors: &[NodeId]) -> StolenData {
+fn pooled(world: &World, loots: Vec<StolenData>, companies: &[NodeId]) -> StolenData {
     let mut pool = StolenData::default();
-    for loot in loots
-        .into_iter()
-        .chain(vendors.iter().map(|vendor| world.loot(*vendor, Vec::new())))
-    {
+    for loot in loots.into_iter().chain(
+        companies
+            .iter()
+            .map(|company| world.loot(*company, Vec::new())),
+    ) {
         pool.rows.extend(loot.rows);
         pool.vaults.extend(loot.vaults);
         pool.frames = loot.frames;
@@ -75,7 +76,7 @@ fn write_all(world: &mut World, values: &mut Values, alice: NodeId, when: &str) 
 }
 
 #[test]
-fn two_revoked_vendors_pooling_all_they_ever_had_open_nothing_that_was_written_later() {
+fn two_revoked_companies_pooling_all_they_ever_had_open_nothing_that_was_written_later() {
     for seed in 4_000..4_006 {
         let mut world = World::seeded(seed);
         let mut values = Values {
@@ -83,20 +84,20 @@ fn two_revoked_vendors_pooling_all_they_ever_had_open_nothing_that_was_written_l
         };
         let alice = world.person("alice");
         let [shop, bank, gym] = ["shop", "bank", "gym"].map(|name| world.company(name));
-        for vendor in [shop, bank] {
-            world.expose(vendor);
+        for company in [shop, bank] {
+            world.expose(company);
         }
 
-        for vendor in [shop, bank, gym] {
-            world.pair(alice, vendor);
+        for company in [shop, bank, gym] {
+            world.pair(alice, company);
         }
 
         write_all(&mut world, &mut values, alice, "before");
-        let grants = [shop, bank, gym].map(|vendor| world.grant(alice, vendor, LENT));
+        let grants = [shop, bank, gym].map(|company| world.grant(alice, company, LENT));
         world.settle();
         let before: Vec<StolenData> = [shop, bank]
             .iter()
-            .map(|vendor| world.loot(*vendor, Vec::new()))
+            .map(|company| world.loot(*company, Vec::new()))
             .collect();
         let set_back = world.nodes[shop.0].disk.clone();
         for grant in &grants[..2] {
@@ -124,7 +125,7 @@ fn two_revoked_vendors_pooling_all_they_ever_had_open_nothing_that_was_written_l
         );
         assert_eq!((known("after"), known("later")), (0, 0), "seed {seed}");
 
-        // The third vendor still follows, so all of these values were on the wire.
+        // The third company still follows, so all of these values were on the wire.
         assert_eq!(
             world.text(gym, alice, "contact/me/city"),
             "CANARY-later-contact/me/city!"
@@ -219,7 +220,7 @@ fn a_revocation_destroys_the_owners_own_keys_of_the_grant_and_drops_what_was_to_
 }
 
 #[test]
-fn after_purged_the_vendors_home_opens_nothing_of_the_grant() {
+fn after_purged_the_companies_home_opens_nothing_of_the_grant() {
     let mut world = World::seeded(4_300);
     let mut values = Values {
         written: Vec::new(),

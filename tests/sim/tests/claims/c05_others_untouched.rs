@@ -1,4 +1,4 @@
-//! C5: revoking one vendor changes no byte of any other relationship.
+//! C5: revoking one company changes no byte of any other relationship.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -57,26 +57,26 @@ fn a_revocation_writes_nothing_that_belongs_to_another_relationship() {
         let alice = world.person("alice");
         let shop = world.company("shop");
         let all: Vec<NodeId> = (0..others)
-            .map(|number| world.company(&format!("vendor{number}")))
+            .map(|number| world.company(&format!("company{number}")))
             .collect();
-        for vendor in all.iter().chain([&shop]) {
-            world.pair(alice, *vendor);
+        for company in all.iter().chain([&shop]) {
+            world.pair(alice, *company);
         }
         world.set(alice, "contact/me/city", "Paris");
         for number in 0..20 {
             world.set(alice, &format!("transaction/{number}/amount"), "1");
         }
         let mut grant = String::new();
-        for vendor in all.iter().chain([&shop]) {
-            grant = world.grant(alice, *vendor, ["contact/me/city", "transaction/*/amount"]);
+        for company in all.iter().chain([&shop]) {
+            grant = world.grant(alice, *company, ["contact/me/city", "transaction/*/amount"]);
         }
         world.settle();
         let names = names_of_others(&mut world, alice, "shop");
         assert!(names.len() >= 4 * all.len());
         let owner_before = world.nodes[alice.0].disk.rows().clone();
-        let vendors_before: Vec<Rows> = all
+        let companies_before: Vec<Rows> = all
             .iter()
-            .map(|vendor| world.nodes[vendor.0].disk.rows().clone())
+            .map(|company| world.nodes[company.0].disk.rows().clone())
             .collect();
 
         world.run_ok(
@@ -90,8 +90,8 @@ fn a_revocation_writes_nothing_that_belongs_to_another_relationship() {
             .iter()
             .map(|(key, value)| key.len() + value.len())
             .sum();
-        for (vendor, before) in all.iter().zip(&vendors_before) {
-            assert_eq!(changed(before, world.nodes[vendor.0].disk.rows()).len(), 0);
+        for (company, before) in all.iter().zip(&companies_before) {
+            assert_eq!(changed(before, world.nodes[company.0].disk.rows()).len(), 0);
         }
         world.settle();
         let in_the_end = changed(&owner_before, world.nodes[alice.0].disk.rows());

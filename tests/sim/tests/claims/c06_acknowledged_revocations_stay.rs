@@ -126,12 +126,12 @@ fn whenever_the_owner_crashes_what_it_answered_holds() {
 }
 
 #[test]
-fn whenever_the_vendor_crashes_it_ends_up_without_keys_and_cells() {
+fn whenever_the_company_crashes_it_ends_up_without_keys_and_cells() {
     let mut crashes = 0;
     while revoke_and_crash(false, crashes).is_some() {
         crashes += 1;
     }
-    println!("{crashes} crashes of the vendor");
+    println!("{crashes} crashes of the company");
     assert!(crashes > 20, "{crashes}");
 }
 

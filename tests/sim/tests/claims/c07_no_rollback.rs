@@ -67,7 +67,7 @@ struct Overheard {
     entries: Vec<WireEntry>,
 }
 
-/// A run with a revoked grant, and all that the owner sent the vendor in it.
+/// A run with a revoked grant, and all that the owner sent the company in it.
 fn overheard(seed: u64) -> Overheard {
     let mut world = World::seeded(seed);
     let alice = world.person("alice");
@@ -118,7 +118,7 @@ fn overheard(seed: u64) -> Overheard {
 }
 
 #[test]
-fn no_head_and_no_entry_that_was_ever_sent_moves_a_vendor_back_also_after_a_restart() {
+fn no_head_and_no_entry_that_was_ever_sent_moves_a_company_back_also_after_a_restart() {
     let Overheard {
         mut world,
         shop,

@@ -1,6 +1,6 @@
-//! C12: two vendors pooling all that the protocol gives them share no 16-byte string of ours.
+//! C12: two companies pooling all that the protocol gives them share no 16-byte string of ours.
 //!
-//! The attacker gets both vendors' rows, opened sessions, entries, keys, cells and hints. Any 16
+//! The attacker gets both companies' rows, opened sessions, entries, keys, cells and hints. Any 16
 //! bytes that both have of one person would link them. Bytes that they also have of different
 //! people do not, such as field names, the built-in agreement and layouts. So the same run is
 //! repeated with other people, and what is found there too is left out.
@@ -24,7 +24,7 @@ use allod_sim::{
     node::{BEGINNING_MS, Reach},
 };
 
-/// Both vendors sign these terms, and all is lent under them.
+/// Both companies sign these terms, and all is lent under them.
 const TERMS: &str = "SD-BASE-DP";
 
 type Windows = HashSet<[u8; 16]>;
@@ -67,9 +67,9 @@ fn windows(bytes: &[u8], into: &mut Windows) {
     into.extend(windows.map(|window| <[u8; 16]>::try_from(window).expect("sixteen")));
 }
 
-/// All that a vendor's node ever had of one person: what opened, and what was on its lines.
-fn pool(world: &World, vendor: NodeId, older: Vault) -> Windows {
-    let loot = world.loot(vendor, vec![older]);
+/// All that a company's node ever had of one person: what opened, and what was on its lines.
+fn pool(world: &World, company: NodeId, older: Vault) -> Windows {
+    let loot = world.loot(company, vec![older]);
     let spoils = decrypt_all(&loot, Search::Keys);
     assert!(spoils.sessions > 0 && !spoils.cells.is_empty());
 
@@ -96,12 +96,12 @@ fn pool(world: &World, vendor: NodeId, older: Vault) -> Windows {
         .wiretap
         .iter()
         .flatten()
-        .filter(|frame| frame.from == vendor || frame.to == vendor);
+        .filter(|frame| frame.from == company || frame.to == company);
     for frame in frames {
         windows(&frame.bytes, &mut pool);
     }
 
-    let tags = tags(world, vendor);
+    let tags = tags(world, company);
     let mut hints = 0;
     for (_, hint) in world
         .published
@@ -128,9 +128,9 @@ fn her_hint_topics(pool: &Windows) -> HashSet<u8> {
         .collect()
 }
 
-/// What a vendor's row says of ana.
-fn of_ana<T>(world: &World, vendor: NodeId, say: impl Fn(&Relationship) -> T) -> T {
-    let node = &world.nodes[vendor.0];
+/// What a company's row says of ana.
+fn of_ana<T>(world: &World, company: NodeId, say: impl Fn(&Relationship) -> T) -> T {
+    let node = &world.nodes[company.0];
     let vault = node.vault();
     let now = node.now(world.now_us);
     let mut rng = node.rng.clone();
@@ -138,10 +138,10 @@ fn of_ana<T>(world: &World, vendor: NodeId, say: impl Fn(&Relationship) -> T) ->
     say(&Relationship::resolve(&tx, "ana").expect("they are paired"))
 }
 
-/// The tags by which this vendor knows hints of ana, and ana its own.
-fn tags(world: &World, vendor: NodeId) -> HashSet<Vec<u8>> {
-    let now = hint::hour(world.wall_clock(vendor));
-    let key = of_ana(world, vendor, Relationship::hint_key);
+/// The tags by which this company knows hints of ana, and ana its own.
+fn tags(world: &World, company: NodeId) -> HashSet<Vec<u8>> {
+    let now = hint::hour(world.wall_clock(company));
+    let key = of_ana(world, company, Relationship::hint_key);
     let all = [Role::Scanner, Role::Inviter]
         .into_iter()
         .flat_map(|sender| (now - 1..=now + 1).map(move |hour| (sender, hour)));
@@ -154,20 +154,20 @@ fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
     let mut world = World::seeded(seed);
     // Only a node that can be dialled sends hints. Its address is the same in every world.
     let person = world.node("ana", NodeKind::Person, Reach::Anyone);
-    let vendors = ["shop", "bank"].map(|name| world.company(name));
-    for vendor in vendors {
-        world.expose(vendor);
+    let companies = ["shop", "bank"].map(|name| world.company(name));
+    for company in companies {
+        world.expose(company);
         match her_role {
-            Role::Inviter => world.pair(person, vendor),
-            Role::Scanner => world.pair(vendor, person),
+            Role::Inviter => world.pair(person, company),
+            Role::Scanner => world.pair(company, person),
         }
     }
 
-    for vendor in vendors {
+    for company in companies {
         world
-            .try_run(vendor, SetsTask::Accept(vec![TERMS.to_owned()]))
+            .try_run(company, SetsTask::Accept(vec![TERMS.to_owned()]))
             .expect("it is a company");
-        let peer = world.name(vendor).to_owned();
+        let peer = world.name(company).to_owned();
         world
             .try_run(
                 person,
@@ -193,14 +193,14 @@ fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
     }
 
     world.run_for(Duration::from_micros(1_010_000_000 - world.now_us));
-    let grants = vendors.map(|vendor| {
+    let grants = companies.map(|company| {
         world.run_for(Duration::from_millis(700));
-        world.grant(person, vendor, ["contact/me/city", "transaction/*/amount"])
+        world.grant(person, company, ["contact/me/city", "transaction/*/amount"])
     });
     world.settle();
-    for vendor in vendors {
+    for company in companies {
         assert_eq!(
-            world.text(vendor, person, "contact/me/city"),
+            world.text(company, person, "contact/me/city"),
             "a value that both were lent"
         );
     }
@@ -214,8 +214,8 @@ fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
     world.settle();
 
     // Away and back, so that hints and new sessions are among it.
-    for vendor in vendors {
-        world.stop(vendor);
+    for company in companies {
+        world.stop(company);
     }
 
     // A line that broke is noticed: from then on there are hints.
@@ -225,8 +225,8 @@ fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
         "contact/me/city",
         "a third value that both were lent",
     );
-    for vendor in vendors {
-        world.start(vendor);
+    for company in companies {
+        world.start(company);
         world.run_for(Duration::from_millis(1_300));
     }
 
@@ -235,7 +235,7 @@ fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
     world.settle();
 
     // Purging will rotate them away.
-    let vaults = vendors.map(|vendor| (vendor, world.nodes[vendor.0].vault()));
+    let vaults = companies.map(|company| (company, world.nodes[company.0].vault()));
     for grant in grants {
         world.run_for(Duration::from_millis(900));
         world.revoke(person, &grant);
@@ -246,7 +246,7 @@ fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
 }
 
 #[test]
-fn what_two_vendors_have_of_one_person_they_also_have_of_any_other() {
+fn what_two_companies_have_of_one_person_they_also_have_of_any_other() {
     nothing_links(Role::Inviter);
 }
 
@@ -257,24 +257,24 @@ fn that_holds_too_when_she_scans_their_codes() {
 
 fn nothing_links(her_role: Role) {
     let pools = |seed| {
-        let (world, vendors) = live(seed, her_role);
-        vendors.map(|(vendor, vault)| pool(&world, vendor, vault))
+        let (world, companies) = live(seed, her_role);
+        companies.map(|(company, vault)| pool(&world, company, vault))
     };
     let anybody: Windows = (12_001..=12_006).flat_map(pools).flatten().collect();
-    // One random byte beside fifteen that everybody has is the same at two vendors once in 256
+    // One random byte beside fifteen that everybody has is the same at two companies once in 256
     // times, and names nobody.
     let constants: HashSet<&[u8]> = anybody
         .iter()
         .flat_map(|window| window.windows(15))
         .collect();
     let links = |window: &&[u8; 16]| !window.windows(15).any(|part| constants.contains(part));
-    // Seeds in which two vendors share a hint topic by chance are skipped, since hint topics have
+    // Seeds in which two companies share a hint topic by chance are skipped, since hint topics have
     // their own test.
     let seeds: Vec<u64> = (12_010..12_030)
         .filter(|seed| {
             let (world, [(one, _), (other, _)]) = live(*seed, her_role);
-            let hint_topics = |vendor| {
-                of_ana(&world, vendor, |ana| {
+            let hint_topics = |company| {
+                of_ana(&world, company, |ana| {
                     [ana.hint_topic, ana.their_profile.hint_topic]
                 })
             };
@@ -291,7 +291,7 @@ fn nothing_links(her_role: Role) {
     assert_eq!(
         seeds.len(),
         4,
-        "two vendors are told one hint topic more often than not"
+        "two companies are told one hint topic more often than not"
     );
 
     // The first two bytes of some two signatures agree by chance in some worlds. An identifier
@@ -325,30 +325,30 @@ fn nothing_links(her_role: Role) {
         }
         assert!(
             linking.is_empty(),
-            "seed {seed}: {} strings link the two vendors",
+            "seed {seed}: {} strings link the two companies",
             linking.len()
         );
     }
     assert!(
         !is_always_short_link,
-        "two bytes link the two vendors in every world"
+        "two bytes link the two companies in every world"
     );
 }
 
 #[test]
-fn two_vendors_are_told_one_hint_topic_no_more_often_than_strangers_are() {
+fn two_companies_are_told_one_hint_topic_no_more_often_than_strangers_are() {
     const PERSONS: usize = 24;
     let mut alike = 0;
     let mut seen = HashSet::new();
     for seed in (12_200..).take(PERSONS) {
         let mut world = World::seeded(seed);
         let person = world.node("ana", NodeKind::Person, Reach::Nobody);
-        let vendors = ["shop", "bank"].map(|name| world.company(name));
-        for vendor in vendors {
-            world.pair(person, vendor);
+        let companies = ["shop", "bank"].map(|name| world.company(name));
+        for company in companies {
+            world.pair(person, company);
         }
         let [one, other] =
-            vendors.map(|vendor| of_ana(&world, vendor, |ana| ana.their_profile.hint_topic));
+            companies.map(|company| of_ana(&world, company, |ana| ana.their_profile.hint_topic));
         alike += usize::from(one == other);
         seen.extend([one, other]);
     }
@@ -366,10 +366,10 @@ fn two_vendors_are_told_one_hint_topic_no_more_often_than_strangers_are() {
 
 /// An unsalted hash would be the same for other people too, so the first test would let it pass.
 #[test]
-fn the_same_terms_have_other_hashes_at_each_vendor() {
-    let (world, vendors) = live(12_101, Role::Inviter);
-    let [one, other] = vendors.map(|(vendor, _)| {
-        world.inspect(vendor, |tx| {
+fn the_same_terms_have_other_hashes_at_each_company() {
+    let (world, companies) = live(12_101, Role::Inviter);
+    let [one, other] = companies.map(|(company, _)| {
+        world.inspect(company, |tx| {
             Proposal::load_all(tx).expect("it reads").remove(0)
         })
     });
@@ -383,9 +383,9 @@ fn the_same_terms_have_other_hashes_at_each_vendor() {
 
 #[test]
 fn a_lent_column_tells_no_record_id() {
-    let (world, vendors) = live(12_100, Role::Inviter);
-    for (vendor, vault) in vendors {
-        let spoils = decrypt_all(&world.loot(vendor, vec![vault]), Search::Keys);
+    let (world, companies) = live(12_100, Role::Inviter);
+    for (company, vault) in companies {
+        let spoils = decrypt_all(&world.loot(company, vec![vault]), Search::Keys);
         assert!(spoils.knows("another value that both were lent"));
         assert!(!spoils.knows("an-id-that-is-not-lent"));
     }

@@ -159,21 +159,21 @@ fn a_revocation_that_has_not_arrived_is_shown_as_that_until_an_invitation_leads_
     world.revoke(alice, &grant);
     world.run_for(Duration::from_secs(3_600));
     assert_eq!(world.text(shop, alice, CITY), "Paris");
-    let untold = world
+    let undelivered = world
         .peer(alice, shop)
         .undelivered_revocations
         .expect("the shop has not heard");
-    assert_eq!(untold.selectors, [CITY.parse().unwrap()]);
-    assert!(untold.since < world.wall_clock(alice).before(Duration::from_secs(7_000)));
+    assert_eq!(undelivered.selectors, [CITY.parse().unwrap()]);
+    assert!(undelivered.since < world.wall_clock(alice).before(Duration::from_secs(7_000)));
     let id = world.stored_grants(shop, allod_protocol::step::command::Direction::Held)[0].id;
     assert!(
         world
-            .readable_until(shop, id, &untold.selectors[0])
-            .is_some_and(|truly| truly <= untold.readable_until)
+            .readable_until(shop, id, &undelivered.selectors[0])
+            .is_some_and(|truly| truly <= undelivered.readable_until)
     );
     assert_eq!(
         world.grant_of(alice, &grant).unconfirmed,
-        Some(UnconfirmedPurge::Untold)
+        Some(UnconfirmedPurge::Undelivered)
     );
 
     let Ok(((_, addresses), told)) = seek(&mut world, alice, shop) else {

@@ -93,7 +93,7 @@ fn until_its_holder_is_reached_the_lender_is_told_that_it_can_read() {
         world.start(alice);
         assert_eq!(
             world.grant_of(alice, &grant).unconfirmed,
-            Some(UnconfirmedPurge::Untold)
+            Some(UnconfirmedPurge::Undelivered)
         );
         assert!(world.peer(alice, shop).undelivered_revocations.is_some());
 
@@ -176,7 +176,7 @@ fn a_clock_that_was_behind_at_the_last_contact_does_not_shorten_the_lease_that_i
     let shown = world
         .peer(alice, shop)
         .undelivered_revocations
-        .map(|untold| untold.readable_until);
+        .map(|undelivered| undelivered.readable_until);
     for until in [answered, shown, world.grant_of(alice, &grant).lease_until] {
         assert!(
             until

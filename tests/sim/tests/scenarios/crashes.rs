@@ -84,7 +84,7 @@ fn a_revocation_survives_a_crash_of_the_owner_at_every_boundary() {
 }
 
 #[test]
-fn a_revocation_survives_a_crash_of_the_vendor_at_every_boundary() {
+fn a_revocation_survives_a_crash_of_the_company_at_every_boundary() {
     for boundary in 0.. {
         let (mut world, alice, shop, grant) = lent(91);
         world.crash_after(shop, boundary);

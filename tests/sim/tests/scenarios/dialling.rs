@@ -193,7 +193,7 @@ fn what_is_taken_back_is_told_at_once_however_long_the_peer_was_away() {
 }
 
 #[test]
-fn what_one_vendor_has_to_say_to_another_that_is_away_outlives_its_own_restart() {
+fn what_one_company_has_to_say_to_another_that_is_away_outlives_its_own_restart() {
     let mut world = World::seeded(5_055);
     let bank = world.company("bank");
     let shop = world.company("shop");
@@ -214,7 +214,7 @@ fn what_one_vendor_has_to_say_to_another_that_is_away_outlives_its_own_restart()
 }
 
 #[test]
-fn what_one_vendor_said_to_another_over_a_line_that_broke_outlives_its_own_restart() {
+fn what_one_company_said_to_another_over_a_line_that_broke_outlives_its_own_restart() {
     let mut world = World::seeded(5_056);
     let bank = world.company("bank");
     let shop = world.company("shop");
@@ -233,7 +233,7 @@ fn what_one_vendor_said_to_another_over_a_line_that_broke_outlives_its_own_resta
 }
 
 #[test]
-fn a_loan_between_connected_vendors_arrives_although_the_lender_crashed_before_sending_it() {
+fn a_loan_between_connected_companies_arrives_although_the_lender_crashed_before_sending_it() {
     let mut world = World::seeded(5_058);
     let bank = world.company("bank");
     let shop = world.company("shop");
@@ -258,7 +258,7 @@ fn a_loan_between_connected_vendors_arrives_although_the_lender_crashed_before_s
 }
 
 #[test]
-fn a_vendor_that_moved_is_found_again_also_if_it_crashes_while_it_tells_so() {
+fn a_company_that_moved_is_found_again_also_if_it_crashes_while_it_tells_so() {
     let (mut world, alice, shop, _) = lent(5_057);
     world.stop(alice);
     world.stop(shop);

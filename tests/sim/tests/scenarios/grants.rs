@@ -1,4 +1,4 @@
-//! Tests of lending in each mode, by column, to several vendors and in both directions.
+//! Tests of lending in each mode, by column, to several companies and in both directions.
 
 use std::time::Duration;
 
@@ -35,7 +35,7 @@ fn mode(mode: Mode) -> GrantOptions {
 }
 
 #[test]
-fn a_vendor_reads_what_is_lent_follows_changes_and_nothing_after_the_revocation() {
+fn a_company_reads_what_is_lent_follows_changes_and_nothing_after_the_revocation() {
     let mut world = World::seeded(7);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
@@ -119,7 +119,7 @@ fn the_three_modes_differ() {
     assert_eq!(
         cells(&world, shop),
         2,
-        "a reference leaves no cell at the vendor's"
+        "a reference leaves no cell at the company's"
     );
 
     world.stop(alice);
@@ -269,7 +269,7 @@ fn a_column_brings_later_records_too_and_no_record_ids() {
 }
 
 #[test]
-fn two_vendors_see_one_record_under_different_pseudonyms() {
+fn two_companies_see_one_record_under_different_pseudonyms() {
     let mut world = World::seeded(13);
     let (alice, bank) = world.paired("alice", "bank");
     let shop = world.company("shop");
@@ -307,38 +307,38 @@ fn a_column_of_ids_tells_the_ids_that_it_lends() {
 }
 
 #[test]
-fn one_change_reaches_three_vendors_and_revoking_one_leaves_two() {
+fn one_change_reaches_three_companies_and_revoking_one_leaves_two() {
     let mut world = World::seeded(15);
     let alice = world.person("alice");
-    let vendors: Vec<NodeId> = ["bank", "shop", "post"]
+    let companies: Vec<NodeId> = ["bank", "shop", "post"]
         .map(|name| world.company(name))
         .to_vec();
     world.set(alice, "contact/me/city", "Paris");
     let mut grants = Vec::new();
-    for vendor in &vendors {
-        world.pair(alice, *vendor);
-        grants.push(world.grant(alice, *vendor, ["contact/me/city"]));
+    for company in &companies {
+        world.pair(alice, *company);
+        grants.push(world.grant(alice, *company, ["contact/me/city"]));
     }
 
     world.set(alice, "contact/me/city", "Lyon");
     world.settle();
-    for vendor in &vendors {
-        assert_eq!(world.text(*vendor, alice, "contact/me/city"), "Lyon");
+    for company in &companies {
+        assert_eq!(world.text(*company, alice, "contact/me/city"), "Lyon");
     }
 
     world.revoke(alice, &grants[1]);
     world.set(alice, "contact/me/city", "Nice");
     world.settle();
-    assert_eq!(world.text(vendors[0], alice, "contact/me/city"), "Nice");
+    assert_eq!(world.text(companies[0], alice, "contact/me/city"), "Nice");
     assert_eq!(
-        world.refused(vendors[1], alice, "contact/me/city"),
+        world.refused(companies[1], alice, "contact/me/city"),
         Code::Revoked
     );
-    assert_eq!(world.text(vendors[2], alice, "contact/me/city"), "Nice");
+    assert_eq!(world.text(companies[2], alice, "contact/me/city"), "Nice");
 }
 
 #[test]
-fn the_vendor_lends_back_what_it_knows() {
+fn the_company_lends_back_what_it_knows() {
     let mut world = World::seeded(16);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(shop, "transaction/order-7/amount", "42.00");

@@ -471,8 +471,8 @@ fn a_grant_is_given_once_whatever_comes_later_under_its_id() {
     assert_eq!(held[0].lease_ms, Some(600_000));
 }
 
-/// A person's node that compares words with a vendor that confirmed and then turns evil, and the id
-/// of the pairing there.
+/// A person's node that compares words with a company that confirmed and then turns evil, and the
+/// id of the pairing there.
 fn pending_with_evil(seed: u64) -> (World, NodeId, MaliciousPeer, InvitationId) {
     let mut world = World::seeded(seed);
     let alice = world.person("alice");

@@ -114,7 +114,7 @@ fn a_message_waits_at_a_relay_and_its_thread_awaits_an_answer_until_it_gets_one(
     world.stop(alice);
     write(&mut world, shop, "alice", "Ready.").unwrap();
     world.run_for(A_WHILE);
-    assert_eq!(states(&mut world, shop, "alice"), [Kept]);
+    assert_eq!(states(&mut world, shop, "alice"), [Relayed]);
 
     world.stop(shop);
     world.start(alice);

@@ -156,7 +156,7 @@ fn a_peer_that_was_away_for_a_year_gets_the_newest() {
 }
 
 #[test]
-fn a_vendor_that_moves_is_found_again_through_its_profile() {
+fn a_company_that_moves_is_found_again_through_its_profile() {
     let mut world = World::seeded(104);
     let (alice, shop) = world.paired("alice", "shop");
     let bank = world.company("bank");
@@ -165,7 +165,8 @@ fn a_vendor_that_moves_is_found_again_through_its_profile() {
     world.grant(alice, shop, ["contact/me/city"]);
     world.settle();
 
-    // The vendor dials Alice, who has not moved, tells her its new address, and she finds it there.
+    // The company dials Alice, who has not moved, tells her its new address, and she finds it
+    // there.
     world.change_addresses(shop);
     world.run_for(Duration::from_secs(400));
     world.set(alice, "contact/me/city", "Lyon");
@@ -176,7 +177,7 @@ fn a_vendor_that_moves_is_found_again_through_its_profile() {
 }
 
 #[test]
-fn a_change_reaches_a_vendor_by_a_hint_over_a_third_node() {
+fn a_change_reaches_a_company_by_a_hint_over_a_third_node() {
     let mut world = World::seeded(105);
     let (alice, shop) = world.paired("alice", "shop");
     let bank = world.company("bank");

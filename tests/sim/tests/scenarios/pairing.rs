@@ -469,7 +469,7 @@ fn of_many_who_race_for_one_invitation_one_wins() {
 }
 
 #[test]
-fn a_person_who_cannot_be_dialled_scans_a_vendor_and_keeps_in_touch() {
+fn a_person_who_cannot_be_dialled_scans_a_company_and_keeps_in_touch() {
     let mut world = World::seeded(79);
     let alice = world.person_behind_nat("alice");
     let shop = world.company("shop");

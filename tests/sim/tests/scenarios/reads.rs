@@ -102,7 +102,7 @@ fn uses_while_the_owner_is_away_are_reported_when_it_is_back_also_after_a_restar
 }
 
 #[test]
-fn the_vendor_reads_its_copy_until_the_lease_ends_and_again_when_the_owner_is_back() {
+fn the_company_reads_its_copy_until_the_lease_ends_and_again_when_the_owner_is_back() {
     let mut world = World::seeded(32);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
@@ -165,7 +165,7 @@ fn turning_the_clock_back_does_not_lengthen_a_lease_while_the_node_runs() {
     world.grant_on(alice, shop, ["contact/me/city"], terms);
     world.settle();
 
-    // The link stays up in the vendor's eyes, and the owner says nothing more.
+    // The link stays up in the company's eyes, and the owner says nothing more.
     world.cut(alice, shop);
     world.stop(alice);
     world.set_clock_ahead(shop, -3_600_000);

@@ -133,7 +133,7 @@ fn a_backup_that_is_run_without_a_restore_gets_no_session_no_post_and_no_value()
 
     assert!(!world.peer(alice, shop).online);
     assert_eq!(world.copy_of(thief, id, 0), (None, false));
-    assert_eq!(status(&mut world, alice, &grant), Delivery::Kept);
+    assert_eq!(status(&mut world, alice, &grant), Delivery::Relayed);
 
     world.start(shop);
     world.run_for(A_WHILE);
@@ -158,10 +158,10 @@ fn a_claimant_confirms_nothing_and_the_real_shop_still_gets_the_revocation() {
         .unwrap();
     assert_eq!(
         (told[0].state, told[0].obstacle),
-        (Delivery::Kept, Some(DeliveryObstacle::Paused))
+        (Delivery::Relayed, Some(DeliveryObstacle::Paused))
     );
     world.run_for(A_WHILE);
-    assert_eq!(status(&mut world, alice, &grant), Delivery::Kept);
+    assert_eq!(status(&mut world, alice, &grant), Delivery::Relayed);
     assert!(world.peer(alice, shop).undelivered_revocations.is_some());
 
     world.stop(alice);
@@ -267,7 +267,7 @@ fn two_copies_leave_their_revocations_side_by_side_at_a_relay() {
         let copy = phone(&mut world, name);
         world.stop_and_restore(copy, hers.clone());
         world.revoke(copy, &number);
-        assert_eq!(status(&mut world, copy, &number), Delivery::Kept);
+        assert_eq!(status(&mut world, copy, &number), Delivery::Relayed);
 
         world.stop(copy);
         slots.push(
@@ -420,7 +420,8 @@ fn posted_sweeps(world: &World, lender: NodeId, holder: NodeId) -> Vec<usize> {
     let peer = world.inspect(holder, |tx| Relationship::resolve(tx, name).unwrap());
     let binding = peer.recall_binding(Direction::Held);
     let is_sweep = |index: &usize| {
-        let Ok(Post::Kept { sealed, .. }) = Post::decode(&world.relays.posted[*index].bytes) else {
+        let Ok(Post::Relayed { sealed, .. }) = Post::decode(&world.relays.posted[*index].bytes)
+        else {
             return false;
         };
         Recall::open(&sealed, &binding, &peer.their_key())
@@ -442,7 +443,7 @@ fn each_stage_of_a_loan_and_of_its_end_follows_the_evidence() {
 
     world.set_relay_down("one", false);
     world.run_for(2 * A_WHILE);
-    assert_eq!(status(&mut world, alice, &grant), Delivery::Kept);
+    assert_eq!(status(&mut world, alice, &grant), Delivery::Relayed);
     world.start(shop);
     world.run_for(A_WHILE);
     assert_eq!(status(&mut world, alice, &grant), Delivery::Delivered);
@@ -461,8 +462,8 @@ fn each_stage_of_a_loan_and_of_its_end_follows_the_evidence() {
         (told[0].state, told[0].obstacle),
         (Delivery::Queued, Some(DeliveryObstacle::Relay))
     );
-    let untold = world.peer(alice, shop).undelivered_revocations.unwrap();
-    assert!(untold.failing_relays.len() == 1 && untold.delivery == Delivery::Queued);
+    let undelivered = world.peer(alice, shop).undelivered_revocations.unwrap();
+    assert!(undelivered.failing_relays.len() == 1 && undelivered.delivery == Delivery::Queued);
 
     world.set_relay_down("one", false);
     world.run_for(2 * A_WHILE);

@@ -42,25 +42,25 @@ fn logs(world: &World, node: NodeId, peer: &str) -> usize {
 fn each_of_many_relationships_goes_on_in_a_new_log() {
     let mut world = World::seeded(4_300);
     let alice = world.person("alice");
-    let vendors: Vec<_> = (0..19)
+    let companies: Vec<_> = (0..19)
         .map(|number| world.company(&format!("shop-{number}")))
         .collect();
-    for vendor in &vendors {
-        world.pair(alice, *vendor);
+    for company in &companies {
+        world.pair(alice, *company);
     }
 
     world.settle();
     let home = backup(&world, alice);
     world.stop_and_restore(alice, home);
     world.settle();
-    for (number, vendor) in vendors.iter().enumerate() {
+    for (number, company) in companies.iter().enumerate() {
         assert_eq!(
             logs(&world, alice, &format!("shop-{number}")),
             4,
             "shop-{number}"
         );
-        assert_eq!(logs(&world, *vendor, "alice"), 4, "shop-{number}");
-        assert_eq!(world.peer(alice, *vendor).state, PeerState::Paired);
+        assert_eq!(logs(&world, *company, "alice"), 4, "shop-{number}");
+        assert_eq!(world.peer(alice, *company).state, PeerState::Paired);
     }
     world.verify(alice);
 }
@@ -254,7 +254,7 @@ fn what_a_holder_that_was_put_back_never_had_is_not_called_dropped_before_it_say
     world.settle();
     assert_eq!(
         world.grant_of(alice, &first).unconfirmed,
-        Some(UnconfirmedPurge::Untold),
+        Some(UnconfirmedPurge::Undelivered),
         "it may be a thief"
     );
 

@@ -71,15 +71,15 @@ fn a_removal_while_the_holder_is_away_reaches_it_when_it_is_back() {
     assert_eq!(world.column(shop, alice, "transaction", "amount"), ["2"]);
 }
 
-/// What the vendor was ever handed over.
-fn got(world: &World, vendor: NodeId) -> usize {
+/// What the company was ever handed over.
+fn got(world: &World, company: NodeId) -> usize {
     let cells = |seen: &&(u64, NodeId, ObservedChange)| {
-        seen.1 == vendor && matches!(seen.2, ObservedChange::Cell { .. })
+        seen.1 == company && matches!(seen.2, ObservedChange::Cell { .. })
     };
     world.seen.iter().flatten().filter(cells).count()
 }
 
-/// A vendor that is paired with Alice, and four values that she keeps.
+/// A company that is paired with Alice, and four values that she keeps.
 fn with_four_values(seed: u64) -> (World, NodeId, NodeId) {
     let mut world = World::seeded(seed);
     let (alice, shop) = world.paired("alice", "shop");

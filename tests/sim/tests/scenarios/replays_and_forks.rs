@@ -153,7 +153,7 @@ fn a_home_put_back_from_yesterday_is_noticed_by_both_and_revoking_still_works() 
 }
 
 #[test]
-fn a_vendor_whose_home_is_put_back_does_not_get_back_what_was_revoked() {
+fn a_company_whose_home_is_put_back_does_not_get_back_what_was_revoked() {
     let (mut world, alice, shop, grant) = lent(113);
     let yesterday = world.nodes[shop.0].disk.clone();
     world.revoke(alice, &grant);
@@ -169,7 +169,7 @@ fn a_vendor_whose_home_is_put_back_does_not_get_back_what_was_revoked() {
     assert_ne!(
         world.peer(shop, alice).state,
         PeerState::Paired,
-        "the vendor's home is older than what it signed"
+        "the company's home is older than what it signed"
     );
 }
 
@@ -322,7 +322,7 @@ fn what_was_written_while_the_clock_ran_ahead_arrives_at_once_and_stays_readable
 }
 
 #[test]
-fn two_vendors_share_no_sixteen_bytes_of_ours() {
+fn two_companies_share_no_sixteen_bytes_of_ours() {
     let mut world = World::seeded(117);
     let (alice, bank) = world.paired("alice", "bank");
     let shop = world.company("shop");
@@ -330,8 +330,8 @@ fn two_vendors_share_no_sixteen_bytes_of_ours() {
     world.pair(alice, shop);
     world.set(alice, "contact/me/city", "P");
     world.set(alice, "transaction/7/amount", "7");
-    for vendor in [bank, shop] {
-        world.grant(alice, vendor, ["contact/me/city", "transaction/*/amount"]);
+    for company in [bank, shop] {
+        world.grant(alice, company, ["contact/me/city", "transaction/*/amount"]);
     }
 
     world.settle();
@@ -396,7 +396,7 @@ fn seen_greeting(seed: u64) -> (World, NodeId, NodeId) {
         world.crash(greeter);
         world.start(greeter);
         if greeter == shop {
-            // A vendor calls only whom it has something to tell.
+            // A company calls only whom it has something to tell.
             world.set(shop, "thing/shelf/a", "1");
             world.grant(shop, alice, ["thing/shelf/a"]);
         }

@@ -494,7 +494,7 @@ fn a_relationship_that_one_side_ended_stays_ended() {
 }
 
 #[test]
-fn a_vendor_that_is_put_back_is_found_by_who_cannot_be_dialled() {
+fn a_company_that_is_put_back_is_found_by_who_cannot_be_dialled() {
     let mut world = World::seeded(4_010);
     let alice = world.person_behind_nat("alice");
     let shop = world.company("shop");
@@ -603,7 +603,7 @@ fn what_was_granted_since_the_backup_of_who_asked_counts_as_granted() {
 }
 
 #[test]
-fn a_vendor_that_is_put_back_calls_another_that_has_no_reason_to_call_it() {
+fn a_company_that_is_put_back_calls_another_that_has_no_reason_to_call_it() {
     let mut world = World::seeded(4_054);
     let bank = world.company("bank");
     let shop = world.company("shop");

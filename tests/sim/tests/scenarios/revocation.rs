@@ -90,7 +90,7 @@ fn a_field_taken_back_while_its_cells_are_under_way_leaves_the_others_readable()
 }
 
 #[test]
-fn a_revocation_while_the_vendor_is_away_is_durable_and_reaches_it_when_it_is_back() {
+fn a_revocation_while_the_company_is_away_is_durable_and_reaches_it_when_it_is_back() {
     let mut world = World::seeded(42);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
@@ -125,7 +125,7 @@ fn a_revocation_while_the_vendor_is_away_is_durable_and_reaches_it_when_it_is_ba
 }
 
 #[test]
-fn a_revocation_reaches_a_vendor_that_is_there_and_the_purge_is_confirmed() {
+fn a_revocation_reaches_a_company_that_is_there_and_the_purge_is_confirmed() {
     let mut world = World::seeded(43);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
@@ -216,7 +216,7 @@ fn what_was_revoked_can_be_lent_again_under_a_new_grant_with_new_keys() {
 }
 
 #[test]
-fn revoking_one_vendor_changes_no_row_of_the_others() {
+fn revoking_one_company_changes_no_row_of_the_others() {
     let mut world = World::seeded(47);
     let (alice, bank) = world.paired("alice", "bank");
     let shop = world.company("shop");
@@ -694,8 +694,8 @@ fn what_ended_in_its_time_can_be_taken_back_until_its_holder_dropped_it_too() {
     assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Confirmed);
 }
 
-/// Two vendors that can be dialled, and neither of which dials without a reason.
-fn two_vendors(seed: u64) -> (World, NodeId, NodeId, String) {
+/// Two companies that can be dialled, and neither of which dials without a reason.
+fn two_companies(seed: u64) -> (World, NodeId, NodeId, String) {
     let mut world = World::seeded(seed);
     let shop = world.company("shop");
     let bank = world.company("bank");
@@ -711,7 +711,7 @@ fn two_vendors(seed: u64) -> (World, NodeId, NodeId, String) {
 #[test]
 fn what_a_crash_cut_off_while_the_session_lived_is_told_after_the_next_start() {
     for way in ["whole", "field", "remove", "forget"] {
-        let (mut world, shop, bank, grant) = two_vendors(59);
+        let (mut world, shop, bank, grant) = two_companies(59);
         world.cut(shop, bank);
         let path = "contact/me/city";
         let command = match way {
@@ -755,7 +755,7 @@ fn what_a_crash_cut_off_while_the_session_lived_is_told_after_the_next_start() {
 
 #[test]
 fn a_second_crash_at_any_boundary_of_the_telling_delays_it_and_no_more() {
-    let (mut world, shop, bank, grant) = two_vendors(60);
+    let (mut world, shop, bank, grant) = two_companies(60);
     world.cut(shop, bank);
     world.revoke(shop, &grant);
     world.crash(shop);
@@ -789,7 +789,7 @@ fn a_second_crash_at_any_boundary_of_the_telling_delays_it_and_no_more() {
 #[test]
 fn a_removal_that_had_to_wait_is_told_after_a_crash_too() {
     for was_away in [true, false] {
-        let (mut world, shop, bank, _) = two_vendors(61);
+        let (mut world, shop, bank, _) = two_companies(61);
         let written = |world: &World| world.side(shop, bank).expect("they are paired").own.1;
         let before = written(&world);
         let said = if was_away {
@@ -828,7 +828,7 @@ fn a_removal_that_had_to_wait_is_told_after_a_crash_too() {
     }
 }
 
-/// A connected vendor is listed anew with each entry. A person is not, so the row from before her
+/// A connected company is listed anew with each entry. A person is not, so the row from before her
 /// session must stay.
 #[test]
 fn a_person_stays_on_the_waiting_list_until_she_has_a_removal() {

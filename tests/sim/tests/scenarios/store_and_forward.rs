@@ -3,13 +3,13 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    model::{limits::KEPT_AHEAD_MAX, refusal::Code},
+    model::{limits::RELAYED_AHEAD_MAX, refusal::Code},
     peer::{capabilities::Capabilities, relationship::Relationship},
     step::{
         command::{self, Delivery, Mode, PeerState, PurgeState},
         table::Key,
     },
-    wire::kept::KeptMessage,
+    wire::relayed::RelayedMessage,
 };
 use allod_sim::{
     World,
@@ -69,7 +69,10 @@ fn state_of<C: command::Command>(world: &mut World, node: NodeId, command: C) ->
 fn changes_and_a_revocation_arrive_and_the_purge_is_confirmed() {
     let (mut world, ana, bo, grant) = lending(1);
     for city in ["Lyon", "Nice"] {
-        assert_eq!(state_of(&mut world, ana, set(CITY, city)), Delivery::Kept);
+        assert_eq!(
+            state_of(&mut world, ana, set(CITY, city)),
+            Delivery::Relayed
+        );
         world.run_for(MINUTE);
     }
     turns(&mut world, &[bo]);
@@ -83,7 +86,7 @@ fn changes_and_a_revocation_arrive_and_the_purge_is_confirmed() {
                 grant: grant.clone()
             }
         ),
-        Delivery::Kept
+        Delivery::Relayed
     );
     world.start(bo);
     assert_eq!(world.refused(bo, ana, CITY), Code::Revoked);
@@ -287,11 +290,11 @@ fn a_long_absence_fills_no_log_and_a_removal_that_must_wait_ends_the_lease() {
         },
     );
     turns(&mut world, &[bo, ana]);
-    for number in 0..KEPT_AHEAD_MAX + 6 {
+    for number in 0..RELAYED_AHEAD_MAX + 6 {
         world.set(ana, CITY, &format!("city {number}"));
         world.run_for(Duration::from_secs(6));
     }
-    assert_eq!(world.peer(ana, bo).queued, KEPT_AHEAD_MAX);
+    assert_eq!(world.peer(ana, bo).queued, RELAYED_AHEAD_MAX);
 
     world.remove(ana, "contact/me/email");
     world.run_for(2 * HOUR);
@@ -301,7 +304,7 @@ fn a_long_absence_fills_no_log_and_a_removal_that_must_wait_ends_the_lease() {
     turns(&mut world, &[ana, bo]);
     assert_eq!(
         world.text(bo, ana, CITY),
-        format!("city {}", KEPT_AHEAD_MAX + 5)
+        format!("city {}", RELAYED_AHEAD_MAX + 5)
     );
 }
 
@@ -390,7 +393,7 @@ fn the_end_of_a_relationship_arrives_and_then_the_mailboxes_close() {
                 peer: "bo".to_owned()
             }
         ),
-        Delivery::Kept
+        Delivery::Relayed
     );
 
     turns(&mut world, &[bo]);
@@ -451,7 +454,7 @@ fn a_change_is_posted_while_a_dead_connection_still_seems_open() {
 }
 
 #[test]
-fn a_peer_that_does_not_read_kept_messages_gets_none() {
+fn a_peer_that_does_not_read_relayed_messages_gets_none() {
     let (mut world, ana, bo) = apart(14);
     world.stop(ana);
     let id = world.relationship_with(ana, bo).unwrap();
@@ -459,7 +462,7 @@ fn a_peer_that_does_not_read_kept_messages_gets_none() {
     older
         .theirs
         .kinds
-        .retain(|spoken| spoken.kind != KeptMessage::KIND);
+        .retain(|spoken| spoken.kind != RelayedMessage::KIND);
     let node = &world.nodes[ana.0];
     let now = world.nodes[ana.0].now(world.now_us);
     let vault = node.vault();

@@ -21,7 +21,7 @@ use allod_protocol::step::{
 };
 use tokio::{runtime::Runtime, sync::mpsc::Sender};
 
-use crate::bench::node::{Kept, Node};
+use crate::bench::node::{Node, Storage};
 
 /// Together they can hold more connections than the daemon, so that only its limits are met.
 const NETWORKS: usize = 2;
@@ -90,7 +90,7 @@ impl Crowd {
         self.nodes.push(Node::create(
             name,
             NodeKind::Person,
-            Kept::InMemory,
+            Storage::InMemory,
             Path::new(""),
         ));
         let customer = self.nodes.len() - 1;

@@ -55,7 +55,7 @@ use crate::bench::{
 
 const FEW_MAILBOXES: u32 = 100;
 const REVOCATIONS: u32 = 200;
-/// A kept message of the smallest padded size.
+/// A relayed message of the smallest padded size.
 const REVOCATION_BYTES: usize = 4_200;
 /// Three waits of a read.
 const IDLE_TIME: Duration = Duration::from_secs(76);
@@ -201,7 +201,7 @@ impl Shop {
         sealed.extend(number.to_le_bytes());
         sealed.extend(customer.to_le_bytes());
         let slot = [1; 16];
-        let sent = Post::Kept { slot, sealed }.encode();
+        let sent = Post::Relayed { slot, sealed }.encode();
         sleep(SETTLE).await;
 
         let began = Instant::now();

@@ -58,7 +58,7 @@ pub(super) fn measure(company: &Company) {
         Box::new(Timed { store: sled, told }),
     ];
     let mut pairs =
-        stores.map(|store| Pair::of(original.person.copied(), original.vendor.over(store)));
+        stores.map(|store| Pair::of(original.person.copied(), original.company.over(store)));
     pairs.iter_mut().for_each(Pair::settle);
     let mut plain = Plain::connect(company);
     for (batch, _) in commits.try_iter() {
@@ -75,9 +75,9 @@ pub(super) fn measure(company: &Company) {
                 items: vec![item(field.clone(), "changed")],
                 about: Vec::new(),
             };
-            pair.vendor_busy = Duration::ZERO;
+            pair.company_busy = Duration::ZERO;
             pair.command(Who::Person, set).expect("it is her own field");
-            pair.vendor_busy
+            pair.company_busy
         });
         let mut sent = Duration::ZERO;
         for (batch, took) in commits.try_iter() {

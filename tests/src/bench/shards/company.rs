@@ -81,7 +81,7 @@ impl Company {
     /// The home of a new shard 0. It does not run yet.
     pub fn first(&self) -> Node {
         let node = self.node();
-        node.init("sled", "vendor");
+        node.init("sled", "company");
         self.store(&node, &["move"]);
         node
     }

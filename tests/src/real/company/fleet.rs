@@ -58,7 +58,7 @@ impl Fleet {
 
                 match (shard, letter) {
                     (0, "a") => {
-                        node.init("sled", "vendor");
+                        node.init("sled", "company");
                         node.store(&["move"], &fleet.files)
                     }
                     (_, "a") => node.store(&["join", "--shard", "new"], &fleet.files),

@@ -39,12 +39,16 @@ fn story(habits: u8) {
     let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));
     browser.audits = true;
     browser.habits.keyboard = false;
-    let [ana, lumen, brise] =
-        [("Ana", "person"), ("Lumen", "vendor"), ("Brise", "vendor")].map(|(name, kind)| {
-            let mut node = world.home(name, kind);
-            node.environment = clock_at("2031-01-06");
-            node.started()
-        });
+    let [ana, lumen, brise] = [
+        ("Ana", "person"),
+        ("Lumen", "company"),
+        ("Brise", "company"),
+    ]
+    .map(|(name, kind)| {
+        let mut node = world.home(name, kind);
+        node.environment = clock_at("2031-01-06");
+        node.started()
+    });
 
     let mut visit = Visit {
         browser,

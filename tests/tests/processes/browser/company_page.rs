@@ -59,7 +59,7 @@ fn story(habits: u8) {
     browser.find("main a[href='/code']");
     browser.audit_screen("shop-new");
     let shop = &desktop.node;
-    assert_eq!(shop.run("status")["kind"], "vendor");
+    assert_eq!(shop.run("status")["kind"], "company");
     assert!(
         std::fs::read_to_string(shop.home.join("config.toml"))
             .unwrap()

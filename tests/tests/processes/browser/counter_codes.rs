@@ -16,7 +16,7 @@ fn a_shop_prints_a_code_and_a_person_lends_by_it_in_both_languages() {
         let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));
         browser.audits = true;
         browser.habits.keyboard = false;
-        let [shop, ana] = [(SHOP, "vendor"), ("ana", "person")].map(|(name, kind)| {
+        let [shop, ana] = [(SHOP, "company"), ("ana", "person")].map(|(name, kind)| {
             let mut node = world.home(name, kind);
             if browser.habits.french {
                 node.environment

@@ -24,9 +24,9 @@ fn a_revocation_that_waits_leads_to_the_company_that_moved_in_both_languages() {
         ana.run("revoke shop --yes");
         browser.go(ana.run("open")["url"].as_str().unwrap());
         browser.wait_for_text("#todo", "shop");
-        browser.audit_screen("untold-today");
+        browser.audit_screen("undelivered-today");
         browser.go("/companies/shop");
-        browser.audit_screen("untold-company");
+        browser.audit_screen("undelivered-company");
         browser.follow("a[href^='/connect?moved=']");
         browser.audit_screen("moved");
 

@@ -23,7 +23,7 @@ fn a_shop_writes_an_offer_and_answers_a_quote_request_in_both_languages() {
                 english
             }
         };
-        let mut shop = world.home("shop", "vendor");
+        let mut shop = world.home("shop", "company");
         if browser.habits.french {
             shop.environment
                 .push(("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned()));

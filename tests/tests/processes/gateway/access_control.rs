@@ -14,7 +14,7 @@ fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
     let mut node = world.uninitialised_node("shop");
     let file = world.directory().join("passphrase").display().to_string();
     fs::write(&file, "a long enough passphrase").unwrap();
-    node.init(&["--kind", "vendor", "--passphrase-file", &file]);
+    node.init(&["--kind", "company", "--passphrase-file", &file]);
     node.run_with = vec!["--passphrase-file".to_owned(), file.clone()];
     let shop = Shop::of(node);
     let status = shop.node.run("status");
@@ -185,7 +185,7 @@ fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
 #[test]
 fn beyond_this_machine_the_gateway_speaks_only_tls() {
     let world = World::new(Engine::Sled);
-    let mut shop = world.home("shop", "vendor");
+    let mut shop = world.home("shop", "company");
     assert!(
         shop.expect_refusal("run --gateway 0.0.0.0:0")
             .message

@@ -8,7 +8,7 @@ use super::Shop;
 #[test]
 fn a_label_has_the_name_that_she_lent_earlier_until_she_takes_it_back() {
     let world = World::new(Engine::Sled);
-    let shop = Shop::of(world.home("Cave", "vendor"));
+    let shop = Shop::of(world.home("Cave", "company"));
     let ana = world.person("Ana");
     let path = format!("/v1/people/{}", shop.meets(&ana));
     let key = shop.key("labels --scope read:delivery");
@@ -34,7 +34,7 @@ fn a_label_has_the_name_that_she_lent_earlier_until_she_takes_it_back() {
 #[test]
 fn two_loans_for_one_purpose_each_have_their_own_label_and_are_read_by_their_id() {
     let world = World::new(Engine::Sled);
-    let shop = Shop::of(world.home("Cave", "vendor"));
+    let shop = Shop::of(world.home("Cave", "company"));
     let ana = world.person("Ana");
     let person = shop.meets(&ana);
     let key = shop.key("labels --scope read:delivery");
@@ -80,7 +80,7 @@ fn two_loans_for_one_purpose_each_have_their_own_label_and_are_read_by_their_id(
 #[test]
 fn an_address_comes_with_its_label_and_is_listed_as_lapsed_once_she_is_silent() {
     let world = World::new(Engine::Sled);
-    let shop = Shop::of(world.home("Cave", "vendor"));
+    let shop = Shop::of(world.home("Cave", "company"));
     let mut ana = world.person("Ana");
     let path = format!("/v1/people/{}", shop.meets(&ana));
     let key = shop.key("labels --scope read:delivery");

@@ -18,7 +18,7 @@ use crate::{
 #[test]
 fn a_checked_age_changes_only_by_a_new_check() {
     let world = World::new(Engine::Sled);
-    let shop = Shop::of(world.home("shop", "vendor"));
+    let shop = Shop::of(world.home("shop", "company"));
     let ana = world.person("Ana");
     let person = shop.meets(&ana);
     let key = shop.key("verifier --scope give read:age");
@@ -132,7 +132,7 @@ fn a_checked_age_changes_only_by_a_new_check() {
 fn the_example_records_only_what_its_verifier_has_verified() {
     require_tools(&["python3"]);
     let world = World::new(Engine::Sled);
-    let shop = Shop::of(world.home("shop", "vendor"));
+    let shop = Shop::of(world.home("shop", "company"));
     let ana = world.person("Ana");
     let person = shop.meets(&ana);
     let key = shop.key("verifier --scope give read:age");

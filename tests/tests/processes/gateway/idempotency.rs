@@ -17,7 +17,7 @@ pub(super) fn ask(field: &str) -> Value {
 #[test]
 fn a_repeated_call_acts_once_also_across_a_crash_and_a_repeated_read_checks_the_loan() {
     let world = World::new(Engine::Sled);
-    let mut shop = Shop::of(world.home("shop", "vendor"));
+    let mut shop = Shop::of(world.home("shop", "company"));
     let mut ana = world.person("Ana");
     let person = shop.meets(&ana);
     let key = shop.key("kiosk --scope ask connect messages metrics read:delivery");

@@ -16,7 +16,7 @@ use crate::{
 #[test]
 fn an_invoice_is_a_bill_with_its_original_and_a_credit_note_lowers_it() {
     let world = World::new(Engine::Sled);
-    let shop = Shop::of(world.home("Cave", "vendor"));
+    let shop = Shop::of(world.home("Cave", "company"));
     let ana = world.person("Ana");
     let call = format!("POST /v1/people/{}/invoices", shop.meets(&ana));
     let key = shop.key("till --scope give");
@@ -27,7 +27,10 @@ fn an_invoice_is_a_bill_with_its_original_and_a_credit_note_lowers_it() {
         "payment_account": ACCOUNT, "original": BASE64.encode(&original),
     });
     shop.ok(&key, &call, invoice.clone());
-    assert_eq!(shop.ok(&key, &call, invoice.clone())["told"], json!([]));
+    assert_eq!(
+        shop.ok(&key, &call, invoice.clone())["deliveries"],
+        json!([])
+    );
     invoice["note"] = "Changed".into();
     assert_eq!(
         shop.refused(&key, &call, invoice.clone()),

@@ -10,7 +10,7 @@ use crate::insights::{enter, read};
 fn a_shop_and_its_customer_write_to_each_other_until_she_mutes_it() {
     const READY: &str = "Your Fleurie is ready. <a href=https://pay.example>Pay</a>";
     let world = World::new(Engine::Sled);
-    let shop = Shop::of(world.home("Cave", "vendor"));
+    let shop = Shop::of(world.home("Cave", "company"));
     let ana = world.person("Ana");
     let id = shop.meets(&ana);
     let key = shop.key("till --scope messages feed");

@@ -20,7 +20,7 @@ fn says(screen: &str, sentences: &[&str]) {
 #[test]
 fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_not_reach_it() {
     let world = World::new(Engine::Sled);
-    let mut shop = Shop::of(world.home("shop", "vendor"));
+    let mut shop = Shop::of(world.home("shop", "company"));
     let mut ana = world.person("Ana");
     let person = shop.meets(&ana);
     let labels = shop.key("labels --scope read:delivery");

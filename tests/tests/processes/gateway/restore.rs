@@ -10,7 +10,7 @@ use super::{Shop, refusal, text};
 #[test]
 fn after_one_review_the_gateway_is_back_says_paused_and_sends_invoices() {
     let world = World::new(Engine::Sled);
-    let node = world.home("shop", "vendor");
+    let node = world.home("shop", "company");
     let mut ana = world.person("Ana");
     let settings = node.home.join("config.toml");
     let before = fs::read_to_string(&settings).unwrap();

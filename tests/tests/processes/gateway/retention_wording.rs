@@ -11,7 +11,7 @@ use crate::rights_answers::Tab;
 fn what_a_system_keeps_is_no_use_and_both_sides_read_that_its_purge_is_awaited() {
     const KEPT: &str = "in its own database";
     let world = World::new(Engine::Sled);
-    let shop = Shop::of(world.home("shop", "vendor"));
+    let shop = Shop::of(world.home("shop", "company"));
     let ana = world.person("Ana");
     let person = shop.meets(&ana);
     ana.run("set contact/me/city=Perpignan");

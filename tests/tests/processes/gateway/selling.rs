@@ -10,7 +10,7 @@ use super::{Shop, answer, refusal, text, webhooks::bell};
 #[test]
 fn a_pricing_program_hears_of_a_quote_request_and_quotes_and_reads_nothing_else_of_the_customer() {
     let world = World::new(Engine::Sled);
-    let home = world.home("shop", "vendor");
+    let home = world.home("shop", "company");
     let ana = world.person("Ana");
     let settings = home.home.join("config.toml");
     fs::write(

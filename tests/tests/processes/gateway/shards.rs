@@ -116,7 +116,7 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
 
     // Before the move there are a customer, a cursor, and an invitation whose id seems to name
     // shard 1.
-    let mut single = Shop::of(world.home("shop", "vendor"));
+    let mut single = Shop::of(world.home("shop", "company"));
     let a = single.meets(&ana);
     single.node.run("systems add crm --rights");
     let key = &single.key(SCOPES);

@@ -55,7 +55,7 @@ pub(super) fn bell(receiver: &TcpListener, secrets: &str, status: &str) -> (Stri
 #[test]
 fn a_bell_names_nobody_is_tried_again_and_goes_only_where_the_settings_allow() {
     let world = World::new(Engine::Sled);
-    let mut shop = Shop::of(world.home("shop", "vendor"));
+    let mut shop = Shop::of(world.home("shop", "company"));
     let ana = world.person("Ana");
     let receiver = TcpListener::bind("127.0.0.1:0").unwrap();
     receiver.set_nonblocking(true).unwrap();
@@ -147,7 +147,7 @@ fn a_bell_names_nobody_is_tried_again_and_goes_only_where_the_settings_allow() {
 #[test]
 fn a_webhook_moves_and_gets_a_new_secret_without_a_gap() {
     let world = World::new(Engine::Sled);
-    let node = world.home("shop", "vendor");
+    let node = world.home("shop", "company");
     let ana = world.person("Ana");
     let settings = node.home.join("config.toml");
     fs::write(

@@ -155,7 +155,10 @@ fn her_computer_blocks_a_lost_phone_and_ends_its_loans_with_the_sheet() {
 
     let end_loans = format!("devices lost {}", sheet.display());
     counter.shop.stop();
-    assert_eq!(laptop.run(&end_loans)["companies"][0]["delivery"], "kept");
+    assert_eq!(
+        laptop.run(&end_loans)["companies"][0]["delivery"],
+        "relayed"
+    );
     assert_eq!(
         laptop.items("devices")[0]["loans"][0]["ended_with_sheet"],
         true

@@ -12,7 +12,7 @@ use std::{
 use allod_protocol::{
     model::{
         id::OutboundId,
-        limits::KEPT_SMALL_BYTES,
+        limits::RELAYED_SMALL_BYTES,
         pass::Pass,
         relay::{MailboxName, MailboxSecret, RelayAccess, RelayUrl},
     },
@@ -48,15 +48,15 @@ pub struct Courier {
     relays: BTreeMap<RelayUrl, RelayState>,
     links: Links,
     dials: Dials,
-    /// How many relays have yet to answer for each kept post that none has stored.
+    /// How many relays have yet to answer for each relayed post that none has stored.
     pending_answers: BTreeMap<OutboundId, usize>,
-    /// The kept posts that are on their way to a mailbox, or wait for the one before them.
+    /// The relayed posts that are on their way to a mailbox, or wait for the one before them.
     uploads: Vec<Upload>,
     rng: Box<dyn CryptoRng + Send>,
 }
 
-/// The upload of one kept post, which is a message that a relay stores for a peer that is away, to
-/// one mailbox. A post replaces the earlier one with the same `slot`. An older post that arrived
+/// The upload of one relayed post, which is a message that a relay stores for a peer that is away,
+/// to one mailbox. A post replaces the earlier one with the same `slot`. An older post that arrived
 /// later would replace a revocation, so the uploads to a mailbox go in turn.
 struct Upload {
     outbound_id: OutboundId,
@@ -150,7 +150,7 @@ impl Courier {
                 mailboxes,
                 post,
                 urgency,
-            } => self.queue_kept_post(outbound_id, mailboxes, &post, urgency),
+            } => self.queue_relayed_post(outbound_id, mailboxes, &post, urgency),
         }
     }
 
@@ -177,7 +177,7 @@ impl Courier {
     /// Queues the upload of a post for an absent peer to each of that peer's `mailboxes`. It
     /// replaces an unsent post for the same mailbox and slot, which then counts as failed there.
     /// The engine later gets `PostStored` or `Failed` for `outbound_id`.
-    fn queue_kept_post(
+    fn queue_relayed_post(
         &mut self,
         outbound_id: OutboundId,
         mailboxes: Vec<Destination>,
@@ -191,7 +191,7 @@ impl Courier {
 
         self.pending_answers.insert(outbound_id, mailboxes.len());
         let slot = match Post::decode(post) {
-            Ok(Post::Kept { slot, .. }) => Some(slot),
+            Ok(Post::Relayed { slot, .. }) => Some(slot),
             _ => None,
         };
 
@@ -235,7 +235,7 @@ impl Courier {
             .find(|upload| upload.is_for(relay, to))
             && let Some(post) = first.unsent.take()
         {
-            let sender = PostOrigin::KeptPost(first.outbound_id);
+            let sender = PostOrigin::RelayedPost(first.outbound_id);
             self.out.calls.push((
                 first.relay.clone(),
                 Call::Post {
@@ -346,7 +346,7 @@ impl Courier {
                     self.dials.on_post_failed(end, error, now);
                 }
             }
-            PostOrigin::KeptPost(outbound_id) => {
+            PostOrigin::RelayedPost(outbound_id) => {
                 match result {
                     Ok(()) => self.count_stored_upload(outbound_id),
                     Err(_) => self.count_failed_upload(outbound_id),
@@ -385,11 +385,11 @@ impl Courier {
 
         let serves = state.mailboxes.get(&own).and_then(|mailbox| mailbox.serves);
         match (Post::decode(&post), serves) {
-            (Ok(Post::Kept { .. }), Some(MailboxAudience::Peer(peer))) => {
+            (Ok(Post::Relayed { .. }), Some(MailboxAudience::Peer(peer))) => {
                 self.out.events.push_back(Event::Collected { peer, post });
             }
-            (Ok(Post::Kept { .. }), Some(MailboxAudience::Counter))
-                if post.len() <= KEPT_SMALL_BYTES =>
+            (Ok(Post::Relayed { .. }), Some(MailboxAudience::Counter))
+                if post.len() <= RELAYED_SMALL_BYTES =>
             {
                 self.out
                     .events
@@ -516,7 +516,7 @@ impl Courier {
         links.0.retain(|_, link| link.advance(now, out));
         places.retain(|_, state| !state.mailboxes.is_empty());
 
-        // A failed dial lets the engine serve lent values, which an unread kept post may revoke.
+        // A failed dial lets the engine serve lent values, which an unread relayed post may revoke.
         if !places
             .values()
             .any(|state| state.awaits_first_read(now, out))

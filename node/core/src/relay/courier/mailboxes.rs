@@ -83,7 +83,7 @@ pub struct Mailbox {
     /// When the mailbox is dropped even if links still use it.
     closes_at: Option<Instant>,
     /// Whether the mailbox is also closed at its relay when we drop it. One that we merely found
-    /// there is not, since it may hold a peer's kept post.
+    /// there is not, since it may hold a peer's relayed post.
     is_disposable: bool,
 }
 
@@ -195,7 +195,7 @@ impl RelayState {
         }
     }
 
-    /// Starts watching a mailbox that takes calls and kept posts for `serves`.
+    /// Starts watching a mailbox that takes calls and relayed posts for `serves`.
     pub fn open_mailbox(
         &mut self,
         secret: &MailboxSecret,

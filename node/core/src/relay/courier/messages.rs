@@ -103,7 +103,7 @@ impl Call {
 pub enum PostOrigin {
     Link(Link),
     Dial(LinkEnd),
-    KeptPost(OutboundId),
+    RelayedPost(OutboundId),
     Nobody,
 }
 

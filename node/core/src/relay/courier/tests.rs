@@ -32,8 +32,8 @@ use super::{
 const DIAL: OutboundId = OutboundId(1);
 const PEER: MailboxAudience = MailboxAudience::Peer(RelationshipId::from_bytes([7; 16]));
 
-fn kept(number: u8) -> Vec<u8> {
-    Post::Kept {
+fn relayed(number: u8) -> Vec<u8> {
+    Post::Relayed {
         slot: [number; 16],
         sealed: vec![number],
     }
@@ -339,7 +339,7 @@ fn a_strangers_requests_are_bounded_in_bytes_and_in_rate() {
 }
 
 #[test]
-fn a_kept_post_comes_before_a_failed_dial_and_says_which_mailbox_had_it() {
+fn a_relayed_post_comes_before_a_failed_dial_and_says_which_mailbox_had_it() {
     let mut world = World::new();
     for owner in [BO, 9] {
         world.mailboxes.insert(
@@ -347,7 +347,7 @@ fn a_kept_post_comes_before_a_failed_dial_and_says_which_mailbox_had_it() {
                 access("one").url,
                 own_mailbox("one", owner, PEER).secret.name(),
             ),
-            vec![kept(1)],
+            vec![relayed(1)],
         );
     }
 
@@ -393,7 +393,7 @@ fn a_crowded_relay_that_ends_each_wait_at_once_is_asked_once_a_second() {
     world.pass(60 * PAUSE_MIN);
     assert_eq!(world.calls[BO] - before, 60);
 
-    world.put("one", BO, kept(1));
+    world.put("one", BO, relayed(1));
     world.pass(PAUSE_MIN);
     assert!(matches!(world.events(BO)[..], [Event::Collected { .. }]));
 }
@@ -402,14 +402,14 @@ fn a_crowded_relay_that_ends_each_wait_at_once_is_asked_once_a_second() {
 fn no_mailbox_is_read_while_the_engine_is_behind() {
     let mut world = World::new();
     world.errand(BO, RelayAction::Open(own_mailbox("one", BO, PEER)));
-    (0..100).for_each(|number| world.put("one", BO, kept(number)));
+    (0..100).for_each(|number| world.put("one", BO, relayed(number)));
     assert_eq!(world.events(BO).len(), PENDING_EVENTS_MAX);
     world.settle();
     assert_eq!(world.events(BO).len(), 100 - PENDING_EVENTS_MAX);
 }
 
 #[test]
-fn a_kept_post_is_stored_if_any_relay_takes_it_and_is_never_posted_again() {
+fn a_relayed_post_is_stored_if_any_relay_takes_it_and_is_never_posted_again() {
     let mut world = World::new();
     world.errand(BO, RelayAction::Open(own_mailbox("two", BO, PEER)));
     let mailboxes = |relays: &[&str]| relays.iter().map(|relay| destination(relay)).collect();
@@ -418,7 +418,7 @@ fn a_kept_post_is_stored_if_any_relay_takes_it_and_is_never_posted_again() {
         RelayAction::Store {
             outbound_id: DIAL,
             mailboxes: mailboxes(&["one", "two"]),
-            post: kept(1),
+            post: relayed(1),
             urgency: allod_protocol::step::effect::Urgency::Routine,
         },
     );
@@ -428,7 +428,7 @@ fn a_kept_post_is_stored_if_any_relay_takes_it_and_is_never_posted_again() {
         RelayAction::Store {
             outbound_id: DIAL,
             mailboxes: mailboxes(&["one"]),
-            post: kept(2),
+            post: relayed(2),
             urgency: allod_protocol::step::effect::Urgency::Routine,
         },
     );
@@ -482,7 +482,7 @@ fn large_shop() -> World {
 #[test]
 fn neither_a_revocation_nor_a_new_network_makes_a_large_shop_name_a_mailbox() {
     let mut world = large_shop();
-    world.put("one", BO, kept(1));
+    world.put("one", BO, relayed(1));
     assert!(matches!(world.events(BO)[..], [Event::Collected { .. }]));
     assert_eq!((world.calls[BO], world.named), (1, 0));
 
@@ -493,7 +493,7 @@ fn neither_a_revocation_nor_a_new_network_makes_a_large_shop_name_a_mailbox() {
 #[test]
 fn a_relay_that_restarted_is_told_each_mailbox_once_and_repeats_nothing() {
     let mut world = large_shop();
-    world.put("one", BO, kept(1));
+    world.put("one", BO, relayed(1));
     world.events(BO);
 
     world.readers.clear();
@@ -501,7 +501,7 @@ fn a_relay_that_restarted_is_told_each_mailbox_once_and_repeats_nothing() {
     assert_eq!(world.named, CUSTOMERS + 1);
     assert!(world.events(BO).is_empty() && world.mailbox_news.is_empty());
 
-    world.put("one", BO, kept(2));
+    world.put("one", BO, relayed(2));
     assert!(matches!(world.events(BO)[..], [Event::Collected { .. }]));
 }
 
@@ -527,7 +527,7 @@ fn a_relay_without_room_for_a_reader_is_asked_each_second_until_it_has_room() {
     let mut world = World::new();
     world.has_room = false;
     world.errand(BO, RelayAction::Open(own_mailbox("one", BO, PEER)));
-    world.put("one", BO, kept(1));
+    world.put("one", BO, relayed(1));
     let before = world.calls[BO];
     world.pass(60 * PAUSE_MIN);
     assert!(matches!(world.events(BO)[..], [Event::Collected { .. }]));
@@ -566,7 +566,7 @@ fn a_lost_mailbox_that_a_dial_found_first_is_still_reported() {
     world.mailbox_news.clear();
     world.errand(ANA, RelayAction::Open(own_mailbox("one", ANA, PEER)));
     world.settle();
-    world.put("one", ANA, kept(1));
+    world.put("one", ANA, relayed(1));
     assert!(matches!(
         world.mailbox_news[..],
         [Event::MailboxMissing { .. }, Event::MailboxOpened { .. }]
@@ -574,12 +574,12 @@ fn a_lost_mailbox_that_a_dial_found_first_is_still_reported() {
 }
 
 #[test]
-fn a_newer_kept_post_waits_at_a_slow_relay_for_the_older_one() {
+fn a_newer_relayed_post_waits_at_a_slow_relay_for_the_older_one() {
     let mut office = Courier::new(Box::new(allod_platform::rng()));
     let now = Instant::now();
     let slow = access("slow");
-    let kept = |number: u8| {
-        Post::Kept {
+    let relayed = |number: u8| {
+        Post::Relayed {
             slot: [1; 16],
             sealed: vec![number],
         }
@@ -606,30 +606,30 @@ fn a_newer_kept_post_waits_at_a_slow_relay_for_the_older_one() {
             Order::Errand(RelayAction::Store {
                 outbound_id,
                 mailboxes,
-                post: kept(number),
+                post: relayed(number),
                 urgency: allod_protocol::step::effect::Urgency::Routine,
             }),
             now,
         );
     }
-    assert_eq!(sent(&mut office), [kept(1)]);
+    assert_eq!(sent(&mut office), [relayed(1)]);
 
     office.handle_outcome(
         &slow.url,
         Outcome::Posted {
-            sender: PostOrigin::KeptPost(OutboundId(1)),
+            sender: PostOrigin::RelayedPost(OutboundId(1)),
             posted: Ok(()),
         },
         now,
     );
-    assert_eq!(sent(&mut office), [kept(3)]);
+    assert_eq!(sent(&mut office), [relayed(3)]);
 
-    let recall = Post::Kept {
+    let recall = Post::Relayed {
         slot: [77; 16],
         sealed: vec![1],
     }
     .encode();
-    for (outbound_id, post) in [(OutboundId(4), recall.clone()), (OutboundId(5), kept(5))] {
+    for (outbound_id, post) in [(OutboundId(4), recall.clone()), (OutboundId(5), relayed(5))] {
         office.handle_order(
             Order::Errand(RelayAction::Store {
                 outbound_id,
@@ -644,7 +644,7 @@ fn a_newer_kept_post_waits_at_a_slow_relay_for_the_older_one() {
     office.handle_outcome(
         &slow.url,
         Outcome::Posted {
-            sender: PostOrigin::KeptPost(OutboundId(3)),
+            sender: PostOrigin::RelayedPost(OutboundId(3)),
             posted: Ok(()),
         },
         now,

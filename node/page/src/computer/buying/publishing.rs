@@ -228,21 +228,20 @@ async fn send(
     };
 
     let sent = context.try_call(SendQuoteRequest::new(id, body)).await?;
-    Ok(match (sent.letter, sent.told.first()) {
+    Ok(match (sent.letter, sent.deliveries.first()) {
         (Some(written), _) => letter_format::download(
             &written,
             &company_letter_stem("quote_request", who),
             step,
             &[],
         ),
-        (None, Some(told)) if told.state == Delivery::Delivered => {
-            context.redirect_with_success(&home, say_about("quote-requests-page-sent", &told.peer))
-        }
-        (None, told) => context.redirect_with_message(
+        (None, Some(status)) if status.state == Delivery::Delivered => context
+            .redirect_with_success(&home, say_about("quote-requests-page-sent", &status.peer)),
+        (None, status) => context.redirect_with_message(
             &home,
             say_about(
                 "quote-requests-page-sent-later",
-                told.map_or(who, |told| &told.peer),
+                status.map_or(who, |status| &status.peer),
             ),
         ),
     })

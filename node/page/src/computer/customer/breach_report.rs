@@ -1,7 +1,7 @@
 //! The screens on which a company reports a data leak: what happened, how many are told, and what
 //! came of it.
 
-use allod_api::{BreachToldJson, ReportBreach};
+use allod_api::{ReportBreach, ReportedBreachJson};
 use allod_formats::time_text::{self, TimeBound};
 use allod_messages::fields::{ME, find_schema, groups_of_selectors};
 use allod_protocol::{model::postal::LINE_NAMES, step::command::Delivery};
@@ -123,7 +123,7 @@ async fn report(mut context: PageContext, sent: FormData) -> PageResult {
             Ok(answer) if sends => {
                 return Ok(context.redirect_with_message(HERE, render_outcome(&answer)));
             }
-            Ok(answer) => return confirm(&context, &sent, &selectors, answer.untold.len()),
+            Ok(answer) => return confirm(&context, &sent, &selectors, answer.undelivered.len()),
         }
     };
     show_form(&context, &sent)
@@ -160,7 +160,11 @@ fn render_hidden_answers(sent: &FormData) -> Markup {
 
 /// Keeps the report in a form while a shard has not passed it on. A customer stores a repeated one
 /// once.
-fn show_unfinished(context: &PageContext, sent: &FormData, answer: &BreachToldJson) -> PageResult {
+fn show_unfinished(
+    context: &PageContext,
+    sent: &FormData,
+    answer: &ReportedBreachJson,
+) -> PageResult {
     let missing = context.client.missing().take();
     let problem = html! { (say("page-shards-leak-again")) " " (context.operator_hint(&missing)) };
     let send_again = html! { button name="step" value="send" { (say("page-shards-leak-do")) } };
@@ -179,18 +183,18 @@ fn show_unfinished(context: &PageContext, sent: &FormData, answer: &BreachToldJs
 }
 
 /// Says how many have the report, how many get it later, and who can't get it.
-fn render_outcome(answer: &BreachToldJson) -> Markup {
+fn render_outcome(answer: &ReportedBreachJson) -> Markup {
     let reached = answer
-        .told
+        .deliveries
         .iter()
-        .filter(|told| told.state == Delivery::Delivered)
+        .filter(|status| status.state == Delivery::Delivered)
         .count();
-    let queued = answer.told.len() - reached;
-    let untold = as_strs(&answer.untold);
+    let queued = answer.deliveries.len() - reached;
+    let undelivered = as_strs(&answer.undelivered);
     html! {
         b { (msg!("page-serve-leak-told", count = reached)) } " "
         @if queued > 0 { (msg!("page-serve-leak-queued", count = queued)) " " }
-        @if !untold.is_empty() { (locale().say_about_peers("page-serve-leak-untold", &untold)) " " }
+        @if !undelivered.is_empty() { (locale().say_about_peers("page-serve-leak-undelivered", &undelivered)) " " }
         (say("watching-authority"))
     }
 }

@@ -247,9 +247,11 @@ async fn give(
             .await
         {
             Err(error) => ("number", warning_span(context.refusal_text(&error)?)),
-            Ok(GivenJson { told }) => {
-                let has_it =
-                    !told.is_empty() && told.iter().all(|told| told.state == Delivery::Delivered);
+            Ok(GivenJson { deliveries }) => {
+                let has_it = !deliveries.is_empty()
+                    && deliveries
+                        .iter()
+                        .all(|status| status.state == Delivery::Delivered);
                 let said = if has_it {
                     "page-serve-invoice-given"
                 } else {

@@ -43,7 +43,7 @@ pub(super) async fn render_notice(
 /// Returns the notice that a company is paused, frozen, gone, out of reach or misbehaving, unless
 /// another notice explains that.
 fn state_notice(context: &PageContext, peer: &PeerJson) -> Option<Notice> {
-    if peer.state == PeerState::Paired && (peer.untold.is_some() || peer.may_be_restored()) {
+    if peer.state == PeerState::Paired && (peer.undelivered.is_some() || peer.may_be_restored()) {
         return None;
     }
 
@@ -61,15 +61,16 @@ fn state_notice(context: &PageContext, peer: &PeerJson) -> Option<Notice> {
     } else {
         Notice::new(Icon::Clock, text)
     };
-    let may_have_moved =
-        peer.kind.is(NodeKind::Company) && peer.last_problem.is_some() && peer.untold.is_none();
+    let may_have_moved = peer.kind.is(NodeKind::Company)
+        && peer.last_problem.is_some()
+        && peer.undelivered.is_none();
     Some(if peer.state == PeerState::Restored && !peer.away {
         let button = row_button("page-resume", bdi(name));
         notice.action(context.post_form(format!("{}/resume", company_path(name)), button))
     } else if may_have_moved {
         notice.link(
             undelivered_revocations::moved_path(name),
-            "page-untold-new-code",
+            "page-undelivered-new-code",
         )
     } else {
         notice

@@ -89,7 +89,7 @@ fn numbered(number: u64) -> MailboxName {
 fn a_recall_passes_a_neighbour_and_a_thief_who_has_spent_the_backups_pass() {
     let (_, mut ledger, _home) = shop();
     use_up(&mut ledger, ONE);
-    let recall = kept(1, b"taken back");
+    let recall = relayed(1, b"taken back");
     let thief = holder(&[PassId([9; 16]), BACKUP]);
 
     for name in [MAILBOX, COUNTER] {
@@ -98,22 +98,28 @@ fn a_recall_passes_a_neighbour_and_a_thief_who_has_spent_the_backups_pass() {
         post_as(&mut ledger, name, &holder(&[LIVE, BACKUP]), &recall).unwrap();
 
         for number in 0..PASS_USES_A_DAY.max {
-            post_as(&mut ledger, name, &thief, &kept(1, &number.to_le_bytes())).unwrap();
+            post_as(
+                &mut ledger,
+                name,
+                &thief,
+                &relayed(1, &number.to_le_bytes()),
+            )
+            .unwrap();
         }
-        let refused = post_as(&mut ledger, name, &thief, &kept(1, b"more"));
+        let refused = post_as(&mut ledger, name, &thief, &relayed(1, b"more"));
         assert_eq!(refused, Err(Refusal::Limit("pass_uses_a_day")));
         assert!(holds(&ledger, name, &recall));
         post_as(
             &mut ledger,
             name,
             &holder(&[LIVE, BACKUP]),
-            &kept(1, b"next"),
+            &relayed(1, b"next"),
         )
         .unwrap();
     }
     assert_eq!(ledger.storage_stats().unwrap().messages, 4);
 
-    let large = kept(1, &[0; RECALL_POST_MAX_BYTES]);
+    let large = relayed(1, &[0; RECALL_POST_MAX_BYTES]);
     assert!(post_as(&mut ledger, MAILBOX, &holder(&[LIVE]), &large).is_err());
 }
 
@@ -121,14 +127,14 @@ fn a_recall_passes_a_neighbour_and_a_thief_who_has_spent_the_backups_pass() {
 fn an_answer_to_a_warning_passes_a_neighbour_and_stays_beside_later_recalls() {
     let (_, mut ledger, _home) = shop();
     use_up(&mut ledger, ONE);
-    let answer = Post::Kept {
+    let answer = Post::Relayed {
         slot: to_answer_slot([7; 16]),
         sealed: b"this home still runs".to_vec(),
     }
     .encode();
-    let recall = kept(2, b"taken back");
+    let recall = relayed(2, b"taken back");
 
-    for body in [&kept(1, b"earlier"), &answer, &recall] {
+    for body in [&relayed(1, b"earlier"), &answer, &recall] {
         post_as(&mut ledger, MAILBOX, &holder(&[LIVE, BACKUP]), body).unwrap();
     }
     assert!(holds(&ledger, MAILBOX, &answer) && holds(&ledger, MAILBOX, &recall));
@@ -138,22 +144,28 @@ fn an_answer_to_a_warning_passes_a_neighbour_and_stays_beside_later_recalls() {
 #[test]
 fn neither_a_flood_nor_another_holder_of_its_pass_removes_a_recall() {
     let (_, mut ledger, _home) = shop();
-    let restored = kept(1, b"of a restored home");
+    let restored = relayed(1, b"of a restored home");
     post_as(&mut ledger, MAILBOX, &holder(&[BACKUP]), &restored).unwrap();
     post_as(
         &mut ledger,
         MAILBOX,
         &holder(&[BACKUP]),
-        &kept(2, b"a thief's"),
+        &relayed(2, b"a thief's"),
     )
     .unwrap();
     assert!(holds(&ledger, MAILBOX, &restored));
 
     for slot in 0..=u8::MAX {
         let stranger = ClientAddress::V4(100 + u32::from(slot));
-        post_as(&mut ledger, COUNTER, &stranger.into(), &kept(slot, b"junk")).unwrap();
+        post_as(
+            &mut ledger,
+            COUNTER,
+            &stranger.into(),
+            &relayed(slot, b"junk"),
+        )
+        .unwrap();
     }
-    let recall = Post::Kept {
+    let recall = Post::Relayed {
         slot: *b"yet another slot",
         sealed: Vec::new(),
     }
@@ -175,11 +187,11 @@ fn a_pass_holds_only_where_its_owner_has_reserved_it_and_goes_with_its_mailbox()
         .unwrap();
     use_up(&mut ledger, ONE);
 
-    let mut passes = |name, pass| post_as(&mut ledger, name, &holder(&[pass]), &kept(1, b"a"));
+    let mut passes = |name, pass| post_as(&mut ledger, name, &holder(&[pass]), &relayed(1, b"a"));
     assert!(passes(strangers, own_pass).is_ok());
     assert!(passes(COUNTER, own_pass).is_err() && passes(other, LIVE).is_err());
     ledger.close_mailbox(MAILBOX).unwrap();
-    assert!(post_as(&mut ledger, COUNTER, &holder(&[LIVE]), &kept(1, b"a")).is_err());
+    assert!(post_as(&mut ledger, COUNTER, &holder(&[LIVE]), &relayed(1, b"a")).is_err());
 }
 
 #[test]
@@ -269,7 +281,7 @@ fn a_counter_and_its_visitors_need_nothing_of_what_a_neighbour_has_used_up() {
     send(&mut ledger, [COUNTER, REPLY], &owner(), 4_096).unwrap();
     let account = ledger.account_of(&owner()).unwrap();
     assert_eq!(ledger.open_mailbox(numbered(7), account), Ok(true));
-    post_as(&mut ledger, REPLY, &owner(), &kept(1, b"news")).unwrap();
+    post_as(&mut ledger, REPLY, &owner(), &relayed(1, b"news")).unwrap();
 
     let opens = |number: &u64| {
         let opening = ledger.open_for_call(numbered(*number), COUNTER, &ONE.into());

@@ -1,7 +1,7 @@
-//! Posts kept messages for peers that are offline, and receives theirs (`docs/protocol/reach.md`
+//! Posts relayed messages for peers that are offline, and receives theirs (`docs/protocol/reach.md`
 //! §27.4).
 //!
-//! A *kept message* is a sync message that a relay stores until its peer collects it. The code
+//! A *relayed message* is a sync message that a relay stores until its peer collects it. The code
 //! calls a mailbox at a relay a *mailbox*.
 //!
 //! A post can't be withdrawn: a relay may deliver any that it has ever seen, at any time. So what
@@ -25,7 +25,7 @@ use crate::{
     },
     model::{
         id::{OutboundId, RelationshipId},
-        limits::{CLOCK_AHEAD_MAX, KEPT_AHEAD_MAX, KEPT_AHEAD_MAX_BYTES, KEPT_MAX_BYTES},
+        limits::{CLOCK_AHEAD_MAX, RELAYED_AHEAD_MAX, RELAYED_AHEAD_MAX_BYTES, RELAYED_MAX_BYTES},
     },
     operations::{
         push,
@@ -53,8 +53,8 @@ use crate::{
     wire::{
         extras::Extras,
         header::{Hash, WireEntry},
-        kept::{KeptBinding, KeptMessage},
         post::to_answer_slot,
+        relayed::{RelayedBinding, RelayedMessage},
         session::SyncMessage,
     },
 };
@@ -68,9 +68,9 @@ const REPORT_EVERY: Duration = Duration::from_secs(3_600);
 /// for good.
 const ANSWER_ATTEMPTS_MAX: u32 = 10;
 
-/// A kept message that is ready to be sealed.
+/// A relayed message that is ready to be sealed.
 struct Draft {
-    kept: KeptMessage,
+    relayed: RelayedMessage,
     /// A hash of its contents, which shows whether a relay has the same message already.
     digest: Hash,
     /// The sequence of the last entry of our log that it carries.
@@ -127,7 +127,7 @@ impl EngineState {
     /// Takes the next peer whose check is due, and posts a message to its relay mailboxes if it
     /// needs one. A peer that answers in a session gets none. Replies that wait for the post go on
     /// waiting only if it carries all that the peer lacks.
-    pub(super) fn post_next_kept_message(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+    pub(super) fn post_next_relayed_message(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some((id, failures)) = self.post_scheduler.take_due(tx.now.running) else {
             return Ok(());
         };
@@ -176,7 +176,7 @@ impl EngineState {
             .min(postings.went_back_to.unwrap_or(u64::MAX))
             + 1;
         let budget = EntryBudget {
-            bytes: KEPT_MAX_BYTES,
+            bytes: RELAYED_MAX_BYTES,
             allows_oversized_first: true,
         };
         let entries = outgoing::load_entries(tx, &relationship, first, budget)?;
@@ -218,19 +218,19 @@ impl EngineState {
         if !has_head {
             sync.heads.clear();
         }
-        let kept = KeptMessage {
+        let relayed = RelayedMessage {
             at: tx.wall(),
             sync,
         };
         // A repetition is no news.
         let first_unposted = first.max(postings.stored_through + 1);
         let draft = Draft {
-            kept,
+            relayed,
             digest,
             through,
             urgency: push::urgency_of(tx, &relationship, first_unposted..=through)?,
         };
-        self.send_kept_message(tx, &relationship, &key, draft, failures)?;
+        self.send_relayed_message(tx, &relationship, &key, draft, failures)?;
         Ok(is_complete)
     }
 
@@ -286,9 +286,9 @@ impl EngineState {
         self.send_profile_if_changed(tx, Relationship::load(tx, id)?)
     }
 
-    /// Seals a kept message, and posts it to the peer's mailboxes. `failures` counts the posts that
-    /// failed before it.
-    fn send_kept_message(
+    /// Seals a relayed message, and posts it to the peer's mailboxes. `failures` counts the posts
+    /// that failed before it.
+    fn send_relayed_message(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
@@ -297,23 +297,23 @@ impl EngineState {
         failures: u32,
     ) -> StoreResult<()> {
         let Draft {
-            kept,
+            relayed,
             digest,
             through,
             urgency,
         } = draft;
         let own_log = log::load_own(tx, relationship)?;
         let their_log = log::load_peer(tx, relationship)?;
-        let binding = KeptBinding {
+        let binding = RelayedBinding {
             tag: relationship.tag,
             writer: relationship.side.role(),
             writers_log: own_log.log,
             readers_log: their_log.log,
         };
         if relationship.doubts.is_warned(tx.wall()) {
-            self.post_contest(tx, relationship, key, &binding, &kept);
+            self.post_contest(tx, relationship, key, &binding, &relayed);
         }
-        let post = kept.seal(
+        let post = relayed.seal(
             key,
             &binding,
             derive_slot(&relationship.mailbox_seed()),
@@ -324,7 +324,7 @@ impl EngineState {
         let flight = PostInFlight {
             peer: relationship.id,
             digest,
-            at: kept.at,
+            at: relayed.at,
             log: own_log.log,
             through,
             acknowledges: their_log.last_hash,
@@ -358,17 +358,17 @@ impl EngineState {
         tx: &mut Tx<'_>,
         peer: &Relationship,
         key: &SecretKey,
-        binding: &KeptBinding,
-        kept: &KeptMessage,
+        binding: &RelayedBinding,
+        relayed: &RelayedMessage,
     ) {
-        let contest = KeptMessage {
+        let contest = RelayedMessage {
             // The whole message follows, and must not look like a replay.
-            at: kept.at.before(Duration::from_millis(1)),
+            at: relayed.at.before(Duration::from_millis(1)),
             sync: SyncMessage {
                 heads: Vec::new(),
-                have: kept.sync.have.clone(),
+                have: relayed.sync.have.clone(),
                 entries: Vec::new(),
-                proof: kept.sync.proof.clone(),
+                proof: relayed.sync.proof.clone(),
             },
         };
         let slot = to_answer_slot(derive_slot(&peer.mailbox_seed()));
@@ -390,8 +390,8 @@ impl EngineState {
         }));
     }
 
-    /// Handles the result of posting a kept message. It tells the waiting replies, and records what
-    /// the relay has stored. We stop owing the peer an answer if the post acknowledged all its
+    /// Handles the result of posting a relayed message. It tells the waiting replies, and records
+    /// what the relay has stored. We stop owing the peer an answer if the post acknowledged all its
     /// entries, or too many posts have failed.
     pub(super) fn on_post_ended(
         &mut self,
@@ -446,8 +446,9 @@ impl EngineState {
         };
 
         let binding = incoming_binding(tx, &relationship)?;
-        let open = |(generation, key)| Some((generation, KeptMessage::open(post, &key, &binding)?));
-        let Some((generation, KeptMessage { at, sync })) =
+        let open =
+            |(generation, key)| Some((generation, RelayedMessage::open(post, &key, &binding)?));
+        let Some((generation, RelayedMessage { at, sync })) =
             relationship.forward_keys().find_map(open)
         else {
             return self.on_other_post(tx, &mut relationship, post);
@@ -462,7 +463,7 @@ impl EngineState {
         let next_before = log::load_peer(tx, &relationship)?.next_sequence;
 
         rekey::drop_older_generations(tx, &mut relationship, generation)?;
-        self.receive_sync(tx, Source::Kept { peer: id, is_fresh }, sync)?;
+        self.receive_sync(tx, Source::Relayed { peer: id, is_fresh }, sync)?;
         let Some(mut relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
@@ -533,9 +534,9 @@ fn find_post_key(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<SecretKe
         return Ok(None);
     };
 
-    let reads_kept_messages =
-        capabilities::peer_reads(tx, id, (KeptMessage::KIND, 1), &Extras::default())?;
-    if !reads_kept_messages
+    let reads_relayed_messages =
+        capabilities::peer_reads(tx, id, (RelayedMessage::KIND, 1), &Extras::default())?;
+    if !reads_relayed_messages
         || peer.state == PeerState::Pending
         || incarnation::awaits_peer(tx, &peer)?
     {
@@ -551,10 +552,10 @@ fn find_post_key(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<SecretKe
 /// The associated data under which a peer's posts to us are sealed. It names both logs. A restored
 /// home has a new log, so it can't open old posts, which could revive what has ended since its
 /// backup.
-fn incoming_binding(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<KeptBinding> {
+fn incoming_binding(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<RelayedBinding> {
     let writers_log = log::load_peer(tx, peer)?.log;
     let readers_log = log::load_own(tx, peer)?.log;
-    Ok(KeptBinding {
+    Ok(RelayedBinding {
         tag: peer.tag,
         writer: peer.side.role().other(),
         writers_log,
@@ -567,7 +568,7 @@ fn incoming_binding(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<KeptBinding
 fn has_space_in_post(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     let own = log::load_own(tx, relationship)?;
     let unacknowledged = own.acknowledged + 1..own.next_sequence;
-    if unacknowledged.end - unacknowledged.start >= KEPT_AHEAD_MAX {
+    if unacknowledged.end - unacknowledged.start >= RELAYED_AHEAD_MAX {
         return Ok(false);
     }
 
@@ -576,7 +577,7 @@ fn has_space_in_post(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bo
         let entry = log::load_wire_entry(tx, relationship.id.scope(own.log), sequence)?;
         bytes += entry.map_or(0, |entry| entry.size_bytes());
     }
-    Ok(bytes < KEPT_AHEAD_MAX_BYTES)
+    Ok(bytes < RELAYED_AHEAD_MAX_BYTES)
 }
 
 /// A hash of a post's contents: its target mailboxes, whether it has a head, and its entries with

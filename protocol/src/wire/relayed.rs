@@ -15,22 +15,22 @@ use crate::{
 
 const AAD_KIND: &[u8] = b"kept";
 
-/// The plaintext of a kept message.
+/// The plaintext of a relayed message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct KeptMessage {
+pub struct RelayedMessage {
     /// When it was written. It tells a new message from a replayed one, and counts for no lease.
     pub at: Timestamp,
     /// The entries and acknowledgements that it carries.
     pub sync: SyncMessage,
 }
 
-impl Coded for KeptMessage {
+impl Coded for RelayedMessage {
     const MAX_BYTES: usize = MESSAGE_MAX_BYTES;
 }
 
-/// What a kept message is bound to.
+/// What a relayed message is bound to.
 #[derive(Clone, Copy, Debug)]
-pub struct KeptBinding {
+pub struct RelayedBinding {
     /// The relationship's tag, which is the hash of its pairing handshake.
     pub tag: Hash,
     /// The writer's role in the pairing.
@@ -41,8 +41,8 @@ pub struct KeptBinding {
     pub readers_log: LogId,
 }
 
-impl KeptBinding {
-    /// The AAD of a kept message, which ties it to one relationship, one direction and the two
+impl RelayedBinding {
+    /// The AAD of a relayed message, which ties it to one relationship, one direction and the two
     /// current logs.
     fn aad(&self) -> Vec<u8> {
         Aad::new(AAD_KIND)
@@ -54,8 +54,8 @@ impl KeptBinding {
     }
 }
 
-impl KeptMessage {
-    /// The number under which a node lists among its kinds that it reads kept messages. No entry
+impl RelayedMessage {
+    /// The number under which a node lists among its kinds that it reads relayed messages. No entry
     /// has this kind.
     pub const KIND: u16 = 1_001;
 
@@ -65,33 +65,33 @@ impl KeptMessage {
     pub fn seal(
         &self,
         forward_key: &SecretKey,
-        binding: &KeptBinding,
+        binding: &RelayedBinding,
         slot: [u8; 16],
         rng: &mut dyn CryptoRng,
     ) -> Vec<u8> {
         let plain = Zeroizing::new(self.encode());
         let sealed = seal(
             &derive_sealing_key(forward_key),
-            Domain::KeptMessage,
+            Domain::RelayedMessage,
             &binding.aad(),
             &plain,
             Padding::Steps,
             rng,
         );
-        Post::Kept { slot, sealed }.encode()
+        Post::Relayed { slot, sealed }.encode()
     }
 
-    /// Opens a post. `None` unless it is a kept message under this key and binding, and within its
-    /// limits.
+    /// Opens a post. `None` unless it is a relayed message under this key and binding, and within
+    /// its limits.
     #[must_use]
-    pub fn open(post: &[u8], forward_key: &SecretKey, binding: &KeptBinding) -> Option<Self> {
-        let Ok(Post::Kept { sealed, .. }) = Post::decode(post) else {
+    pub fn open(post: &[u8], forward_key: &SecretKey, binding: &RelayedBinding) -> Option<Self> {
+        let Ok(Post::Relayed { sealed, .. }) = Post::decode(post) else {
             return None;
         };
 
         let plain = open(
             &derive_sealing_key(forward_key),
-            Domain::KeptMessage,
+            Domain::RelayedMessage,
             &binding.aad(),
             &sealed,
             Padding::Steps,
@@ -103,7 +103,7 @@ impl KeptMessage {
     }
 }
 
-/// Derives the key that seals kept messages from the relationship's forward key.
+/// Derives the key that seals relayed messages from the relationship's forward key.
 fn derive_sealing_key(forward_key: &SecretKey) -> SecretKey {
     forward_key.derive(b"allod/kept-key/1")
 }
