@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [units, lives, systems, shipped, web, phone, browser, redb, faults, network, mail, postgres, company, stories]
+        group: [units, simulation, systems, shipped, web, phone, browser, redb, faults, network, mail, postgres, company, processes]
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     # The tests make networks and disks of their own, and the tools are those of Debian 12.
@@ -48,7 +48,7 @@ jobs:
       fail-fast: false
       matrix:
         # `models` is left out, since nothing here installs Verifpal.
-        part: [links, older, update, properties, browser, phone, windows, arm, macos, wasm, lives, faults, planted]
+        part: [links, older, update, properties, browser, phone, windows, arm, macos, wasm, simulation, faults, mutants]
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     container: *debian

@@ -1,4 +1,4 @@
-"""Stories of quote requests, offers and computed answers: `ALLOD_BIN=target/debug/allod buying.py [STORY…]`."""
+"""Scenarios of quote requests, offers and computed answers: `ALLOD_BIN=target/debug/allod buying.py [SCENARIO…]`."""
 
 import base64
 import datetime
@@ -327,7 +327,7 @@ def two_shards(lab, first):
 
 def shards(lab):
     "Two shards post an offer once, tell their followers, list all quote requests, and are found again after a move."
-    assert "ALLOD_DATABASE" in os.environ, "this story needs the URL of a database in ALLOD_DATABASE"
+    assert "ALLOD_DATABASE" in os.environ, "this scenario needs the URL of a database in ALLOD_DATABASE"
     m, price = lab.relay(), lambda once: {"currency": "EUR", "once": once}
     volt = lab.company("volt")
     volt.do("offer", "publish", tariff(lab, "Cart", price("90.00"), category="moving"))

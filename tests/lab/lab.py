@@ -156,7 +156,7 @@ class Home(Node):
 
 
 class Lab:
-    """The nodes, relays and sites of one story."""
+    """The nodes, relays and sites of one scenario."""
 
     def __init__(self):
         self.base, self.nodes, self.relays, self.sites, self.heard, Web.lab = (
@@ -258,8 +258,8 @@ def internet():
     threading.Thread(target=server.serve_forever, daemon=True).start()
 
 
-def run(stories):
-    """Runs the stories that the arguments name, or all, each in a fresh lab."""
+def run(scenarios):
+    """Runs the scenarios that the arguments name, or all, each in a fresh lab."""
     global BASE
     if not os.environ.get("ALLOD_LAB"):
         env = {name: value for name, value in os.environ.items() if not name.lower().endswith("_proxy")}
@@ -268,13 +268,13 @@ def run(stories):
     # The first process of a namespace ignores this signal otherwise.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
     BASE = pathlib.Path(tempfile.mkdtemp(prefix="allod-lab-"))
-    stories = {story.__name__: story for story in stories}
+    scenarios = {scenario.__name__: scenario for scenario in scenarios}
     try:
         internet()
-        for name in sys.argv[1:] or stories:
+        for name in sys.argv[1:] or scenarios:
             lab = Lab()
             try:
-                stories[name](lab)
+                scenarios[name](lab)
             finally:
                 for node in lab.nodes:
                     node.stop()

@@ -1,4 +1,4 @@
-"""Stories of a shop whose router runs Debian's miniupnpd: `ALLOD_BIN=target/debug/allod outside.py [STORY…]`."""
+"""Scenarios of a shop whose router runs Debian's miniupnpd: `ALLOD_BIN=target/debug/allod outside.py [SCENARIO…]`."""
 
 import re
 import subprocess

@@ -1,4 +1,4 @@
-"""Stories of nodes behind routers that meet through relays: `ALLOD_BIN=target/debug/allod reach.py [STORY…]`."""
+"""Scenarios of nodes behind routers that meet through relays: `ALLOD_BIN=target/debug/allod reach.py [SCENARIO…]`."""
 
 import contextlib
 import http.client

@@ -3,7 +3,7 @@
 
     second.py PATH-TO-ALLOD
 
-It starts an `allod` in a directory of its own, scans its invitation, and goes through the whole story with it. It leaves out all that section
+It starts an `allod` in a directory of its own, scans its invitation, and goes through the whole scenario with it. It leaves out all that section
 20 says may be left out: it listens nowhere, lends nothing, hints nothing, and keeps nothing on a disk.
 """
 

@@ -238,7 +238,7 @@ fn served_cell() -> Cell {
     }
 }
 
-fn story() -> Vec<Said> {
+fn scenario() -> Vec<Said> {
     let served = served_cell();
     let later_city = Cell {
         epoch: 1,
@@ -441,7 +441,7 @@ impl Log {
     pub fn made() -> Self {
         let lender = Identity::of("lender");
         let mut log = Self {
-            said: story(),
+            said: scenario(),
             making: Vec::new(),
             entries: Vec::new(),
         };

@@ -126,18 +126,18 @@ impl Drop for World {
     }
 }
 
-/// Makes a test of each story on each engine.
+/// Makes a test of each scenario on each engine.
 ///
-/// It is for stories in which the engine matters: kills, full or failing disks, damage, the store's
-/// files, and backups.
+/// It is for scenarios in which the engine matters: kills, full or failing disks, damage, the
+/// store's files, and backups.
 #[macro_export]
 macro_rules! on_both_engines {
-    ($($story:ident),* $(,)?) => {
+    ($($scenario:ident),* $(,)?) => {
         mod on_sled {
-            $( #[test] fn $story() { super::$story($crate::Engine::Sled); } )*
+            $( #[test] fn $scenario() { super::$scenario($crate::Engine::Sled); } )*
         }
         mod on_redb {
-            $( #[test] fn $story() { super::$story($crate::Engine::Redb); } )*
+            $( #[test] fn $scenario() { super::$scenario($crate::Engine::Redb); } )*
         }
     };
 }

@@ -6,7 +6,7 @@
 //! - [`World`] holds the [`node`]s, their [`disk`]s, the [`network`], the [`relay`]s and the time.
 //! - [`scenario`] adds the methods that scenarios are written in, and [`inspect`] reads a node's
 //!   home.
-//! - [`life`] is one random run, made of [`action`]s, [`fault`]s and [`peer_attack`]s by a
+//! - [`simulation`] is one random run, made of [`action`]s, [`fault`]s and [`peer_attack`]s by a
 //!   [`malicious_peer`].
 //! - [`invariant`], [`listing_check`] and [`index_check`] check the nodes, with [`model`] as the
 //!   reference.
@@ -41,7 +41,6 @@ pub mod fault;
 pub mod index_check;
 pub mod inspect;
 pub mod invariant;
-pub mod life;
 pub mod listing_check;
 pub mod malicious_peer;
 pub mod model;
@@ -53,6 +52,7 @@ pub mod relay;
 mod relocation;
 pub mod rng;
 pub mod scenario;
+pub mod simulation;
 pub mod subjects;
 pub mod theft;
 pub mod trace;

@@ -74,7 +74,7 @@ pub struct Posted {
 /// All relays of a world.
 #[derive(Clone, Debug, Default)]
 pub struct SimRelays {
-    pub temper: RelayFaults,
+    pub fault_rates: RelayFaults,
     /// The relays that do not answer.
     pub down: BTreeSet<RelayUrl>,
     /// The open mailboxes. Each holds the newest post of each slot, as an index into `posted`.

@@ -1,4 +1,4 @@
-//! A life of one customer and one shop, with a thief of either's backups, a phone that stays
+//! A run of one customer and one shop, with a thief of either's backups, a phone that stays
 //! closed, and relays that lose their data or end.
 //!
 //! After every step:
@@ -45,12 +45,12 @@ use crate::{
     action::purpose,
     disk::SimDisk,
     inspect::intact,
-    life::Report,
     network::NodeId,
     node::Reach,
     relay::{RelayFaults, url},
     rng::TestRng,
     scenario::{full_page, set},
+    simulation::Report,
     world::{World, micros},
 };
 
@@ -137,7 +137,7 @@ impl Theft {
     /// If an invariant or a final check fails.
     pub fn run(&mut self) -> Report {
         self.meet();
-        self.world.relays.temper = if self.rng.below(2) == 0 {
+        self.world.relays.fault_rates = if self.rng.below(2) == 0 {
             RelayFaults::LYING
         } else {
             RelayFaults::default()
@@ -639,14 +639,14 @@ impl Theft {
         }
     }
 
-    /// Looks at the one relationship that each node of this life has.
+    /// Looks at the one relationship that each node of this run has.
     fn inspect_peer<T>(&self, node: NodeId, look: impl FnOnce(&Tx<'_>, &Relationship) -> T) -> T {
         self.world
             .inspect(node, |tx| look(tx, &intact(Relationship::load_all(tx))[0]))
     }
 
     fn calm_down(&mut self) {
-        self.world.relays.temper = RelayFaults::default();
+        self.world.relays.fault_rates = RelayFaults::default();
         if let Some(thief) = self.thief {
             self.world.stop(thief);
             self.world.nodes[thief.0].took_over.clear();

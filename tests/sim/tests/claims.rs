@@ -1,5 +1,5 @@
 //! Tests for each security claim of the design, which fail when its defence is removed
-//! (`tests/planted`).
+//! (`tests/mutants`).
 //!
 //! The claims that need real processes are in `tests/tests/claims`.
 

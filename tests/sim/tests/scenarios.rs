@@ -38,7 +38,7 @@ mod scenarios {
     mod purposes;
     mod quiet_start;
     mod quote_requests;
-    mod random_lives;
+    mod random_runs;
     mod reads;
     mod recalls;
     mod recipients;

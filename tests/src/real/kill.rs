@@ -33,7 +33,7 @@ pub const LEVEL_WITHIN: Duration = Duration::from_secs(30);
 const LOOK_EVERY: usize = 25;
 /// Kills per home. A new home follows, because checking all that was ever lent takes longer and
 /// longer.
-const KILLS_PER_LIFE: usize = 250;
+const KILLS_PER_RUN: usize = 250;
 /// A start after a kill: the goal is 2 s on a machine of its own. Only the long form judges it.
 const STARTED_WITHIN: Duration = Duration::from_secs(10);
 /// The most acknowledgements that a round awaits before its clock starts. On a busy machine, or
@@ -67,17 +67,17 @@ fn on(plan: &Plan, engine: &str, server: Option<&Postgres>, rounds: usize) -> Fi
     let rng = TestRng::seeded(plan.seed);
     let mut done = Done::default();
     let mut findings = Findings::new();
-    for first in (0..rounds).step_by(KILLS_PER_LIFE) {
+    for first in (0..rounds).step_by(KILLS_PER_RUN) {
         let dir = plan
             .dir
-            .join(format!("kill-{engine}-{}", first / KILLS_PER_LIFE));
+            .join(format!("kill-{engine}-{}", first / KILLS_PER_RUN));
         let homes = ["alice", "shop"].map(|name| match server {
             None => Node::made(&plan.exe, &dir.join(name), name, engine),
             Some(server) => moved(plan, &dir, name, server),
         });
         let found = live(
             homes,
-            first..rounds.min(first + KILLS_PER_LIFE),
+            first..rounds.min(first + KILLS_PER_RUN),
             &rng,
             &mut done,
         );
@@ -86,7 +86,7 @@ fn on(plan: &Plan, engine: &str, server: Option<&Postgres>, rounds: usize) -> Fi
         }
 
         findings.extend(found);
-        if rounds > KILLS_PER_LIFE {
+        if rounds > KILLS_PER_RUN {
             println!(
                 "kill {engine}: {} kills so far, findings: {}",
                 done.starts.len(),
@@ -137,7 +137,7 @@ fn on(plan: &Plan, engine: &str, server: Option<&Postgres>, rounds: usize) -> Fi
     findings
 }
 
-/// What was done in all lives.
+/// What was done in all runs.
 #[derive(Default)]
 struct Done {
     starts: Vec<Duration>,

@@ -57,16 +57,16 @@ pub fn run(plan: &Plan) -> Findings {
         return findings;
     };
 
-    type Story = fn(&Plan, &str, &Lab) -> Findings;
-    let stories: [(&str, Story); 4] = [
+    type Scenario = fn(&Plan, &str, &Lab) -> Findings;
+    let scenarios: [(&str, Scenario); 4] = [
         ("loss", loss),
         ("partition", partition),
         ("the person's address changes", persons_address),
         ("the company's address changes", companies_address),
     ];
-    for (name, story) in stories {
+    for (name, scenario) in scenarios {
         lab.heal();
-        let found = story(plan, engine, &lab);
+        let found = scenario(plan, engine, &lab);
         findings.extend(found.into_iter().map(|what| format!("{name}: {what}")));
     }
 
@@ -365,8 +365,8 @@ struct World {
 }
 
 impl World {
-    fn begin(plan: &Plan, engine: &str, lab: &Lab, story: &str) -> Self {
-        let dir = plan.dir.join(format!("network-{story}"));
+    fn begin(plan: &Plan, engine: &str, lab: &Lab, scenario: &str) -> Self {
+        let dir = plan.dir.join(format!("network-{scenario}"));
         let mut alice = lab.node(plan, engine, &dir, 0, "alice");
         let mut shop = lab.node(plan, engine, &dir, 1, "shop");
         shop.must_start();

@@ -31,7 +31,7 @@ use super::{
 /// The file system's size. Bytes.
 const DISK_BYTES: u64 = 384 << 20;
 /// Cuts per home. A new home follows, so that one loss is not counted again and again.
-const CUTS_PER_LIFE: usize = 10;
+const CUTS_PER_RUN: usize = 10;
 
 /// Cuts on every engine, and the control.
 #[must_use]
@@ -61,25 +61,25 @@ fn cuts(plan: &Plan, engine: &str, rounds: usize) -> Findings {
     let mut done = 0;
     let mut acknowledged = 0;
     let mut revocations = 0;
-    let mut lives = 0u64;
+    let mut runs = 0u64;
     while done < rounds && findings.len() <= 20 {
-        let dir = plan.dir.join(format!("power-{engine}-{lives}"));
-        let Some(mut life) = Life::begin(plan, engine, &dir, &[]) else {
+        let dir = plan.dir.join(format!("power-{engine}-{runs}"));
+        let Some(mut run) = Run::begin(plan, engine, &dir, &[]) else {
             plan.left_out
                 .note(Extent::Whole, "an image can't be mounted");
             return findings;
         };
 
-        let rng = TestRng::seeded(plan.seed).split(1_000 + lives);
-        for cut in 0..CUTS_PER_LIFE.min(rounds - done) {
+        let rng = TestRng::seeded(plan.seed).split(1_000 + runs);
+        for cut in 0..CUTS_PER_RUN.min(rounds - done) {
             let sizes = [Sizes::Steps, Sizes::Large, Sizes::Usual][cut % 3];
-            let last = cut + 1 == CUTS_PER_LIFE.min(rounds - done);
-            let found = life.cut(&rng.split(cut as u64), sizes, last);
+            let last = cut + 1 == CUTS_PER_RUN.min(rounds - done);
+            let found = run.cut(&rng.split(cut as u64), sizes, last);
             let broken = !found.is_empty();
             findings.extend(
                 found
                     .into_iter()
-                    .map(|what| format!("power {engine}, life {lives}, cut {cut}: {what}")),
+                    .map(|what| format!("power {engine}, run {runs}, cut {cut}: {what}")),
             );
             done += 1;
             if broken {
@@ -87,14 +87,14 @@ fn cuts(plan: &Plan, engine: &str, rounds: usize) -> Findings {
             }
         }
 
-        let oracle = life.oracle.lock().unwrap_or_else(PoisonError::into_inner);
+        let oracle = run.oracle.lock().unwrap_or_else(PoisonError::into_inner);
         acknowledged += oracle.acknowledged;
         revocations += oracle.revocations;
-        lives += 1;
+        runs += 1;
     }
 
     println!(
-        "power {engine}: {done} cuts in {lives} lives, {acknowledged} acknowledged, {revocations} of them revocations; findings: {}",
+        "power {engine}: {done} cuts in {runs} runs, {acknowledged} acknowledged, {revocations} of them revocations; findings: {}",
         findings.len()
     );
     findings
@@ -125,8 +125,8 @@ fn control(plan: &Plan) -> Findings {
         let caught = (0..most).find_map(|number| {
             tries += 1;
             let dir = plan.dir.join(format!("power-control-{engine}-{number}"));
-            let mut life = Life::begin(plan, engine, &dir, &lies)?;
-            life.cut(
+            let mut run = Run::begin(plan, engine, &dir, &lies)?;
+            run.cut(
                 &TestRng::seeded(plan.seed).split(5_000 + number as u64),
                 Sizes::Steps,
                 false,
@@ -150,7 +150,7 @@ fn control(plan: &Plan) -> Findings {
 }
 
 /// One home from its first start on.
-struct Life {
+struct Run {
     disk: Disk,
     alice: Node,
     under: Vec<String>,
@@ -160,7 +160,7 @@ struct Life {
     oracle: Mutex<Oracle>,
 }
 
-impl Life {
+impl Run {
     /// `None` if no image can be mounted.
     fn begin(plan: &Plan, engine: &str, dir: &Path, under: &[String]) -> Option<Self> {
         let disk = Disk::made(dir)?;

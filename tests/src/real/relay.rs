@@ -80,13 +80,13 @@ fn on(plan: &Plan, engine: &str) -> Findings {
         .enable_all()
         .build();
     let runtime = runtime.expect("a runtime can be made");
-    let mut story = match Story::begin(plan, engine, &runtime) {
-        Ok(story) => story,
+    let mut scenario = match Scenario::begin(plan, engine, &runtime) {
+        Ok(scenario) => scenario,
         Err(what) => return vec![format!("relay {engine}: {what}")],
     };
-    story.between_frames();
-    story.between_bytes();
-    story
+    scenario.between_frames();
+    scenario.between_bytes();
+    scenario
         .end()
         .into_iter()
         .map(|what| format!("relay {engine}: {what}"))
@@ -118,7 +118,7 @@ fn told(node: &Node) -> Vec<String> {
         .collect()
 }
 
-struct Story<'a> {
+struct Scenario<'a> {
     plan: &'a Plan,
     engine: String,
     runtime: &'a tokio::runtime::Runtime,
@@ -136,7 +136,7 @@ struct Story<'a> {
     findings: Findings,
 }
 
-impl<'a> Story<'a> {
+impl<'a> Scenario<'a> {
     fn begin(
         plan: &'a Plan,
         engine: &str,

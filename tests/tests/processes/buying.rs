@@ -1,5 +1,5 @@
-//! Tests of quote requests, offers and choices between real nodes. The stories with markets are in
-//! `tests/lab/buying.py`.
+//! Tests of quote requests, offers and choices between real nodes. The end-to-end tests with
+//! markets are in `tests/lab/buying.py`.
 
 use allod_harness::{
     Engine, Node, World, control::request, eventually, pair, require_tools, until,

@@ -311,7 +311,7 @@ fn a_code_of_a_shop_that_is_off_is_tried_for_three_days_and_today_tells_how_it_e
     let mut ana = world.home("ana", "person");
     let (clock, environment) = Clock::beside(&ana.home);
     ana.environment = environment;
-    // The story ends at the true time, at which the shop runs.
+    // The end-to-end test ends at the true time, at which the shop runs.
     clock.set("-4d");
     ana.start();
     ana.run("set contact/me/city=Lyon contact/me/name=Ana");

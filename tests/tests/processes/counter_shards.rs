@@ -141,7 +141,7 @@ fn any_shards_code_or_invitation_leads_to_her_one_relationship_and_she_keeps_her
 #[test]
 fn two_shards_sell_as_one_company_and_a_revocation_follows_one_that_moved() {
     let postgres = Postgres::start();
-    // The story has a network of its own, so it reaches the database by its socket.
+    // The end-to-end test has a network of its own, so it reaches the database by its socket.
     let url = format!(
         "postgresql://postgres@/postgres?host={}&port={}",
         postgres.directory().display(),

@@ -26,7 +26,7 @@ fn id(answer: &Value, key: &str) -> String {
 }
 
 #[test]
-fn the_json_of_a_whole_story_has_no_short_id_and_its_text_no_whole_one() {
+fn the_json_of_a_whole_scenario_has_no_short_id_and_its_text_no_whole_one() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     let shop = world.company("shop");

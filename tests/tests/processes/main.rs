@@ -1,5 +1,5 @@
-//! Stories between real processes, of which many need root or a tool. The main job is in
-//! `node/tests/stories`.
+//! End-to-end tests between real processes, of which many need root or a tool. The main job is in
+//! `node/tests/end_to_end`.
 
 mod address_readers;
 mod addresses;

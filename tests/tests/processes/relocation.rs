@@ -156,14 +156,14 @@ fn pass_on(mut caller: TcpStream, relay: &str, line: &Mutex<Line>) -> io::Result
 }
 
 /// Ana, who lends her city and her phone number to the shop, and a relay that only her move uses.
-struct Story {
+struct Scenario {
     ana: Node,
     shop: Node,
     relay: Relay,
     world: World,
 }
 
-impl Story {
+impl Scenario {
     fn new() -> Self {
         let world = World::new(Engine::Sled);
         let ana = world.person("ana");
@@ -243,27 +243,32 @@ fn await_erased(node: &mut Node) {
 
 #[test]
 fn three_commands_move_a_home_and_its_code_works_once() {
-    let mut story = Story::new();
-    let new = story.world.uninitialised_node("new");
+    let mut scenario = Scenario::new();
+    let new = scenario.world.uninitialised_node("new");
 
-    let code = story.move_out();
-    assert_eq!(story.move_out(), code);
-    story.assert_retired();
-    assert!(enter(&story.ana).get("/settings/move").body.contains(&code));
+    let code = scenario.move_out();
+    assert_eq!(scenario.move_out(), code);
+    scenario.assert_retired();
+    assert!(
+        enter(&scenario.ana)
+            .get("/settings/move")
+            .body
+            .contains(&code)
+    );
     assert_eq!(move_in(&new, "move:nonsense").unwrap_err().code, "invalid");
     let mistyped = format!("move:aaaa-aaaa{}", &code[14..]);
     assert_eq!(move_in(&new, &mistyped).unwrap_err().code, "not_found");
     assert_eq!(
-        move_in(&story.shop, &code).unwrap_err().code,
+        move_in(&scenario.shop, &code).unwrap_err().code,
         "already_exists"
     );
 
     assert_eq!(move_in(&new, &code).unwrap()["name"], "ana");
     let new = new.started();
-    story.assert_runs(&new, "Lyon");
-    await_erased(&mut story.ana);
+    scenario.assert_runs(&new, "Lyon");
+    await_erased(&mut scenario.ana);
 
-    let second = story.world.uninitialised_node("second");
+    let second = scenario.world.uninitialised_node("second");
     assert!(
         move_in(&second, &code)
             .unwrap_err()
@@ -273,10 +278,10 @@ fn three_commands_move_a_home_and_its_code_works_once() {
     assert!(!second.home.exists());
 
     // She moves back into the folder that she left.
-    let code = code_of(&new.run(&story.out_command()));
-    move_in(&story.ana, &code).unwrap();
-    story.ana.start();
-    story.assert_runs(&story.ana, "Metz");
+    let code = code_of(&new.run(&scenario.out_command()));
+    move_in(&scenario.ana, &code).unwrap();
+    scenario.ana.start();
+    scenario.assert_runs(&scenario.ana, "Metz");
 }
 
 #[test]
@@ -329,53 +334,55 @@ fn a_move_needs_the_passphrase_and_goes_on_under_a_new_one() {
 
 #[test]
 fn an_old_device_that_is_killed_at_any_write_goes_on_with_the_move_or_its_cancellation() {
-    let mut story = Story::new();
-    let new = story.world.uninitialised_node("new");
+    let mut scenario = Scenario::new();
+    let new = scenario.world.uninitialised_node("new");
     for cut in [Cut::Request, Cut::Answer] {
-        story
+        scenario
             .relay
-            .kill_at(cut, &story.ana, &story.out_command(), "");
-        story.ana.kill_and_restart();
-        story.assert_retired();
-        await_state(&story.ana, "waiting");
-        let code = code_of(&story.ana.run("move"));
+            .kill_at(cut, &scenario.ana, &scenario.out_command(), "");
+        scenario.ana.kill_and_restart();
+        scenario.assert_retired();
+        await_state(&scenario.ana, "waiting");
+        let code = code_of(&scenario.ana.run("move"));
 
-        story.relay.kill_at(cut, &story.ana, "move cancel", "");
-        story.ana.kill_and_restart();
+        scenario
+            .relay
+            .kill_at(cut, &scenario.ana, "move cancel", "");
+        scenario.ana.kill_and_restart();
         if cut == Cut::Request {
-            story.assert_retired();
-            story.ana.run("move cancel");
+            scenario.assert_retired();
+            scenario.ana.run("move cancel");
         }
-        await_state(&story.ana, "off");
+        await_state(&scenario.ana, "off");
         assert_eq!(move_in(&new, &code).unwrap_err().code, "declined");
-        story.assert_runs(&story.ana, &format!("{cut:?}"));
+        scenario.assert_runs(&scenario.ana, &format!("{cut:?}"));
     }
 
     // It is off while the new device takes over, and can't cancel afterwards.
-    let code = story.move_out();
-    story.ana.kill();
+    let code = scenario.move_out();
+    scenario.ana.kill();
     move_in(&new, &code).unwrap();
-    story.ana.start();
-    assert!(story.ana.try_run("move cancel --force").is_err());
-    story.ana.kill();
-    if story.ana.home.join("vault").exists() {
-        story.ana.start();
-        await_erased(&mut story.ana);
+    scenario.ana.start();
+    assert!(scenario.ana.try_run("move cancel --force").is_err());
+    scenario.ana.kill();
+    if scenario.ana.home.join("vault").exists() {
+        scenario.ana.start();
+        await_erased(&mut scenario.ana);
     }
-    story.assert_runs(&new.started(), "Lyon");
+    scenario.assert_runs(&new.started(), "Lyon");
 }
 
 #[test]
 fn a_new_device_that_is_killed_at_its_write_loses_nothing_and_finishes_later() {
     for cut in [Cut::Request, Cut::Answer] {
-        let mut story = Story::new();
-        let new = story.world.uninitialised_node("new");
-        let code = story.move_out();
-        story
+        let mut scenario = Scenario::new();
+        let new = scenario.world.uninitialised_node("new");
+        let code = scenario.move_out();
+        scenario
             .relay
             .kill_at(cut, &new, "move in --no-passphrase", &code);
         if cut == Cut::Answer {
-            await_erased(&mut story.ana);
+            await_erased(&mut scenario.ana);
             assert_eq!(new.expect_refusal("move erase --yes").code, "conflict");
         } else {
             // A start alone does not take the home, since she may have gone back to the old device.
@@ -392,29 +399,29 @@ fn a_new_device_that_is_killed_at_its_write_loses_nothing_and_finishes_later() {
             new.expect_refusal("init --name x --no-passphrase").code,
             "already_exists"
         );
-        story.assert_runs(&new.started(), "Lyon");
+        scenario.assert_runs(&new.started(), "Lyon");
     }
 }
 
 #[test]
 fn of_those_who_compete_for_one_copy_only_the_first_runs() {
-    let story = Story::new();
-    let slow = story.world.uninitialised_node("slow");
+    let scenario = Scenario::new();
+    let slow = scenario.world.uninitialised_node("slow");
     let refusal_to_run = || slow.expect_refusal("run").message;
 
-    let code = story.move_out();
-    story
+    let code = scenario.move_out();
+    scenario
         .relay
         .kill_at(Cut::Request, &slow, "move in --no-passphrase", &code);
-    story.ana.run("move cancel");
+    scenario.ana.run("move cancel");
     assert!(refusal_to_run().contains("was cancelled"));
-    story.assert_runs(&story.ana, "Lyon");
+    scenario.assert_runs(&scenario.ana, "Lyon");
 
-    let code = story.move_out();
-    story
+    let code = scenario.move_out();
+    scenario
         .relay
         .kill_at(Cut::Request, &slow, "move in --no-passphrase", &code);
-    let quick = story.world.uninitialised_node("quick");
+    let quick = scenario.world.uninitialised_node("quick");
     move_in(&quick, &code).unwrap();
     assert!(refusal_to_run().contains("already used"));
     assert!(
@@ -423,7 +430,7 @@ fn of_those_who_compete_for_one_copy_only_the_first_runs() {
             .message
             .contains("already used")
     );
-    story.assert_runs(&quick.started(), "Metz");
+    scenario.assert_runs(&quick.started(), "Metz");
 
     slow.run("move erase --yes");
     slow.run("init --name other --no-passphrase");
@@ -431,95 +438,98 @@ fn of_those_who_compete_for_one_copy_only_the_first_runs() {
 
 #[test]
 fn a_move_that_is_cancelled_by_force_is_cancelled_at_its_relay_once_that_is_back() {
-    let mut story = Story::new();
-    let code = story.move_out();
-    story.relay.line.lock().unwrap().refuses_writes = true;
-    assert_eq!(story.ana.expect_refusal("move cancel").code, "unreachable");
-    story.ana.run("move cancel --force");
-    story.assert_runs(&story.ana, "Lyon");
-    story.ana.kill();
+    let mut scenario = Scenario::new();
+    let code = scenario.move_out();
+    scenario.relay.line.lock().unwrap().refuses_writes = true;
+    assert_eq!(
+        scenario.ana.expect_refusal("move cancel").code,
+        "unreachable"
+    );
+    scenario.ana.run("move cancel --force");
+    scenario.assert_runs(&scenario.ana, "Lyon");
+    scenario.ana.kill();
 
-    story.relay.line.lock().unwrap().refuses_writes = false;
-    story.ana.start();
+    scenario.relay.line.lock().unwrap().refuses_writes = false;
+    scenario.ana.start();
     until("the relay has the mark", 90, || {
-        story
+        scenario
             .relay
             .call("GET", &code, "/version", b"")
             .contains(MARK_VERSION)
     });
-    let new = story.world.uninitialised_node("new");
+    let new = scenario.world.uninitialised_node("new");
     assert_eq!(move_in(&new, &code).unwrap_err().code, "declined");
 }
 
 #[test]
 fn a_relay_that_forges_or_loses_what_it_holds_erases_no_home_and_starts_none() {
-    let mut story = Story::new();
-    let new = story.world.uninitialised_node("new");
+    let mut scenario = Scenario::new();
+    let new = scenario.world.uninitialised_node("new");
     let first_copy = format!("{:032x}", 1);
 
     // It forges a mark, which is as long as a true one.
-    let code = story.move_out();
+    let code = scenario.move_out();
     let forged = [[1, 0, 0, 0, 0, 0, 0, 0, 1].as_slice(), &[7; 48]].concat();
     let query = format!("?expected={first_copy}&version={MARK_VERSION}");
-    story.relay.call("PUT", &code, &query, &forged);
-    await_state(&story.ana, "unconfirmed");
+    scenario.relay.call("PUT", &code, &query, &forged);
+    await_state(&scenario.ana, "unconfirmed");
     assert_eq!(move_in(&new, &code).unwrap_err().code, "damaged");
-    assert_eq!(story.ana.expect_refusal("move cancel").code, "conflict");
-    story.assert_retired();
-    story.ana.run("move cancel --force");
-    story.assert_runs(&story.ana, "Lyon");
+    assert_eq!(scenario.ana.expect_refusal("move cancel").code, "conflict");
+    scenario.assert_retired();
+    scenario.ana.run("move cancel --force");
+    scenario.assert_runs(&scenario.ana, "Lyon");
 
     // It loses the new device's mark before either side has seen that.
-    let code = story.move_out();
-    story.ana.kill();
-    story
+    let code = scenario.move_out();
+    scenario.ana.kill();
+    scenario
         .relay
         .kill_at(Cut::Answer, &new, "move in --no-passphrase", &code);
-    story.relay.lose(&code, MARK_VERSION);
-    story.ana.start();
-    await_state(&story.ana, "unconfirmed");
-    assert_eq!(story.ana.expect_refusal("move cancel").code, "conflict");
+    scenario.relay.lose(&code, MARK_VERSION);
+    scenario.ana.start();
+    await_state(&scenario.ana, "unconfirmed");
+    assert_eq!(scenario.ana.expect_refusal("move cancel").code, "conflict");
     assert!(new.expect_refusal("run").message.contains("can’t confirm"));
-    story.assert_retired();
+    scenario.assert_retired();
 
-    story.ana.run("move erase --yes");
-    await_erased(&mut story.ana);
+    scenario.ana.run("move erase --yes");
+    await_erased(&mut scenario.ana);
     new.run("move in --force");
-    story.assert_runs(&new.started(), "Metz");
+    scenario.assert_runs(&new.started(), "Metz");
 }
 
 #[test]
 fn force_does_not_start_a_home_whose_move_was_cancelled() {
-    let story = Story::new();
-    let new = story.world.uninitialised_node("new");
-    let code = story.move_out();
-    story
+    let scenario = Scenario::new();
+    let new = scenario.world.uninitialised_node("new");
+    let code = scenario.move_out();
+    scenario
         .relay
         .kill_at(Cut::Request, &new, "move in --no-passphrase", &code);
-    story.ana.run("move cancel");
+    scenario.ana.run("move cancel");
 
     assert_eq!(new.expect_refusal("move in --force").code, "declined");
     assert!(new.try_run("run").is_err());
-    story.assert_runs(&story.ana, "Lyon");
+    scenario.assert_runs(&scenario.ana, "Lyon");
 }
 
 #[test]
 fn a_revocation_during_the_move_reaches_the_shop_and_the_new_device() {
-    let mut story = Story::new();
-    let new = story.world.uninitialised_node("new");
-    let code = story.move_out();
-    story
+    let mut scenario = Scenario::new();
+    let new = scenario.world.uninitialised_node("new");
+    let code = scenario.move_out();
+    scenario
         .relay
         .kill_at(Cut::Request, &new, "move in --no-passphrase", &code);
 
     assert_eq!(
-        story.ana.run(&format!("revoke shop {PHONE} --yes"))["moving"],
+        scenario.ana.run(&format!("revoke shop {PHONE} --yes"))["moving"],
         true
     );
-    story.shop.wait_for_refusal(PHONE, "ana", "revoked");
+    scenario.shop.wait_for_refusal(PHONE, "ana", "revoked");
     // The staged copy must not take the slot before the newer one is there.
     until("the copy is sealed again", 90, || {
-        story
+        scenario
             .relay
             .call("GET", &code, "/version", b"")
             .contains(&format!("{:032x}", 2))
@@ -538,74 +548,74 @@ fn a_revocation_during_the_move_reaches_the_shop_and_the_new_device() {
             .map(|it| it["state"].clone()),
     );
     assert!(states.contains(&json!("revoked")), "{states:?}");
-    story.assert_runs(&new, "Lyon");
-    await_erased(&mut story.ana);
+    scenario.assert_runs(&new, "Lyon");
+    await_erased(&mut scenario.ana);
 }
 
 #[test]
 fn a_revocation_that_comes_too_late_keeps_the_old_device_until_she_has_read_that() {
-    let mut story = Story::new();
-    let new = story.world.uninitialised_node("new");
-    let code = story.move_out();
-    story.relay.line.lock().unwrap().refuses_writes = true;
-    story.ana.run(&format!("revoke shop {PHONE} --yes"));
-    story.shop.wait_for_refusal(PHONE, "ana", "revoked");
-    story.ana.kill();
-    story.relay.line.lock().unwrap().refuses_writes = false;
+    let mut scenario = Scenario::new();
+    let new = scenario.world.uninitialised_node("new");
+    let code = scenario.move_out();
+    scenario.relay.line.lock().unwrap().refuses_writes = true;
+    scenario.ana.run(&format!("revoke shop {PHONE} --yes"));
+    scenario.shop.wait_for_refusal(PHONE, "ana", "revoked");
+    scenario.ana.kill();
+    scenario.relay.line.lock().unwrap().refuses_writes = false;
 
     move_in(&new, &code).unwrap();
-    story.ana.start();
-    await_state(&story.ana, "arrived");
+    scenario.ana.start();
+    await_state(&scenario.ana, "arrived");
     assert!(
-        story
+        scenario
             .ana
             .run_text("move")
             .stdout_text()
             .contains("took back from shop")
     );
-    assert!(read(&mut enter(&story.ana), "/settings/move").contains("Take it back there too"));
+    assert!(read(&mut enter(&scenario.ana), "/settings/move").contains("Take it back there too"));
 
     // The new home lacks the revocation, and still lends nothing again.
     let new = new.started();
-    story.assert_runs(&new, "Lyon");
-    story.shop.wait_for_refusal(PHONE, "ana", "revoked");
-    story.ana.run("move erase --yes");
-    await_erased(&mut story.ana);
+    scenario.assert_runs(&new, "Lyon");
+    scenario.shop.wait_for_refusal(PHONE, "ana", "revoked");
+    scenario.ana.run("move erase --yes");
+    await_erased(&mut scenario.ana);
 }
 
 #[test]
 fn a_home_that_no_relay_takes_runs_on_and_moves_as_a_file_that_opens_once() {
-    let mut story = Story::new();
-    let unreachable = story
+    let mut scenario = Scenario::new();
+    let unreachable = scenario
         .ana
         .expect_refusal("move out --relay http://127.0.0.1:1 --yes");
     assert_eq!(unreachable.code, "unreachable");
-    assert_eq!(story.ana.expect_refusal("move out --yes").code, "usage");
-    give_megabytes(&story.shop, "ana", 5);
+    assert_eq!(scenario.ana.expect_refusal("move out --yes").code, "usage");
+    give_megabytes(&scenario.shop, "ana", 5);
     assert_eq!(
-        story.shop.expect_refusal(&story.out_command()).code,
+        scenario.shop.expect_refusal(&scenario.out_command()).code,
         "too_large"
     );
-    story.assert_runs(&story.ana, "Lyon");
+    scenario.assert_runs(&scenario.ana, "Lyon");
 
     // The shop goes to a server, which takes over its address.
-    story
+    scenario
         .shop
         .run("systems add crm --webhook https://crm.invalid/hook?token=marmotte");
-    let path = |name: &str| story.world.directory().join(name).display().to_string();
+    let path = |name: &str| scenario.world.directory().join(name).display().to_string();
     let (key, file) = (path("server.key"), path("shop.move"));
-    let mut server = story.world.uninitialised_node("server");
-    server.listen.clone_from(&story.shop.listen);
-    let stranger = story.world.uninitialised_node("stranger");
+    let mut server = scenario.world.uninitialised_node("server");
+    server.listen.clone_from(&scenario.shop.listen);
+    let stranger = scenario.world.uninitialised_node("stranger");
     stranger.run(&format!("move key {}", path("stranger.key")));
     let fingerprint = server.run(&format!("move key {key}"))["key"].clone();
     assert_eq!(
-        story
+        scenario
             .shop
             .run(&format!("move out {file} --key {key} --yes"))["key"],
         fingerprint
     );
-    assert_eq!(story.shop.expect_refusal("move cancel").code, "conflict");
+    assert_eq!(scenario.shop.expect_refusal("move cancel").code, "conflict");
 
     let move_in = format!("move in {file} --no-passphrase");
     assert!(
@@ -621,17 +631,17 @@ fn a_home_that_no_relay_takes_runs_on_and_moves_as_a_file_that_opens_once() {
     server.run(&move_in);
     assert!(!server.home.join("move-key").exists());
 
-    story.shop.run("move erase --yes");
-    await_erased(&mut story.shop);
+    scenario.shop.run("move erase --yes");
+    await_erased(&mut scenario.shop);
     assert!(
-        story
+        scenario
             .shop
             .expect_refusal(&move_in)
             .message
             .contains("already been used")
     );
-    story.shop = server.started();
-    assert_ne!(story.shop.items("systems")[0]["needs_webhook"], true);
-    story.shop.wait_for_value(PHONE, "ana", "0639981234");
-    story.assert_runs(&story.ana, "Metz");
+    scenario.shop = server.started();
+    assert_ne!(scenario.shop.items("systems")[0]["needs_webhook"], true);
+    scenario.shop.wait_for_value(PHONE, "ana", "0639981234");
+    scenario.assert_runs(&scenario.ana, "Metz");
 }

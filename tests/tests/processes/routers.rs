@@ -1,21 +1,21 @@
-//! Runs the stories of `tests/lab` in which nodes behind real routers meet, through relays or a
-//! forwarded port.
+//! Runs the end-to-end tests of `tests/lab` in which nodes behind real routers meet, through relays
+//! or a forwarded port.
 
 use std::process::Command;
 
 use allod_harness::{Outcome, binary, require_tools, root};
 
-fn holds(story: &str) {
-    holds_in("reach.py", story);
+fn holds(scenario: &str) {
+    holds_in("reach.py", scenario);
 }
 
-/// Runs one story of a file in `tests/lab`.
-pub fn holds_in(file: &str, story: &str) {
-    holds_with(file, story, &[]);
+/// Runs one end-to-end test of a file in `tests/lab`.
+pub fn holds_in(file: &str, scenario: &str) {
+    holds_with(file, scenario, &[]);
 }
 
 /// The same, with these variables in its environment.
-pub fn holds_with(file: &str, story: &str, environment: &[(&str, &str)]) {
+pub fn holds_with(file: &str, scenario: &str, environment: &[(&str, &str)]) {
     require_tools(&["unshare", "ip", "nft", "openssl", "python3"]);
     assert_eq!(
         Outcome::from_command(Command::new("unshare").args(["-nm", "true"]), b"").exit,
@@ -28,7 +28,7 @@ pub fn holds_with(file: &str, story: &str, environment: &[(&str, &str)]) {
     let ended = lab
         .arg("-B")
         .arg(root().join("tests/lab").join(file))
-        .arg(story)
+        .arg(scenario)
         .env("ALLOD_BIN", binary())
         .output();
     let ended = ended.unwrap();
@@ -79,12 +79,12 @@ fn status_says_how_a_node_is_reached_and_a_public_company_is_dialled_directly() 
     holds("says_how");
 }
 
-fn holds_with_miniupnpd(story: &str) {
+fn holds_with_miniupnpd(scenario: &str) {
     assert!(
         std::path::Path::new("/usr/sbin/miniupnpd").exists(),
         "this test needs miniupnpd"
     );
-    holds_in("outside.py", story);
+    holds_in("outside.py", scenario);
 }
 
 #[test]

@@ -8,10 +8,10 @@ pub mod image;
 mod lint;
 mod long;
 mod models;
+mod mutants;
 pub mod package;
 mod patch;
 mod pictures;
-mod planted;
 mod shell;
 pub mod site;
 mod systems;
@@ -32,7 +32,7 @@ Usage: cargo xtask TASK
   lint              Checks the format, the width of lines, the dependencies, and clippy's lints, also for WebAssembly.
   phone             Serves the phone's app, a relay and an invented shop on this computer, and prints the link.
   web               Builds the phone's app as static files with checksums, in target/web.
-  planted [WORD…]   Checks that the tests catch each planted bug, or those with one of these words in their names.
+  mutants [WORD…]   Checks that the tests catch each mutant, or those with one of these words in their names.
   long [PART…]      Runs the checks that take too long for every change. All of them take many hours.
   pictures          Renews the pictures of the guide and the README. It needs the tools of the browser and mail tests.
   bench [WORD…]     Builds the shipped program, and prints the table of docs/BENCHMARKS.md or runs these workloads.
@@ -61,7 +61,7 @@ pub fn run(words: &[&str]) -> Done {
         ["lint"] => lint::run(),
         ["phone"] => trial::run(),
         ["web"] => web::publish(),
-        ["planted", words @ ..] => planted::run(words),
+        ["mutants", words @ ..] => mutants::run(words),
         ["long", parts @ ..] => long::run(parts),
         ["pictures"] => pictures::renew(),
         ["bench", words @ ..] => bench(words),

@@ -7,7 +7,7 @@ use std::{
 };
 
 use crate::{
-    models, planted,
+    models, mutants,
     shell::{self, Done, built, cargo, command, root},
     systems, tiers, web,
 };
@@ -27,7 +27,7 @@ pub static PARTS: [Part; 14] = [
     },
     Part {
         name: "older",
-        about: "Runs the story with the kept binary on either side.",
+        about: "Runs the scenario with the kept binary on either side.",
         run: older,
     },
     Part {
@@ -47,7 +47,7 @@ pub static PARTS: [Part; 14] = [
     },
     Part {
         name: "phone",
-        about: "Runs all the phone's stories on the shipped app, and builds it twice.",
+        about: "Runs all the phone's scenarios on the shipped app, and builds it twice.",
         run: phone,
     },
     Part {
@@ -71,9 +71,9 @@ pub static PARTS: [Part; 14] = [
         run: systems::wasm,
     },
     Part {
-        name: "lives",
-        about: "Simulates 10,000 new lives.",
-        run: lives,
+        name: "simulation",
+        about: "Simulates 10,000 new runs.",
+        run: simulation,
     },
     Part {
         name: "faults",
@@ -81,9 +81,9 @@ pub static PARTS: [Part; 14] = [
         run: || ours("faults", "--soak"),
     },
     Part {
-        name: "planted",
-        about: "Checks that the tests catch each planted bug.",
-        run: || planted::run(&[]),
+        name: "mutants",
+        about: "Checks that the tests catch each mutant.",
+        run: || mutants::run(&[]),
     },
     Part {
         name: "models",
@@ -162,10 +162,10 @@ fn update() -> Done {
 
 fn older() -> Done {
     let kept = kept()?;
-    let story = "test --workspace --test stories mixed_versions::";
+    let scenario = "test --workspace --test end_to_end mixed_versions::";
     ["ALLOD_SHOP", "ALLOD_ALICE"]
         .iter()
-        .try_for_each(|side| shell::run(cargo(story).env(side, &kept)))
+        .try_for_each(|side| shell::run(cargo(scenario).env(side, &kept)))
 }
 
 fn properties() -> Done {
@@ -184,7 +184,7 @@ fn phone() -> Done {
     web::check_reproducible()
 }
 
-fn lives() -> Done {
+fn simulation() -> Done {
     ours(
         "simulate",
         &format!(

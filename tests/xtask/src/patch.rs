@@ -1,4 +1,4 @@
-//! Loads and applies the planted bugs of `tests/planted`.
+//! Loads and applies the mutants of `tests/mutants`.
 //!
 //! Each bug names a text and its replacement. Matching ignores files, layout and comments, so a bug
 //! still applies after the code is moved or reformatted.
@@ -10,7 +10,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-/// The directories in which bugs are planted.
+/// The directories that mutants change.
 const SOURCES: [&str; 21] = [
     "crypto/src",
     "protocol/src",
@@ -35,7 +35,7 @@ const SOURCES: [&str; 21] = [
     "node/store/src",
 ];
 
-pub struct Planted {
+pub struct Mutant {
     pub name: String,
     pub claim: String,
     pub takes_out: String,
@@ -48,13 +48,13 @@ pub struct Planted {
     changes: Vec<(String, String)>,
 }
 
-impl Planted {
+impl Mutant {
     /// Those of a project, by name.
     ///
     /// # Errors
     /// What is wrong with which file.
     pub fn all(root: &Path) -> Result<Vec<Self>, String> {
-        let directory = root.join("tests/planted");
+        let directory = root.join("tests/mutants");
         let entries = fs::read_dir(&directory)
             .map_err(|error| format!("{}: {error}", directory.display()))?;
         let mut paths: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
@@ -180,7 +180,7 @@ impl Packed {
     }
 }
 
-/// The sources in which bugs can be planted, each by its path in the project.
+/// The sources that mutants change, each by its path in the project.
 pub struct Sources(BTreeMap<PathBuf, Source>);
 
 impl Sources {
@@ -261,26 +261,26 @@ mod tests {
     use crate::shell::{files, root};
 
     #[test]
-    fn every_planted_bug_fits_the_tree() {
+    fn every_mutant_fits_the_tree() {
         let sources = Sources::of(root()).expect("the sources read");
-        let planted = Planted::all(root()).expect("each is whole");
-        let stale: Vec<String> = planted
+        let mutants = Mutant::all(root()).expect("each is whole");
+        let stale: Vec<String> = mutants
             .iter()
             .filter_map(|planted| planted.put_into(&sources).err())
             .collect();
         assert!(stale.is_empty(), "{}", stale.join("\n\n"));
-        println!("{} planted bugs fit", planted.len());
-        assert!(planted.len() >= 40, "{}", planted.len());
+        println!("{} mutants fit", mutants.len());
+        assert!(mutants.len() >= 40, "{}", mutants.len());
     }
 
     #[test]
-    fn every_planted_bug_names_a_test_of_its_package() {
+    fn every_mutant_names_a_test_of_its_package() {
         let in_folder = |folder| files(&root().join(folder)).expect("the folder is listed");
         let files = ["crypto", "protocol", "node", "tests"]
             .map(in_folder)
             .concat();
         let read = |file: &PathBuf| fs::read_to_string(file).expect("it is text");
-        let has_test = |bug: &Planted| {
+        let has_test = |bug: &Mutant| {
             let words = Vec::from_iter(bug.program.split(' '));
             let package = format!("name = \"{}\"", words[1]);
             let test = format!("fn {}", bug.test);
@@ -297,10 +297,10 @@ mod tests {
                 .filter(is_source)
                 .any(|file| read(file).contains(&test))
         };
-        let planted = Planted::all(root()).expect("each is whole");
+        let mutants = Mutant::all(root()).expect("each is whole");
 
         let stale = Vec::from_iter(
-            planted
+            mutants
                 .iter()
                 .filter(|bug| !has_test(bug))
                 .map(|bug| &bug.name),
@@ -309,9 +309,9 @@ mod tests {
     }
 
     #[test]
-    fn a_planted_bug_follows_its_text() {
+    fn a_mutant_follows_its_text() {
         let planted = "Claim: C1\nTakes out: the check\nTest: --lib none\n\n fn open(key: Key) {\n-    check(key, now);\n+    let _ = key;\n";
-        let planted = Planted::read("no-check", planted).expect("it is whole");
+        let planted = Mutant::read("no-check", planted).expect("it is whole");
         let tree = |files: &[(&str, &str)]| {
             let files = files
                 .iter()

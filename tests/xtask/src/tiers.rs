@@ -36,8 +36,8 @@ const CI: &[&str] = &[
     "test(a_node_killed_at_any_moment_has_whatever_it_acknowledged)",
     "test(after_a_power_cut_a_node_has_whatever_it_acknowledged)",
     "test(older_home::)",
-    // The main story each for the browser, the phone, routers, mail, and PostgreSQL as a mirror and
-    // as a store.
+    // The main end-to-end test each for the browser, the phone, routers, mail, and PostgreSQL as a
+    // mirror and as a store.
     "test(browser::the_main_job_with_a_link_that_the_browser_opens)",
     "test(browser::demo::a_newcomer_lends_sees_it_at_the_shop_and_takes_it_back_in_english)",
     "test(phone::a_new_customer_lends_in_two_taps)",
@@ -62,10 +62,10 @@ const LONG_FORMS: &str =
 const MEMORY_SEARCHES: &str =
     "test(c13_no_plaintext_anywhere::) | test(::a_locked_node_has_no_key_in_its_memory)";
 
-/// The simulated lives that CI requires: three for each of the eight kinds of faults.
-const LIVES_IN_CI: u32 = 24;
-/// The further lives that `full` requires.
-const LIVES_IN_FULL: u32 = 276;
+/// The simulated runs that CI requires: three for each of the eight kinds of faults.
+const RUNS_IN_CI: u32 = 24;
+/// The further runs that `full` requires.
+const RUNS_IN_FULL: u32 = 276;
 
 /// A part of `cargo xtask full` that can run alone.
 pub struct Group {
@@ -102,10 +102,10 @@ pub static FULL: &[Group] = &[
         run: run_tests,
     },
     Group {
-        name: "lives",
-        about: "The simulator's lives, up to the 300th.",
+        name: "simulation",
+        about: "The simulator's runs, up to the 300th.",
         tests: &[],
-        run: |_| simulate_further_lives(),
+        run: |_| simulate_further_runs(),
     },
     Group {
         name: "systems",
@@ -189,8 +189,8 @@ pub static FULL: &[Group] = &[
         run: run_tests,
     },
     Group {
-        name: "stories",
-        about: "All other stories between real processes.",
+        name: "processes",
+        about: "All other scenarios between real processes.",
         tests: &["all()"],
         run: run_tests,
     },
@@ -203,9 +203,9 @@ pub fn ci() -> Done {
 
     shell::run(&mut nextest("run --cargo-profile sim --package allod-sim")?)?;
 
-    // So few lives would not repay the build of `cargo simulate`.
+    // So few runs would not repay the build of `cargo simulate`.
     shell::run(&mut cargo(&format!(
-        "run --quiet --profile sim --package allod-sim -- --seeds {LIVES_IN_CI}"
+        "run --quiet --profile sim --package allod-sim -- --seeds {RUNS_IN_CI}"
     )))
 }
 
@@ -350,10 +350,10 @@ fn shipped() -> Done {
     shell::run(command("python3", "-B tests/systems/job.py --kills 3").arg(&program))
 }
 
-/// Simulates the lives that follow those of CI.
-fn simulate_further_lives() -> Done {
+/// Simulates the runs that follow those of CI.
+fn simulate_further_runs() -> Done {
     shell::run(&mut cargo(&format!(
-        "simulate --from {LIVES_IN_CI} --seeds {LIVES_IN_FULL}"
+        "simulate --from {RUNS_IN_CI} --seeds {RUNS_IN_FULL}"
     )))
 }
 
@@ -384,7 +384,7 @@ mod tests {
         assert_eq!(between(&workflow, "group: [", "]"), names.join(", "));
     }
 
-    /// Otherwise a renamed story would leave CI unnoticed.
+    /// Otherwise a renamed end-to-end test would leave CI unnoticed.
     #[test]
     fn each_name_in_a_list_is_a_test_or_a_module() {
         let sources =

@@ -53,7 +53,7 @@ impl Actors<'_> {
         let moment = i64::try_from(number)
             .ok()
             .and_then(Moment::from_micros)
-            .expect("a life has few numbers");
+            .expect("a simulation has few numbers");
         let year = 2_000 + number / 336;
         let month = 1 + number / 28 % 12;
         let day = Date::parse(&format!("{year}-{month:02}-{:02}", 1 + number % 28))

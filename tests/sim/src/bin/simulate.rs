@@ -12,7 +12,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_sim::life::{Life, Report, relay_faults_for_seed};
+use allod_sim::simulation::{Report, Simulation, relay_faults_for_seed};
 use allod_sim::theft::Theft;
 
 const USAGE: &str = "usage: simulate --seeds N [--from M] [--relays] | --seed N [--trace]";
@@ -74,13 +74,13 @@ fn parse_arguments() -> Option<Arguments> {
 }
 
 fn run_one(seed: u64, trace: bool) -> ExitCode {
-    let mut life = Life::from_seed(seed);
+    let mut simulation = Simulation::from_seed(seed);
     if trace {
-        life.world.trace.show_lines();
+        simulation.world.trace.show_lines();
     }
     let began = Instant::now();
-    let report = life.run();
-    println!("{} nodes", life.world.nodes.len());
+    let report = simulation.run();
+    println!("{} nodes", simulation.world.nodes.len());
     summary(1, &report, began.elapsed());
 
     println!(
@@ -94,7 +94,7 @@ fn run_one(seed: u64, trace: bool) -> ExitCode {
 
     let began = Instant::now();
     let mut theft = Theft::from_seed(seed);
-    theft.world.trace = std::mem::take(&mut life.world.trace);
+    theft.world.trace = std::mem::take(&mut simulation.world.trace);
     summary(1, &theft.run(), began.elapsed());
     ExitCode::SUCCESS
 }
@@ -122,10 +122,10 @@ fn run_many(from: u64, count: u64, has_relays: bool) -> ExitCode {
                         return;
                     };
 
-                    let mut life = Life::from_seed(seed);
-                    life.world.trace.drop_digest();
+                    let mut simulation = Simulation::from_seed(seed);
+                    simulation.world.trace.drop_digest();
                     match catch_unwind(AssertUnwindSafe(|| {
-                        [life.run(), Theft::from_seed(seed).run()]
+                        [simulation.run(), Theft::from_seed(seed).run()]
                     })) {
                         Ok(reports) => {
                             let mut whole = whole.lock().expect("nobody panics while adding");

@@ -282,22 +282,23 @@ impl World {
         self.trace.note(self.now_us, &[&posted.bytes]);
         let place = posted.to.clone();
         let index = self.relays.posted.len();
-        let temper = self.relays.temper;
+        let fault_rates = self.relays.fault_rates;
         let is_large = posted.bytes.len() > RELAYED_SMALL_BYTES;
         self.relays.posted.push(posted);
-        if self.befalls(temper.forgets, "relay forgot") {
+        if self.befalls(fault_rates.forgets, "relay forgot") {
             self.wipe_relays();
         }
-        if self.befalls(temper.lies, "post replayed, moved or changed") {
+        if self.befalls(fault_rates.lies, "post replayed, moved or changed") {
             self.lie();
         }
-        if self.relays.down.contains(&place.0) || self.befalls(temper.refuses, "post refused") {
+        if self.relays.down.contains(&place.0) || self.befalls(fault_rates.refuses, "post refused")
+        {
             return false;
         }
-        if is_large && self.befalls(temper.full, "post too large for a full relay") {
+        if is_large && self.befalls(fault_rates.full, "post too large for a full relay") {
             return false;
         }
-        if self.befalls(temper.drops, "post dropped, and said to be stored") {
+        if self.befalls(fault_rates.drops, "post dropped, and said to be stored") {
             return true;
         }
         let Some(posts) = self.relays.mailboxes.get_mut(&place) else {
@@ -306,7 +307,7 @@ impl World {
 
         posts.insert(slot, index);
         self.hand_out_sometime(&place, index);
-        !self.befalls(temper.denies, "post stored, and said to be refused")
+        !self.befalls(fault_rates.denies, "post stored, and said to be refused")
     }
 
     fn befalls(&mut self, chance: u32, kind: &'static str) -> bool {
@@ -318,7 +319,7 @@ impl World {
     }
 
     fn hand_out_sometime(&mut self, place: &MailboxLocation, index: usize) {
-        let is_late = self.befalls(self.relays.temper.delays, "post delayed");
+        let is_late = self.befalls(self.relays.fault_rates.delays, "post delayed");
         let wait = if is_late {
             self.chance.below(3_600_000_000)
         } else {

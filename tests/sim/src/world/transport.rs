@@ -36,7 +36,7 @@ impl World {
         self.network
             .waiting
             .insert((from, outbound_id), Waiting { link, given_up });
-        let is_stonewalled = link.is_through_relay() && self.relays.temper.stonewalls;
+        let is_stonewalled = link.is_through_relay() && self.relays.fault_rates.stonewalls;
 
         let known = match self.network.links.get(&link).copied() {
             Some(known) if !is_stonewalled => known,

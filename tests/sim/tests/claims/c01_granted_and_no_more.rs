@@ -43,7 +43,7 @@ struct Lent {
 }
 
 /// What happens in one seed, and what each company may know by then.
-struct Life {
+struct Simulation {
     world: World,
     alice: NodeId,
     companies: Vec<NodeId>,
@@ -53,7 +53,7 @@ struct Life {
     allowed: Vec<BTreeSet<String>>,
 }
 
-impl Life {
+impl Simulation {
     fn begin(seed: u64) -> Self {
         let mut world = World::seeded(seed);
         let alice = world.person("alice");
@@ -163,34 +163,37 @@ impl Life {
     }
 }
 
-fn live(seed: u64) -> Life {
-    let mut life = Life::begin(seed);
+fn simulate(seed: u64) -> Simulation {
+    let mut simulation = Simulation::begin(seed);
     for path in FIELDS {
-        life.set(path);
+        simulation.set(path);
     }
 
     for _ in 0..4 {
-        life.lend();
-        let path = *life.chance.pick(&FIELDS).unwrap();
-        life.set(path);
+        simulation.lend();
+        let path = *simulation.chance.pick(&FIELDS).unwrap();
+        simulation.set(path);
     }
 
-    life.world.settle();
-    life
+    simulation.world.settle();
+    simulation
 }
 
-fn check(life: &Life, search: Search) -> (usize, u64) {
-    let seed = life.world.seed;
+fn check(simulation: &Simulation, search: Search) -> (usize, u64) {
+    let seed = simulation.world.seed;
     let mut opened = 0;
     let mut tries = 0;
-    let spoils: Vec<_> = life
+    let spoils: Vec<_> = simulation
         .companies
         .iter()
-        .map(|company| decrypt_all(&life.world.loot(*company, Vec::new()), search))
+        .map(|company| decrypt_all(&simulation.world.loot(*company, Vec::new()), search))
         .collect();
     for (company, spoils) in spoils.iter().enumerate() {
-        let known = spoils.known_among(life.values.iter().map(|(_, text)| text.as_str()));
-        let allowed: BTreeSet<&str> = life.allowed[company].iter().map(String::as_str).collect();
+        let known = spoils.known_among(simulation.values.iter().map(|(_, text)| text.as_str()));
+        let allowed: BTreeSet<&str> = simulation.allowed[company]
+            .iter()
+            .map(String::as_str)
+            .collect();
         let beyond: Vec<_> = known.difference(&allowed).collect();
         let missed: Vec<_> = allowed.difference(&known).collect();
         assert!(
@@ -233,7 +236,7 @@ fn a_companies_whole_state_opens_exactly_what_was_lent() {
     let mut opened = 0;
     let mut tries = 0;
     for seed in 1_000..1_040 {
-        let (some, tried) = check(&live(seed), Search::Keys);
+        let (some, tried) = check(&simulate(seed), Search::Keys);
         opened += some;
         tries += tried;
     }
@@ -249,7 +252,7 @@ fn not_even_with_each_32_bytes_that_it_ever_had_as_a_key() {
     let mut opened = 0;
     let mut tries = 0;
     for seed in 2_000..2_002 {
-        let (some, tried) = check(&live(seed), Search::Everything);
+        let (some, tried) = check(&simulate(seed), Search::Everything);
         opened += some;
         tries += tried;
     }

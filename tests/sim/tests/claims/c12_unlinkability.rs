@@ -149,7 +149,7 @@ fn tags(world: &World, company: NodeId) -> HashSet<Vec<u8>> {
         .collect()
 }
 
-/// Runs the same story in each world, with different random draws.
+/// Runs the same scenario in each world, with different random draws.
 fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
     let mut world = World::seeded(seed);
     // Only a node that can be dialled sends hints. Its address is the same in every world.

@@ -584,7 +584,7 @@ fn a_relay_that_fails_every_request_is_never_the_peers_no() {
     let bo = world.person_at_home("bo", &[]);
     let (_, text) = world.invitation(ana);
     let view = world.accept_invitation(bo, &text);
-    world.relays.temper.stonewalls = true;
+    world.relays.fault_rates.stonewalls = true;
     world.run_ok(
         bo,
         command::Confirm {

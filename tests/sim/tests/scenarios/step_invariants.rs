@@ -32,7 +32,7 @@ const STREET: &str = "contact/me/street";
 /// Alice lends two fields to a shop, and one of them to a bank; she took the street back from the
 /// shop, and everything from the bank. A gym lends her something, and has something of hers for an
 /// hour.
-fn life() -> (World, NodeId) {
+fn busy_world() -> (World, NodeId) {
     let mut world = World::seeded(9_100);
     let (alice, shop) = world.paired("alice", "shop");
     let bank = world.company("bank");
@@ -65,7 +65,7 @@ fn life() -> (World, NodeId) {
 
 /// The panic message of the invariant check for the step that `change` makes.
 fn said(change: impl FnOnce(&mut Tx<'_>)) -> Option<String> {
-    let (mut world, alice) = life();
+    let (mut world, alice) = busy_world();
     let now_us = world.now_us;
     let node = &mut world.nodes[alice.0];
     let vault = node.vault();
@@ -304,7 +304,7 @@ fn no_log_and_no_head_goes_back() {
 
 #[test]
 fn what_was_taken_back_does_not_leave_even_if_it_lies_ready() {
-    let (mut world, alice) = life();
+    let (mut world, alice) = busy_world();
     let now_us = world.now_us;
     world.stop(alice);
     let node = &mut world.nodes[alice.0];

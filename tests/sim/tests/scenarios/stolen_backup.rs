@@ -239,14 +239,14 @@ fn her_phone_is_woken_and_contests_a_thief_by_a_post_while_the_shop_sleeps() {
     world.run_for(4 * DAY);
 
     // He calls before the shop has read her post.
-    world.relays.temper.delays = u32::MAX;
+    world.relays.fault_rates.delays = u32::MAX;
     world.start(shop);
     world.start(thief);
     world.run_for(Duration::from_secs(10));
     assert_eq!(world.peer(thief, shop).state, PeerState::Restored);
     world.stop(thief);
 
-    world.relays.temper.delays = 0;
+    world.relays.fault_rates.delays = 0;
     world.run_for(DAY);
     assert!(!is_believed(&mut world, thief, shop));
     assert_eq!(doubts(&mut world, shop, alice), ["doubt-claim-home-runs"]);

@@ -138,7 +138,7 @@ fn what_was_posted_counts_as_handed_over_and_nothing_later_can_be_opened() {
         world.start(ana);
 
         // The relay keeps what it has, and hides the revocation.
-        world.relays.temper.drops = 1_000_000;
+        world.relays.fault_rates.drops = 1_000_000;
         let answer = world.revoke(ana, &grant);
         world.set(ana, CITY, "Lyon");
         turns(&mut world, &[bo]);
@@ -232,9 +232,9 @@ fn a_lost_post_and_a_lost_answer_are_repeated() {
         Delivery::Queued
     );
     world.set_relay_down("one", false);
-    world.relays.temper.drops = 1_000_000;
+    world.relays.fault_rates.drops = 1_000_000;
     world.run_for(MINUTE);
-    world.relays.temper.drops = 0;
+    world.relays.fault_rates.drops = 0;
     world.run_for(HOUR);
     turns(&mut world, &[bo, ana]);
     assert_eq!(world.grant_of(ana, &grant).purge, PurgeState::Confirmed);
@@ -499,7 +499,7 @@ fn keys_are_changed_by_posts_too_so_that_an_old_copy_opens_no_later_one() {
 fn a_revocation_behind_much_other_news_passes_a_full_relay() {
     const NOTE: &str = "contact/me/note";
     let (mut world, ana, bo, grant) = lending(20);
-    world.relays.temper.full = 1_000_000;
+    world.relays.fault_rates.full = 1_000_000;
     let long = "n".repeat(40_000);
     world.set(ana, NOTE, &long);
     world.grant(ana, bo, [NOTE]);
@@ -516,7 +516,7 @@ fn a_revocation_behind_much_other_news_passes_a_full_relay() {
 
     // The log follows once there is room, and the old recall does not end a new loan of the same
     // field.
-    world.relays.temper.full = 0;
+    world.relays.fault_rates.full = 0;
     world.grant(ana, bo, [CITY]);
     world.run_for(HOUR);
     turns(&mut world, &[bo]);

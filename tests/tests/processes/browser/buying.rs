@@ -25,15 +25,15 @@ struct Visit {
 
 #[test]
 fn a_person_goes_from_dearer_electricity_to_a_chosen_offer_in_english() {
-    story(super::RUNS[0]);
+    scenario(super::RUNS[0]);
 }
 
 #[test]
 fn a_person_goes_from_dearer_electricity_to_a_chosen_offer_in_french() {
-    story(super::RUNS[1]);
+    scenario(super::RUNS[1]);
 }
 
-fn story(habits: u8) {
+fn scenario(habits: u8) {
     let world = World::new(Engine::Sled);
     require_tools(&["faketime"]);
     let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));

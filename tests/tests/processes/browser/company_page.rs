@@ -11,15 +11,15 @@ use crate::{company_page::customer, rights_answers::asks};
 
 #[test]
 fn a_shop_is_set_up_and_looks_after_its_customers_in_english() {
-    story(RUNS[0]);
+    scenario(RUNS[0]);
 }
 
 #[test]
 fn a_shop_is_set_up_and_looks_after_its_customers_in_french() {
-    story(RUNS[1]);
+    scenario(RUNS[1]);
 }
 
-fn story(habits: u8) {
+fn scenario(habits: u8) {
     let world = World::new(Engine::Sled);
     let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));
     browser.audits = browser.habits.scripts;

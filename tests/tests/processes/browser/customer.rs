@@ -12,7 +12,7 @@ use super::RUNS;
 /// The first button of a form that fills a screen.
 const SEND: &str = "main form.stack .actions button";
 
-struct Story {
+struct Scenario {
     browser: Browser,
     shop: Node,
     ana: Node,
@@ -28,19 +28,19 @@ fn two_pages_alone_reach_a_loan_an_invoice_and_an_unasked_loan() {
     for habits in [RUNS[0], RUNS[1]] {
         let world = World::new(Engine::Sled);
         let browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));
-        let story = Story::begin(&world, browser);
-        story.ask_and_lend();
-        story.look_once();
-        story.link();
-        story.accept_terms_and_lend_unasked();
-        story.ask_all_and_withdraw();
-        story.report_a_leak_and_name_a_site();
-        story.give_an_invoice();
-        story.take_back_and_disconnect();
+        let scenario = Scenario::begin(&world, browser);
+        scenario.ask_and_lend();
+        scenario.look_once();
+        scenario.link();
+        scenario.accept_terms_and_lend_unasked();
+        scenario.ask_all_and_withdraw();
+        scenario.report_a_leak_and_name_a_site();
+        scenario.give_an_invoice();
+        scenario.take_back_and_disconnect();
     }
 }
 
-impl Story {
+impl Scenario {
     fn begin(world: &World, mut browser: Browser) -> Self {
         browser.audits = true;
         browser.habits.keyboard = false;

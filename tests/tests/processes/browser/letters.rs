@@ -70,12 +70,12 @@ fn a_letter_is_written_reminded_and_answered_in_a_browser() {
 
 #[test]
 fn a_household_cancels_a_contract_replies_and_prepares_a_move_in_english() {
-    household_story(RUNS[0]);
+    household_scenario(RUNS[0]);
 }
 
 #[test]
 fn a_household_cancels_a_contract_replies_and_prepares_a_move_in_french() {
-    household_story(RUNS[1]);
+    household_scenario(RUNS[1]);
 }
 
 /// A tenant with a backup, monthly contracts, an insurance that renews soon, and a bill that is due
@@ -113,7 +113,7 @@ fn busy_household(world: &World) -> Node {
     ana
 }
 
-fn household_story(habits: u8) {
+fn household_scenario(habits: u8) {
     let world = World::new(Engine::Sled);
     let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));
     browser.audits = true;

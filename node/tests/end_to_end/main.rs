@@ -1,4 +1,4 @@
-//! The main job between real processes. These stories need no root and no tool.
+//! The main job between real processes. These end-to-end tests need no root and no tool.
 
 mod background_start;
 mod bank_downloads;

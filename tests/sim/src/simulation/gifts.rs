@@ -9,7 +9,7 @@ use allod_protocol::{
     step::command::FieldView,
 };
 
-use super::Life;
+use super::Simulation;
 use crate::{
     model::GrantFacts,
     network::NodeId,
@@ -38,7 +38,7 @@ impl World {
     }
 }
 
-impl Life {
+impl Simulation {
     pub(super) fn check_gifts_stay(&mut self, node: NodeId) {
         if self.model.is_tampered(node) {
             return;

@@ -61,13 +61,13 @@ pub struct Report {
 }
 
 /// A run under way.
-pub struct Life {
+pub struct Simulation {
     pub world: World,
     model: Model,
     rng: TestRng,
     room_rng: TestRng,
     relay_rng: TestRng,
-    weather: FaultProfile,
+    fault_profile: FaultProfile,
     next_text: u64,
     pace: u32,
     villain: Option<NodeId>,
@@ -80,15 +80,15 @@ pub struct Life {
     actions: u64,
 }
 
-impl Life {
+impl Simulation {
     /// The beginning of the run of a seed.
     #[must_use]
     pub fn from_seed(seed: u64) -> Self {
         let mut rng = TestRng::stream(seed, "life");
         let mut world = World::seeded(seed);
         world.seen = Some(Vec::new());
-        let weather = FaultProfile::from_seed(seed);
-        if weather.replay > 0 {
+        let fault_profile = FaultProfile::from_seed(seed);
+        if fault_profile.replay > 0 {
             world.wiretap = Some(Vec::new());
         }
 
@@ -125,7 +125,7 @@ impl Life {
             rng,
             room_rng: TestRng::stream(seed, "room"),
             relay_rng,
-            weather,
+            fault_profile,
             next_text: 0,
             // One run in nine is of weeks, so that keys are changed in it.
             pace: if seed % 9 == 8 { 72 } else { 1 },
@@ -147,19 +147,19 @@ impl Life {
     /// # Panics
     /// If an invariant or a final check fails.
     pub fn run(&mut self) -> Report {
-        let temper = relay_faults_for_seed(self.world.seed);
-        if temper.is_some() {
+        let fault_rates = relay_faults_for_seed(self.world.seed);
+        if fault_rates.is_some() {
             self.choose_relays();
         }
 
         self.meet();
-        if let Some(temper) = temper {
+        if let Some(fault_rates) = fault_rates {
             self.part_two();
-            self.world.relays.temper = temper;
+            self.world.relays.fault_rates = fault_rates;
         }
 
         let actions = 140;
-        self.world.network.lines = self.weather.lines;
+        self.world.network.lines = self.fault_profile.lines;
         for number in 0..actions {
             let gap = self.pace * Duration::from_millis(self.rng.between(10, 1_200_000));
             let gap = if self.rng.below(3) == 0 {
@@ -215,7 +215,7 @@ impl Life {
             rng: &mut self.rng,
             next_text: &mut self.next_text,
             pace: self.pace,
-            cut_off: self.weather.cut_off,
+            cut_off: self.fault_profile.cut_off,
         }
     }
 
@@ -271,14 +271,14 @@ impl Life {
 
     /// Injects faults before an action.
     fn trouble(&mut self) {
-        let weather = self.weather.clone();
+        let fault_profile = self.fault_profile.clone();
         let victim = self.anyone();
-        if self.rng.happens(weather.crash) {
+        if self.rng.happens(fault_profile.crash) {
             let boundaries = self.rng.below(40);
             self.world.crash_after(victim, boundaries);
         }
 
-        if self.rng.happens(weather.refused_commit) {
+        if self.rng.happens(fault_profile.refused_commit) {
             let how = [
                 WriteFailure::Full,
                 WriteFailure::FailedAndLost,
@@ -293,16 +293,16 @@ impl Life {
             self.world.note_fault("refused commit");
         }
 
-        if self.rng.happens(weather.stop) {
+        if self.rng.happens(fault_profile.stop) {
             self.world.stop(victim);
         }
 
-        self.fill_and_empty_disks(weather.short_of_room);
+        self.fill_and_empty_disks(fault_profile.short_of_room);
         if relay_faults_for_seed(self.world.seed).is_some() {
             self.trouble_relays(victim);
         }
 
-        if self.rng.happens(weather.cut) {
+        if self.rng.happens(fault_profile.cut) {
             let other = self.anyone();
             if other != victim {
                 self.world.cut(victim, other);
@@ -311,11 +311,13 @@ impl Life {
             self.world.heal();
         }
 
-        if self.rng.happens(weather.moves) && self.world.nodes[victim.0].reach == Reach::Anyone {
+        if self.rng.happens(fault_profile.moves)
+            && self.world.nodes[victim.0].reach == Reach::Anyone
+        {
             self.world.change_addresses(victim);
         }
 
-        if self.rng.happens(weather.clock) {
+        if self.rng.happens(fault_profile.clock) {
             // The jump is hours in a one-day run, and days in a run of weeks.
             let most = i64::from(self.pace) * 10_800_000;
             let jump =
@@ -331,18 +333,18 @@ impl Life {
                 self.world.set_clock_ahead(id, 0);
             }
         }
-        if self.rng.happens(weather.replay) {
+        if self.rng.happens(fault_profile.replay) {
             self.play_back(victim);
         }
-        if self.rng.happens(weather.rollback) {
+        if self.rng.happens(fault_profile.rollback) {
             self.put_back(victim);
         }
-        if self.rng.happens(weather.evil) {
+        if self.rng.happens(fault_profile.evil) {
             self.turn_evil(victim);
         }
 
-        if weather.backup > 0 {
-            if self.rng.happens(weather.backup) {
+        if fault_profile.backup > 0 {
+            if self.rng.happens(fault_profile.backup) {
                 self.back_up_or_restore(victim);
             }
             if self.rng.below(3) == 0 {
@@ -608,7 +610,7 @@ impl Life {
 
     /// Has every node resume what restores have suspended, and lets that arrive.
     fn resume_all(&mut self) {
-        if self.weather.backup == 0 {
+        if self.fault_profile.backup == 0 {
             return;
         }
 

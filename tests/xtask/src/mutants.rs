@@ -1,8 +1,8 @@
-//! `planted` plants one bug after another in a copy of the tree, and runs the test that is meant to
+//! `mutants` plants one bug after another in a copy of the tree, and runs the test that is meant to
 //! catch it.
 //!
 //! Each test runs without its bug first, since one that fails anyway proves nothing. The copy is
-//! built in `target/planted`, so that no planted bug can end up in the project's own programs.
+//! built in `target/mutants`, so that no mutant can end up in the project's own programs.
 
 use std::{
     collections::BTreeSet,
@@ -13,7 +13,7 @@ use std::{
 };
 
 use crate::{
-    patch::{Planted, Sources},
+    patch::{Mutant, Sources},
     shell::{self, Done, command, output, root},
 };
 
@@ -50,15 +50,15 @@ struct Scratch {
 /// Plants the bugs that have one of these words in their names or test programs, or all if there is
 /// none.
 pub fn run(words: &[&str]) -> Done {
-    let mut bugs = Planted::all(root())?;
-    let is_named = |bug: &Planted| {
+    let mut bugs = Mutant::all(root())?;
+    let is_named = |bug: &Mutant| {
         words
             .iter()
             .any(|word| bug.name.contains(word) || bug.program.contains(word))
     };
     bugs.retain(|bug| words.is_empty() || is_named(bug));
     if bugs.is_empty() {
-        return Err("No planted bug has such a name.\ntry: ls tests/planted".into());
+        return Err("No mutant has such a name.\ntry: ls tests/mutants".into());
     }
 
     let began = Instant::now();
@@ -115,7 +115,7 @@ impl Scratch {
     /// Brings the copy up to date. It lies outside the project, or cargo would read the project's
     /// settings twice.
     fn prepare() -> Done<Self> {
-        let target = shell::target().join("planted");
+        let target = shell::target().join("mutants");
         let mark = target
             .to_string_lossy()
             .bytes()
@@ -207,7 +207,7 @@ impl Scratch {
     }
 
     fn build(&self, line: &str) -> Done {
-        // A planted bug often leaves something unused, so warnings are not shown.
+        // A mutant often leaves something unused, so warnings are not shown.
         let built = self
             .inside(&mut shell::cargo(&format!(
                 "{line} --quiet --message-format short"

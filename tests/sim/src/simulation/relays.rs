@@ -1,4 +1,4 @@
-//! The relays of a life: who uses them, how they fail, and the two nodes that are never online
+//! The relays of a run: who uses them, how they fail, and the two nodes that are never online
 //! together.
 
 use std::time::Duration;
@@ -12,7 +12,7 @@ use allod_protocol::{
     wire::header::Hash,
 };
 
-use super::Life;
+use super::Simulation;
 use crate::{
     inspect::intact,
     network::NodeId,
@@ -25,7 +25,7 @@ const NAMES: [&str; 2] = ["one", "two"];
 /// Enough for a post that a relay lost to be repeated, answered and followed by the next.
 const REPEATED_WITHIN: Duration = Duration::from_secs(15 * 3_600);
 
-/// How the relays of a seed behave; none if its life has no relays.
+/// How the relays of a seed behave; none if its run has no relays.
 #[must_use]
 pub fn relay_faults_for_seed(seed: u64) -> Option<RelayFaults> {
     match seed % 7 {
@@ -35,7 +35,7 @@ pub fn relay_faults_for_seed(seed: u64) -> Option<RelayFaults> {
     }
 }
 
-/// Where a node of a life with relays can be dialled. The first person and the first company are
+/// Where a node of a run with relays can be dialled. The first person and the first company are
 /// behind routers.
 pub(super) fn reach(rng: &mut TestRng, number: u64) -> Reach {
     let all = [
@@ -52,7 +52,7 @@ pub(super) fn reach(rng: &mut TestRng, number: u64) -> Reach {
     }
 }
 
-impl Life {
+impl Simulation {
     /// Gives all companies and most persons a relay.
     pub(super) fn choose_relays(&mut self) {
         for id in self.ids() {
@@ -65,7 +65,7 @@ impl Life {
         }
     }
 
-    /// In every second life with relays, the first person and the first company pair, and then
+    /// In every second run with relays, the first person and the first company pair, and then
     /// never meet again.
     pub(super) fn part_two(&mut self) {
         let company = self
@@ -108,7 +108,7 @@ impl Life {
                 self.world
                     .command(victim, ManageRelays::Remove(url(NAMES[1]))),
             ),
-            12..=24 if self.world.relays.temper.lies > 0 => self.world.lie(),
+            12..=24 if self.world.relays.fault_rates.lies > 0 => self.world.lie(),
             _ => {}
         }
     }
@@ -116,12 +116,12 @@ impl Life {
     /// The relays work again. The two that were apart both run, and still never meet unless a
     /// restore needs it.
     pub(super) fn calm_relays(&mut self) {
-        self.world.relays.temper = RelayFaults::default();
+        self.world.relays.fault_rates = RelayFaults::default();
         NAMES
             .iter()
             .for_each(|name| self.world.set_relay_down(name, false));
         self.world.takes_shifts = false;
-        if self.weather.backup > 0 {
+        if self.fault_profile.backup > 0 {
             self.world.network.apart = None;
         }
     }

@@ -1,32 +1,32 @@
 //! A few of the random runs of `simulate`, as ordinary tests.
 
-use allod_sim::life::Life;
+use allod_sim::simulation::Simulation;
 use allod_sim::theft::Theft;
 
 #[test]
-fn a_seed_lives_the_same_life_twice_to_the_last_byte() {
+fn a_seed_gives_the_same_run_twice_to_the_last_byte() {
     // One seed for each fault profile.
     for seed in 0..8 {
-        let [one, other] = [(); 2].map(|()| Life::from_seed(seed).run());
+        let [one, other] = [(); 2].map(|()| Simulation::from_seed(seed).run());
         assert!(
             one.steps > 100 && one.digest != [0; 32],
-            "seed {seed} lives"
+            "seed {seed} replays"
         );
         assert_eq!(one, other, "seed {seed}");
     }
 }
 
 #[test]
-fn two_seeds_live_two_lives() {
+fn two_seeds_give_two_runs() {
     assert_ne!(
-        Life::from_seed(1).run().digest,
-        Life::from_seed(9).run().digest
+        Simulation::from_seed(1).run().digest,
+        Simulation::from_seed(9).run().digest
     );
 }
 
 /// Each of these seeds once found a bug, in the engine or in the checks.
 #[test]
-fn lives_that_failed_once_do_not_fail_again() {
+fn runs_that_failed_once_do_not_fail_again() {
     for seed in [
         44,
         78,
@@ -53,7 +53,7 @@ fn lives_that_failed_once_do_not_fail_again() {
         27_010_301_990,
         7_712_270_002_353,
     ] {
-        Life::from_seed(seed).run();
+        Simulation::from_seed(seed).run();
     }
 }
 

@@ -14,15 +14,15 @@ use allod_protocol::{
     },
 };
 
-use super::{Both, Life};
+use super::{Both, Simulation};
 use crate::network::NodeId;
 
 /// How long after a grant's end both sides have exchanged their entries about it.
 const HEARD_AFTER: Duration = Duration::from_secs(900);
-/// How long the quote requests of a life are open.
+/// How long the quote requests of a run are open.
 const QUOTE_REQUEST_LIFETIME: Duration = Duration::from_secs(30 * 86_400);
 
-impl Life {
+impl Simulation {
     /// Checks that both sides have the first node's log, and agree on each case that it began.
     pub(super) fn check_alike(&self, ((one, other), tag): Both<'_>) {
         let [Some(here), Some(there)] = [one, other].map(|node| self.world.side_of(node, tag))
