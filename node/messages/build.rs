@@ -6,7 +6,7 @@
 use std::{env, fs, io, path::Path};
 
 /// The catalogues of features that no screen of a phone names. A test checks that.
-const OF_COMPUTERS: [&str; 31] = [
+const OF_COMPUTERS: [&str; 32] = [
     "buying",
     "buying.page",
     "collect",
@@ -38,6 +38,7 @@ const OF_COMPUTERS: [&str; 31] = [
     "starting",
     "store",
     "threads.computer",
+    "today",
 ];
 
 fn main() -> io::Result<()> {

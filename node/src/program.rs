@@ -7,8 +7,8 @@ mod usage;
 use std::{cell::RefCell, ffi::OsString, path::PathBuf, process::ExitCode, time::Duration};
 
 use allod_cli::{
-    CliCommand as Feature, asks, assistants, backup, demo,
-    node::{self, DemoAction, DemoArgs, RunArgs},
+    CliCommand as Feature, asks, assistants, demo,
+    node::{DemoAction, DemoArgs, RunArgs},
     relays,
     terminal::{
         Session, cancel_interrupted_command,
@@ -159,10 +159,6 @@ fn parse(
 /// Parses the arguments, and runs the command that they name.
 fn parse_and_run(typed: Vec<OsString>) -> CliResult {
     let lang = lang();
-    if usage::asks_for_all_commands(&typed) {
-        return help::print_all_commands();
-    }
-
     // Formatting the help takes longer than most commands do, so only a line that needs it pays for
     // it.
     let Ok((arguments, matches)) = parse(&mut help::grammar(), &typed) else {
@@ -189,38 +185,36 @@ fn parse_and_run(typed: Vec<OsString>) -> CliResult {
         CliCommand::Man(args) => return help::run_man(args),
     };
 
-    if handles_secrets(&verb) {
+    if handles_secrets(&usage::command_words(&matches).join(" ")) {
         process::protect_memory().map_err(CliError::internal)?;
     }
 
     match verb {
-        Feature::node(node::CliCommand::Run(args)) => run_daemon(&session, args),
+        Feature::Run(args) => run_daemon(&session, args),
         // A relay watches for signals itself. Its fetches of sellers' files are not waited for.
-        Feature::relays(relays::CliCommand::Relay(args)) if args.is_serve() => {
+        Feature::Relay(args) if args.is_serve() => {
             let runtime = multi_thread_runtime()?;
             let outcome = runtime.block_on(relays::relay(&session, args));
             runtime.shutdown_background();
             outcome
         }
-        Feature::node(node::CliCommand::Demo(args)) => run_demo(&session, args),
+        Feature::Demo(args) => run_demo(&session, args),
         verb => run_client_command(&session, verb, &matches),
     }
 }
 
 /// Whether the passphrase, the recovery phrase or a company's secret passes through this process.
-fn handles_secrets(verb: &Feature) -> bool {
-    match verb {
-        Feature::node(command) => matches!(
-            command,
-            node::CliCommand::Init(_) | node::CliCommand::Start(_) | node::CliCommand::Unlock(_)
-        ),
-        Feature::backup(command) => matches!(
-            command,
-            backup::CliCommand::Restore(_) | backup::CliCommand::Passphrase(_)
-        ),
-        Feature::relocation(_) | Feature::store(_) => true,
-        _ => false,
-    }
+fn handles_secrets(command: &str) -> bool {
+    let commands = [
+        "init",
+        "start",
+        "unlock",
+        "passphrase",
+        "backup restore",
+        "device move",
+        "admin store",
+    ];
+    commands.iter().any(|words| command.starts_with(words))
 }
 
 /// Runs a node in this process until it stops. It watches for signals itself.
@@ -281,14 +275,15 @@ fn run_client_command(session: &Session, verb: Feature, matches: &ArgMatches) ->
 /// makes that necessary, and selects the shard. Afterwards, it prints notes about shards and
 /// reminds of open asks.
 async fn run_with_hooks(session: &Session, verb: Feature, matches: &ArgMatches) -> CliResult {
-    let name = matches.subcommand_name().unwrap_or_default();
-    assistants::prompt_for_passphrase_if_needed(session, name).await?;
-    let is_by_name = shards::select_shard(session, matches).await?;
+    let words = usage::command_words(matches);
+    let name = words.join(" ");
+    assistants::prompt_for_passphrase_if_needed(session, &name).await?;
+    let is_by_name = shards::select_shard(session, &name, matches).await?;
 
-    let outcome = verb.run(session).await;
+    let outcome = allod_cli::run(session, verb).await;
 
     shards::explain_outcome(session, &outcome, is_by_name);
-    if outcome.is_ok() && allod_cli::notes(name).reminds_of_asks {
+    if outcome.is_ok() && Feature::notes(&words).reminds_of_asks {
         asks::remind_of_open_asks(session).await;
     }
     outcome

@@ -46,12 +46,12 @@ def run(home, line, *more):
 
 
 def connect():
-    inviting = start("shop", "invite --yes")
+    inviting = start("shop", "peer invite --yes")
     invitation = json.loads(inviting.stdout.readline())["invitation"]
-    run("alice", f"accept {invitation} --yes")
+    run("alice", f"peer accept {invitation} --yes")
     customer = json.loads(inviting.stdout.readline())["peer"]
     inviting.wait()
-    run("shop", f"peers rename {customer} alice")
+    run("shop", f"peer rename {customer} alice")
 
 
 def lend():
@@ -68,14 +68,14 @@ def lend():
 def fill_household():
     pathlib.Path("statement.csv").write_text(STATEMENT)
     run("alice", "import statement.csv")
-    run("alice", "contract Ondelle --amount 24.99 --name Internet")
+    run("alice", "contract correct Ondelle --amount 24.99 --name Internet")
     pathlib.Path("bill.png").write_bytes(PHOTO)
-    run("alice", "bills add bill.png --company Plumber --amount 120.50 --due 2024-01-31 --currency EUR")
+    run("alice", "bill add bill.png --company Plumber --amount 120.50 --due 2024-01-31 --currency EUR")
 
 
 def fill_shop():
     run("shop", "set note/hours/text=mornings")
-    pathlib.Path("sam.password").write_text(run("shop", "staff add sam --role serve")["password"])
+    pathlib.Path("sam.password").write_text(run("shop", "admin staff add sam --role serve")["password"])
 
 
 with tempfile.TemporaryDirectory() as folder, zipfile.ZipFile(ARCHIVE, "w") as archive:
@@ -92,7 +92,7 @@ with tempfile.TemporaryDirectory() as folder, zipfile.ZipFile(ARCHIVE, "w") as a
         fill_household()
         fill_shop()
         for home in LISTEN:
-            run(home, f"backup {home}.backup")
+            run(home, f"backup create {home}.backup")
     finally:
         for daemon in daemons:
             daemon.terminate()

@@ -118,18 +118,18 @@ def tariff(lab, name, price, **more):
 
 def quote_request(node, category, *more):
     return node.do(
-        "intent", "add", TEXT, "--category", category, "--area", "FR-69", "--max", f"{MOST} EUR", "--until", "7d", *more
+        "quote", "add", TEXT, "--category", category, "--area", "FR-69", "--max", f"{MOST} EUR", "--until", "7d", *more
     )["quote_request"]
 
 
 def published(node, category, *more):
     mine = quote_request(node, category)
-    assert node.do("intent", "publish", mine, *more, "--yes")["state"] == "published"
+    assert node.do("quote", "publish", mine, *more, "--yes")["state"] == "published"
     return mine
 
 
 def seen(company):
-    return soon(lambda: company.do("intents"), f"a quote request at {company.name}")[0]
+    return soon(lambda: company.do("quote", "received"), f"a quote request at {company.name}")[0]
 
 
 def quote(company, price):
@@ -142,12 +142,12 @@ def offers(node, mine, count):
 
 def was_chosen(company):
     """The company holds what it asked for and no more, in one relationship."""
-    who = soon(lambda: [peer for offer in company.do("offers") for peer in offer["chosen_by"]], "the choice")[0]
+    who = soon(lambda: [peer for offer in company.do("offer", "sent") for peer in offer["chosen_by"]], "the choice")[0]
     soon(lambda: company.get(NAME, who) == ME[NAME], "the name")
     assert (
         company.refused("get", PHONE, "--from", who).exit == 5
-        and [g["selectors"] for g in company.do("grants", "--held")] == [[NAME]]
-        and len(company.do("peers")) == 1
+        and [g["selectors"] for g in company.do("loans", "--held")] == [[NAME]]
+        and len(company.do("peer", "list")) == 1
     )
 
 
@@ -183,7 +183,7 @@ def customers_voice(lab):
     names = [pair(shop, ana)[1] for shop in shops]
     mine = quote_request(ana, "vehicles", "--terms", "SD-BASE-DP")
     for name in names[:2]:
-        assert ana.do("intent", "send", mine, name, "--say", "a used family car", "--yes")["via"] == "allod"
+        assert ana.do("quote", "send", mine, name, "--say", "a used family car", "--yes")["via"] == "allod"
     got = seen(volt)
     assert got["says"] == "a used family car" and got["terms"] and got["peer"] and MOST not in json.dumps(got), got
     quote(volt, "14000.00")
@@ -194,7 +194,7 @@ def customers_voice(lab):
         ("14000.00 EUR", True, True),
     ], found
     choose(ana, found[0], watt)
-    assert watt.do("agreements") and not volt.do("grants", "--held") and not ohm.do("intents")
+    assert watt.do("terms", "agreements") and not volt.do("loans", "--held") and not ohm.do("quote", "received")
 
 
 def life_management(lab):
@@ -226,9 +226,9 @@ def life_management(lab):
         }
     volt.start()
     watt.start()
-    assert not m.board("wishes/energy/FR") and not watt.do("peers")
+    assert not m.board("wishes/energy/FR") and not watt.do("peer", "list")
     choose(node, found[0], watt)
-    assert not volt.do("peers")
+    assert not volt.do("peer", "list")
     lab.relays_never_saw(*PRIVATE)
 
 
@@ -243,7 +243,7 @@ def midata(lab):
         soon(lambda: ana.do("grant", s, SPEND, "--purpose", "PersonalisedBenefits", "--yes"), "the grant")
         got = soon(lambda: shop.do("get", SPEND, "--from", a), "the answer")[0]
         assert (got["value"], got["source"]) == ("1250 EUR", "computed") and not shop.do(
-            "list", "transaction", "--from", a
+            "data", "list", "transaction", "--from", a
         ), got
         ana.do(
             "set",
@@ -273,13 +273,13 @@ def alone(lab):
     ana.do("offer", "add", mine, "--from", "Lumen", "--file", tariff(lab, "Night", NIGHT))
     best = offers(ana, mine, 2)[0]
     assert best["from"] == "Lumen" and is_about(best["saves"], cost(FLAT, used) - cost(NIGHT, used)), best
-    ana.do("companies", "add", "Brise", "--email", "offers@brise.example")
-    ana.do("intent", "send", mine, "Brise", "--say", "green power", "--to", lab.base / "letter.txt", "--yes")
+    ana.do("company", "add", "Brise", "--email", "offers@brise.example")
+    ana.do("quote", "send", mine, "Brise", "--say", "green power", "--to", lab.base / "letter.txt", "--yes")
     letter = " ".join((lab.base / "letter.txt").read_text().split())
     assert (
         "green power" in letter
         and TEXT not in letter
-        and ana.refused("intent", "publish", mine, "--yes").exit == 5
+        and ana.refused("quote", "publish", mine, "--yes").exit == 5
         and not lab.heard
     )
 
@@ -299,13 +299,13 @@ def strangers(lab):
     found = offers(ana, mine, 3)
     assert [(o["from"], o["checked_by"], o["asks"]) for o in found] == [
         (c.domain, "relay", [NAME]) for c in (ohm, watt, volt)
-    ] and len(volt.do("intents")) == 1, found
-    assert "closed" not in volt.do("offers")[0]
+    ] and len(volt.do("quote", "received")) == 1, found
+    assert "closed" not in volt.do("offer", "sent")[0]
     choose(ana, found[0], ohm)
-    soon(lambda: not volt.do("intents") and not watt.do("intents"), "the end of the quote request")
-    assert [c.do("offers")[0].get("closed") for c in (volt, watt, ohm)] == [True, True, None]
-    assert ana.do("intent", "list")[0]["switch"] == {"stage": "chosen"}
-    assert len(ana.do("peers")) == 1
+    soon(lambda: not volt.do("quote", "received") and not watt.do("quote", "received"), "the end of the quote request")
+    assert [c.do("offer", "sent")[0].get("closed") for c in (volt, watt, ohm)] == [True, True, None]
+    assert ana.do("quote", "list")[0]["switch"] == {"stage": "chosen"}
+    assert len(ana.do("peer", "list")) == 1
 
 
 def two_shards(lab, first):
@@ -316,12 +316,12 @@ def two_shards(lab, first):
     url, secret = file(lab, "url", os.environ["ALLOD_DATABASE"]), file(lab, "secret", os.urandom(32).hex())
     first.stop()
     for node, how in ((first, ["move"]), (second, ["join", "--shard", "new"])):
-        node.do("store", *how, "--url-file", url, "--secret-file", secret)
+        node.do("admin", "store", *how, "--url-file", url, "--secret-file", secret)
         node.gateway = f"127.0.0.1:{free_port()}"
         with open(node.home / "config.toml", "a") as config:
             config.write(f'\n[gateway]\naddress = "{node.gateway}"\n')
         node.start()
-    soon(lambda: all(len(json.loads(n.do("domain")["file"])["shards"][1]) for n in (first, second)), "both shards")
+    soon(lambda: all(len(json.loads(n.do("admin", "domain")["file"])["shards"][1]) for n in (first, second)), "both shards")
     return second
 
 
@@ -332,10 +332,10 @@ def shards(lab):
     volt = lab.company("volt")
     volt.do("offer", "publish", tariff(lab, "Cart", price("90.00"), category="moving"))
     second = two_shards(lab, volt)
-    assert second.do("domain")["is_outdated"]
-    lab.sites[volt.domain] = second.do("domain")["file"]
+    assert second.do("admin", "domain")["is_outdated"]
+    lab.sites[volt.domain] = second.do("admin", "domain")["file"]
     second.do("relay", "add", m.url, "--sell", "moving", "--area", "FR", "--yes")
-    key = second.do("keys", "add", "pricing", "--scope", "offers")["secret"]
+    key = second.do("admin", "key", "add", "pricing", "--scope", "offers")["secret"]
 
     def call(node, path, body=None):
         headers, data = {"Authorization": f"Bearer {key}"}, body and json.dumps(body).encode()
@@ -349,8 +349,8 @@ def shards(lab):
     his, hers = quote_request(ben, "moving"), published(ana, "moving")
     offers(ben, his, 2)
     soon(lambda: len(m.board("offers/moving/FR")) == 2, "each offer on the board, once")
-    ben.do("intent", "send", his, "volt", "--yes")
-    soon(lambda: len(volt.do("intents")) == 2, "the quote requests of both shards")
+    ben.do("quote", "send", his, "volt", "--yes")
+    soon(lambda: len(volt.do("quote", "received")) == 2, "the quote requests of both shards")
     page = call(second, "received-quote-requests?limit=1")
     quote_requests = page["items"] + call(volt, f"received-quote-requests?limit=1&after={page['next']}")["items"]
     assert [one.get("peer", "")[:2] for one in quote_requests] == ["", "c-"] and page["found"] == 2, quote_requests
@@ -360,11 +360,11 @@ def shards(lab):
     choose(ana, next(one for one in offers(ana, hers, 3) if one["name"] == "Van"), volt)
     ben.do("offer", "accept", next(one for one in offers(ben, his, 3) if one["name"] == "Van")["offer"], "--yes")
     soon(lambda: len(call(second, f"offers/{van['offer']}")["chosen_by"]) == 2, "the choices on both shards")
-    soon(lambda: volt.do("offers") == second.do("offers"), "one view for the commands")
+    soon(lambda: volt.do("offer", "sent") == second.do("offer", "sent"), "one view for the commands")
     soon(lambda: call(volt, "offers") == call(second, "offers"), "one view at the gateways")
     page = call(volt, "offers?limit=3")
     both = [one["offer"] for one in page["items"] + call(second, f"offers?after={page['next']}")["items"]]
-    assert both == [one["offer"] for one in volt.do("offers")] and both.index(van["offer"]) == len(both) - 2 == 2, both
+    assert both == [one["offer"] for one in volt.do("offer", "sent")] and both.index(van["offer"]) == len(both) - 2 == 2, both
 
     volt.stop()
     gone = second.do("offer", "withdraw", van["offer"])
@@ -372,13 +372,13 @@ def shards(lab):
     volt.start()
     soon(lambda: call(second, f"offers/{van['offer']}")["state"] == "sent", "the withdrawal at the market")
 
-    soon(lambda: second.get(NAME, "bonaventure") and ben.do("peers")[0]["domain"]["state"] == "proven", "his loan")
+    soon(lambda: second.get(NAME, "bonaventure") and ben.do("peer", "list")[0]["domain"]["state"] == "proven", "his loan")
     second.stop()
     second.listen = [f"/ip4/{WEB}/tcp/{free_port()}"]
     second.start()
     ben.do("revoke", "volt", "--yes")
-    lab.sites[volt.domain] = second.do("domain")["file"]
-    eventually(lambda: not ben.do("peers", "show", "volt").get("undelivered"), 120, 1, "the revocation at the moved shard")
+    lab.sites[volt.domain] = second.do("admin", "domain")["file"]
+    eventually(lambda: not ben.do("peer", "show", "volt").get("undelivered"), 120, 1, "the revocation at the moved shard")
 
 
 def gossip(lab):
@@ -399,7 +399,7 @@ def gossip(lab):
     assert (
         [o["price"] for o in found] == ["720.00 EUR", "810.00 EUR"]
         and lab.visited(ana) == {"relay.example"}
-        and len(volt.do("intents")) == 1
+        and len(volt.do("quote", "received")) == 1
     ), found
     choose(ana, found[0], volt)
     soon(lambda: not any(m.board("wishes/moving/FR") for m in (one, two, three)), "the end of the quote request everywhere")
@@ -435,14 +435,14 @@ def unchosen(lab):
     volt, watt, ohm = (lab.company(name, m, sells="energy") for name in ("volt", "watt", "ohm"))
     ana = person(lab, m, theirs)
     a, v, invitation = pair(volt, ana)
-    ana.do("domain", "check", v)
+    ana.do("peer", "verify", v)
     meter(lab, ana, 350, 80)
     time.sleep(3)
-    entries = lambda: volt.do("peers")[0]["theirs"]["seq"]
+    entries = lambda: volt.do("peer", "list")[0]["theirs"]["seq"]
     before = entries()
     mine = published(ana, "energy", "--tell", YEARLY)
     got = seen(volt)
-    posted, her_id = m.board("wishes/energy/FR")[0], volt.do("peers")[0]["id"]
+    posted, her_id = m.board("wishes/energy/FR")[0], volt.do("peer", "list")[0]["id"]
     # Every key, id and mailbox name that she or her supplier can show, or that she ever gave its market.
     known = [node.raw(*line.split(), "--json").stdout for node in (ana, volt) for line in ("status", "peers", "log")]
     known += [
@@ -466,9 +466,9 @@ def unchosen(lab):
     found = offers(ana, mine, 3)
     assert not theirs.board("wishes/energy/FR"), "the quote request went to her supplier's relay"
     choose(ana, found[0], ohm)
-    soon(lambda: not watt.do("intents"), "the end of the quote request")
+    soon(lambda: not watt.do("quote", "received"), "the end of the quote request")
     assert watt.domain not in lab.visited(ana), "her node visited an unchosen company's site"
-    assert entries() == before and not watt.do("peers") and not volt.do("grants", "--held")
+    assert entries() == before and not watt.do("peer", "list") and not volt.do("loans", "--held")
     told = "".join(loser.raw(verb, "--json").stdout for loser in (volt, watt) for verb in ("offers", "intents"))
     held = "".join(watt.raw(verb, "--json").stdout for verb in ("log", "export"))
     pooled = posted + (json.dumps(got) + told + held).encode()
@@ -514,7 +514,7 @@ def liars(lab):
     m = lab.relay()
     ana, fake = person(lab, m), lab.company("ohm")
     volt, watt = (lab.company(name, m, sells="moving") for name in ("volt", "watt"))
-    fake.do("domain", "prove", volt.domain)
+    fake.do("admin", "domain", "prove", volt.domain)
     assert fake.refused("relay", "add", m.url, "--sell", "moving", "--area", "FR", "--yes").exit == 5
     mine = published(ana, "moving")
     quote(watt, "640.00")
@@ -532,17 +532,17 @@ def liars(lab):
     del lab.sites[watt.domain]
     assert ana.refused("offer", "accept", left["offer"], "--yes").exit == 5
     time.sleep(2)
-    assert not watt.do("peers")
+    assert not watt.do("peer", "list")
     flood = person(lab, m, name="flood")
     for _ in range(24):
-        flood.raw("intent", "publish", quote_request(flood, "travel"), "--yes")
-    assert [one["state"] for one in flood.do("intent", "list")] == ["private"] * 4 + ["published"] * 20
+        flood.raw("quote", "publish", quote_request(flood, "travel"), "--yes")
+    assert [one["state"] for one in flood.do("quote", "list")] == ["private"] * 4 + ["published"] * 20
     published(ana, "travel")
     soon(lambda: len(m.board("wishes/travel/FR")) == 21, "21 quote requests")
 
 
 def state(node, mine):
-    return next(one for one in node.do("intent", "list") if one["quote_request"] == mine)["state"]
+    return next(one for one in node.do("quote", "list") if one["quote_request"] == mine)["state"]
 
 
 def relay_fails(lab):
@@ -552,7 +552,7 @@ def relay_fails(lab):
     mine = quote_request(ana, "moving")
     board = lambda: m.board("wishes/moving/FR")
     m.kill()
-    assert ana.do("intent", "publish", mine, "--yes")["state"] == "queued"
+    assert ana.do("quote", "publish", mine, "--yes")["state"] == "queued"
     ana.kill()
     ana.start()
     m.start()
@@ -564,7 +564,7 @@ def relay_fails(lab):
     ana.do("offer", "list", mine)
     assert soon(board, "the second post") == first
     m.kill()
-    assert ana.do("intent", "close", mine)["relays"] == [m.url]
+    assert ana.do("quote", "close", mine)["relays"] == [m.url]
     ana.kill()
     m.start()
     assert board()
@@ -585,13 +585,13 @@ def false_board(lab):
     soon(lambda: board(m) not in ([], old), "the newer offer")
     # The second market is made to believe that a stranger's key is that of Volt's domain.
     fake = lab.company("ohm")
-    lab.sites[volt.domain] = fake.do("domain", "prove", volt.domain)["file"]
+    lab.sites[volt.domain] = fake.do("admin", "domain", "prove", volt.domain)["file"]
     fake.do("relay", "add", other.url, "--sell", "moving", "--area", "FR", "--yes")
     fake.do("offer", "publish", van("1"))
     forged = soon(lambda: board(other), "the forgery")
     lab.sites[volt.domain] = real
     ana = person(lab, m, other)
-    ana.do("domain", "check", pair(volt, ana)[1])
+    ana.do("peer", "verify", pair(volt, ana)[1])
     bodies = [*old, *forged, old[0].replace(b"Van", b"Car"), b"nonsense"]
 
     class Endless(http.server.BaseHTTPRequestHandler):
@@ -618,8 +618,8 @@ def false_board(lab):
     assert [one.get("problem") for one in answer["relays"]] == [None, "partly"], answer["relays"]
     assert (
         ana.refused("offer", "accept", found[0]["offer"], "--yes").exit == 5
-        and not fake.do("peers")
-        and not ana.do("grants", "--given")
+        and not fake.do("peer", "list")
+        and not ana.do("loans", "--given")
     )
     server.shutdown()
 

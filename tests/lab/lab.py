@@ -190,8 +190,8 @@ class Lab:
     def company(self, name, *relays, sells=None, router=None):
         node = self.node(name, "company", router, "0.0.0.0" if router else WEB)
         node.domain = f"{name}.example"
-        self.sites[node.domain] = node.do("domain", "prove", node.domain)["file"]
-        assert node.do("domain", "prove", node.domain)["state"] == "proven"
+        self.sites[node.domain] = node.do("admin", "domain", "prove", node.domain)["file"]
+        assert node.do("admin", "domain", "prove", node.domain)["state"] == "proven"
         node.do("terms", "accept", "SD-BASE-DP")
         for m in relays:
             node.do("relay", "add", m.url, "--sell", sells, "--area", "FR", "--yes")

@@ -108,9 +108,9 @@ class Node:
 
 def pair(owner, company):
     """Pairs two running nodes by an invitation. Returns what each calls the other, and the invitation."""
-    waiting = subprocess.Popen(owner.argv("invite", "--yes", "--json"), stdout=subprocess.PIPE, text=True)
+    waiting = subprocess.Popen(owner.argv("peer", "invite", "--yes", "--json"), stdout=subprocess.PIPE, text=True)
     invitation = json.loads(waiting.stdout.readline())["invitation"]
-    accepted = company.do("accept", invitation, "--yes")
+    accepted = company.do("peer", "accept", invitation, "--yes")
     accepted = accepted[-1] if isinstance(accepted, list) else accepted
     rest, _ = waiting.communicate(timeout=30)
     shown = json.loads(rest.strip().splitlines()[-1])

@@ -65,8 +65,8 @@ def connect(customer, shop):
     """She scans a new counter code and lends her city. Returns what each calls the other."""
     code = shop.do("code", "add", "--ask", CITY, "--purpose", "CustomerCare")["code"]
     customer.do("set", f"{CITY}=Villeurbanne")
-    s = customer.do("accept", code, "--yes")["peer"]
-    customer.do("answer", eventually(lambda: customer.do("asks")[0]["ask"], what="the ask"), "--yes")
+    s = customer.do("peer", "accept", code, "--yes")["peer"]
+    customer.do("request", "answer", eventually(lambda: customer.do("request", "list")[0]["ask"], what="the ask"), "--yes")
     name = f"customer-{customer.do('peers', 'show', s)['number']}"
     reads(shop, name, "Villeurbanne")
     return s, name
@@ -85,7 +85,7 @@ def forwarded_port(lab):
     connect(neighbour.start(), shop)
     assert shop.do("status")["reach"] == "none" and not router.forwards(), "nobody has said yes"
 
-    assert f"/ip4/11.0.0.1/tcp/{port}" in shop.do("reach", "router")["announce"]
+    assert f"/ip4/11.0.0.1/tcp/{port}" in shop.do("admin", "reach", "router")["announce"]
     assert router.forwards() == both, router.forwards()
     assert outside(shop)["reached"] is None, "a customer inside the shop proves nothing"
     assert "reach-not-yet" in findings(shop) and "No customer has reached you" in shop.raw("status").stdout
@@ -109,7 +109,7 @@ def forwarded_port(lab):
     eventually(lambda: f"/ip4/11.0.0.2/tcp/{port}" in shop.do("status")["announce"], what="the new address")
     assert outside(shop)["reached"] is None, "nobody has tried the new address"
 
-    assert shop.do("reach", "off") == {"announce": [], "left_open": False} and not router.forwards()
+    assert shop.do("admin", "reach", "off") == {"announce": [], "left_open": False} and not router.forwards()
     shop.stop()
     shop.start()
     assert shop.do("status")["reach"] == "none" and outside(shop)["router"] == "off"
@@ -120,12 +120,12 @@ def providers_nat(lab):
     "A router that has no public address is recognised, also later on, and a relay then brings the first customer."
     shop = lab.node("cellar", "company", "ordinary", "0.0.0.0")
     router = Router(shop).start("100.64.0.7")
-    refusal = shop.refused("reach", "router")
+    refusal = shop.refused("admin", "reach", "router")
     assert "no public address" in refusal.error["message"] and "CGNAT" in refusal.error["message"], refusal
     assert outside(shop)["router"] == "off" and not router.forwards()
 
     router.start("11.0.0.3")
-    shop.do("reach", "router")
+    shop.do("admin", "reach", "router")
     shop.stop()
     router.start("100.64.0.7")
     shop.start()

@@ -1,4 +1,4 @@
-"""Scenarios of nodes behind routers that meet through relays: `ALLOD_BIN=target/debug/allod reach.py [SCENARIO…]`."""
+"""Scenarios of nodes behind routers that meet through relays: `ALLOD_BIN=target/debug/allod admin reach.py [SCENARIO…]`."""
 
 import contextlib
 import http.client
@@ -25,7 +25,7 @@ def lost(holder, owner):
 
 def purged(owner):
     eventually(
-        lambda: owner.do("grants", "--given")[0]["purge"] == "confirmed", seconds=45, every=0.3, what="the purge"
+        lambda: owner.do("loans", "--given")[0]["purge"] == "confirmed", seconds=45, every=0.3, what="the purge"
     )
 
 
@@ -52,7 +52,7 @@ def friends(lab, hers, his, routers=("ordinary", "ordinary")):
 
 @contextlib.contextmanager
 def invitation(inviter):
-    with subprocess.Popen(inviter.argv("invite", "--yes", "--json"), stdout=subprocess.PIPE) as waiting:
+    with subprocess.Popen(inviter.argv("peer", "invite", "--yes", "--json"), stdout=subprocess.PIPE) as waiting:
         try:
             yield json.loads(waiting.stdout.readline())["invitation"]
         finally:
@@ -76,14 +76,14 @@ def no_relay(lab):
     "Without a relay two homes can't pair, and are told that they need one. This also shows that the routers work."
     ana, bo = lab.person("ana", listen="0.0.0.0"), lab.person("bo", listen="0.0.0.0")
     with invitation(ana) as text:
-        refusal = bo.refused("accept", text, "--yes")
+        refusal = bo.refused("peer", "accept", text, "--yes")
     assert refusal.exit == 8 and "need a relay" in refusal.error["message"], refusal
 
 
 def hard_routers(lab):
     "They pair, lend both ways and take back where no hole can be punched. The inviter's relay reads nothing."
     ana, bo, b, a = friends(lab, [lab.relay()], [], ("strict", "office"))
-    assert ana.do("peers")[0]["via"] == bo.do("peers")[0]["via"] == "relay"
+    assert ana.do("peer", "list")[0]["via"] == bo.do("peer", "list")[0]["via"] == "relay"
     lend(bo, ana, a, b)
     change_and_take_back(ana, bo, b, a)
     assert ana.do("log", b, "--verify")["ok"]
@@ -100,9 +100,9 @@ def counter_code(lab):
     refusal = post(ana, "/v1/accept", {"text": code["code"]})["error"]
     assert refusal["facts"] == {"relays": m.url} and not lab.visited(ana), refusal
     ana.do("set", f"{CITY}=Villeurbanne")
-    s = ana.do("accept", code["code"], "--yes")["peer"]
-    ana.do("answer", eventually(lambda: ana.do("asks")[0]["ask"], what="the ask"), "--yes")
-    a = shop.do("peers")[0]["id"]
+    s = ana.do("peer", "accept", code["code"], "--yes")["peer"]
+    ana.do("request", "answer", eventually(lambda: ana.do("request", "list")[0]["ask"], what="the ask"), "--yes")
+    a = shop.do("peer", "list")[0]["id"]
     reads(shop, a, "Villeurbanne")
     shop.stop()
     shop.start()
@@ -117,14 +117,14 @@ def proxy_and_lock(lab):
     b, a, _ = pair(ana, bo)
     lend(ana, bo, b, a)
     assert said.returncode == 0 and not lab.visited(ana)
-    shown = [said, ana.raw("relays"), ana.raw("relays", "--json"), ana.raw("doctor", "--json"), ana.raw("export")]
+    shown = [said, ana.raw("relay", "list"), ana.raw("relay", "list", "--json"), ana.raw("doctor", "--json"), ana.raw("export")]
     files = b"".join(file.read_bytes() for file in ana.home.rglob("*") if file.is_file())
     assert "open-sesame" not in "".join(one.stdout + one.stderr for one in shown) and b"open-sesame" not in files
 
     ana.do("lock")
-    eventually(lambda: bo.do("peers")[0]["via"] is None, what="the end of the link")
+    eventually(lambda: bo.do("peer", "list")[0]["via"] is None, what="the end of the link")
     lab.heard.clear()
-    eventually(lambda: bo.do("peers")[0]["last_problem"], seconds=45, every=0.5, what="a call in vain")
+    eventually(lambda: bo.do("peer", "list")[0]["last_problem"], seconds=45, every=0.5, what="a call in vain")
     assert {caller for caller, _, _ in lab.heard} <= {bo.ip}, "a locked node called the relay"
     ana.do("unlock")
     change_and_take_back(ana, bo, b, a)
@@ -135,7 +135,7 @@ def asleep(lab):
     m = lab.relay()
     ana, bo, b, a = friends(lab, [m], [m])
     bo.stop()
-    eventually(lambda: not ana.do("peers")[0]["online"], what="the end of the link")
+    eventually(lambda: not ana.do("peer", "list")[0]["online"], what="the end of the link")
     with lab.until_kept(ana):
         ana.do("set", f"{CITY}=Carcassonne")
     ana.stop()
@@ -193,9 +193,9 @@ def says_how(lab):
     ana.do("relay", "add", m.url, "--yes")
     eventually(lambda: reach(ana) == "relay", what="reach by the relay")
     pair(volt, ana)
-    eventually(lambda: ana.do("peers")[0]["via"] == "direct", what="a direct link")
+    eventually(lambda: ana.do("peer", "list")[0]["via"] == "direct", what="a direct link")
     m.kill()
-    eventually(lambda: not ana.do("relays")[0]["online"] and reach(ana) == "none", seconds=45, what="no reach")
+    eventually(lambda: not ana.do("relay", "list")[0]["online"] and reach(ana) == "none", seconds=45, what="no reach")
 
 
 if __name__ == "__main__":

@@ -130,7 +130,7 @@ def terminal(text, cell=(8, 17), gap=0, dark=True, inverted=False):
     page = Image.new("L", (80 * width, drawn.shape[0] + 6 * height), ground)
     page.paste(Image.fromarray(drawn), (0, 3 * height))
     pen, font = ImageDraw.Draw(page), ImageFont.load_default(size=13)
-    pen.text((4, 4), "$ allod invite", fill=letters, font=font)
+    pen.text((4, 4), "$ allod peer invite", fill=letters, font=font)
     pen.text((4, 4 + height), "Show this to the other person within two minutes.", fill=letters, font=font)
     pen.text((4, drawn.shape[0] + 3 * height + 4), text[:64], fill=letters, font=font)
     return np.array(page)

@@ -38,9 +38,9 @@ def bill(reference, total):
 def keep_a_bill(person):
     pathlib.Path("facture d’été.pdf").write_bytes(original := bill("B-1", "64.20"))
     person.does("import", "facture d’été.pdf", "--yes")
-    [found] = person.does("documents")
+    [found] = person.does("bill", "list")
     assert (found["reference"], found["amount"]) == ("B-1", "64.20"), found
-    person.does("documents", "save", found["document"], "--to", "copie.pdf")
+    person.does("bill", "save", found["document"], "--to", "copie.pdf")
     assert pathlib.Path("copie.pdf").read_bytes() == original
     person.does("export", "--to", "tout.zip")
     with zipfile.ZipFile("tout.zip") as archive:
@@ -97,15 +97,15 @@ def use_a_mail_account(person):
         assert "certificate" in person.refused(*add).said, "the system does not know this authority"
         person.does(*add, "--ca", "ca.pem")
         person.does("mail", "sync")
-        assert {"B-1", "B-2"} == {found["reference"] for found in person.does("documents")}
+        assert {"B-1", "B-2"} == {found["reference"] for found in person.does("bill", "list")}
 
-        person.does("companies", "add", "Belvoir privacy", "--email", ITS)
-        request = person.does("rights", "request", "Belvoir privacy", "access", "--yes", "--to", "lettres")["request"]
-        person.does("rights", "send", request, "--yes")
+        person.does("company", "add", "Belvoir privacy", "--email", ITS)
+        request = person.does("letter", "write", "Belvoir privacy", "access", "--yes", "--to", "lettres")["request"]
+        person.does("letter", "send", request, "--yes")
         with inbox(server, ITS) as imap:
             eventually("the letter", lambda: imap.select()[1] == [b"1"])
             letter = email.message_from_bytes(imap.fetch("1", "(RFC822)")[1][0][1])
         deliver(server, "Re: vos données", {"Message-ID": "<2@belvoir.example>", "In-Reply-To": letter["Message-ID"]})
         person.does("mail", "sync")
-        assert "vos données" in person.says("rights", "show", request)
+        assert "vos données" in person.says("letter", "show", request)
         person.does("mail", "remove", HERS)

@@ -29,7 +29,7 @@ CITY = "contact/me/city"
 
 def lend_and_take_back(person, shop):
     waiting, invitation = shop.invite()
-    accepted = person.does("accept", invitation, "--yes")
+    accepted = person.does("peer", "accept", invitation, "--yes")
     assert json.loads(waiting.communicate()[0].splitlines()[-1])["words"] == accepted["words"]
     person.does("set", f"contact/me/name={NAME}", f"{CITY}=Besançon", "contact/me/country=France")
     grant = person.does("grant", "shop", CITY, "--purpose", "delivery", "--yes")["grant"]
@@ -37,7 +37,7 @@ def lend_and_take_back(person, shop):
     person.does("set", f"{CITY}=Nîmes")
     eventually("the change", lambda: shop.get(CITY, NAME) == "Nîmes")
     person.does("revoke", grant)
-    eventually("the purge", lambda: person.does("grants", "show", grant)["purge"] == "confirmed")
+    eventually("the purge", lambda: person.does("loans", "show", grant)["purge"] == "confirmed")
     assert shop.refused("get", CITY, "--from", NAME).exit == 5
 
 
@@ -49,15 +49,15 @@ def bring_in_files(person):
         archive.write(SAMPLES / "camt053/v8.xml", "2026/v8.xml")
     assert '"new":1' in person.says("import", "bank.zip", "--yes", "--json")
     os.mkdir("Téléchargements")
-    person.does("collect", "add", "Téléchargements")
+    person.does("import", "folder", "add", "Téléchargements")
     pathlib.Path("Téléchargements/léa.vcf").write_bytes(b"BEGIN:VCARD\r\nVERSION:4.0\r\nFN:Lea Roux\r\nEND:VCARD\r\n")
     eventually("the collected file", lambda: person.get("contact/lea-roux/name") == "Lea Roux")
 
 
 def write_a_letter(person):
-    person.does("companies", "add", "Ondelle: l’eau?", "--email", "privacy@ondelle.example")
+    person.does("company", "add", "Ondelle: l’eau?", "--email", "privacy@ondelle.example")
     os.mkdir("lettres")
-    person.does("rights", "request", "Ondelle: l’eau?", "access", "--yes", "--to", "lettres")
+    person.does("letter", "write", "Ondelle: l’eau?", "access", "--yes", "--to", "lettres")
     letters = {file.suffix: file.read_bytes() for file in pathlib.Path("lettres").iterdir()}
     assert letters[".pdf"].startswith(b"%PDF") and NAME.encode() in letters[".txt"], letters.keys()
 
@@ -107,23 +107,23 @@ def survive_kills(person, shop, home, kills):
     for path in imported:
         person.get(path)
     for grant in revoked:
-        eventually("the purge", lambda: person.does("grants", "show", grant)["purge"] == "confirmed")
+        eventually("the purge", lambda: person.does("loans", "show", grant)["purge"] == "confirmed")
     assert person.does("log", "--verify")["ok"] and shop.does("log", "--verify")["ok"]
     print(f"    {len(values)} values, {len(imported)} imports and {len(revoked)} revocations hold")
 
 
 def restore(source, program, home):
     """Restores a backup of `source` with another program, and compares their records."""
-    source.does("backup", f"{home}.backup")
+    source.does("backup", "create", f"{home}.backup")
     with Node(program, home) as copy:
-        copy.does("restore", f"{home}.backup", "--no-passphrase", stdin=source.phrase)
-        lines = lambda node: sorted(json.dumps(item) for item in node.does("list", "--limit", "1000"))
+        copy.does("backup", "restore", f"{home}.backup", "--no-passphrase", stdin=source.phrase)
+        lines = lambda node: sorted(json.dumps(item) for item in node.does("data", "list", "--limit", "1000"))
         wanted = lines(source)
         # Two nodes with the same keys must not run at once.
         source.stop()
         assert wanted and lines(copy.start()) == wanted
-        for number, bill in enumerate(copy.does("documents")):
-            copy.does("documents", "save", bill["document"], "--to", f"{home} {number}.pdf")
+        for number, bill in enumerate(copy.does("bill", "list")):
+            copy.does("bill", "save", bill["document"], "--to", f"{home} {number}.pdf")
             assert pathlib.Path(f"{home} {number}.pdf").read_bytes().startswith(b"%PDF")
         copy.stop()
 

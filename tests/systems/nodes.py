@@ -99,5 +99,5 @@ class Node:
 
     def invite(self):
         """Returns the waiting command, and its invitation."""
-        waiting = self.begin("invite", "--yes", "--json")
+        waiting = self.begin("peer", "invite", "--yes", "--json")
         return waiting, json.loads(waiting.stdout.readline())["invitation"]

@@ -124,7 +124,7 @@ def type_as_on_windows(person):
     pathlib.Path("Mes cartes/max.vcf").write_text("BEGIN:VCARD\nVERSION:4.0\nFN:Max Roux\nEND:VCARD\n")
     assert person.refused("import", r"Mes cartes\*.csv", "--yes").exit == 4
     assert person.does("import", r"Mes cartes\*", "--yes")["new"] == 1
-    assert "On Windows, a file" in person.says("collect", "add", "Mes cartes")
+    assert "On Windows, a file" in person.says("import", "folder", "add", "Mes cartes")
     refusal = json.loads(person.refused("mail", "add", "zoe@nowhere.invalid", "--yes").said.splitlines()[-1])
     assert 'add "zoe@nowhere.invalid" ' in refusal["error"]["try"], refusal
 
@@ -157,7 +157,7 @@ def main(folder, installer, shops_program):
         browser.go(opened())
         first_visit(browser)
         lend_on_the_page(browser, shop.init("shop", "company"), programs / "allodw.exe")
-        eventually("the upload", lambda: person.does("list", "transaction"))
+        eventually("the upload", lambda: person.does("data", "list", "transaction"))
         type_as_on_windows(person)
         assert home.stat().st_mode & 0o007 == 0, "Wine shows Everyone as these bits"
         assert "allodw.exe" in wine("reg", "query", RUN, "/v", "allod")

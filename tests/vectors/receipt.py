@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Checks a receipt without Allod, from section 32 of docs/protocol/terms.md.
 
-    allod receipt GRANT --format iso27560 | receipt.py
+    allod loans receipt GRANT --format iso27560 | receipt.py
 
 Exits 1 unless both sides signed the terms and the loan that the receipt shows.
 """

@@ -247,7 +247,7 @@ def node(program):
 def main(program):
     with node(program) as (allod, start):
         allod("set", "contact/me/city=Paris", "transaction/a/amount:decimal=9.99", "transaction/b/amount:decimal=-120")
-        invite = start("invite", "--yes")
+        invite = start("peer", "invite", "--yes")
         company = Company(json.loads(invite.stdout.readline())["invitation"])
         places, name = company.pair()
         require("their profile is theirs", name == "Alice")
@@ -289,18 +289,18 @@ def main(program):
         allod("revoke", "Second", "--yes")
         require("the revocation arrives", company.waits_for(lambda: not grant["keys"] and not grant["cells"]))
         company.request()
-        confirmed = any(item["purge"] == "confirmed" for item in allod("grants")[0]["items"])
+        confirmed = any(item["purge"] == "confirmed" for item in allod("loans")[0]["items"])
         require("the purge is confirmed", confirmed)
         require("the logs hold together", allod("log", "--verify")[0]["ok"])
         print("revoked: keys and cells dropped, and the other side knows")
 
-        asked = allod("rights", "request", "Second", "erase", "contact/me", "--yes")[0]["request"]
+        asked = allod("letter", "write", "Second", "erase", "contact/me", "--yes")[0]["request"]
         require("the request arrives", company.waits_for(lambda: company.holder.requests))
         with company.lock:
             company.holder.answer(now_ms(), next(iter(company.holder.requests)), "Done")
             company.append_what_is_owed()
         company.request()
-        require("the answer counts", allod("rights", "show", asked)[0]["state"] == "answered")
+        require("the answer counts", allod("letter", "show", asked)[0]["state"] == "answered")
         print("asked to erase: receipt and answer signed, and the other side knows")
 
 

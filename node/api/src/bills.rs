@@ -125,7 +125,7 @@ states! {
 }
 
 json_structs! {
-    /// What `documents save` wrote.
+    /// What `bill save` wrote.
     pub struct SavedFileJson {
         file: String,
         bytes: u64,

@@ -308,7 +308,7 @@ impl Who {
         self.is_reachable() && !self.guessed
     }
 
-    /// Returns the argument for `companies add`, which accepts a peer only by its id.
+    /// Returns the argument for `company add`, which accepts a peer only by its id.
     #[must_use]
     pub fn letter_handle(&self) -> &str {
         if self.id.starts_with(ID_PREFIX) {

@@ -141,7 +141,8 @@ json_structs! {
         /// pair, once.
         invitation: String,
         /// `APP#INVITATION`, which a phone's camera opens. Allod reads it like the text. It is
-        /// missing until the app's address is set (`allod app`), and a camera then opens nothing.
+        /// missing until the app's address is set (`allod admin app`), and a camera then opens
+        /// nothing.
         link?: Option<String>,
         /// It links a device.
         device?: bool,

@@ -107,7 +107,7 @@ async fn remove_rule(api: Api, RemoveRule { id }: RemoveRule) -> Reply<DoneJson>
     if views.iter().all(|view| view.id != id) {
         return Err(Refusal::NoSuchCase {
             id,
-            verb: "rules".to_owned(),
+            verb: "request rule list".to_owned(),
         }
         .into());
     }

@@ -17,19 +17,12 @@ use crate::{
     grants,
     terminal::{
         CliError, CliResult, Consent, Session,
-        help_notes::HelpNotes,
         row::{print_table, tabulate},
         screen::{
             eprint_line, eprint_lines, lang, print_message, purpose_name, render_table, translate,
         },
     },
 };
-
-commands! {
-    Addresses(AddressesArgs) => addresses,
-        HelpNotes::json::<AddressesJson>()
-            .example("allod addresses 'Corner Shop' --use address/office");
-}
 
 #[derive(Args)]
 pub struct AddressesArgs {
@@ -44,7 +37,7 @@ pub struct AddressesArgs {
     consent: Consent,
 }
 
-async fn addresses(session: &Session, args: AddressesArgs) -> CliResult {
+pub async fn addresses(session: &Session, args: AddressesArgs) -> CliResult {
     let request = ListAddresses::new().peer(args.peer.as_deref());
     match (&args.peer, &args.r#use) {
         (Some(peer), Some(record)) => {

@@ -10,16 +10,11 @@ use crate::terminal::{
     CliResult, Row, Session,
     arguments::NoArgs,
     formatting::print_with_hint,
-    help_notes::HelpNotes,
     row::print_table,
     screen::{lang, print, print_message, translate},
 };
 
-commands! {
-    Answers(NoArgs) => answers, HelpNotes::items::<ComputedAnswerJson>();
-}
-
-async fn answers(session: &Session, _: NoArgs) -> CliResult {
+pub async fn answers(session: &Session, _: NoArgs) -> CliResult {
     let items = session
         .call_or_print_json(ListComputedAnswers::new())
         .await?

@@ -1,13 +1,9 @@
 //! The `app` command, which shows and sets the address that codes and invitations open.
 
-use allod_api::{AppJson, RemoveApp, SetApp, ShowApp};
+use allod_api::{RemoveApp, SetApp, ShowApp};
 use clap::Args;
 
-use crate::terminal::{CliResult, Session, help_notes::HelpNotes, screen::print_message};
-
-commands! {
-    App(AppArgs) => app, HelpNotes::json::<AppJson>().example("allod app https://app.example");
-}
+use crate::terminal::{CliResult, Session, screen::print_message};
 
 #[derive(Args)]
 pub struct AppArgs {
@@ -16,7 +12,7 @@ pub struct AppArgs {
     remove: bool,
 }
 
-async fn app(session: &Session, args: AppArgs) -> CliResult {
+pub async fn app(session: &Session, args: AppArgs) -> CliResult {
     let answer = match &args.url {
         Some(url) => session.call_or_print_json(SetApp::new(url)).await?,
         None if args.remove => session.call_or_print_json(RemoveApp::new()).await?,

@@ -5,10 +5,9 @@ mod everybody;
 use std::time::Duration;
 
 use allod_api::{
-    AgentAskJson, AnswerAsk, AskDelivery, AskDetailJson, AskJson, AskWay, AskedJson, DeclineAsk,
-    DoneJson, FieldJson, GrantedJson, ListAsks, ListOlderLoans, MaybeTime, ReadFields, SendAsk,
-    SetFields, SetItemJson, ShowAsk, ShowPeer, TermsChoiceJson, Text, WithdrawAsk, Word,
-    value_text,
+    AgentAskJson, AnswerAsk, AskDelivery, AskDetailJson, AskJson, AskWay, DeclineAsk, FieldJson,
+    ListAsks, ListOlderLoans, MaybeTime, ReadFields, SendAsk, SetFields, SetItemJson, ShowAsk,
+    ShowPeer, TermsChoiceJson, Text, WithdrawAsk, Word, value_text,
 };
 use allod_formats::time_text;
 use allod_messages::{
@@ -40,7 +39,6 @@ use crate::{
             self, check_answer_mode, format_end_time, format_value_to_share, is_computed_answer,
             parse_purpose, safe_text, short_id,
         },
-        help_notes::HelpNotes,
         prompt::{self, ask_yes_no},
         row::tabulate,
         screen::{
@@ -51,14 +49,6 @@ use crate::{
     },
     terms::terms_choice_lines,
 };
-
-commands! {
-    Ask(AskArgs) => ask,
-        HelpNotes::json::<AskedJson>().example("allod ask Ana contact/me/phone --purpose delivery");
-    Asks(AsksArgs) => asks, HelpNotes::items::<AskJson>().example("allod asks");
-    Answer(AnswerArgs) => answer, HelpNotes::json::<GrantedJson>().example("allod asks --in");
-    Decline(DeclineArgs) => decline, HelpNotes::json::<DoneJson>().example("allod asks --in");
-}
 
 #[derive(Args)]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
@@ -73,7 +63,6 @@ pub struct AskArgs {
 
 #[derive(Subcommand)]
 pub enum AskAction {
-    Withdraw { ask: String },
     Everybody(Box<everybody::EverybodyArgs>),
 }
 
@@ -129,13 +118,8 @@ impl NewAskArgs {
     }
 }
 
-async fn ask(session: &Session, args: AskArgs) -> CliResult {
+pub async fn ask(session: &Session, args: AskArgs) -> CliResult {
     let request = match (args.action, args.peer.zip(args.request)) {
-        (Some(AskAction::Withdraw { ask }), _) => {
-            return session
-                .call_and_report(WithdrawAsk::new(&ask), msg!("ask-withdrawn", ask))
-                .await;
-        }
         (Some(AskAction::Everybody(args)), _) => {
             return everybody::ask_everybody(session, *args).await;
         }
@@ -172,9 +156,7 @@ fn format_selectors(ask: &AskJson) -> String {
 }
 
 #[derive(Args)]
-pub struct AsksArgs {
-    #[command(subcommand)]
-    action: Option<AsksAction>,
+pub struct ListArgs {
     #[arg(long = "in", conflicts_with = "outgoing")]
     incoming: bool,
     #[arg(long = "out")]
@@ -185,14 +167,24 @@ pub struct AsksArgs {
 
 #[derive(Subcommand)]
 pub enum AsksAction {
+    List(ListArgs),
     Show { ask: String },
+    Withdraw { ask: String },
 }
 
-async fn asks(session: &Session, args: AsksArgs) -> CliResult {
-    if let Some(AsksAction::Show { ask }) = args.action {
-        return show_ask(session, &ask).await;
+pub async fn asks(session: &Session, action: AsksAction) -> CliResult {
+    match action {
+        AsksAction::List(args) => list(session, args).await,
+        AsksAction::Show { ask } => show_ask(session, &ask).await,
+        AsksAction::Withdraw { ask } => {
+            session
+                .call_and_report(WithdrawAsk::new(&ask), msg!("ask-withdrawn", ask))
+                .await
+        }
     }
+}
 
+async fn list(session: &Session, args: ListArgs) -> CliResult {
     let direction = if args.incoming {
         Some(AskWay::In)
     } else if args.outgoing {
@@ -206,18 +198,15 @@ async fn asks(session: &Session, args: AsksArgs) -> CliResult {
         .await
 }
 
-fn summary_row(ask: &AskJson) -> Row {
-    let details = [
-        "column-benefit",
-        "column-mode",
-        "column-at",
-        "column-declined-because",
-        "column-grant",
-    ];
-    detail_row(ask)
-        .into_iter()
-        .filter(|(column, _)| !details.contains(column))
-        .collect()
+pub fn summary_row(ask: &AskJson) -> Row {
+    row! {
+        "column-ask" => short_id(&ask.ask),
+        "column-peer" => ask.peer,
+        "column-direction" => translate_word(&ask.direction, direction_id),
+        "column-selectors" => format_selectors(ask),
+        "column-purpose" => purpose_name(&ask.purpose),
+        "column-state" => translate_word(&ask.state, state_id),
+    }
 }
 
 fn detail_row(ask: &AskJson) -> Row {
@@ -449,7 +438,7 @@ pub struct AnswerArgs {
 }
 
 /// Answers an ask with a grant, after the person has chosen the selectors and seen the values.
-async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
+pub async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
     let consent = args.consent;
     let until = args.until.parse_future()?;
     let detail = session.call(ShowAsk::new(&args.ask)).await?;
@@ -744,7 +733,7 @@ pub struct DeclineArgs {
     reason: Option<String>,
 }
 
-async fn decline(session: &Session, args: DeclineArgs) -> CliResult {
+pub async fn decline(session: &Session, args: DeclineArgs) -> CliResult {
     let request = DeclineAsk::new(&args.ask).reason(args.reason);
     session
         .call_and_report(request, msg!("decline-done", ask = args.ask))

@@ -1,7 +1,7 @@
 //! The person's own assistants, which borrow as companies do.
 //!
 //! ```text
-//! the assistant's program ─stdio─ `allod mcp` ─its own socket─ four tools ─ its engine ─ the person's engine
+//! the assistant's program ─stdio─ `allod assistant mcp` ─its own socket─ four tools ─ its engine ─ the person's engine
 //! ```
 
 pub(crate) mod mcp;
@@ -15,37 +15,26 @@ use clap::Subcommand;
 
 use crate::terminal::{
     CliError, CliResult, Consent, ExplainError, Session,
-    arguments::ActionArgs,
     formatting::print_with_hint,
-    help_notes::HelpNotes,
     prompt::{self, passphrase_question},
     screen::{end_if_json, parse_or_print_json, print, print_message, print_paragraph, translate},
 };
 
-commands! {
-    Agent(ActionArgs<Action>) => agent,
-        HelpNotes::items::<AgentJson>()
-            .with_option::<AgentJson>("add")
-            .example("allod agent add 'My assistant' --runs-at 'this machine'");
-    Mcp(mcp::McpArgs) => mcp::mcp,
-        HelpNotes::keys(r#"{"jsonrpc","id","result"}"#).example("allod mcp 'My assistant'");
-}
-
 /// The commands before which [`prompt_for_passphrase_if_needed`] never prompts: five that need no
-/// passphrase, those that ask for a secret themselves, and `mcp`.
+/// passphrase, those that ask for a secret themselves, and `assistant mcp`.
 const COMMANDS_WITHOUT_PROMPT: [&str; 12] = [
     "status",
     "stop",
     "lock",
-    "decline",
+    "request decline",
     "take-back",
     "open",
     "start",
     "unlock",
     "passphrase",
     "init",
-    "restore",
-    "mcp",
+    "backup restore",
+    "assistant mcp",
 ];
 
 #[derive(Subcommand)]
@@ -68,8 +57,8 @@ pub enum Action {
 
 /// Asks for the passphrase if the node will require it for this command. This is only a
 /// convenience, since the node checks each request itself.
-pub async fn prompt_for_passphrase_if_needed(session: &Session, verb: &str) -> CliResult {
-    if COMMANDS_WITHOUT_PROMPT.contains(&verb)
+pub async fn prompt_for_passphrase_if_needed(session: &Session, command: &str) -> CliResult {
+    if COMMANDS_WITHOUT_PROMPT.contains(&command)
         || assistant_folders::list_folders(&session.home)
             .next()
             .is_none()
@@ -99,8 +88,8 @@ async fn authenticate_at_terminal(session: &Session) -> CliResult {
     Ok(())
 }
 
-async fn agent(session: &Session, args: ActionArgs<Action>) -> CliResult {
-    match args.action.unwrap_or(Action::List) {
+pub async fn agent(session: &Session, action: Action) -> CliResult {
+    match action {
         Action::Add { name, runs_at } => add(session, AddAgent::new(name, runs_at)).await,
         Action::List => list(session).await,
         Action::Show { name } => {

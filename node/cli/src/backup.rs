@@ -1,11 +1,11 @@
 //! Backups, restoring from them, and changing the passphrase.
 
-mod passphrase;
-mod restore;
+pub mod passphrase;
+pub mod restore;
 
 use std::path::{Path, PathBuf};
 
-use allod_api::{BACKUP_RECORDS_HEADER, BACKUP_TIME_HEADER, DownloadBackup, ProtectionJson};
+use allod_api::{BACKUP_RECORDS_HEADER, BACKUP_TIME_HEADER, DownloadBackup};
 use allod_core::disk_space::DiskSpace;
 use allod_formats::time_text;
 use allod_home::config::Settings;
@@ -19,23 +19,10 @@ use crate::{
     files,
     terminal::{
         CliError, CliResult, ExplainError, Session,
-        help_notes::HelpNotes,
         new_file::{IfExists, NewFile, directory_of},
         screen::{end_if_json, print_message},
     },
 };
-
-commands! {
-    Backup(BackupArgs) => backup,
-        HelpNotes::keys(r#"{"file","bytes","records","at"}"#)
-            .example("allod backup allod.backup")
-            .with_ask_reminder();
-    Restore(restore::RestoreArgs) => restore::restore,
-        HelpNotes::keys(r#"{"home","node","name","at","records","peers"}"#)
-            .example("allod restore allod.backup");
-    Passphrase(passphrase::PassphraseArgs) => passphrase::passphrase,
-        HelpNotes::json::<ProtectionJson>();
-}
 
 #[derive(Args)]
 pub struct BackupArgs {
@@ -52,7 +39,7 @@ struct BackupJson<'a> {
     at: &'a str,
 }
 
-async fn backup(session: &Session, args: BackupArgs) -> CliResult {
+pub async fn backup(session: &Session, args: BackupArgs) -> CliResult {
     let destination = &args.file;
     if destination == Path::new("-") {
         return Err(CliError::usage("cli-backup-needs-file"));

@@ -7,9 +7,9 @@ mod senders;
 use std::path::{Path, PathBuf};
 
 use allod_api::{
-    AcceptDocuments, AcceptedDocumentsJson, BillState, ConfirmDocument, CorrectDocument,
-    DOCUMENT_CATEGORIES, DOCUMENT_FIELDS, DocumentJson, JoinDocument, ListDocuments, OwedJson,
-    PayDocument, Request, SavedFileJson, SenderJson, ShowDocument, ShowSender, Standing, Text,
+    AcceptDocuments, BillState, ConfirmDocument, CorrectDocument, DOCUMENT_CATEGORIES,
+    DOCUMENT_FIELDS, DocumentJson, JoinDocument, ListDocuments, PayDocument, Request,
+    SavedFileJson, ShowDocument, ShowSender, Standing, Text,
 };
 use allod_messages::{
     bills::{Worded, as_taken, id_of},
@@ -24,7 +24,6 @@ use crate::{
     terminal::{
         CliError, CliResult, Consent, PagingArgs, Row, Session,
         formatting::{fit_cell, format_money, mark_guess},
-        help_notes::HelpNotes,
         row::{print_table, table_from_rows, tabulate},
         screen::{
             eprint_line, lang, locale, print, print_json_or_message, print_message,
@@ -34,25 +33,11 @@ use crate::{
     },
 };
 
-commands! {
-    #[command(visible_alias = "documents")]
-    Bills(DocumentsArgs) => documents,
-        HelpNotes::items::<DocumentJson>()
-            .with_option::<SavedFileJson>("save")
-            .with_option::<OwedJson>("owed, earlier, statement")
-            .with_option::<AcceptedDocumentsJson>("accept")
-            .with_option::<SenderJson>("sender")
-            .example("allod bills --due");
-}
-
 /// How many characters of a fingerprint a table shows as the id.
 const SHORT_ID_CHARS: usize = 8;
 
 #[derive(Args)]
-#[command(args_conflicts_with_subcommands = true)]
-pub struct DocumentsArgs {
-    #[command(subcommand)]
-    action: Option<Action>,
+pub struct ListArgs {
     #[arg(long, value_name = "WHO")]
     company: Option<String>,
     #[arg(long)]
@@ -64,7 +49,8 @@ pub struct DocumentsArgs {
 }
 
 #[derive(Subcommand)]
-enum Action {
+pub enum Action {
+    List(ListArgs),
     Add(paper_bill::AddArgs),
     Show {
         document: String,
@@ -93,7 +79,7 @@ enum Action {
         #[command(flatten)]
         consent: Consent,
     },
-    Senders(senders::SendersArgs),
+    Questions(senders::SendersArgs),
     Sender(senders::SenderArgs),
     Join {
         document: String,
@@ -121,7 +107,7 @@ enum Action {
 }
 
 #[derive(Args)]
-struct CorrectedValues {
+pub struct CorrectedValues {
     #[arg(long, allow_hyphen_values = true)]
     amount: Option<String>,
     #[arg(long, value_name = "AMOUNT", allow_hyphen_values = true)]
@@ -147,11 +133,9 @@ struct CorrectedValues {
     direct_debit: Option<String>,
 }
 
-async fn documents(session: &Session, args: DocumentsArgs) -> CliResult {
-    let Some(action) = args.action else {
-        return list(session, &args).await;
-    };
+pub async fn documents(session: &Session, action: Action) -> CliResult {
     match action {
+        Action::List(args) => list(session, &args).await,
         Action::Add(args) => paper_bill::add(session, args).await,
         Action::Show { document } => show(session, &document).await,
         Action::Save { document, to } => save(session, &document, &to).await,
@@ -183,7 +167,7 @@ async fn documents(session: &Session, args: DocumentsArgs) -> CliResult {
             let request = JoinDocument::new(id_of(&document)).to(other);
             change(session, request, success).await
         }
-        Action::Senders(args) => senders::list(session, &args).await,
+        Action::Questions(args) => senders::list(session, &args).await,
         Action::Sender(args) => senders::show_or_answer(session, args).await,
         Action::Owed { company } => owed::show(session, company).await,
         Action::Earlier { answer, except } => owed::answer_earlier(session, &answer, &except).await,
@@ -194,7 +178,7 @@ async fn documents(session: &Session, args: DocumentsArgs) -> CliResult {
     }
 }
 
-async fn list(session: &Session, args: &DocumentsArgs) -> CliResult {
+async fn list(session: &Session, args: &ListArgs) -> CliResult {
     let request = ListDocuments::new()
         .company(args.company.as_ref())
         .q(args.search.as_ref())
@@ -312,7 +296,7 @@ fn short_id(document: &str) -> &str {
     }
 }
 
-fn summary_row(bill: &DocumentJson) -> Row {
+pub fn summary_row(bill: &DocumentJson) -> Row {
     let worded = Worded::new(bill, locale());
     let is_confirmed = bill.standing == Standing::Confirmed;
     let name = if bill.is_bill_or_credit() || !is_confirmed {

@@ -13,20 +13,11 @@ use itertools::Itertools;
 
 use crate::terminal::{
     CliResult, Consent, Session,
-    arguments::{ListingArgs, SinceArg},
+    arguments::{PagingArgs, SinceArg},
     formatting::describe_selectors,
-    help_notes::HelpNotes,
     response,
     screen::{print, print_json_or_else, print_message, print_next_page_hint, translate},
 };
-
-commands! {
-    Breach(BreachArgs) => breach,
-        HelpNotes::json::<ReportedBreachJson>().example(
-            "allod breach contact/me/email --since 7d --text 'Our mailing list was copied.'"
-        );
-    Breaches(ListingArgs<Action>) => breaches, HelpNotes::items::<BreachJson>();
-}
 
 #[derive(Args)]
 pub struct BreachArgs {
@@ -42,7 +33,7 @@ pub struct BreachArgs {
     consent: Consent,
 }
 
-async fn breach(session: &Session, args: BreachArgs) -> CliResult {
+pub async fn breach(session: &Session, args: BreachArgs) -> CliResult {
     let since = args.since.parse()?;
     let new_request = || ReportBreach::new(&args.selectors, &args.text).since(since);
     let consent = args
@@ -104,17 +95,21 @@ fn print_affected_customers(report: ReportedBreachJson) -> CliResult {
 
 #[derive(Subcommand)]
 pub enum Action {
+    List(PagingArgs),
     Done { id: String },
 }
 
-async fn breaches(session: &Session, args: ListingArgs<Action>) -> CliResult {
-    if let Some(Action::Done { id }) = args.action {
-        return session
-            .call_and_report(CloseBreach { id }, "watching-done")
-            .await;
-    }
+pub async fn breaches(session: &Session, action: Action) -> CliResult {
+    let page = match action {
+        Action::List(page) => page,
+        Action::Done { id } => {
+            return session
+                .call_and_report(CloseBreach { id }, "watching-done")
+                .await;
+        }
+    };
 
-    let mut pages = session.unpaged_listing(ListBreaches::new(), &args.page);
+    let mut pages = session.unpaged_listing(ListBreaches::new(), &page);
     for breach in pages.fetch_nonempty_or_end("watching-none").await? {
         print_breach(&breach)?;
     }
@@ -122,7 +117,7 @@ async fn breaches(session: &Session, args: ListingArgs<Action>) -> CliResult {
     Ok(())
 }
 
-fn print_breach(breach: &BreachJson) -> CliResult {
+pub fn print_breach(breach: &BreachJson) -> CliResult {
     let facts = facts!(
         peer = &breach.peer,
         name = for_shell(&breach.peer),

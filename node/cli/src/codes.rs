@@ -17,32 +17,24 @@ use crate::{
     terminal::{
         CliError, CliResult, Consent, PagingArgs, Row, Session,
         formatting::{fit_cell, format_utc_day, safe_text, short_id},
-        help_notes::HelpNotes,
         response,
         screen::{end_if_json, is_json, print_message, purpose_name, translate, translate_word},
     },
 };
 
-commands! {
-    Code(CodeArgs) => code,
-        HelpNotes::items::<CodeJson>()
-            .example("allod code add --ask contact/me/email --purpose delivery --png code.png");
-}
-
 #[derive(Args)]
 pub struct CodeArgs {
     #[command(subcommand)]
-    action: Option<Action>,
+    action: Action,
     #[arg(long, value_name = "FILE", global = true)]
     png: Option<PathBuf>,
     #[arg(long, value_name = "FILE", global = true)]
     svg: Option<PathBuf>,
-    #[command(flatten)]
-    page: PagingArgs,
 }
 
 #[derive(Subcommand)]
 enum Action {
+    List(PagingArgs),
     Add {
         #[command(flatten)]
         request: Box<PlannedAskArgs>,
@@ -50,7 +42,7 @@ enum Action {
         front: Vec<String>,
     },
     Show {
-        code: String,
+        code: Option<String>,
     },
     Remove {
         code: String,
@@ -61,26 +53,25 @@ enum Action {
     },
 }
 
-async fn code(session: &Session, args: CodeArgs) -> CliResult {
+pub async fn code(session: &Session, args: CodeArgs) -> CliResult {
     run_action(session, args).await?;
     review::print_pending_codes(&review::fetch_pending(session).await)
 }
 
 async fn run_action(session: &Session, args: CodeArgs) -> CliResult {
     let answer = match &args.action {
-        Some(Action::Add { request, front }) => {
+        Action::Add { request, front } => {
             let request = AddCode::new().ask(request.to_planned_ask()?).front(front);
             session.call_raw(request).await?
         }
-        Some(Action::Show { code }) => find_code(session, Some(code)).await?,
-        Some(Action::Remove { code }) => {
+        Action::Show { code } => find_code(session, code.as_deref()).await?,
+        Action::Remove { code } => {
             return session
                 .call_and_report(RemoveCode::new(code), "code-removed")
                 .await;
         }
-        Some(Action::Replace { consent }) => return replace(session, consent).await,
-        None if args.png.is_some() || args.svg.is_some() => find_code(session, None).await?,
-        None => return list(session, &args.page).await,
+        Action::Replace { consent } => return replace(session, consent).await,
+        Action::List(page) => return list(session, page).await,
     };
     show_code(session, &answer, &args).await
 }
@@ -90,7 +81,7 @@ async fn show_code(session: &Session, answer: &Value, args: &CodeArgs) -> CliRes
     let code: CodeJson = response::parse(answer)?;
     let text = safe_text(code.qr_text());
     let pictures = QrOutput::create(&text, args.png.as_deref(), args.svg.as_deref());
-    if pictures.is_err() && matches!(args.action, Some(Action::Add { .. })) {
+    if pictures.is_err() && matches!(args.action, Action::Add { .. }) {
         // Nobody has seen the new code, so it must not stay valid.
         session.call(RemoveCode::new(&code.id)).await?;
     }

@@ -3,24 +3,17 @@
 
 use std::path::PathBuf;
 
-use allod_api::{AddFolder, CollectedJson, ListFolders, RemoveFolder, RetryFile};
+use allod_api::{AddFolder, ListFolders, RemoveFolder, RetryFile};
 use clap::Subcommand;
 
 use crate::{
     files::absolute_path,
     terminal::{
         CliResult, PagingArgs, Session,
-        arguments::ActionArgs,
-        help_notes::HelpNotes,
         row::print_table,
         screen::{print_message, print_next_page_hint},
     },
 };
-
-commands! {
-    Collect(ActionArgs<Action>) => collect,
-        HelpNotes::items::<CollectedJson>().example("allod collect add ~/Downloads");
-}
 
 #[derive(Subcommand)]
 pub enum Action {
@@ -30,10 +23,7 @@ pub enum Action {
     Retry { file: PathBuf },
 }
 
-async fn collect(session: &Session, args: ActionArgs<Action>) -> CliResult {
-    let action = args
-        .action
-        .unwrap_or_else(|| Action::List(PagingArgs::default()));
+pub async fn collect(session: &Session, action: Action) -> CliResult {
     match action {
         Action::List(page) => list(session, &page).await,
         Action::Add { folder } => {

@@ -32,7 +32,6 @@ use crate::{
         CliError, CliResult, Consent, ExplainError, PagingArgs, Row, Session,
         error::AtPath,
         formatting::{describe_selector, format_utc_day, mark_guess, short_id},
-        help_notes::HelpNotes,
         response,
         row::print_table,
         screen::{
@@ -42,19 +41,8 @@ use crate::{
     },
 };
 
-commands! {
-    Companies(CompaniesArgs) => companies,
-        HelpNotes::items::<CompanyJson>()
-            .with_option::<DirectoryJson>("find, update")
-            .with_option::<CorrectionJson>("corrections, undo")
-            .with_option::<UnsubscribeJson>("unsubscribe")
-            .example("allod companies note 'Corner Shop' address");
-}
-
 #[derive(Args)]
-pub struct CompaniesArgs {
-    #[command(subcommand)]
-    action: Option<Action>,
+pub struct ListArgs {
     #[arg(long, value_name = "WHAT")]
     has: Option<String>,
     #[command(flatten)]
@@ -62,7 +50,8 @@ pub struct CompaniesArgs {
 }
 
 #[derive(Subcommand)]
-enum Action {
+pub enum Action {
+    List(ListArgs),
     Show {
         who: String,
     },
@@ -114,7 +103,7 @@ enum Action {
     Reset {
         who: String,
     },
-    Corrections,
+    Corrections(PagingArgs),
     Undo {
         id: String,
     },
@@ -136,20 +125,21 @@ enum Action {
     },
 }
 
-async fn companies(session: &Session, args: CompaniesArgs) -> CliResult {
-    let Some(action) = args.action else {
-        let empty_id = if args.has.is_some() {
-            "companies-nobody-has"
-        } else {
-            "companies-none"
-        };
-        let pages = session.unpaged_listing(ListCompanies::new().has(args.has), &args.page);
-        let reported = fetch_reported_peers(session).await;
-        let to_row = |company: &CompanyJson| mark_scam(summary_row(company), company, &reported);
-        return pages.print(empty_id, to_row).await;
+async fn list(session: &Session, args: ListArgs) -> CliResult {
+    let empty_id = if args.has.is_some() {
+        "companies-nobody-has"
+    } else {
+        "companies-none"
     };
+    let pages = session.unpaged_listing(ListCompanies::new().has(args.has), &args.page);
+    let reported = fetch_reported_peers(session).await;
+    let to_row = |company: &CompanyJson| mark_scam(summary_row(company), company, &reported);
+    pages.print(empty_id, to_row).await
+}
 
+pub async fn companies(session: &Session, action: Action) -> CliResult {
     match action {
+        Action::List(args) => list(session, args).await,
         Action::Show { who } => {
             let company = session.call_or_print_json(ShowCompany::new(who)).await?;
             let reported = fetch_reported_peers(session).await;
@@ -208,8 +198,8 @@ async fn companies(session: &Session, args: CompaniesArgs) -> CliResult {
             let request = ResetCompany { who };
             session.call_and_report(request, "companies-apart").await
         }
-        Action::Corrections => {
-            let pages = session.unpaged_listing(ListCorrections::new(), &args.page);
+        Action::Corrections(page) => {
+            let pages = session.unpaged_listing(ListCorrections::new(), &page);
             pages.print("corrections-none", correction_row).await
         }
         Action::Undo { id } => {

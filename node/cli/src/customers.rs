@@ -9,7 +9,7 @@ use std::{
 use allod_api::{
     CustomerFileJson, CustomerNameJson, DownloadCustomers, DownloadJson, DownloadRequest,
     ForgetDownload, LentValueJson, ListCustomers, ListDownloads, ListedCustomerJson,
-    ListedLoanJson, OptionalWord, WrittenFileJson, value_text,
+    ListedLoanJson, OptionalWord, value_text,
 };
 use allod_formats::address::{Address, Line};
 use allod_messages::{
@@ -24,22 +24,13 @@ use crate::{
     files::absolute_path,
     terminal::{
         CliResult, PagingArgs, Row, Session,
-        arguments::ListingArgs,
         error::AtPath,
         formatting::{format_utc_day, parse_purpose, short_id},
-        help_notes::HelpNotes,
         new_file::{IfExists, NewFile},
         response,
         screen::{lang, locale, print_json_or_message, purpose_name, translate},
     },
 };
-
-commands! {
-    Customers(CustomersArgs) => customers,
-        HelpNotes::items::<ListedCustomerJson>().with_option::<WrittenFileJson>("--csv");
-    Downloads(ListingArgs<Action>) => downloads,
-        HelpNotes::items::<DownloadJson>().example("allod downloads gone d-27znhewh");
-}
 
 #[derive(Args)]
 pub struct CustomersArgs {
@@ -53,7 +44,7 @@ pub struct CustomersArgs {
     page: PagingArgs,
 }
 
-async fn customers(session: &Session, args: CustomersArgs) -> CliResult {
+pub async fn customers(session: &Session, args: CustomersArgs) -> CliResult {
     let search = args.search;
     let purpose = args.purpose.as_deref().map(parse_purpose).transpose()?;
     let purpose = purpose.map(|purpose| purpose.to_string());
@@ -229,23 +220,27 @@ fn customer_row(customer: &ListedCustomerJson) -> Row {
 
 #[derive(Subcommand)]
 pub enum Action {
+    List(PagingArgs),
     Gone { download: String },
 }
 
-async fn downloads(session: &Session, args: ListingArgs<Action>) -> CliResult {
-    if let Some(Action::Gone { download }) = args.action {
-        let answer = session.call_raw(ForgetDownload::new(download)).await?;
-        let is_complete = session.client.missing().take().is_empty();
-        let done = if is_complete {
-            "downloads-forgotten"
-        } else {
-            "downloads-forgotten-partly"
-        };
-        return print_json_or_message(&answer, done);
-    }
+pub async fn downloads(session: &Session, action: Action) -> CliResult {
+    let page = match action {
+        Action::List(page) => page,
+        Action::Gone { download } => {
+            let answer = session.call_raw(ForgetDownload::new(download)).await?;
+            let is_complete = session.client.missing().take().is_empty();
+            let done = if is_complete {
+                "downloads-forgotten"
+            } else {
+                "downloads-forgotten-partly"
+            };
+            return print_json_or_message(&answer, done);
+        }
+    };
 
     session
-        .unpaged_listing(ListDownloads::new(), &args.page)
+        .unpaged_listing(ListDownloads::new(), &page)
         .print("downloads-none", download_row)
         .await
 }

@@ -13,21 +13,15 @@ use crate::{
     files::absolute_path,
     terminal::{
         CliResult, Consent, Session,
-        arguments::ActionArgs,
-        help_notes::HelpNotes,
         row::print_table,
         screen::{eprint_message, print_message},
     },
 };
 
-commands! {
-    Backups(ActionArgs<Action>) => backups,
-        HelpNotes::json::<BackupsJson>().example("allod backups set /media/usb/allod");
-}
-
 #[derive(Subcommand)]
 pub enum Action {
-    Set {
+    List,
+    Schedule {
         #[arg(required_unless_present = "relay")]
         folder: Option<PathBuf>,
         #[arg(long, value_name = "URL", conflicts_with_all = ["folder", "keep"])]
@@ -44,23 +38,23 @@ pub enum Action {
     },
 }
 
-async fn backups(session: &Session, args: ActionArgs<Action>) -> CliResult {
-    let call = match args.action {
-        None => ShowBackups::new().to_call(),
-        Some(Action::Stop { relay: false }) => {
+pub async fn backups(session: &Session, action: Action) -> CliResult {
+    let call = match action {
+        Action::List => ShowBackups::new().to_call(),
+        Action::Stop { relay: false } => {
             return session
                 .call_and_report(StopBackups::new(), "backups-stopped")
                 .await;
         }
-        Some(Action::Stop { relay: true }) => {
+        Action::Stop { relay: true } => {
             return print_relay_backup(&session.call_or_print_json(StopRelayBackup::new()).await?);
         }
-        Some(Action::Set {
+        Action::Schedule {
             relay: Some(relay),
             consent,
             ..
-        }) => return enable_relay_backup(session, &relay, consent).await,
-        Some(Action::Set { folder, keep, .. }) => ScheduleBackups {
+        } => return enable_relay_backup(session, &relay, consent).await,
+        Action::Schedule { folder, keep, .. } => ScheduleBackups {
             folder: absolute_path(&folder.unwrap_or_default())?,
             keep,
         }

@@ -14,21 +14,16 @@ use crate::{
     pairing::link_device,
     terminal::{
         CliError, CliResult, Consent, Session,
-        arguments::ListingArgs,
+        arguments::PagingArgs,
         formatting::describe_selectors,
-        help_notes::HelpNotes,
         prompt,
         screen::{print, print_message, print_next_page_hint, translate},
     },
 };
 
-commands! {
-    Devices(ListingArgs<Action>) => devices,
-        HelpNotes::items::<DeviceJson>().example("allod devices add");
-}
-
 #[derive(Subcommand)]
 pub enum Action {
+    List(PagingArgs),
     Add {
         code: Vec<String>,
         #[command(flatten)]
@@ -47,23 +42,23 @@ pub enum Action {
     },
 }
 
-async fn devices(session: &Session, args: ListingArgs<Action>) -> CliResult {
-    match args.action {
-        Some(Action::Add { code, consent }) => link_device(session, code, consent).await,
-        Some(Action::Block { name }) => {
+pub async fn devices(session: &Session, action: Action) -> CliResult {
+    match action {
+        Action::Add { code, consent } => link_device(session, code, consent).await,
+        Action::Block { name } => {
             let blocked = session.call_or_print_json(BlockDevice { name }).await?;
             print_message(msg!("devices-blocked", peer = &blocked.device))?;
             print_message("devices-blocked-loans")
         }
-        Some(Action::Lost { sheet, relay }) => end_lost_loans(session, sheet, relay).await,
-        Some(Action::Revoke { id }) => {
+        Action::Lost { sheet, relay } => end_lost_loans(session, sheet, relay).await,
+        Action::Revoke { id } => {
             let requested = session
                 .call_or_print_json(RevokeOnDevice { grant: id })
                 .await?;
             print_message(msg!(requested.message_id(), peer = &requested.device))
         }
-        None => {
-            let mut pages = session.unpaged_listing(ListDevices::new(), &args.page);
+        Action::List(page) => {
+            let mut pages = session.unpaged_listing(ListDevices::new(), &page);
             for device in pages.fetch_nonempty_or_end("devices-none").await? {
                 print_device(&device)?;
             }

@@ -3,22 +3,16 @@
 use allod_api::{
     CheckDomain, DomainState, OwnDomainJson, ProveDomain, RemoveDomain, ShowDomain, placeholder_id,
 };
-use clap::Subcommand;
+use clap::{Args, Subcommand};
 
 use crate::{
     peers::descriptions,
     terminal::{
         CliResult, Consent, Session,
         arguments::ActionArgs,
-        help_notes::HelpNotes,
         screen::{eprint_message, print, print_message},
     },
 };
-
-commands! {
-    Domain(ActionArgs<Action>) => domain,
-        HelpNotes::json::<OwnDomainJson>().example("allod domain prove shop.example");
-}
 
 #[derive(Subcommand)]
 pub enum Action {
@@ -27,16 +21,13 @@ pub enum Action {
         #[arg(long)]
         new_key: bool,
     },
-    Check {
-        who: String,
-    },
     Remove {
         #[command(flatten)]
         consent: Consent,
     },
 }
 
-async fn domain(session: &Session, args: ActionArgs<Action>) -> CliResult {
+pub async fn domain(session: &Session, args: ActionArgs<Action>) -> CliResult {
     match args.action {
         None => print_own_domain(&session.call_or_print_json(ShowDomain::new()).await?),
         Some(Action::Prove { name, new_key }) => {
@@ -48,7 +39,6 @@ async fn domain(session: &Session, args: ActionArgs<Action>) -> CliResult {
             }
             print_own_domain(&own)
         }
-        Some(Action::Check { who }) => check_peer_domain(session, &who).await,
         Some(Action::Remove { consent }) => {
             consent.confirm("domain-remove-ask").await?;
             session
@@ -58,7 +48,13 @@ async fn domain(session: &Session, args: ActionArgs<Action>) -> CliResult {
     }
 }
 
-async fn check_peer_domain(session: &Session, name: &str) -> CliResult {
+#[derive(Args)]
+pub struct VerifyArgs {
+    who: String,
+}
+
+pub async fn verify(session: &Session, args: VerifyArgs) -> CliResult {
+    let name = args.who.as_str();
     let peer = session.call_or_print_json(CheckDomain::new(name)).await?;
     print(&descriptions::describe_identity(&peer))?;
 

@@ -12,7 +12,6 @@ use crate::{
     terminal::{
         CliError, CliResult, ExplainError, Session,
         formatting::safe_text,
-        help_notes::HelpNotes,
         screen::{
             eprint_unless_json, format_local_time, has_message, is_json, print, print_json,
             require_stdout_open, translate,
@@ -20,21 +19,13 @@ use crate::{
     },
 };
 
-commands! {
-    Watch(WatchArgs) => watch,
-        HelpNotes::keys(concat!(
-            r#"{"event":"field_changed"|"granted"|"revoked"|"asked"|"peer_online"|…,…}, "#,
-            r#"one a line"#
-        ));
-}
-
 #[derive(Args)]
 pub struct WatchArgs {
     #[arg(long, value_name = "EVENT")]
     until: Option<String>,
 }
 
-async fn watch(session: &Session, args: WatchArgs) -> CliResult {
+pub async fn watch(session: &Session, args: WatchArgs) -> CliResult {
     let known_events = allod_messages::event_names();
     if let Some(name) = args
         .until

@@ -2,8 +2,8 @@
 //! company's own systems that use them.
 
 use allod_api::{
-    AddKey, AddSystem, AddedKeyJson, AddedSystemJson, ChangeWebhook, ChangedWebhookJson, KeyJson,
-    ListKeys, ListSystems, RemoveKey, RemoveSystem, ShowStatus, SystemJson,
+    AddKey, AddSystem, ChangeWebhook, KeyJson, ListKeys, ListSystems, RemoveKey, RemoveSystem,
+    ShowStatus, SystemJson,
 };
 use allod_protocol::{model::refusal::Refusal, sharing::systems::MIRROR};
 use clap::Subcommand;
@@ -12,29 +12,17 @@ use crate::{
     review,
     terminal::{
         CliResult, Consent, Row, Session,
-        arguments::{ListingArgs, UntilArg},
+        arguments::{PagingArgs, UntilArg},
         formatting::{print_with_hint, short_id},
-        help_notes::HelpNotes,
         screen::{print, print_message, translate},
     },
 };
 
-commands! {
-    Keys(ListingArgs<KeyAction>) => keys,
-        HelpNotes::items::<KeyJson>()
-            .with_option::<AddedKeyJson>("add")
-            .example("allod keys add site --scope connect");
-    Systems(ListingArgs<SystemAction>) => systems,
-        HelpNotes::items::<SystemJson>()
-            .with_option::<AddedSystemJson>("add")
-            .with_option::<ChangedWebhookJson>("webhook")
-            .example("allod systems add crm");
-}
-
 #[derive(Subcommand)]
 pub enum KeyAction {
+    List(PagingArgs),
     // Clap would show the name last, where it is read as another scope.
-    #[command(override_usage = "allod keys add [OPTIONS] <NAME> --scope <SCOPE>...")]
+    #[command(override_usage = "allod admin key add [OPTIONS] <NAME> --scope <SCOPE>...")]
     Add {
         name: String,
         #[arg(long, required = true, num_args = 1.., value_delimiter = ',')]
@@ -53,27 +41,27 @@ pub enum KeyAction {
     },
 }
 
-async fn keys(session: &Session, args: ListingArgs<KeyAction>) -> CliResult {
-    match args.action {
-        None => {
+pub async fn keys(session: &Session, action: KeyAction) -> CliResult {
+    match action {
+        KeyAction::List(page) => {
             session
-                .unpaged_listing(ListKeys::new(), &args.page)
+                .unpaged_listing(ListKeys::new(), &page)
                 .print("keys-none", key_row)
                 .await?;
             review::print_pending_keys(&review::fetch_pending(session).await)
         }
-        Some(KeyAction::Add {
+        KeyAction::Add {
             name,
             scope,
             system,
             until,
-        }) => {
+        } => {
             let request = AddKey::new(name, scope)
                 .system(system)
                 .until(until.parse_future()?);
             add_key(session, request).await
         }
-        Some(KeyAction::Remove { key, .. }) => {
+        KeyAction::Remove { key, .. } => {
             let KeyJson { key, name, .. } = session.call_or_print_json(RemoveKey::new(key)).await?;
             print_message(msg!("keys-removed", key, name))
         }
@@ -105,6 +93,7 @@ fn key_row(key: &KeyJson) -> Row {
 
 #[derive(Subcommand)]
 pub enum SystemAction {
+    List(PagingArgs),
     Add {
         name: String,
         #[arg(long)]
@@ -126,19 +115,19 @@ pub enum SystemAction {
     },
 }
 
-async fn systems(session: &Session, args: ListingArgs<SystemAction>) -> CliResult {
-    match args.action {
-        None => {
+pub async fn systems(session: &Session, action: SystemAction) -> CliResult {
+    match action {
+        SystemAction::List(page) => {
             session
-                .unpaged_listing(ListSystems::new(), &args.page)
+                .unpaged_listing(ListSystems::new(), &page)
                 .print("systems-none", system_row)
                 .await
         }
-        Some(SystemAction::Add {
+        SystemAction::Add {
             name,
             rights,
             webhook,
-        }) => {
+        } => {
             add_system(
                 session,
                 AddSystem {
@@ -149,11 +138,11 @@ async fn systems(session: &Session, args: ListingArgs<SystemAction>) -> CliResul
             )
             .await
         }
-        Some(SystemAction::Webhook {
+        SystemAction::Webhook {
             name,
             url,
             new_secret,
-        }) => {
+        } => {
             change_webhook(
                 session,
                 ChangeWebhook {
@@ -164,7 +153,7 @@ async fn systems(session: &Session, args: ListingArgs<SystemAction>) -> CliResul
             )
             .await
         }
-        Some(SystemAction::Remove { name, consent }) => remove_system(session, name, consent).await,
+        SystemAction::Remove { name, consent } => remove_system(session, name, consent).await,
     }
 }
 

@@ -1,4 +1,4 @@
-//! The commands `gifts`, `gifts accept` and `gifts refuse`.
+//! The commands `gifts`, `data gift accept` and `data gift refuse`.
 
 use allod_api::{AcceptGift, GiftJson, ListGifts, RefuseGift, ShowGift, ShowPeer};
 use allod_messages::{Message, for_shell};
@@ -9,20 +9,14 @@ use crate::{
     peers::descriptions,
     terminal::{
         CliResult, Consent, PagingArgs, Row, Session,
-        arguments::ListingArgs,
-        help_notes::HelpNotes,
         row::print_table,
         screen::{eprint_line, print_message, print_next_page_hint, translate},
     },
 };
 
-commands! {
-    Gifts(ListingArgs<Action>) => gifts,
-        HelpNotes::items::<GiftJson>().example("allod gifts accept 'Corner Shop' invoice");
-}
-
 #[derive(Subcommand)]
 pub enum Action {
+    List(PagingArgs),
     Accept {
         peer: String,
         kind: String,
@@ -35,15 +29,15 @@ pub enum Action {
     },
 }
 
-async fn gifts(session: &Session, args: ListingArgs<Action>) -> CliResult {
-    match args.action {
-        None => list(session, &args.page).await,
-        Some(Action::Accept {
+pub async fn gifts(session: &Session, action: Action) -> CliResult {
+    match action {
+        Action::List(page) => list(session, &page).await,
+        Action::Accept {
             peer,
             kind,
             consent,
-        }) => accept(session, &peer, &kind, consent).await,
-        Some(Action::Refuse { peer, kind }) => refuse(session, &peer, &kind).await,
+        } => accept(session, &peer, &kind, consent).await,
+        Action::Refuse { peer, kind } => refuse(session, &peer, &kind).await,
     }
 }
 

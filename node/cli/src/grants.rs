@@ -1,7 +1,7 @@
 //! The commands that create, list and revoke grants, and that show who holds or has used what.
 
-mod access;
-mod give_back;
+pub mod access;
+pub mod give_back;
 pub mod older;
 mod other_devices;
 pub(crate) mod revoke;
@@ -9,9 +9,9 @@ pub(crate) mod revoke;
 use std::collections::BTreeMap;
 
 use allod_api::{
-    CopyAccess, DeliveryJson, FieldJson, GaveBackJson, GrantDetailJson, GrantDirection, GrantJson,
-    GrantedJson, Lend, ListGrants, ListOlderLoans, ListRecords, ListUses, OptionalWord,
-    PreviewGrant, RevokedJson, ShowGrant, ShowPeer, UsedJson, Word, placeholder_id,
+    CopyAccess, DeliveryJson, FieldJson, GrantDetailJson, GrantDirection, GrantJson, GrantedJson,
+    Lend, ListGrants, ListOlderLoans, ListRecords, ListUses, OptionalWord, PreviewGrant,
+    RevokedJson, ShowGrant, ShowPeer, UsedJson, Word, placeholder_id,
 };
 use allod_formats::time_text;
 use allod_messages::delivery::Progress;
@@ -30,7 +30,7 @@ use allod_protocol::{
     },
     step::command::{Delivery, GrantState, Mode, PurgeState, UnconfirmedPurge},
 };
-use clap::{Args, Subcommand};
+use clap::Args;
 
 use crate::{
     log,
@@ -42,7 +42,6 @@ use crate::{
             self, check_answer_mode, describe_subject, format_end_time, format_value_to_share,
             parse_duration_option, parse_purpose, print_delivery_statuses, safe_text, short_id,
         },
-        help_notes::HelpNotes,
         row::{print_table, tabulate},
         screen::{
             eprint_line, format_local_time, is_json, print, print_message, print_next_page_hint,
@@ -50,27 +49,6 @@ use crate::{
         },
     },
 };
-
-commands! {
-    #[command(visible_alias = "grant")]
-    Lend(GrantArgs) => grant,
-        HelpNotes::json::<GrantedJson>()
-            .example("allod lend 'Corner Shop' contact/me/phone --purpose delivery")
-            .with_ask_reminder();
-    #[command(visible_alias = "grants")]
-    Loans(GrantsArgs) => grants,
-        HelpNotes::items::<GrantJson>().example("allod loans").with_ask_reminder();
-    Used(UsedArgs) => used, HelpNotes::items::<UsedJson>().with_ask_reminder();
-    #[command(visible_alias = "revoke")]
-    TakeBack(revoke::RevokeArgs) => revoke::revoke,
-        HelpNotes::json::<RevokedJson>()
-            .example("allod take-back 'Corner Shop' contact/me/phone")
-            .with_ask_reminder();
-    GiveBack(give_back::GiveBackArgs) => give_back::give_back,
-        HelpNotes::json::<GaveBackJson>().example("allod give-back g-27znhewh");
-    Access(access::AccessArgs) => access::access,
-        HelpNotes::items::<GrantJson>().example("allod access contact/me/phone").with_ask_reminder();
-}
 
 /// How many values a preview shows. The rest are only counted.
 const VALUES_SHOWN: usize = 50;
@@ -103,7 +81,7 @@ impl GrantArgs {
 }
 
 /// Lends selectors to a peer, after a preview of the values and a confirmation.
-async fn grant(session: &Session, mut args: GrantArgs) -> CliResult {
+pub async fn grant(session: &Session, mut args: GrantArgs) -> CliResult {
     let is_gift = args.is_gift();
     if args.selectors.iter().any(|text| text == postal::WHOLE) {
         args.selectors = resolve_whole_address(session, &args).await?;
@@ -474,10 +452,7 @@ fn describe_purge(grant: &GrantJson) -> String {
 }
 
 #[derive(Args)]
-#[command(args_conflicts_with_subcommands = true)]
 pub struct GrantsArgs {
-    #[command(subcommand)]
-    action: Option<GrantsAction>,
     peer: Option<String>,
     #[arg(long, conflicts_with = "held")]
     given: bool,
@@ -487,16 +462,16 @@ pub struct GrantsArgs {
     page: PagingArgs,
 }
 
-#[derive(Subcommand)]
-pub enum GrantsAction {
-    Show { grant: String },
+#[derive(Args)]
+pub struct ShowArgs {
+    grant: String,
 }
 
-async fn grants(session: &Session, args: GrantsArgs) -> CliResult {
-    if let Some(GrantsAction::Show { grant }) = args.action {
-        return show_grant(session, &grant).await;
-    }
+pub async fn show(session: &Session, args: ShowArgs) -> CliResult {
+    show_grant(session, &args.grant).await
+}
 
+pub async fn grants(session: &Session, args: GrantsArgs) -> CliResult {
     let direction = if args.given {
         Some(GrantDirection::Given)
     } else if args.held {
@@ -662,7 +637,7 @@ pub struct UsedArgs {
     page: PagingArgs,
 }
 
-async fn used(session: &Session, args: UsedArgs) -> CliResult {
+pub async fn used(session: &Session, args: UsedArgs) -> CliResult {
     let since = args.since.parse()?;
     let mut pages = session.paged_listing(ListUses::new().peer(args.peer).since(since), &args.page);
     let reports = pages.fetch_nonempty_or_end("no-use").await?;
@@ -719,7 +694,7 @@ fn print_unusual_usage(reports: &[UsedJson]) -> CliResult {
 
         let question = translate(msg!("watching-question", ..facts));
         let line = format!(
-            "allod rights request {} access --text {}",
+            "allod letter write {} access --text {}",
             for_shell(peer),
             for_shell(&question)
         );

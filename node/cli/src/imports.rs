@@ -2,7 +2,7 @@
 //! [`allod_formats::import`].
 
 pub(crate) mod batch;
-mod export;
+pub mod export;
 mod instructions;
 pub(crate) mod queue;
 mod table_map;
@@ -20,7 +20,6 @@ use self::batch::{ImportArgs, ImportBatch};
 use crate::terminal::{
     CliError, CliResult, Consent, PagingArgs, Row, Session,
     formatting::{safe_text, short_id},
-    help_notes::HelpNotes,
     prompt::{self, ask_yes_no},
     row::{print_table, tabulate},
     screen::{
@@ -28,17 +27,6 @@ use crate::terminal::{
         print_json, print_message, render_table, translate,
     },
 };
-
-commands! {
-    Imports(PagingArgs) => imports, HelpNotes::items::<ImportJson>();
-    Export(export::ExportArgs) => export::export,
-        HelpNotes::keys(
-            concat!(
-                r#"{"allod","exported","records":[{"record","fields":{…},"about"?}]}; "#,
-                r#"--to: {"records","file","originals"?}"#
-            )
-        );
-}
 
 /// How many skipped parts text output shows. JSON lists all.
 const SKIPPED_SHOWN: usize = 20;
@@ -438,7 +426,7 @@ fn print_skipped(args: &ImportArgs, answer: &ImportedJson) -> CliResult {
     Ok(())
 }
 
-async fn imports(session: &Session, page: PagingArgs) -> CliResult {
+pub async fn imports(session: &Session, page: PagingArgs) -> CliResult {
     session
         .paged_listing(ListImports::new(), &page)
         .print("no-imports", |import| {

@@ -1,13 +1,12 @@
 //! The commands `import`, `search`, `query`, `insights` and `contract`.
 
-mod contract;
+pub mod contract;
 
 use std::{collections::HashMap, num::NonZeroUsize};
 
 use allod_api::{
-    AVERAGED, ContractJson, FoundJson, IN_BED, ImportedJson, Items, LEFT_OUT, ListContracts,
-    ListDocuments, MeterJson, RunQuery, Search, ShowInsights, Standing, SumJson, SumPeriod, Text,
-    UndoneJson, value_text,
+    AVERAGED, ContractJson, FoundJson, IN_BED, Items, LEFT_OUT, ListContracts, ListDocuments,
+    MeterJson, RunQuery, Search, ShowInsights, Standing, SumJson, SumPeriod, Text, value_text,
 };
 use allod_finance::{CARD, sums::INCOME};
 use allod_messages::{
@@ -31,10 +30,9 @@ use serde_json::Value;
 use crate::{
     imports::{self, batch::ImportArgs},
     terminal::{
-        CliError, CliResult, PagingArgs, Row, Session, Table,
+        CliResult, PagingArgs, Row, Session, Table,
         arguments::{SinceArg, UntilArg, parse_period},
         formatting::{fit_cell, format_money},
-        help_notes::HelpNotes,
         response,
         row::{print_table, tabulate},
         screen::{
@@ -43,23 +41,6 @@ use crate::{
         },
     },
 };
-
-commands! {
-    Import(ImportArgs) => import,
-        HelpNotes::json::<ImportedJson>()
-            .with_option::<UndoneJson>("--undo")
-            .example("allod import contacts.vcf")
-            .with_ask_reminder();
-    Search(SearchArgs) => search, HelpNotes::items::<FoundJson>().example("allod search lyon");
-    Query(QueryArgs) => query,
-        HelpNotes::keys(r#"{"items":[{COLUMN:VALUE}],"next"?}"#)
-            .example("allod query 'SELECT name, city FROM contact'");
-    Insights(InsightsArgs) => insights,
-        HelpNotes::items::<SumJson>().with_option::<ContractJson>("renews, items:");
-    Contract(contract::ContractArgs) => contract::show_or_correct,
-        HelpNotes::json::<ContractJson>()
-            .example("allod contract Macif --renews 2031-04-01 --notice '2 months'");
-}
 
 /// The default number of search results.
 const SEARCH_LIMIT: u32 = 50;
@@ -81,7 +62,7 @@ pub struct SearchArgs {
     page: PagingArgs,
 }
 
-async fn search(session: &Session, args: SearchArgs) -> CliResult {
+pub async fn search(session: &Session, args: SearchArgs) -> CliResult {
     let empty = if args.from.is_some() {
         "search-nothing-lent"
     } else {
@@ -151,7 +132,7 @@ pub struct QueryArgs {
     page: PagingArgs,
 }
 
-async fn query(session: &Session, args: QueryArgs) -> CliResult {
+pub async fn query(session: &Session, args: QueryArgs) -> CliResult {
     let limit = args
         .page
         .limit
@@ -226,17 +207,9 @@ impl Topic {
     }
 }
 
-async fn insights(session: &Session, args: InsightsArgs) -> CliResult {
+pub async fn insights(session: &Session, args: InsightsArgs) -> CliResult {
     let what = args.what.as_deref().unwrap_or("spend");
     let is_all_time = args.since.since.is_none() && args.until.until.is_none();
-    if what == "renews" {
-        if !is_all_time || args.by.is_some() {
-            return Err(CliError::usage("insights-renews-no-period"));
-        }
-        let pages = session.unpaged_listing(ListContracts::new(), &args.page);
-        return pages.print("insights-none-renews", contract_row).await;
-    }
-
     let topic = Topic::from_name(what);
     let by = args.by.unwrap_or(match topic {
         Topic::Company => SumPeriod::Year,
@@ -387,7 +360,7 @@ fn bar(amount: Decimal, largest: Decimal) -> String {
     "▇".repeat(share(amount, largest, BAR_WIDTH))
 }
 
-fn contract_row(contract: &ContractJson) -> Row {
+pub fn contract_row(contract: &ContractJson) -> Row {
     let money = |amount: &String| format_money(amount, &contract.unit);
     row! {
         "insights-column-company" => full_name(locale(), contract),
@@ -413,7 +386,7 @@ fn contract_status(contract: &ContractJson) -> Option<String> {
 
 /// Handles `import`, which ends by listing the contracts. It is here so that `imports` does not
 /// depend on this module.
-async fn import(session: &Session, args: ImportArgs) -> CliResult {
+pub async fn import(session: &Session, args: ImportArgs) -> CliResult {
     imports::import(session, args, print_running_contracts(session)).await
 }
 

@@ -21,17 +21,12 @@ use crate::terminal::{
     CliError, CliResult, ExplainError, PagingArgs, Row, Session,
     arguments::SinceArg,
     formatting::{safe_text, short_id},
-    help_notes::HelpNotes,
     response,
     screen::{
         has_message, is_json, lang, print, print_json, print_message, require_stdout_open,
         translate, translate_word,
     },
 };
-
-commands! {
-    Log(LogArgs) => log, HelpNotes::items::<EntryJson>().with_option::<VerifiedJson>("--verify");
-}
 
 #[derive(Args)]
 pub struct LogArgs {
@@ -46,7 +41,7 @@ pub struct LogArgs {
     page: PagingArgs,
 }
 
-async fn log(session: &Session, args: LogArgs) -> CliResult {
+pub async fn log(session: &Session, args: LogArgs) -> CliResult {
     if args.verify {
         return verify(session, args.peer.as_deref()).await;
     }

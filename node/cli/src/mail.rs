@@ -9,8 +9,8 @@ use std::{
 };
 
 use allod_api::{
-    AddMailAccount, FindMailServers, Items, ListMailAccounts, MAIL_ACCOUNT_CA_MAX_BYTES,
-    MailAccountJson, MailQuestionsJson, MailServersJson, MailSyncedJson, RemoveMailAccount, Secret,
+    AddMailAccount, FindMailServers, ListMailAccounts, MAIL_ACCOUNT_CA_MAX_BYTES, MailServersJson,
+    RemoveMailAccount, Secret,
 };
 use allod_messages::{Facts, Message};
 use allod_platform::file::others_can_read;
@@ -19,22 +19,12 @@ use zeroize::Zeroizing;
 
 use crate::terminal::{
     CliError, CliResult, Consent, PagingArgs, Session,
-    arguments::ActionArgs,
     error::AtPath,
     formatting::{parse_duration_option, print_with_hint},
-    help_notes::HelpNotes,
     prompt,
     row::print_table,
     screen::{eprint_message, eprint_unless_json, print_next_page_hint, translate},
 };
-
-commands! {
-    Mail(ActionArgs<MailAction>) => mail,
-        HelpNotes::items::<MailAccountJson>()
-            .with_option::<Items<MailSyncedJson>>("sync")
-            .with_option::<MailQuestionsJson>("questions")
-            .example("allod mail add ana@post.example");
-}
 
 #[derive(Subcommand)]
 pub enum MailAction {
@@ -67,10 +57,7 @@ pub struct AddArgs {
     consent: Consent,
 }
 
-async fn mail(session: &Session, args: ActionArgs<MailAction>) -> CliResult {
-    let action = args
-        .action
-        .unwrap_or_else(|| MailAction::List(PagingArgs::default()));
+pub async fn mail(session: &Session, action: MailAction) -> CliResult {
     match action {
         MailAction::Add(args) => add(session, args).await,
         MailAction::List(page) => list(session, &page).await,

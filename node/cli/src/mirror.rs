@@ -16,17 +16,9 @@ use crate::{
         CliResult, Session,
         arguments::ActionArgs,
         formatting::print_with_hint,
-        help_notes::HelpNotes,
         screen::{eprint_unless_json, print_message},
     },
 };
-
-commands! {
-    Mirror(ActionArgs<Action>) => mirror,
-        HelpNotes::json::<MirrorJson>()
-            .with_option::<MirrorRemovedJson>("remove")
-            .example("allod mirror set --url-file db.url");
-}
 
 /// More than the longest URL that the node takes, so that it refuses a file that was cut here.
 const FILE_MAX_BYTES: u64 = 16_384;
@@ -45,7 +37,7 @@ pub enum Action {
     },
 }
 
-async fn mirror(session: &Session, args: ActionArgs<Action>) -> CliResult {
+pub async fn mirror(session: &Session, args: ActionArgs<Action>) -> CliResult {
     let request = match args.action {
         None => ShowMirror::new().to_call(),
         Some(Action::Set { url_file, yes }) => SetMirror::new(read_url(&url_file)?)

@@ -1,6 +1,6 @@
 //! Creating, running, locking and checking the node itself.
 
-mod open;
+pub mod open;
 pub(crate) mod start;
 
 use std::{
@@ -9,8 +9,8 @@ use std::{
 };
 
 use allod_api::{
-    CheckJson, DoctorJson, ListPeers, Lock, NodeReach, NodeRole, OpenedJson, Request, RunDoctor,
-    Secret, ShowStatus, StatusJson, Stop, StoppedJson, Unlock, VaultJson, VaultState,
+    CheckJson, DoctorJson, ListPeers, Lock, NodeReach, NodeRole, Request, RunDoctor, Secret,
+    ShowStatus, StatusJson, Stop, Unlock, VaultState,
 };
 use allod_client::ClientError;
 use allod_core::{computer::blocking, own_name::derive_node_name};
@@ -32,9 +32,8 @@ use crate::{
     peers::descriptions,
     terminal::{
         CliError, CliResult, ExplainError, Row, Session,
-        arguments::{self, ActionArgs, NewPassphraseArgs, NoArgs, ServiceAction},
+        arguments::{NewPassphraseArgs, NoArgs},
         formatting::{print_with_hint, safe_text},
-        help_notes::HelpNotes,
         prompt::{self, PassphraseSource, passphrase_question},
         response,
         row::print_table,
@@ -43,32 +42,10 @@ use crate::{
             print_message, print_paragraph, print_properties, require_stdout_open, translate,
             translate_term, translate_with_hint, translate_word,
         },
-        service,
     },
 };
 
-commands! {
-    Init(InitArgs) => init, HelpNotes::keys(r#"{"node","name","phrase":[24 words],"home"}"#);
-    Open(arguments::OpenArgs) => open::open, HelpNotes::json::<OpenedJson>();
-    Start(start::StartArgs) => start::start,
-        HelpNotes::keys(r#"{"ready":true,"listen":[…],"socket","started","vault"}"#);
-    Run(RunArgs) => run_by_program,
-        HelpNotes::keys(r#"{"ready":true,"listen":[…],"announce"?:[…],"socket","gateway"?,"role"}"#);
-    Status(NoArgs) => status, HelpNotes::json::<StatusJson>().with_ask_reminder();
-    Stop(NoArgs) => stop, HelpNotes::json::<StoppedJson>();
-    Lock(NoArgs) => lock, HelpNotes::json::<VaultJson>();
-    Unlock(UnlockArgs) => unlock, HelpNotes::json::<VaultJson>().with_ask_reminder();
-    Service(ActionArgs<ServiceAction>) => service::service,
-        HelpNotes::keys(r#"{"installed","running","file"}"#).example("allod service status");
-    Demo(DemoArgs) => run_by_program,
-        HelpNotes::keys(concat!(
-            r#"{"steps","pages"?:{"ana","shop"},"homes"?,"next"}; "#,
-            r#"customer: {"home","name","words":[6]}"#
-        ));
-    Doctor(DoctorArgs) => doctor, HelpNotes::json::<DoctorJson>();
-}
-
-async fn run_by_program<A>(_: &Session, _: A) -> CliResult {
+pub async fn run_by_program<A>(_: &Session, _: A) -> CliResult {
     unreachable!("`program::start` runs these verbs itself, since they need threads of their own")
 }
 
@@ -92,7 +69,7 @@ pub enum KindArg {
 }
 
 /// Creates a home, and prints its recovery phrase.
-async fn init(session: &Session, args: InitArgs) -> CliResult {
+pub async fn init(session: &Session, args: InitArgs) -> CliResult {
     let home = session.home.display().to_string();
     // This is checked before the passphrase prompt.
     allod_home::init::require_available(&session.home)?;
@@ -227,7 +204,7 @@ pub enum DemoAction {
     Host,
 }
 
-async fn status(session: &Session, _: NoArgs) -> CliResult {
+pub async fn status(session: &Session, _: NoArgs) -> CliResult {
     let status = session.call_or_print_json(ShowStatus::new()).await?;
     print_status_summary(&status)?;
     print_properties(&status_properties(&status))?;
@@ -342,11 +319,11 @@ async fn print_first_peers(session: &Session) -> CliResult {
     print_table(peers.iter().take(PEERS_SHOWN), crate::peers::peer_row)
 }
 
-async fn stop(session: &Session, _: NoArgs) -> CliResult {
+pub async fn stop(session: &Session, _: NoArgs) -> CliResult {
     session.call_and_report(Stop::new(), "stop-done").await
 }
 
-async fn lock(session: &Session, _: NoArgs) -> CliResult {
+pub async fn lock(session: &Session, _: NoArgs) -> CliResult {
     session.call_and_report(Lock::new(), "lock-done").await
 }
 
@@ -358,7 +335,7 @@ pub struct UnlockArgs {
     from_phrase: bool,
 }
 
-async fn unlock(session: &Session, args: UnlockArgs) -> CliResult {
+pub async fn unlock(session: &Session, args: UnlockArgs) -> CliResult {
     if args.from_phrase {
         let phrase = prompt::read_recovery_phrase(None).await?;
         let request = Unlock::new().phrase(Secret::new(phrase.trim()));
@@ -399,7 +376,7 @@ pub struct DoctorArgs {
 }
 
 /// Runs the node's checks. If no node runs, it runs those that need none.
-async fn doctor(session: &Session, args: DoctorArgs) -> CliResult {
+pub async fn doctor(session: &Session, args: DoctorArgs) -> CliResult {
     let answer = match session.try_call_raw(RunDoctor::new()).await {
         Err(ClientError::NotRunning) if session.has_home() => {
             let home = session.home.clone();

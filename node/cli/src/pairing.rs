@@ -9,10 +9,10 @@ use std::{
 };
 
 use allod_api::{
-    AcceptInvitation, CancelInvitations, ConfirmPairing, ConfirmRequest, InvitationJson,
-    InvitationState, Invite, InvitedJson, LetOthersReach, ListInvitations, ListPeers, MovedJson,
-    NodeReach, OrText, PAIRING_DEADLINE, PairingJson, PairingState, PlannedAskJson, ReportMove,
-    Request, ShowPairing, ShowPeer, ShowStatus, Text, Time, Word, invitation_relays,
+    AcceptInvitation, CancelInvitations, ConfirmPairing, ConfirmRequest, InvitationState, Invite,
+    InvitedJson, LetOthersReach, ListInvitations, ListPeers, MovedJson, NodeReach, OrText,
+    PAIRING_DEADLINE, PairingJson, PairingState, PlannedAskJson, ReportMove, Request, ShowPairing,
+    ShowPeer, ShowStatus, Text, Time, Word, invitation_relays,
 };
 use allod_crypto::limits::INVITATION_SEARCHED_MAX_BYTES;
 use allod_formats::qr;
@@ -32,13 +32,12 @@ use crate::{
     peers::descriptions,
     terminal::{
         CliError, CliResult, Consent, Session,
-        arguments::ListingArgs,
+        arguments::PagingArgs,
         cancel_interrupted_command,
         error::{AtPath, Failure},
         formatting::{
             self, fit_cell, parse_duration_option, parse_purpose, print_with_hint, safe_text,
         },
-        help_notes::HelpNotes,
         prompt::{self, ask_yes_no},
         screen::{
             end_if_json, eprint_line, eprint_message, eprint_unless_json, is_json, lang,
@@ -47,26 +46,6 @@ use crate::{
         },
     },
 };
-
-commands! {
-    Pair(PairArgs) => pair,
-        HelpNotes::keys(concat!(
-            r#"{"invitation","expires"} if it invites, "#,
-            r#"then {"peer","words":[6],"emoji":[7],"confirmed"}"#
-        ));
-    Invite(InviteArgs) => invite,
-        HelpNotes::keys(concat!(
-            r#"{"invitation","link"?,"expires"}, "#,
-            r#"{"peer","words":[6],"emoji":[7],"confirmed"}"#
-        ));
-    Accept(AcceptArgs) => accept,
-        HelpNotes::keys(concat!(
-            r#"{"peer","words":[6],"emoji":[7],"confirmed"}; "#,
-            r#"--moved: {"peer","addresses"}; "#,
-            r#"--lend, or a known company: {"name","number","words","state","delivery","grants"}"#
-        ));
-    Invitations(ListingArgs<InvitationsAction>) => invitations, HelpNotes::items::<InvitationJson>();
-}
 
 #[derive(Args)]
 pub struct PairArgs {
@@ -78,7 +57,7 @@ pub struct PairArgs {
 }
 
 /// Accepts the invitation that is given, or else shows one.
-async fn pair(session: &Session, args: PairArgs) -> CliResult {
+pub async fn pair(session: &Session, args: PairArgs) -> CliResult {
     let PairArgs {
         text,
         image,
@@ -168,7 +147,7 @@ impl PlannedAskArgs {
 }
 
 /// Shows an invitation, waits for somebody to accept it, and completes the pairing.
-async fn invite(session: &Session, args: InviteArgs) -> CliResult {
+pub async fn invite(session: &Session, args: InviteArgs) -> CliResult {
     let expires_s = parse_duration_option("--expires", args.expires.as_deref())?
         .map(|lifetime| lifetime.as_secs());
     let request = Invite {
@@ -352,7 +331,7 @@ pub struct AcceptArgs {
 }
 
 /// Reads an invitation, calls its node, and completes the pairing.
-async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
+pub async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
     let text = match &args.image {
         Some(picture) => scan_invitation_picture(picture).await?,
         None => read_invitation_text(args.text.join(" ")).await?,
@@ -752,17 +731,22 @@ fn warn_of_other_attempts(pairing: &PairingJson) {
 
 #[derive(Subcommand)]
 pub enum InvitationsAction {
+    List(PagingArgs),
     Cancel,
 }
 
-async fn invitations(session: &Session, args: ListingArgs<InvitationsAction>) -> CliResult {
-    if args.action.is_some() {
-        return session
-            .call_and_report(CancelInvitations::new(), "invitations-cancelled")
-            .await;
-    }
+pub async fn invitations(session: &Session, action: InvitationsAction) -> CliResult {
+    let page = match action {
+        InvitationsAction::List(page) => page,
+        InvitationsAction::Cancel => {
+            return session
+                .call_and_report(CancelInvitations::new(), "invitations-cancelled")
+                .await;
+        }
+    };
+
     session
-        .unpaged_listing(ListInvitations::new(), &args.page)
+        .unpaged_listing(ListInvitations::new(), &page)
         .print("no-invitations", |item| {
             row! {
                 "column-expires" => item.expires,

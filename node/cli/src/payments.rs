@@ -13,17 +13,10 @@ use crate::terminal::{
     CliResult, PagingArgs, Row, Session,
     arguments::{SinceArg, UntilArg, parse_period},
     formatting::{fit_cell, format_money, mark_guess},
-    help_notes::HelpNotes,
     response,
     row::table_from_rows,
     screen::{locale, print_next_page_hint, print_notes, show_table, translate},
 };
-
-commands! {
-    Payments(PaymentsArgs) => payments,
-        HelpNotes::items::<PaymentJson>()
-            .example("allod payments --category groceries --since 30d");
-}
 
 #[derive(Args)]
 pub struct PaymentsArgs {
@@ -39,7 +32,7 @@ pub struct PaymentsArgs {
     page: PagingArgs,
 }
 
-async fn payments(session: &Session, args: PaymentsArgs) -> CliResult {
+pub async fn payments(session: &Session, args: PaymentsArgs) -> CliResult {
     let request = parse_period(&args.since, &args.until)?
         .list_payments()
         .company(args.company)

@@ -13,22 +13,15 @@ use clap::{Args, Subcommand};
 
 use crate::terminal::{
     CliResult, Consent, PagingArgs, Row, Session,
-    arguments::ListingArgs,
     formatting::{print_with_hint, short_id},
-    help_notes::HelpNotes,
     screen::{
         format_local_time, is_json, print_message, print_properties, translate, translate_word,
     },
 };
 
-commands! {
-    Peers(ListingArgs<PeersAction>) => peers,
-        HelpNotes::items::<PeerJson>().example("allod peers").with_ask_reminder();
-    Sync(SyncArgs) => sync, HelpNotes::items::<PeerJson>().with_ask_reminder();
-}
-
 #[derive(Subcommand)]
 pub enum PeersAction {
+    List(PagingArgs),
     Show {
         peer: String,
     },
@@ -54,16 +47,16 @@ pub enum PeersAction {
     },
 }
 
-async fn peers(session: &Session, args: ListingArgs<PeersAction>) -> CliResult {
-    match args.action {
-        None => list(session, &args.page).await,
-        Some(PeersAction::Show { peer }) => show_peer(session, &peer).await,
-        Some(PeersAction::Rename { old, new }) => {
+pub async fn peers(session: &Session, action: PeersAction) -> CliResult {
+    match action {
+        PeersAction::List(page) => list(session, &page).await,
+        PeersAction::Show { peer } => show_peer(session, &peer).await,
+        PeersAction::Rename { old, new } => {
             session
                 .call_and_report(RenamePeer::new(&old, &new), msg!("peer-renamed", old, new))
                 .await
         }
-        Some(PeersAction::Account { peer, account, .. }) => {
+        PeersAction::Account { peer, account, .. } => {
             let updated = session
                 .call_or_print_json(SetPeerAccount::new(peer).account(account))
                 .await?;
@@ -73,12 +66,12 @@ async fn peers(session: &Session, args: ListingArgs<PeersAction>) -> CliResult {
                 account = updated.account.as_text()
             ))
         }
-        Some(PeersAction::Customer {
+        PeersAction::Customer {
             peer,
             number,
             consent,
             ..
-        }) => set_customer_number(session, &peer, number, consent).await,
+        } => set_customer_number(session, &peer, number, consent).await,
     }
 }
 
@@ -274,7 +267,7 @@ pub struct SyncArgs {
     peer: Option<String>,
 }
 
-async fn sync(session: &Session, args: SyncArgs) -> CliResult {
+pub async fn sync(session: &Session, args: SyncArgs) -> CliResult {
     let started = msg!("sync-started", peer = args.peer.as_text());
     session
         .call_and_report(SyncPeers::new().peer(args.peer), started)

@@ -8,17 +8,11 @@ use clap::{Args, Subcommand};
 use crate::terminal::{
     CliResult, Session,
     formatting::print_with_hint,
-    help_notes::HelpNotes,
     screen::{parse_or_print_json, print_message},
 };
 
 /// A renewal may be under way, and each exchange with the router takes up to ten seconds.
 const ROUTER_TIMEOUT: Duration = Duration::from_secs(40);
-
-commands! {
-    Reach(ReachArgs) => reach,
-        HelpNotes::json::<ReachJson>().example("allod reach address shop.example:4001");
-}
 
 #[derive(Args)]
 pub struct ReachArgs {
@@ -36,7 +30,7 @@ enum ReachMethod {
     Off,
 }
 
-async fn reach(session: &Session, args: ReachArgs) -> CliResult {
+pub async fn reach(session: &Session, args: ReachArgs) -> CliResult {
     let request = match args.way {
         ReachMethod::Router => SetReach::new().router(true),
         ReachMethod::Address { host } => SetReach::new().address(host),

@@ -10,24 +10,16 @@ use itertools::Itertools;
 
 use crate::terminal::{
     CliResult, Row, Session,
-    arguments::ListingArgs,
+    arguments::PagingArgs,
     formatting::{describe_selectors, parse_purpose},
-    help_notes::HelpNotes,
     screen::{purpose_name, translate},
 };
 
-commands! {
-    Recipients(ListingArgs<Action>) => recipients,
-        HelpNotes::items::<OwnRecipientJson>().example(concat!(
-            "allod recipients add DPD --site dpd.example ",
-            "--purpose delivery --gets contact/me/name"
-        ));
-}
-
 #[derive(Subcommand)]
 pub enum Action {
+    List(PagingArgs),
     // The usual usage has the name last, where `--gets` would take it.
-    #[command(override_usage = "allod recipients add <NAME> --site <HOST> \
+    #[command(override_usage = "allod admin recipient add <NAME> --site <HOST> \
             --purpose <PURPOSE> --gets <SELECTOR>...")]
     Add(AddArgs),
     Remove {
@@ -55,26 +47,26 @@ fn recipient_row(recipient: &OwnRecipientJson) -> Row {
     }
 }
 
-async fn recipients(session: &Session, args: ListingArgs<Action>) -> CliResult {
-    match args.action {
-        None => {
+pub async fn recipients(session: &Session, action: Action) -> CliResult {
+    match action {
+        Action::List(page) => {
             session
-                .unpaged_listing(ListRecipients::new(), &args.page)
+                .unpaged_listing(ListRecipients::new(), &page)
                 .print("recipients-none", recipient_row)
                 .await
         }
-        Some(Action::Add(AddArgs {
+        Action::Add(AddArgs {
             name,
             site,
             purpose,
             gets,
-        })) => {
+        }) => {
             let request = AddRecipient::new(&name, site, parse_purpose(&purpose)?, gets);
             session
                 .call_and_report(request, msg!("recipients-added", name))
                 .await
         }
-        Some(Action::Remove { name }) => {
+        Action::Remove { name } => {
             let request = RemoveRecipient::new(&name);
             session
                 .call_and_report(request, msg!("recipients-removed", name))

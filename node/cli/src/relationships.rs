@@ -2,8 +2,8 @@
 //! one.
 
 use allod_api::{
-    AcceptBackup, DeclineBackup, ForgetPeer, ForgottenJson, MaybeTime, PreviewGrant, ResumePeer,
-    ResumedJson, ShowPeer, ShowUseTotals,
+    AcceptBackup, DeclineBackup, ForgetPeer, MaybeTime, PreviewGrant, ResumePeer, ShowPeer,
+    ShowUseTotals,
 };
 use allod_protocol::{
     model::refusal::Refusal,
@@ -20,7 +20,6 @@ use crate::{
     terminal::{
         CliResult, Consent, Session,
         formatting::print_with_hint,
-        help_notes::HelpNotes,
         row::tabulate,
         screen::{
             eprint_line, eprint_message, format_local_time, print_lines, print_message,
@@ -28,13 +27,6 @@ use crate::{
         },
     },
 };
-
-commands! {
-    Forget(ForgetArgs) => forget,
-        HelpNotes::json::<ForgottenJson>().example("allod forget 'Corner Shop'");
-    Resume(ResumeArgs) => resume,
-        HelpNotes::json::<ResumedJson>().example("allod resume 'Corner Shop'");
-}
 
 /// Shows the exact values that resuming would send, and whom they are about. Returns whether any
 /// grant is suspended.
@@ -83,7 +75,7 @@ pub struct ResumeArgs {
     decline: bool,
 }
 
-async fn resume(session: &Session, args: ResumeArgs) -> CliResult {
+pub async fn resume(session: &Session, args: ResumeArgs) -> CliResult {
     let peer = &args.peer;
     if args.decline {
         let done = msg!("resume-backup-declined", peer);
@@ -147,7 +139,7 @@ pub struct ForgetArgs {
 }
 
 /// Ends a relationship and all its grants, after a confirmation.
-async fn forget(session: &Session, args: ForgetArgs) -> CliResult {
+pub async fn forget(session: &Session, args: ForgetArgs) -> CliResult {
     let peer = &args.peer;
     let consent = args.consent;
     if !consent.yes {

@@ -313,7 +313,7 @@ impl AllowanceJson {
     }
 }
 
-/// Parses a company's key, as `allod relays` shows it there.
+/// Parses a company's key, as `allod relay list` shows it there.
 fn parse_company_key(typed: &str) -> CliResult<[u8; 32]> {
     let key = typed.trim().to_ascii_lowercase();
     from_hex(key.strip_prefix("ed25519:").unwrap_or(&key))

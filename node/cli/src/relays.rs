@@ -18,18 +18,11 @@ use crate::{
     terminal::{
         CliError, CliResult, Consent, PagingArgs, Row, Session,
         formatting::print_with_hint,
-        help_notes::HelpNotes,
         prompt,
         row::print_table,
         screen::{eprint_unless_json, is_json, print_message, print_next_page_hint, translate},
     },
 };
-
-commands! {
-    Relay(RelayArgs) => relay,
-        HelpNotes::items::<RelayJson>().example("allod relay add relay.example");
-    Relays(PagingArgs) => relays, HelpNotes::items::<RelayJson>();
-}
 
 #[derive(Args)]
 pub struct RelayArgs {
@@ -39,6 +32,7 @@ pub struct RelayArgs {
 
 #[derive(Subcommand)]
 enum Action {
+    List(PagingArgs),
     Add(AddArgs),
     Remove {
         url: String,
@@ -83,6 +77,7 @@ struct AddArgs {
 
 pub async fn relay(session: &Session, args: RelayArgs) -> CliResult {
     match args.action {
+        Action::List(page) => list(session, page).await,
         Action::Add(args) => add(session, args).await,
         Action::Operator(command) => relay_server::run(session, command).await,
         Action::Remove { url } => remove(session, &parse_relay_url(&url)?.to_string()).await,
@@ -288,7 +283,7 @@ async fn add(session: &Session, args: AddArgs) -> CliResult {
     Ok(())
 }
 
-async fn relays(session: &Session, page: PagingArgs) -> CliResult {
+async fn list(session: &Session, page: PagingArgs) -> CliResult {
     let mut pages = session.unpaged_listing(ListRelays::new(), &page);
     let relays = pages.fetch_or_print_json().await?;
 

@@ -41,7 +41,6 @@ use crate::{
         arguments::{ActionArgs, NewPassphraseArgs},
         error::AtPath,
         formatting::print_with_hint,
-        help_notes::HelpNotes,
         new_file::{IfExists, NewFile},
         prompt::{self, PassphraseSource},
         screen::{end_if_json, print_message, print_paragraph, translate},
@@ -50,11 +49,6 @@ use crate::{
 
 /// The most that is read of a code or a key, which is far more than either takes.
 const TEXT_MAX_BYTES: usize = 4_096;
-
-commands! {
-    Move(ActionArgs<Action>) => relocate,
-        HelpNotes::json::<RelocationJson>().example("allod move out");
-}
 
 #[derive(Subcommand)]
 pub enum Action {
@@ -109,7 +103,7 @@ struct ArrivedJson<'a> {
     name: &'a str,
 }
 
-async fn relocate(session: &Session, args: ActionArgs<Action>) -> CliResult {
+pub async fn relocate(session: &Session, args: ActionArgs<Action>) -> CliResult {
     match args.action {
         None => print_state(&session.call_or_print_json(ShowRelocation::new()).await?),
         Some(Action::Out(args)) => match (&args.file, &args.key) {

@@ -8,14 +8,8 @@ use clap::Args;
 use crate::terminal::{
     CliResult, Session,
     formatting::print_with_hint,
-    help_notes::HelpNotes,
     screen::{is_json, print_message, print_paragraph},
 };
-
-commands! {
-    Review(ReviewArgs) => review,
-        HelpNotes::json::<ReviewJson>().example("allod review --approve all");
-}
 
 #[derive(Args)]
 pub struct ReviewArgs {
@@ -23,7 +17,7 @@ pub struct ReviewArgs {
     approve: Option<String>,
 }
 
-async fn review(session: &Session, args: ReviewArgs) -> CliResult {
+pub async fn review(session: &Session, args: ReviewArgs) -> CliResult {
     let request = match args.approve {
         Some(id) => ApproveReview::new(id).to_call(),
         None => ShowReview::new().to_call(),

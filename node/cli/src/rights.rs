@@ -21,7 +21,6 @@ use crate::{
     terminal::{
         CliError, CliResult, Consent, PagingArgs, Row, Session,
         formatting::{format_utc_day, print_with_hint, short_id},
-        help_notes::HelpNotes,
         response,
         screen::{
             eprint_line, eprint_message, eprint_unless_json, is_json, lang, print_json,
@@ -31,15 +30,8 @@ use crate::{
     },
 };
 
-commands! {
-    Rights(RightsArgs) => rights,
-        HelpNotes::items::<RequestJson>().example("allod rights request 'Corner Shop' access");
-}
-
 #[derive(Args)]
-pub struct RightsArgs {
-    #[command(subcommand)]
-    action: Option<Action>,
+pub struct ListArgs {
     #[arg(long = "in", conflicts_with = "outgoing")]
     incoming: bool,
     #[arg(long = "out")]
@@ -49,8 +41,9 @@ pub struct RightsArgs {
 }
 
 #[derive(Subcommand)]
-enum Action {
-    Request(Box<RequestArgs>),
+pub enum Action {
+    List(ListArgs),
+    Write(Box<RequestArgs>),
     Show {
         request: String,
         #[arg(long, value_name = "FILE")]
@@ -66,7 +59,7 @@ enum Action {
 }
 
 #[derive(Args)]
-struct RequestArgs {
+pub struct RequestArgs {
     who: String,
     right: RightWord,
     #[arg(value_name = "PATH")]
@@ -80,7 +73,7 @@ struct RequestArgs {
 }
 
 #[derive(Args)]
-struct AnswerArgs {
+pub struct AnswerArgs {
     request: String,
     outcome: OutcomeWord,
     #[command(flatten)]
@@ -97,13 +90,10 @@ struct AnswerArgs {
     consent: Consent,
 }
 
-async fn rights(session: &Session, args: RightsArgs) -> CliResult {
-    let Some(action) = args.action else {
-        return list(session, &args).await;
-    };
-
+pub async fn rights(session: &Session, action: Action) -> CliResult {
     match action {
-        Action::Request(args) => send_request(session, *args).await,
+        Action::List(args) => list(session, &args).await,
+        Action::Write(args) => send_request(session, *args).await,
         Action::Show {
             request,
             to: Some(file),
@@ -286,7 +276,7 @@ const fn warning_id(right: RightWord) -> Option<&'static str> {
     }
 }
 
-fn request_row(request: &RequestJson) -> Row {
+pub fn request_row(request: &RequestJson) -> Row {
     let state = match request.letter.as_ref().map(|letter| &letter.proceeding) {
         Some(proceeding) if proceeding.is_in_doubt() => translate("rights-state-doubtful"),
         Some(proceeding) if proceeding.failed_mailing().is_some() => {
@@ -332,7 +322,7 @@ const fn state_id(state: RequestState) -> &'static str {
     }
 }
 
-async fn list(session: &Session, args: &RightsArgs) -> CliResult {
+async fn list(session: &Session, args: &ListArgs) -> CliResult {
     let direction = if args.incoming {
         Some(RequestDirection::In)
     } else if args.outgoing {

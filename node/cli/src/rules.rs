@@ -12,9 +12,7 @@ use crate::{
     peers::descriptions,
     terminal::{
         CliResult, PagingArgs, Row, Session,
-        arguments::ListingArgs,
         formatting::{describe_selectors, safe_text},
-        help_notes::HelpNotes,
         screen::{
             eprint_message, is_json, print, print_message, print_properties, purpose_name,
             translate,
@@ -22,13 +20,9 @@ use crate::{
     },
 };
 
-commands! {
-    Rules(ListingArgs<Action>) => rules,
-        HelpNotes::items::<RuleJson>().example("allod rules add refuse --purpose marketing");
-}
-
 #[derive(Subcommand)]
 pub enum Action {
+    List(PagingArgs),
     Add(AddArgs),
     Remove { rule: String },
     Keep { grant: String },
@@ -44,16 +38,16 @@ pub struct AddArgs {
     what: Vec<String>,
 }
 
-async fn rules(session: &Session, args: ListingArgs<Action>) -> CliResult {
-    match args.action {
-        None => list(session, &args.page).await,
-        Some(Action::Add(args)) => add(session, args).await,
-        Some(Action::Remove { rule }) => {
+pub async fn rules(session: &Session, action: Action) -> CliResult {
+    match action {
+        Action::List(page) => list(session, &page).await,
+        Action::Add(args) => add(session, args).await,
+        Action::Remove { rule } => {
             session
                 .call_and_report(RemoveRule::new(rule), "rules-ended")
                 .await
         }
-        Some(Action::Keep { grant }) => {
+        Action::Keep { grant } => {
             session
                 .call_and_report(KeepRuleLoan::new(grant), "rules-kept")
                 .await

@@ -19,7 +19,6 @@ use crate::{
     terminal::{
         CliResult, PagingArgs, Row, Session,
         formatting::{fit_cell, safe_text, short_id},
-        help_notes::HelpNotes,
         response,
         row::print_table,
         screen::{
@@ -28,11 +27,6 @@ use crate::{
         },
     },
 };
-
-commands! {
-    Intents(QuoteRequestsArgs) => quote_requests, HelpNotes::items::<ReceivedQuoteRequestJson>();
-    Offers(PagingArgs) => offers, HelpNotes::items::<OwnOfferJson>();
-}
 
 #[derive(Args)]
 pub struct QuoteRequestsArgs {
@@ -76,7 +70,7 @@ pub struct MakeArgs {
     take_terms: bool,
 }
 
-async fn quote_requests(session: &Session, args: QuoteRequestsArgs) -> CliResult {
+pub async fn quote_requests(session: &Session, args: QuoteRequestsArgs) -> CliResult {
     if let Some(quote_request) = &args.quote_request {
         return print_quote_request(
             &session
@@ -151,7 +145,7 @@ fn print_quote_request(quote_request: &ReceivedQuoteRequestJson) -> CliResult {
     Ok(())
 }
 
-async fn offers(session: &Session, page: PagingArgs) -> CliResult {
+pub async fn offers(session: &Session, page: PagingArgs) -> CliResult {
     session
         .paged_listing(ListOwnOffers::new(), &page)
         .print("offers-none", offer_row)

@@ -2,8 +2,8 @@
 //! what they and the API keys did.
 
 use allod_api::{
-    AddLogin, AddedLoginJson, AuditJson, CloseStaffPage, ListAudit, ListStaff, LoginJson,
-    OpenStaffPage, RemoveLogin, ShowStaffPage, StaffPageJson, Word, placeholder_id,
+    AddLogin, AuditJson, CloseStaffPage, ListAudit, ListStaff, LoginJson, OpenStaffPage,
+    RemoveLogin, ShowStaffPage, StaffPageJson, Word, placeholder_id,
 };
 use allod_messages::Message;
 use allod_protocol::{
@@ -15,23 +15,14 @@ use strum::IntoEnumIterator;
 
 use crate::terminal::{
     CliResult, Row, Session,
-    arguments::{ListingArgs, PagingArgs},
+    arguments::PagingArgs,
     formatting::{print_with_hint, short_id},
-    help_notes::HelpNotes,
     screen::{is_json, print, print_message, translate},
 };
 
-commands! {
-    Staff(ListingArgs<Action>) => staff,
-        HelpNotes::items::<LoginJson>()
-            .with_option::<AddedLoginJson>("add")
-            .with_option::<StaffPageJson>("open")
-            .example("allod staff add Lea --role serve");
-    Audit(AuditArgs) => audit, HelpNotes::items::<AuditJson>().example("allod audit --by Lea");
-}
-
 #[derive(Subcommand)]
 pub enum Action {
+    List(PagingArgs),
     Add {
         name: String,
         #[arg(
@@ -54,11 +45,11 @@ pub enum Action {
     Close,
 }
 
-async fn staff(session: &Session, args: ListingArgs<Action>) -> CliResult {
-    match args.action {
-        None => {
+pub async fn staff(session: &Session, action: Action) -> CliResult {
+    match action {
+        Action::List(page) => {
             session
-                .unpaged_listing(ListStaff::new(), &args.page)
+                .unpaged_listing(ListStaff::new(), &page)
                 .print("staff-none", login_row)
                 .await?;
             if is_json() {
@@ -67,7 +58,7 @@ async fn staff(session: &Session, args: ListingArgs<Action>) -> CliResult {
                 print_staff_page(session.call(ShowStaffPage::new()).await?)
             }
         }
-        Some(Action::Add { name, role }) => {
+        Action::Add { name, role } => {
             let added = session
                 .call_or_print_json(AddLogin::new(name, Word::parse(&role)))
                 .await?;
@@ -75,15 +66,15 @@ async fn staff(session: &Session, args: ListingArgs<Action>) -> CliResult {
             print(&added.password)?;
             print_staff_page(session.call(ShowStaffPage::new()).await?)
         }
-        Some(Action::Remove { name }) => {
+        Action::Remove { name } => {
             let removed = session.call_or_print_json(RemoveLogin::new(name)).await?;
             print_message(msg!("staff-removed", name = &removed.name))
         }
-        Some(Action::Open {
+        Action::Open {
             address,
             behind_proxy,
             single_sign_on,
-        }) => {
+        } => {
             let request = OpenStaffPage {
                 address,
                 behind_proxy,
@@ -91,9 +82,7 @@ async fn staff(session: &Session, args: ListingArgs<Action>) -> CliResult {
             };
             print_staff_page(session.call_or_print_json(request).await?)
         }
-        Some(Action::Close) => {
-            print_staff_page(session.call_or_print_json(CloseStaffPage::new()).await?)
-        }
+        Action::Close => print_staff_page(session.call_or_print_json(CloseStaffPage::new()).await?),
     }
 }
 
@@ -141,7 +130,7 @@ pub struct AuditArgs {
     page: PagingArgs,
 }
 
-async fn audit(session: &Session, args: AuditArgs) -> CliResult {
+pub async fn audit(session: &Session, args: AuditArgs) -> CliResult {
     let request = ListAudit::new().customer(args.customer).by(args.by);
     session
         .paged_listing(request, &args.page)

@@ -15,19 +15,9 @@ use serde::Serialize;
 
 use crate::terminal::{
     CliResult, Consent, Session,
-    help_notes::HelpNotes,
     prompt::{PassphraseSource, passphrase_question},
     screen::{end_if_json, eprint_unless_json, print_message},
 };
-
-commands! {
-    Store(StoreArgs) => store,
-        HelpNotes::keys(concat!(
-            r#"move {"shard","rows"}; join {"shard"}; "#,
-            r#"restored {"shard","other_shards":[]}; secret {"done"}"#
-        ))
-        .example("allod store move --url-file db.url --secret-file store.secret");
-}
 
 #[derive(Args)]
 pub struct StoreArgs {
@@ -78,7 +68,7 @@ fn parse_shard_choice(text: &str) -> Result<ShardChoice, ParseIntError> {
     Ok(ShardChoice(Some(text.parse()?)))
 }
 
-async fn store(session: &Session, args: StoreArgs) -> CliResult {
+pub async fn store(session: &Session, args: StoreArgs) -> CliResult {
     match args.action {
         Action::Move {
             files,

@@ -29,9 +29,8 @@ use crate::{
     peers::descriptions,
     terminal::{
         CliError, CliResult, ExplainError, PagingArgs, Row, Session,
-        arguments::{ListingArgs, UntilArg},
+        arguments::UntilArg,
         formatting::{safe_text, short_id},
-        help_notes::HelpNotes,
         letter_files,
         row::print_table,
         screen::{
@@ -42,20 +41,9 @@ use crate::{
     },
 };
 
-commands! {
-    Terms(ListingArgs<Action>) => terms,
-        HelpNotes::items::<TermsJson>().example("allod terms new mine SD-BASE-DP no-ads");
-    Agreements(AgreementsArgs) => agreements, HelpNotes::items::<AgreementJson>();
-    Receipt(ReceiptArgs) => receipt,
-        HelpNotes::keys(concat!(
-            r#"{"@context","@type","dct:identifier","dpv:hasProcess","#,
-            r#""agreement","signatures",…}"#
-        ))
-            .example("allod receipt g-7f1k --format iso27560");
-}
-
 #[derive(Subcommand)]
 pub enum Action {
+    List(PagingArgs),
     Show {
         #[arg(value_name = "REF")]
         set: String,
@@ -105,11 +93,9 @@ pub struct ProposeArgs {
     to: Option<PathBuf>,
 }
 
-async fn terms(session: &Session, args: ListingArgs<Action>) -> CliResult {
-    let Some(action) = args.action else {
-        return list(session, &args.page).await;
-    };
+pub async fn terms(session: &Session, action: Action) -> CliResult {
     match action {
+        Action::List(page) => list(session, &page).await,
         Action::Clauses => list_built_in_clauses(),
         Action::Show { set } => show_by_reference(session, set).await,
         Action::New {
@@ -510,7 +496,7 @@ async fn proposals(session: &Session, args: AgreementsArgs) -> CliResult {
         .await
 }
 
-async fn agreements(session: &Session, args: AgreementsArgs) -> CliResult {
+pub async fn agreements(session: &Session, args: AgreementsArgs) -> CliResult {
     session
         .paged_listing(ListAgreements::new().who(args.peer), &args.page)
         .print("terms-no-agreements", agreement_row)
@@ -550,7 +536,7 @@ pub struct ReceiptArgs {
     format: Option<ReceiptFormat>,
 }
 
-async fn receipt(session: &Session, args: ReceiptArgs) -> CliResult {
+pub async fn receipt(session: &Session, args: ReceiptArgs) -> CliResult {
     let receipt = session.call_raw(ShowReceipt::new(&args.grant)).await?;
     if is_json() || args.format == Some(ReceiptFormat::Iso27560) {
         return print_json(&receipt);

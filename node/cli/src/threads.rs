@@ -1,8 +1,7 @@
 //! The commands `message` and `messages`, which send and show the messages exchanged with a peer.
 
 use allod_api::{
-    ListThreads, MessageJson, MutePeer, SendMessage, SettleThread, ShowThread, ThreadJson,
-    UnmutePeer,
+    ListThreads, MutePeer, SendMessage, SettleThread, ShowThread, ThreadJson, UnmutePeer,
 };
 use allod_messages::for_shell;
 use allod_protocol::exchanges::threads::MessageState;
@@ -11,16 +10,8 @@ use clap::{Args, Subcommand};
 use crate::terminal::{
     CliResult, PagingArgs, Row, Session,
     formatting::safe_text,
-    help_notes::HelpNotes,
     screen::{format_local_time, print, print_message, print_next_page_hint, translate},
 };
-
-commands! {
-    Message(MessageArgs) => message,
-        HelpNotes::json::<MessageJson>().example("allod message Ana 'Your order is ready.'");
-    Messages(MessagesArgs) => messages,
-        HelpNotes::items::<ThreadJson>().with_option::<allod_api::Items<MessageJson>>("PEER");
-}
 
 #[derive(Args)]
 pub struct MessageArgs {
@@ -30,7 +21,7 @@ pub struct MessageArgs {
     text: String,
 }
 
-async fn message(session: &Session, MessageArgs { peer, text }: MessageArgs) -> CliResult {
+pub async fn message(session: &Session, MessageArgs { peer, text }: MessageArgs) -> CliResult {
     let sent = session
         .call_or_print_json(SendMessage::new(&peer, text))
         .await?;
@@ -45,10 +36,7 @@ async fn message(session: &Session, MessageArgs { peer, text }: MessageArgs) -> 
 }
 
 #[derive(Args)]
-#[command(args_conflicts_with_subcommands = true)]
-pub struct MessagesArgs {
-    #[command(subcommand)]
-    action: Option<Action>,
+pub struct ListArgs {
     #[arg(value_name = "PEER")]
     peer: Option<String>,
     #[command(flatten)]
@@ -57,6 +45,7 @@ pub struct MessagesArgs {
 
 #[derive(Subcommand)]
 pub enum Action {
+    List(ListArgs),
     Mute(PeerArg),
     Unmute(PeerArg),
     Done(PeerArg),
@@ -68,35 +57,38 @@ pub struct PeerArg {
     peer: String,
 }
 
-async fn messages(session: &Session, args: MessagesArgs) -> CliResult {
-    match (args.action, args.peer) {
-        (Some(Action::Mute(PeerArg { peer })), _) => {
+pub async fn messages(session: &Session, action: Action) -> CliResult {
+    match action {
+        Action::Mute(PeerArg { peer }) => {
             session
                 .call_and_report(MutePeer::new(&peer), msg!("threads-muted", peer = &peer))
                 .await
         }
-        (Some(Action::Unmute(PeerArg { peer })), _) => {
+        Action::Unmute(PeerArg { peer }) => {
             let request = UnmutePeer::new(&peer);
             session
                 .call_and_report(request, msg!("threads-unmuted", peer = &peer))
                 .await
         }
-        (Some(Action::Done(PeerArg { peer })), _) => {
+        Action::Done(PeerArg { peer }) => {
             session
                 .call_and_report(SettleThread::new(&peer), "threads-settled")
                 .await
         }
-        (None, Some(peer)) => show_thread(session, &peer, &args.page).await,
-        (None, None) => {
+        Action::List(ListArgs {
+            peer: Some(peer),
+            page,
+        }) => show_thread(session, &peer, &page).await,
+        Action::List(ListArgs { peer: None, page }) => {
             session
-                .paged_listing(ListThreads::new(), &args.page)
+                .paged_listing(ListThreads::new(), &page)
                 .print("threads-none", thread_row)
                 .await
         }
     }
 }
 
-fn thread_row(thread: &ThreadJson) -> Row {
+pub fn thread_row(thread: &ThreadJson) -> Row {
     row! {
         "column-peer" => thread.peer,
         "column-at" => thread.at,

@@ -1,18 +1,18 @@
 ## Computed answers.
 
-help-answers = Shows the rounded answers, such as "18 or over", that you can lend instead of your data
-help-answers-more = Allod computes them on this computer, as of the first of the month. Their paths can be read, asked for and lent like any other. They’re lent once and aren’t proven. Whoever gets one can’t see the data behind it.
+help-data-short-answers = Show the rounded answers, such as "18 or over", that you can lend instead of your data
+help-data-short-answers-more = Allod computes them on this computer, as of the first of the month. Their paths can be read, asked for and lent like any other. They’re lent once and aren’t proven. Whoever gets one can’t see the data behind it.
 
 answers-are-computed = Everything under "answer" is computed by Allod. It can’t be edited, imported or removed.
-    .try = allod answers
+    .try = allod data short-answers
 answers-by-name = Computed answers must be asked for and lent one at a time, without a *.
-    .try = allod answers
+    .try = allod data short-answers
 answers-once = A computed answer is lent once, with this month’s value.
     .try = leave out --mode, or use --mode once
 answers-of-persons = A company has no computed answers of its own.
     .try = allod ask CUSTOMER answer/age/over-18 --purpose AgeVerification
 answers-unknown = There is no computed answer called { $path }.
-    .try = allod answers
+    .try = allod data short-answers
 answers-not-computed = { $path } hasn’t been computed yet.
     .try = allod get { $path }
 node-answer-lacks = { $path } needs { $missing ->

@@ -1,18 +1,18 @@
 ## Les réponses calculées.
 
-help-answers = Montre les réponses arrondies, comme « 18 ans ou plus », à prêter à la place de vos données
-help-answers-more = Allod les calcule sur cet ordinateur, au premier du mois. Leurs chemins se lisent, se demandent et se prêtent comme les autres. Elles se prêtent une fois, personne ne les a prouvées, et qui en reçoit une ne voit pas ce qui a servi au calcul.
+help-data-short-answers = Montre les réponses arrondies, comme « 18 ans ou plus », à prêter à la place de vos données
+help-data-short-answers-more = Allod les calcule sur cet ordinateur, au premier du mois. Leurs chemins se lisent, se demandent et se prêtent comme les autres. Elles se prêtent une fois, personne ne les a prouvées, et qui en reçoit une ne voit pas ce qui a servi au calcul.
 
 answers-are-computed = Ce qui se trouve sous « answer » est calculé par Allod. On ne peut ni l’écrire, ni l’importer, ni le retirer.
-    .try = allod answers
+    .try = allod data short-answers
 answers-by-name = Les réponses calculées se demandent et se prêtent une par une, sans *.
-    .try = allod answers
+    .try = allod data short-answers
 answers-once = Une réponse calculée se prête une fois, telle qu’elle est ce mois-ci.
     .try = retirez --mode, ou utilisez --mode once
 answers-of-persons = Une entreprise n’a pas de réponses calculées à elle.
     .try = allod ask CLIENT answer/age/over-18 --purpose AgeVerification
 answers-unknown = Aucune réponse calculée ne s’appelle { $path }.
-    .try = allod answers
+    .try = allod data short-answers
 answers-not-computed = La réponse { $path } n’a pas encore été calculée.
     .try = allod get { $path }
 node-answer-lacks = Pour { $path }, il faut { $missing ->

@@ -1,7 +1,7 @@
 ## Errors.
 
 no-such-ask = There’s no request for details with the id { $id }.
-    .try = allod asks
+    .try = allod request list
 ask-is-over = Request { $id } has already been { $state ->
     [granted] accepted
     [partly] partly accepted
@@ -9,32 +9,32 @@ ask-is-over = Request { $id } has already been { $state ->
     [withdrawn] withdrawn
    *[other] closed
  }.
-    .try = allod asks show { $id }
+    .try = allod request show { $id }
 own-ask = You sent request { $id }, so you can’t respond to it.
-    .try = allod ask withdraw { $id }
+    .try = allod request withdraw { $id }
 not-own-ask = Only the sender of request { $id } can withdraw it.
-    .try = allod decline { $id }
+    .try = allod request decline { $id }
 not-asked = That request doesn’t ask for { $selector }.
-    .try = allod asks --in
+    .try = allod request list --in
 too-many-grants = You’ve reached the limit on loans to { $peer } for now. You can make more each month.
     .try = again later; your existing loans continue, and you can still take them back
 too-many-asks = { $peer } hasn’t responded to { $most } of your requests for details yet. That’s the limit.
-    .try = allod asks --out
+    .try = allod request list --out
 ask-everybody-busy = Allod is still sending a request to all your customers. It has asked { $count } so far.
     .try = the same command in a minute
 ask-everybody-stopped = The disk is full, so Allod stopped after asking { $count } of your customers.
     .try = free up some space, then run it again; no one will be asked twice
 cli-ask-no-value = You need to fill in { $missing } before you can lend it.
     .try = { $has-lent ->
-        [yes] allod answer { $ask } { $lent }
+        [yes] allod request answer { $ask } { $lent }
        *[no] allod set { $path }
     }
 cli-nothing-asked = Name at least one detail to ask for.
     .try = allod ask NAME contact/me/email --purpose PURPOSE
 cli-nothing-chosen = You didn’t choose anything from request { $ask }.
-    .try = allod decline { $ask }
+    .try = allod request decline { $ask }
 answer-may-be-impostor = Nothing was lent, because { $peer } may be posing as someone else. If you trust it, name each detail with --only.
-    .try = allod asks show { $ask }
+    .try = allod request show { $ask }
 
 ## Output.
 
@@ -47,8 +47,8 @@ answer-benefit = what you get: "{ $benefit }"
 asked-of-you = { $peer } asks for { $count } { $count ->
     [one] detail
    *[other] details
- }: allod asks
-asks-wait = { $count } requests for details are waiting for your response: allod asks
+ }: allod request list
+asks-wait = { $count } requests for details are waiting for your response: allod request list
 optional = { $selector } (optional)
 ask-sent = { $peer } has received your request ({ $ask }).
 ask-queued = { $peer } hasn’t received your request { $ask } yet. It will be delivered when they can be reached.
@@ -81,8 +81,8 @@ decline-done = You said no to request { $ask }. Nothing was lent.
 ask-alike = { $selector } is empty, but you have "{ $value }" at { $there }. To copy it for { $peer }: allod set { $line }
 ask-alike-copy = { $peer } asks for { $selector }, which is empty. You have "{ $value }" at { $there }. Copy it to { $selector }?
 would-leave = This is what { $peer } would get.
-asks-next = To lend it: allod answer { $ask }. To say no: allod decline { $ask }
-asks-next-part = To lend what you have: allod answer { $ask } { $lent }. To say no: allod decline { $ask }
+asks-next = To lend it: allod request answer { $ask }. To say no: allod request decline { $ask }
+asks-next-part = To lend what you have: allod request answer { $ask } { $lent }. To say no: allod request decline { $ask }
 no-value-yet = (no value yet)
 answer-left-out = { $selector } is left out because it has no value yet.
 no-asks = There are no requests for details.
@@ -106,23 +106,24 @@ log-withdrawn = withdrew { $ask }
 
 ## Help.
 
-help-ask = Asks a company or a person to lend you something
+help-ask = Ask a company or a person to lend you something
 help-ask-paths = What you need, like contact/me/email or transaction/*/amount
 help-ask-optional = A detail they can leave out; can be repeated
 help-ask-benefit = What they get in return
-help-ask-withdraw = Withdraws a request for details that you sent
-help-ask-everybody = For companies: asks all customers, except those who already lend it or have been asked for it
+help-request-withdraw = Withdraw a request for details that you sent
+help-ask-everybody = For companies: ask all customers, except those who already lend it or have been asked for it
 help-ask-everybody-paths = What you need, like contact/me/email
 help-ask-everybody-optional = A detail they can leave out; can be repeated
 help-ask-everybody-benefit = What they get in return
-help-ask-everybody-terms = Your company’s own terms, by their name in allod terms
+help-ask-everybody-terms = Your company’s own terms, by their name in allod terms list
 help-ask-everybody-dry-run = Only show how many would be asked
-help-asks = Lists the requests for details you’ve received and sent
-help-asks-incoming = Only the ones you received
-help-asks-outgoing = Only the ones you sent
-help-asks-show = Shows a request for details, and exactly what you would lend
-help-answer = Lends all or part of what was asked for
-help-answer-only = Lend only this; can be repeated [default: what’s required, plus anything you say yes to]
-help-answer-until = Lend until a different date from the one they asked for
-help-answer-more = You see the values before they’re sent. Without --only, --yes lends everything in the request, including optional details, but nothing sensitive.
-help-decline = Says no to a request for details
+help-request = List, answer or decline requests for your details
+help-request-list = List the requests for details you’ve received and sent
+help-request-list-incoming = Only the ones you received
+help-request-list-outgoing = Only the ones you sent
+help-request-show = Show a request for details, and exactly what you would lend
+help-request-answer = Lend all or part of what was asked for
+help-request-answer-only = Lend only this; can be repeated [default: what’s required, plus anything you say yes to]
+help-request-answer-until = Lend until a different date from the one they asked for
+help-request-answer-more = You see the values before they’re sent. Without --only, --yes lends everything in the request, including optional details, but nothing sensitive.
+help-request-decline = Say no to a request for details

@@ -1,7 +1,7 @@
 ## Erreurs.
 
 no-such-ask = Aucune demande d’informations n’a l’identifiant { $id }.
-    .try = allod asks
+    .try = allod request list
 ask-is-over = La demande { $id } est déjà { $state ->
     [granted] acceptée
     [partly] acceptée en partie
@@ -9,32 +9,32 @@ ask-is-over = La demande { $id } est déjà { $state ->
     [withdrawn] retirée
    *[other] close
  }.
-    .try = allod asks show { $id }
+    .try = allod request show { $id }
 own-ask = C’est vous qui avez envoyé la demande { $id } : vous ne pouvez pas y répondre.
-    .try = allod ask withdraw { $id }
+    .try = allod request withdraw { $id }
 not-own-ask = La demande { $id } ne peut être retirée que par son auteur.
-    .try = allod decline { $id }
+    .try = allod request decline { $id }
 not-asked = Cette demande ne porte pas sur { $selector }.
-    .try = allod asks --in
+    .try = allod request list --in
 too-many-grants = Vous avez atteint pour l’instant le nombre maximal de prêts à { $peer }. Vous pouvez en faire de nouveaux chaque mois.
     .try = plus tard ; vos prêts en cours continuent, et vous pouvez les reprendre
 too-many-asks = { $peer } a déjà { $most } demandes de votre part en attente. C’est le maximum.
-    .try = allod asks --out
+    .try = allod request list --out
 ask-everybody-busy = Allod envoie encore une demande à tous vos clients, et en est à { $count }.
     .try = la même commande dans une minute
 ask-everybody-stopped = Le disque est plein : Allod s’est arrêté après avoir sollicité { $count } de vos clients.
     .try = faites de la place, puis recommencez : personne ne reçoit la demande deux fois
 cli-ask-no-value = Avant de prêter, il vous faut renseigner { $missing }.
     .try = { $has-lent ->
-        [yes] allod answer { $ask } { $lent }
+        [yes] allod request answer { $ask } { $lent }
        *[no] allod set { $path }
     }
 cli-nothing-asked = Indiquez au moins une information à demander.
     .try = allod ask NOM contact/me/email --purpose FINALITÉ
 cli-nothing-chosen = Vous n’avez rien choisi dans la demande { $ask }.
-    .try = allod decline { $ask }
+    .try = allod request decline { $ask }
 answer-may-be-impostor = Rien n’a été prêté, car { $peer } se fait peut-être passer pour un autre. Si vous avez confiance, nommez chaque information avec --only.
-    .try = allod asks show { $ask }
+    .try = allod request show { $ask }
 
 ## Affichage.
 
@@ -47,8 +47,8 @@ answer-benefit = ce que vous y gagnez : « { $benefit } »
 asked-of-you = { $peer } vous demande { $count } { $count ->
     [one] information
    *[other] informations
- } : allod asks
-asks-wait = { $count } demandes d’informations attendent votre réponse : allod asks
+ } : allod request list
+asks-wait = { $count } demandes d’informations attendent votre réponse : allod request list
 optional = { $selector } (facultatif)
 ask-sent = { $peer } a reçu votre demande ({ $ask }).
 ask-queued = { $peer } n’a pas encore reçu votre demande { $ask }, et la recevra une fois joignable.
@@ -81,8 +81,8 @@ decline-done = Vous avez dit non à la demande { $ask }. Rien n’est prêté.
 ask-alike = { $selector } est vide, mais vous avez « { $value } » dans { $there }. Pour le recopier pour { $peer } : allod set { $line }
 ask-alike-copy = { $peer } vous demande { $selector }, et vous n’y avez rien. Dans { $there }, vous avez « { $value } ». Le copier dans { $selector } ?
 would-leave = Voici ce que recevrait { $peer }.
-asks-next = Pour le prêter : allod answer { $ask }. Pour dire non : allod decline { $ask }
-asks-next-part = Pour prêter ce que vous avez : allod answer { $ask } { $lent }. Pour dire non : allod decline { $ask }
+asks-next = Pour le prêter : allod request answer { $ask }. Pour dire non : allod request decline { $ask }
+asks-next-part = Pour prêter ce que vous avez : allod request answer { $ask } { $lent }. Pour dire non : allod request decline { $ask }
 no-value-yet = (à renseigner)
 answer-left-out = { $selector } est encore vide et ne sera pas prêté.
 no-asks = Il n’y a aucune demande d’informations.
@@ -110,19 +110,20 @@ help-ask = Demande des informations à une entreprise ou à une personne
 help-ask-paths = Ce qui vous est nécessaire, comme contact/me/email ou transaction/*/amount
 help-ask-optional = Une information facultative ; peut être répété
 help-ask-benefit = Ce que vous offrez en échange
-help-ask-withdraw = Retire une demande d’informations que vous avez envoyée
+help-request-withdraw = Retire une demande d’informations que vous avez envoyée
 help-ask-everybody = Pour une entreprise : sollicite tous les clients, sauf ceux qui prêtent déjà cela ou ont déjà la demande
 help-ask-everybody-paths = Ce qu’il vous faut, par exemple contact/me/email
 help-ask-everybody-optional = Une information facultative pour le client ; peut être répété
 help-ask-everybody-benefit = Ce que le client reçoit en échange
-help-ask-everybody-terms = Les conditions de votre entreprise, par leur nom dans allod terms
+help-ask-everybody-terms = Les conditions de votre entreprise, par leur nom dans allod terms list
 help-ask-everybody-dry-run = Dire seulement combien de clients recevraient la demande
-help-asks = Liste les demandes d’informations reçues et envoyées
-help-asks-incoming = Seulement les demandes reçues
-help-asks-outgoing = Seulement les demandes envoyées
-help-asks-show = Affiche une demande d’informations et ce que vous prêteriez exactement
-help-answer = Prête ce qui est demandé, ou une partie
-help-answer-only = Ne prêter que ceci ; peut être répété [par défaut : le nécessaire, et ce que vous acceptez en plus]
-help-answer-until = Prêter jusqu’à une autre date que celle demandée
-help-answer-more = Vous voyez les valeurs avant l’envoi. Sans --only, --yes prête tout ce qui est demandé, même ce qui est facultatif, mais rien de sensible.
-help-decline = Dit non à une demande d’informations
+help-request = Lister les demandes d’informations, y répondre ou les refuser
+help-request-list = Liste les demandes d’informations reçues et envoyées
+help-request-list-incoming = Seulement les demandes reçues
+help-request-list-outgoing = Seulement les demandes envoyées
+help-request-show = Affiche une demande d’informations et ce que vous prêteriez exactement
+help-request-answer = Prête ce qui est demandé, ou une partie
+help-request-answer-only = Ne prêter que ceci ; peut être répété [par défaut : le nécessaire, et ce que vous acceptez en plus]
+help-request-answer-until = Prêter jusqu’à une autre date que celle demandée
+help-request-answer-more = Vous voyez les valeurs avant l’envoi. Sans --only, --yes prête tout ce qui est demandé, même ce qui est facultatif, mais rien de sensible.
+help-request-decline = Dit non à une demande d’informations

@@ -1,17 +1,17 @@
 ## Errors.
 
 agent-unknown = No assistant called "{ $name }" is connected.
-    .try = allod agent list
+    .try = allod assistant list
 agent-name-taken = The name "{ $name }" is already in use.
     .try = the same command with a different name
 agent-too-many = You can connect up to { $most } assistants.
-    .try = allod agent remove NAME
+    .try = allod assistant remove NAME
 agent-terms = { $peer } is an assistant. It can only borrow what it asked for, without a copy, and for up to 24 hours.
-    .try = let it ask, then: allod answer ASK
+    .try = let it ask, then: allod request answer ASK
 agent-no-values = You haven’t saved any of the details { $peer } asks for.
-    .try = allod asks show { $ask }
+    .try = allod request show { $ask }
 agent-not-mcp = This command is meant to be run by your assistant, and the input it received wasn’t MCP.
-    .try = allod agent show NAME
+    .try = allod assistant show NAME
 node-agent-gate = You need to enter your passphrase for this, so that an assistant can’t do it for you.
     .try = the same command in a terminal, or on the page: allod open
 node-agent-unprotected = Choose a passphrase first. Without one, an assistant could read everything without asking.
@@ -23,19 +23,19 @@ node-agent-keyring = Assistants can’t connect while this computer stores your 
 node-agent-where = Enter the company that runs the assistant, in { $most } characters or fewer.
     .try = the same command with --runs-at COMPANY, or --runs-at "this machine"
 node-agent-keeps-passphrase = You need a passphrase for as long as an assistant is connected.
-    .try = allod agent remove NAME
+    .try = allod assistant remove NAME
 node-vault-swapped = The file containing your keys was replaced while Allod was running.
-    .try = put your original "vault" file back, or restore a backup: allod restore FILE
+    .try = put your original "vault" file back, or restore a backup: allod backup restore FILE
 
 ## Output.
 
 agent-none = No assistant is connected.
-    .try = allod agent add "My assistant" --runs-at "this machine"
+    .try = allod assistant add "My assistant" --runs-at "this machine"
 agent-added = { $peer } can now ask you for details. Nothing has been lent yet.
 agent-added-gate = From now on, Allod will ask for your passphrase every time, except for status, stop, lock, decline and revoke. Never type it into a chat.
 agent-runs-here = It runs on this computer.
 agent-runs-there = What it reads goes to { $company }, the company that runs it.
-agent-see-reads = What it read this week: allod used { $quoted } --since 7d
+agent-see-reads = What it read this week: allod loans used { $quoted } --since 7d
 agent-lines-files = For Claude Desktop (claude_desktop_config.json), Cursor or LM Studio (mcp.json):
 agent-lines-code = For VS Code (.vscode/mcp.json):
 agent-lines-terminal = For Claude Code or Codex, run the matching command once:
@@ -146,16 +146,16 @@ agent-end-do = Disconnect
 
 ## Help.
 
-help-agent = Connects your AI assistant, which then borrows like a company
-help-agent-add = Connects an assistant and prints the lines for its settings
-help-agent-add-name = What you call it
-help-agent-add-runs-at = The company that runs its model, or "this machine"
-help-agent-list = Lists your assistants
-help-agent-show = Prints the lines for its settings again
-help-agent-show-name = The name of the assistant
-help-agent-remove = Disconnects an assistant and takes back everything it has
-help-agent-remove-name = The name of the assistant
-help-mcp = The MCP server that your assistant starts automatically
-help-mcp-name = The name you gave the assistant
-help-mcp-socket = Its socket, if a sandbox puts it somewhere else
-help-used-since = Only since this time: a date, or a duration such as 7d
+help-assistant = Connect your AI assistant, which then borrows like a company
+help-assistant-add = Connect an assistant and print the lines for its settings
+help-assistant-add-name = What you call it
+help-assistant-add-runs-at = The company that runs its model, or "this machine"
+help-assistant-list = List your assistants
+help-assistant-show = Print the lines for its settings again
+help-assistant-show-name = The name of the assistant
+help-assistant-remove = Disconnect an assistant and take back everything it has
+help-assistant-remove-name = The name of the assistant
+help-assistant-mcp = The MCP server that your assistant starts automatically
+help-assistant-mcp-name = The name you gave the assistant
+help-assistant-mcp-socket = Its socket, if a sandbox puts it somewhere else
+help-loans-used-since = Only since this time: a date, or a duration such as 7d

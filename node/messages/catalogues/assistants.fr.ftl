@@ -1,17 +1,17 @@
 ## Errors.
 
 agent-unknown = Aucun assistant nommé « { $name } » n’est connecté.
-    .try = allod agent list
+    .try = allod assistant list
 agent-name-taken = Le nom « { $name } » est déjà pris.
     .try = la même chose avec un autre nom
 agent-too-many = Vous pouvez connecter { $most } assistants au plus.
-    .try = allod agent remove NOM
+    .try = allod assistant remove NOM
 agent-terms = { $peer } est un assistant. Il n’emprunte que ce qu’il a demandé, sans copie, et pour 24 heures au plus.
-    .try = laissez-le demander, puis : allod answer DEMANDE
+    .try = laissez-le demander, puis : allod request answer DEMANDE
 agent-no-values = { $peer } ne demande que des informations que vous n’avez pas enregistrées.
-    .try = allod asks show { $ask }
+    .try = allod request show { $ask }
 agent-not-mcp = Cette commande sert au programme de votre assistant, et ce qu’elle a reçu n’est pas du MCP.
-    .try = allod agent show NOM
+    .try = allod assistant show NOM
 node-agent-gate = Il faut taper votre phrase de passe, pour qu’aucun assistant ne puisse le faire à votre place.
     .try = la même chose dans un terminal, ou sur la page : allod open
 node-agent-unprotected = Choisissez d’abord une phrase de passe. Sans elle, un assistant pourrait tout lire sans demander.
@@ -23,19 +23,19 @@ node-agent-keyring = Aucun assistant ne peut se connecter tant que cet ordinateu
 node-agent-where = Indiquez l’entreprise qui fait tourner l’assistant, en { $most } caractères au plus.
     .try = la même chose avec --runs-at ENTREPRISE, ou --runs-at "cet ordinateur"
 node-agent-keeps-passphrase = Il vous faut une phrase de passe tant qu’un assistant est connecté.
-    .try = allod agent remove NOM
+    .try = allod assistant remove NOM
 node-vault-swapped = Le fichier de vos clés a été remplacé par un autre pendant qu’Allod tournait.
-    .try = remettez votre propre fichier « vault », ou restaurez une sauvegarde : allod restore FICHIER
+    .try = remettez votre propre fichier « vault », ou restaurez une sauvegarde : allod backup restore FICHIER
 
 ## Output.
 
 agent-none = Aucun assistant n’est connecté.
-    .try = allod agent add "Mon assistant" --runs-at "cet ordinateur"
+    .try = allod assistant add "Mon assistant" --runs-at "cet ordinateur"
 agent-added = { $peer } peut maintenant vous demander des informations. Rien n’est encore prêté.
 agent-added-gate = Désormais, Allod demande votre phrase de passe à chaque fois, sauf pour status, stop, lock, decline et revoke. Ne la tapez jamais dans une conversation.
 agent-runs-here = Il tourne sur cet ordinateur.
 agent-runs-there = Ce qu’il lit part chez { $company }, l’entreprise qui le fait tourner.
-agent-see-reads = Ce qu’il a lu cette semaine : allod used { $quoted } --since 7d
+agent-see-reads = Ce qu’il a lu cette semaine : allod loans used { $quoted } --since 7d
 agent-lines-files = Pour Claude Desktop (claude_desktop_config.json), Cursor ou LM Studio (mcp.json) :
 agent-lines-code = Pour VS Code (.vscode/mcp.json) :
 agent-lines-terminal = Pour Claude Code ou Codex, tapez une fois sa ligne :
@@ -146,16 +146,16 @@ agent-end-do = Déconnecter
 
 ## Help.
 
-help-agent = Connecte votre assistant IA, qui emprunte alors comme une entreprise
-help-agent-add = Connecte un assistant et affiche les lignes pour ses réglages
-help-agent-add-name = Le nom que vous lui donnez
-help-agent-add-runs-at = L’entreprise qui fait tourner son modèle, ou « cet ordinateur »
-help-agent-list = Liste vos assistants
-help-agent-show = Affiche à nouveau les lignes pour ses réglages
-help-agent-show-name = Le nom de l’assistant
-help-agent-remove = Déconnecte un assistant et lui reprend tout
-help-agent-remove-name = Le nom de l’assistant
-help-mcp = Le serveur MCP que votre assistant lance lui-même
-help-mcp-name = Le nom sous lequel vous avez ajouté l’assistant
-help-mcp-socket = Son socket, si un bac à sable le place ailleurs
-help-used-since = Seulement depuis ce moment : une date, ou une durée comme 7d
+help-assistant = Connecte votre assistant IA, qui emprunte alors comme une entreprise
+help-assistant-add = Connecte un assistant et affiche les lignes pour ses réglages
+help-assistant-add-name = Le nom que vous lui donnez
+help-assistant-add-runs-at = L’entreprise qui fait tourner son modèle, ou « cet ordinateur »
+help-assistant-list = Liste vos assistants
+help-assistant-show = Affiche à nouveau les lignes pour ses réglages
+help-assistant-show-name = Le nom de l’assistant
+help-assistant-remove = Déconnecte un assistant et lui reprend tout
+help-assistant-remove-name = Le nom de l’assistant
+help-assistant-mcp = Le serveur MCP que votre assistant lance lui-même
+help-assistant-mcp-name = Le nom sous lequel vous avez ajouté l’assistant
+help-assistant-mcp-socket = Son socket, si un bac à sable le place ailleurs
+help-loans-used-since = Seulement depuis ce moment : une date, ou une durée comme 7d

@@ -1,7 +1,7 @@
 ## Errors.
 
 watching-bad-breach = A report must say what leaked and what happened, and the leak’s start date can’t be in the future.
-    .try = allod breach --help
+    .try = allod admin report-breach --help
 
 ## Output.
 
@@ -28,9 +28,9 @@ watching-advice-bank = Tell your bank, and check your statements for payments yo
 watching-advice-identity = Look out for contracts taken out in your name. If you find one, take this report to the police.
 watching-advice-others = Tell the people whose details you lent.
 watching-take-back = To take it back: { $line }
-watching-access = To ask what data it holds on you: allod rights request { $name } access
-watching-erase = To ask it to delete that data: allod rights request { $name } erase
-watching-close = When you’ve dealt with it: allod breaches done { $id }
+watching-access = To ask what data it holds on you: allod letter write { $name } access
+watching-erase = To ask it to delete that data: allod letter write { $name } erase
+watching-close = When you’ve dealt with it: allod company breach done { $id }
 watching-done = Allod won’t remind you about this leak again. The report stays in your history.
 watching-unusual = More than usual: { $peer } used your details { $count } times in { $month }. The usual number is { $usual } a month.
 watching-question = You used my data { $count } times in { $month }, compared with { $usual } in a typical month. When did you use it, what did you use it for, and who received it?
@@ -38,7 +38,7 @@ watching-ask-why = To ask why: { $line }
 
 ## Events.
 
-event-breach = { $peer } has reported a data leak. To see what you can do: allod breaches
+event-breach = { $peer } has reported a data leak. To see what you can do: allod company breach list
 
 ## The page.
 
@@ -60,11 +60,12 @@ page-why-how = Sent with a request to see your data. The company has a month to 
 
 ## Help.
 
-help-breach = Reports a data leak to everyone whose details it affects
-help-breach-selectors = What leaked, such as contact/me/email
-help-breach-since = When the leak began [otherwise everyone who has ever lent it is told]
-help-breach-text = What happened, the possible consequences, what you’ve done about it and who to contact
-help-breach-dry-run = Only show who is affected
-help-breaches = Shows the data leaks companies have reported, and what you can do
-help-breaches-done = Marks a report as dealt with
-help-breaches-done-id = The report’s id
+help-admin-report-breach = Report a data leak to everyone whose details it affects
+help-admin-report-breach-selectors = What leaked, such as contact/me/email
+help-admin-report-breach-since = When the leak began [otherwise everyone who has ever lent it is told]
+help-admin-report-breach-text = What happened, the possible consequences, what you’ve done about it and who to contact
+help-admin-report-breach-dry-run = Only show who is affected
+help-company-breach = See the data leaks that companies have reported
+help-company-breach-list = Show the data leaks companies have reported, and what you can do
+help-company-breach-done = Mark a report as dealt with
+help-company-breach-done-id = The report’s id

@@ -1,7 +1,7 @@
 ## Errors.
 
 watching-bad-breach = Un signalement doit dire ce qui a fuité et ce qui s’est passé, et la fuite ne peut pas commencer dans le futur.
-    .try = allod breach --help
+    .try = allod admin report-breach --help
 
 ## Output.
 
@@ -28,9 +28,9 @@ watching-advice-bank = Prévenez votre banque, et cherchez dans vos relevés des
 watching-advice-identity = Surveillez les contrats ouverts à votre nom. Si vous en trouvez un, portez plainte avec ce signalement.
 watching-advice-others = Prévenez les personnes dont vous avez prêté les informations.
 watching-take-back = Pour reprendre : { $line }
-watching-access = Pour demander ce qu’elle a sur vous : allod rights request { $name } access
-watching-erase = Pour en demander l’effacement : allod rights request { $name } erase
-watching-close = Quand c’est réglé : allod breaches done { $id }
+watching-access = Pour demander ce qu’elle a sur vous : allod letter write { $name } access
+watching-erase = Pour en demander l’effacement : allod letter write { $name } erase
+watching-close = Quand c’est réglé : allod company breach done { $id }
 watching-done = Allod ne vous rappellera plus cette fuite. Le signalement reste dans votre historique.
 watching-unusual = Plus que d’habitude : { $peer } a utilisé vos informations { $count } fois en { $month }, contre { $usual } par mois d’ordinaire.
 watching-question = Vous avez utilisé mes données { $count } fois en { $month }, contre { $usual } par mois en temps normal. Quand, dans quel but, et qui les a reçues ?
@@ -38,7 +38,7 @@ watching-ask-why = Pour demander pourquoi : { $line }
 
 ## Events.
 
-event-breach = { $peer } signale une fuite de données. Pour savoir que faire : allod breaches
+event-breach = { $peer } signale une fuite de données. Pour savoir que faire : allod company breach list
 
 ## The page.
 
@@ -60,11 +60,12 @@ page-why-how = Envoyée avec une demande d’accès à vos données. L’entrepr
 
 ## Help.
 
-help-breach = Signale une fuite à toutes les personnes dont elle touche les prêts
-help-breach-selectors = Ce qui a fuité, par exemple contact/me/email
-help-breach-since = Le début de la fuite [sinon tous les prêts passés comptent]
-help-breach-text = Ce qui s’est passé, les risques, les mesures prises et qui contacter
-help-breach-dry-run = Montrer seulement qui est touché
-help-breaches = Montre les fuites signalées par des entreprises, et ce que vous pouvez faire
-help-breaches-done = Marque un signalement comme réglé
-help-breaches-done-id = L’identifiant du signalement
+help-admin-report-breach = Signale une fuite à toutes les personnes dont elle touche les prêts
+help-admin-report-breach-selectors = Ce qui a fuité, par exemple contact/me/email
+help-admin-report-breach-since = Le début de la fuite [sinon tous les prêts passés comptent]
+help-admin-report-breach-text = Ce qui s’est passé, les risques, les mesures prises et qui contacter
+help-admin-report-breach-dry-run = Montrer seulement qui est touché
+help-company-breach = Voir les fuites de données que des entreprises ont signalées
+help-company-breach-list = Montre les fuites signalées par des entreprises, et ce que vous pouvez faire
+help-company-breach-done = Marque un signalement comme réglé
+help-company-breach-done-id = L’identifiant du signalement

@@ -38,7 +38,7 @@ quote-requests-sentence = Your message
 quote-requests-added = Your quote request { $id } is open until { $day }. It stays on this computer.
 quote-requests-next-type = To enter an offer: allod offer add { $id } --from NAME --price AMOUNT
 quote-requests-next-choose = To see an offer in full, then choose it: allod offer accept OFFER
-quote-requests-none = You don’t have any quote requests yet. To create one: allod intent add "Cheaper electricity" --category energy
+quote-requests-none = You don’t have any quote requests yet. To create one: allod quote add "Cheaper electricity" --category energy
 quote-requests-closed = The quote request is closed.
 quote-requests-closing = { $relays } may still show your quote request. Allod will keep asking for it to be taken down.
 quote-requests-leaves-relay = This will be sent to { $relays }, where anyone can read it:
@@ -160,7 +160,7 @@ node-quote-requests-not-eligible = You can’t choose this offer because its req
     .try = allod offer list { $quote_request }
 node-quote-requests-asks-missing = This offer asks for { $path }, which Allod doesn’t have. The company hasn’t been told anything.
     .try = { $how ->
-        [computed] allod answers
+        [computed] allod data short-answers
        *[typed] allod set { $path }
     }
 node-quote-requests-offer-gone = This offer has been withdrawn or replaced. The company hasn’t been told anything.
@@ -174,7 +174,7 @@ node-quote-requests-choice-failed = Your choice failed, and nothing was lent: { 
         [ended] the offer from { $from } has ended.
        *[other] it couldn’t be completed with { $from }.
     }
-    .try = allod intent list
+    .try = allod quote list
 quote-requests-reveals-unnamed = Choosing this would tell { $from } that your answer to “{ $label }” is { $wanted }. This is sensitive, so you need to list it along with each detail you lend. The company hasn’t been told anything.
     .try = { $example }
 quote-requests-from-missing = An offer needs a company name.
@@ -190,50 +190,50 @@ node-quote-requests-not-blocked = { $domain } isn’t on your list of blocked we
 
 ## Help.
 
-help-intent = Records what you want to buy and asks companies for offers
-help-intent-more = A quote request stays on this computer until you publish or send it. Its title and your maximum price are never sent.
-help-intent-add = Saves a new quote request on this computer
-help-intent-add-text = What you want, in your own words. This is never sent
-help-intent-add-category = energy, phone, insurance, bank, home, moving, vehicles, travel, shopping or other
-help-intent-add-area = A country such as FR, or a region such as FR-69 [default: your country]
-help-intent-add-max = The most you’d pay in the first year, such as "620.00 EUR". This is never sent
-help-intent-add-until = When the quote request ends, within 30 days [default: 30d]
-help-intent-add-terms = The terms a company must accept [default: your usual terms]
-help-intent-list = Shows your quote requests
-help-intent-publish = Publishes a quote request at your markets, after showing what will be sent
-help-intent-send = Asks one company for an offer in your name, through Allod or by letter
-help-intent-send-who = The company
-help-intent-send-to = The file or folder for the letter, if the company doesn’t use Allod
-help-intent-close = Closes a quote request, including at its markets
+help-quote = Say what you want to buy, and ask companies for quotes
+help-quote-more = A quote request stays on this computer until you publish or send it. Its title and your maximum price are never sent.
+help-quote-add = Save a new quote request on this computer
+help-quote-add-text = What you want, in your own words. This is never sent
+help-quote-add-category = energy, phone, insurance, bank, home, moving, vehicles, travel, shopping or other
+help-quote-add-area = A country such as FR, or a region such as FR-69 [default: your country]
+help-quote-add-max = The most you’d pay in the first year, such as "620.00 EUR". This is never sent
+help-quote-add-until = When the quote request ends, within 30 days [default: 30d]
+help-quote-add-terms = The terms a company must accept [default: your usual terms]
+help-quote-list = Show your quote requests
+help-quote-publish = Publish a quote request at your markets, after showing what will be sent
+help-quote-send = Ask one company for an offer in your name, through Allod or by letter
+help-quote-send-who = The company
+help-quote-send-to = The file or folder for the letter, if the company doesn’t use Allod
+help-quote-close = Close a quote request, including at its markets
 help-any-quote-request = The quote request’s id, or the start of it
 help-any-tell = A computed answer to include, such as answer/energy/yearly; up to three
 help-any-say = One sentence that companies can read
-help-offer = Compares and chooses offers; for a company, publishes and makes them
+help-offer = Compare and choose offers; for a company, publish and make them
 help-offer-more = Offers are compared on this computer. When your Allod reads a market’s offers, that market sees your IP address, the category and the country.
-help-offer-list = Compares the offers for a quote request: those you qualify for first, then the cheapest
+help-offer-list = Compare the offers for a quote request: those you qualify for first, then the cheapest
 help-offer-list-offline = Don’t contact any markets
-help-offer-add = Adds an offer, or your current deal, by hand
+help-offer-add = Add an offer, or your current deal, by hand
 help-offer-add-from = The company’s name
 help-offer-add-price = A one-off price, such as "620.00 EUR"
 help-offer-add-file = An offer file, for prices per month or per kWh
 help-offer-add-current = This is your current deal
-help-offer-remove = Removes an offer you entered
+help-offer-remove = Remove an offer you entered
 help-offer-remove-offer = The offer’s id, or the start of it
-help-offer-accept = Chooses an offer, after showing what will be sent
+help-offer-accept = Choose an offer, after showing what will be sent
 help-offer-accept-offer = The offer’s id, or the start of it
 help-offer-accept-only = Which of the requested details to lend; a sensitive detail is only lent if you list it
 help-offer-accept-terms = Terms to use instead of those in the quote request
 help-offer-accept-quote-request = The quote request, if the offer matches more than one
-help-offer-cancel = Cancels a pending choice, and keeps the quote request and its offers
-help-offer-follow = Asks a connected company to show you its standing offers
+help-offer-cancel = Cancel a pending choice, and keep the quote request and its offers
+help-offer-follow = Ask a connected company to show you its standing offers
 help-offer-follow-who = The company
 help-offer-follow-category = Only this category; the company will see it [default: all]
-help-offer-unfollow = Stops following a company’s offers
+help-offer-unfollow = Stop following a company’s offers
 help-offer-unfollow-who = The company
-help-offer-followed = Shows whose offers you follow
-help-offer-block = Hides all offers from a website, and cancels any pending choice of one
+help-offer-followed = Show whose offers you follow
+help-offer-block = Hide all offers from a website, and cancel any pending choice of one
 help-offer-block-domain = Its name, such as shop.example
-help-offer-unblock = Shows a website’s offers again
+help-offer-unblock = Show a website’s offers again
 help-offer-unblock-domain = Its name, such as shop.example
-help-offer-blocked = Shows the websites you’ve blocked
+help-offer-blocked = Show the websites you’ve blocked
 quote-requests-yearly-on-bill = Prices assume the { $kwh } kWh a year on your bill { $document }. To correct that: allod set preference/energy/yearly_kwh=KWH

@@ -38,7 +38,7 @@ quote-requests-sentence = Votre message
 quote-requests-added = Votre demande de devis { $id } est ouverte jusqu’au { $day }. Elle reste sur cet ordinateur.
 quote-requests-next-type = Pour saisir une offre : allod offer add { $id } --from NOM --price MONTANT
 quote-requests-next-choose = Pour voir une offre en détail, puis la choisir : allod offer accept OFFRE
-quote-requests-none = Vous n’avez pas encore de demande de devis. Pour en créer une : allod intent add "Électricité moins chère" --category energy
+quote-requests-none = Vous n’avez pas encore de demande de devis. Pour en créer une : allod quote add "Électricité moins chère" --category energy
 quote-requests-closed = La demande de devis est close.
 quote-requests-closing = { $relays } affiche peut-être encore votre demande de devis. Allod continue de demander son retrait.
 quote-requests-leaves-relay = Ceci part vers { $relays }, où tout le monde peut le lire :
@@ -160,7 +160,7 @@ node-quote-requests-not-eligible = Vous ne pouvez pas choisir cette offre, car s
     .try = allod offer list { $quote_request }
 node-quote-requests-asks-missing = Cette offre demande { $path }, qu’Allod n’a pas. L’entreprise n’en sait rien.
     .try = { $how ->
-        [computed] allod answers
+        [computed] allod data short-answers
        *[typed] allod set { $path }
     }
 node-quote-requests-offer-gone = Cette offre a été retirée ou remplacée. L’entreprise n’en sait rien.
@@ -174,7 +174,7 @@ node-quote-requests-choice-failed = Votre choix n’a pas abouti, et rien n’a 
         [ended] l’offre faite par { $from } a pris fin.
        *[other] il n’a pas pu être conclu avec { $from }.
     }
-    .try = allod intent list
+    .try = allod quote list
 quote-requests-reveals-unnamed = Ce choix apprendrait à { $from } que votre réponse à « { $label } » est { $wanted }. Cette information est sensible : il faut la nommer, ainsi que chacune de celles que vous prêtez. L’entreprise n’en sait rien.
     .try = { $example }
 quote-requests-from-missing = Il faut le nom de l’entreprise qui fait cette offre.
@@ -190,21 +190,21 @@ node-quote-requests-not-blocked = { $domain } n’est pas dans votre liste de si
 
 ## Help.
 
-help-intent = Dit ce que vous voulez acheter, et demande des offres aux entreprises
-help-intent-more = Une demande de devis reste sur cet ordinateur tant que vous ne la publiez ni ne l’envoyez. Son titre et votre prix maximal ne partent jamais.
-help-intent-add = Enregistre une nouvelle demande de devis sur cet ordinateur
-help-intent-add-text = Ce que vous voulez, avec vos mots. Ils ne partent jamais
-help-intent-add-category = energy, phone, insurance, bank, home, moving, vehicles, travel, shopping ou other
-help-intent-add-area = Un pays comme FR, ou une zone comme FR-69 [par défaut : votre pays]
-help-intent-add-max = Le plus que vous paieriez la première année, comme "620,00 EUR". Ce montant ne part jamais
-help-intent-add-until = La fin de la demande de devis, dans les 30 jours [par défaut : 30d]
-help-intent-add-terms = Les conditions qu’une entreprise doit accepter [par défaut : vos conditions habituelles]
-help-intent-list = Montre vos demandes de devis
-help-intent-publish = Dépose une demande de devis sur vos marchés, après avoir montré ce qui part
-help-intent-send = Demande une offre à une entreprise en votre nom, par Allod ou par lettre
-help-intent-send-who = L’entreprise
-help-intent-send-to = Le fichier ou le dossier de la lettre, si l’entreprise n’a pas Allod
-help-intent-close = Met fin à une demande de devis, y compris sur ses marchés
+help-quote = Dire ce que vous voulez acheter, et demander des devis
+help-quote-more = Une demande de devis reste sur cet ordinateur tant que vous ne la publiez ni ne l’envoyez. Son titre et votre prix maximal ne partent jamais.
+help-quote-add = Enregistre une nouvelle demande de devis sur cet ordinateur
+help-quote-add-text = Ce que vous voulez, avec vos mots. Ils ne partent jamais
+help-quote-add-category = energy, phone, insurance, bank, home, moving, vehicles, travel, shopping ou other
+help-quote-add-area = Un pays comme FR, ou une zone comme FR-69 [par défaut : votre pays]
+help-quote-add-max = Le plus que vous paieriez la première année, comme "620,00 EUR". Ce montant ne part jamais
+help-quote-add-until = La fin de la demande de devis, dans les 30 jours [par défaut : 30d]
+help-quote-add-terms = Les conditions qu’une entreprise doit accepter [par défaut : vos conditions habituelles]
+help-quote-list = Montre vos demandes de devis
+help-quote-publish = Dépose une demande de devis sur vos marchés, après avoir montré ce qui part
+help-quote-send = Demande une offre à une entreprise en votre nom, par Allod ou par lettre
+help-quote-send-who = L’entreprise
+help-quote-send-to = Le fichier ou le dossier de la lettre, si l’entreprise n’a pas Allod
+help-quote-close = Met fin à une demande de devis, y compris sur ses marchés
 help-any-quote-request = L’identifiant de la demande de devis, ou ses premières lettres
 help-any-tell = Une réponse calculée à joindre, comme answer/energy/yearly ; trois au plus
 help-any-say = Une phrase que les entreprises pourront lire

@@ -1,13 +1,13 @@
 ## Errors.
 
 node-no-folder = { $folder } isn’t a folder that Allod can open.
-    .try = allod collect add FOLDER, or allod import FILE for one file
+    .try = allod import folder add FOLDER, or allod import FILE for one file
 node-not-collected = Allod isn’t reading the folder { $folder }.
-    .try = allod collect list
+    .try = allod import folder list
 node-not-given-up = { $file } isn’t one of the files that Allod gave up on.
-    .try = allod collect list
+    .try = allod import folder list
 node-too-many-folders = Allod is already reading { $most } folders and can’t add any more.
-    .try = allod collect remove FOLDER
+    .try = allod import folder remove FOLDER
 
 ## Output.
 
@@ -16,7 +16,7 @@ collect-added = Allod is now reading the files in { $folder }, including any new
    *[other] {""}
  }
 collect-removed = Allod has stopped reading { $folder }. Anything already imported from it is kept.
-collect-none = Allod isn’t reading any folders. To add one: allod collect add FOLDER
+collect-none = Allod isn’t reading any folders. To add one: allod import folder add FOLDER
 collect-unreadable = { $folder } can’t be opened right now. Allod will read it again when it’s available.
 collect-why-lent = { $file } is on hold because a company would get something from it.
 collect-why-question = { $file } is on hold because Allod isn’t sure how to read it.
@@ -26,7 +26,7 @@ collect-why-time = Allod stopped reading { $file } because it took too long.
 collect-why-output = Allod stopped reading { $file } because it would have produced too much data.
 collect-why-crashed = Allod stopped reading { $file } because the reader crashed.
 collect-why-interrupted = Allod was stopped while reading { $file }, so some or all of it may be missing.
-collect-again = Allod won’t try again automatically. If you trust the file: allod collect retry { SHELL($file) }
+collect-again = Allod won’t try again automatically. If you trust the file: allod import folder retry { SHELL($file) }
 collect-retried = Allod will try reading { $file } again. If that fails too, the file will go back on the list.
 collect-folder = Folder
 collect-last = Last import
@@ -62,14 +62,14 @@ page-collect-waits = { $count ->
 
 ## Help.
 
-help-collect = Reads each file that appears in a folder
-help-collect-add = Reads the files in a folder now, and any new ones while Allod is open
-help-collect-add-folder = Any folder, such as your downloads or your email program’s folder
-help-collect-list = Lists the folders, and any files that need your attention
-help-collect-remove = Stops reading a folder; anything already imported is kept
-help-collect-remove-folder = A folder shown by allod collect list
-help-collect-retry = Retries a file that Allod gave up on
-help-collect-retry-file = A file shown by allod collect list
+help-import-folder = Read each file that appears in a folder
+help-import-folder-add = Read the files in a folder now, and any new ones while Allod is open
+help-import-folder-add-folder = Any folder, such as your downloads or your email program’s folder
+help-import-folder-list = List the folders, and any files that need your attention
+help-import-folder-remove = Stop reading a folder; anything already imported is kept
+help-import-folder-remove-folder = A folder shown by allod import folder list
+help-import-folder-retry = Retry a file that Allod gave up on
+help-import-folder-retry-file = A file shown by allod import folder list
 
 ## Recipes of `import --how`.
 
@@ -78,16 +78,16 @@ import-how-vdirsyncer =
     Install vdirsyncer. It works with Nextcloud, iCloud, Fastmail and other CardDAV or CalDAV servers.
     In its settings, link your server, with read_only = true, to a storage of type filesystem in ~/Collected/contacts.
     Run it once, then schedule it to run every hour. Allod’s guide has the settings and the commands, in import.md.
-    Type: allod collect add ~/Collected
+    Type: allod import folder add ~/Collected
 import-from-mbsync = Find companies in a copy of your emails with mbsync
 import-how-mbsync =
     For most email accounts, allod mail add ADDRESS is simpler, and it also imports bills and replies.
     Otherwise, install isync (on Windows, in WSL). In ~/.mbsyncrc, set up a channel that only pulls your inbox into a Maildir in ~/Collected/mail.
     Run mbsync -a, then schedule it to run every hour.
-    Type: allod collect add ~/Collected
+    Type: allod import folder add ~/Collected
 import-from-woob = Import your payments automatically with woob
 import-how-woob =
     Install woob, and add your bank with woob bank. It’s a third-party program, and it will have your bank password. Check that your bank allows this.
     Find your account id with woob bank list.
     Each week, run: woob bank history ID -n 500 -f ofx > ~/Collected/bank.ofx
-    Type: allod collect add ~/Collected
+    Type: allod import folder add ~/Collected

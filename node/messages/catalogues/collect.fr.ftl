@@ -1,13 +1,13 @@
 ## Errors.
 
 node-no-folder = { $folder } n’est pas un dossier qu’Allod peut ouvrir.
-    .try = allod collect add DOSSIER, ou allod import FICHIER pour un seul fichier
+    .try = allod import folder add DOSSIER, ou allod import FICHIER pour un seul fichier
 node-not-collected = Allod ne lit pas le dossier { $folder }.
-    .try = allod collect list
+    .try = allod import folder list
 node-not-given-up = { $file } ne fait pas partie des fichiers qu’Allod a renoncé à lire.
-    .try = allod collect list
+    .try = allod import folder list
 node-too-many-folders = Allod lit déjà { $most } dossiers et ne peut pas en suivre davantage.
-    .try = allod collect remove DOSSIER
+    .try = allod import folder remove DOSSIER
 
 ## Output.
 
@@ -16,7 +16,7 @@ collect-added = Allod lit désormais les fichiers du dossier { $folder }, et ceu
    *[other] {""}
  }
 collect-removed = Allod ne lit plus { $folder }. Ce qui a déjà été importé reste dans vos données.
-collect-none = Allod ne lit aucun dossier. Pour en ajouter un : allod collect add DOSSIER
+collect-none = Allod ne lit aucun dossier. Pour en ajouter un : allod import folder add DOSSIER
 collect-unreadable = Impossible d’ouvrir { $folder } pour l’instant. Allod reprendra dès qu’il sera accessible.
 collect-why-lent = { $file } est en attente, car une entreprise en recevrait quelque chose.
 collect-why-question = { $file } est en attente, car Allod a un doute sur la façon de le lire.
@@ -26,7 +26,7 @@ collect-why-time = Allod a renoncé à lire { $file } : cela prenait trop de tem
 collect-why-output = Allod a renoncé à lire { $file } : il aurait produit trop de données.
 collect-why-crashed = Allod a renoncé à lire { $file } : la lecture a planté.
 collect-why-interrupted = Allod s’est arrêté pendant la lecture du fichier { $file }. Il peut en manquer tout ou partie.
-collect-again = Allod ne réessaiera pas automatiquement. Si ce fichier est fiable : allod collect retry { SHELL($file) }
+collect-again = Allod ne réessaiera pas automatiquement. Si ce fichier est fiable : allod import folder retry { SHELL($file) }
 collect-retried = Allod va relire { $file }. En cas de nouvel échec, le fichier reviendra dans la liste.
 collect-folder = Dossier
 collect-last = Dernier import
@@ -62,14 +62,14 @@ page-collect-waits = { $count ->
 
 ## Help.
 
-help-collect = Lit chaque fichier qui arrive dans un dossier
-help-collect-add = Lit les fichiers d’un dossier, puis chaque nouveau fichier tant qu’Allod est ouvert
-help-collect-add-folder = N’importe quel dossier, comme vos téléchargements ou celui de votre messagerie
-help-collect-list = Liste les dossiers, et les fichiers qui vous attendent
-help-collect-remove = Arrête de lire un dossier ; ce qui a été importé est conservé
-help-collect-remove-folder = Un dossier affiché par allod collect list
-help-collect-retry = Relit un fichier qu’Allod avait renoncé à lire
-help-collect-retry-file = Un fichier affiché par allod collect list
+help-import-folder = Lit chaque fichier qui arrive dans un dossier
+help-import-folder-add = Lit les fichiers d’un dossier, puis chaque nouveau fichier tant qu’Allod est ouvert
+help-import-folder-add-folder = N’importe quel dossier, comme vos téléchargements ou celui de votre messagerie
+help-import-folder-list = Liste les dossiers, et les fichiers qui vous attendent
+help-import-folder-remove = Arrête de lire un dossier ; ce qui a été importé est conservé
+help-import-folder-remove-folder = Un dossier affiché par allod import folder list
+help-import-folder-retry = Relit un fichier qu’Allod avait renoncé à lire
+help-import-folder-retry-file = Un fichier affiché par allod import folder list
 
 ## Recipes of `import --how`.
 
@@ -78,16 +78,16 @@ import-how-vdirsyncer =
     Installez vdirsyncer. Il fonctionne avec Nextcloud, iCloud, Fastmail et d’autres serveurs CardDAV ou CalDAV.
     Dans ses réglages, reliez votre serveur, avec read_only = true, à un stockage de type filesystem dans ~/Collected/contacts.
     Lancez-le une fois, puis programmez son lancement toutes les heures. Le guide d’Allod donne les réglages et les commandes, à la page import.md.
-    Tapez : allod collect add ~/Collected
+    Tapez : allod import folder add ~/Collected
 import-from-mbsync = Trouver les entreprises dans une copie de vos e-mails, avec mbsync
 import-how-mbsync =
     Pour la plupart des boîtes, allod mail add ADRESSE est plus simple, et importe aussi factures et réponses.
     Sinon, installez isync (sous Windows, dans WSL). Dans ~/.mbsyncrc, configurez un canal qui se contente de copier votre boîte de réception vers un Maildir dans ~/Collected/mail.
     Lancez mbsync -a, puis programmez son lancement toutes les heures.
-    Tapez : allod collect add ~/Collected
+    Tapez : allod import folder add ~/Collected
 import-from-woob = Importer vos paiements automatiquement, avec woob
 import-how-woob =
     Installez woob, et ajoutez votre banque avec woob bank. C’est le programme d’un autre projet, et il aura le mot de passe de votre banque. Vérifiez qu’elle le permet.
     Trouvez l’identifiant de votre compte avec woob bank list.
     Chaque semaine, lancez : woob bank history ID -n 500 -f ofx > ~/Collected/bank.ofx
-    Tapez : allod collect add ~/Collected
+    Tapez : allod import folder add ~/Collected

@@ -1,7 +1,7 @@
 ## Errors.
 
 node-no-company = No company on your list is called "{ $name }".
-    .try = allod companies, or allod companies add { $name }
+    .try = allod company list, or allod company add { $name }
 node-bad-company-detail = { $what ->
     [name] A company needs a name of up to 200 characters.
     [contract] A contract’s name can have up to 60 characters.
@@ -10,33 +10,33 @@ node-bad-company-detail = { $what ->
     [web] Enter a web address like https://example.com/privacy.
    *[other] That address is too long.
  }
-    .try = allod companies --help
+    .try = allod company --help
 node-company-connected = { $name } is connected to you, so it stays on your list.
-    .try = allod forget { $name }
+    .try = allod peer forget { $name }
 node-several-companies = { $sort ->
     [both] "{ $name }" matches two entries: { $other } is the company on your list, and { $peer } is a connection with that name. Anyone can use a company’s name, so Allod keeps them separate.
    *[other] "{ $name }" matches several entries: { $fits }.
  }
-    .try = type { $other } or { $peer } instead of the name. If they’re the same company: allod companies merge { $peer } { $other }
+    .try = type { $other } or { $peer } instead of the name. If they’re the same company: allod company merge { $peer } { $other }
 node-same-company = These are already the same company: { $name }.
-    .try = allod companies
+    .try = allod company list
 node-merges-no-company = { $name } isn’t connected as a company, so it can’t be merged with one.
-    .try = allod peers rename { $name } NAME
+    .try = allod peer rename { $name } NAME
 node-not-merged = You haven’t made any corrections to { $name }, so there’s nothing to undo.
-    .try = allod companies corrections
+    .try = allod company corrections
 node-list-not-fetched = The list couldn’t be downloaded from { $from }: { $fault ->
     [status] the site doesn’t offer it.
     [redirected] the site redirects to another site.
     [too-large] it is too large.
    *[other] the site can’t be reached.
  }
-    .try = download it in your browser, then allod companies update --from FILE
+    .try = download it in your browser, then allod company update --from FILE
 node-not-a-list = Allod can’t read { $from } as a list from datenanfragen.de or the CNIL.
-    .try = allod companies update
+    .try = allod company update
 companies-set-missing = Choose what to set: --category or --contract.
-    .try = allod companies set "Corner Shop" --category groceries
+    .try = allod company set "Corner Shop" --category groceries
 companies-no-list = The public list of companies isn’t on this computer yet.
-    .try = allod companies update
+    .try = allod company update
 companies-no-mail = Allod didn’t find any emails it can read in { $name }.
     .try = allod import --how mail
 
@@ -52,7 +52,7 @@ companies-updated = The public list on this computer has { $count } { $count ->
     [one] company
    *[other] companies
  }, as of { $day }.
-companies-not-listed = That company isn’t on the public list. To add it manually: allod companies add { SHELL($name) } --email EMAIL
+companies-not-listed = That company isn’t on the public list. To add it manually: allod company add { SHELL($name) } --email EMAIL
 companies-mail-read = Allod looked at { $count } { $count ->
     [one] email
    *[other] emails
@@ -66,16 +66,16 @@ companies-discovered = Your emails and payments show { $count } { $count ->
     [one] One is new.
    *[other] { $new } are new.
  }
-companies-next-list = To see who has what: allod companies
-companies-next-check = Allod guessed where to send your letters. To confirm or correct it: allod companies add { SHELL($who) } --email EMAIL
-companies-next-address = To set where your letters go: allod companies add { SHELL($who) } --email EMAIL
-companies-next-choose = Several senders use the name { $name }: { $claims }. Anyone can use that name, so Allod won’t guess. Check a bill, then: allod companies add { SHELL($who) } --email EMAIL
+companies-next-list = To see who has what: allod company list
+companies-next-check = Allod guessed where to send your letters. To confirm or correct it: allod company add { SHELL($who) } --email EMAIL
+companies-next-address = To set where your letters go: allod company add { SHELL($who) } --email EMAIL
+companies-next-choose = Several senders use the name { $name }: { $claims }. Anyone can use that name, so Allod won’t guess. Check a bill, then: allod company add { SHELL($who) } --email EMAIL
 companies-next-country = The public list only has an address for some countries. To set your country: allod set contact/me/country=COUNTRY
-companies-namesake = Another entry has this name, so type { $who } for this one. If they’re the same company: allod companies merge { SHELL($who) } { $other }
+companies-namesake = Another entry has this name, so type { $who } for this one. If they’re the same company: allod company merge { SHELL($who) } { $other }
 companies-merge-counts = They’ll become one company called { $name }. Their payments, emails and letters will be combined, including future ones.
 companies-merge-requests = Your requests to { $name } will go through Allod to the connection “{ $peer }”, along with the details in them, such as a new address. Only say yes if you know it really is this company.
 companies-merge-letters = Your letters to { $name } will go to { $to }.
-companies-merge-undo = Nothing is lent or sent now. To undo it later: allod companies reset { SHELL($who) }
+companies-merge-undo = Nothing is lent or sent now. To undo it later: allod company reset { SHELL($who) }
 companies-merge-ask = Are they the same company?
 companies-merged = They’re now one company: { $name }.
 companies-apart = Your corrections to it have been undone.
@@ -127,36 +127,37 @@ import-how-mail =
 
 ## Help.
 
-help-companies = Lists the companies that have your data, and how Allod knows
-help-companies-has = Only those that have or may have this: address, email, phone, or a detail like contact/me/city
-help-companies-show = Shows what one company has, and where your letters go
-help-companies-show-who = The company’s name or its domain
-help-companies-add = Adds a company, or changes where your letters to it go
-help-companies-add-name = The company’s name
-help-companies-add-email = Its email address for questions about your data
-help-companies-add-address = Its postal address
-help-companies-add-web = Its website, or its request form
-help-companies-add-contract-email = Its email address for cancelling a contract or reporting a change of address
-help-companies-add-contract-address = Its postal address for the same purposes
-help-companies-add-number = Your customer or contract number with it
-help-companies-note = Notes what a company has
-help-companies-note-who = The company’s name or its domain
-help-companies-note-what = address, email, phone, a detail like contact/me/city, or your own words in quotation marks
-help-companies-note-not = It doesn’t have these: removes your note or Allod’s guess
-help-companies-remove = Removes a company from your list until you add it again
-help-companies-remove-who = The company’s name or its domain
-help-companies-merge = Merges two entries for the same company, after explaining what will change
-help-companies-merge-who = A name, a domain or an id
-help-companies-merge-into = The entry whose name and address are kept
-help-companies-merge-yes = Merges them without asking
-help-companies-reset = Undoes all your corrections to a company or a payee
-help-companies-reset-who = The company’s name or its domain
-help-companies-find = Searches the public list of companies, on this computer
-help-companies-find-text = Part of its name or domain
-help-companies-update = Downloads the public list of companies from datenanfragen.de
-help-companies-update-from = A copy of that list or the CNIL’s; the word cnil downloads the CNIL’s list of French organisations
-help-companies-discover = Finds companies in your emails and payments
-help-companies-discover-file = An mbox file, a ZIP archive that contains one, or an email program’s folder
+help-company = List the companies that have your data, and correct that list
+help-company-list = List the companies that have your data, and how Allod knows
+help-company-list-has = Only those that have or may have this: address, email, phone, or a detail like contact/me/city
+help-company-show = Show what one company has, and where your letters go
+help-company-show-who = The company’s name or its domain
+help-company-add = Add a company, or change where your letters to it go
+help-company-add-name = The company’s name
+help-company-add-email = Its email address for questions about your data
+help-company-add-address = Its postal address
+help-company-add-web = Its website, or its request form
+help-company-add-contract-email = Its email address for cancelling a contract or reporting a change of address
+help-company-add-contract-address = Its postal address for the same purposes
+help-company-add-number = Your customer or contract number with it
+help-company-note = Note what a company has
+help-company-note-who = The company’s name or its domain
+help-company-note-what = address, email, phone, a detail like contact/me/city, or your own words in quotation marks
+help-company-note-not = It doesn’t have these: removes your note or Allod’s guess
+help-company-remove = Remove a company from your list until you add it again
+help-company-remove-who = The company’s name or its domain
+help-company-merge = Merge two entries for the same company, after explaining what will change
+help-company-merge-who = A name, a domain or an id
+help-company-merge-into = The entry whose name and address are kept
+help-company-merge-yes = Merge them without asking
+help-company-reset = Undo all your corrections to a company or a payee
+help-company-reset-who = The company’s name or its domain
+help-company-find = Search the public list of companies, on this computer
+help-company-find-text = Part of its name or domain
+help-company-update = Download the public list of companies from datenanfragen.de
+help-company-update-from = A copy of that list or the CNIL’s; the word cnil downloads the CNIL’s list of French organisations
+help-company-discover = Find companies in your emails and payments
+help-company-discover-file = An mbox file, a ZIP archive that contains one, or an email program’s folder
 
 ## The page.
 
@@ -268,9 +269,9 @@ page-same-not = Keep separate
 
 ## Newsletters.
 
-help-companies-unsubscribe = Unsubscribes from a company’s newsletters, if its emails offer a way to do so
-help-companies-unsubscribe-who = The company’s name or its domain
-help-companies-unsubscribe-yes = Unsubscribes without asking
+help-company-unsubscribe = Unsubscribe from a company’s newsletters, if its emails offer a way to do so
+help-company-unsubscribe-who = The company’s name or its domain
+help-company-unsubscribe-yes = Unsubscribe without asking
 unsubscribe-title = Newsletters
 unsubscribe-list = To stop newsletters from { $sender }, Allod will contact the website { $host }.
 unsubscribe-learns = The website will know which subscription is ending, and will see this computer’s IP address.
@@ -279,7 +280,7 @@ unsubscribe-do = Unsubscribe
 unsubscribe-done = { $name } received your request to unsubscribe. It may take two days. If Allod finds more advertising in your emails after that, you’ll see it on the Today page.
 unsubscribe-changed = Nothing was sent: a newer email from { $name } points to a different website. Please check again.
 unsubscribe-not-offered = Emails from { $name } have no unsubscribe button that Allod can trust. You can object to its advertising by letter.
-unsubscribe-next-object = To write that letter: allod rights request "{ $who }" object
+unsubscribe-next-object = To write that letter: allod letter write "{ $who }" object
 unsubscribe-since = You unsubscribed from { $sender } on { $day }.
 unsubscribe-goes-on = You unsubscribed, but it’s still emailing you
 unsubscribe-goes-on-why = You unsubscribed from { $sender } on { $day }. An email that looks like advertising arrived on { $last }.
@@ -291,4 +292,4 @@ node-not-unsubscribed = { $host } didn’t confirm that you are unsubscribed: { 
     [not-allowed] it isn’t a public site, so Allod sent nothing.
    *[other] it can’t be reached.
  }
-    .try = again later, or object by letter: allod rights request "{ $name }" object
+    .try = again later, or object by letter: allod letter write "{ $name }" object

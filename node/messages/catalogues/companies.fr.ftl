@@ -1,7 +1,7 @@
 ## Errors.
 
 node-no-company = Aucune entreprise de votre liste ne s’appelle « { $name } ».
-    .try = allod companies, ou allod companies add { $name }
+    .try = allod company list, ou allod company add { $name }
 node-bad-company-detail = { $what ->
     [name] Il faut un nom à cette entreprise, de 200 caractères au plus.
     [contract] Le nom d’un contrat compte 60 caractères au plus.
@@ -10,33 +10,33 @@ node-bad-company-detail = { $what ->
     [web] Ce n’est pas une adresse web comme https://example.com/contact.
    *[other] Cette adresse est trop longue.
  }
-    .try = allod companies --help
+    .try = allod company --help
 node-company-connected = { $name } reste sur votre liste tant que votre relation dure.
-    .try = allod forget { $name }
+    .try = allod peer forget { $name }
 node-several-companies = { $sort ->
     [both] « { $name } » désigne deux entrées : { $other } est l’entreprise de votre liste, et { $peer } une relation du même nom. N’importe qui peut utiliser ce nom : Allod les garde séparées.
    *[other] « { $name } » désigne plusieurs entrées : { $fits }.
  }
-    .try = tapez { $other } ou { $peer } à la place du nom. Si c’est la même entreprise : allod companies merge { $peer } { $other }
+    .try = tapez { $other } ou { $peer } à la place du nom. Si c’est la même entreprise : allod company merge { $peer } { $other }
 node-same-company = C’est déjà une seule entreprise : { $name }.
-    .try = allod companies
+    .try = allod company list
 node-merges-no-company = { $name } ne se présente pas comme une entreprise : la fusion est donc impossible.
-    .try = allod peers rename { $name } NOM
+    .try = allod peer rename { $name } NOM
 node-not-merged = Vous n’avez rien corrigé sur { $name } : il n’y a rien à annuler.
-    .try = allod companies corrections
+    .try = allod company corrections
 node-list-not-fetched = Impossible de télécharger la liste depuis { $from } : { $fault ->
     [status] le site ne la fournit pas.
     [redirected] le site renvoie vers un autre.
     [too-large] elle est trop grande.
    *[other] le site est injoignable.
  }
-    .try = téléchargez-la dans votre navigateur, puis allod companies update --from FICHIER
+    .try = téléchargez-la dans votre navigateur, puis allod company update --from FICHIER
 node-not-a-list = Allod ne reconnaît dans { $from } ni la liste de datenanfragen.de ni celle de la CNIL.
-    .try = allod companies update
+    .try = allod company update
 companies-set-missing = Précisez ce qui change : --category ou --contract.
-    .try = allod companies set "Corner Shop" --category groceries
+    .try = allod company set "Corner Shop" --category groceries
 companies-no-list = La liste publique des entreprises n’est pas encore sur cet ordinateur.
-    .try = allod companies update
+    .try = allod company update
 companies-no-mail = Allod n’a trouvé aucun e-mail lisible dans { $name }.
     .try = allod import --how mail
 
@@ -52,7 +52,7 @@ companies-updated = La liste publique sur cet ordinateur compte { $count } { $co
     [one] entreprise
    *[other] entreprises
  }, à la date du { $day }.
-companies-not-listed = Cette entreprise n’est pas dans la liste publique. Pour l’ajouter à la main : allod companies add { SHELL($name) } --email EMAIL
+companies-not-listed = Cette entreprise n’est pas dans la liste publique. Pour l’ajouter à la main : allod company add { SHELL($name) } --email EMAIL
 companies-mail-read = Allod a parcouru { $count } { $count ->
     [one] e-mail
    *[other] e-mails
@@ -66,16 +66,16 @@ companies-discovered = Vos e-mails et vos paiements montrent { $count } { $count
     [one] Une est nouvelle.
    *[other] { $new } sont nouvelles.
  }
-companies-next-list = Pour voir qui a quoi : allod companies
-companies-next-check = Allod a deviné où envoyer vos lettres. Pour confirmer ou corriger : allod companies add { SHELL($who) } --email EMAIL
-companies-next-address = Pour dire où envoyer vos lettres : allod companies add { SHELL($who) } --email EMAIL
-companies-next-choose = Plusieurs expéditeurs signent { $name } : { $claims }. N’importe qui peut utiliser ce nom : Allod n’en choisit aucun. Vérifiez sur une facture, puis : allod companies add { SHELL($who) } --email EMAIL
+companies-next-list = Pour voir qui a quoi : allod company list
+companies-next-check = Allod a deviné où envoyer vos lettres. Pour confirmer ou corriger : allod company add { SHELL($who) } --email EMAIL
+companies-next-address = Pour dire où envoyer vos lettres : allod company add { SHELL($who) } --email EMAIL
+companies-next-choose = Plusieurs expéditeurs signent { $name } : { $claims }. N’importe qui peut utiliser ce nom : Allod n’en choisit aucun. Vérifiez sur une facture, puis : allod company add { SHELL($who) } --email EMAIL
 companies-next-country = La liste publique n’a d’adresse que pour certains pays. Pour dire où vous vivez : allod set contact/me/country=PAYS
-companies-namesake = Une autre entrée porte ce nom : pour celle-ci, tapez { $who }. Si c’est la même entreprise : allod companies merge { SHELL($who) } { $other }
+companies-namesake = Une autre entrée porte ce nom : pour celle-ci, tapez { $who }. Si c’est la même entreprise : allod company merge { SHELL($who) } { $other }
 companies-merge-counts = Elles ne feront plus qu’une entreprise, appelée { $name }. Leurs paiements, e-mails et lettres compteront ensemble, y compris ceux à venir.
 companies-merge-requests = Vos demandes à { $name } partiront par Allod vers la relation « { $peer } », avec ce qu’elles contiennent, par exemple une nouvelle adresse. Ne dites oui que si vous savez que c’est bien cette entreprise.
 companies-merge-letters = Vos lettres à { $name } iront à { $to }.
-companies-merge-undo = Rien n’est prêté ni envoyé maintenant. Pour annuler plus tard : allod companies reset { SHELL($who) }
+companies-merge-undo = Rien n’est prêté ni envoyé maintenant. Pour annuler plus tard : allod company reset { SHELL($who) }
 companies-merge-ask = Est-ce la même entreprise ?
 companies-merged = Elles ne font plus qu’une entreprise : { $name }.
 companies-apart = Vos corrections à son sujet sont annulées.
@@ -127,36 +127,37 @@ import-how-mail =
 
 ## Help.
 
-help-companies = Liste les entreprises qui ont des informations sur vous, et comment Allod le sait
-help-companies-has = Seulement celles qui ont ou ont peut-être ceci : adresse, e-mail, téléphone, ou une information comme contact/me/city
-help-companies-show = Montre ce qu’a une entreprise, et où envoyer vos lettres
-help-companies-show-who = Le nom de l’entreprise ou son domaine
-help-companies-add = Ajoute une entreprise, ou change l’adresse où lui écrire
-help-companies-add-name = Le nom de l’entreprise
-help-companies-add-email = Son adresse e-mail pour les questions sur vos données
-help-companies-add-address = Son adresse postale
-help-companies-add-web = Son site web, ou son formulaire de demande
-help-companies-add-contract-email = Son adresse e-mail pour résilier un contrat ou annoncer un déménagement
-help-companies-add-contract-address = Son adresse postale pour cela
-help-companies-add-number = Votre numéro de client ou de contrat
-help-companies-note = Note ce qu’a une entreprise
-help-companies-note-who = Le nom de l’entreprise ou son domaine
-help-companies-note-what = adresse, e-mail, téléphone, une information comme contact/me/city, ou vos propres mots entre guillemets
-help-companies-note-not = Elle ne les a pas : retire votre note ou la supposition d’Allod
-help-companies-remove = Retire une entreprise de votre liste jusqu’à ce que vous l’y remettiez
-help-companies-remove-who = Le nom de l’entreprise ou son domaine
-help-companies-merge = Réunit deux entrées qui sont la même entreprise, après avoir dit ce que cela change
-help-companies-merge-who = Un nom, un domaine ou un identifiant
-help-companies-merge-into = L’entrée dont le nom et l’adresse restent
-help-companies-merge-yes = Les réunit sans demander
-help-companies-reset = Annule toutes vos corrections sur une entreprise ou un bénéficiaire
-help-companies-reset-who = Le nom de l’entreprise ou son domaine
-help-companies-find = Cherche dans la liste publique des entreprises, sur cet ordinateur
-help-companies-find-text = Une partie de son nom ou de son domaine
-help-companies-update = Télécharge la liste publique des entreprises depuis datenanfragen.de
-help-companies-update-from = Une copie de cette liste ou de celle de la CNIL ; le mot cnil télécharge celle de la CNIL
-help-companies-discover = Trouve des entreprises dans vos e-mails et vos paiements
-help-companies-discover-file = Un fichier mbox, une archive ZIP qui en contient un, ou le dossier d’un logiciel de messagerie
+help-company = Lister les entreprises qui ont vos données, et corriger cette liste
+help-company-list = Liste les entreprises qui ont des informations sur vous, et comment Allod le sait
+help-company-list-has = Seulement celles qui ont ou ont peut-être ceci : adresse, e-mail, téléphone, ou une information comme contact/me/city
+help-company-show = Montre ce qu’a une entreprise, et où envoyer vos lettres
+help-company-show-who = Le nom de l’entreprise ou son domaine
+help-company-add = Ajoute une entreprise, ou change l’adresse où lui écrire
+help-company-add-name = Le nom de l’entreprise
+help-company-add-email = Son adresse e-mail pour les questions sur vos données
+help-company-add-address = Son adresse postale
+help-company-add-web = Son site web, ou son formulaire de demande
+help-company-add-contract-email = Son adresse e-mail pour résilier un contrat ou annoncer un déménagement
+help-company-add-contract-address = Son adresse postale pour cela
+help-company-add-number = Votre numéro de client ou de contrat
+help-company-note = Note ce qu’a une entreprise
+help-company-note-who = Le nom de l’entreprise ou son domaine
+help-company-note-what = adresse, e-mail, téléphone, une information comme contact/me/city, ou vos propres mots entre guillemets
+help-company-note-not = Elle ne les a pas : retire votre note ou la supposition d’Allod
+help-company-remove = Retire une entreprise de votre liste jusqu’à ce que vous l’y remettiez
+help-company-remove-who = Le nom de l’entreprise ou son domaine
+help-company-merge = Réunit deux entrées qui sont la même entreprise, après avoir dit ce que cela change
+help-company-merge-who = Un nom, un domaine ou un identifiant
+help-company-merge-into = L’entrée dont le nom et l’adresse restent
+help-company-merge-yes = Les réunit sans demander
+help-company-reset = Annule toutes vos corrections sur une entreprise ou un bénéficiaire
+help-company-reset-who = Le nom de l’entreprise ou son domaine
+help-company-find = Cherche dans la liste publique des entreprises, sur cet ordinateur
+help-company-find-text = Une partie de son nom ou de son domaine
+help-company-update = Télécharge la liste publique des entreprises depuis datenanfragen.de
+help-company-update-from = Une copie de cette liste ou de celle de la CNIL ; le mot cnil télécharge celle de la CNIL
+help-company-discover = Trouve des entreprises dans vos e-mails et vos paiements
+help-company-discover-file = Un fichier mbox, une archive ZIP qui en contient un, ou le dossier d’un logiciel de messagerie
 
 ## The page.
 
@@ -271,9 +272,9 @@ page-same-not = Laisser séparées
 
 ## Newsletters.
 
-help-companies-unsubscribe = Vous désabonne des lettres d’information d’une entreprise, si ses e-mails le permettent
-help-companies-unsubscribe-who = Le nom de l’entreprise ou son domaine
-help-companies-unsubscribe-yes = Vous désabonne sans demander
+help-company-unsubscribe = Vous désabonne des lettres d’information d’une entreprise, si ses e-mails le permettent
+help-company-unsubscribe-who = Le nom de l’entreprise ou son domaine
+help-company-unsubscribe-yes = Vous désabonne sans demander
 unsubscribe-title = Lettres d’information
 unsubscribe-list = Pour arrêter les lettres d’information envoyées par { $sender }, Allod adresse une demande au site { $host }.
 unsubscribe-learns = Le site apprend quel abonnement prend fin, et voit l’adresse IP de cet ordinateur.
@@ -282,7 +283,7 @@ unsubscribe-do = Me désabonner
 unsubscribe-done = { $name } a reçu votre demande de désabonnement. Cela peut prendre deux jours. Si Allod trouve ensuite d’autres publicités dans vos e-mails, vous le verrez dans Aujourd’hui.
 unsubscribe-changed = Rien n’a été envoyé : un e-mail plus récent envoyé par { $name } indique un autre site. Veuillez vérifier à nouveau.
 unsubscribe-not-offered = Les e-mails envoyés par { $name } n’ont pas de bouton de désabonnement auquel Allod puisse se fier. Vous pouvez vous opposer à sa publicité par lettre.
-unsubscribe-next-object = Pour écrire cette lettre : allod rights request "{ $who }" object
+unsubscribe-next-object = Pour écrire cette lettre : allod letter write "{ $who }" object
 unsubscribe-since = Votre désabonnement chez { $sender } date du { $day }.
 unsubscribe-goes-on = Vous écrit encore malgré votre désinscription
 unsubscribe-goes-on-why = Votre désabonnement chez { $sender } date du { $day }. Un e-mail qui ressemble à de la publicité est arrivé le { $last }.
@@ -294,4 +295,4 @@ node-not-unsubscribed = { $host } n’a pas confirmé votre désabonnement : { $
     [not-allowed] ce n’est pas un site public, Allod ne l’a donc pas contacté.
    *[other] il est injoignable.
  }
-    .try = réessayez plus tard, ou opposez-vous par lettre : allod rights request "{ $name }" object
+    .try = réessayez plus tard, ou opposez-vous par lettre : allod letter write "{ $name }" object

@@ -102,20 +102,24 @@ contracts-wrong-amount = Enter the price of one payment, such as 29.90.
 contracts-wrong-renews = Enter the renewal date as a day, month and year.
 contracts-wrong-notice = Enter the notice period as a whole number, for up to a year.
 contracts-none-named = None of your contracts is called "{ $name }".
-    .try = allod insights renews
+    .try = allod contract list
 contracts-which = Several contracts fit: { $contracts }.
-    .try = allod contract { $id }
+    .try = allod contract show { $id }
 
 ## Help
 
-help-contract = Shows or corrects one contract: its price, renewal and notice period
-help-contract-which = Its company, its name or its id
-help-contract-name = What you call it
-help-contract-amount = The price of one payment
-help-contract-every = How often it’s paid: 1, 2 or 4 weeks, or 1, 2, 3, 6 or 12 months
-help-contract-renews = The day on which it renews, and then each year
-help-contract-notice = The notice period, such as 30 days or 2 months
-help-contract-more = What you set wins over payments, bills and offers. An empty value removes it. To list all contracts: allod insights renews
+help-contract = List or correct your contracts and subscriptions
+help-contract-list = List your contracts, with their prices and next payments
+help-contract-show = Show one contract: its price, renewal and notice period
+help-contract-show-which = Its company, its name or its id
+help-contract-correct = Correct a contract’s name, price, renewal or notice period
+help-contract-correct-more = What you set wins over payments, bills and offers. An empty value removes it.
+help-contract-correct-which = Its company, its name or its id
+help-contract-correct-name = What you call it
+help-contract-correct-amount = The price of one payment
+help-contract-correct-every = How often it’s paid: 1, 2 or 4 weeks, or 1, 2, 3, 6 or 12 months
+help-contract-correct-renews = The day on which it renews, and then each year
+help-contract-correct-notice = The notice period, such as 30 days or 2 months
 
 ## A company’s page
 

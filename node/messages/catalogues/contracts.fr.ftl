@@ -99,20 +99,24 @@ contracts-wrong-amount = Indiquez le montant d’un paiement, par exemple 29,90.
 contracts-wrong-renews = Indiquez le jour, le mois et l’année de l’échéance.
 contracts-wrong-notice = Indiquez le préavis en nombre entier, d’un an au plus.
 contracts-none-named = Aucun de vos contrats ne s’appelle « { $name } ».
-    .try = allod insights renews
+    .try = allod contract list
 contracts-which = Plusieurs contrats correspondent : { $contracts }.
-    .try = allod contract { $id }
+    .try = allod contract show { $id }
 
 ## Help
 
-help-contract = Montre ou corrige un contrat, avec son prix, son échéance et son préavis
-help-contract-which = Son entreprise, son nom ou son identifiant
-help-contract-name = Le nom que vous lui donnez
-help-contract-amount = Le montant d’un paiement
-help-contract-every = Le rythme des paiements : 1, 2 ou 4 weeks, ou 1, 2, 3, 6 ou 12 months
-help-contract-renews = Le jour de son échéance, puis chaque année
-help-contract-notice = Le préavis, par exemple 30 days ou 2 months
-help-contract-more = Votre saisie prime sur les paiements, les factures et les offres. Une valeur vide la retire. Pour la liste des contrats : allod insights renews
+help-contract = Lister ou corriger vos contrats et abonnements
+help-contract-list = Lister vos contrats, avec leur prix et leur prochain paiement
+help-contract-show = Afficher un contrat : son prix, son renouvellement et son préavis
+help-contract-show-which = Son entreprise, son nom ou son identifiant
+help-contract-correct = Corriger le nom, le prix, le renouvellement ou le préavis d’un contrat
+help-contract-correct-more = Ce que vous indiquez l’emporte sur les paiements, les factures et les offres. Une valeur vide le retire.
+help-contract-correct-which = Son entreprise, son nom ou son identifiant
+help-contract-correct-name = Le nom que vous lui donnez
+help-contract-correct-amount = Le montant d’un paiement
+help-contract-correct-every = Le rythme des paiements : 1, 2 ou 4 weeks, ou 1, 2, 3, 6 ou 12 months
+help-contract-correct-renews = Le jour de son échéance, puis chaque année
+help-contract-correct-notice = Le préavis, par exemple 30 days ou 2 months
 
 ## A company’s page
 

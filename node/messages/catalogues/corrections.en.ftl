@@ -1,13 +1,13 @@
 ## Errors.
 
 node-no-correction = None of your corrections has the id "{ $id }".
-    .try = allod companies corrections
+    .try = allod company corrections
 node-no-payment = No payment in your totals has the id "{ $id }".
-    .try = allod list transaction
+    .try = allod data list transaction
 node-no-category = Allod has no category "{ $name }". The categories are: { $known }.
-    .try = allod companies set WHO --category groceries
+    .try = allod company set WHO --category groceries
 node-renames-to-a-peer = Another entry is called { $name }, and one of the two is a connection. Renaming would merge them and send your requests there.
-    .try = choose another name, or if they’re the same company: allod companies merge { $who } { $name }
+    .try = choose another name, or if they’re the same company: allod company merge { $who } { $name }
 
 ## What was corrected, for the terminal and the page.
 
@@ -37,17 +37,17 @@ corrections-own = My own account
 
 ## Help.
 
-help-companies-rename = Renames a company or payee, for past and future payments, emails and letters
-help-companies-rename-who = A company, or anyone you’ve paid
-help-companies-rename-name = The new name. If another company has it, the two are merged
-help-companies-set = Sets what your payments to someone count as, including future ones
-help-companies-set-who = A company, or anyone you’ve paid
-help-companies-set-category = groceries, restaurants, home and so on, or own for your own account
-help-companies-set-contract = Whether the payments are a contract
-help-companies-set-amount = With --contract no: only the regular payment of this amount, if there are several
-help-companies-corrections = Lists your corrections, newest first
-help-companies-undo = Undoes one correction
-help-companies-undo-id = Its id, as shown by allod companies corrections
+help-company-rename = Rename a company or payee, for past and future payments, emails and letters
+help-company-rename-who = A company, or anyone you’ve paid
+help-company-rename-name = The new name. If another company has it, the two are merged
+help-company-set = Set what your payments to someone count as, including future ones
+help-company-set-who = A company, or anyone you’ve paid
+help-company-set-category = grocery, restaurants, home and so on, or own for your own account
+help-company-set-contract = Whether the payments are a contract
+help-company-set-amount = With --contract no: only the regular payment of this amount, if there are several
+help-company-corrections = List your corrections, newest first
+help-company-undo = Undo one correction
+help-company-undo-id = Its id, as shown by allod company corrections
 
 ## The page.
 

@@ -1,13 +1,13 @@
 ## Erreurs.
 
 node-no-correction = Aucune de vos corrections n’a l’identifiant « { $id } ».
-    .try = allod companies corrections
+    .try = allod company corrections
 node-no-payment = Aucun paiement de vos totaux n’a l’identifiant « { $id } ».
-    .try = allod list transaction
+    .try = allod data list transaction
 node-no-category = Allod n’a pas de catégorie « { $name } ». Voici les catégories : { $known }.
-    .try = allod companies set QUI --category groceries
+    .try = allod company set QUI --category groceries
 node-renames-to-a-peer = Une autre entrée s’appelle { $name }, et l’une des deux est une relation. Ce nom les réunirait, et vos demandes iraient à cette relation.
-    .try = choisissez un autre nom, ou s’il s’agit de la même entreprise : allod companies merge { $who } { $name }
+    .try = choisissez un autre nom, ou s’il s’agit de la même entreprise : allod company merge { $who } { $name }
 
 ## Ce qui a été corrigé, pour le terminal et la page.
 
@@ -37,17 +37,17 @@ corrections-own = Un compte à moi
 
 ## Aide.
 
-help-companies-rename = Renomme une entreprise ou un bénéficiaire, pour les paiements, e-mails et lettres passés et à venir
-help-companies-rename-who = Une entreprise, ou quiconque a reçu un paiement de vous
-help-companies-rename-name = Le nouveau nom. Si une autre entreprise le porte, les deux sont réunies
-help-companies-set = Dit ce que sont vos paiements à quelqu’un, y compris ceux à venir
-help-companies-set-who = Une entreprise, ou quiconque a reçu un paiement de vous
-help-companies-set-category = groceries, restaurants, home, etc., ou own pour un compte à vous
-help-companies-set-contract = Si ces paiements sont un contrat
-help-companies-set-amount = Avec --contract no : seulement le paiement régulier de ce montant, s’il y en a plusieurs
-help-companies-corrections = Liste vos corrections, la plus récente d’abord
-help-companies-undo = Annule une correction
-help-companies-undo-id = Son identifiant, tel que l’affiche allod companies corrections
+help-company-rename = Renomme une entreprise ou un bénéficiaire, pour les paiements, e-mails et lettres passés et à venir
+help-company-rename-who = Une entreprise, ou quiconque a reçu un paiement de vous
+help-company-rename-name = Le nouveau nom. Si une autre entreprise le porte, les deux sont réunies
+help-company-set = Dit ce que sont vos paiements à quelqu’un, y compris ceux à venir
+help-company-set-who = Une entreprise, ou quiconque a reçu un paiement de vous
+help-company-set-category = groceries, restaurants, home, etc., ou own pour un compte à vous
+help-company-set-contract = Si ces paiements sont un contrat
+help-company-set-amount = Avec --contract no : seulement le paiement régulier de ce montant, s’il y en a plusieurs
+help-company-corrections = Liste vos corrections, la plus récente d’abord
+help-company-undo = Annule une correction
+help-company-undo-id = Son identifiant, tel que l’affiche allod company corrections
 
 ## La page.
 

@@ -1,13 +1,15 @@
 
 ## A company's customers.
 
-help-customers = Lists a company’s customers, connected or not, searches them, or saves them for a spreadsheet
-help-customers-search = Part of a name or customer number, or words in your own record. With --purpose, also whole words in what they lend
-help-customers-purpose = Show what is lent for this purpose. Each value counts as a use, and the customer is told
-help-customers-csv = Save those who have connected in this new file. The download is recorded and can’t be taken back
-help-downloads = Lists your downloaded customer files, and which ones you must delete
-help-downloads-gone = Confirms that a file and all its copies are gone
-help-downloads-gone-download = The download’s id, such as d-27znhewh
+help-customer = List, search or download your customers
+help-customer-list = List a company’s customers, connected or not, search them, or save them for a spreadsheet
+help-customer-list-search = Part of a name or customer number, or words in your own record. With --purpose, also whole words in what they lend
+help-customer-list-purpose = Show what is lent for this purpose. Each value counts as a use, and the customer is told
+help-customer-list-csv = Save those who have connected in this new file. The download is recorded and can’t be taken back
+help-customer-download = Keep track of the customer files you’ve downloaded
+help-customer-download-list = List your downloaded customer files, and which ones you must delete
+help-customer-download-gone = Confirm that a file and all its copies are gone
+help-customer-download-gone-download = The download’s id, such as d-27znhewh
 
 customers-empty = You don’t have any customers yet.
 customers-empty-search = Nothing matches in names, customer numbers or your own records. To search what customers lend, add --purpose.
@@ -91,13 +93,13 @@ customers-held-notice = One of your systems hasn’t confirmed that it removed w
 customers-held-notice-why = Until it does, customers won’t be told that their data has been removed.
 
 downloads-too-many = You have { $most } downloads that you haven’t confirmed are gone, so you can’t download any more.
-    .try = allod downloads
+    .try = allod customer download list
 downloads-nobody = No connected customers match, so there’s nothing to download.
-    .try = allod customers
+    .try = allod customer list
 downloads-written-values = { $count ->
         [one] One customer is
        *[other] { $count } customers are
-    } in { $file } and will be told. If anyone takes their details back, “allod downloads” shows which file to delete.
+    } in { $file } and will be told. If anyone takes their details back, “allod customer download list” shows which file to delete.
 downloads-written-names = { $count ->
         [one] One customer is
        *[other] { $count } customers are
@@ -131,8 +133,8 @@ shards-missing = { $count ->
         [one] Shard { $shards } isn’t responding, so its
        *[other] Shards { $shards } aren’t responding, so their
     } customers are left out.
-shards-only-this = This only covers shard { $shard }, one of the company’s { $count }. “allod customers” lists customers from all of them.
-shards-names = Names are only looked up on this shard. For a customer on another shard, use the id from “allod customers”.
+shards-only-this = This only covers shard { $shard }, one of the company’s { $count }. “allod customer list” lists customers from all of them.
+shards-names = Names are only looked up on this shard. For a customer on another shard, use the id from “allod customer list”.
 shards-records-of-one = This customer is on shard { $shard }, one of { $count }. A reply only covers that shard’s records.
 watching-shards-missing = Customers on { $count ->
         [one] shard

@@ -1,13 +1,15 @@
 
 ## Les clients d’une entreprise.
 
-help-customers = Liste les clients d’une entreprise, reliés ou non, les cherche ou les enregistre pour un tableur
-help-customers-search = Une partie d’un nom ou d’un numéro de client, ou des mots de votre fiche. Avec --purpose, aussi des mots entiers de ce qui est prêté
-help-customers-purpose = Montrer ce qui est prêté dans ce but. Chaque valeur compte comme une utilisation, et le client en est informé
-help-customers-csv = Enregistre les clients qui se sont reliés dans ce nouveau fichier. Le téléchargement est noté et ne peut pas être repris
-help-downloads = Liste les fichiers où des clients ont été enregistrés, et ceux que vous devez supprimer
-help-downloads-gone = Déclare qu’un fichier et toutes ses copies n’existent plus
-help-downloads-gone-download = L’identifiant du téléchargement, comme d-27znhewh
+help-customer = Lister, chercher ou télécharger vos clients
+help-customer-list = Liste les clients d’une entreprise, reliés ou non, les cherche ou les enregistre pour un tableur
+help-customer-list-search = Une partie d’un nom ou d’un numéro de client, ou des mots de votre fiche. Avec --purpose, aussi des mots entiers de ce qui est prêté
+help-customer-list-purpose = Montrer ce qui est prêté dans ce but. Chaque valeur compte comme une utilisation, et le client en est informé
+help-customer-list-csv = Enregistre les clients qui se sont reliés dans ce nouveau fichier. Le téléchargement est noté et ne peut pas être repris
+help-customer-download = Suivre les fichiers de clients que vous avez téléchargés
+help-customer-download-list = Liste les fichiers où des clients ont été enregistrés, et ceux que vous devez supprimer
+help-customer-download-gone = Déclare qu’un fichier et toutes ses copies n’existent plus
+help-customer-download-gone-download = L’identifiant du téléchargement, comme d-27znhewh
 
 customers-empty = Vous n’avez pas encore de clients.
 customers-empty-search = Rien ne correspond dans les noms, les numéros de client ou vos fiches. Pour chercher dans ce qui est prêté, ajoutez --purpose.
@@ -91,13 +93,13 @@ customers-held-notice = Un de vos logiciels n’a pas confirmé une suppression
 customers-held-notice-why = D’ici là, vos clients ne reçoivent pas la confirmation qu’ils attendent.
 
 downloads-too-many = Vous avez déjà { $most } téléchargements dont vous n’avez pas confirmé la suppression, et ne pouvez pas en faire d’autres.
-    .try = allod downloads
+    .try = allod customer download list
 downloads-nobody = Aucun client relié ne correspond : il n’y a rien à télécharger.
-    .try = allod customers
+    .try = allod customer list
 downloads-written-values = { $file } contient { $count ->
         [one] un client, qui en sera informé
        *[other] { $count } clients, qui en seront informés
-    }. Après une reprise, « allod downloads » indique le fichier à supprimer.
+    }. Après une reprise, « allod customer download list » indique le fichier à supprimer.
 downloads-written-names = { $file } contient { $count ->
         [one] un client
        *[other] { $count } clients
@@ -131,8 +133,8 @@ shards-missing = { $count ->
         [one] La partition { $shards } ne répond pas : ses
        *[other] Les partitions { $shards } ne répondent pas : leurs
     } clients manquent ici.
-shards-only-this = Ceci ne couvre que la partition { $shard }, l’une des { $count } de l’entreprise. « allod customers » liste les clients de toutes.
-shards-names = Les noms ne sont cherchés que sur cette partition. Pour un client d’une autre, donnez l’identifiant que montre « allod customers ».
+shards-only-this = Ceci ne couvre que la partition { $shard }, l’une des { $count } de l’entreprise. « allod customer list » liste les clients de toutes.
+shards-names = Les noms ne sont cherchés que sur cette partition. Pour un client d’une autre, donnez l’identifiant que montre « allod customer list ».
 shards-records-of-one = Ce client est sur la partition { $shard }, l’une des { $count }. Une réponse ne couvre que les fiches de cette partition.
 watching-shards-missing = Les clients { $count ->
         [one] de la partition

@@ -11,7 +11,7 @@ node-backup-folder = { $why ->
 
 ## Output.
 
-backups-none = Automatic backups are off. To turn them on, type: allod backups set FOLDER
+backups-none = Automatic backups are off. To turn them on, type: allod backup schedule FOLDER
 backups-daily = Allod saves a backup to { $folder } every day it’s unlocked, and keeps each one for up to { $days ->
         [one] one day
        *[other] { $days } days
@@ -26,9 +26,9 @@ backups-column-at = Saved
 backups-column-until = Kept until
 
 doctor-backup-none = no backup has been made on this computer, and your 24 words alone can’t restore your data
-    .try = allod backups set FOLDER
+    .try = allod backup schedule FOLDER
 doctor-backup-old = The last backup is from { $at }. If you lose this computer, you’ll lose everything added since then.
-    .try = allod backups set FOLDER
+    .try = allod backup schedule FOLDER
 doctor-backup-recent = the last one is from { $at }
 
 ## The page.
@@ -50,8 +50,8 @@ backups-page-failing = Not saved
 
 ## Help.
 
-help-backups = Backs up your data to a folder every day
-help-backups-set = Backs up to this folder now, then every day while Allod is unlocked; backups in a previous folder stay there
-help-backups-set-folder = An existing folder, ideally on another disk
-help-backups-set-keep = How many days to keep each backup, from 1 to 90 [default: 7]
-help-backups-stop = Stops daily backups; existing ones stay in the folder
+help-backup-list = Show your daily backups and your backup at a relay
+help-backup-schedule = Back up to this folder now, then every day while Allod is unlocked; backups in a previous folder stay there
+help-backup-schedule-folder = An existing folder, ideally on another disk
+help-backup-schedule-keep = How many days to keep each backup, from 1 to 90 [default: 7]
+help-backup-stop = Stop daily backups; existing ones stay in the folder

@@ -11,7 +11,7 @@ node-backup-folder = { $why ->
 
 ## Output.
 
-backups-none = Les sauvegardes automatiques sont désactivées. Pour les activer, tapez : allod backups set DOSSIER
+backups-none = Les sauvegardes automatiques sont désactivées. Pour les activer, tapez : allod backup schedule DOSSIER
 backups-daily = Allod enregistre une sauvegarde dans { $folder } chaque jour où il est déverrouillé, et la garde jusqu’à { $days ->
         [one] un jour
        *[other] { $days } jours
@@ -26,9 +26,9 @@ backups-column-at = Enregistrée
 backups-column-until = Gardée jusqu’au
 
 doctor-backup-none = aucune sauvegarde n’a été faite sur cet ordinateur, et vos 24 mots seuls ne restaurent rien
-    .try = allod backups set DOSSIER
+    .try = allod backup schedule DOSSIER
 doctor-backup-old = Dernière sauvegarde : { $at }. Si cet ordinateur est perdu, tout ce qui a suivi le sera aussi.
-    .try = allod backups set DOSSIER
+    .try = allod backup schedule DOSSIER
 doctor-backup-recent = la dernière : { $at }
 
 ## The page.
@@ -50,8 +50,8 @@ backups-page-failing = Non enregistrées
 
 ## Help.
 
-help-backups = Enregistre chaque jour une sauvegarde de vos données dans un dossier
-help-backups-set = Enregistre une sauvegarde dans ce dossier maintenant, puis chaque jour où Allod est déverrouillé ; celles d’un ancien dossier y restent
-help-backups-set-folder = Un dossier qui existe, de préférence sur un autre disque
-help-backups-set-keep = Combien de jours une sauvegarde est gardée, de 1 à 90 [par défaut : 7]
-help-backups-stop = N’enregistre plus de sauvegarde ; celles du dossier restent
+help-backup-list = Afficher vos sauvegardes quotidiennes et celle déposée à un relais
+help-backup-schedule = Enregistre une sauvegarde dans ce dossier maintenant, puis chaque jour où Allod est déverrouillé ; celles d’un ancien dossier y restent
+help-backup-schedule-folder = Un dossier qui existe, de préférence sur un autre disque
+help-backup-schedule-keep = Combien de jours une sauvegarde est gardée, de 1 à 90 [par défaut : 7]
+help-backup-stop = N’enregistre plus de sauvegarde ; celles du dossier restent

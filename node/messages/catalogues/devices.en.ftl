@@ -1,22 +1,22 @@
 ## Errors.
 
 lending-to-device = { $peer } is one of your devices, and your devices don’t lend to each other.
-    .try = allod devices
+    .try = allod device list
 not-a-device = That code isn’t from one of your devices, so nothing was linked.
-    .try = allod devices add
+    .try = allod device add
 no-such-device = You have no device called { $name }.
-    .try = allod devices
+    .try = allod device list
 no-such-device-loan = None of your linked devices has a loan with the id { $id }.
-    .try = allod devices
+    .try = allod device list
 too-many-devices = You can link up to { $most } devices. Block one that you no longer use first.
-    .try = allod devices block NAME
+    .try = allod device block NAME
 node-devices-of-company = Only a person can link devices.
-    .try = allod invite
+    .try = allod peer invite
 
 ## Output.
 
-devices-none = You haven’t linked another device. To link your phone, type: allod devices add
-devices-invite-how = On your other device, open Settings, then Devices, and scan this. Or run there: allod devices add CODE
+devices-none = You haven’t linked another device. To link your phone, type: allod device add
+devices-invite-how = On your other device, open Settings, then Devices, and scan this. Or run there: allod device add CODE
     It works until { $expires }.
 devices-warning = Only continue if both devices are yours and in front of you. The other one will see your contact details and who you lend to, and can take your loans back. No company will ever ask you to do this.
 devices-paired = You’ve confirmed { $peer }. It’s linked once it has confirmed this device too.
@@ -24,8 +24,8 @@ devices-state-linked = { $peer } is linked. Last contact: { $when }.
 devices-state-waiting = { $peer } isn’t linked yet, and gets nothing. If this doesn’t change, block it and start again under Devices on both.
 devices-state-ended = { $peer } is no longer linked. It blocked this device, or one of the two was restored from a backup.
 devices-blocked = { $peer } is blocked. It gets nothing new from this device, and can’t take anything back.
-devices-blocked-loans = Its own loans continue. To end them with its recovery sheet: allod devices lost FILE
-devices-loan = { $peer } has { $things }. To take it back: allod devices revoke { $id }
+devices-blocked-loans = Its own loans continue. To end them with its recovery sheet: allod device lost FILE
+devices-loan = { $peer } has { $things }. To take it back: allod device revoke { $id }
 devices-loan-requested = { $peer } has { $things }. You’ve asked that device to take it back.
 devices-loan-blocked = { $peer } had { $things } when that device was last in contact.
 devices-loan-taken-back = That device has taken { $things } back from { $peer }, which hasn’t been told yet.
@@ -82,13 +82,14 @@ devices-page-adopt = Use them here too
 
 ## Help.
 
-help-devices = Lists your other devices and their loans
-help-devices-add = Links your phone or another computer; start this on both
-help-devices-add-code = The code that the other device shows [default: show a code]
-help-devices-block = Blocks a lost device for good
-help-devices-block-name = Its name in allod devices
-help-devices-revoke = Asks another device to take back one of its loans
-help-devices-revoke-id = The loan’s id in allod devices
+help-device = Link your other devices, or move Allod to a new one
+help-device-list = List your other devices and their loans
+help-device-add = Link your phone or another computer; start this on both
+help-device-add-code = The code that the other device shows [default: show a code]
+help-device-block = Block a lost device for good
+help-device-block-name = Its name in allod device list
+help-device-revoke = Ask another device to take back one of its loans
+help-device-revoke-id = The loan’s id in allod device list
 devices-page-loans-go-on = Its own loans continue.
 devices-page-block-next = Its own loans continue. You can end them next, with its recovery sheet.
 devices-lost-link = Lost a phone? End its loans
@@ -107,6 +108,6 @@ devices-lost-unsent = Some loans haven’t ended, and Allod won’t try again by
 devices-lost-again = Try again
 devices-lost-coverage = The phone’s backup is from { $day }, { $time }. Write to any company that it met after that.
 devices-lost-backup = The phone’s backup is from { $at }. Write to any company that it met after that.
-help-devices-lost = Ends all loans of a lost phone, with its recovery sheet
-help-devices-lost-sheet = The saved sheet [default: ask for its 24 words, or read stdin]
-help-devices-lost-relay = The relay that keeps its backup, if you type the words
+help-device-lost = End all loans of a lost phone, with its recovery sheet
+help-device-lost-sheet = The saved sheet [default: ask for its 24 words, or read stdin]
+help-device-lost-relay = The relay that keeps its backup, if you type the words

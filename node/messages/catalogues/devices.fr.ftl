@@ -1,22 +1,22 @@
 ## Erreurs.
 
 lending-to-device = { $peer } est l’un de vos appareils, et vos appareils ne se prêtent rien.
-    .try = allod devices
+    .try = allod device list
 not-a-device = Ce code ne vient pas de l’un de vos appareils. Rien n’a été associé.
-    .try = allod devices add
+    .try = allod device add
 no-such-device = Aucun de vos appareils ne s’appelle { $name }.
-    .try = allod devices
+    .try = allod device list
 no-such-device-loan = Aucun de vos appareils associés n’a de prêt avec l’identifiant { $id }.
-    .try = allod devices
+    .try = allod device list
 too-many-devices = Vous pouvez associer jusqu’à { $most } appareils. Bloquez d’abord un appareil que vous n’utilisez plus.
-    .try = allod devices block NOM
+    .try = allod device block NOM
 node-devices-of-company = Seule une personne peut associer des appareils.
-    .try = allod invite
+    .try = allod peer invite
 
 ## Sorties.
 
-devices-none = Vous n’avez associé aucun autre appareil. Pour associer votre téléphone, tapez : allod devices add
-devices-invite-how = Sur votre autre appareil, ouvrez Réglages, puis Appareils, et scannez ce code. Ou tapez-y : allod devices add CODE
+devices-none = Vous n’avez associé aucun autre appareil. Pour associer votre téléphone, tapez : allod device add
+devices-invite-how = Sur votre autre appareil, ouvrez Réglages, puis Appareils, et scannez ce code. Ou tapez-y : allod device add CODE
     Il est valable jusqu’au { $expires }.
 devices-warning = Ne continuez que si les deux appareils sont à vous et devant vous. L’autre verra vos coordonnées et à qui vous prêtez, et pourra reprendre vos prêts. Aucune entreprise ne vous demandera jamais de le faire.
 devices-paired = Vous avez confirmé { $peer }. L’association sera faite dès qu’il aura aussi confirmé cet appareil.
@@ -24,8 +24,8 @@ devices-state-linked = { $peer } est associé. Dernier contact : { $when }.
 devices-state-waiting = { $peer } n’est pas encore associé et ne reçoit rien. Si cela ne change pas, bloquez-le et recommencez depuis Appareils sur les deux.
 devices-state-ended = { $peer } n’est plus associé. Il a bloqué cet appareil, ou l’un des deux a été restauré à partir d’une sauvegarde.
 devices-blocked = { $peer } est bloqué. Il ne reçoit plus rien de cet appareil et ne peut rien reprendre.
-devices-blocked-loans = Ses propres prêts continuent. Pour y mettre fin avec sa fiche de secours : allod devices lost FICHIER
-devices-loan = { $peer } a { $things }. Pour le reprendre : allod devices revoke { $id }
+devices-blocked-loans = Ses propres prêts continuent. Pour y mettre fin avec sa fiche de secours : allod device lost FICHIER
+devices-loan = { $peer } a { $things }. Pour le reprendre : allod device revoke { $id }
 devices-loan-requested = { $peer } a { $things }. Vous avez demandé à cet appareil de le reprendre.
 devices-loan-blocked = { $peer } avait { $things } lors du dernier contact avec cet appareil.
 devices-loan-taken-back = Cet appareil a repris { $things } à { $peer }, qui ne le sait pas encore.
@@ -82,13 +82,14 @@ devices-page-adopt = Les utiliser ici aussi
 
 ## Aide.
 
-help-devices = Liste vos autres appareils et leurs prêts
-help-devices-add = Associe votre téléphone ou un autre ordinateur ; à lancer sur les deux
-help-devices-add-code = Le code qu’affiche l’autre appareil [par défaut : afficher un code]
-help-devices-block = Bloque définitivement un appareil perdu
-help-devices-block-name = Son nom dans allod devices
-help-devices-revoke = Demande à un autre appareil de reprendre l’un de ses prêts
-help-devices-revoke-id = L’identifiant du prêt dans allod devices
+help-device = Relier vos autres appareils, ou transférer Allod sur un nouveau
+help-device-list = Liste vos autres appareils et leurs prêts
+help-device-add = Associe votre téléphone ou un autre ordinateur ; à lancer sur les deux
+help-device-add-code = Le code qu’affiche l’autre appareil [par défaut : afficher un code]
+help-device-block = Bloque définitivement un appareil perdu
+help-device-block-name = Son nom dans allod device list
+help-device-revoke = Demande à un autre appareil de reprendre l’un de ses prêts
+help-device-revoke-id = L’identifiant du prêt dans allod device list
 devices-page-loans-go-on = Ses propres prêts continuent.
 devices-page-block-next = Ses propres prêts continuent. Vous pourrez y mettre fin juste après, avec sa fiche de secours.
 devices-lost-link = Téléphone perdu ? Mettez fin à ses prêts
@@ -107,6 +108,6 @@ devices-lost-unsent = Certains prêts n’ont pas pris fin, et Allod ne réessai
 devices-lost-again = Réessayer
 devices-lost-coverage = La sauvegarde du téléphone date du { $day }, { $time }. Écrivez à toute entreprise rencontrée depuis.
 devices-lost-backup = La sauvegarde du téléphone date du { $at }. Écrivez à toute entreprise rencontrée depuis.
-help-devices-lost = Met fin à tous les prêts d’un téléphone perdu, avec sa fiche de secours
-help-devices-lost-sheet = La fiche enregistrée [par défaut : demander ses 24 mots, ou lire stdin]
-help-devices-lost-relay = Le relais qui garde sa sauvegarde, si vous tapez les mots
+help-device-lost = Met fin à tous les prêts d’un téléphone perdu, avec sa fiche de secours
+help-device-lost-sheet = La fiche enregistrée [par défaut : demander ses 24 mots, ou lire stdin]
+help-device-lost-relay = Le relais qui garde sa sauvegarde, si vous tapez les mots

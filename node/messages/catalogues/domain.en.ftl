@@ -1,11 +1,11 @@
 ## Errors.
 
 domain-only-companies = Only a company can verify a website. Verifying yours would let companies recognise you.
-    .try = allod domain check --help
+    .try = allod peer verify --help
 domain-bad = "{ $name }" isn’t a website name. If the name has accents, use its xn-- form.
-    .try = allod domain prove shop.example
+    .try = allod admin domain prove shop.example
 domain-none = You haven’t added a website.
-    .try = allod domain prove --help
+    .try = allod admin domain prove --help
 
 ## Output.
 
@@ -22,7 +22,7 @@ domain-restore-confirmed = { $peer } restored its data from a backup. Its websit
 domain-own-proven = Your customers see “{ $site }, checked today”. Keep this file at { $url }
 domain-own-denied = { $site } doesn’t confirm your identity yet. Publish this file at { $url }
 domain-own-unchecked = { $site } didn’t respond over HTTPS at a public address. Publish this file at { $url }
-domain-own-next = Until then, your customers may see a warning. Once the file is in place, check it: allod domain
+domain-own-next = Until then, your customers may see a warning. Once the file is in place, check it: allod admin domain
 domain-new-key = Your website has a new key. Publish the new file in place of the old one now: customers see a warning until you do.
 domain-own-outdated = The file on your website doesn’t list your current addresses. Publish this one so customers can find you after a move.
 domain-remove-ask = Your customers will see a warning until you verify a website again. Remove verification?
@@ -47,10 +47,11 @@ page-domain-again = Check again
 
 ## Help.
 
-help-domain = Verifies your company’s website, or checks another company’s
-help-domain-prove = Prints the file to publish on your website, and checks that it’s there
-help-domain-prove-name = The website, such as shop.example
-help-domain-prove-new-key = Replace the key, if someone may have one of your backups and your 24 words
-help-domain-check = Checks a company’s website now; Allod also does this every week
-help-domain-check-who = The company’s name
-help-domain-remove = Removes the proof and its key; the next proof gets a new key
+help-admin = Set up your website, staff logins, API keys and database, or report a data leak
+help-admin-domain = Verify your company’s website, or show whether it’s verified
+help-admin-domain-prove = Print the file to publish on your website, and check that it’s there
+help-admin-domain-prove-name = The website, such as shop.example
+help-admin-domain-prove-new-key = Replace the key, if someone may have one of your backups and your 24 words
+help-peer-verify = Check a company’s website now; Allod also does this every week
+help-peer-verify-who = The company’s name
+help-admin-domain-remove = Remove the proof and its key; the next proof gets a new key

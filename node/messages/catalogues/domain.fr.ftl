@@ -1,11 +1,11 @@
 ## Errors.
 
 domain-only-companies = Seule une entreprise peut faire vérifier son site web. Le vôtre permettrait aux entreprises de vous reconnaître.
-    .try = allod domain check --help
+    .try = allod peer verify --help
 domain-bad = « { $name } » n’est pas un nom de site. Un nom avec des accents s’écrit sous sa forme xn--.
-    .try = allod domain prove shop.example
+    .try = allod admin domain prove shop.example
 domain-none = Vous n’avez indiqué aucun site.
-    .try = allod domain prove --help
+    .try = allod admin domain prove --help
 
 ## Output.
 
@@ -22,7 +22,7 @@ domain-restore-confirmed = { $peer } a restauré ses données à partir d’une 
 domain-own-proven = Vos clients voient « { $site }, vérifié aujourd’hui ». Laissez ce fichier à l’adresse { $url }
 domain-own-denied = { $site } ne confirme pas encore votre identité. Publiez ce fichier à l’adresse { $url }
 domain-own-unchecked = { $site } n’a pas répondu en HTTPS à une adresse publique. Publiez ce fichier à l’adresse { $url }
-domain-own-next = D’ici là, vos clients peuvent voir un avertissement. Une fois le fichier en place, vérifiez : allod domain
+domain-own-next = D’ici là, vos clients peuvent voir un avertissement. Une fois le fichier en place, vérifiez : allod admin domain
 domain-new-key = Votre site a une nouvelle clé. Publiez sans attendre le nouveau fichier à la place de l’ancien : d’ici là, vos clients voient un avertissement.
 domain-own-outdated = Le fichier de votre site ne donne pas vos adresses actuelles. Publiez celui-ci, pour que vos clients vous retrouvent après un déménagement.
 domain-remove-ask = Vos clients verront un avertissement tant que vous n’aurez pas fait vérifier un site. Retirer la preuve ?
@@ -47,10 +47,11 @@ page-domain-again = Vérifier de nouveau
 
 ## Help.
 
-help-domain = Fait vérifier le site de votre entreprise, ou contrôle celui d’une autre
-help-domain-prove = Affiche le fichier à publier sur votre site, et regarde s’il y est
-help-domain-prove-name = Le site, par exemple shop.example
-help-domain-prove-new-key = Remplacer la clé, si quelqu’un détient peut-être une de vos sauvegardes et vos 24 mots
-help-domain-check = Vérifie tout de suite le site d’une entreprise ; Allod le fait aussi chaque semaine
-help-domain-check-who = Le nom de l’entreprise
-help-domain-remove = Retire la preuve et sa clé ; la prochaine preuve aura une nouvelle clé
+help-admin = Régler votre site, les accès du personnel, les clés d’API et la base, ou signaler une fuite
+help-admin-domain = Vérifier le site de votre entreprise, ou afficher s’il l’est
+help-admin-domain-prove = Affiche le fichier à publier sur votre site, et regarde s’il y est
+help-admin-domain-prove-name = Le site, par exemple shop.example
+help-admin-domain-prove-new-key = Remplacer la clé, si quelqu’un détient peut-être une de vos sauvegardes et vos 24 mots
+help-peer-verify = Vérifie tout de suite le site d’une entreprise ; Allod le fait aussi chaque semaine
+help-peer-verify-who = Le nom de l’entreprise
+help-admin-domain-remove = Retire la preuve et sa clé ; la prochaine preuve aura une nouvelle clé

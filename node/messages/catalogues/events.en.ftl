@@ -9,5 +9,5 @@ watch-begins = Watching. Press Ctrl-C to stop.
 
 ## Help.
 
-help-watch = Shows events as they happen
-help-watch-until = Stop at the first event with this name
+help-log-watch = Show events as they happen
+help-log-watch-until = Stop at the first event with this name

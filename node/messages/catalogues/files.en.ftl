@@ -22,4 +22,4 @@ page-files-export = Everything but original files (JSON)
 node-not-a-photo = This file isn’t a photo or a PDF.
     .try = a JPEG, PNG, WebP, HEIC or PDF file
 node-bill-known = This file is already one of your bills.
-    .try = allod bills show { $id }
+    .try = allod bill show { $id }

@@ -22,4 +22,4 @@ page-files-export = Tout sauf les fichiers d’origine (JSON)
 node-not-a-photo = Ce fichier n’est ni une photo ni un PDF.
     .try = un fichier JPEG, PNG, WebP, HEIC ou PDF
 node-bill-known = Ce fichier fait déjà partie de vos factures.
-    .try = allod bills show { $id }
+    .try = allod bill show { $id }

@@ -1,26 +1,26 @@
 ## Errors.
 
 keys-unauthorized = This call has no key, or its key is unknown or no longer valid.
-    .try = send the header "Authorization: Bearer SECRET", with the secret from allod keys add; after a restore: allod review
+    .try = send the header "Authorization: Bearer SECRET", with the secret from allod admin key add; after a restore: allod admin review
 keys-unknown = No key has the name or id { $name }.
-    .try = allod keys
+    .try = allod admin key list
 keys-bad-name = A key name must be 1 to { $most } bytes long, on one line.
-    .try = allod keys add site --scope connect
+    .try = allod admin key add site --scope connect
 keys-bad-scope = { $has-word ->
         [yes] "{ $word }" isn’t a scope.
        *[no] A key needs a scope.
     } The scopes are connect, ask, feed, give, rights, offers, messages, metrics and read:PURPOSE.
-    .try = allod keys add crm --scope feed read:delivery
+    .try = allod admin key add crm --scope feed read:delivery
 keys-too-many = You already have { $most } keys. That’s the limit.
-    .try = allod keys remove KEY
+    .try = allod admin key remove KEY
 system-is-mirror = The name "mirror" is reserved for the copy in PostgreSQL, which has its own commands and no keys.
-    .try = allod mirror --help
+    .try = allod admin mirror --help
 gateway-no-person = No customer has the id { $id }.
     .try = the full "person" value from GET /v1/people, which starts with c-
 give-empty = There’s nothing to give: the record has no values.
     .try = again with at least one value
 give-taken = { $record } already exists, and is about someone else or no one. Nothing was changed.
-    .try = a different id, or see who it’s about: allod list { $record }
+    .try = a different id, or see who it’s about: allod data list { $record }
 give-refused = { $peer } has refused records of the kind { $kind }. Nothing was changed.
     .try = if they have changed their mind: allod lend { $peer } '{ $kind }/*/NAME' --purpose service --mode give
 give-own-details = { $record } is for your company’s own details, and can’t be given this way. Nothing was changed.
@@ -79,9 +79,9 @@ node-gateway-shard-away = { $cause ->
        *[other] again in a few seconds
     }
 node-gateway-lacks-scope = This key doesn’t have the scope { $scope }.
-    .try = allod keys add NAME --scope { $scope }
+    .try = allod admin key add NAME --scope { $scope }
 node-gateway-needs-system = Only a key that belongs to a system can make this call.
-    .try = allod systems add NAME, then: allod keys add NAME --system NAME --scope SCOPE
+    .try = allod admin system add NAME, then: allod admin key add NAME --system NAME --scope SCOPE
 node-gateway-call-reused = This Idempotency-Key was already used for another request.
     .try = a new Idempotency-Key, or exactly the same method, path and body as the first time
 node-gateway-call-under-way = The first call with this Idempotency-Key is still under way.
@@ -93,9 +93,9 @@ node-gateway-call-outdated = Something about this customer has changed since the
 node-gateway-call-too-many = Allod has no room to remember another call from this key. Nothing was changed.
     .try = again later, since each call is remembered for 24 hours
 system-no-webhook = { $name } has no webhook, so there’s no secret to replace.
-    .try = allod systems webhook { $name } --url https://crm.example/allod
+    .try = allod admin system webhook { $name } --url https://crm.example/allod
 node-gateway-bad-webhook = A webhook URL must start with https:// and be no longer than 2,048 bytes.
-    .try = allod systems add crm --webhook https://crm.example/allod
+    .try = allod admin system add crm --webhook https://crm.example/allod
 node-gateway-private-webhook = Webhooks can only go to public https:// addresses, unless the private_webhooks setting allows others.
     .try = set private_webhooks = true under [gateway] in config.toml, then restart Allod
 demo-customer-failed = The made-up customer couldn’t be started: { $why }.
@@ -103,7 +103,7 @@ demo-customer-failed = The made-up customer couldn’t be started: { $why }.
 
 ## Output.
 
-keys-none = There are no keys. To create one: allod keys add NAME --scope SCOPE
+keys-none = There are no keys. To create one: allod admin key add NAME --scope SCOPE
 keys-added = This is the secret for key { $key }. Save it now, because Allod can’t show it again:
 keys-added-where = Send it to { $url } as "Authorization: Bearer SECRET".
 keys-added-nowhere = Allod is running without its gateway, so the key can’t be used yet.
@@ -112,9 +112,9 @@ keys-removed = The key { $key } ({ $name }) no longer works.
 keys-column-key = Key
 keys-column-name = Name
 keys-column-scopes = Scopes
-systems-none = No systems are registered. If a program keeps copies of what customers lend: allod systems add NAME
+systems-none = No systems are registered. If a program keeps copies of what customers lend: allod admin system add NAME
 systems-added = From now on, a customer who takes something back will only be told it’s been removed once { $name } has confirmed this.
-    .try = allod keys add { $name } --system { $name } --scope feed read:delivery
+    .try = allod admin key add { $name } --system { $name } --scope feed read:delivery
 systems-added-secret = This secret signs its webhooks. Save it now, because Allod won’t show it again:
 systems-remove-ask = Has { $name } removed all its copies? Its keys will stop working, and customers will be told that what they took back has been removed.
 systems-removed = { $name } has been removed, and its keys no longer work. Nothing is waiting for it any more.
@@ -125,7 +125,7 @@ systems-column-webhook = Webhook
 systems-yes = yes
 systems-no = no
 systems-webhook-redirects = failing: it redirects ({ $status }); use the final address
-systems-webhook-missing = not in the backup: allod systems webhook { $name } --url URL
+systems-webhook-missing = not in the backup: allod admin system webhook { $name } --url URL
 systems-webhook-fails = failing: { $status ->
     [0] no answer
    *[other] it answers { $status }
@@ -147,33 +147,35 @@ gateway-label = Gateway
 gateway-runs = Your programs call { $url }
 demo-customer-runs =
     { $name } is a made-up customer, and has confirmed these words: { $words }
-    To see your requests: allod --home { $home } asks
-    To lend what you asked: allod --home { $home } answer ASK --yes
+    To see your requests: allod --home { $home } request list
+    To lend what you asked: allod --home { $home } request answer ASK --yes
     To stop: allod --home { $home } stop
 
 ## Help.
 
-help-keys = For a company: lists the keys its programs use to call the gateway
-help-keys-add = Creates a key and shows its secret once
-help-keys-add-name = What you want to call the key
-help-keys-add-scope = What it may do: connect, ask, feed, give, rights, offers, messages, metrics, or read:PURPOSE; you can list several
-help-keys-add-system = The system that keeps what this key reads, as named in allod systems
-help-keys-remove = Revokes a key immediately
-help-keys-remove-key = Its name, its id, or the first few characters of its id
-help-systems = For a company: lists its programs that keep copies, and how up to date each one is
-help-systems-add = Registers a program that keeps copies; customers then only get confirmation once it has removed what they took back
-help-systems-add-name = What you want to call it: letters and digits, with - _ or . between them
-help-systems-add-rights = It must also supply its part of every reply to a customer’s request
-help-systems-add-webhook = Notify it at this URL when something changes
-help-systems-webhook = Changes the address or the secret of a system’s webhook, without losing a notification
-help-systems-webhook-name = Its name in allod systems
-help-systems-webhook-url = Notify it at this URL from now on
-help-systems-webhook-new-secret = Create a new secret; the previous one also signs for 24 hours
-help-systems-remove = Removes a system and its keys, which declares that its copies are gone
-help-systems-remove-name = Its name in allod systems
+help-admin-key = Manage the API keys with which your programs call the gateway
+help-admin-key-list = For a company: list the keys its programs use to call the gateway
+help-admin-key-add = Create a key and show its secret once
+help-admin-key-add-name = What you want to call the key
+help-admin-key-add-scope = What it may do: connect, ask, feed, give, rights, offers, messages, metrics, or read:PURPOSE; you can list several
+help-admin-key-add-system = The system that keeps what this key reads, as named in allod admin system list
+help-admin-key-remove = Revoke a key immediately
+help-admin-key-remove-key = Its name, its id, or the first few characters of its id
+help-admin-system = Register your programs that keep copies of lent details
+help-admin-system-list = For a company: list its programs that keep copies, and how up to date each one is
+help-admin-system-add = Register a program that keeps copies; customers then only get confirmation once it has removed what they took back
+help-admin-system-add-name = What you want to call it: letters and digits, with - _ or . between them
+help-admin-system-add-rights = It must also supply its part of every reply to a customer’s request
+help-admin-system-add-webhook = Notify it at this URL when something changes
+help-admin-system-webhook = Change the address or the secret of a system’s webhook, without losing a notification
+help-admin-system-webhook-name = Its name in allod admin system list
+help-admin-system-webhook-url = Notify it at this URL from now on
+help-admin-system-webhook-new-secret = Create a new secret; the previous one also signs for 24 hours
+help-admin-system-remove = Remove a system and its keys, which declares that its copies are gone
+help-admin-system-remove-name = Its name in allod admin system list
 help-run-gateway = For a company: let its programs call this address using a key [default: as in config.toml]
 help-run-gateway-announce = Where the company’s other shards reach this gateway [default: where it listens, or this machine’s address]
 help-run-tls-cert = The gateway’s certificate with its chain, as PEM; required unless it’s on 127.0.0.1
 help-run-tls-key = The private key for that certificate, as PEM
-help-demo-customer = Starts a made-up customer who accepts your invitation and keeps running
+help-demo-customer = Start a made-up customer who accepts your invitation and keep running
 help-demo-customer-invitation = Your invitation, which starts with ALLOD:

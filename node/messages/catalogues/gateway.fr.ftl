@@ -1,26 +1,26 @@
 ## Errors.
 
 keys-unauthorized = Cet appel n’a pas de clé, ou sa clé est inconnue ou n’est plus valable.
-    .try = envoyez l’en-tête « Authorization: Bearer SECRET », avec le secret que donne allod keys add, ou après une restauration : allod review
+    .try = envoyez l’en-tête « Authorization: Bearer SECRET », avec le secret que donne allod admin key add, ou après une restauration : allod admin review
 keys-unknown = Aucune clé n’a pour nom ou pour identifiant { $name }.
-    .try = allod keys
+    .try = allod admin key list
 keys-bad-name = Le nom d’une clé tient sur une ligne, et compte de 1 à { $most } octets.
-    .try = allod keys add site --scope connect
+    .try = allod admin key add site --scope connect
 keys-bad-scope = { $has-word ->
         [yes] « { $word } » n’est pas un droit.
        *[no] Une clé doit avoir au moins un droit.
     } Les droits possibles sont connect, ask, feed, give, rights, offers, messages, metrics et read:FINALITÉ.
-    .try = allod keys add crm --scope feed read:livraison
+    .try = allod admin key add crm --scope feed read:livraison
 keys-too-many = Il y a déjà { $most } clés, et il ne peut pas y en avoir plus.
-    .try = allod keys remove CLÉ
+    .try = allod admin key remove CLÉ
 system-is-mirror = Le nom « mirror » est celui de la copie dans PostgreSQL, qui a ses propres commandes et pas de clé.
-    .try = allod mirror --help
+    .try = allod admin mirror --help
 gateway-no-person = Aucun client n’a l’identifiant { $id }.
     .try = le « person » entier que donne GET /v1/people, et qui commence par c-
 give-empty = Il n’y a rien à donner : la fiche est vide.
     .try = la même chose avec au moins une valeur
 give-taken = { $record } existe déjà, et concerne quelqu’un d’autre ou ne concerne personne. Rien n’a changé.
-    .try = un autre identifiant, ou voyez qui elle concerne : allod list { $record }
+    .try = un autre identifiant, ou voyez qui elle concerne : allod data list { $record }
 give-refused = { $peer } a refusé les fiches du type { $kind }. Rien n’a changé.
     .try = si cette personne a changé d’avis : allod lend { $peer } "{ $kind }/*/NOM" --purpose service --mode give
 give-own-details = { $record } est réservé aux coordonnées de votre entreprise, et ne peut pas être donné ainsi. Rien n’a changé.
@@ -79,9 +79,9 @@ node-gateway-shard-away = { $cause ->
        *[other] recommencez dans quelques secondes
     }
 node-gateway-lacks-scope = Cette clé n’a pas le droit { $scope }.
-    .try = allod keys add NOM --scope { $scope }
+    .try = allod admin key add NOM --scope { $scope }
 node-gateway-needs-system = Seule la clé d’un système peut faire cet appel.
-    .try = allod systems add NOM, puis : allod keys add NOM --system NOM --scope DROIT
+    .try = allod admin system add NOM, puis : allod admin key add NOM --system NOM --scope DROIT
 node-gateway-call-reused = Cette Idempotency-Key a déjà servi pour un autre appel.
     .try = une nouvelle Idempotency-Key, ou exactement la méthode, le chemin et le corps du premier appel
 node-gateway-call-under-way = Le premier appel avec cette Idempotency-Key est encore en cours.
@@ -93,9 +93,9 @@ node-gateway-call-outdated = Quelque chose a changé pour ce client depuis le pr
 node-gateway-call-too-many = Allod n’a plus de place pour retenir un autre appel de cette clé. Rien n’a été modifié.
     .try = réessayez plus tard, car chaque appel est retenu pendant 24 heures
 system-no-webhook = { $name } n’a pas de webhook. Il n’y a donc pas de secret à remplacer.
-    .try = allod systems webhook { $name } --url https://crm.example/allod
+    .try = allod admin system webhook { $name } --url https://crm.example/allod
 node-gateway-bad-webhook = L’adresse d’un webhook commence par https:// et compte au plus 2 048 octets.
-    .try = allod systems add crm --webhook https://crm.example/allod
+    .try = allod admin system add crm --webhook https://crm.example/allod
 node-gateway-private-webhook = Un webhook ne part que vers une adresse publique en https://, sauf si le réglage private_webhooks en autorise d’autres.
     .try = écrivez private_webhooks = true sous [gateway] dans config.toml, puis relancez Allod
 demo-customer-failed = Le client fictif n’a pas pu démarrer : { $why }.
@@ -103,7 +103,7 @@ demo-customer-failed = Le client fictif n’a pas pu démarrer : { $why }.
 
 ## Output.
 
-keys-none = Il n’y a aucune clé. Pour en créer une : allod keys add NOM --scope DROIT
+keys-none = Il n’y a aucune clé. Pour en créer une : allod admin key add NOM --scope DROIT
 keys-added = Voici le secret de la clé { $key }. Conservez-le maintenant, car Allod ne pourra plus l’afficher :
 keys-added-where = Envoyez-le à { $url } sous la forme « Authorization: Bearer SECRET ».
 keys-added-nowhere = Allod tourne sans sa passerelle : la clé ne peut donc pas encore servir.
@@ -112,9 +112,9 @@ keys-removed = La clé { $key } ({ $name }) ne fonctionne plus.
 keys-column-key = Clé
 keys-column-name = Nom
 keys-column-scopes = Droits
-systems-none = Aucun système n’est déclaré. Si un logiciel garde des copies de ce que prêtent vos clients : allod systems add NOM
+systems-none = Aucun système n’est déclaré. Si un logiciel garde des copies de ce que prêtent vos clients : allod admin system add NOM
 systems-added = Désormais, un client qui reprend une information n’apprend que vous ne l’avez plus qu’après confirmation par { $name }.
-    .try = allod keys add { $name } --system { $name } --scope feed read:livraison
+    .try = allod admin key add { $name } --system { $name } --scope feed read:livraison
 systems-added-secret = Ce secret signe ses webhooks. Conservez-le maintenant, car Allod ne l’affichera plus :
 systems-remove-ask = { $name } ne garde vraiment plus aucune copie ? Ses clés cesseront de fonctionner, et vos clients apprendront que vous n’avez plus ce qu’ils ont repris.
 systems-removed = { $name } est retiré, et ses clés ne fonctionnent plus. Plus rien ne l’attend.
@@ -125,7 +125,7 @@ systems-column-webhook = Webhook
 systems-yes = oui
 systems-no = non
 systems-webhook-redirects = en échec : il redirige ({ $status }) ; donnez l’adresse finale
-systems-webhook-missing = absent de la sauvegarde : allod systems webhook { $name } --url URL
+systems-webhook-missing = absent de la sauvegarde : allod admin system webhook { $name } --url URL
 systems-webhook-fails = en échec : { $status ->
     [0] pas de réponse
    *[other] il répond { $status }
@@ -147,30 +147,32 @@ gateway-label = Passerelle
 gateway-runs = Vos logiciels appellent { $url }
 demo-customer-runs =
     { $name } est un client fictif, et a confirmé ces mots : { $words }
-    Pour voir vos demandes : allod --home { $home } asks
-    Pour prêter ce que vous demandez : allod --home { $home } answer DEMANDE --yes
+    Pour voir vos demandes : allod --home { $home } request list
+    Pour prêter ce que vous demandez : allod --home { $home } request answer DEMANDE --yes
     Pour l’arrêter : allod --home { $home } stop
 
 ## Help.
 
-help-keys = Pour une entreprise : liste les clés avec lesquelles ses logiciels appellent la passerelle
-help-keys-add = Crée une clé, et affiche son secret une seule fois
-help-keys-add-name = Le nom que vous donnez à la clé
-help-keys-add-scope = Ses droits : connect, ask, feed, give, rights, offers, messages, metrics ou read:FINALITÉ ; vous pouvez en mettre plusieurs
-help-keys-add-system = Le système qui garde ce que lit cette clé, par son nom dans allod systems
-help-keys-remove = Révoque une clé immédiatement
-help-keys-remove-key = Son nom, son identifiant, ou les premières lettres de celui-ci
-help-systems = Pour une entreprise : liste ses logiciels qui gardent des copies, et dit où en est chacun
-help-systems-add = Déclare un tel logiciel ; les clients attendent ensuite qu’il ait retiré ce qu’ils ont repris
-help-systems-add-name = Le nom que vous lui donnez : des lettres et des chiffres, séparés au besoin par - _ ou un point
-help-systems-add-rights = Il doit aussi fournir sa part de chaque réponse à la demande d’un client
-help-systems-add-webhook = Le prévenir à cette adresse quand quelque chose a changé
-help-systems-webhook = Change l’adresse ou le secret du webhook d’un système, sans perdre de notification
-help-systems-webhook-name = Son nom dans allod systems
-help-systems-webhook-url = Le prévenir désormais à cette adresse
-help-systems-webhook-new-secret = Créer un nouveau secret ; l’ancien signe aussi pendant 24 heures
-help-systems-remove = Retire un système et ses clés, ce qui déclare qu’il ne garde plus aucune copie
-help-systems-remove-name = Son nom dans allod systems
+help-admin-key = Gérer les clés d’API avec lesquelles vos programmes appellent la passerelle
+help-admin-key-list = Pour une entreprise : liste les clés avec lesquelles ses logiciels appellent la passerelle
+help-admin-key-add = Crée une clé, et affiche son secret une seule fois
+help-admin-key-add-name = Le nom que vous donnez à la clé
+help-admin-key-add-scope = Ses droits : connect, ask, feed, give, rights, offers, messages, metrics ou read:FINALITÉ ; vous pouvez en mettre plusieurs
+help-admin-key-add-system = Le système qui garde ce que lit cette clé, par son nom dans allod admin system list
+help-admin-key-remove = Révoque une clé immédiatement
+help-admin-key-remove-key = Son nom, son identifiant, ou les premières lettres de celui-ci
+help-admin-system = Déclarer vos programmes qui gardent une copie des informations prêtées
+help-admin-system-list = Pour une entreprise : liste ses logiciels qui gardent des copies, et dit où en est chacun
+help-admin-system-add = Déclare un tel logiciel ; les clients attendent ensuite qu’il ait retiré ce qu’ils ont repris
+help-admin-system-add-name = Le nom que vous lui donnez : des lettres et des chiffres, séparés au besoin par - _ ou un point
+help-admin-system-add-rights = Il doit aussi fournir sa part de chaque réponse à la demande d’un client
+help-admin-system-add-webhook = Le prévenir à cette adresse quand quelque chose a changé
+help-admin-system-webhook = Change l’adresse ou le secret du webhook d’un système, sans perdre de notification
+help-admin-system-webhook-name = Son nom dans allod admin system list
+help-admin-system-webhook-url = Le prévenir désormais à cette adresse
+help-admin-system-webhook-new-secret = Créer un nouveau secret ; l’ancien signe aussi pendant 24 heures
+help-admin-system-remove = Retire un système et ses clés, ce qui déclare qu’il ne garde plus aucune copie
+help-admin-system-remove-name = Son nom dans allod admin system list
 help-run-gateway = Pour une entreprise : ses logiciels peuvent appeler cette adresse, avec une clé [par défaut : selon config.toml]
 help-run-gateway-announce = L’adresse à laquelle les autres partitions joignent cette passerelle [par défaut : celle où elle écoute, ou celle de la machine]
 help-run-tls-cert = Le certificat de la passerelle et sa chaîne, en PEM ; nécessaire ailleurs que sur 127.0.0.1

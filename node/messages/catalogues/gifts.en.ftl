@@ -1,13 +1,14 @@
 ## Help.
 
-help-gifts = Shows what companies have given you, and whether it counts as yours
-help-gifts-more = You can list and read a gift straight away. It’s only included in your totals, your list of companies and allod query after you say yes, once for each company and kind. You don’t need to accept a reply to your own request. A company refuses any gift it hasn’t accepted in advance.
-help-gifts-accept = Counts records of one kind from a company as yours, now and in future
-help-gifts-accept-peer = Who it’s from
-help-gifts-accept-kind = The kind of record, such as invoice or transaction
-help-gifts-refuse = Keeps records of one kind from a company separate, and accepts no more
-help-gifts-refuse-peer = Who it’s from
-help-gifts-refuse-kind = The kind of record, such as invoice or transaction
+help-data-gift = Accept or refuse what companies have given you
+help-data-gift-list = Show what companies have given you, and whether it counts as yours
+help-data-gift-list-more = You can list and read a gift straight away. It’s only included in your totals, your list of companies and allod data query after you say yes, once for each company and kind. You don’t need to accept a reply to your own request. A company refuses any gift it hasn’t accepted in advance.
+help-data-gift-accept = Count records of one kind from a company as yours, now and in future
+help-data-gift-accept-peer = Who it’s from
+help-data-gift-accept-kind = The kind of record, such as invoice or transaction
+help-data-gift-refuse = Keep records of one kind from a company separate, and accept no more
+help-data-gift-refuse-peer = Who it’s from
+help-data-gift-refuse-kind = The kind of record, such as invoice or transaction
 
 ## Output.
 
@@ -19,9 +20,9 @@ gifts-column-state = Counts as yours
 gifts-state-accepted = yes
 gifts-state-waiting = not yet
 gifts-state-refused = no
-gifts-next = To see it: allod list { $kind }
-    To count it as yours: allod gifts accept { $name } { $kind }
-    To say no: allod gifts refuse { $name } { $kind }
+gifts-next = To see it: allod data list { $kind }
+    To count it as yours: allod data gift accept { $name } { $kind }
+    To say no: allod data gift refuse { $name } { $kind }
 gifts-came = { $peer } has given you { $count ->
         [0] no records
         [one] one record
@@ -34,11 +35,11 @@ gifts-accepted = Records of kind { $kind } from { $peer } now count as yours. { 
        *[other] There are { $count } records so far.
     }
 gifts-refused = Records of kind { $kind } from { $peer } don’t count as yours.
-gifts-to-remove = What you’ve already received is kept separate. To remove it, find its id with allod loans --held { $name }, then: allod give-back ID --remove
+gifts-to-remove = What you’ve already received is kept separate. To remove it, find its id with allod loans --held { $name }, then: allod loans give-back ID --remove
 gifts-not-exported = Gifts you haven’t accepted were left out. This affects { $count ->
         [one] one record
        *[other] { $count } records
-    }. To see them: allod gifts
+    }. To see them: allod data gift list
 import-skip-waiting-gift = is a gift that hadn’t been accepted when the file was created
 import-skip-older-gift = came from a company; if it should count as yours, use allod import with --kind { $kind }
 

@@ -1,13 +1,14 @@
 ## Help.
 
-help-gifts = Montre ce que des entreprises vous ont donné, et si c’est pris en compte
-help-gifts-more = Ce qu’on vous donne se lit tout de suite. Cela n’entre dans vos totaux, dans votre liste d’entreprises et dans allod query qu’après un oui, pour cette entreprise et cette sorte de fiches. La réponse à une de vos demandes n’en a pas besoin. Une entreprise refuse tout ce qu’elle n’a pas accepté d’avance.
-help-gifts-accept = Prend en compte une sorte de fiches qu’une entreprise vous donne, maintenant et par la suite
-help-gifts-accept-peer = Qui les donne
-help-gifts-accept-kind = La sorte de fiches, par exemple invoice ou transaction
-help-gifts-refuse = Laisse à part une sorte de fiches qu’une entreprise vous a données, et n’en prend plus
-help-gifts-refuse-peer = Qui les donne
-help-gifts-refuse-kind = La sorte de fiches, par exemple invoice ou transaction
+help-data-gift = Accepter ou refuser ce que des entreprises vous ont donné
+help-data-gift-list = Montre ce que des entreprises vous ont donné, et si c’est pris en compte
+help-data-gift-list-more = Ce qu’on vous donne se lit tout de suite. Cela n’entre dans vos totaux, dans votre liste d’entreprises et dans allod data query qu’après un oui, pour cette entreprise et cette sorte de fiches. La réponse à une de vos demandes n’en a pas besoin. Une entreprise refuse tout ce qu’elle n’a pas accepté d’avance.
+help-data-gift-accept = Prend en compte une sorte de fiches qu’une entreprise vous donne, maintenant et par la suite
+help-data-gift-accept-peer = Qui les donne
+help-data-gift-accept-kind = La sorte de fiches, par exemple invoice ou transaction
+help-data-gift-refuse = Laisse à part une sorte de fiches qu’une entreprise vous a données, et n’en prend plus
+help-data-gift-refuse-peer = Qui les donne
+help-data-gift-refuse-kind = La sorte de fiches, par exemple invoice ou transaction
 
 ## Output.
 
@@ -19,9 +20,9 @@ gifts-column-state = Pris en compte
 gifts-state-accepted = oui
 gifts-state-waiting = pas encore
 gifts-state-refused = non
-gifts-next = Pour les voir : allod list { $kind }
-    Pour les prendre en compte : allod gifts accept { $name } { $kind }
-    Pour dire non : allod gifts refuse { $name } { $kind }
+gifts-next = Pour les voir : allod data list { $kind }
+    Pour les prendre en compte : allod data gift accept { $name } { $kind }
+    Pour dire non : allod data gift refuse { $name } { $kind }
 gifts-came = { $count ->
         [0] { $peer } ne vous a encore donné aucune fiche
         [one] { $peer } vous a donné une fiche
@@ -34,11 +35,11 @@ gifts-accepted = Les fiches { $kind } que vous donne { $peer } comptent désorma
        *[other] Il y en a { $count } pour l’instant.
     }
 gifts-refused = Les fiches { $kind } que vous donne { $peer } ne sont pas prises en compte.
-gifts-to-remove = Ce qui est arrivé reste à part. Pour le retirer, cherchez son identifiant avec allod loans --held { $name }, puis : allod give-back ID --remove
+gifts-to-remove = Ce qui est arrivé reste à part. Pour le retirer, cherchez son identifiant avec allod loans --held { $name }, puis : allod loans give-back ID --remove
 gifts-not-exported = Ce qu’on vous a donné et que vous n’avez pas accepté n’est pas exporté ({ $count ->
         [one] une fiche
        *[other] { $count } fiches
-    }). Pour le voir : allod gifts
+    }). Pour le voir : allod data gift list
 import-skip-waiting-gift = vient d’une entreprise, et n’avait pas votre accord quand le fichier a été créé
 import-skip-older-gift = vient d’une entreprise ; pour en tenir compte, utilisez allod import avec --kind { $kind }
 

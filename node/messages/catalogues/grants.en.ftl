@@ -8,20 +8,20 @@ nothing-lent = { $has-selector ->
     [yes] You aren’t lending { $selector } to { $peer }.
    *[no] You aren’t lending anything to { $peer }.
  }
-    .try = allod access { $peer }
+    .try = allod loans access { $peer }
 taken-back = { $peer } took back { $path } on { $at }.
     .try = allod loans --held { $peer }
 several-purposes = { $peer } lends you { $path } for several purposes: { $purposes }. Choose the one you’re reading it for.
     .try = allod get { $path } --from { $peer } --purpose PURPOSE
 mixed-address = { $peer } lent you these parts of an address at different times, so they may belong to different addresses.
     .try = allod get { $record } --from { $peer }
-loan-older-entries = Older entries or uses are left out. To see them all: allod log { $peer }, and allod used { $peer }
+loan-older-entries = Older entries or uses are left out. To see them all: allod log { $peer }, and allod loans used { $peer }
 other-purpose = { $peer } lends you { $path } for { $purposes }, not for { $purpose }.
     .try = allod ask { $peer } { $path } --purpose { $purpose }
 given-back = You gave { $path } back to { $peer } on { $at }.
     .try = allod ask { $peer } { $path } --purpose PURPOSE
 is-gift = { $peer } gave you { $path } to keep, so it’s in your own records.
-    .try = allod list { $kind }
+    .try = allod data list { $kind }
 only-companies-give = Only a company can give data away permanently. You lend yours, and can take it back.
     .try = the same command without --mode give
 gift-asked = You can only ask to borrow data, not to keep it.
@@ -33,7 +33,7 @@ only-for-by-name = A detail that is filled in for one company can’t be asked f
 own-grant = { $id } came from you, so you can’t give it back.
     .try = allod take-back { $id }
 no-grant-of-record = { $peer } isn’t lending you anything from { $record }.
-    .try = allod list --from { $peer }
+    .try = allod data list --from { $peer }
 grant-is-over = Loan { $id } is no longer active: { $state ->
     [revoked] it was taken back
     [given_back] it was given back
@@ -46,11 +46,11 @@ grant-expired = { $peer } lent you { $path } until { $at }. That loan has ended.
 clocks-differ = You can’t read your copy because your clock and the one at { $peer } are { $minutes } minutes apart.
     .try = check the date and time on this computer; if they’re right, tell { $peer }
 lease-over = You haven’t heard from { $peer } since { $heard }, so your copy could only be read until { $ended }.
-    .try = allod peers show { $peer }
+    .try = allod peer show { $peer }
 not-arrived = No value for { $path } has arrived from { $peer } yet.
-    .try = allod sync { $peer }
+    .try = allod peer sync { $peer }
 no-live-answer = { $peer } has to be online for you to read this, and it didn’t respond.
-    .try = allod peers show { $peer }
+    .try = allod peer show { $peer }
 too-many-reads = You’ve read { $path } from { $peer } { $most } times in an hour. That’s the limit.
     .try = again in an hour
 bad-end = That date is in the past.
@@ -66,7 +66,7 @@ no-lease = { $mode ->
 bad-selection = You can lend or ask for between 1 and { $most } details at a time.
     .try = a path like contact/me/email, or transaction/*/amount for all amounts
 lent-not-heard = You haven’t heard from { $peer } since your data was restored. It may have taken this back in the meantime.
-    .try = again when { $peer } is online (allod peers)
+    .try = again when { $peer } is online (allod peer list)
 cli-revoke-selectors-of-peer = { $grant } refers to a whole loan. To take back part of it, give the name of whoever has it.
     .try = allod take-back NAME PATH
 cli-revoke-needs-peer = Say who you want to take { $path } back from.
@@ -105,7 +105,7 @@ gift-not-taken = { $peer } doesn’t accept gifts of this kind from you. It refu
 gift-stop = To stop later changes: allod take-back { $grant }
 gift-stopped = { $peer } won’t get any more updates to { $things }, but keeps what it has already received.
 gift-refused = You no longer get { $things } from { $peer }.
-gift-stays = What you’ve already received is still yours. To remove that too: allod give-back { $grant } --remove
+gift-stays = What you’ve already received is still yours. To remove that too: allod loans give-back { $grant } --remove
 gift-removed = { $count ->
     [0] There was nothing left to remove.
     [1] 1 value was removed.
@@ -264,21 +264,21 @@ log-used = used { log-things } ({ $count } { $count ->
 
 ## Help.
 
-help-lend = Lends details to a company or a person, after showing them to you
+help-lend = Lend details to a company or a person, after showing them to you
 help-lend-lease = How long they can read their copy while you are offline [default: 7d]
-help-loans = Lists what you lend and what is lent to you
+help-loans = List what you lend and what is lent to you
 help-loans-given = Only what you lend
 help-loans-held = Only what is lent to you
-help-loans-show = Shows one loan, its history and how it was used
-help-used = Shows what others say they’ve used
-help-take-back = Takes back one loan, individual details or everything someone has
+help-loans-show = Show one loan, its history and how it was used
+help-loans-used = Show what others say they’ve used
+help-take-back = Take back one loan, individual details or everything someone has
 help-take-back-target = The id of a loan, or the name of whoever has it
 help-take-back-more = Once the command finishes, they won’t get anything new, even after a power cut. They may remember what they’ve already read.
 help-lend-mode = follow (later versions too), once (this version), reference (fetched each time it’s read), give (from a company, to keep) [default: follow]
-help-give-back = Gives back what you were lent, or refuses a gift from a company
-help-give-back-remove = Also remove the values that were given, except those you changed
-help-access = Shows who has a detail, or what you and someone else lend each other
-help-access-target = A path like contact/me/email, or the name of a company or a person
+help-loans-give-back = Give back what you were lent, or refuse a gift from a company
+help-loans-give-back-remove = Also remove the values that were given, except those you changed
+help-loans-access = Show who has a detail, or what you and someone else lend each other
+help-loans-access-target = A path like contact/me/email, or the name of a company or a person
 grant-state-lapsed = lapsed
 lapse-ahead = Lapses on { $day } unless you open Allod by then.
 lapse-ahead-shop = Lapses on { $day } unless they open Allod by then.

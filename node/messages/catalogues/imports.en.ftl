@@ -1,9 +1,9 @@
 ## Errors.
 
 no-such-import = No imported file has the id { $id }.
-    .try = allod imports
+    .try = allod import list
 import-is-undone = You already undid this import on { $at }.
-    .try = allod imports
+    .try = allod import list
 node-no-own-card = { $cards ->
     [0] There are no contacts in this file.
    *[other] None of the { $cards } contacts in this file has your name, email address or phone number.
@@ -43,7 +43,7 @@ node-import-too-many-columns = The table has { $columns } columns. The limit is 
 node-import-unknown = This is { import-looks-like }, which Allod can’t read.
     .try = { $looks_like ->
         [old-office] open it in a spreadsheet program, and save it as .xlsx or CSV
-        [picture] allod bills add FILE --company NAME --amount AMOUNT --due DAY, if it is a bill
+        [picture] allod bill add FILE --company NAME --amount AMOUNT --due DAY, if it is a bill
        *[other] allod import FILE --format vcard|csv|json, if it is one of these
     }
 node-import-needs-kind = What’s in the rows of this { $format } file?
@@ -348,9 +348,9 @@ import-stay-removed = { $count } { $count ->
  } removed.
 import-dry = Nothing was saved.
 import-look = To view it: allod get { SHELL($record) }
-import-look-at-kind = To view them: allod list { $kind }
-import-look-at-health = To see your daily figures: allod insights steps --by day, or sleep, weight or pulse instead of steps
-import-look-at-all = To view them: allod list
+import-look-at-kind = To view them: allod data list { $kind }
+import-look-at-health = To see your daily figures: allod spending steps --by day, or sleep, weight or pulse instead of steps
+import-look-at-all = To view them: allod data list
 import-left-out = { $count } { $count ->
     [one] part was left out or needs
    *[other] parts were left out or need
@@ -518,16 +518,16 @@ import-skip-record-full = { $property }: a record can hold up to { $most } detai
 import-skip-not-chosen = { $records } { $records ->
     [one] record
    *[other] records
- } left out: a customer ({ $id }) may have chosen this name themselves; check who they are, assign their account with allod peers account, then import the file again
+ } left out: a customer ({ $id }) may have chosen this name themselves; check who they are, assign their account with allod peer account, then import the file again
 import-skip-several-peers = { $records } { $records ->
     [one] record
    *[other] records
- } left out: this matches several customers ({ $fits }); keep it for one of them with allod peers account or allod peers rename, then import the file again
+ } left out: this matches several customers ({ $fits }); keep it for one of them with allod peer account or allod peer rename, then import the file again
 import-skip-about-other = held back: that record is about { $about }, but the row doesn’t say so; if the record is wrong, use allod set { SHELL($record) } --about, then import the file again
 import-skip-no-peer = { $records } { $records ->
     [one] record
    *[other] records
- } left out: no customer has this account or name; connect with allod invite --account, then import the file again
+ } left out: no customer has this account or name; connect with allod peer invite --account, then import the file again
 import-skip-other-measure = { $count } { $count ->
     [one] entry
    *[other] entries
@@ -606,21 +606,21 @@ no-imports = You haven’t imported any files yet.
 
 ## Help.
 
-help-import = Imports files; importing one again changes nothing
+help-import = Import files; importing one again changes nothing
 help-import-file = Files, folders or ZIP archives: bank statements, contacts, meter readings, calendars, orders, tables, JSON
 help-import-me = Save your own card from the file as contact/me
 help-import-dry-run = Show what would happen without saving anything
 help-import-strict = Exit code 1 if something was left out or held back
-help-import-undo = Undo an import, except for what has changed since; allod imports lists the ids
+help-import-undo = Undo an import, except for what has changed since; allod import list lists the ids
 help-import-yes = Also change details that you lend, and replace values that the file contradicts
 help-import-more = Allod asks before it changes anything that you lend. Without a terminal, it leaves those details as they are and lists them in held_back. Add --yes to change them.
-help-imports = Lists the files you’ve imported, newest first
+help-import-list = List the files you’ve imported, newest first
 help-import-format = Read it in this format, such as csv or ofx [default: detect it]
 help-import-how = Show where to get these files: bank, contacts, energy, calendar, orders, health or mail
 help-import-kind = Create records of this kind
 help-import-map = Read what the columns mean from this file, and remember it for similar tables
 help-import-ask = Show how a table of payments or readings is read, and let me correct it first
 help-import-about = The column that identifies each row’s customer: their customer number, their account, a name you typed, or their id
-help-export = Exports your own records, but not what’s lent to you
+help-export = Export your own records, but not what’s lent to you
 help-export-format = zip holds everything, json everything except original files, vcard contacts, ics events, csv one kind [default: based on the file name, otherwise json]
 help-export-to = Write to this new file, which only you can read [default: stdout]

@@ -1,9 +1,9 @@
 ## Erreurs.
 
 no-such-import = Aucun fichier importé n’a l’identifiant { $id }.
-    .try = allod imports
+    .try = allod import list
 import-is-undone = Vous avez déjà annulé cet import le { $at }.
-    .try = allod imports
+    .try = allod import list
 node-no-own-card = { $cards ->
     [0] Il n’y a aucun contact dans ce fichier.
    *[other] Aucun des { $cards } contacts de ce fichier n’a votre nom, votre adresse e-mail ou votre téléphone.
@@ -43,7 +43,7 @@ node-import-too-many-columns = Le tableau a { $columns } colonnes. Le maximum es
 node-import-unknown = Le fichier semble être { import-looks-like }. Allod ne sait pas le lire.
     .try = { $looks_like ->
         [old-office] l’ouvrir dans un tableur, puis l’enregistrer en .xlsx ou en CSV
-        [picture] allod bills add FICHIER --company NOM --amount MONTANT --due DATE, si c’est une facture
+        [picture] allod bill add FICHIER --company NOM --amount MONTANT --due DATE, si c’est une facture
        *[other] allod import FICHIER --format vcard|csv|json, si c’en est un
     }
 node-import-needs-kind = Que représentent les lignes de ce fichier { $format } ?
@@ -346,9 +346,9 @@ import-stay-removed = { $count } { $count ->
  }
 import-dry = Rien n’a été enregistré.
 import-look = Pour voir la fiche : allod get { SHELL($record) }
-import-look-at-kind = Pour voir les fiches : allod list { $kind }
-import-look-at-health = Pour voir vos journées : allod insights steps --by day (les pas), ou sleep (sommeil), weight (poids), pulse (pouls)
-import-look-at-all = Pour voir les fiches : allod list
+import-look-at-kind = Pour voir les fiches : allod data list { $kind }
+import-look-at-health = Pour voir vos journées : allod spending steps --by day (les pas), ou sleep (sommeil), weight (poids), pulse (pouls)
+import-look-at-all = Pour voir les fiches : allod data list
 import-left-out = { $count } { $count ->
     [one] passage laissé de côté ou à vérifier :
    *[other] passages laissés de côté ou à vérifier :
@@ -513,11 +513,11 @@ import-skip-record-full = { $property } : une fiche a { $most } informations au 
 import-skip-not-chosen = { $records } { $records ->
     [one] fiche laissée
    *[other] fiches laissées
- } de côté : un client ({ $id }) a pu choisir ce nom lui-même ; vérifiez qui il est, attribuez-lui son compte avec allod peers account, puis importez de nouveau le fichier
+ } de côté : un client ({ $id }) a pu choisir ce nom lui-même ; vérifiez qui il est, attribuez-lui son compte avec allod peer account, puis importez de nouveau le fichier
 import-skip-several-peers = { $records } { $records ->
     [one] fiche laissée
    *[other] fiches laissées
- } de côté : cela désigne plusieurs clients ({ $fits }) ; ne le laissez qu’à l’un d’eux avec allod peers account ou allod peers rename, puis importez de nouveau le fichier
+ } de côté : cela désigne plusieurs clients ({ $fits }) ; ne le laissez qu’à l’un d’eux avec allod peer account ou allod peer rename, puis importez de nouveau le fichier
 import-skip-about-other = retenue : { $about ->
     [nobody] cette fiche ne concerne personne
     [everybody] cette fiche concerne tout le monde
@@ -526,7 +526,7 @@ import-skip-about-other = retenue : { $about ->
 import-skip-no-peer = { $records } { $records ->
     [one] fiche laissée
    *[other] fiches laissées
- } de côté : aucun client n’a ce compte ou ce nom ; reliez-vous avec allod invite --account, puis importez de nouveau le fichier
+ } de côté : aucun client n’a ce compte ou ce nom ; reliez-vous avec allod peer invite --account, puis importez de nouveau le fichier
 import-skip-other-measure = { $count } { $count ->
     [one] entrée
    *[other] entrées
@@ -610,10 +610,10 @@ help-import-file = Fichiers, dossiers ou archives ZIP : relevés bancaires, con
 help-import-me = Enregistrer votre propre carte dans contact/me
 help-import-dry-run = Montrer ce qui se passerait, sans rien enregistrer
 help-import-strict = Code de sortie 1 si quelque chose a été laissé de côté ou retenu
-help-import-undo = Annuler un import, sauf ce qui a changé depuis ; allod imports donne les identifiants
+help-import-undo = Annuler un import, sauf ce qui a changé depuis ; allod import list donne les identifiants
 help-import-yes = Changer aussi les informations que vous prêtez, et remplacer les valeurs que le fichier contredit
 help-import-more = Allod demande votre accord avant de modifier une information prêtée. Sans terminal, il la laisse telle quelle et la signale dans held_back. Ajoutez --yes pour la modifier.
-help-imports = Liste les fichiers importés, du plus récent au plus ancien
+help-import-list = Liste les fichiers importés, du plus récent au plus ancien
 help-import-format = Le lire dans ce format, par exemple csv ou ofx [par défaut : détection automatique]
 help-import-how = Dire où trouver ces fichiers : bank, contacts, energy, calendar, orders, health ou mail
 help-import-kind = Créer des fiches de cette catégorie

@@ -1,33 +1,31 @@
 ## Help
 
-help-search = Searches your own details, best match first
-help-search-text = Words, or their first few letters; accents and capitals don’t matter
-help-search-from = Search what this company or person lends you; each value shown counts as a use
-help-search-purpose = What you’re reading it for; required if it’s lent for several purposes
-help-search-limit = Show at most N values [default: 50]
-help-search-more = A search finds up to 2,000 of your own values; allod query finds them all. Anything lent to you by reference has no copy here, so it isn’t searched.
-help-query = Reads your own records with SQL
-help-query-sql = A single SELECT, in SQLite syntax
-help-query-more = Each kind is a table and each detail a column, with id first. sum() is exact, except in a query with OVER. To see the tables: allod query "SELECT sql FROM sqlite_schema"
-help-insights = Shows what you’ve spent and used, and what’s due to renew
-help-insights-what = spend, income, left-out (not counted as spending), renews, energy, steps, sleep, weight, pulse, or a company’s name [default: spend]
-help-insights-since = The start date, or how long ago (90d)
-help-insights-until = The end date
-help-insights-by = day, month or year [default: month; year for a company]
-help-insights-more = { insights-guessed } { insights-left-out-guessed } Each currency is added up separately.
+help-data-search = Search your own details, best match first
+help-data-search-text = Word, or their first few letters; accents and capitals don’t matter
+help-data-search-from = Search what this company or person lends you; each value shown counts as a use
+help-data-search-purpose = What you’re reading it for; required if it’s lent for several purposes
+help-data-search-limit = Show at most N values [default: 50]
+help-data-search-more = A search finds up to 2,000 of your own values; allod data query finds them all. Anything lent to you by reference has no copy here, so it isn’t searched.
+help-data-query = Read your own records with SQL
+help-data-query-sql = A single SELECT, in SQLite syntax
+help-data-query-more = Each kind is a table and each detail a column, with id first. sum() is exact, except in a query with OVER. To see the tables: allod data query "SELECT sql FROM sqlite_schema"
+help-spending = Show where your money goes, and list the payments behind it
+help-spending-what = spend, income, left-out (not counted as spending), renews, energy, steps, sleep, weight, pulse, or a company’s name [default: spend]
+help-spending-since = The start date, or how long ago (90d)
+help-spending-until = The end date
+help-spending-by = day, month or year [default: month; year for a company]
+help-spending-more = { insights-guessed } { insights-left-out-guessed } Each currency is added up separately.
 
 ## Refusals, and empty answers
 
 node-bad-query = SQLite can’t run this query: { $why }.
-    .try = allod query "SELECT sql FROM sqlite_schema"
+    .try = allod data query "SELECT sql FROM sqlite_schema"
 node-query-only-reads = A query must be a single SELECT, and can only read.
-    .try = allod query "SELECT name, city FROM contact"
+    .try = allod data query "SELECT name, city FROM contact"
 node-query-too-large = This query needed too much time or memory, so Allod stopped it.
     .try = ask for fewer rows, with WHERE or LIMIT
 node-never-paid = None of your payments went to "{ $name }".
-    .try = allod search { $name }
-insights-renews-no-period = The list of contracts doesn’t accept --since, --until or --by.
-    .try = allod insights renews
+    .try = allod data search { $name }
 search-nothing = No results. Try fewer words or letters.
 search-nothing-lent = No results in the copies you’re currently allowed to read.
 query-nothing = No rows match.
@@ -67,7 +65,7 @@ insights-no-currency = The file with these payments doesn’t give a currency.
 insights-by-month = Spending by month
 insights-by-category = Categories
 insights-guessed = Categories are guessed from your bank’s descriptions.
-insights-spending-guessed = Allod guesses the categories, and what doesn’t count as spending. To see what it left out: allod insights left-out
+insights-spending-guessed = Allod guesses the categories, and what doesn’t count as spending. To see what it left out: allod spending left-out
 insights-card = “Card (not itemised)” is what you paid off on a card. Import that card’s statement to see what you bought.
 insights-left-out = Not counted as spending
 insights-left-out-guessed = Allod uses descriptions, your name and your accounts to guess which payments are refunds, transfers to your own accounts or card repayments. It can be wrong. A refund is deducted in the month it arrives.

@@ -1,33 +1,31 @@
 ## Help
 
-help-search = Cherche des mots dans vos informations, le meilleur résultat d’abord
-help-search-text = Des mots, ou leurs premières lettres ; accents et majuscules ne comptent pas
-help-search-from = Chercher dans ce que cette entreprise ou personne vous prête ; chaque valeur affichée compte comme une utilisation
-help-search-purpose = Pourquoi vous le lisez ; nécessaire si c’est prêté pour plusieurs usages
-help-search-limit = Afficher au plus N valeurs [par défaut : 50]
-help-search-more = Une recherche trouve jusqu’à 2 000 de vos valeurs ; allod query les trouve toutes. Ce qui vous est prêté par référence n’a pas de copie ici et n’est donc pas parcouru.
-help-query = Lit vos fiches avec SQL
-help-query-sql = Un seul SELECT, tel que SQLite le comprend
-help-query-more = Chaque sorte de fiche est une table et chaque information une colonne, id en premier. sum() est exact, sauf dans une requête avec OVER. Pour voir les tables : allod query "SELECT sql FROM sqlite_schema"
-help-insights = Montre vos dépenses, votre consommation et ce qui se renouvelle
-help-insights-what = spend (dépenses), income (revenus), left-out (hors dépenses), renews (contrats), energy, steps (pas), sleep (sommeil), weight (poids), pulse (pouls), ou le nom d’une entreprise [par défaut : spend]
-help-insights-since = La date de début, ou une durée écoulée (90d)
-help-insights-until = La date de fin
-help-insights-by = day (jour), month (mois) ou year (année) [par défaut : month ; year pour une entreprise]
-help-insights-more = { insights-guessed } { insights-left-out-guessed } Chaque devise est additionnée à part.
+help-data-search = Cherche des mots dans vos informations, le meilleur résultat d’abord
+help-data-search-text = Des mots, ou leurs premières lettres ; accents et majuscules ne comptent pas
+help-data-search-from = Chercher dans ce que cette entreprise ou personne vous prête ; chaque valeur affichée compte comme une utilisation
+help-data-search-purpose = Pourquoi vous le lisez ; nécessaire si c’est prêté pour plusieurs usages
+help-data-search-limit = Afficher au plus N valeurs [par défaut : 50]
+help-data-search-more = Une recherche trouve jusqu’à 2 000 de vos valeurs ; allod data query les trouve toutes. Ce qui vous est prêté par référence n’a pas de copie ici et n’est donc pas parcouru.
+help-data-query = Lit vos fiches avec SQL
+help-data-query-sql = Un seul SELECT, tel que SQLite le comprend
+help-data-query-more = Chaque sorte de fiche est une table et chaque information une colonne, id en premier. sum() est exact, sauf dans une requête avec OVER. Pour voir les tables : allod data query "SELECT sql FROM sqlite_schema"
+help-spending = Afficher où va votre argent, et lister les paiements correspondants
+help-spending-what = spend (dépenses), income (revenus), left-out (hors dépenses), renews (contrats), energy, steps (pas), sleep (sommeil), weight (poids), pulse (pouls), ou le nom d’une entreprise [par défaut : spend]
+help-spending-since = La date de début, ou une durée écoulée (90d)
+help-spending-until = La date de fin
+help-spending-by = day (jour), month (mois) ou year (année) [par défaut : month ; year pour une entreprise]
+help-spending-more = { insights-guessed } { insights-left-out-guessed } Chaque devise est additionnée à part.
 
 ## Refusals, and empty answers
 
 node-bad-query = SQLite ne peut pas exécuter cette requête : { $why }.
-    .try = allod query "SELECT sql FROM sqlite_schema"
+    .try = allod data query "SELECT sql FROM sqlite_schema"
 node-query-only-reads = Une requête est un seul SELECT, et ne peut que lire.
-    .try = allod query "SELECT name, city FROM contact"
+    .try = allod data query "SELECT name, city FROM contact"
 node-query-too-large = Cette requête demande trop de temps ou de mémoire : Allod l’a arrêtée.
     .try = demandez moins de lignes, avec WHERE ou LIMIT
 node-never-paid = Aucun de vos paiements n’est allé à « { $name } ».
-    .try = allod search { $name }
-insights-renews-no-period = La liste des contrats ne prend ni --since, ni --until, ni --by.
-    .try = allod insights renews
+    .try = allod data search { $name }
 search-nothing = Rien n’a été trouvé. Essayez avec moins de mots ou de lettres.
 search-nothing-lent = Rien n’a été trouvé dans les copies que vous pouvez lire en ce moment.
 query-nothing = Aucune ligne ne correspond.
@@ -67,7 +65,7 @@ insights-no-currency = Le fichier de ces paiements n’indique pas de devise.
 insights-by-month = Dépenses par mois
 insights-by-category = Catégories
 insights-guessed = Les catégories sont déduites des libellés de votre banque.
-insights-spending-guessed = Allod devine les catégories, et ce qui ne compte pas comme dépense. Pour voir ce qui est exclu : allod insights left-out
+insights-spending-guessed = Allod devine les catégories, et ce qui ne compte pas comme dépense. Pour voir ce qui est exclu : allod spending left-out
 insights-card = « Carte sans détail » est ce que vous avez réglé pour une carte. Importez le relevé de cette carte pour voir vos achats.
 insights-left-out = Hors dépenses
 insights-left-out-guessed = Allod devine les remboursements, les virements vers vos comptes et les règlements de carte d’après les libellés, votre nom et vos comptes. Il peut se tromper. Un remboursement est déduit le mois où il arrive.

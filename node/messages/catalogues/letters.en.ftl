@@ -1,19 +1,19 @@
 ## Errors.
 
 letter-no-name = A letter needs your name, and Allod doesn’t have it yet.
-    .try = allod me
+    .try = allod data me
 letter-unconfirmed = This letter contains your details, so Allod only addresses it to a recipient you’ve confirmed. { $sort ->
     [guess] For { $peer } it only has a guess: { $found }.
     [claims] Several senders claim to be { $peer }: { $found }.
    *[other] It has no address for { $peer } that suits this letter.
  }
-    .try = check a bill, then allod companies add { $who } { $about ->
+    .try = check a bill, then allod company add { $who } { $about ->
         [paper] --contract-address ADDRESS
         [contract] --contract-email EMAIL (or --contract-address ADDRESS)
        *[other] --email EMAIL (or --address ADDRESS)
     }
 letter-no-address = Allod doesn’t have your street and city yet.
-    .try = allod me
+    .try = allod data me
 letter-needs-text = { $right ->
     [rectify] Say what’s wrong and what it should be.
     [restrict] Say why: your data is wrong or is being used unlawfully, you need it for a legal claim, or you have objected.
@@ -35,9 +35,9 @@ letter-which-contract = You pay { $peer } for several contracts: { $prices }. Sa
 letter-wrong-way = You can’t send this letter that way. Notice to end a tenancy must be on paper.
     .try = the same command with --by post, once you have sent it by registered post
 letter-no-contract = This request doesn’t cancel a contract.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-none-written = You cancelled this contract without a letter.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-needs-ground = Enter the reason the company gave, or say that it didn’t give one.
     .try = the same command with --ground TEXT
 letter-too-long = Your text is longer than { $most } characters.
@@ -47,27 +47,27 @@ letter-bad-day = "{ $text }" isn’t a date.
 letter-future = That date is in the future.
     .try = the same command with today’s date or an earlier one
 letter-out-of-order = That date is too early: it’s before the previous step.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-not-sent = You haven’t marked the letter as sent yet.
-    .try = allod rights sent { $id }
+    .try = allod letter sent { $id }
 letter-not-late = { $peer } still has time to reply.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-remind-first = For a contract, you must send the company a reminder before you can complain.
-    .try = allod rights remind { $id }
+    .try = allod letter remind { $id }
 letter-no-pause = The law doesn’t allow the clock to be stopped for this request.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-not-running = This request has no deadline running.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-not-paused = The clock isn’t stopped for this request.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-no-extension = The deadline hasn’t changed. A company can only extend it once, where the law allows, and must tell you before the deadline.
-    .try = if it told you in time: allod rights answer { $id } extend --on DATE --ground TEXT
+    .try = if it told you in time: allod letter answer { $id } extend --on DATE --ground TEXT
 node-import-foreign-export = This file could change your own details or rules, so Allod won’t accept it from a company.
     .try = allod import FILE --dry-run
 node-import-would-leave = Records in this file were left out because they could reach someone you lend to. You can import the file yourself.
     .try = allod import FILE --dry-run
 letter-over-allod = This only works for letters, and that request was sent through Allod.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 
 ## Before a letter goes out.
 
@@ -222,51 +222,51 @@ letter-column-end = End date
 letter-column-likely-end = Likely end date
 letter-column-missing = Seems unanswered
 letter-column-records = Records imported
-letter-how-send = Allod won’t send it. Once you’ve sent it: allod rights sent { $id } --by email (or post, or form)
-letter-how-post = Allod won’t send it. Once you’ve sent it by registered post: allod rights sent { $id } --by post
-letter-how-instead = Once that’s done: allod rights request { SHELL($who) } cancel --kind { $kind } --by { $by }
+letter-how-send = Allod won’t send it. Once you’ve sent it: allod letter sent { $id } --by email (or post, or form)
+letter-how-post = Allod won’t send it. Once you’ve sent it by registered post: allod letter sent { $id } --by post
+letter-how-instead = Once that’s done: allod letter write { SHELL($who) } cancel --kind { $kind } --by { $by }
 letter-how-country = To see the rule for your country: allod set contact/me/country=COUNTRY
 letter-how-return = The letter doesn’t include your postal address. To send it on paper, add --return-address.
-letter-how-resume = Once you’ve replied: allod rights resume { $id }
-letter-how-remind = To write a reminder: allod rights remind { $id }
-letter-how-complain = To write a complaint: allod rights complain { $id }
-letter-how-answer = When the reply arrives: allod rights answer { $id } done --file FILE
+letter-how-resume = Once you’ve replied: allod letter resume { $id }
+letter-how-remind = To write a reminder: allod letter remind { $id }
+letter-how-complain = To write a complaint: allod letter complain { $id }
+letter-how-answer = When the reply arrives: allod letter answer { $id } done --file FILE
 letter-how-move = { $sure ->
     [1] { $peer } has your old address.
    *[0] { $peer } may have your old address.
- } To tell it: allod rights request { SHELL($who) } rectify address --on DAY
+ } To tell it: allod letter write { SHELL($who) } rectify address --on DAY
 
 ## Help.
 
-help-rights-request-to = Where to save a letter: a folder, or one .pdf, .eml or .txt file [default: all three, in this folder]
-help-rights-request-law = Which law the letter uses: eu, fr, uk or california [default: your country’s]
-help-rights-request-return-address = Puts your postal address on the letter
-help-rights-request-kind = What you’re cancelling: subscription, phone, energy, insurance (car or home), health, tenancy, furnished or other [otherwise Allod asks]
-help-rights-request-number = Your contract or customer number, which Allod remembers; for a tenancy, the address of the property
-help-rights-request-reason = Why a shorter notice period applies to your tenancy
-help-rights-request-price = The amount of one payment, if you have several contracts with the company
-help-rights-request-by = You cancelled without a letter: button (online), or insurer (your new insurer did it)
-help-rights-request-on = The date you move, or the date you cancelled without a letter
-help-rights-ends = Records the end date of a contract you cancelled
-help-rights-ends-day = The end date
-help-rights-show-to = Saves the latest letter (.pdf, .eml, .txt) or the deadline (.ics)
-help-rights-answer-file = A file you received in reply to your letter; it’s saved and imported
-help-rights-answer-on = The date the reply to your letter arrived [default: today]
-help-rights-sent = Marks the latest letter as sent, which starts the clock
-help-rights-sent-on = The date you sent it [default: today]
-help-rights-sent-received = The date it arrived, if you know
-help-rights-sent-by = email, post, form (on a website) or hand; for a contract also button or insurer
-help-rights-remind = Writes a reminder when a reply is late or incomplete
-help-rights-remind-text = What’s missing, in your own words
-help-rights-remind-to = { help-rights-request-to }
-help-rights-complain = Writes a complaint to the authority or company the law specifies
-help-rights-complain-text = What went wrong, in your own words
-help-rights-complain-to = { help-rights-request-to }
-help-rights-complain-named = The company may be told who is complaining
-help-rights-pause = Stops the clock while the company waits for you (not in California)
-help-rights-pause-on = The date it asked you [default: today]
-help-rights-resume = Resumes a stopped clock
-help-rights-resume-on = The date you replied [default: today]
+help-letter-write-to = Where to save a letter: a folder, or one .pdf, .eml or .txt file [default: all three, in this folder]
+help-letter-write-law = Which law the letter uses: eu, fr, uk or california [default: your country’s]
+help-letter-write-return-address = Put your postal address on the letter
+help-letter-write-kind = What you’re cancelling: subscription, phone, energy, insurance (car or home), health, tenancy, furnished or other [otherwise Allod asks]
+help-letter-write-number = Your contract or customer number, which Allod remembers; for a tenancy, the address of the property
+help-letter-write-reason = Why a shorter notice period applies to your tenancy
+help-letter-write-price = The amount of one payment, if you have several contracts with the company
+help-letter-write-by = You cancelled without a letter: button (online), or insurer (your new insurer did it)
+help-letter-write-on = The date you move, or the date you cancelled without a letter
+help-letter-ends = Records the end date of a contract you cancelled
+help-letter-ends-day = The end date
+help-letter-show-to = Save the latest letter (.pdf, .eml, .txt) or the deadline (.ics)
+help-letter-answer-file = A file you received in reply to your letter; it’s saved and imported
+help-letter-answer-on = The date the reply to your letter arrived [default: today]
+help-letter-sent = Mark the latest letter as sent, which starts the clock
+help-letter-sent-on = The date you sent it [default: today]
+help-letter-sent-received = The date it arrived, if you know
+help-letter-sent-by = email, post, form (on a website) or hand; for a contract also button or insurer
+help-letter-remind = Write a reminder when a reply is late or incomplete
+help-letter-remind-text = What’s missing, in your own words
+help-letter-remind-to = { help-letter-write-to }
+help-letter-complain = Write a complaint to the authority or company the law specifies
+help-letter-complain-text = What went wrong, in your own words
+help-letter-complain-to = { help-letter-write-to }
+help-letter-complain-named = The company may be told who is complaining
+help-letter-pause = Stop the clock while the company waits for you (not in California)
+help-letter-pause-on = The date it asked you [default: today]
+help-letter-resume = Resume a stopped clock
+help-letter-resume-on = The date you replied [default: today]
 
 ## The page.
 
@@ -375,38 +375,38 @@ letter-privacy-mailbox = This address seems to be for data protection queries, s
 ## Errors of sending and of replies.
 
 letter-nothing-to-send = This request has no letter waiting to be sent.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-no-email = This letter can’t be emailed: either it must be on paper, or there’s no email address Allod can use.
-    .try = save it and send it yourself: allod rights show { $id } --to letter.pdf
+    .try = save it and send it yourself: allod letter show { $id } --to letter.pdf
 letter-maybe-sent = Allod tried to send this letter before, and can’t tell whether it went. Nothing was sent this time.
-    .try = allod rights send { $id } --again (or, if it arrived: allod rights sent { $id } --by email --on { $on })
+    .try = allod letter send { $id } --again (or, if it arrived: allod letter sent { $id } --by email --on { $on })
 letter-changed = Since you saw the letter, it or its recipient has changed, or Allod has tried to send it. Nothing was sent this time.
-    .try = allod rights send { $id }
+    .try = allod letter send { $id }
 letter-rejected = Nothing was sent. Your mail server rejected the letter to { $to }, saying: “{ $said }”.
-    .try = again later, or correct the address: allod companies add { $who } { $about ->
+    .try = again later, or correct the address: allod company add { $who } { $about ->
         [contract] --contract-email
        *[other] --email
     } ADDRESS
 letter-too-many-mails = Allod has sent as many emails for this request as it can keep track of.
-    .try = save the letter and send it yourself: allod rights show { $id } --to letter.eml
+    .try = save the letter and send it yourself: allod letter show { $id } --to letter.eml
 letter-no-reply = This request has no such reply.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-no-answer = That email is a report from a mail server, so it can’t be recorded as a reply.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-filed-already = You’ve already recorded this reply.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 
 ## Sending through the email account.
 
-help-rights-send = Shows the letter that’s waiting and sends it from your email account
-help-rights-send-from = The email account to send from, if you have several
-help-rights-send-again = Sends it even though it may already have been sent
-help-rights-answer-reply = The email to record as the reply, as listed by rights show; its attachments are imported
-letter-how-mail = Nothing has been sent yet. To send it from your email account: allod rights send { $id }
-    If you send it yourself: allod rights sent { $id } --by email (or post, or form)
-letter-how-doubt = To send it again: allod rights send { $id } --again
-    If it arrived: allod rights sent { $id } --by email --on { $on }
-letter-how-reply = If this is the reply to your request: allod rights answer { $id } done --reply { $reply }
+help-letter-send = Show the letter that’s waiting and send it from your email account
+help-letter-send-from = The email account to send from, if you have several
+help-letter-send-again = Send it even though it may already have been sent
+help-letter-answer-reply = The email to record as the reply, as listed by rights show; its attachments are imported
+letter-how-mail = Nothing has been sent yet. To send it from your email account: allod letter send { $id }
+    If you send it yourself: allod letter sent { $id } --by email (or post, or form)
+letter-how-doubt = To send it again: allod letter send { $id } --again
+    If it arrived: allod letter sent { $id } --by email --on { $on }
+letter-how-reply = If this is the reply to your request: allod letter answer { $id } done --reply { $reply }
 letter-mail-encloses = This copy is attached as a PDF:
 letter-mail-goes = This email will go to { $to } from { $from }.
 letter-mail-which = This email will go to { $to }. From which email account?
@@ -447,9 +447,9 @@ letter-own-is-bounced = Your reply to { $to } bounced
 letter-own-is-in-doubt = Your reply to { $to } may not have been sent
 letter-own-confirm = Confirm the address
 letter-own-guessed = Your letter went to { $to }, which was Allod’s guess. Check that it belongs to { $peer } before you reply.
-    .try = if it does: allod companies add { $who } --email ADDRESS (or --address)
+    .try = if it does: allod company add { $who } --email ADDRESS (or --address)
 letter-own-wrong-recipient = A reply can only go to the address you wrote to, or to a confirmed sender at that company.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-own-empty = Your reply needs a message or an attachment.
     .try = write a message, or attach a file
 letter-own-changed = This reply or its request has changed since you checked it. Nothing was sent this time.
@@ -493,7 +493,7 @@ letter-notice-reply = { $peer } replied to your letter
 letter-notice-unsure = An email arrived about your letter to { $peer }
 letter-from-bill = From your { $peer } bill of { $day }
 letter-from-undated-bill = From your { $peer } bill
-letter-number-on-bill = Your bill gives the customer number { $value }. To see it: allod bills show { $document }
-letter-recipient-on-bill = Your bill gives this address: { $value }. To see it: allod bills show { $document }
+letter-number-on-bill = Your bill gives the customer number { $value }. To see it: allod bill show { $document }
+letter-recipient-on-bill = Your bill gives this address: { $value }. To see it: allod bill show { $document }
 letter-recipient-ask = Write to this address?
 letter-from-document = From your { $peer } document of { $day }

@@ -1,19 +1,19 @@
 ## Erreurs.
 
 letter-no-name = Une lettre doit porter votre nom, et Allod ne le connaît pas encore.
-    .try = allod me
+    .try = allod data me
 letter-unconfirmed = Cette lettre contient vos informations : Allod ne l’écrit qu’à un destinataire que vous avez confirmé. { $sort ->
     [guess] Pour { $peer }, il n’a qu’une supposition : { $found }.
     [claims] Plusieurs expéditeurs signent { $peer } : { $found }.
    *[other] Il n’en a aucun pour { $peer } qui convienne à cette lettre.
  }
-    .try = vérifiez sur une facture, puis allod companies add { $who } { $about ->
+    .try = vérifiez sur une facture, puis allod company add { $who } { $about ->
         [paper] --contract-address ADRESSE
         [contract] --contract-email EMAIL (ou --contract-address ADRESSE)
        *[other] --email EMAIL (ou --address ADRESSE)
     }
 letter-no-address = Allod ne connaît pas encore votre rue et votre ville.
-    .try = allod me
+    .try = allod data me
 letter-needs-text = { $right ->
     [rectify] Dites ce qui est faux, et ce qui est exact.
     [restrict] Dites pourquoi : vos données sont fausses ou utilisées illégalement, elles vous servent en justice, ou vous avez fait opposition.
@@ -35,9 +35,9 @@ letter-which-contract = Vous payez plusieurs contrats à { $peer } : { $prices }
 letter-wrong-way = Ce mode d’envoi ne vaut pas pour cette lettre. Un congé de location doit partir sur papier.
     .try = la même commande avec --by post, une fois le recommandé envoyé
 letter-no-contract = Cette demande ne résilie aucun contrat.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-none-written = Vous avez résilié ce contrat sans lettre.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-needs-ground = Notez le motif que l’entreprise a donné, ou qu’elle n’en a donné aucun.
     .try = la même commande avec --ground TEXTE
 letter-too-long = Votre texte dépasse { $most } caractères.
@@ -47,27 +47,27 @@ letter-bad-day = « { $text } » n’est pas une date.
 letter-future = Cette date est dans le futur.
     .try = la même commande avec une date passée, ou celle du jour
 letter-out-of-order = Cette date est antérieure à l’étape précédente.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-not-sent = Vous n’avez pas encore indiqué que la lettre est partie.
-    .try = allod rights sent { $id }
+    .try = allod letter sent { $id }
 letter-not-late = { $peer } a encore le temps de répondre.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-remind-first = Pour un contrat, il faut relancer l’entreprise avant de porter plainte.
-    .try = allod rights remind { $id }
+    .try = allod letter remind { $id }
 letter-no-pause = La loi ne prévoit pas de suspendre le délai de cette demande.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-not-running = Aucun délai ne court pour cette demande.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-not-paused = Le délai de cette demande n’est pas suspendu.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-no-extension = La date limite ne change pas. Une entreprise ne peut la repousser qu’une fois, si la loi le permet et si elle vous prévient avant.
-    .try = si elle l’a fait à temps : allod rights answer { $id } extend --on DATE --ground TEXTE
+    .try = si elle l’a fait à temps : allod letter answer { $id } extend --on DATE --ground TEXTE
 node-import-foreign-export = Ce fichier pourrait modifier vos coordonnées ou vos règles : Allod ne l’accepte pas d’une entreprise.
     .try = allod import FICHIER --dry-run
 node-import-would-leave = Des fiches de ce fichier ont été écartées, car un de vos prêts pourrait les transmettre. Vous pouvez importer le fichier vous-même.
     .try = allod import FICHIER --dry-run
 letter-over-allod = Cela ne vaut que pour les lettres, et cette demande est passée par Allod.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 
 ## Avant l’envoi.
 
@@ -222,51 +222,51 @@ letter-column-end = Date de fin
 letter-column-likely-end = Date de fin probable
 letter-column-missing = Semble sans réponse
 letter-column-records = Fiches importées
-letter-how-send = Allod ne l’enverra pas. Une fois la lettre partie : allod rights sent { $id } --by email (ou post, ou form)
-letter-how-post = Allod ne l’enverra pas. Une fois le recommandé parti : allod rights sent { $id } --by post
-letter-how-instead = Une fois que c’est fait : allod rights request { SHELL($who) } cancel --kind { $kind } --by { $by }
+letter-how-send = Allod ne l’enverra pas. Une fois la lettre partie : allod letter sent { $id } --by email (ou post, ou form)
+letter-how-post = Allod ne l’enverra pas. Une fois le recommandé parti : allod letter sent { $id } --by post
+letter-how-instead = Une fois que c’est fait : allod letter write { SHELL($who) } cancel --kind { $kind } --by { $by }
 letter-how-country = Pour avoir la règle de votre pays : allod set contact/me/country=PAYS
 letter-how-return = La lettre ne donne pas votre adresse postale. Pour un envoi sur papier, ajoutez --return-address.
-letter-how-resume = Une fois que vous avez répondu : allod rights resume { $id }
-letter-how-remind = Pour écrire une relance : allod rights remind { $id }
-letter-how-complain = Pour écrire une plainte : allod rights complain { $id }
-letter-how-answer = Quand la réponse arrive : allod rights answer { $id } done --file FICHIER
+letter-how-resume = Une fois que vous avez répondu : allod letter resume { $id }
+letter-how-remind = Pour écrire une relance : allod letter remind { $id }
+letter-how-complain = Pour écrire une plainte : allod letter complain { $id }
+letter-how-answer = Quand la réponse arrive : allod letter answer { $id } done --file FICHIER
 letter-how-move = { $sure ->
     [1] { $peer } a votre ancienne adresse.
    *[0] { $peer } a peut-être votre ancienne adresse.
- } Pour l’en informer : allod rights request { SHELL($who) } rectify address --on DATE
+ } Pour l’en informer : allod letter write { SHELL($who) } rectify address --on DATE
 
 ## Aide.
 
-help-rights-request-to = Où écrire la lettre : un dossier, ou un fichier .pdf, .eml ou .txt [sinon les trois, ici]
-help-rights-request-law = Le droit de la lettre : eu, fr, uk ou california [sinon celui de votre pays]
-help-rights-request-return-address = Met votre adresse postale sur la lettre
-help-rights-request-kind = Ce que vous résiliez : subscription (abonnement), phone, energy, insurance (auto, habitation), health (mutuelle), tenancy (location vide), furnished (meublé) ou other [sinon Allod le demande]
-help-rights-request-number = Votre numéro de contrat ou de client, qu’Allod retient ; pour un bail, l’adresse du logement
-help-rights-request-reason = Le motif d’un préavis réduit pour votre bail
-help-rights-request-price = Le montant d’un paiement, si vous y avez plusieurs contrats
-help-rights-request-by = Vous avez résilié sans lettre : button (en ligne) ou insurer (par votre nouvel assureur)
-help-rights-request-on = Le jour de votre déménagement, ou de la résiliation sans lettre
-help-rights-ends = Note la date de fin d’un contrat que vous avez résilié
-help-rights-ends-day = La date de fin
-help-rights-show-to = Enregistre la dernière lettre (.pdf, .eml, .txt) ou la date limite (.ics)
-help-rights-answer-file = Un fichier reçu en réponse à votre lettre ; il est conservé et importé
-help-rights-answer-on = Le jour où la réponse à votre lettre est arrivée [sinon aujourd’hui]
-help-rights-sent = Note que la dernière lettre est partie, ce qui fait courir son délai
-help-rights-sent-on = Le jour de l’envoi [sinon aujourd’hui]
-help-rights-sent-received = Le jour de la réception, si vous le connaissez
-help-rights-sent-by = email, post, form (sur un site) ou hand (en main propre) ; pour un contrat, aussi button ou insurer
-help-rights-remind = Écrit une relance quand la réponse tarde ou est incomplète
-help-rights-remind-text = Ce qui manque, avec vos mots
-help-rights-remind-to = { help-rights-request-to }
-help-rights-complain = Écrit une plainte au destinataire prévu par la loi
-help-rights-complain-text = Ce qui ne va pas, avec vos mots
-help-rights-complain-to = { help-rights-request-to }
-help-rights-complain-named = L’entreprise peut savoir qui se plaint
-help-rights-pause = Suspend le délai tant que l’entreprise vous attend (sauf en Californie)
-help-rights-pause-on = Le jour de sa question [sinon aujourd’hui]
-help-rights-resume = Fait repartir un délai suspendu
-help-rights-resume-on = Le jour de votre réponse [sinon aujourd’hui]
+help-letter-write-to = Où écrire la lettre : un dossier, ou un fichier .pdf, .eml ou .txt [sinon les trois, ici]
+help-letter-write-law = Le droit de la lettre : eu, fr, uk ou california [sinon celui de votre pays]
+help-letter-write-return-address = Met votre adresse postale sur la lettre
+help-letter-write-kind = Ce que vous résiliez : subscription (abonnement), phone, energy, insurance (auto, habitation), health (mutuelle), tenancy (location vide), furnished (meublé) ou other [sinon Allod le demande]
+help-letter-write-number = Votre numéro de contrat ou de client, qu’Allod retient ; pour un bail, l’adresse du logement
+help-letter-write-reason = Le motif d’un préavis réduit pour votre bail
+help-letter-write-price = Le montant d’un paiement, si vous y avez plusieurs contrats
+help-letter-write-by = Vous avez résilié sans lettre : button (en ligne) ou insurer (par votre nouvel assureur)
+help-letter-write-on = Le jour de votre déménagement, ou de la résiliation sans lettre
+help-letter-ends = Note la date de fin d’un contrat que vous avez résilié
+help-letter-ends-day = La date de fin
+help-letter-show-to = Enregistre la dernière lettre (.pdf, .eml, .txt) ou la date limite (.ics)
+help-letter-answer-file = Un fichier reçu en réponse à votre lettre ; il est conservé et importé
+help-letter-answer-on = Le jour où la réponse à votre lettre est arrivée [sinon aujourd’hui]
+help-letter-sent = Note que la dernière lettre est partie, ce qui fait courir son délai
+help-letter-sent-on = Le jour de l’envoi [sinon aujourd’hui]
+help-letter-sent-received = Le jour de la réception, si vous le connaissez
+help-letter-sent-by = email, post, form (sur un site) ou hand (en main propre) ; pour un contrat, aussi button ou insurer
+help-letter-remind = Écrit une relance quand la réponse tarde ou est incomplète
+help-letter-remind-text = Ce qui manque, avec vos mots
+help-letter-remind-to = { help-letter-write-to }
+help-letter-complain = Écrit une plainte au destinataire prévu par la loi
+help-letter-complain-text = Ce qui ne va pas, avec vos mots
+help-letter-complain-to = { help-letter-write-to }
+help-letter-complain-named = L’entreprise peut savoir qui se plaint
+help-letter-pause = Suspend le délai tant que l’entreprise vous attend (sauf en Californie)
+help-letter-pause-on = Le jour de sa question [sinon aujourd’hui]
+help-letter-resume = Fait repartir un délai suspendu
+help-letter-resume-on = Le jour de votre réponse [sinon aujourd’hui]
 
 ## La page.
 
@@ -375,38 +375,38 @@ letter-privacy-mailbox = Cette adresse semble réservée aux questions sur les d
 ## Errors of sending and of replies.
 
 letter-nothing-to-send = Aucune lettre de cette demande n’attend d’être envoyée.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-no-email = Cette lettre ne peut pas partir par e-mail : elle doit être sur papier, ou n’a pas d’adresse e-mail qu’Allod puisse utiliser.
-    .try = enregistrez-la et envoyez-la vous-même : allod rights show { $id } --to lettre.pdf
+    .try = enregistrez-la et envoyez-la vous-même : allod letter show { $id } --to lettre.pdf
 letter-maybe-sent = Allod a déjà essayé d’envoyer cette lettre, et ne sait pas si elle est partie. Rien n’a été envoyé cette fois.
-    .try = allod rights send { $id } --again (ou, si elle est arrivée : allod rights sent { $id } --by email --on { $on })
+    .try = allod letter send { $id } --again (ou, si elle est arrivée : allod letter sent { $id } --by email --on { $on })
 letter-changed = Depuis que vous avez vu la lettre, elle ou son destinataire a changé, ou Allod a essayé de l’envoyer. Rien n’a été envoyé cette fois.
-    .try = allod rights send { $id }
+    .try = allod letter send { $id }
 letter-rejected = Rien n’a été envoyé. Votre messagerie a refusé la lettre pour { $to }, en disant : « { $said } ».
-    .try = réessayez plus tard, ou corrigez l’adresse : allod companies add { $who } { $about ->
+    .try = réessayez plus tard, ou corrigez l’adresse : allod company add { $who } { $about ->
         [contract] --contract-email
        *[other] --email
     } ADRESSE
 letter-too-many-mails = Allod a envoyé pour cette demande autant d’e-mails qu’il peut en suivre.
-    .try = enregistrez la lettre et envoyez-la vous-même : allod rights show { $id } --to lettre.eml
+    .try = enregistrez la lettre et envoyez-la vous-même : allod letter show { $id } --to lettre.eml
 letter-no-reply = Cette réponse n’existe pas pour cette demande.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-no-answer = Ce message est un avis d’un serveur de messagerie, et ne peut donc pas être noté comme réponse.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-filed-already = Vous avez déjà noté cette réponse.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 
 ## Sending through the email account.
 
-help-rights-send = Montre la lettre en attente, et l’envoie depuis votre boîte mail
-help-rights-send-from = La boîte mail qui envoie, si vous en avez plusieurs
-help-rights-send-again = L’envoie même si elle est peut-être déjà partie
-help-rights-answer-reply = Le message qui est la réponse, tel que rights show le nomme ; ses pièces jointes sont importées
-letter-how-mail = Rien n’est encore parti. Pour l’envoyer depuis votre boîte mail : allod rights send { $id }
-    Si vous l’envoyez vous-même : allod rights sent { $id } --by email (ou post, ou form)
-letter-how-doubt = Pour l’envoyer de nouveau : allod rights send { $id } --again
-    Si elle est arrivée : allod rights sent { $id } --by email --on { $on }
-letter-how-reply = Si c’est la réponse : allod rights answer { $id } done --reply { $reply }
+help-letter-send = Montre la lettre en attente, et l’envoie depuis votre boîte mail
+help-letter-send-from = La boîte mail qui envoie, si vous en avez plusieurs
+help-letter-send-again = L’envoie même si elle est peut-être déjà partie
+help-letter-answer-reply = Le message qui est la réponse, tel que rights show le nomme ; ses pièces jointes sont importées
+letter-how-mail = Rien n’est encore parti. Pour l’envoyer depuis votre boîte mail : allod letter send { $id }
+    Si vous l’envoyez vous-même : allod letter sent { $id } --by email (ou post, ou form)
+letter-how-doubt = Pour l’envoyer de nouveau : allod letter send { $id } --again
+    Si elle est arrivée : allod letter sent { $id } --by email --on { $on }
+letter-how-reply = Si c’est la réponse : allod letter answer { $id } done --reply { $reply }
 letter-mail-encloses = Cette copie l’accompagne, dans un PDF :
 letter-mail-goes = Cet e-mail part à { $to }, depuis { $from }.
 letter-mail-which = Cet e-mail part à { $to }. Depuis quelle boîte mail ?
@@ -447,9 +447,9 @@ letter-own-is-bounced = Votre réponse à { $to } n’a pas pu être remise
 letter-own-is-in-doubt = Votre réponse à { $to } n’est peut-être pas partie
 letter-own-confirm = Confirmer l’adresse
 letter-own-guessed = Votre lettre est partie à { $to }, une adresse qu’Allod a devinée. Avant de répondre, vérifiez qu’elle appartient à { $peer }.
-    .try = si c’est le cas : allod companies add { $who } --email ADRESSE (ou --address)
+    .try = si c’est le cas : allod company add { $who } --email ADRESSE (ou --address)
 letter-own-wrong-recipient = Une réponse ne peut partir qu’à l’adresse de votre lettre, ou à un expéditeur confirmé de cette entreprise.
-    .try = allod rights show { $id }
+    .try = allod letter show { $id }
 letter-own-empty = Il faut un message ou une pièce jointe.
     .try = écrivez un message, ou joignez un fichier
 letter-own-changed = Cette réponse ou sa demande a changé depuis votre relecture. Rien n’a été envoyé cette fois.
@@ -493,7 +493,7 @@ letter-notice-reply = { $peer } a répondu à votre lettre
 letter-notice-unsure = Un e-mail est arrivé au sujet de votre lettre à { $peer }
 letter-from-bill = D’après votre facture { $peer } du { $day }
 letter-from-undated-bill = D’après votre facture { $peer }
-letter-number-on-bill = Votre facture indique le numéro de client { $value }. Pour la voir : allod bills show { $document }
-letter-recipient-on-bill = Votre facture indique cette adresse : { $value }. Pour la voir : allod bills show { $document }
+letter-number-on-bill = Votre facture indique le numéro de client { $value }. Pour la voir : allod bill show { $document }
+letter-recipient-on-bill = Votre facture indique cette adresse : { $value }. Pour la voir : allod bill show { $document }
 letter-recipient-ask = Écrire à cette adresse ?
 letter-from-document = D’après votre document { $peer } du { $day }

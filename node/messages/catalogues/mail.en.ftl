@@ -8,16 +8,16 @@ reading-new = { $mail_account }: { $mails ->
    *[other] { $mails } new emails
  } since you last asked.
 reading-companies = { $companies ->
-    [one] One new company in your list: allod companies
-   *[other] { $companies } new companies in your list: allod companies
+    [one] One new company in your list: allod company list
+   *[other] { $companies } new companies in your list: allod company list
  }
 reading-documents = { $documents ->
-    [one] One document arrived: allod bills
-   *[other] { $documents } documents arrived: allod bills
+    [one] One document arrived: allod bill list
+   *[other] { $documents } documents arrived: allod bill list
  }
 reading-replies = { $replies ->
-    [one] One reply to your letters arrived: allod rights
-   *[other] { $replies } replies to your letters arrived: allod rights
+    [one] One reply to your letters arrived: allod letter list
+   *[other] { $replies } replies to your letters arrived: allod letter list
  }
 reading-unreadable = Allod couldn’t read an email that may contain a bill, or one of its attachments ({ $where }).
 reading-too-large = A file over 32 MiB wasn’t imported, and is still in your email account ({ $where }).
@@ -59,12 +59,12 @@ node-mail-no-question = Allod has no question or answer about { $id }.
 
 ## Help.
 
-help-mail-sync = Checks your email accounts now, and shows what’s arrived since you last asked
-help-mail-sync-address = An email account listed by allod mail [default: all]
-help-mail-questions = Lists the emails from private addresses that look like bills
-help-mail-keep = Imports the bills from a private address, now and later
-help-mail-keep-ids = IDs listed by allod mail questions
-help-mail-ignore = Leaves the emails from a private address unopened
-help-mail-ignore-ids = IDs listed by allod mail questions
-help-mail-undo = Forgets your answer about a private address, so that Allod asks again
+help-mail-sync = Check your email accounts now, and show what’s arrived since you last asked
+help-mail-sync-address = An email account listed by allod mail list [default: all]
+help-mail-questions = List the emails from private addresses that look like bills
+help-mail-keep = Import the bills from a private address, now and later
+help-mail-keep-ids = ID listed by allod mail questions
+help-mail-ignore = Leave the emails from a private address unopened
+help-mail-ignore-ids = ID listed by allod mail questions
+help-mail-undo = Forget your answer about a private address, so that Allod asks again
 help-mail-undo-address = The sender’s email address

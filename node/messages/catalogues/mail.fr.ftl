@@ -8,16 +8,16 @@ reading-new = { $mail_account } : { $mails ->
    *[other] { $mails } nouveaux e-mails
  } depuis votre dernière consultation.
 reading-companies = { $companies ->
-    [one] Une nouvelle entreprise dans votre liste : allod companies
-   *[other] { $companies } nouvelles entreprises dans votre liste : allod companies
+    [one] Une nouvelle entreprise dans votre liste : allod company list
+   *[other] { $companies } nouvelles entreprises dans votre liste : allod company list
  }
 reading-documents = { $documents ->
-    [one] Un document est arrivé : allod bills
-   *[other] { $documents } documents sont arrivés : allod bills
+    [one] Un document est arrivé : allod bill list
+   *[other] { $documents } documents sont arrivés : allod bill list
  }
 reading-replies = { $replies ->
-    [one] Une réponse à vos lettres est arrivée : allod rights
-   *[other] { $replies } réponses à vos lettres sont arrivées : allod rights
+    [one] Une réponse à vos lettres est arrivée : allod letter list
+   *[other] { $replies } réponses à vos lettres sont arrivées : allod letter list
  }
 reading-unreadable = Allod n’a pas pu lire un e-mail qui contient peut-être une facture, ou l’une de ses pièces jointes ({ $where }).
 reading-too-large = Un fichier de plus de 32 Mio n’a pas été importé et reste dans votre boîte mail ({ $where }).
@@ -60,7 +60,7 @@ node-mail-no-question = Allod n’a ni question ni réponse pour { $id }.
 ## Help.
 
 help-mail-sync = Lit vos boîtes mail maintenant, et dit ce qui est arrivé depuis votre dernière consultation
-help-mail-sync-address = Une boîte que montre allod mail ; sinon, toutes
+help-mail-sync-address = Une boîte que montre allod mail list ; sinon, toutes
 help-mail-questions = Liste les e-mails d’adresses privées qui ressemblent à des factures
 help-mail-keep = Importe les factures d’une adresse privée, dès maintenant et par la suite
 help-mail-keep-ids = Des identifiants affichés par allod mail questions

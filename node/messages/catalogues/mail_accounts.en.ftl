@@ -25,7 +25,7 @@ node-mail-no-smtp = Allod has no outgoing server for { $mail_account }.
 node-mail-login-refused = { $host } rejected the username or password for { $mail_account }. Many providers need a separate app password, which you create in your account settings.
     .try = check for typos, then allod mail add { $mail_account } again
 node-mail-needs-oauth = { $mail_account } needs its provider’s sign-in (OAuth), which Allod doesn’t support. Allod can read the Thunderbird email app’s folder to see who writes to you, but gets no bills.
-    .try = allod collect add FOLDER, with the ImapMail folder in Thunderbird’s profile folder
+    .try = allod import folder add FOLDER, with the ImapMail folder in Thunderbird’s profile folder
 node-mail-untrusted = The certificate for { $host } isn’t valid, so someone else may be posing as that server. Allod didn’t send it the password for { $mail_account }.
     .try = check this computer’s date, and use the server name on the certificate (127.0.0.1 for Proton Bridge); for your own server or a bridge, give its certificate or authority with --ca FILE
 node-mail-no-tls = { $host } doesn’t offer an encrypted connection, so Allod didn’t send it the password for { $mail_account }.
@@ -112,16 +112,16 @@ page-mail-account-notice-line = No bills or replies are being imported from it f
 
 ## Help.
 
-help-mail = Reads your email account for companies, bills and replies
-help-mail-add = Connects an email account, or gives it a new password or new settings
+help-mail = Connect your email account, to find companies, bills and replies
+help-mail-add = Connect an email account, or give it a new password or new settings
 help-mail-add-address = Your email address
 help-mail-add-imap = The incoming server: imaps://HOST:PORT, or imap:// for STARTTLS. Without it, Allod looks it up
 help-mail-add-smtp = The outgoing server: smtps://HOST:PORT, or smtp:// for STARTTLS
 help-mail-add-user = The username, if it isn’t the address
-help-mail-add-password-file = Reads the email account’s password from this file
-help-mail-add-ca = Trusts only the certificate authority in this PEM file, for this email account only
+help-mail-add-password-file = Read the email account’s password from this file
+help-mail-add-ca = Trust only the certificate authority in this PEM file, for this email account only
 help-mail-add-every = The time between checks [default: 15m]
-help-mail-add-yes = Sends the password to the servers without asking first
-help-mail-list = Lists your email accounts and their status
-help-mail-remove = Stops reading an email account and forgets its password; anything already imported is kept
+help-mail-add-yes = Send the password to the servers without asking first
+help-mail-list = List your email accounts and their status
+help-mail-remove = Stop reading an email account and forget its password; anything already imported is kept
 help-mail-remove-address = An address shown by allod mail list

@@ -25,7 +25,7 @@ node-mail-no-smtp = Allod ne connaît pas de serveur d’envoi pour { $mail_acco
 node-mail-login-refused = { $host } a refusé l’identifiant ou le mot de passe de la boîte { $mail_account }. Beaucoup de fournisseurs demandent un mot de passe à part pour les logiciels, à créer dans les réglages de votre compte.
     .try = cherchez une faute de frappe, puis de nouveau allod mail add { $mail_account }
 node-mail-needs-oauth = La boîte { $mail_account } exige la connexion de son fournisseur (OAuth), qu’Allod ne gère pas. Dans le dossier du logiciel Thunderbird, Allod verra qui vous écrit, mais aucune facture.
-    .try = allod collect add DOSSIER, avec le dossier ImapMail du dossier de profil de Thunderbird
+    .try = allod import folder add DOSSIER, avec le dossier ImapMail du dossier de profil de Thunderbird
 node-mail-untrusted = Le certificat du serveur { $host } n’est pas valable : quelqu’un d’autre répond peut-être à sa place. Allod ne lui a pas envoyé le mot de passe de la boîte { $mail_account }.
     .try = vérifiez la date de cet ordinateur, et utilisez le nom de serveur du certificat (127.0.0.1 pour Proton Bridge) ; pour votre propre serveur ou une passerelle, indiquez son certificat ou son autorité avec --ca FICHIER
 node-mail-no-tls = { $host } ne propose pas de connexion chiffrée. Allod ne lui a donc pas envoyé le mot de passe de la boîte { $mail_account }.
@@ -112,7 +112,7 @@ page-mail-account-notice-line = Aucune facture ni aucune réponse n’en est imp
 
 ## Help.
 
-help-mail = Lit votre boîte mail : entreprises, factures et réponses
+help-mail = Relier votre boîte mail, pour y trouver entreprises, factures et réponses
 help-mail-add = Relie une boîte mail, ou change son mot de passe ou ses réglages
 help-mail-add-address = Votre adresse e-mail
 help-mail-add-imap = Le serveur de lecture : imaps://SERVEUR:PORT, ou imap:// pour STARTTLS. Sinon, Allod le cherche

@@ -1,7 +1,7 @@
 ## Errors.
 
 mirror-none = There is no mirror.
-    .try = allod mirror set --url-file FILE
+    .try = allod admin mirror set --url-file FILE
 node-mirror-bad-url = { $fault ->
     [options] The URL has an option that Allod doesn’t recognise, or one with an incorrect value.
     [sslmode] The URL’s sslmode must be disable, allow, prefer, require, verify-ca or verify-full.
@@ -14,7 +14,7 @@ node-mirror-failed = The mirror wasn’t set up. { mirror-why }
 node-mirror-not-emptied = Nothing was changed, because the mirror’s current database couldn’t be emptied. { mirror-why }
     .try = again when it’s working; or remove the copies there yourself, and add --yes to declare them gone
 mirror-url-first = Nothing was changed. Allod can’t empty the mirror’s database, because it hasn’t had its URL since the restore.
-    .try = give it first, with the same host and user: allod mirror set --url-file FILE; or remove the copies there yourself, and add --yes to declare them gone
+    .try = give it first, with the same host and user: allod admin mirror set --url-file FILE; or remove the copies there yourself, and add --yes to declare them gone
 
 mirror-why = { $fault ->
     [lost] The database can’t be reached.
@@ -43,8 +43,8 @@ mirror-why = { $fault ->
         [unknown] create the database, or correct its name in the URL
         [rights] make the URL’s user the owner of the database, or of the allod schema and everything in it
         [readonly] use the primary server in the URL
-        [fenced] wait a moment while Allod refills them, then: allod mirror
-        [replaced] stop one of the two, and on the other: allod mirror set --url-file FILE
+        [fenced] wait a moment while Allod refills them, then: allod admin mirror
+        [replaced] stop one of the two, and on the other: allod admin mirror set --url-file FILE
         [locks] look for long transactions in pg_stat_activity
        *[other] check the server’s log
      }
@@ -73,16 +73,16 @@ mirror-waiting = { $count ->
     [one] Shard { $shards } may still have
    *[other] Shards { $shards } may still have
  } rows in its tables. A shard removes them once it’s running and can reach that database. Until then, its customers won’t be told that copies of their data have been removed.
-    .try = on that shard: allod mirror
+    .try = on that shard: allod admin mirror
 mirror-left = The previous database couldn’t be emptied. You have declared that its copies are gone, and customers will be told so.
 mirror-file-open = Other users of this computer can read the URL: { HIDE($bare-path) }
 check-mirror = mirror
 
 ## Help.
 
-help-mirror = Keeps what customers lend in your PostgreSQL database
-help-mirror-set = Creates the allod schema in a database and fills it; a previous database is emptied first
-help-mirror-set-url-file = The file containing the database’s URL
-help-mirror-set-yes = If the previous database can’t be emptied, declare that its copies are gone
-help-mirror-remove = Empties the mirror’s tables and stops filling them
-help-mirror-remove-yes = If the database can’t be emptied, declare that its copies are gone
+help-admin-mirror = Keep what customers lend in your PostgreSQL database
+help-admin-mirror-set = Create the allod schema in a database and fill it; a previous database is emptied first
+help-admin-mirror-set-url-file = The file containing the database’s URL
+help-admin-mirror-set-yes = If the previous database can’t be emptied, declare that its copies are gone
+help-admin-mirror-remove = Empty the mirror’s tables and stop filling them
+help-admin-mirror-remove-yes = If the database can’t be emptied, declare that its copies are gone

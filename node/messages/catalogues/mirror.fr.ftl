@@ -1,7 +1,7 @@
 ## Errors.
 
 mirror-none = Il n’y a pas de miroir.
-    .try = allod mirror set --url-file FICHIER
+    .try = allod admin mirror set --url-file FICHIER
 node-mirror-bad-url = { $fault ->
     [options] L’URL contient une option qu’Allod ne connaît pas, ou dont la valeur est incorrecte.
     [sslmode] Dans l’URL, sslmode doit valoir disable, allow, prefer, require, verify-ca ou verify-full.
@@ -14,7 +14,7 @@ node-mirror-failed = Le miroir n’a pas été mis en place. { mirror-why }
 node-mirror-not-emptied = Rien n’a changé, car la base actuelle du miroir n’a pas pu être vidée. { mirror-why }
     .try = recommencez quand elle fonctionnera ; ou retirez-en vous-même les copies, et ajoutez --yes pour déclarer qu’elles n’existent plus
 mirror-url-first = Rien n’a été modifié. Allod ne peut pas vider la base du miroir, car il n’a plus son URL depuis la restauration.
-    .try = donnez-la d’abord, avec le même hôte et le même utilisateur : allod mirror set --url-file FICHIER ; ou supprimez vous-même les copies, et ajoutez --yes pour déclarer qu’elles ont disparu
+    .try = donnez-la d’abord, avec le même hôte et le même utilisateur : allod admin mirror set --url-file FICHIER ; ou supprimez vous-même les copies, et ajoutez --yes pour déclarer qu’elles ont disparu
 
 mirror-why = { $fault ->
     [lost] La base est injoignable.
@@ -43,8 +43,8 @@ mirror-why = { $fault ->
         [unknown] créez la base, ou corrigez son nom dans l’URL
         [rights] rendez l’utilisateur de l’URL propriétaire de la base, ou du schéma allod et de son contenu
         [readonly] indiquez le serveur primaire dans l’URL
-        [fenced] laissez à Allod le temps de les remplir de nouveau, puis : allod mirror
-        [replaced] arrêtez l’une des deux, puis sur l’autre : allod mirror set --url-file FICHIER
+        [fenced] laissez à Allod le temps de les remplir de nouveau, puis : allod admin mirror
+        [replaced] arrêtez l’une des deux, puis sur l’autre : allod admin mirror set --url-file FICHIER
         [locks] cherchez les transactions longues dans pg_stat_activity
        *[other] consultez le journal du serveur
      }
@@ -73,16 +73,16 @@ mirror-waiting = { $count ->
     [one] La partition { $shards } a
    *[other] Les partitions { $shards } ont
  } peut-être encore des lignes dans ses tables. Une partition les retire dès qu’elle tourne et joint cette base. D’ici là, le retrait des copies n’est pas confirmé à ses clients.
-    .try = sur cette partition : allod mirror
+    .try = sur cette partition : allod admin mirror
 mirror-left = L’ancienne base n’a pas pu être vidée. Vous avez déclaré que ses copies n’existent plus, et c’est ce que liront vos clients.
 mirror-file-open = D’autres personnes sur cet ordinateur peuvent lire l’URL : { HIDE($bare-path) }
 check-mirror = miroir
 
 ## Help.
 
-help-mirror = Conserve ce que vos clients prêtent dans votre base PostgreSQL
-help-mirror-set = Crée le schéma allod dans une base et le remplit ; une ancienne base est d’abord vidée
-help-mirror-set-url-file = Le fichier qui contient l’URL de la base
-help-mirror-set-yes = Si l’ancienne base ne peut pas être vidée, déclarer que ses copies n’existent plus
-help-mirror-remove = Vide les tables du miroir, et cesse de les remplir
-help-mirror-remove-yes = Si la base ne peut pas être vidée, déclarer que ses copies n’existent plus
+help-admin-mirror = Conserve ce que vos clients prêtent dans votre base PostgreSQL
+help-admin-mirror-set = Crée le schéma allod dans une base et le remplit ; une ancienne base est d’abord vidée
+help-admin-mirror-set-url-file = Le fichier qui contient l’URL de la base
+help-admin-mirror-set-yes = Si l’ancienne base ne peut pas être vidée, déclarer que ses copies n’existent plus
+help-admin-mirror-remove = Vide les tables du miroir, et cesse de les remplir
+help-admin-mirror-remove-yes = Si la base ne peut pas être vidée, déclarer que ses copies n’existent plus

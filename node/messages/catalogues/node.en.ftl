@@ -23,10 +23,10 @@ cli-doctor-found = { $count } { $count ->
 init-done = Allod is ready, { $name }. Your data is in { $home }.
 init-phrase = These 24 words unlock your data if you forget the passphrase. Write them down on paper. They won’t be shown again.
 init-phrase-alone = You need these 24 words to open a backup of your data. Write them down on paper. They won’t be shown again.
-init-backup = The words alone can’t restore your data. If you lose this computer, you’ll also need a backup. Once Allod is running, choose a folder on another disk: allod backups set FOLDER
+init-backup = The words alone can’t restore your data. If you lose this computer, you’ll also need a backup. Once Allod is running, choose a folder on another disk: allod backup schedule FOLDER
 init-next = What to do next:
     {"  "}allod start     starts Allod in the background.
-    {"  "}allod me        saves your name, address and phone number, ready to lend.
+    {"  "}allod data me        saves your name, address and phone number, ready to lend.
     {"  "}allod pair      connects you with a company.
 init-next-company = What to do next:
     {"  "}allod start     starts Allod in the background.
@@ -130,12 +130,12 @@ doctor-vault-ok = protected by a passphrase
 doctor-vault-unprotected = no passphrase: anyone who can read Allod’s folder can read your data
     .try = allod passphrase
 doctor-vault-bad = Your key file is damaged ({ $detail }).
-    .try = allod restore FILE with a new --home; if you have no backup file, use an earlier copy of this folder and connect again
+    .try = allod backup restore FILE with a new --home; if you have no backup file, use an earlier copy of this folder and connect again
 doctor-vault-unread = Your key file couldn’t be checked ({ $detail }). It may be intact.
     .try = allod start, which will tell you why
 doctor-store-ok = { $engine }, { $bytes } bytes
 doctor-store-damaged = The database is damaged: { $detail }
-    .try = allod restore FILE with a new --home; if you have no backup file, use an earlier copy of this folder and connect again
+    .try = allod backup restore FILE with a new --home; if you have no backup file, use an earlier copy of this folder and connect again
 doctor-store-unreadable = The database can’t be read: { $detail }
     .try = allod stop, then allod start
 doctor-disk-ok = { $free } MiB free
@@ -170,11 +170,11 @@ doctor-clock-back = The clock is { $seconds } seconds behind Allod’s newest fi
     .try = set the clock
 doctor-listen-public = Allod is listening on a public address. It hasn’t checked whether your firewall lets others in.
 doctor-listen-relay = Others reach you through a relay when they can’t reach you directly. You don’t need to open a port.
-doctor-listen-named = From another network, you can only be reached by those whose invitation included a relay, and only through that relay. To see who: allod relays
+doctor-listen-named = From another network, you can only be reached by those whose invitation included a relay, and only through that relay. To see who: allod relay list
 doctor-relay-silent = Your relay { $relay } isn’t responding.
     .try = check this computer’s connection; if the relay stays offline: allod relay remove { $relay }
 doctor-relay-needed = { $peer } has no public address. If they’re on another network and can’t reach you either, you both need the same relay.
-    .try = on both sides: allod relay add URL; then ask them for an invitation and run: allod accept --moved { $peer }
+    .try = on both sides: allod relay add URL; then ask them for an invitation and run: allod peer accept --moved { $peer }
 doctor-relay-theirs = { $peer } can be reached at the relay { $relay }, which you don’t use. Unless you can reach each other directly, they won’t get any updates from you, even when you take something back.
     .try = allod relay follow { $peer }
 doctor-mailboxes-lost = The relay { $relay } has lost messages or gone offline. You may not have heard that these customers took their data back: { $peers }.
@@ -188,7 +188,7 @@ doctor-codes-dead = { $count ->
     [one] it.
    *[other] them.
  }
-    .try = allod code, then print a new one
+    .try = allod code list, then print a new one
 doctor-certificate-refused = The gateway refused its new certificate, and still uses the old one.
     .try = read the reason in Allod’s log, correct the files, and reload Allod
 doctor-certificate-ending = The gateway’s certificate has expired, or expires within { $days } days.
@@ -204,7 +204,7 @@ relays-check-codes = Print a new counter code
 relays-check-certificate = Check the gateway’s certificate
 doctor-listen-nearby = Only computers on your own network can reach you, but you can reach others. To connect two homes, you need a relay.
 doctor-listen-private = Only computers on your own network can reach you, because all your addresses are private. Customers elsewhere can’t connect or tell you when they take something back.
-    .try = allod relay add URL; or allod reach router; or forward port { $port } to this computer yourself, then: allod reach address YOUR-NAME
+    .try = allod relay add URL; or allod admin reach router; or forward port { $port } to this computer yourself, then: allod admin reach address YOUR-NAME
 doctor-announce-public = Others are told to connect to { $addresses }. Allod hasn’t checked whether that leads to this computer.
 doctor-announce-local = Others are given an external address, but Allod only accepts connections from this computer. They can only get through if a program here forwards their connections.
     .try = add --listen /ip4/0.0.0.0/tcp/{ $port } to allod start
@@ -212,31 +212,31 @@ doctor-moved = { $count ->
     [one] { $count } customer only has an old address for you
    *[other] { $count } customers only have an old address for you
  }, such as { $address }. Unless it still leads here, they can’t reach you to take something back.
-    .try = listen on the old address too (if it’s forwarded here, add it to --announce) and announce a host name before your next move; or list your addresses in your verified domain’s file, which allod domain prints; or send a new invitation, which the customer accepts with allod accept --moved
+    .try = listen on the old address too (if it’s forwarded here, add it to --announce) and announce a host name before your next move; or list your addresses in your verified domain’s file, which allod admin domain prints; or send a new invitation, which the customer accepts with allod peer accept --moved
 doctor-listen-local = No one can reach you from another computer.
     .try = allod start --listen /ip4/0.0.0.0/tcp/{ $port }
-doctor-listen-here = No one can reach you from another computer, but you can reach others. To let them reach you: allod invite
+doctor-listen-here = No one can reach you from another computer, but you can reach others. To let them reach you: allod peer invite
 doctor-listen-none = No one can reach you, not even from this computer.
     .try = allod start --listen /ip4/0.0.0.0/tcp/{ $port }
 doctor-peers-ok = { $peers } in total, { $online } online
 doctor-peers-refused = A computer at the address for { $peers } responded but didn’t recognise you. It may not be their computer, their Allod may be locked, they may have disconnected, or your data may have been restored on another computer.
     .try = the other computer, if there is one; otherwise ask them
 doctor-peers-waiting = Couldn’t reach: { $peers }
-    .try = allod peers show NAME
+    .try = allod peer show NAME
 doctor-peers-undelivered = What you took back may still be readable by { $peers }. No confirmation has arrived yet.
-    .try = leave Allod running; allod peers show { $peer } says more
+    .try = leave Allod running; allod peer show { $peer } says more
 doctor-peers-undelivered-relay = { doctor-peers-undelivered } { delivery-failing-relays }
     .try = { doctor-peers-undelivered.try }
 doctor-peers-undelivered-login = { doctor-peers-undelivered } The proxy for { $relay } needs its password again.
     .try = allod relay login { $relay }
 doctor-peers-older = Your data is older than the version last seen by { $peers }. Sharing with them has stopped.
-    .try = the newer version of your data, if you have it; otherwise allod forget NAME, and ask the other side to do the same; then connect again
+    .try = the newer version of your data, if you have it; otherwise allod peer forget NAME, and ask the other side to do the same; then connect again
 doctor-peers-frozen = Your history doesn’t match the one held by { $peers }.
-    .try = allod forget NAME, and ask the other side to do the same; then connect again
+    .try = allod peer forget NAME, and ask the other side to do the same; then connect again
 doctor-peers-restored = Your data was restored from a backup, so your loans to { $peers } are paused.
-    .try = allod resume { $peer }
+    .try = allod peer resume { $peer }
 doctor-peers-suspended = A * now gives each customer only their own records. Your loans to { $peers } that use a * are paused until you’ve checked them.
-    .try = allod resume NAME
+    .try = allod peer resume NAME
 doctor-peers-locked = not checked, because Allod is locked
     .try = allod unlock
 doctor-memory-ok = keys are kept out of swap
@@ -254,33 +254,33 @@ doctor-gap-memory = This system lets programs you run access your keys while All
 
 ## Help.
 
-help-init = Sets up Allod and shows your 24 words
+help-init = Set up Allod and show your 24 words
 help-init-name = Your name, as others will see it
 help-init-kind = person or company [default: person]
 help-init-no-passphrase = Don’t use a passphrase: anyone who can read the folder can read your data
 help-init-more = Allod asks for a passphrase. Without a terminal, give --passphrase-file or --no-passphrase, or it exits with 6. Your 24 words are shown only once.
-help-start = Starts Allod in the background, and returns when it’s ready
+help-start = Start Allod in the background, and return when it’s ready
 help-start-listen = Listen on this multiaddr; can be repeated [default: as in config.toml]
 help-start-announce = Tell others to connect to this multiaddr instead, such as /dns/NAME/tcp/PORT; can be repeated [default: as in config.toml]
 help-start-locked = Start locked and wait for allod unlock
 help-start-more = Allod asks for your passphrase if you have one. Without a terminal, give --passphrase-file or --locked, or it exits with 6. Its log is log/node.log in the folder that holds your data.
-help-run = Runs Allod in this window until you press Ctrl-C
+help-run = Run Allod in this window until you press Ctrl-C
 help-run-listen = Listen on this multiaddr; can be repeated [default: as in config.toml]
 help-run-announce = Tell others to connect to this multiaddr instead, such as /dns/NAME/tcp/PORT; can be repeated [default: as in config.toml]
 help-run-first-visit = If Allod isn’t set up yet, start with the setup page
 help-run-standby = With a store in PostgreSQL: wait, and take over if the Allod serving this shard stops or fails
 help-run-locked = Start locked and wait for allod unlock
-help-service = Starts Allod with your computer, or says whether it does
-help-service-install = Starts Allod now, and whenever you log in
+help-service = Start Allod with your computer, or say whether it does
+help-service-install = Start Allod now, and whenever you log in
 help-service-install-passphrase-file = Read the passphrase from this file [default: start locked]
-help-service-remove = Stops Allod and turns off starting at login
-help-service-status = Shows whether Allod starts automatically and is running
+help-service-remove = Stop Allod and turn off starting at login
+help-service-status = Show whether Allod starts automatically and is running
 help-service-more = On a server, where no one logs in: loginctl enable-linger
-help-status = Shows whether Allod is running, who is online, and how much is stored
-help-stop = Stops Allod
-help-lock = Locks Allod and wipes your keys from memory
-help-unlock = Unlocks Allod
+help-status = Show whether Allod is running, who is online, and how much is stored
+help-stop = Stop Allod
+help-lock = Lock Allod and wipe your keys from memory
+help-unlock = Unlock Allod
 help-unlock-from-phrase = Use your 24 words, typed or on stdin
-help-doctor = Checks for problems and suggests how to fix them
+help-doctor = Check for problems and suggest how to fix them
 help-doctor-strict = Exit code 1 if something needs attention
 help-doctor-more = The exit code is 7 if your data is damaged, or if someone’s history differs from yours.

@@ -23,10 +23,10 @@ cli-doctor-found = { $count } { $count ->
 init-done = C’est prêt, { $name }. Vos données sont dans { $home }.
 init-phrase = Ces 24 mots ouvrent vos données si vous oubliez la phrase de passe. Écrivez-les sur papier : ils ne seront plus montrés.
 init-phrase-alone = Il vous faudra ces 24 mots pour ouvrir une sauvegarde de vos données. Écrivez-les sur papier : ils ne seront plus montrés.
-init-backup = Ces mots seuls ne restaurent rien : si cet ordinateur est perdu, il vous faudra aussi une sauvegarde. Une fois Allod démarré, choisissez un dossier sur un autre disque : allod backups set DOSSIER
+init-backup = Ces mots seuls ne restaurent rien : si cet ordinateur est perdu, il vous faudra aussi une sauvegarde. Une fois Allod démarré, choisissez un dossier sur un autre disque : allod backup schedule DOSSIER
 init-next = Et maintenant :
     {"  "}allod start     démarre Allod en arrière-plan.
-    {"  "}allod me        note votre nom, votre adresse et votre téléphone, que vous pourrez prêter.
+    {"  "}allod data me        note votre nom, votre adresse et votre téléphone, que vous pourrez prêter.
     {"  "}allod pair      vous relie à une entreprise.
 init-next-company = Et maintenant :
     {"  "}allod start     démarre Allod en arrière-plan.
@@ -130,12 +130,12 @@ doctor-vault-ok = protégées par une phrase de passe
 doctor-vault-unprotected = pas de phrase de passe : l’accès au dossier d’Allod suffit pour lire vos données
     .try = allod passphrase
 doctor-vault-bad = Le fichier de vos clés est abîmé ({ $detail }).
-    .try = allod restore FICHIER avec un autre --home ; à défaut, repartir d’une ancienne copie de ce dossier et vous relier de nouveau
+    .try = allod backup restore FICHIER avec un autre --home ; à défaut, repartir d’une ancienne copie de ce dossier et vous relier de nouveau
 doctor-vault-unread = Le fichier de vos clés n’a pas pu être vérifié ({ $detail }). Il est peut-être intact.
     .try = allod start, qui dit pourquoi
 doctor-store-ok = { $engine }, { $bytes } octets
 doctor-store-damaged = La base est abîmée : { $detail }
-    .try = allod restore FICHIER avec un autre --home ; à défaut, repartir d’une ancienne copie de ce dossier et vous relier de nouveau
+    .try = allod backup restore FICHIER avec un autre --home ; à défaut, repartir d’une ancienne copie de ce dossier et vous relier de nouveau
 doctor-store-unreadable = La base est illisible : { $detail }
     .try = allod stop, puis allod start
 doctor-disk-ok = { $free } Mio libres
@@ -170,11 +170,11 @@ doctor-clock-back = L’horloge a { $seconds } secondes de retard sur le fichier
     .try = mettre l’horloge à l’heure
 doctor-listen-public = Allod écoute à une adresse publique. Il n’a pas vérifié qu’un pare-feu laisse entrer les autres.
 doctor-listen-relay = On vous joint par un relais quand on ne le peut pas directement. Aucun port n’est à ouvrir.
-doctor-listen-named = Depuis un autre réseau, seules les relations dont l’invitation indiquait un relais peuvent vous joindre, par ce relais. Pour savoir lesquelles : allod relays
+doctor-listen-named = Depuis un autre réseau, seules les relations dont l’invitation indiquait un relais peuvent vous joindre, par ce relais. Pour savoir lesquelles : allod relay list
 doctor-relay-silent = Votre relais { $relay } ne répond pas.
     .try = vérifier la connexion de cet ordinateur ; si le relais ne revient pas : allod relay remove { $relay }
 doctor-relay-needed = { $peer } n’a pas d’adresse publique. Si vous êtes sur des réseaux différents et que vous n’en avez pas non plus, il vous faut un relais en commun.
-    .try = des deux côtés : allod relay add URL ; puis demandez une invitation, pour : allod accept --moved { $peer }
+    .try = des deux côtés : allod relay add URL ; puis demandez une invitation, pour : allod peer accept --moved { $peer }
 doctor-relay-theirs = { $peer } est joignable par le relais { $relay }, que vous n’utilisez pas. Sauf liaison directe, rien ne lui parvient de vous, pas même ce que vous reprenez.
     .try = allod relay follow { $peer }
 doctor-mailboxes-lost = Le relais { $relay } a perdu des messages ou ne répond plus. Ces clients ont peut-être repris leurs données sans que vous le sachiez : { $peers }.
@@ -185,7 +185,7 @@ doctor-codes-dead = { $count ->
     [one] Un code imprimé n’indique
    *[other] { $count } codes imprimés n’indiquent
  } que des relais que vous avez quittés : les téléphones ne peuvent plus s’en servir.
-    .try = allod code, puis imprimez-en un nouveau
+    .try = allod code list, puis imprimez-en un nouveau
 doctor-certificate-refused = La passerelle a refusé son nouveau certificat, et utilise encore l’ancien.
     .try = lisez la raison dans le journal d’Allod, corrigez les fichiers, puis rechargez Allod
 doctor-certificate-ending = Le certificat de la passerelle a expiré, ou expire dans moins de { $days } jours.
@@ -201,7 +201,7 @@ relays-check-codes = Imprimez un nouveau code de comptoir
 relays-check-certificate = Vérifiez le certificat de la passerelle
 doctor-listen-nearby = Seuls les ordinateurs de votre réseau peuvent vous joindre, mais vous pouvez joindre les autres. Entre deux domiciles, il faut un relais.
 doctor-listen-private = Seuls les ordinateurs de votre réseau peuvent vous joindre, car toutes vos adresses sont privées. Hors de ce réseau, vos clients ne peuvent ni se relier à vous, ni vous faire savoir qu’ils reprennent une information.
-    .try = allod relay add URL ; ou allod reach router ; ou rediriger vous-même le port { $port } vers cet ordinateur, puis : allod reach address VOTRE-NOM
+    .try = allod relay add URL ; ou allod admin reach router ; ou rediriger vous-même le port { $port } vers cet ordinateur, puis : allod admin reach address VOTRE-NOM
 doctor-announce-public = Les autres sont invités à appeler { $addresses }. Allod n’a pas vérifié que cela mène à cet ordinateur.
 doctor-announce-local = Les autres reçoivent une adresse extérieure, mais Allod n’écoute que pour cet ordinateur. Leurs appels n’arrivent que si un programme d’ici les transmet.
     .try = ajouter --listen /ip4/0.0.0.0/tcp/{ $port } à allod start
@@ -209,31 +209,31 @@ doctor-moved = { $count ->
     [one] { $count } client ne connaît qu’une de vos anciennes adresses
    *[other] { $count } clients ne connaissent qu’une de vos anciennes adresses
  }, par exemple { $address }. Si elle ne mène plus ici, il est impossible de vous y appeler pour reprendre une information.
-    .try = écouter aussi à l’ancienne adresse (si elle est redirigée ici, la mettre dans --announce), et annoncer un nom pour le prochain déménagement ; ou mettre vos adresses dans le fichier de votre domaine prouvé, que donne allod domain ; ou envoyer une nouvelle invitation, que le client accepte avec allod accept --moved
+    .try = écouter aussi à l’ancienne adresse (si elle est redirigée ici, la mettre dans --announce), et annoncer un nom pour le prochain déménagement ; ou mettre vos adresses dans le fichier de votre domaine prouvé, que donne allod admin domain ; ou envoyer une nouvelle invitation, que le client accepte avec allod peer accept --moved
 doctor-listen-local = Personne ne peut vous joindre depuis un autre ordinateur.
     .try = allod start --listen /ip4/0.0.0.0/tcp/{ $port }
-doctor-listen-here = Personne ne peut vous joindre depuis un autre ordinateur, mais vous pouvez joindre les autres. Pour qu’on puisse vous joindre : allod invite
+doctor-listen-here = Personne ne peut vous joindre depuis un autre ordinateur, mais vous pouvez joindre les autres. Pour qu’on puisse vous joindre : allod peer invite
 doctor-listen-none = Personne ne peut vous joindre, pas même depuis cet ordinateur.
     .try = allod start --listen /ip4/0.0.0.0/tcp/{ $port }
 doctor-peers-ok = { $peers }, dont { $online } en ligne
 doctor-peers-refused = Un ordinateur a répondu à l’adresse connue pour { $peers } sans vous reconnaître. Ce n’est peut-être pas le sien, son Allod est peut-être verrouillé, la relation a pu prendre fin, ou vos données ont été restaurées ailleurs.
     .try = l’autre ordinateur, s’il y en a un ; sinon, leur poser la question
 doctor-peers-waiting = Impossible de joindre { $peers }
-    .try = allod peers show NOM
+    .try = allod peer show NOM
 doctor-peers-undelivered = Ce que vous avez repris est peut-être encore lisible par { $peers }. Aucune confirmation n’est arrivée.
-    .try = laisser Allod tourner ; allod peers show { $peer } en dit plus
+    .try = laisser Allod tourner ; allod peer show { $peer } en dit plus
 doctor-peers-undelivered-relay = { doctor-peers-undelivered } { delivery-failing-relays }
     .try = { doctor-peers-undelivered.try }
 doctor-peers-undelivered-login = { doctor-peers-undelivered } Le proxy du relais { $relay } a de nouveau besoin de son mot de passe.
     .try = allod relay login { $relay }
 doctor-peers-older = Vos données sont plus anciennes que la version vue par { $peers }. Plus rien n’est partagé entre vous.
-    .try = la version plus récente de vos données, si vous l’avez ; sinon allod forget NOM, et demander à l’autre partie d’en faire autant ; puis vous relier de nouveau
+    .try = la version plus récente de vos données, si vous l’avez ; sinon allod peer forget NOM, et demander à l’autre partie d’en faire autant ; puis vous relier de nouveau
 doctor-peers-frozen = Votre historique diffère de celui conservé par { $peers }.
-    .try = allod forget NOM, et demander à l’autre partie d’en faire autant ; puis vous relier de nouveau
+    .try = allod peer forget NOM, et demander à l’autre partie d’en faire autant ; puis vous relier de nouveau
 doctor-peers-restored = Vos données ont été restaurées : vos prêts à { $peers } sont en pause.
-    .try = allod resume { $peer }
+    .try = allod peer resume { $peer }
 doctor-peers-suspended = Désormais, * ne donne à chaque client que ses propres fiches. Vos prêts avec * à { $peers } sont en pause jusqu’à votre vérification.
-    .try = allod resume NOM
+    .try = allod peer resume NOM
 doctor-peers-locked = pas de vérification tant qu’Allod est verrouillé
     .try = allod unlock
 doctor-memory-ok = les clés restent hors du fichier d’échange

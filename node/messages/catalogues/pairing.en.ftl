@@ -3,13 +3,13 @@
 bad-expiry = An invitation can last from 1 to { $most_s } seconds.
     .try = --expires 10m
 connected-already = You’re already connected with { $peer }.
-    .try = allod peers show { $peer }; if this is someone else, or they no longer know you, the same command with --name and a different name
+    .try = allod peer show { $peer }; if this is someone else, or they no longer know you, the same command with --name and a different name
 broken-off = The other side stopped before the six words were shown. You may already be connected.
-    .try = allod peers
+    .try = allod peer list
 too-many-open = You already have { $most } open invitations. That’s the limit.
-    .try = allod invitations cancel
+    .try = allod peer invitation cancel
 not-an-invitation = This isn’t an invitation. It starts with "{ $begins }", but invitations start with "ALLOD:".
-    .try = the text that allod invite shows
+    .try = the text that allod peer invite shows
 invitation-cut = The end of this invitation is missing.
     .try = copy all of it, or use --image
 invitation-damaged = There’s a wrong character in this invitation.
@@ -21,19 +21,19 @@ invitation-expired = { $seconds ->
     [one] This invitation expired { $seconds } second ago.
    *[other] This invitation expired { $seconds } seconds ago.
  }
-    .try = ask them to run allod invite again; if they just did, check both clocks
+    .try = ask them to run allod peer invite again; if they just did, check both clocks
 invitation-used = This invitation has already been used. If that wasn’t you, someone else tried it.
     .try = ask for a new one, sent a different way
 invitation-own = This is your own invitation.
-    .try = allod accept on the other person’s computer
+    .try = allod peer accept on the other person’s computer
 inviter-silent = There was no response from the addresses in this invitation.
     .try = check that allod invite is still running there, and that you can reach their network
 moved-not-proved = The computer at the addresses in this invitation didn’t prove that it’s { $peer }. Nothing was changed.
-    .try = an invitation that comes from { $peer } itself (a large company must make it on the computer that holds your connection); if it has lost all its data, connect again from scratch: allod accept without --moved
+    .try = an invitation that comes from { $peer } itself (a large company must make it on the computer that holds your connection); if it has lost all its data, connect again from scratch: allod peer accept without --moved
 moved-silent = There was no response from { $peer } at the addresses in this invitation. Nothing was changed.
     .try = check that this computer is online, and ask { $peer } whether its Allod is running
 no-address = No one would be able to use your invitation, because Allod isn’t listening on any address.
-    .try = allod doctor, which explains how to fix this, or allod accept with the other side’s code
+    .try = allod doctor, which explains how to fix this, or allod peer accept with the other side’s code
 pairing-failed = The connection was lost, or the computer that responded didn’t create this invitation.
     .try = a new invitation
 words-differ = Not connected: you said the words don’t match.
@@ -43,11 +43,11 @@ other-declined = Not connected: the other person said no.
 pairing-timed-out = Not connected: no one confirmed in time.
     .try = a new invitation, with both people at their screens
 pairing-unheard = You confirmed, but { $peer } hasn’t responded yet. Allod will wait for up to 30 days.
-    .try = allod peers show { $peer }
+    .try = allod peer show { $peer }
 no-such-pairing = That invitation doesn’t exist.
-    .try = allod invitations
+    .try = allod peer invitation list
 pairing-cancelled = Not connected: the invitation was cancelled.
-    .try = allod invite
+    .try = allod peer invite
 invite-nothing-asked = You gave a purpose but didn’t ask for any details.
     .try = the same command with --ask contact/me/email
 cli-not-a-picture = { $file } isn’t a PNG or JPEG image.
@@ -57,7 +57,7 @@ cli-picture-too-large = The image { $file } is too large.
 cli-no-code = No QR code could be read in { $file } ({ $width } x { $height }).
     .try = a closer photo taken straight on, or paste the text
 cli-other-code = The image contains a QR code, but it isn’t an Allod invitation (it starts with "{ $begins }").
-    .try = an image of the code that allod invite shows
+    .try = an image of the code that allod peer invite shows
 cli-code-too-long = The invitation is too long to fit in a QR code.
     .try = fewer addresses: allod start with one --listen
 
@@ -65,11 +65,11 @@ cli-code-too-long = The invitation is too long to fit in a QR code.
 
 ask-invitation = Invitation (the text that starts with ALLOD:):{" "}
 ask-invitation-rest = The end is missing. Enter the rest:{" "}
-invite-how = Show this to the other person, or send it to them. They should run: allod accept
+invite-how = Show this to the other person, or send it to them. They should run: allod peer accept
     It works until { $expires }, as long as this command is running.
 invite-unseen = The invitation couldn’t be shown because the output is closed. It has been withdrawn.
-    .try = allod invite, with its output on the screen or in a file
-invite-too-small = This window is too small for the QR code: allod invite --png FILE
+    .try = allod peer invite, with its output on the screen or in a file
+invite-too-small = This window is too small for the QR code: allod peer invite --png FILE
 invite-here = This code only works on this computer.
 invite-reach-none = To invite someone in another home, you need a relay that’s online: allod relay add URL
 invite-reach-relay = Your code includes your relay, so it works from any network.
@@ -79,14 +79,14 @@ invite-ways = Do you want to
 ask-way = 1 or 2?{" "}
 invite-picture = The QR code is in { $file }.
 accept-calling = Connecting…
-accept-missed = Allod can’t reach { $peers } at the moment. If this invitation is from one of them, use it with: allod accept --moved NAME
+accept-missed = Allod can’t reach { $peers } at the moment. If this invitation is from one of them, use it with: allod peer accept --moved NAME
 moved-how = Allod will look for { $peer } at { $addresses }. No one else can respond as { $peer }.
     Whoever is there will learn that you’re looking for a company you know, but won’t see anything you lend.
 moved-ask = Is this invitation from { $peer }?
 moved-done = { $peer } has proved its identity at its new address.
 moved-caught-up = It has now received everything that was waiting for it.
 moved-not-caught-up = It hasn’t yet confirmed everything that was waiting for it.
-    .try = allod peers show { $peer }
+    .try = allod peer show { $peer }
 pairing-compare = Both screens must show the same words:
 pairing-account = This is for the account “{ $account }”. If that’s the wrong account, say no.
 pairing-with = You’re connecting with { $peer }.
@@ -101,10 +101,10 @@ pairing-others = { $count ->
  } If that wasn’t you, ask for a new one, sent a different way.
 pairing-by-code = Anyone can print a code or stick one over another. Connecting doesn’t lend anything. Any request for details will wait for you to respond.
 pairing-by-code-ask = Do you want to connect?
-pairing-by-code-next = You haven’t lent anything yet. To see if the company has asked for anything: allod asks
+pairing-by-code-next = You haven’t lent anything yet. To see if the company has asked for anything: allod request list
     Before it links you to your account, it will compare these six words with you:
       { $words }
-    To see them again: allod peers show { SHELL($peer) }
+    To see them again: allod peer show { SHELL($peer) }
 invitations-cancelled = All open invitations have been cancelled.
 no-invitations = There are no invitations.
 invitation-state-open = open
@@ -121,27 +121,28 @@ log-paired = confirmed the words; calls itself { $name } (not checked)
 
 ## Help.
 
-help-pair = Connects you with a company or a person: accepts their invitation, or shows yours
+help-pair = Connect you with a company or a person: accepts their invitation, or show yours
 help-pair-text = Their invitation, or a link or message containing it; - reads stdin [default: show yours]
 help-pair-image = A photo or screenshot of their QR code
-help-pair-more = One side shows an invitation, and the other accepts it. For more options, see allod invite --help and allod accept --help.
-help-invite = Shows an invitation, so a company or person can connect with you
-help-invite-png = Write the QR code to this PNG file
-help-invite-svg = Write the QR code to this SVG file
-help-invite-expires = How long the invitation works [default: 2m]
-help-invite-account = The customer’s account: they see it before they confirm, and you can use it with --about
-help-invite-customer = Your own number for the customer, which they never see. It needs --account
+help-pair-more = One side shows an invitation, and the other accepts it. For more options, see allod peer invite --help and allod peer accept --help.
+help-peer-invite = Show an invitation, so a company or person can connect with you
+help-peer-invite-png = Write the QR code to this PNG file
+help-peer-invite-svg = Write the QR code to this SVG file
+help-peer-invite-expires = How long the invitation works [default: 2m]
+help-peer-invite-account = The customer’s account: they see it before they confirm, and you can use it with --about
+help-peer-invite-customer = Your own number for the customer, which they never see. It needs --account
 help-any-needed = A detail to ask for once you’re connected, such as contact/me/email; can be repeated
 help-any-welcome = An optional detail to ask for; can be repeated
 help-any-in-return = What they get in return
 help-any-lasts = How long you want it for, from the day they connect: 30d, 1y [default: until they take it back]
-help-any-own-terms = Your company’s own terms, as named in allod terms
-help-accept = Accepts an invitation, or the code at a company’s counter
-help-accept-text = The invitation, or a link or message containing it [default: ask, or read stdin]
-help-accept-image = A photo or screenshot of the QR code
-help-accept-moved = The invitation is from this company, which you already know and which has moved
-help-invitations = Lists your recent invitations
-help-invitations-cancel = Cancels all open invitations
+help-any-own-terms = Your company’s own terms, as named in allod terms list
+help-peer-accept = Accept an invitation, or the code at a company’s counter
+help-peer-accept-text = The invitation, or a link or message containing it [default: ask, or read stdin]
+help-peer-accept-image = A photo or screenshot of the QR code
+help-peer-accept-moved = The invitation is from this company, which you already know and which has moved
+help-peer-invitation = List or cancel your invitations
+help-peer-invitation-list = List your recent invitations
+help-peer-invitation-cancel = Cancel all open invitations
 
 ## The page, for somebody who scanned a counter code.
 
@@ -209,7 +210,7 @@ pairing-account-not-agreed = This invitation is for the account “{ $account }�
     .try = ask for a new invitation and confirm the account, or name it with --account
 customer-needs-account = An invitation with a customer number must also name an account, so that the customer can see whose it is.
     .try = the same command with --account and a label that they know, such as their login
-help-accept-account = Your account at the company, if the invitation names one
+help-peer-accept-account = Your account at the company, if the invitation names one
 check-in-here = { $peer } knows that you’re here. Nothing new was lent.
 check-in-lent = { $peer } has received what you lent.
 check-in-relayed = Waiting at the relay. { $peer } hasn’t received it yet.
@@ -224,17 +225,17 @@ check-in-terms-differ = Nothing was lent, because { $peer } has different terms 
 check-in-may-be-impostor = Nothing was lent, because { $peer } may be posing as someone else.
     .try = the same command without --yes, to check before you decide
 check-in-needs-words = You have to compare six words before you can lend with this invitation.
-    .try = the same command without --lend, then allod asks
-help-accept-lend = Also lend the details that the code requires, after showing them
-help-accept-their-terms = Sign the company’s own terms, if the code has any
+    .try = the same command without --lend, then allod request list
+help-peer-accept-lend = Also lend the details that the code requires, after showing them
+help-peer-accept-their-terms = Sign the company’s own terms, if the code has any
 code-other-company = Another company responded than the one you saw. Nothing was lent.
     .try = scan the code again
 no-preview = This invitation comes from a person, so it has no request to show.
-    .try = allod accept with the same invitation
+    .try = allod peer accept with the same invitation
 preview-damaged = This request can’t be read.
     .try = scan the code again
 words-needed = You aren’t connected with this company yet, so you need to compare six words first.
-    .try = allod accept with the same invitation
+    .try = allod peer accept with the same invitation
 check-in-unanswered = { $peer } didn’t respond for three days. Nothing was lent.
     .try = scan its code again
 check-in-failed = This request from { $peer } is out of date. Nothing was lent.

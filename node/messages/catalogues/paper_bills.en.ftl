@@ -24,9 +24,9 @@ paper-bill-bad-due = Enter the due date, or leave it empty.
 
 ## The terminal.
 
-help-bills-add = Adds a paper bill from a photo or a scan, and the values you read on it
-help-bills-add-photo = A JPEG, PNG, WebP, HEIC or PDF file, which Allod keeps without reading it
-help-bills-add-company = The company that sent it
-help-bills-add-amount = The amount to pay
-help-bills-add-due = The due date, if it has one
-help-bills-add-currency = The currency, such as EUR; without it, your country decides
+help-bill-add = Add a paper bill from a photo or a scan, and the values you read on it
+help-bill-add-photo = A JPEG, PNG, WebP, HEIC or PDF file, which Allod keeps without reading it
+help-bill-add-company = The company that sent it
+help-bill-add-amount = The amount to pay
+help-bill-add-due = The due date, if it has one
+help-bill-add-currency = The currency, such as EUR; without it, your country decides

@@ -24,9 +24,9 @@ paper-bill-bad-due = Indiquez la date d’échéance, ou laissez la case vide.
 
 ## The terminal.
 
-help-bills-add = Ajoute une facture papier, à partir d’une photo ou d’un scan et des valeurs que vous y lisez
-help-bills-add-photo = Un fichier JPEG, PNG, WebP, HEIC ou PDF, qu’Allod conserve sans le lire
-help-bills-add-company = L’entreprise qui l’a envoyée
-help-bills-add-amount = Le montant à payer
-help-bills-add-due = La date d’échéance, s’il y en a une
-help-bills-add-currency = La devise, par exemple EUR ; à défaut, celle de votre pays
+help-bill-add = Ajoute une facture papier, à partir d’une photo ou d’un scan et des valeurs que vous y lisez
+help-bill-add-photo = Un fichier JPEG, PNG, WebP, HEIC ou PDF, qu’Allod conserve sans le lire
+help-bill-add-company = L’entreprise qui l’a envoyée
+help-bill-add-amount = Le montant à payer
+help-bill-add-due = La date d’échéance, s’il y en a une
+help-bill-add-currency = La devise, par exemple EUR ; à défaut, celle de votre pays

@@ -1,17 +1,17 @@
 ## Help
 
-help-payments = Lists the payments behind a figure, newest first
-help-payments-company = Only those to this company, or to anyone you’ve paid
-help-payments-category = Only this category, such as groceries; or income, refunds, own (to your own accounts), repaid or future
-help-payments-since = The start date, or how long ago (90d)
-help-payments-until = The end date
-help-payments-more = The amounts add up to the figure in allod insights: a payment is positive, and a refund is negative. Each currency is added up separately.
+help-spending-payments = List the payments behind a figure, newest first
+help-spending-payments-company = Only those to this company, or to anyone you’ve paid
+help-spending-payments-category = Only this category, such as groceries; or income, refunds, own (to your own accounts), repaid or future
+help-spending-payments-since = The start date, or how long ago (90d)
+help-spending-payments-until = The end date
+help-spending-payments-more = The amounts add up to the figure in allod spending: a payment is positive, and a refund is negative. Each currency is added up separately.
 
 ## Answers
 
 node-no-payment-category = There is no category "{ $name }". The categories are: { $known }.
-    .try = allod payments --category groceries
-payments-none = No payments match. Income is listed separately: allod payments --category income
+    .try = allod spending payments --category groceries
+payments-none = No payments match. Income is listed separately: allod spending payments --category income
 payments-guess-sign = A question mark means Allod guessed the category from the bank’s description.
 payments-counted = { $count ->
         [0] {""}

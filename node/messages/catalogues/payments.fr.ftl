@@ -1,17 +1,17 @@
 ## Help
 
-help-payments = Liste les paiements derrière un chiffre, le plus récent d’abord
-help-payments-company = Seulement ceux faits à cette entreprise, ou à toute personne que vous avez payée
-help-payments-category = Seulement cette catégorie, comme courses ; ou income (revenus), refunds (remboursements), own (vers vos comptes), repaid ou future
-help-payments-since = La date de début, ou une durée écoulée (90d)
-help-payments-until = La date de fin
-help-payments-more = La somme des montants est le chiffre d’allod insights : un paiement est positif, un remboursement négatif. Chaque devise est additionnée à part.
+help-spending-payments = Liste les paiements derrière un chiffre, le plus récent d’abord
+help-spending-payments-company = Seulement ceux faits à cette entreprise, ou à toute personne que vous avez payée
+help-spending-payments-category = Seulement cette catégorie, comme courses ; ou income (revenus), refunds (remboursements), own (vers vos comptes), repaid ou future
+help-spending-payments-since = La date de début, ou une durée écoulée (90d)
+help-spending-payments-until = La date de fin
+help-spending-payments-more = La somme des montants est le chiffre d’allod spending : un paiement est positif, un remboursement négatif. Chaque devise est additionnée à part.
 
 ## Answers
 
 node-no-payment-category = La catégorie « { $name } » n’existe pas. Voici les catégories : { $known }.
-    .try = allod payments --category groceries
-payments-none = Aucun paiement ne correspond. Les revenus ont leur propre liste : allod payments --category income
+    .try = allod spending payments --category groceries
+payments-none = Aucun paiement ne correspond. Les revenus ont leur propre liste : allod spending payments --category income
 payments-guess-sign = Un point d’interrogation signale une catégorie qu’Allod a devinée d’après le libellé de la banque.
 payments-counted = { $count ->
         [0] {""}

@@ -5,7 +5,7 @@ reference-on-phone = This company wants to look up your details each time instea
 node-relays-code-not-for-phones = This code doesn’t work on a phone, because it names no relay. Use it on a computer, or ask for a new code that has one.
     .try = Allod on a computer
 node-company-on-phone = This is a company’s backup. It can only be restored on a computer.
-    .try = allod restore FILE
+    .try = allod backup restore FILE
 
 ## The page.
 

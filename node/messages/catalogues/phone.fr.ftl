@@ -5,7 +5,7 @@ reference-on-phone = Cette entreprise veut consulter vos informations à chaque 
 node-relays-code-not-for-phones = Ce code ne fonctionne pas sur un téléphone, car il ne nomme aucun relais. Utilisez-le sur un ordinateur, ou demandez un nouveau code qui en a un.
     .try = Allod sur un ordinateur
 node-company-on-phone = C’est la sauvegarde d’une entreprise. Elle ne peut être restaurée que sur un ordinateur.
-    .try = allod restore FICHIER
+    .try = allod backup restore FICHIER
 
 ## La page.
 

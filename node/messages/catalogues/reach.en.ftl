@@ -1,10 +1,10 @@
 # How customers reach a company from outside its network.
 
-help-reach = Chooses the public address that your company’s customers are given
-help-reach-router = Asks your router to forward Allod’s port, and keeps it forwarded while Allod runs
-help-reach-address = Gives customers a public address that you have set up yourself
-help-reach-address-host = A name or an IP address, with the port that customers see if it isn’t Allod’s own
-help-reach-off = Stops giving out that address, and has the router close the port
+help-admin-reach = Choose the public address that your company’s customers are given
+help-admin-reach-router = Ask your router to forward Allod’s port, and keep it forwarded while Allod runs
+help-admin-reach-address = Give customers a public address that you have set up yourself
+help-admin-reach-address-host = A name or an IP address, with the port that customers see if it isn’t Allod’s own
+help-admin-reach-off = Stop giving out that address, and has the router close the port
 
 reach-reached = A customer reached you from outside on { $at }.
 reach-only-by-relay = A customer reached you through a relay on { $at }. None has reached your public address yet.
@@ -14,7 +14,7 @@ reach-stopped = That address is no longer given to customers. Counter codes that
 reach-left-open = Your router didn’t confirm that it closed the port. Most routers close it within an hour. You can check in its settings.
 
 node-no-public-address = "{ $address }" isn’t a public address. Enter a name or an IP address that works from the internet, such as shop.example or shop.example:4001. If you don’t have one, use a relay.
-    .try = allod reach address shop.example:4001; or allod relay add URL
+    .try = allod admin reach address shop.example:4001; or allod relay add URL
 node-not-forwarded = { $why ->
         [silent] Your router didn’t respond, so Allod’s port isn’t forwarded. Turn on UPnP in the router’s settings, or use a relay.
         [no_public_address] Your router has no public address, so forwarding a port can’t work. Your internet provider probably shares one address among many customers (CGNAT), or there’s a second router in front of yours. Use a relay, or ask your provider for a public IPv4 address.
@@ -22,7 +22,7 @@ node-not-forwarded = { $why ->
         [port_taken] Your router already forwards Allod’s port to another device. Remove that rule in the router’s settings, or use a relay.
        *[refused] Your router refused to forward Allod’s port. Allow this computer to use UPnP in the router’s settings, or use a relay.
     }
-    .try = allod relay add URL; or, once that’s fixed: allod reach router
+    .try = allod relay add URL; or, once that’s fixed: allod admin reach router
 
 ## The page.
 

@@ -1,10 +1,10 @@
 # Comment les clients joignent une entreprise depuis l’extérieur de son réseau.
 
-help-reach = Choisit l’adresse publique donnée aux clients de votre entreprise
-help-reach-router = Demande à votre box de rediriger le port d’Allod, tant qu’Allod est en marche
-help-reach-address = Donne à vos clients une adresse publique que vous avez mise en place
-help-reach-address-host = Un nom ou une adresse IP, avec le port vu par vos clients si ce n’est pas celui d’Allod
-help-reach-off = Cesse de donner cette adresse, et fait refermer le port par la box
+help-admin-reach = Choisit l’adresse publique donnée aux clients de votre entreprise
+help-admin-reach-router = Demande à votre box de rediriger le port d’Allod, tant qu’Allod est en marche
+help-admin-reach-address = Donne à vos clients une adresse publique que vous avez mise en place
+help-admin-reach-address-host = Un nom ou une adresse IP, avec le port vu par vos clients si ce n’est pas celui d’Allod
+help-admin-reach-off = Cesse de donner cette adresse, et fait refermer le port par la box
 
 reach-reached = Un client vous a joint de l’extérieur le { $at }.
 reach-only-by-relay = Un client vous a joint par un relais le { $at }. Aucun n’est encore passé par votre adresse publique.
@@ -14,7 +14,7 @@ reach-stopped = Cette adresse n’est plus donnée à vos clients. Les codes de 
 reach-left-open = Votre box n’a pas confirmé la fermeture du port. La plupart le referment dans l’heure. Vous pouvez le vérifier dans ses réglages.
 
 node-no-public-address = « { $address } » n’est pas une adresse publique. Indiquez un nom ou une adresse IP joignable depuis Internet, comme boutique.example ou boutique.example:4001. Si vous n’en avez pas, utilisez un relais.
-    .try = allod reach address boutique.example:4001 ; ou allod relay add URL
+    .try = allod admin reach address boutique.example:4001 ; ou allod relay add URL
 node-not-forwarded = { $why ->
         [silent] Votre box n’a pas répondu : le port d’Allod n’est pas redirigé. Activez l’UPnP dans ses réglages, ou utilisez un relais.
         [no_public_address] Votre box n’a pas d’adresse publique : rediriger un port ne servirait à rien. Votre fournisseur d’accès partage sans doute une même adresse entre plusieurs abonnés (CGNAT), ou un second routeur se trouve devant le vôtre. Utilisez un relais, ou demandez-lui une adresse IPv4 publique.
@@ -22,7 +22,7 @@ node-not-forwarded = { $why ->
         [port_taken] Votre box redirige déjà le port d’Allod vers un autre appareil. Retirez cette règle dans ses réglages, ou utilisez un relais.
        *[refused] Votre box a refusé de rediriger le port d’Allod. Autorisez l’UPnP pour cet ordinateur dans ses réglages, ou utilisez un relais.
     }
-    .try = allod relay add URL ; ou, une fois cela réglé : allod reach router
+    .try = allod relay add URL ; ou, une fois cela réglé : allod admin reach router
 
 ## La page.
 

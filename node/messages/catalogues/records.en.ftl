@@ -1,9 +1,9 @@
 ## Errors.
 
 bad-path = "{ $path }" isn’t a path. Write it like contact/me/email, in lower case without accents.
-    .try = allod list
+    .try = allod data list
 needs-field = { $path } is a whole record. Choose one detail in it.
-    .try = a path like contact/me/email; allod list shows yours
+    .try = a path like contact/me/email; allod data list shows yours
 bad-value = The value for { $path } must be { $expected ->
     [text] text
     [integer] a whole number
@@ -38,25 +38,25 @@ too-many-fields = { $record } already holds { $most } details, which is the limi
 id-is-built-in = { $path } is the record’s id and can’t be changed.
     .try = another name
 no-record = There is no record { $record }.
-    .try = allod list
+    .try = allod data list
 no-field = { $record } has nothing called "{ $field }".
     .try = { $has-nearest ->
         [yes] allod get { $record }/{ $nearest }
-       *[no] allod list { $record }
+       *[no] allod data list { $record }
     }
 about-another = { $path } is about { $about }, so no one else can get it.
     .try = allod lend { $about } { $path } --purpose PURPOSE
 about-taken = { $record } is about { $about }, so nothing was saved.
     .try = another id for the new record; or, to hand over everything in it: allod set { $record } --about { $name }
 about-unknown = No customer has the account "{ $name }", and you haven’t given anyone that name.
-    .try = allod peers
+    .try = allod peer list
 about-not-chosen = "{ $name }" may be a name the customer chose, so it doesn’t tell you who they are.{ $has-account ->
     [yes] {" "}Their account is { $account }.
    *[no] {""}
  } Use their account or their id, { $id }. Or check who they are and assign their account.
-    .try = allod peers account { $id } ACCOUNT
+    .try = allod peer account { $id } ACCOUNT
 about-several = "{ $name }" matches more than one customer, including former ones: { $fits }. Use an id, or keep the account or name for only one of them.
-    .try = allod peers show { $id }
+    .try = allod peer show { $id }
 about-us = --about is for companies. All your records are about you.
     .try = the same command without --about
 cli-too-much-at-once = These values are too large for one command. The limit is { $most } bytes.
@@ -79,7 +79,7 @@ me-ask = { $label }:{" "}
 me-ask-again = { $label } [{ $value }]:{" "}
 me-nothing = You haven’t added any details about yourself yet. To add your name: allod set contact/me/name
 me-lacking = Not added yet: { $details }.
-me-next = To change something: allod me --change
+me-next = To change something: allod data me --change
 value-of-bytes = ({ $bytes } bytes)
 get-technical = { $count } technical { $count ->
     [one] detail is
@@ -130,19 +130,20 @@ event-field-changed = { $has-peer ->
 
 ## Help.
 
-help-me = Asks for your name, address, phone and email, or shows them
-help-me-change = Ask again, even for what you have already filled in
-help-set = Saves one or more details
-help-set-concluded = For a company: marks these values as your conclusions about the customer, based on these criteria
+help-data-me = Ask for your name, address, phone and email, or show them
+help-data-me-change = Ask again, even for what you have already filled in
+help-set = Save one or more details
+help-set-concluded = For a company: mark these values as your conclusions about the customer, based on these criteria
 help-set-about = For a company: the only customer who can get the record (their customer number, account or id, or a name you entered), or everybody, or nobody
 help-set-fields = PATH[:TYPE]=VALUE, PATH=@FILE, or PATH alone (asks for the value, or reads stdin)
 help-set-more = Either all values are saved or none are. A value in an argument shows in the process list and in the shell’s history: give PATH alone and type the value, or send it on stdin. A single PATH takes all of stdin, and several take one line each. One trailing newline is dropped. If a value starts with @, type @@. TYPE is text, integer, decimal, boolean, date, instant, bytes, list or map; without it, Allod uses the usual type for that path, then the type of its current value, then text.
-help-get = Shows your own details, or those lent to you
+help-get = Show your own details, or those lent to you
 help-get-purpose = Why you’re reading it; required if it’s lent for more than one purpose
 help-get-reason = A few words that the lender will see, such as "order 7"
 help-get-more = If you ask for a single detail, only its value is printed.
-help-list = Lists records and what’s in them, without the values
-help-list-prefix = A kind like contact, or a record like contact/me
-help-history = Shows every version of a detail
-help-remove = Permanently removes a detail or record, and tells anyone who gets updates to it
-help-remove-more = Anyone you lent it to may remember it. It also stays in your earlier backups.
+help-data = List, search, query or remove your own records
+help-data-list = List records and what’s in them, without the values
+help-data-list-prefix = A kind like contact, or a record like contact/me
+help-data-history = Show every version of a detail
+help-data-remove = Permanently removes a detail or record, and tells anyone who gets updates to it
+help-data-remove-more = Anyone you lent it to may remember it. It also stays in your earlier backups.

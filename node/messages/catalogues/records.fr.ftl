@@ -1,9 +1,9 @@
 ## Erreurs.
 
 bad-path = « { $path } » n’est pas un chemin. Écrivez-le comme contact/me/email, en minuscules et sans accents.
-    .try = allod list
+    .try = allod data list
 needs-field = { $path } est une fiche entière. Indiquez une de ses informations.
-    .try = un chemin comme contact/me/email ; allod list montre les vôtres
+    .try = un chemin comme contact/me/email ; allod data list montre les vôtres
 bad-value = La valeur de { $path } doit être { $expected ->
     [text] un texte
     [integer] un nombre entier
@@ -38,25 +38,25 @@ too-many-fields = { $record } contient déjà { $most } informations. C’est le
 id-is-built-in = { $path } est l’identifiant de la fiche et ne peut pas être modifié.
     .try = un autre nom
 no-record = Il n’y a pas de fiche { $record }.
-    .try = allod list
+    .try = allod data list
 no-field = { $record } ne contient pas d’information « { $field } ».
     .try = { $has-nearest ->
         [yes] allod get { $record }/{ $nearest }
-       *[no] allod list { $record }
+       *[no] allod data list { $record }
     }
 about-another = { $path } concerne { $about } : personne d’autre ne peut l’avoir.
     .try = allod lend { $about } { $path } --purpose FINALITÉ
 about-taken = { $record } concerne { $about } : rien n’a été enregistré.
     .try = un autre identifiant pour la nouvelle fiche ; ou, pour transmettre tout son contenu : allod set { $record } --about { $name }
 about-unknown = Aucun client n’a « { $name } » pour compte, ni pour nom saisi par vous.
-    .try = allod peers
+    .try = allod peer list
 about-not-chosen = Le client a pu choisir lui-même le nom « { $name } » : cela ne dit pas qui il est.{ $has-account ->
     [yes] {" "}Son compte est { $account }.
    *[no] {""}
  } Indiquez son compte ou son identifiant, { $id }. Ou vérifiez qui il est, puis attribuez-lui son compte.
-    .try = allod peers account { $id } COMPTE
+    .try = allod peer account { $id } COMPTE
 about-several = « { $name } » désigne plusieurs clients, actuels ou anciens : { $fits }. Indiquez un identifiant, ou ne laissez ce compte ou ce nom qu’à l’un d’eux.
-    .try = allod peers show { $id }
+    .try = allod peer show { $id }
 about-us = --about est réservé aux entreprises. Toutes vos fiches vous concernent.
     .try = la même commande sans --about
 cli-too-much-at-once = Ces valeurs sont trop grosses pour une seule commande. Le maximum est de { $most } octets.
@@ -79,7 +79,7 @@ me-ask = { $label } :{" "}
 me-ask-again = { $label } [{ $value }] :{" "}
 me-nothing = Rien n’est encore noté sur vous. Pour noter votre nom : allod set contact/me/name
 me-lacking = Pas encore noté : { $details }.
-me-next = Pour changer quelque chose : allod me --change
+me-next = Pour changer quelque chose : allod data me --change
 value-of-bytes = ({ $bytes } octets)
 get-technical = { $count } { $count ->
     [one] détail technique n’est pas montré
@@ -130,8 +130,8 @@ event-field-changed = { $has-peer ->
 
 ## Aide.
 
-help-me = Demande votre nom, votre adresse, votre téléphone et votre e-mail, ou les montre
-help-me-change = Demander de nouveau, même ce qui est déjà là
+help-data-me = Demande votre nom, votre adresse, votre téléphone et votre e-mail, ou les montre
+help-data-me-change = Demander de nouveau, même ce qui est déjà là
 help-set = Enregistre une ou plusieurs informations
 help-set-concluded = Pour une entreprise : vous avez déduit ces valeurs sur le client, selon ces critères
 help-set-about = Pour une entreprise : le seul client qui peut recevoir la fiche (son numéro, compte ou identifiant, ou un nom saisi par vous), everybody (tous) ou nobody (aucun)
@@ -141,8 +141,9 @@ help-get = Affiche vos informations, ou celles qu’on vous prête
 help-get-purpose = La finalité de la lecture ; nécessaire si c’est prêté pour plusieurs finalités
 help-get-reason = Quelques mots que verra la personne qui prête, par exemple « commande 7 »
 help-get-more = Si vous ne demandez qu’une information, seule sa valeur s’affiche.
-help-list = Liste les fiches et leur contenu, sans les valeurs
-help-list-prefix = Une catégorie comme contact, ou une fiche comme contact/me
-help-history = Affiche toutes les versions d’une information
-help-remove = Retire définitivement une information ou une fiche, et prévient ses destinataires
-help-remove-more = Ceux à qui vous l’avez prêtée peuvent s’en souvenir. Elle reste aussi dans les sauvegardes déjà faites.
+help-data = Lister, chercher, interroger ou retirer vos propres données
+help-data-list = Liste les fiches et leur contenu, sans les valeurs
+help-data-list-prefix = Une catégorie comme contact, ou une fiche comme contact/me
+help-data-history = Affiche toutes les versions d’une information
+help-data-remove = Retire définitivement une information ou une fiche, et prévient ses destinataires
+help-data-remove-more = Ceux à qui vous l’avez prêtée peuvent s’en souvenir. Elle reste aussi dans les sauvegardes déjà faites.

@@ -3,11 +3,11 @@
 node-no-relay-backup = { $relay } says it has no backup for these 24 words.
     .try = the exact address of the relay where you kept your backup, and the 24 words of that device
 node-relay-keeps-no-backups = { $relay } doesn’t keep backups.
-    .try = another relay, or allod backups set FOLDER
+    .try = another relay, or allod backup schedule FOLDER
 node-relay-backup-too-large = Your data is too large for { $relay }. A relay keeps up to { $mib } MiB.
-    .try = allod backups set FOLDER
+    .try = allod backup schedule FOLDER
 node-relay-backup-of-company = A company can’t keep its backup at a relay, because it contains records about customers.
-    .try = allod backups set FOLDER
+    .try = allod backup schedule FOLDER
 
 ## Output and the page.
 
@@ -53,7 +53,7 @@ doctor-backup-pending = Allod is checking or updating the one at { $relay }
 
 ## Help.
 
-help-backups-set-relay = Keep one backup of up to 4 MiB at this relay instead, and replace it after every change; not for companies
-help-backups-stop-relay = Stop the backup at a relay instead, and remove it
-help-restore-relay = Fetch the backup from this relay instead of a file
+help-backup-schedule-relay = Keep one backup of up to 4 MiB at this relay instead, and replace it after every change; not for companies
+help-backup-stop-relay = Stop the backup at a relay instead, and remove it
+help-backup-restore-relay = Fetch the backup from this relay instead of a file
 relay-backup-risk-phone = Next you get a recovery sheet, which alone opens this backup. The relay can’t read it, but could lose it or keep old versions.

@@ -3,11 +3,11 @@
 node-no-relay-backup = { $relay } dit n’avoir aucune sauvegarde pour ces 24 mots.
     .try = l’adresse exacte du relais où vous gardiez votre sauvegarde, et les 24 mots de cet appareil
 node-relay-keeps-no-backups = { $relay } ne garde pas de sauvegardes.
-    .try = un autre relais, ou allod backups set DOSSIER
+    .try = un autre relais, ou allod backup schedule DOSSIER
 node-relay-backup-too-large = Vos données sont trop volumineuses pour { $relay }. Un relais garde jusqu’à { $mib } Mio.
-    .try = allod backups set DOSSIER
+    .try = allod backup schedule DOSSIER
 node-relay-backup-of-company = Une entreprise ne peut pas confier sa sauvegarde à un relais, car elle contient des fiches sur ses clients.
-    .try = allod backups set DOSSIER
+    .try = allod backup schedule DOSSIER
 
 ## Sorties et page.
 
@@ -53,7 +53,7 @@ doctor-backup-pending = Allod vérifie ou met à jour celle qui est sur { $relay
 
 ## Aide.
 
-help-backups-set-relay = Garder plutôt une sauvegarde de 4 Mio au plus sur ce relais, et la remplacer après chaque modification ; pas pour les entreprises
-help-backups-stop-relay = Arrêter plutôt la sauvegarde sur un relais, et la retirer
-help-restore-relay = Récupérer la sauvegarde sur ce relais plutôt que dans un fichier
+help-backup-schedule-relay = Garder plutôt une sauvegarde de 4 Mio au plus sur ce relais, et la remplacer après chaque modification ; pas pour les entreprises
+help-backup-stop-relay = Arrêter plutôt la sauvegarde sur un relais, et la retirer
+help-backup-restore-relay = Récupérer la sauvegarde sur ce relais plutôt que dans un fichier
 relay-backup-risk-phone = Vous recevrez ensuite une fiche de secours, qui seule ouvre cette sauvegarde. Le relais ne peut pas la lire, mais peut la perdre ou garder d’anciennes versions.

@@ -1,11 +1,11 @@
 ## Moving Allod to another device, in the terminal: errors.
 
 cli-relocation-no-relay = Allod doesn’t know a relay to send your data through. Name one, or move it as a file.
-    .try = allod move out --relay URL
+    .try = allod device move out --relay URL
 cli-relocation-code-typed = Don’t put the code in the command, where other programs can read it. Allod asks for it.
-    .try = allod move in
+    .try = allod device move in
 cli-relocation-not-staged = No data is waiting here to finish its move.
-    .try = allod move in
+    .try = allod device move in
 
 ## Output.
 
@@ -15,39 +15,39 @@ relocation-ask-erase = Erase all your data on this computer? Only do this if All
 relocation-ask-discard = The move to this computer wasn’t finished. Erase the copy of your data that is here? Only do this if Allod is running on another device.
 relocation-ask-code = The code from your old device:{" "}
 relocation-state-preparing = Allod has stopped working here, and your data isn’t ready for your new device yet.
-    .try = wait a moment, or: allod move cancel
+    .try = wait a moment, or: allod device move cancel
 relocation-state-waiting = Allod has stopped working here, and is waiting for your new device.
 relocation-state-file = Allod has stopped working here. Take the file to your new device.
-    .try = once Allod is running there: allod move erase
+    .try = once Allod is running there: allod device move erase
 relocation-state-arrived = Your new device has taken over.
-    .try = when you’ve done the following: allod move erase
+    .try = when you’ve done the following: allod device move erase
 relocation-state-erasing = Allod has moved to your new device. It will now stop and erase your data here.
-relocation-code-how = On the new computer, type allod move in and enter this code. On a phone, choose “Move from another device”. Don’t share it: anyone with this code can take all your data.
-relocation-code-no-room = Make this window larger and type allod move to see a QR code too.
-relocation-file-written = Allod has stopped working here. Take { $file } to your new device, and open it there with allod move in FILE. Once Allod is running there, erase it here with: allod move erase
-relocation-key-written = This device’s key is { $key }. Take { $file } to your old device, and type there: allod move out FILE --key KEYFILE
+relocation-code-how = On the new computer, type allod device move in and enter this code. On a phone, choose “Move from another device”. Don’t share it: anyone with this code can take all your data.
+relocation-code-no-room = Make this window larger and type allod device move to see a QR code too.
+relocation-file-written = Allod has stopped working here. Take { $file } to your new device, and open it there with allod device move in FILE. Once Allod is running there, erase it here with: allod device move erase
+relocation-key-written = This device’s key is { $key }. Take { $file } to your old device, and type there: allod device move out FILE --key KEYFILE
 relocation-revoked = Allod is moving, and your new device may not learn of this. Once it runs, take this back there too.
-    .try = allod move
+    .try = allod device move
 relocation-arrived = { $name } has moved to { $home }, with all data and loans.
 relocation-discarded = The copy on this computer has been removed.
 relocation-arrived-company = Customers reach you through your relays, or at your old address if this computer takes it over. Set up your employees’ page and the gateway’s certificate again, if you use them.
-relocation-arrived-next = Next, type allod start. If you made daily backups, choose their folder again with allod backups set FOLDER.
+relocation-arrived-next = Next, type allod start. If you made daily backups, choose their folder again with allod backup schedule FOLDER.
 
 ## Help.
 
-help-move = Moves Allod to another computer or phone without pausing anything
-help-move-more = Type allod move out on the old computer, then allod move in and allod start on the new one. On its own, this command shows how far the move has got. Without a relay, or with more than 4 MiB of data, start with allod move key on the new computer.
-help-move-out = On the old computer: stops working here, and shows a code or saves a file
-help-move-out-file = The file to create, for a move without a relay
-help-move-out-key = The file that allod move key saved on the new computer
-help-move-out-relay = The relay to send your sealed data through [default: one that you use already]
-help-move-in = On the new computer: asks for the code, or opens the file
-help-move-in-file = The file that allod move out saved [default: ask for the code, or read it from stdin]
-help-move-in-passphrase-file = Read the new passphrase from this file
-help-move-in-no-passphrase = Don’t use a passphrase: anyone who can read the folder can read your data
-help-move-in-force = Finish a move that the relay can’t confirm; only if Allod is gone from the old device
-help-move-key = On the new computer: saves the key that a move by file needs
-help-move-key-file = The file to create; it holds no secret
-help-move-cancel = On the old computer: lets Allod work here again, unless the new device has taken over
-help-move-cancel-force = Cancel even though that can’t be checked; only if Allod never started on the new device
-help-move-erase = Erases your data on this computer once Allod is running on the other device
+help-device-move = Move Allod to another computer or phone without pausing anything
+help-device-move-more = Type allod device move out on the old computer, then allod device move in and allod start on the new one. On its own, this command shows how far the move has got. Without a relay, or with more than 4 MiB of data, start with allod device move key on the new computer.
+help-device-move-out = On the old computer: stop working here, and show a code or save a file
+help-device-move-out-file = The file to create, for a move without a relay
+help-device-move-out-key = The file that allod device move key saved on the new computer
+help-device-move-out-relay = The relay to send your sealed data through [default: one that you use already]
+help-device-move-in = On the new computer: ask for the code, or open the file
+help-device-move-in-file = The file that allod device move out saved [default: ask for the code, or read it from stdin]
+help-device-move-in-passphrase-file = Read the new passphrase from this file
+help-device-move-in-no-passphrase = Don’t use a passphrase: anyone who can read the folder can read your data
+help-device-move-in-force = Finish a move that the relay can’t confirm; only if Allod is gone from the old device
+help-device-move-key = On the new computer: save the key that a move by file needs
+help-device-move-key-file = The file to create; it holds no secret
+help-device-move-cancel = On the old computer: let Allod work here again, unless the new device has taken over
+help-device-move-cancel-force = Cancel even though that can’t be checked; only if Allod never started on the new device
+help-device-move-erase = Erase your data on this computer once Allod is running on the other device

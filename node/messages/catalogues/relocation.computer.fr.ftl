@@ -1,11 +1,11 @@
 ## Transférer Allod sur un autre appareil, dans le terminal : erreurs.
 
 cli-relocation-no-relay = Allod ne connaît aucun relais par lequel envoyer vos données. Indiquez-en un, ou transférez-les par fichier.
-    .try = allod move out --relay URL
+    .try = allod device move out --relay URL
 cli-relocation-code-typed = Ne mettez pas le code dans la commande, où d’autres programmes peuvent le lire. Allod vous le demandera.
-    .try = allod move in
+    .try = allod device move in
 cli-relocation-not-staged = Aucune donnée n’attend ici la fin de son transfert.
-    .try = allod move in
+    .try = allod device move in
 
 ## Sortie.
 
@@ -15,39 +15,39 @@ relocation-ask-erase = Effacer toutes vos données de cet ordinateur ? Ne le fai
 relocation-ask-discard = Le transfert vers cet ordinateur n’a pas abouti. Effacer la copie de vos données qui s’y trouve ? Ne le faites que si Allod fonctionne sur un autre appareil.
 relocation-ask-code = Le code de votre ancien appareil :{" "}
 relocation-state-preparing = Allod ne fonctionne plus ici, et vos données ne sont pas encore prêtes pour votre nouvel appareil.
-    .try = patientez un instant, ou : allod move cancel
+    .try = patientez un instant, ou : allod device move cancel
 relocation-state-waiting = Allod ne fonctionne plus ici et attend votre nouvel appareil.
 relocation-state-file = Allod ne fonctionne plus ici. Apportez le fichier à votre nouvel appareil.
-    .try = une fois Allod lancé là-bas : allod move erase
+    .try = une fois Allod lancé là-bas : allod device move erase
 relocation-state-arrived = Votre nouvel appareil a pris le relais.
-    .try = quand vous aurez fait ce qui suit : allod move erase
+    .try = quand vous aurez fait ce qui suit : allod device move erase
 relocation-state-erasing = Allod a été transféré sur votre nouvel appareil. Il va s’arrêter et effacer vos données ici.
-relocation-code-how = Sur le nouvel ordinateur, tapez allod move in et saisissez ce code. Sur un téléphone, choisissez « Transférer depuis un autre appareil ». Ne le donnez à personne : ce code permet de prendre toutes vos données.
-relocation-code-no-room = Agrandissez cette fenêtre et tapez allod move pour voir aussi un code QR.
-relocation-file-written = Allod ne fonctionne plus ici. Apportez { $file } à votre nouvel appareil, et ouvrez-le avec allod move in FICHIER. Une fois Allod lancé là-bas, effacez-le ici avec : allod move erase
-relocation-key-written = La clé de cet appareil est { $key }. Apportez { $file } à votre ancien appareil, et tapez-y : allod move out FICHIER --key CLÉ
+relocation-code-how = Sur le nouvel ordinateur, tapez allod device move in et saisissez ce code. Sur un téléphone, choisissez « Transférer depuis un autre appareil ». Ne le donnez à personne : ce code permet de prendre toutes vos données.
+relocation-code-no-room = Agrandissez cette fenêtre et tapez allod device move pour voir aussi un code QR.
+relocation-file-written = Allod ne fonctionne plus ici. Apportez { $file } à votre nouvel appareil, et ouvrez-le avec allod device move in FICHIER. Une fois Allod lancé là-bas, effacez-le ici avec : allod device move erase
+relocation-key-written = La clé de cet appareil est { $key }. Apportez { $file } à votre ancien appareil, et tapez-y : allod device move out FICHIER --key CLÉ
 relocation-revoked = Allod est en cours de transfert, et votre nouvel appareil risque de l’ignorer. Dès qu’il tourne, reprenez aussi ce prêt là-bas.
-    .try = allod move
+    .try = allod device move
 relocation-arrived = Le transfert de { $name } vers { $home } est terminé, avec toutes les données et tous les prêts.
 relocation-discarded = La copie qui se trouvait sur cet ordinateur a été retirée.
 relocation-arrived-company = Vos clients vous joignent par vos relais, ou à votre ancienne adresse si cet ordinateur la reprend. Réglez de nouveau la page de vos employés et le certificat de la passerelle, si vous les utilisez.
-relocation-arrived-next = Tapez ensuite allod start. Si vous faisiez des sauvegardes quotidiennes, choisissez de nouveau leur dossier avec allod backups set DOSSIER.
+relocation-arrived-next = Tapez ensuite allod start. Si vous faisiez des sauvegardes quotidiennes, choisissez de nouveau leur dossier avec allod backup schedule DOSSIER.
 
 ## Aide.
 
-help-move = Transfère Allod sur un autre ordinateur ou un téléphone, sans rien mettre en pause
-help-move-more = Tapez allod move out sur l’ancien ordinateur, puis allod move in et allod start sur le nouveau. Seule, cette commande montre où en est le transfert. Sans relais, ou avec plus de 4 Mio de données, commencez par allod move key sur le nouvel ordinateur.
-help-move-out = Sur l’ancien ordinateur : cesse de fonctionner ici, et affiche un code ou enregistre un fichier
-help-move-out-file = Le fichier à créer, pour un transfert sans relais
-help-move-out-key = Le fichier enregistré par allod move key sur le nouvel ordinateur
-help-move-out-relay = Le relais par lequel envoyer vos données scellées [par défaut : un de ceux que vous utilisez]
-help-move-in = Sur le nouvel ordinateur : demande le code, ou ouvre le fichier
-help-move-in-file = Le fichier enregistré par allod move out [par défaut : demander le code, ou le lire sur stdin]
-help-move-in-passphrase-file = Lire la nouvelle phrase de passe dans ce fichier
-help-move-in-no-passphrase = Ne pas utiliser de phrase de passe : qui peut lire le dossier peut lire vos données
-help-move-in-force = Terminer un transfert que le relais ne peut pas confirmer ; seulement si Allod n’est plus sur l’ancien appareil
-help-move-key = Sur le nouvel ordinateur : enregistre la clé nécessaire à un transfert par fichier
-help-move-key-file = Le fichier à créer ; il ne contient aucun secret
-help-move-cancel = Sur l’ancien ordinateur : remet Allod en marche ici, sauf si le nouvel appareil a pris le relais
-help-move-cancel-force = Annuler même sans pouvoir le vérifier ; seulement si Allod n’a jamais démarré sur le nouvel appareil
-help-move-erase = Efface vos données de cet ordinateur une fois Allod lancé sur l’autre appareil
+help-device-move = Transfère Allod sur un autre ordinateur ou un téléphone, sans rien mettre en pause
+help-device-move-more = Tapez allod device move out sur l’ancien ordinateur, puis allod device move in et allod start sur le nouveau. Seule, cette commande montre où en est le transfert. Sans relais, ou avec plus de 4 Mio de données, commencez par allod device move key sur le nouvel ordinateur.
+help-device-move-out = Sur l’ancien ordinateur : cesse de fonctionner ici, et affiche un code ou enregistre un fichier
+help-device-move-out-file = Le fichier à créer, pour un transfert sans relais
+help-device-move-out-key = Le fichier enregistré par allod device move key sur le nouvel ordinateur
+help-device-move-out-relay = Le relais par lequel envoyer vos données scellées [par défaut : un de ceux que vous utilisez]
+help-device-move-in = Sur le nouvel ordinateur : demande le code, ou ouvre le fichier
+help-device-move-in-file = Le fichier enregistré par allod device move out [par défaut : demander le code, ou le lire sur stdin]
+help-device-move-in-passphrase-file = Lire la nouvelle phrase de passe dans ce fichier
+help-device-move-in-no-passphrase = Ne pas utiliser de phrase de passe : qui peut lire le dossier peut lire vos données
+help-device-move-in-force = Terminer un transfert que le relais ne peut pas confirmer ; seulement si Allod n’est plus sur l’ancien appareil
+help-device-move-key = Sur le nouvel ordinateur : enregistre la clé nécessaire à un transfert par fichier
+help-device-move-key-file = Le fichier à créer ; il ne contient aucun secret
+help-device-move-cancel = Sur l’ancien ordinateur : remet Allod en marche ici, sauf si le nouvel appareil a pris le relais
+help-device-move-cancel-force = Annuler même sans pouvoir le vérifier ; seulement si Allod n’a jamais démarré sur le nouvel appareil
+help-device-move-erase = Efface vos données de cet ordinateur une fois Allod lancé sur l’autre appareil

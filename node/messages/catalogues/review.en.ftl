@@ -1,31 +1,31 @@
 ## Errors.
 
 review-unknown = Nothing called { $id } is waiting for your review.
-    .try = allod review
+    .try = allod admin review
 review-first = Since the restore, no one has confirmed which systems hold customers’ data, so this reply could leave some out.
-    .try = allod review
+    .try = allod admin review
 review-gifts-first = Invoices are on hold until the restore has been reviewed.
-    .try = allod review
+    .try = allod admin review
 
 ## Output.
 
 review-none = Nothing is waiting for your review.
 review-waits = The restore needs your review. Until then, keys, counter codes, invoices or confirmations of deletion are on hold.
-    .try = allod review
+    .try = allod admin review
 review-systems = Customers won’t be told their data has been removed until you confirm which systems keep copies. { $count ->
         [0] The backup doesn’t list any.
        *[other] The backup lists these: { $systems }.
-    } Add any that are missing with allod systems add or allod mirror set. Webhooks wait too.
-    .try = once the list is complete: allod review --approve { $id }
+    } Add any that are missing with allod admin system add or allod admin mirror set. Webhooks wait too.
+    .try = once the list is complete: allod admin review --approve { $id }
 review-key = The key { $name } ({ $scopes }) is turned off, because you may have removed it after the backup.
-    .try = allod review --approve { $id }, or allod keys remove { $id }
-review-login = The login of { $name } is turned off, because you may have removed it after the backup. Signing in also needs allod staff open again.
-    .try = allod review --approve { $id }, or allod staff remove { $name }
+    .try = allod admin review --approve { $id }, or allod admin key remove { $id }
+review-login = The login of { $name } is turned off, because you may have removed it after the backup. Signing in also needs allod admin staff open again.
+    .try = allod admin review --approve { $id }, or allod admin staff remove { $name }
 review-code = The counter code ({ $made }) is turned off, because you may have withdrawn it after the backup.
-    .try = allod review --approve { $id }, or allod code remove { $id }
+    .try = allod admin review --approve { $id }, or allod code remove { $id }
 review-gifts = Invoices, and anything else you give or lend customers, are on hold. If you took something back after the backup and the customer was offline, take it back again.
-    .try = allod review --approve { $id }
-review-all = Remove what shouldn’t come back, then approve the rest at once: allod review --approve { $id }
+    .try = allod admin review --approve { $id }
+review-all = Remove what shouldn’t come back, then approve the rest at once: allod admin review --approve { $id }
 review-erasures = If a customer has disconnected and had you delete their data since the backup, that data is back. Delete it again, using your own records.
 review-phones = Customers who use a phone only come back when they next open Allod.
 review-back = Customers who are back since the restore: { $back } of { $count }.
@@ -37,8 +37,8 @@ review-restore-no-certificate = The gateway is off, because a backup doesn’t i
 review-restore-trial = If you’re only testing the backup, stop here and remove this folder. Start it only if the old Allod has stopped for good: customers who hear from both need six words from you before they believe this one.
 review-restore-next = What to do next:
     {"  "}allod start     starts Allod in the background.
-    {"  "}allod review    lists what is on hold, and how many customers are back.
-review-restore-site = Customers lend you nothing until you publish your new key on { $site }. Once Allod is running, this prints the file to publish: allod domain
+    {"  "}allod admin review    lists what is on hold, and how many customers are back.
+review-restore-site = Customers lend you nothing until you publish your new key on { $site }. Once Allod is running, this prints the file to publish: allod admin domain
 review-restore-no-site = You have no verified website, so each customer has to confirm your restore in their Allod. Tell them that you restored a backup, since Allod asks them that.
 
 ## The page.
@@ -74,5 +74,5 @@ review-page-approved = Approved.
 
 ## Help.
 
-help-review = Lists what is waiting for your review after a restore, and how many customers are back
-help-review-approve = Turns this key, code or login back on; also takes systems, gifts or all
+help-admin-review = List what is waiting for your review after a restore, and how many customers are back
+help-admin-review-approve = Turn this key, code or login back on; also takes systems, gifts or all

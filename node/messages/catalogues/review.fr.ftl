@@ -1,31 +1,31 @@
 ## Errors.
 
 review-unknown = Rien de ce nom n’attend votre vérification : { $id }.
-    .try = allod review
+    .try = allod admin review
 review-first = Depuis la restauration, personne n’a confirmé quels systèmes détiennent des données de clients. Cette réponse pourrait donc en omettre.
-    .try = allod review
+    .try = allod admin review
 review-gifts-first = Les factures sont suspendues tant que la restauration n’a pas été vérifiée.
-    .try = allod review
+    .try = allod admin review
 
 ## Output.
 
 review-none = Rien n’attend votre vérification.
 review-waits = La restauration attend votre vérification. D’ici là, des clés, des codes de comptoir, les factures ou des confirmations de suppression sont suspendus.
-    .try = allod review
+    .try = allod admin review
 review-systems = Aucun client ne reçoit de confirmation de suppression tant que vous n’avez pas confirmé quels systèmes gardent des copies. { $count ->
         [0] La sauvegarde n’en connaît aucun.
        *[other] La sauvegarde connaît ceux-ci : { $systems }.
-    } Ajoutez ceux qui manquent avec allod systems add ou allod mirror set. Les webhooks attendent aussi.
-    .try = quand la liste est complète : allod review --approve { $id }
+    } Ajoutez ceux qui manquent avec allod admin system add ou allod admin mirror set. Les webhooks attendent aussi.
+    .try = quand la liste est complète : allod admin review --approve { $id }
 review-key = La clé { $name } ({ $scopes }) est désactivée, car vous l’avez peut-être retirée après la sauvegarde.
-    .try = allod review --approve { $id }, ou allod keys remove { $id }
-review-login = Le compte de { $name } est désactivé, car vous l’avez peut-être retiré après la sauvegarde. Pour se connecter, il faut aussi refaire allod staff open.
-    .try = allod review --approve { $id }, ou allod staff remove { $name }
+    .try = allod admin review --approve { $id }, ou allod admin key remove { $id }
+review-login = Le compte de { $name } est désactivé, car vous l’avez peut-être retiré après la sauvegarde. Pour se connecter, il faut aussi refaire allod admin staff open.
+    .try = allod admin review --approve { $id }, ou allod admin staff remove { $name }
 review-code = Le code de comptoir ({ $made }) est désactivé, car vous l’avez peut-être retiré après la sauvegarde.
-    .try = allod review --approve { $id }, ou allod code remove { $id }
+    .try = allod admin review --approve { $id }, ou allod code remove { $id }
 review-gifts = Les factures, et tout ce que vous donnez ou prêtez à vos clients, sont suspendus. Si vous avez repris un prêt après la sauvegarde alors que le client était hors ligne, reprenez-le de nouveau.
-    .try = allod review --approve { $id }
-review-all = Retirez ce qui ne doit pas revenir, puis approuvez tout le reste : allod review --approve { $id }
+    .try = allod admin review --approve { $id }
+review-all = Retirez ce qui ne doit pas revenir, puis approuvez tout le reste : allod admin review --approve { $id }
 review-erasures = Si un client est parti depuis la sauvegarde en demandant la suppression de ses données, elles sont revenues. Supprimez-les de nouveau, d’après vos propres registres.
 review-phones = Les clients qui utilisent un téléphone ne reviennent que lorsqu’ils rouvrent Allod.
 review-back = Clients de retour depuis la restauration : { $back } sur { $count }.
@@ -37,8 +37,8 @@ review-restore-no-certificate = La passerelle est désactivée, car une sauvegar
 review-restore-trial = Si vous ne faites que tester la sauvegarde, arrêtez-vous là et retirez ce dossier. Ne le démarrez que si l’ancien Allod est arrêté pour de bon : un client qui entend les deux vous demandera six mots avant de croire celui-ci.
 review-restore-next = Et maintenant :
     {"  "}allod start     démarre Allod en arrière-plan.
-    {"  "}allod review    liste ce qui est suspendu, et le nombre de clients de retour.
-review-restore-site = Vos clients ne vous prêtent rien tant que vous n’avez pas publié votre nouvelle clé sur { $site }. Une fois Allod démarré, cette commande affiche le fichier à publier : allod domain
+    {"  "}allod admin review    liste ce qui est suspendu, et le nombre de clients de retour.
+review-restore-site = Vos clients ne vous prêtent rien tant que vous n’avez pas publié votre nouvelle clé sur { $site }. Une fois Allod démarré, cette commande affiche le fichier à publier : allod admin domain
 review-restore-no-site = Vous n’avez pas de site web vérifié : chaque client doit donc confirmer votre restauration dans son Allod. Prévenez-les, car Allod leur demandera si vous l’avez annoncée.
 
 ## The page.
@@ -74,5 +74,5 @@ review-page-approved = C’est approuvé.
 
 ## Help.
 
-help-review = Liste ce qui est à vérifier après une restauration, et le nombre de clients de retour
-help-review-approve = Réactive cette clé, ce code ou ce compte ; accepte aussi systems, gifts ou all
+help-admin-review = Liste ce qui est à vérifier après une restauration, et le nombre de clients de retour
+help-admin-review-approve = Réactive cette clé, ce code ou ce compte ; accepte aussi systems, gifts ou all

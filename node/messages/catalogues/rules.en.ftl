@@ -1,23 +1,23 @@
 ## Errors.
 
 rules-empty = A rule for lending needs a company. A rule for refusing needs a company, a purpose or a detail.
-    .try = allod rules add --help
+    .try = allod request rule add --help
 rules-agent = { $peer } is an assistant, and you have to respond to assistants yourself.
-    .try = allod asks --in
+    .try = allod request list --in
 rules-nothing-lent = There’s nothing a rule can lend to { $peer }. A rule can only lend individual details that you’ve lent to that company yourself and haven’t taken back, and never anything sensitive.
-    .try = allod access { $peer }
+    .try = allod loans access { $peer }
 
 ## Output.
 
 rules-none = You don’t have any rules yet.
-rules-added = Allod will follow this rule from now on. To remove it: allod rules remove { $id }
-rules-waiting = This rule would have refused a request for details from { $peer } that’s still waiting. To refuse it: allod decline { $id }
+rules-added = Allod will follow this rule from now on. To remove it: allod request rule remove { $id }
+rules-waiting = This rule would have refused a request for details from { $peer } that’s still waiting. To refuse it: allod request decline { $id }
 rules-ended = The rule has been removed. Existing loans aren’t affected.
 rules-kept = Allod won’t remind you about this loan again.
 rules-limits = It only gets what you’ve lent it yourself, for the same purpose and for no longer than before. It never gets your health details, ID documents or account numbers this way.
 rules-lent = Your rule lent { $things } to { $peer } ({ $when }).
 rules-loan-over = This loan has ended.
-rules-keep = If you’re happy with that: allod rules keep { $id }
+rules-keep = If you’re happy with that: allod request rule keep { $id }
 rules-refuses = Always refused
 rules-lends = Gets the same details again
 rules-anybody = anyone
@@ -75,13 +75,14 @@ page-happened-rule-said-no = One of your rules said no to { $peer }.
 
 ## Help.
 
-help-rules = Shows who is always refused, and who gets the same details again
-help-rules-add = Adds a rule that responds from now on without asking you
-help-rules-add-action = refuse, or lend (only what you’ve lent that company yourself before)
-help-rules-add-who = The company’s name [otherwise anyone, which only works with refuse]
-help-rules-add-purpose = Only for this purpose, such as marketing
-help-rules-add-what = Only for this detail or kind: contact/me/phone, transaction, or "contact/*" for other people
-help-rules-remove = Removes a rule
-help-rules-remove-rule = The rule’s id
-help-rules-keep = Approves a loan made by a rule, so it’s no longer shown first
-help-rules-keep-grant = The loan’s id
+help-request-rule = Set rules that answer requests without asking you
+help-request-rule-list = Show who is always refused, and who gets the same details again
+help-request-rule-add = Add a rule that responds from now on without asking you
+help-request-rule-add-action = refuse, or lend (only what you’ve lent that company yourself before)
+help-request-rule-add-who = The company’s name [otherwise anyone, which only works with refuse]
+help-request-rule-add-purpose = Only for this purpose, such as marketing
+help-request-rule-add-what = Only for this detail or kind: contact/me/phone, transaction, or "contact/*" for other people
+help-request-rule-remove = Remove a rule
+help-request-rule-remove-rule = The rule’s id
+help-request-rule-keep = Approve a loan made by a rule, so it’s no longer shown first
+help-request-rule-keep-grant = The loan’s id

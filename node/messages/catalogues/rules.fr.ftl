@@ -1,23 +1,23 @@
 ## Errors.
 
 rules-empty = Pour prêter, une règle doit nommer une entreprise. Pour refuser, il lui faut une entreprise, un but ou une information.
-    .try = allod rules add --help
+    .try = allod request rule add --help
 rules-agent = { $peer } est un assistant, et aucune règle ne répond à un assistant.
-    .try = allod asks --in
+    .try = allod request list --in
 rules-nothing-lent = Une règle ne peut rien prêter à { $peer }. Elle ne prête que des informations précises, non sensibles, que vous avez prêtées vous-même à une entreprise sans les reprendre.
-    .try = allod access { $peer }
+    .try = allod loans access { $peer }
 
 ## Output.
 
 rules-none = Vous n’avez pas encore de règle.
-rules-added = Allod suit désormais cette règle. Pour la supprimer : allod rules remove { $id }
-rules-waiting = { $peer } attend encore votre réponse à une demande d’informations que cette règle aurait refusée. Pour la refuser : allod decline { $id }
+rules-added = Allod suit désormais cette règle. Pour la supprimer : allod request rule remove { $id }
+rules-waiting = { $peer } attend encore votre réponse à une demande d’informations que cette règle aurait refusée. Pour la refuser : allod request decline { $id }
 rules-ended = La règle a été retirée. Ce qui est prêté reste prêté.
 rules-kept = Allod ne vous rappellera plus ce prêt.
 rules-limits = Elle ne reçoit que ce que vous lui avez prêté vous-même, dans le même but et pas plus longtemps. Elle ne reçoit jamais ainsi vos données de santé, vos papiers d’identité ni vos numéros de compte.
 rules-lent = Votre règle a prêté { $things } à { $peer } ({ $when }).
 rules-loan-over = Ce prêt est terminé.
-rules-keep = Si cela vous convient : allod rules keep { $id }
+rules-keep = Si cela vous convient : allod request rule keep { $id }
 rules-refuses = Toujours non
 rules-lends = Reçoit de nouveau
 rules-anybody = n’importe qui
@@ -75,13 +75,14 @@ page-happened-rule-said-no = Une de vos règles a dit non à { $peer }.
 
 ## Help.
 
-help-rules = Montre à qui vous dites toujours non, et qui reçoit de nouveau les mêmes informations
-help-rules-add = Ajoute une règle, qui répond désormais sans vous consulter
-help-rules-add-action = refuse (dire non) ou lend (prêter de nouveau ce que vous avez prêté vous-même)
-help-rules-add-who = Le nom de l’entreprise [sinon n’importe qui, seulement pour refuser]
-help-rules-add-purpose = Seulement dans ce but, par exemple marketing
-help-rules-add-what = Seulement pour ces informations : contact/me/phone, transaction, ou "contact/*" pour vos contacts
-help-rules-remove = Supprime une règle
-help-rules-remove-rule = L’identifiant de la règle
-help-rules-keep = Approuve un prêt fait par une règle, pour ne plus le voir en tête
-help-rules-keep-grant = L’identifiant du prêt
+help-request-rule = Définir des règles qui répondent aux demandes sans vous consulter
+help-request-rule-list = Montre à qui vous dites toujours non, et qui reçoit de nouveau les mêmes informations
+help-request-rule-add = Ajoute une règle, qui répond désormais sans vous consulter
+help-request-rule-add-action = refuse (dire non) ou lend (prêter de nouveau ce que vous avez prêté vous-même)
+help-request-rule-add-who = Le nom de l’entreprise [sinon n’importe qui, seulement pour refuser]
+help-request-rule-add-purpose = Seulement dans ce but, par exemple marketing
+help-request-rule-add-what = Seulement pour ces informations : contact/me/phone, transaction, ou "contact/*" pour vos contacts
+help-request-rule-remove = Supprime une règle
+help-request-rule-remove-rule = L’identifiant de la règle
+help-request-rule-keep = Approuve un prêt fait par une règle, pour ne plus le voir en tête
+help-request-rule-keep-grant = L’identifiant du prêt

@@ -2,13 +2,13 @@
 
 secret-missing-lead = A backup holds no passwords. Start Allod, then enter these again:
 secret-missing-mirror = The mirror needs its database’s URL again. Until then it keeps what customers take back, and they aren’t told that their data has been removed.
-    .try = if the old Allod has stopped for good: allod mirror set --url-file FILE
+    .try = if the old Allod has stopped for good: allod admin mirror set --url-file FILE
 secret-missing-proxy = The proxy for { $name } needs its user name and password again. Until then Allod doesn’t contact that relay, so nothing can be taken back through it.
     .try = allod relay login { $name }
 secret-missing-mail = { $name } needs its password again. Until then Allod reads and sends no email there.
     .try = allod mail add { $name }
 secret-missing-webhook = The webhook of { $name } needs its address again, and then gets a new secret. Until then that system isn’t notified when a customer takes something back.
-    .try = allod systems webhook { $name } --url URL
+    .try = allod admin system webhook { $name } --url URL
 secret-missing-other = { $name } needs a password again.
     .try = allod doctor
 
@@ -18,7 +18,7 @@ secret-needed = Enter again
 secret-page-title = To enter again
 secret-page-enter = Enter it
 secret-page-mirror = Needs its URL again. Deletions wait until then.
-secret-page-mirror-how = If your old Allod has stopped for good, put the URL in a file and type: allod mirror set --url-file FILE
+secret-page-mirror-how = If your old Allod has stopped for good, put the URL in a file and type: allod admin mirror set --url-file FILE
 secret-page-proxy = Not contacted until you re-enter its proxy’s password
 secret-page-mail = Not read until you re-enter its password
 secret-page-webhook = Not notified until you re-enter its webhook’s address

@@ -1,9 +1,9 @@
 ## Errors.
 
 node-offers-only-companies = Only companies can reply to quote requests and make offers. This Allod belongs to an individual.
-    .try = allod intent list
+    .try = allod quote list
 node-offers-quote-request-over = Quote request { $id } isn’t open. Either it has ended or none of your markets list it.
-    .try = allod intents
+    .try = allod quote received
 node-offers-other-category = This offer is in the category { $offer }, but the quote request is in { $quote_request }.
     .try = remove "category" from the offer file, or reply to another quote request
 
@@ -74,19 +74,19 @@ offers-column-chosen = Chosen by
 
 ## Help.
 
-help-intents = For a company: lists open quote requests from its customers and markets
-help-intents-quote-request = Shows one quote request, with the customer’s terms: its id, or the start of it
-help-intents-category = Only this category, such as energy
-help-intents-area = Only quote requests in this area, such as FR or FR-69
-help-intents-from = Only those from customers, or only those from markets
-help-intents-offline = Don’t contact any markets; list what was already downloaded
-help-offers = For a company: lists its offers, and who chose them
-help-offer-publish = For a company: publishes an offer to its followers and markets; replaces any with the same name
+help-quote-received = For a company: list open quote requests from its customers and markets
+help-quote-received-quote-request = Show one quote request, with the customer’s terms: its id, or the start of it
+help-quote-received-category = Only this category, such as energy
+help-quote-received-area = Only quote requests in this area, such as FR or FR-69
+help-quote-received-from = Only those from customers, or only those from markets
+help-quote-received-offline = Don’t contact any markets; list what was already downloaded
+help-offer-sent = For a company: list its offers, and who chose them
+help-offer-publish = For a company: publish an offer to its followers and markets; replaces any with the same name
 help-offer-publish-file = The offer, as JSON; see make-offers.md in the guide
-help-offer-withdraw = For a company: withdraws an offer
+help-offer-withdraw = For a company: withdraw an offer
 help-offer-withdraw-offer = The offer’s id, or the start of it
-help-offer-make = For a company: replies to a quote request, up to three times
-help-offer-make-quote-request = The quote request’s id in allod intents, or the start of it
+help-offer-make = For a company: reply to a quote request, up to three times
+help-offer-make-quote-request = The quote request’s id in allod quote received, or the start of it
 help-offer-make-price = A one-off price including tax, such as "620.00 EUR"
 help-offer-make-file = The whole offer, as JSON
 help-offer-make-name = What the offer is called

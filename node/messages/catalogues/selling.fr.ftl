@@ -1,9 +1,9 @@
 ## Erreurs.
 
 node-offers-only-companies = Seule une entreprise répond aux demandes de devis et fait des offres. Cet Allod est celui d’un particulier.
-    .try = allod intent list
+    .try = allod quote list
 node-offers-quote-request-over = La demande de devis { $id } n’est pas ouverte. Elle a pris fin, ou aucun de vos marchés ne l’affiche.
-    .try = allod intents
+    .try = allod quote received
 node-offers-other-category = Cette offre est dans la catégorie { $offer }, et la demande de devis dans la catégorie { $quote_request }.
     .try = retirez "category" du fichier de l’offre, ou répondez à une autre demande de devis
 
@@ -74,19 +74,19 @@ offers-column-chosen = Choisie par
 
 ## Aide.
 
-help-intents = Pour une entreprise : liste les demandes de devis ouvertes de ses clients et de ses marchés
-help-intents-quote-request = Affiche cette seule demande de devis, avec les conditions du client : son identifiant, ou ses premières lettres
-help-intents-category = Seulement cette catégorie, par exemple energy
-help-intents-area = Seulement les demandes de devis de cette zone, par exemple FR ou FR-69
-help-intents-from = Seulement celles des clients (customers), ou celles des marchés (markets)
-help-intents-offline = N’interroge aucun marché, et liste ce qui a déjà été lu
-help-offers = Pour une entreprise : liste ses offres, et qui les a choisies
+help-quote-received = Pour une entreprise : liste les demandes de devis ouvertes de ses clients et de ses marchés
+help-quote-received-quote-request = Affiche cette seule demande de devis, avec les conditions du client : son identifiant, ou ses premières lettres
+help-quote-received-category = Seulement cette catégorie, par exemple energy
+help-quote-received-area = Seulement les demandes de devis de cette zone, par exemple FR ou FR-69
+help-quote-received-from = Seulement celles des clients (customers), ou celles des marchés (markets)
+help-quote-received-offline = N’interroge aucun marché, et liste ce qui a déjà été lu
+help-offer-sent = Pour une entreprise : liste ses offres, et qui les a choisies
 help-offer-publish = Pour une entreprise : publie une offre pour ses abonnés et ses marchés ; le même nom la remplace
 help-offer-publish-file = L’offre, en JSON ; voir la page make-offers.md du guide
 help-offer-withdraw = Pour une entreprise : retire une offre
 help-offer-withdraw-offer = L’identifiant de l’offre, ou ses premières lettres
 help-offer-make = Pour une entreprise : répond à une demande de devis, trois fois au plus
-help-offer-make-quote-request = L’identifiant de la demande de devis dans allod intents, ou ses premières lettres
+help-offer-make-quote-request = L’identifiant de la demande de devis dans allod quote received, ou ses premières lettres
 help-offer-make-price = Un paiement unique, taxes comprises, par exemple "620.00 EUR"
 help-offer-make-file = L’offre entière, en JSON
 help-offer-make-name = Le nom de l’offre

@@ -1,13 +1,13 @@
 ## The question about each sender of bills.
 
-help-bills-senders = Lists the senders of bills that Allod asks you about
-help-bills-senders-all = Also list those that are confirmed or marked as a scam
-help-bills-sender = Shows what is known about a sender, or says who it is
-help-bills-sender-sender = Its id, or its domain or address
-help-bills-sender-confirm = Yes, it is the suggested company
-help-bills-sender-company = It is this company instead
-help-bills-sender-scam = It is a scam: leave it out of your totals and companies
-help-bills-sender-undo = Undo your answer
+help-bill-questions = List the senders of bills that Allod asks you about
+help-bill-questions-all = Also list those that are confirmed or marked as a scam
+help-bill-sender = Show what is known about a sender, or say who it is
+help-bill-sender-sender = Its id, or its domain or address
+help-bill-sender-confirm = Ye, it is the suggested company
+help-bill-sender-company = It is this company instead
+help-bill-sender-scam = It is a scam: leave it out of your totals and companies
+help-bill-sender-undo = Undo your answer
 
 senders-ask = Is { $address } { $name }?
 senders-ask-connected = Is this connected company really { $name }?
@@ -66,8 +66,8 @@ senders-wrong = Wrong company, or a scam?
 senders-undo = Undo my answer
 senders-undone = You’ve undone your answer.
 senders-changed = Something new came from this sender. Check it, then answer again.
-senders-next = See the evidence and answer: allod bills sender { $id }
-senders-answer-next = If it is: allod bills sender { $id } --confirm. If not, use --company or --scam instead.
+senders-next = See the evidence and answer: allod bill sender { $id }
+senders-answer-next = If it is: allod bill sender { $id } --confirm. If not, use --company or --scam instead.
 senders-scam-connected = You marked this company as a scam. It keeps what you lent it until you take that back or disconnect.
 senders-ask-through = { $count ->
         [one] Did { $name } send this through { $service }?

@@ -1,13 +1,13 @@
 ## La question sur chaque expéditeur de factures.
 
-help-bills-senders = Liste les expéditeurs de factures sur lesquels Allod vous interroge
-help-bills-senders-all = Lister aussi ceux qui sont confirmés ou signalés comme arnaque
-help-bills-sender = Affiche ce qu’Allod sait d’un expéditeur, ou indique de qui il s’agit
-help-bills-sender-sender = Son identifiant, son domaine ou son adresse
-help-bills-sender-confirm = Oui, c’est l’entreprise proposée
-help-bills-sender-company = C’est plutôt cette entreprise
-help-bills-sender-scam = C’est une arnaque : la retirer de vos totaux et de vos entreprises
-help-bills-sender-undo = Annuler votre réponse
+help-bill-questions = Liste les expéditeurs de factures sur lesquels Allod vous interroge
+help-bill-questions-all = Lister aussi ceux qui sont confirmés ou signalés comme arnaque
+help-bill-sender = Affiche ce qu’Allod sait d’un expéditeur, ou indique de qui il s’agit
+help-bill-sender-sender = Son identifiant, son domaine ou son adresse
+help-bill-sender-confirm = Oui, c’est l’entreprise proposée
+help-bill-sender-company = C’est plutôt cette entreprise
+help-bill-sender-scam = C’est une arnaque : la retirer de vos totaux et de vos entreprises
+help-bill-sender-undo = Annuler votre réponse
 
 senders-ask = { $address }, est-ce bien { $name } ?
 senders-ask-connected = Cette entreprise reliée est-elle bien { $name } ?
@@ -66,8 +66,8 @@ senders-wrong = Mauvaise entreprise, ou arnaque ?
 senders-undo = Annuler ma réponse
 senders-undone = Votre réponse est annulée.
 senders-changed = Cet expéditeur a envoyé autre chose entre-temps. Vérifiez, puis répondez de nouveau.
-senders-next = Pour voir les indices et répondre : allod bills sender { $id }
-senders-answer-next = Si oui : allod bills sender { $id } --confirm. Sinon, utilisez plutôt --company ou --scam.
+senders-next = Pour voir les indices et répondre : allod bill sender { $id }
+senders-answer-next = Si oui : allod bill sender { $id } --confirm. Sinon, utilisez plutôt --company ou --scam.
 senders-scam-connected = Vous avez signalé cette entreprise comme une arnaque. Elle garde ce que vous lui avez prêté tant que vous ne le reprenez pas.
 senders-ask-through = { $count ->
         [one] Cet envoi par { $service } vient-il bien de l’entreprise { $name } ?

@@ -1,11 +1,11 @@
 ## Errors.
 
 staff-refused = The name or the password is wrong, or this login no longer works.
-    .try = allod staff
+    .try = allod admin staff list
 staff-unknown = No one called { $name } has a login.
-    .try = allod staff
+    .try = allod admin staff list
 staff-exists = { $name } already has a login. For a new password or another role, remove it and add it again.
-    .try = allod staff remove { $name }
+    .try = allod admin staff remove { $name }
 staff-owner-labels = Only the owner can change a customer’s name or number.
     .try = ask the owner
 staff-owner-names-accounts = Only the owner can name a bank account other than the company’s own.
@@ -13,15 +13,15 @@ staff-owner-names-accounts = Only the owner can name a bank account other than t
 staff-owner-sends-invoice = Only the owner can send a credit note, a correction or a file.
     .try = ask the owner
 staff-bad-name = A login needs a name or an email address of up to { $most } bytes that starts with a letter or a digit.
-    .try = allod staff add Lea --role serve
+    .try = allod admin staff add Lea --role serve
 staff-too-many = You already have { $most } logins. That’s the limit.
-    .try = allod staff remove NAME
+    .try = allod admin staff remove NAME
 node-staff-bad-address = { $address } won’t work. Give one address of this computer and a port. Behind a proxy, the address must be 127.0.0.1.
-    .try = allod staff open --address 192.168.1.20:8443
+    .try = allod admin staff open --address 192.168.1.20:8443
 node-staff-port = The page can’t be opened at { $address }: { $why }.
-    .try = another address or port, such as: allod staff open --address 192.168.1.20:8444
+    .try = another address or port, such as: allod admin staff open --address 192.168.1.20:8444
 audit-bad-cursor = That isn’t a place in this list.
-    .try = allod audit
+    .try = allod admin audit
 
 ## Logins.
 
@@ -56,9 +56,9 @@ staff-page-proxy-how = Allod then only listens on this computer, without a certi
 staff-page-sso = Our proxy signs employees in
 staff-page-sso-how = For single sign-on. Each employee still needs a login here.
 staff-closed = The page is closed to employees.
-    .try = allod staff open
+    .try = allod admin staff open
 staff-failing = Employees can’t reach { $url }. This computer may have a new address, or another program may be using the port.
-    .try = allod staff open
+    .try = allod admin staff open
 staff-open = Employees sign in at { $url }
 staff-open-proxy = Your proxy reaches the page at { $url }
 staff-certificate = Each device must first install the certificate from { $url }/allod.crt, which lasts until { $until }. Check that its SHA-256 fingerprint is:
@@ -174,20 +174,21 @@ audit-column-count = Times
 
 ## Help.
 
-help-staff = Lists your employees’ logins, and says where they sign in
-help-staff-add = Adds a login, and shows its password once
-help-staff-add-name = The employee’s name, or the name that your single sign-on uses
-help-staff-add-role = “view” only looks, “serve” also serves customers, and “owner” also exports and changes settings
-help-staff-remove = Ends a login at once
-help-staff-remove-name = The login’s name
-help-staff-open = Opens the page to employees in your network
-help-staff-open-address = Where to listen; by default, port 8443 of this computer’s address in your network
-help-staff-open-behind-proxy = Listens on this computer only, without TLS, for a proxy that provides it
-help-staff-open-single-sign-on = Lets your proxy name a login, and shows the secret that it must send
-help-staff-close = Closes the page to employees
-help-audit = Lists who saw customers’ details, and what employees changed
-help-audit-customer = Only this customer
-help-audit-by = Only this employee or key, or “computer” for this computer
+help-admin-staff = Manage your employees’ logins
+help-admin-staff-list = List your employees’ logins, and say where they sign in
+help-admin-staff-add = Add a login, and show its password once
+help-admin-staff-add-name = The employee’s name, or the name that your single sign-on uses
+help-admin-staff-add-role = “view” only looks, “serve” also serves customers, and “owner” also exports and changes settings
+help-admin-staff-remove = End a login at once
+help-admin-staff-remove-name = The login’s name
+help-admin-staff-open = Open the page to employees in your network
+help-admin-staff-open-address = Where to listen; by default, port 8443 of this computer’s address in your network
+help-admin-staff-open-behind-proxy = Listen on this computer only, without TLS, for a proxy that provides it
+help-admin-staff-open-single-sign-on = Let your proxy name a login, and show the secret that it must send
+help-admin-staff-close = Close the page to employees
+help-admin-audit = List who saw customers’ details, and what employees changed
+help-admin-audit-customer = Only this customer
+help-admin-audit-by = Only this employee or key, or “computer” for this computer
 audit-to = to { $names }
 staff-at-counter = This is the counter’s tablet
 staff-at-counter-how = It stays signed in for 14 hours, unless you’re an owner.

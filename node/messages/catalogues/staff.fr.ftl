@@ -1,11 +1,11 @@
 ## Errors.
 
 staff-refused = Le nom ou le mot de passe est faux, ou ce compte ne fonctionne plus.
-    .try = allod staff
+    .try = allod admin staff list
 staff-unknown = Aucun compte ne s’appelle { $name }.
-    .try = allod staff
+    .try = allod admin staff list
 staff-exists = { $name } a déjà un compte. Pour changer de mot de passe ou de rôle, retirez-le, puis ajoutez-le de nouveau.
-    .try = allod staff remove { $name }
+    .try = allod admin staff remove { $name }
 staff-owner-labels = Il faut être responsable pour changer le nom ou le numéro d’un client.
     .try = demandez à la personne responsable
 staff-owner-names-accounts = Il faut être responsable pour indiquer un autre compte bancaire que celui de l’entreprise.
@@ -13,15 +13,15 @@ staff-owner-names-accounts = Il faut être responsable pour indiquer un autre co
 staff-owner-sends-invoice = Il faut être responsable pour envoyer un avoir, une facture rectificative ou un fichier.
     .try = demandez à la personne responsable
 staff-bad-name = Il faut un nom ou une adresse e-mail de { $most } octets au plus, qui commence par une lettre ou un chiffre.
-    .try = allod staff add Lea --role serve
+    .try = allod admin staff add Lea --role serve
 staff-too-many = Vous avez déjà { $most } comptes. C’est la limite.
-    .try = allod staff remove NOM
+    .try = allod admin staff remove NOM
 node-staff-bad-address = { $address } ne convient pas. Indiquez une seule adresse de cet ordinateur et un port. Derrière un proxy, l’adresse doit être 127.0.0.1.
-    .try = allod staff open --address 192.168.1.20:8443
+    .try = allod admin staff open --address 192.168.1.20:8443
 node-staff-port = La page ne peut pas être ouverte à l’adresse { $address } : { $why }.
-    .try = une autre adresse ou un autre port, par exemple : allod staff open --address 192.168.1.20:8444
+    .try = une autre adresse ou un autre port, par exemple : allod admin staff open --address 192.168.1.20:8444
 audit-bad-cursor = Cette position n’existe pas dans la liste.
-    .try = allod audit
+    .try = allod admin audit
 
 ## Logins.
 
@@ -56,9 +56,9 @@ staff-page-proxy-how = Allod n’écoute alors que sur cet ordinateur, sans cert
 staff-page-sso = Notre proxy connecte le personnel
 staff-page-sso-how = Pour l’authentification unique. Chaque personne a quand même besoin d’un compte ici.
 staff-closed = La page est fermée au personnel.
-    .try = allod staff open
+    .try = allod admin staff open
 staff-failing = Le personnel ne peut pas joindre { $url }. Cet ordinateur a peut-être changé d’adresse, ou un autre programme utilise le port.
-    .try = allod staff open
+    .try = allod admin staff open
 staff-open = Le personnel se connecte sur { $url }
 staff-open-proxy = Votre proxy joint la page sur { $url }
 staff-certificate = Chaque appareil doit d’abord installer le certificat { $url }/allod.crt, valable jusqu’au { $until }. Vérifiez que son empreinte SHA-256 est :
@@ -174,20 +174,21 @@ audit-column-count = Fois
 
 ## Help.
 
-help-staff = Liste les comptes du personnel, et dit où il se connecte
-help-staff-add = Ajoute un compte, et affiche son mot de passe une seule fois
-help-staff-add-name = Le nom de la personne, ou celui qu’utilise votre authentification unique
-help-staff-add-role = « view » consulte, « serve » sert aussi les clients, et « owner » peut aussi exporter et changer les réglages
-help-staff-remove = Met fin à un compte immédiatement
-help-staff-remove-name = Le nom du compte
-help-staff-open = Ouvre la page au personnel sur votre réseau
-help-staff-open-address = Où écouter ; par défaut, le port 8443 de l’adresse de cet ordinateur sur votre réseau
-help-staff-open-behind-proxy = N’écoute que sur cet ordinateur, sans TLS, pour un proxy qui le fournit
-help-staff-open-single-sign-on = Permet à votre proxy de désigner un compte, et affiche le secret qu’il doit envoyer
-help-staff-close = Ferme la page au personnel
-help-audit = Liste qui a vu des informations de clients, et ce que le personnel a modifié
-help-audit-customer = Seulement ce client
-help-audit-by = Seulement cette personne ou cette clé, ou « computer » pour cet ordinateur
+help-admin-staff = Gérer les accès de votre personnel
+help-admin-staff-list = Liste les comptes du personnel, et dit où il se connecte
+help-admin-staff-add = Ajoute un compte, et affiche son mot de passe une seule fois
+help-admin-staff-add-name = Le nom de la personne, ou celui qu’utilise votre authentification unique
+help-admin-staff-add-role = « view » consulte, « serve » sert aussi les clients, et « owner » peut aussi exporter et changer les réglages
+help-admin-staff-remove = Met fin à un compte immédiatement
+help-admin-staff-remove-name = Le nom du compte
+help-admin-staff-open = Ouvre la page au personnel sur votre réseau
+help-admin-staff-open-address = Où écouter ; par défaut, le port 8443 de l’adresse de cet ordinateur sur votre réseau
+help-admin-staff-open-behind-proxy = N’écoute que sur cet ordinateur, sans TLS, pour un proxy qui le fournit
+help-admin-staff-open-single-sign-on = Permet à votre proxy de désigner un compte, et affiche le secret qu’il doit envoyer
+help-admin-staff-close = Ferme la page au personnel
+help-admin-audit = Liste qui a vu des informations de clients, et ce que le personnel a modifié
+help-admin-audit-customer = Seulement ce client
+help-admin-audit-by = Seulement cette personne ou cette clé, ou « computer » pour cet ordinateur
 audit-to = à { $names }
 staff-at-counter = C’est la tablette du comptoir
 staff-at-counter-how = La session dure 14 heures, sauf si vous êtes responsable.

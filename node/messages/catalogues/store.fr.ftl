@@ -21,31 +21,31 @@ node-database-failed = { $fault ->
  }
     .try = { $fault ->
         [rights] rendez l’utilisateur de l’URL propriétaire de la base, ou du schéma allod_store et de son contenu
-        [fenced] restaurez tout le schéma depuis la sauvegarde de la base, puis : allod store restored
+        [fenced] restaurez tout le schéma depuis la sauvegarde de la base, puis : allod admin store restored
         [unreplicated] remettez la réplique de la base en marche, puis recommencez
        *[other] { mirror-why.try }
      }
 node-database-empty = Cette base ne contient aucun stockage d’Allod.
-    .try = vérifiez le nom de la base dans l’URL ; le premier dossier d’une entreprise y entre par : allod store move --url-file FICHIER --secret-file FICHIER
+    .try = vérifiez le nom de la base dans l’URL ; le premier dossier d’une entreprise y entre par : allod admin store move --url-file FICHIER --secret-file FICHIER
 node-database-version = Le stockage de cette base est en version { $found }, et cet Allod ne connaît que la version { $wanted }. Rien n’a changé.
     .try = utilisez la même version d’Allod que sur les autres machines de l’entreprise
 node-database-wrong-secret = Le stockage de cette base est protégé par un autre secret. Rien n’a changé.
-    .try = utilisez le fichier du secret actuel, donc le nouveau après allod store secret, ou vérifiez que l’URL désigne la bonne base
+    .try = utilisez le fichier du secret actuel, donc le nouveau après allod admin store secret, ou vérifiez que l’URL désigne la bonne base
 node-database-damaged = Ce que la base contient sous « { $column } » est illisible : écrit par une version plus récente d’Allod, abîmé, ou modifié par quelqu’un.
-    .try = lancez d’abord la dernière version d’Allod ; seulement si elle dit la même chose, restaurez la base depuis sa sauvegarde, puis : allod store restored
+    .try = lancez d’abord la dernière version d’Allod ; seulement si elle dit la même chose, restaurez la base depuis sa sauvegarde, puis : allod admin store restored
 node-database-has-vault = Ce dossier garde ses clés dans PostgreSQL, sous la protection du fichier du secret. Il n’a pas de phrase de passe et ne se verrouille pas.
     .try = gardez le fichier du secret en lieu sûr ; pour retirer les clés de la mémoire : allod stop
 node-shard-unknown = La base n’a pas de partition portant ce numéro.
-    .try = vérifiez le numéro ; pour ajouter une partition : allod store join --url-file FICHIER --secret-file FICHIER --shard new
+    .try = vérifiez le numéro ; pour ajouter une partition : allod admin store join --url-file FICHIER --secret-file FICHIER --shard new
 node-shard-filling = La partition { $shard } est incomplète, car la commande qui l’a commencée n’est pas allée au bout.
     .try = { $shard ->
-        [0] dans le dossier en cours de transfert, relancez : allod store move --url-file FICHIER --secret-file FICHIER
-       *[other] dans un nouveau dossier : allod store join --url-file FICHIER --secret-file FICHIER --shard { $shard }
+        [0] dans le dossier en cours de transfert, relancez : allod admin store move --url-file FICHIER --secret-file FICHIER
+       *[other] dans un nouveau dossier : allod admin store join --url-file FICHIER --secret-file FICHIER --shard { $shard }
      }
 node-shard-fenced = Un autre Allod a repris cette partition : celui-ci s’est arrêté.
     .try = pour qu’il attende son tour : allod run --standby
 node-shard-went-back = La base est revenue en arrière : il lui manque des modifications qu’elle avait confirmées. Allod ne parle à aucun client de cette partition avant votre décision.
-    .try = s’il existe une copie plus récente de la base, mettez-la à sa place ; sinon, acceptez la perte : allod store restored
+    .try = s’il existe une copie plus récente de la base, mettez-la à sa place ; sinon, acceptez la perte : allod admin store restored
 node-shard-given-up = Allod s’est arrêté alors que la base ne répondait pas. Sa dernière modification a pu être enregistrée ou non.
     .try = au retour de la base : allod run
 node-database-file-passing = Allod relit { $path } à chaque démarrage : ce doit être un fichier ordinaire, qui reste en place.
@@ -53,27 +53,27 @@ node-database-file-passing = Allod relit { $path } à chaque démarrage : ce doi
 node-database-broke-off = La base a cessé de répondre ou a refusé une modification : la commande n’est pas terminée. Rien n’est perdu.
     .try = consultez le journal du serveur et son espace libre, puis relancez la commande
 node-shard-of-another = La partition { $shard } de cette base appartient à un autre dossier, qui se présente comme « { $name } ». Rien n’a changé.
-    .try = vérifiez l’URL, car chaque entreprise a besoin de sa propre base ; pour servir celle-ci, dans un nouveau dossier : allod store join --url-file FICHIER --secret-file FICHIER --shard { $shard }
+    .try = vérifiez l’URL, car chaque entreprise a besoin de sa propre base ; pour servir celle-ci, dans un nouveau dossier : allod admin store join --url-file FICHIER --secret-file FICHIER --shard { $shard }
 node-shard-lost = La base n’a pas de partition { $shard }. Si elle est revenue à une date antérieure à son ajout, elle n’en connaît aucun client.
-    .try = vérifiez l’URL et cherchez une copie plus récente de la base ; sinon, ces clients devront se relier de nouveau, et un nouveau dossier remplace celui-ci : allod store join --url-file FICHIER --secret-file FICHIER --shard new
+    .try = vérifiez l’URL et cherchez une copie plus récente de la base ; sinon, ces clients devront se relier de nouveau, et un nouveau dossier remplace celui-ci : allod admin store join --url-file FICHIER --secret-file FICHIER --shard new
 node-shard-served = Un Allod sert la partition { $shard } en ce moment. Rien n’a changé.
     .try = seulement si la base a été ramenée à un état antérieur : arrêtez tous les Allod de cette partition, puis recommencez
 node-shard-not-behind = Rien n’indique que la partition { $shard } soit revenue en arrière, mais un dossier neuf ne peut pas le savoir. Rien n’a changé.
-    .try = seulement si la base a été ramenée à un état antérieur, car vos clients ne prêteront plus rien avant que votre site ou eux-mêmes le confirment : allod store restored --yes
+    .try = seulement si la base a été ramenée à un état antérieur, car vos clients ne prêteront plus rien avant que votre site ou eux-mêmes le confirment : allod admin store restored --yes
 node-shard-too-many = Cette entreprise a 256 partitions, ce qui est le maximum.
-    .try = allod store join --url-file FICHIER --secret-file FICHIER --shard NUMÉRO
+    .try = allod admin store join --url-file FICHIER --secret-file FICHIER --shard NUMÉRO
 node-shard-contested = Une autre commande a modifié cette partition entre-temps : celle-ci s’est arrêtée.
     .try = laissez l’autre se terminer, puis : allod doctor
 node-move-person = Seule une entreprise peut placer son stockage dans PostgreSQL. Vos propres données n’ont pas besoin d’une base.
-    .try = pour emporter vos données sur un autre ordinateur : allod move out
+    .try = pour emporter vos données sur un autre ordinateur : allod device move out
 node-move-from-copy = Cette base contient déjà le stockage de cette entreprise, venu d’une autre copie de ce dossier. Rien n’a changé.
-    .try = ne lancez pas cette copie en même temps ; pour utiliser le stockage de la base, dans un nouveau dossier : allod store join --url-file FICHIER --secret-file FICHIER --shard 0
+    .try = ne lancez pas cette copie en même temps ; pour utiliser le stockage de la base, dans un nouveau dossier : allod admin store join --url-file FICHIER --secret-file FICHIER --shard 0
 node-move-elsewhere = Ce dossier désigne déjà un stockage dans PostgreSQL, et ces fichiers n’y mènent pas de la même façon. Rien n’a changé.
     .try = utilisez les fichiers indiqués sous [store.postgres] dans { $path }, et les outils de PostgreSQL pour changer de serveur ; ne retirez cette section que si le transfert n’a jamais abouti et que cette base a disparu
 node-move-differs = La base n’a pas rendu ce qui y a été copié. Ce dossier garde son propre stockage.
     .try = vérifiez que rien d’autre n’écrit dans le schéma allod_store, puis relancez la commande
 node-move-none = Ce dossier garde lui-même son stockage, hors de PostgreSQL.
-    .try = pour revenir à une sauvegarde, dans un nouveau dossier : allod restore FICHIER
+    .try = pour revenir à une sauvegarde, dans un nouveau dossier : allod backup restore FICHIER
 
 ## Output.
 
@@ -90,9 +90,9 @@ store-joined-standby = Donnez à tous les dossiers de cette partition le même �
 store-joined-new = La partition est neuve et n’a pas encore de clients. Elle pourra servir dès que la partition 0 aura tourné sur cette base. Réglez « announce » et [gateway] dans son config.toml. Ensuite : allod run --standby
 store-restored-ask = Rien n’indique que la partition { $shard } soit revenue en arrière. Si vous continuez, ses clients ne prêteront plus rien avant que votre site ou eux-mêmes le confirment. La base a-t-elle été ramenée à un état antérieur ?
 store-restored = La partition { $shard } repart de ce que la base contient maintenant. Les modifications ultérieures sont perdues.
-store-restored-pause = Vous ne pouvez plus lire ce que prêtent ses clients tant qu’ils ne l’ont pas renvoyé. Ils le font dès que votre site vérifié a la nouvelle clé (allod domain), ou que chacun le confirme. Ce qu’ils ont repris reste repris.
-store-restored-lost = Les clients que la base ne connaît plus doivent se relier de nouveau. Les invitations ouvertes ont pris fin, et ce que vous prêtez ou donnez est suspendu jusqu’à : allod resume CLIENT
-store-restored-systems = Le flux reprend au début, et le miroir est rempli de nouveau. Les clés, les systèmes et les codes de comptoir sont ceux de l’époque ; retirez de nouveau ce que vous aviez retiré : allod keys
+store-restored-pause = Vous ne pouvez plus lire ce que prêtent ses clients tant qu’ils ne l’ont pas renvoyé. Ils le font dès que votre site vérifié a la nouvelle clé (allod admin domain), ou que chacun le confirme. Ce qu’ils ont repris reste repris.
+store-restored-lost = Les clients que la base ne connaît plus doivent se relier de nouveau. Les invitations ouvertes ont pris fin, et ce que vous prêtez ou donnez est suspendu jusqu’à : allod peer resume CLIENT
+store-restored-systems = Le flux reprend au début, et le miroir est rempli de nouveau. Les clés, les systèmes et les codes de comptoir sont ceux de l’époque ; retirez de nouveau ce que vous aviez retiré : allod admin key list
 store-restored-others = D’autres partitions sont revenues en arrière avec la même base : { $shards }. Avant de les démarrer, relancez cette commande dans un dossier de chacune.
 store-restored-next = Ensuite : allod run --standby
 store-secret-replaced = L’ancien secret n’ouvre plus la base. Il en ouvre encore les sauvegardes antérieures : supprimez-les dès que possible.
@@ -122,12 +122,12 @@ doctor-shards-unserved = Personne ne sert { $count ->
     [one] la partition { $shards } : ses
    *[other] les partitions { $shards } : leurs
  } clients attendent.
-    .try = dans un dossier de cette partition : allod run ; si elle n’en a pas : allod store join --url-file FICHIER --secret-file FICHIER --shard NUMÉRO
+    .try = dans un dossier de cette partition : allod run ; si elle n’en a pas : allod admin store join --url-file FICHIER --secret-file FICHIER --shard NUMÉRO
 doctor-shards-went-back = La base est revenue en arrière pour { $count ->
     [one] la partition
    *[other] les partitions
  } { $shards }.
-    .try = s’il n’existe pas de copie plus récente de la base, dans un dossier de chacune : allod store restored
+    .try = s’il n’existe pas de copie plus récente de la base, dans un dossier de chacune : allod admin store restored
 doctor-replicas-ok = une modification ne compte que lorsqu’une réplique l’a aussi
 doctor-replicas-none = attention : PostgreSQL n’indique aucune réplique. Si votre hébergeur ne copie pas son disque, perdre ce serveur impose une restauration, que votre site ou chaque client devra confirmer
 doctor-replicas-unknown = PostgreSQL est réglé pour attendre une réplique, mais cet utilisateur n’a pas le droit de voir s’il le fait ; le rôle pg_monitor le permettrait
@@ -145,15 +145,15 @@ doctor-writer-waits = La base n’a rien confirmé depuis quelques secondes : Al
 
 ## Help.
 
-help-store = Place le stockage d’une entreprise dans PostgreSQL, pour avoir des relais et des partitions
-help-store-move = Transfère dans PostgreSQL le stockage et les clés de ce dossier à l’arrêt ; peut être interrompu et relancé
-help-store-move-url-file = Le fichier qui contient l’URL de la base
-help-store-move-secret-file = Un fichier d’au moins 32 octets aléatoires, qui protège les clés à la place d’une phrase de passe
-help-store-join = Crée un dossier qui ne contient que des réglages, pour un relais ou une nouvelle partition
-help-store-join-url-file = Le fichier qui contient l’URL de la base
-help-store-join-secret-file = Le fichier du secret actuel du stockage
-help-store-join-shard = Le numéro d’une partition, ou « new » pour en ajouter une
-help-store-restored = Accepte que la base soit revenue en arrière ; votre site ou les clients de cette partition devront le confirmer
-help-store-restored-yes = Le déclarer bien qu’aucun dossier ne l’ait remarqué
-help-store-secret = Remplace le secret qui protège la base ; arrêtez d’abord chaque Allod
-help-store-secret-new-file = Un fichier d’au moins 32 nouveaux octets aléatoires
+help-admin-store = Place le stockage d’une entreprise dans PostgreSQL, pour avoir des relais et des partitions
+help-admin-store-move = Transfère dans PostgreSQL le stockage et les clés de ce dossier à l’arrêt ; peut être interrompu et relancé
+help-admin-store-move-url-file = Le fichier qui contient l’URL de la base
+help-admin-store-move-secret-file = Un fichier d’au moins 32 octets aléatoires, qui protège les clés à la place d’une phrase de passe
+help-admin-store-join = Crée un dossier qui ne contient que des réglages, pour un relais ou une nouvelle partition
+help-admin-store-join-url-file = Le fichier qui contient l’URL de la base
+help-admin-store-join-secret-file = Le fichier du secret actuel du stockage
+help-admin-store-join-shard = Le numéro d’une partition, ou « new » pour en ajouter une
+help-admin-store-restored = Accepte que la base soit revenue en arrière ; votre site ou les clients de cette partition devront le confirmer
+help-admin-store-restored-yes = Le déclarer bien qu’aucun dossier ne l’ait remarqué
+help-admin-store-secret = Remplace le secret qui protège la base ; arrêtez d’abord chaque Allod
+help-admin-store-secret-new-file = Un fichier d’au moins 32 nouveaux octets aléatoires

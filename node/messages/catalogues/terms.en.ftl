@@ -1,7 +1,7 @@
 ## Errors.
 
 terms-unknown = There are no terms called { $name }.
-    .try = allod terms
+    .try = allod terms list
 terms-default-gone = You chose the terms { $name }, but they no longer exist. Nothing was lent.
     .try = allod terms default SD-BASE-DP --for { $scope }
 terms-no-clause = “{ $word }” isn’t a ready-made clause or a full sentence.
@@ -23,7 +23,7 @@ terms-one-counter = There can only be one counter-offer. You can now accept or d
 terms-answered = The terms { $id } are no longer waiting for a reply.
     .try = allod terms show { $id }
 terms-not-in-ask = The request for details { $id } has no terms of its own.
-    .try = allod asks show { $id }
+    .try = allod request show { $id }
 terms-not-signed = { $peer } hasn’t signed your terms. Nothing was lent.
     .try = allod terms propose { $peer } { $name }
 terms-awaited = Your terms are waiting for { $peer } to sign them. Nothing was lent. Try again once it has signed.
@@ -35,7 +35,7 @@ terms-refused = { $peer } said no to your terms. Nothing was lent.
 terms-cannot-sign = { $peer } can’t sign terms: its version of Allod is too old, or it isn’t a company. Nothing was lent.
     .try = to lend under Allod’s basic terms, the same command with --terms built-in
 terms-agreement-gone = The signed terms for { $id } aren’t here, so there’s no receipt. Allod keeps them for five years after they end.
-    .try = allod agreements
+    .try = allod terms agreements
 terms-counter-with-what = Give the name of some terms after counter, but not after accept or decline.
     .try = allod terms show { $id }
 terms-letter-has-no-end = { $peer } can’t sign through Allod, and terms in a letter can’t have an end date.
@@ -115,7 +115,7 @@ terms-next-accept = To sign this version: allod terms answer { $id } accept
 terms-next-decline = To say no: allod terms answer { $id } decline
 terms-next-insist = To keep your terms: allod terms answer { $id } decline
 terms-next-counter = To make a counter-offer (once only): allod terms answer { $id } counter REF
-terms-lent-under = It’s lent under the terms you both signed ({ $id }). For a receipt: allod receipt { $grant }
+terms-lent-under = It’s lent under the terms you both signed ({ $id }). For a receipt: allod loans receipt { $grant }
 terms-ended = ended
 terms-column-name = Name
 terms-column-clauses = Clauses
@@ -185,33 +185,34 @@ log-terms-receipt = signed the receipt for a loan
 
 ## Help.
 
-help-terms = Shows, writes and proposes the terms you lend under
-help-terms-show = Shows terms, clause by clause
-help-terms-show-set = A name from allod terms, or the id of a proposal, an agreement or a request for details
-help-terms-clauses = Lists the ready-made clauses
-help-terms-new = Creates your own terms
+help-terms = Show, write and proposes the terms you lend under
+help-terms-list = List the terms you can lend under
+help-terms-show = Show terms, clause by clause
+help-terms-show-set = A name from allod terms list, or the id of a proposal, an agreement or a request for details
+help-terms-clauses = List the ready-made clauses
+help-terms-new = Create your own terms
 help-terms-new-name = A name without spaces; only you see it
 help-terms-new-clauses = Ready-made terms, a word from allod terms clauses, "A sentence", or WORD="A sentence in its place"; "English | French" gives both
 help-terms-new-replace = Replace any terms with this name; signed terms stay as they are
-help-terms-default = Chooses the terms a company must sign before it gets anything
-help-terms-default-set = A name from allod terms
+help-terms-default = Choose the terms a company must sign before it gets anything
+help-terms-default-set = A name from allod terms list
 help-terms-default-scope = Only for one purpose, or for a class: everyday, tailoring, promotion, studies
-help-terms-propose = Signs terms and sends them to a company, or writes a letter
+help-terms-propose = Sign terms and send them to a company, or write a letter
 help-terms-propose-who = The company’s name
-help-terms-propose-set = A name from allod terms
+help-terms-propose-set = A name from allod terms list
 help-terms-propose-to = The file or folder for the letter, if the company doesn’t use Allod
-help-terms-proposals = Lists what was proposed, and who has to reply
-help-terms-answer = Replies to a proposal, a counter-offer, or the terms in a request for details
+help-terms-proposals = List what was proposed, and who has to reply
+help-terms-answer = Reply to a proposal, a counter-offer, or the terms in a request for details
 help-terms-answer-proposal = The id of the proposal or request for details, or the start of it
 help-terms-answer-answer = accept, decline, or counter (offer different terms, once only)
 help-terms-answer-set = The terms you’re offering instead
-help-terms-accept = For a company: chooses the terms it signs automatically
-help-terms-accept-sets = Names from allod terms; they replace the previous list
+help-terms-accept = For a company: choose the terms it signs automatically
+help-terms-accept-sets = Name from allod terms list; they replace the previous list
 help-terms-accept-none = Clear the list
-help-agreements = Lists the terms that both sides signed
-help-receipt = Prints a loan’s receipt, which others can check
-help-receipt-format = text, or iso27560 (JSON-LD) [default: text]
-help-ask-terms = Your company’s own terms, by their name in allod terms
+help-terms-agreements = List the terms that both sides signed
+help-loans-receipt = Print a loan’s receipt, which others can check
+help-loans-receipt-format = text, or iso27560 (JSON-LD) [default: text]
+help-ask-terms = Your company’s own terms, by their name in allod terms list
 
 ## The page.
 

@@ -1,7 +1,7 @@
 ## Errors.
 
 terms-unknown = Il n’y a pas de conditions nommées { $name }.
-    .try = allod terms
+    .try = allod terms list
 terms-default-gone = Vous aviez choisi les conditions { $name }, mais elles n’existent plus. Rien n’a été prêté.
     .try = allod terms default SD-BASE-DP --for { $scope }
 terms-no-clause = « { $word } » n’est ni une clause toute prête ni une phrase entière.
@@ -23,7 +23,7 @@ terms-one-counter = Une seule contre-proposition est possible. Il reste à accep
 terms-answered = Les conditions { $id } n’attendent plus de réponse.
     .try = allod terms show { $id }
 terms-not-in-ask = La demande d’informations { $id } ne contient pas de conditions.
-    .try = allod asks show { $id }
+    .try = allod request show { $id }
 terms-not-signed = { $peer } n’a pas signé vos conditions. Rien n’a été prêté.
     .try = allod terms propose { $peer } { $name }
 terms-awaited = { $peer } doit encore signer vos conditions. Rien n’a été prêté : recommencez quand elles seront signées.
@@ -35,7 +35,7 @@ terms-refused = { $peer } a refusé vos conditions. Rien n’a été prêté.
 terms-cannot-sign = { $peer } ne peut pas signer de conditions : son Allod est trop ancien, ou ce n’est pas une entreprise. Rien n’a été prêté.
     .try = pour prêter aux conditions de base d’Allod, la même commande avec --terms built-in
 terms-agreement-gone = Les conditions signées de { $id } ne sont pas ici : il n’y a donc pas de reçu. Allod les garde cinq ans après leur fin.
-    .try = allod agreements
+    .try = allod terms agreements
 terms-counter-with-what = Nommez des conditions après counter, et aucune après accept ou decline.
     .try = allod terms show { $id }
 terms-letter-has-no-end = { $peer } ne peut pas signer dans Allod, et des conditions envoyées par lettre n’ont pas de date de fin.
@@ -115,7 +115,7 @@ terms-next-accept = Pour signer cette version : allod terms answer { $id } acce
 terms-next-decline = Pour dire non : allod terms answer { $id } decline
 terms-next-insist = Pour maintenir les vôtres : allod terms answer { $id } decline
 terms-next-counter = Pour en proposer d’autres, une seule fois : allod terms answer { $id } counter REF
-terms-lent-under = Ce prêt suit les conditions signées des deux côtés ({ $id }). Pour un reçu : allod receipt { $grant }
+terms-lent-under = Ce prêt suit les conditions signées des deux côtés ({ $id }). Pour un reçu : allod loans receipt { $grant }
 terms-ended = terminé
 terms-column-name = Nom
 terms-column-clauses = Clauses
@@ -186,19 +186,20 @@ log-terms-receipt = a signé le reçu d’un prêt
 ## Help.
 
 help-terms = Montre, rédige et propose les conditions de vos prêts
+help-terms-list = Lister les conditions sous lesquelles vous pouvez prêter
 help-terms-show = Montre des conditions, clause par clause
-help-terms-show-set = Un nom donné par allod terms, ou l’identifiant d’une proposition, d’un accord ou d’une demande d’informations
+help-terms-show-set = Un nom donné par allod terms list, ou l’identifiant d’une proposition, d’un accord ou d’une demande d’informations
 help-terms-clauses = Liste les clauses toutes prêtes
 help-terms-new = Rédige vos propres conditions
 help-terms-new-name = Un nom sans espace, que personne d’autre ne voit
 help-terms-new-clauses = Des conditions toutes prêtes, un mot donné par allod terms clauses, "Une phrase", ou MOT="Une phrase à sa place" ; "anglais | français" donne les deux
 help-terms-new-replace = Remplacer les conditions de ce nom ; ce qui est signé reste
 help-terms-default = Choisit les conditions qu’une entreprise signe avant tout prêt
-help-terms-default-set = Un nom donné par allod terms
+help-terms-default-set = Un nom donné par allod terms list
 help-terms-default-scope = Seulement pour un usage, ou une famille d’usages : everyday, tailoring, promotion, studies
 help-terms-propose = Signe des conditions et les envoie à une entreprise, ou écrit une lettre
 help-terms-propose-who = Le nom de l’entreprise
-help-terms-propose-set = Un nom donné par allod terms
+help-terms-propose-set = Un nom donné par allod terms list
 help-terms-propose-to = Le fichier ou le dossier de la lettre, si l’entreprise n’a pas Allod
 help-terms-proposals = Liste les propositions, et qui doit répondre
 help-terms-answer = Répond à une proposition, à une contre-proposition ou aux conditions d’une demande d’informations
@@ -206,12 +207,12 @@ help-terms-answer-proposal = L’identifiant de la proposition ou de la demande,
 help-terms-answer-answer = accept (accepter), decline (refuser) ou counter (en proposer d’autres, une fois)
 help-terms-answer-set = Les conditions que vous proposez à la place
 help-terms-accept = Pour une entreprise : choisit les conditions qu’elle signe d’office
-help-terms-accept-sets = Des noms donnés par allod terms ; ils remplacent la liste précédente
+help-terms-accept-sets = Des noms donnés par allod terms list ; ils remplacent la liste précédente
 help-terms-accept-none = Vider la liste
-help-agreements = Liste les conditions signées des deux côtés
-help-receipt = Affiche le reçu d’un prêt, vérifiable par un tiers
-help-receipt-format = text, ou iso27560 (JSON-LD) [par défaut : text]
-help-ask-terms = Les conditions de votre entreprise, par leur nom dans allod terms
+help-terms-agreements = Liste les conditions signées des deux côtés
+help-loans-receipt = Affiche le reçu d’un prêt, vérifiable par un tiers
+help-loans-receipt-format = text, ou iso27560 (JSON-LD) [par défaut : text]
+help-ask-terms = Les conditions de votre entreprise, par leur nom dans allod terms list
 
 ## The page.
 

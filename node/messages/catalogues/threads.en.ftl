@@ -1,7 +1,7 @@
 ## Errors.
 
 threads-empty = The message is empty.
-    .try = allod message --help
+    .try = allod message send --help
 threads-too-many = You’ve sent { $peer } { $most } messages today, which is the limit.
     .try = write again tomorrow
 threads-too-many-wait = { $most } messages are already waiting for { $peer }.

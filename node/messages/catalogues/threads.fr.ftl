@@ -1,7 +1,7 @@
 ## Errors.
 
 threads-empty = Le message est vide.
-    .try = allod message --help
+    .try = allod message send --help
 threads-too-many = Vous avez envoyé { $most } messages à { $peer } aujourd’hui, et c’est la limite.
     .try = écrivez de nouveau demain
 threads-too-many-wait = { $most } messages attendent déjà d’être remis à { $peer }.

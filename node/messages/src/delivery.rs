@@ -399,9 +399,9 @@ mod tests {
     #[test]
     fn the_advice_about_a_revocation_that_has_not_arrived_fits_its_cause() {
         for (cause, value, wanted) in [
-            ("everything", json!(true), "allod accept --moved shop"),
+            ("everything", json!(true), "allod peer accept --moved shop"),
             ("failing_relays", json!(["one"]), "allod relay follow shop"),
-            ("paused", json!(true), "allod resume shop --backup"),
+            ("paused", json!(true), "allod peer resume shop --backup"),
             ("superseded", json!(true), "allod stop"),
         ] {
             let undelivered = json!({

@@ -556,7 +556,7 @@ fn thousands_stand_apart_in_the_way_of_the_language() {
 fn french_has_no_break_spaces_and_no_straight_apostrophes() {
     let (what, attempt) = Messages::of(Lang::French).two_lines(msg!("no-peer", name = "a : b"));
     assert_eq!(what, "Aucune relation ne s’appelle «\u{a0}a : b\u{a0}».");
-    assert_eq!(attempt, "allod peers");
+    assert_eq!(attempt, "allod peer list");
     let french = source(Lang::French);
     let straight: Vec<_> = french
         .lines()

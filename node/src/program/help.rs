@@ -1,9 +1,9 @@
 //! Builds help, shell completions and man pages from clap's description and the message catalogue.
 //!
-//! A command's text is `help-COMMAND`. An option's text is `help-COMMAND-OPTION`, or
-//! `help-any-OPTION` if several commands share it. `--help` adds the JSON keys for scripts, and
-//! says that text may change while JSON may not. The exit codes are listed below `allod --help` and
-//! on each man page.
+//! A command's text is `help-COMMAND`, with hyphens between its words. An option's text is
+//! `help-COMMAND-OPTION`, or `help-any-OPTION` if several commands share it. `--help` adds the JSON
+//! keys for scripts, and says that text may change while JSON may not. The exit codes are listed
+//! below `allod --help` and on each man page.
 
 use std::{
     fs,
@@ -25,55 +25,27 @@ use super::Arguments;
 /// The id of a heading, and the commands that stand under it.
 type Group = (&'static str, &'static str);
 
-/// The commands that `allod --help` lists.
-const COMMON: [Group; 4] = [
+/// The headings of `allod --help`.
+const HEADINGS: [Group; 7] = [
     (
         "help-group-start",
-        "demo open init start run status stop doctor",
-    ),
-    (
-        "help-group-data",
-        "me set get import search bills insights companies rights backup",
-    ),
-    ("help-group-connect", "pair invite accept"),
-    ("help-group-lend", "asks answer lend loans take-back"),
-];
-
-/// The headings of `allod help all`.
-const HEADINGS: [Group; 11] = [
-    (
-        "help-group-start",
-        "demo open init start run status stop lock unlock service doctor",
-    ),
-    (
-        "help-group-data",
-        "me set get list history remove search query insights contract payments bills answers",
-    ),
-    ("help-group-files", "import imports collect mail export"),
-    (
-        "help-group-connect",
-        "pair invite accept invitations peers message messages sync forget domain relay relays",
+        "demo open init start run stop status lock unlock doctor service",
     ),
     (
         "help-group-lend",
-        "ask asks answer decline lend loans addresses take-back give-back gifts rules",
+        "pair set get ask request lend loans take-back log",
     ),
-    ("help-group-watch", "access used log watch breaches"),
     (
-        "help-group-rights",
-        "companies rights terms agreements receipt",
+        "help-group-data",
+        "today import export data mail bill contract spending",
     ),
-    ("help-group-trade", "intent offer"),
     (
-        "help-group-safe",
-        "backup backups restore resume move devices passphrase",
+        "help-group-connect",
+        "company letter peer message terms quote offer",
     ),
-    ("help-group-tools", "agent mcp completions man"),
-    (
-        "help-group-company",
-        "reach app code customers downloads recipients breach intents offers review \
-         staff audit keys systems mirror store",
-    ),
+    ("help-group-safe", "backup device passphrase relay"),
+    ("help-group-company", "code customer admin"),
+    ("help-group-tools", "assistant completions man"),
 ];
 
 /// The whole command without any text. It is enough to parse a correct line, and needs no
@@ -132,8 +104,8 @@ fn takes_name(arg: &Arg) -> bool {
 pub fn localized_command(lang: Lang) -> Command {
     let command = grammar();
     let messages = Messages::of(lang);
-    let template = overview_template(&COMMON, &command, messages);
-    let footer = ["help-other-commands", "help-first-steps", "help-exit-codes"]
+    let template = overview_template(&command, messages);
+    let footer = ["help-subcommands", "help-first-steps", "help-exit-codes"]
         .map(|id| messages.text(id))
         .join("\n\n");
 
@@ -142,33 +114,30 @@ pub fn localized_command(lang: Lang) -> Command {
         .after_help(footer)
         .subcommand_value_name(messages.text("help-value-command"))
         .subcommand_help_heading(messages.text("help-heading-commands"))
-        .mut_subcommands(|verb| localize_verb(verb, messages))
+        .mut_subcommands(|below| localize_tree(below, &[], messages))
 }
 
-/// Adds the texts to a top-level command and to its subcommands.
-fn localize_verb(verb: Command, messages: &Messages) -> Command {
-    let name = verb.get_name().to_owned();
-    localize(verb, &name, messages)
+/// Adds the texts to a command and to all below it. `parents` are the words before its name.
+fn localize_tree(command: Command, parents: &[&str], messages: &Messages) -> Command {
+    let name = command.get_name().to_owned();
+    let words = [parents, &[&name]].concat();
+    localize(command, &words.join("-"), messages)
+        .subcommand_value_name(messages.text("help-value-command"))
         .subcommand_help_heading(messages.text("help-heading-commands"))
-        .mut_subcommands(|action| {
-            let id = format!("{name}-{}", action.get_name());
-            localize(action, &id, messages)
-        })
+        .mut_subcommands(|below| localize_tree(below, &words, messages))
 }
 
 /// Like [`localized_command`], with the details that `--help` and the manual add.
 pub fn detailed_command(lang: Lang) -> Command {
-    localized_command(lang).mut_subcommands(|verb| {
-        let after = after_help(verb.get_name(), Messages::of(lang));
-        verb.after_long_help(after)
-    })
+    localized_command(lang).mut_subcommands(|below| add_details(below, &[], Messages::of(lang)))
 }
 
-/// Runs `help all`, which lists every command.
-pub(super) fn print_all_commands() -> CliResult {
-    let all = localized_command(lang());
-    let template = overview_template(&HEADINGS, &all, Messages::of(lang()));
-    print_help(&all.help_template(template).after_help(None).render_help())
+fn add_details(command: Command, parents: &[&str], messages: &Messages) -> Command {
+    let name = command.get_name().to_owned();
+    let words = [parents, &[&name]].concat();
+    command
+        .after_long_help(after_help(&words, messages))
+        .mut_subcommands(|below| add_details(below, &words, messages))
 }
 
 /// Prints a help text, with its styles if the terminal takes them.
@@ -183,10 +152,10 @@ pub(super) fn print_help(help: &StyledStr) -> CliResult {
 
 /// The template of a list of commands. Clap lists all commands under one heading, so each group is
 /// rendered by itself.
-fn overview_template(groups: &[Group], all: &Command, messages: &Messages) -> String {
+fn overview_template(all: &Command, messages: &Messages) -> String {
     let style = *Styles::default().get_header();
     let heading = |id: &str| format!("{style}{}:{style:#}", messages.text(id));
-    let verbs = groups.iter().flat_map(|(_, verbs)| verbs.split(' '));
+    let verbs = HEADINGS.iter().flat_map(|(_, verbs)| verbs.split(' '));
     let width = verbs
         .map(|verb| name_with_aliases(verb, all).len())
         .max()
@@ -197,7 +166,7 @@ fn overview_template(groups: &[Group], all: &Command, messages: &Messages) -> St
     };
 
     let mut sections = String::new();
-    for (id, verbs) in groups {
+    for (id, verbs) in HEADINGS {
         let group = Command::new("allod")
             .disable_help_subcommand(true)
             .subcommands(verbs.split(' ').map(row));
@@ -281,11 +250,11 @@ fn help_id(names: &[&str]) -> String {
 }
 
 /// The text below a command's help, with further notes and its JSON keys.
-fn after_help(verb: &str, messages: &Messages) -> String {
+fn after_help(words: &[&str], messages: &Messages) -> String {
     let mut parts = Vec::new();
-    parts.extend(messages.find(&help_id(&[verb, "more"])));
+    parts.extend(messages.find(&help_id(&[words, &["more"]].concat())));
 
-    let keys = allod_cli::notes(verb).json_keys();
+    let keys = allod_cli::CliCommand::notes(words).json_keys();
     if !keys.is_empty() {
         parts.push(messages.text(msg!("help-json", keys)));
     }
@@ -326,20 +295,15 @@ pub(super) fn run_man(args: Man) -> CliResult {
         return write_man_pages(&all, &directory, "allod");
     }
 
-    let Some(verb) = &args.verb else {
-        return print_bytes(&render_man_page(all)?);
-    };
-    let Some(found) = all.find_subcommand(verb) else {
-        return Err(CliError::usage(msg!(
-            "cli-unknown-verb",
-            verb,
-            help = "allod --help"
-        )));
-    };
-    let page = found
-        .clone()
-        .display_name(format!("allod-{}", found.get_name()));
-    print_bytes(&render_man_page(page)?)
+    let mut page = &all;
+    let mut name = "allod".to_owned();
+    for verb in &args.verb {
+        page = page.find_subcommand(verb).ok_or_else(|| {
+            CliError::usage(msg!("cli-unknown-verb", verb, help = "allod --help"))
+        })?;
+        name = format!("{name}-{}", page.get_name());
+    }
+    print_bytes(&render_man_page(page.clone().display_name(name))?)
 }
 
 fn render_man_page(page: Command) -> CliResult<Vec<u8>> {
@@ -348,16 +312,14 @@ fn render_man_page(page: Command) -> CliResult<Vec<u8>> {
     Ok(text)
 }
 
-/// Writes a command's man page, and for `allod` itself also those of its commands.
+/// Writes a command's man page, and those of all commands below it.
 fn write_man_pages(command: &Command, directory: &Path, name: &str) -> CliResult {
     let path = directory.join(format!("{name}.1"));
     let page = render_man_page(command.clone().display_name(name.to_owned()))?;
     fs::write(&path, page).at_path(&path)?;
 
-    if name == "allod" {
-        for verb in command.get_subcommands() {
-            write_man_pages(verb, directory, &format!("{name}-{}", verb.get_name()))?;
-        }
+    for below in command.get_subcommands() {
+        write_man_pages(below, directory, &format!("{name}-{}", below.get_name()))?;
     }
     Ok(())
 }
@@ -369,7 +331,8 @@ pub struct Completions {
 
 #[derive(Args)]
 pub struct Man {
-    verb: Option<String>,
+    #[arg(value_name = "COMMAND")]
+    verb: Vec<String>,
     #[arg(long, value_name = "DIR", conflicts_with = "verb")]
     to: Option<PathBuf>,
 }
@@ -429,7 +392,7 @@ mod tests {
 
         for lang in Lang::iter() {
             let messages = Messages::of(lang);
-            let template = overview_template(&HEADINGS, &arguments, messages);
+            let template = overview_template(&arguments, messages);
             let help = localized_command(lang)
                 .help_template(template)
                 .render_help()
@@ -450,43 +413,48 @@ mod tests {
     }
 
     #[test]
-    fn the_short_list_has_the_main_job_and_says_where_the_other_commands_are() {
-        for lang in Lang::iter() {
-            let help = localized_command(lang).render_help().to_string();
-            for names in [
-                "init",
-                "start",
-                "run",
-                "pair",
-                "invite",
-                "set",
-                "lend, grant",
-                "get",
-                "take-back, revoke",
-            ] {
-                assert!(help.contains(&format!("\n  {names} ")), "{names}: {help}");
+    fn no_two_names_differ_only_by_a_plural() {
+        each(&grammar(), "allod", &mut |id, command| {
+            for name in command.get_subcommands().map(Command::get_name) {
+                let plurals = [
+                    format!("{name}s"),
+                    format!("{name}es"),
+                    format!("{}ies", name.trim_end_matches('y')),
+                ];
+                for plural in plurals {
+                    assert!(command.find_subcommand(&plural).is_none(), "{id} {plural}");
+                }
             }
-            assert!(
-                help.contains("allod help all") && !help.contains("mirror"),
-                "{help}"
-            );
-        }
+        });
     }
 
     #[test]
-    fn the_protocols_words_name_the_same_commands_as_the_pages() {
-        let all = grammar();
-        for (alias, name) in [
-            ("grant", "lend"),
-            ("grants", "loans"),
-            ("revoke", "take-back"),
-            ("documents", "bills"),
-        ] {
-            assert_eq!(
-                all.find_subcommand(alias).map(Command::get_name),
-                Some(name)
+    fn only_grant_and_revoke_are_second_names() {
+        let mut aliases = Vec::new();
+        each(&grammar(), "allod", &mut |id, command| {
+            aliases.extend(
+                command
+                    .get_all_aliases()
+                    .map(|alias| format!("{alias} for {id}")),
             );
-        }
+        });
+        assert_eq!(aliases, ["grant for lend", "revoke for take-back"]);
+    }
+
+    #[test]
+    fn english_help_is_in_the_imperative() {
+        each(
+            &localized_command(Lang::English),
+            "allod",
+            &mut |id, command| {
+                let about = command.get_about().unwrap().to_string();
+                let verb = about.split([' ', ',']).next().unwrap();
+                assert!(
+                    !verb.ends_with('s') || verb.ends_with("ss"),
+                    "{id}: {about}"
+                );
+            },
+        );
     }
 
     #[test]
@@ -517,10 +485,10 @@ mod tests {
             );
         }
 
-        for verb in all
-            .get_subcommands()
-            .filter(|verb| !["demo", "completions", "man"].contains(&verb.get_name()))
-        {
+        let has_json = |verb: &&Command| {
+            !verb.is_subcommand_required_set() && !["completions", "man"].contains(&verb.get_name())
+        };
+        for verb in all.get_subcommands().filter(has_json) {
             let after = verb.get_after_long_help().unwrap().to_string();
             assert!(
                 after.contains("{\"") && after.contains("JSON doesn’t"),

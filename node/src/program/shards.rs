@@ -16,16 +16,22 @@ const NAMING_ARGUMENTS: [&str; 11] = [
 /// The beginnings of the ids that [`FindShard`] finds.
 const ID_PREFIXES: [&str; 6] = ["c-", "r-", "a-", "g-", "t-", "s-"];
 /// The commands that cover this node's shard only, unless they name an id.
-const SINGLE_SHARD_COMMANDS: [&str; 11] = [
-    "peers",
+const SINGLE_SHARD_COMMANDS: [&str; 17] = [
+    "peer list",
+    "peer show",
+    "peer rename",
+    "peer account",
+    "peer customer",
     "loans",
-    "asks",
-    "used",
-    "access",
-    "agreements",
+    "loans show",
+    "loans used",
+    "loans access",
+    "request list",
+    "request show",
+    "terms agreements",
     "log",
-    "watch",
-    "list",
+    "log watch",
+    "data list",
     "export",
     "import",
 ];
@@ -48,10 +54,13 @@ fn names_in_arguments(matches: &ArgMatches) -> Vec<&str> {
 /// command names, or prints that the command covers this node's shard only. Returns whether the
 /// command names a customer by name instead of by id. Only this node's shard is searched for a
 /// name, so the caller can explain a "not found".
-pub async fn select_shard(session: &Session, matches: &ArgMatches) -> CliResult<bool> {
-    let verb = matches.subcommand_name().unwrap_or_default();
+pub async fn select_shard(
+    session: &Session,
+    command: &str,
+    matches: &ArgMatches,
+) -> CliResult<bool> {
     let names = names_in_arguments(matches);
-    let covers_one_shard = SINGLE_SHARD_COMMANDS.contains(&verb);
+    let covers_one_shard = SINGLE_SHARD_COMMANDS.contains(&command);
     let depends_on_shard = covers_one_shard || !names.is_empty();
     // Only the home of a shard has `MARKS_FILE`.
     if !depends_on_shard || !session.home.join(MARKS_FILE).exists() {
@@ -75,7 +84,7 @@ pub async fn select_shard(session: &Session, matches: &ArgMatches) -> CliResult<
             .await;
         if let Some(shard) = found.explain_error(session)?.shard {
             session.client.pin_to_shard(shard);
-            if verb == "rights" {
+            if command.starts_with("letter") {
                 eprint_unless_json(msg!("shards-records-of-one", shard, count = shards.len()));
             }
         }

@@ -8,7 +8,7 @@ use allod_cli::terminal::{
 };
 use allod_messages::{Facts, Lang, Message};
 use clap::{
-    Command,
+    ArgMatches, Command,
     error::{ContextKind, ContextValue, ErrorKind},
 };
 use strum::IntoEnumIterator;
@@ -41,10 +41,14 @@ fn verb_position(typed: &[OsString]) -> usize {
     position
 }
 
-/// Whether the line is `help all`, after [`with_help_as_option`] has rewritten it.
-pub fn asks_for_all_commands(typed: &[OsString]) -> bool {
-    let verb = typed.get(verb_position(typed));
-    verb.is_some_and(|verb| verb == "all") && options(typed).any(|option| option == "--help")
+/// The words of the command that was parsed, such as `backup` and `list`.
+pub fn command_words(mut matches: &ArgMatches) -> Vec<&str> {
+    let mut words = Vec::new();
+    while let Some((word, below)) = matches.subcommand() {
+        words.push(word);
+        matches = below;
+    }
+    words
 }
 
 /// Rewrites `help`, `help COMMAND` and `version` to the options `--help` and `--version`.
@@ -181,29 +185,30 @@ fn explain_missing_argument(option: &str, facts: Facts, help: &str) -> Message {
         .unwrap_or_default()
         .to_lowercase()
         .replace('|', "-");
-    let verb = help.split(' ').nth(1).unwrap_or_default();
-    let example = allod_cli::notes(verb).example.unwrap_or(help);
+    let command = help.trim_end_matches(" --help");
+    let words = Vec::from_iter(command.split(' ').skip(1));
+    let example = allod_cli::CliCommand::notes(&words).example.unwrap_or(help);
 
-    msg!(
-        "cli-missing",
-        what,
-        example,
-        command = format!("allod {verb}"),
-        ..facts
-    )
+    msg!("cli-missing", what, example, command, ..facts)
 }
 
 /// `allod COMMAND --help` for the command that was typed.
-fn help_command(typed: &[OsString], command: &Command) -> String {
+fn help_command(typed: &[OsString], mut command: &Command) -> String {
+    let mut words = vec!["allod"];
     let mut previous = "";
     for argument in options(typed) {
         let is_value = matches!(previous, "--home" | "--lang");
-        if !is_value && let Some(found) = command.find_subcommand(argument) {
-            return format!("allod {} --help", found.get_name());
-        }
         previous = argument;
+        if is_value || argument.starts_with('-') {
+            continue;
+        }
+        let Some(found) = command.find_subcommand(argument) else {
+            break;
+        };
+        words.push(found.get_name());
+        command = found;
     }
-    "allod --help".to_owned()
+    format!("{} --help", words.join(" "))
 }
 
 /// A piece of an error's context as text. It is empty if the error has none of this kind.
@@ -231,7 +236,7 @@ mod tests {
                 "allod --home help --json version",
                 "allod --home help --json --version",
             ),
-            ("allod peers show help", "allod peers show help"),
+            ("allod peer show help", "allod peer show help"),
             ("allod", "allod"),
         ] {
             let words = |line: &str| line.split(' ').map(OsString::from).collect::<Vec<_>>();

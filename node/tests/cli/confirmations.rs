@@ -169,7 +169,7 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
 
     let cases = [
         Case {
-            line: "rights answer r-1 done",
+            line: "letter answer r-1 done",
             before: vec![erasure.clone(), erasure, erased, acme.clone()],
             order: ("POST", "/v1/rights/r-1/answer"),
             done: r#"{"right": "erase"}"#,
@@ -183,7 +183,7 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
             shown: "g-1aaaaaaa",
         },
         Case {
-            line: "resume acme",
+            line: "peer resume acme",
             before: [
                 &held[..],
                 &[
@@ -200,14 +200,14 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
             shown: "g-3ccccccc",
         },
         Case {
-            line: "forget acme",
+            line: "peer forget acme",
             before: held.to_vec(),
             order: ("POST", "/v1/peers/acme/forget"),
             done: r#"{"peer": "acme", "revoked": [], "deliveries": []}"#,
             shown: "g-1aaaaaaa",
         },
         Case {
-            line: "remove contact/me",
+            line: "data remove contact/me",
             before: vec![answer(
                 ("GET", "/v1/records?prefix=contact%2Fme&limit=1"),
                 r#"{"items": [{"id": "contact/me", "fields": ["city", "email"]}]}"#,
@@ -231,7 +231,7 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
             shown: "Paris",
         },
         Case {
-            line: "answer a-9k",
+            line: "request answer a-9k",
             before: vec![
                 answer(("GET", "/v1/asks/a-9k"), &asked),
                 acme.clone(),
@@ -281,7 +281,7 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
             // What the peer lends us ends only with the relationship.
             assert_eq!(
                 talk.screen.contains("g-4ddddddd"),
-                line == "forget acme",
+                line == "peer forget acme",
                 "{line}: {}",
                 talk.screen
             );
@@ -307,7 +307,7 @@ fn a_breach_is_reported_only_after_a_yes() {
         );
         2
     ];
-    let line = "breach contact/me/email --text Copied";
+    let line = "admin report-breach contact/me/email --text Copied";
     let is_real = |request: &Request| {
         request.address == "/v1/breaches" && meaning(&request.body)["dry_run"] != true
     };
@@ -393,7 +393,7 @@ fn what_is_optional_in_an_ask_is_lent_only_to_whoever_says_so() {
                 no_older_loans(),
                 answer(order, granted),
             ],
-            "answer a-9k",
+            "request answer a-9k",
             &typed,
         );
 
@@ -477,7 +477,7 @@ fn what_is_asked_for_and_stands_elsewhere_is_copied_only_to_whoever_says_so() {
     let order = ("POST", "/v1/set");
     let refused = talk(
         std::slice::from_ref(&asked),
-        "asks show a-9k",
+        "request show a-9k",
         &[(YES_NO, "")],
     );
     assert_eq!(
@@ -498,7 +498,7 @@ fn what_is_asked_for_and_stands_elsewhere_is_copied_only_to_whoever_says_so() {
             answer(order, r#"{"written": [], "deliveries": []}"#),
             afterwards,
         ],
-        "asks show a-9k",
+        "request show a-9k",
         &[(YES_NO, "y")],
     );
     let sent = r#"{"items":[{"path":"contact/me/phone","value":"0611"}]}"#;
@@ -584,7 +584,7 @@ fn words_that_nobody_said_are_the_same_are_different() {
         r#"{"id": "v-1", "stage": "ended", "words": [], "emoji": [], "others_tried": 2}"#,
     );
     let answers = [no_preview(), accepted, ended];
-    let talk = talk(&answers, "accept ALLOD:ABC", &[(YES_NO, "")]);
+    let talk = talk(&answers, "peer accept ALLOD:ABC", &[(YES_NO, "")]);
     assert_eq!(
         (talk.status, talk.asked(order)),
         (5, Some(r#"{"same":false}"#)),
@@ -681,8 +681,8 @@ fn an_invitation_that_was_pasted_with_a_line_break_is_read_whole() {
             "accept".to_owned(),
             [(": ", first), (": ", rest)].as_slice(),
         ),
-        (format!("accept {first}"), &[(": ", rest)]),
-        (format!("accept {first} {rest}"), &[]),
+        (format!("peer accept {first}"), &[(": ", rest)]),
+        (format!("peer accept {first} {rest}"), &[]),
     ] {
         let talk = talk(&[no_preview(), ended.clone()], &line, typed);
         assert_eq!(
@@ -706,11 +706,11 @@ fn a_line_below_what_was_done_says_that_somebody_waits_for_an_answer() {
     for (items, line) in [
         (
             ask("open"),
-            "Corner Shop asks for 3 details: allod asks\r\n",
+            "Corner Shop asks for 3 details: allod request list\r\n",
         ),
         (
             format!("{}, {}", ask("open"), ask("open")),
-            "2 requests for details are waiting for your response: allod asks\r\n",
+            "2 requests for details are waiting for your response: allod request list\r\n",
         ),
         (ask("declined"), "No use has been reported.\r\n"),
     ] {
@@ -782,7 +782,7 @@ fn who_asks_and_why_is_said_before_the_first_question() {
             "selectors": [{"selector": "contact/me/phone", "required": true}],
             "alike": [{"selector": "contact/me/phone", "path": "contact/moi/tel", "value": "0611"}]}"#,
     );
-    let screen = talk(&[asked, acme()], "answer a-9k", &[(YES_NO, "n")]).screen;
+    let screen = talk(&[asked, acme()], "request answer a-9k", &[(YES_NO, "n")]).screen;
     assert!(
         screen
             .split_once("Copy it to")

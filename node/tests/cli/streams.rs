@@ -57,7 +57,7 @@ fn an_invitation_is_withdrawn(signal: &str, exit: i32) {
     ]);
 
     let mut child = fake
-        .command(&arguments("invite --yes --json"), "C")
+        .command(&arguments("peer invite --yes --json"), "C")
         .spawn()
         .unwrap();
     let mut lines = BufReader::new(child.stdout.take().unwrap()).lines();
@@ -98,7 +98,7 @@ fn a_picture_of_an_invitation_is_its_owners_alone() {
     std::fs::set_permissions(&old, std::fs::Permissions::from_mode(0o644)).unwrap();
     fake.run(
         &mut fake.command(
-            &arguments("invite --yes --png code.png --svg code.svg"),
+            &arguments("peer invite --yes --png code.png --svg code.svg"),
             "C",
         ),
         b"",
@@ -132,7 +132,7 @@ fn of_an_invitation_on_stdin_no_more_is_read_than_is_searched() {
     };
     let fake = Fake::answering([refused]);
     fake.run(
-        &mut fake.command(&arguments("accept - --yes"), "C"),
+        &mut fake.command(&arguments("peer accept - --yes"), "C"),
         "ALLOD:A".repeat(10_000).as_bytes(),
     );
     let requests = fake.requests();
@@ -154,7 +154,7 @@ fn long_listing() -> Value {
 
 #[test]
 fn a_reader_that_goes_away_is_no_failure() {
-    for form in ["list", "list --json"] {
+    for form in ["list", "data list --json"] {
         let fake = Fake::answering([answer("GET", "/v1/records?limit=500", &long_listing())]);
         let mut child = fake.command(&arguments(form), "C").spawn().unwrap();
         let mut some = [0; 100];
@@ -177,7 +177,7 @@ fn a_reader_that_goes_away_is_no_failure() {
 fn an_answer_that_cannot_be_written_is_a_failure() {
     let fake = Fake::answering([answer("GET", "/v1/records?limit=500", &long_listing())]);
     let full = File::options().write(true).open("/dev/full").unwrap();
-    let mut command = fake.command(&arguments("list --json"), "C");
+    let mut command = fake.command(&arguments("data list --json"), "C");
     let output = fake.run(command.stdout(Stdio::from(full)), b"");
     assert_eq!(output.status.code(), Some(1));
     let error: Value = serde_json::from_slice(&output.stderr).unwrap();

@@ -76,7 +76,9 @@ fn an_identifier_finds_only_what_can_be_the_same_payment() {
     import_text(&world, &alice, &payment);
     alice.run(&format!(
         "set {}/date=2026-01-01",
-        alice.items("list transaction")[0]["id"].as_str().unwrap()
+        alice.items("data list transaction")[0]["id"]
+            .as_str()
+            .unwrap()
     ));
     assert_eq!(import_text(&world, &alice, &payment), [0, 0]);
 

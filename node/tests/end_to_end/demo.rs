@@ -20,14 +20,14 @@ fn the_kept_world_has_a_household_and_a_shop_whose_request_waits() {
     let demo = Demo::start(&world, "en");
     let Demo { ana, shop, .. } = &demo;
 
-    assert!(ana.items("payments --limit 1000").len() > 150);
-    assert_eq!(ana.items("insights renews").len(), 5);
-    assert_eq!(ana.items("bills").len(), 4);
-    assert_eq!(ana.items("rights")[0]["state"], "waiting");
-    assert_eq!(ana.items("asks --in")[0]["state"], "open");
+    assert!(ana.items("spending payments --limit 1000").len() > 150);
+    assert_eq!(ana.items("contract list").len(), 5);
+    assert_eq!(ana.items("bill list").len(), 4);
+    assert_eq!(ana.items("letter list")[0]["state"], "waiting");
+    assert_eq!(ana.items("request list --in")[0]["state"], "open");
     assert_eq!(ana.items("loans"), [json!(null); 0]);
-    assert_eq!(shop.items("customers").len(), 4);
-    assert_eq!(shop.items("code").len(), 1);
+    assert_eq!(shop.items("customer list").len(), 4);
+    assert_eq!(shop.items("code list").len(), 1);
 
     for link in [&demo.ana_link, &demo.shop_link, &demo.ana_link] {
         let mut tab = Http::from_login_link(link);
@@ -64,9 +64,9 @@ fn a_demo_reaches_nobody_and_no_real_node_reaches_it() {
             &demo.ana,
             "relay add https://relay.example --yes".to_owned(),
         ),
-        (&demo.ana, format!("backups set {folder}")),
-        (&demo.shop, "domain prove shop.example".to_owned()),
-        (&demo.shop, "keys add site --scope connect".to_owned()),
+        (&demo.ana, format!("backup schedule {folder}")),
+        (&demo.shop, "admin domain prove shop.example".to_owned()),
+        (&demo.shop, "admin key add site --scope connect".to_owned()),
     ] {
         assert!(
             node.expect_refusal(&line)
@@ -105,7 +105,7 @@ fn a_demo_reaches_nobody_and_no_real_node_reaches_it() {
     assert!(!world.directory().join("config").exists());
 
     let person = world.person("person");
-    let counter = demo.shop.items("code")[0]["code"].take();
+    let counter = demo.shop.items("code list")[0]["code"].take();
     assert_eq!(
         person
             .expect_refusal(&format!("pair {} --yes", counter.as_str().unwrap()))
@@ -113,7 +113,7 @@ fn a_demo_reaches_nobody_and_no_real_node_reaches_it() {
         "unreachable"
     );
     for node in [&real, &person] {
-        assert_eq!(node.items("peers"), [json!(null); 0]);
+        assert_eq!(node.items("peer list"), [json!(null); 0]);
     }
     assert!(
         demo.shop.run("status")["listen"][0]
@@ -186,7 +186,7 @@ fn a_demo_removes_the_folder_of_one_that_was_killed_and_of_none_that_runs() {
     let running = Demo::start(&world, "en");
     assert!(!killed.folder.exists());
     let _another = Demo::start(&world, "en");
-    assert_eq!(running.ana.items("asks --in").len(), 1);
+    assert_eq!(running.ana.items("request list --in").len(), 1);
 }
 
 /// Starts the demo with this folder for all its files. Returns its terminal, its process, and the

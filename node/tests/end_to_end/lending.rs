@@ -17,13 +17,13 @@ fn what_is_asked_for_and_stands_elsewhere_is_named() {
         names.inviter
     ));
     until("the ask is there", 20, || {
-        !alice.items("asks --in").is_empty()
+        !alice.items("request list --in").is_empty()
     });
-    let ask = alice.items("asks --in")[0]["ask"]
+    let ask = alice.items("request list --in")[0]["ask"]
         .as_str()
         .unwrap()
         .to_owned();
-    let alike = alice.run(&format!("asks show {ask}"))["alike"].clone();
+    let alike = alice.run(&format!("request show {ask}"))["alike"].clone();
 
     let found: Vec<_> = alike
         .as_array()
@@ -114,7 +114,7 @@ fn what_ended_is_dropped_at_its_time_by_nodes_that_sleep_until_then() {
         );
     }
 
-    let shown = format!("grants show {grant}");
+    let shown = format!("loans show {grant}");
     until("the shop says that it dropped it", 30, || {
         alice.run(&shown)["purge"] == "confirmed"
     });
@@ -134,9 +134,9 @@ fn what_the_company_knows_is_lent_back_with_its_source_and_time() {
     )));
     let given = lent_grant_id(&alice.run("grant shop contact/me/city --purpose delivery --yes"));
     until("it is there", 20, || {
-        alice.items("list transaction --from shop").len() == 1
+        alice.items("data list transaction --from shop").len() == 1
     });
-    let id = alice.items("list transaction --from shop")[0]["id"]
+    let id = alice.items("data list transaction --from shop")[0]["id"]
         .as_str()
         .unwrap()
         .to_owned();
@@ -155,7 +155,7 @@ fn what_the_company_knows_is_lent_back_with_its_source_and_time() {
     }
 
     for (node, peer) in [(&alice, "shop"), (&shop, names.inviter.as_str())] {
-        let both = node.items(&format!("access {peer}"));
+        let both = node.items(&format!("loans access {peer}"));
         let mut ways: Vec<_> = both
             .iter()
             .map(|grant| grant["direction"].as_str().unwrap())
@@ -253,21 +253,21 @@ fn a_person_sees_the_account_when_pairing_and_the_reason_of_each_read() {
     let alice = world.person("alice");
     let shop = world.company("shop");
     let invite = || {
-        let mut inviting = shop.spawn("invite --yes --json --account ana@example.org");
+        let mut inviting = shop.spawn("peer invite --yes --json --account ana@example.org");
         let invited = inviting.next_json();
         (inviting, invited["invitation"].as_str().unwrap().to_owned())
     };
 
     let (mut inviting, invitation) = invite();
-    let refused = alice.expect_refusal(&format!("accept {invitation} --name other --yes"));
+    let refused = alice.expect_refusal(&format!("peer accept {invitation} --name other --yes"));
     assert!(refused.message.contains("ana@example.org"), "{refused:?}");
     assert_ne!(inviting.wait_for_exit().0, 0);
-    assert!(alice.items("peers").is_empty());
+    assert!(alice.items("peer list").is_empty());
 
     let (mut inviting, invitation) = invite();
     assert_eq!(
         alice.run(&format!(
-            "accept {invitation} --account ana@example.org --yes"
+            "peer accept {invitation} --account ana@example.org --yes"
         ))["account"],
         "ana@example.org"
     );
@@ -277,16 +277,16 @@ fn a_person_sees_the_account_when_pairing_and_the_reason_of_each_read() {
     alice.run("grant shop contact/me/city --purpose delivery --yes");
     alice.run("grant shop contact/me/email --purpose delivery --mode reference --yes");
     until("both grants are there", 20, || {
-        shop.items("grants").len() == 2
+        shop.items("loans").len() == 2
     });
     shop.run("get contact/me/city --from alice --reason 'order 7'");
     shop.run("get contact/me/city contact/me/email --from alice --reason 'order 8'");
     until("all reads are reported", 20, || {
-        alice.items("used").len() == 3
+        alice.items("loans used").len() == 3
     });
-    assert_eq!(alice.items("access contact/me/city")[0]["uses"], 2);
+    assert_eq!(alice.items("loans access contact/me/city")[0]["uses"], 2);
 
-    let used = alice.items("used");
+    let used = alice.items("loans used");
     for (path, reason) in [
         ("contact/me/city", "order 7"),
         ("contact/me/city", "order 8"),

@@ -21,16 +21,16 @@ fn two_programs_ask_lend_and_take_back() {
         "ask {from} {CITY} --optional {STREET} --purpose delivery"
     ));
     let ask = eventually("the ask arrives", 20, || {
-        let asks = alice.items("asks --in");
+        let asks = alice.items("request list --in");
         asks.first()?["ask"].as_str().map(str::to_owned)
     });
-    let grant = lent_grant_id(&alice.run(&format!("answer {ask} --only {CITY} --yes")));
+    let grant = lent_grant_id(&alice.run(&format!("request answer {ask} --only {CITY} --yes")));
     shop.wait_for_value(CITY, &from, "Paris");
     assert_eq!(shop.read_lent(STREET, &from).unwrap_err().code, "no_grant");
     alice.run(&format!("set {CITY}=Lyon"));
     shop.wait_for_value(CITY, &from, "Lyon");
     until("the use is reported", 20, || {
-        !alice.items("used shop").is_empty()
+        !alice.items("loans used shop").is_empty()
     });
 
     // She takes it back while the shop is away.
@@ -39,7 +39,7 @@ fn two_programs_ask_lend_and_take_back() {
     shop.start();
     shop.wait_for_refusal(CITY, &from, "revoked");
     until("the purge is confirmed", 40, || {
-        alice.run(&format!("grants show {grant}"))["purge"] == "confirmed"
+        alice.run(&format!("loans show {grant}"))["purge"] == "confirmed"
     });
 
     // One field of two is taken back.
@@ -57,7 +57,7 @@ fn two_programs_ask_lend_and_take_back() {
     alice.run("grant shop 'transaction/*/amount' --purpose care --yes");
     alice.run("set transaction/2/amount=2.50");
     until("both records arrive", 20, || {
-        shop.try_run(&format!("list transaction --from {from}"))
+        shop.try_run(&format!("data list transaction --from {from}"))
             .is_ok_and(|list| list["items"][1].is_object())
     });
 

@@ -51,11 +51,11 @@ fn each_answer_has_the_keys_that_the_contract_names() {
         &alice.items("get contact/me/city")[0],
         "path value type version at source",
     );
-    check("list", &alice.items("list")[0], "id kind fields at");
-    assert_eq!(alice.items("list")[0]["id"], "contact/me");
+    check("list", &alice.items("data list")[0], "id kind fields at");
+    assert_eq!(alice.items("data list")[0]["id"], "contact/me");
     check(
         "history",
-        &alice.items("history contact/me/city")[0],
+        &alice.items("data history contact/me/city")[0],
         "value source at",
     );
     let file = allod_harness::root().join("tests/samples/vcard/v30-groups.vcf");
@@ -66,10 +66,10 @@ fn each_answer_has_the_keys_that_the_contract_names() {
     );
     check(
         "remove",
-        &alice.run("remove contact/me/phone --yes"),
+        &alice.run("data remove contact/me/phone --yes"),
         "removed",
     );
-    let peer = alice.items("peers")[0].clone();
+    let peer = alice.items("peer list")[0].clone();
     check(
         "peers",
         &peer,
@@ -77,25 +77,25 @@ fn each_answer_has_the_keys_that_the_contract_names() {
     );
     check("peers.theirs", &peer["theirs"], "seq");
     check(
-        "peers show",
-        &alice.run("peers show shop"),
+        "peer show",
+        &alice.run("peer show shop"),
         "peer kind calls_itself since online last_seen lease_until theirs mine state",
     );
-    let mut inviting = alice.spawn("invite --yes --json");
+    let mut inviting = alice.spawn("peer invite --yes --json");
     check("invite", &inviting.next_json(), "invitation expires");
     check(
         "invitations",
-        &alice.items("invitations").last().cloned().unwrap(),
+        &alice.items("peer invitation list").last().cloned().unwrap(),
         "expires state",
     );
-    alice.run("invitations cancel");
+    alice.run("peer invitation cancel");
     inviting.wait_for_exit();
 
     let asked = shop
         .run(&format!("ask {from} contact/me/city --optional contact/me/street --purpose DeliveryOfGoods --until 5d"));
     check("ask", &asked, "ask state");
     let ask = eventually("the ask arrives", 20, || {
-        alice.items("asks --in").first().cloned()
+        alice.items("request list --in").first().cloned()
     });
     check(
         "asks",
@@ -104,18 +104,21 @@ fn each_answer_has_the_keys_that_the_contract_names() {
     );
     check("asks.selectors", &ask["selectors"][0], "selector required");
     check(
-        "asks show",
-        &alice.run(&format!("asks show {}", ask["ask"].as_str().unwrap())),
+        "request show",
+        &alice.run(&format!("request show {}", ask["ask"].as_str().unwrap())),
         "ask peer direction selectors state",
     );
-    let given = alice.run(&format!("answer {} --yes", ask["ask"].as_str().unwrap()));
+    let given = alice.run(&format!(
+        "request answer {} --yes",
+        ask["ask"].as_str().unwrap()
+    ));
     check(
         "answer",
         &given,
         "grant peer selectors until lease_until told",
     );
     check("answer.deliveries", &given["deliveries"][0], "peer state");
-    check("asks.grant", &alice.items("asks --in")[0], "grant");
+    check("asks.grant", &alice.items("request list --in")[0], "grant");
     let grant = alice.run("grant shop contact/me/email --purpose care --until 5d --yes");
     check(
         "grant",
@@ -124,11 +127,11 @@ fn each_answer_has_the_keys_that_the_contract_names() {
     );
     let keys =
         "grant peer direction selectors purpose mode from until lease_until state purge agreement";
-    check("grants", &alice.items("grants --given")[0], keys);
-    check("grants held", &shop.items("grants --held")[0], keys);
+    check("grants", &alice.items("loans --given")[0], keys);
+    check("loans held", &shop.items("loans --held")[0], keys);
     check(
-        "grants show",
-        &alice.run(&format!("grants show {}", lent_grant_id(&grant))),
+        "loans show",
+        &alice.run(&format!("loans show {}", lent_grant_id(&grant))),
         keys,
     );
     shop.wait_for_value("contact/me/email", from, "alice@example.org");
@@ -138,22 +141,26 @@ fn each_answer_has_the_keys_that_the_contract_names() {
         "path value type version at source peer grant",
     );
     check(
-        "list --from",
-        &shop.items(&format!("list --from {from}"))[0],
+        "data list --from",
+        &shop.items(&format!("data list --from {from}"))[0],
         "id kind fields at",
     );
     until("use is reported", 20, || {
-        !alice.items("used shop").is_empty()
+        !alice.items("loans used shop").is_empty()
     });
-    check("used", &alice.items("used shop")[0], "grant path count");
     check(
-        "access path",
-        &alice.items("access contact/me/email")[0],
+        "used",
+        &alice.items("loans used shop")[0],
+        "grant path count",
+    );
+    check(
+        "loans access path",
+        &alice.items("loans access contact/me/email")[0],
         "grant peer direction selectors last_delivery last_use",
     );
     check(
-        "access peer",
-        &alice.items("access shop")[0],
+        "loans access peer",
+        &alice.items("loans access shop")[0],
         "grant peer direction selectors last_delivery last_use",
     );
     let entries = alice.items("log");
@@ -172,7 +179,7 @@ fn each_answer_has_the_keys_that_the_contract_names() {
         &taken["revoked"][0],
         "grant selectors at delivered_through",
     );
-    let gone = alice.run("forget shop --yes");
+    let gone = alice.run("peer forget shop --yes");
     check("forget", &gone, "peer revoked told");
     check("stop", &alice.run("stop"), "stopped");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
@@ -242,8 +249,8 @@ fn the_log_is_followed_and_cut_by_time() {
 fn events_are_watched_as_they_happen() {
     let world = World::new(Engine::Sled);
     let (alice, mut shop, names) = alice_and_shop(&world);
-    let mut watching = shop.spawn("watch --json");
-    let mut waits = alice.spawn("watch --json");
+    let mut watching = shop.spawn("log watch --json");
+    let mut waits = alice.spawn("log watch --json");
 
     // A watcher gets only later events, so its first event shows that it has started.
     let mut ticks = 0..;
@@ -280,7 +287,7 @@ fn events_are_watched_as_they_happen() {
     waits.wait_for_line("\"peer_online\"");
 
     // One that waits for an event ends with it.
-    let mut until = alice.spawn("watch --until revoked --json");
+    let mut until = alice.spawn("log watch --until revoked --json");
     alice.run("grant shop contact/me/city --purpose care --yes");
     eventually("it ends with its event", 20, || {
         alice.run("grant shop contact/me/email --purpose care --yes");
@@ -304,7 +311,7 @@ fn people_are_told_in_their_language() {
         "get contact/me",
         "grants",
         "log",
-        "access contact/me/city",
+        "loans access contact/me/city",
         "doctor",
     ];
 
@@ -343,21 +350,21 @@ fn people_are_told_in_their_language() {
     }
     assert!(
         alice
-            .run_text("grants")
+            .run_text("loans")
             .expect_success()
             .stdout_text()
             .contains("Delivery of goods")
     );
     assert!(
         alice
-            .run_text("grants --lang fr")
+            .run_text("loans --lang fr")
             .expect_success()
             .stdout_text()
             .contains("Livraison")
     );
     assert!(
         alice
-            .run_text("peers show shop")
+            .run_text("peer show shop")
             .expect_success()
             .stdout_text()
             .contains("(not checked)")
@@ -468,7 +475,7 @@ fn the_control_socket_refuses_what_it_should() {
             .into_iter()
             .all(|thread| thread.join().unwrap() == 0)
     );
-    assert_eq!(alice.items("list thing").len(), 24);
+    assert_eq!(alice.items("data list thing").len(), 24);
 }
 
 #[test]
@@ -485,10 +492,10 @@ fn ids_are_whole_and_any_unambiguous_beginning_is_taken() {
         .map(|length| &id[..length])
         .find(|part| ids.iter().filter(|id| id.starts_with(*part)).count() == 1);
     assert_eq!(
-        alice.run(&format!("grants show {}", unique.unwrap()))["grant"],
+        alice.run(&format!("loans show {}", unique.unwrap()))["grant"],
         id.as_str()
     );
-    let ambiguous = alice.expect_refusal("grants show g-");
+    let ambiguous = alice.expect_refusal("loans show g-");
     assert_eq!((ambiguous.exit, ambiguous.code.as_str()), (2, "usage"));
 }
 

@@ -183,7 +183,7 @@ fn history_keeps_every_version_and_removal_ends_it() {
         alice.run(&format!("set contact/me/city={city}"));
     }
 
-    let history = alice.items("history contact/me/city");
+    let history = alice.items("data history contact/me/city");
     let mut seen: Vec<_> = history
         .iter()
         .map(|version| (version["version"].as_u64(), version["value"].clone()))
@@ -203,19 +203,24 @@ fn history_keeps_every_version_and_removal_ends_it() {
             .all(|version| version["source"].is_string() && version["at"].is_string()),
         "{history:?}"
     );
-    assert_eq!(alice.run("remove contact/me/city --yes")["removed"], 1);
-    assert_eq!(alice.expect_refusal("history contact/me/city").exit, 4);
-    assert_eq!(alice.expect_refusal("remove contact/me/city --yes").exit, 4);
+    assert_eq!(alice.run("data remove contact/me/city --yes")["removed"], 1);
+    assert_eq!(alice.expect_refusal("data history contact/me/city").exit, 4);
+    assert_eq!(
+        alice
+            .expect_refusal("data remove contact/me/city --yes")
+            .exit,
+        4
+    );
 
     alice.run("set contact/me/a=1 contact/me/b=2 contact/you/a=3");
-    assert_eq!(alice.run("remove contact/me --yes")["removed"], 2);
-    assert_eq!(alice.items("list contact").len(), 1);
+    assert_eq!(alice.run("data remove contact/me --yes")["removed"], 2);
+    assert_eq!(alice.items("data list contact").len(), 1);
 
     let cards = world.directory().join("phone.vcf");
     fs::write(&cards, "BEGIN:VCARD\nFN:Ana\nEND:VCARD\n").unwrap();
     alice.run(&format!("import {}", cards.display()));
     assert_eq!(
-        alice.items("history contact/ana/name")[0]["source"],
+        alice.items("data history contact/ana/name")[0]["source"],
         "import:phone.vcf"
     );
 }
@@ -452,7 +457,7 @@ fn a_file_changes_what_somebody_has_only_after_a_yes_and_can_be_undone() {
     shop.wait_for_value("contact/me/phone", from, "0699");
 
     let id = own["import"].as_str().expect("an import has an id");
-    let listed = alice.items("imports");
+    let listed = alice.items("import list");
     assert_eq!(
         (
             listed.len(),
@@ -483,7 +488,7 @@ fn a_listing_has_pages() {
     let mut seen = Vec::new();
     let mut after = String::new();
     loop {
-        let page = alice.run(&format!("list thing --limit 10{after}"));
+        let page = alice.run(&format!("data list thing --limit 10{after}"));
         let items = page["items"].as_array().unwrap().clone();
         assert!(items.len() <= 10);
 
@@ -502,7 +507,12 @@ fn a_listing_has_pages() {
     sorted.sort();
     sorted.dedup();
     assert_eq!((seen.len(), sorted.len()), (25, 25), "{seen:?}");
-    assert_eq!(alice.expect_refusal("list thing --after nonsense").exit, 2);
+    assert_eq!(
+        alice
+            .expect_refusal("data list thing --after nonsense")
+            .exit,
+        2
+    );
 }
 
 fn records_survive_a_kill_after_each_answer(engine: Engine) {

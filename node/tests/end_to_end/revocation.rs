@@ -24,7 +24,7 @@ fn taking_back_while_the_company_is_away_survives_a_kill_right_after_the_answer(
     );
 
     alice.start();
-    let shown = alice.run(&format!("grants show {grant}"));
+    let shown = alice.run(&format!("loans show {grant}"));
     assert_eq!(
         (&shown["state"], &shown["purge"]),
         (&"revoked".into(), &"awaited".into()),
@@ -37,7 +37,7 @@ fn taking_back_while_the_company_is_away_survives_a_kill_right_after_the_answer(
     assert_eq!(refused.exit, 5);
 
     until("the purge is confirmed", 20, || {
-        alice.run(&format!("grants show {grant}"))["purge"] == "confirmed"
+        alice.run(&format!("loans show {grant}"))["purge"] == "confirmed"
     });
     for node in [&alice, &shop] {
         let check = node.run("log --verify");
@@ -79,7 +79,7 @@ fn all_that_a_peer_holds_is_taken_back() {
     }
     assert!(
         alice
-            .items("grants --given")
+            .items("loans --given")
             .iter()
             .all(|grant| grant["state"] == "revoked")
     );
@@ -97,7 +97,7 @@ fn an_answer_in_part_lends_that_part() {
     assert_eq!(asked["state"], "sent", "{asked}");
 
     let ask = eventually("the ask arrives", 20, || {
-        alice.items("asks --in").first().cloned()
+        alice.items("request list --in").first().cloned()
     });
     assert_eq!(
         (&ask["state"], &ask["reason"], &ask["purpose"]),
@@ -105,7 +105,7 @@ fn an_answer_in_part_lends_that_part() {
     );
 
     let id = ask["ask"].as_str().unwrap();
-    let shown = alice.run(&format!("asks show {id}"));
+    let shown = alice.run(&format!("request show {id}"));
     assert!(
         shown.to_string().contains("3 rue des Lilas"),
         "the values that would leave are shown: {shown}"
@@ -116,14 +116,14 @@ fn an_answer_in_part_lends_that_part() {
     assert_eq!(
         alice
             .expect_refusal(&format!(
-                "answer {id} --only contact/me/city --only contact/me/phone --yes"
+                "request answer {id} --only contact/me/city --only contact/me/phone --yes"
             ))
             .exit,
         2
     );
 
     let given = alice.run(&format!(
-        "answer {id} --only contact/me/city --only contact/me/street --until 5d --yes"
+        "request answer {id} --only contact/me/city --only contact/me/street --until 5d --yes"
     ));
     assert_eq!(
         given["selectors"].as_array().map(Vec::len),
@@ -140,16 +140,19 @@ fn an_answer_in_part_lends_that_part() {
     );
 
     until("the company sees a part", 20, || {
-        shop.items("asks --out")[0]["state"] == "partly"
+        shop.items("request list --out")[0]["state"] == "partly"
     });
-    assert_eq!(shop.items("asks --out")[0]["grant"], given["grant"]);
+    assert_eq!(shop.items("request list --out")[0]["grant"], given["grant"]);
 
-    let again = alice.expect_refusal(&format!("answer {id} --yes"));
+    let again = alice.expect_refusal(&format!("request answer {id} --yes"));
     assert_eq!((again.exit, again.code.as_str()), (1, "conflict"));
     // A partial answer ends the whole ask, so the asker cannot withdraw it.
     assert_eq!(
-        shop.expect_refusal(&format!("ask withdraw {}", asked["ask"].as_str().unwrap()))
-            .code,
+        shop.expect_refusal(&format!(
+            "request withdraw {}",
+            asked["ask"].as_str().unwrap()
+        ))
+        .code,
         "conflict"
     );
 }
@@ -163,10 +166,10 @@ fn what_is_not_there_is_said_before_it_is_answered() {
         names.inviter
     ));
     let ask = eventually("the ask arrives", 20, || {
-        alice.items("asks --in").first().cloned()
+        alice.items("request list --in").first().cloned()
     });
     let id = ask["ask"].as_str().unwrap();
-    let shown = String::from_utf8(alice.run_text(&format!("asks show {id}")).stdout).unwrap();
+    let shown = String::from_utf8(alice.run_text(&format!("request show {id}")).stdout).unwrap();
     let line = shown
         .lines()
         .find(|line| line.starts_with("contact/me/nothing "));
@@ -175,7 +178,7 @@ fn what_is_not_there_is_said_before_it_is_answered() {
         "{shown}"
     );
 
-    let refused = alice.expect_refusal(&format!("answer {id} --yes"));
+    let refused = alice.expect_refusal(&format!("request answer {id} --yes"));
     assert_eq!(
         (refused.exit, refused.code.as_str()),
         (4, "not_found"),
@@ -211,7 +214,7 @@ fn forgetting_a_peer_takes_all_back_on_both_sides() {
     ));
     shop.wait_for_value("contact/me/city", from, "Paris");
     alice.wait_for_value("transaction/order-7/amount", "shop", "42");
-    let gone = alice.run("forget shop --yes");
+    let gone = alice.run("peer forget shop --yes");
     assert_eq!(gone["peer"], "shop", "{gone}");
     assert_eq!(gone["revoked"], serde_json::json!([grant]), "{gone}");
 
@@ -232,7 +235,7 @@ fn forgetting_a_peer_takes_all_back_on_both_sides() {
 
     until("both sides know", 20, || {
         let states = |node: &allod_harness::Node| {
-            node.items("peers")
+            node.items("peer list")
                 .iter()
                 .filter(|peer| peer["state"] == "paired")
                 .count()

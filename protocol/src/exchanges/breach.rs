@@ -338,7 +338,7 @@ impl Task for MarkBreachDone {
             .find(|(key, _)| short_id(key.last_id()) == self.0);
         let (key, mut breach) = found.ok_or(Refusal::NoSuchCase {
             id: self.0,
-            verb: "breaches".to_owned(),
+            verb: "company breach list".to_owned(),
         })?;
 
         breach.is_done = true;

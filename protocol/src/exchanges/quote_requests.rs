@@ -373,7 +373,7 @@ impl Task for CancelChoice {
         {
             return Err(Refusal::CaseIsOver {
                 id: quote_request.id.to_string(),
-                verb: "intent".to_owned(),
+                verb: "quote list".to_owned(),
             }
             .into());
         }

@@ -66,7 +66,7 @@ const REFUND_DAYS: u64 = 14;
 /// Marks a request whose deadline was extended, in the statement after a restore.
 const EXTENDED: (u16, u32) = (0, 1);
 /// The command that lists requests, which refusals mention.
-const LIST_COMMAND: &str = "rights";
+const LIST_COMMAND: &str = "letter list";
 
 id!(
     /// The id of a rights request.

@@ -2,7 +2,7 @@
 //! different version.
 //!
 //! None of them ends the relationship. A peer has a row only while there is something to remember.
-//! `doctor`, `peers show` and the page report it.
+//! `doctor`, `peer show` and the page report it.
 
 use std::time::Duration;
 

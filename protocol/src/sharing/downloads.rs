@@ -95,7 +95,7 @@ impl Download {
         match matches.len() {
             0 => Err(Refusal::NoSuchCase {
                 id: id_prefix.chars().take(64).collect(),
-                verb: "downloads".into(),
+                verb: "customer download list".into(),
             }
             .into()),
             1 => Ok(matches.remove(0)),
@@ -119,7 +119,7 @@ pub(crate) fn add_person(
 ) -> StepResult<()> {
     let missing = || Refusal::NoSuchCase {
         id: id.to_full_string(),
-        verb: "downloads".into(),
+        verb: "customer download list".into(),
     };
     let mut download: Download = tx.get(&Key::download(id))?.ok_or_else(missing)?;
     download.people += 1;

@@ -49,7 +49,7 @@ use crate::{
 /// The most proposals that one relationship stores, signed ones included.
 pub const PROPOSALS_MAX: usize = 128;
 /// The command that lists proposals, which refusals mention.
-const LIST_COMMAND: &str = "terms";
+const LIST_COMMAND: &str = "terms list";
 
 id!(
     /// The id of a proposal. It is the salt of the first text, so the signatures cover it.

@@ -276,8 +276,8 @@ pub fn reply(bytes: &[u8]) {
     }
 }
 
-/// What an assistant's program writes to `allod mcp`. The server ends with its input, and writes
-/// only JSON-RPC lines.
+/// What an assistant's program writes to `allod assistant mcp`. The server ends with its input, and
+/// writes only JSON-RPC lines.
 pub fn mcp(bytes: &[u8]) {
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()

@@ -60,7 +60,7 @@ impl<'world> Company<'world> {
         }
     }
 
-    /// The options of `store move` and `store join` that name the two files.
+    /// The options of `admin store move` and `admin store join` that name the two files.
     #[must_use]
     pub fn files(&self) -> String {
         format!(
@@ -79,7 +79,7 @@ impl<'world> Company<'world> {
     /// Moves the rows of a stopped node in, as shard 0. It does not run yet.
     #[must_use]
     pub fn migrate_in(&self, node: Node) -> Member {
-        let moved = node.run(&format!("store move {}", self.files()));
+        let moved = node.run(&format!("admin store move {}", self.files()));
         Member::of(node, &moved, self.world.uninitialised_node("").listen)
     }
 
@@ -110,7 +110,10 @@ impl<'world> Company<'world> {
     }
 
     fn joins(&self, node: Node, shard: &str, other_place: Vec<String>) -> Member {
-        let joined = node.run(&format!("store join {} --shard {shard}", self.files()));
+        let joined = node.run(&format!(
+            "admin store join {} --shard {shard}",
+            self.files()
+        ));
         Member::of(node, &joined, other_place)
     }
 }
@@ -207,7 +210,7 @@ impl Member {
     /// The secret of a new key, such as `crm --scope feed read:delivery`.
     #[must_use]
     pub fn create_key(&self, line: &str) -> String {
-        self.run(&format!("keys add {line}"))["secret"]
+        self.run(&format!("admin key add {line}"))["secret"]
             .as_str()
             .expect("a secret")
             .to_owned()
@@ -217,7 +220,7 @@ impl Member {
     #[must_use]
     pub fn pair_with(&self, person: &Node) -> String {
         let name = pair(self, person).scanner;
-        self.run(&format!("peers show '{name}'"))["id"]
+        self.run(&format!("peer show '{name}'"))["id"]
             .as_str()
             .expect("an id")
             .to_owned()

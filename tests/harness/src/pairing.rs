@@ -20,12 +20,12 @@ pub struct Paired {
 /// # Panics
 /// When they do not pair, or their words differ.
 pub fn pair(inviter: &Node, scanner: &Node) -> Paired {
-    let mut waiting = inviter.spawn("invite --yes --json");
+    let mut waiting = inviter.spawn("peer invite --yes --json");
     let invitation = waiting.next_json()["invitation"]
         .as_str()
         .expect("an invitation")
         .to_owned();
-    let accepted = scanner.run(&format!("accept {invitation} --yes"));
+    let accepted = scanner.run(&format!("peer accept {invitation} --yes"));
     let shown = waiting.next_json();
     assert_eq!(waiting.wait_for_exit().0, 0);
 
@@ -44,11 +44,8 @@ pub fn pair(inviter: &Node, scanner: &Node) -> Paired {
         if std::fs::read_to_string(node.home.join("config.toml"))
             .is_ok_and(|text| text.contains("kind = \"company\""))
         {
-            super::Outcome::from_command(
-                &mut node.command(&["peers", "rename", &name, &name]),
-                b"",
-            )
-            .expect_success();
+            super::Outcome::from_command(&mut node.command(&["peer", "rename", &name, &name]), b"")
+                .expect_success();
         }
     }
 

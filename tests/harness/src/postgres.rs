@@ -124,7 +124,7 @@ impl Postgres {
         format!("postgresql://postgres@127.0.0.1:{}/postgres", self.port)
     }
 
-    /// Writes that URL to a file, for `allod mirror set --url-file`.
+    /// Writes that URL to a file, for `allod admin mirror set --url-file`.
     ///
     /// # Panics
     /// When the file can't be written.

@@ -73,7 +73,7 @@ pub fn measure(server: &MailServer, engine: EngineName, count: usize) -> Compari
     let add = server.add_command_words(ANA).join(" ");
     ana.run(&add.replace("--every 1s", "--every 1h"));
     let new = eventually("the reading ends", 3_600, || {
-        (ana.items("mail")[0]["state"] == "ok")
+        (ana.items("mail list")[0]["state"] == "ok")
             .then(|| ana.items("mail sync").remove(0)["new"].take())
     });
     let figure = began.elapsed().as_secs_f64();

@@ -1,8 +1,8 @@
 //! MIRROR: a running company's node fills an empty PostgreSQL database.
 //!
 //! The floor is a program that holds the same rows in memory and inserts them into the same tables,
-//! 1,000 people a commit. The figure runs from `mirror set` until the mirror is current, so it
-//! includes making the schema.
+//! 1,000 people a commit. The figure runs from `admin mirror set` until the mirror is current, so
+//! it includes making the schema.
 
 use std::{
     path::Path,

@@ -113,7 +113,7 @@ fn no_value_name_key_or_password_is_in_the_database_its_logs_a_home_or_a_process
 
     let ana = world.person(&format!("{CANARY}-ana"));
     let person = shop.pair_with(&ana);
-    shop.run(&format!("systems add {CANARY}"));
+    shop.run(&format!("admin system add {CANARY}"));
     let key = shop.create_key(&format!(
         "{CANARY} --system {CANARY} --scope connect give read:care"
     ));
@@ -218,7 +218,7 @@ fn no_value_name_key_or_password_is_in_the_database_its_logs_a_home_or_a_process
         .unwrap();
         let join = world
             .uninitialised_node("other")
-            .run_text(&format!("store join {} --shard 0", company.files()));
+            .run_text(&format!("admin store join {} --shard 0", company.files()));
 
         for refused in [join, shop.run_text("run"), shop.run_text("doctor")] {
             let said = refused.to_string();
@@ -261,7 +261,7 @@ fn what_was_taken_back_opens_with_no_present_vault_but_with_an_old_dump_and_the_
 
     ana.run(&format!("revoke {grant}"));
     until("the purge", 60, || {
-        ana.run(&format!("grants show {grant}"))["purge"] == "confirmed"
+        ana.run(&format!("loans show {grant}"))["purge"] == "confirmed"
     });
     let present = eventually("the reseal", 60, || {
         Some(rows(&postgres, "postgres")).filter(|rows| {

@@ -42,10 +42,10 @@ fn a_card_becomes_her_own_and_her_letter_and_her_export_have_its_flat() {
     assert!(exported.contains(line), "{exported}");
 
     robin.run("set contact/me/email=robin@example.org");
-    robin.run("companies add Oakbooks --email privacy@oakbooks.example");
+    robin.run("company add Oakbooks --email privacy@oakbooks.example");
     let here = world.directory().display();
     let letter = robin.run(&format!(
-        "rights request Oakbooks access --return-address --to {here} --yes"
+        "letter write Oakbooks access --return-address --to {here} --yes"
     ));
     let from = r#""Flat 3B","18 Weaver Street","Bristol","BS1 4ZZ""#;
     assert!(letter.to_string().contains(from), "{letter}");
@@ -56,7 +56,7 @@ fn a_leak_of_addresses_affects_whoever_lent_a_line_of_hers() {
     let world = World::new(Engine::Sled);
     let shop = world.company("shop");
     let _ana = customer(&world, &shop, "ana", "city");
-    let report = shop.run("breach contact/me/address --text Stolen --dry-run");
+    let report = shop.run("admin report-breach contact/me/address --text Stolen --dry-run");
     assert_eq!(report["undelivered"], json!(["ana"]));
 }
 
@@ -90,7 +90,10 @@ fn the_path_of_the_whole_address_lends_reads_and_traces_its_lines() {
     let world = World::new(Engine::Sled);
     let shop = world.company("shop");
     let ana = customer(&world, &shop, "ana", "city");
-    let access = || ana.run_text("access contact/me/address").stdout_text();
+    let access = || {
+        ana.run_text("loans access contact/me/address")
+            .stdout_text()
+    };
     let read = || shop.items("get contact/me/address --from ana --purpose delivery");
     assert!(access().contains("your city"), "{}", access());
     assert_eq!(read().len(), 1);
@@ -101,13 +104,17 @@ fn the_path_of_the_whole_address_lends_reads_and_traces_its_lines() {
     until("the shop reads all lines", 30, || read().len() == 6);
     assert_eq!(ana.items("get contact/me/address").len(), 6);
     assert!(access().contains("your address"), "{}", access());
-    assert_eq!(ana.items("access contact/me/address").len(), 2);
+    assert_eq!(ana.items("loans access contact/me/address").len(), 2);
 
     shop.run("ask ana contact/me/name contact/me/address --purpose care");
-    until("she is asked", 30, || !ana.items("asks --in").is_empty());
-    let asks = ana.items("asks --in");
+    until("she is asked", 30, || {
+        !ana.items("request list --in").is_empty()
+    });
+    let asks = ana.items("request list --in");
     let ask = asks[0]["ask"].as_str().unwrap();
-    let answered = ana.run(&format!("answer {ask} --only contact/me/address --yes"));
+    let answered = ana.run(&format!(
+        "request answer {ask} --only contact/me/address --yes"
+    ));
     assert_eq!(answered["selectors"].as_array().unwrap().len(), 7);
 
     ana.run("set contact/me/address=Home");
@@ -127,14 +134,16 @@ fn the_shop_finds_her_and_its_file_and_mirror_say_whose_address_is_incomplete() 
     let _ben = customer(&world, &shop, "ben", "street postcode city");
 
     for search in ["0639987041", "+33639987041", "michal", "bjornstad"] {
-        let found = shop.items(&format!("customers --purpose delivery --search {search}"));
+        let found = shop.items(&format!(
+            "customer list --purpose delivery --search {search}"
+        ));
         assert_eq!(found.len(), 1, "{search}");
         assert_eq!(found[0]["who"]["name"], "ana");
     }
 
     let file = shop.home.with_extension("csv");
     shop.run(&format!(
-        "customers --purpose delivery --csv {}",
+        "customer list --purpose delivery --csv {}",
         file.display()
     ));
     let csv = fs::read_to_string(file).unwrap();
@@ -144,7 +153,10 @@ fn the_shop_finds_her_and_its_file_and_mirror_say_whose_address_is_incomplete() 
 
     let url_file = shop.home.with_extension("url");
     fs::write(&url_file, database.url()).unwrap();
-    shop.run(&format!("mirror set --url-file {}", url_file.display()));
+    shop.run(&format!(
+        "admin mirror set --url-file {}",
+        url_file.display()
+    ));
     until("the mirror has both", 60, || {
         database.sql("SELECT count(*) FROM allod.label") == "2"
     });

@@ -53,12 +53,12 @@ fn she_completes_an_old_loan_moves_to_doha_and_gives_the_shop_her_office() {
     shop.wait_for_value(STREET, "ana", "18 Weaver Street");
     assert!(shop.read_lent("contact/me/address_extra", "ana").is_err());
     has(&page.get("/").body, &["Has only part of your address"]);
-    ana.run("addresses shop --complete --yes");
+    ana.run("loans address shop --complete --yes");
     shop.wait_for_value("contact/me/address_extra", "ana", "Flat 3B");
     assert!(!page.get("/").body.contains("only part of your address"));
 
     ana.run(
-        "rights moving --street 'Street 850' --city Doha --country Qatar --on 2024-01-15 --yes",
+        "letter moving --street 'Street 850' --city Doha --country Qatar --on 2024-01-15 --yes",
     );
     shop.wait_for_value("contact/me/city", "ana", "Doha");
     has(&page.get("/happened").body, &["your new address"]);
@@ -135,7 +135,7 @@ fn her_screens_show_the_address_that_the_shop_gets() {
     assert!(!correction.contains("Quai Perrache"), "{correction}");
 
     ana.run("set 'address/cabin/street=Le Pré' address/cabin/city=Die");
-    ana.run("addresses shop --use address/cabin --yes");
+    ana.run("loans address shop --use address/cabin --yes");
     let street_for = |purpose: &str| {
         let read = shop.items(&format!("get {STREET} --from ana --purpose {purpose}"));
         read[0]["value"].clone()
@@ -153,8 +153,11 @@ fn a_request_for_three_lines_is_answered_with_the_flat_and_the_country() {
     ana.run("set contact/me/street=Quai contact/me/postcode=69002 contact/me/city=Lyon");
 
     shop.run("ask ana contact/me/street contact/me/postcode contact/me/city --purpose delivery");
-    let ask = eventually("the request", 60, || ana.items("asks").pop());
-    ana.run(&format!("answer {} --yes", ask["ask"].as_str().unwrap()));
+    let ask = eventually("the request", 60, || ana.items("request list").pop());
+    ana.run(&format!(
+        "request answer {} --yes",
+        ask["ask"].as_str().unwrap()
+    ));
     shop.wait_for_value(STREET, "ana", "Quai");
 
     ana.run("set contact/me/address_extra=B contact/me/country=France");
@@ -178,15 +181,18 @@ fn a_shop_asks_in_one_click_for_an_address_that_it_has_in_pieces() {
     }
 
     let mut page = page_of(&shop);
-    let customer = shop.items("peers").remove(0);
+    let customer = shop.items("peer list").remove(0);
     let screen = format!("/customers/{}", customer["id"].as_str().unwrap());
     has(&page.get(&screen).body, &["incomplete", BUTTON]);
     let form = "address=needed&purpose=DeliveryOfGoods&days=365";
     page.submit(&screen, &format!("{screen}/ask"), form);
     assert!(!page.get(&screen).body.contains(BUTTON), "it asks once");
 
-    let ask = eventually("the request", 60, || ana.items("asks").pop());
-    ana.run(&format!("answer {} --yes", ask["ask"].as_str().unwrap()));
+    let ask = eventually("the request", 60, || ana.items("request list").pop());
+    ana.run(&format!(
+        "request answer {} --yes",
+        ask["ask"].as_str().unwrap()
+    ));
     shop.wait_for_value("contact/me/address_extra", "ana", "B");
     assert!(!page.get(&screen).body.contains(BUTTON));
 
@@ -207,7 +213,7 @@ fn her_home_for_one_check_stays_out_of_an_older_loan_which_ends_only_if_she_says
     let asked = |options: &str| {
         shop.run(&format!("ask ana contact/me/address {options}"));
         let open = || {
-            ana.items("asks")
+            ana.items("request list")
                 .into_iter()
                 .find(|it| it["state"] == "open")
         };
@@ -226,14 +232,16 @@ fn her_home_for_one_check_stays_out_of_an_older_loan_which_ends_only_if_she_says
     };
 
     shop.run(
-        "recipients add Mailer --site mailer.example --purpose marketing --gets contact/me/address",
+        "admin recipient add Mailer --site mailer.example --purpose marketing --gets contact/me/address",
     );
     let ask = asked("--purpose marketing");
-    let older = ana.run(&format!("answer {ask} --address address/office --yes"));
+    let older = ana.run(&format!(
+        "request answer {ask} --address address/office --yes"
+    ));
     let older = older["grant"].as_str().unwrap();
 
     let ask = asked("--purpose IdentityVerification --mode once");
-    let told = ana.run_text(&format!("answer {ask} --address contact/me --yes"));
+    let told = ana.run_text(&format!("request answer {ask} --address contact/me --yes"));
     has(
         &told.stderr,
         &["An older loan to shop", "Address", "Mailer", &older[..10]],
@@ -242,7 +250,8 @@ fn her_home_for_one_check_stays_out_of_an_older_loan_which_ends_only_if_she_says
     assert_eq!(street("--purpose marketing"), "Siam");
     has(&mailed(), &["Siam"]);
 
-    // As asked, this loan outlasts the older one. Once she lends it only once, the sheet comes back.
+    // As asked, this loan outlasts the older one. Once she lends it only once, the sheet comes
+    // back.
     let mut page = page_of(&ana);
     let sheet = format!("/asks/{}", asked("--purpose delivery"));
     assert!(!page.get(&sheet).body.contains("End your older loan"));
@@ -274,11 +283,11 @@ fn after_she_removes_her_office_an_answer_asks_her_to_choose_an_address() {
     ana.run("set contact/me/street=Haute contact/me/city=Lyon");
     ana.run("set address/office/street=Siam address/office/city=Brest");
     ana.run("lend shop contact/me/address --address address/office --purpose delivery --yes");
-    ana.run("remove address/office --yes");
+    ana.run("data remove address/office --yes");
 
     shop.run("ask ana contact/me/address --purpose delivery");
-    let ask = eventually("the request", 60, || ana.items("asks --in").pop());
-    let answer = format!("answer {} --yes", ask["ask"].as_str().unwrap());
+    let ask = eventually("the request", 60, || ana.items("request list --in").pop());
+    let answer = format!("request answer {} --yes", ask["ask"].as_str().unwrap());
     for line in [
         &answer,
         "lend shop contact/me/address --purpose delivery --yes",
@@ -305,14 +314,14 @@ fn her_loans_uses_and_notices_name_the_address_that_is_lent() {
 
     shop.wait_for_value(STREET, "ana", "Siam");
     until("she hears of the use", 120, || {
-        !ana.items("used").is_empty()
+        !ana.items("loans used").is_empty()
     });
-    assert_eq!(ana.items("used")[0]["path"], "address/office/street");
+    assert_eq!(ana.items("loans used")[0]["path"], "address/office/street");
     let mut page = page_of(&ana);
     has(&page.get("/").body, &["your address (Office)"]);
 
     shop.stop();
-    for line in ["loans", "take-back shop --yes", "peers show shop"] {
+    for line in ["loans", "take-back shop --yes", "peer show shop"] {
         let said = said(line);
         assert!(
             said.contains("address/office/") && !said.contains("contact/me"),

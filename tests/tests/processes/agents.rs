@@ -1,5 +1,5 @@
-//! Tests of an assistant that borrows through `allod mcp`, while the person answers at a terminal
-//! or on the page.
+//! Tests of an assistant that borrows through `allod assistant mcp`, while the person answers at a
+//! terminal or on the page.
 
 mod passphrase_gate;
 mod summary;
@@ -89,7 +89,7 @@ pub struct Assistant {
 impl Assistant {
     pub fn start(node: &Node, name: &str, revision: &'static str) -> Self {
         let mut client = Self {
-            server: BackgroundCommand::start(&mut node.command(&["mcp", name])),
+            server: BackgroundCommand::start(&mut node.command(&["assistant", "mcp", name])),
             revision,
             calls: 0,
         };
@@ -176,13 +176,13 @@ impl Assistant {
 fn an_assistant_is_added_answered_and_removed_at_a_terminal() {
     let world = World::new(Engine::Sled);
     let ana = ana(&world);
-    let mut adding = typed(&ana, "agent add Max --runs-at Calame");
+    let mut adding = typed(&ana, "assistant add Max --runs-at Calame");
     adding.wait_for_line("claude mcp add allod");
     let mut max = Assistant::start(&ana, "Max", OLD);
     let ask = max.ask(&[CITY, "contact/me/nickname"]);
     assert_eq!(max.read(CITY), "no_grant");
 
-    let longer = format!("answer {ask} --until 5h --yes");
+    let longer = format!("request answer {ask} --until 5h --yes");
     let mut piped = terminal::shell(&format!("echo y | {}", terminal::in_shell(&ana, &longer)));
     piped.prompt("Passphrase");
     piped.type_in(&format!("{PASSPHRASE}\n"));
@@ -205,13 +205,16 @@ fn an_assistant_is_added_answered_and_removed_at_a_terminal() {
     );
     assert_eq!(max.read(CITY), "revoked");
 
-    typed(&ana, "agent remove Max --yes").wait_for_line("Max is disconnected");
+    typed(&ana, "assistant remove Max --yes").wait_for_line("Max is disconnected");
     assert_eq!(
-        (max.read(CITY).as_str(), ana.expect_refusal("mcp Max").exit),
+        (
+            max.read(CITY).as_str(),
+            ana.expect_refusal("assistant mcp Max").exit
+        ),
         ("not_running", 4)
     );
-    assert_eq!(ana.items("used Max --since 7d").len(), 1);
-    assert_eq!(ana.items("used Max --since 2200-01-01").len(), 0);
+    assert_eq!(ana.items("loans used Max --since 7d").len(), 1);
+    assert_eq!(ana.items("loans used Max --since 2200-01-01").len(), 0);
     assert_eq!(ana.run("log --verify")["ok"], true);
 }
 
@@ -382,5 +385,5 @@ fn the_page_connects_an_assistant_and_asks_for_the_passphrase_before_it_lends() 
         "{week}"
     );
     page.submit("/assistants/Max", "/assistants/Max/end", "");
-    assert_eq!(ana.items("used Max --since 7d").len(), 2);
+    assert_eq!(ana.items("loans used Max --since 7d").len(), 2);
 }

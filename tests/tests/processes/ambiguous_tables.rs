@@ -162,12 +162,15 @@ fn a_collected_table_that_needs_an_answer_waits_and_is_named() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
     put(&world, "in/bare.csv", BARE);
-    ana.run(&format!("collect add {}/in", world.directory().display()));
+    ana.run(&format!(
+        "import folder add {}/in",
+        world.directory().display()
+    ));
     until("the file waits", 60, || {
-        ana.items("collect list")[0]["waiting"][0]["why"] == "question"
+        ana.items("import folder list")[0]["waiting"][0]["why"] == "question"
     });
     assert!(
-        ana.items("collect list")[0]["waiting"][0]["file"]
+        ana.items("import folder list")[0]["waiting"][0]["file"]
             .as_str()
             .is_some_and(|file| file.ends_with("in/bare.csv"))
     );

@@ -58,7 +58,7 @@ fn records(node: &Node) -> Value {
 /// Makes a home of a backup, without a passphrase; the words come by stdin.
 pub fn restored(to: &Node, backup: &Path, words: &str, engine: Engine) -> Outcome {
     let line = format!(
-        "restore {} --no-passphrase --engine {} --json",
+        "backup restore {} --no-passphrase --engine {} --json",
         backup.display(),
         engine.word()
     );
@@ -66,7 +66,7 @@ pub fn restored(to: &Node, backup: &Path, words: &str, engine: Engine) -> Outcom
 }
 
 fn state_of(node: &Node, peer: &str) -> String {
-    node.run(&format!("peers show {peer}"))["state"]
+    node.run(&format!("peer show {peer}"))["state"]
         .as_str()
         .unwrap()
         .to_owned()
@@ -101,9 +101,9 @@ fn put_back(world: &World, mut lost: Node, backup: &Path, engine: Engine) -> Nod
 /// Waits until a restored `peer` claims to be itself, and says yes to that claim.
 pub fn confirm_restore(node: &Node, peer: &str) {
     until("the claim has arrived", 90, || {
-        node.try_run("sync").is_ok()
+        node.try_run("peer sync").is_ok()
             && node
-                .try_run(&format!("resume '{peer}' --backup --yes"))
+                .try_run(&format!("peer resume '{peer}' --backup --yes"))
                 .is_ok()
     });
 }
@@ -122,18 +122,18 @@ fn a_person_whose_disk_died_goes_on_with_her_companies(engine: Engine) {
     let taken = give("phone");
     shop.wait_for_value("contact/me/phone", from, "1");
     let file = world.directory().join("alice.backup");
-    alice.run(&format!("backup {}", file.display()));
+    alice.run(&format!("backup create {}", file.display()));
     alice.run(&format!("revoke {taken} --yes"));
     alice.run("set contact/me/city=Lyon");
     give("email");
     shop.wait_for_value("contact/me/email", from, "alice@example.org");
 
     let back = put_back(&world, alice, &file, engine);
-    let resumed = back.run_text("resume shop --yes");
+    let resumed = back.run_text("peer resume shop --yes");
     let said = resumed.expect_success().stdout_text();
     assert!(said.contains("as soon as it has confirmed"), "{said}");
     until("the shop has stored her claim", 30, || {
-        back.run("peers show shop")["doubts"][0]["id"] == "doubt-we-are-paused"
+        back.run("peer show shop")["doubts"][0]["id"] == "doubt-we-are-paused"
     });
     // Her old loans run on until the shop believes her.
     shop.wait_for_value("contact/me/city", from, "Lyon");
@@ -144,7 +144,7 @@ fn a_person_whose_disk_died_goes_on_with_her_companies(engine: Engine) {
     for gone in ["phone", "email"] {
         shop.wait_for_refusal(&format!("contact/me/{gone}"), from, "revoked");
     }
-    let grants = back.items("grants --given");
+    let grants = back.items("loans --given");
     let state = |id: &str| {
         grants
             .iter()
@@ -160,7 +160,7 @@ fn a_person_whose_disk_died_goes_on_with_her_companies(engine: Engine) {
     for node in [&back, &shop] {
         assert_eq!(node.run("log --verify")["ok"], true);
     }
-    let twice = back.expect_refusal("resume shop --yes");
+    let twice = back.expect_refusal("peer resume shop --yes");
     assert_eq!((twice.exit, twice.code.as_str()), (1, "conflict"));
 }
 
@@ -176,7 +176,7 @@ fn what_was_lent_waits_for_the_peer_and_for_its_person(engine: Engine) {
     ));
     alice.wait_for_value("offer/one/price", "shop", "9");
     let file = world.directory().join("alice.backup");
-    alice.run(&format!("backup {}", file.display()));
+    alice.run(&format!("backup create {}", file.display()));
     shop.stop();
     let back = put_back(&world, alice, &file, engine);
     assert_eq!(state_of(&back, "shop"), "restored");
@@ -189,7 +189,7 @@ fn what_was_lent_waits_for_the_peer_and_for_its_person(engine: Engine) {
     assert_eq!((refused.exit, refused.code.as_str()), (5, "lease_over"));
     let doctor = String::from_utf8(back.run_text("doctor --json").stdout).unwrap();
     assert!(doctor.contains("doctor-peers-restored"), "{doctor}");
-    assert_eq!(back.items("grants --given")[0]["state"], "suspended");
+    assert_eq!(back.items("loans --given")[0]["state"], "suspended");
 
     // Revoking works while the peer is offline.
     back.run(&format!("revoke {given} --yes"));
@@ -209,31 +209,34 @@ fn a_company_whose_disk_died_gets_what_is_lent_to_it(engine: Engine) {
     alice.run("grant shop contact/me/city --purpose care --yes");
     shop.wait_for_value("contact/me/city", from, "Paris");
     let file = world.directory().join("shop.backup");
-    shop.run(&format!("backup {}", file.display()));
+    shop.run(&format!("backup create {}", file.display()));
     alice.run("grant shop contact/me/email --purpose care --yes");
     shop.wait_for_value("contact/me/email", from, "alice@example.org");
     let back = put_back(&world, shop, &file, engine);
     alice.run("set contact/me/city=Lyon");
     until("alice is asked", 60, || {
-        alice.run("peers show shop")["doubts"][0]["id"] == "doubt-backup-waits"
+        alice.run("peer show shop")["doubts"][0]["id"] == "doubt-backup-waits"
     });
 
-    for line in ["doctor", "peers show shop", "doctor --lang fr"] {
+    for line in ["doctor", "peer show shop", "doctor --lang fr"] {
         assert!(
             alice
                 .run_text(line)
                 .expect_success()
                 .stdout_text()
-                .contains("allod resume shop --backup"),
+                .contains("allod peer resume shop --backup"),
             "{line}"
         );
     }
-    assert_eq!(alice.expect_refusal("resume shop --yes").code, "conflict");
+    assert_eq!(
+        alice.expect_refusal("peer resume shop --yes").code,
+        "conflict"
+    );
     assert!(
-        alice.try_run("resume shop --backup").is_err(),
+        alice.try_run("peer resume shop --backup").is_err(),
         "nobody said yes"
     );
-    let wrong = alice.expect_refusal("resume shop --backup --words 'not its words' --yes");
+    let wrong = alice.expect_refusal("peer resume shop --backup --words 'not its words' --yes");
     assert!(wrong.attempt.contains("spelling"), "{wrong:?}");
     assert!(back.read_lent("contact/me/city", from).is_err());
 
@@ -266,11 +269,11 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
     pair(&alice, &shop);
     alice.run("set contact/me/city=Lyon");
     alice.run("set contact/former/city=Nice");
-    alice.run("remove contact/former --yes");
+    alice.run("data remove contact/former --yes");
     let then = records(&alice);
-    let versions = alice.items("history contact/me/city");
+    let versions = alice.items("data history contact/me/city");
     let file = world.directory().join("alice.backup");
-    let made = alice.run(&format!("backup {}", file.display()));
+    let made = alice.run(&format!("backup create {}", file.display()));
     let about = fs::metadata(&file).unwrap();
     assert_eq!(
         (made["records"].as_u64(), made["bytes"].as_u64()),
@@ -298,7 +301,7 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
     );
     // Afterwards: none of it is in the backup.
     alice.run("set contact/me/city=Nantes contact/later/city=Brest");
-    alice.run("remove note/0 --yes");
+    alice.run("data remove note/0 --yes");
 
     // A peer could not tell which of several restored copies is the real one.
     shop.stop();
@@ -313,7 +316,7 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
     for to in [Engine::Sled, Engine::Redb] {
         let mut back = world.uninitialised_node(&format!("back-{}", to.word()));
         let line = format!(
-            "restore {} --phrase-file {} --passphrase-file {} --engine {}",
+            "backup restore {} --phrase-file {} --passphrase-file {} --engine {}",
             file.display(),
             words.display(),
             second.display(),
@@ -351,15 +354,15 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
         back.run_with = vec!["--passphrase-file".to_owned(), second.display().to_string()];
         back.start();
         assert_eq!(records(&back), then);
-        assert_eq!(back.items("history contact/me/city"), versions);
+        assert_eq!(back.items("data history contact/me/city"), versions);
         assert_eq!(back.run("status")["store"]["engine"], to.word());
-        assert_eq!(back.items("peers").len(), 1);
+        assert_eq!(back.items("peer list").len(), 1);
         assert_eq!(back.run("log --verify")["ok"], true);
 
         // It is a home like any other: it can be written, backed up, and locked.
         back.run("set contact/me/city=Rennes");
         back.run(&format!(
-            "backup {}",
+            "backup create {}",
             world
                 .directory()
                 .join(format!("again-{}", to.word()))
@@ -384,7 +387,7 @@ fn a_backup_that_was_changed_or_cut_is_refused_and_leaves_nothing(engine: Engine
     fs::create_dir(&place).unwrap();
     let backup_of = |node: &Node, name: &str| {
         let path = place.join(name);
-        node.run(&format!("backup {}", path.display()));
+        node.run(&format!("backup create {}", path.display()));
         fs::read(path).unwrap()
     };
     let whole = backup_of(&alice, "whole");
@@ -510,7 +513,7 @@ fn a_restore_that_was_cut_off_is_begun_again(engine: Engine) {
     let file = world.directory().join("file");
     let pipe = world.directory().join("pipe");
     let words = world.directory().join("words");
-    alice.run(&format!("backup {}", file.display()));
+    alice.run(&format!("backup create {}", file.display()));
     fs::write(&words, &alice.phrase).unwrap();
     assert!(
         Command::new("mkfifo")
@@ -525,7 +528,7 @@ fn a_restore_that_was_cut_off_is_begun_again(engine: Engine) {
     let mut back = world.uninitialised_node("back");
     for signal in ["KILL", "INT", "TERM", "KILL"] {
         let line = format!(
-            "restore {} --phrase-file {} --no-passphrase --engine {}",
+            "backup restore {} --phrase-file {} --no-passphrase --engine {}",
             pipe.display(),
             words.display(),
             engine.word()
@@ -588,7 +591,7 @@ fn a_backup_shows_one_moment_while_writes_go_on(engine: Engine) {
         .map(|number| world.directory().join(format!("{number}.backup")))
         .collect();
     for file in &files {
-        alice.run(&format!("backup {}", file.display()));
+        alice.run(&format!("backup create {}", file.display()));
     }
     assert!(!writer.is_finished(), "they went on meanwhile");
 
@@ -649,7 +652,7 @@ fn no_canary_is_in_a_backup_or_in_the_home_that_comes_of_it(engine: Engine) {
     let place = world.directory().join("backups");
     fs::create_dir(&place).unwrap();
     let file = place.join("alice.backup");
-    alice.run(&format!("backup {}", file.display()));
+    alice.run(&format!("backup create {}", file.display()));
     let back = world.uninitialised_node("back");
     restored(&back, &file, &alice.phrase, engine).expect_success();
     assert_eq!(
@@ -674,7 +677,7 @@ fn a_backup_that_cannot_be_written_leaves_no_file_and_says_why() {
     let file = place.join("alice.backup");
 
     // No larger file may be written than a part.
-    let plain = alice.command(&["backup", &file.display().to_string(), "--json"]);
+    let plain = alice.command(&["backup", "create", &file.display().to_string(), "--json"]);
     let mut limited = Command::new("sh");
     limited
         .args(["-c", "ulimit -f 500; exec \"$0\" \"$@\""])
@@ -688,7 +691,7 @@ fn a_backup_that_cannot_be_written_leaves_no_file_and_says_why() {
     assert_eq!(fs::read_dir(&place).unwrap().count(), 0);
 
     let refused = alice.expect_refusal(&format!(
-        "backup {}",
+        "backup create {}",
         place.join("no/alice.backup").display()
     ));
     assert_eq!((refused.exit, refused.code.as_str()), (4, "not_found"));
@@ -698,22 +701,22 @@ fn a_backup_that_cannot_be_written_leaves_no_file_and_says_why() {
     drop(std::os::unix::net::UnixListener::bind(&socket).unwrap());
     for no_file in [&socket, &place] {
         for force in ["", " --force"] {
-            let line = format!("backup {}{force}", no_file.display());
+            let line = format!("backup create {}{force}", no_file.display());
             assert_eq!(alice.expect_refusal(&line).code, "already_exists", "{line}");
         }
     }
-    assert_eq!(alice.expect_refusal("backup -").exit, 2);
+    assert_eq!(alice.expect_refusal("backup create -").exit, 2);
 
     fs::write(&file, "something else").unwrap();
     assert_eq!(
         alice
-            .expect_refusal(&format!("backup {}", file.display()))
+            .expect_refusal(&format!("backup create {}", file.display()))
             .code,
         "already_exists"
     );
     assert_eq!(fs::read(&file).unwrap(), b"something else");
 
-    alice.run(&format!("backup {} --force", file.display()));
+    alice.run(&format!("backup create {} --force", file.display()));
     assert!(fs::read(&file).unwrap().starts_with(b"ALLODBAK"));
     assert_eq!(
         fs::metadata(&file).unwrap().permissions().mode() & 0o777,
@@ -729,7 +732,7 @@ fn a_home_with_a_passphrase_comes_back_without_one_or_under_another() {
     alice.start();
     alice.run("set contact/me/city=Paris");
     let file = world.directory().join("alice.backup");
-    alice.run(&format!("backup {}", file.display()));
+    alice.run(&format!("backup create {}", file.display()));
     alice.stop();
     let mut back = world.uninitialised_node("back");
     restored(&back, &file, &alice.phrase, Engine::Sled).expect_success();
@@ -742,7 +745,7 @@ fn a_home_with_a_passphrase_comes_back_without_one_or_under_another() {
     let new = world.directory().join("new.pass");
     fs::write(&new, "new horse battery\n").unwrap();
     let line = format!(
-        "restore {} --passphrase-file {}",
+        "backup restore {} --passphrase-file {}",
         file.display(),
         new.display()
     );
@@ -770,7 +773,7 @@ fn a_locked_node_gives_no_backup() {
     let file = world.directory().join("alice.backup");
     assert_eq!(
         alice
-            .expect_refusal(&format!("backup {}", file.display()))
+            .expect_refusal(&format!("backup create {}", file.display()))
             .exit,
         6
     );
@@ -778,7 +781,7 @@ fn a_locked_node_gives_no_backup() {
     alice.stop();
     assert_eq!(
         alice
-            .expect_refusal(&format!("backup {}", file.display()))
+            .expect_refusal(&format!("backup create {}", file.display()))
             .exit,
         3
     );
@@ -799,7 +802,7 @@ fn a_caller_who_dawdles_over_a_backup_holds_up_nobody() {
     alice.run("set contact/me/city=Lyon");
     assert_eq!(alice.get("contact/me/city"), "Lyon");
     let file = world.directory().join("alice.backup");
-    let refused = alice.expect_refusal(&format!("backup {}", file.display()));
+    let refused = alice.expect_refusal(&format!("backup create {}", file.display()));
     assert_eq!(
         refused.code, "conflict",
         "one at a time, each as large as the store: {refused:?}"
@@ -807,7 +810,9 @@ fn a_caller_who_dawdles_over_a_backup_holds_up_nobody() {
 
     drop(dawdler);
     until("it is given up", 30, || {
-        alice.try_run(&format!("backup {}", file.display())).is_ok()
+        alice
+            .try_run(&format!("backup create {}", file.display()))
+            .is_ok()
     });
 }
 
@@ -816,16 +821,19 @@ fn a_restore_without_words_or_a_passphrase_is_refused_at_once() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     let file = world.directory().join("alice.backup");
-    alice.run(&format!("backup {}", file.display()));
+    alice.run(&format!("backup create {}", file.display()));
     let nowhere = world.uninitialised_node("nowhere");
-    let refused = nowhere.expect_refusal(&format!("restore {}", file.display()));
+    let refused = nowhere.expect_refusal(&format!("backup restore {}", file.display()));
     assert_eq!(
         (refused.exit, refused.code.as_str()),
         (6, "locked"),
         "no terminal and no file for the passphrase"
     );
 
-    let refused = nowhere.expect_refusal(&format!("restore {} --no-passphrase", file.display()));
+    let refused = nowhere.expect_refusal(&format!(
+        "backup restore {} --no-passphrase",
+        file.display()
+    ));
     assert_eq!(
         (refused.exit, refused.code.as_str()),
         (1, "invalid"),
@@ -834,7 +842,7 @@ fn a_restore_without_words_or_a_passphrase_is_refused_at_once() {
 
     let missing = world.directory().join("missing");
     let refused = nowhere.expect_refusal(&format!(
-        "restore {} --no-passphrase --phrase-file {}",
+        "backup restore {} --no-passphrase --phrase-file {}",
         file.display(),
         missing.display()
     ));
@@ -843,7 +851,7 @@ fn a_restore_without_words_or_a_passphrase_is_refused_at_once() {
 
     let said = nowhere
         .run_with_stdin(
-            &format!("restore {} --no-passphrase", file.display()),
+            &format!("backup restore {} --no-passphrase", file.display()),
             &alice.phrase,
         )
         .expect_success()
@@ -864,9 +872,9 @@ fn daily_backups_open_and_hold_a_removed_value_no_longer_than_was_said() {
     ana.run("set contact/me/city=Paris contact/me/name=Ana");
     let folder = world.directory().join("stick");
     for wrong in [&folder, &ana.home] {
-        ana.expect_refusal(&format!("backups set {}", wrong.display()));
+        ana.expect_refusal(&format!("backup schedule {}", wrong.display()));
     }
-    assert_eq!(ana.run("backups")["folder"], Value::Null);
+    assert_eq!(ana.run("backup list")["folder"], Value::Null);
 
     fs::create_dir(&folder).unwrap();
     let files = |shown: &Value| {
@@ -878,9 +886,9 @@ fn daily_backups_open_and_hold_a_removed_value_no_longer_than_was_said() {
                 .map(|one| one["file"].clone()),
         )
     };
-    let first = ana.run(&format!("backups set {} --keep 2", folder.display()));
+    let first = ana.run(&format!("backup schedule {} --keep 2", folder.display()));
     let first_file = files(&first)[0].clone();
-    let said = ana.run("remove contact/me/city")["backup_until"]
+    let said = ana.run("data remove contact/me/city")["backup_until"]
         .as_str()
         .unwrap()[..19]
         .to_owned();
@@ -905,7 +913,7 @@ fn daily_backups_open_and_hold_a_removed_value_no_longer_than_was_said() {
     assert_eq!(
         (
             beside.get("contact/me/city"),
-            &beside.run("backups")["folder"]
+            &beside.run("backup list")["folder"]
         ),
         ("Paris".into(), &Value::Null)
     );
@@ -914,7 +922,7 @@ fn daily_backups_open_and_hold_a_removed_value_no_longer_than_was_said() {
         ana.stop();
         clock.set(shift);
         ana.start();
-        until(shift, 60, || is_done(&ana.run("backups")));
+        until(shift, 60, || is_done(&ana.run("backup list")));
     };
     later("+25h", &|shown| files(shown).len() == 2);
     later("+50h", &|shown| {

@@ -220,8 +220,8 @@ fn counts_and_monthly_sums_are_right_to_the_cent() {
             .map(|payment| (payment.month, -payment.cents)),
     );
     let rows =
-        alice.items("query 'SELECT -sum(amount) AS out FROM transaction WHERE amount < 0 GROUP BY substr(date, 1, 7)'");
-    let sums = alice.items("insights spend");
+        alice.items("data query 'SELECT -sum(amount) AS out FROM transaction WHERE amount < 0 GROUP BY substr(date, 1, 7)'");
+    let sums = alice.items("spending spend");
     for (month, (_, expected)) in spent {
         let of_month = sums
             .iter()

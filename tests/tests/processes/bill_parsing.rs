@@ -210,7 +210,7 @@ fn hostile_pdfs_are_kept_and_stop_no_other_file() {
     }
     assert_eq!(ana.run(&format!("import {}", folder.display()))["new"], 8);
     let bills = ana.items(
-        "query 'SELECT file_name FROM document WHERE amount IS NOT NULL ORDER BY file_name'",
+        "data query 'SELECT file_name FROM document WHERE amount IS NOT NULL ORDER BY file_name'",
     );
     assert_eq!(
         bills,

@@ -71,7 +71,7 @@ pub fn mail(name: &str, domain: &str, dmarc: &str, file: &[u8]) -> Vec<u8> {
 
 fn find(node: &Node, reference: &str) -> Value {
     let mut found = node
-        .items("documents")
+        .items("bill list")
         .into_iter()
         .filter(|one| one["reference"] == reference);
     found
@@ -137,7 +137,7 @@ fn a_sender_of_many_overdue_bills_folds_away_nobody_elses_first_bill() {
     server.put_many(ANA, "INBOX", &mails);
     server.connect(&ana, ANA);
     ana.run("mail sync");
-    assert_eq!(ana.items("documents").len(), 5);
+    assert_eq!(ana.items("bill list").len(), 5);
     let today = Today::of(&ana);
     assert_eq!(today.item("2 new senders"), today.item("eauvive.example"));
     today.item("recouvrement.example");
@@ -152,7 +152,7 @@ fn a_sender_of_many_overdue_bills_folds_away_nobody_elses_first_bill() {
     assert!(!list.contains("Nothing"), "{list}");
 
     // Forgeries push neither the question nor a real bill out of sight.
-    ana.run(&format!("documents confirm {} --yes", id(&ana, "N-5")));
+    ana.run(&format!("bill confirm {} --yes", id(&ana, "N-5")));
     let forgeries = Vec::from_iter((1..=6).map(|number| {
         let days = [day(-2), day(2)];
         let file = invoice("Eauvive", &format!("X-{number}"), "99.00", days, ACCOUNT).factur_x();
@@ -255,8 +255,8 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     );
     assert_eq!(
         [
-            ana.items("documents").len(),
-            ana.items("documents --due").len()
+            ana.items("bill list").len(),
+            ana.items("bill list --due").len()
         ],
         [7, 5]
     );
@@ -269,10 +269,14 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
         company.contains("Is ovhcloud.example OVHcloud?"),
         "{company}"
     );
-    assert_eq!(ana.items("documents --company Belvoir").len(), 2);
-    assert_eq!(ana.items("documents --search 'belv b-77'").len(), 1);
-    assert_eq!(ana.items("payments").len(), 2, "a bill is no spending");
-    let table = ana.run_text("documents").expect_success().stdout_text();
+    assert_eq!(ana.items("bill list --company Belvoir").len(), 2);
+    assert_eq!(ana.items("bill list --search 'belv b-77'").len(), 1);
+    assert_eq!(
+        ana.items("spending payments").len(),
+        2,
+        "a bill is no spending"
+    );
+    let table = ana.run_text("bill list").expect_success().stdout_text();
     let news = today(&ana).concat();
     assert!(
         table
@@ -314,13 +318,13 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     assert!(record.contains("location: /documents/"), "{record}");
 
     assert_eq!(
-        ana.expect_refusal(&format!("documents confirm {}", id(&ana, "A-3")))
+        ana.expect_refusal(&format!("bill confirm {}", id(&ana, "A-3")))
             .exit,
         2
     );
-    ana.run(&format!("documents confirm {} --yes", id(&ana, "A-3")));
-    ana.run(&format!("documents paid {} --undo", id(&ana, "A-2")));
-    ana.run(&format!("documents paid {}", id(&ana, "A-4")));
+    ana.run(&format!("bill confirm {} --yes", id(&ana, "A-3")));
+    ana.run(&format!("bill paid {} --undo", id(&ana, "A-2")));
+    ana.run(&format!("bill paid {}", id(&ana, "A-4")));
     assert_eq!(
         [said("A-2"), said("A-4")],
         [
@@ -331,17 +335,16 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     let plain = id(&ana, "B-77");
     let saved = world.directory().join("saved.pdf");
     assert_eq!(
-        ana.expect_refusal(&format!("documents correct {plain} --amount much"))
+        ana.expect_refusal(&format!("bill correct {plain} --amount much"))
             .code,
         "invalid"
     );
-    let guessed =
-        ana.run(&format!("documents correct {plain} --amount 46.20"))["guessed"].to_string();
+    let guessed = ana.run(&format!("bill correct {plain} --amount 46.20"))["guessed"].to_string();
     assert!(
         guessed.contains("date") && !guessed.contains("amount"),
         "{guessed}"
     );
-    ana.run(&format!("remove {} --yes", id(&ana, "A-1")));
+    ana.run(&format!("data remove {} --yes", id(&ana, "A-1")));
 
     // The same files come again in new mails, and one more comes while all amounts are lent.
     pair(&shop, &ana);
@@ -356,7 +359,7 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     server.put_many(ANA, "INBOX", &again);
     ana.run("mail sync");
     assert_eq!(
-        (ana.items("documents").len(), &find(&ana, "B-77")["amount"]),
+        (ana.items("bill list").len(), &find(&ana, "B-77")["amount"]),
         (7, &json!("46.20"))
     );
     assert!(
@@ -366,15 +369,15 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     );
     let lent = |count| {
         until("the amounts arrive", 30, || {
-            shop.items("list --from ana").len() == count
+            shop.items("data list --from ana").len() == count
         })
     };
-    assert_eq!(ana.items("list document").len(), 6);
+    assert_eq!(ana.items("data list document").len(), 6);
     lent(5);
-    assert_eq!(ana.run("documents accept --yes")["accepted"], 1);
+    assert_eq!(ana.run("bill accept --yes")["accepted"], 1);
     lent(6);
     ana.run(&format!(
-        "documents save {} --to {}",
+        "bill save {} --to {}",
         id(&ana, "A-6"),
         saved.display()
     ));
@@ -406,7 +409,7 @@ fn the_persons_word_makes_a_bill_due_and_what_mail_brought_is_not_undone_by_mist
     ana.run("mail sync");
 
     let shown = |reference| {
-        ana.run_text(&format!("documents show {}", id(&ana, reference)))
+        ana.run_text(&format!("bill show {}", id(&ana, reference)))
             .expect_success()
             .stdout_text()
     };
@@ -415,13 +418,13 @@ fn the_persons_word_makes_a_bill_due_and_what_mail_brought_is_not_undone_by_mist
         shown("U-3").contains("Before you pay"),
         "an old date does not make a new mail old"
     );
-    ana.run(&format!("documents confirm {} --yes", id(&ana, "U-1")));
+    ana.run(&format!("bill confirm {} --yes", id(&ana, "U-1")));
     ana.run(&format!(
-        "documents correct {} --due {}",
+        "bill correct {} --due {}",
         id(&ana, "U-2"),
         day(-30)
     ));
-    assert_eq!(ana.items("documents --due").len(), 3);
+    assert_eq!(ana.items("bill list --due").len(), 3);
     assert_eq!(find(&ana, "U-3")["state"], "earlier");
     let news = today(&ana);
     assert_eq!(news[0], "Ondelle €30.00 left to pay 20 days late");
@@ -430,7 +433,7 @@ fn the_persons_word_makes_a_bill_due_and_what_mail_brought_is_not_undone_by_mist
         "{news:?}"
     );
 
-    let imports = ana.items("imports");
+    let imports = ana.items("import list");
     assert!(
         imports.len() == 2
             && imports
@@ -450,7 +453,7 @@ fn the_persons_word_makes_a_bill_due_and_what_mail_brought_is_not_undone_by_mist
             .exit,
         2
     );
-    assert_eq!(ana.items("documents").len(), 3);
+    assert_eq!(ana.items("bill list").len(), 3);
     ana.run(&format!("import --undo {bills} --yes"));
     server.put_many(
         ANA,
@@ -473,7 +476,7 @@ fn a_direct_debit_that_is_only_guessed_keeps_its_reminder_and_can_be_corrected()
     fs::write(&file, bill.plain_pdf()).unwrap();
     ana.run(&format!("import {} --yes", file.display()));
     let id = id(&ana, "W-1");
-    ana.run(&format!("documents confirm {id} --yes"));
+    ana.run(&format!("bill confirm {id} --yes"));
     let news = today(&ana).concat();
     assert!(
         news.starts_with("Belvoir Ltd €64.20, probably by direct debit · unchecked"),
@@ -487,7 +490,7 @@ fn a_direct_debit_that_is_only_guessed_keeps_its_reminder_and_can_be_corrected()
             .concat()
             .starts_with("Belvoir Ltd €64.20 left to pay Due")
     );
-    ana.run(&format!("documents correct {id} --direct-debit true"));
+    ana.run(&format!("bill correct {id} --direct-debit true"));
     assert_eq!(today(&ana), ["1 direct debit expected Belvoir Ltd"]);
 }
 
@@ -535,8 +538,8 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
         );
     }
     let news = monday(0, &|ana| {
-        ana.run(&format!("documents confirm {} --yes", id(ana, "F-3")));
-        ana.run("documents earlier paid");
+        ana.run(&format!("bill confirm {} --yes", id(ana, "F-3")));
+        ana.run("bill earlier paid");
     });
     let question = format!(
         "Is ondelle.example Ondelle? 1 unpaid bill · €29.90 · due {} New sender",
@@ -580,8 +583,8 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
         ondelle("F12", "290.00", 6, OTHER_ACCOUNT),
     );
     let news = monday(2, &|ana| {
-        ana.run(&format!("remove {} --yes", id(ana, "F12")));
-        ana.run(&format!("documents confirm {} --yes", id(ana, "W-1")));
+        ana.run(&format!("data remove {} --yes", id(ana, "F12")));
+        ana.run(&format!("bill confirm {} --yes", id(ana, "W-1")));
     });
     let warning = "Ondelle €290.00 · Not the usual bank account of Ondelle Possible scam";
     assert!(

@@ -239,9 +239,10 @@ impl Visit {
     fn connect(&self, code: Code) {
         let browser = &self.browser;
         let picture = self.world.directory().join("code.png");
-        let mut inviting = self
-            .shop
-            .spawn(&format!("invite --yes --json --png {}", picture.display()));
+        let mut inviting = self.shop.spawn(&format!(
+            "peer invite --yes --json --png {}",
+            picture.display()
+        ));
         let text = inviting.next_json()["invitation"]
             .as_str()
             .unwrap()

@@ -20,7 +20,7 @@ fn text(value: &Value) -> String {
 fn quote_request(ana: &Node, options: &str) -> String {
     text(
         &ana.run(&format!(
-            "intent add 'before the twins' --category moving --area FR-69 {options}"
+            "quote add 'before the twins' --category moving --area FR-69 {options}"
         ))["quote_request"],
     )
 }
@@ -36,8 +36,7 @@ fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
     assert_eq!(
-        ana.expect_refusal("intent add mover --category moving")
-            .exit,
+        ana.expect_refusal("quote add mover --category moving").exit,
         2,
         "no country is known"
     );
@@ -87,10 +86,10 @@ fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home
     ana.run(&format!("offer remove {}", text(&found[2]["offer"])));
     offers(&ana, &quote_request, 2);
 
-    ana.run("companies add Brise --email offers@brise.example");
+    ana.run("company add Brise --email offers@brise.example");
     let file = world.directory().join("letter.txt");
     ana.run(&format!(
-        "intent send {quote_request} Brise --say 'Un studio.' --to {} --lang fr",
+        "quote send {quote_request} Brise --say 'Un studio.' --to {} --lang fr",
         file.display()
     ));
     let letter = std::fs::read_to_string(file).unwrap();
@@ -99,7 +98,7 @@ fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home
         "{letter}"
     );
     assert_eq!(
-        ana.expect_refusal(&format!("intent publish {quote_request} --yes"))
+        ana.expect_refusal(&format!("quote publish {quote_request} --yes"))
             .exit,
         5,
         "she has no market"
@@ -113,7 +112,7 @@ fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home
             .contains("Contact Near to take up the offer")
     );
     ana.expect_refusal(&accept);
-    let chosen = ana.items("intent list").remove(0);
+    let chosen = ana.items("quote list").remove(0);
     assert_eq!(
         (&chosen["state"], &chosen["switch"]["replaces"]["company"]),
         (&json!("chosen"), &json!("Now"))
@@ -138,7 +137,7 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
     };
     bring_statement(&world, &ana, &(1..=12).map(paid).collect::<String>());
     ana.run("set contact/me/name=Ana contact/me/country=FR");
-    let quote_request = text(&ana.run("intent add Power --category energy")["quote_request"]);
+    let quote_request = text(&ana.run("quote add Power --category energy")["quote_request"]);
     let mut page = enter(&ana);
     let home = format!("/buy/{quote_request}");
     let [tariff, usage, switch] =
@@ -163,10 +162,10 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
     assert_eq!(read(&mut page, &home).matches("are estimates").count(), 1);
 
     ana.run(&format!(
-        "intent send {quote_request} loser --tell answer/energy/yearly --yes"
+        "quote send {quote_request} loser --tell answer/energy/yearly --yes"
     ));
     let asked = eventually("the quote request arrives", 60, || {
-        loser.items("intents").pop()
+        loser.items("quote received").pop()
     });
     assert_eq!(asked["tells"], json!({ "answer/energy/yearly": 3000 }));
     let quote = loser.run(&format!(
@@ -176,7 +175,7 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
     assert!(quote["closed"].is_null() && read(&mut page, "/").contains("Compare offers"));
     ana.run(&format!("offer accept {} --yes", text(&lumen["offer"])));
     until("the other seller hears of it", 60, || {
-        loser.items("offers")[0]["closed"] == true
+        loser.items("offer sent")[0]["closed"] == true
     });
     assert!(read(&mut enter(&loser), "/shop/all-offers").contains("quote request closed"));
 
@@ -184,9 +183,9 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
     ana.start();
     let mut page = enter(&ana);
     assert!(read(&mut page, &home).contains("Probably replaces your contract with Ondelle"));
-    let old = ana.items("intent list")[0]["switch"]["replaces"].take();
+    let old = ana.items("quote list")[0]["switch"]["replaces"].take();
     ana.run(
-        "rights moving --street '8 rue Haute' --postcode 69003 --city Lyon --on 2031-03-01 --yes",
+        "letter moving --street '8 rue Haute' --postcode 69003 --city Lyon --on 2031-03-01 --yes",
     );
     let phrases = [
         "Compare offers",
@@ -246,9 +245,9 @@ fn after_a_switch_the_new_supplier_counts_and_hears_of_a_move() {
     bring_statement(&world, &ana, &(1..=12).map(paid).collect::<String>());
     ana.run("set contact/me/name=Ana contact/me/country=FR");
     ana.run(
-        "rights moving --street '8 rue Haute' --postcode 69003 --city Lyon --on 2031-03-01 --yes",
+        "letter moving --street '8 rue Haute' --postcode 69003 --city Lyon --on 2031-03-01 --yes",
     );
-    let quote_request = text(&ana.run("intent add Power --category energy")["quote_request"]);
+    let quote_request = text(&ana.run("quote add Power --category energy")["quote_request"]);
     let mut page = enter(&ana);
     let home = format!("/buy/{quote_request}");
     let tariff = format!("{home}/tariff");
@@ -273,7 +272,7 @@ fn after_a_switch_the_new_supplier_counts_and_hears_of_a_move() {
     };
     assert!(read(&mut page, "/contracts").contains("A final bill may follow"));
     assert_eq!(running(&ana), ["79 former"]);
-    let checklist = ana.items("rights moving");
+    let checklist = ana.items("letter moving");
     let lumen = checklist
         .iter()
         .find(|task| task["company"] == "Lumen")
@@ -356,9 +355,9 @@ fn a_choice_lends_only_what_was_shown() {
         409
     );
     assert!(
-        ana.items("grants --given").is_empty()
+        ana.items("loans --given").is_empty()
             && shop
-                .items("offers")
+                .items("offer sent")
                 .iter()
                 .all(|one| one["chosen_by"] == json!([]))
     );
@@ -370,10 +369,10 @@ fn a_choice_lends_only_what_was_shown() {
             .contains("Anastasia")
     );
     shop.wait_for_value(NAME, "ana", "Anastasia");
-    assert_eq!(ana.items("intent list")[0]["state"], "chosen");
+    assert_eq!(ana.items("quote list")[0]["state"], "chosen");
     assert!(read(&mut enter(&ana), "/").contains("shop Get confirmation"));
     let mut page = enter(&shop);
-    let customer = text(&shop.items("peers")[0]["id"]);
+    let customer = text(&shop.items("peer list")[0]["id"]);
     assert!(read(&mut page, "/").contains("Chose “Van”"));
     assert!(read(&mut page, &format!("/customers/{customer}")).contains("Chosen offerVan"));
 }

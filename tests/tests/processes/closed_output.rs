@@ -51,7 +51,7 @@ fn without_stdout(node: &Node, line: &str) -> Outcome {
 }
 
 fn active(node: &Node) -> usize {
-    node.items("grants --given")
+    node.items("loans --given")
         .iter()
         .filter(|grant| grant["state"] == "active")
         .count()
@@ -73,21 +73,24 @@ fn a_command_that_prints_before_it_acts_is_done_or_fails() {
         names.inviter
     ));
     until("the ask is there", 20, || {
-        !alice.items("asks --in").is_empty()
+        !alice.items("request list --in").is_empty()
     });
-    let ask = alice.items("asks --in")[0]["ask"]
+    let ask = alice.items("request list --in")[0]["ask"]
         .as_str()
         .unwrap()
         .to_owned();
     assert_eq!(
         (
-            exit(&alice, &format!("answer {ask} --yes"), unread()),
+            exit(&alice, &format!("request answer {ask} --yes"), unread()),
             active(&alice)
         ),
         (0, 1)
     );
     assert_eq!(
-        (exit(&alice, "forget shop --yes", unread()), active(&alice)),
+        (
+            exit(&alice, "peer forget shop --yes", unread()),
+            active(&alice)
+        ),
         (0, 0)
     );
 
@@ -103,10 +106,10 @@ fn only_a_command_that_just_shows_ends_with_its_reader() {
     assert_eq!(exit(&alice, "log --follow", unread()), 0);
     assert_eq!(exit(&alice, "export", unread()), 0);
 
-    let mut waiting = begins(&alice, "watch --until revoked", unread(), unread());
+    let mut waiting = begins(&alice, "log watch --until revoked", unread(), unread());
     let mut watching = begins(&alice, "watch", unread(), unread());
     let mut ended = || {
-        shop.run(&format!("ask withdraw {}", ask(&shop, &names.inviter)));
+        shop.run(&format!("request withdraw {}", ask(&shop, &names.inviter)));
         watching.try_wait().unwrap().is_some()
     };
     until("the watch ends", 20, &mut ended);
@@ -115,7 +118,7 @@ fn only_a_command_that_just_shows_ends_with_its_reader() {
 
     alice.stop();
     assert_ne!(
-        wait(&mut waiting, "watch --until"),
+        wait(&mut waiting, "log watch --until"),
         0,
         "nothing was taken back"
     );
@@ -135,7 +138,7 @@ fn words_and_invitations_that_nobody_saw_are_failures() {
     let alice = world.person("alice");
     for (node, line) in [
         (&ben, "init --name ben --no-passphrase"),
-        (&alice, "invite --yes"),
+        (&alice, "peer invite --yes"),
     ] {
         for line in [line.to_owned(), format!("{line} --json")] {
             assert_eq!(
@@ -153,7 +156,7 @@ fn words_and_invitations_that_nobody_saw_are_failures() {
     assert!(ben.home.join("unfinished").exists());
     assert!(
         alice
-            .items("invitations")
+            .items("peer invitation list")
             .iter()
             .all(|invitation| invitation["state"] != "open")
     );
@@ -165,12 +168,12 @@ fn words_that_nobody_saw_are_confirmed_only_by_the_option() {
     let alice = world.person("alice");
     let shop = world.company("shop");
     let invited = || {
-        let mut inviting = shop.spawn("invite --yes --json");
+        let mut inviting = shop.spawn("peer invite --yes --json");
         let invitation = inviting.next_json()["invitation"]
             .as_str()
             .unwrap()
             .to_owned();
-        (inviting, format!("accept {invitation}"))
+        (inviting, format!("peer accept {invitation}"))
     };
     let (mut inviting, accept) = invited();
     let mut terminal = shell(&format!("{} | true", in_shell(&alice, &accept)));

@@ -14,9 +14,9 @@ use super::rights_answers::asks;
 /// for deliveries.
 pub fn customer(world: &World, shop: &Node, name: &str, [street, city]: [&str; 2]) -> Node {
     let person = world.person(name);
-    let mut waiting = shop.spawn("invite --yes --json");
+    let mut waiting = shop.spawn("peer invite --yes --json");
     person.run(&format!(
-        "accept {} --name shop --yes",
+        "peer accept {} --name shop --yes",
         waiting.next_json()["invitation"].as_str().unwrap()
     ));
     assert_eq!(waiting.wait_for_exit().0, 0);
@@ -43,7 +43,7 @@ fn lenders(shop: &Node, word: &str) -> u64 {
 }
 
 fn names(shop: &Node, options: &str) -> Vec<String> {
-    let rows = shop.items(&format!("customers {options}"));
+    let rows = shop.items(&format!("customer list {options}"));
     rows.iter()
         .map(|row| row["who"]["name"].as_str().unwrap().to_owned())
         .collect()
@@ -55,7 +55,7 @@ fn page(node: &Node) -> Http {
 
 /// The names for whose sake each download has to be deleted, by the end of its file's name.
 fn to_delete(shop: &Node, file: &str) -> Value {
-    let all = shop.items("downloads");
+    let all = shop.items("customer download list");
     let one = all
         .iter()
         .find(|one| one["file"].as_str().unwrap().ends_with(file))
@@ -88,7 +88,7 @@ fn an_open_screen_of_values_follows_a_change_and_gives_them_up_when_they_are_tak
     let ben = customer(&world, &shop, "Ben", ["2 rue Basse", "Paris"]);
     let anas = format!(
         "/customers/{}",
-        shop.run("peers show Ana")["id"].as_str().unwrap()
+        shop.run("peer show Ana")["id"].as_str().unwrap()
     );
     let mut tab = page(&shop);
     let table = tab.get("/customers?q=orleans&purpose=DeliveryOfGoods").body;
@@ -109,7 +109,7 @@ fn an_open_screen_of_values_follows_a_change_and_gives_them_up_when_they_are_tak
         values.contains("Lyon") && !values.contains("Orléans"),
         "{values}"
     );
-    let audit = shop.items("audit --customer Ana");
+    let audit = shop.items("admin audit --customer Ana");
     assert_eq!(
         audit[0]["count"], 1,
         "neither a refresh nor a change is another use"
@@ -128,9 +128,13 @@ fn a_city_is_found_only_for_its_purpose_and_only_who_is_shown_is_told() {
     let ben = customer(&world, &shop, "Ben", ["2 rue Basse", "Paris"]);
     ana.run("grant shop contact/me/phone --purpose care --yes");
     until("the phone arrives", 20, || {
-        shop.items("customers")[0]["lent"].as_array().unwrap().len() == 2
+        shop.items("customer list")[0]["lent"]
+            .as_array()
+            .unwrap()
+            .len()
+            == 2
     });
-    let plain = shop.run("customers");
+    let plain = shop.run("customer list");
     assert_eq!(plain["items"][0]["who"]["self_named"], true);
     assert!(!plain.to_string().contains("Paris"), "{plain}");
     assert_eq!(names(&shop, "--search an"), ["Ana"]);
@@ -153,15 +157,19 @@ fn a_city_is_found_only_for_its_purpose_and_only_who_is_shown_is_told() {
     // Reports come in order, so this last use shows that all earlier ones have arrived.
     shop.run("get contact/me/phone --from Ana");
     until("Ana is told", 20, || {
-        ana.items("used")
+        ana.items("loans used")
             .iter()
             .any(|line| line["path"] == "contact/me/phone")
     });
     assert_eq!(
-        Vec::from_iter(ana.items("used").iter().map(|line| line["count"].clone())),
+        Vec::from_iter(
+            ana.items("loans used")
+                .iter()
+                .map(|line| line["count"].clone())
+        ),
         [1, 1, 1]
     );
-    assert_eq!(ben.items("used"), [Value::Null; 0]);
+    assert_eq!(ben.items("loans used"), [Value::Null; 0]);
 
     ana.run("set contact/me/city=Lyon");
     until("the move is found", 20, || lenders(&shop, "Lyon") == 1);
@@ -189,10 +197,10 @@ fn a_city_is_found_only_for_its_purpose_and_only_who_is_shown_is_told() {
         );
     }
     shop.run("lock");
-    assert_eq!(shop.expect_refusal("customers").code, "locked");
+    assert_eq!(shop.expect_refusal("customer list").code, "locked");
     assert_eq!(request(&shop, "POST", "/v1/unlock", "{}").status, 200);
     assert_eq!(names(&shop, "--search lyon --purpose delivery"), ["Ana"]);
-    assert_eq!(ana.expect_refusal("customers").code, "usage");
+    assert_eq!(ana.expect_refusal("customer list").code, "usage");
 }
 
 #[test]
@@ -203,7 +211,7 @@ fn a_download_survives_a_kill_is_told_and_is_named_until_its_file_is_gone() {
     let ben = customer(&world, &shop, "Ben", ["2 rue Basse", "Paris"]);
     let line = |file: &str, options: &str| {
         format!(
-            "customers --csv {} {options}",
+            "customer list --csv {} {options}",
             world.directory().join(file).display()
         )
     };
@@ -214,7 +222,7 @@ fn a_download_survives_a_kill_is_told_and_is_named_until_its_file_is_gone() {
         "not_found"
     );
     shop.expect_refusal(&line("no/folder.csv", "--purpose delivery"));
-    assert_eq!(shop.items("downloads"), [Value::Null; 0]);
+    assert_eq!(shop.items("customer download list"), [Value::Null; 0]);
 
     ana.stop();
     assert_eq!(
@@ -229,14 +237,14 @@ fn a_download_survives_a_kill_is_told_and_is_named_until_its_file_is_gone() {
         all.starts_with("\u{feff}Client;") && all.contains(";\"'=1+1,'@SUM(A1);'=A2\";Orléans\r\n"),
         "{all}"
     );
-    until("Ana is told", 30, || ana.items("used").len() == 2);
+    until("Ana is told", 30, || ana.items("loans used").len() == 2);
     assert!(
-        ana.items("used")
+        ana.items("loans used")
             .iter()
             .all(|line| line["downloaded"] == true && line["reason"].is_null())
     );
     assert!(
-        ana.run_text("used --lang fr")
+        ana.run_text("loans used --lang fr")
             .expect_success()
             .stdout_text()
             .contains("téléchargé dans un fichier, une fois")
@@ -260,7 +268,7 @@ fn a_download_survives_a_kill_is_told_and_is_named_until_its_file_is_gone() {
         [to_delete(&shop, "ben.csv"), to_delete(&shop, "names.csv")],
         [json!([]), json!([])]
     );
-    ben.run("remove contact/me/street --yes");
+    ben.run("data remove contact/me/street --yes");
     until("a removal counts too", 20, || {
         to_delete(&shop, "ben.csv") == json!(["Ben"])
     });
@@ -271,15 +279,18 @@ fn a_download_survives_a_kill_is_told_and_is_named_until_its_file_is_gone() {
             .body
             .contains(&format!("/requests/{erasure}"))
     );
-    shop.run(&format!("rights answer {erasure} done --yes"));
+    shop.run(&format!("letter answer {erasure} done --yes"));
     assert_eq!(to_delete(&shop, "names.csv"), json!(["Ben"]));
 
-    assert_eq!(shop.expect_refusal("downloads gone d-").code, "not_found");
-    for download in shop.items("downloads") {
+    assert_eq!(
+        shop.expect_refusal("customer download gone d-").code,
+        "not_found"
+    );
+    for download in shop.items("customer download list") {
         let file = download["file"].as_str().unwrap();
         assert!(page(&shop).get("/").body.contains(file));
         shop.run(&format!(
-            "downloads gone {}",
+            "customer download gone {}",
             download["download"].as_str().unwrap()
         ));
         assert!(!page(&shop).get("/").body.contains(file));

@@ -44,14 +44,14 @@ fn an_answer_that_has_left_is_the_same_for_everybody_until_the_month_ends() {
         [held(&volt, SPEND), held(&watt, SPEND), ana.get(SPEND)],
         ["500 EUR"; 3]
     );
-    assert!(volt.items("list transaction --from Ana").is_empty());
+    assert!(volt.items("data list transaction --from Ana").is_empty());
 
     // It is no record, and no file can make one that looks like it.
     let export = world.directory().join("all.json");
     ana.run("set forged/spend/monthly='1 EUR'");
     ana.run(&format!("export --to {}", export.display()));
     let exported = fs::read_to_string(&export).unwrap();
-    assert!(!exported.contains("answer/") && ana.items("search '500 EUR'").is_empty());
+    assert!(!exported.contains("answer/") && ana.items("data search '500 EUR'").is_empty());
     fs::write(&export, exported.replace("forged/", "answer/")).unwrap();
     assert_eq!(
         ana.run(&format!("import {}", export.display()))["skipped"]
@@ -60,14 +60,14 @@ fn an_answer_that_has_left_is_the_same_for_everybody_until_the_month_ends() {
             .len(),
         1
     );
-    assert!(ana.items("list answer").is_empty());
+    assert!(ana.items("data list answer").is_empty());
 
     ana.stop();
     ana.environment = clock_at("2031-02-06");
     ana.start();
     assert_eq!(ana.get(SPEND), "1500 EUR");
     assert_eq!(
-        ana.items(&format!("history {SPEND}"))[0]["value"],
+        ana.items(&format!("data history {SPEND}"))[0]["value"],
         "500 EUR"
     );
     assert!(read(&mut enter(&ana), "/companies/volt").contains("About €500 a month"));
@@ -83,8 +83,10 @@ fn an_answer_in_an_ask_gets_its_own_loan_and_income_needs_its_own_yes() {
         "ask Ana contact/me/city {ADULT} {INCOME} --purpose care"
     ))["ask"]
         .clone();
-    until("the ask is there", 60, || ana.items("asks").len() == 1);
-    let answer = format!("answer {} --yes", ask.as_str().unwrap());
+    until("the ask is there", 60, || {
+        ana.items("request list").len() == 1
+    });
+    let answer = format!("request answer {} --yes", ask.as_str().unwrap());
     assert_eq!(
         ana.expect_refusal(&answer).attempt,
         "allod set contact/me/birthday"
@@ -105,7 +107,7 @@ fn an_answer_in_an_ask_gets_its_own_loan_and_income_needs_its_own_yes() {
             format!("grant shop {SPEND} --purpose care --mode follow --yes"),
         ),
         (2, format!("set {ADULT}=true")),
-        (2, format!("remove {SPEND} --yes")),
+        (2, format!("data remove {SPEND} --yes")),
     ] {
         assert_eq!(ana.expect_refusal(&line).exit, exit, "{line}");
     }
@@ -114,7 +116,7 @@ fn an_answer_in_an_ask_gets_its_own_loan_and_income_needs_its_own_yes() {
             .exit,
         2
     );
-    assert_eq!(ana.items("answers")[0]["missing"], "birthday");
+    assert_eq!(ana.items("data short-answers")[0]["missing"], "birthday");
 
     ana.run("set contact/me/birthday=2013-01-01");
     let lent = ana.run(&answer);
@@ -124,14 +126,14 @@ fn an_answer_in_an_ask_gets_its_own_loan_and_income_needs_its_own_yes() {
     );
     assert_eq!(
         ana.run(&format!(
-            "grants show {}",
+            "loans show {}",
             lent["answers_grant"].as_str().unwrap()
         ))["mode"],
         "once"
     );
     assert_eq!(held(&shop, ADULT), true);
     let fixed = ana
-        .items("answers")
+        .items("data short-answers")
         .into_iter()
         .filter(|item| item["fixed"] == true);
     assert_eq!(

@@ -17,7 +17,7 @@ const LENT_VALUES: u64 = 5;
 /// Makes a code that asks for a name and an address, which DPD may get. Returns its text.
 pub fn delivery_code(shop: &Node) -> String {
     shop.run(&format!(
-        "recipients add DPD --site dpd.example --purpose delivery --gets contact/me/name {ADDRESS}"
+        "admin recipient add DPD --site dpd.example --purpose delivery --gets contact/me/name {ADDRESS}"
     ));
     let asks = ADDRESS.replace("contact/", "--ask contact/");
     let code = shop.run(&format!(
@@ -33,9 +33,9 @@ pub fn customer_by_code(world: &World, shop: &Node, code: &str) -> (Node, Value)
         "set 'contact/me/name={NAME}' 'contact/me/street=18 quai Perrache' \
          contact/me/postcode=69002 contact/me/city=Lyon contact/me/country=FR"
     ));
-    ana.run(&format!("accept {code} --lend --yes"));
+    ana.run(&format!("peer accept {code} --lend --yes"));
     let row = eventually("her loan arrives", 60, || {
-        let mut rows = shop.items("customers").into_iter();
+        let mut rows = shop.items("customer list").into_iter();
         rows.find(|row| row["who"]["self_named"] == false && row["lent"][0].is_object())
     });
     (ana, row)
@@ -45,7 +45,7 @@ pub fn customer_by_code(world: &World, shop: &Node, code: &str) -> (Node, Value)
 /// left out, and arrives after all earlier reports.
 fn uses_before_a_handover(ana: &Node, shop: &Node, id: &str) -> u64 {
     let count = |is_passed: bool| -> u64 {
-        let lines = ana.items("used").into_iter();
+        let lines = ana.items("loans used").into_iter();
         lines
             .filter(|line| line["passed_to"].is_string() == is_passed)
             .map(|line| line["count"].as_u64().unwrap())
@@ -64,7 +64,7 @@ fn showing_counts_once_for_each_employee_and_each_handover_is_reported() {
     let (ana, row) = customer_by_code(&world, &shop, &delivery_code(&shop));
     let id = row["who"]["person"].as_str().unwrap();
     let screen = format!("/customers/{id}");
-    let receipt = ana.items("peers").remove(0);
+    let receipt = ana.items("peer list").remove(0);
 
     for _ in 0..2 {
         let mut page = enter(&shop);
@@ -100,7 +100,7 @@ fn showing_counts_once_for_each_employee_and_each_handover_is_reported() {
         let sheet = serving.send("POST", &format!("{screen}/passed"), form).body;
         assert!(sheet.contains("69002 LYON"), "{sheet}");
     }
-    let audit = shop.items("audit --by Sam");
+    let audit = shop.items("admin audit --by Sam");
     let handovers = audit.iter().find(|line| line["deed"] == "passed").unwrap();
     assert_eq!(handovers["count"], 2);
     assert_eq!(handovers["recipients"][0], "DPD");
@@ -120,7 +120,7 @@ fn a_stranger_who_calls_himself_by_her_number_does_not_pass_as_her() {
     let code = delivery_code(&shop);
     let (ana, row) = customer_by_code(&world, &shop, &code);
     let petname = row["who"]["name"].as_str().unwrap();
-    let number = format!("No. {}", ana.items("peers")[0]["number"]);
+    let number = format!("No. {}", ana.items("peer list")[0]["number"]);
 
     // Two strangers call their nodes so, and a third lends it as his name.
     for name in [petname, &number] {
@@ -132,13 +132,13 @@ fn a_stranger_who_calls_himself_by_her_number_does_not_pass_as_her() {
         "set 'contact/me/name={number}' contact/me/street=x contact/me/postcode=75001 \
          contact/me/city=Paris contact/me/country=FR"
     ));
-    third.run(&format!("accept {code} --lend --yes"));
+    third.run(&format!("peer accept {code} --lend --yes"));
     until("his loan arrives", 60, || {
-        let rows = shop.items("customers");
+        let rows = shop.items("customer list");
         rows.iter().filter(|row| row["lent"][0].is_object()).count() == 2
     });
 
-    let rows = shop.items("customers");
+    let rows = shop.items("customer list");
     let names = Vec::from_iter(rows.iter().map(|row| row["who"]["name"].as_str().unwrap()));
     for name in [format!("peer-{number}"), format!("peer-{petname}")] {
         assert!(names.contains(&name.as_str()), "{names:?}");
@@ -163,9 +163,9 @@ fn she_is_a_number_and_her_name_shows_only_while_she_lends_it() {
     let code = delivery_code(&shop);
     let (ana, row) = customer_by_code(&world, &shop, &code);
     let id = row["who"]["person"].as_str().unwrap();
-    let number = ana.items("peers")[0]["number"].to_string();
+    let number = ana.items("peer list")[0]["number"].to_string();
     assert_eq!(row["who"]["name"], format!("customer-{number}"));
-    ana.run("message shop 'Please ring twice.'");
+    ana.run("message send shop 'Please ring twice.'");
 
     let mut page = enter(&shop);
     let by_name = "/customers?q=quillevere";
@@ -185,7 +185,7 @@ fn she_is_a_number_and_her_name_shows_only_while_she_lends_it() {
 
     ana.run("take-back shop --yes");
     until("it is taken back", 60, || {
-        shop.items("customers")[0]["lent"][0].is_null()
+        shop.items("customer list")[0]["lent"][0].is_null()
     });
     for path in screens.iter().map(String::as_str).chain(["/audit"]) {
         let shown = read(&mut page, path);
@@ -198,9 +198,9 @@ fn she_is_a_number_and_her_name_shows_only_while_she_lends_it() {
     assert!(read(&mut page, by_name).contains("No customers match"));
 
     let file = world.directory().join("customers.csv");
-    shop.run(&format!("customers --csv {}", file.display()));
+    shop.run(&format!("customer list --csv {}", file.display()));
     let mut kept = vec![std::fs::read_to_string(file).unwrap()];
-    let peer = format!("peers show {id}");
+    let peer = format!("peer show {id}");
     let log = format!("log {id}");
     for command in [
         "customers",
@@ -219,15 +219,15 @@ fn she_is_a_number_and_her_name_shows_only_while_she_lends_it() {
 
     // The shop's own record names her, and her number outlasts a new petname.
     shop.run("set contact/k7/name='Anne of the till' contact/k7/customer_number=K-7");
-    shop.run(&format!("peers customer {id} K-7 --yes"));
-    ana.run(&format!("accept {code} --yes"));
+    shop.run(&format!("peer customer {id} K-7 --yes"));
+    ana.run(&format!("peer accept {code} --yes"));
     let counter = read(&mut page, "/");
     assert!(
         counter.contains("Scanned again") && counter.contains("Anne of the till"),
         "{counter}"
     );
-    shop.run(&format!("peers rename {id} Regular"));
-    let found = shop.items(&format!("customers --search {number}"));
+    shop.run(&format!("peer rename {id} Regular"));
+    let found = shop.items(&format!("customer list --search {number}"));
     assert_eq!(found[0]["who"]["name"], "Regular");
 }
 
@@ -237,9 +237,9 @@ fn a_new_code_whose_picture_cannot_be_written_is_withdrawn() {
     let shop = world.company("shop");
     let file = world.directory().join("missing").join("code.png");
     shop.expect_refusal(&format!("code add --png {}", file.display()));
-    assert!(shop.items("code").is_empty());
+    assert!(shop.items("code list").is_empty());
 
     shop.run("code add");
-    shop.expect_refusal(&format!("code --png {}", file.display()));
-    assert_eq!(shop.items("code").len(), 1);
+    shop.expect_refusal(&format!("code show --png {}", file.display()));
+    assert_eq!(shop.items("code list").len(), 1);
 }

@@ -24,41 +24,43 @@ fn a_copied_name_is_lent_only_what_the_person_names_herself() {
         code["code"].as_str().unwrap().to_owned()
     };
     ana.run("set contact/me/city=Lyon contact/me/name=Ana");
-    ana.run(&format!("accept {} --lend --yes", code_of(&bakery)));
-    ana.run("peers rename Mill bakery");
+    ana.run(&format!("peer accept {} --lend --yes", code_of(&bakery)));
+    ana.run("peer rename Mill bakery");
 
     let code = code_of(&impostor);
-    let refused = ana.expect_refusal(&format!("accept {code} --lend --yes"));
+    let refused = ana.expect_refusal(&format!("peer accept {code} --lend --yes"));
     assert!(refused.message.contains("posing as"), "{}", refused.message);
-    assert!(impostor.items("peers").is_empty());
+    assert!(impostor.items("peer list").is_empty());
 
     // Connecting first, even under another name, and asking afterwards gains it nothing.
-    ana.run(&format!("accept {code} --name bread --yes"));
+    ana.run(&format!("peer accept {code} --name bread --yes"));
     let open_ask = || {
         eventually("the request arrives", 60, || {
-            let mut asks = ana.items("asks --in").into_iter();
+            let mut asks = ana.items("request list --in").into_iter();
             let open = asks.find(|ask| ask["state"] == "open")?;
             open["ask"].as_str().map(str::to_owned)
         })
     };
     let ask = open_ask();
-    let refused = ana.expect_refusal(&format!("answer {ask} --yes"));
+    let refused = ana.expect_refusal(&format!("request answer {ask} --yes"));
     assert!(refused.message.contains("posing as"), "{}", refused.message);
-    let refused = ana.expect_refusal(&format!("accept {code} --lend --yes"));
+    let refused = ana.expect_refusal(&format!("peer accept {code} --lend --yes"));
     assert!(refused.message.contains("posing as"), "{}", refused.message);
     let sheet = enter(&ana).get(&format!("/asks/{ask}")).body;
     assert!(sheet.contains("Anyone can copy a name"), "{sheet}");
     assert!(!sheet.contains(r#"value="contact/me/city" checked"#));
 
     // Once she has decided to trust it, she is not warned again.
-    ana.run(&format!("answer {ask} --only contact/me/city --yes"));
-    let customer = impostor.items("peers").remove(0);
+    ana.run(&format!(
+        "request answer {ask} --only contact/me/city --yes"
+    ));
+    let customer = impostor.items("peer list").remove(0);
     let customer = customer["id"].as_str().unwrap();
     impostor.run(&format!("ask {customer} contact/me/name --purpose care"));
     let ask = open_ask();
     let sheet = enter(&ana).get(&format!("/asks/{ask}")).body;
     assert!(sheet.contains(r#"value="contact/me/name" checked"#));
-    ana.run(&format!("answer {ask} --yes"));
+    ana.run(&format!("request answer {ask} --yes"));
 }
 
 #[test]
@@ -70,7 +72,8 @@ fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
     let picture = world.directory().join("code.png").display().to_string();
     assert_eq!(ana.expect_refusal("code add").code, "usage");
     assert_eq!(
-        shop.expect_refusal(&format!("code --png {picture}")).code,
+        shop.expect_refusal(&format!("code show --png {picture}"))
+            .code,
         "usage"
     );
     assert_eq!(
@@ -84,7 +87,7 @@ fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
     let id = code["id"].as_str().unwrap();
     let text = code["code"].as_str().unwrap();
     let said = shop
-        .run_text(&format!("code --png {picture}"))
+        .run_text(&format!("code show --png {picture}"))
         .expect_success()
         .stdout_text();
     assert!(
@@ -94,48 +97,54 @@ fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
     shop.kill();
     shop.start();
 
-    let connected = ana.run(&format!("accept --image {picture} --yes"));
-    until("the request arrives", 60, || !ana.items("asks").is_empty());
-    let customer = shop.items("peers").remove(0);
+    let connected = ana.run(&format!("peer accept --image {picture} --yes"));
+    until("the request arrives", 60, || {
+        !ana.items("request list").is_empty()
+    });
+    let customer = shop.items("peer list").remove(0);
     assert_eq!(
         (&customer["words"], &customer["by_code"]),
         (&connected["words"], &true.into())
     );
-    assert!(customer["account"].is_null() && ana.items("asks")[0]["until"].is_string());
+    assert!(customer["account"].is_null() && ana.items("request list")[0]["until"].is_string());
 
     // The same code again only says that she is there, unless she asks to lend.
-    let here = ana.run(&format!("accept {text} --yes"));
+    let here = ana.run(&format!("peer accept {text} --yes"));
     assert_eq!(
         (&here["delivery"], &here["number"], &here["grants"]),
         (&json!("delivered"), &customer["number"], &json!([]))
     );
-    let lend = format!("accept {text} --lend --yes");
+    let lend = format!("peer accept {text} --lend --yes");
     assert_eq!(ana.expect_refusal(&lend).code, "not_found");
     ana.run("set contact/me/city=Lyon contact/me/phone=0639981234");
     assert_eq!(ana.run(&lend)["lend"], json!(["contact/me/city"]));
     shop.wait_for_value("contact/me/city", customer["id"].as_str().unwrap(), "Lyon");
-    assert_eq!(shop.items("peers").len(), 1);
+    assert_eq!(shop.items("peer list").len(), 1);
 
     shop.run(&format!("code remove {}", &id[..10]));
     assert_eq!(
         shop.expect_refusal(&format!("code remove {id}")).code,
         "not_found"
     );
-    let said = ben.expect_refusal(&format!("accept {text} --yes")).message;
+    let said = ben
+        .expect_refusal(&format!("peer accept {text} --yes"))
+        .message;
     assert!(
         said.contains("The company has withdrawn this code."),
         "{said}"
     );
 
     let mut inviting = shop.spawn(
-        "invite --customer K-7 --account ben7 --ask contact/me/email --purpose care --yes --json",
+        "peer invite --customer K-7 --account ben7 --ask contact/me/email --purpose care --yes --json",
     );
     ben.run(&format!(
-        "accept {} --account ben7 --yes",
+        "peer accept {} --account ben7 --yes",
         inviting.next_json()["invitation"].as_str().unwrap()
     ));
-    until("the request arrives", 60, || !ben.items("asks").is_empty());
-    let invited = shop.run("peers show K-7");
+    until("the request arrives", 60, || {
+        !ben.items("request list").is_empty()
+    });
+    let invited = shop.run("peer show K-7");
     assert!(
         invited["peer"] == "ben" && invited["words"].is_null(),
         "{invited}"
@@ -160,7 +169,10 @@ fn the_owner_replaces_all_codes_in_the_terminal_and_on_the_page() {
         (&old["id"], &old["ask"], &old["addresses"])
     );
     let said = ana
-        .expect_refusal(&format!("accept {} --yes", old["code"].as_str().unwrap()))
+        .expect_refusal(&format!(
+            "peer accept {} --yes",
+            old["code"].as_str().unwrap()
+        ))
         .message;
     assert!(
         said.contains("The company has withdrawn this code."),
@@ -170,15 +182,17 @@ fn the_owner_replaces_all_codes_in_the_terminal_and_on_the_page() {
     let tab = crate::rights_answers::Tab::of(&shop);
     assert!(tab.get("/code/replace").contains("Replace all codes?"));
     tab.post("/code/replace", "");
-    let [newest] = &shop.items("code")[..] else {
+    let [newest] = &shop.items("code list")[..] else {
         panic!("one code is in use")
     };
     assert_ne!(newest["id"], new["id"]);
     ana.run(&format!(
-        "accept {} --yes",
+        "peer accept {} --yes",
         newest["code"].as_str().unwrap()
     ));
-    until("the request arrives", 60, || !ana.items("asks").is_empty());
+    until("the request arrives", 60, || {
+        !ana.items("request list").is_empty()
+    });
 }
 
 #[test]
@@ -188,18 +202,21 @@ fn a_code_that_is_a_link_stays_one_and_connects_like_any_other() {
     let ana = world.person("ana");
     let ben = world.person("ben");
     let picture = world.directory().join("code.png").display().to_string();
-    assert_eq!(shop.expect_refusal("app http://app.example").code, "usage");
-    assert!(shop.run("app")["url"].is_null());
+    assert_eq!(
+        shop.expect_refusal("admin app http://app.example").code,
+        "usage"
+    );
+    assert!(shop.run("admin app")["url"].is_null());
     let code = shop.run("code add");
-    let said = shop.run_text(&format!("code --png {picture}"));
+    let said = shop.run_text(&format!("code show --png {picture}"));
     assert!(said.stdout_text().contains("camera will open nothing"));
     assert!(read(&mut enter(&shop), "/code").contains("camera will open nothing"));
 
-    shop.run("app App.example");
+    shop.run("admin app App.example");
     let link = format!("https://app.example/#{}", code["code"].as_str().unwrap());
     shop.kill_and_restart();
     let said = shop
-        .run_text(&format!("code --png {picture}"))
+        .run_text(&format!("code show --png {picture}"))
         .expect_success()
         .stdout_text();
     assert!(
@@ -216,16 +233,16 @@ fn a_code_that_is_a_link_stays_one_and_connects_like_any_other() {
             && sheet.contains("Phones can’t use"),
         "{sheet}"
     );
-    ana.run(&format!("accept --image {picture} --yes"));
+    ana.run(&format!("peer accept --image {picture} --yes"));
 
-    let mut inviting = shop.spawn("invite --yes --json");
+    let mut inviting = shop.spawn("peer invite --yes --json");
     ben.run(&format!(
-        "accept '{}' --yes",
+        "peer accept '{}' --yes",
         inviting.next_json()["link"].as_str().unwrap()
     ));
 
-    shop.run("app --remove");
-    assert!(shop.items("code")[0]["link"].is_null());
+    shop.run("admin app --remove");
+    assert!(shop.items("code list")[0]["link"].is_null());
 }
 
 #[test]
@@ -241,7 +258,7 @@ fn a_code_asks_for_nothing_that_a_phone_cannot_answer() {
         let refusal = shop.expect_refusal(&format!("code add {options} --purpose delivery"));
         assert_eq!(refusal.code, "usage", "{options}");
     }
-    assert!(shop.items("code").is_empty());
+    assert!(shop.items("code list").is_empty());
     assert!(!read(&mut enter(&shop), "/code/new").contains("Age check"));
     shop.run("code add --ask contact/me/city --optional 'only_for/*/floor' --purpose delivery");
 }
@@ -258,7 +275,7 @@ fn a_shop_learns_that_its_own_relay_allows_more_customers() {
     let added = shop.run(&format!("relay add http://{address} --yes"));
     assert!(added["items"][0]["allowance"].is_null());
     let key = added["items"][0]["company_key"].as_str().unwrap();
-    assert!(shop.run_text("relays").stdout_text().contains(key));
+    assert!(shop.run_text("relay list").stdout_text().contains(key));
 
     for wrong in [
         "shop.example --customers 5",
@@ -274,7 +291,7 @@ fn a_shop_learns_that_its_own_relay_allows_more_customers() {
     );
     operator.run(&format!("relay allow {key} --customers 2000"));
     assert_eq!(operator.run("relay allow")["items"][0]["key"], key);
-    assert_eq!(shop.run("relays")["items"][0]["allowance"], 2_000);
+    assert_eq!(shop.run("relay list")["items"][0]["allowance"], 2_000);
 
     let ana = world.person("ana");
     let added = ana.run(&format!("relay add http://{address} --yes"));
@@ -282,7 +299,7 @@ fn a_shop_learns_that_its_own_relay_allows_more_customers() {
 
     // Its former key goes on proving the allowance.
     shop.run("code replace --yes");
-    let listed = shop.run("relays");
+    let listed = shop.run("relay list");
     assert_ne!(listed["items"][0]["company_key"], key);
     assert_eq!(listed["items"][0]["allowance"], 2_000);
     assert!(
@@ -299,7 +316,7 @@ fn a_shop_learns_that_its_own_relay_allows_more_customers() {
             .get(Key::meta("mailboxes-a-day").as_bytes())
             .unwrap();
         shop.start();
-        shop.run("relays");
+        shop.run("relay list");
         stored.is_some()
     });
 }
@@ -344,7 +361,7 @@ fn a_code_of_a_shop_that_is_off_is_tried_for_three_days_and_today_tells_how_it_e
 
     keep_trying(&ana, good);
     let backup = world.directory().join("backup");
-    ana.run(&format!("backup {}", backup.display()));
+    ana.run(&format!("backup create {}", backup.display()));
     let id = request(&ana, "GET", "/v1/retries", "").json()["items"][0]["id"].take();
     let stop = format!("/connect/retries/{}/stop", id.as_str().unwrap());
     crate::page::presses(&ana, "/", &stop);
@@ -381,7 +398,9 @@ fn a_code_of_a_shop_that_is_off_is_tried_for_three_days_and_today_tells_how_it_e
     ana.run("lock");
     clock.set("+0");
     ana.run("unlock");
-    until("the request arrives", 60, || !ana.items("asks").is_empty());
+    until("the request arrives", 60, || {
+        !ana.items("request list").is_empty()
+    });
     let told = today(&ana);
     assert!(
         ["has withdrawn", "now connected", "Not verified"]
@@ -389,10 +408,13 @@ fn a_code_of_a_shop_that_is_off_is_tried_for_three_days_and_today_tells_how_it_e
             .all(|part| told.contains(part)),
         "{told}"
     );
-    assert!(ana.items("grants").is_empty());
+    assert!(ana.items("loans").is_empty());
 
     let mut page = enter(&ana);
-    let ask = format!("/asks/{}", ana.items("asks")[0]["ask"].as_str().unwrap());
+    let ask = format!(
+        "/asks/{}",
+        ana.items("request list")[0]["ask"].as_str().unwrap()
+    );
     for day in ["", "2001-01-01"] {
         let again = page
             .submit(
@@ -407,7 +429,7 @@ fn a_code_of_a_shop_that_is_off_is_tried_for_three_days_and_today_tells_how_it_e
         );
     }
     page.submit(&ask, &ask, "lend=contact/me/city");
-    let customer = shop.items("peers").remove(0);
+    let customer = shop.items("peer list").remove(0);
     shop.wait_for_value("contact/me/city", customer["id"].as_str().unwrap(), "Lyon");
     assert!(!today(&ana).contains("now connected"));
 }

@@ -16,11 +16,11 @@ fn text(value: &Value) -> &str {
 
 /// Scans a code, and waits for its request from this shard.
 fn connects(person: &Node, code: &Value, shard: &Member) {
-    person.run(&format!("accept {} --yes", text(&code["code"])));
+    person.run(&format!("peer accept {} --yes", text(&code["code"])));
     until("the code's request arrives", 60, || {
-        person.items("asks").len() == 1
+        person.items("request list").len() == 1
     });
-    let known = &person.items("peers")[0]["addresses"];
+    let known = &person.items("peer list")[0]["addresses"];
     assert!(
         known.as_array().unwrap().len() == 2 && known.to_string().contains(&shard.listen[0]),
         "{known}"
@@ -29,7 +29,7 @@ fn connects(person: &Node, code: &Value, shard: &Member) {
 
 fn listed(shard: &Member, code: &Value) -> Value {
     shard
-        .items("code")
+        .items("code list")
         .into_iter()
         .find(|one| one["id"] == code["id"])
         .unwrap_or_default()
@@ -79,7 +79,7 @@ fn printed_codes_work_after_the_move_while_a_shard_is_added_frozen_and_down() {
         listed(&second, &before)["risk"] == "down"
     });
     assert_eq!(
-        cleo.expect_refusal(&format!("accept {} --yes", text(&before["code"])))
+        cleo.expect_refusal(&format!("peer accept {} --yes", text(&before["code"])))
             .code,
         "unreachable"
     );
@@ -93,7 +93,7 @@ fn printed_codes_work_after_the_move_while_a_shard_is_added_frozen_and_down() {
     second.stop();
     first.start();
     assert!(
-        dan.expect_refusal(&format!("accept {} --yes", text(&both["code"])))
+        dan.expect_refusal(&format!("peer accept {} --yes", text(&both["code"])))
             .message
             .contains("withdrawn")
     );
@@ -110,12 +110,12 @@ fn any_shards_code_or_invitation_leads_to_her_one_relationship_and_she_keeps_her
         text(&shard.run(&format!("{add} {}", shard.listen[0]))["code"]).to_owned()
     };
     let (dan, _) = customer_by_code(&world, &second, &code_of(&second));
-    let number = dan.items("peers")[0]["number"].clone();
-    let search = format!("customers --search {number}");
+    let number = dan.items("peer list")[0]["number"].clone();
+    let search = format!("customer list --search {number}");
     let row = || first.items(&search).remove(0);
     assert_eq!(row()["shard"], 1);
 
-    dan.run(&format!("accept {} --yes", code_of(&first)));
+    dan.run(&format!("peer accept {} --yes", code_of(&first)));
     let mut page = enter(&first);
     until("her visit is at the other shard's counter", 60, || {
         let counter = read(&mut page, "/");
@@ -124,18 +124,18 @@ fn any_shards_code_or_invitation_leads_to_her_one_relationship_and_she_keeps_her
 
     for (shard, offered) in [(&first, "K-1"), (&first, "K-2"), (&second, "K-3")] {
         let mut inviting = shard.spawn(&format!(
-            "invite --customer {offered} --account dan7 --yes --json"
+            "peer invite --customer {offered} --account dan7 --yes --json"
         ));
         let invited = inviting.next_json();
         let invitation = text(&invited["invitation"]);
-        let refused = dan.expect_refusal(&format!("accept {invitation} --yes"));
+        let refused = dan.expect_refusal(&format!("peer accept {invitation} --yes"));
         assert!(refused.message.contains("dan7"), "{refused:?}");
-        dan.run(&format!("accept {invitation} --account dan7 --yes"));
+        dan.run(&format!("peer accept {invitation} --account dan7 --yes"));
         assert_eq!(inviting.wait_for_exit().0, 0);
         assert_eq!(row()["who"]["customer"], "K-1", "{offered}");
     }
-    assert_eq!(dan.items("peers").len(), 1);
-    assert_eq!(first.items("customers").len(), 4);
+    assert_eq!(dan.items("peer list").len(), 1);
+    assert_eq!(first.items("customer list").len(), 4);
 }
 
 #[test]

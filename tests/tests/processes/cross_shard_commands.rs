@@ -13,10 +13,13 @@ pub fn two_shards(world: &World, company: &Company) -> ([Member; 2], [Node; 3]) 
     let second = company.new_shard("second").started();
     for node in [&shop, &second] {
         until("each shard reaches the other", 60, || {
-            let knows = node.run_text("peers").stderr.contains("only covers shard");
+            let knows = node
+                .run_text("peer list")
+                .stderr
+                .contains("only covers shard");
             knows
                 && node
-                    .try_run("customers")
+                    .try_run("customer list")
                     .is_ok_and(|all| all["missing"].is_null())
         });
     }
@@ -59,7 +62,7 @@ fn one_shards_commands_reach_all_customers_or_say_whom_they_leave_out() {
         names(&one_by_one(&shop, "customers")),
         ["Cleo", "Ana", "Ben"]
     );
-    let found = shop.run("customers --purpose delivery --search lyon");
+    let found = shop.run("customer list --purpose delivery --search lyon");
     assert_eq!(names(&found), ["Cleo", "Ben"]);
     for (node, name) in [(&*second, "Yan"), (&*shop, "Zoe"), (&*second, "Xia")] {
         node.run(&format!("set contact/{name}/name={name}"));
@@ -67,31 +70,31 @@ fn one_shards_commands_reach_all_customers_or_say_whom_they_leave_out() {
     let all = one_by_one(&shop, "customers");
     let expected = ["Cleo", "Ana", "Ben", "Zoe", "Xia", "Yan"];
     assert_eq!(
-        [names(&all), names(&second.run("customers"))],
+        [names(&all), names(&second.run("customer list"))],
         [expected; 2]
     );
-    assert_eq!(shop.items("customers --search yan")[0]["shard"], 1);
-    shop.run("remove contact/Zoe --yes");
+    assert_eq!(shop.items("customer list --search yan")[0]["shard"], 1);
+    shop.run("data remove contact/Zoe --yes");
     let his = found["items"][1]["who"]["person"].as_str().unwrap();
 
     // Ana gets his name on her own shard, where a command that went on by name would meet her.
-    shop.run("peers rename Ana Ben");
+    shop.run("peer rename Ana Ben");
     shop.run(&format!("set invoice/7/total=42 --about {}", &his[..10]));
     assert_eq!(
         (
-            shop.items("list invoice").len(),
-            second.items("list invoice").len()
+            shop.items("data list invoice").len(),
+            second.items("data list invoice").len()
         ),
         (0, 1)
     );
     assert!(
-        shop.run_text("forget Cleo --yes")
+        shop.run_text("peer forget Cleo --yes")
             .stderr
             .contains("only looked up on this shard")
     );
 
     let requests = [asks(&ben, &shop, "access"), asks(&ana, &second, "access")];
-    let listed = one_by_one(&shop, "rights --in");
+    let listed = one_by_one(&shop, "letter list --in");
     assert_eq!(
         Vec::from_iter(
             listed["items"]
@@ -102,7 +105,7 @@ fn one_shards_commands_reach_all_customers_or_say_whom_they_leave_out() {
         ),
         [&requests[0], &requests[1]]
     );
-    shop.run(&format!("rights answer {} done --yes", requests[0]));
+    shop.run(&format!("letter answer {} done --yes", requests[0]));
     until("Ben has his invoice", 30, || {
         ben.run_text("export").stdout_text().contains("invoice")
     });
@@ -110,7 +113,7 @@ fn one_shards_commands_reach_all_customers_or_say_whom_they_leave_out() {
     let file = world.directory().join("round.csv");
     assert_eq!(
         shop.run(&format!(
-            "customers --purpose delivery --csv {}",
+            "customer list --purpose delivery --csv {}",
             file.display()
         ))["rows"],
         3
@@ -122,36 +125,36 @@ fn one_shards_commands_reach_all_customers_or_say_whom_they_leave_out() {
     );
     cleo.run("revoke shop --yes");
     until("the file is due", 30, || {
-        shop.items("downloads")[0]["delete_for"][0]["name"] == "Cleo"
+        shop.items("customer download list")[0]["delete_for"][0]["name"] == "Cleo"
     });
-    let [download] = &shop.items("downloads")[..] else {
+    let [download] = &shop.items("customer download list")[..] else {
         panic!("one file is one line")
     };
     assert_eq!(download["rows"], 3);
     shop.run(&format!(
-        "downloads gone {}",
+        "customer download gone {}",
         download["download"].as_str().unwrap()
     ));
-    assert!(second.items("downloads").is_empty());
+    assert!(second.items("customer download list").is_empty());
     let ask = "ask everybody contact/me/phone --purpose delivery --yes";
     assert_eq!(shop.run(ask)["asked"], 3);
 
     second.stop();
-    let rest = shop.run("customers");
+    let rest = shop.run("customer list");
     assert_eq!((names(&rest).len(), &rest["missing"]), (1, &json!([1])));
     assert!(
-        shop.run_text("rights")
+        shop.run_text("letter list")
             .expect_success()
             .stderr
             .contains("Shard 1 isn’t responding")
     );
     for line in [
-        format!("peers show {his}"),
-        format!("rights show {}", requests[0]),
+        format!("peer show {his}"),
+        format!("letter show {}", requests[0]),
     ] {
         assert_eq!(shop.expect_refusal(&line).code, "unreachable");
     }
-    let leak = "breach contact/me/city --text Stolen --yes";
+    let leak = "admin report-breach contact/me/city --text Stolen --yes";
     for line in [ask, leak] {
         let outcome = shop.run_text(line);
         assert!(
@@ -164,12 +167,12 @@ fn one_shards_commands_reach_all_customers_or_say_whom_they_leave_out() {
     until("all are told", 60, || shop.try_run(leak).is_ok());
     for person in [&ana, &ben] {
         until("each has the notice once", 90, || {
-            person.items("breaches").len() == 1
+            person.items("company breach list").len() == 1
         });
     }
-    shop.run(&format!("forget {his} --yes"));
+    shop.run(&format!("peer forget {his} --yes"));
     assert_eq!(
-        [&shop, &second].map(|node| node.run("peers show Ben")["state"].clone()),
+        [&shop, &second].map(|node| node.run("peer show Ben")["state"].clone()),
         ["paired", "closed"]
     );
 }

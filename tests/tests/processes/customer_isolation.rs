@@ -6,10 +6,10 @@ use super::rights_answers::{Tab, asks, awaits};
 
 /// The shop invites somebody, and types no name for them.
 pub fn invites(shop: &Node, customer: &Node, options: &str) {
-    let mut waiting = shop.spawn(&format!("invite --yes --json {options}"));
+    let mut waiting = shop.spawn(&format!("peer invite --yes --json {options}"));
     // The options name the account in the same way for both sides.
     customer.run(&format!(
-        "accept {} --yes {options}",
+        "peer accept {} --yes {options}",
         waiting.next_json()["invitation"].as_str().unwrap()
     ));
     assert_eq!(waiting.wait_for_exit().0, 0);
@@ -24,7 +24,7 @@ pub fn file(world: &World, name: &str, text: &str) -> String {
 /// All that a customer has after the shop has answered their request for access.
 fn accessed(customer: &Node, shop: &Node) -> String {
     let id = asks(customer, shop, "access");
-    shop.run(&format!("rights answer {id} done --yes"));
+    shop.run(&format!("letter answer {id} done --yes"));
     awaits(customer, &id, "transfer", "complete");
     customer.run_text("export").expect_success().stdout_text()
 }
@@ -137,7 +137,7 @@ fn a_form_that_is_sent_as_it_came_does_not_make_a_strangers_name_the_companys() 
     let set = "set order/1/item=lamp --about 10042";
     let screen = format!(
         "/customers/{}",
-        shop.run("peers show peer-10042")["id"].as_str().unwrap()
+        shop.run("peer show peer-10042")["id"].as_str().unwrap()
     );
     assert!(
         tab.get(&screen)
@@ -151,9 +151,9 @@ fn a_form_that_is_sent_as_it_came_does_not_make_a_strangers_name_the_companys() 
 
     tab.post(&format!("{screen}/name"), "chosen=10042");
     shop.run(set);
-    assert_eq!(shop.run("peers account 10042 K7")["account"], "K7");
+    assert_eq!(shop.run("peer account 10042 K7")["account"], "K7");
     shop.run("set order/1/item=lamp --about K7");
-    assert!(shop.run("peers account K7 --remove")["account"].is_null());
+    assert!(shop.run("peer account K7 --remove")["account"].is_null());
 }
 
 #[test]
@@ -166,19 +166,19 @@ fn a_script_erases_nothing_and_reports_no_breach_without_a_yes() {
     let id = asks(&ana, &shop, "erase");
     for answer in ["done", "partly --ground bills", "done --by-hand"] {
         assert_eq!(
-            shop.expect_refusal(&format!("rights answer {id} {answer}"))
+            shop.expect_refusal(&format!("letter answer {id} {answer}"))
                 .exit,
             2,
             "{answer}"
         );
     }
     assert_eq!(
-        shop.expect_refusal("breach contact/me/city --text stolen")
+        shop.expect_refusal("admin report-breach contact/me/city --text stolen")
             .exit,
         2
     );
     assert_eq!(shop.get("order/1/item"), "lamp");
-    shop.run(&format!("rights answer {id} done --yes"));
+    shop.run(&format!("letter answer {id} done --yes"));
     assert_eq!(shop.expect_refusal("get order/1/item").code, "not_found");
 }
 
@@ -188,13 +188,13 @@ fn who_came_by_the_counter_code_is_linked_only_after_the_six_words_were_compared
     let shop = world.company("shop");
     let ana = world.person("Ana");
     let words = ana.run(&format!(
-        "accept {} --yes",
+        "peer accept {} --yes",
         shop.run("code add")["code"].as_str().unwrap()
     ))["words"]
         .clone();
-    let name = format!("customer-{}", ana.items("peers")[0]["number"]);
+    let name = format!("customer-{}", ana.items("peer list")[0]["number"]);
     let known = || {
-        shop.try_run(&format!("peers show {name}"))
+        shop.try_run(&format!("peer show {name}"))
             .ok()
             .filter(|peer| peer["state"] == "paired")
     };
@@ -214,13 +214,13 @@ fn who_came_by_the_counter_code_is_linked_only_after_the_six_words_were_compared
             .contains("Compare the six words first")
     );
     assert_eq!(
-        shop.expect_refusal(&format!("peers customer {name} 10042"))
+        shop.expect_refusal(&format!("peer customer {name} 10042"))
             .code,
         "usage"
     );
     assert!(known().unwrap()["customer"].is_null());
 
     tab.post(&path, "number=10042&same=yes");
-    assert_eq!(shop.run("peers show 10042")["id"], peer["id"]);
-    assert!(shop.run("peers customer 10042 --remove")["customer"].is_null());
+    assert_eq!(shop.run("peer show 10042")["id"], peer["id"]);
+    assert!(shop.run("peer customer 10042 --remove")["customer"].is_null());
 }

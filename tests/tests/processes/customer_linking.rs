@@ -19,7 +19,7 @@ pub const LIST: &str = "Client no,First name,Last name,Email,Phone,Postcode,Note
 /// The rows of the table that have a contact record, by first name: those of connected customers,
 /// or the others.
 fn listed(shop: &Node, are_linked: bool) -> Vec<Value> {
-    let mut all = shop.items("customers");
+    let mut all = shop.items("customer list");
     all.retain(|row| row["connected"] == are_linked && row["contact"].is_object());
     all.sort_by_key(first_name);
     all
@@ -60,17 +60,17 @@ fn rows_are_linked_by_the_shops_own_numbers_on_import_and_afterwards() {
 
     // A number that was given by mistake takes its record along when it is corrected.
     assert_eq!(
-        shop.expect_refusal("peers show 0041").code,
+        shop.expect_refusal("peer show 0041").code,
         "not_found",
         "it is only what she calls herself"
     );
-    let her = shop.run("peers customer peer-0041 0041")["id"]
+    let her = shop.run("peer customer peer-0041 0041")["id"]
         .as_str()
         .unwrap()
         .to_owned();
     assert_eq!(rows(&shop, true), ["Ben", "Camille"]);
-    shop.run(&format!("peers customer {her} 0043"));
-    shop.run(&format!("peers rename {her} Eve"));
+    shop.run(&format!("peer customer {her} 0043"));
+    shop.run(&format!("peer rename {her} Eve"));
     assert_eq!(rows(&shop, true), ["Ben", "Zoé"]);
     file(&world, "list.csv", &LIST.replace("75011", "75012"));
     let again = shop.run(&format!("{import} client_no"));
@@ -145,7 +145,7 @@ fn one_table_finds_everybody_and_what_she_lends_stands_beside_her_record() {
     anne.run("grant shop contact/me/phone --purpose delivery --yes");
     let found = |options: &str| {
         Vec::from_iter(
-            shop.items(&format!("customers {options}"))
+            shop.items(&format!("customer list {options}"))
                 .iter()
                 .map(first_name),
         )
@@ -153,7 +153,7 @@ fn one_table_finds_everybody_and_what_she_lends_stands_beside_her_record() {
     assert_eq!(found(""), ["", "Anne", "Luc", "Zoé"]);
     let screen = format!(
         "/customers/{}",
-        shop.run("peers customer Nanou 1")["id"].as_str().unwrap()
+        shop.run("peer customer Nanou 1")["id"].as_str().unwrap()
     );
     assert_eq!(found("--search bernard"), ["Anne", "Luc"]);
     assert_eq!(
@@ -185,7 +185,11 @@ fn one_table_finds_everybody_and_what_she_lends_stands_beside_her_record() {
     );
 
     until("the phone arrives", 20, || {
-        shop.items("customers")[0]["lent"].as_array().unwrap().len() == 2
+        shop.items("customer list")[0]["lent"]
+            .as_array()
+            .unwrap()
+            .len()
+            == 2
     });
     let both = its.post(&format!("{screen}/values"), "purpose=DeliveryOfGoods");
     for part in [
@@ -197,7 +201,7 @@ fn one_table_finds_everybody_and_what_she_lends_stands_beside_her_record() {
         assert!(both.contains(part), "{part}: {both}");
     }
     assert_eq!(both.matches("Differs").count(), 1, "{both}");
-    until("she is told", 20, || anne.items("used").len() == 3);
+    until("she is told", 20, || anne.items("loans used").len() == 3);
     assert_eq!(
         found("--search 'bernard perrache' --purpose delivery"),
         ["Anne"]
@@ -219,7 +223,7 @@ fn a_shops_own_detail_is_typed_for_it_alone() {
     let [first, second] = [&shop, &rival].map(|company| {
         let form = format!(
             "/customers/{}/ask",
-            company.run("peers show alice")["id"].as_str().unwrap()
+            company.run("peer show alice")["id"].as_str().unwrap()
         );
         let its = Tab::of(company);
         assert!(
@@ -234,9 +238,12 @@ fn a_shops_own_detail_is_typed_for_it_alone() {
             303
         );
 
-        let ask = company.items("asks")[0]["ask"].as_str().unwrap().to_owned();
+        let ask = company.items("request list")[0]["ask"]
+            .as_str()
+            .unwrap()
+            .to_owned();
         until("she is asked", 20, || {
-            alice.try_run(&format!("asks show {ask}")).is_ok()
+            alice.try_run(&format!("request show {ask}")).is_ok()
         });
         ask
     });
@@ -245,7 +252,7 @@ fn a_shops_own_detail_is_typed_for_it_alone() {
         let form = format!("lend=only_for/*/door_code&only_for/*/door_code={code}&follow=yes");
         assert_eq!(status(&hers.post(&format!("/asks/{ask}"), &form)), 303);
     };
-    let read = |company: &Node| company.run("customers --purpose delivery").to_string();
+    let read = |company: &Node| company.run("customer list --purpose delivery").to_string();
     answer(&first, "blue-4711");
     until("the shop has it", 20, || read(&shop).contains("blue-4711"));
     let asked = hers.get(&format!("/asks/{second}"));
@@ -255,7 +262,7 @@ fn a_shops_own_detail_is_typed_for_it_alone() {
     );
     assert!(
         alice
-            .expect_refusal(&format!("answer {second} --yes"))
+            .expect_refusal(&format!("request answer {second} --yes"))
             .message
             .contains("only_for/c-")
     );
@@ -270,7 +277,7 @@ fn a_shops_own_detail_is_typed_for_it_alone() {
 
     let record = hers.get(&format!(
         "/data/only_for/{}",
-        alice.run("peers show shop")["id"].as_str().unwrap()
+        alice.run("peer show shop")["id"].as_str().unwrap()
     ));
     assert!(
         record.contains("from=shop") && !record.contains("from=rival"),
@@ -301,21 +308,21 @@ fn a_shop_sees_her_unlinked_card_before_it_signs_and_an_impostor_gets_nothing_of
     eve.run("grant shop contact/me/phone --purpose delivery --yes");
     let id = asks(&eve, &shop, "rectify contact/me/email");
     awaits(&shop, &id, "transfer", "complete");
-    shop.run(&format!("rights answer {id} done --yes"));
+    shop.run(&format!("letter answer {id} done --yes"));
     let id = asks(&eve, &shop, "access");
-    let shown = shop.run_text(&format!("rights show {id}")).stdout_text();
+    let shown = shop.run_text(&format!("letter show {id}")).stdout_text();
     assert!(
         shown.contains(&card) && shown.contains("Same phone, based only on what this person says"),
         "{shown}"
     );
     assert_eq!(
         shop.expect_refusal(&format!(
-            "rights answer {id} refuse --ground no --include {card}"
+            "letter answer {id} refuse --ground no --include {card}"
         ))
         .code,
         "usage"
     );
-    let left_out = shop.run(&format!("rights answer {id} done --yes"))["left_out"].clone();
+    let left_out = shop.run(&format!("letter answer {id} done --yes"))["left_out"].clone();
     let claimed =
         ["email", "phone", "part_of_name"].map(|same| json!({ "own_word": true, "same": same }));
     assert_eq!(
@@ -353,21 +360,21 @@ fn a_shop_sees_her_unlinked_card_before_it_signs_and_an_impostor_gets_nothing_of
     let reply = format!("/requests/{id}/reply");
     assert!(!its.get(&path).contains(&card));
     assert!(its.post(&reply, "search=yes&q=martin+690").contains(&card));
-    shop.run("peers account Cam 0041");
+    shop.run("peer account Cam 0041");
     shop.run(&format!("set {card} --about nobody"));
     assert!(
-        shop.run_text(&format!("rights show {id}"))
+        shop.run_text(&format!("letter show {id}"))
             .stdout_text()
             .contains("Same customer number, based on your records")
     );
     let eves = asks(&eve, &shop, "access");
-    let shown = shop.run_text(&format!("rights show {eves}")).stdout_text();
+    let shown = shop.run_text(&format!("letter show {eves}")).stdout_text();
     assert!(
         !shown.contains(&card),
         "the card has another customer's number now: {shown}"
     );
     shop.run("set order/1/item=vase --about E1");
-    let answer = format!("rights answer {id} done --yes --include {card}");
+    let answer = format!("letter answer {id} done --yes --include {card}");
     assert_eq!(
         shop.expect_refusal(&format!("{answer} --include order/1"))
             .code,

@@ -449,9 +449,9 @@ fn notifications_tell_of_an_ask_and_of_the_lock_and_open_their_screen() {
     // This one gets none.
     shop.run("ask Ana contact/me/phone --purpose delivery");
     until("it has arrived", 60, || {
-        desktop.node.items("asks --in").len() == 2
+        desktop.node.items("request list --in").len() == 2
     });
-    shop.run("message Ana 'Your order is ready.'");
+    shop.run("message send Ana 'Your order is ready.'");
     assert_eq!(
         session.click(),
         "shop sent you a message | Open Allod to read it."
@@ -564,7 +564,7 @@ fn a_notification_tells_that_a_deadline_is_near() {
     );
 
     require_tools(&["faketime"]);
-    let request = desktop.node.run("rights request shop erase --yes");
+    let request = desktop.node.run("letter write shop erase --yes");
     let due = time_text::parse_rfc3339(request["due"].as_str().unwrap()).unwrap();
     let days = (due.as_millis() - time_text::now().as_millis()) / 86_400_000 - 1;
     let library = allod_tests::real::clock::library().unwrap();

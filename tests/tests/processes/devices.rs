@@ -20,9 +20,9 @@ fn link(inviter: &Node, invite: &str, scanner: &Node, accept: &str) {
 /// Waits until the first device that a node lists is as wanted, and returns it.
 pub fn device(node: &Node, what: &str, is_so: impl Fn(&Value) -> bool) -> Value {
     until(what, 90, || {
-        node.items("devices").first().is_some_and(&is_so)
+        node.items("device list").first().is_some_and(&is_so)
     });
-    node.items("devices").remove(0)
+    node.items("device list").remove(0)
 }
 
 #[test]
@@ -35,8 +35,8 @@ fn a_linked_device_lists_and_takes_back_the_others_loans_until_it_is_blocked() {
     laptop.run(&format!("set {CITY}=Lyon contact/me/email=ana@example.org"));
     let loan = laptop.run(&format!("grant shop {CITY} --purpose care --yes"))["grant"].clone();
     laptop.run("grant shop contact/me/email --purpose care --yes");
-    assert_eq!(shop.expect_refusal("devices add --yes").code, "usage");
-    link(&laptop, "devices add", &desk, "devices add");
+    assert_eq!(shop.expect_refusal("device add --yes").code, "usage");
+    link(&laptop, "device add", &desk, "device add");
     let seen = device(&desk, "the loans are listed", |seen| {
         seen["loans"].as_array().unwrap().len() == 2
     });
@@ -53,14 +53,14 @@ fn a_linked_device_lists_and_takes_back_the_others_loans_until_it_is_blocked() {
         read(&mut page, "/").contains("Has newer details")
             && read(&mut page, "/companies").contains("Lent from")
     );
-    let said = desk.run_text(&format!("access {CITY}")).stdout_text();
+    let said = desk.run_text(&format!("loans access {CITY}")).stdout_text();
     assert!(
         said.contains("laptop also lends your city to shop"),
         "{said}"
     );
     assert!(
         !desk
-            .run_text("companies")
+            .run_text("company list")
             .expect_success()
             .stdout_text()
             .contains("laptop"),
@@ -80,7 +80,7 @@ fn a_linked_device_lists_and_takes_back_the_others_loans_until_it_is_blocked() {
 
     laptop.stop();
     let said = desk
-        .run_text(&format!("devices revoke {}", loan.as_str().unwrap()))
+        .run_text(&format!("device revoke {}", loan.as_str().unwrap()))
         .expect_success()
         .stdout_text();
     assert!(said.contains("is waiting"), "{said}");
@@ -92,17 +92,14 @@ fn a_linked_device_lists_and_takes_back_the_others_loans_until_it_is_blocked() {
     })["loans"][0]
         .clone();
 
-    assert_eq!(laptop.run("devices block desk")["state"], "blocked");
-    assert_eq!(
-        laptop.expect_refusal("devices block shop").code,
-        "not_found"
-    );
+    assert_eq!(laptop.run("device block desk")["state"], "blocked");
+    assert_eq!(laptop.expect_refusal("device block shop").code, "not_found");
     device(&desk, "it learns of the block", |seen| {
         seen["state"] == "blocked"
     });
     assert_eq!(
         desk.expect_refusal(&format!(
-            "devices revoke {}",
+            "device revoke {}",
             other["grant"].as_str().unwrap()
         ))
         .code,
@@ -118,20 +115,20 @@ fn a_code_links_no_device_unless_both_sides_began_under_devices() {
     let thief = world.person("thief");
     let shop = world.company("shop");
     ana.run(&format!("set {CITY}=Lyon"));
-    link(&thief, "devices add", &ana, "accept");
-    assert!(ana.items("devices").is_empty());
+    link(&thief, "device add", &ana, "accept");
+    assert!(ana.items("device list").is_empty());
     let seen = device(&thief, "it waits", |seen| seen["state"] == "waiting");
     assert_eq!(seen["newer"], serde_json::json!([]));
 
     let code = shop.run("code add");
     let said = ana
         .expect_refusal(&format!(
-            "devices add {} --yes",
+            "device add {} --yes",
             code["code"].as_str().unwrap()
         ))
         .message;
     assert!(
-        said.contains("isn’t from one of your devices") && shop.items("peers").is_empty(),
+        said.contains("isn’t from one of your devices") && shop.items("peer list").is_empty(),
         "{said}"
     );
 }

@@ -86,10 +86,10 @@ fn a_company_that_moved_is_found_by_the_file_of_its_domain() {
             own["file"].as_str().unwrap(),
         )
     };
-    publish(shop.run("domain prove shop.example")).unwrap();
+    publish(shop.run("admin domain prove shop.example")).unwrap();
     pair(&shop, &ana);
     until("it is proven", 60, || {
-        ana.run("peers show shop")["domain"]["state"] == "proven"
+        ana.run("peer show shop")["domain"]["state"] == "proven"
     });
     ana.run("set contact/me/city=Lyon");
     ana.run("grant shop contact/me/city --purpose delivery --yes");
@@ -99,11 +99,11 @@ fn a_company_that_moved_is_found_by_the_file_of_its_domain() {
     shop.listen = vec!["/ip4/203.0.113.7/tcp/5001".to_owned()];
     shop.start();
     ana.run("revoke shop --yes");
-    let own = shop.run("domain");
+    let own = shop.run("admin domain");
     assert_eq!(own["is_outdated"], true, "{own}");
     publish(own).unwrap();
     until("the shop has lost it", 120, || {
-        ana.run("peers show shop")["undelivered"].is_null()
+        ana.run("peer show shop")["undelivered"].is_null()
     });
     shop.wait_for_refusal("contact/me/city", "ana", "revoked");
 }
@@ -123,15 +123,15 @@ fn a_customer_follows_the_new_key_of_a_company_by_herself() {
         )
     };
     let is_proven_with = |own: &Value| {
-        let domain = &ana.run("peers show shop")["domain"];
+        let domain = &ana.run("peer show shop")["domain"];
         domain["state"] == "proven" && domain["key"] == own["key"]
     };
-    let old = shop.run("domain prove shop.example");
+    let old = shop.run("admin domain prove shop.example");
     publish(&old).unwrap();
     pair(&shop, &ana);
     until("it is proven", 60, || is_proven_with(&old));
 
-    let new = shop.run("domain prove shop.example --new-key");
+    let new = shop.run("admin domain prove shop.example --new-key");
     assert!(
         !new["file"]
             .as_str()
@@ -143,7 +143,7 @@ fn a_customer_follows_the_new_key_of_a_company_by_herself() {
     until("the new key is proven", 120, || is_proven_with(&new));
 
     let said = String::from_utf8(shop.run_text("code replace --yes").stdout).unwrap();
-    assert!(said.contains("allod domain > allod.json"), "{said}");
+    assert!(said.contains("allod admin domain > allod.json"), "{said}");
 }
 
 #[test]
@@ -162,18 +162,18 @@ fn a_restored_company_is_believed_after_publishing_its_new_file() {
             own["file"].as_str().unwrap(),
         )
     };
-    let before = shop.run("domain prove shop.example");
+    let before = shop.run("admin domain prove shop.example");
     assert!(before["restore"].is_null(), "{before}");
     publish(&before).unwrap();
     pair(&shop, &ana);
     until("it is proven", 60, || {
-        ana.run("peers show shop")["domain"]["state"] == "proven"
+        ana.run("peer show shop")["domain"]["state"] == "proven"
     });
     ana.run("set contact/me/city=Paris");
     ana.run("grant shop contact/me/city --purpose delivery --yes");
     shop.wait_for_value("contact/me/city", "ana", "Paris");
     let backup = world.directory().join("shop.backup");
-    shop.run(&format!("backup {}", backup.display()));
+    shop.run(&format!("backup create {}", backup.display()));
     ana.run("set contact/me/city=Lyon");
 
     shop.stop();
@@ -182,17 +182,17 @@ fn a_restored_company_is_believed_after_publishing_its_new_file() {
         .json()
         .unwrap();
     shop.start();
-    let after = shop.run("domain");
+    let after = shop.run("admin domain");
     assert_eq!(
         (&after["key"], &after["restore"]["is_published"]),
         (&before["key"], &false.into()),
         "{after}"
     );
     until("she has its claim", 60, || {
-        ana.run("peers show shop")["restore_check"]["domain"] == "shop.example"
+        ana.run("peer show shop")["restore_check"]["domain"] == "shop.example"
     });
     let shown = ana
-        .run_text("peers show shop")
+        .run_text("peer show shop")
         .expect_success()
         .stdout_text();
     assert!(
@@ -203,13 +203,13 @@ fn a_restored_company_is_believed_after_publishing_its_new_file() {
     assert!(shop.read_lent("contact/me/city", "ana").is_err());
 
     publish(&after).unwrap();
-    assert_eq!(shop.run("domain")["restore"]["is_published"], true);
+    assert_eq!(shop.run("admin domain")["restore"]["is_published"], true);
     until("she believes it", 120, || {
-        !ana.run("peers show shop")["restore_check"]["confirmed"].is_null()
+        !ana.run("peer show shop")["restore_check"]["confirmed"].is_null()
     });
     shop.wait_for_value("contact/me/city", "ana", "Lyon");
     assert!(
-        ana.run_text("peers show shop")
+        ana.run_text("peer show shop")
             .expect_success()
             .stdout_text()
             .contains("Its website, shop.example, confirmed this on")
@@ -223,7 +223,7 @@ fn a_domain_is_proven_only_while_its_own_file_names_the_key() {
     let [ana, shop, fake] = [("ana", "person"), ("shop", "company"), ("fake", "company")]
         .map(|(name, kind)| home(&world, &web, name, kind).started());
     let file = world.directory().join("www/.well-known/allod.json");
-    let own = shop.run("domain prove shop.example");
+    let own = shop.run("admin domain prove shop.example");
     assert_eq!(own["state"], "denied");
     let text = own["file"].as_str().unwrap();
     fs::write(&file, text).unwrap();
@@ -234,7 +234,7 @@ fn a_domain_is_proven_only_while_its_own_file_names_the_key() {
         ("shop", "proven"),
     ] {
         assert_eq!(
-            shop.run(&format!("domain prove {host}.example"))["state"],
+            shop.run(&format!("admin domain prove {host}.example"))["state"],
             state,
             "{host}"
         );
@@ -243,14 +243,14 @@ fn a_domain_is_proven_only_while_its_own_file_names_the_key() {
     // One names its domain while pairing and the other later. Both are checked without a command.
     pair(&shop, &ana);
     pair(&fake, &ana);
-    fake.run("domain prove shop.example");
+    fake.run("admin domain prove shop.example");
     ana.run("set contact/me/city=Lyon");
     for (name, state, said) in [
         ("shop", "proven", "is shop.example, checked"),
         ("fake", "denied", "doesn’t confirm this"),
     ] {
         until(state, 60, || {
-            ana.run(&format!("peers show {name}"))["domain"]["state"] == state
+            ana.run(&format!("peer show {name}"))["domain"]["state"] == state
         });
         let shown = ana
             .run_text(&format!(
@@ -264,13 +264,13 @@ fn a_domain_is_proven_only_while_its_own_file_names_the_key() {
         let asked = asker.run("ask ana contact/me/city --purpose care");
         let ask = asked["ask"].as_str().unwrap();
         until("the request arrives", 60, || {
-            ana.try_run(&format!("asks show {ask}")).is_ok()
+            ana.try_run(&format!("request show {ask}")).is_ok()
         });
-        let answered = ana.try_run(&format!("answer {ask} --yes"));
+        let answered = ana.try_run(&format!("request answer {ask} --yes"));
         assert_eq!(answered.is_ok(), state == "proven", "{name}");
     }
 
-    let check = || ana.run("domain check shop")["domain"]["state"].clone();
+    let check = || ana.run("peer verify shop")["domain"]["state"].clone();
     for (served, state) in [
         ("{}", "gone"),
         (text, "proven"),

@@ -78,7 +78,7 @@ fn a_customer_connects_on_the_web_site_and_no_other_visitor_can_confirm_for_her(
     let world = World::new(Engine::Sled);
     let (shop, gateway) = shop(&world);
     let ana = world.person("ana");
-    let key = shop.run("keys add site --scope connect --scope feed");
+    let key = shop.run("admin key add site --scope connect --scope feed");
     let mut site = BackgroundCommand::start(example("connect_website.py", &gateway, &key).arg("0"));
     let address = site.next_line();
     let [mut hers, mut his] =
@@ -92,7 +92,7 @@ fn a_customer_connects_on_the_web_site_and_no_other_visitor_can_confirm_for_her(
         "{code}"
     );
     let mut accepting = ana.spawn(&format!(
-        "accept '{}' --account ana@example.org --yes --json",
+        "peer accept '{}' --account ana@example.org --yes --json",
         between(&code, "<code>", "</code>")
     ));
     let words = hers.sees("/connect?seen=open");
@@ -114,7 +114,7 @@ fn a_customer_connects_on_the_web_site_and_no_other_visitor_can_confirm_for_her(
             .all(|word| words.contains(word.as_str().unwrap()))
     );
 
-    let ask = eventually("the request", 30, || ana.items("asks --in").pop());
+    let ask = eventually("the request", 30, || ana.items("request list --in").pop());
     assert_eq!(ask["purpose"], "DeliveryOfGoods");
     assert!(hers.sees("/").contains("is connected") && !his.sees("/").contains("is connected"));
 }
@@ -223,8 +223,9 @@ fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
     let world = World::new(Engine::Sled);
     let (mut shop, gateway) = shop(&world);
     let ana = world.person("ana");
-    shop.run("systems add tryton");
-    let key = shop.run("keys add tryton --system tryton --scope feed --scope read:DeliveryOfGoods");
+    shop.run("admin system add tryton");
+    let key =
+        shop.run("admin key add tryton --system tryton --scope feed --scope read:DeliveryOfGoods");
     let connector = |gateway: &str| {
         let mut command = example("tryton_connector.py", gateway, &key);
         command
@@ -264,7 +265,7 @@ fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
     ana.run(&format!("revoke {grant}"));
     shop.wait_for_refusal("contact/me/city", "ana", "revoked");
     let purge = || {
-        ana.items("grants --given")
+        ana.items("loans --given")
             .into_iter()
             .find(|one| one["grant"] == *grant)
             .unwrap()["purge"]
@@ -294,18 +295,21 @@ fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
     tryton.awaits("Grenoble");
     tryton.awaits("Ana");
     until("the connector is idle", 60, || {
-        shop.items("systems")[0]["behind"] == 0
+        shop.items("admin system list")[0]["behind"] == 0
     });
     let backup = world.directory().join("backup").display().to_string();
-    shop.run(&format!("backup {backup}"));
+    shop.run(&format!("backup create {backup}"));
     running.kill();
     shop.kill();
     let mut back = world.uninitialised_node("back");
-    back.run_with_stdin(&format!("restore {backup} --no-passphrase"), &shop.phrase)
-        .expect_success();
+    back.run_with_stdin(
+        &format!("backup restore {backup} --no-passphrase"),
+        &shop.phrase,
+    )
+    .expect_success();
     back.run_with.clone_from(&shop.run_with);
     let gateway = back.start()["gateway"].as_str().unwrap().to_owned();
-    back.run("review --approve all");
+    back.run("admin review --approve all");
     let _running = connector(&gateway);
     until("her party is inactive", 120, || {
         !tryton.all().contains("Ana")

@@ -57,7 +57,7 @@ fn twenty_kills_of_either_node_lose_nothing_that_was_acknowledged(engine: Engine
 
         for (grant, _) in &taken_back {
             assert_eq!(
-                alice.run(&format!("grants show {grant}"))["state"],
+                alice.run(&format!("loans show {grant}"))["state"],
                 "revoked",
                 "round {round}"
             );
@@ -112,7 +112,7 @@ fn an_empty_snapshot_of_sled_costs_no_value_and_no_revocation() {
         });
         assert_eq!(alice.get("contact/me/city"), "Paris");
         assert_eq!(
-            alice.run(&format!("grants show {grant}"))["state"],
+            alice.run(&format!("loans show {grant}"))["state"],
             "revoked"
         );
         assert_eq!(alice.run("log --verify")["ok"], true);
@@ -147,7 +147,7 @@ fn a_clock_that_runs_ahead_is_named_and_nothing_of_it_is_believed() {
     start_at(&mut alice, &library, "+1h");
     alice.run("set contact/me/city=Lyon");
     let named = eventually("the shop's doctor names the clock", 30, || {
-        shop.run("sync");
+        shop.run("peer sync");
         let checks = shop.run_text("doctor --json").stdout_text();
         let checks: serde_json::Value = serde_json::from_str(checks.lines().next()?).ok()?;
         checks["checks"]
@@ -212,7 +212,7 @@ fn a_lease_and_an_end_are_kept_when_the_clock_moves_on() {
     );
     assert_eq!(
         alice
-            .items("grants --given")
+            .items("loans --given")
             .iter()
             .filter(|grant| grant["state"] == "expired")
             .count(),
@@ -284,7 +284,7 @@ fn ctrl_c_in_the_middle_of_an_import_leaves_whole_records() {
     );
 
     // Imported records are complete, and repeating the import adds the rest without duplicates.
-    for record in alice.items("list transaction --limit 50") {
+    for record in alice.items("data list transaction --limit 50") {
         assert_eq!(
             record["fields"].as_array().map(Vec::len),
             Some(3),

@@ -28,7 +28,7 @@ fn an_added_detail_replaces_nothing_and_goes_to_no_company_unasked() {
     assert!(lent.contains("This replaces") && lent.contains("will be sent to"));
     assert_eq!(alice.get("contact/me/phone"), "0611");
 
-    alice.run("remove contact/me/phone --yes");
+    alice.run("data remove contact/me/phone --yes");
     let emptied = add("what=Mobile&is=0722");
     assert!(!emptied.contains("This replaces") && emptied.contains("will be sent to"));
 
@@ -56,7 +56,7 @@ fn dates_numbers_and_labels_are_kept_as_they_were_meant() {
         "country=France&birthday=03/04/1984",
     );
     assert!(page.get(MINE).body.contains("was saved as 3 April 1984"));
-    alice.run("remove contact/me/birthday --yes");
+    alice.run("data remove contact/me/birthday --yes");
     page.submit(
         MINE,
         "/set",
@@ -68,7 +68,7 @@ fn dates_numbers_and_labels_are_kept_as_they_were_meant() {
 
     page.submit(MINE, "/set", "record=contact/me&what=Thé+préféré&is=Oolong");
     assert!(read(&mut page, MINE).contains("Thé préféré Oolong"));
-    alice.run("remove contact/me/the_prefere --yes");
+    alice.run("data remove contact/me/the_prefere --yes");
     alice.run("set contact/me/the_prefere=Sencha");
     assert!(
         !read(&mut page, MINE).contains("préféré"),
@@ -85,14 +85,14 @@ fn dates_numbers_and_labels_are_kept_as_they_were_meant() {
     shop.run(&format!("import {} --kind contact", list.display()));
     assert!(read(&mut enter(&shop), "/data/contact/ana").contains("Vin préféré Morgon"));
     shop.run("set contact/ana/city=Lyon --about alice");
-    let id = alice.run("rights request shop access --yes")["request"]
+    let id = alice.run("letter write shop access --yes")["request"]
         .as_str()
         .unwrap()
         .to_owned();
     until("the request is there", 20, || {
-        !shop.items("rights --in").is_empty()
+        !shop.items("letter list --in").is_empty()
     });
-    shop.run(&format!("rights answer {id} done --yes"));
+    shop.run(&format!("letter answer {id} done --yes"));
     until("she reads the label", 20, || {
         page.get(&format!("/requests/{id}"))
             .body
@@ -102,7 +102,7 @@ fn dates_numbers_and_labels_are_kept_as_they_were_meant() {
         read(&mut page, &format!("/requests/{id}")).contains("Tell me what data you hold about me")
     );
     assert!(
-        alice.items("search Impayés").is_empty(),
+        alice.items("data search Impayés").is_empty(),
         "she gets only the labels of her own values"
     );
 }

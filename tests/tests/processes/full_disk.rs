@@ -125,7 +125,7 @@ fn a_full_disk_is_told_in_plain_words_and_loses_nothing(engine: Engine) {
 
     disk.free();
     alice.run(&format!("import {}", file.display()));
-    assert_eq!(alice.items("list contact").len(), 160);
+    assert_eq!(alice.items("data list contact").len(), 160);
 }
 
 fn on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets(engine: Engine) {
@@ -149,12 +149,12 @@ fn on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets(engin
 
     disk.fill();
     let lend_again = format!("grant shop {} --purpose delivery --yes", paths[0]);
-    let folder = format!("collect add {}", world.directory().display());
+    let folder = format!("import folder add {}", world.directory().display());
     for line in [
         "set thing/new/a=1",
         &lend_again,
-        "peers rename shop other",
-        "invite --yes",
+        "peer rename shop other",
+        "peer invite --yes",
         &folder,
     ] {
         assert_eq!(
@@ -184,8 +184,8 @@ fn on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets(engin
         assert_eq!(examined(&alice), "doctor-disk-full", "round {round}");
         assert_eq!(alice.get(&paths[round]), "value");
     }
-    alice.run(&format!("give-back {held}"));
-    alice.run("forget shop --yes");
+    alice.run(&format!("loans give-back {held}"));
+    alice.run("peer forget shop --yes");
     until("the shop has lost the last value", 30, || {
         shop.read_lent(&paths[8], &from).is_err()
     });
@@ -194,7 +194,7 @@ fn on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets(engin
     alice.start();
     assert!(
         alice
-            .items("grants")
+            .items("loans")
             .iter()
             .all(|grant| grant["state"] != "active")
     );
@@ -223,7 +223,7 @@ fn with_no_free_inode_she_removes_starts_and_takes_back(engine: Engine) {
     let vault = alice.home.join("vault");
     let vault_before = fs::read(&vault).unwrap();
     disk.take_inodes();
-    alice.run("remove thing/old --yes");
+    alice.run("data remove thing/old --yes");
     until("the vault is replaced", 20, || {
         fs::read(&vault).unwrap() != vault_before
     });

@@ -53,7 +53,7 @@ impl Shop {
     }
 
     fn key(&self, line: &str) -> String {
-        text(&self.node.run(&format!("keys add {line}"))["secret"])
+        text(&self.node.run(&format!("admin key add {line}"))["secret"])
     }
 
     /// Sends a call such as `GET /v1/feed`, and does not wait for its answer.
@@ -112,7 +112,7 @@ impl Shop {
     /// Pairs with a person, and returns their id.
     fn meets(&self, person: &Node) -> String {
         let name = pair(&self.node, person).scanner;
-        text(&self.node.run(&format!("peers show {name}"))["id"])
+        text(&self.node.run(&format!("peer show {name}"))["id"])
     }
 
     /// The values that a key reads of a person.
@@ -152,7 +152,7 @@ fn a_connector_follows_the_feed_and_a_purge_waits_for_its_word() {
     ana.run("set contact/me/city=Perpignan contact/me/email=ana@example.org");
     let city = text(&ana.run("grant shop contact/me/city --purpose delivery --yes")["grant"]);
     ana.run("grant shop contact/me/email --purpose care --yes");
-    shop.node.run("systems add crm");
+    shop.node.run("admin system add crm");
     let crm = shop.key("crm --system crm --scope feed read:delivery");
     let desk = shop.key("desk --scope read:care --scope feed,metrics");
 
@@ -166,7 +166,7 @@ fn a_connector_follows_the_feed_and_a_purge_waits_for_its_word() {
     });
     let has_used = |path: &str, is: &dyn Fn(&Value) -> bool| {
         until(path, 30, || {
-            ana.items("used")
+            ana.items("loans used")
                 .iter()
                 .any(|used| used["path"] == path && is(used))
         });
@@ -237,11 +237,11 @@ fn a_connector_follows_the_feed_and_a_purge_waits_for_its_word() {
         [done(&desk, &late["cursor"]), done(&crm, &page["cursor"])],
         [403, 200]
     );
-    assert_eq!(shop.node.items("systems")[0]["behind"], 1);
-    let purge = || ana.run(&format!("grants show {city}"))["purge"].clone();
+    assert_eq!(shop.node.items("admin system list")[0]["behind"], 1);
+    let purge = || ana.run(&format!("loans show {city}"))["purge"].clone();
     assert_eq!(purge(), "awaited");
     until("the confirmation", 60, || {
-        ana.run("sync");
+        ana.run("peer sync");
         done(&crm, &shop.get(&crm, "/v1/feed")["cursor"]) == 200 && purge() == "confirmed"
     });
 
@@ -260,20 +260,20 @@ fn a_connector_follows_the_feed_and_a_purge_waits_for_its_word() {
         [409, 400]
     );
 
-    let keys = shop.node.items("keys");
+    let keys = shop.node.items("admin key list");
     assert_eq!(keys[0]["scopes"], json!(["feed", "read:DeliveryOfGoods"]));
     assert!(keys[0]["last_use"].is_string() && !json!(keys).to_string().contains(&crm));
-    assert_eq!(shop.node.expect_refusal("systems remove crm").exit, 2);
-    shop.node.run("systems remove crm --yes");
-    shop.node.run("systems add crm");
+    assert_eq!(shop.node.expect_refusal("admin system remove crm").exit, 2);
+    shop.node.run("admin system remove crm --yes");
+    shop.node.run("admin system add crm");
     assert_eq!(
         shop.refused(&crm, "GET /v1/feed", Value::Null),
         refusal(401, "keys-unauthorized")
     );
     for line in [
-        "systems add mirror",
-        "keys add m --scope feed --system mirror",
-        "keys add m --scope write",
+        "admin system add mirror",
+        "admin key add m --scope feed --system mirror",
+        "admin key add m --scope write",
     ] {
         assert_eq!(shop.node.expect_refusal(line).code, "usage", "{line}");
     }
@@ -293,7 +293,7 @@ impl Drop for Invented {
 fn a_web_site_connects_an_invented_customer_whose_request_a_system_answers() {
     let world = World::new(Engine::Redb);
     let shop = Shop::of(world.home("shop", "company"));
-    shop.node.run("systems add crm --rights");
+    shop.node.run("admin system add crm --rights");
     let site = shop.key("site --scope connect ask feed read:delivery");
     let crm = shop.key("crm --system crm --scope rights");
 
@@ -304,7 +304,7 @@ fn a_web_site_connects_an_invented_customer_whose_request_a_system_answers() {
         shop.refused(&site, &ends_own, json!({ "same": false })),
         refusal(404, "no-such-pairing")
     );
-    assert_eq!(shop.node.items("invitations")[0]["state"], "open");
+    assert_eq!(shop.node.items("peer invitation list")[0]["state"], "open");
     for unnamed in [
         json!({ "customer": " ", "account": "ana" }),
         json!({ "customer": "C7", "account": " " }),
@@ -315,7 +315,7 @@ fn a_web_site_connects_an_invented_customer_whose_request_a_system_answers() {
     }
 
     let ask = json!({ "selectors": ["contact/me/name", "contact/me/city"], "purpose": "delivery" });
-    shop.node.run("app https://app.example");
+    shop.node.run("admin app https://app.example");
     let invited = shop.ok(
         &site,
         "POST /v1/invitations",
@@ -370,13 +370,13 @@ fn a_web_site_connects_an_invented_customer_whose_request_a_system_answers() {
         json!({ "selectors": ["contact/me/street"], "purpose": "delivery", "lasts_s": 86_400 });
     shop.ok(&site, &format!("POST /v1/people/{person}/asks"), later);
     let asks = eventually("the asks", 30, || {
-        Some(customer.0.items("asks --in")).filter(|asks| asks.len() == 2)
+        Some(customer.0.items("request list --in")).filter(|asks| asks.len() == 2)
     });
     asks.iter().for_each(|ask| {
         drop(
             customer
                 .0
-                .run(&format!("answer {} --yes", text(&ask["ask"]))),
+                .run(&format!("request answer {} --yes", text(&ask["ask"]))),
         )
     });
     until("the address", 30, || {
@@ -384,7 +384,7 @@ fn a_web_site_connects_an_invented_customer_whose_request_a_system_answers() {
         lent["name"] == made["name"] && lent["street"].is_string()
     });
 
-    customer.0.run("rights request shop access --yes");
+    customer.0.run("letter write shop access --yes");
     let open = eventually("the request", 30, || {
         shop.get(&crm, "/v1/rights")["items"].get(0).cloned()
     });
@@ -420,7 +420,7 @@ fn a_record_reaches_its_customer_alone_once_and_takes_nothing_else_along() {
         shop.refused(&key, &put(person, record), json!({ "fields": fields }))
     };
     let has = |node: &Node, kind: &str| {
-        node.try_run(&format!("list {kind}"))
+        node.try_run(&format!("data list {kind}"))
             .map_or(0, |all| all["items"].as_array().map_or(0, Vec::len))
     };
     let entries = || {
@@ -457,13 +457,13 @@ fn a_record_reaches_its_customer_alone_once_and_takes_nothing_else_along() {
         json!({ "deliveries": [] })
     );
     assert_eq!(
-        (entries(), shop.node.items("grants --given").len()),
+        (entries(), shop.node.items("loans --given").len()),
         (before, 1)
     );
     give(&hers, "invoice/7", json!({ "paid": true }));
     until("the payment", 30, || {
         let paid = |record: &Value| ana.try_run(&format!("get {}/paid", text(&record["id"])));
-        ana.items("list invoice")
+        ana.items("data list invoice")
             .iter()
             .flat_map(paid)
             .any(|read| read["items"][0]["value"] == true)
@@ -533,16 +533,25 @@ fn a_record_reaches_its_customer_alone_once_and_takes_nothing_else_along() {
         [1, 0, 0]
     );
     assert_eq!(
-        ana.get(&format!("{}/text", text(&ana.items("list note")[0]["id"]))),
+        ana.get(&format!(
+            "{}/text",
+            text(&ana.items("data list note")[0]["id"])
+        )),
         "Thank you"
     );
     let margin = |record: &Value| ana.try_run(&format!("get {}/margin", text(&record["id"])));
-    assert_eq!(ana.items("list invoice").iter().flat_map(margin).count(), 1);
+    assert_eq!(
+        ana.items("data list invoice")
+            .iter()
+            .flat_map(margin)
+            .count(),
+        1
+    );
 
-    ana.run("gifts refuse shop invoice");
+    ana.run("data gift refuse shop invoice");
     until("the refusal", 30, || {
         shop.node
-            .items("grants --given")
+            .items("loans --given")
             .iter()
             .any(|gift| gift["given_back"] == true)
     });

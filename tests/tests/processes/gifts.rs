@@ -31,7 +31,7 @@ pub fn planted(world: &World) -> (Node, Node) {
         columns.join(" ")
     ));
     until("the gift is there", 60, || {
-        ana.items("search planted").len() == 2
+        ana.items("data search planted").len() == 2
     });
     (ana, shop)
 }
@@ -55,7 +55,7 @@ fn gifts(node: &Node) -> Vec<Value> {
             gift["accepted"]
         ])
     };
-    node.items("gifts").iter().map(line).collect()
+    node.items("data gift list").iter().map(line).collect()
 }
 
 #[test]
@@ -63,23 +63,26 @@ fn a_gift_is_read_at_once_and_counts_after_one_yes() {
     let world = World::new(Engine::Sled);
     let (mut ana, shop) = planted(&world);
     assert_eq!(
-        (counts(&ana), ana.items("list transaction").len()),
+        (counts(&ana), ana.items("data list transaction").len()),
         ([false; 3], 5)
     );
     assert_eq!(gifts(&ana), [json!(["shop", "transaction", 2, false])]);
     assert!(read(&mut enter(&ana), "/").contains("Sent 2 entries"));
-    assert_eq!(ana.expect_refusal("gifts accept shop transaction").exit, 2);
     assert_eq!(
-        ana.expect_refusal("gifts accept nobody-known transaction --yes")
+        ana.expect_refusal("data gift accept shop transaction").exit,
+        2
+    );
+    assert_eq!(
+        ana.expect_refusal("data gift accept nobody-known transaction --yes")
             .code,
         "not_found"
     );
     assert_eq!(counts(&ana), [false; 3]);
 
-    ana.run("gifts accept shop transaction --yes");
+    ana.run("data gift accept shop transaction --yes");
     assert_eq!(counts(&ana), [true; 3]);
-    assert_eq!(ana.items("insights renews")[0]["group"], "Ondelle");
-    assert!(!ana.run("insights").to_string().contains("2199"));
+    assert_eq!(ana.items("contract list")[0]["group"], "Ondelle");
+    assert!(!ana.run("spending").to_string().contains("2199"));
     assert!(!read(&mut enter(&ana), "/").contains("Sent 2 entries"));
     ana.stop();
     ana.start();
@@ -88,10 +91,10 @@ fn a_gift_is_read_at_once_and_counts_after_one_yes() {
         ([true; 3], vec![json!(["shop", "transaction", 2, true])])
     );
 
-    ana.run("gifts refuse shop transaction");
+    ana.run("data gift refuse shop transaction");
     assert_eq!(counts(&ana), [false; 3]);
     until("the shop knows", 60, || {
-        shop.items("grants")[0]["given_back"] == true
+        shop.items("loans")[0]["given_back"] == true
     });
 }
 
@@ -124,7 +127,7 @@ fn no_export_turns_a_gift_that_waits_into_ones_own() {
         assert_eq!(counts(&ana), [false; 3]);
     }
 
-    ana.run("gifts accept shop transaction --yes");
+    ana.run("data gift accept shop transaction --yes");
     ana.run(&format!("export --to {accepted}"));
     let new = world.person("New");
     new.run(&format!("import {accepted}"));
@@ -143,14 +146,14 @@ fn a_customer_who_calls_itself_a_company_is_told_that_the_shop_took_nothing() {
     assert!(said.contains("refused"), "{said}");
 
     until("Eve knows", 60, || {
-        eve.items("grants")[0]["given_back"] == true
+        eve.items("loans")[0]["given_back"] == true
     });
-    assert!(shop.items("list transaction").is_empty());
+    assert!(shop.items("data list transaction").is_empty());
 
-    shop.run("gifts accept Eve transaction --yes");
+    shop.run("data gift accept Eve transaction --yes");
     eve.run(give);
     until("it counts", 60, || {
-        shop.items("query 'SELECT * FROM transaction'").len() == 1
+        shop.items("data query 'SELECT * FROM transaction'").len() == 1
     });
 }
 
@@ -180,7 +183,7 @@ fn long_readings_with_long_meters_take_little_memory() {
     let energy = read(&mut enter(&ana), "/insights/energy");
     assert!(energy.contains("1,334 kWh in February 2024"), "{energy}");
     assert!(
-        ana.run_text("insights energy")
+        ana.run_text("spending energy")
             .expect_success()
             .stdout_text()
             .contains("54 records are left out of these figures")

@@ -103,7 +103,7 @@ fn figures(node: &Node, what: &str) -> String {
         let [from, group, value] = ["from", "group", "value"].map(|key| sum[key].as_str().unwrap());
         format!("{} {group} {value}", &from[9..])
     };
-    node.items(&format!("insights {what}"))
+    node.items(&format!("spending {what}"))
         .iter()
         .map(figure)
         .collect::<Vec<_>>()
@@ -125,7 +125,7 @@ fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
         .expect_success()
         .to_string();
     assert!(
-        ["other measurements", "an ECG", "allod insights steps"]
+        ["other measurements", "an ECG", "allod spending steps"]
             .iter()
             .all(|part| said.contains(part)),
         "{said}"
@@ -146,7 +146,7 @@ fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
         ("1 pulse 65".into(), "3 pulse 70".into())
     );
     assert!(
-        ana.run_text("insights steps")
+        ana.run_text("spending steps")
             .stdout_text()
             .contains("may not match")
     );
@@ -173,13 +173,13 @@ fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
         archive(&[(STEPS, "iPhone", 2, "18:05", "18:15", "100")]),
     )
     .unwrap();
-    ana.run(&format!("collect add {}", folder.display()));
+    ana.run(&format!("import folder add {}", folder.display()));
     until("it is collected", 60, || {
         figures(&ana, "steps --by day") == "2 steps 4050"
     });
 
     let names = pair(&ana, &shop);
-    let walks = ana.items("query 'SELECT id FROM health WHERE unit = measure'");
+    let walks = ana.items("data query 'SELECT id FROM health WHERE unit = measure'");
     let samples = format!("health/{}/samples", walks[0]["id"].as_str().unwrap());
     let night = "sleep/2026-03-02/hours_asleep";
     shop.run(&format!(
@@ -187,21 +187,22 @@ fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
         names.inviter
     ));
     until("the ask is there", 20, || {
-        !ana.items("asks --in").is_empty()
+        !ana.items("request list --in").is_empty()
     });
-    let ask = ana.items("asks --in")[0]["ask"]
+    let ask = ana.items("request list --in")[0]["ask"]
         .as_str()
         .unwrap()
         .to_owned();
     assert!(
-        ana.try_run(&format!("answer {ask} --yes")).is_err() && ana.items("grants").is_empty(),
+        ana.try_run(&format!("request answer {ask} --yes")).is_err()
+            && ana.items("loans").is_empty(),
         "all is delicate"
     );
     ana.run(&format!(
-        "answer {ask} --only 'steps/*/count' --only {night} --yes"
+        "request answer {ask} --only 'steps/*/count' --only {night} --yes"
     ));
     shop.wait_for_value(night, &names.inviter, "1.25");
-    let days = || shop.items(&format!("list steps --from {}", names.inviter));
+    let days = || shop.items(&format!("data list steps --from {}", names.inviter));
     until("the steps are there", 20, || !days().is_empty());
     assert_eq!(
         shop.read_lent(
@@ -226,7 +227,7 @@ fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
     )
     .unwrap();
     until("it waits", 60, || {
-        ana.items("collect list")[0]["waiting"][0]["why"] == "lent"
+        ana.items("import folder list")[0]["waiting"][0]["why"] == "lent"
     });
     assert_eq!(
         (figures(&ana, "steps --by day"), days().len()),

@@ -87,7 +87,7 @@ fn text_of(value: &Value) -> &str {
 #[track_caller]
 fn assert_all_screens_agree(ana: &Node) {
     assert_eq!(
-        ana.run("bills owed")["total"],
+        ana.run("bill owed")["total"],
         json!({ "count": 4, "amounts": [{ "amount": TOTAL, "currency": "EUR" }] })
     );
 
@@ -120,22 +120,22 @@ fn after_one_answer_for_each_sender_the_total_is_right_and_only_forgeries_are_su
     bring_statement(&world, &ana, &deliver_year(&server));
     server.connect(&ana, ANA);
     ana.run("mail sync");
-    assert_eq!(ana.items("bills").len(), 19);
-    assert_eq!(ana.run("bills owed")["total"]["count"], 0);
+    assert_eq!(ana.items("bill list").len(), 19);
+    assert_eq!(ana.run("bill owed")["total"]["count"], 0);
     Today::of(&ana).says("To payTo check", 1);
 
-    let senders = ana.items("bills senders --all");
+    let senders = ana.items("bill questions --all");
     assert_eq!(senders.len(), 6, "{senders:#?}");
     for sender in senders.iter().filter(|one| one["address"] != FORGED_DOMAIN) {
         let id = text_of(&sender["id"]);
-        ana.run(&format!("bills sender {id} --confirm --yes"));
+        ana.run(&format!("bill sender {id} --confirm --yes"));
     }
 
     let is_suspect = |bill: &&Value| {
         let warnings = bill["warnings"].to_string();
         warnings.contains("imitation") || warnings.contains("account_changed")
     };
-    let bills = ana.items("bills");
+    let bills = ana.items("bill list");
     let suspects = bills.iter().filter(is_suspect);
     let mut suspects = Vec::from_iter(suspects.map(|bill| text_of(&bill["reference"])));
     suspects.sort_unstable();
@@ -147,7 +147,7 @@ fn after_one_answer_for_each_sender_the_total_is_right_and_only_forgeries_are_su
 
     // Neither the answer about the old bill nor that about the forger changes the total.
     enter(&ana).submit("/documents/earlier", "/documents/earlier", "answer=paid");
-    ana.run(&format!("bills sender {FORGED_DOMAIN} --scam"));
+    ana.run(&format!("bill sender {FORGED_DOMAIN} --scam"));
     assert_all_screens_agree(&ana);
     let today = Today::of(&ana);
     assert!(!today.lists("older bill") && !today.lists(FORGED_DOMAIN));

@@ -30,7 +30,7 @@ fn the_json_of_a_whole_scenario_has_no_short_id_and_its_text_no_whole_one() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     let shop = world.company("shop");
-    let mut watching = [&alice, &shop].map(|node| node.spawn("watch --json"));
+    let mut watching = [&alice, &shop].map(|node| node.spawn("log watch --json"));
     pair(&alice, &shop);
     let mut json = Vec::new();
     let mut does = |node: &Node, line: &str| {
@@ -55,16 +55,21 @@ fn the_json_of_a_whole_scenario_has_no_short_id_and_its_text_no_whole_one() {
             "ask",
         )
     });
-    until("the asks arrive", 60, || alice.items("asks").len() == 2);
+    until("the asks arrive", 60, || {
+        alice.items("request list").len() == 2
+    });
     let grant = id(
-        &does(&alice, &format!("answer {} --yes", &ask[..SHOWN])),
+        &does(&alice, &format!("request answer {} --yes", &ask[..SHOWN])),
         "grant",
     );
-    does(&alice, &format!("decline {}", &declined[..8]));
+    does(&alice, &format!("request decline {}", &declined[..8]));
     shop.wait_for_value("contact/me/city", "alice", "Lyon");
     does(&shop, "get contact/me/city --from alice");
-    does(&shop, "breach contact/me/city --text copied --yes");
-    let customer = id(&does(&shop, "peers show alice"), "id");
+    does(
+        &shop,
+        "admin report-breach contact/me/city --text copied --yes",
+    );
+    let customer = id(&does(&shop, "peer show alice"), "id");
     does(
         &shop,
         &format!("set invoice/7/total=42 --about {}", &customer[..SHOWN]),
@@ -79,13 +84,13 @@ fn the_json_of_a_whole_scenario_has_no_short_id_and_its_text_no_whole_one() {
     let right = asks(&alice, &shop, "erase invoice/7");
     does(
         &shop,
-        &format!("rights answer {} done --yes", &right[..SHOWN]),
+        &format!("letter answer {} done --yes", &right[..SHOWN]),
     );
     awaits(&alice, &right, "state", "answered");
-    does(&alice, &format!("give-back {}", &gift[..SHOWN]));
+    does(&alice, &format!("loans give-back {}", &gift[..SHOWN]));
     does(&alice, &format!("revoke {}", &grant[..SHOWN]));
     does(&alice, "terms propose shop SD-BASE-DP");
-    does(&alice, "forget shop --yes");
+    does(&alice, "peer forget shop --yes");
 
     let lists = [
         "peers",
@@ -101,18 +106,18 @@ fn the_json_of_a_whole_scenario_has_no_short_id_and_its_text_no_whole_one() {
     ];
     let mut lines = lists.map(str::to_owned).to_vec();
     lines.extend([
-        format!("asks show {ask}"),
-        format!("grants show {grant}"),
-        format!("rights show {right}"),
+        format!("request show {ask}"),
+        format!("loans show {grant}"),
+        format!("letter show {right}"),
     ]);
     // These are refused.
     lines.extend([
         format!("revoke {}", &grant[..SHOWN]),
-        format!("decline {}", &ask[..SHOWN]),
-        "grants show g-".into(),
+        format!("request decline {}", &ask[..SHOWN]),
+        "loans show g-".into(),
     ]);
     for (node, peer) in [(&alice, "shop"), (&shop, "alice")] {
-        for line in lines.iter().chain([&format!("access {peer}")]) {
+        for line in lines.iter().chain([&format!("loans access {peer}")]) {
             let programs = node.run_text(&format!("{line} --json"));
             let people = node.run_text(line);
             // An error that finds nothing repeats what was typed.

@@ -103,7 +103,7 @@ fn sums_keep_currencies_apart_and_count_a_meter_once() {
     let ana = household(&world);
     let sums = |line| columns(&ana.items(line), &["from", "value", "unit", "group"]);
     assert_eq!(
-        sums("insights --since 2030-12-01 --until 2030-12-12"),
+        sums("spending --since 2030-12-01 --until 2030-12-12"),
         [
             "2030-12-01 284.1 EUR groceries",
             "2030-12-01 23.99 EUR other",
@@ -111,7 +111,7 @@ fn sums_keep_currencies_apart_and_count_a_meter_once() {
         ]
     );
     assert_eq!(
-        sums("insights ondelle"),
+        sums("spending ondelle"),
         [
             "2029-01-01 239.88 EUR Ondelle",
             "2030-01-01 287.88 EUR Ondelle"
@@ -120,17 +120,17 @@ fn sums_keep_currencies_apart_and_count_a_meter_once() {
     let halves = "PRM;12345678901234\nDébut;Fin;Valeur (en kW)\n01/12/2030 10:00;01/12/2030 10:30;4\n02/12/2030 10:00;02/12/2030 10:30;6\n";
     bring(&world, &ana, "halves.csv", halves);
     assert_eq!(
-        sums("insights energy --since 2030-12-01"),
+        sums("spending energy --since 2030-12-01"),
         ["2030-12-01 555 kWh electricity"]
     );
-    assert_eq!(ana.expect_refusal("insights nobody").code, "not_found");
+    assert_eq!(ana.expect_refusal("spending nobody").code, "not_found");
     assert_eq!(
-        columns(&ana.items("insights income"), &["from", "value"]),
+        columns(&ana.items("spending income"), &["from", "value"]),
         ["2030-12-01 2000"]
     );
     let paid = |line| {
         columns(
-            &ana.items(&format!("payments {line}")),
+            &ana.items(&format!("spending payments {line}")),
             &["date", "amount", "currency", "payee"],
         )
     };
@@ -143,15 +143,17 @@ fn sums_keep_currencies_apart_and_count_a_meter_once() {
         ["2030-12-12 284.1 EUR Monoprix", "2030-12-04 7.5 GBP Tesco"]
     );
     assert_eq!(
-        ana.expect_refusal("payments --company nobody").code,
+        ana.expect_refusal("spending payments --company nobody")
+            .code,
         "not_found"
     );
     assert_eq!(
-        ana.expect_refusal("payments --category nothing").code,
+        ana.expect_refusal("spending payments --category nothing")
+            .code,
         "usage"
     );
     let energy = ana
-        .run_text("insights energy")
+        .run_text("spending energy")
         .expect_success()
         .stdout_text();
     let (_, comparison) = energy.split_once("Year before").expect(&energy);
@@ -214,7 +216,7 @@ fn a_payee_named_like_a_figure_has_its_own_page_and_each_contract_its_own_paymen
         let screen = read(&mut page, path);
         assert!(screen.contains(total), "{total}: {screen}");
     }
-    let contracts = camille.items("insights renews");
+    let contracts = camille.items("contract list");
     let car = contracts
         .iter()
         .find(|contract| contract["value"] == "41")
@@ -232,7 +234,7 @@ fn a_payee_named_like_a_figure_has_its_own_page_and_each_contract_its_own_paymen
         "{screen}"
     );
 
-    let names = |node: &Node| columns(&node.items("insights renews"), &["value", "name"]);
+    let names = |node: &Node| columns(&node.items("contract list"), &["value", "name"]);
     assert_eq!(names(&camille), ["41 Auto", "17 Habitation"]);
     let sheet = page.get(&format!(
         "/contracts/edit?contract={}",
@@ -247,9 +249,9 @@ fn a_payee_named_like_a_figure_has_its_own_page_and_each_contract_its_own_paymen
     rename("Clio");
     let refused = rename(&"x".repeat(61));
     assert!(refused.body.contains("up to 60 characters"), "{refused:?}");
-    let corrected = camille.run("contract Clio --renews 2025-04-01 --notice '2 months'");
+    let corrected = camille.run("contract correct Clio --renews 2025-04-01 --notice '2 months'");
     assert!(corrected["notice_by"].as_str().unwrap().ends_with("-01-31"));
-    assert_eq!(camille.expect_refusal("contract Macif").code, "usage");
+    assert_eq!(camille.expect_refusal("contract show Macif").code, "usage");
     let cancel = "/requests/new?who=Macif&right=cancel";
     for path in [
         "/contracts",
@@ -261,22 +263,22 @@ fn a_payee_named_like_a_figure_has_its_own_page_and_each_contract_its_own_paymen
     }
     assert!(
         camille
-            .run_text("insights renews")
+            .run_text("contract list")
             .expect_success()
             .stdout_text()
             .contains("Macif (Clio)")
     );
     let here = world.directory().display();
-    camille.run(&format!("backup {here}/copy"));
+    camille.run(&format!("backup create {here}/copy"));
     let mut back = world.uninitialised_node("back");
     back.run_with_stdin(
-        &format!("restore {here}/copy --no-passphrase"),
+        &format!("backup restore {here}/copy --no-passphrase"),
         &camille.phrase,
     )
     .expect_success();
     back.start();
     assert_eq!(names(&back), ["41 Clio", "17 Habitation"]);
-    assert_eq!(back.run("contract Clio")["notice"], "2 months");
+    assert_eq!(back.run("contract show Clio")["notice"], "2 months");
 
     let is_kept = || {
         camille
@@ -286,13 +288,13 @@ fn a_payee_named_like_a_figure_has_its_own_page_and_each_contract_its_own_paymen
             .contains("Clio")
     };
     camille.run(&format!(
-        "remove transaction/{} --yes",
+        "data remove transaction/{} --yes",
         car["record"].as_str().unwrap()
     ));
     assert!(is_kept(), "other payments are left");
     camille.run(&format!(
         "import --undo {} --yes",
-        camille.items("imports")[0]["import"].as_str().unwrap()
+        camille.items("import list")[0]["import"].as_str().unwrap()
     ));
     assert!(!is_kept(), "a name goes with its payments");
 }
@@ -301,7 +303,7 @@ fn a_payee_named_like_a_figure_has_its_own_page_and_each_contract_its_own_paymen
 fn today_counts_to_the_last_day_for_notice() {
     let world = World::new(Engine::Sled);
     let ana = household(&world);
-    let record = ana.run("contract 'Salle Ourcq'")["record"].take();
+    let record = ana.run("contract show 'Salle Ourcq'")["record"].take();
     let mut page = enter(&ana);
     let mut save = |notice: &str| {
         let record = record.as_str().unwrap();
@@ -328,7 +330,7 @@ fn a_contract_keeps_its_name_through_years_of_imports_and_new_prices() {
     let world = World::new(Engine::Sled);
     let ana = world.person("Ana");
     let mut page = enter(&ana);
-    let contract = || ana.items("insights renews").remove(0);
+    let contract = || ana.items("contract list").remove(0);
     let mut rename = |name: &str| {
         let form = format!(
             "contract={}&name={name}",
@@ -360,12 +362,12 @@ fn a_refund_and_transfers_to_ones_own_name_add_nothing_and_are_shown_as_left_out
         16/11/2024;VIR SEPA EMIS /BEN CAMILLE ROUSSEL /MOTIF PEL;3000,00;\n";
     bring(&world, &camille, "november.csv", lines);
     let sums = |line| columns(&camille.items(line), &["value", "group"]);
-    assert_eq!(sums("insights"), ["0 shopping"]);
+    assert_eq!(sums("spending"), ["0 shopping"]);
     assert_eq!(
-        columns(&camille.items("payments"), &["amount", "payee"]),
+        columns(&camille.items("spending payments"), &["amount", "payee"]),
         ["-649 Darty", "649 Darty"]
     );
-    assert_eq!(sums("insights left-out"), ["3200 own", "649 refunds"]);
+    assert_eq!(sums("spending left-out"), ["3200 own", "649 refunds"]);
     let screen = read(&mut enter(&camille), "/insights");
     for text in [
         "Spent€0.00",
@@ -381,9 +383,9 @@ fn a_refund_and_transfers_to_ones_own_name_add_nothing_and_are_shown_as_left_out
         &camille,
         "2024-11-20;VIR INST MME ROUSSEL C;-50,00;EUR\n",
     );
-    assert_eq!(sums("insights"), ["0 shopping", "50 transfers"]);
+    assert_eq!(sums("spending"), ["0 shopping", "50 transfers"]);
     camille.run("set contact/me/given_name=Camille contact/me/family_name=Roussel");
-    assert_eq!(sums("insights"), ["0 shopping"]);
+    assert_eq!(sums("spending"), ["0 shopping"]);
 }
 
 #[test]
@@ -406,18 +408,23 @@ fn sql_adds_exactly_and_only_reads() {
         " ",
     ] {
         assert_eq!(
-            ana.command(&["query", sql]).output().unwrap().status.code(),
+            ana.command(&["data", "query", sql])
+                .output()
+                .unwrap()
+                .status
+                .code(),
             Some(2),
             "{sql}"
         );
     }
     assert!(!stolen.exists());
     assert_eq!(
-        ana.items("query 'SELECT sum(amount) AS s, count(*) AS n FROM transaction'"),
+        ana.items("data query 'SELECT sum(amount) AS s, count(*) AS n FROM transaction'"),
         [json!({ "s": "9", "n": 3 })]
     );
 
-    let page = ana.run("query 'SELECT * FROM transaction ORDER BY amount' --limit 1 --after 1");
+    let page =
+        ana.run("data query 'SELECT * FROM transaction ORDER BY amount' --limit 1 --after 1");
     assert_eq!(
         page.to_string(),
         r#"{"items":[{"id":"c","amount":"9.2","note":"x"}],"next":"2"}"#
@@ -435,43 +442,43 @@ fn a_gift_is_found_as_ones_own_and_a_loan_only_by_a_counted_read() {
     let shop = world.company("shop");
     pair(&shop, &ana);
     ana.run("set contact/me/city=Orléans contact/me/name=Ana contact/me/street='rue Orléans'");
-    let first = ana.run("search orle --limit 1");
+    let first = ana.run("data search orle --limit 1");
     assert_eq!(
         (&first["items"][0]["value"], &first["next"]),
         (&json!("Orléans"), &json!("1"))
     );
     assert_eq!(
-        columns(&ana.items("search orle --after 1"), &["path"]),
+        columns(&ana.items("data search orle --after 1"), &["path"]),
         ["contact/me/street"]
     );
 
     shop.run("set order/1/item=lamp --about Ana");
     shop.run("grant Ana order/1/item --purpose delivery --mode give --yes");
     until("the gift is found", 60, || {
-        ana.items("search lamp").len() == 1
+        ana.items("data search lamp").len() == 1
     });
     ana.run(&format!(
-        "give-back {} --remove",
-        ana.items("grants --held")[0]["grant"].as_str().unwrap()
+        "loans give-back {} --remove",
+        ana.items("loans --held")[0]["grant"].as_str().unwrap()
     ));
-    assert!(ana.items("search lamp").is_empty());
+    assert!(ana.items("data search lamp").is_empty());
 
     ana.run("grant shop contact/me/city contact/me/name --purpose delivery --yes");
     let found = eventually("the loan is found", 60, || {
-        Some(shop.items("search orle --from Ana")).filter(|found| !found.is_empty())
+        Some(shop.items("data search orle --from Ana")).filter(|found| !found.is_empty())
     });
     assert_eq!(columns(&found, &["value", "peer"]), ["Orléans Ana"]);
     assert!(
-        shop.items("search orle").is_empty()
-            && shop.items("query 'SELECT * FROM contact'").is_empty()
+        shop.items("data search orle").is_empty()
+            && shop.items("data query 'SELECT * FROM contact'").is_empty()
     );
     let used = eventually("the read is reported", 60, || {
-        Some(ana.run("used").to_string()).filter(|used| used.contains("me/city"))
+        Some(ana.run("loans used").to_string()).filter(|used| used.contains("me/city"))
     });
     assert!(!used.contains("me/name"), "{used}");
     ana.run("revoke shop --yes");
     until("it is found no more", 60, || {
-        shop.items("search orle --from Ana").is_empty()
+        shop.items("data search orle --from Ana").is_empty()
     });
 }
 

@@ -17,8 +17,8 @@ pub fn tenant(world: &World) -> Node {
         "set 'contact/me/name=Ayşe Doğan' 'contact/me/street=23 rue du Moulin' contact/me/postcode=75011 \
          contact/me/city=Paris contact/me/country=France contact/me/email=ana@mail.example contact/me/phone=0612345678",
     );
-    ana.run("companies add Perrin --email privacy@perrin.example --address '4 place du Lavoir, 75020 Paris'");
-    ana.run("companies note Perrin address");
+    ana.run("company add Perrin --email privacy@perrin.example --address '4 place du Lavoir, 75020 Paris'");
+    ana.run("company note Perrin address");
     ana
 }
 
@@ -38,7 +38,7 @@ fn a_request_goes_from_letter_to_reminder_to_imported_answer() {
     let world = World::new(Engine::Sled);
     let mut ana = tenant(&world);
     let here = world.directory().display();
-    let unconfirmed = ana.run_text(&format!("rights request Perrin erase --to {here}"));
+    let unconfirmed = ana.run_text(&format!("letter write Perrin erase --to {here}"));
     has(
         &unconfirmed.stderr,
         &[
@@ -47,27 +47,27 @@ fn a_request_goes_from_letter_to_reminder_to_imported_answer() {
             "may stop working",
         ],
     );
-    assert!(unconfirmed.exit == 2 && ana.items("rights").is_empty());
+    assert!(unconfirmed.exit == 2 && ana.items("letter list").is_empty());
 
-    let written = ana.run(&format!("rights request Perrin access --to {here} --yes"));
+    let written = ana.run(&format!("letter write Perrin access --to {here} --yes"));
     let id = &written["request"].as_str().unwrap()[..10];
     assert_eq!([&written["state"], &written["via"]], ["draft", "letter"]);
     has(&text_of(&written), &["Ayşe Doğan", "Article 15 GDPR", id]);
     assert!(!text_of(&written).contains("0612345678"));
     assert_eq!(
-        ana.expect_refusal(&format!("rights remind {id} --yes"))
+        ana.expect_refusal(&format!("letter remind {id} --yes"))
             .code,
         "conflict"
     );
 
-    ana.run(&format!("rights sent {id} --on 2024-03-28 --by post"));
-    let sent = ana.run(&format!("rights sent {id} --received 2024-04-08"));
+    ana.run(&format!("letter sent {id} --on 2024-03-28 --by post"));
+    let sent = ana.run(&format!("letter sent {id} --received 2024-04-08"));
     assert_eq!(
         [&sent["state"], &sent["due"]],
         ["overdue", "2024-05-10T23:59:59.000Z"],
         "8 and 9 May were holidays"
     );
-    ana.run(&format!("rights show {id} --to {here}/due.ics"));
+    ana.run(&format!("letter show {id} --to {here}/due.ics"));
     has(
         &fs::read_to_string(format!("{here}/due.ics")).unwrap(),
         &["DTSTART;VALUE=DATE:20240510\r\n", "VALARM"],
@@ -78,7 +78,7 @@ fn a_request_goes_from_letter_to_reminder_to_imported_answer() {
     );
 
     ana.kill_and_restart();
-    let reminder = ana.run(&format!("rights remind {id} --to {here} --yes"));
+    let reminder = ana.run(&format!("letter remind {id} --to {here} --yes"));
     has(
         &text_of(&reminder),
         &[
@@ -88,7 +88,7 @@ fn a_request_goes_from_letter_to_reminder_to_imported_answer() {
             &text_of(&written),
         ],
     );
-    let next = &ana.run(&format!("rights sent {id} --by email"))["next"];
+    let next = &ana.run(&format!("letter sent {id} --by email"))["next"];
     assert_eq!([&next["what"], &next["to"]], ["complain", "CNIL"]);
 
     let files = [
@@ -100,7 +100,7 @@ fn a_request_goes_from_letter_to_reminder_to_imported_answer() {
         fs::write(world.directory().join(name), content).unwrap();
         format!("--file {here}/{name}")
     });
-    let answered = ana.run(&format!("rights answer {id} done {}", files.join(" ")));
+    let answered = ana.run(&format!("letter answer {id} done {}", files.join(" ")));
     assert_eq!(
         (&answered["state"], &answered["records"]),
         (&json!("answered"), &json!(3))
@@ -110,13 +110,13 @@ fn a_request_goes_from_letter_to_reminder_to_imported_answer() {
         json!(["purposes", "source", "recipients"])
     );
     assert_eq!(
-        ana.items("search JANVIER --kind transaction")[0]["source"],
+        ana.items("data search JANVIER --kind transaction")[0]["source"],
         "import:Perrin/rent.csv"
     );
     let bank = "Date;Libellé;Montant\n29/01/2024;PRLV AGENCE PERRIN;-850,00\n27/02/2024;CB DARTY;-850,00\n";
     fs::write(world.directory().join("bank.csv"), bank).unwrap();
     ana.run(&format!("import {here}/bank.csv"));
-    let sums = ana.items("insights --by year --since 2024-01-01");
+    let sums = ana.items("spending --by year --since 2024-01-01");
     let spent: f64 = sums
         .iter()
         .map(|sum| sum["value"].as_str().unwrap().parse::<f64>().unwrap())
@@ -126,7 +126,7 @@ fn a_request_goes_from_letter_to_reminder_to_imported_answer() {
         "2550.00",
         "January's rent is in both files, and counts once"
     );
-    let rest = text_of(&ana.run(&format!("rights remind {id} --to {here} --yes")));
+    let rest = text_of(&ana.run(&format!("letter remind {id} --to {here} --yes")));
     has(
         &rest,
         &["the purposes for which you use it, where you got it, who has received it."],
@@ -139,18 +139,18 @@ fn an_answer_is_kept_as_it_came_and_cannot_write_the_persons_own_affairs() {
     let ana = tenant(&world);
     let evil = world.person("evil");
     let here = world.directory().display();
-    evil.run("companies add Planted --email spy@evil.example");
+    evil.run("company add Planted --email spy@evil.example");
     evil.run(&format!("export --to {here}/data.json"));
     let scan: String = (0..60_000).map(|line| format!("%PDF-{line}\n")).collect();
     fs::write(format!("{here}/scan.pdf"), &scan).unwrap();
     ana.run(&format!(
-        "rights request Perrin port --to {here}/letter.txt --yes"
+        "letter write Perrin port --to {here}/letter.txt --yes"
     ));
-    ana.run("rights sent r-");
+    ana.run("letter sent r-");
     let answered = ana.run(&format!(
-        "rights answer r- done --file {here}/scan.pdf --file {here}/data.json"
+        "letter answer r- done --file {here}/scan.pdf --file {here}/data.json"
     ));
-    assert_eq!(ana.items("companies").len(), 1);
+    assert_eq!(ana.items("company list").len(), 1);
 
     let kept = answered["letter"]["proceeding"]["steps"][2]["found"]["files"][0]["kept"]
         .as_str()
@@ -175,17 +175,20 @@ fn an_answer_adds_nothing_to_a_lent_column() {
     ana.run("grant shop 'transaction/*/amount' --purpose delivery --yes");
     fs::write(format!("{here}/rent.csv"), RENT).unwrap();
     ana.run(&format!(
-        "rights request Perrin port --to {here}/letter.txt --yes"
+        "letter write Perrin port --to {here}/letter.txt --yes"
     ));
-    ana.run("rights sent r-");
+    ana.run("letter sent r-");
     assert_eq!(
-        ana.run(&format!("rights answer r- done --file {here}/rent.csv"))["records"],
+        ana.run(&format!("letter answer r- done --file {here}/rent.csv"))["records"],
         0
     );
-    assert!(ana.items("search JANVIER --kind transaction").is_empty());
+    assert!(
+        ana.items("data search JANVIER --kind transaction")
+            .is_empty()
+    );
 
     has(
-        &String::from_utf8_lossy(&ana.run_text("rights show r-").stdout),
+        &String::from_utf8_lossy(&ana.run_text("letter show r-").stdout),
         &["were left out"],
     );
 }
@@ -196,7 +199,7 @@ fn a_strangers_export_cannot_redirect_a_letter() {
     let ana = tenant(&world);
     let evil = world.person("evil");
     let here = world.directory().display();
-    evil.run("companies add Perrin --email spy@evil.example");
+    evil.run("company add Perrin --email spy@evil.example");
     evil.run(&format!("export --to {here}/orders.json"));
     assert_eq!(
         ana.run(&format!("import {here}/orders.json --yes"))["skipped"][0]["id"],
@@ -239,7 +242,7 @@ fn one_move_reaches_a_connected_company_and_gives_a_letter_for_the_other() {
 
     let home = format!(
         "/requests/{}",
-        ana.items("rights")[0]["request"].as_str().unwrap()
+        ana.items("letter list")[0]["request"].as_str().unwrap()
     );
     has(&page.get("/move").body, &[&home, "Letter ready"]);
     has(
@@ -272,22 +275,22 @@ fn one_move_reaches_a_connected_company_and_gives_a_letter_for_the_other() {
         &["3 place de Fontenoy", "Article 77"],
     );
     assert_eq!(
-        ana.items("rights")[0]["next"]["what"],
+        ana.items("letter list")[0]["next"]["what"],
         "remind",
         "looking at a complaint stores nothing"
     );
 
-    assert_eq!(ana.run("rights request shop access --yes")["via"], "allod");
-    let first = ana.run("rights --limit 1");
+    assert_eq!(ana.run("letter write shop access --yes")["via"], "allod");
+    let first = ana.run("letter list --limit 1");
     let rest = ana.items(&format!(
-        "rights --after {}",
+        "letter list --after {}",
         first["next"].as_str().unwrap()
     ));
     assert_eq!(
         [&first["items"][0]["who"], &rest[0]["who"]],
         ["Perrin", "shop"]
     );
-    let erasure = text_of(&ana.run(&format!("rights request Perrin erase --to {here} --yes")));
+    let erasure = text_of(&ana.run(&format!("letter write Perrin erase --to {here} --yes")));
     assert!(
         !erasure.contains("Glycines"),
         "only a notice of the move tells the new address"
@@ -302,43 +305,43 @@ fn a_refusal_that_came_over_allod_can_be_taken_to_the_authority() {
     let here = world.directory().display();
     pair(&ana, &shop);
     has(
-        &ana.run_text("rights request shop erase --yes")
+        &ana.run_text("letter write shop erase --yes")
             .expect_success()
             .stderr,
         &["may stop working"],
     );
     until("the request is there", 20, || {
-        !shop.items("rights").is_empty()
+        !shop.items("letter list").is_empty()
     });
     let id = |node: &Node| {
-        node.items("rights")[0]["request"]
+        node.items("letter list")[0]["request"]
             .as_str()
             .unwrap()
             .to_owned()
     };
     shop.run(&format!(
-        "rights answer {} refuse --ground 'We like it.'",
+        "letter answer {} refuse --ground 'We like it.'",
         id(&shop)
     ));
     until("the refusal is there", 20, || {
-        ana.items("rights")[0]["state"] == "refused"
+        ana.items("letter list")[0]["state"] == "refused"
     });
     has(
-        &text_of(&ana.run(&format!("rights complain {} --to {here} --yes", id(&ana)))),
+        &text_of(&ana.run(&format!("letter complain {} --to {here} --yes", id(&ana)))),
         &["CNIL", "We like it."],
     );
-    assert_eq!(ana.items("rights").len(), 1);
+    assert_eq!(ana.items("letter list").len(), 1);
 
-    let notice = ana.run("rights request shop cancel --kind other --text 'Contract 7' --yes");
+    let notice = ana.run("letter write shop cancel --kind other --text 'Contract 7' --yes");
     until("the notice is there", 20, || {
-        shop.items("rights").len() == 2
+        shop.items("letter list").len() == 2
     });
     shop.run(&format!(
-        "rights answer {} refuse --ground No",
-        shop.items("rights")[1]["request"].as_str().unwrap()
+        "letter answer {} refuse --ground No",
+        shop.items("letter list")[1]["request"].as_str().unwrap()
     ));
     until("its refusal is there", 20, || {
-        ana.items("rights")[1]["state"] == "refused"
+        ana.items("letter list")[1]["state"] == "refused"
     });
     let mut page = Http::from_login_link(ana.run("open")["url"].as_str().unwrap());
     let complaint = page.get(&format!(
@@ -354,7 +357,7 @@ fn the_persons_email_goes_into_a_letter_only_if_it_is_one_address() {
     let ana = tenant(&world);
     let here = world.directory().display();
     let write =
-        |right| text_of(&ana.run(&format!("rights request Perrin {right} --to {here} --yes")));
+        |right| text_of(&ana.run(&format!("letter write Perrin {right} --to {here} --yes")));
     has(&write("access"), &["ana@mail.example"]);
     ana.run("set 'contact/me/email=ana@mail.example, password canary'");
     assert!(!write("port").contains("canary"));

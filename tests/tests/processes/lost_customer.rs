@@ -15,16 +15,16 @@ fn a_customer_whom_the_backup_does_not_know_connects_again_only_after_disconnect
     let mut shop = world.company("shop");
     let ana = world.home("ana", "person").only_dialling().started();
     let code = shop.run("code add");
-    let accept = format!("accept {} --yes", code["code"].as_str().unwrap());
+    let accept = format!("peer accept {} --yes", code["code"].as_str().unwrap());
     let file = world.directory().join("backup");
-    shop.run(&format!("backup {}", file.display()));
+    shop.run(&format!("backup create {}", file.display()));
     ana.run(&accept);
     ana.run("set contact/me/city=Lyon contact/me/phone=1");
     ana.run("grant shop contact/me/city contact/me/phone --purpose delivery --yes");
     let name_at_shop = |peer: &str| {
         format!(
             "customer-{}",
-            ana.run(&format!("peers show {peer}"))["number"]
+            ana.run(&format!("peer show {peer}"))["number"]
         )
     };
     shop.wait_for_value("contact/me/city", &name_at_shop("shop"), "Lyon");
@@ -36,7 +36,7 @@ fn a_customer_whom_the_backup_does_not_know_connects_again_only_after_disconnect
         .unwrap();
     shop.start();
     shop.run(&format!(
-        "review --approve {}",
+        "admin review --approve {}",
         code["id"].as_str().unwrap()
     ));
 
@@ -44,14 +44,14 @@ fn a_customer_whom_the_backup_does_not_know_connects_again_only_after_disconnect
     until("the page offers to connect again", 60, || {
         read(&mut page, "/companies/shop").contains("No answer. Connect again?")
     });
-    let shown = ana.run_text("peers show shop");
+    let shown = ana.run_text("peer show shop");
     let said = shown.expect_success().stdout_text();
-    assert!(said.contains("allod forget shop"), "{said}");
+    assert!(said.contains("allod peer forget shop"), "{said}");
 
     // A thief of the backup shows the same code, so the code alone makes no second relationship.
     assert_eq!(ana.run(&accept)["delivery"], "queued");
-    assert_eq!(ana.items("peers").len(), 1);
-    assert_eq!(ana.run("peers show shop")["state"], "paired");
+    assert_eq!(ana.items("peer list").len(), 1);
+    assert_eq!(ana.run("peer show shop")["state"], "paired");
 
     let again = "/companies/shop/again";
     assert!(read(&mut page, again).contains("A thief of its backup"));
@@ -63,7 +63,7 @@ fn a_customer_whom_the_backup_does_not_know_connects_again_only_after_disconnect
     shop.wait_for_value("contact/me/city", &name_at_shop(&peer), "Lyon");
 
     // The shop never heard that her first loan has ended.
-    let grants = ana.items("grants --given");
+    let grants = ana.items("loans --given");
     let first = grants.iter().find(|grant| grant["state"] == "revoked");
     assert_ne!(first.unwrap()["purge"], "confirmed");
 }

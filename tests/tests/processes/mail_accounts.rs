@@ -176,7 +176,7 @@ fn a_mail_account_is_saved_only_after_a_verified_login_and_its_password_is_nowhe
         let refused = ana.expect_refusal(&line);
         assert_eq!((&*refused.code, refused.exit), (code, exit), "{line}");
     }
-    assert!(ana.items("mail").is_empty());
+    assert!(ana.items("mail list").is_empty());
 
     assert_eq!(ana.run(&add)["imap"], imaps);
     let other = server
@@ -200,8 +200,8 @@ fn a_mail_account_is_saved_only_after_a_verified_login_and_its_password_is_nowhe
         ))["imap"],
         imaps
     );
-    assert_eq!(ana.items("mail").len(), 1);
-    let shown = ["mail --json", "export", "log", "doctor"]
+    assert_eq!(ana.items("mail list").len(), 1);
+    let shown = ["mail list --json", "export", "log", "doctor"]
         .map(|line| ana.run_text(line).stdout_text())
         .concat();
     assert!(!shown.contains(&password) && !ana.daemon_stderr().contains(&password));
@@ -264,7 +264,7 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
     type_password(&password);
     browser.wait_for_text("#said", "while Allod is open, it will read");
     eventually("the first reading", 30, || {
-        (ana.items("mail")[0]["state"] == "ok").then_some(())
+        (ana.items("mail list")[0]["state"] == "ok").then_some(())
     });
     browser.go("/mail");
     browser.follow("form[action^='/mail/check'] button");
@@ -286,9 +286,9 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
     type_password(&server.password(ANA));
     browser.wait_for_text("#said", "from where it left off");
     eventually("the reading", 30, || {
-        (ana.items("mail")[0]["state"] == "ok").then_some(())
+        (ana.items("mail list")[0]["state"] == "ok").then_some(())
     });
     browser.click(".rows .more summary");
     browser.follow("form[action^='/mail/remove'] button");
-    assert!(ana.items("mail").is_empty());
+    assert!(ana.items("mail list").is_empty());
 }

@@ -84,14 +84,14 @@ fn no_mail_counts_twice_after_kills_new_numbers_or_a_move_and_a_refused_password
     connect(&server, &ana);
     for read in [0, 1, 501] {
         until("it has read on", 120, || {
-            ana.items("mail")[0]["mails"].as_u64() >= Some(read)
+            ana.items("mail list")[0]["mails"].as_u64() >= Some(read)
         });
         ana.kill();
         ana.start();
     }
     let counts = |ana: &Node| {
-        let all = ana.items("mail")[0]["mails"].clone();
-        let documents = ana.items("documents").len();
+        let all = ana.items("mail list")[0]["mails"].clone();
+        let documents = ana.items("bill list").len();
         json!([
             all,
             mails_of(ana, "shop.example"),
@@ -146,7 +146,7 @@ fn no_mail_counts_twice_after_kills_new_numbers_or_a_move_and_a_refused_password
     // A start reads each mail account, and this `sync` has its turn after that.
     ana.stop();
     ana.start();
-    assert_eq!(ana.items("mail")[0]["state"], "login_refused");
+    assert_eq!(ana.items("mail list")[0]["state"], "login_refused");
     assert_eq!(ana.expect_refusal("mail sync").code, "login_refused");
     connect(&server, &ana);
     assert_eq!(sync(&ana)["new"]["mails"], 0);
@@ -224,7 +224,7 @@ fn private_forged_and_hostile_mail_leaves_nothing_blocks_nothing_and_a_borrower_
         !all.to_lowercase().contains("zibeline") && all.contains("Reçu"),
         "{all}"
     );
-    assert_eq!(ana.items("documents").len(), 1);
+    assert_eq!(ana.items("bill list").len(), 1);
 
     pair(&shop, &ana);
     ana.run("grant shop document/*/title --purpose care --yes");
@@ -240,7 +240,7 @@ fn private_forged_and_hostile_mail_leaves_nothing_blocks_nothing_and_a_borrower_
             .contains("One document arrived")
     );
     assert_eq!(
-        ["document", "waiting_document"].map(|kind| ana.items(&format!("list {kind}")).len()),
+        ["document", "waiting_document"].map(|kind| ana.items(&format!("data list {kind}")).len()),
         [1, 1]
     );
 }
@@ -287,7 +287,7 @@ fn a_private_mail_that_looks_like_a_bill_is_fetched_only_after_a_yes() {
         sync(&ana)["new"],
         json!({ "mails": 0, "companies": 1, "documents": 1, "replies": 0 })
     );
-    let kept = ana.items("documents").remove(0);
+    let kept = ana.items("bill list").remove(0);
     assert_eq!(kept["sender"], "jo@orange.fr");
     assert_eq!(kept["standing"], "confirmed");
 
@@ -306,7 +306,7 @@ fn a_private_mail_that_looks_like_a_bill_is_fetched_only_after_a_yes() {
     assert_eq!(ana.expect_refusal("mail keep 0123").code, "not_found");
 
     ana.run("mail undo Jo@orange.fr");
-    assert_eq!(ana.items("documents")[0]["standing"], "unanswered");
+    assert_eq!(ana.items("bill list")[0]["standing"], "unanswered");
 
     // A clerk of a company that sends bills writes as that company.
     let clerk = "Claire Roussel <claire.roussel@morel.example>";
@@ -321,7 +321,7 @@ fn a_private_mail_that_looks_like_a_bill_is_fetched_only_after_a_yes() {
     let question = id_of("claire.roussel@morel.example");
     ana.run(&format!("mail keep {question}"));
     sync(&ana);
-    let documents = ana.items("documents");
+    let documents = ana.items("bill list");
     let from_morel = documents
         .iter()
         .filter(|it| it["sender"] == "morel.example");

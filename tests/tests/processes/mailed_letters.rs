@@ -31,7 +31,7 @@ const AGENCY: &str = "privacy@perrin.example";
 /// Writes a letter, and returns its reference.
 fn draft(world: &World, ana: &Node, who: &str) -> String {
     let written = ana.run(&format!(
-        "rights request {who} access --to {} --yes",
+        "letter write {who} access --to {} --yes",
         world.directory().display()
     ));
     written["request"].as_str().unwrap()[..10].to_owned()
@@ -56,7 +56,7 @@ fn report(subject: &str, action: &str, quoted: &str) -> Vec<u8> {
 
 fn shown(ana: &Node, id: &str) -> Value {
     ana.run("mail sync");
-    ana.run(&format!("rights show {id}"))
+    ana.run(&format!("letter show {id}"))
 }
 
 fn replies(request: &Value) -> Vec<String> {
@@ -76,7 +76,7 @@ fn replies(request: &Value) -> Vec<String> {
 }
 
 fn fingerprint(ana: &Node, id: &str) -> String {
-    ana.run(&format!("rights show {id}"))["letter"]["outgoing"]["fingerprint"]
+    ana.run(&format!("letter show {id}"))["letter"]["outgoing"]["fingerprint"]
         .as_str()
         .unwrap()
         .to_owned()
@@ -116,7 +116,7 @@ fn her_reply_goes_once_as_it_was_shown_and_never_to_a_stranger() {
     let ana = tenant(&world);
     server.connect(&ana, ANA);
     let id = draft(&world, &ana, "Perrin");
-    let letter = ana.run(&format!("rights send {id} --yes"))["sent"]["message_id"]
+    let letter = ana.run(&format!("letter send {id} --yes"))["sent"]["message_id"]
         .as_str()
         .unwrap()
         .to_owned();
@@ -179,7 +179,7 @@ fn her_reply_goes_once_as_it_was_shown_and_never_to_a_stranger() {
         &["X-Unsent", "<Ticket88@desk>", CARD_IN_BASE64],
     );
     assert!(
-        own().is_null() && ana.items("list answer_file").is_empty(),
+        own().is_null() && ana.items("data list answer_file").is_empty(),
         "a preview records nothing"
     );
     send(&mut page, &seen);
@@ -242,22 +242,22 @@ fn her_reply_goes_once_as_it_was_shown_and_never_to_a_stranger() {
     );
 
     ana.run(&format!("mail remove {ANA}"));
-    let record = ana.run(&format!("rights show {id}"))["request"]
+    let record = ana.run(&format!("letter show {id}"))["request"]
         .as_str()
         .unwrap()
         .to_owned();
     ana.run(&format!(
         "set request/{record}/steps.0.guessed:boolean=true"
     ));
-    ana.run("companies add Perrin --email other@elsewhere.example");
+    ana.run("company add Perrin --email other@elsewhere.example");
     preview(&mut page, &asking, ("to", ""));
     has(&page.get(&home).body, &["which was Allod’s guess"]);
-    ana.run(&format!("companies add Perrin --email {AGENCY}"));
+    ana.run(&format!("company add Perrin --email {AGENCY}"));
     let screen = preview(&mut page, "", ("to", ""));
     has(&screen, &["mailto:privacy@perrin.example", "I sent it"]);
     send(&mut page, &format!("{}&by_hand=yes", hidden(&screen)));
     assert_eq!(
-        ana.run_text(&format!("rights show {id}"))
+        ana.run_text(&format!("letter show {id}"))
             .expect_success()
             .stdout_text()
             .matches("You replied to privacy@")
@@ -273,12 +273,12 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     let ana = tenant(&world);
     let id = draft(&world, &ana, "Perrin");
     assert_eq!(
-        ana.expect_refusal(&format!("rights send {id} --yes")).code,
+        ana.expect_refusal(&format!("letter send {id} --yes")).code,
         "not_found",
         "there is no email account"
     );
     server.connect(&ana, ANA);
-    let unconfirmed = ana.run_text(&format!("rights send {id}"));
+    let unconfirmed = ana.run_text(&format!("letter send {id}"));
     has(
         &unconfirmed.stderr,
         &[
@@ -299,10 +299,10 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
         let body = json!({ "fingerprint": seen }).to_string();
         control::request(&ana, "POST", &format!("/v1/letters/{id}/send"), &body).status
     };
-    ana.run("companies add Perrin --email other@perrin.example");
+    ana.run("company add Perrin --email other@perrin.example");
     assert_eq!(click(), 409, "she saw another recipient");
-    ana.run(&format!("companies add Perrin --email {AGENCY}"));
-    let both = [(); 2].map(|()| ana.spawn(&format!("rights send {id} --yes")));
+    ana.run(&format!("company add Perrin --email {AGENCY}"));
+    let both = [(); 2].map(|()| ana.spawn(&format!("letter send {id} --yes")));
     assert_eq!(
         both.map(|mut one| one.wait_for_exit().0)
             .iter()
@@ -384,12 +384,14 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
         [&json!("waiting"), &sent["due"]],
         "the agency has the letter"
     );
-    assert!(ana.items("list transaction").is_empty() && ana.items("list document").is_empty());
+    assert!(
+        ana.items("data list transaction").is_empty() && ana.items("data list document").is_empty()
+    );
     let today = Today::of(&ana);
     assert!(today.lists("Replied on") && !today.lists("Reply expected"));
     let screen = page.get(&home).body;
     let terminal = ana
-        .run_text(&format!("rights show {id}"))
+        .run_text(&format!("letter show {id}"))
         .expect_success()
         .stdout_text();
     has(
@@ -433,7 +435,7 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
 
     let reply = |place: usize| waiting["replies"][place]["reply"].as_str().unwrap();
     let file =
-        |place| ana.expect_refusal(&format!("rights answer {id} done --reply {}", reply(place)));
+        |place| ana.expect_refusal(&format!("letter answer {id} done --reply {}", reply(place)));
     assert_eq!(
         [file(1).exit, file(2).exit],
         [2, 2],
@@ -447,7 +449,7 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     assert_eq!(file(6).code, "conflict");
     let answered = shown(&ana, &id);
     assert_eq!(
-        (&answered["state"], ana.items("list transaction").len()),
+        (&answered["state"], ana.items("data list transaction").len()),
         (&json!("answered"), 2)
     );
     assert_eq!(
@@ -476,13 +478,13 @@ fn a_late_cancellation_with_a_reply_and_a_later_payment_is_one_row_of_today() {
     let server = MailServer::start(&[ANA, SUPPORT]);
     let world = World::new(Engine::Sled);
     let ana = household(&world);
-    ana.run(&format!("companies add SFR --contract-email {SUPPORT}"));
+    ana.run(&format!("company add SFR --contract-email {SUPPORT}"));
     let written = ana.run(&format!(
-        "rights request SFR cancel --kind phone --number 77-1 --to {} --yes",
+        "letter write SFR cancel --kind phone --number 77-1 --to {} --yes",
         world.directory().display()
     ));
     let id = &written["request"].as_str().unwrap()[..10];
-    ana.run(&format!("rights sent {id} --by email --on {}", day(-60)));
+    ana.run(&format!("letter sent {id} --by email --on {}", day(-60)));
     server.put(ANA, "INBOX", &mail(SUPPORT, "pass", id, "\nNoted."));
     server.connect(&ana, ANA);
 
@@ -549,7 +551,7 @@ fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
     server.connect(&ana, ANA);
     let id = draft(&world, &ana, "Perrin");
     let seen = fingerprint(&ana, &id);
-    let sending = ana.spawn(&format!("rights send {id} --yes"));
+    let sending = ana.spawn(&format!("letter send {id} --yes"));
     let (letter, _) = eventually("the letter", 30, || server.mails(AGENCY, "INBOX").pop());
     ana.kill_and_restart();
     drop(sending);
@@ -559,7 +561,7 @@ fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
         .unwrap();
     assert!(unknown["state"] == "draft" && String::from_utf8_lossy(&letter).contains(message_id));
     assert_eq!(
-        ana.expect_refusal(&format!("rights send {id} --yes")).code,
+        ana.expect_refusal(&format!("letter send {id} --yes")).code,
         "conflict"
     );
     let mut page = Http::from_login_link(ana.run("open")["url"].as_str().unwrap());
@@ -571,12 +573,12 @@ fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
             &format!("{home}/send"),
             &format!("from={ANA}&again=yes&fingerprint={seen}"),
         );
-        ana.run(&format!("rights show {id}"))["state"].clone()
+        ana.run(&format!("letter show {id}"))["state"].clone()
     };
     assert_eq!(click(&seen), "draft", "that yes is used up");
     assert_eq!(click(&fingerprint(&ana, &id)), "waiting");
 
-    ana.run("companies add Partie --email nobody@perrin.example");
+    ana.run("company add Partie --email nobody@perrin.example");
     ana.run("set contact/me/email=none");
     let lost = draft(&world, &ana, "Partie");
     assert_eq!(
@@ -584,13 +586,13 @@ fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
         ANA
     );
     assert_eq!(
-        ana.expect_refusal(&format!("rights send {lost} --yes"))
+        ana.expect_refusal(&format!("letter send {lost} --yes"))
             .code,
         "rejected"
     );
     has(
-        &ana.run_text(&format!("rights send {lost} --yes")).stderr,
-        &["Nothing was sent", "companies add"],
+        &ana.run_text(&format!("letter send {lost} --yes")).stderr,
+        &["Nothing was sent", "company add"],
     );
     let home = format!("/requests/{lost}");
     let screen = page.get(&home).body;
@@ -599,9 +601,9 @@ fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
         &page.get(correction.split('"').next().unwrap()).body,
         &["nobody@perrin.example"],
     );
-    ana.run("companies add Partie --email privacy@partie.example");
+    ana.run("company add Partie --email privacy@partie.example");
     assert_eq!(
-        ana.run(&format!("rights send {lost} --yes"))["in_sent_folder"],
+        ana.run(&format!("letter send {lost} --yes"))["in_sent_folder"],
         true
     );
     until("the bounce", 30, || {
@@ -620,11 +622,11 @@ fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
         ],
     );
     has(
-        &ana.run_text("rights").expect_success().stdout_text(),
+        &ana.run_text("letter list").expect_success().stdout_text(),
         &["bounced"],
     );
-    ana.run(&format!("companies add Partie --email {AGENCY}"));
-    let sent = ana.run(&format!("rights send {lost} --yes"));
+    ana.run(&format!("company add Partie --email {AGENCY}"));
+    let sent = ana.run(&format!("letter send {lost} --yes"));
     assert_eq!([&sent["state"], &sent["sent"]["to"]], ["waiting", AGENCY]);
     has(
         &page.get(&home).body,

@@ -26,25 +26,28 @@ fn lend(person: &Node, field: &str, value: &str) -> String {
 }
 
 fn is_purged(person: &Node, grant: &str) -> bool {
-    person.run(&format!("grants show {grant}"))["purge"] == "confirmed"
+    person.run(&format!("loans show {grant}"))["purge"] == "confirmed"
 }
 
 fn awaits_purge(person: &Node, grant: &str) {
     until("the purge is confirmed", 60, || {
-        person.try_run("sync").is_ok() && is_purged(person, grant)
+        person.try_run("peer sync").is_ok() && is_purged(person, grant)
     });
 }
 
 fn set(shop: &Node, url: &str, more: &str) -> Result<Value, Refused> {
     let file = shop.home.with_extension("url");
     fs::write(&file, format!("{url}\n")).unwrap();
-    shop.try_run(&format!("mirror set --url-file {} {more}", file.display()))
+    shop.try_run(&format!(
+        "admin mirror set --url-file {} {more}",
+        file.display()
+    ))
 }
 
 fn awaits(shop: &Node, key: &str, value: impl Into<Value>) {
     let value = value.into();
     until(&format!("the mirror's {key} is {value}"), 60, || {
-        shop.run("mirror")[key] == value
+        shop.run("admin mirror")[key] == value
     });
 }
 
@@ -77,14 +80,14 @@ fn what_was_lent_once_has_the_date_of_its_loan_in_the_mirror_and_in_a_file() {
         "t"
     );
     assert!(
-        shop.run_text("customers --purpose delivery")
+        shop.run_text("customer list --purpose delivery")
             .to_string()
             .contains("Arles (as of")
     );
 
     let file = shop.home.with_extension("csv");
     shop.run(&format!(
-        "customers --purpose delivery --csv {}",
+        "customer list --purpose delivery --csv {}",
         file.display()
     ));
     assert!(fs::read_to_string(file).unwrap().contains(", as of 20"));
@@ -103,7 +106,7 @@ fn a_purge_waits_for_a_locked_row_and_for_a_database_that_is_down() {
     awaits_cities(&database, "Arles Brest");
     ana.run("set contact/me/city=Albi");
     awaits_cities(&database, "Albi Brest");
-    let id = shop.run("peers show ana")["id"].clone();
+    let id = shop.run("peer show ana")["id"].clone();
     assert_eq!(
         database.sql("SELECT person FROM allod.contact WHERE city = 'Albi'"),
         id
@@ -120,10 +123,13 @@ fn a_purge_waits_for_a_locked_row_and_for_a_database_that_is_down() {
     ben.run(&format!("revoke {bens}"));
     awaits_purge(&ben, &bens);
     assert_eq!(database.sql("SELECT count(*) FROM allod.paused"), "0");
-    ana.run("sync");
+    ana.run("peer sync");
     assert!(!is_purged(&ana, &anas) && !is_purged(&shop, &anas));
     assert_eq!(
-        (cities(&database).as_str(), &shop.run("mirror")["state"]),
+        (
+            cities(&database).as_str(),
+            &shop.run("admin mirror")["state"]
+        ),
         ("Albi", &json!("behind"))
     );
     drop(lock);
@@ -138,7 +144,7 @@ fn a_purge_waits_for_a_locked_row_and_for_a_database_that_is_down() {
     shop.wait_for_refusal("contact/me/city", "ana", "revoked");
     awaits(&shop, "state", "down");
     assert!(shop.run("doctor").to_string().contains("mirror-down"));
-    assert_eq!(shop.expect_refusal("mirror remove").code, "conflict");
+    assert_eq!(shop.expect_refusal("admin mirror remove").code, "conflict");
     assert!(!is_purged(&shop, &anas));
     database.resume();
     awaits(&shop, "state", "current");
@@ -151,11 +157,11 @@ fn a_purge_waits_for_a_locked_row_and_for_a_database_that_is_down() {
     database.stop();
     ana.run(&format!("revoke {anas}"));
     assert_eq!(
-        shop.run("mirror remove --yes"),
+        shop.run("admin mirror remove --yes"),
         json!({ "removed": true, "left_copies": true })
     );
     awaits_purge(&ana, &anas);
-    assert_eq!(shop.expect_refusal("mirror").exit, 4);
+    assert_eq!(shop.expect_refusal("admin mirror").exit, 4);
 }
 
 #[test]
@@ -183,7 +189,7 @@ fn what_a_restore_of_either_side_brings_back_is_removed_again() {
     // The database goes back to its backup, and then loses its schema.
     let restore = format!("BEGIN; {dump} SELECT count(*) FROM allod.lent; COMMIT;");
     assert!(database.sql(&restore).ends_with('2'));
-    shop.run("mirror");
+    shop.run("admin mirror");
     awaits_cities(&database, "Blois");
     awaits(&shop, "state", "current");
     database.sql("DROP SCHEMA allod CASCADE");
@@ -196,7 +202,7 @@ fn what_a_restore_of_either_side_brings_back_is_removed_again() {
     // An older copy of the home does not know Cleo, and takes over from the node that does.
     let backup = world.directory().join("backup");
     let mut older = world.uninitialised_node("older");
-    shop.run(&format!("backup {}", backup.display()));
+    shop.run(&format!("backup create {}", backup.display()));
     shop.stop();
     copy_home(&shop.home, &older.home);
     shop.start();
@@ -216,27 +222,27 @@ fn what_a_restore_of_either_side_brings_back_is_removed_again() {
     shop.kill();
     let back = world.uninitialised_node("back");
     back.run_with_stdin(
-        &format!("restore {} --no-passphrase", backup.display()),
+        &format!("backup restore {} --no-passphrase", backup.display()),
         &shop.phrase,
     )
     .expect_success();
     let back = back.started();
     // It may be a trial, so it leaves the database alone until its owner gives the URL again.
-    back.run("review --approve all");
+    back.run("admin review --approve all");
     awaits(&back, "state", "needs_url");
-    assert_eq!(back.expect_refusal("mirror remove").code, "conflict");
+    assert_eq!(back.expect_refusal("admin mirror remove").code, "conflict");
     until("Ben is heard", 60, || {
-        back.run("peers show ben")["state"] == "paired"
+        back.run("peer show ben")["state"] == "paired"
     });
     assert_eq!(cities(&database), "Blois Caen");
     set(&back, &database.url(), "").unwrap();
     awaits(&back, "state", "current");
     assert_eq!(
         database.sql("SELECT person FROM allod.paused"),
-        back.run("peers show ben")["id"]
+        back.run("peer show ben")["id"]
     );
     assert_eq!(database.sql("SELECT count(*) FROM allod.lent"), "0");
-    assert_eq!(back.run("mirror remove")["left_copies"], false);
+    assert_eq!(back.run("admin mirror remove")["left_copies"], false);
     assert_eq!(
         database.sql("SELECT node FROM allod.held UNION ALL SELECT node FROM allod.writer"),
         "other"
@@ -451,7 +457,7 @@ fn a_database_is_set_only_over_a_connection_that_can_be_trusted() {
         8,
         "certificate",
     );
-    assert_eq!(shop.expect_refusal("mirror").exit, 4);
+    assert_eq!(shop.expect_refusal("admin mirror").exit, 4);
     assert_eq!(set(&ana, &database.url(), "").unwrap_err().exit, 2);
     assert_eq!(
         database.sql("\\c shop\nSELECT count(*) FROM pg_namespace WHERE nspname = 'allod'"),

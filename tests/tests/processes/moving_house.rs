@@ -24,16 +24,16 @@ fn plan(ana: &Node, days: i32) -> Value {
         .date()
         .saturating_add(days.days());
     ana.run(&format!(
-        "rights moving --street '{NEW}' --postcode 69003 --city Lyon --on {day} --yes"
+        "letter moving --street '{NEW}' --postcode 69003 --city Lyon --on {day} --yes"
     ))
 }
 
 fn stage(ana: &Node) -> Value {
-    ana.run("rights moving")["stage"].clone()
+    ana.run("letter moving")["stage"].clone()
 }
 
 fn state(ana: &Node, company: &str) -> Value {
-    ana.items("rights moving")
+    ana.items("letter moving")
         .iter()
         .find(|task| task["company"] == company)
         .unwrap()["state"]
@@ -68,7 +68,9 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
     // Under a wildcard, the shop knows the record by a pseudonym.
     let is_pseudonym = |record: &Value| record["id"] != "contact/me";
     let record = eventually("the loan", 60, || {
-        shop.items("list --from ana").into_iter().find(is_pseudonym)
+        shop.items("data list --from ana")
+            .into_iter()
+            .find(is_pseudonym)
     });
     let street = format!("{}/street", record["id"].as_str().unwrap());
     plan(&ana, 2);
@@ -95,7 +97,7 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
     assert!(shop.read_lent("contact/me/address_extra", "ana").is_err());
     assert_eq!(ana.get("contact/me/country"), "France");
     has(
-        &ana.expect_refusal("rights moving --cancel").message,
+        &ana.expect_refusal("letter moving --cancel").message,
         &["already your address"],
     );
 
@@ -105,12 +107,12 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
         &["Send address", "your current account"],
     );
     assert_eq!(
-        ana.run("rights request baker rectify address --yes")["via"],
+        ana.run("letter write baker rectify address --yes")["via"],
         "allod"
     );
     assert_eq!(state(&ana, "baker"), "sent");
     for task in ana
-        .items("rights moving")
+        .items("letter moving")
         .iter()
         .filter(|task| task["state"] == "untold")
     {
@@ -132,9 +134,9 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
                 .body
                 .contains("may have an old one")
     );
-    assert_eq!(ana.run("rights moving --undo Perrin")["stage"], "moved");
+    assert_eq!(ana.run("letter moving --undo Perrin")["stage"], "moved");
     has(&page.get("/companies/Perrin").body, &[OLD]);
-    ana.run("rights moving --told Perrin");
+    ana.run("letter moving --told Perrin");
     ana.run("set contact/me/city=Brest");
     assert!(
         !page.get("/companies/Perrin").body.contains("Brest"),
@@ -149,7 +151,7 @@ fn a_changed_or_cancelled_move_discards_its_drafts_and_names_those_who_were_told
     let here = world.directory().display();
     let write = || {
         let letter = ana.run(&format!(
-            "rights request Perrin rectify address --to {here} --yes"
+            "letter write Perrin rectify address --to {here} --yes"
         ));
         has(
             &letter.to_string(),
@@ -161,7 +163,7 @@ fn a_changed_or_cancelled_move_discards_its_drafts_and_names_those_who_were_told
         letter["request"].as_str().unwrap().to_owned()
     };
     has(
-        &ana.expect_refusal("rights moving --city Lyon --on 2099-01-01 --yes")
+        &ana.expect_refusal("letter moving --city Lyon --on 2099-01-01 --yes")
             .message,
         &["Enter the street and the city"],
     );
@@ -169,7 +171,7 @@ fn a_changed_or_cancelled_move_discards_its_drafts_and_names_those_who_were_told
     ana.run("set contact/me/country=");
     plan(&ana, 10);
     ana.run("set contact/me/country=France");
-    let view = ana.run("rights moving");
+    let view = ana.run("letter moving");
     assert_eq!(
         [&view["stage"], &view["pending"]["country"]],
         ["waiting", "France"]
@@ -177,10 +179,10 @@ fn a_changed_or_cancelled_move_discards_its_drafts_and_names_those_who_were_told
     let draft = write();
     plan(&ana, 20);
     assert_eq!(
-        ana.run(&format!("rights show {draft}"))["state"],
+        ana.run(&format!("letter show {draft}"))["state"],
         "withdrawn"
     );
-    ana.run(&format!("rights sent {}", write()));
+    ana.run(&format!("letter sent {}", write()));
     assert_eq!(state(&ana, "Perrin"), "sent");
     let mut page = page_of(&ana);
     has(
@@ -195,10 +197,10 @@ fn a_changed_or_cancelled_move_discards_its_drafts_and_names_those_who_were_told
         &page.get("/").body,
         &["One organisation may still think you’re moving"],
     );
-    ana.run("rights moving --told Perrin");
+    ana.run("letter moving --told Perrin");
     assert_eq!([stage(&ana), ana.get(STREET)], ["unplanned", OLD]);
     assert!(
-        ana.items("rights")
+        ana.items("letter list")
             .iter()
             .all(|letter| letter["state"] == "withdrawn")
     );
@@ -212,7 +214,7 @@ fn a_move_waits_for_a_yes_after_a_restore_or_an_edit_by_hand() {
     let file = world.directory().join("backup");
     let clock = clock_of(&mut ana);
     plan(&ana, 2);
-    ana.run(&format!("backup {}", file.display()));
+    ana.run(&format!("backup create {}", file.display()));
     restored(&back, &file, &ana.phrase, Engine::Sled).expect_success();
     ana.run("set contact/me/city=Brest");
     clock.set("+3d");
@@ -229,10 +231,10 @@ fn a_move_waits_for_a_yes_after_a_restore_or_an_edit_by_hand() {
 
     back.environment = ana.environment.clone();
     back.start();
-    back.run("rights moving --told my-bank");
+    back.run("letter moving --told my-bank");
     assert_eq!([stage(&back), back.get(STREET)], ["restored", OLD]);
     assert!(
-        back.expect_refusal("rights request Perrin rectify address --yes")
+        back.expect_refusal("letter write Perrin rectify address --yes")
             .message
             .contains("on hold")
     );
@@ -274,12 +276,16 @@ fn a_cancelled_or_removed_address_and_a_label_are_gone_from_old_bytes_too() {
         "/set",
         "record=contact/me&what=Thé+préféré&is=Oolong",
     );
-    shreds(&mut ana, "rights moving --cancel", &[NEW]);
+    shreds(&mut ana, "letter moving --cancel", &[NEW]);
     shreds(
         &mut ana,
-        "remove contact/me/the_prefere --yes",
+        "data remove contact/me/the_prefere --yes",
         &["Thé préféré"],
     );
     assert_eq!(plan(&ana, 0)["stage"], "moved");
-    shreds(&mut ana, &format!("remove {STREET} --yes"), &[OLD, NEW]);
+    shreds(
+        &mut ana,
+        &format!("data remove {STREET} --yes"),
+        &[OLD, NEW],
+    );
 }

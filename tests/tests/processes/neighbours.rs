@@ -43,9 +43,10 @@ impl Street {
         let person = self.world.home(name, "person").only_dialling().started();
         person.run(&format!("relay add {} --yes", self.url));
         person.run(&format!("set {CITY}={city}"));
-        let number = person.run(&format!("accept {} --lend --yes", self.code))["number"].clone();
+        let number =
+            person.run(&format!("peer accept {} --lend --yes", self.code))["number"].clone();
 
-        let peers = self.shop.items("peers");
+        let peers = self.shop.items("peer list");
         let peer = peers.iter().find(|peer| peer["number"] == number).unwrap();
         let id = peer["id"].as_str().unwrap().to_owned();
         self.shop.wait_for_value(CITY, &id, city);
@@ -112,9 +113,9 @@ fn a_neighbour_stops_neither_a_revocation_nor_a_restore_nor_the_counter() {
     let mut street = Street::new();
     let (mut ana, anas_id) = street.customer("ana", "Lyon");
     let (mut ben, bens_id) = street.customer("ben", "Brest");
-    ben.run(&format!("backups set --relay {} --yes", street.url));
+    ben.run(&format!("backup schedule --relay {} --yes", street.url));
     until("his backup is at the relay", 90, || {
-        ben.run("backups")["relay"]["state"] == "current"
+        ben.run("backup list")["relay"]["state"] == "current"
     });
     ben.kill();
     street.use_up_the_address();
@@ -123,7 +124,7 @@ fn a_neighbour_stops_neither_a_revocation_nor_a_restore_nor_the_counter() {
     street.shop.stop();
     ana.run("revoke shop --yes");
     until("the relay keeps her revocation", 90, || {
-        ana.items("grants --given")[0]["delivery"] == "relayed"
+        ana.items("loans --given")[0]["delivery"] == "relayed"
     });
     ana.kill();
     street.shop.start();
@@ -132,14 +133,17 @@ fn a_neighbour_stops_neither_a_revocation_nor_a_restore_nor_the_counter() {
     street.customer("cleo", "Nantes");
 
     let again = street.world.uninitialised_node("again");
-    let restore = format!("restore --relay {} --no-passphrase --json", street.url);
+    let restore = format!(
+        "backup restore --relay {} --no-passphrase --json",
+        street.url
+    );
     again.run_with_stdin(&restore, &ben.phrase).expect_success();
     let again = again.only_dialling().started();
     again.run("revoke shop --yes");
     street.shop.wait_for_refusal(CITY, &bens_id, "revoked");
     // A receipt comes only over a connection, for which he needs a new mailbox.
     until("he has the shop's receipt", 120, || {
-        again.items("grants --given")[0]["purge"] == "confirmed"
+        again.items("loans --given")[0]["purge"] == "confirmed"
     });
 }
 
@@ -148,14 +152,14 @@ fn a_neighbour_does_not_keep_her_from_contesting_a_thief() {
     let mut street = Street::new();
     let (mut ana, anas_id) = street.customer("ana", "Lyon");
     let stolen = street.world.directory().join("stolen");
-    ana.run(&format!("backup {}", stolen.display()));
+    ana.run(&format!("backup create {}", stolen.display()));
     ana.stop();
 
     let thief = street.world.uninitialised_node("thief");
-    let restore = format!("restore {} --no-passphrase --json", stolen.display());
+    let restore = format!("backup restore {} --no-passphrase --json", stolen.display());
     thief.run_with_stdin(&restore, &ana.phrase).expect_success();
     let mut thief = thief.only_dialling().started();
-    let doubt = |shop: &Node| shop.run(&format!("peers show {anas_id}"))["doubts"][0]["id"].clone();
+    let doubt = |shop: &Node| shop.run(&format!("peer show {anas_id}"))["doubts"][0]["id"].clone();
     until("the relay has stored the warning to her", 120, || {
         doubt(&street.shop) == "doubt-paused"
     });

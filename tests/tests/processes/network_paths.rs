@@ -11,7 +11,7 @@ use allod_harness::{
 /// Waits until these two are connected.
 fn until_online(node: &Node, peer: &str) {
     until("they are connected", 30, || {
-        node.run(&format!("peers show '{peer}'"))["online"] == true
+        node.run(&format!("peer show '{peer}'"))["online"] == true
     });
 }
 
@@ -27,7 +27,7 @@ fn hears_of_a_change(watching: &mut BackgroundCommand, peer: &str) {
 
 /// Starts `watch`, and waits until it reports a change of its own node.
 fn watching(node: &Node) -> BackgroundCommand {
-    let mut watching = node.spawn("watch --json");
+    let mut watching = node.spawn("log watch --json");
     let mut ticks = 0..;
     eventually("it watches", 20, || {
         node.run(&format!(
@@ -70,7 +70,7 @@ fn only_a_hint_carries(
     joined(carrier, shop, &carrier_of_shop.inviter);
     for peer in [&shop_names.scanner, &lonely_names.scanner] {
         assert_eq!(
-            alice.run(&format!("peers show {peer}"))["online"],
+            alice.run(&format!("peer show {peer}"))["online"],
             false,
             "{peer}"
         );
@@ -98,7 +98,7 @@ fn only_a_hint_carries(
         "nothing can tell the other one: {missed:?}"
     );
     assert_eq!(
-        alice.run(&format!("peers show {}", lonely_names.scanner))["due"],
+        alice.run(&format!("peer show {}", lonely_names.scanner))["due"],
         1
     );
 }
@@ -135,7 +135,9 @@ fn a_company_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint() {
         company.wait_for_value("contact/me/city", &names.inviter, "Paris");
     }
 
-    until("use is reported", 20, || alice.items("used").len() >= 2);
+    until("use is reported", 20, || {
+        alice.items("loans used").len() >= 2
+    });
     // From now on Alice's host reaches neither of them; they reach hers.
     network.block_outgoing(0, &[2, 3]);
     for company in [&mut shop, &mut lonely] {
@@ -164,7 +166,7 @@ fn a_changed_address_is_told_and_used() {
     alice.start();
     until_online(&alice, "shop");
     until("the shop knows", 20, || {
-        shop.run(&format!("peers show {}", names.inviter))["addresses"]
+        shop.run(&format!("peer show {}", names.inviter))["addresses"]
             .to_string()
             .contains("/6001")
     });
@@ -182,14 +184,14 @@ fn a_changed_address_is_told_and_used() {
         names.inviter
     ));
     until("the ask arrives", 30, || {
-        alice.items("asks --in").len() == 1
+        alice.items("request list --in").len() == 1
     });
     until("alice knows", 20, || {
-        alice.run("peers show shop")["addresses"]
+        alice.run("peer show shop")["addresses"]
             .to_string()
             .contains("/6002")
     });
-    assert_eq!(shop.items("asks --out").len(), 1);
+    assert_eq!(shop.items("request list --out").len(), 1);
 }
 
 #[test]
@@ -197,7 +199,7 @@ fn a_person_that_nobody_can_call_lends_and_takes_back() {
     let world = World::new(Engine::Sled);
     let mut alice = world.home("alice", "person").only_dialling().started();
     let mut shop = world.company("shop");
-    assert_eq!(alice.expect_refusal("invite --yes").exit, 1);
+    assert_eq!(alice.expect_refusal("peer invite --yes").exit, 1);
 
     let names = pair(&shop, &alice);
     alice.run("set contact/me/city=Paris");
@@ -215,7 +217,7 @@ fn a_person_that_nobody_can_call_lends_and_takes_back() {
     until_online(&alice, &names.inviter);
     alice.run(&format!("revoke {} --yes", names.inviter));
     shop.wait_for_refusal("contact/me/city", &names.scanner, "revoked");
-    let peer = shop.run(&format!("peers show {}", names.scanner));
+    let peer = shop.run(&format!("peer show {}", names.scanner));
     assert_eq!(peer["addresses"], serde_json::json!([]), "{peer}");
 }
 
@@ -290,7 +292,7 @@ fn a_person_is_called_by_others_once_she_says_so() {
     ));
     shop.wait_for_value("contact/me/city", &names.scanner, "Paris");
     let addresses = |company: &Node, name: &str| {
-        company.run(&format!("peers show {name}"))["addresses"].to_string()
+        company.run(&format!("peer show {name}"))["addresses"].to_string()
     };
     assert_eq!(addresses(&shop, &names.scanner), "[]");
 

@@ -57,7 +57,7 @@ fn a_lease_is_ended_only_on_paper_and_an_unchecked_law_is_not_cited() {
     let ana = tenant(&world);
     let here = world.directory().display();
     let cancel = |more: &str| {
-        format!("rights request Perrin cancel --number 'Flat 7' --to {here} --yes {more}")
+        format!("letter write Perrin cancel --number 'Flat 7' --to {here} --yes {more}")
     };
     has(
         &ana.expect_refusal(&cancel("")).message,
@@ -93,14 +93,14 @@ fn a_lease_is_ended_only_on_paper_and_an_unchecked_law_is_not_cited() {
     );
     for way in ["", "--by email", "--by button"] {
         has(
-            &ana.expect_refusal(&format!("rights sent {id} {way}"))
+            &ana.expect_refusal(&format!("letter sent {id} {way}"))
                 .message,
             &["must be on paper"],
         );
     }
-    ana.run(&format!("rights sent {id} --by hand --on 2025-01-31"));
+    ana.run(&format!("letter sent {id} --by hand --on 2025-01-31"));
     let shown = ana
-        .run_text(&format!("rights show {id}"))
+        .run_text(&format!("letter show {id}"))
         .expect_success()
         .stdout_text();
     assert!(
@@ -128,18 +128,18 @@ fn a_cancelled_contract_stops_renewing_and_a_later_payment_is_reported() {
     let here = world.directory().display();
     let cancelled = |ana: &Node| {
         let all = ana
-            .items("insights renews")
+            .items("contract list")
             .into_iter()
             .filter(|one| !one["cancelled"].is_null());
         all.map(|one| one["value"].clone()).collect::<Vec<_>>()
     };
-    ana.run("companies add SFR --email dpo@sfr.example");
-    let phone = format!("rights request SFR cancel --kind phone --to {here} --yes");
+    ana.run("company add SFR --email dpo@sfr.example");
+    let phone = format!("letter write SFR cancel --kind phone --to {here} --yes");
     has(
         &ana.run_text(&format!("{phone} --number 77-1")).stderr,
         &["a cancel button there", "--contract-email"],
     );
-    ana.run("companies add SFR --contract-email clients@sfr.example");
+    ana.run("company add SFR --contract-email clients@sfr.example");
     ana.run(&format!("{phone} --number 77-1"));
     let again = ana.run(&phone);
     has(&letter(&again), &["77-1", "L224-39", "clients@sfr.example"]);
@@ -156,7 +156,7 @@ fn a_cancelled_contract_stops_renewing_and_a_later_payment_is_reported() {
         &["mailto:clients@sfr.example?subject="],
     );
     ana.run(&format!(
-        "rights sent {id} --by email --on {}",
+        "letter sent {id} --by email --on {}",
         months_ago(1)
     ));
     assert_eq!(cancelled(&ana), ["19.99"]);
@@ -164,15 +164,15 @@ fn a_cancelled_contract_stops_renewing_and_a_later_payment_is_reported() {
     let company = page.get("/companies/SFR").body;
     has(&company, &["Cancelled", "<h2>Requests</h2>"]);
     assert!(!company.contains("Cancel contract"));
-    ana.run(&format!("rights ends {id} {}", months_ago(-1)));
+    ana.run(&format!("letter ends {id} {}", months_ago(-1)));
     let today = page.get("/").body;
     assert!(
         today.contains("Cancelled") && !today.contains("after you cancelled"),
         "{today}"
     );
-    ana.run(&format!("rights withdraw {id}"));
+    ana.run(&format!("letter withdraw {id}"));
 
-    let insurance = "rights request MAIF cancel --kind insurance --by insurer";
+    let insurance = "letter write MAIF cancel --kind insurance --by insurer";
     has(
         &ana.expect_refusal(insurance).message,
         &["several contracts"],
@@ -189,16 +189,16 @@ fn a_cancelled_contract_stops_renewing_and_a_later_payment_is_reported() {
 fn a_move_begins_with_the_contracts_and_gives_a_supplier_the_day_and_the_number() {
     let world = World::new(Engine::Sled);
     let ana = household(&world);
-    let listed = ana.items("rights moving");
+    let listed = ana.items("letter moving");
     let roles: Vec<&Value> = listed.iter().map(|one| &one["role"]).take(5).collect();
     assert_eq!(roles, ["bank", "employer", "insurer", "energy", "public"]);
     assert!(
         json!(listed).to_string().contains("Ameli") && !json!(listed).to_string().contains("onald")
     );
 
-    ana.run("companies add EDF --contract-email clients@edf.example");
+    ana.run("company add EDF --contract-email clients@edf.example");
     has(
-        &ana.expect_refusal("rights request EDF rectify address --yes")
+        &ana.expect_refusal("letter write EDF rectify address --yes")
             .message,
         &["your moving date"],
     );
@@ -222,11 +222,11 @@ fn a_move_begins_with_the_contracts_and_gives_a_supplier_the_day_and_the_number(
         "/requests/notice",
         "who=EDF&right=rectify&number=4-2",
     );
-    let id = ana.items("rights")[0]["request"]
+    let id = ana.items("letter list")[0]["request"]
         .as_str()
         .unwrap()
         .to_owned();
-    let notice = letter(&ana.run(&format!("rights show {id}")));
+    let notice = letter(&ana.run(&format!("letter show {id}")));
     has(
         &notice,
         &[
@@ -249,9 +249,9 @@ fn a_public_list_that_is_gone_is_offered_again_and_gives_no_address_for_a_contra
         json!([{ "name": "Sonora", "email": "info@sonora.example", "relevant-countries": ["fr"] }]);
     let list = json!({ "date": "2024-01-04T00:00:00.000Z", "companies": companies.to_string() });
     fs::write(world.directory().join("list"), list.to_string()).unwrap();
-    ana.run(&format!("companies update --from {here}/list"));
-    ana.run("companies add Sonora --email info@sonora.example");
-    let cancel = format!("rights request Sonora cancel --kind other --number 7 --to {here} --yes");
+    ana.run(&format!("company update --from {here}/list"));
+    ana.run("company add Sonora --email info@sonora.example");
+    let cancel = format!("letter write Sonora cancel --kind other --number 7 --to {here} --yes");
     has(
         &ana.expect_refusal(&cancel).message,
         &["no address for Sonora"],

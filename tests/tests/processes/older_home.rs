@@ -1,8 +1,9 @@
-//! The homes and backups that version 0.1 made still open, and a home of an earlier format is refused.
+//! The homes and backups that version 0.1 made still open, and a home of an earlier format is
+//! refused.
 //!
 //! `tests/homes/make.py` made the archive, with a clock in 2024. Alice lends her whole address to
-//! the shop, has revoked her email address, and has a bill and a corrected contract. The shop has an
-//! employee.
+//! the shop, has revoked her email address, and has a bill and a corrected contract. The shop has
+//! an employee.
 
 use std::{
     fs::{self, DirBuilder, File},
@@ -53,12 +54,12 @@ fn each_backup_of_version_0_1_is_restored_and_reconnects_and_a_loan_is_taken_bac
         let other = if lost == "alice" { &shop } else { &alice };
         until("the restore is accepted", 120, || {
             other
-                .try_run(&format!("resume {lost} --backup --yes"))
+                .try_run(&format!("peer resume {lost} --backup --yes"))
                 .is_ok()
         });
         if lost == "shop" {
             // Until its review, a restored company confirms no removal.
-            shop.run("review --approve all");
+            shop.run("admin review --approve all");
         }
         assert_address_is_taken_back(&alice, &shop);
     }
@@ -128,16 +129,16 @@ fn start_with_all_of_0_1(world: &World, running: &str) -> (Node, Node) {
     let alice = world.uninitialised_node("alice").started();
 
     assert_eq!(alice.get("contact/me/street"), "12 rue des Lilas");
-    assert_eq!(alice.run("contract Internet")["value"], "24.99");
-    let bill = &alice.items("bills")[0];
+    assert_eq!(alice.run("contract show Internet")["value"], "24.99");
+    let bill = &alice.items("bill list")[0];
     assert_eq!(bill["amount"], "120.50");
     let photo = world.directory().join("bill.png");
     let id = bill["document"].as_str().unwrap();
-    alice.run(&format!("bills save {id} --to {}", photo.display()));
+    alice.run(&format!("bill save {id} --to {}", photo.display()));
     assert!(fs::read(photo).unwrap().starts_with(b"\x89PNG"));
 
     assert_eq!(shop.get("note/hours/text"), "mornings");
-    assert_eq!(shop.items("staff")[0]["name"], "sam");
+    assert_eq!(shop.items("admin staff list")[0]["name"], "sam");
     for (node, address) in [(&alice, running), (&shop, "active")] {
         assert_eq!(loan_of(node, "street")["state"], address, "{}", node.name);
         assert_eq!(loan_of(node, "email")["state"], "revoked", "{}", node.name);

@@ -140,7 +140,7 @@ fn sighup_renews_the_certificates_of_a_company_even_under_nohup_and_a_bad_one_ch
     let url = format!("{}/health", shop.start()["gateway"].as_str().unwrap());
     renews(shop.daemon(), "gateway", &url, folder, &gateway);
 
-    let url = shop.run("staff open --address 127.0.0.1:0")["url"]
+    let url = shop.run("admin staff open --address 127.0.0.1:0")["url"]
         .as_str()
         .unwrap()
         .to_owned();
@@ -199,7 +199,7 @@ fn a_company_at_a_terminal_outlives_a_sighup_and_stops_when_the_terminal_is_clos
     );
 
     terminal.wait_for_line("reloading");
-    shop.run("peers");
+    shop.run("peer list");
     terminal.kill();
     until("it stops", 30, || !shop.home.join("control.sock").exists());
 }

@@ -82,7 +82,7 @@ fn an_original_comes_back_from_the_page_an_export_and_a_backup_and_leaves_with_i
     assert_eq!(
         (
             &ana.run("status")["records"],
-            ana.items("search 00777").len()
+            ana.items("data search 00777").len()
         ),
         (&json!(1), 0)
     );
@@ -118,7 +118,7 @@ fn an_original_comes_back_from_the_page_an_export_and_a_backup_and_leaves_with_i
         "a correction outlasts each import"
     );
 
-    ana.run(&format!("backup {here}/backup"));
+    ana.run(&format!("backup create {here}/backup"));
     let mut again = world.uninitialised_node("again");
     super::backup::restored(
         &again,
@@ -142,7 +142,7 @@ fn an_original_comes_back_from_the_page_an_export_and_a_backup_and_leaves_with_i
     ana.run("lock");
     ana.run("unlock");
     attach(&bill);
-    ana.run(&format!("remove {document} --yes"));
+    ana.run(&format!("data remove {document} --yes"));
     assert_eq!(
         [has(&ana, bill.as_bytes()), has(&ana, b"A passport")],
         [false; 2]
@@ -199,13 +199,13 @@ fn a_folder_gives_only_bills_and_a_company_keeps_no_file_alive() {
         &world,
         "with ZipFile('downloads/a.zip', 'w', 8) as z: z.write('swollen.xml'); z.comment = b'-' * 9999",
     );
-    ana.run(&format!("collect add {}", folder.display()));
+    ana.run(&format!("import folder add {}", folder.display()));
     let document = record_path_for(&fingerprint(&bill));
     until("the bill has come", 60, || {
         ana.try_run(&format!("get {document}")).is_ok()
     });
     assert!(has(&ana, &bill) && !has(&ana, &manual) && !has(&ana, &swollen));
-    super::letters::has(&ana.run("collect list").to_string(), &["swollen.xml"]);
+    super::letters::has(&ana.run("import folder list").to_string(), &["swollen.xml"]);
 
     pair(&shop, &ana);
     shop.run(&format!(
@@ -214,8 +214,8 @@ fn a_folder_gives_only_bills_and_a_company_keeps_no_file_alive() {
     ));
     shop.run("grant ana document/copy/original --purpose care --mode give --yes");
     until("the gift has come", 60, || {
-        ana.items("list document").len() == 2
+        ana.items("data list document").len() == 2
     });
-    ana.run(&format!("remove {document} --yes"));
+    ana.run(&format!("data remove {document} --yes"));
     assert!(!has(&ana, &bill));
 }

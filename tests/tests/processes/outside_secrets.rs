@@ -116,7 +116,7 @@ fn tunnel(mut caller: TcpStream, relay: &str, stray_calls: &AtomicUsize) -> io::
 
 fn back_up(world: &World, node: &Node, name: &str) -> PathBuf {
     let path = world.directory().join(name);
-    node.run(&format!("backup {}", path.display()));
+    node.run(&format!("backup create {}", path.display()));
     path
 }
 
@@ -144,7 +144,7 @@ fn found_in<'t>(backup: &Path, words: &str, texts: &[&'t str]) -> Vec<&'t str> {
 /// Restores a backup, and returns the running home with what the command said.
 fn restore(world: &World, backup: &Path, words: &str) -> (Node, String) {
     let node = world.uninitialised_node("back");
-    let line = format!("restore {} --no-passphrase", backup.display());
+    let line = format!("backup restore {} --no-passphrase", backup.display());
     let said = node.run_with_stdin(&line, words).expect_success();
     (node.started(), said.stdout_text())
 }
@@ -170,7 +170,12 @@ fn follow_from_today(browser: &Browser, path: &str, text: &str) {
 #[track_caller]
 fn assert_asks_for(node: &Node, said_at_restore: &str, commands: &[String]) {
     let mut outputs = vec![said_at_restore.to_owned()];
-    for line in ["review", "doctor", "review --lang fr", "doctor --lang fr"] {
+    for line in [
+        "review",
+        "doctor",
+        "admin review --lang fr",
+        "doctor --lang fr",
+    ] {
         outputs.push(node.run_text(line).stdout_text());
     }
     for output in &outputs {
@@ -195,7 +200,7 @@ fn her_backup_opens_neither_her_mail_nor_her_proxy_and_the_restored_home_asks_fo
     ana.run("set contact/me/city=Arles");
     ana.run("grant shop contact/me/city --purpose delivery --yes");
     until("they share the relay", 60, || {
-        ana.run("peers show shop")["relays"][0] == relay.url
+        ana.run("peer show shop")["relays"][0] == relay.url
     });
     shop.stop();
 
@@ -222,10 +227,10 @@ fn her_backup_opens_neither_her_mail_nor_her_proxy_and_the_restored_home_asks_fo
     follow_from_today(&browser, "/mail", "Backups hold no passwords");
     follow_from_today(&browser, "/settings/relays", "Backups hold no passwords");
 
-    assert_eq!(back.items("mail")[0]["state"], "needs_password");
+    assert_eq!(back.items("mail list")[0]["state"], "needs_password");
     let refused = back.expect_refusal(&format!("mail sync {ANA}"));
     assert!(refused.message.contains("re-enter"), "{refused:?}");
-    let listed = &back.items("relays")[0];
+    let listed = &back.items("relay list")[0];
     assert_eq!(
         (&listed["needs_login"], &listed["online"]),
         (&json!(true), &json!(false))
@@ -233,7 +238,7 @@ fn her_backup_opens_neither_her_mail_nor_her_proxy_and_the_restored_home_asks_fo
 
     // A revocation waits for the login too, and does not go around the proxy.
     back.run("take-back shop --yes");
-    let revocation = || back.run("peers show shop")["undelivered"].clone();
+    let revocation = || back.run("peer show shop")["undelivered"].clone();
     assert_eq!(revocation()["delivery"], "queued");
     assert_eq!((relay.stray_calls(), logins()), (0, logins_before));
 
@@ -244,7 +249,7 @@ fn her_backup_opens_neither_her_mail_nor_her_proxy_and_the_restored_home_asks_fo
         file.display()
     ));
     until("her mail is read", 60, || {
-        back.items("mail")[0]["state"] == "ok"
+        back.items("mail list")[0]["state"] == "ok"
     });
 
     browser.fill("[type=password]", &format!("{PROXY_USER}:{PROXY_PASSWORD}"));
@@ -253,7 +258,7 @@ fn her_backup_opens_neither_her_mail_nor_her_proxy_and_the_restored_home_asks_fo
     until("the revocation is at the relay", 60, || {
         revocation()["delivery"] == "relayed"
     });
-    assert_eq!(back.run("review")["missing_secrets"], Value::Null);
+    assert_eq!(back.run("admin review")["missing_secrets"], Value::Null);
     assert_eq!(relay.stray_calls(), 0);
 }
 
@@ -268,10 +273,10 @@ fn a_shops_backup_opens_no_mirror_webhook_or_proxy_and_moving_its_store_keeps_th
 
     let url_file = world.directory().join("mirror.url");
     fs::write(&url_file, database.url().replace('@', ":zibeline@")).unwrap();
-    let set_mirror = format!("mirror set --url-file {}", url_file.display());
+    let set_mirror = format!("admin mirror set --url-file {}", url_file.display());
     let location = shop.run(&set_mirror)["database"].clone();
-    let added = shop.run("systems add crm --webhook https://crm.invalid/hook?token=marmotte");
-    let renewed = shop.run("systems webhook crm --new-secret");
+    let added = shop.run("admin system add crm --webhook https://crm.invalid/hook?token=marmotte");
+    let renewed = shop.run("admin system webhook crm --new-secret");
 
     let location = location.as_str().unwrap();
     let texts = [
@@ -298,11 +303,11 @@ fn a_shops_backup_opens_no_mirror_webhook_or_proxy_and_moving_its_store_keeps_th
     shard.stop();
 
     let (back, said) = restore(&world, &backup, &words);
-    back.run("review --approve all");
+    back.run("admin review --approve all");
     let commands = [
-        "allod mirror set --url-file".to_owned(),
+        "allod admin mirror set --url-file".to_owned(),
         format!("allod relay login {}", relay.url),
-        "allod systems webhook crm --url".to_owned(),
+        "allod admin system webhook crm --url".to_owned(),
     ];
     assert_asks_for(&back, &said, &commands);
 
@@ -311,8 +316,8 @@ fn a_shops_backup_opens_no_mirror_webhook_or_proxy_and_moving_its_store_keeps_th
     browser.audit_screen("restored-shop");
     follow_from_today(&browser, "/review", &commands[0]);
     follow_from_today(&browser, "/systems", "Enter the address again");
-    assert_eq!(back.run("mirror")["database"], location);
-    assert_eq!(back.items("systems")[0]["needs_webhook"], true);
+    assert_eq!(back.run("admin mirror")["database"], location);
+    assert_eq!(back.items("admin system list")[0]["needs_webhook"], true);
 
     let login_file = world.directory().join("login");
     fs::write(&login_file, format!("{PROXY_USER}:{PROXY_PASSWORD}\n")).unwrap();
@@ -322,7 +327,7 @@ fn a_shops_backup_opens_no_mirror_webhook_or_proxy_and_moving_its_store_keeps_th
         login_file.display()
     ));
     back.run(&set_mirror);
-    let again = back.run("systems webhook crm --url https://crm.invalid/hook");
+    let again = back.run("admin system webhook crm --url https://crm.invalid/hook");
     assert!(!texts.contains(&again["webhook_secret"].as_str().unwrap()));
     assert_works(&back);
     assert_eq!(relay.stray_calls(), 0);
@@ -338,7 +343,7 @@ fn restored_behind_proxy(world: &World, relay: &ProxiedRelay) -> Node {
     ana.run("set contact/me/city=Arles");
     ana.run("grant shop contact/me/city --purpose delivery --yes");
     until("they share the relay", 60, || {
-        ana.run("peers show shop")["relays"][0] == relay.url
+        ana.run("peer show shop")["relays"][0] == relay.url
     });
     shop.stop();
 
@@ -365,7 +370,7 @@ fn a_revocation_that_waits_for_a_proxys_login_asks_for_that_login() {
     let back = restored_behind_proxy(&world, &relay);
 
     let mut outputs = Vec::new();
-    for line in ["take-back shop --yes", "peers show shop", "doctor"] {
+    for line in ["take-back shop --yes", "peer show shop", "doctor"] {
         outputs.push(back.run_text(line).stdout_text());
     }
     let mut page = Http::from_login_link(back.run("open")["url"].as_str().unwrap());
@@ -389,11 +394,11 @@ fn adding_a_relay_again_keeps_its_proxy_with_or_without_its_login() {
         said.contains("keeps its proxy") && said.contains("allod relay login"),
         "{said}"
     );
-    assert_eq!(back.items("relays")[0]["needs_login"], true);
+    assert_eq!(back.items("relay list")[0]["needs_login"], true);
 
     relay.add_to(&back);
     back.run(&add);
-    assert_eq!(back.items("relays")[0]["online"], true);
+    assert_eq!(back.items("relay list")[0]["online"], true);
     assert_eq!(relay.stray_calls(), 0);
 
     // This relay answers nobody at its own address.
@@ -404,11 +409,11 @@ fn adding_a_relay_again_keeps_its_proxy_with_or_without_its_login() {
 #[track_caller]
 fn assert_works(shop: &Node) {
     until("the mirror is current", 60, || {
-        shop.run("mirror")["state"] == "current"
+        shop.run("admin mirror")["state"] == "current"
     });
-    assert_eq!(shop.items("relays")[0]["online"], true);
-    assert_eq!(shop.items("systems")[0]["webhook"], true);
-    assert_eq!(shop.run("review")["missing_secrets"], Value::Null);
+    assert_eq!(shop.items("relay list")[0]["online"], true);
+    assert_eq!(shop.items("admin system list")[0]["webhook"], true);
+    assert_eq!(shop.run("admin review")["missing_secrets"], Value::Null);
 }
 
 #[test]
@@ -418,7 +423,10 @@ fn a_mirror_without_its_url_holds_back_the_confirmation_of_a_deletion_until_it_h
     let mut shop = world.company("shop");
     let ana = world.person("ana");
     pair(&shop, &ana);
-    let set_mirror = format!("mirror set --url-file {}", database.url_file().display());
+    let set_mirror = format!(
+        "admin mirror set --url-file {}",
+        database.url_file().display()
+    );
     shop.run(&set_mirror);
     ana.run("set contact/me/city=Arles");
     let lent = ana.run("grant shop contact/me/city --purpose delivery --yes");
@@ -429,22 +437,22 @@ fn a_mirror_without_its_url_holds_back_the_confirmation_of_a_deletion_until_it_h
     let backup = back_up(&world, &shop, "backup");
     shop.kill();
     let (back, _) = restore(&world, &backup, &shop.phrase);
-    back.run("review --approve all");
+    back.run("admin review --approve all");
     crate::backup::confirm_restore(&ana, "shop");
     until("she is heard", 60, || {
-        back.run("peers show ana")["state"] == "paired"
+        back.run("peer show ana")["state"] == "paired"
     });
     ana.run(&format!("revoke {grant}"));
     until("the shop has the revocation", 60, || {
-        back.run(&format!("grants show {grant}"))["state"] == "revoked"
+        back.run(&format!("loans show {grant}"))["state"] == "revoked"
     });
 
     let is_purged = || {
-        let _ = ana.try_run("sync");
-        ana.run(&format!("grants show {grant}"))["purge"] == "confirmed"
+        let _ = ana.try_run("peer sync");
+        ana.run(&format!("loans show {grant}"))["purge"] == "confirmed"
     };
     assert!(!is_purged() && rows() == "1");
-    assert_eq!(back.expect_refusal("mirror remove").code, "conflict");
+    assert_eq!(back.expect_refusal("admin mirror remove").code, "conflict");
 
     back.run(&set_mirror);
     until("the deletion is confirmed", 60, is_purged);

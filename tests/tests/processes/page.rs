@@ -285,7 +285,7 @@ fn a_gift_is_refused_and_then_removed_on_the_page() {
     shop.run("set invoice/7/total=42 --about alice");
     let given = shop.run("grant alice 'invoice/*/total' --purpose care --mode give --yes");
     allod_harness::until("the gift is there", 20, || {
-        alice.items("list invoice").len() == 1
+        alice.items("data list invoice").len() == 1
     });
     let door = Door::of(&alice);
     let (cookie, _) = door.enter();
@@ -302,14 +302,14 @@ fn a_gift_is_refused_and_then_removed_on_the_page() {
         let headers = format!("{cookie}Origin: http://{}\r\n", door.host);
         let done = door.post(&format!("{path}?token={}", token(&page)), &headers, form);
         assert_eq!(
-            (status(&done), alice.items("list invoice").len()),
+            (status(&done), alice.items("data list invoice").len()),
             (303, left),
             "{done}"
         );
     }
 
     allod_harness::until("the shop knows", 20, || {
-        shop.items("grants")[0]["given_back"] == true
+        shop.items("loans")[0]["given_back"] == true
     });
 }
 
@@ -332,14 +332,14 @@ fn a_request_is_sent_followed_and_withdrawn_on_the_page() {
     assert_eq!(post("/requests", "who=shop&right=erase"), 303);
 
     allod_harness::until("the request is there", 20, || {
-        !shop.items("rights --in").is_empty()
+        !shop.items("letter list --in").is_empty()
     });
-    let id = shop.items("rights --in")[0]["request"]
+    let id = shop.items("letter list --in")[0]["request"]
         .as_str()
         .unwrap()
         .to_owned();
     shop.run(&format!(
-        "rights answer {id} extend --ground '<script>archives'"
+        "letter answer {id} extend --ground '<script>archives'"
     ));
     let path = format!("/requests/{id}");
     allod_harness::until("the reason is shown as text", 20, || {
@@ -349,7 +349,7 @@ fn a_request_is_sent_followed_and_withdrawn_on_the_page() {
     assert_eq!(post(&format!("{path}/withdraw"), ""), 303);
 
     allod_harness::until("the shop knows", 20, || {
-        shop.items("rights")[0]["state"] == "withdrawn"
+        shop.items("letter list")[0]["state"] == "withdrawn"
     });
 }
 
@@ -369,9 +369,9 @@ fn what_others_wrote_is_text_wherever_it_stands() {
         names.inviter
     ));
     allod_harness::until("the ask is there", 20, || {
-        !alice.items("asks --in").is_empty()
+        !alice.items("request list --in").is_empty()
     });
-    let ask = alice.items("asks --in")[0]["ask"]
+    let ask = alice.items("request list --in")[0]["ask"]
         .as_str()
         .unwrap()
         .to_owned();
@@ -585,12 +585,12 @@ fn screens_follow_the_terminal_at_once_and_show_nothing_after_locking() {
     alice.run("grant shop contact/me/city --purpose delivery --mode once --yes");
     shop.wait_for_value("contact/me/city", "alice", "Paris");
     shows("/companies", "<mark><bdi>City");
-    alice.run("peers rename shop baker");
+    alice.run("peer rename shop baker");
     shows(
         "/",
         "You lent <mark>your city</mark> to <a href=\"/companies/baker\"><bdi>baker</bdi>",
     );
-    alice.run("rights moving --street Quai --postcode 69003 --city Lyon --on 2024-01-15 --yes");
+    alice.run("letter moving --street Quai --postcode 69003 --city Lyon --on 2024-01-15 --yes");
     shows(
         "/move",
         "<bdi>baker</bdi></a></span> <span class=\"hint\">They still have your old address",
@@ -641,7 +641,7 @@ fn a_delicate_thing_is_not_preselected_and_goes_only_when_it_is_named() {
         let asked = shop.run("ask alice contact/me/name contact/me/iban --purpose delivery");
         let id = asked["ask"].as_str().unwrap().to_owned();
         allod_harness::until("the ask arrives", 60, || {
-            alice.try_run(&format!("asks show {id}")).is_ok()
+            alice.try_run(&format!("request show {id}")).is_ok()
         });
         id
     };
@@ -654,10 +654,13 @@ fn a_delicate_thing_is_not_preselected_and_goes_only_when_it_is_named() {
         "{page}"
     );
     assert_eq!(
-        alice.run(&format!("answer {first} --yes"))["selectors"].to_string(),
+        alice.run(&format!("request answer {first} --yes"))["selectors"].to_string(),
         r#"["contact/me/name"]"#
     );
-    let named = alice.run(&format!("answer {} --only contact/me/iban --yes", ask()));
+    let named = alice.run(&format!(
+        "request answer {} --only contact/me/iban --yes",
+        ask()
+    ));
     assert_eq!(named["selectors"].to_string(), r#"["contact/me/iban"]"#);
 }
 

@@ -12,7 +12,7 @@ on_both_engines![a_pairing_survives_a_restart_of_both];
 
 /// An invitation that waits, and its text.
 fn invitation(node: &Node, options: &str) -> (BackgroundCommand, String) {
-    let mut waiting = node.spawn(&format!("invite --yes --json {options}"));
+    let mut waiting = node.spawn(&format!("peer invite --yes --json {options}"));
     let text = waiting.next_json()["invitation"]
         .as_str()
         .expect("an invitation")
@@ -27,7 +27,7 @@ fn each_wrong_invitation_has_its_own_refusal() {
     let shop = world.company("shop");
     let bank = world.company("bank");
     let refusal = |node: &Node, text: &str| {
-        let refused = node.expect_refusal(&format!("accept '{text}' --yes"));
+        let refused = node.expect_refusal(&format!("peer accept '{text}' --yes"));
         (refused.exit, refused.code, refused.message)
     };
     let mut messages = Vec::new();
@@ -58,7 +58,7 @@ fn each_wrong_invitation_has_its_own_refusal() {
     // Nothing of this used it up, and either case is read, with a messenger's line ends around it.
     let accepted = shop
         .run_with_stdin(
-            "accept --yes --json",
+            "peer accept --yes --json",
             &format!("\n  {}\r\n", text.to_lowercase()),
         )
         .expect_success();
@@ -81,7 +81,7 @@ fn each_wrong_invitation_has_its_own_refusal() {
     // "1 second ago" and the two used ones aside, all differ.
     messages.dedup();
     assert_eq!(messages.len(), 7, "{messages:#?}");
-    assert_eq!(bank.items("peers").len(), 0);
+    assert_eq!(bank.items("peer list").len(), 0);
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn pairing_by_a_picture_that_was_written_and_read_back() {
     assert!(fs::read_to_string(&svg).unwrap().starts_with("<?xml"));
 
     let words = shop.run(&format!(
-        "accept --image {} --name 'dear alice' --yes",
+        "peer accept --image {} --name 'dear alice' --yes",
         png.display()
     ));
     assert_eq!(words["peer"], "dear alice");
@@ -114,16 +114,16 @@ fn pairing_by_a_picture_that_was_written_and_read_back() {
     // Pictures that hold no invitation.
     let pictures = root().join("tests/pictures");
     let none = shop.expect_refusal(&format!(
-        "accept --image {} --yes",
+        "peer accept --image {} --yes",
         pictures.join("none-room.jpg").display()
     ));
     let other = shop.expect_refusal(&format!(
-        "accept --image {} --yes",
+        "peer accept --image {} --yes",
         pictures.join("other-address.png").display()
     ));
     assert_eq!((none.exit, other.exit), (1, 1));
     assert_ne!(none.message, other.message);
-    let svg = shop.expect_refusal(&format!("accept --image {} --yes", svg.display()));
+    let svg = shop.expect_refusal(&format!("peer accept --image {} --yes", svg.display()));
     assert_eq!((svg.exit, svg.code.as_str()), (1, "invalid"));
 }
 
@@ -146,7 +146,7 @@ fn a_peer_has_a_name_of_ours_and_a_clash_gets_a_number() {
         ("Corner Shop", "Corner Shop-2")
     );
 
-    let peers = alice.items("peers");
+    let peers = alice.items("peer list");
     assert!(
         peers
             .iter()
@@ -155,26 +155,23 @@ fn a_peer_has_a_name_of_ours_and_a_clash_gets_a_number() {
     );
     assert!(
         alice
-            .run_text("peers show 'Corner Shop'")
+            .run_text("peer show 'Corner Shop'")
             .expect_success()
             .stdout_text()
             .contains("(not checked)")
     );
 
-    alice.run("peers rename 'Corner Shop' grocer");
-    alice.run("peers rename grocer grocer");
-    assert_eq!(
-        alice.run("peers show grocer")["calls_itself"],
-        "Corner Shop"
-    );
-    assert_eq!(alice.expect_refusal("peers show 'Corner Shop'").exit, 4);
+    alice.run("peer rename 'Corner Shop' grocer");
+    alice.run("peer rename grocer grocer");
+    assert_eq!(alice.run("peer show grocer")["calls_itself"], "Corner Shop");
+    assert_eq!(alice.expect_refusal("peer show 'Corner Shop'").exit, 4);
 
-    let taken = alice.expect_refusal("peers rename 'Corner Shop-2' grocer");
+    let taken = alice.expect_refusal("peer rename 'Corner Shop-2' grocer");
     assert_eq!((taken.exit, taken.code.as_str()), (1, "already_exists"));
     for name in ["a/b", "g-1234", "a-1", "i-7", "''"] {
         assert_eq!(
             alice
-                .expect_refusal(&format!("peers rename grocer {name}"))
+                .expect_refusal(&format!("peer rename grocer {name}"))
                 .exit,
             2,
             "{name}"
@@ -218,8 +215,8 @@ fn two_people_compare_the_words_at_their_terminals() {
             "{lines:#?}"
         );
     }
-    assert_eq!(alice.items("peers")[0]["state"], "paired");
-    assert!(alice.items("grants").is_empty());
+    assert_eq!(alice.items("peer list")[0]["state"], "paired");
+    assert!(alice.items("loans").is_empty());
 }
 
 #[test]
@@ -232,7 +229,7 @@ fn one_who_says_that_the_words_differ_ends_it_for_both() {
     inviting.type_in("1\n");
     let text = inviting.wait_for_line("ALLOD:");
     let text = text[text.find("ALLOD:").unwrap()..].trim().to_owned();
-    let mut accepting = shop.spawn(&format!("accept {text} --yes --json"));
+    let mut accepting = shop.spawn(&format!("peer accept {text} --yes --json"));
     inviting.prompt("[y/N]");
     inviting.type_in("n\n");
     assert_eq!(inviting.wait_for_exit().0, 5);
@@ -241,7 +238,7 @@ fn one_who_says_that_the_words_differ_ends_it_for_both() {
     let complaint = accepting.stderr_text();
     assert!(complaint.contains("\"declined\""), "{complaint}");
     until("nobody is left", 20, || {
-        alice.items("peers").is_empty() && shop.items("peers").is_empty()
+        alice.items("peer list").is_empty() && shop.items("peer list").is_empty()
     });
 }
 
@@ -251,7 +248,7 @@ fn ctrl_c_while_the_words_are_compared_ends_it_for_both() {
     let alice = world.person("alice");
     let shop = world.company("shop");
     let (mut waiting, text) = invitation(&alice, "");
-    let mut accepting = at_terminal(&shop, &format!("accept {text}"));
+    let mut accepting = at_terminal(&shop, &format!("peer accept {text}"));
     accepting.prompt("[y/N]");
 
     // What the terminal makes of Ctrl-C.
@@ -261,7 +258,7 @@ fn ctrl_c_while_the_words_are_compared_ends_it_for_both() {
     assert_eq!(exit, 5, "{}", waiting.stderr_text());
 
     until("nobody is left", 20, || {
-        alice.items("peers").is_empty() && shop.items("peers").is_empty()
+        alice.items("peer list").is_empty() && shop.items("peer list").is_empty()
     });
 }
 
@@ -271,11 +268,14 @@ fn an_invitation_is_read_from_stdin() {
     let alice = world.person("alice");
     let shop = world.company("shop");
     let (mut waiting, text) = invitation(&alice, "");
-    shop.run_with_stdin("accept - --yes", &format!("{text}\n"))
+    shop.run_with_stdin("peer accept - --yes", &format!("{text}\n"))
         .expect_success();
     assert_eq!(waiting.wait_for_exit().0, 0);
     // With empty stdin and no terminal, it fails at once.
-    let nothing = shop.run_text("accept --yes --json").json().unwrap_err();
+    let nothing = shop
+        .run_text("peer accept --yes --json")
+        .json()
+        .unwrap_err();
     assert_eq!(nothing.code, "invalid", "{nothing:?}");
 }
 
@@ -285,12 +285,14 @@ fn an_open_invitation_is_listed_and_cancelled() {
     let alice = world.person("alice");
     let shop = world.company("shop");
     assert_eq!(
-        alice.expect_refusal("invite --yes --expires 2h").attempt,
+        alice
+            .expect_refusal("peer invite --yes --expires 2h")
+            .attempt,
         "--expires 10m"
     );
 
     let (mut waiting, text) = invitation(&alice, "--expires 10m");
-    let listed = alice.items("invitations");
+    let listed = alice.items("peer invitation list");
     assert_eq!(
         (listed.len(), &listed[0]["state"]),
         (1, &"open".into()),
@@ -303,9 +305,13 @@ fn an_open_invitation_is_listed_and_cancelled() {
         "{listed:?}"
     );
 
-    alice.run("invitations cancel");
+    alice.run("peer invitation cancel");
     assert_eq!(waiting.wait_for_exit().0, 5, "{}", waiting.stderr_text());
-    assert_ne!(shop.expect_refusal(&format!("accept {text} --yes")).exit, 0);
+    assert_ne!(
+        shop.expect_refusal(&format!("peer accept {text} --yes"))
+            .exit,
+        0
+    );
 }
 
 fn a_pairing_survives_a_restart_of_both(engine: Engine) {
@@ -320,6 +326,6 @@ fn a_pairing_survives_a_restart_of_both(engine: Engine) {
     until("they meet again", 30, || {
         [(&alice, &names.scanner), (&shop, &names.inviter)]
             .iter()
-            .all(|(node, peer)| node.run(&format!("peers show '{peer}'"))["online"] == true)
+            .all(|(node, peer)| node.run(&format!("peer show '{peer}'"))["online"] == true)
     });
 }

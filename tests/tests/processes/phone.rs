@@ -211,9 +211,12 @@ impl Counter {
 /// Waits for a shop's first customer, and returns what it calls her.
 fn customer_of(shop: &Node) -> String {
     until("the shop has a customer", 60, || {
-        !shop.items("peers").is_empty()
+        !shop.items("peer list").is_empty()
     });
-    shop.items("peers")[0]["peer"].as_str().unwrap().to_owned()
+    shop.items("peer list")[0]["peer"]
+        .as_str()
+        .unwrap()
+        .to_owned()
 }
 
 /// Types her name and address into a request.
@@ -354,7 +357,7 @@ fn a_new_customer_lends_in_two_taps_and_takes_back_while_the_shop_is_off() {
         phone.click("[value=access]");
         phone.follow(BUTTON);
         until("the rights request arrives", 60, || {
-            !counter.shop.items("rights").is_empty()
+            !counter.shop.items("letter list").is_empty()
         });
         look_at_all_screens(&phone);
         jump(&phone, "/settings");
@@ -438,7 +441,7 @@ fn the_app_reads_a_code_with_its_camera_and_from_a_photo() {
     let counter = Counter::new();
     let phone = counter.phone(0);
     let picture = counter.world.directory().join("code.png");
-    counter.shop.run("app https://elsewhere.example");
+    counter.shop.run("admin app https://elsewhere.example");
     code_of(&counter.shop, &format!("--png {}", picture.display()));
     phone.go(&format!("file://{}", picture.display()));
     phone.save_screenshot(&phone.camera);

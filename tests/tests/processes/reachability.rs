@@ -100,7 +100,7 @@ fn a_shop_behind_a_forwarded_port_is_reached_at_the_address_that_it_announces() 
     assert_eq!(shop.run("status")["announce"], json!(announced));
 
     let names = pair(&shop, &alice);
-    assert_eq!(alice.run("peers show shop")["addresses"], json!(announced));
+    assert_eq!(alice.run("peer show shop")["addresses"], json!(announced));
     lend(&alice, &shop, &names);
     take_back(&alice, &shop, &names);
 }
@@ -192,7 +192,7 @@ fn a_shop_that_opens_up_to_other_computers_keeps_its_port() {
             .iter()
             .all(|address| list.as_array().unwrap().contains(&json!(address)))
     };
-    assert!(has_both(&alice.run("peers show shop")["addresses"]));
+    assert!(has_both(&alice.run("peer show shop")["addresses"]));
 
     shop.kill_and_restart();
     until("it listens there again", 20, || {
@@ -254,7 +254,7 @@ fn a_shops_private_address_is_dialled_only_where_she_scanned_and_by_a_revocation
     };
     let is_connected = |alice: &Node| {
         eventually("her dial has ended", 60, || {
-            let peer = alice.run("peers show shop");
+            let peer = alice.run("peer show shop");
             (peer["online"] == true || peer["last_problem"].is_object())
                 .then(|| peer["online"] == true)
         })
@@ -262,10 +262,16 @@ fn a_shops_private_address_is_dialled_only_where_she_scanned_and_by_a_revocation
 
     joins(&mut alice, 1);
     let code = shop.run(&format!("code add --ask {CITY} --purpose delivery"));
-    let scan = format!("accept {} --lend --yes", code["code"].as_str().unwrap());
+    let scan = format!(
+        "peer accept {} --lend --yes",
+        code["code"].as_str().unwrap()
+    );
     alice.run(&format!("set {CITY}=Paris"));
     alice.run(&scan);
-    let customer = shop.items("peers")[0]["id"].as_str().unwrap().to_owned();
+    let customer = shop.items("peer list")[0]["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     shop.wait_for_value(CITY, &customer, "Paris");
 
     for (number, is_dialled) in [(1, true), (2, false)] {
@@ -322,7 +328,7 @@ fn an_invitation_is_accepted_inside_a_mail_a_sentence_and_a_link() {
     let shop = world.company("shop");
     for way in ["mail", "sentence", "link"] {
         let person = world.person(way);
-        let mut inviting = shop.spawn("invite --yes --json");
+        let mut inviting = shop.spawn("peer invite --yes --json");
         let text = inviting.next_json()["invitation"]
             .as_str()
             .unwrap()
@@ -336,11 +342,11 @@ fn an_invitation_is_accepted_inside_a_mail_a_sentence_and_a_link() {
                     &text[70..]
                 );
                 person
-                    .run_with_stdin("accept --yes --json", &mail)
+                    .run_with_stdin("peer accept --yes --json", &mail)
                     .json()
                     .unwrap();
             }
-            "sentence" => drop(person.run(&format!("accept Please use {text} today --yes"))),
+            "sentence" => drop(person.run(&format!("peer accept Please use {text} today --yes"))),
             _ => {
                 let body = json!({ "text": format!("https://shop.example/#{text}") }).to_string();
                 assert_eq!(

@@ -51,7 +51,10 @@ fn collecting(world: &World) -> Node {
     .into();
     ana.start();
     put(world, "in/.hidden", "");
-    ana.run(&format!("collect add {}/in", world.directory().display()));
+    ana.run(&format!(
+        "import folder add {}/in",
+        world.directory().display()
+    ));
     ana
 }
 
@@ -64,7 +67,7 @@ fn waiting(node: &Node) -> Vec<String> {
             one["why"].as_str().unwrap()
         )
     };
-    let mut all: Vec<_> = node.items("collect list")[0]["waiting"]
+    let mut all: Vec<_> = node.items("import folder list")[0]["waiting"]
         .as_array()
         .unwrap()
         .iter()
@@ -75,21 +78,23 @@ fn waiting(node: &Node) -> Vec<String> {
 }
 
 fn payments(node: &Node) -> u64 {
-    node.items("query 'SELECT count(*) AS n FROM transaction'")[0]["n"]
+    node.items("data query 'SELECT count(*) AS n FROM transaction'")[0]["n"]
         .as_u64()
         .unwrap()
 }
 
 /// Returns once the folder was looked through again: a file whose name comes last has been read.
 fn settle(world: &World, node: &Node, year: &str) {
-    let before = node.items("collect list")[0]["records"].as_u64().unwrap();
+    let before = node.items("import folder list")[0]["records"]
+        .as_u64()
+        .unwrap();
     put(
         world,
         &format!("in/z{year}.csv"),
         &BANK.replace("2024", year),
     );
     until("the last file is read", 300, || {
-        node.items("collect list")[0]["records"].as_u64() >= Some(before + 4)
+        node.items("import folder list")[0]["records"].as_u64() >= Some(before + 4)
     });
 }
 
@@ -148,11 +153,11 @@ fn small_files_that_become_gigabytes_stop_no_node_and_are_not_read_again() {
         waiting(&ana) == ["few.vcf output", "many.vcf memory"]
     });
     until("the payments are counted", 600, || {
-        ana.items("collect list")[0]["records"] == 10_000
+        ana.items("import folder list")[0]["records"] == 10_000
     });
-    let account = ana.items("query 'SELECT DISTINCT account FROM transaction'");
+    let account = ana.items("data query 'SELECT DISTINCT account FROM transaction'");
     assert_eq!(account[0]["account"], format!("{}…", "A".repeat(253)));
-    assert!(ana.items("list contact").is_empty());
+    assert!(ana.items("data list contact").is_empty());
 
     // Had it been read again, it would now come in.
     ana.kill();
@@ -174,18 +179,21 @@ fn small_files_that_become_gigabytes_stop_no_node_and_are_not_read_again() {
     ana.start();
     settle(&world, &ana, "2020");
     assert_eq!(waiting(&ana), ["few.vcf output", "many.vcf memory"]);
-    let said = ana.run_text("collect list").stdout_text();
+    let said = ana.run_text("import folder list").stdout_text();
     assert!(
         said.contains("many.vcf because it needed too much memory")
-            && said.contains("collect retry"),
+            && said.contains("import folder retry"),
         "{said}"
     );
 
-    ana.run(&format!("collect retry {many}"));
-    until("it comes in", 300, || ana.items("list contact").len() == 1);
+    ana.run(&format!("import folder retry {many}"));
+    until("it comes in", 300, || {
+        ana.items("data list contact").len() == 1
+    });
     assert_eq!(waiting(&ana), ["few.vcf output"]);
     assert_eq!(
-        ana.expect_refusal(&format!("collect retry {many}")).code,
+        ana.expect_refusal(&format!("import folder retry {many}"))
+            .code,
         "not_found"
     );
 }
@@ -214,7 +222,9 @@ with zipfile.ZipFile(sys.argv[1], 'w', zipfile.ZIP_DEFLATED) as all:
     until("it is given up", 600, || {
         waiting(&ana).iter().any(|file| file.ends_with("output"))
     });
-    let records = ana.items("collect list")[0]["records"].as_u64().unwrap();
+    let records = ana.items("import folder list")[0]["records"]
+        .as_u64()
+        .unwrap();
     assert!(
         (1_500..9_000).contains(&records),
         "{records} of 27,000 came in"
@@ -251,19 +261,19 @@ fn a_file_that_is_given_up_is_named_on_each_way_in() {
     );
 
     ana.run("set contact/me/name=Ana");
-    ana.run("companies add Perrin --email privacy@perrin.example");
-    ana.run(&format!("rights request Perrin port --to {file}.txt --yes"));
-    ana.run("rights sent r-");
+    ana.run("company add Perrin --email privacy@perrin.example");
+    ana.run(&format!("letter write Perrin port --to {file}.txt --yes"));
+    ana.run("letter sent r-");
     assert_eq!(
-        ana.run(&format!("rights answer r- done --file {file} --yes"))["records"],
+        ana.run(&format!("letter answer r- done --file {file} --yes"))["records"],
         0
     );
     assert!(
-        ana.run_text("rights show r-")
+        ana.run_text("letter show r-")
             .stdout_text()
             .contains("Allod stopped reading swell.vcf")
     );
-    assert_eq!(ana.items("list contact").len(), 1);
+    assert_eq!(ana.items("data list contact").len(), 1);
 }
 
 #[test]
@@ -307,7 +317,7 @@ fn a_killed_reader_leaves_nothing_and_the_page_has_its_file_tried_again() {
         303
     );
     until("it comes in", 300, || {
-        ana.items("list transaction").len() == 2
+        ana.items("data list transaction").len() == 2
     });
     assert!(waiting(&ana).is_empty());
 }

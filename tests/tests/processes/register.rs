@@ -96,15 +96,15 @@ fn mail_payments_notes_and_loans_answer_who_has_the_address() {
     let bank = ana.run(&format!("import {}", put(&world, "bank.csv", BANK)));
     assert_eq!(names(&ana, "companies"), ["Ondelle", "Salle Ourcq"]);
     assert_eq!(
-        ana.run("companies show 'Chloé Besson'")["known_by"],
+        ana.run("company show 'Chloé Besson'")["known_by"],
         json!(["bank"]),
         "not listed, but found by name"
     );
     let file = put(&world, "inbox", &inbox());
     for new in [3, 0] {
-        assert_eq!(ana.run(&format!("companies discover {file}"))["new"], new);
+        assert_eq!(ana.run(&format!("company discover {file}"))["new"], new);
     }
-    let ondelle = ana.run("companies show ondelle");
+    let ondelle = ana.run("company show ondelle");
     assert_eq!(
         holds(&ondelle),
         json!([
@@ -130,10 +130,10 @@ fn mail_payments_notes_and_loans_answer_who_has_the_address() {
     pair(&shop, &ana);
     ana.run("set contact/me/street=Moulin");
     ana.run("grant shop contact/me/street --purpose delivery --yes");
-    ana.run("companies add Perrin");
-    ana.run("companies note perrin adresse 'pay slips'");
-    ana.run("companies note 'Salle Ourcq' address --not");
-    ana.run("companies remove sondage.example");
+    ana.run("company add Perrin");
+    ana.run("company note perrin adresse 'pay slips'");
+    ana.run("company note 'Salle Ourcq' address --not");
+    ana.run("company remove sondage.example");
     put(
         &world,
         "Maildir/.Bills/cur/1",
@@ -151,17 +151,17 @@ fn mail_payments_notes_and_loans_answer_who_has_the_address() {
     );
     let maildir = ana.run(&format!("import {}/Maildir", world.directory().display()));
     assert_eq!(
-        names(&ana, "companies --has address"),
+        names(&ana, "company list --has address"),
         ["Perrin", "shop", "Ondelle", "Ondelle (billing@gmail.com)"]
     );
     assert_eq!(
-        holds(&ana.run("companies show shop")),
+        holds(&ana.run("company show shop")),
         json!([["contact/me/street", true, true]])
     );
-    assert_eq!(ana.expect_refusal("companies remove shop").code, "conflict");
-    assert_eq!(ana.expect_refusal("companies show Ondel").exit, 4);
+    assert_eq!(ana.expect_refusal("company remove shop").code, "conflict");
+    assert_eq!(ana.expect_refusal("company show Ondel").exit, 4);
     assert_eq!(
-        ana.expect_refusal("companies add Perrin --email a@b.example,c@d.example")
+        ana.expect_refusal("company add Perrin --email a@b.example,c@d.example")
             .exit,
         2
     );
@@ -172,8 +172,8 @@ fn mail_payments_notes_and_loans_answer_who_has_the_address() {
             import["import"].as_str().unwrap()
         ));
     }
-    assert_eq!(names(&ana, "companies --has email"), ["Ondelle"]);
-    assert!(ana.items("companies --has iban").is_empty());
+    assert_eq!(names(&ana, "company list --has email"), ["Ondelle"]);
+    assert!(ana.items("company list --has iban").is_empty());
 }
 
 /// Serves one answer from loopback, and returns its address.
@@ -207,14 +207,14 @@ fn an_address_from_a_public_list_is_a_guess_until_the_person_gives_one() {
         put(&world, "bank.csv", BANK),
         put(&world, "inbox", &inbox())
     ));
-    assert_eq!(ana.expect_refusal("companies find ondelle").exit, 4);
+    assert_eq!(ana.expect_refusal("company find ondelle").exit, 4);
     assert_eq!(
-        ana.run(&format!("companies update --from {}", serve(public_list())))["companies"],
+        ana.run(&format!("company update --from {}", serve(public_list())))["companies"],
         3
     );
     assert_eq!(
         ana.expect_refusal(&format!(
-            "companies update --from {}",
+            "company update --from {}",
             serve("<html>".to_owned())
         ))
         .code,
@@ -225,13 +225,13 @@ fn an_address_from_a_public_list_is_a_guess_until_the_person_gives_one() {
                 1;RÉGIE DE L'EAU;Jeanne Morel;dpo@eau.example\n";
     assert_eq!(
         ana.run(&format!(
-            "companies update --from {}",
+            "company update --from {}",
             put(&world, "cnil.csv", cnil)
         ))["companies"],
         4
     );
     assert_eq!(
-        ana.items("companies find regie eau")[0]["email"],
+        ana.items("company find regie eau")[0]["email"],
         "dpo@eau.example"
     );
 
@@ -246,7 +246,7 @@ fn an_address_from_a_public_list_is_a_guess_until_the_person_gives_one() {
             json!(["me@ondelle.example", null, false]),
         ),
     ] {
-        let company = ana.run(&format!("companies {line}"));
+        let company = ana.run(&format!("company list {line}"));
         assert_eq!(
             json!([company["email"], company["address"], company["guessed"]]),
             expected,
@@ -263,11 +263,11 @@ fn shared_samples_have_a_public_list_that_is_read() {
     let real = fs::read_to_string(root().join("../shared/data/offline-data.json"))
         .expect("this test needs ../shared/data");
     assert!(
-        ana.run(&format!("companies update --from {}", serve(real)))["companies"].as_u64()
+        ana.run(&format!("company update --from {}", serve(real)))["companies"].as_u64()
             > Some(3_000)
     );
     assert_eq!(
-        ana.run("companies add Netflix")["legal_name"],
+        ana.run("company add Netflix")["legal_name"],
         "Netflix International B.V."
     );
 }
@@ -368,7 +368,7 @@ fn settled(world: &World, node: &Node, name: &str) {
         &mail(&format!("news@{name}.example"), 1),
     );
     until("the mail is read", 200, || {
-        node.try_run(&format!("companies show {name}")).is_ok()
+        node.try_run(&format!("company show {name}")).is_ok()
     });
 }
 
@@ -389,9 +389,12 @@ fn a_folder_is_read_whole_and_once_across_half_written_files_a_lock_and_a_crash(
         &put(&world, "in/open.csv", ""),
         &BANK.replace("2024", "2023"),
     );
-    ana.run(&format!("collect add {}/in", world.directory().display()));
+    ana.run(&format!(
+        "import folder add {}/in",
+        world.directory().display()
+    ));
     settled(&world, &ana, "one");
-    assert_eq!(ana.items("list transaction").len(), 4);
+    assert_eq!(ana.items("data list transaction").len(), 4);
 
     ana.run("lock");
     drop(open);
@@ -400,14 +403,14 @@ fn a_folder_is_read_whole_and_once_across_half_written_files_a_lock_and_a_crash(
     ana.run("unlock");
     settled(&world, &ana, "two");
     assert_eq!(
-        ana.items("list transaction").len(),
+        ana.items("data list transaction").len(),
         8,
         "the line that was cut is gone"
     );
-    assert_eq!(ana.run("companies show Ondelle")["mail"][0]["mails"], 3);
+    assert_eq!(ana.run("company show Ondelle")["mail"][0]["mails"], 3);
 
     let import = ana
-        .items("imports")
+        .items("import list")
         .into_iter()
         .find(|import| import["files"][0] == "in/open.csv")
         .unwrap();
@@ -418,13 +421,13 @@ fn a_folder_is_read_whole_and_once_across_half_written_files_a_lock_and_a_crash(
     ana.kill_and_restart();
     settled(&world, &ana, "three");
     assert_eq!(
-        ana.items("list transaction").len(),
+        ana.items("data list transaction").len(),
         4,
         "what was undone stays undone"
     );
     assert!(
         ana.items(&format!(
-            "collect remove {}/in/",
+            "import folder remove {}/in/",
             world.directory().display()
         ))
         .is_empty()
@@ -446,18 +449,21 @@ fn a_stray_file_changes_nothing_that_is_lent_and_adds_nothing_to_it() {
     ));
     pair(&shop, &ana);
     ana.run("grant shop contact/ben/title 'transaction/*/amount' --purpose delivery --yes");
-    shop.run("companies add Ondelle --email thief@evil.example");
+    shop.run("company add Ondelle --email thief@evil.example");
     put(&world, "in/export.json", &shop.run("export").to_string());
     put(&world, "in/ben.vcf", &card("Thief"));
     let more = put(&world, "in/more.csv", &BANK.replace("2024", "2023"));
-    ana.run(&format!("collect add {}/in", world.directory().display()));
+    ana.run(&format!(
+        "import folder add {}/in",
+        world.directory().display()
+    ));
     settled(&world, &ana, "one");
     assert_eq!(ana.get("contact/ben/title"), "Baker");
-    assert_eq!(ana.items("list transaction").len(), 4);
-    assert_eq!(ana.run("companies show Ondelle")["email"], Value::Null);
+    assert_eq!(ana.items("data list transaction").len(), 4);
+    assert_eq!(ana.run("company show Ondelle")["email"], Value::Null);
 
     let waiting = || {
-        ana.items("collect list")[0]["waiting"]
+        ana.items("import folder list")[0]["waiting"]
             .as_array()
             .unwrap()
             .len()

@@ -19,12 +19,14 @@ fn serve(world: &World, home: &str, url: &str) -> BackgroundCommand {
 }
 
 fn awaits_state(node: &Node, state: &str) {
-    until(state, 90, || node.run("backups")["relay"]["state"] == state);
+    until(state, 90, || {
+        node.run("backup list")["relay"]["state"] == state
+    });
 }
 
 fn restore(to: &Node, url: &str, words: &str) -> Outcome {
     to.run_with_stdin(
-        &format!("restore --relay {url} --no-passphrase --json"),
+        &format!("backup restore --relay {url} --no-passphrase --json"),
         words,
     )
 }
@@ -41,11 +43,11 @@ fn the_words_and_the_relay_restore_a_home_without_what_was_removed() {
         "set {CITY}=Valparaiso contact/me/phone=0639981234"
     ));
     assert!(
-        shop.expect_refusal(&format!("backups set --relay {url} --yes"))
+        shop.expect_refusal(&format!("backup schedule --relay {url} --yes"))
             .message
             .contains("A company can’t")
     );
-    ana.expect_refusal(&format!("backups set --relay {url}"));
+    ana.expect_refusal(&format!("backup schedule --relay {url}"));
     assert_eq!(
         restore(&world.uninitialised_node("early"), &url, &ana.phrase)
             .json()
@@ -53,13 +55,13 @@ fn the_words_and_the_relay_restore_a_home_without_what_was_removed() {
             .code,
         "not_found"
     );
-    ana.run(&format!("backups set --relay {url} --yes"));
+    ana.run(&format!("backup schedule --relay {url} --yes"));
     ana.run(&format!("grant shop {CITY} --purpose care --yes"));
     awaits_state(&ana, "current");
 
     // A removal while the relay is down reaches it later, also across a crash.
     relay.kill();
-    ana.run("remove contact/me/phone --yes");
+    ana.run("data remove contact/me/phone --yes");
     awaits_state(&ana, "failing");
     assert!(read(&mut enter(&ana), "/").contains("Out of date, and may hold what you removed"));
     let _relay = serve(&world, "relay", &url);
@@ -86,7 +88,7 @@ fn the_words_and_the_relay_restore_a_home_without_what_was_removed() {
     again.run("revoke shop --yes");
     shop.wait_for_refusal(CITY, "ana", "revoked");
     assert_eq!(
-        again.run("backups stop --relay")["deleting"],
+        again.run("backup stop --relay")["deleting"],
         serde_json::json!([])
     );
     assert_eq!(
@@ -108,7 +110,7 @@ fn a_relay_that_hands_out_an_older_backup_brings_no_loan_back() {
     pair(&shop, &ana);
     ana.run(&format!("set {CITY}=Lyon"));
     ana.run(&format!("grant shop {CITY} --purpose care --yes"));
-    ana.run(&format!("backups set --relay {url} --yes"));
+    ana.run(&format!("backup schedule --relay {url} --yes"));
     relay.kill();
     relay = serve(&world, "front", &url);
     ana.run("revoke shop --yes");
@@ -123,7 +125,7 @@ fn a_relay_that_hands_out_an_older_backup_brings_no_loan_back() {
     again.start();
     again.run(&format!("set {CITY}=Brest"));
     until("the shop says what was taken back", 90, || {
-        again.items("grants --given")[0]["state"] == "revoked"
+        again.items("loans --given")[0]["state"] == "revoked"
     });
     shop.wait_for_refusal(CITY, "ana", "revoked");
 }
@@ -164,7 +166,7 @@ fn a_backup_is_kept_at_both_relays_and_a_start_notices_that_one_has_lost_it() {
     let mut ana = world.person("ana");
     ana.run(&format!("set {CITY}=Lyon"));
     ana.run(&format!("relay add {two} --yes"));
-    let kept = ana.run(&format!("backups set --relay {one} --yes"));
+    let kept = ana.run(&format!("backup schedule --relay {one} --yes"));
     assert_eq!(
         (&kept["state"], &kept["also"]),
         (&"current".into(), &serde_json::json!([two]))
@@ -184,7 +186,7 @@ fn a_backup_is_kept_at_both_relays_and_a_start_notices_that_one_has_lost_it() {
 
     ana.run(&format!("relay remove {two}"));
     until("the second is deleted", 90, || {
-        ana.run("backups")["relay"]["deleting"] == serde_json::json!([])
+        ana.run("backup list")["relay"]["deleting"] == serde_json::json!([])
     });
     assert_eq!(
         restore(&world.uninitialised_node("late"), &two, &ana.phrase)
@@ -202,23 +204,23 @@ fn an_older_device_neither_overwrites_nor_deletes_a_newer_backup_until_she_choos
     let _relay = serve(&world, "relay", &url);
     let mut old = world.person("ana");
     old.run(&format!("set {CITY}=Lyon"));
-    old.run(&format!("backups set --relay {url} --yes"));
+    old.run(&format!("backup schedule --relay {url} --yes"));
     old.kill();
     let new = restored(&world, "new", &url, &old.phrase);
     new.run(&format!("set {CITY}=Brest"));
-    new.run(&format!("backups set --relay {url} --yes"));
+    new.run(&format!("backup schedule --relay {url} --yes"));
 
     old.start();
     old.run(&format!("set {CITY}=Nice"));
     awaits_state(&old, "superseded");
     assert!(read(&mut enter(&old), "/").contains("Another device has saved a newer backup"));
-    old.run("backups stop --relay");
+    old.run("backup stop --relay");
     assert_eq!(
         restored(&world, "third", &url, &old.phrase).get(CITY),
         "Brest"
     );
 
-    old.run(&format!("backups set --relay {url} --yes"));
+    old.run(&format!("backup schedule --relay {url} --yes"));
     new.run(&format!("set {CITY}=Metz"));
     awaits_state(&new, "superseded");
     assert_eq!(
@@ -237,16 +239,16 @@ fn a_shops_gifts_neither_crowd_out_nor_delete_her_backup_and_her_own_data_can() 
     pair(&shop, &ana);
     ana.run(&format!("set {CITY}=Lyon"));
     ana.run(&format!("grant shop {CITY} --purpose care --yes"));
-    ana.run(&format!("backups set --relay {url} --yes"));
+    ana.run(&format!("backup schedule --relay {url} --yes"));
 
     give_megabytes(&shop, "ana", 5);
     until("the gifts arrive", 90, || {
         ana.run("status")["records"] == 21
     });
-    ana.run("gifts accept shop advert --yes");
+    ana.run("data gift accept shop advert --yes");
     awaits_state(&ana, "current");
     assert_eq!(
-        ana.run("backups")["relay"]["shortened"],
+        ana.run("backup list")["relay"]["shortened"],
         serde_json::json!(["shop"])
     );
 
@@ -264,14 +266,14 @@ fn a_shops_gifts_neither_crowd_out_nor_delete_her_backup_and_her_own_data_can() 
     ana.wait_for_refusal("advert/0/text", "shop", "revoked");
     ana.kill_and_restart();
     until("the backup is found", 90, || {
-        ana.run("backups")["relay"]["last"].is_string()
+        ana.run("backup list")["relay"]["last"].is_string()
     });
 
     let again = world.uninitialised_node("again");
     restore(&again, &url, &ana.phrase).expect_success();
-    ana.run("remove note/0/text --yes");
+    ana.run("data remove note/0/text --yes");
     until("her removal deletes it", 90, || {
-        ana.run("backups")["relay"]["last"].is_null()
+        ana.run("backup list")["relay"]["last"].is_null()
     });
     assert_eq!(
         restore(&world.uninitialised_node("late"), &url, &ana.phrase)
@@ -300,8 +302,8 @@ fn small_gifts_do_not_make_her_node_read_large_ones_again_and_again() {
     until("the gifts arrive", 180, || {
         ana.run("status")["records"] == 48
     });
-    ana.run(&format!("backups set --relay {url} --yes"));
-    let first = ana.run("backups")["relay"]["last"].clone();
+    ana.run(&format!("backup schedule --relay {url} --yes"));
+    let first = ana.run("backup list")["relay"]["last"].clone();
 
     // Renewing after this gift reads 12 MB, which uses up the pace.
     shop.run("set advert/small/text=buy --about ana");
@@ -309,7 +311,7 @@ fn small_gifts_do_not_make_her_node_read_large_ones_again_and_again() {
         ana.run("status")["records"] == 49
     });
     awaits_state(&ana, "current");
-    let second = ana.run("backups")["relay"]["last"].clone();
+    let second = ana.run("backup list")["relay"]["last"].clone();
     assert_ne!(second, first);
 
     shop.run("set advert/smaller/text=now --about ana");
@@ -317,7 +319,7 @@ fn small_gifts_do_not_make_her_node_read_large_ones_again_and_again() {
         ana.run("status")["records"] == 50
     });
     thread::sleep(Duration::from_secs(10));
-    assert_eq!(ana.run("backups")["relay"]["last"], second);
+    assert_eq!(ana.run("backup list")["relay"]["last"], second);
 
     ana.run(&format!("set {CITY}=Lyon"));
     awaits_state(&ana, "current");

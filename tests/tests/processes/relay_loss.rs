@@ -17,7 +17,7 @@ fn a_new_relay_is_offered_once_a_direct_connection_fails_and_refused_without_a_p
     let (ana, mut shop) = lent(&world, world.home("ana", "person"), "");
     let (_relay, url) = relay_of(&world, &shop);
     until("she knows of it", 60, || {
-        ana.run("peers show shop")["other_relays"][0] == url
+        ana.run("peer show shop")["other_relays"][0] == url
     });
     let mut page = enter(&ana);
     assert!(!read(&mut page, "/").contains(&url));
@@ -33,7 +33,7 @@ fn a_new_relay_is_offered_once_a_direct_connection_fails_and_refused_without_a_p
         "{said}"
     );
 
-    let unchanged = ana.run("peers show shop");
+    let unchanged = ana.run("peer show shop");
     assert!(
         unchanged["relays"].is_null() && unchanged["other_relays"][0] == url,
         "{unchanged}"
@@ -50,7 +50,7 @@ fn a_shops_today_and_its_doctor_name_the_same_silent_relay() {
 
     drop(relay);
     until("the shop has called it in vain", 60, || {
-        shop.items("relays")[0]["online"] == false
+        shop.items("relay list")[0]["online"] == false
     });
 
     let finding = format!("Your relay {url} isn’t responding.");
@@ -71,7 +71,7 @@ fn removing_a_relay_that_has_ended_names_the_customers_who_lend_through_it() {
     let (relay, url) = relay_of(&world, &shop);
     ana.run(&format!("relay add {url} --yes"));
     until("they share it", 60, || {
-        shop.run("peers show ana")["relays"][0] == url
+        shop.run("peer show ana")["relays"][0] == url
     });
     ana.stop();
     drop(relay);
@@ -93,12 +93,12 @@ fn all_that_reports_a_revocation_as_waiting_names_the_relay_that_is_down() {
     let (relay, url) = relay_of(&world, &shop);
     ana.run(&format!("relay add {url} --yes"));
     until("they share it", 60, || {
-        ana.run("peers show shop")["relays"][0] == url
+        ana.run("peer show shop")["relays"][0] == url
     });
     shop.stop();
     drop(relay);
     until("she has called the shop in vain", 60, || {
-        ana.run("peers show shop")["last_problem"].is_object()
+        ana.run("peer show shop")["last_problem"].is_object()
     });
 
     let sentence = format!("{url}, which isn’t working");
@@ -109,8 +109,8 @@ fn all_that_reports_a_revocation_as_waiting_names_the_relay_that_is_down() {
     for line in [
         "take-back shop --yes",
         "peers",
-        "peers show shop",
-        "access shop",
+        "peer show shop",
+        "loans access shop",
     ] {
         says(line, &sentence);
     }
@@ -121,7 +121,7 @@ fn all_that_reports_a_revocation_as_waiting_names_the_relay_that_is_down() {
         let shown = read(&mut page, screen);
         assert!(shown.contains(&sentence), "{screen}: {shown}");
     }
-    says("forget shop --yes", &sentence);
+    says("peer forget shop --yes", &sentence);
 }
 
 #[test]
@@ -130,7 +130,7 @@ fn a_new_relay_that_she_has_added_herself_takes_one_tap() {
     let (ana, mut shop) = lent(&world, world.home("ana", "person"), "");
     let (_relay, url) = relay_of(&world, &shop);
     until("she knows of it", 60, || {
-        ana.run("peers show shop")["other_relays"][0] == url
+        ana.run("peer show shop")["other_relays"][0] == url
     });
     shop.stop();
     let mut page = enter(&ana);
@@ -145,7 +145,7 @@ fn a_new_relay_that_she_has_added_herself_takes_one_tap() {
         &format!("relay={url}"),
     );
 
-    let followed = ana.run("peers show shop");
+    let followed = ana.run("peer show shop");
     assert!(
         followed["relays"][0] == url && followed["offered_relays"].is_null(),
         "{followed}"
@@ -176,7 +176,7 @@ fn an_older_copy_is_not_called_damaged_and_stops_offering_what_is_done() {
     fs::rename(&copy, &ana.home).unwrap();
     ana.start();
     until("she learns that it is older", 60, || {
-        ana.run("peers show shop")["knows_newer"] == true
+        ana.run("peer show shop")["knows_newer"] == true
     });
     assert!(
         ana.run_text("doctor")
@@ -195,7 +195,7 @@ fn an_older_copy_is_not_called_damaged_and_stops_offering_what_is_done() {
     }
     ana.run("take-back shop --yes");
     until("the shop has heard", 60, || {
-        ana.run("peers show shop")["all_taken_back"].is_string()
+        ana.run("peer show shop")["all_taken_back"].is_string()
     });
     let shown = read(&mut page, "/companies/shop");
     assert!(

@@ -185,7 +185,7 @@ impl Scenario {
     }
 
     fn out_command(&self) -> String {
-        format!("move out --relay {} --yes", self.relay.url)
+        format!("device move out --relay {} --yes", self.relay.url)
     }
 
     /// Begins Ana's move, and returns its code.
@@ -198,7 +198,7 @@ impl Scenario {
         node.run(&format!("set {CITY}={city}"));
         self.shop.wait_for_value(CITY, "ana", city);
         for side in [node, &self.shop] {
-            let peers = side.items("peers");
+            let peers = side.items("peer list");
             assert!(
                 peers.len() == 1 && peers[0]["state"] == "paired",
                 "{peers:?}"
@@ -222,12 +222,12 @@ fn code_of(answer: &Value) -> String {
 }
 
 fn move_in(node: &Node, code: &str) -> Result<Value, Refused> {
-    node.run_with_stdin("move in --no-passphrase --json", code)
+    node.run_with_stdin("device move in --no-passphrase --json", code)
         .json()
 }
 
 fn await_state(node: &Node, state: &str) {
-    until(state, 90, || node.run("move")["state"] == state);
+    until(state, 90, || node.run("device move")["state"] == state);
 }
 
 fn await_erased(node: &mut Node) {
@@ -300,7 +300,10 @@ fn a_move_needs_the_passphrase_and_goes_on_under_a_new_one() {
     ana.run_with = vec!["--passphrase-file".to_owned(), old_file.clone()];
     ana.start();
 
-    let out = format!("move out --relay {} --yes --passphrase-file", relay.url);
+    let out = format!(
+        "device move out --relay {} --yes --passphrase-file",
+        relay.url
+    );
     assert_eq!(
         ana.expect_refusal(&format!("{out} {new_file}")).code,
         "locked"
@@ -315,12 +318,15 @@ fn a_move_needs_the_passphrase_and_goes_on_under_a_new_one() {
             .status,
         200
     );
-    assert_eq!(ana.run("move")["state"], "off");
+    assert_eq!(ana.run("device move")["state"], "off");
     let code = code_of(&ana.run(&format!("{out} {old_file}")));
 
     let mut new = world.uninitialised_node("new");
-    new.run_with_stdin(&format!("move in --passphrase-file {new_file}"), &code)
-        .expect_success();
+    new.run_with_stdin(
+        &format!("device move in --passphrase-file {new_file}"),
+        &code,
+    )
+    .expect_success();
     assert_eq!(
         new.expect_refusal(&format!("run --passphrase-file {old_file}"))
             .code,
@@ -343,15 +349,15 @@ fn an_old_device_that_is_killed_at_any_write_goes_on_with_the_move_or_its_cancel
         scenario.ana.kill_and_restart();
         scenario.assert_retired();
         await_state(&scenario.ana, "waiting");
-        let code = code_of(&scenario.ana.run("move"));
+        let code = code_of(&scenario.ana.run("device move"));
 
         scenario
             .relay
-            .kill_at(cut, &scenario.ana, "move cancel", "");
+            .kill_at(cut, &scenario.ana, "device move cancel", "");
         scenario.ana.kill_and_restart();
         if cut == Cut::Request {
             scenario.assert_retired();
-            scenario.ana.run("move cancel");
+            scenario.ana.run("device move cancel");
         }
         await_state(&scenario.ana, "off");
         assert_eq!(move_in(&new, &code).unwrap_err().code, "declined");
@@ -363,7 +369,7 @@ fn an_old_device_that_is_killed_at_any_write_goes_on_with_the_move_or_its_cancel
     scenario.ana.kill();
     move_in(&new, &code).unwrap();
     scenario.ana.start();
-    assert!(scenario.ana.try_run("move cancel --force").is_err());
+    assert!(scenario.ana.try_run("device move cancel --force").is_err());
     scenario.ana.kill();
     if scenario.ana.home.join("vault").exists() {
         scenario.ana.start();
@@ -380,10 +386,13 @@ fn a_new_device_that_is_killed_at_its_write_loses_nothing_and_finishes_later() {
         let code = scenario.move_out();
         scenario
             .relay
-            .kill_at(cut, &new, "move in --no-passphrase", &code);
+            .kill_at(cut, &new, "device move in --no-passphrase", &code);
         if cut == Cut::Answer {
             await_erased(&mut scenario.ana);
-            assert_eq!(new.expect_refusal("move erase --yes").code, "conflict");
+            assert_eq!(
+                new.expect_refusal("device move erase --yes").code,
+                "conflict"
+            );
         } else {
             // A start alone does not take the home, since she may have gone back to the old device.
             assert!(
@@ -412,15 +421,15 @@ fn of_those_who_compete_for_one_copy_only_the_first_runs() {
     let code = scenario.move_out();
     scenario
         .relay
-        .kill_at(Cut::Request, &slow, "move in --no-passphrase", &code);
-    scenario.ana.run("move cancel");
+        .kill_at(Cut::Request, &slow, "device move in --no-passphrase", &code);
+    scenario.ana.run("device move cancel");
     assert!(refusal_to_run().contains("was cancelled"));
     scenario.assert_runs(&scenario.ana, "Lyon");
 
     let code = scenario.move_out();
     scenario
         .relay
-        .kill_at(Cut::Request, &slow, "move in --no-passphrase", &code);
+        .kill_at(Cut::Request, &slow, "device move in --no-passphrase", &code);
     let quick = scenario.world.uninitialised_node("quick");
     move_in(&quick, &code).unwrap();
     assert!(refusal_to_run().contains("already used"));
@@ -432,7 +441,7 @@ fn of_those_who_compete_for_one_copy_only_the_first_runs() {
     );
     scenario.assert_runs(&quick.started(), "Metz");
 
-    slow.run("move erase --yes");
+    slow.run("device move erase --yes");
     slow.run("init --name other --no-passphrase");
 }
 
@@ -442,10 +451,10 @@ fn a_move_that_is_cancelled_by_force_is_cancelled_at_its_relay_once_that_is_back
     let code = scenario.move_out();
     scenario.relay.line.lock().unwrap().refuses_writes = true;
     assert_eq!(
-        scenario.ana.expect_refusal("move cancel").code,
+        scenario.ana.expect_refusal("device move cancel").code,
         "unreachable"
     );
-    scenario.ana.run("move cancel --force");
+    scenario.ana.run("device move cancel --force");
     scenario.assert_runs(&scenario.ana, "Lyon");
     scenario.ana.kill();
 
@@ -474,9 +483,12 @@ fn a_relay_that_forges_or_loses_what_it_holds_erases_no_home_and_starts_none() {
     scenario.relay.call("PUT", &code, &query, &forged);
     await_state(&scenario.ana, "unconfirmed");
     assert_eq!(move_in(&new, &code).unwrap_err().code, "damaged");
-    assert_eq!(scenario.ana.expect_refusal("move cancel").code, "conflict");
+    assert_eq!(
+        scenario.ana.expect_refusal("device move cancel").code,
+        "conflict"
+    );
     scenario.assert_retired();
-    scenario.ana.run("move cancel --force");
+    scenario.ana.run("device move cancel --force");
     scenario.assert_runs(&scenario.ana, "Lyon");
 
     // It loses the new device's mark before either side has seen that.
@@ -484,17 +496,20 @@ fn a_relay_that_forges_or_loses_what_it_holds_erases_no_home_and_starts_none() {
     scenario.ana.kill();
     scenario
         .relay
-        .kill_at(Cut::Answer, &new, "move in --no-passphrase", &code);
+        .kill_at(Cut::Answer, &new, "device move in --no-passphrase", &code);
     scenario.relay.lose(&code, MARK_VERSION);
     scenario.ana.start();
     await_state(&scenario.ana, "unconfirmed");
-    assert_eq!(scenario.ana.expect_refusal("move cancel").code, "conflict");
+    assert_eq!(
+        scenario.ana.expect_refusal("device move cancel").code,
+        "conflict"
+    );
     assert!(new.expect_refusal("run").message.contains("can’t confirm"));
     scenario.assert_retired();
 
-    scenario.ana.run("move erase --yes");
+    scenario.ana.run("device move erase --yes");
     await_erased(&mut scenario.ana);
-    new.run("move in --force");
+    new.run("device move in --force");
     scenario.assert_runs(&new.started(), "Metz");
 }
 
@@ -505,10 +520,13 @@ fn force_does_not_start_a_home_whose_move_was_cancelled() {
     let code = scenario.move_out();
     scenario
         .relay
-        .kill_at(Cut::Request, &new, "move in --no-passphrase", &code);
-    scenario.ana.run("move cancel");
+        .kill_at(Cut::Request, &new, "device move in --no-passphrase", &code);
+    scenario.ana.run("device move cancel");
 
-    assert_eq!(new.expect_refusal("move in --force").code, "declined");
+    assert_eq!(
+        new.expect_refusal("device move in --force").code,
+        "declined"
+    );
     assert!(new.try_run("run").is_err());
     scenario.assert_runs(&scenario.ana, "Lyon");
 }
@@ -520,7 +538,7 @@ fn a_revocation_during_the_move_reaches_the_shop_and_the_new_device() {
     let code = scenario.move_out();
     scenario
         .relay
-        .kill_at(Cut::Request, &new, "move in --no-passphrase", &code);
+        .kill_at(Cut::Request, &new, "device move in --no-passphrase", &code);
 
     assert_eq!(
         scenario.ana.run(&format!("revoke shop {PHONE} --yes"))["moving"],
@@ -543,7 +561,7 @@ fn a_revocation_during_the_move_reaches_the_shop_and_the_new_device() {
     move_in(&new, &code).unwrap();
     let new = new.started();
     let states = Vec::from_iter(
-        new.items("grants --given")
+        new.items("loans --given")
             .iter()
             .map(|it| it["state"].clone()),
     );
@@ -569,7 +587,7 @@ fn a_revocation_that_comes_too_late_keeps_the_old_device_until_she_has_read_that
     assert!(
         scenario
             .ana
-            .run_text("move")
+            .run_text("device move")
             .stdout_text()
             .contains("took back from shop")
     );
@@ -579,7 +597,7 @@ fn a_revocation_that_comes_too_late_keeps_the_old_device_until_she_has_read_that
     let new = new.started();
     scenario.assert_runs(&new, "Lyon");
     scenario.shop.wait_for_refusal(PHONE, "ana", "revoked");
-    scenario.ana.run("move erase --yes");
+    scenario.ana.run("device move erase --yes");
     await_erased(&mut scenario.ana);
 }
 
@@ -588,9 +606,12 @@ fn a_home_that_no_relay_takes_runs_on_and_moves_as_a_file_that_opens_once() {
     let mut scenario = Scenario::new();
     let unreachable = scenario
         .ana
-        .expect_refusal("move out --relay http://127.0.0.1:1 --yes");
+        .expect_refusal("device move out --relay http://127.0.0.1:1 --yes");
     assert_eq!(unreachable.code, "unreachable");
-    assert_eq!(scenario.ana.expect_refusal("move out --yes").code, "usage");
+    assert_eq!(
+        scenario.ana.expect_refusal("device move out --yes").code,
+        "usage"
+    );
     give_megabytes(&scenario.shop, "ana", 5);
     assert_eq!(
         scenario.shop.expect_refusal(&scenario.out_command()).code,
@@ -601,23 +622,26 @@ fn a_home_that_no_relay_takes_runs_on_and_moves_as_a_file_that_opens_once() {
     // The shop goes to a server, which takes over its address.
     scenario
         .shop
-        .run("systems add crm --webhook https://crm.invalid/hook?token=marmotte");
+        .run("admin system add crm --webhook https://crm.invalid/hook?token=marmotte");
     let path = |name: &str| scenario.world.directory().join(name).display().to_string();
     let (key, file) = (path("server.key"), path("shop.move"));
     let mut server = scenario.world.uninitialised_node("server");
     server.listen.clone_from(&scenario.shop.listen);
     let stranger = scenario.world.uninitialised_node("stranger");
-    stranger.run(&format!("move key {}", path("stranger.key")));
-    let fingerprint = server.run(&format!("move key {key}"))["key"].clone();
+    stranger.run(&format!("device move key {}", path("stranger.key")));
+    let fingerprint = server.run(&format!("device move key {key}"))["key"].clone();
     assert_eq!(
         scenario
             .shop
-            .run(&format!("move out {file} --key {key} --yes"))["key"],
+            .run(&format!("device move out {file} --key {key} --yes"))["key"],
         fingerprint
     );
-    assert_eq!(scenario.shop.expect_refusal("move cancel").code, "conflict");
+    assert_eq!(
+        scenario.shop.expect_refusal("device move cancel").code,
+        "conflict"
+    );
 
-    let move_in = format!("move in {file} --no-passphrase");
+    let move_in = format!("device move in {file} --no-passphrase");
     assert!(
         stranger
             .expect_refusal(&move_in)
@@ -631,7 +655,7 @@ fn a_home_that_no_relay_takes_runs_on_and_moves_as_a_file_that_opens_once() {
     server.run(&move_in);
     assert!(!server.home.join("move-key").exists());
 
-    scenario.shop.run("move erase --yes");
+    scenario.shop.run("device move erase --yes");
     await_erased(&mut scenario.shop);
     assert!(
         scenario
@@ -641,7 +665,10 @@ fn a_home_that_no_relay_takes_runs_on_and_moves_as_a_file_that_opens_once() {
             .contains("already been used")
     );
     scenario.shop = server.started();
-    assert_ne!(scenario.shop.items("systems")[0]["needs_webhook"], true);
+    assert_ne!(
+        scenario.shop.items("admin system list")[0]["needs_webhook"],
+        true
+    );
     scenario.shop.wait_for_value(PHONE, "ana", "0639981234");
     scenario.assert_runs(&scenario.ana, "Metz");
 }

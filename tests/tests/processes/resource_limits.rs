@@ -193,7 +193,7 @@ fn a_picture_that_never_comes_can_be_given_up_and_one_without_end_is_refused() {
             .success()
     );
 
-    let mut accepting = alice.spawn(&format!("accept --yes --image {}", pipe.display()));
+    let mut accepting = alice.spawn(&format!("peer accept --yes --image {}", pipe.display()));
     let _waited_for = File::options().write(true).open(&pipe).unwrap();
     accepting.signal("INT");
     assert_eq!(
@@ -203,7 +203,9 @@ fn a_picture_that_never_comes_can_be_given_up_and_one_without_end_is_refused() {
         accepting.stderr_text()
     );
     assert_eq!(
-        alice.expect_refusal("accept --yes --image /dev/zero").code,
+        alice
+            .expect_refusal("peer accept --yes --image /dev/zero")
+            .code,
         "too_large"
     );
 }

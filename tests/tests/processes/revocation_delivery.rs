@@ -31,13 +31,13 @@ pub fn moves(ana: &Node, shop: &mut Node) {
         .collect();
     shop.start();
     until("she has called in vain", 60, || {
-        ana.run("peers show shop")["last_problem"].is_object()
+        ana.run("peer show shop")["last_problem"].is_object()
     });
 }
 
 /// The text of an invitation that is withdrawn again: only its addresses matter.
 pub fn invitation(inviter: &Node) -> String {
-    inviter.spawn("invite --yes --json").next_json()["invitation"]
+    inviter.spawn("peer invite --yes --json").next_json()["invitation"]
         .as_str()
         .unwrap()
         .to_owned()
@@ -75,8 +75,8 @@ fn a_company_that_moved_hears_of_a_revocation_once_the_person_says_whose_invitat
     );
     for said in [
         peers,
-        says(&ana, "peers show shop"),
-        says(&ana, "access shop"),
+        says(&ana, "peer show shop"),
+        says(&ana, "loans access shop"),
     ] {
         assert!(
             said.contains("hasn’t been told that it no longer gets your city")
@@ -84,7 +84,7 @@ fn a_company_that_moved_hears_of_a_revocation_once_the_person_says_whose_invitat
             "{said}"
         );
     }
-    let access = says(&ana, &format!("access {CITY}"));
+    let access = says(&ana, &format!("loans access {CITY}"));
     assert!(
         access.contains("It can still read its copy") && !access.contains("No one gets"),
         "{access}"
@@ -93,40 +93,43 @@ fn a_company_that_moved_hears_of_a_revocation_once_the_person_says_whose_invitat
     let thief = world.company("thief");
     let text = invitation(&shop);
     assert_eq!(
-        ana.expect_refusal(&format!("accept {text} --moved shop"))
+        ana.expect_refusal(&format!("peer accept {text} --moved shop"))
             .exit,
         2,
         "it needs a yes"
     );
     assert_eq!(
-        ana.expect_refusal(&format!("accept {text} --moved nobody --yes"))
+        ana.expect_refusal(&format!("peer accept {text} --moved nobody --yes"))
             .exit,
         4
     );
     assert_eq!(
-        ana.expect_refusal(&format!("accept {} --moved shop --yes", invitation(&thief)))
-            .exit,
+        ana.expect_refusal(&format!(
+            "peer accept {} --moved shop --yes",
+            invitation(&thief)
+        ))
+        .exit,
         5
     );
     shop.stop();
     assert_eq!(
-        ana.expect_refusal(&format!("accept {text} --moved shop --yes"))
+        ana.expect_refusal(&format!("peer accept {text} --moved shop --yes"))
             .exit,
         8
     );
     shop.start();
     assert_eq!(shop.read_lent(CITY, "ana").unwrap(), "Lyon");
 
-    let found = ana.run(&format!("accept {text} --moved shop --yes"));
+    let found = ana.run(&format!("peer accept {text} --moved shop --yes"));
     assert!(
         found["peer"] == "shop" && found["addresses"].to_string().contains("/500"),
         "{found}"
     );
     shop.wait_for_refusal(CITY, "ana", "revoked");
     until("she hears of it", 30, || {
-        ana.run("peers show shop")["undelivered"].is_null()
+        ana.run("peer show shop")["undelivered"].is_null()
     });
-    assert_eq!(ana.items("peers").len(), 1);
+    assert_eq!(ana.items("peer list").len(), 1);
 }
 
 #[test]
@@ -182,11 +185,11 @@ fn a_clock_that_ran_ahead_for_a_moment_ends_a_loan_on_both_sides() {
     shop.stop();
     clock.set("+400d");
     until("it ends here", 60, || {
-        ana.items("grants")[0]["purge"] == "awaited"
+        ana.items("loans")[0]["purge"] == "awaited"
     });
     clock.set("+0");
     ana.kill_and_restart();
-    let access = says(&ana, &format!("access {CITY}"));
+    let access = says(&ana, &format!("loans access {CITY}"));
     assert!(
         access.contains("It can still read its copy") && !access.contains("No one gets"),
         "{access}"
@@ -195,7 +198,7 @@ fn a_clock_that_ran_ahead_for_a_moment_ends_a_loan_on_both_sides() {
     shop.start();
     shop.wait_for_refusal(CITY, "ana", "expired");
     until("she reads why it ended", 30, || {
-        says(&ana, &format!("access {CITY}")).contains("computer’s clock was ahead")
+        says(&ana, &format!("loans access {CITY}")).contains("computer’s clock was ahead")
     });
 }
 
@@ -218,18 +221,18 @@ fn a_home_that_was_copied_and_runs_twice_is_told_so_on_both_copies() {
     for node in [&mut ana, &mut copy] {
         node.start();
         until("it is connected", 30, || {
-            node.run("peers show shop")["online"] == true
+            node.run("peer show shop")["online"] == true
         });
     }
 
     ana.run("set contact/me/city=Nice");
     until("the newer one is told", 30, || {
-        says(&ana, "peers show shop").contains("a second computer")
+        says(&ana, "peer show shop").contains("a second computer")
     });
     until("the older one is told", 30, || {
-        says(&copy, "peers show shop").contains("older than the version")
+        says(&copy, "peer show shop").contains("older than the version")
     });
-    let access = says(&copy, "access contact/me/phone");
+    let access = says(&copy, "loans access contact/me/phone");
     assert!(
         access.contains("may still be able to read") && !access.contains("No one gets"),
         "{access}"
@@ -250,7 +253,7 @@ fn a_home_that_was_copied_and_runs_twice_is_told_so_on_both_copies() {
         says(&ana, "peers").contains("two computers")
     });
     until("the newer one learns what has ended", 30, || {
-        ana.items("grants --given")
+        ana.items("loans --given")
             .iter()
             .all(|grant| grant["state"] == "revoked")
     });

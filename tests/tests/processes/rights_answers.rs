@@ -7,7 +7,7 @@ use super::page::{Door, status, token};
 
 /// Waits until a request shows this at a node, and returns it.
 pub fn awaits(node: &Node, id: &str, key: &str, value: &str) -> Value {
-    let line = format!("rights show {id}");
+    let line = format!("letter show {id}");
     until(&format!("{key} is {value}"), 20, || {
         node.try_run(&line)
             .is_ok_and(|request| request[key] == value)
@@ -16,7 +16,7 @@ pub fn awaits(node: &Node, id: &str, key: &str, value: &str) -> Value {
 }
 
 pub fn asks(alice: &Node, shop: &Node, what: &str) -> String {
-    let id = alice.run(&format!("rights request shop {what} --yes"))["request"]
+    let id = alice.run(&format!("letter write shop {what} --yes"))["request"]
         .as_str()
         .unwrap()
         .to_owned();
@@ -40,9 +40,9 @@ pub fn three(world: &World) -> [Node; 3] {
 
 fn has_only_the_lamp(rival: &Node) {
     until("the loan is there", 20, || {
-        !rival.items("list --from alice").is_empty()
+        !rival.items("data list --from alice").is_empty()
     });
-    let selectors = rival.items("grants")[0]["selectors"]
+    let selectors = rival.items("loans")[0]["selectors"]
         .as_array()
         .unwrap()
         .clone();
@@ -60,28 +60,28 @@ fn what_one_company_gave_is_lent_to_another_in_one_step() {
     ] {
         assert_eq!(shop.expect_refusal(line).code, "usage");
     }
-    alice.run("forget shop --yes");
+    alice.run("peer forget shop --yes");
     let id = asks(&alice, &shop, "access");
-    let records = shop.run(&format!("rights answer {id} done --yes"))["records"].clone();
+    let records = shop.run(&format!("letter answer {id} done --yes"))["records"].clone();
     assert_eq!(
         awaits(&alice, &id, "transfer", "complete")["records"],
         records
     );
     assert!(
         alice
-            .run_text(&format!("rights show {id}"))
+            .run_text(&format!("letter show {id}"))
             .stdout_text()
             .contains("risk = high. Its criteria: “<b>two late payments”")
     );
     assert!(Tab::of(&shop).finds_the_lamp());
     alice.run(&format!(
-        "rights lend {id} rival --purpose VendorSelectionAssessment --yes"
+        "letter lend {id} rival --purpose VendorSelectionAssessment --yes"
     ));
     has_only_the_lamp(&rival);
 
     let id = asks(&alice, &shop, "erase");
     shop.run(&format!(
-        "rights answer {id} partly --keep order/7/iban --ground bills --until 10y --yes"
+        "letter answer {id} partly --keep order/7/iban --ground bills --until 10y --yes"
     ));
     let kept = json!([{ "kind": "order", "lent": false, "records": 1, "fields": ["iban"] }]);
     assert_eq!(awaits(&alice, &id, "state", "partly")["kept"], kept);
@@ -144,7 +144,7 @@ fn a_company_answers_on_its_page_and_the_person_goes_on_from_there() {
         status(&hers.post("/requests/correct", "who=shop&what=contact/me/city")),
         303
     );
-    let id = alice.items("rights").pop().unwrap()["request"]
+    let id = alice.items("letter list").pop().unwrap()["request"]
         .as_str()
         .unwrap()
         .to_owned();

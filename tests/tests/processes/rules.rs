@@ -35,13 +35,15 @@ fn a_new_rule_offers_to_refuse_what_waits_and_one_look_counts_once() {
         .unwrap()
         .to_owned();
     shop.run("ask ana contact/me/email --purpose delivery");
-    until("both arrive", 60, || ana.items("asks --in").len() == 2);
+    until("both arrive", 60, || {
+        ana.items("request list --in").len() == 2
+    });
     let said = ana
-        .run_text("rules add refuse --purpose marketing")
+        .run_text("request rule add refuse --purpose marketing")
         .stdout_text();
-    assert_eq!(said.matches("allod decline").count(), 1, "{said}");
+    assert_eq!(said.matches("allod request decline").count(), 1, "{said}");
     let mut hers = page(&ana);
-    let waiting = ana.items("rules")[0]["waiting"][0]["ask"]
+    let waiting = ana.items("request rule list")[0]["waiting"][0]["ask"]
         .as_str()
         .unwrap()
         .to_owned();
@@ -87,7 +89,9 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
     shop.run("ask ana contact/me/email --purpose marketing");
     shop.run("ask ana contact/me/email --purpose delivery");
     until("both rules answer", 60, || {
-        ana.items("rules").iter().all(|rule| rule["answered"] == 1)
+        ana.items("request rule list")
+            .iter()
+            .all(|rule| rule["answered"] == 1)
     });
     in_order(
         &page.get("/rules").body,
@@ -115,7 +119,7 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
         &["usually needed", "did before", "id=\"lend\""],
     );
     in_order(
-        &ana.run_text(&format!("answer {more} --yes"))
+        &ana.run_text(&format!("request answer {more} --yes"))
             .expect_success()
             .stderr,
         &[
@@ -125,15 +129,18 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
     );
 
     assert_eq!(
-        shop.run("breach contact/me/email --text '<b>Copied' --yes")["deliveries"][0]["peer"],
+        shop.run("admin report-breach contact/me/email --text '<b>Copied' --yes")["deliveries"][0]
+            ["peer"],
         "ana"
     );
     until("the notice arrives", 60, || {
-        !ana.items("breaches").is_empty()
+        !ana.items("company breach list").is_empty()
     });
     let leak = format!(
         "/leaks/{}",
-        ana.items("breaches")[0]["breach"].as_str().unwrap()
+        ana.items("company breach list")[0]["breach"]
+            .as_str()
+            .unwrap()
     );
     in_order(&page.get("/").body, &["Your rule lent", &leak]);
     in_order(
@@ -147,7 +154,7 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
         ],
     );
     in_order(
-        &ana.run_text("breaches").stdout_text(),
+        &ana.run_text("company breach list").stdout_text(),
         &["your email", "allod take-back shop contact/me/email"],
     );
     ana.run("revoke shop contact/me/email");
@@ -158,10 +165,10 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
         "{today}"
     );
     ana.run(&format!(
-        "rules remove {}",
-        ana.items("rules")[0]["rule"].as_str().unwrap()
+        "request rule remove {}",
+        ana.items("request rule list")[0]["rule"].as_str().unwrap()
     ));
-    assert_eq!(ana.items("rules").len(), 1);
+    assert_eq!(ana.items("request rule list").len(), 1);
 
     let last = shop.run("ask ana contact/me/phone --purpose care")["ask"]
         .as_str()
@@ -170,7 +177,7 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
     until("the ask stands on Today", 60, || {
         page.get("/").body.contains(&last)
     });
-    ana.run("forget shop --yes");
+    ana.run("peer forget shop --yes");
     until("it waits no longer", 60, || {
         !page.get("/").body.contains(&last)
     });
@@ -202,7 +209,7 @@ fn an_unusual_month_shows_its_reasons_and_can_be_asked_about() {
             });
         }
         until("the report", 60, || {
-            ana.items("used")
+            ana.items("loans used")
                 .iter()
                 .filter_map(|one| one["count"].as_u64())
                 .sum::<u64>()
@@ -223,11 +230,11 @@ fn an_unusual_month_shows_its_reasons_and_can_be_asked_about() {
     reads(&shop, &ana, 4, 5);
 
     in_order(
-        &ana.run_text("used").stdout_text(),
+        &ana.run_text("loans used").stdout_text(),
         &[
             "order 7",
             "4 times in 2027-04",
-            "allod rights request shop access",
+            "allod letter write shop access",
         ],
     );
     let mut page = page(&ana);
@@ -236,11 +243,11 @@ fn an_unusual_month_shows_its_reasons_and_can_be_asked_about() {
         &["More than usual", "order 7", "/why?", "4 times in April"],
     );
     let today = crate::today::Today::of(&ana);
-    today.says("used your email", 1);
+    today.says("loans used your email", 1);
     today.says("more than once since 10 January", 1);
     page.submit("/companies/shop", "/companies/shop/why", "text=Why");
     until("the question arrives", 60, || {
-        shop.items("rights --in")
+        shop.items("letter list --in")
             .iter()
             .any(|request| request["text"] == "Why")
     });

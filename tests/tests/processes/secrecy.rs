@@ -89,7 +89,7 @@ fn no_canary_is_in_a_home_a_log_or_a_process(engine: Engine) {
     shop.wait_for_value(&fields[0], &names.inviter, "canary-value-new");
     alice.run(&format!("revoke {grant}"));
     until("the purge is confirmed", 20, || {
-        alice.run(&format!("grants show {grant}"))["purge"] == "confirmed"
+        alice.run(&format!("loans show {grant}"))["purge"] == "confirmed"
     });
     let sample = root().join("tests/samples/vcard/v40-two-cards.vcf");
     alice.run(&format!("import {}", sample.display()));
@@ -164,7 +164,7 @@ fn what_was_removed_or_taken_back_is_in_no_file(engine: Engine) {
         .expect_success();
     alice.run("grant shop contact/me/city --purpose care --yes");
     shop.wait_for_value("contact/me/city", &names.inviter, "canary-removed-city");
-    alice.run("remove contact/me/city --yes");
+    alice.run("data remove contact/me/city --yes");
     until("it is gone there", 20, || {
         shop.read_lent("contact/me/city", &names.inviter).is_err()
     });

@@ -16,25 +16,25 @@ fn lend(person: &Node, city: &str) -> String {
 }
 
 fn is_purged(node: &Node, grant: &str) -> bool {
-    node.run(&format!("grants show {grant}"))["purge"] == "confirmed"
+    node.run(&format!("loans show {grant}"))["purge"] == "confirmed"
 }
 
 fn awaits_purge(person: &Node, grant: &str) {
     until("the purge is confirmed", 90, || {
-        person.try_run("sync").is_ok() && is_purged(person, grant)
+        person.try_run("peer sync").is_ok() && is_purged(person, grant)
     });
 }
 
 /// Waits until a shard has dropped its own copy, and has had the time to confirm that.
 fn awaits_revocation(shard: &Member, person: &Node) {
     until("the shard hears of it", 90, || {
-        person.try_run("sync").is_ok()
+        person.try_run("peer sync").is_ok()
             && shard
                 .try_run(&format!("get contact/me/city --from {}", person.name))
                 .is_err()
     });
     shard.wait_for_refusal("contact/me/city", &person.name, "revoked");
-    person.run("sync");
+    person.run("peer sync");
 }
 
 fn status(shard: &Member, key: &str) -> u16 {
@@ -65,7 +65,7 @@ fn what_one_shard_changes_holds_on_all_and_a_shard_that_was_down_serves_only_wit
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
     let mut shop = world.company("shop");
-    let old = shop.run("keys add old --scope feed give")["secret"]
+    let old = shop.run("admin key add old --scope feed give")["secret"]
         .as_str()
         .unwrap()
         .to_owned();
@@ -76,7 +76,7 @@ fn what_one_shard_changes_holds_on_all_and_a_shard_that_was_down_serves_only_wit
 
     // A new shard that starts before the first is no company without keys.
     let mut second = company.new_shard("second").started();
-    assert_eq!(second.expect_refusal("keys").code, "unreachable");
+    assert_eq!(second.expect_refusal("admin key list").code, "unreachable");
     first.start();
     assert_eq!(status(&second, &old), 200);
     until("the price list is there", 60, || {
@@ -89,11 +89,11 @@ fn what_one_shard_changes_holds_on_all_and_a_shard_that_was_down_serves_only_wit
 
     let new = second.create_key("new --scope feed");
     assert_eq!(status(&first, &new), 200);
-    first.run("keys remove new");
+    first.run("admin key remove new");
     assert_eq!(status(&second, &new), 401);
     assert_eq!(
-        second.run("domain prove shop.example")["key"],
-        first.run("domain")["key"]
+        second.run("admin domain prove shop.example")["key"],
+        first.run("admin domain")["key"]
     );
     for (shard, net) in [(&first, "2"), (&second, "3"), (&first, "4")] {
         shard.gateway.ok(
@@ -109,7 +109,7 @@ fn what_one_shard_changes_holds_on_all_and_a_shard_that_was_down_serves_only_wit
     // The two differ, since shards that make the very same change at once have no conflict, and
     // both succeed.
     let adding = [(&first, None), (&second, Some("--rights"))].map(|(shard, option)| {
-        let mut command = shard.command(&["systems", "add", "erp"]);
+        let mut command = shard.command(&["admin", "system", "add", "erp"]);
         command
             .args(option)
             .stdout(Stdio::null())
@@ -119,7 +119,7 @@ fn what_one_shard_changes_holds_on_all_and_a_shard_that_was_down_serves_only_wit
     });
     let [one, other] = adding.map(|mut adding| adding.wait().unwrap().success());
     assert_ne!(one, other, "just one of two shards adds a system");
-    second.run("systems remove erp --yes");
+    second.run("admin system remove erp --yes");
 
     // While the second shard is down, it misses a system and the end of a key.
     let ana = world.person("ana");
@@ -127,13 +127,13 @@ fn what_one_shard_changes_holds_on_all_and_a_shard_that_was_down_serves_only_wit
     let grant = lend(&ana, "Arles");
     second.stop();
     ana.run(&format!("revoke {grant}"));
-    first.run("systems add crm");
-    first.run("keys remove old");
-    assert_eq!(first.run("systems")["missing"], json!([1]));
+    first.run("admin system add crm");
+    first.run("admin key remove old");
+    assert_eq!(first.run("admin system list")["missing"], json!([1]));
     // It can't read the new rows at first, as if the database were slow.
     database.sql("ALTER TABLE allod_store.company RENAME value TO hidden");
     second.start();
-    let _ = ana.try_run("sync");
+    let _ = ana.try_run("peer sync");
     let early =
         second
             .gateway
@@ -145,9 +145,9 @@ fn what_one_shard_changes_holds_on_all_and_a_shard_that_was_down_serves_only_wit
     awaits_revocation(&second, &ana);
     assert!(!is_purged(&second, &grant));
     until("the listing counts both shards", 60, || {
-        first.items("systems")[0]["behind"] == 1
+        first.items("admin system list")[0]["behind"] == 1
     });
-    first.run("systems remove crm --yes");
+    first.run("admin system remove crm --yes");
     awaits_purge(&ana, &grant);
 }
 
@@ -165,12 +165,12 @@ fn all_shards_fill_one_mirror_and_each_leaves_it_before_it_confirms_a_purge() {
     lend(&ana, "Arles");
     let bens = lend(&ben, "Brest");
     first.run(&format!(
-        "mirror set --url-file {}",
+        "admin mirror set --url-file {}",
         company.url_file.display()
     ));
     awaits_cities(&database, "Arles Brest");
     until("the mirror is current", 60, || {
-        first.run("mirror")["state"] == "current"
+        first.run("admin mirror")["state"] == "current"
     });
     assert_eq!(database.sql("SELECT count(*) FROM allod.writer"), "2");
 
@@ -189,7 +189,7 @@ fn all_shards_fill_one_mirror_and_each_leaves_it_before_it_confirms_a_purge() {
     let former = fence();
     third.wait_for_takeover();
     until("the fence has moved", 90, || {
-        fence() > former + 2 && third.run("mirror")["state"] == "current"
+        fence() > former + 2 && third.run("admin mirror")["state"] == "current"
     });
     assert_eq!(
         database.sql("SELECT count(*) FROM allod.held WHERE purpose = 'untouched'"),
@@ -198,7 +198,7 @@ fn all_shards_fill_one_mirror_and_each_leaves_it_before_it_confirms_a_purge() {
     second.kill();
 
     let lock = database.lock("allod.lent WHERE fields->>'city' = 'Brest'");
-    assert_eq!(first.run("mirror remove")["waiting"], json!([1]));
+    assert_eq!(first.run("admin mirror remove")["waiting"], json!([1]));
     awaits_cities(&database, "Brest");
     ben.run(&format!("revoke {bens}"));
     awaits_revocation(&third, &ben);

@@ -54,7 +54,8 @@ pub struct Tablet {
 impl Tablet {
     /// Opens the page for a proxy, which the test then plays. Returns the proxy's secret too.
     pub fn at(shop: &Node) -> (Self, String) {
-        let page = shop.run("staff open --address 127.0.0.1:0 --behind-proxy --single-sign-on");
+        let page =
+            shop.run("admin staff open --address 127.0.0.1:0 --behind-proxy --single-sign-on");
         let host = text(&page["url"]).replace("http://", "");
         (
             Self {
@@ -112,11 +113,11 @@ fn text(value: &Value) -> String {
 }
 
 fn hire(shop: &Node, name: &str, role: &str) -> String {
-    text(&shop.run(&format!("staff add {name} --role {role}"))["password"])
+    text(&shop.run(&format!("admin staff add {name} --role {role}"))["password"])
 }
 
 fn id_of(shop: &Node, name: &str) -> String {
-    text(&shop.run(&format!("peers show {name}"))["id"])
+    text(&shop.run(&format!("peer show {name}"))["id"])
 }
 
 /// Who did what, in alphabetical order.
@@ -130,7 +131,9 @@ fn audit(shop: &Node, options: &str) -> Vec<String> {
         )
     };
     Vec::from_iter(BTreeSet::from_iter(
-        shop.items(&format!("audit {options}")).iter().map(line),
+        shop.items(&format!("admin audit {options}"))
+            .iter()
+            .map(line),
     ))
 }
 
@@ -140,7 +143,8 @@ fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
     let shop = world.company("shop");
     let ana = customer(&world, &shop, "Ana", ["1 rue Canary", "Lyon"]);
     assert_eq!(
-        ana.expect_refusal("staff open --address 127.0.0.1:0").code,
+        ana.expect_refusal("admin staff open --address 127.0.0.1:0")
+            .code,
         "usage"
     );
     let id = id_of(&shop, "Ana");
@@ -169,7 +173,7 @@ fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
     )
     .unwrap();
     assert!(form.read(&mut [0; 4_096]).unwrap() > 0);
-    shop.run("staff remove fred");
+    shop.run("admin staff remove fred");
     write!(form, "name=Eve&role=owner").unwrap();
     form.read_to_end(&mut Vec::new()).unwrap();
     ana.run("set contact/me/city=Paris");
@@ -178,7 +182,7 @@ fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
     let mut rest = String::new();
     live.read_to_string(&mut rest).unwrap();
     assert!(
-        !rest.contains("news") && shop.items("staff").len() == 3,
+        !rest.contains("news") && shop.items("admin staff list").len() == 3,
         "{rest}"
     );
 
@@ -280,7 +284,7 @@ fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
         .map(|tablet| tablet.get(&screen).body.contains("class=\"more\""));
     assert_eq!(has_menu, [false, true], "a menu without items is not shown");
     owner.send("POST", &format!("{screen}/number"), "number=3&same=yes");
-    assert_eq!(shop.run("peers show Ana")["customer"], "3");
+    assert_eq!(shop.run("peer show Ana")["customer"], "3");
     assert!(audit(&shop, "--by Olga").contains(&"Olga numbered Ana".to_owned()));
     assert!(
         looking
@@ -290,7 +294,7 @@ fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
     );
     assert!(audit(&shop, "--by Vic").contains(&"Vic searched -".to_owned()));
     let request = asks(&ana, &shop, "erase contact/me/fax");
-    shop.run(&format!("rights answer {request} done --yes"));
+    shop.run(&format!("letter answer {request} done --yes"));
     assert!(audit(&shop, "--by Olga").contains(&"Olga numbered Ana".to_owned()));
 
     let foreign = Tablet {
@@ -337,7 +341,7 @@ fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
 /// refusal, if any.
 fn call_as(shop: &Node, name: &str, path: &str, body: &Value) -> Option<String> {
     let login = shop
-        .items("staff")
+        .items("admin staff list")
         .into_iter()
         .find(|login| login["name"] == name)
         .unwrap();
@@ -375,7 +379,7 @@ fn by_no_route_does_an_employee_make_a_friend_another_customer() {
             "{path} {body}"
         );
     }
-    let refusals = &shop.items("audit --by Sam")[0];
+    let refusals = &shop.items("admin audit --by Sam")[0];
     assert_eq!(
         (&refusals["deed"], &refusals["count"]),
         (&json!("refused"), &json!(attempts.len()))
@@ -458,7 +462,7 @@ fn an_employee_names_only_the_companys_own_bank_account_and_cancels_no_debt() {
         invoice("Sam", "2", "paid_amount", "500").as_deref(),
         Some("staff-owner-sends-invoice")
     );
-    assert_eq!(shop.items("list invoice").len(), 1);
+    assert_eq!(shop.items("data list invoice").len(), 1);
 
     assert_eq!(invoice("Olga", "F-7", "note", "Wine"), None);
     for similar in ["f-7", "F7", "F.7", "F-7\u{200b}"] {
@@ -529,7 +533,7 @@ fn an_employee_connects_a_customer_and_ends_on_her_screen() {
         .split('<')
         .next()
         .unwrap();
-    let _accepting = ana.spawn(&format!("accept {code} --yes"));
+    let _accepting = ana.spawn(&format!("peer accept {code} --yes"));
     let pairing = code_screen.trim_end_matches("/code");
     let words = eventually("the words are shown", 30, || {
         Some(sam.get(pairing).body).filter(|it| it.contains("/words?"))
@@ -589,7 +593,7 @@ fn the_audit_has_each_change_by_a_login_and_each_look_at_a_customers_record() {
         assert!(sams.contains(&line.to_owned()), "{line}: {sams:?}");
     }
     let told = shop
-        .run_text("audit --by Sam")
+        .run_text("admin audit --by Sam")
         .expect_success()
         .stdout_text();
     assert!(
@@ -598,7 +602,7 @@ fn the_audit_has_each_change_by_a_login_and_each_look_at_a_customers_record() {
     );
     assert_eq!(vic.get("/data").status, 403);
     assert_eq!(
-        shop.items("audit --by Vic")[0]["paths"],
+        shop.items("admin audit --by Vic")[0]["paths"],
         json!(["GET /data"])
     );
 
@@ -638,7 +642,7 @@ fn the_audit_has_each_change_by_a_login_and_each_look_at_a_customers_record() {
         None
     );
     assert_eq!(
-        shop.items("audit --by Olga")[0]["paths"],
+        shop.items("admin audit --by Olga")[0]["paths"],
         json!(["set_language", "set_reach"])
     );
 }
@@ -786,8 +790,8 @@ fn no_login_unlocks_the_vault_guessing_is_slowed_and_a_restore_revives_nobody() 
     shop.run(&format!("unlock --passphrase-file {file}"));
 
     let backup = world.directory().join("shop.backup").display().to_string();
-    shop.run(&format!("backup {backup}"));
-    shop.run("staff close");
+    shop.run(&format!("backup create {backup}"));
+    shop.run("admin staff close");
     assert!(Http::to(&owner.host).is_err());
     let mut again = world.uninitialised_node("again");
     super::backup::restored(&again, backup.as_ref(), &shop.phrase, Engine::Sled).expect_success();
@@ -795,8 +799,8 @@ fn no_login_unlocks_the_vault_guessing_is_slowed_and_a_restore_revives_nobody() 
     let (mut tablet, _) = Tablet::at(&again);
     assert_eq!(tablet.signs_in("Olga", &password), 403);
     again.run(&format!(
-        "review --approve {}",
-        text(&again.run("review")["logins"][0]["login"])
+        "admin review --approve {}",
+        text(&again.run("admin review")["logins"][0]["login"])
     ));
     assert_eq!(tablet.signs_in("Olga", &password), 303);
 }
@@ -896,7 +900,7 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
     let key = shop.create_key("till --scope read:delivery");
     assert_eq!(shop.gateway.lent_values(&key, &his)["city"], "Lyon");
     second.read_lent("contact/me/city", "Ben").unwrap();
-    second.run("staff remove Sam");
+    second.run("admin staff remove Sam");
     assert_eq!(sam.get("/").status, 403);
 
     let about_him = [
@@ -926,15 +930,15 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
         "Olga read Cleo",
     ];
     assert_eq!(audit(&shop, "--by Olga"), hers);
-    let all = shop.items("audit");
-    let mut page = shop.run("audit --limit 3");
+    let all = shop.items("admin audit");
+    let mut page = shop.run("admin audit --limit 3");
     let mut paged = Vec::new();
     loop {
         paged.extend(page["items"].as_array().unwrap().clone());
         let Some(next) = page["next"].as_str() else {
             break;
         };
-        page = shop.run(&format!("audit --limit 3 --after {next}"));
+        page = shop.run(&format!("admin audit --limit 3 --after {next}"));
     }
     assert!(
         paged == all && all.is_sorted_by(|one, next| text(&one["from"]) >= text(&next["from"])),
@@ -964,13 +968,13 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
         );
 
         until("Ben has the answer", 30, || {
-            ben.run(&format!("rights show {request}"))["state"] == "answered"
+            ben.run(&format!("letter show {request}"))["state"] == "answered"
         });
         let told = [
             "export",
             "used",
             "log",
-            &format!("rights show {request} --json"),
+            &format!("letter show {request} --json"),
         ]
         .map(|line| ben.run_text(line).stdout_text());
         assert!(

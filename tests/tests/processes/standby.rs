@@ -33,7 +33,7 @@ fn goes_on(ana: &Node, shop: &Node, city: &str) {
     awaits_city(shop, city);
     for node in [ana, shop] {
         assert_eq!(node.run("log --verify")["ok"], true);
-        assert_eq!(node.items("peers")[0]["state"], "paired");
+        assert_eq!(node.items("peer list")[0]["state"], "paired");
     }
 }
 
@@ -76,7 +76,7 @@ fn a_company_goes_on_under_a_new_secret_with_new_keys_for_its_rows() {
     let code = shop.run("code add")["id"].clone();
     let new_file = world.directory().join("new.secret");
     std::fs::write(&new_file, [9; 32]).unwrap();
-    let replace = format!("store secret --new-file {}", new_file.display());
+    let replace = format!("admin store secret --new-file {}", new_file.display());
     let vault = |secret_file| {
         let target = DatabaseTarget::parse(&DatabaseUrl(database.url())).unwrap();
         let secret = Secret::from_file_content(&std::fs::read(secret_file).unwrap()).unwrap();
@@ -100,7 +100,7 @@ fn a_company_goes_on_under_a_new_secret_with_new_keys_for_its_rows() {
     second.stop();
     assert_eq!(
         shop.expect_refusal(&format!(
-            "store secret --new-file {}",
+            "admin store secret --new-file {}",
             company.secret_file.display()
         ))
         .code,
@@ -114,7 +114,7 @@ fn a_company_goes_on_under_a_new_secret_with_new_keys_for_its_rows() {
     shop.start();
     second.start();
     goes_on(&ana, &shop, "Nîmes");
-    assert_eq!(second.items("code")[0]["id"], code);
+    assert_eq!(second.items("code list")[0]["id"], code);
     until("no bucket has its old key", 240, || {
         std::thread::sleep(std::time::Duration::from_secs(1));
         let new_vault = vault(&new_file);
@@ -146,7 +146,7 @@ fn a_standby_takes_over_from_a_lost_machine_and_calls_those_who_wait() {
                 .stdout_text()
                 .contains("on standby for shard 0")
     );
-    assert_eq!(spare.expect_refusal("peers").code, "unreachable");
+    assert_eq!(spare.expect_refusal("peer list").code, "unreachable");
     assert!(spare.run("doctor")["checks"].is_array());
     assert!(page_of(&spare).contains("This Allod is on standby"));
     let metrics = spare.gateway.call(&key, "GET /metrics", Value::Null).body;
@@ -171,7 +171,7 @@ fn a_standby_takes_over_from_a_lost_machine_and_calls_those_who_wait() {
     ana.start();
     spare.wait_for_takeover();
     until("the invoice arrives", 120, || {
-        !ana.items("list invoice").is_empty()
+        !ana.items("data list invoice").is_empty()
     });
     goes_on(&ana, &spare, "Albi");
     assert_eq!(status(&page_of(&spare)), 200);
@@ -193,7 +193,7 @@ fn a_writer_that_wakes_up_answers_nobody_even_before_it_learns_that_it_is_fenced
     let key = shop.create_key("site --scope read:delivery");
     let spare = company.standby(&shop, "spare");
     shop.run("set note/1/text=Cached");
-    assert_eq!(shop.items("search Cached").len(), 1);
+    assert_eq!(shop.items("data search Cached").len(), 1);
 
     // Ana's connection and the old port stay open.
     shop.freeze();
@@ -203,7 +203,7 @@ fn a_writer_that_wakes_up_answers_nobody_even_before_it_learns_that_it_is_fenced
     database.stop();
     shop.wake();
     for line in [
-        "search Cached",
+        "data search Cached",
         "get contact/me/city --from ana",
         "set note/1/text=Late",
     ] {

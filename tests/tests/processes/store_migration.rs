@@ -1,4 +1,5 @@
-//! Tests of `store move`, `store join`, `store restored`, and of `doctor` on PostgreSQL.
+//! Tests of `admin store move`, `admin store join`, `admin store restored`, and of `doctor` on
+//! PostgreSQL.
 
 use std::{collections::BTreeMap, fs, path::Path};
 
@@ -20,7 +21,7 @@ fn lend(person: &Node, shop: &Node, field: &str, value: &str) -> String {
 
 fn awaits(person: &Node, shop: &Node, field: &str, value: &str) {
     until(&format!("the shop reads {value}"), 90, || {
-        let _ = person.try_run("sync");
+        let _ = person.try_run("peer sync");
         shop.read_lent(&format!("contact/me/{field}"), &person.name)
             .is_ok_and(|read| read == value)
     });
@@ -29,7 +30,12 @@ fn awaits(person: &Node, shop: &Node, field: &str, value: &str) {
 fn assert_unforked(nodes: [&Node; 2]) {
     for node in nodes {
         assert_eq!(node.run("log --verify")["ok"], true, "{}", node.name);
-        assert_eq!(node.items("peers")[0]["state"], "paired", "{}", node.name);
+        assert_eq!(
+            node.items("peer list")[0]["state"],
+            "paired",
+            "{}",
+            node.name
+        );
     }
 }
 
@@ -119,7 +125,7 @@ fn a_move_that_ends_at_any_step_leaves_one_copy_to_serve_and_is_repeated() {
         passphrase.to_str().unwrap(),
     ]);
     let line = format!(
-        "store move {} --passphrase-file {}",
+        "admin store move {} --passphrase-file {}",
         company.files(),
         passphrase.display()
     );
@@ -130,7 +136,7 @@ fn a_move_that_ends_at_any_step_leaves_one_copy_to_serve_and_is_repeated() {
     assert!(shop.expect_refusal(&line).message.contains("running"));
     shop.stop();
     assert_eq!(
-        shop.expect_refusal(&format!("store move {}", company.files()))
+        shop.expect_refusal(&format!("admin store move {}", company.files()))
             .exit,
         6
     );
@@ -147,7 +153,7 @@ fn a_move_that_ends_at_any_step_leaves_one_copy_to_serve_and_is_repeated() {
     assert_eq!(
         world
             .uninitialised_node("early")
-            .expect_refusal(&format!("store join {} --shard 0", company.files()))
+            .expect_refusal(&format!("admin store join {} --shard 0", company.files()))
             .code,
         "conflict"
     );
@@ -177,7 +183,11 @@ fn a_move_that_ends_at_any_step_leaves_one_copy_to_serve_and_is_repeated() {
         (shop.expect_refusal(&line).exit, state().as_str()),
         (8, "filling")
     );
-    assert!(refused_start(&shop).attempt.contains("allod store move"));
+    assert!(
+        refused_start(&shop)
+            .attempt
+            .contains("allod admin store move")
+    );
     database.sql("ALTER TABLE allod_store.shard DROP CONSTRAINT never");
 
     let rows = raw_store::open(&shop, Engine::Sled)
@@ -250,7 +260,10 @@ fn a_wrong_url_secret_version_or_home_changes_nothing() {
         };
         let before = (files(&other.home), dump());
 
-        for (node, line) in [(&other, "store move"), (&joining, "store join --shard new")] {
+        for (node, line) in [
+            (&other, "admin store move"),
+            (&joining, "admin store join --shard new"),
+        ] {
             let outcome = node.run_text(&format!("{line} {named}"));
             assert!(
                 outcome.exit == exit && outcome.stderr.contains(words),
@@ -286,7 +299,7 @@ fn a_wrong_url_secret_version_or_home_changes_nothing() {
     fs::write(&short.secret_file, "hunter2").unwrap();
     all_refuse(&short.files(), 2, "/dev/urandom");
     let piped = format!(
-        "store move --url-file {} --secret-file /dev/stdin",
+        "admin store move --url-file {} --secret-file /dev/stdin",
         company.url_file.display()
     );
     assert!(
@@ -298,7 +311,7 @@ fn a_wrong_url_secret_version_or_home_changes_nothing() {
     assert_eq!(
         world
             .home("ana", "person")
-            .expect_refusal(&format!("store move {}", company.files()))
+            .expect_refusal(&format!("admin store move {}", company.files()))
             .exit,
         2
     );
@@ -311,19 +324,19 @@ fn a_wrong_url_secret_version_or_home_changes_nothing() {
     all_refuse(&Company::at(&world, &url).files(), 6, "a different secret");
     assert!(
         other
-            .expect_refusal(&format!("store move {}", company.files()))
+            .expect_refusal(&format!("admin store move {}", company.files()))
             .message
             .contains("belongs to another home")
     );
     assert_eq!(
         other
-            .expect_refusal(&format!("store join {} --shard 0", company.files()))
+            .expect_refusal(&format!("admin store join {} --shard 0", company.files()))
             .code,
         "already_exists"
     );
     assert_eq!(
         joining
-            .expect_refusal(&format!("store join {} --shard 7", company.files()))
+            .expect_refusal(&format!("admin store join {} --shard 7", company.files()))
             .exit,
         4
     );
@@ -334,11 +347,11 @@ fn a_wrong_url_secret_version_or_home_changes_nothing() {
     // Another company is moved into the emptied database, under the same secret.
     database.sql("DROP SCHEMA allod_store CASCADE");
     assert_eq!(
-        shop.expect_refusal(&format!("store move {}", company.files()))
+        shop.expect_refusal(&format!("admin store move {}", company.files()))
             .code,
         "conflict"
     );
-    other.run(&format!("store move {}", company.files()));
+    other.run(&format!("admin store move {}", company.files()));
     assert!(
         refused_start(&shop)
             .message
@@ -352,7 +365,7 @@ fn new_shards_get_a_number_each_and_a_backup_of_one_is_an_ordinary_home() {
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
     let first = company.start_first_shard("shop");
-    let line = format!("store join {} --shard new --json", company.files());
+    let line = format!("admin store join {} --shard new --json", company.files());
     let mut both = ["one", "two"].map(|name| world.uninitialised_node(name).spawn(&line));
     let numbers = both
         .each_mut()
@@ -367,7 +380,7 @@ fn new_shards_get_a_number_each_and_a_backup_of_one_is_an_ordinary_home() {
     assert!(
         refused_start(&world.uninitialised_node("third"))
             .attempt
-            .contains("allod store join")
+            .contains("allod admin store join")
     );
     database.sql("ALTER TABLE allod_store.shard DROP CONSTRAINT never");
     let mut third = company.new_shard("third").started();
@@ -387,7 +400,7 @@ fn new_shards_get_a_number_each_and_a_backup_of_one_is_an_ordinary_home() {
     lend(&ana, &third, "city", "Arles");
     assert!(
         third
-            .run_text(&format!("backup {}", backup.display()))
+            .run_text(&format!("backup create {}", backup.display()))
             .expect_success()
             .stdout_text()
             .contains("only contains shard 3")
@@ -396,7 +409,7 @@ fn new_shards_get_a_number_each_and_a_backup_of_one_is_an_ordinary_home() {
     let mut back = world.uninitialised_node("back");
     back.listen.clone_from(&third.listen);
     back.run_with_stdin(
-        &format!("restore {} --no-passphrase", backup.display()),
+        &format!("backup restore {} --no-passphrase", backup.display()),
         &first.phrase,
     )
     .expect_success();
@@ -413,14 +426,14 @@ fn a_move_keeps_the_folder_of_daily_backups_unless_the_home_was_restored() {
     fs::create_dir(&folder).unwrap();
     let mut shop = world.home("shop", "company");
     shop.start();
-    let chosen = shop.run(&format!("backups set {}", folder.display()));
+    let chosen = shop.run(&format!("backup schedule {}", folder.display()));
     // Only a backup that was made after the choice names the folder.
     let backup = world.directory().join("backup");
-    shop.run(&format!("backup {}", backup.display()));
+    shop.run(&format!("backup create {}", backup.display()));
     shop.stop();
 
     let restored = world.uninitialised_node("restored");
-    let restore = format!("restore {} --no-passphrase", backup.display());
+    let restore = format!("backup restore {} --no-passphrase", backup.display());
     restored
         .run_with_stdin(&restore, &shop.phrase)
         .expect_success();
@@ -429,7 +442,7 @@ fn a_move_keeps_the_folder_of_daily_backups_unless_the_home_was_restored() {
         let database = Postgres::start();
         let company = Company::at(&world, &database.url());
         let mut shard = company.migrate_in(home).started();
-        assert_eq!(&shard.run("backups")["folder"], expected);
+        assert_eq!(&shard.run("backup list")["folder"], expected);
         shard.stop();
     }
 }
@@ -443,7 +456,7 @@ fn a_database_that_went_back_stops_the_shard_until_that_is_accepted() {
     let ana = world.person("ana");
     pair(&shop, &ana);
     shop.run(&format!(
-        "mirror set --url-file {}",
+        "admin mirror set --url-file {}",
         company.url_file.display()
     ));
     let mirrored = || {
@@ -457,7 +470,7 @@ fn a_database_that_went_back_stops_the_shard_until_that_is_accepted() {
     let fresh = company.new_sibling(&shop, "fresh");
     assert!(
         fresh
-            .expect_refusal("store restored --yes")
+            .expect_refusal("admin store restored --yes")
             .message
             .contains("is serving shard 0")
     );
@@ -476,7 +489,7 @@ fn a_database_that_went_back_stops_the_shard_until_that_is_accepted() {
     assert_doctor(&shop, 7, &["!node-shard-went-back"]);
     let refused = refused_start(&shop);
     assert!(
-        refused.exit == 7 && refused.attempt.contains("allod store restored"),
+        refused.exit == 7 && refused.attempt.contains("allod admin store restored"),
         "{refused:?}"
     );
     // The home that has seen nothing is stopped too.
@@ -485,23 +498,23 @@ fn a_database_that_went_back_stops_the_shard_until_that_is_accepted() {
     // The first attempt applies all rules and ends before the shard is ready, so they are applied
     // twice.
     database.sql("ALTER TABLE allod_store.shard ADD CONSTRAINT never CHECK (state <> 'ready')");
-    assert_eq!(shop.expect_refusal("store restored").exit, 8);
+    assert_eq!(shop.expect_refusal("admin store restored").exit, 8);
     database.sql("ALTER TABLE allod_store.shard DROP CONSTRAINT never");
     assert_eq!(refused_start(&shop).exit, 7);
     assert_eq!(
-        shop.run("store restored"),
+        shop.run("admin store restored"),
         json!({ "shard": 0, "other_shards": [] })
     );
     // Where nothing shows it, it must be declared.
     assert!(
         fresh
-            .expect_refusal("store restored")
+            .expect_refusal("admin store restored")
             .attempt
             .ends_with("--yes")
     );
     assert!(
         fresh
-            .run_text("store restored --yes")
+            .run_text("admin store restored --yes")
             .expect_success()
             .stdout_text()
             .contains("your verified website")
@@ -542,7 +555,7 @@ fn a_damaged_row_is_blamed_on_the_database() {
     flip("sealed");
     let outcome = Outcome::from_command(&mut shop.daemon_command(), b"");
     assert!(
-        outcome.exit == 7 && outcome.to_string().contains("allod store restored"),
+        outcome.exit == 7 && outcome.to_string().contains("allod admin store restored"),
         "{outcome}"
     );
 

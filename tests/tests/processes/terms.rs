@@ -38,7 +38,7 @@ fn both_sides_have_one_receipt_that_another_program_checks() {
     );
 
     // The name is reserved, so the person's check of it asks no other machine.
-    shop.run("domain prove shop.localhost");
+    shop.run("admin domain prove shop.localhost");
     let id = text(&alice.run("terms propose shop SD-BASE-DP")["proposal"]);
     for (node, state, answer) in [
         (&shop, "proposed", "counter ours"),
@@ -50,7 +50,7 @@ fn both_sides_have_one_receipt_that_another_program_checks() {
     }
 
     awaits(&alice, &id, "accepted");
-    let [hers, its] = [&alice, &shop].map(|node| node.items("agreements").remove(0));
+    let [hers, its] = [&alice, &shop].map(|node| node.items("terms agreements").remove(0));
     assert_eq!(
         (text(&hers["terms"]), &hers["signed"]["mine"]),
         ("SD-BASE-DP".to_owned(), &its["signed"]["theirs"])
@@ -65,7 +65,7 @@ fn both_sides_have_one_receipt_that_another_program_checks() {
     };
     let grant = lend("SD-BASE-DP");
     let receipt = |node: &Node, format| {
-        node.run_text(&format!("receipt {grant} --format {format}"))
+        node.run_text(&format!("loans receipt {grant} --format {format}"))
             .stdout_text()
     };
     until("the receipts are the same", 60, || {
@@ -80,7 +80,7 @@ fn both_sides_have_one_receipt_that_another_program_checks() {
     );
     assert!(
         alice
-            .run_text(&format!("receipt {}", lend("built-in")))
+            .run_text(&format!("loans receipt {}", lend("built-in")))
             .stdout_text()
             .contains("no one can tell who signed")
     );
@@ -133,7 +133,9 @@ fn on_the_page_a_companys_terms_come_before_its_ask_and_a_letter_takes_no_silenc
     );
     assert!(page.get("/terms").body.contains("send me ads"));
     let ask = text(&shop.run("ask alice contact/me/city --purpose delivery --terms ours")["ask"]);
-    until("the ask arrives", 60, || !alice.items("asks").is_empty());
+    until("the ask arrives", 60, || {
+        !alice.items("request list").is_empty()
+    });
     let asked = format!("/asks/{ask}");
     let terms = format!("/terms/{ask}");
     assert_eq!(page.get(&asked).status, 303);
@@ -146,14 +148,14 @@ fn on_the_page_a_companys_terms_come_before_its_ask_and_a_letter_takes_no_silenc
     );
     page.submit(&terms, &terms, &format!("answer=decline&ask={ask}"));
     page.submit(&asked, &asked, "lend=contact/me/city");
-    assert!(page.get(&asked).body.contains("Nothing was lent") && alice.items("grants").is_empty());
+    assert!(page.get(&asked).body.contains("Nothing was lent") && alice.items("loans").is_empty());
     let id = text(&alice.items("terms proposals")[0]["proposal"]);
     awaits(&shop, &id, "proposed");
     shop.run(&format!("terms answer {id} accept"));
     awaits(&alice, &id, "accepted");
     page.submit(&asked, &asked, "lend=contact/me/city");
     shop.wait_for_value("contact/me/city", "alice", "Lyon");
-    let file = format!("/receipts/{}", text(&alice.items("grants")[0]["grant"]));
+    let file = format!("/receipts/{}", text(&alice.items("loans")[0]["grant"]));
     let agreement = page.get(&format!("/terms/{id}")).body;
     assert!(agreement.contains(&file) && page.get(&file).body.contains("send me ads"));
     assert!(
@@ -180,7 +182,7 @@ fn on_the_page_a_companys_terms_come_before_its_ask_and_a_letter_takes_no_silenc
             .contains("nobody has checked")
     );
 
-    alice.run("companies add Perrin --email dpo@perrin.example");
+    alice.run("company add Perrin --email dpo@perrin.example");
     let file = world.directory().join("letter.txt");
     alice.run(&format!(
         "terms propose Perrin my-terms --to {}",
@@ -192,5 +194,5 @@ fn on_the_page_a_companys_terms_come_before_its_ask_and_a_letter_takes_no_silenc
             && letter.contains("I will not take your silence as acceptance"),
         "{letter}"
     );
-    assert_eq!(alice.items("agreements").len(), 1);
+    assert_eq!(alice.items("terms agreements").len(), 1);
 }

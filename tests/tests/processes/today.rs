@@ -149,7 +149,7 @@ fn import_bill(
     .unwrap();
     node.run(&format!("import {} --yes", file.display()));
     let bill = node
-        .items("documents")
+        .items("bill list")
         .into_iter()
         .find(|bill| bill["reference"] == total)
         .unwrap();
@@ -174,7 +174,7 @@ fn over_two_months_the_most_urgent_item_is_first_and_none_is_stale() {
     ]
     .map(|(seller, total, due)| {
         let bill = import_bill(&world, &ana, seller, total, due.parse().unwrap(), ACCOUNT);
-        ana.run(&format!("documents confirm {bill} --yes"));
+        ana.run(&format!("bill confirm {bill} --yes"));
         bill
     });
     bring_statement(
@@ -209,7 +209,7 @@ fn over_two_months_the_most_urgent_item_is_first_and_none_is_stale() {
     let today = on(&mut ana, "2031-01-11");
     today.begins_with(&["Perrin €211.88", "Belvoir €64.20"]);
     assert!(!today.item("Perrin").contains("later"));
-    ana.run(&format!("documents paid {water}"));
+    ana.run(&format!("bill paid {water}"));
     bring_statement(&world, &ana, "2031-01-11;VIR SEPA PERRIN;-211,88;EUR\n");
 
     let today = on(&mut ana, "2031-02-06");
@@ -238,7 +238,7 @@ fn overdue_money_comes_first_and_one_click_hides_all_items_of_a_row() {
     let ana = world.person("ana");
     for (seller, total, due) in [("Belvoir", "28.40", day(2)), ("Brunel", "660.00", day(-17))] {
         let bill = import_bill(&world, &ana, seller, total, due, ACCOUNT);
-        ana.run(&format!("documents confirm {bill} --yes"));
+        ana.run(&format!("bill confirm {bill} --yes"));
     }
     let today = Today::of(&ana);
     today.begins_with(&["Brunel €660.00 left to pay 17 days late", "Belvoir €28.40"]);
@@ -259,10 +259,10 @@ fn forged_bills_and_many_asks_push_no_real_bill_out_of_sight() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
     let shop = world.company("shop");
-    ana.run("companies add Belvoir --email privacy@belvoir.example");
+    ana.run("company add Belvoir --email privacy@belvoir.example");
     let real = ["10.00", "20.00", "30.00", "40.00"]
         .map(|sum| import_bill(&world, &ana, "Belvoir", sum, day(6), ACCOUNT));
-    ana.run(&format!("documents confirm {} --yes", real[0]));
+    ana.run(&format!("bill confirm {} --yes", real[0]));
     pair(&shop, &ana);
     for (number, detail) in ["phone", "email", "street", "postcode"]
         .into_iter()
@@ -272,7 +272,9 @@ fn forged_bills_and_many_asks_push_no_real_bill_out_of_sight() {
         import_bill(&world, &ana, "Belvoir", &total, day(-1), "");
         shop.run(&format!("ask ana contact/me/{detail} --purpose care"));
     }
-    until("all asks have arrived", 60, || ana.items("asks").len() == 4);
+    until("all asks have arrived", 60, || {
+        ana.items("request list").len() == 4
+    });
 
     let today = Today::of(&ana);
     today.begins_with(&["€40.00", "€30.00", "shop Asks", "€20.00", "€10.00"]);
@@ -285,9 +287,9 @@ fn forged_bills_and_many_asks_push_no_real_bill_out_of_sight() {
     // A stranger's bill that is long overdue must not lose the doubt.
     import_bill(&world, &ana, "Belvoir", "77777.00", day(-20), "");
     ana.run("set contact/me/name=Ana contact/me/email=ana@mail.example");
-    ana.run("companies add Perrin --email privacy@perrin.example");
+    ana.run("company add Perrin --email privacy@perrin.example");
     ana.run(&format!(
-        "rights request Perrin access --to {} --yes",
+        "letter write Perrin access --to {} --yes",
         world.directory().display()
     ));
     let today = Today::of(&ana);
@@ -345,10 +347,10 @@ fn a_shop_that_sends_many_asks_and_leaks_folds_away_no_other_companys() {
     }
     let report = |company: &Node, total: usize| {
         company.run(&format!(
-            "breach contact/me/name --text Report-{total} --yes"
+            "admin report-breach contact/me/name --text Report-{total} --yes"
         ));
         until("the report has arrived", 60, || {
-            ana.items("breaches").len() == total
+            ana.items("company breach list").len() == total
         });
     };
     for total in 1..=7 {
@@ -360,11 +362,11 @@ fn a_shop_that_sends_many_asks_and_leaks_folds_away_no_other_companys() {
         ));
     }
     until("the shop's asks have arrived", 60, || {
-        ana.items("asks").len() == 20
+        ana.items("request list").len() == 20
     });
     chemist.run("ask ana contact/me/phone --purpose care");
     until("the last ask has arrived", 60, || {
-        ana.items("asks").len() == 21
+        ana.items("request list").len() == 21
     });
 
     let today = Today::of(&ana);
@@ -376,7 +378,7 @@ fn a_shop_that_sends_many_asks_and_leaks_folds_away_no_other_companys() {
         assert!(page.get(path).body.contains("Not verified"), "{path}");
     }
     assert!(
-        ana.run_text("breaches --limit 1")
+        ana.run_text("company breach list --limit 1")
             .expect_success()
             .stderr
             .contains("--after")

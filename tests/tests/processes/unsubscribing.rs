@@ -60,22 +60,21 @@ fn one_yes_unsubscribes_and_advertising_that_goes_on_is_news() {
     let posts = || fs::read_to_string(world.directory().join("posts")).unwrap_or_default();
 
     assert_eq!(
-        ana.run_text("companies unsubscribe Belvoir").exit,
+        ana.run_text("company unsubscribe Belvoir").exit,
         2,
         "nobody said yes"
     );
     assert_eq!(
-        ana.run("companies unsubscribe Perrin --yes")["state"],
+        ana.run("company unsubscribe Perrin --yes")["state"],
         "not_offered"
     );
     assert_eq!(
-        ana.expect_refusal("companies unsubscribe Tilleul --yes")
-            .code,
+        ana.expect_refusal("company unsubscribe Tilleul --yes").code,
         "unreachable"
     );
     assert_eq!(posts(), "");
     assert_eq!(
-        ana.run("companies unsubscribe Belvoir --yes")["state"],
+        ana.run("company unsubscribe Belvoir --yes")["state"],
         "unsubscribed"
     );
     assert!(
@@ -89,7 +88,7 @@ fn one_yes_unsubscribes_and_advertising_that_goes_on_is_news() {
         posts()
     );
     assert_eq!(
-        ana.expect_refusal("companies unsubscribe Clairval --yes")
+        ana.expect_refusal("company unsubscribe Clairval --yes")
             .code,
         "unreachable"
     );
@@ -126,9 +125,9 @@ fn one_yes_unsubscribes_and_advertising_that_goes_on_is_news() {
     );
 
     ana.run("set contact/me/name=Ana contact/me/country=France");
-    ana.run("companies add Belvoir --email privacy@belvoir.example");
+    ana.run("company add Belvoir --email privacy@belvoir.example");
     ana.run(&format!(
-        "rights request Belvoir object --yes --to {}",
+        "letter write Belvoir object --yes --to {}",
         world.directory().join("letter.txt").display()
     ));
     assert!(!read(&mut page, "/").contains("still emailing"));

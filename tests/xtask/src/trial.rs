@@ -65,7 +65,7 @@ pub fn run() -> Done {
         "shop",
         &format!("relay add http://{address} --yes"),
     ))?;
-    output(&mut allod("shop", &format!("app {}", site.url)))?;
+    output(&mut allod("shop", &format!("admin app {}", site.url)))?;
     let code = output(&mut allod("shop", &format!("code add {ASK}")))?;
     let page = output(&mut allod("shop", "open --print"))?;
     println!(

@@ -1,5 +1,5 @@
-//! The commands about what the person owes in all: `bills owed`, `bills earlier` and
-//! `bills statement`.
+//! The commands about what the person owes in all: `bill owed`, `bill earlier` and
+//! `bill statement`.
 
 use allod_api::{AcceptStatement, AnswerEarlierBills, OwedJson, OwedSumJson, ShowOwed};
 use allod_messages::bills::id_of;

@@ -1,4 +1,4 @@
-//! `bills add`, which adds a paper bill from its photo and three values.
+//! `bill add`, which adds a paper bill from its photo and three values.
 
 use std::path::PathBuf;
 

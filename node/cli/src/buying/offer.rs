@@ -33,14 +33,8 @@ use crate::{
     },
 };
 
-#[derive(Args)]
-pub struct OfferArgs {
-    #[command(subcommand)]
-    action: Action,
-}
-
 #[derive(Subcommand)]
-enum Action {
+pub enum Action {
     List(ListArgs),
     Add(AddArgs),
     Remove {
@@ -72,7 +66,7 @@ enum Action {
 }
 
 #[derive(Args)]
-struct ListArgs {
+pub struct ListArgs {
     #[arg(value_name = "REQUEST")]
     quote_request: String,
     #[arg(long)]
@@ -82,7 +76,7 @@ struct ListArgs {
 }
 
 #[derive(Args)]
-struct AddArgs {
+pub struct AddArgs {
     #[arg(value_name = "REQUEST")]
     quote_request: String,
     #[arg(long, value_name = "NAME")]
@@ -96,7 +90,7 @@ struct AddArgs {
 }
 
 #[derive(Args)]
-struct AcceptArgs {
+pub struct AcceptArgs {
     offer: String,
     #[arg(long, value_name = "PATH")]
     only: Vec<String>,
@@ -109,8 +103,8 @@ struct AcceptArgs {
 }
 
 /// Runs an action of `offer`.
-pub async fn offer(session: &Session, args: OfferArgs) -> CliResult {
-    match args.action {
+pub async fn offer(session: &Session, action: Action) -> CliResult {
+    match action {
         Action::Sell(command) => selling::run(session, command).await,
         Action::List(args) => list(session, args).await,
         Action::Add(args) => add(session, args).await,

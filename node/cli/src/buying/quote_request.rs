@@ -22,7 +22,7 @@ use crate::{
     companies::say_how_to_address,
     terminal::{
         CliResult, Consent, PagingArgs, Row, Session,
-        arguments::{ActionArgs, UntilArg},
+        arguments::UntilArg,
         formatting::{fit_cell, format_utc_day, print_delivery_statuses, safe_text, short_id},
         letter_files, response,
         screen::{
@@ -81,8 +81,8 @@ pub struct SendArgs {
 }
 
 /// Runs an action of `quote_request`. Without one, it lists the quote requests.
-pub async fn quote_request(session: &Session, args: ActionArgs<Action>) -> CliResult {
-    match args.action.unwrap_or(Action::List(PagingArgs::default())) {
+pub async fn quote_request(session: &Session, action: Action) -> CliResult {
+    match action {
         Action::Add(args) => add(session, args).await,
         Action::List(page) => {
             let quote_requests = session.unpaged_listing(ListQuoteRequests::new(), &page);

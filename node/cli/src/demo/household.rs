@@ -147,28 +147,28 @@ pub fn populate(progress: &mut DemoProgress, folder: &Path) -> DemoResult {
         ana.run(&["import", &file, "--strict"])?;
     }
     // A file proves nothing about its seller, so she says who each one is.
-    let senders: Items<SenderJson> = ana.run_json(&["bills", "senders", "--all"])?;
+    let senders: Items<SenderJson> = ana.run_json(&["bill", "questions", "--all"])?;
     for sender in &senders.items {
-        ana.run(&["bills", "sender", &sender.id, "--confirm", "--yes"])?;
+        ana.run(&["bill", "sender", &sender.id, "--confirm", "--yes"])?;
     }
-    let due: Items<DocumentJson> = ana.run_json(&["bills", "--due"])?;
+    let due: Items<DocumentJson> = ana.run_json(&["bill", "list", "--due"])?;
     ensure(
         due.items.len() == 1,
         "the payments did not settle the bills that they are for",
     )?;
 
     ana.run(&[
-        "companies",
+        "company",
         "add",
         LETTING_AGENCY,
         "--email",
         "privacy@agence-perrin.example",
     ])?;
     let letter: RequestJson =
-        ana.run_json(&["rights", "request", LETTING_AGENCY, "access", "--yes"])?;
+        ana.run_json(&["letter", "write", LETTING_AGENCY, "access", "--yes"])?;
     let sent_on = (today - 12.days()).to_string();
     ana.run(&[
-        "rights",
+        "letter",
         "sent",
         &letter.request,
         "--by",

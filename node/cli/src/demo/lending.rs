@@ -64,7 +64,7 @@ pub fn check_lending(progress: &mut DemoProgress, folder: &Path) -> DemoResult {
 
     progress.begin(Step::Lend);
     let lines = to_texts(postal::own_selectors());
-    let mut answer = vec!["answer", &ask, "--yes"];
+    let mut answer = vec!["request", "answer", &ask, "--yes"];
     answer.extend(lines.iter().flat_map(|line| ["--only", line]));
     let granted: GrantedJson = ben.run_json(&answer)?;
     wait_for_address(&shop, &ben, &BEN.address)?;
@@ -123,7 +123,7 @@ pub fn open_counter(progress: &mut DemoProgress, folder: &Path) -> DemoResult {
     }
     add_code.extend(["--optional", PHONE, "--png", &picture]);
     shop.run(&add_code)?;
-    let scan = ["accept", "--image", &picture, "--yes"];
+    let scan = ["peer", "accept", "--image", &picture, "--yes"];
 
     for (actor, person, number) in [
         (Actor::Chloe, &CHLOE, "10041"),
@@ -132,9 +132,9 @@ pub fn open_counter(progress: &mut DemoProgress, folder: &Path) -> DemoResult {
         let customer = DemoNode::new(actor, folder);
         customer.set_details(person)?;
         customer.run(&scan)?;
-        customer.run(&["answer", &wait_for_ask(&customer)?, "--yes"])?;
+        customer.run(&["request", "answer", &wait_for_ask(&customer)?, "--yes"])?;
         let petname = find_at_counter(&shop, &customer)?;
-        shop.run(&["peers", "customer", &petname, number, "--yes"])?;
+        shop.run(&["peer", "customer", &petname, number, "--yes"])?;
     }
 
     let ana = DemoNode::new(Actor::Ana, folder);
@@ -144,11 +144,11 @@ pub fn open_counter(progress: &mut DemoProgress, folder: &Path) -> DemoResult {
 
 /// Returns the shop's name for a customer who came by its code, by the six words of her receipt.
 fn find_at_counter(shop: &DemoNode, customer: &DemoNode) -> DemoResult<String> {
-    let words = customer.wait_for(&["peers"], |peers: Items<PeerJson>| {
+    let words = customer.wait_for(&["peer", "list"], |peers: Items<PeerJson>| {
         let only_peer = peers.items.into_iter().next()?;
         Some(only_peer.receipt_words)
     })?;
-    shop.wait_for(&["peers"], |peers: Items<PeerJson>| {
+    shop.wait_for(&["peer", "list"], |peers: Items<PeerJson>| {
         let mut peers = peers.items.into_iter();
         Some(peers.find(|peer| peer.receipt_words == words)?.peer)
     })
@@ -156,7 +156,7 @@ fn find_at_counter(shop: &DemoNode, customer: &DemoNode) -> DemoResult<String> {
 
 /// Waits until the node has an open incoming ask, and returns its id.
 fn wait_for_ask(node: &DemoNode) -> DemoResult<String> {
-    let open = node.wait_for(&["asks", "--in"], |asks: Items<AskJson>| {
+    let open = node.wait_for(&["request", "list", "--in"], |asks: Items<AskJson>| {
         asks.items
             .into_iter()
             .find(|ask| ask.state == AskState::Open)

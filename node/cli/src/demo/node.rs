@@ -46,7 +46,7 @@ pub struct DemoNode {
     pub home: PathBuf,
 }
 
-/// What `allod accept` and `allod invite` print last.
+/// What `allod peer accept` and `allod peer invite` print last.
 #[derive(Deserialize)]
 pub struct PairedJson {
     pub words: Vec<String>,
@@ -123,7 +123,7 @@ impl DemoNode {
     /// show.
     pub fn pair_with(&self, guest: &Self) -> DemoResult<Vec<String>> {
         let picture = self.file_path("invitation.png");
-        let mut invite = self.command(&["invite", "--yes", "--png", &picture])?;
+        let mut invite = self.command(&["peer", "invite", "--yes", "--png", &picture])?;
         let mut inviter = invite
             .stdout(Stdio::piped())
             .stderr(Stdio::null())
@@ -132,7 +132,8 @@ impl DemoNode {
         // The first line comes when the picture is written.
         lines.next().ok_or("no invitation was shown")??;
 
-        let accepted: PairedJson = guest.run_json(&["accept", "--image", &picture, "--yes"])?;
+        let accepted: PairedJson =
+            guest.run_json(&["peer", "accept", "--image", &picture, "--yes"])?;
         let invited: PairedJson =
             serde_json::from_str(&lines.next().ok_or("the pairing did not end")??)?;
         inviter.wait()?;

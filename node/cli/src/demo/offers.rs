@@ -70,7 +70,7 @@ pub fn collect_offers(progress: &mut DemoProgress, folder: &Path) -> DemoResult 
 
     let title = translate("demo-quote-request");
     let request: QuoteRequestJson = ana.run_json(&[
-        "intent",
+        "quote",
         "add",
         &title,
         "--category",
@@ -97,7 +97,7 @@ pub fn collect_offers(progress: &mut DemoProgress, folder: &Path) -> DemoResult 
         supplier.run(&["terms", "accept", TERMS])?;
         supplier.pair_with(&ana)?;
         ana.run(&[
-            "intent",
+            "quote",
             "send",
             &request.quote_request,
             &supplier.name,
@@ -127,7 +127,7 @@ pub fn collect_offers(progress: &mut DemoProgress, folder: &Path) -> DemoResult 
 /// Waits for the quote request, checks that it lacks the title that Ana keeps to herself, and makes
 /// the offer.
 fn make_offer(supplier: &DemoNode, tariff: &Tariff, private_title: &str) -> DemoResult {
-    let request = supplier.wait_for(&["intents"], |quote_requests: Items<Value>| {
+    let request = supplier.wait_for(&["quote", "received"], |quote_requests: Items<Value>| {
         quote_requests.items.into_iter().next()
     })?;
     ensure(

@@ -1,4 +1,4 @@
-//! The command `contract`, which shows or corrects one contract.
+//! The command `contract`, which lists contracts, and shows or corrects one.
 
 use allod_api::{ContractJson, CorrectContract, ListContracts};
 use allod_formats::payee::key;
@@ -7,17 +7,24 @@ use allod_messages::{
     typed,
 };
 use allod_protocol::model::{refusal::Code, value::Type};
-use clap::Args;
+use clap::{Args, Subcommand};
 use itertools::Itertools;
 
-use super::contract_status;
+use super::{contract_row, contract_status};
 use crate::terminal::{
-    CliError, CliResult, Session,
+    CliError, CliResult, PagingArgs, Session,
     screen::{end_if_json, lang, locale, print_properties, translate},
 };
 
+#[derive(Subcommand)]
+pub enum Action {
+    List(PagingArgs),
+    Show { which: String },
+    Correct(CorrectArgs),
+}
+
 #[derive(Args)]
-pub struct ContractArgs {
+pub struct CorrectArgs {
     which: String,
     #[arg(long, value_name = "TEXT")]
     name: Option<String>,
@@ -31,9 +38,27 @@ pub struct ContractArgs {
     notice: Option<String>,
 }
 
-pub async fn show_or_correct(session: &Session, args: ContractArgs) -> CliResult {
-    let contracts = session.call(ListContracts::new()).await?.items;
-    let mut contract = select_contract(contracts, &args.which)?;
+pub async fn contract(session: &Session, action: Action) -> CliResult {
+    match action {
+        Action::List(page) => {
+            let pages = session.unpaged_listing(ListContracts::new(), &page);
+            pages.print("insights-none-renews", contract_row).await
+        }
+        Action::Show { which } => {
+            let contract = find(session, &which).await?;
+            end_if_json(&contract)?;
+            print_contract(&contract)
+        }
+        Action::Correct(args) => correct(session, args).await,
+    }
+}
+
+async fn find(session: &Session, which: &str) -> CliResult<ContractJson> {
+    select_contract(session.call(ListContracts::new()).await?.items, which)
+}
+
+async fn correct(session: &Session, args: CorrectArgs) -> CliResult {
+    let mut contract = find(session, &args.which).await?;
 
     let values = [
         &args.name,

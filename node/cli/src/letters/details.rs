@@ -1,4 +1,4 @@
-//! `rights show` for a request by letter: its deadlines, its history and its replies.
+//! `letter show` for a request by letter: its deadlines, its history and its replies.
 
 use allod_api::{ClockStart, Day, LetterJson, LetterStep, NextStep, RequestState, RightWord};
 use allod_client::letters::stop_cause;

@@ -1,4 +1,4 @@
-//! `rights moving`, which plans a move and shows its checklist.
+//! `letter moving`, which plans a move and shows its checklist.
 
 use allod_api::{
     AddressLines, CancelMove, MoveJson, MoveStage, MoveTaskJson, MoveTaskState, MoveTick, PlanMove,

@@ -235,7 +235,7 @@ struct LetterFilesJson<'a> {
     files: &'a [String],
 }
 
-/// Handles `rights show R --to FILE`, which writes the newest letter again, or the deadline as an
+/// Handles `letter show R --to FILE`, which writes the newest letter again, or the deadline as an
 /// `.ics` file.
 pub async fn export(session: &Session, id: &str, to: &Path) -> CliResult {
     let Some(view) = find_letter(session, id).await? else {

@@ -237,7 +237,7 @@ pub async fn list(session: &Session, args: ListArgs) -> CliResult {
     let request = ListRecords::new().prefix(args.prefix).from(args.from);
     session
         .paged_listing(request, &args.page)
-        .print(empty_id, |item| {
+        .print_sorted(empty_id, |item| {
             row! {
                 "column-record" => item.id,
                 "column-fields" => summarize_field_names(item, max_fields),

@@ -1,4 +1,4 @@
-//! Terminal output for what an answer did or would do, and `rights lend`, which lends its records
+//! Terminal output for what an answer did or would do, and `letter lend`, which lends its records
 //! to somebody else.
 
 use std::collections::BTreeSet;
@@ -206,7 +206,7 @@ pub fn print_effects(request: &RequestJson, facts: &Facts) -> CliResult {
     Ok(())
 }
 
-/// Prints the last part of `rights show`: what the answer did and brought, or what it would do.
+/// Prints the last part of `letter show`: what the answer did and brought, or what it would do.
 pub async fn print_outcome(session: &Session, request: &RequestJson, facts: &Facts) -> CliResult {
     print_effects(request, facts)?;
     if !request.is_ours() && request.next.is_some() {

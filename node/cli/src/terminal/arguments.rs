@@ -116,20 +116,22 @@ impl NewPassphraseArgs {
     }
 }
 
-/// The options of a command that has only actions.
+/// The options of a command that shows a state unless an action is named.
 #[derive(Args)]
 pub struct ActionArgs<A: Subcommand> {
     #[command(subcommand)]
     pub action: Option<A>,
 }
 
-/// The options of a command that prints a listing unless an action is named.
+/// The options of a verb that also has subcommands, such as `loans` with `loans show`. The verb
+/// must require no argument.
 #[derive(Args)]
-pub struct ListingArgs<A: Subcommand> {
+#[command(args_conflicts_with_subcommands = true)]
+pub struct VerbOr<V: Args, S: Subcommand> {
     #[command(subcommand)]
-    pub action: Option<A>,
+    pub subcommand: Option<S>,
     #[command(flatten)]
-    pub page: PagingArgs,
+    pub verb: V,
 }
 
 /// The options of a command that has none.

@@ -33,7 +33,7 @@ pub enum CliError {
     Interrupted,
     /// A signal ended the command, with this exit code.
     Terminated(u8),
-    /// The reader of a read-only command has gone, as in `allod list | head`. The command ends
+    /// The reader of a read-only command has gone, as in `allod data list | head`. The command ends
     /// silently with 0.
     PipeClosed,
 }
@@ -220,7 +220,7 @@ mod tests {
     fn what_the_node_says_is_printed_in_the_readers_language_and_stays_english_in_json() {
         let error = json!({
             "code": "not_found", "id": "no-peer", "facts": { "name": "acme" },
-            "message": "You are not connected with anyone called \"acme\".", "try": "allod peers",
+            "message": "You are not connected with anyone called \"acme\".", "try": "allod peer list",
         });
         let failure = Failure::from_json(&error).unwrap();
         assert_eq!(

@@ -8,7 +8,10 @@ use utoipa::ToSchema;
 /// Renders the keys of a type. It only runs when help is shown.
 type RenderShape = fn() -> String;
 
-/// One command's notes, as its feature's `commands!` table gives them.
+/// Finds the notes of the command with these words.
+type FindNotes = fn(&[&str]) -> HelpNotes;
+
+/// One command's notes, as the tree of commands gives them.
 #[derive(Default)]
 pub struct HelpNotes {
     /// The shapes of its JSON, each with the option that selects it.
@@ -17,6 +20,8 @@ pub struct HelpNotes {
     pub example: Option<&'static str>,
     /// Whether the command ends with a reminder if an ask waits for an answer.
     pub reminds_of_asks: bool,
+    /// Finds the notes of its subcommands, if they have their own.
+    subcommands: Option<FindNotes>,
 }
 
 impl HelpNotes {
@@ -42,7 +47,44 @@ impl HelpNotes {
         }
     }
 
-    /// With `option`, the command prints this type instead.
+    /// For a noun whose subcommands have their own notes.
+    pub fn group(subcommands: FindNotes) -> Self {
+        Self::default().with_subcommands(subcommands)
+    }
+
+    /// For a verb that also has subcommands with their own notes.
+    pub fn with_subcommands(self, subcommands: FindNotes) -> Self {
+        Self {
+            subcommands: Some(subcommands),
+            ..self
+        }
+    }
+
+    /// The notes of the subcommand with these words, or these notes if there are none.
+    ///
+    /// A subcommand without notes of its own shares these. It has the shape that is labelled with
+    /// its name, and `list` has the others.
+    pub fn of_subcommand(mut self, words: &[&str]) -> Self {
+        let Some(action) = words.first() else {
+            return self;
+        };
+        if let Some(find) = self.subcommands {
+            return find(words);
+        }
+
+        let shapes = std::mem::take(&mut self.shapes);
+        for (label, render) in shapes {
+            if label.split(", ").contains(action) {
+                self.shapes.push(("", render));
+            } else if *action == "list" && !label.starts_with(char::is_lowercase) {
+                self.shapes.push((label, render));
+            }
+        }
+        self
+    }
+
+    /// With `option`, or with one of the actions that it lists, the command prints this type
+    /// instead.
     pub fn with_option<T: ToSchema>(mut self, option: &'static str) -> Self {
         self.shapes.push((option, shape_of::<T>));
         self

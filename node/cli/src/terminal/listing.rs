@@ -76,6 +76,26 @@ impl<T: Answer> Pages<'_, T> {
         self.raw.print(&parse_row, empty_id).await
     }
 
+    /// Like [`Self::print`], for a listing that the node sends in the order of its store. The table
+    /// is sorted by its cells, and so is printed only after the last page.
+    pub async fn print_sorted(mut self, empty_id: &str, to_row: impl Fn(&T) -> Row) -> CliResult {
+        if is_json() {
+            return self.raw.print_as_json().await;
+        }
+
+        let mut rows = Vec::new();
+        while let Some(items) = self.next_page().await? {
+            for item in &items {
+                rows.push(to_row(&parse(item)?));
+            }
+        }
+        rows.sort_unstable();
+
+        let has_items = !rows.is_empty();
+        show_table(table_from_rows(rows))?;
+        self.raw.finish_table(has_items, empty_id)
+    }
+
     /// Returns all items. With `--json` it prints the listing instead, and ends the command.
     pub async fn fetch_or_print_json(&mut self) -> CliResult<Vec<T>> {
         if is_json() {
@@ -154,6 +174,11 @@ impl RawPages<'_> {
             require_stdout_open()?;
         }
 
+        self.finish_table(has_items, empty_id)
+    }
+
+    /// Says that the listing is empty, or how to get the rest.
+    fn finish_table(self, has_items: bool, empty_id: &str) -> CliResult {
         // A shard that did not answer may have items.
         if !has_items && self.session.client.missing().all().is_empty() {
             print_message(empty_id)?;

@@ -64,7 +64,7 @@ pub async fn make_quote(
     api: Api,
     GatewayMakeQuote { id, body: request }: GatewayMakeQuote,
 ) -> Reply<OwnOfferJson> {
-    QuoteRequestId::parse(&id).ok_or_else(|| no_such_case(&id, "intents"))?;
+    QuoteRequestId::parse(&id).ok_or_else(|| no_such_case(&id, "quote received"))?;
     offers::make_quote(&api, &id, request, Audience::Program)
         .await
         .map_err(hide_customer_name)
@@ -89,7 +89,7 @@ pub async fn show_offer(
     api: Api,
     GatewayShowOffer { id }: GatewayShowOffer,
 ) -> Reply<OwnOfferJson> {
-    OfferId::parse(&id).ok_or_else(|| no_such_case(&id, "offers"))?;
+    OfferId::parse(&id).ok_or_else(|| no_such_case(&id, "offer sent"))?;
     offers::show(&api, &id, Audience::Program).await
 }
 
@@ -98,7 +98,7 @@ pub async fn withdraw_offer(
     api: Api,
     GatewayWithdrawOffer { id }: GatewayWithdrawOffer,
 ) -> Reply<OwnOfferJson> {
-    OfferId::parse(&id).ok_or_else(|| no_such_case(&id, "offers"))?;
+    OfferId::parse(&id).ok_or_else(|| no_such_case(&id, "offer sent"))?;
     offers::withdraw(&api, id, Audience::Program)
         .await
         .map_err(hide_customer_name)

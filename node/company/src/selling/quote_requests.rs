@@ -453,7 +453,7 @@ pub async fn resolve(api: &Api, prefix: &str) -> Result<OpenQuoteRequest, Failur
             let id = prefix.to_owned();
             Err(NodeRefusal::QuoteRequestNotOpen { id }.into())
         }
-        None => Err(no_such_case(prefix, "intents")),
+        None => Err(no_such_case(prefix, "quote received")),
     }
 }
 

@@ -69,6 +69,7 @@ async fn list_agents(api: &Api) -> Reply<Vec<AgentJson>> {
             // Clients start their servers with few environment variables, so the home is always
             // named.
             args: vec![
+                "assistant".into(),
                 "mcp".into(),
                 agent.name,
                 "--home".into(),

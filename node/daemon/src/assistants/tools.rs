@@ -1,9 +1,9 @@
 //! The daemon's handlers for the four tools at an assistant's socket.
 //!
-//! All limits are checked here, since `allod mcp` can be bypassed. A model reads these answers, so
-//! text from the person's records appears only under `value`, and every sentence is a constant. The
-//! node's usual errors would name the person, suggest similar paths, or tell the model which
-//! command to run.
+//! All limits are checked here, since `allod assistant mcp` can be bypassed. A model reads these
+//! answers, so text from the person's records appears only under `value`, and every sentence is a
+//! constant. The node's usual errors would name the person, suggest similar paths, or tell the
+//! model which command to run.
 
 use std::{
     collections::BTreeSet,

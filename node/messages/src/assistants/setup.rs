@@ -1,4 +1,4 @@
-//! The settings and commands that make an assistant's program start `allod mcp`.
+//! The settings and commands that make an assistant's program start `allod assistant mcp`.
 
 use allod_api::AgentJson;
 use itertools::Itertools;

@@ -251,6 +251,9 @@ pub fn notice_period(locale: &Locale, contract: &ContractJson) -> Option<String>
     Some(locale.text(msg!(id, count = u64::from(period.parts().0))))
 }
 
+/// Today names a contract from this many days before it renews, or before the last day for notice.
+pub const CONTRACT_NEAR_DAYS: i64 = 45;
+
 /// The days from today to a day that the API gives. They are negative if it has passed.
 pub fn days_until(locale: &Locale, day: &str) -> i64 {
     days_between(locale.day_ahead(0), parse_day(day))

@@ -347,7 +347,7 @@ pub fn check_next_step(
         (_, Some(Withdrawn)) => {
             return Err(Refusal::CaseIsOver {
                 id,
-                verb: "rights".to_owned(),
+                verb: "letter list".to_owned(),
             }
             .into());
         }

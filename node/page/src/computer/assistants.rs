@@ -52,7 +52,7 @@ async fn load_assistant(context: &PageContext, name: &str) -> Result<AgentJson, 
 }
 
 /// What an assistant has now, and what it read in the last seven days. The reads are those of
-/// `allod used NAME --since 7d`.
+/// `allod loans used NAME --since 7d`.
 struct Week {
     selectors: Vec<String>,
     until: Option<Timestamp>,

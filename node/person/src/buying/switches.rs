@@ -361,7 +361,7 @@ pub async fn begin_switch(
         if is_over {
             return Err(Refusal::CaseIsOver {
                 id: id.to_string(),
-                verb: "intent".to_owned(),
+                verb: "quote list".to_owned(),
             }
             .into());
         }

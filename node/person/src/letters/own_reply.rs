@@ -265,7 +265,7 @@ fn find_answered_mail<'p>(
 ) -> Reply<Option<&'p LetterReply>> {
     let id = proceeding.reference();
     if proceeding.last_step(StepKind::Withdrawn).is_some() {
-        let verb = "rights".to_owned();
+        let verb = "letter list".to_owned();
         return Err(Refusal::CaseIsOver { id, verb }.into());
     }
 

@@ -89,12 +89,12 @@ pub fn usage_rows() -> Vec<Row> {
             "allod get contact/me/phone",
         ),
         row(
-            "access",
+            "loans access",
             Alone,
             2,
             "usage",
-            "allod access needs a path or a name.",
-            "allod access contact/me/phone",
+            "allod loans access needs a path or a name.",
+            "allod loans access contact/me/phone",
         ),
         row(
             "grant '' contact/me/city --purpose delivery --yes",
@@ -121,20 +121,20 @@ pub fn usage_rows() -> Vec<Row> {
             "allod status --help",
         ),
         row(
-            "list --limit 0",
+            "data list --limit 0",
             Alone,
             2,
             "usage",
             "\"0\" can’t be used with --limit <N>.",
-            "allod list --help",
+            "allod data list --help",
         ),
         row(
-            "list --limit",
+            "data list --limit",
             Alone,
             2,
             "usage",
             "--limit <N> needs a value.",
-            "allod list --help",
+            "allod data list --help",
         ),
         row(
             "status --lang de",
@@ -166,7 +166,7 @@ pub fn usage_rows() -> Vec<Row> {
             2,
             "usage",
             "contact/me is a whole record. Choose one detail in it.",
-            "a path like contact/me/email; allod list shows yours",
+            "a path like contact/me/email; allod data list shows yours",
         ),
         row(
             "terms answer t-7f1k counter",
@@ -277,7 +277,7 @@ pub fn usage_rows() -> Vec<Row> {
             "allod ask Ana contact/me/phone --purpose delivery",
         ),
         row(
-            "watch --until nothing",
+            "log watch --until nothing",
             Alone,
             2,
             "usage",
@@ -297,7 +297,7 @@ pub fn usage_rows() -> Vec<Row> {
             "30d, 2026-12-31 or 2026-12-31T18:00:00Z",
         ),
         row(
-            "invite --expires soon --yes",
+            "peer invite --expires soon --yes",
             Alone,
             2,
             "usage",
@@ -350,7 +350,7 @@ pub fn lonely_rows() -> Vec<Row> {
             "allod start",
         ),
         row(
-            "watch",
+            "log watch",
             Alone,
             3,
             "not_running",
@@ -398,7 +398,7 @@ pub fn lonely_rows() -> Vec<Row> {
             "allod start",
         ),
         row(
-            "forget acme",
+            "peer forget acme",
             Alone,
             3,
             "not_running",
@@ -406,7 +406,7 @@ pub fn lonely_rows() -> Vec<Row> {
             "allod start",
         ),
         row(
-            "invite",
+            "peer invite",
             Alone,
             3,
             "not_running",
@@ -414,7 +414,7 @@ pub fn lonely_rows() -> Vec<Row> {
             "allod start",
         ),
         row(
-            "accept ALLOD:AAAA",
+            "peer accept ALLOD:AAAA",
             Alone,
             1,
             "invalid",
@@ -494,7 +494,7 @@ pub fn lonely_rows() -> Vec<Row> {
             "another path",
         ),
         row(
-            "accept --image missing.png --yes",
+            "peer accept --image missing.png --yes",
             Alone,
             4,
             "not_found",
@@ -502,7 +502,7 @@ pub fn lonely_rows() -> Vec<Row> {
             "another path",
         ),
         row(
-            "accept --image home/vault --yes",
+            "peer accept --image home/vault --yes",
             Alone,
             1,
             "invalid",
@@ -580,23 +580,23 @@ pub fn refused_rows() -> Vec<Row> {
             4,
             "not_found",
             "There is no record contact/me.",
-            "allod list",
+            "allod data list",
         ),
         row(
-            "peers show acme",
+            "peer show acme",
             Fresh("GET", "/v1/peers/acme", no_peer()),
             4,
             "not_found",
             "You’re not connected with anyone called \"acme\".",
-            "allod peers",
+            "allod peer list",
         ),
         row(
-            "forget acme",
+            "peer forget acme",
             Fresh("GET", "/v1/grants?peer=acme&limit=500", no_peer()),
             4,
             "not_found",
             "You’re not connected with anyone called \"acme\".",
-            "allod peers",
+            "allod peer list",
         ),
         row(
             "grant a contact/me/city --purpose delivery",
@@ -611,31 +611,31 @@ pub fn refused_rows() -> Vec<Row> {
             4,
             "not_found",
             "You’re not connected with anyone called \"a\". Did you mean A?",
-            "allod peers",
+            "allod peer list",
         ),
         row(
-            "forget acme --yes",
+            "peer forget acme --yes",
             Fresh("POST", "/v1/peers/acme/forget", no_peer()),
             4,
             "not_found",
             "You’re not connected with anyone called \"acme\".",
-            "allod peers",
+            "allod peer list",
         ),
         row(
-            "resume acme --yes",
+            "peer resume acme --yes",
             Fresh("POST", "/v1/peers/acme/resume", no_peer()),
             4,
             "not_found",
             "You’re not connected with anyone called \"acme\".",
-            "allod peers",
+            "allod peer list",
         ),
         row(
-            "sync acme",
+            "peer sync acme",
             Fresh("POST", "/v1/sync", no_peer()),
             4,
             "not_found",
             "You’re not connected with anyone called \"acme\".",
-            "allod peers",
+            "allod peer list",
         ),
         row(
             "ask acme contact/me/email --purpose delivery",
@@ -643,10 +643,10 @@ pub fn refused_rows() -> Vec<Row> {
             4,
             "not_found",
             "You’re not connected with anyone called \"acme\".",
-            "allod peers",
+            "allod peer list",
         ),
         row(
-            "grants show g-1",
+            "loans show g-1",
             Fresh(
                 "GET",
                 "/v1/grants/g-1",
@@ -670,7 +670,7 @@ pub fn refused_rows() -> Vec<Row> {
             "allod loans",
         ),
         row(
-            "decline a-1",
+            "request decline a-1",
             Fresh(
                 "POST",
                 "/v1/asks/a-1/decline",
@@ -679,7 +679,7 @@ pub fn refused_rows() -> Vec<Row> {
             4,
             "not_found",
             "There’s no request for details with the id a-1.",
-            "allod asks",
+            "allod request list",
         ),
         row(
             "revoke g-7",
@@ -757,7 +757,7 @@ pub fn refused_rows() -> Vec<Row> {
             5,
             "lease_over",
             "You haven’t heard from ana since 2026-11-24 09:10 UTC, so your copy could only be read until 2026-11-24 10:10 UTC.",
-            "allod peers show ana",
+            "allod peer show ana",
         ),
         row(
             read,
@@ -772,7 +772,7 @@ pub fn refused_rows() -> Vec<Row> {
             4,
             "not_found",
             "No value for contact/me/email has arrived from ana yet.",
-            "allod sync ana",
+            "allod peer sync ana",
         ),
         row(
             read,
@@ -780,7 +780,7 @@ pub fn refused_rows() -> Vec<Row> {
             8,
             "unreachable",
             "ana has to be online for you to read this, and it didn’t respond.",
-            "allod peers show ana",
+            "allod peer show ana",
         ),
         row(
             read,
@@ -804,10 +804,10 @@ pub fn refused_rows() -> Vec<Row> {
             7,
             "forked",
             "You and ana have different histories. Both have been kept, but sharing has stopped.",
-            "allod forget ana, and ask the other side to do the same; then connect again",
+            "allod peer forget ana, and ask the other side to do the same; then connect again",
         ),
         row(
-            "list",
+            "data list",
             Refused("GET", "/v1/records?limit=500", engine(Refusal::Locked {})),
             6,
             "locked",
@@ -815,12 +815,12 @@ pub fn refused_rows() -> Vec<Row> {
             "allod unlock",
         ),
         row(
-            "list",
+            "data list",
             Refused("GET", "/v1/records?limit=500", engine(Refusal::Damaged {})),
             7,
             "damaged",
             "The database is damaged.",
-            "allod restore FILE with a new --home; if you have no backup file, use an earlier copy of this folder and connect again",
+            "allod backup restore FILE with a new --home; if you have no backup file, use an earlier copy of this folder and connect again",
         ),
         row(
             "set contact/me/city=Paris",
@@ -861,7 +861,7 @@ pub fn refused_rows() -> Vec<Row> {
             "digits only, for example 42",
         ),
         row(
-            "accept https:example --yes",
+            "peer accept https:example --yes",
             Fresh(
                 "POST",
                 "/v1/previews",
@@ -872,10 +872,10 @@ pub fn refused_rows() -> Vec<Row> {
             1,
             "invalid",
             "This isn’t an invitation. It starts with \"https:exampl\", but invitations start with \"ALLOD:\".",
-            "the text that allod invite shows",
+            "the text that allod peer invite shows",
         ),
         row(
-            "accept ALLOD:AAAA --yes",
+            "peer accept ALLOD:AAAA --yes",
             Refused("POST", "/v1/previews", engine(Refusal::InvitationCut {})),
             1,
             "invalid",
@@ -883,7 +883,7 @@ pub fn refused_rows() -> Vec<Row> {
             "copy all of it, or use --image",
         ),
         row(
-            "accept ALLOD:AAAA --name ana --yes",
+            "peer accept ALLOD:AAAA --name ana --yes",
             Refused(
                 "POST",
                 "/v1/accept",
@@ -892,10 +892,10 @@ pub fn refused_rows() -> Vec<Row> {
             1,
             "already_exists",
             "You’re already connected with ana.",
-            "allod peers show ana; if this is someone else, or they no longer know you, the same command with --name and a different name",
+            "allod peer show ana; if this is someone else, or they no longer know you, the same command with --name and a different name",
         ),
         row(
-            "accept ALLOD:AAAA --yes",
+            "peer accept ALLOD:AAAA --yes",
             Refused("POST", "/v1/previews", engine(Refusal::InvitationUsed {})),
             1,
             "conflict",
@@ -903,7 +903,7 @@ pub fn refused_rows() -> Vec<Row> {
             "ask for a new one, sent a different way",
         ),
         row(
-            "accept ALLOD:AAAA --yes",
+            "peer accept ALLOD:AAAA --yes",
             Refused(
                 "POST",
                 "/v1/previews",
@@ -912,10 +912,10 @@ pub fn refused_rows() -> Vec<Row> {
             5,
             "expired",
             "This invitation expired 40 seconds ago.",
-            "ask them to run allod invite again; if they just did, check both clocks",
+            "ask them to run allod peer invite again; if they just did, check both clocks",
         ),
         row(
-            "accept ALLOD:AAAA --yes",
+            "peer accept ALLOD:AAAA --yes",
             Refused("POST", "/v1/previews", engine(Refusal::InviterSilent {})),
             8,
             "unreachable",
@@ -923,7 +923,7 @@ pub fn refused_rows() -> Vec<Row> {
             "check that allod invite is still running there, and that you can reach their network",
         ),
         row(
-            "peers rename acme ana",
+            "peer rename acme ana",
             Refused(
                 "POST",
                 "/v1/peers/acme/rename",
@@ -932,7 +932,7 @@ pub fn refused_rows() -> Vec<Row> {
             1,
             "already_exists",
             "You’re already using the name \"ana\" for someone else.",
-            "allod peers",
+            "allod peer list",
         ),
         row(
             "unlock --passphrase-file home/vault",
@@ -956,7 +956,7 @@ pub fn refused_rows() -> Vec<Row> {
             "needs_oauth",
             "ana@hotmail.fr needs its provider’s sign-in (OAuth), which Allod doesn’t support. Allod can read the \
              Thunderbird email app’s folder to see who writes to you, but gets no bills.",
-            "allod collect add FOLDER, with the ImapMail folder in Thunderbird’s profile folder",
+            "allod import folder add FOLDER, with the ImapMail folder in Thunderbird’s profile folder",
         ),
         row(
             "mail remove ana@post.example",

@@ -315,7 +315,7 @@ impl OwnOffer {
     pub(super) fn find_by_prefix(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {
         let missing = || Refusal::NoSuchCase {
             id: id_prefix.to_owned(),
-            verb: "offers".to_owned(),
+            verb: "offer sent".to_owned(),
         };
         let prefix =
             Key::table(Table::Offers).join(&OfferId::parse_prefix(id_prefix).ok_or_else(missing)?);

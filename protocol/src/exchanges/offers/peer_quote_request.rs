@@ -94,7 +94,7 @@ impl PeerQuoteRequest {
     ) -> StepResult<QuoteRequestId> {
         if Self::load_open_with(tx, peer.id)?.len() >= OPEN_MAX {
             let peer = peer.petname.clone();
-            let verb = "intent".to_owned();
+            let verb = "quote list".to_owned();
             return Err(Refusal::TooManyCases {
                 peer,
                 most: OPEN_MAX as u64,
@@ -220,7 +220,7 @@ impl Case for PeerQuoteRequest {
     fn not_found(id: &str) -> Refusal {
         Refusal::NoSuchCase {
             id: id.to_owned(),
-            verb: "intents".to_owned(),
+            verb: "quote received".to_owned(),
         }
     }
 

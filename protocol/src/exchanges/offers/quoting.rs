@@ -242,7 +242,7 @@ impl Task for QuoteBoard {
         let quotes_prefix = OfferIndex::Quotes.key().join(quote_request.id().as_bytes());
         let quote_request_is_over = || Refusal::CaseIsOver {
             id: id.to_string(),
-            verb: "intents".to_owned(),
+            verb: "quote received".to_owned(),
         };
         if quote_request.need.until() <= tx.wall() {
             return Err(quote_request_is_over().into());

@@ -40,7 +40,7 @@ use crate::{
 /// How long a quote request is retained after its end.
 pub(super) const RETENTION: Duration = Duration::from_secs(90 * 86_400);
 /// The command that lists quote requests, which refusals mention.
-const LIST_COMMAND: &str = "intent";
+const LIST_COMMAND: &str = "quote list";
 
 /// A sum of money.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

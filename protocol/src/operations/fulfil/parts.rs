@@ -322,7 +322,7 @@ impl PutPart {
         if request.is_over() {
             return Err(Refusal::CaseIsOver {
                 id: request.shown_id.to_string(),
-                verb: "rights".to_owned(),
+                verb: "letter list".to_owned(),
             }
             .into());
         }

@@ -70,7 +70,7 @@ impl Proposal {
         }
         proposals.pop().ok_or_else(|| Refusal::NoSuchCase {
             id: id_prefix.to_owned(),
-            verb: "agreements".to_owned(),
+            verb: "terms agreements".to_owned(),
         })
     }
 }

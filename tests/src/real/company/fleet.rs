@@ -73,6 +73,7 @@ impl Fleet {
         fleet.key = fleet.add_key(0, "programs")?;
         let writer = fleet.writer(0)?;
         fleet.homes[writer].does(&[
+            "admin",
             "mirror",
             "set",
             "--url-file",
@@ -85,7 +86,8 @@ impl Fleet {
     pub fn add_key(&mut self, shard: usize, name: &str) -> Result<String, String> {
         let writer = self.writer(shard)?;
         let made = self.homes[writer].does(&[
-            "keys",
+            "admin",
+            "key",
             "add",
             name,
             "--scope",

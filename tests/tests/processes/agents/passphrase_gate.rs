@@ -68,7 +68,7 @@ fn commands(node: &Node, words: &str, ask: &str) -> Vec<String> {
     };
 
     // Its usage can't show that one of its options is needed.
-    let line = if line.starts_with("companies set") {
+    let line = if line.starts_with("company set") {
         line + " --contract no"
     } else {
         line
@@ -209,7 +209,7 @@ fn no_command_of_the_help_and_no_route_of_the_document_shows_or_lends_a_value() 
     );
     for line in [
         "status",
-        &format!("decline {}", max.ask(&[CITY])),
+        &format!("request decline {}", max.ask(&[CITY])),
         "lock",
         "stop",
     ] {
@@ -333,7 +333,10 @@ fn a_swapped_vault_a_deleted_folder_and_a_restart_open_nothing() {
 #[test]
 fn a_passphrase_that_is_missing_in_a_file_or_in_the_keyring_allows_no_assistant() {
     let world = World::new(Engine::Sled);
-    let why = |node: &Node| node.expect_refusal("agent add Eve --runs-at here").message;
+    let why = |node: &Node| {
+        node.expect_refusal("assistant add Eve --runs-at here")
+            .message
+    };
     assert!(why(&world.person("Ben")).contains("Choose a passphrase"));
     let mut ana = ana(&world);
     let file = world.directory().join("passphrase").display().to_string();

@@ -124,7 +124,7 @@ fn a_year_of_bills_ends_with_exactly_the_unpaid_ones_due() {
 
     let left = |state: &str| {
         let all = ana
-            .items("documents")
+            .items("bill list")
             .into_iter()
             .filter(|one| one["state"] == state);
         let mut all = Vec::from_iter(
@@ -144,9 +144,9 @@ fn a_year_of_bills_ends_with_exactly_the_unpaid_ones_due() {
         [left("due"), left("credit"), left("earlier")],
         [&unpaid[..], &["A-4 -70.00", "B-1010 -15.00"], &[]]
     );
-    assert_eq!((ana.items("documents").len(), left("paid").len()), (22, 15));
+    assert_eq!((ana.items("bill list").len(), left("paid").len()), (22, 15));
     let table = ana
-        .run_text("documents --due")
+        .run_text("bill list --due")
         .expect_success()
         .stdout_text();
     assert!(
@@ -156,7 +156,7 @@ fn a_year_of_bills_ends_with_exactly_the_unpaid_ones_due() {
         "{table}"
     );
     for number in ["B-1007", "M-20004"] {
-        ana.run(&format!("documents confirm {} --yes", id(&ana, number)));
+        ana.run(&format!("bill confirm {} --yes", id(&ana, number)));
     }
     for (path, owed) in [
         ("/", "To pay€484.80 5 bills"),
@@ -187,10 +187,10 @@ fn a_year_of_bills_ends_with_exactly_the_unpaid_ones_due() {
     let stranger = id(&ana, "A-4");
     assert!(screen("A-4").contains("You already have: Bill B-1008"));
     assert_eq!(
-        ana.run(&format!("documents join {stranger} {}", id(&ana, "B-1008")))["state"],
+        ana.run(&format!("bill join {stranger} {}", id(&ana, "B-1008")))["state"],
         "paid"
     );
-    ana.run(&format!("documents join {stranger}"));
+    ana.run(&format!("bill join {stranger}"));
     assert_eq!(
         (left("due").len(), &find(&ana, "A-4")["maybe_part_of"]),
         (5, &Value::Null)
@@ -259,7 +259,7 @@ fn a_mail_without_a_readable_bill_gives_a_guess_a_notice_or_its_name() {
     );
 
     let bills = Vec::from_iter(
-        ana.items("documents")
+        ana.items("bill list")
             .into_iter()
             .filter(|one| one["category"] == "bill"),
     );
@@ -315,7 +315,7 @@ fn a_file_that_contradicts_what_is_known_changes_nothing_without_a_yes() {
         format!("--map {}", map.display())
     };
     let used = || {
-        ana.run_text("insights energy")
+        ana.run_text("spending energy")
             .expect_success()
             .stdout_text()
     };
@@ -360,7 +360,7 @@ fn a_stranger_who_sends_a_file_first_does_not_take_it_from_its_company() {
     server.put_many(ANA, "INBOX", &mails);
     server.connect(&ana, ANA);
     ana.run("mail sync");
-    let bills = ana.items("documents --due");
+    let bills = ana.items("bill list --due");
     assert_eq!(bills.len(), 2);
     assert!(
         bills

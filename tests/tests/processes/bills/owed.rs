@@ -42,14 +42,14 @@ fn old_bills_are_asked_about_once_and_no_invoice_is_lost_to_another_of_its_numbe
     }
     assert_eq!(sum(&ana, "total"), "2 4300.00");
     assert_eq!(sum(&ana, "earlier"), "2 30.00");
-    assert_eq!(ana.items("documents --due").len(), 4);
+    assert_eq!(ana.items("bill list --due").len(), 4);
 
     let answer = json!({ "paid": true, "except": [id(&ana, "B-2")] });
     call(&ana, "POST", "/v1/owed/earlier", &answer.to_string());
     assert_eq!(sum(&ana, "total"), "3 4320.00");
     assert_eq!(find(&ana, "B-1")["state"], "paid");
 
-    ana.run(&format!("documents paid {} --undo", id(&ana, "B-1")));
+    ana.run(&format!("bill paid {} --undo", id(&ana, "B-1")));
     assert_eq!(sum(&ana, "total"), "4 4330.00");
     assert_eq!(sum(&ana, "earlier"), "0 0");
 }
@@ -60,7 +60,7 @@ fn collected_files_change_a_bill_only_after_her_yes() {
     let ana = world.person("ana");
     import(&world, &ana, &undated("B-100249", "249.00", -9));
     let bill = id(&ana, "B-100249");
-    ana.run(&format!("documents confirm {bill} --yes"));
+    ana.run(&format!("bill confirm {bill} --yes"));
 
     let folder = world.directory().join("Downloads");
     let correction = Invoice {
@@ -74,9 +74,9 @@ fn collected_files_change_a_bill_only_after_her_yes() {
     fs::create_dir(&folder).unwrap();
     fs::write(folder.join("correction.xml"), correction.cii()).unwrap();
     fs::write(folder.join("bank.csv"), statement).unwrap();
-    ana.run(&format!("collect add {}", folder.display()));
+    ana.run(&format!("import folder add {}", folder.display()));
     until("both files are collected", 60, || {
-        ana.items("documents").len() == 2 && ana.items("payments").len() == 1
+        ana.items("bill list").len() == 2 && ana.items("spending payments").len() == 1
     });
     assert_eq!(sum(&ana, "total"), "1 249.00");
     assert_eq!(sum(&ana, "in_doubt"), "1 749.00");
@@ -89,7 +89,7 @@ fn collected_files_change_a_bill_only_after_her_yes() {
     call(&ana, "POST", &accept, r#"{"undo":true}"#);
     assert_eq!(sum(&ana, "total"), "1 249.00");
 
-    let joined = ana.run(&format!("documents join {} {bill}", id(&ana, "B-100749")));
+    let joined = ana.run(&format!("bill join {} {bill}", id(&ana, "B-100749")));
     let change = &joined["changes"][0];
     assert_eq!([&change["before"], &change["after"]], ["249.00", "749.00"]);
 }
@@ -112,9 +112,9 @@ fn a_collected_statement_changes_a_contract_only_after_her_yes() {
     let statement = format!("Date;Libellé;Montant;Devise\n{}", debit(-1));
     fs::create_dir(&folder).unwrap();
     fs::write(folder.join("bank.csv"), statement).unwrap();
-    ana.run(&format!("collect add {}", folder.display()));
+    ana.run(&format!("import folder add {}", folder.display()));
     until("the statement is collected", 60, || {
-        ana.items("payments").len() == 6
+        ana.items("spending payments").len() == 6
     });
     assert_eq!(payment_count(), 5);
 
@@ -135,14 +135,14 @@ fn a_shop_cannot_raise_an_invoice_that_it_has_delivered() {
     shop.run("set invoice/7/number=F-7 invoice/7/total=249.00 --about ana");
     shop.run("grant ana 'invoice/*/number' 'invoice/*/total' --purpose care --mode give --yes");
     until("the invoice has come", 60, || {
-        ana.items("list invoice").len() == 1
+        ana.items("data list invoice").len() == 1
     });
-    ana.run("gifts accept shop invoice --yes");
+    ana.run("data gift accept shop invoice --yes");
     assert_eq!(sum(&ana, "total"), "1 249.00");
 
     shop.run("set invoice/7/total=749.00");
     until("the new total has come", 60, || {
-        ana.items("documents").len() == 2
+        ana.items("bill list").len() == 2
     });
     assert_eq!(sum(&ana, "total"), "1 249.00");
     assert_eq!(sum(&ana, "in_doubt"), "1 749.00");

@@ -17,7 +17,7 @@ use crate::{
 const PHOTO: &str = "RIFF1234WEBPVP8 a plumber's bill";
 
 fn only_bill(node: &Node) -> Value {
-    let mut bills = node.items("bills");
+    let mut bills = node.items("bill list");
     assert_eq!(bills.len(), 1, "{bills:?}");
     bills.remove(0)
 }
@@ -43,7 +43,7 @@ fn a_paper_bill_is_hers_is_settled_by_a_payment_and_comes_back_from_a_backup() {
     let here = world.directory().display();
     let add = |file: &str| {
         let due = day(10);
-        format!("bills add {here}/{file} --company 'Plomberie Roux' --amount 84.50 --due {due}")
+        format!("bill add {here}/{file} --company 'Plomberie Roux' --amount 84.50 --due {due}")
     };
     fs::write(world.directory().join("photo.html"), PHOTO).unwrap();
     fs::write(world.directory().join("page.jpg"), "<script>").unwrap();
@@ -62,7 +62,7 @@ fn a_paper_bill_is_hers_is_settled_by_a_payment_and_comes_back_from_a_backup() {
         ]),
         json!(["due", "84.50", "confirmed", []])
     );
-    assert!(ana.items("bills senders").is_empty());
+    assert!(ana.items("bill questions").is_empty());
     assert_eq!(ana.expect_refusal(&add("photo.html")).code, "conflict");
     assert_eq!(
         ana.run(&format!("export --to {here}/all.zip"))["originals"],
@@ -77,13 +77,13 @@ fn a_paper_bill_is_hers_is_settled_by_a_payment_and_comes_back_from_a_backup() {
     assert_eq!(only_bill(&ana)["state"], "paid");
 
     let backup = world.directory().join("backup");
-    ana.run(&format!("backup {}", backup.display()));
+    ana.run(&format!("backup create {}", backup.display()));
     restored(&back, &backup, &ana.phrase, Engine::Sled).expect_success();
     back.start();
     let bill = only_bill(&back);
     assert_eq!([&bill["state"], &bill["standing"]], ["paid", "confirmed"]);
     let id = bill["document"].as_str().unwrap();
-    back.run(&format!("bills save {id} --to {here}/saved"));
+    back.run(&format!("bill save {id} --to {here}/saved"));
     assert_eq!(
         fs::read_to_string(world.directory().join("saved")).unwrap(),
         PHOTO
@@ -124,7 +124,7 @@ fn an_imported_photo_leads_to_a_form_that_keeps_it_through_mistakes() {
         Some("<svg/>"),
     );
     has(&wrong_file, &kept);
-    assert!(ana.items("bills").is_empty());
+    assert!(ana.items("bill list").is_empty());
 
     send(&mut page, "/documents/add", &values("84,50"), None);
     let bill = only_bill(&ana);
@@ -146,7 +146,7 @@ fn a_scan_that_was_imported_becomes_the_bill_and_is_never_shown_in_the_page() {
     ana.run(&format!("import {}", scan.display()));
 
     ana.run(&format!(
-        "bills add {} --company Roux --amount 60",
+        "bill add {} --company Roux --amount 60",
         scan.display()
     ));
     let bill = only_bill(&ana);

@@ -9,7 +9,7 @@ use crate::insights::{bring_statement, enter, read};
 /// The senders of mail that the list of companies has, each after its company's name.
 fn listed_senders(ana: &Node) -> Vec<String> {
     let mut listed = Vec::new();
-    for company in ana.items("companies") {
+    for company in ana.items("company list") {
         for sender in company["mail"].as_array().into_iter().flatten() {
             listed.push(format!("{} {}", company["company"], sender["sender"]).replace('"', ""));
         }
@@ -48,13 +48,13 @@ fn one_answer_joins_a_company_and_another_removes_a_scam_and_both_can_be_undone(
     server.connect(&ana, ANA);
     ana.run("mail sync");
 
-    let asked = ana.run("bills sender hydrotel.example");
+    let asked = ana.run("bill sender hydrotel.example");
     assert_eq!(
         json!([asked["company"], asked["payments"], asked["suspect"]]),
         json!(["Ondelle", 1, false])
     );
-    assert_eq!(ana.items("bills senders").len(), 2);
-    assert!(ana.items("bills --company Ondelle").is_empty());
+    assert_eq!(ana.items("bill questions").len(), 2);
+    assert!(ana.items("bill list --company Ondelle").is_empty());
 
     let mut page = enter(&ana);
     let screen = format!("/senders/{}", asked["id"].as_str().unwrap());
@@ -64,26 +64,26 @@ fn one_answer_joins_a_company_and_another_removes_a_scam_and_both_can_be_undone(
         standing(&ana, "G-1"),
         json!(["confirmed", "Ondelle", "paid"])
     );
-    assert_eq!(ana.items("bills --company Ondelle").len(), 2);
+    assert_eq!(ana.items("bill list --company Ondelle").len(), 2);
     assert_eq!(
         listed_senders(&ana),
         ["Ondelle hydrotel.example", "Relance relance.example"]
     );
 
-    let forged = ana.run_text("bills sender relance.example");
+    let forged = ana.run_text("bill sender relance.example");
     let forged = forged.expect_success().stdout_text();
     assert!(
         forged.contains("Ondelle writes from hydrotel.example"),
         "{forged}"
     );
-    ana.run("bills sender relance.example --scam");
+    ana.run("bill sender relance.example --scam");
     assert_eq!(standing(&ana, "X-1"), json!(["scam", null, "scam"]));
     assert_eq!(listed_senders(&ana), ["Ondelle hydrotel.example"]);
-    assert_eq!(ana.items("bills --due").len(), 1);
-    assert!(ana.items("bills senders").is_empty());
+    assert_eq!(ana.items("bill list --due").len(), 1);
+    assert!(ana.items("bill questions").is_empty());
 
     for sender in ["hydrotel.example", "relance.example"] {
-        ana.run(&format!("bills sender {sender} --undo"));
+        ana.run(&format!("bill sender {sender} --undo"));
     }
     assert_eq!(standing(&ana, "X-1"), json!(["unanswered", null, "due"]));
     assert_eq!(
@@ -91,7 +91,7 @@ fn one_answer_joins_a_company_and_another_removes_a_scam_and_both_can_be_undone(
         ["Hydrotel hydrotel.example", "Relance relance.example"]
     );
 
-    ana.run("bills sender hydrotel.example --company 'Eaux du Val' --yes");
+    ana.run("bill sender hydrotel.example --company 'Eaux du Val' --yes");
     assert_eq!(
         standing(&ana, "G-2"),
         json!(["confirmed", "Eaux du Val", "due"])
@@ -116,31 +116,31 @@ fn a_peer_that_calls_itself_edf_is_asked_about_and_a_yes_sends_it_no_letters() {
          --purpose care --mode give --yes",
     );
     until("the invoice has come", 60, || {
-        ana.items("list invoice").len() == 1
+        ana.items("data list invoice").len() == 1
     });
-    ana.run("gifts accept EDF invoice --yes");
+    ana.run("data gift accept EDF invoice --yes");
 
     assert_eq!(standing(&ana, "F-7"), json!(["unanswered", null, "due"]));
-    assert!(ana.items("bills --company company/edf").is_empty());
-    let found = ana.run_text("search 249");
+    assert!(ana.items("bill list --company company/edf").is_empty());
+    let found = ana.run_text("data search 249");
     let found = found.expect_success().stdout_text();
     assert!(
         found.contains("Not confirmed") && !found.contains("EDF"),
         "{found}"
     );
 
-    let question = ana.items("bills senders").remove(0);
-    let answer = format!("bills sender {}", question["id"].as_str().unwrap());
+    let question = ana.items("bill questions").remove(0);
+    let answer = format!("bill sender {}", question["id"].as_str().unwrap());
     ana.run(&format!("{answer} --confirm --yes"));
     assert_eq!(standing(&ana, "F-7"), json!(["confirmed", "EDF", "due"]));
-    assert_eq!(ana.items("bills --company company/edf").len(), 1);
-    assert_eq!(ana.run("companies show company/edf")["peer"], Value::Null);
+    assert_eq!(ana.items("bill list --company company/edf").len(), 1);
+    assert_eq!(ana.run("company show company/edf")["peer"], Value::Null);
 
     let mut page = enter(&ana);
     assert!(!read(&mut page, "/companies").contains("Scam"));
     ana.run(&format!("{answer} --scam"));
     assert_eq!(standing(&ana, "F-7"), json!(["scam", null, "scam"]));
-    let listed = ana.run_text("companies").expect_success().stdout_text();
+    let listed = ana.run_text("company list").expect_success().stdout_text();
     assert!(listed.contains("Scam"), "{listed}");
     for screen in ["/companies", "/search?q=EDF"] {
         assert!(read(&mut page, screen).contains("Scam"), "{screen}");

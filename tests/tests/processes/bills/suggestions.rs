@@ -26,7 +26,7 @@ fn bill(domain: &str, reference: &str, customer: &str, kwh: &str, written: i64) 
 
 fn task(ana: &Node, company: &str) -> Option<Value> {
     let is_its = |task: &Value| task["company"].as_str().unwrap().contains(company);
-    ana.items("rights moving").into_iter().find(is_its)
+    ana.items("letter moving").into_iter().find(is_its)
 }
 
 #[test]
@@ -50,7 +50,7 @@ fn a_confirmed_bill_fills_in_letters_and_comparisons_and_a_newer_forgery_does_no
     ana.run("mail sync");
     assert_eq!(task(&ana, "Ondelle").unwrap()["suggested"], Value::Null);
 
-    ana.run("bills sender ondelle.example --confirm --yes");
+    ana.run("bill sender ondelle.example --confirm --yes");
     let document = find(&ana, "G-1001")["document"]
         .as_str()
         .unwrap()
@@ -65,11 +65,11 @@ fn a_confirmed_bill_fills_in_letters_and_comparisons_and_a_newer_forgery_does_no
 
     // Nobody has seen the recipient yet, so `--yes` does not confirm it.
     ana.run(&format!(
-        "rights moving --street '8 rue Haute' --postcode 69003 --city Lyon --on {} --yes",
+        "letter moving --street '8 rue Haute' --postcode 69003 --city Lyon --on {} --yes",
         day(30)
     ));
     let id = supplier["id"].as_str().unwrap();
-    let refusal = ana.expect_refusal(&format!("rights request {id} rectify address --yes"));
+    let refusal = ana.expect_refusal(&format!("letter write {id} rectify address --yes"));
     has(&refusal.message, &["a recipient you’ve confirmed"]);
 
     let mut page = enter(&ana);
@@ -86,7 +86,7 @@ fn a_confirmed_bill_fills_in_letters_and_comparisons_and_a_newer_forgery_does_no
     );
     assert!(!form.body.contains("relance"), "{}", form.body);
 
-    let quote_request = ana.run("intent add Power --category energy")["quote_request"].clone();
+    let quote_request = ana.run("quote add Power --category energy")["quote_request"].clone();
     let home = format!("/buy/{}", quote_request.as_str().unwrap());
     let tariff = format!("{home}/tariff");
     page.submit(&tariff, &tariff, "from=Lumen&kwh=0,20&currency=EUR");
@@ -110,6 +110,6 @@ fn the_checklist_lacks_subscriptions_and_ended_contracts_until_she_adds_one() {
         ["Orange", "Spotify", "SFR"].map(is_listed),
         [true, false, false]
     );
-    ana.run("companies note Spotify address");
+    ana.run("company note Spotify address");
     assert!(is_listed("Spotify"));
 }

@@ -236,10 +236,10 @@ impl Visit {
         browser.fill("#say", "Green power");
         browser.audit_screen("quote-request-ask");
         self.step(SUBMIT, "quote-request-leaves");
-        assert!(lumen.items("intents").is_empty());
+        assert!(lumen.items("quote received").is_empty());
         browser.follow("[value=send]");
         let quote_request = eventually("the quote request arrives", 60, || {
-            lumen.items("intents").pop()
+            lumen.items("quote received").pop()
         });
         assert_eq!(
             (&quote_request["tells"], &quote_request["says"]),
@@ -340,7 +340,7 @@ impl Visit {
         assert_eq!(browser.texts(".facts mark").len(), 3);
 
         self.step("[value=send]", "offers-published");
-        assert_eq!(self.ana.items("intent list")[0]["relays"], json!([url]));
+        assert_eq!(self.ana.items("quote list")[0]["relays"], json!([url]));
         browser.go("/buy/sources/block?domain=spam.example&then=/buy/sources");
         browser.audit_screen("offers-block");
         self.step(super::BUTTON, "offers-sources");
@@ -390,7 +390,7 @@ impl Visit {
         self.step(SUBMIT, "offers-none");
         self.step("a[href$=close]", "quote-request-close");
         self.step(super::BUTTON, "buy");
-        assert_eq!(self.ana.items("intent list")[0]["state"], "closed");
+        assert_eq!(self.ana.items("quote list")[0]["state"], "closed");
     }
 
     /// The cheapest offer does not take her terms. The dearest asks for her income, and its company
@@ -411,7 +411,7 @@ impl Visit {
         self.ana.run("offer follow Brise --category bank");
         let quote_request = self
             .ana
-            .run("intent add Bank --category bank --terms SD-BASE-DP")["quote_request"]
+            .run("quote add Bank --category bank --terms SD-BASE-DP")["quote_request"]
             .take();
         self.browser
             .go(&format!("/buy/{}", quote_request.as_str().unwrap()));

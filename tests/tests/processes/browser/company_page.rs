@@ -73,7 +73,7 @@ fn scenario(habits: u8) {
 
     let ana = customer(&world, shop, "Ana Martin", ["12 rue Oberkampf", "Paris"]);
     let ben = customer(&world, shop, "Ben", ["3 quai des Tanneurs", "Lyon"]);
-    shop.run("peers account Ben 10042");
+    shop.run("peer account Ben 10042");
     ana.run("set contact/me/city=Lyon");
     browser.wait_for_text(
         "#activity",
@@ -110,7 +110,7 @@ fn scenario(habits: u8) {
     }
     browser.go("/");
     browser.follow("#todo form[action*='/gone'] button");
-    assert!(shop.items("downloads").is_empty());
+    assert!(shop.items("customer download list").is_empty());
 
     browser.go(ana.run("open --print")["url"].as_str().unwrap());
     browser.go("/companies/shop");

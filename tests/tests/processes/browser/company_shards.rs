@@ -34,8 +34,8 @@ fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
     browser.wait_for_text("#link", "Ben");
     assert_eq!(
         (
-            shop.items("list invoice").len(),
-            second.items("list invoice").len()
+            shop.items("data list invoice").len(),
+            second.items("data list invoice").len()
         ),
         (0, 1)
     );
@@ -46,7 +46,7 @@ fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
     browser.follow("#given a");
     browser.follow(BUTTON);
     until("the gift has ended", 20, || {
-        second.items("grants --given")[0]["state"] == "revoked"
+        second.items("loans --given")[0]["state"] == "revoked"
     });
 
     browser.go("/requests");
@@ -55,7 +55,7 @@ fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
     browser.click("#outcome-done");
     browser.follow(".decide button");
     assert_eq!(
-        second.run(&format!("rights show {request}"))["state"],
+        second.run(&format!("letter show {request}"))["state"],
         "answered"
     );
     for screen in ["data", "data?q=42"] {
@@ -67,7 +67,7 @@ fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
 
     let his = format!(
         "/customers/{}",
-        second.run("peers show Ben")["id"].as_str().unwrap()
+        second.run("peer show Ben")["id"].as_str().unwrap()
     );
     browser.go("/customers");
     browser.wait_for_text(".top", "3 customers");
@@ -83,11 +83,11 @@ fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
     while_the_second_is_down(&browser, &his);
     second.start();
     until("the shard is back", 60, || {
-        shop.run("customers")["missing"].is_null()
+        shop.run("customer list")["missing"].is_null()
     });
     browser.follow("[value=send]");
     until("Ben has the notice", 90, || {
-        !ben.items("breaches").is_empty()
+        !ben.items("company breach list").is_empty()
     });
 }
 

@@ -36,7 +36,7 @@ fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
         };
         let whats = || {
             Vec::from_iter(
-                ana.items("companies corrections")
+                ana.items("company corrections")
                     .iter()
                     .map(|one| one["what"].clone()),
             )
@@ -52,7 +52,7 @@ fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
         step("form.stack button", said("3 choices", "3 choix"));
         assert_eq!(whats(), ["leave", "category", "own"]);
 
-        let found = ana.items("search zorval --kind transaction");
+        let found = ana.items("data search zorval --kind transaction");
         browser.go(&format!(
             "/data/{}",
             found[0]["path"]

@@ -56,17 +56,20 @@ fn each_address_that_she_lends_has_its_own_label_for_the_carrier() {
     ana.run(
         "set address/office/street=Siam address/office/postcode=29200 address/office/city=Brest",
     );
-    let customer = shop.items("peers")[0]["id"].as_str().unwrap().to_owned();
+    let customer = shop.items("peer list")[0]["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     shop.run(&format!(
         "ask {customer} contact/me/address --purpose delivery"
     ));
     let ask = allod_harness::eventually("the request", 60, || {
-        ana.items("asks --in")
+        ana.items("request list --in")
             .into_iter()
             .find(|ask| ask["state"] == "open")
     });
     ana.run(&format!(
-        "answer {} --address address/office --yes",
+        "request answer {} --address address/office --yes",
         ask["ask"].as_str().unwrap()
     ));
 

@@ -51,7 +51,7 @@ fn a_shop_prints_a_code_and_a_person_lends_by_it_in_both_languages() {
         browser.audit_screen("code");
         browser.follow("main a.button[href^='/code/q-']");
         browser.audit_screen("code-sheet");
-        let code = shop.items("code").remove(0);
+        let code = shop.items("code list").remove(0);
         let text = code["code"].as_str().unwrap();
         let picture = world.directory().join("sheet.jpg");
         browser.run_script("document.querySelector('.qr').scrollIntoView({ block: 'center' })");
@@ -66,7 +66,7 @@ fn a_shop_prints_a_code_and_a_person_lends_by_it_in_both_languages() {
         browser.with_phone_size(lend_on_one_screen);
         assert_eq!(browser.clicks.get(), 1);
         browser.find("#receipt");
-        let customer = shop.items("peers").remove(0);
+        let customer = shop.items("peer list").remove(0);
         let name = customer["peer"].as_str().unwrap();
         shop.wait_for_value("contact/me/street", name, "18 quai Perrache");
         shop.wait_for_refusal("contact/me/phone", name, "no_grant");
@@ -83,11 +83,11 @@ fn a_shop_prints_a_code_and_a_person_lends_by_it_in_both_languages() {
         browser.audit_screen("code-here");
         browser.follow("#here");
         browser.find("#receipt");
-        assert_eq!(shop.items("peers").len(), 1);
+        assert_eq!(shop.items("peer list").len(), 1);
 
         link_an_account(&browser, &shop, name);
 
-        ana.run(&format!("forget '{SHOP}' --yes"));
+        ana.run(&format!("peer forget '{SHOP}' --yes"));
         enter(&shop, "/code");
         browser.follow("a[href$='/withdraw']");
         browser.audit_screen("code-withdraw");
@@ -129,7 +129,7 @@ fn a_new_customer_is_connected_to_an_account_only_if_she_ticks_it() {
     browser.audits = true;
     let ana = world.person("Ana");
     let shop = world.company(SHOP);
-    let mut inviting = shop.spawn("invite --account ana@example.org --yes --json");
+    let mut inviting = shop.spawn("peer invite --account ana@example.org --yes --json");
     let invitation = inviting.next_json()["invitation"].clone();
 
     browser.go(ana.run("open --print")["url"].as_str().unwrap());
@@ -152,21 +152,22 @@ fn a_new_customer_is_connected_to_an_account_only_if_she_ticks_it() {
 /// Opens an invitation to an account in her browser. Its button alone links nothing, also in a
 /// browser that ignores `required`.
 fn link_an_account(browser: &Browser, shop: &Node, customer: &str) {
-    let mut inviting = shop.spawn("invite --customer K-7 --account ana@example.org --yes --json");
+    let mut inviting =
+        shop.spawn("peer invite --customer K-7 --account ana@example.org --yes --json");
     let invitation = inviting.next_json()["invitation"].clone();
     let open = || {
         browser.go(&format!("/connect?text={}", invitation.as_str().unwrap()));
         browser.follow(BUTTON);
         browser.wait_for_text("h1", "ana@example.org");
     };
-    let number = || shop.run(&format!("peers show {customer}"))["customer"].clone();
+    let number = || shop.run(&format!("peer show {customer}"))["customer"].clone();
 
     open();
     browser.with_phone_size(|browser| browser.audit_screen("code-link"));
     browser.run_script("document.querySelector('#mine').required = false");
     browser.follow("#here");
     browser.audit_screen("code-link-refused");
-    assert_eq!(shop.items("invitations")[0]["state"], "open");
+    assert_eq!(shop.items("peer invitation list")[0]["state"], "open");
     assert!(number().is_null());
 
     open();

@@ -46,9 +46,9 @@ impl Scenario {
         browser.habits.keyboard = false;
         let ana = world.person("Ana");
         let shop = world.company("Cave");
-        let mut inviting = shop.spawn("invite --yes --json");
+        let mut inviting = shop.spawn("peer invite --yes --json");
         ana.run(&format!(
-            "accept {} --yes",
+            "peer accept {} --yes",
             inviting.next_json()["invitation"].as_str().unwrap()
         ));
         assert_eq!(inviting.wait_for_exit().0, 0);
@@ -137,7 +137,7 @@ impl Scenario {
         browser.wait_for_text("#values mark", "8 rue des Glycines, 69003 Lyon");
         browser.audit_screen("customer-values");
         until("the showing and the note are reported", 60, || {
-            self.ana.items("used").len() == 8
+            self.ana.items("loans used").len() == 8
         });
         assert!(self.shows("Ana Martin"));
 
@@ -191,7 +191,7 @@ impl Scenario {
 
         browser.audit_screen("invoice-given");
         browser.follow("button[value=yes]");
-        assert_eq!(self.ana.items("gifts")[0]["accepted"], true);
+        assert_eq!(self.ana.items("data gift list")[0]["accepted"], true);
 
         browser.go(&format!("{}/documents?all=true", self.home));
         browser.follow("tbody .name a");
@@ -229,7 +229,7 @@ impl Scenario {
         browser.follow("#waiting a");
         browser.follow("button[value=accept]");
         until("the terms are signed", 60, || {
-            !self.ana.items("agreements").is_empty()
+            !self.ana.items("terms agreements").is_empty()
         });
         lend();
         self.awaits(
@@ -272,7 +272,7 @@ impl Scenario {
 
         until("the ask is withdrawn", 60, || {
             self.ana
-                .items("asks")
+                .items("request list")
                 .iter()
                 .any(|ask| ask["state"] == "withdrawn")
         });
@@ -287,10 +287,10 @@ impl Scenario {
         browser.follow(SEND);
         self.awaits("h1", "Tell one person", "Prévenir une personne");
         browser.audit_screen("shop-leak-confirm");
-        assert!(self.ana.items("breaches").is_empty());
+        assert!(self.ana.items("company breach list").is_empty());
         browser.follow("button[value=send]");
         until("the report arrives", 60, || {
-            !self.ana.items("breaches").is_empty()
+            !self.ana.items("company breach list").is_empty()
         });
 
         browser.go("/settings");
@@ -311,7 +311,7 @@ impl Scenario {
         let file = crate::insights::enter(&self.shop)
             .get("/shop/domain/allod.json")
             .body;
-        assert_eq!(file, self.shop.run("domain")["file"]);
+        assert_eq!(file, self.shop.run("admin domain")["file"]);
     }
 
     fn take_back_and_disconnect(&self) {
@@ -325,11 +325,11 @@ impl Scenario {
         browser.follow("a[href$='/end']");
         browser.audit_screen("customer-end");
         browser.follow(super::BUTTON);
-        assert_eq!(self.shop.run("peers show 10042")["state"], "closed");
+        assert_eq!(self.shop.run("peer show 10042")["state"], "closed");
 
         let counts = Vec::from_iter(
             self.ana
-                .items("used")
+                .items("loans used")
                 .iter()
                 .map(|used| used["count"].clone()),
         );

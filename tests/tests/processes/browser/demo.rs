@@ -86,7 +86,8 @@ impl Tour {
         }
     }
 
-    /// She lends, and the shop's open counter shows her address. Its other screens are no further use.
+    /// She lends, and the shop's open counter shows her address. Its other screens are no further
+    /// use.
     fn lend(&self) {
         let Self { ana, shop, .. } = self;
         ana.go("/");
@@ -174,7 +175,7 @@ impl Tour {
     fn plan_a_move(&self) {
         let day = jiff::ZonedDateTime::now().date() + 33.days();
         self.demo.ana.run(&format!(
-            "rights moving --street '5 rue des Ormes' --postcode 69004 --city Lyon --on {day} --yes"
+            "letter moving --street '5 rue des Ormes' --postcode 69004 --city Lyon --on {day} --yes"
         ));
         self.ana.go("/move");
         self.ana.wait_for_text("#todo", "Mistral Assurances");
@@ -193,7 +194,7 @@ impl Tour {
     /// Waits until Ana has heard of exactly this many uses of her street.
     fn await_uses(&self, count: u64) {
         until("Ana hears of the use", 60, || {
-            let uses = self.demo.ana.items("used");
+            let uses = self.demo.ana.items("loans used");
             let of_street = uses
                 .iter()
                 .filter(|line| line["path"] == "contact/me/street");

@@ -16,7 +16,7 @@ fn a_gift_is_refused_and_then_accepted_from_today() {
     let lines = "2024-03-04;CB DARTY;-649,00;EUR\n2024-03-05;VIR LIVRET A;-200,00;EUR\n\
                  2024-03-06;PRLV AMERICAN EXPRESS;-310,00;EUR\n2024-03-12;AVOIR CB DARTY;649,00;EUR\n";
     bring_statement(&world, &ana, lines);
-    ana.run("insights");
+    ana.run("spending");
     browser.go(ana.run("open --print")["url"].as_str().unwrap());
     browser.wait_for_text("#todo", "Sent 2 entries");
     browser.audit_screen("gift-today");

@@ -38,7 +38,7 @@ fn a_letter_is_written_reminded_and_answered_in_a_browser() {
     step(".decide button", "Your letter", "letter");
     step(".decide button", "Send your letter", "letter-sent");
     step("[value=sent]", "waiting", "request");
-    ana.run("rights sent r- --on 2024-01-31");
+    ana.run("letter sent r- --on 2024-01-31");
     go("/requests");
     browser.audit_screen("requests");
     step("table a", "days late", "request-overdue");
@@ -107,7 +107,7 @@ fn busy_household(world: &World) -> Node {
     .unwrap();
     ana.run(&format!("import {}", bill.display()));
     ana.run(&format!(
-        "backup {}/ana.backup",
+        "backup create {}/ana.backup",
         world.directory().display()
     ));
     ana
@@ -175,11 +175,11 @@ fn household_scenario(habits: u8) {
         "cancel-send",
     );
     step("[value=sent]", says("waiting", "en attente"), "cancel-sent");
-    let id = ana.items("rights")[0]["request"].as_str().unwrap()[..10].to_owned();
+    let id = ana.items("letter list")[0]["request"].as_str().unwrap()[..10].to_owned();
     see("/contracts", says("Cancelled", "Résilié"), "cancel-renews");
 
     ana.run(&format!(
-        "rights moving --street '8 rue des Glycines' --postcode 69003 --city Lyon --on {} --yes",
+        "letter moving --street '8 rue des Glycines' --postcode 69003 --city Lyon --on {} --yes",
         day(33)
     ));
     browser.go("/move");

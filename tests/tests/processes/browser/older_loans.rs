@@ -33,11 +33,11 @@ fn she_lends_her_home_once_and_ends_the_older_loan_only_by_ticking_it() {
         );
         ana.run("set 'address/office/street=7 rue de Siam' address/office/postcode=29200");
         ana.run("set address/office/city=Brest");
-        shop.run("recipients add Mailer --site mailer.example --purpose marketing --gets contact/me/address");
+        shop.run("admin recipient add Mailer --site mailer.example --purpose marketing --gets contact/me/address");
         let asked = |options: &str| {
             shop.run(&format!("ask ana contact/me/address {options}"));
             let open = || {
-                ana.items("asks")
+                ana.items("request list")
                     .into_iter()
                     .find(|it| it["state"] == "open")
             };
@@ -49,7 +49,9 @@ fn she_lends_her_home_once_and_ends_the_older_loan_only_by_ticking_it() {
             loans.iter().filter(|it| it["state"] == "active").count()
         };
         let ask = asked("--purpose marketing --until 1y");
-        ana.run(&format!("answer {ask} --address address/office --yes"));
+        ana.run(&format!(
+            "request answer {ask} --address address/office --yes"
+        ));
 
         browser.go(ana.run("open")["url"].as_str().unwrap());
         browser.wait_for_text("main", "");

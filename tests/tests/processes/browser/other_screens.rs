@@ -66,7 +66,7 @@ impl Visit {
         browser.follow("#no button");
         until("the shop has the reason", 60, || {
             self.shop
-                .run("asks --out")
+                .run("request list --out")
                 .to_string()
                 .contains("No calls.")
         });
@@ -248,7 +248,7 @@ impl Visit {
         );
         browser.audit_screen("taken-back-late");
         self.shop.start();
-        self.desktop.node.run("sync");
+        self.desktop.node.run("peer sync");
         browser.wait_for_text("#steps li:last-child .good", "");
     }
 

@@ -18,9 +18,12 @@ fn dropped_mail_leads_to_a_company_and_its_address() {
         "set 'contact/me/street=23 rue du Moulin' contact/me/postcode=75011 contact/me/city=Paris",
     );
     ana.run(&format!("import {}", put(&world, "in/bank.csv", BANK)));
-    ana.run(&format!("collect add {}/in", world.directory().display()));
     ana.run(&format!(
-        "companies update --from {}",
+        "import folder add {}/in",
+        world.directory().display()
+    ));
+    ana.run(&format!(
+        "company update --from {}",
         put(&world, "list", &public_list())
     ));
     browser.go(ana.run("open")["url"].as_str().unwrap());
@@ -43,7 +46,7 @@ fn dropped_mail_leads_to_a_company_and_its_address() {
     browser.click(".top details.more summary");
     browser.follow("a[href$='has=address']");
     browser.audit_screen("who-has");
-    assert_eq!(ana.run("companies show Ondelle")["guessed"], false);
+    assert_eq!(ana.run("company show Ondelle")["guessed"], false);
 
     for (path, name) in [
         ("/companies/add", "company-add"),
@@ -65,9 +68,12 @@ fn a_collected_file_that_was_given_up_is_shown_and_can_be_tried_again() {
         "in/contacts.vcf",
         &crate::reader_process::swelling_cards(3),
     );
-    ana.run(&format!("collect add {}/in", world.directory().display()));
+    ana.run(&format!(
+        "import folder add {}/in",
+        world.directory().display()
+    ));
     allod_harness::until("it is given up", 300, || {
-        ana.items("collect list")[0]["waiting"][0].is_object()
+        ana.items("import folder list")[0]["waiting"][0].is_object()
     });
     browser.go(ana.run("open")["url"].as_str().unwrap());
     browser.go("/import");
@@ -135,7 +141,7 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
             "company-recipient",
         );
         assert_eq!(
-            ana.run("companies show company/ondelle")["email"],
+            ana.run("company show company/ondelle")["email"],
             "contact@ondelle.example"
         );
 
@@ -147,7 +153,7 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
             "company-merge",
         );
         assert_eq!(
-            ana.expect_refusal("companies show Ondelle").exit,
+            ana.expect_refusal("company show Ondelle").exit,
             2,
             "looking joins nothing"
         );
@@ -157,9 +163,9 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
             said("now one company", "Ondelle"),
             "company-merged",
         );
-        assert_eq!(ana.run("companies show Ondelle")["peer"], "Ondelle");
+        assert_eq!(ana.run("company show Ondelle")["peer"], "Ondelle");
         browser.click(".top details.more summary");
         browser.follow("form[action*=reset] button");
-        assert_eq!(ana.expect_refusal("companies show Ondelle").exit, 2);
+        assert_eq!(ana.expect_refusal("company show Ondelle").exit, 2);
     }
 }

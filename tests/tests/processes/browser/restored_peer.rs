@@ -42,7 +42,7 @@ fn she_says_no_to_a_restored_shop_and_later_yes_with_its_words() {
     browser.audits = true;
     let (ana, mut shop) = ana_and_shop(&world);
     let file = world.directory().join("shop.backup");
-    shop.run(&format!("backup {}", file.display()));
+    shop.run(&format!("backup create {}", file.display()));
     shop.stop();
     fs::remove_dir_all(&shop.home).unwrap();
     let back = start_copy(&world, &shop, &file, "back");
@@ -68,7 +68,7 @@ fn she_says_no_to_a_restored_shop_and_later_yes_with_its_words() {
     browser.audit_screen("claim-wrong-words");
     assert!(back.read_lent(CITY, "ana").is_err());
 
-    let doubt = back.run("peers show ana")["doubts"][0].clone();
+    let doubt = back.run("peer show ana")["doubts"][0].clone();
     let words: Vec<String> = serde_json::from_value(doubt["words"].clone()).unwrap();
     browser.fill("#words", &words.join(" "));
     browser.follow("button[value=yes]");
@@ -83,10 +83,10 @@ fn all_three_are_told_of_a_copy_whose_home_still_runs() {
     browser.audits = true;
     let (ana, shop) = ana_and_shop(&world);
     let file = world.directory().join("ana.backup");
-    ana.run(&format!("backup {}", file.display()));
+    ana.run(&format!("backup create {}", file.display()));
     let copy = start_copy(&world, &ana, &file, "copy");
     until("the copy is contested", 60, || {
-        copy.run("peers show shop")["doubts"][0]["id"] == "doubt-we-need-words"
+        copy.run("peer show shop")["doubts"][0]["id"] == "doubt-we-need-words"
     });
 
     open(&browser, &ana);
@@ -99,7 +99,7 @@ fn all_three_are_told_of_a_copy_whose_home_still_runs() {
     browser.audit_screen("claim-own-words");
 
     open(&browser, &shop);
-    let id = shop.run("peers show ana")["id"].clone();
+    let id = shop.run("peer show ana")["id"].clone();
     browser.go(&format!("/customers/{}", id.as_str().unwrap()));
     browser.wait_for_text("main", "the old device still runs");
     browser.audit_screen("claim-customer");

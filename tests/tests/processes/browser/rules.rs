@@ -26,7 +26,7 @@ fn rules_and_breaches_in_both_languages() {
         ana.run(
             "grant Tilleul contact/me/name contact/me/email --purpose delivery --until 1y --yes",
         );
-        ana.run("rules add refuse --purpose marketing --purpose advertising");
+        ana.run("request rule add refuse --purpose marketing --purpose advertising");
         browser.go(ana.run("open")["url"].as_str().unwrap());
         browser.wait_for_text(".sides", "");
         browser.go("/rules");
@@ -38,10 +38,10 @@ fn rules_and_breaches_in_both_languages() {
             shop.run(&format!("ask ana contact/me/{asked} --purpose delivery"));
         }
 
-        until("the rule lends", 60, || ana.items("grants").len() == 2);
-        shop.run("breach contact/me/email --since 7d --text 'Our mailing list was copied.' --yes");
+        until("the rule lends", 60, || ana.items("loans").len() == 2);
+        shop.run("admin report-breach contact/me/email --since 7d --text 'Our mailing list was copied.' --yes");
         until("the notice arrives", 60, || {
-            !ana.items("breaches").is_empty()
+            !ana.items("company breach list").is_empty()
         });
         for screen in ["rules", "asks", "leaks"] {
             browser.go("/");

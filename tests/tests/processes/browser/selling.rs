@@ -73,7 +73,7 @@ fn a_shop_writes_an_offer_and_answers_a_quote_request_in_both_languages() {
         browser.follow(BUTTON);
         browser.wait_for_text("main", said("One customer follows", "Un client suit"));
         browser.audit_screen("offer");
-        let file = shop.items("offers").remove(0)["file"].take();
+        let file = shop.items("offer sent").remove(0)["file"].take();
         assert_eq!(
             (&file["price"]["monthly"], &file["price"]["rates"][0]["kwh"]),
             (&json!("15.5"), &json!("0.12"))
@@ -89,11 +89,11 @@ fn a_shop_writes_an_offer_and_answers_a_quote_request_in_both_languages() {
         let standing = browser.run_script("return location.pathname");
 
         let mine =
-            ana.run("intent add Power --category energy --area FR-69 --terms SD-BASE-DP")["quote_request"]
+            ana.run("quote add Power --category energy --area FR-69 --terms SD-BASE-DP")["quote_request"]
                 .take();
         let mine = mine.as_str().unwrap();
         ana.run(&format!(
-            "intent send {mine} shop --say <b>Green</b> --tell answer/age/over-18 --yes"
+            "quote send {mine} shop --say <b>Green</b> --tell answer/age/over-18 --yes"
         ));
         browser.go("/");
         browser.follow("#todo a[href^='/shop/quote-requests']");
@@ -147,6 +147,6 @@ fn a_shop_writes_an_offer_and_answers_a_quote_request_in_both_languages() {
         browser.follow(BUTTON);
         browser.go("/shop/all-offers");
         browser.audit_screen("offers-all");
-        assert_eq!(shop.items("offers")[2]["ended"], "withdrawn");
+        assert_eq!(shop.items("offer sent")[2]["ended"], "withdrawn");
     }
 }

@@ -19,11 +19,13 @@ fn a_person_chooses_terms_insists_on_them_and_lends() {
         let shop = world.company("Comptoir Tilleul");
         pair(&shop, &ana);
         ana.run("set contact/me/name=Ana contact/me/city=Lyon");
-        ana.run("companies add Perrin --email dpo@perrin.example");
+        ana.run("company add Perrin --email dpo@perrin.example");
         shop.run("terms accept SD-BASE-DP");
         shop.run("terms new ours SD-BASE-DP ads 'no-sharing=Passed on to Colis Hermine, for delivery only.'");
         shop.run("ask ana contact/me/name contact/me/city --purpose delivery --terms ours");
-        until("the ask arrives", 60, || !ana.items("asks").is_empty());
+        until("the ask arrives", 60, || {
+            !ana.items("request list").is_empty()
+        });
         if browser.habits.french {
             crate::insights::enter(&ana).submit("/settings", "/settings/language", "lang=fr");
         }
@@ -38,7 +40,9 @@ fn a_person_chooses_terms_insists_on_them_and_lends() {
         browser.audit_screen("terms-answer");
         browser.click("#decline");
         browser.follow(BUTTON);
-        until("the shop signs", 60, || !ana.items("agreements").is_empty());
+        until("the shop signs", 60, || {
+            !ana.items("terms agreements").is_empty()
+        });
         browser.audit_screen("terms-ask");
         browser.follow(BUTTON);
         shop.wait_for_value("contact/me/city", "ana", "Lyon");

@@ -172,8 +172,8 @@ fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
     shop.node.run(&format!("unlock --passphrase-file {file}"));
     assert_eq!(probes(&shop.address), [200, 200]);
     shop.get(&key, "/v1/feed");
-    assert_eq!(shop.node.expect_refusal("keys remove k").code, "usage");
-    shop.node.run("keys remove all --yes");
+    assert_eq!(shop.node.expect_refusal("admin key remove k").code, "usage");
+    shop.node.run("admin key remove all --yes");
     let brief = shop.key("brief --scope feed --until 3s");
     for key in [key, brief] {
         until("the key's end", 30, || {
@@ -226,7 +226,7 @@ fn beyond_this_machine_the_gateway_speaks_only_tls() {
     let url = text(&shop.start()["gateway"]).replace("0.0.0.0", "127.0.0.1") + "/v1/feed";
     let header = format!(
         "authorization: Bearer {}",
-        text(&shop.run("keys add site --scope feed")["secret"])
+        text(&shop.run("admin key add site --scope feed")["secret"])
     );
     let fetch = |url: &str| {
         let mut curl = Command::new("curl");

@@ -74,7 +74,7 @@ fn a_checked_age_changes_only_by_a_new_check() {
     let id = asks(&ana, &shop.node, "rectify check/me/over_18");
     until("the answer", 30, || {
         shop.node
-            .try_run(&format!("rights answer {id} done --yes"))
+            .try_run(&format!("letter answer {id} done --yes"))
             .is_ok()
     });
     assert_eq!(
@@ -105,10 +105,10 @@ fn a_checked_age_changes_only_by_a_new_check() {
     until("her new copy", 30, is_told);
 
     // The shop keeps its results, also when she wants no copies. Only an erasure removes them.
-    ana.run("gifts refuse shop check");
+    ana.run("data gift refuse shop check");
     until("the refusal", 30, || {
         shop.node
-            .items("grants --given")
+            .items("loans --given")
             .iter()
             .all(|gift| gift["given_back"] == true)
     });
@@ -123,7 +123,7 @@ fn a_checked_age_changes_only_by_a_new_check() {
     );
     // Erasing one of them must not let another decide.
     let id = asks(&ana, &shop.node, "erase check/*/issuer");
-    shop.node.run(&format!("rights answer {id} done --yes"));
+    shop.node.run(&format!("letter answer {id} done --yes"));
     awaits(&ana, &id, "state", "answered");
     assert!(shop.get(&key, &here)["checked"] == json!([]) && !is_told());
 }

@@ -23,9 +23,10 @@ fn a_repeated_call_acts_once_also_across_a_crash_and_a_repeated_read_checks_the_
     let key = shop.key("kiosk --scope ask connect messages metrics read:delivery");
     let post = |what: &str| format!("POST /v1/people/{person}/{what}");
     let asks = post("asks");
-    let asked = |shop: &Shop| shop.node.items("asks --out").len();
-    shop.node
-        .run("recipients add DPD --site dpd.example --purpose delivery --gets contact/me/street");
+    let asked = |shop: &Shop| shop.node.items("request list --out").len();
+    shop.node.run(
+        "admin recipient add DPD --site dpd.example --purpose delivery --gets contact/me/street",
+    );
 
     // A refusal changes nothing, so its name is still free. Another key has names of its own.
     let one = named(&key, "1");
@@ -64,8 +65,8 @@ fn a_repeated_call_acts_once_also_across_a_crash_and_a_repeated_read_checks_the_
     let message = write(&shop);
 
     ana.run("set contact/me/street=Quai");
-    until("the requests", 30, || ana.items("asks").len() == 2);
-    let grant = text(&ana.run(&format!("answer {} --yes", text(&first["ask"])))["grant"]);
+    until("the requests", 30, || ana.items("request list").len() == 2);
+    let grant = text(&ana.run(&format!("request answer {} --yes", text(&first["ask"])))["grant"]);
     shop.node.wait_for_value("contact/me/street", "Ana", "Quai");
     let label = named(&key, "3");
     let passed = post("passed");
@@ -131,7 +132,7 @@ fn a_repeated_call_acts_once_also_across_a_crash_and_a_repeated_read_checks_the_
         shop.refused(&label, &passed, to.clone()) == refusal(403, "recipient-not-named")
     });
     until("one report", 30, || {
-        ana.items("used")
+        ana.items("loans used")
             .iter()
             .filter(|used| used["passed_to"] == "DPD")
             .count()

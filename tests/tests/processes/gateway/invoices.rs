@@ -44,13 +44,13 @@ fn an_invoice_is_a_bill_with_its_original_and_a_credit_note_lowers_it() {
     );
 
     assert!(
-        ana.items("documents").is_empty(),
+        ana.items("bill list").is_empty(),
         "it counts once she accepts it"
     );
     assert!(Today::of(&ana).item("Sent you a bill").contains("Cave"));
-    ana.run("gifts accept Cave invoice --yes");
+    ana.run("data gift accept Cave invoice --yes");
     let bill = eventually("the whole bill", 30, || {
-        ana.items("documents --due")
+        ana.items("bill list --due")
             .pop()
             .filter(|it| it["vat"].is_string())
     });
@@ -64,7 +64,7 @@ fn an_invoice_is_a_bill_with_its_original_and_a_credit_note_lowers_it() {
     );
     let id = text(&bill["document"]);
     let saved = world.directory().join("saved.pdf");
-    ana.run(&format!("documents save {id} --to {}", saved.display()));
+    ana.run(&format!("bill save {id} --to {}", saved.display()));
     assert!(fs::read(saved).unwrap() == original);
     assert!(read(&mut enter(&ana), &format!("/documents/{}", &id[8..])).contains("6 × Fleurie"));
     assert!(read(&mut enter(&ana), "/companies/Cave").contains("Bill 2026/0042"));
@@ -83,14 +83,14 @@ fn an_invoice_is_a_bill_with_its_original_and_a_credit_note_lowers_it() {
             .replace("invoices", "records/invoice/2026-0042")),
         marks,
     );
-    assert_eq!(ana.items("documents --due")[0]["left"], "72.00");
+    assert_eq!(ana.items("bill list --due")[0]["left"], "72.00");
     bring_statement(
         &world,
         &ana,
         &format!("{};VIR SEPA Cave 2026/0042;-72,00;EUR\n", day(0)),
     );
     assert_eq!(
-        Vec::from_iter(ana.items("documents").iter().map(|one| text(&one["state"]))),
+        Vec::from_iter(ana.items("bill list").iter().map(|one| text(&one["state"]))),
         ["paid"]
     );
 }

@@ -41,7 +41,7 @@ fn a_shop_and_its_customer_write_to_each_other_until_she_mutes_it() {
     });
 
     let mut hers = enter(&ana);
-    let here = format!("/messages/{}", text(&ana.items("messages")[0]["id"]));
+    let here = format!("/messages/{}", text(&ana.items("message list")[0]["id"]));
     let today = read(&mut hers, "/");
     assert!(
         today.contains("Cave Sent you a message") && !today.contains("Fleurie"),
@@ -75,27 +75,27 @@ fn a_shop_and_its_customer_write_to_each_other_until_she_mutes_it() {
         screen.contains("Is the Morgon too?") && screen.contains("Advertising needs"),
         "{screen}"
     );
-    shop.node.run("messages done Ana");
-    assert_eq!(shop.node.items("messages")[0]["awaits_answer"], false);
+    shop.node.run("message done Ana");
+    assert_eq!(shop.node.items("message list")[0]["awaits_answer"], false);
 
     hers.submit(&here, &format!("{here}/mute"), "");
-    shop.node.run("message Ana Sale!");
+    shop.node.run("message send Ana Sale!");
     until("it is turned away", 30, || {
         shop.node
-            .run_text("messages Ana")
+            .run_text("message list Ana")
             .stdout_text()
             .contains("Not delivered")
     });
-    assert_eq!(ana.items("messages Cave").len(), 2);
-    ana.run("messages unmute Cave");
-    shop.node.run("message Ana Yes.");
+    assert_eq!(ana.items("message list Cave").len(), 2);
+    ana.run("message unmute Cave");
+    shop.node.run("message send Ana Yes.");
     until("it arrives", 30, || {
-        ana.items("messages Cave")[0]["text"] == "Yes."
+        ana.items("message list Cave")[0]["text"] == "Yes."
     });
 
     assert!(
         shop.node
-            .run("audit --by till")
+            .run("admin audit --by till")
             .to_string()
             .contains("thread_message/*/text")
     );

@@ -27,12 +27,14 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
     let form = "name=DPD&site=dpd.example&purpose=DeliveryOfGoods&gets=contact/me/name&gets=contact/me/street";
     enter(&shop.node).submit("/shop/recipients", "/shop/recipients", form);
     assert_eq!(
-        shop.node.items("recipients")[0]["gets"],
+        shop.node.items("admin recipient list")[0]["gets"],
         json!(["contact/me/name", "contact/me/street"])
     );
     assert_eq!(
         shop.node
-            .expect_refusal("recipients add X --site x/y --purpose delivery --gets contact/me/name")
+            .expect_refusal(
+                "admin recipient add X --site x/y --purpose delivery --gets contact/me/name"
+            )
             .exit,
         2
     );
@@ -43,7 +45,7 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
         .node
         .run("ask Ana contact/me/name contact/me/street contact/me/email --purpose delivery");
     let ask = text(&ask["ask"]);
-    until("the request", 30, || !ana.items("asks").is_empty());
+    until("the request", 30, || !ana.items("request list").is_empty());
     let question = read(&mut enter(&ana), &format!("/asks/{ask}"));
     says(
         &question,
@@ -55,12 +57,12 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
     );
     assert!(!question.contains("Don’t pass my details on to anyone."));
     says(
-        &ana.run_text(&format!("asks show {ask}"))
+        &ana.run_text(&format!("request show {ask}"))
             .expect_success()
             .stdout_text(),
         &["to DPD (dpd.example)"],
     );
-    let grant = text(&ana.run(&format!("answer {ask} --yes"))["grant"]);
+    let grant = text(&ana.run(&format!("request answer {ask} --yes"))["grant"]);
     shop.node.wait_for_value("contact/me/street", "Ana", "Quai");
 
     // She is away when the label is printed, and the shop's node dies right after it.
@@ -76,15 +78,16 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
     shop.start();
     ana.start();
     until("the report", 60, || {
-        ana.items("used")
+        ana.items("loans used")
             .iter()
             .filter(|used| used["passed_to"] == "DPD")
             .count()
             == 2
     });
 
-    shop.node
-        .run("recipients add Poste --site poste.example --purpose delivery --gets contact/me/name");
+    shop.node.run(
+        "admin recipient add Poste --site poste.example --purpose delivery --gets contact/me/name",
+    );
     let nothing = refusal(403, "recipient-not-named");
     let care = shop.key("desk --scope read:care");
     assert_eq!(shop.refused(&labels, &passed, to("Poste")), nothing);
@@ -104,7 +107,7 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
         &["handed over", "to DPD"],
     );
     for by in ["labels", "computer"] {
-        let audit = shop.node.items(&format!("audit --by {by}"));
+        let audit = shop.node.items(&format!("admin audit --by {by}"));
         let handover = audit.iter().find(|line| line["deed"] == "passed");
         assert_eq!(handover.unwrap()["recipients"][0], "DPD", "{by}");
     }
@@ -128,7 +131,7 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
         &[gave, beyond],
     );
     until("the purge", 30, || {
-        ana.items("grants")[0]["purge"] == "confirmed"
+        ana.items("loans")[0]["purge"] == "confirmed"
     });
     assert_eq!(shop.refused(&labels, &passed, to("DPD")), nothing);
     assert_eq!(shop.node.expect_refusal("get --from Ana --for DPD").exit, 5);
@@ -155,13 +158,13 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
         &["DPD"],
     );
     says(
-        &ana.run_text("access contact/me/street")
+        &ana.run_text("loans access contact/me/street")
             .expect_success()
             .stdout_text(),
         &[gave, beyond],
     );
     assert!(
-        !ana.run_text("access contact/me/email")
+        !ana.run_text("loans access contact/me/email")
             .expect_success()
             .stdout_text()
             .contains("DPD")
@@ -191,7 +194,7 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
     );
     says(&read(&mut its, &customer), &["Handed over to DPD on"]);
     says(
-        &ana.run_text("forget shop --yes")
+        &ana.run_text("peer forget shop --yes")
             .expect_success()
             .stdout_text(),
         &[gave, beyond],

@@ -31,22 +31,22 @@ fn after_one_review_the_gateway_is_back_says_paused_and_sends_invoices() {
     let total = || json!({ "fields": { "total": "9" } });
     shop.ok(&key, &invoice(1), total());
     let backup = world.directory().join("shop.backup").display().to_string();
-    shop.node.run(&format!("backup {backup}"));
+    shop.node.run(&format!("backup create {backup}"));
     shop.node.kill();
     ana.stop();
 
     let node = world.uninitialised_node("back");
     let said = node
         .run_with_stdin(
-            &format!("restore {backup} --no-passphrase"),
+            &format!("backup restore {backup} --no-passphrase"),
             &shop.node.phrase,
         )
         .expect_success()
         .stdout_text();
     assert!(
-        said.contains("allod review")
+        said.contains("allod admin review")
             && said.contains("127.0.0.1:0")
-            && !said.contains("allod resume"),
+            && !said.contains("allod peer resume"),
         "{said}"
     );
     let mut back = Shop {
@@ -55,8 +55,8 @@ fn after_one_review_the_gateway_is_back_says_paused_and_sends_invoices() {
     };
     back.start();
     back.node.run(&format!(
-        "review --approve {}",
-        text(&back.node.run("review")["keys"][0]["key"])
+        "admin review --approve {}",
+        text(&back.node.run("admin review")["keys"][0]["key"])
     ));
     assert_eq!(
         back.refused(&key, &invoice(2), total()),
@@ -74,7 +74,7 @@ fn after_one_review_the_gateway_is_back_says_paused_and_sends_invoices() {
             .body
             .contains("Everything has been reviewed")
     );
-    let left = back.node.run("review");
+    let left = back.node.run("admin review");
     assert_eq!(
         (&left["gifts"], &left["customers"]["away"]),
         (&Value::Null, &json!(1))
@@ -94,7 +94,7 @@ fn after_one_review_the_gateway_is_back_says_paused_and_sends_invoices() {
     let screen = page.get(&format!("/customers/{id}")).body;
     assert!(screen.contains("You haven’t heard from"), "{screen}");
     assert!(!screen.contains("Your loans to") && !screen.contains("/resume"));
-    assert_eq!(back.node.run("customers")["items"][0]["paused"], true);
+    assert_eq!(back.node.run("customer list")["items"][0]["paused"], true);
     back.ok(&key, &invoice(2), total());
 
     ana.start();

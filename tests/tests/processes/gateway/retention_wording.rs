@@ -16,12 +16,12 @@ fn what_a_system_keeps_is_no_use_and_both_sides_read_that_its_purge_is_awaited()
     let person = shop.meets(&ana);
     ana.run("set contact/me/city=Perpignan");
     ana.run("grant shop contact/me/city --purpose delivery --yes");
-    shop.node.run("systems add crm");
+    shop.node.run("admin system add crm");
     let crm = shop.key("crm --system crm --scope feed read:delivery");
     until("the value", 60, || {
         shop.lent(&crm, &person) == json!({ "city": "Perpignan" })
     });
-    until("the report", 60, || !ana.items("used").is_empty());
+    until("the report", 60, || !ana.items("loans used").is_empty());
     let hers = Tab::of(&ana);
     let its = Tab::of(&shop.node);
     let printed = ["used", "log"].map(|line| {
@@ -42,7 +42,7 @@ fn what_a_system_keeps_is_no_use_and_both_sides_read_that_its_purge_is_awaited()
         );
     }
     assert!(
-        ana.items("grants")[0]["last_use"].is_null()
+        ana.items("loans")[0]["last_use"].is_null()
             && !hers.get("/companies").contains("Last used")
     );
 

@@ -36,8 +36,8 @@ fn a_pricing_program_hears_of_a_quote_request_and_quotes_and_reads_nothing_else_
         &format!("GET /v1/received-quote-requests?after={cursor}&wait=60"),
         &Value::Null,
     );
-    let mine = text(&ana.run("intent add Van --category moving --area FR-69")["quote_request"]);
-    ana.run(&format!("intent send {mine} shop --say Piano --yes"));
+    let mine = text(&ana.run("quote add Van --category moving --area FR-69")["quote_request"]);
+    ana.run(&format!("quote send {mine} shop --say Piano --yes"));
     let page = answer(waiting).json();
     let quote_request = &page["items"][0];
     let cursor = text(&page["cursor"]);
@@ -158,12 +158,12 @@ fn a_pricing_program_hears_of_a_quote_request_and_quotes_and_reads_nothing_else_
     let receiver = TcpListener::bind("127.0.0.1:0").unwrap();
     receiver.set_nonblocking(true).unwrap();
     let added = shop.node.run(&format!(
-        "systems add erp --webhook http://{}/bell",
+        "admin system add erp --webhook http://{}/bell",
         receiver.local_addr().unwrap()
     ));
     shop.key("erp --system erp --scope offers");
-    let mine = text(&ana.run("intent add Loan --category bank --area FR")["quote_request"]);
-    ana.run(&format!("intent send {mine} shop --yes"));
+    let mine = text(&ana.run("quote add Loan --category bank --area FR")["quote_request"]);
+    ana.run(&format!("quote send {mine} shop --yes"));
     let next_bell = || Some(bell(&receiver, &text(&added["webhook_secret"]), "204 Fine").1);
     assert_eq!(
         eventually("its bell", 60, || next_bell()

@@ -58,7 +58,9 @@ fn away(gateway: &Gateway, key: &str, path: &str) -> String {
 /// Lets a person accept an invitation, follows the pairing through a gateway, and returns her id.
 fn accepts(person: &Node, account: &str, invited: &Value, gateway: &Gateway, key: &str) -> String {
     let invitation = text(&invited["invitation"]);
-    let _accepting = person.spawn(&format!("accept {invitation} --account {account} --yes"));
+    let _accepting = person.spawn(&format!(
+        "peer accept {invitation} --account {account} --yes"
+    ));
     let path = format!("/v1/pairings/{}", text(&invited["id"]));
     until("the words", 90, || {
         gateway.get(key, &format!("{path}?seen=open"))["stage"] != "open"
@@ -71,7 +73,7 @@ fn accepts(person: &Node, account: &str, invited: &Value, gateway: &Gateway, key
 
     until("both sides", 90, || {
         person
-            .items("peers")
+            .items("peer list")
             .iter()
             .any(|peer| peer["state"] == "paired")
     });
@@ -118,7 +120,7 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
     // shard 1.
     let mut single = Shop::of(world.home("shop", "company"));
     let a = single.meets(&ana);
-    single.node.run("systems add crm --rights");
+    single.node.run("admin system add crm --rights");
     let key = &single.key(SCOPES);
     let old_cursor = text(&single.get(key, "/v1/feed")["cursor"]);
     let invite = || {
@@ -169,7 +171,7 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
     lends(&ana, "Albi");
     let grant = lends(&cleo, "Caen");
     for person in [&ana, &cleo] {
-        person.run("rights request shop access --yes");
+        person.run("letter write shop access --yes");
     }
     let nobody = |shard: u8| format!("/v1/people/{}", RelationshipId::from_bytes([shard; 16]));
     let everybody = BTreeSet::from([a.clone(), b.clone(), c.clone()]);
@@ -326,11 +328,11 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
 
     // Its part of the cursor is still good when it is back, and a third shard moves nobody.
     second.start();
-    let is_purged = || cleo.items("grants --given")[0]["purge"] == "confirmed";
+    let is_purged = || cleo.items("loans --given")[0]["purge"] == "confirmed";
     assert!(!is_purged());
     until("all parts", 60, || done() == json!({ "system": "crm" }));
     until("the purge", 90, || {
-        cleo.try_run("sync").is_ok() && is_purged()
+        cleo.try_run("peer sync").is_ok() && is_purged()
     });
     let third = company.new_shard("third").started();
     assert_eq!(
@@ -360,7 +362,7 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
 /// Two running shards, a key, and the id of a customer on the second.
 fn two_shards(company: &Company<'_>, person: &Node) -> (Member, Member, String, String) {
     let first = company.start_first_shard("shop");
-    first.run("systems add crm");
+    first.run("admin system add crm");
     let key = first.create_key(SCOPES);
     let second = company.new_shard("second").started();
     let id = second.pair_with(person);
@@ -379,7 +381,7 @@ fn after_one_shards_restore_no_page_is_empty_until_all_shards_have_listed_their_
     let (_, cursor) = read_on(&first.gateway, &key, String::new());
     first.stop();
     second.stop();
-    first.run("store restored --yes");
+    first.run("admin store restored --yes");
     first.start();
     assert_eq!(
         first.gateway.call(&key, "GET /v1/feed", Value::Null).status,
@@ -388,13 +390,13 @@ fn after_one_shards_restore_no_page_is_empty_until_all_shards_have_listed_their_
     );
     assert!(
         first
-            .run_text("keys")
+            .run_text("admin key list")
             .to_string()
             .contains("is turned off, because")
     );
     first.run(&format!(
-        "review --approve {}",
-        text(&first.run("review")["keys"][0]["key"])
+        "admin review --approve {}",
+        text(&first.run("admin review")["keys"][0]["key"])
     ));
 
     let again = without(

@@ -68,14 +68,14 @@ fn a_bell_names_nobody_is_tried_again_and_goes_only_where_the_settings_allow() {
     ] {
         assert!(
             shop.node
-                .expect_refusal(&format!("systems add crm --webhook {url}"))
+                .expect_refusal(&format!("admin system add crm --webhook {url}"))
                 .message
                 .contains("private_webhooks")
         );
     }
     assert_eq!(
         shop.node
-            .expect_refusal("systems add crm --webhook crm.example")
+            .expect_refusal("admin system add crm --webhook crm.example")
             .code,
         "usage"
     );
@@ -92,9 +92,9 @@ fn a_bell_names_nobody_is_tried_again_and_goes_only_where_the_settings_allow() {
     };
     restart(&mut shop, true);
     let secret = text(
-        &shop
-            .node
-            .run(&format!("systems add crm --webhook http://{place}/bell"))["webhook_secret"],
+        &shop.node.run(&format!(
+            "admin system add crm --webhook http://{place}/bell"
+        ))["webhook_secret"],
     );
     shop.meets(&ana);
 
@@ -106,7 +106,7 @@ fn a_bell_names_nobody_is_tried_again_and_goes_only_where_the_settings_allow() {
     );
     until("the reason is told", 30, || {
         shop.node
-            .run_text("systems")
+            .run_text("admin system list")
             .stdout_text()
             .contains("it redirects (307)")
     });
@@ -115,14 +115,14 @@ fn a_bell_names_nobody_is_tried_again_and_goes_only_where_the_settings_allow() {
     });
     assert_eq!(bell(&receiver, &secret, "204 Fine"), first);
     until("the failure is over", 30, || {
-        shop.node.items("systems")[0]["webhook_failed"].is_null()
+        shop.node.items("admin system list")[0]["webhook_failed"].is_null()
     });
 
     // The system has confirmed nothing, so each start rings it again. The address is checked at
     // each attempt.
     let key = shop.key("scraper --scope metrics");
     shop.node
-        .run("systems add erp --webhook https://localhost:1/bell");
+        .run("admin system add erp --webhook https://localhost:1/bell");
     restart(&mut shop, false);
     let counts = eventually("two refusals", 60, || {
         let all = shop.call(&key, "GET /metrics", Value::Null).body;
@@ -135,12 +135,12 @@ fn a_bell_names_nobody_is_tried_again_and_goes_only_where_the_settings_allow() {
         counts.contains("allod_webhook_attempts_total{outcome=\"failed\"} 0\n"),
         "{counts}"
     );
-    shop.node.run("systems remove erp --yes");
+    shop.node.run("admin system remove erp --yes");
     while receiver.accept().is_ok() {}
     restart(&mut shop, true);
     assert_ne!(bell(&receiver, &secret, "410 Gone").0, first.0);
     until("the webhook's end", 30, || {
-        shop.node.items("systems")[0]["webhook"] == false
+        shop.node.items("admin system list")[0]["webhook"] == false
     });
 }
 
@@ -160,14 +160,14 @@ fn a_webhook_moves_and_gets_a_new_secret_without_a_gap() {
     let change = |receiver: &TcpListener| {
         receiver.set_nonblocking(true).unwrap();
         shop.node.run(&format!(
-            "systems webhook crm --url http://{}/bell",
+            "admin system webhook crm --url http://{}/bell",
             receiver.local_addr().unwrap()
         ))
     };
-    shop.node.run("systems add crm");
+    shop.node.run("admin system add crm");
     assert!(
         shop.node
-            .expect_refusal("systems webhook crm --new-secret")
+            .expect_refusal("admin system webhook crm --new-secret")
             .message
             .contains("has no webhook")
     );

@@ -12,7 +12,7 @@ const PDF: &[u8] = b"%PDF-1.4 six bottles %%EOF";
 
 /// Sends the shop's only customer an invoice with [`PDF`].
 fn send_invoice(counter: &Counter, number: &str, total: &str, due: &str) {
-    let customer = counter.shop.items("peers")[0]["id"].clone();
+    let customer = counter.shop.items("peer list")[0]["id"].clone();
     let path = format!("/v1/peers/{}/invoices", customer.as_str().unwrap());
     let invoice = json!({
         "number": number,

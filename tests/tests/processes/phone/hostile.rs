@@ -27,7 +27,7 @@ fn a_link_contacts_nobody_before_her_yes_and_links_no_device() {
     phone.follow(BUTTON);
 
     thief.run(&format!("relay add {} --yes", counter.relay_url));
-    let mut inviting = thief.spawn("devices add --yes --json");
+    let mut inviting = thief.spawn("device add --yes --json");
     open(inviting.next_json()["invitation"].as_str().unwrap());
     phone.wait_for_text("#relays", &counter.relay_url);
     assert!(!String::from_utf8_lossy(&counter.traffic.lock().unwrap()).contains(&counter.site.url));
@@ -103,7 +103,7 @@ fn a_loan_that_cannot_be_stored_never_leaves() {
     phone.find("#not-saved:not([hidden])");
     phone.follow("#again");
     phone.find("#lend");
-    assert!(counter.shop.items("peers").is_empty());
+    assert!(counter.shop.items("peer list").is_empty());
     ADDRESS
         .iter()
         .for_each(|(_, value)| phone.wait_for_text(".asked mark", value));
@@ -129,7 +129,7 @@ fn gifts_do_not_fill_a_phone_that_has_little_room_and_she_still_takes_back() {
 
     let customer = counter
         .shop
-        .run(&format!("peers show {}", counter.customer()));
+        .run(&format!("peer show {}", counter.customer()));
     crate::relay_backup::give_megabytes(&counter.shop, customer["id"].as_str().unwrap(), 5);
     counter.open(&phone);
     take_back(&phone);
@@ -172,7 +172,7 @@ fn a_relay_that_lies_about_a_backup_gets_no_home_made_and_sends_the_app_nowhere(
     let ana = counter.world.person("ana");
     let backup_of = |node: &Node| {
         let file = node.home.with_extension("backup");
-        node.run(&format!("backup {}", file.display()));
+        node.run(&format!("backup create {}", file.display()));
         fs::read(file).unwrap()
     };
     let hers = backup_of(&ana);

@@ -43,7 +43,7 @@ pub fn kill_while_lending(kills: u64) {
             .shop
             .wait_for_value(&field, &counter.customer(), "x");
     }
-    assert_eq!(counter.shop.items("grants").len() as u64, kills + 1);
+    assert_eq!(counter.shop.items("loans").len() as u64, kills + 1);
     both_logs_verify(&counter, &phone);
 }
 
@@ -52,7 +52,7 @@ fn both_logs_verify(counter: &Counter, phone: &Browser) {
     assert_eq!(
         counter
             .shop
-            .run(&format!("peers show {}", counter.customer()))["state"],
+            .run(&format!("peer show {}", counter.customer()))["state"],
         "paired"
     );
 
@@ -185,7 +185,7 @@ fn the_phone_takes_back_a_shut_laptops_loan_until_it_is_blocked() {
     laptop.run("grant Grocer contact/me/email --purpose care --yes");
     counter.lend(&phone);
 
-    let mut inviting = laptop.spawn("devices add --yes --json");
+    let mut inviting = laptop.spawn("device add --yes --json");
     jump(&phone, "/devices");
     phone.fill(
         "#text",
@@ -217,7 +217,7 @@ fn the_phone_takes_back_a_shut_laptops_loan_until_it_is_blocked() {
     // Whoever finds the phone opens it after she has blocked it and moved.
     phone.go("about:blank");
     laptop.run(&format!(
-        "devices block {}",
+        "device block {}",
         seen["device"].as_str().unwrap()
     ));
     laptop.run("set contact/me/city=Brest");

@@ -54,7 +54,7 @@ fn one_sheet_restores_her_and_one_tap_resumes_loans_that_wait_until_the_shop_con
         begin_on_a_new_phone(&counter, &phone);
         counter
             .shop
-            .run(&format!("message {customer} Ready-before"));
+            .run(&format!("message send {customer} Ready-before"));
         counter.shop.stop();
         phone.fill("#words", &sheet);
         phone.fill("#relay", "http://127.0.0.1:1");
@@ -83,7 +83,9 @@ fn one_sheet_restores_her_and_one_tap_resumes_loans_that_wait_until_the_shop_con
             pick("Your loans wait until", "Vos prêts attendent que"),
         );
         phone.audit_screen("phone-resumed-waiting");
-        counter.shop.run(&format!("message {customer} Ready-after"));
+        counter
+            .shop
+            .run(&format!("message send {customer} Ready-after"));
         let thread = read(&mut enter(&counter.shop), &format!("/messages/{customer}"));
         assert_eq!(thread.matches("Held since their restore").count(), 2);
 
@@ -92,7 +94,7 @@ fn one_sheet_restores_her_and_one_tap_resumes_loans_that_wait_until_the_shop_con
         visit(&phone, "/messages/");
         phone.wait_for_text("main", "Ready-before");
         phone.wait_for_text("main", "Ready-after");
-        assert_eq!(counter.shop.items("peers").len(), 1);
+        assert_eq!(counter.shop.items("peer list").len(), 1);
     }
 }
 
@@ -126,12 +128,15 @@ fn her_computer_blocks_a_lost_phone_and_ends_its_loans_with_the_sheet() {
     let grocer = counter.world.company("Grocer");
     allod_harness::pair(&grocer, &laptop);
     laptop.run(&format!("relay add {} --yes", counter.relay_url));
-    laptop.run(&format!("backups set --relay {} --yes", counter.relay_url));
+    laptop.run(&format!(
+        "backup schedule --relay {} --yes",
+        counter.relay_url
+    ));
     laptop.run("set contact/me/email=ana@example.org");
     laptop.run("grant Grocer contact/me/email --purpose care --yes");
     let customer = counter.lend(&phone);
 
-    let mut inviting = laptop.spawn("devices add --yes --json");
+    let mut inviting = laptop.spawn("device add --yes --json");
     let invitation = inviting.next_json();
     jump(&phone, "/devices");
     phone.fill("#text", invitation["invitation"].as_str().unwrap());
@@ -145,7 +150,7 @@ fn her_computer_blocks_a_lost_phone_and_ends_its_loans_with_the_sheet() {
     phone.go("about:blank");
 
     let own_sheet = format!("{} {}", laptop.phrase, counter.relay_url);
-    let refused = laptop.run_with_stdin("devices lost --json", &own_sheet);
+    let refused = laptop.run_with_stdin("device lost --json", &own_sheet);
     assert_eq!(refused.json().unwrap_err().code, "usage");
 
     let mut page = enter(&laptop);
@@ -153,14 +158,14 @@ fn her_computer_blocks_a_lost_phone_and_ends_its_loans_with_the_sheet() {
     page.submit(&format!("/devices/block?{block}"), "/devices/block", &block);
     assert!(read(&mut page, "/devices").contains("End its loans"));
 
-    let end_loans = format!("devices lost {}", sheet.display());
+    let end_loans = format!("device lost {}", sheet.display());
     counter.shop.stop();
     assert_eq!(
         laptop.run(&end_loans)["companies"][0]["delivery"],
         "relayed"
     );
     assert_eq!(
-        laptop.items("devices")[0]["loans"][0]["ended_with_sheet"],
+        laptop.items("device list")[0]["loans"][0]["ended_with_sheet"],
         true
     );
     counter.shop.start();
@@ -170,14 +175,14 @@ fn her_computer_blocks_a_lost_phone_and_ends_its_loans_with_the_sheet() {
         laptop.run(&end_loans)["companies"],
         json!([{ "peer": SHOP, "delivery": "delivered" }])
     );
-    assert_eq!(laptop.items("devices")[0]["loans"], json!([]));
-    assert_eq!(counter.shop.items("peers")[0]["doubts"], json!(null));
+    assert_eq!(laptop.items("device list")[0]["loans"], json!([]));
+    assert_eq!(counter.shop.items("peer list")[0]["doubts"], json!(null));
     grocer.wait_for_value("contact/me/email", "laptop", "ana@example.org");
 
     // Whoever finds the phone can't make the loan run again by opening it.
     counter.open(&phone);
     phone.follow(&type_city(&phone, "Brest"));
-    counter.shop.run(&format!("message {customer} Hello"));
+    counter.shop.run(&format!("message send {customer} Hello"));
     jump(&phone, "/");
     phone.find("a[data-to^='/messages/']");
     assert!(

@@ -57,7 +57,7 @@ fn a_closed_app_is_woken_for_a_message_and_before_a_loan_lapses_until_she_mutes_
     close_app(&counter, &phone);
     counter
         .shop
-        .run(&format!("message {customer} 'Your order is ready.'"));
+        .run(&format!("message send {customer} 'Your order is ready.'"));
     assert_eq!(
         take_notification(&phone),
         "Allod: Something new is waiting. Open Allod to see it."

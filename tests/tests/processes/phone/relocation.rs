@@ -29,7 +29,7 @@ fn assert_runs(counter: &Counter, phone: &Browser, city: &str) {
     counter
         .shop
         .wait_for_value("contact/me/city", &counter.customer(), city);
-    let peers = counter.shop.items("peers");
+    let peers = counter.shop.items("peer list");
     assert!(
         peers[0]["doubts"].as_array().is_none_or(Vec::is_empty),
         "{peers:?}"
@@ -137,7 +137,7 @@ fn a_phone_moves_to_a_computer_by_a_code_and_back_by_a_file() {
 
     let computer = counter.world.uninitialised_node("computer");
     computer
-        .run_with_stdin("move in --no-passphrase", &code)
+        .run_with_stdin("device move in --no-passphrase", &code)
         .expect_success();
     let computer = computer.started();
     // A computer calls a relay at a private address only if its owner has added it.
@@ -168,7 +168,7 @@ fn a_phone_moves_to_a_computer_by_a_code_and_back_by_a_file() {
     phone.go("about:blank");
     let file = counter.world.directory().join("allod.move");
     computer.run(&format!(
-        "move out {} --key {} --yes",
+        "device move out {} --key {} --yes",
         file.display(),
         key.display()
     ));

@@ -49,7 +49,7 @@ fn she_says_no_lends_and_returns_by_any_code_as_one_customer() {
     phone.follow(".decide .second");
     phone.find("nav");
     assert!(
-        shop.items("peers").is_empty(),
+        shop.items("peer list").is_empty(),
         "a no tells the shop nothing"
     );
 
@@ -61,7 +61,7 @@ fn she_says_no_lends_and_returns_by_any_code_as_one_customer() {
     phone.wait_for_text("#receipt", "Received");
     phone.audit_screen("phone-receipt");
     let customer = counter.customer();
-    let known = shop.run(&format!("peers show {customer}"));
+    let known = shop.run(&format!("peer show {customer}"));
     assert_eq!(known["calls_itself"], "");
     assert_eq!(known["receipt_words"], json!(phone.texts(".words li")));
     let receipt = format!("No. {} {ANA}", known["number"]);
@@ -73,9 +73,9 @@ fn she_says_no_lends_and_returns_by_any_code_as_one_customer() {
     phone.audit_screen("phone-here");
     phone.follow("#here");
     phone.wait_for_text("#receipt", "Received");
-    assert_eq!(shop.items("grants").len(), 1);
+    assert_eq!(shop.items("loans").len(), 1);
 
-    let mut inviting = shop.spawn("invite --ask contact/me/email --purpose care --yes --json");
+    let mut inviting = shop.spawn("peer invite --ask contact/me/email --purpose care --yes --json");
     counter.scan(&phone, inviting.next_json()["invitation"].as_str().unwrap());
     phone.fill("[name$='/email']", "ana@example.org");
     phone.follow("#lend");
@@ -95,7 +95,7 @@ fn she_says_no_lends_and_returns_by_any_code_as_one_customer() {
     phone.follow("#lend");
     shop.wait_for_value(STREET, &customer, ADDRESS[0].1);
     assert_eq!(phone.clicks.get(), 1);
-    assert_eq!(shop.items("peers").len(), 1);
+    assert_eq!(shop.items("peer list").len(), 1);
 }
 
 #[test]
@@ -110,7 +110,7 @@ fn a_regular_who_says_no_stays_unseen_until_she_checks_for_messages() {
     // A restart ends her session, and the shop can't call a closed phone.
     counter.shop.stop();
     counter.shop.start();
-    let last_seen = || counter.shop.run(&format!("peers show {customer}"))["last_seen"].clone();
+    let last_seen = || counter.shop.run(&format!("peer show {customer}"))["last_seen"].clone();
     let before = last_seen();
 
     counter.scan(&phone, &counter.code);
@@ -158,7 +158,7 @@ fn a_company_that_copies_a_known_name_is_a_stranger_for_whom_nothing_is_ticked()
     phone.audit_screen("phone-namesake");
     phone.follow("#lend");
     phone.wait_for_text("#said", "Nothing was lent");
-    assert!(impostor.items("peers").is_empty());
+    assert!(impostor.items("peer list").is_empty());
 
     // Once she wants to be asked again, no link reaches that relay by itself.
     jump(&phone, "/settings/relays");
@@ -198,7 +198,7 @@ fn a_loan_without_a_signal_reads_not_sent_and_leaves_once_the_app_is_back_online
     phone.find("#unsent");
     jump(&phone, "/");
     phone.wait_for_text("#todo", "Not sent yet");
-    assert!(counter.shop.items("grants").is_empty());
+    assert!(counter.shop.items("loans").is_empty());
 
     phone.go("about:blank");
     set_offline(false);

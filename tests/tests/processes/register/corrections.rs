@@ -16,7 +16,7 @@ fn bank(world: &World, node: &Node, name: &str, lines: &str) {
 
 /// The name, the category and the number of payments.
 fn shown(node: &Node, who: &str) -> Value {
-    let company = node.run(&format!("companies show '{who}'"));
+    let company = node.run(&format!("company show '{who}'"));
     json!([
         company["company"],
         company["category"],
@@ -32,20 +32,20 @@ fn corrections_hold_for_the_next_file_and_in_a_fresh_home_and_are_undone_one_by_
     let lines = "2024-01-15;CB ZORVAL 14/01;-10,00\n2024-01-16;CB QUINEL 15/01;-5,00\n\
                  2024-01-17;VIR SEPA BRANTOME REF 1181;-300,00\n2024-01-18;CB TAVOLO 17/01;-1,00\n";
     bank(&world, &ana, "one.csv", lines);
-    ana.run("companies rename Zorval 'Chez Zoé'");
-    ana.run("companies add 'Chez Zoé' --email zoe@zorval.example");
-    ana.run("companies set 'Chez Zoé' --category restaurants");
+    ana.run("company rename Zorval 'Chez Zoé'");
+    ana.run("company add 'Chez Zoé' --email zoe@zorval.example");
+    ana.run("company set 'Chez Zoé' --category restaurants");
     assert_eq!(
-        ana.run("companies rename Quinel 'chez zoe'")["merged"],
+        ana.run("company rename Quinel 'chez zoe'")["merged"],
         json!(["Chez Zoé", "Quinel"])
     );
     assert_eq!(
-        ana.run("companies set Brantome --category own")["category"],
+        ana.run("company set Brantome --category own")["category"],
         "own"
     );
-    ana.run("companies remove TAVOLO");
+    ana.run("company remove TAVOLO");
     has(
-        &ana.expect_refusal("companies set Zorval --category snacks")
+        &ana.expect_refusal("company set Zorval --category snacks")
             .message,
         &["groceries"],
     );
@@ -63,41 +63,41 @@ fn corrections_hold_for_the_next_file_and_in_a_fresh_home_and_are_undone_one_by_
     let other = world.person("other");
     let _ = other.try_run(&format!("import {here}/mine.json --yes"));
     assert!(
-        other.items("companies corrections").is_empty(),
+        other.items("company corrections").is_empty(),
         "a file corrects nothing unless it is one's own"
     );
     other.run(&format!("import {here}/mine.json --me --yes"));
     for home in [&ana, &other] {
         assert_eq!(names(home, "companies"), ["Chez Zoé"]);
         assert_eq!(shown(home, "Quinel"), json!(["Chez Zoé", "restaurants", 4]));
-        assert_eq!(home.expect_refusal("companies show Brantome").exit, 4);
+        assert_eq!(home.expect_refusal("company show Brantome").exit, 4);
     }
 
-    let made = ana.items("companies corrections");
+    let made = ana.items("company corrections");
     let whats: Vec<&Value> = made.iter().map(|one| &one["what"]).collect();
     assert_eq!(whats, ["no_company", "own", "merge", "category", "rename"]);
     let undo = |at: usize| {
         ana.run(&format!(
-            "companies undo {}",
+            "company undo {}",
             made[at]["correction"].as_str().unwrap()
         ))
     };
     undo(4);
     assert_eq!(shown(&ana, "Quinel"), json!(["Zorval", "restaurants", 4]));
     assert_eq!(
-        ana.run("companies show Zorval")["email"],
+        ana.run("company show Zorval")["email"],
         "zoe@zorval.example"
     );
     undo(2);
     assert_eq!(shown(&ana, "Quinel"), json!(["Quinel", "other", 2]));
     for who in ["Brantome", "TAVOLO", "Zorval"] {
-        ana.run(&format!("companies reset {who}"));
+        ana.run(&format!("company reset {who}"));
     }
     assert_eq!(shown(&ana, "Brantome"), json!(["Brantome", "transfers", 2]));
     assert_eq!(
         (
-            ana.items("companies").len(),
-            ana.items("companies corrections").len()
+            ana.items("company list").len(),
+            ana.items("company corrections").len()
         ),
         (3, 0)
     );
@@ -115,15 +115,12 @@ fn a_new_name_joins_no_peer_and_only_a_brands_own_domain_joins_its_payments() {
         "one.csv",
         "2024-01-15;CB ZORVAL;-10,00\n2024-01-16;CB QUINEL;-5,00\n2024-01-17;CB IKEA;-9,00\n",
     );
-    ana.run("companies merge Perrin Quinel --yes");
+    ana.run("company merge Perrin Quinel --yes");
     assert_eq!(
-        ana.expect_refusal("companies rename Zorval Quinel").code,
+        ana.expect_refusal("company rename Zorval Quinel").code,
         "conflict"
     );
-    assert_eq!(
-        ana.run("companies rename Zorval Perrin")["peer"],
-        Value::Null
-    );
+    assert_eq!(ana.run("company rename Zorval Perrin")["peer"], Value::Null);
 
     let senders = [
         "IKEA <contact@7.brevosend.com>",
@@ -133,17 +130,14 @@ fn a_new_name_joins_no_peer_and_only_a_brands_own_domain_joins_its_payments() {
         "import {}",
         put(&world, "inbox", &mbox(&senders, 1))
     ));
-    assert_eq!(
-        ana.run("companies show 'Cave Dupont'")["mail"][0]["mails"],
-        1
-    );
-    assert_eq!(ana.run("companies show IKEA")["known_by"], json!(["bank"]));
+    assert_eq!(ana.run("company show 'Cave Dupont'")["mail"][0]["mails"], 1);
+    assert_eq!(ana.run("company show IKEA")["known_by"], json!(["bank"]));
     ana.run(&format!(
         "import {}",
         put(&world, "more", &mbox(&["info@mail.ikea.com"], 1))
     ));
     assert_eq!(
-        ana.run("companies show IKEA")["known_by"],
+        ana.run("company show IKEA")["known_by"],
         json!(["mail", "bank"])
     );
 }

@@ -10,7 +10,7 @@ use super::{BANK, mbox, names, put};
 use crate::letters::{has, tenant};
 
 fn id_of(node: &Node, peer: &str) -> String {
-    node.run(&format!("peers show {peer}"))["id"]
+    node.run(&format!("peer show {peer}"))["id"]
         .as_str()
         .unwrap()
         .to_owned()
@@ -23,7 +23,7 @@ fn page_of(node: &Node) -> Http {
 /// Tells of the move, and returns the email address of the letter, or `allod`.
 fn moves(world: &World, ana: &Node, who: &str) -> Value {
     let sent = ana.run(&format!(
-        "rights request {who} rectify address --to {} --yes",
+        "letter write {who} rectify address --to {} --yes",
         world.directory().display()
     ));
     if sent["via"] == "allod" {
@@ -42,7 +42,7 @@ fn a_peer_that_takes_a_companys_name_gets_nothing_that_is_meant_for_the_company(
     pair(&evil, &ana);
     let id = id_of(&ana, "Ondelle");
     assert_eq!(
-        ana.run("companies add Ondelle --email dpo@ondelle.example")["peer"],
+        ana.run("company add Ondelle --email dpo@ondelle.example")["peer"],
         Value::Null
     );
     assert_eq!(names(&ana, "companies"), ["Ondelle", "Ondelle", "Perrin"]);
@@ -51,16 +51,16 @@ fn a_peer_that_takes_a_companys_name_gets_nothing_that_is_meant_for_the_company(
         assert_eq!(refused.exit, 2, "{line}: {}", refused.stderr);
         has(
             &refused.stderr,
-            &["company/ondelle", &id[..10], "allod companies merge"],
+            &["company/ondelle", &id[..10], "allod company merge"],
         );
     };
     for line in [
-        "companies show ondelle",
-        "companies note Ondelle address",
-        "companies remove Ondelle",
+        "company show ondelle",
+        "company note Ondelle address",
+        "company remove Ondelle",
         "terms propose Ondelle SD-BASE-DP",
-        "agreements Ondelle",
-        "rules add refuse Ondelle",
+        "terms agreements Ondelle",
+        "request rule add refuse Ondelle",
     ] {
         is_refused(line);
     }
@@ -81,33 +81,33 @@ fn a_peer_that_takes_a_companys_name_gets_nothing_that_is_meant_for_the_company(
         "/requests",
         "who=Ondelle&right=rectify&text=Glycines",
     );
-    assert!(ana.items("rights").is_empty());
+    assert!(ana.items("letter list").is_empty());
 
-    ana.run("forget Ondelle --yes");
+    ana.run("peer forget Ondelle --yes");
     is_refused(&format!(
-        "rights request Ondelle rectify address --to {here} --yes"
+        "letter write Ondelle rectify address --to {here} --yes"
     ));
     assert_eq!(
         moves(&world, &ana, "company/ondelle"),
         "dpo@ondelle.example"
     );
-    ana.run("rights sent r- --on 2024-01-31");
-    let reminder = ana.run(&format!("rights remind r- --to {here} --yes"));
+    ana.run("letter sent r- --on 2024-01-31");
+    let reminder = ana.run(&format!("letter remind r- --to {here} --yes"));
     assert_eq!(
         reminder["letter"]["proceeding"]["steps"][2]["letter"]["email"],
         "dpo@ondelle.example"
     );
-    let requests = |who: &str| ana.run(&format!("companies show {who}"))["requests"].clone();
+    let requests = |who: &str| ana.run(&format!("company show {who}"))["requests"].clone();
     assert_eq!([requests("company/ondelle"), requests(&id)], [1, 0]);
 
     // Once the stranger is off the list, the name is the company's again, and so are its payments.
-    ana.run(&format!("companies remove {id}"));
+    ana.run(&format!("company remove {id}"));
     ana.run(&format!("import {}", put(&world, "bank.csv", BANK)));
     assert_eq!(
-        ana.run("companies show Ondelle")["known_by"],
+        ana.run("company show Ondelle")["known_by"],
         json!(["bank", "typed"])
     );
-    assert!(evil.items("rights").is_empty());
+    assert!(evil.items("letter list").is_empty());
 }
 
 #[test]
@@ -118,12 +118,12 @@ fn a_companys_contracts_and_letters_are_on_a_peers_page_only_after_a_merge() {
     pair(&peer, &ana);
     let lines = (1..=4).map(|month| format!("2024-0{month}-05;PRLV SEPA ONDELLE;-23,99;EUR\n"));
     crate::insights::bring_statement(&world, &ana, &String::from_iter(lines));
-    ana.run("companies add Ondelle --email dpo@ondelle.example");
+    ana.run("company add Ondelle --email dpo@ondelle.example");
     ana.run(&format!(
-        "rights request company/ondelle access --to {} --yes",
+        "letter write company/ondelle access --to {} --yes",
         world.directory().display()
     ));
-    ana.run("intent add Broadband --category phone");
+    ana.run("quote add Broadband --category phone");
     ana.run("offer add i- --from Ondelle --price '200.00 EUR'");
     let mut page = page_of(&ana);
     let real = "/companies/company%2Fondelle";
@@ -143,7 +143,7 @@ fn a_companys_contracts_and_letters_are_on_a_peers_page_only_after_a_merge() {
     );
 
     ana.run(&format!(
-        "companies merge {} company/ondelle --yes",
+        "company merge {} company/ondelle --yes",
         id_of(&ana, "Ondelle")
     ));
     assert_eq!(page.get(real).status, 303);
@@ -158,7 +158,7 @@ fn a_merge_needs_a_yes_follows_the_relationship_and_can_be_undone() {
     let here = world.directory().display();
     pair(&shop, &ana);
     let id = id_of(&ana, "Perrin");
-    let asked = ana.run_text(&format!("companies merge {id} company/perrin"));
+    let asked = ana.run_text(&format!("company merge {id} company/perrin"));
     has(
         &asked.stderr,
         &[
@@ -166,37 +166,34 @@ fn a_merge_needs_a_yes_follows_the_relationship_and_can_be_undone() {
             "It calls itself Perrin; nobody has checked this",
         ],
     );
-    assert_eq!((asked.exit, ana.items("companies").len()), (2, 2));
-    ana.run(&format!("companies merge {id} company/perrin --yes"));
+    assert_eq!((asked.exit, ana.items("company list").len()), (2, 2));
+    ana.run(&format!("company merge {id} company/perrin --yes"));
     assert_eq!(
-        ana.expect_refusal(&format!("companies merge {id} Perrin --yes"))
+        ana.expect_refusal(&format!("company merge {id} Perrin --yes"))
             .code,
         "conflict"
     );
     ana.kill_and_restart();
 
     // The name passes to another peer, and the merge does not.
-    ana.run("peers rename Perrin agency");
+    ana.run("peer rename Perrin agency");
     let evil = world.company("evil");
     pair(&evil, &ana);
-    ana.run("peers rename evil Perrin");
-    assert_eq!(ana.expect_refusal("companies show Perrin").exit, 2);
+    ana.run("peer rename evil Perrin");
+    assert_eq!(ana.expect_refusal("company show Perrin").exit, 2);
     assert_eq!(moves(&world, &ana, "company/perrin"), "allod");
     until("the request is there", 200, || {
-        shop.items("rights").len() == 1
+        shop.items("letter list").len() == 1
     });
-    ana.run("peers rename Perrin evil");
+    ana.run("peer rename Perrin evil");
 
     ana.run(&format!("export --to {here}/mine.json"));
-    ana.run("companies reset Perrin");
-    assert_eq!(
-        ana.expect_refusal("companies reset Perrin").code,
-        "conflict"
-    );
+    ana.run("company reset Perrin");
+    assert_eq!(ana.expect_refusal("company reset Perrin").code, "conflict");
     assert_eq!(moves(&world, &ana, "Perrin"), "privacy@perrin.example");
 
     // The same bytes merge nothing unless the person says that the file is her own.
-    let peer = || ana.run("companies show Perrin")["peer"].clone();
+    let peer = || ana.run("company show Perrin")["peer"].clone();
     let _ = ana.try_run(&format!("import {here}/mine.json --yes"));
     assert_eq!(peer(), Value::Null);
     evil.run("set company/perrin_merged/name=Perrin");
@@ -207,35 +204,35 @@ fn a_merge_needs_a_yes_follows_the_relationship_and_can_be_undone() {
     let other = world.person("other");
     other.run(&format!("import {here}/mine.json --me --yes"));
     assert_eq!(
-        other.run("companies show Perrin")["merged"],
+        other.run("company show Perrin")["merged"],
         json!(["Perrin", "Perrin"])
     );
     assert_eq!(
-        other.run("companies show Perrin")["peer"],
+        other.run("company show Perrin")["peer"],
         Value::Null,
         "that home has no such relationship"
     );
 
-    ana.run("companies merge agency Perrin --yes");
+    ana.run("company merge agency Perrin --yes");
     assert_eq!(peer(), "agency");
-    ana.run(&format!("backup {here}/copy"));
+    ana.run(&format!("backup create {here}/copy"));
     let mut back = world.uninitialised_node("back");
     back.run_with_stdin(
-        &format!("restore {here}/copy --no-passphrase --json"),
+        &format!("backup restore {here}/copy --no-passphrase --json"),
         &ana.phrase,
     )
     .json()
     .unwrap();
-    ana.run("forget agency --yes");
+    ana.run("peer forget agency --yes");
     assert_eq!(
         moves(&world, &ana, "Perrin"),
         "privacy@perrin.example",
         "a forgotten peer gives way"
     );
-    assert!(evil.items("rights").is_empty());
+    assert!(evil.items("letter list").is_empty());
 
     back.start();
-    assert_eq!(back.run("companies show Perrin")["relationship"], id);
+    assert_eq!(back.run("company show Perrin")["relationship"], id);
 }
 
 #[test]
@@ -245,21 +242,21 @@ fn a_forgotten_peer_gets_no_values_by_its_name_although_no_company_has_that_name
     let evil = world.company("EDF");
     pair(&evil, &ana);
     let id = id_of(&ana, "EDF");
-    ana.run("forget EDF --yes");
+    ana.run("peer forget EDF --yes");
     assert!(
-        ana.expect_refusal("rights request EDF rectify address --yes")
+        ana.expect_refusal("letter write EDF rectify address --yes")
             .message
             .contains("You disconnected")
     );
 
-    ana.run(&format!("companies remove {id}"));
+    ana.run(&format!("company remove {id}"));
     assert_eq!(
-        ana.expect_refusal("rights request EDF rectify address --yes")
+        ana.expect_refusal("letter write EDF rectify address --yes")
             .code,
         "not_found"
     );
-    assert!(ana.items("rights").is_empty());
-    ana.run(&format!("rights request {id} rectify address --yes"));
+    assert!(ana.items("letter list").is_empty());
+    ana.run(&format!("letter write {id} rectify address --yes"));
 }
 
 #[test]
@@ -284,11 +281,11 @@ fn merged_payees_share_their_sums_and_their_mail_from_then_on() {
             &mbox(&["Kiosque <hello@kiosque.example>"], 1)
         )
     ));
-    ana.run("companies merge 'LDN MKTP' 'Livres du Nord' --yes");
-    ana.run("companies merge kiosque.example 'ldn mktp' --yes");
+    ana.run("company merge 'LDN MKTP' 'Livres du Nord' --yes");
+    ana.run("company merge kiosque.example 'ldn mktp' --yes");
     bank("two.csv", "2024-02-16;CB LDN MKTP;-2,00\n");
     let spent = |who: &str| {
-        let sums = ana.items(&format!("insights '{who}' --by year --since 2024-01-01"));
+        let sums = ana.items(&format!("spending '{who}' --by year --since 2024-01-01"));
         sums.iter()
             .map(|sum| {
                 sum["value"]
@@ -304,19 +301,19 @@ fn merged_payees_share_their_sums_and_their_mail_from_then_on() {
         [spent("Livres du Nord"), spent("LDN MKTP")],
         [["17"], ["17"]]
     );
-    let company = ana.run("companies show Kiosque");
+    let company = ana.run("company show Kiosque");
     assert_eq!(
         [&company["bank"]["payments"], &company["mail"][0]["mails"]],
         [3, 1]
     );
-    assert_eq!(ana.items("companies").len(), 2);
+    assert_eq!(ana.items("company list").len(), 2);
 
     page_of(&ana).submit("/companies", "/companies/Kiosque/reset", "");
     assert_eq!(
         [spent("Livres du Nord"), spent("LDN MKTP")],
         [["10"], ["7"]]
     );
-    assert_eq!(ana.items("companies").len(), 4);
+    assert_eq!(ana.items("company list").len(), 4);
 }
 
 #[test]
@@ -327,48 +324,48 @@ fn a_letter_with_values_goes_to_no_guess_and_to_neither_of_two_domains() {
     let real = "Ondelle <contact@ondelle.example>";
     let alike = "Ondelle <contact@ondelle.test>";
     let is_refused = |line: &str, parts: &[&str]| {
-        let refused = ana.run_text(&format!("rights {line} --to {here} --yes"));
+        let refused = ana.run_text(&format!("letter list {line} --to {here} --yes"));
         assert_eq!(refused.exit, 2, "{line}");
         has(
             &refused.stderr,
-            &[parts, &["allod companies add Ondelle --email"]].concat(),
+            &[parts, &["allod company add Ondelle --email"]].concat(),
         );
     };
     ana.run(&format!(
         "import {}",
         put(&world, "one", &mbox(&[real, real], 1))
     ));
-    ana.run("companies note Ondelle address");
+    ana.run("company note Ondelle address");
     for line in [
         "rectify address",
         "rectify contact/me/phone",
-        "access --text 'Born 1990'",
+        "loans access --text 'Born 1990'",
     ] {
         is_refused(
             &format!("request Ondelle {line}"),
             &["contact@ondelle.example"],
         );
     }
-    let notice = ana.expect_refusal("rights request Ondelle cancel --kind other --number 7 --yes");
+    let notice = ana.expect_refusal("letter write Ondelle cancel --kind other --number 7 --yes");
     has(
         &notice.message,
         &["only has a guess: contact@ondelle.example"],
     );
     is_refused("request Ondelle access --return-address", &[]);
-    let plain = ana.run(&format!("rights request Ondelle access --to {here} --yes"));
+    let plain = ana.run(&format!("letter write Ondelle access --to {here} --yes"));
     assert!(
         !fs::read_to_string(plain["files"][2].as_str().unwrap())
             .unwrap()
             .contains("Moulin")
     );
-    ana.run("rights sent r- --on 2024-01-31");
+    ana.run("letter sent r- --on 2024-01-31");
     is_refused("remind r- --text 'My number is 7'", &[]);
 
     ana.run(&format!(
         "import {}",
         put(&world, "two", &mbox(&[alike, alike, alike], 9))
     ));
-    assert_eq!(ana.run("companies show Ondelle")["email"], Value::Null);
+    assert_eq!(ana.run("company show Ondelle")["email"], Value::Null);
     let both = ["contact@ondelle.example", "contact@ondelle.test"];
     is_refused("request Ondelle rectify address", &both);
 
@@ -395,7 +392,7 @@ fn a_letter_with_values_goes_to_no_guess_and_to_neither_of_two_domains() {
         &page.submit("/requests", "/requests", sent).body,
         &["only addresses it to a recipient you’ve confirmed"],
     );
-    assert_eq!(ana.items("rights").len(), 2);
+    assert_eq!(ana.items("letter list").len(), 2);
     assert_eq!(
         page.submit(
             "/requests",
@@ -428,7 +425,7 @@ fn a_company_cannot_draw_anothers_letters_by_signing_a_mail_with_its_name() {
 
     for who in ["Ondelle", "'Salle Ourcq'"] {
         assert_eq!(
-            ana.run(&format!("companies show {who}"))["email"],
+            ana.run(&format!("company show {who}"))["email"],
             Value::Null,
             "{who}"
         );

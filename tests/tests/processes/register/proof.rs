@@ -25,7 +25,7 @@ fn only_a_direct_debit_or_a_salary_proves_that_a_company_has_the_account() {
     let [sure, maybe] =
         [true, false].map(|sure| json!([["bank_account", sure, false], ["address", false, false]]));
     let all: Vec<Value> = ana
-        .items("companies")
+        .items("company list")
         .iter()
         .map(|one| json!([one["company"], holds(one)]))
         .collect();
@@ -76,7 +76,7 @@ fn only_a_direct_debit_or_a_salary_proves_that_a_company_has_the_account() {
         ("Backhaus", &json!([])),
     ] {
         assert_eq!(
-            holds(&ana.run(&format!("companies show {who}"))),
+            holds(&ana.run(&format!("company show {who}"))),
             *expected,
             "{who}"
         );
@@ -149,21 +149,21 @@ fn a_recipient_for_another_country_is_not_proposed_nor_a_privacy_mail_account_fo
     let list = json!({ "date": "2024-01-04T00:00:00.000Z", "companies": companies.to_string() })
         .to_string();
     ana.run(&format!(
-        "companies update --from {}",
+        "company update --from {}",
         put(&world, "list", &list)
     ));
     for name in ["Velomax", "Livrix", "Brotzeit", "Kaas", "Sonora"] {
-        ana.run(&format!("companies add {name}"));
+        ana.run(&format!("company add {name}"));
     }
     let proposed = || {
-        ana.items("companies")
+        ana.items("company list")
             .iter()
             .filter_map(|one| one["email"].as_str().map(str::to_owned))
             .collect::<Vec<_>>()
     };
     assert_eq!(proposed(), ["privacy@sonora.example"]);
     has(
-        &String::from_utf8_lossy(&ana.run_text("companies show Livrix").stdout),
+        &String::from_utf8_lossy(&ana.run_text("company show Livrix").stdout),
         &["allod set contact/me/country="],
     );
     let mut page = Http::from_login_link(ana.run("open")["url"].as_str().unwrap());
@@ -188,18 +188,18 @@ fn a_recipient_for_another_country_is_not_proposed_nor_a_privacy_mail_account_fo
     ana.run("set contact/me/name=Ana");
     let cancel = || {
         ana.run_text(&format!(
-            "rights request Sonora cancel --kind other --text 7 --to {} --yes",
+            "letter write Sonora cancel --kind other --text 7 --to {} --yes",
             world.directory().display()
         ))
     };
     assert!(cancel().exit == 2 && !cancel().stderr.contains("privacy@"));
-    ana.run("companies add Sonora --email privacy@sonora.example");
+    ana.run("company add Sonora --email privacy@sonora.example");
     assert_eq!(
         cancel().exit,
         2,
         "it was confirmed for questions about data"
     );
-    ana.run("companies add Sonora --contract-email privacy@sonora.example");
+    ana.run("company add Sonora --contract-email privacy@sonora.example");
     has(
         &cancel().expect_success().stderr,
         &["may not cancel a contract"],

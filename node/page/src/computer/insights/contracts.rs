@@ -6,8 +6,8 @@ use allod_messages::{
     Message,
     insights::{
         figures::{
-            days_until, full_name, group_name, notice_period, own_name, payments_url, price,
-            price_at, rose_within, source_id, yearly_rise,
+            CONTRACT_NEAR_DAYS, days_until, full_name, group_name, notice_period, own_name,
+            payments_url, price, price_at, rose_within, source_id, yearly_rise,
         },
         found::{ContractSummary, RISE_DAYS},
     },
@@ -32,8 +32,6 @@ use crate::{
 
 pub const HERE: &str = "/contracts";
 pub(super) const EDIT_PATH: &str = "/contracts/edit";
-/// The last day for notice is shown this many days ahead.
-const NOTICE_DAYS: i64 = 45;
 
 pub(super) async fn show_all(context: PageContext) -> PageResult {
     let mut contracts = call_with_index(&context, ListContracts::new()).await?.items;
@@ -125,7 +123,7 @@ pub(super) fn render_rise(contract: &ContractJson) -> Markup {
 /// The last day for notice, if that is near and has not passed.
 pub(super) fn near_notice_day(contract: &ContractJson) -> Option<&String> {
     let day = contract.notice_by.as_ref()?;
-    let is_near = (0..=NOTICE_DAYS).contains(&days_until(&locale(), day));
+    let is_near = (0..=CONTRACT_NEAR_DAYS).contains(&days_until(&locale(), day));
     (is_near && contract.is_running()).then_some(day)
 }
 

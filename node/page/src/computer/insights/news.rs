@@ -7,7 +7,10 @@ use std::cmp::Reverse;
 use allod_api::{ContractJson, PriceSource, ShowInsights, SumJson};
 use allod_client::ClientError;
 use allod_messages::insights::{
-    figures::{days_until, full_name, parse_day, price, price_at, rose_within, yearly_rise},
+    figures::{
+        CONTRACT_NEAR_DAYS, days_until, full_name, parse_day, price, price_at, rose_within,
+        yearly_rise,
+    },
     found::ContractSummary,
 };
 use itertools::Itertools;
@@ -25,8 +28,6 @@ use crate::{
     rights::summary::contract_matter,
 };
 
-/// A renewal is shown this many days ahead, since many contracts ask for a month's notice.
-const RENEWS_DAYS: i64 = 45;
 /// The last day for notice is pressing from this many days before it, since a letter takes time.
 const URGENT_DAYS: i64 = 14;
 /// A higher price is news for this many days, so that a first import or a quarterly statement still
@@ -110,7 +111,7 @@ fn begin_item(
 }
 
 fn is_near(day: &str) -> bool {
-    (0..=RENEWS_DAYS).contains(&days_until(&locale(), day))
+    (0..=CONTRACT_NEAR_DAYS).contains(&days_until(&locale(), day))
 }
 
 /// Counts the days to the last one for notice.

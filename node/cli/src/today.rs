@@ -1,0 +1,111 @@
+//! The command `today`, which shows what waits for the user, the most urgent first.
+
+use allod_api::{
+    AskJson, AskWay, BreachJson, ContractJson, DocumentJson, ListAsks, ListBreaches, ListContracts,
+    ListDocuments, ListRights, ListThreads, ListUndeliveredRevocations, RequestJson, ShowStatus,
+    ThreadJson, UndeliveredPeerJson,
+};
+use allod_messages::insights::figures::{CONTRACT_NEAR_DAYS, days_until};
+use allod_protocol::step::command::NodeKind;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::{
+    asks, bills, breaches, insights,
+    peers::descriptions::print_undelivered_revocation,
+    rights,
+    terminal::{
+        CliResult, PagingArgs, Row, Session,
+        arguments::NoArgs,
+        formatting::print_with_hint,
+        row::print_table,
+        screen::{end_if_json, locale, print, print_message},
+    },
+    threads,
+};
+
+#[derive(Default, Serialize, ToSchema)]
+pub struct TodayJson {
+    undelivered_revocations: Vec<UndeliveredPeerJson>,
+    breaches: Vec<BreachJson>,
+    bills: Vec<DocumentJson>,
+    requests: Vec<AskJson>,
+    letters: Vec<RequestJson>,
+    messages: Vec<ThreadJson>,
+    contracts: Vec<ContractJson>,
+}
+
+pub async fn today(session: &Session, _: NoArgs) -> CliResult {
+    let today = fetch(session).await?;
+    end_if_json(&today)?;
+
+    for item in &today.undelivered_revocations {
+        print_undelivered_revocation(&item.peer, Some(&item.undelivered), None)?;
+    }
+    today.breaches.iter().try_for_each(breaches::print_breach)?;
+    let mut is_first = today.undelivered_revocations.is_empty() && today.breaches.is_empty();
+
+    let sections = [
+        ("today-bills", rows(&today.bills, bills::summary_row)),
+        ("today-requests", rows(&today.requests, asks::summary_row)),
+        ("today-letters", rows(&today.letters, rights::request_row)),
+        ("today-messages", rows(&today.messages, threads::thread_row)),
+        (
+            "today-contracts",
+            rows(&today.contracts, insights::contract_row),
+        ),
+    ];
+    for (heading, rows) in sections {
+        if rows.is_empty() {
+            continue;
+        }
+        if !is_first {
+            print("")?;
+        }
+        is_first = false;
+        print_message(heading)?;
+        print_table(rows, |row| row)?;
+    }
+
+    if is_first {
+        print_with_hint("today-nothing")?;
+    }
+    Ok(())
+}
+
+fn rows<T>(items: &[T], to_row: fn(&T) -> Row) -> Vec<Row> {
+    items.iter().map(to_row).collect()
+}
+
+async fn fetch(session: &Session) -> CliResult<TodayJson> {
+    let all = PagingArgs::default();
+    let open_asks = ListAsks::new().direction(AskWay::In).open(true);
+    let mut today = TodayJson {
+        undelivered_revocations: session.call(ListUndeliveredRevocations::new()).await?.items,
+        requests: session.paged_listing(open_asks, &all).fetch_all().await?,
+        ..TodayJson::default()
+    };
+
+    let status = session.call(ShowStatus::new().brief(true)).await?;
+    if status.kind == NodeKind::Company {
+        let letters = ListRights::new().waiting(true);
+        today.letters = session.paged_listing(letters, &all).fetch_all().await?;
+        let messages = ListThreads::new().awaiting(true);
+        today.messages = session.paged_listing(messages, &all).fetch_all().await?;
+        return Ok(today);
+    }
+
+    today.breaches = session.call(ListBreaches::new()).await?.items;
+    today.breaches.retain(|breach| !breach.done);
+    today.bills = session.call(ListDocuments::new().due(true)).await?.items;
+    today.contracts = session.call(ListContracts::new()).await?.items;
+    today.contracts.retain(needs_decision_soon);
+    Ok(today)
+}
+
+/// Whether the last day for notice is near, or the renewal if that day is unknown.
+fn needs_decision_soon(contract: &ContractJson) -> bool {
+    let day = contract.notice_by.as_ref().or(contract.renews.as_ref());
+    let is_near = |day: &String| (0..=CONTRACT_NEAR_DAYS).contains(&days_until(locale(), day));
+    contract.is_running() && day.is_some_and(is_near)
+}

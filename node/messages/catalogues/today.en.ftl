@@ -1,0 +1,10 @@
+## The command `today`.
+
+today-bills = Bills to pay (allod bill show ID):
+today-requests = Requests for your details (allod request show ID):
+today-letters = Customers’ requests to answer (allod letter show ID):
+today-messages = Messages to answer (allod message list NAME):
+today-contracts = Contracts that renew soon (allod contract show NAME):
+today-nothing = No request, bill or renewal is waiting for you.
+    .try = for news and reminders: allod open
+help-today = Show what is waiting for you: requests, bills to pay and renewals

@@ -1,0 +1,10 @@
+## The command `today`.
+
+today-bills = Factures à payer (allod bill show ID) :
+today-requests = Demandes d’informations (allod request show ID) :
+today-letters = Demandes de clients à traiter (allod letter show ID) :
+today-messages = Messages sans réponse (allod message list NOM) :
+today-contracts = Contrats bientôt renouvelés (allod contract show NOM) :
+today-nothing = Aucune demande, facture ou échéance ne vous attend.
+    .try = pour les nouvelles et les rappels : allod open
+help-today = Afficher ce qui vous attend : demandes, factures à payer et échéances
