@@ -178,5 +178,10 @@ fn print_page_links(pages: &PagesJson) -> CliResult {
     ] {
         print(&format!("  {}\n    {link}", translate(label)))?;
     }
+
+    print("")?;
+    for (number, step) in (1..).zip(["demo-try-lend", "demo-try-see", "demo-try-take-back"]) {
+        print(&format!("  {number}. {}", translate(step)))?;
+    }
     Ok(())
 }

@@ -29,9 +29,12 @@ demo-counter = She scans the shop’s counter code. Its request is waiting for h
 
 ## The end.
 
-demo-your-turn = Your turn. Open both links, lend Ana’s address, and watch the shop’s page.
+demo-your-turn = Your turn. Open both links:
 demo-page-ana = Ana’s page:
 demo-page-shop = The shop’s page:
+demo-try-lend = On Ana’s page, open Corner Shop’s request, and choose Lend.
+demo-try-see = On the shop’s page, her address is now at the counter.
+demo-try-take-back = On Ana’s page, open Corner Shop, and choose Take back everything. Her address leaves the shop’s page.
 demo-stays = Press Ctrl-C to end the demo and delete its data.
 demo-stopped = The demo has ended, because one of its Allods was stopped.
 demo-kept = To end the demo and delete its data: { $stop }

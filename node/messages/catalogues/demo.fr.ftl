@@ -29,9 +29,12 @@ demo-counter = Elle scanne le code du comptoir. La demande de la boutique l’at
 
 ## La fin.
 
-demo-your-turn = À vous : ouvrez les deux liens, prêtez l’adresse d’Ana, et regardez la boutique.
+demo-your-turn = À vous. Ouvrez les deux liens :
 demo-page-ana = La page d’Ana :
 demo-page-shop = La page de la boutique :
+demo-try-lend = Sur la page d’Ana, ouvrez la demande de la boutique, et choisissez Prêter.
+demo-try-see = Sur la page de la boutique, son adresse apparaît au comptoir.
+demo-try-take-back = Sur la page d’Ana, ouvrez la boutique, et choisissez Tout reprendre. Son adresse disparaît de la page de la boutique.
 demo-stays = Appuyez sur Ctrl-C pour arrêter la démonstration et supprimer ses données.
 demo-stopped = La démonstration est terminée, car l’un de ses Allod a été arrêté.
 demo-kept = Pour arrêter la démonstration et supprimer ses données : { $stop }

@@ -25,20 +25,21 @@ fn the_readmes_lines_pair_lend_read_and_take_back() {
     let pasted = Outcome::from_command(&mut shell, lines.as_bytes()).expect_success();
 
     let said = pasted.stdout_text();
-    let is_read = |line: &str| line.contains("12 rue des Lilas") && line.ends_with("Ana");
-    assert!(said.lines().any(is_read), "{said}{}", pasted.stderr);
-    assert_eq!(said.matches("Allod has stopped.").count(), 2, "{said}");
-    assert_eq!(
-        pasted.stderr.matches("try: ").count(),
-        1,
-        "{}",
-        pasted.stderr
+    let rows = Vec::from_iter(said.lines().filter(|line| line.contains("customer-")));
+    let [lent, taken_back] = rows[..] else {
+        panic!("{said}{}", pasted.stderr);
+    };
+    assert!(
+        lent.ends_with("Ana Martin, 12 rue des Lilas, Lyon"),
+        "{lent}"
     );
     assert!(
-        pasted.stderr.contains("Ana took back contact/me/street"),
-        "{}",
-        pasted.stderr
+        !taken_back.contains("Ana") && !taken_back.contains("Lilas"),
+        "{taken_back}"
     );
+    assert_eq!(said.matches("Allod has stopped.").count(), 2, "{said}");
+    assert!(!said.contains("24 words"), "{said}");
+    assert!(!pasted.stderr.contains("try: "), "{}", pasted.stderr);
 }
 
 #[test]
