@@ -69,6 +69,7 @@ use recall_delivery::RecallSender;
 use sync::WaitEvent;
 
 use crate::{
+    back_office::audit::AuditBuffer,
     engine::event_source::EventSource,
     exchanges::rekey,
     link::{
@@ -90,7 +91,6 @@ use crate::{
         relationship::Relationship,
     },
     sharing::{
-        audit::AuditBuffer,
         reading::ReadCache,
         reassign,
         usage::{self, UseCounter},

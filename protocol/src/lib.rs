@@ -15,6 +15,7 @@
 //! - [`exchanges`] has data subject rights, standing rules, breach notices, quote requests and
 //!   offers, and key rotation.
 //! - [`sharing`] has asks, grants, the delivery of values, and revocation.
+//! - [`back_office`] has a company's logins, API keys, audit trail, feed, systems and mirror.
 //! - [`record`] stores our own records and their history.
 //! - [`peer`] has pairing, relationships and their signed logs.
 //! - [`step`] has commands, events, effects, the transaction and the store's interface.
@@ -109,6 +110,7 @@
 
 #![deny(missing_docs)]
 
+pub mod back_office;
 pub mod dispatch;
 pub mod engine;
 pub mod exchanges;

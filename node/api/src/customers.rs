@@ -1,11 +1,11 @@
 //! A company's table of customers, its downloads, and the shards that hold the customers.
 
 use allod_protocol::{
+    back_office::feed::{Activity, ActivityKind},
     model::{
         path::{RecordPath, Selector},
         value::Type,
     },
-    sharing::feed::{Activity, ActivityKind},
     step::command::{HeldGrantView, PeerState},
 };
 

@@ -1,8 +1,8 @@
 //! The keys of a company's gateway, and the systems that keep copies.
 
 use allod_protocol::{
+    back_office::{api_keys::ApiKey, systems::SystemView},
     model::time::Timestamp,
-    sharing::{api_keys::ApiKey, systems::SystemView},
 };
 
 use crate::{DoneJson, Items, OrText, Time, to_texts};

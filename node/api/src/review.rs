@@ -2,9 +2,9 @@
 //! codes and systems.
 
 use allod_protocol::{
+    back_office::api_keys::ApiKey,
     model::{id::CodeId, time::Timestamp},
     operations::review::PendingReview,
-    sharing::api_keys::ApiKey,
     step::outside_secrets::SecretSlot,
 };
 

@@ -1,11 +1,11 @@
 //! A company's employees, the page on which they sign in, and the record of who looked.
 
 use allod_protocol::{
-    model::audit::{ActorKind, AuditAction, AuditLineView, LoginId},
-    sharing::{
+    back_office::{
         api_keys::KeyId,
         staff::{Login, Role},
     },
+    model::audit::{ActorKind, AuditAction, AuditLineView, LoginId},
 };
 
 use crate::{Items, Secret, Time, Word};

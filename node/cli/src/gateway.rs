@@ -5,7 +5,7 @@ use allod_api::{
     AddKey, AddSystem, AddedKeyJson, AddedSystemJson, ChangeWebhook, ChangedWebhookJson, KeyJson,
     ListKeys, ListSystems, RemoveKey, RemoveSystem, ShowStatus, SystemJson,
 };
-use allod_protocol::{model::refusal::Refusal, sharing::systems::MIRROR};
+use allod_protocol::{back_office::systems::MIRROR, model::refusal::Refusal};
 use clap::Subcommand;
 
 use crate::{

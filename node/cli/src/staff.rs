@@ -7,8 +7,8 @@ use allod_api::{
 };
 use allod_messages::Message;
 use allod_protocol::{
+    back_office::staff::Role,
     model::audit::{ActorKind, AuditAction},
-    sharing::staff::Role,
 };
 use clap::{Args, Subcommand};
 use strum::IntoEnumIterator;

@@ -5,7 +5,7 @@ use std::time::Duration;
 use allod_api::GatewayReadFeed;
 use allod_app::server::{bad_parameter, parse_page};
 use allod_core::failure::Failure;
-use allod_protocol::sharing::feed::{PAGE_MAX, positions::Positions};
+use allod_protocol::back_office::feed::{PAGE_MAX, positions::Positions};
 
 /// The longest wait for changes, in seconds. Proxies rarely allow more.
 pub const WAIT_MAX_S: u64 = 60;

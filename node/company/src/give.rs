@@ -63,7 +63,7 @@ pub async fn give_invoice(
         matches!(*name, "total" | "payable") && value.to_string().starts_with('-')
     });
     if invoice.original.is_some() || invoice.preceding_invoice.is_some() || is_credit {
-        api.run(allod_protocol::sharing::staff::CheckRestrictedInvoice)
+        api.run(allod_protocol::back_office::staff::CheckRestrictedInvoice)
             .await?;
     }
 

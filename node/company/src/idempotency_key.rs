@@ -6,8 +6,8 @@ use allod_app::server::{bad_parameter, input::BufferedBody};
 use allod_core::failure::Failure;
 use allod_crypto::sha256;
 use allod_protocol::{
+    back_office::idempotency::IdempotentCall,
     model::{audit::Actor, refusal::Refusal},
-    sharing::idempotency::IdempotentCall,
 };
 use axum::http::{header::AUTHORIZATION, request::Parts};
 use itertools::Itertools;

@@ -21,11 +21,11 @@ use allod_app::server::Api;
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_daemon::HasNode;
 use allod_protocol::{
-    model::refusal::Refusal,
-    sharing::{
+    back_office::{
         mirror::{DatabaseUrl, MirrorView, ReadMirror, RemoveMirror, SetMirror},
         systems::{ListSystems, MIRROR},
     },
+    model::refusal::Refusal,
 };
 use allod_store::postgres::{DatabaseTarget, Fault};
 use tokio::{sync::Mutex, task::JoinHandle, time::timeout};

@@ -19,8 +19,8 @@ use allod_app::{
 use allod_core::{computer::blocking, passphrase};
 use allod_crypto::{ct_eq, hash_password};
 use allod_protocol::{
+    back_office::staff::{self, FindLogin, PasswordHash, ProxySecret},
     model::refusal::{Code, Refusal},
-    sharing::staff::{self, FindLogin, PasswordHash, ProxySecret},
     step::command::ReadAudit,
 };
 use rand_core::Rng;
@@ -154,7 +154,7 @@ async fn audit_attempt(
     api: Api,
     AuditAttempt { operation, refused }: AuditAttempt,
 ) -> Reply<DoneJson> {
-    api.run(allod_protocol::sharing::audit::RecordAttempt {
+    api.run(allod_protocol::back_office::audit::RecordAttempt {
         operation,
         was_refused: refused,
     })

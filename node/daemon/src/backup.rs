@@ -28,7 +28,7 @@ pub fn routes() -> Routes {
 async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
     let permit = schedule::acquire_permit(&api)?;
     if api.is_company() {
-        api.run(allod_protocol::sharing::audit::RecordExport)
+        api.run(allod_protocol::back_office::audit::RecordExport)
             .await?;
     }
 

@@ -11,6 +11,7 @@ mod revoking;
 
 use super::{EngineState, pending_replies::PendingDelivery};
 use crate::{
+    back_office::{audit, staff::Login},
     exchanges::rekey,
     model::{
         audit::Actor,
@@ -30,13 +31,11 @@ use crate::{
         agent,
         agreement::is_built_in,
         ask::{self, Ask},
-        audit, delivery, gift, give_back,
+        delivery, gift, give_back,
         grant::{Grant, GrantTerms},
         grant_history,
         lending::{create_grant, split_off_answers, terms_to_complete, terms_with_address},
-        lent_address, reading,
-        staff::Login,
-        suspended,
+        lent_address, reading, suspended,
         terms::{AgreementId, choice::agreement_for},
     },
     step::{

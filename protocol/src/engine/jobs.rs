@@ -2,13 +2,14 @@
 
 use super::EngineState;
 use crate::{
+    back_office::feed,
     dispatch::admission,
     model::{
         id::{GrantId, RelationshipId, Scoped},
         limits::{SELECTORS_MAX, STEP_MAX_BYTES},
     },
     peer::{backlog::Backlog, relationship::Relationship},
-    sharing::{ask_everybody, cell::HeldCell, delivery, feed, field_keys, systems},
+    sharing::{ask_everybody, cell::HeldCell, delivery, field_keys, purges},
     step::{
         job::{Job, ResealRound, ResealStage},
         table::{Key, Sealing, Table},
@@ -70,19 +71,17 @@ impl Job {
                 }
                 None => tx.delete(key),
             },
-            Self::ReleaseConfirmations { after, again } => {
-                match systems::release_step(tx, after)? {
-                    None if again => {
-                        let second_pass = Self::ReleaseConfirmations {
-                            after: None,
-                            again: false,
-                        };
-                        tx.put(key, &second_pass);
-                    }
-                    None => tx.delete(key),
-                    after => tx.put(key, &Self::ReleaseConfirmations { after, again }),
+            Self::ReleaseConfirmations { after, again } => match purges::release_step(tx, after)? {
+                None if again => {
+                    let second_pass = Self::ReleaseConfirmations {
+                        after: None,
+                        again: false,
+                    };
+                    tx.put(key, &second_pass);
                 }
-            }
+                None => tx.delete(key),
+                after => tx.put(key, &Self::ReleaseConfirmations { after, again }),
+            },
             Self::AskEverybody => {
                 if !ask_everybody::run_step(tx)? {
                     tx.delete(key);
@@ -208,7 +207,7 @@ fn finish_purge(
             grant,
             selectors: chunk.to_vec(),
         };
-        systems::confirm_purge(tx, &relationship, body)?;
+        purges::confirm_purge(tx, &relationship, body)?;
     }
 
     // This purge may have been the last reason to stay connected.

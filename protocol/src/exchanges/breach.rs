@@ -4,6 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    back_office::downloads::Download,
     model::{
         codec::Coded,
         id::{GrantId, LogId, RelationshipId},
@@ -16,10 +17,7 @@ use crate::{
         capabilities::ignore_peer_too_old, case::Case, incarnation::former_logs, log,
         relationship::Relationship, watch_event,
     },
-    sharing::{
-        downloads::Download,
-        grant::{Grant, hex, overlap},
-    },
+    sharing::grant::{Grant, hex, overlap},
     step::{
         command::{Direction, Mode, PurgeState},
         store::StoreResult,
@@ -126,7 +124,7 @@ impl NotifyBreach {
 /// Whether a system or a downloaded file may still hold values of this grant that we have dropped.
 fn has_other_copy(tx: &Tx<'_>, grant: &Grant, files: &[Download]) -> StoreResult<bool> {
     for file in files {
-        if file.may_hold(tx, grant)? {
+        if file.may_hold(tx, grant.relationship, &grant.purpose)? {
             return Ok(true);
         }
     }

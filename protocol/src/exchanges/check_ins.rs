@@ -17,6 +17,7 @@ pub use self::{
     previews::{ReadPreview, make_preview},
 };
 use crate::{
+    back_office::feed::{self, ActivityKind},
     model::{
         codec::Coded,
         limits::{OPEN_ASKS_MAX, PENDING_LIFETIME},
@@ -32,10 +33,7 @@ use crate::{
         relationship::Relationship,
         subject,
     },
-    sharing::{
-        ask,
-        feed::{self, ActivityKind},
-    },
+    sharing::ask,
     step::{
         command::{AskDirection, PeerState, WatchEvent},
         store::StoreResult,

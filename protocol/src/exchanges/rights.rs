@@ -25,11 +25,8 @@ pub use tasks::{
 };
 pub(crate) use tasks::{needs_letters, to_view};
 
-pub use crate::{
-    model::path::CONCLUDED,
-    wire::extras::{AnswerKey, Covered, Outcome, SystemKeeps, SystemOutcome, Tally},
-};
 use crate::{
+    back_office::{audit, downloads, showings, systems},
     model::{
         audit::AuditAction,
         codec::Coded,
@@ -46,7 +43,6 @@ use crate::{
         relationship::{Freeze, Relationship},
         watch_event,
     },
-    sharing::{audit, downloads, showings, systems},
     step::{
         deadline::Deadline,
         store::StoreResult,
@@ -54,6 +50,10 @@ use crate::{
         tx::{StepResult, Tx},
     },
     wire::{extras::Extras, kind::Draft, statement::OpenCase},
+};
+pub use crate::{
+    model::path::CONCLUDED,
+    wire::extras::{AnswerKey, Covered, Outcome, SystemKeeps, SystemOutcome, Tally},
 };
 
 /// The most requests of one peer that may be open at once.

@@ -23,6 +23,7 @@ pub use self::{
     },
 };
 use crate::{
+    back_office::feed,
     model::{
         codec::Coded,
         id::{LogId, RelationshipId},
@@ -39,7 +40,6 @@ use crate::{
         relationship::Relationship,
         watch_event,
     },
-    sharing::feed,
     step::{
         command::PeerState,
         store::StoreResult,

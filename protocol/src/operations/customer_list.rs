@@ -5,6 +5,7 @@
 //! a record away from another customer.
 
 use crate::{
+    back_office::audit,
     model::{
         audit::AuditAction,
         id::RelationshipId,
@@ -18,7 +19,7 @@ use crate::{
         subject::{self, NameOrigin},
     },
     record::{self, RecordRow},
-    sharing::{audit, reassign},
+    sharing::reassign,
     step::{
         command::{PeerState, RecordSubject},
         store::{StoreFault, StoreResult},

@@ -7,6 +7,10 @@
 use std::collections::BTreeSet;
 
 use crate::{
+    back_office::{
+        feed::{self, ActivityKind, FeedEntry, FeedHead},
+        systems::System,
+    },
     exchanges::rights::Request,
     model::{id::RelationshipId, time::Timestamp},
     peer::{
@@ -16,13 +20,7 @@ use crate::{
         relationship::{Freeze, Relationship},
         subject,
     },
-    sharing::{
-        ask::Ask,
-        feed::{self, ActivityKind, FeedEntry, FeedHead},
-        grant::Grant,
-        systems::System,
-        terms::Proposal,
-    },
+    sharing::{ask::Ask, grant::Grant, terms::Proposal},
     step::{
         answer::DoubtView,
         command::{AskDirection, Direction, PeerState},

@@ -8,6 +8,7 @@ pub mod parts;
 
 use self::{holdings::HeldRecord, parts::Parts};
 use crate::{
+    back_office::systems::System,
     exchanges::{
         offers::PersonalItem,
         rights::{
@@ -29,7 +30,7 @@ use crate::{
     operations::{checks::CHECK_KIND, customer_list},
     peer::{case::Case, log, relationship::Relationship, unreviewed::Unreviewed},
     record::{self, SOURCE_TYPED, labels::Labels},
-    sharing::{give_back, grant::Grant, systems::System},
+    sharing::{give_back, grant::Grant},
     step::{
         command::{Recipient, RecordRemoval, RecordSubject},
         task::Task,

@@ -4,12 +4,13 @@
 use std::cmp::Reverse;
 
 use crate::{
+    back_office::{audit, systems::System},
     exchanges::rights::{self, Request},
     model::{audit::AuditAction, id::RelationshipId, path::Kind},
     operations::customer_list::{NUMBER_FIELD, load_indexed_records},
     peer::{case::Case, chosen_labels::ChosenLabels, relationship::Relationship},
     record::{self, RecordRow},
-    sharing::{ask::Ask, audit, systems::System, terms},
+    sharing::{ask::Ask, terms},
     step::{
         command::{AskView, FieldView, Page},
         store::StoreResult,

@@ -2,17 +2,17 @@
 //! company's review of its keys, logins, counter codes, systems and gifts.
 
 use crate::{
+    back_office::{
+        api_keys::{self, ApiKey},
+        staff::{Login, ProxySecret},
+        systems::{self, System},
+    },
     model::{id::CodeId, refusal::Refusal, time::Timestamp},
     peer::{
         domain,
         pairing::code::CodeRow,
         relays,
         unreviewed::{SharingReview, Unreviewed},
-    },
-    sharing::{
-        api_keys::{self, ApiKey},
-        staff::{Login, ProxySecret},
-        systems::{self, System},
     },
     step::{
         job::Job,

@@ -15,6 +15,7 @@ use allod_crypto::Zeroizing;
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    back_office::{api_keys, mirror, staff, systems},
     exchanges::offers,
     model::{codec::Coded, limits::STEP_MAX_BYTES},
     peer::{
@@ -22,7 +23,7 @@ use crate::{
         pairing::{app_address, code, invitation_mailboxes},
         relays, restore_key, subject,
     },
-    sharing::{api_keys, mirror, recipients, staff, systems},
+    sharing::recipients,
     step::{
         shared::{self, ShardMembership, SharedKind},
         store::StoreResult,

@@ -7,6 +7,10 @@ use allod_crypto::SecretKey;
 use serde_bytes::ByteBuf;
 
 use crate::{
+    back_office::{
+        downloads,
+        feed::{self, ActivityKind},
+    },
     model::{
         codec::Coded,
         limits::{EPOCH_MAX, LEASE_MAX, LEASE_MIN},
@@ -25,12 +29,10 @@ use crate::{
     sharing::{
         ask,
         cell::{HeldCell, open_cell},
-        downloads,
-        feed::{self, ActivityKind},
         field_keys::{FieldKeyRow, destroy_keys, destroy_older_keys, load_field_key},
         gift,
         grant::{Ended, Grant, cancel_expiry},
-        grant_history, recipients, sweeps, systems,
+        grant_history, purges, recipients, sweeps,
     },
     step::{
         command::{Direction, Mode, NodeKind, PurgeState},
@@ -461,7 +463,7 @@ fn purge_removed(
     cells: Vec<CellRef>,
 ) -> StepResult<()> {
     let indexes: Vec<_> = cells.iter().map(|cell| cell.selector).collect();
-    downloads::mark_due_for_selectors(tx, grant, &indexes)?;
+    downloads::mark_due_for_selectors(tx, grant.relationship, grant.id, &indexes)?;
 
     // The keys of removed single fields remain in the store's old bytes, sealed with the key of the
     // grant's bucket.
@@ -473,7 +475,7 @@ fn purge_removed(
         grant: grant.id,
         cells,
     };
-    systems::confirm_purge(tx, relationship, purged)?;
+    purges::confirm_purge(tx, relationship, purged)?;
     Ok(())
 }
 
@@ -557,7 +559,7 @@ fn drop_selectors(
     }
 
     grant.purge = PurgeState::Awaited;
-    downloads::mark_due_for_selectors(tx, grant, indexes)?;
+    downloads::mark_due_for_selectors(tx, grant.relationship, grant.id, indexes)?;
     feed::mark_changed(tx, relationship.id)?;
     Job::Purge {
         relationship: relationship.id,

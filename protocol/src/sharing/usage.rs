@@ -20,6 +20,7 @@ use serde::{Deserialize, Serialize};
 
 use self::totals::{Totals, TotalsUpdate};
 use crate::{
+    back_office::downloads,
     model::{
         codec::Coded,
         id::{GrantId, LogId, RelationshipId},
@@ -34,7 +35,6 @@ use crate::{
         relationship::Relationship,
     },
     sharing::{
-        downloads,
         grant::{Grant, SystemRetention},
         grant_history,
     },
@@ -658,7 +658,7 @@ impl EntryHandler for Used {
             }
 
             if downloaded.contains(&index) {
-                downloads::note_reported(tx, &grant, line.selector);
+                downloads::note_reported(tx, grant.relationship, grant.id, line.selector);
                 destination = Destination::File;
             }
             lines.push(ReportLine {

@@ -262,7 +262,7 @@ pub fn stored(bytes: &[u8]) {
 /// The cursor of a company's feed.
 pub fn cursor(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
-    if let Ok(read) = text.parse::<allod_protocol::sharing::feed::positions::Positions>() {
+    if let Ok(read) = text.parse::<allod_protocol::back_office::feed::positions::Positions>() {
         assert_eq!(read.to_string(), text);
         assert!((1..=256).contains(&read.0.len()));
     }

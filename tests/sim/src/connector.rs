@@ -4,13 +4,13 @@
 use std::collections::BTreeMap;
 
 use allod_protocol::{
-    model::id::RelationshipId,
-    peer::case::Case,
-    sharing::{
+    back_office::{
         feed::{Cursor, ReadFeed},
-        grant::Grant,
         systems::{AddSystem, ConfirmProgress},
     },
+    model::id::RelationshipId,
+    peer::case::Case,
+    sharing::grant::Grant,
     step::command::{Command, HeldGrantView, ReadPeople, Usage},
 };
 

@@ -15,12 +15,13 @@ use allod_harness::root;
 type Imports = BTreeMap<String, BTreeMap<String, String>>;
 
 /// The folders of `protocol/src`. Each imports only those before it.
-const FOLDERS: [&str; 11] = [
+const FOLDERS: [&str; 12] = [
     "model",
     "wire",
     "step",
     "peer",
     "record",
+    "back_office",
     "sharing",
     "exchanges",
     "dispatch",

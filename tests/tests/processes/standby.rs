@@ -3,7 +3,7 @@
 use std::net::{TcpListener, TcpStream};
 
 use allod_harness::{Company, Engine, Member, Node, Outcome, Postgres, World, control, until};
-use allod_protocol::sharing::mirror::DatabaseUrl;
+use allod_protocol::back_office::mirror::DatabaseUrl;
 use allod_store::postgres::{Database, DatabaseTarget, Secret};
 use serde_json::Value;
 

@@ -437,7 +437,7 @@ pub async fn remove_traces(api: &Api, kind: Option<Kind>) -> Reply<()> {
 async fn export(api: Api, request: ExportRecords) -> Reply<ExportPageJson> {
     let kind = request.kind.map(|text| parse_kind(&text)).transpose()?;
     if api.is_company() && request.after.is_none() {
-        api.run(allod_protocol::sharing::audit::RecordExport)
+        api.run(allod_protocol::back_office::audit::RecordExport)
             .await?;
     }
 

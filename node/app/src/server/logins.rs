@@ -11,8 +11,8 @@ use allod_api::{
 };
 use allod_formats::import::document::iban;
 use allod_protocol::{
+    back_office::{audit, staff::CheckAccounts},
     model::refusal::Code,
-    sharing::{audit, staff::CheckAccounts},
 };
 use axum::{http::request::Parts, response::Response};
 use serde_json::Value;

@@ -14,11 +14,11 @@ use allod_client::ClientError;
 use allod_core::failure::Failure;
 use allod_messages::{Lang, locale::Locale};
 use allod_protocol::{
+    back_office::downloads::{self, BeginDownload, DOWNLOADS_MAX, DownloadId, DownloadView},
     model::{
         id::{RelationshipId, join_first_ids},
         refusal::Refusal,
     },
-    sharing::downloads::{self, BeginDownload, DOWNLOADS_MAX, DownloadId, DownloadView},
     step::command::Usage,
 };
 use itertools::Itertools;

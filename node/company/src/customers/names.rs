@@ -16,9 +16,9 @@ use allod_app::{
 };
 use allod_messages::record_text::name_in;
 use allod_protocol::{
+    back_office::audit,
     model::{id::RelationshipId, path::Selector, postal, purpose::Purpose},
     peer::{petname::imitates_short_number, relationship::Relationship},
-    sharing::audit,
     step::{
         command::{self, HeldGrantView, Mode, PersonView, Usage},
         table::Table,

@@ -21,6 +21,7 @@ use allod_api::DoubtJson;
 use allod_app::{index::customer_numbers::link_queued, server::Api};
 use allod_core::failure::Failure;
 use allod_protocol::{
+    back_office::feed::{self, Activity, ActivityKind, Cursor, ReadFeed},
     exchanges::rights::{Request, RequestId},
     model::{
         codec::Coded,
@@ -36,11 +37,7 @@ use allod_protocol::{
         chosen_labels::ChosenLabels,
         relationship::Relationship,
     },
-    sharing::{
-        ask::Ask,
-        feed::{self, Activity, ActivityKind, Cursor, ReadFeed},
-        terms::Proposal,
-    },
+    sharing::{ask::Ask, terms::Proposal},
     step::{
         command::{self, AskDirection, HeldGrantView, PeerState, PersonView, Usage},
         table::{Key, Table},

@@ -15,14 +15,11 @@ use allod_app::{
     shards::{MergedCursor, OtherShards},
 };
 use allod_protocol::{
+    back_office::{audit, feed::RecentActivity, systems::System},
     exchanges::rights::Request,
     model::{id::RelationshipId, purpose::Purpose},
     peer::case::{Case, CaseTable},
-    sharing::{
-        audit,
-        feed::RecentActivity,
-        systems::{ListPendingPurges, System},
-    },
+    sharing::purges::ListPendingPurges,
     step::{
         command::{Page, PeerState, PersonView, Usage},
         task::Task,

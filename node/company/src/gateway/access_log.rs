@@ -11,7 +11,7 @@ use std::{
 
 use allod_api::Route;
 use allod_core::{log_limiter::LogLimiter, open_metrics::Metrics, system::locked};
-use allod_protocol::sharing::api_keys::KeyId;
+use allod_protocol::back_office::api_keys::KeyId;
 use axum::{
     http::{HeaderValue, Method, Request},
     response::Response,

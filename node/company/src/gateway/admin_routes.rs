@@ -12,11 +12,11 @@ use allod_app::{
 use allod_core::failure::NodeRefusal;
 use allod_daemon::HasNode;
 use allod_protocol::{
-    model::refusal::Refusal,
-    sharing::{
+    back_office::{
         api_keys::{self, SecretHash},
         systems::{self, MIRROR, SecretChange, Webhook},
     },
+    model::refusal::Refusal,
 };
 use data_encoding::HEXLOWER;
 use rand_core::Rng;

@@ -7,8 +7,8 @@ use allod_app::server::{Api, ApiError};
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_daemon::HasNode;
 use allod_protocol::{
+    back_office::api_keys::{SecretHash, UseKey},
     model::refusal::Refusal,
-    sharing::api_keys::{SecretHash, UseKey},
 };
 use axum::{
     extract::{Request, State},

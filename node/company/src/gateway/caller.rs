@@ -4,14 +4,14 @@ use allod_api::DeliveryJson;
 use allod_app::server::{Api, ApiError};
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_protocol::{
+    back_office::{
+        api_keys::{ApiKey, SecretHash},
+        feed::FindPerson,
+    },
     model::{
         audit::{Actor, ActorKind},
         id::RelationshipId,
         refusal::Refusal,
-    },
-    sharing::{
-        api_keys::{ApiKey, SecretHash},
-        feed::FindPerson,
     },
     step::command::DeliveryStatus,
 };

@@ -7,12 +7,12 @@ use allod_api::{
 use allod_app::server::{Api, Parameters, Reply, bad_parameter, parse_page};
 use allod_core::system::wait_for_flag;
 use allod_protocol::{
-    model::{id::RelationshipId, refusal::Refusal},
-    sharing::{
+    back_office::{
         api_keys::UseKey,
         feed::{ListPeople, ReadFeed, positions::Positions},
         systems::ConfirmProgress,
     },
+    model::{id::RelationshipId, refusal::Refusal},
 };
 use tokio::time::{Instant, sleep_until};
 

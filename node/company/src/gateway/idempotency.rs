@@ -15,11 +15,11 @@ use allod_api::{GatewayConfirm, GatewayPassed, Operation};
 use allod_app::server::{Api, ApiError, Reply, Routes, input::BufferedBody, internal_failure};
 use allod_core::{failure::NodeRefusal, system::locked};
 use allod_protocol::{
-    model::limits::STEP_MAX_BYTES,
-    sharing::{
+    back_office::{
         feed::Cursor,
         idempotency::{CallStatus, FindCall, IdempotentCall, RemoveExpiredCalls, StoreAnswer},
     },
+    model::limits::STEP_MAX_BYTES,
     step::task::Rider,
 };
 use axum::{

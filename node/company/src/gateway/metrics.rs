@@ -18,10 +18,11 @@ use allod_core::{
 };
 use allod_daemon::HasNode;
 use allod_protocol::{
+    back_office::systems::{ListSystems, MIRROR},
     exchanges::rights::{Request, Right},
     model::{refusal::Fact, time::Timestamp},
     peer::case::Case,
-    sharing::systems::{ListPendingPurges, ListSystems, MIRROR},
+    sharing::purges::ListPendingPurges,
     step::{
         command,
         tx::{StepError, Tx},

@@ -17,11 +17,11 @@ use allod_core::failure::NodeRefusal;
 use allod_formats::json;
 use allod_messages::Lang;
 use allod_protocol::{
+    back_office::{api_keys::Scope, idempotency::HasChanged},
     model::{id::RelationshipId, purpose::Purpose},
     operations::checks::ListChecks,
     operations::customer_list::Label,
     peer::petname::EVERYBODY,
-    sharing::{api_keys::Scope, idempotency::HasChanged},
     step::command::{self, HeldGrantView, PersonView, Usage},
 };
 use axum::Extension;

@@ -9,8 +9,8 @@ use allod_api::{
 use allod_app::server::{Api, Reply, parse_page};
 use allod_core::failure::Failure;
 use allod_protocol::{
+    back_office::api_keys::UseKey,
     model::relay::{OfferId, QuoteRequestId},
-    sharing::api_keys::UseKey,
 };
 use tokio::time::Instant;
 

@@ -25,7 +25,7 @@ use allod_core::{
 };
 use allod_daemon::Node;
 use allod_formats::time_text::{format_sortable, now};
-use allod_protocol::sharing::{
+use allod_protocol::back_office::{
     feed::Cursor,
     systems::{EndWebhook, ListDueWebhooks, ListQuoteRequestWebhooks, Webhook, WebhookTarget},
 };

@@ -9,8 +9,8 @@ use std::collections::VecDeque;
 use allod_core::failure::Failure;
 use allod_daemon::Node;
 use allod_protocol::{
+    back_office::feed::{Cursor, ListChanged},
     model::{codec::Coded, id::RelationshipId},
-    sharing::feed::{Cursor, ListChanged},
     step::command::{PersonView, ReadPeople, Usage},
 };
 

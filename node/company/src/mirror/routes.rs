@@ -11,8 +11,8 @@ use allod_app::{
 };
 use allod_core::doctor::Check;
 use allod_protocol::{
+    back_office::{mirror::DatabaseUrl, systems::MIRROR},
     model::refusal::Refusal,
-    sharing::{mirror::DatabaseUrl, systems::MIRROR},
 };
 use itertools::Itertools;
 

@@ -23,14 +23,14 @@ use std::{
 use allod_core::{failure::Failure, log_limiter::LogLimiter, system::run_until_flag};
 use allod_daemon::Node;
 use allod_protocol::{
-    model::{id::RelationshipId, refusal::Code},
-    sharing::{
+    back_office::{
         mirror::{
             ConfirmMirrored, FilterUnlisted, FollowSetting, MirrorView, Progress, ReadMirror,
             RefillMirror,
         },
         systems::EXCEPTIONS_MAX,
     },
+    model::{id::RelationshipId, refusal::Code},
 };
 use allod_store::postgres::{DatabaseTarget, Fault};
 use futures::FutureExt;

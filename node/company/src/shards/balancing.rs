@@ -10,7 +10,7 @@ use allod_app::server::{Api, Reply, internal_failure};
 use allod_core::{failure::NodeRefusal, system::locked};
 use allod_daemon::HasNode;
 use allod_protocol::{
-    sharing::idempotency::{CallStatus, FindCall, StoreAnswer},
+    back_office::idempotency::{CallStatus, FindCall, StoreAnswer},
     step::command,
 };
 use axum::{http::StatusCode, response::Response};

@@ -10,8 +10,8 @@ use std::time::Duration;
 use allod_api::{ChangedPersonJson, FeedConfirmedJson, FeedJson, GatewayDone, GatewayReadFeed};
 use allod_core::{failure::Failure, system::wait_for_flag};
 use allod_protocol::{
+    back_office::feed::positions::{Position, Positions},
     model::refusal::Refusal,
-    sharing::feed::positions::{Position, Positions},
 };
 use axum::{Json, response::IntoResponse};
 use futures::{StreamExt, stream::FuturesUnordered};

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use allod_api::KeyJson;
 use allod_core::failure::Failure;
 use allod_protocol::{
+    back_office::api_keys::{ApiKey, KeyId},
     model::refusal::Refusal,
-    sharing::api_keys::{ApiKey, KeyId},
 };
 use axum::{
     body::Body,

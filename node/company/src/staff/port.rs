@@ -26,8 +26,8 @@ use allod_daemon::server::socket::{self, ACCEPT_PAUSE, ClientLimits};
 use allod_home::config::GatewaySettings;
 use allod_platform::home::replace_file;
 use allod_protocol::{
+    back_office::staff::{ProxySecret, SetProxySecret},
     model::refusal::Refusal,
-    sharing::staff::{ProxySecret, SetProxySecret},
 };
 use axum::{Router, body::Body, http::Request};
 use data_encoding::HEXLOWER;
@@ -312,7 +312,8 @@ async fn open_staff_page(api: Api, request: OpenStaffPage) -> Reply<StaffPageJso
     }
 
     // A locked node refuses here, before anything is changed.
-    api.run(allod_protocol::sharing::staff::ListLogins).await?;
+    api.run(allod_protocol::back_office::staff::ListLogins)
+        .await?;
     api.run_to_completion(|api| async move {
         let port = api.state::<StaffPort>();
         let mut state = port.state.lock().await;

@@ -8,8 +8,8 @@ use allod_api::{
 use allod_client::ClientError;
 use allod_messages::Message;
 use allod_protocol::{
+    back_office::api_keys::KeyId,
     operations::review::{ALL, GIFTS, SYSTEMS},
-    sharing::api_keys::KeyId,
 };
 use maud::{Markup, Render, html};
 

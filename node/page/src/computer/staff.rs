@@ -9,8 +9,8 @@ use allod_formats::import::document::iban;
 use allod_messages::customers::petname_text;
 use allod_messages::customers::purpose_name;
 use allod_protocol::{
+    back_office::staff::Role,
     model::audit::{ActorKind, AuditAction},
-    sharing::staff::Role,
 };
 use axum::{
     extract::State,

@@ -1,7 +1,7 @@
 //! The owner's screen for the webhooks of the company's systems.
 
 use allod_api::{ChangeWebhook, ListSystems, SystemJson};
-use allod_protocol::sharing::systems::MIRROR;
+use allod_protocol::back_office::systems::MIRROR;
 use maud::{Markup, html};
 
 use crate::{

@@ -4,7 +4,7 @@ use std::{sync::Arc, time::Duration};
 
 use allod_api::Url;
 use allod_client::Client;
-use allod_protocol::sharing::staff::Role;
+use allod_protocol::back_office::staff::Role;
 use axum::{
     extract::FromRequestParts,
     http::{HeaderMap, Method, Uri, request::Parts},

@@ -2,7 +2,7 @@
 
 use std::sync::Mutex;
 
-use allod_protocol::sharing::staff::Role;
+use allod_protocol::back_office::staff::Role;
 use maud::Markup;
 
 use super::{host::Visit, locked};

@@ -24,7 +24,7 @@ use allod_client::{
     ClientError,
     staff::{CallerAddress, Progress, Stage},
 };
-use allod_protocol::{model::refusal::Code, sharing::staff::Role};
+use allod_protocol::{back_office::staff::Role, model::refusal::Code};
 use axum::{
     Router,
     body::{Body, HttpBody, to_bytes},

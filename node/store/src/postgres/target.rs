@@ -10,7 +10,7 @@ use std::{
     time::Duration,
 };
 
-use allod_protocol::sharing::mirror::{DatabaseName, DatabaseUrl};
+use allod_protocol::back_office::mirror::{DatabaseName, DatabaseUrl};
 use rustls::{
     CertificateError, ClientConfig, DigitallySignedStruct, RootCertStore, SignatureScheme,
     client::{

@@ -10,6 +10,7 @@
 use std::collections::BTreeSet;
 
 use crate::{
+    back_office::audit,
     engine::{
         EngineState,
         pending_replies::{PendingDelivery, PostStage},
@@ -34,7 +35,6 @@ use crate::{
     },
     record,
     sharing::{
-        audit,
         delivery::Followers,
         grant::{Grant, GrantTerms, covers},
         lending::create_grant,

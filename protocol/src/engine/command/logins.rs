@@ -7,6 +7,7 @@
 use std::collections::BTreeSet;
 
 use crate::{
+    back_office::{audit, staff::Role},
     engine::EngineState,
     model::{
         audit::AuditAction,
@@ -15,7 +16,6 @@ use crate::{
         refusal::Refusal,
     },
     peer::{relationship::Relationship, subject},
-    sharing::{audit, staff::Role},
     step::{
         command::{AnyCommand, RecordSubject, Ticket},
         store::StoreResult,

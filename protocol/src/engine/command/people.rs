@@ -1,6 +1,7 @@
 //! The commands that read all that a company's customers lend, and that report a use of it.
 
 use crate::{
+    back_office::{audit, downloads, showings},
     engine::{
         EngineState,
         pending_replies::{PendingDelivery, PostStage},
@@ -16,13 +17,11 @@ use crate::{
     },
     peer::{chosen_labels::ChosenLabels, incarnation, relationship::Relationship, subject},
     sharing::{
-        audit, downloads,
         grant::{Grant, SystemRetention},
         reading::{
             self, ReadOutcome,
             whole_grants::{self, ReadBudget},
         },
-        showings,
         usage::{self, UseCounter},
     },
     step::{
@@ -313,7 +312,7 @@ impl EngineState {
                 }
             }
             Usage::Shown { day, reason, .. } => {
-                let new = showings::record(tx, grant, selectors, *day)?;
+                let new = showings::record(tx, grant.relationship, grant.id, selectors, *day)?;
                 let counted = if reason.is_empty() {
                     &new[..]
                 } else {

@@ -1,6 +1,7 @@
 //! Commands that read what a peer lends.
 
 use crate::{
+    back_office::audit,
     engine::{
         EngineState,
         pending_replies::{CopiesRead, LiveRead},
@@ -15,7 +16,6 @@ use crate::{
     },
     peer::{case::Case, concern::StoredConcerns, log, petname, relationship::Relationship},
     sharing::{
-        audit,
         grant::{self, Grant},
         reading::{self, ReadOutcome, overlap},
     },

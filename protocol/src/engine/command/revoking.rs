@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use crate::{
+    back_office::downloads,
     engine::{
         EngineState,
         pending_replies::{PendingDelivery, PostStage, RecallProgress},
@@ -14,7 +15,7 @@ use crate::{
     model::{limits::SELECTORS_MAX, path::Selector, postal, refusal::Refusal, time::Timestamp},
     peer::{backlog::Backlog, case::Case, log, relationship::Relationship, subject},
     sharing::{
-        delivery, downloads, give_back,
+        delivery, give_back,
         grant::{Ended, Grant},
         grant_history,
         holding::drop_all,
@@ -276,7 +277,7 @@ impl EngineState {
             for (index, lent) in (0..).zip(&grant.selectors) {
                 // A grant names each selector once.
                 if revocation.selectors.contains(&lent.selector) {
-                    downloaded |= downloads::was_reported(tx, grant, index)?;
+                    downloaded |= downloads::was_reported(tx, grant.relationship, grant.id, index)?;
                     indices.insert(usize::from(index));
                 }
             }

@@ -11,6 +11,7 @@ use super::{
     rows::{self, AuxiliaryRows, SecretRow},
 };
 use crate::{
+    back_office::systems::System,
     model::{
         codec::Coded,
         path::{FieldName, Path, RecordId, RecordPath, Selector},
@@ -24,7 +25,6 @@ use crate::{
         gift,
         grant::{self, Grant},
         lent_address,
-        systems::System,
     },
     step::{
         command::{Direction, FieldView, Listing, Mode, NodeKind, Page, PeerState, PurgeState},

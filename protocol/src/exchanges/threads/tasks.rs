@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::{KIND, Message, MessageState, Thread};
 use crate::{
+    back_office::audit,
     model::{
         audit::AuditAction,
         id::{LogId, RelationshipId},
@@ -14,7 +15,7 @@ use crate::{
     peer::{
         chosen_labels::ChosenLabels, log, petname::EVERYBODY, relationship::Relationship, subject,
     },
-    sharing::{audit, status::DeliveryEvidence},
+    sharing::status::DeliveryEvidence,
     step::{
         command::{Delivery, Listing, Page, PeerState},
         store::StoreResult,

@@ -13,6 +13,10 @@ use serde::{Deserialize, Serialize};
 
 use super::holdings::HeldRecord;
 use crate::{
+    back_office::{
+        audit,
+        systems::{self, System},
+    },
     exchanges::rights::{
         Request, RequestId, Right, SystemKeeps, SystemOutcome, tasks::is_in_doubt,
     },
@@ -27,10 +31,6 @@ use crate::{
         value::Value,
     },
     peer::{case::Case, chosen_labels::ChosenLabels, relationship::Relationship, subject},
-    sharing::{
-        audit,
-        systems::{self, System},
-    },
     step::{
         command::{Listing, Page},
         store::{StoreFault, StoreResult},

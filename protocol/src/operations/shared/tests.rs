@@ -2,6 +2,11 @@ use std::{collections::BTreeMap, time::Duration};
 
 use super::*;
 use crate::{
+    back_office::{
+        api_keys::{RemoveKey, Scope, SecretHash, UseKey},
+        mirror::{DatabaseName, DatabaseUrl, FollowSetting, ReadMirror, RemoveMirror, SetMirror},
+        systems::{AddKey, AddSystem, ListSystems, RemoveSystem},
+    },
     engine::fixtures::Ours,
     model::{
         codec,
@@ -11,12 +16,7 @@ use crate::{
     },
     operations::backup::export_row,
     peer::relationship::Side,
-    sharing::{
-        api_keys::{RemoveKey, Scope, SecretHash, UseKey},
-        mirror::{DatabaseName, DatabaseUrl, FollowSetting, ReadMirror, RemoveMirror, SetMirror},
-        recipients::RecipientsTask,
-        systems::{AddKey, AddSystem, ListSystems, RemoveSystem},
-    },
+    sharing::recipients::RecipientsTask,
     step::{
         command::{self, Command, Input, PeerState, SetItem},
         tx::open_row,

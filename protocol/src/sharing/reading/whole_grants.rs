@@ -14,7 +14,7 @@ use crate::{
         time::Timestamp,
     },
     peer::{case::Case, log, relationship::Relationship},
-    sharing::{cell::HeldCell, grant::Grant, recipients, systems},
+    sharing::{cell::HeldCell, grant::Grant, purges, recipients},
     step::{
         command::{Direction, HeldGrantView, Mode, Usage},
         store::StoreResult,
@@ -180,7 +180,7 @@ pub(crate) fn views_without_values(
 
     // A system that retained such a grant's copy would confirm the removal of a value that it still
     // has.
-    let outdated = systems::grants_with_pending_removals(tx, peer.id)?;
+    let outdated = purges::grants_with_pending_removals(tx, peer.id)?;
     grants.retain(|grant| {
         purposes.is_none_or(|purposes| purposes.contains(&grant.purpose))
             && !outdated.contains(&grant.id)

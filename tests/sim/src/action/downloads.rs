@@ -2,7 +2,7 @@
 //! gone.
 
 use allod_protocol::{
-    sharing::downloads::{BeginDownload, DownloadId, ForgetDownload},
+    back_office::downloads::{BeginDownload, DownloadId, ForgetDownload},
     step::command::{Command, Direction, ReadPeople, Usage},
 };
 

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use allod_crypto::{Role, SigningIdentity, VerifyKey, XWingSecret, pairing::CounterCode, sha256};
 use allod_protocol::{
+    back_office::feed::{Activity, ActivityKind, RecentActivity},
     dispatch::kinds::Body,
     exchanges::check_ins::{ReadPreview, ShowOwnCheckIn},
     model::{codec::Coded, id::RelationshipId, postal, refusal::Refusal},
@@ -14,12 +15,7 @@ use allod_protocol::{
         platform::Platform,
         relationship::Relationship,
     },
-    sharing::{
-        agreement::is_built_in,
-        feed::{Activity, ActivityKind, RecentActivity},
-        grant::hex,
-        terms::sets::SetsTask,
-    },
+    sharing::{agreement::is_built_in, grant::hex, terms::sets::SetsTask},
     step::{
         command::{
             self, AskState, CheckInState, CheckInTerms, CodeAddresses, CodeView, Delivery,

@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use allod_protocol::{
+    back_office::downloads::{BeginDownload, DownloadId, ForgetDownload, ListDownloads},
     exchanges::breach::NotifyBreach,
     model::id::RelationshipId,
-    sharing::downloads::{BeginDownload, DownloadId, ForgetDownload, ListDownloads},
     step::{
         command::{Direction, ReadPeople, Usage},
         table::Table,

@@ -3,13 +3,14 @@
 use std::time::Duration;
 
 use allod_protocol::{
+    back_office::{
+        feed::{ActivityKind, ListPeople, ReadFeed, RecentActivity},
+        systems::{ConfirmProgress, ListSystems, RemoveSystem},
+    },
     model::refusal::Refusal,
     operations::{customer_list::Link, view},
     peer::relationship::Relationship,
-    sharing::{
-        feed::{ActivityKind, ListPeople, ReadFeed, RecentActivity},
-        systems::{ConfirmProgress, ListPendingPurges, ListSystems, RemoveSystem},
-    },
+    sharing::purges::ListPendingPurges,
     step::{
         command::{PurgeState, ReadPeople, Usage},
         table::Table,

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use allod_protocol::{
+    back_office::feed::{ActivityKind, RecentActivity},
     exchanges::rights::Right,
     model::{
         id::RelationshipId,
@@ -14,7 +15,6 @@ use allod_protocol::{
     operations::view::{AccessField, ListLatestEntries},
     peer::relationship::Relationship,
     sharing::{
-        feed::{ActivityKind, RecentActivity},
         reading::{self, ReadOutcome},
         recipients::RecipientsTask,
         usage::totals::ReadUseTotals,

@@ -3,14 +3,14 @@
 use std::time::Duration;
 
 use allod_protocol::{
+    back_office::{
+        api_keys::{RemoveKey, Scope, SecretHash, UseKey},
+        systems::{AddKey, ListDueWebhooks},
+    },
     exchanges::rights::{RequestStep, Right},
     model::{purpose::Purpose, refusal::Refusal},
     operations::review::{ALL, Approve, GIFTS, List, SYSTEMS},
     peer::{pairing::code::RemoveCode, relationship::Relationship},
-    sharing::{
-        api_keys::{RemoveKey, Scope, SecretHash, UseKey},
-        systems::{AddKey, ListDueWebhooks},
-    },
     step::command::{self, PairingStage, PeerState, PersonView, PurgeState, ReadPeople, Usage},
 };
 use allod_sim::{

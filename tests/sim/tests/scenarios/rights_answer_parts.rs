@@ -4,6 +4,10 @@
 use std::{collections::BTreeSet, time::Duration};
 
 use allod_protocol::{
+    back_office::{
+        feed::ReadFeed,
+        systems::{AddSystem, ConfirmProgress, RemoveSystem},
+    },
     exchanges::rights::{
         Explanation, Reply, RequestId, RequestState, RequestStep, Right, SystemKeeps,
     },
@@ -16,10 +20,6 @@ use allod_protocol::{
     operations::fulfil::{
         Fulfil,
         parts::{ListOpenRequests, PAGE_RECORDS_MAX, PutPart},
-    },
-    sharing::{
-        feed::ReadFeed,
-        systems::{AddSystem, ConfirmProgress, RemoveSystem},
     },
     step::table::Table,
 };

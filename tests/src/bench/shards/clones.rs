@@ -8,6 +8,7 @@ use std::{collections::BTreeMap, time::Duration};
 
 use allod_crypto::{Domain, Padding, Vault, seal_with_prefix};
 use allod_protocol::{
+    back_office::feed,
     model::{
         id::{GrantId, RelationshipId},
         time::Now,
@@ -17,7 +18,7 @@ use allod_protocol::{
         chosen_labels::ChosenLabels,
         relationship::{PeerRef, Relationship},
     },
-    sharing::{feed, grant::Grant},
+    sharing::grant::Grant,
     step::{
         store::{Batch, Overlay, Row, Store, StoreFault},
         table::{Key, Sealing, Table},

@@ -4,7 +4,7 @@
 //! This is a convenience and not a defence, since the routes are checked anyway. Texts in our
 //! markup are escaped, so only our own tags are found.
 
-use allod_protocol::sharing::staff::Role;
+use allod_protocol::back_office::staff::Role;
 use axum::http::Method;
 
 use super::roles;
@@ -176,7 +176,7 @@ fn replace_elements<'s>(
 
 #[cfg(test)]
 mod tests {
-    use allod_protocol::sharing::staff::Role;
+    use allod_protocol::back_office::staff::Role;
 
     use super::remove_forbidden_controls;
 

@@ -3,7 +3,7 @@
 //! A route that is not named here is the owner's. A route is named as its feature declares it, so
 //! `/shop/offers/{id}` does not stand for `/shop/offers/new`.
 
-use allod_protocol::sharing::staff::Role;
+use allod_protocol::back_office::staff::Role;
 use axum::http::Method;
 
 /// The paths that need no login. They hold nothing of the company.

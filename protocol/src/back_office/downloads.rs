@@ -16,7 +16,6 @@ use crate::{
         time::Timestamp,
     },
     peer::subject,
-    sharing::grant::Grant,
     step::{
         store::StoreResult,
         table::{Key, Table},
@@ -80,10 +79,16 @@ impl Download {
         Ok(all)
     }
 
-    /// Whether the file may hold values of this grant, also if the grant has ended since.
-    pub(crate) fn may_hold(&self, tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
-        Ok(self.purpose.as_ref() == Some(&grant.purpose)
-            && tx.has(&Key::download_person(self.id, grant.relationship))?)
+    /// Whether the file may hold values that this customer lent for this purpose, also if the grant
+    /// has ended since.
+    pub(crate) fn may_hold(
+        &self,
+        tx: &Tx<'_>,
+        person: RelationshipId,
+        purpose: &Purpose,
+    ) -> StoreResult<bool> {
+        Ok(self.purpose.as_ref() == Some(purpose)
+            && tx.has(&Key::download_person(self.id, person))?)
     }
 
     fn find_by_prefix(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {
@@ -140,13 +145,14 @@ pub(crate) fn add_person(
 /// `indexes`.
 pub(crate) fn mark_due_for_selectors(
     tx: &mut Tx<'_>,
-    grant: &Grant,
+    person: RelationshipId,
+    grant: GrantId,
     indexes: &[u16],
 ) -> StoreResult<()> {
-    mark_due_if(tx, grant.relationship, |DownloadedSelectors(selectors)| {
+    mark_due_if(tx, person, |DownloadedSelectors(selectors)| {
         selectors
             .iter()
-            .any(|(id, index)| *id == grant.id && indexes.contains(index))
+            .any(|(id, index)| *id == grant && indexes.contains(index))
     })
 }
 
@@ -178,16 +184,18 @@ fn mark_due_if(
 }
 
 /// Notes on the lender's side that the holder reported downloading a selector.
-pub(crate) fn note_reported(tx: &mut Tx<'_>, grant: &Grant, index: u16) {
-    tx.put(
-        &Key::downloaded(grant.relationship, grant.id, index),
-        &Marker,
-    );
+pub(crate) fn note_reported(tx: &mut Tx<'_>, person: RelationshipId, grant: GrantId, index: u16) {
+    tx.put(&Key::downloaded(person, grant, index), &Marker);
 }
 
 /// Whether the holder reported that it downloaded this selector.
-pub(crate) fn was_reported(tx: &Tx<'_>, grant: &Grant, index: u16) -> StoreResult<bool> {
-    tx.has(&Key::downloaded(grant.relationship, grant.id, index))
+pub(crate) fn was_reported(
+    tx: &Tx<'_>,
+    person: RelationshipId,
+    grant: GrantId,
+    index: u16,
+) -> StoreResult<bool> {
+    tx.has(&Key::downloaded(person, grant, index))
 }
 
 /// Records an empty download. `ReadPeople` with `Usage::Downloaded` then fills it.

@@ -2,28 +2,26 @@
 //!
 //! The node drops its own copy as soon as a value is revoked. It confirms that to the lender only
 //! when every system has confirmed the [`super::feed`] up to that customer's present row. Until
-//! then the `Purged` entry waits in the store.
+//! then the `Purged` entry waits in [`crate::sharing::purges`].
 
 use std::{fmt, time::Duration};
 
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    back_office::{
+        api_keys::{self, ApiKey, KeyId, Scope, SecretHash},
+        feed::{self, Cursor, FeedEntry, FeedHead},
+    },
     model::{
         codec::Coded,
-        id::{GrantId, RelationshipId},
+        id::RelationshipId,
         limits::{NAME_MAX_BYTES, SYSTEMS_MAX},
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{case::Case, log, relationship::Relationship, subject, unreviewed::Unreviewed},
-    sharing::{
-        api_keys::{self, ApiKey, KeyId, Scope, SecretHash},
-        feed::{self, Cursor, FeedEntry, FeedHead},
-        grant::Grant,
-    },
+    peer::{subject, unreviewed::Unreviewed},
     step::{
-        command::PurgeState,
         job::Job,
         outside_secrets::{SecretKind, SecretSlot, SlotContent},
         shared::{self, SharedKind},
@@ -32,15 +30,12 @@ use crate::{
         task::Task,
         tx::{StepResult, Tx},
     },
-    wire::body::Purged,
 };
 
 /// The name of the built-in system that fills a PostgreSQL database.
 pub const MIRROR: &str = "mirror";
 /// Most people that a system may leave out of what it confirms.
 pub const EXCEPTIONS_MAX: usize = 1_000;
-/// Most waiting confirmations that one step looks at. Each costs a signature.
-const RELEASED_AT_ONCE: usize = 64;
 
 /// How long a webhook's secret still signs after it was replaced.
 const SECRET_OVERLAP: Duration = Duration::from_secs(86_400);
@@ -277,49 +272,9 @@ fn reject_mirror(name: &str) -> Result<(), Refusal> {
     }
 }
 
-/// A `Purged` entry that waits until all systems have dropped their copies.
-#[derive(Debug, Serialize, Deserialize)]
-struct PendingPurge {
-    body: Purged,
-    since: Timestamp,
-}
-
-impl Coded for PendingPurge {}
-
-/// Sends a `Purged` entry to a lender if all our systems have dropped their copies, and otherwise
-/// stores it until they have. The step that dropped our own copy must have moved the lender to the
-/// end of the feed.
-pub(crate) fn confirm_purge(tx: &mut Tx<'_>, peer: &Relationship, body: Purged) -> StepResult<()> {
-    if have_all_confirmed(tx, &System::load_all(tx)?, peer.id)? {
-        return send_purged(tx, peer, &body);
-    }
-
-    let id = tx.random_bytes::<16>();
-    let pending = PendingPurge {
-        body,
-        since: tx.wall(),
-    };
-    tx.put(&Key::held_purges_of(peer.id).join(&id), &pending);
-    Ok(())
-}
-
-/// The grants from which a customer has removed values that some system may still have.
-pub(crate) fn grants_with_pending_removals(
-    tx: &Tx<'_>,
-    person: RelationshipId,
-) -> StoreResult<Vec<GrantId>> {
-    let mut grants = Vec::new();
-    for pending in tx.scan_values::<PendingPurge>(&Key::held_purges_of(person))? {
-        if let Purged::Cells { grant, .. } = pending.body {
-            grants.push(grant);
-        }
-    }
-    Ok(grants)
-}
-
 /// Whether every system has confirmed this customer's present row of the feed. It is never true
 /// while the systems wait for the review after a restore.
-fn have_all_confirmed(
+pub(crate) fn have_all_confirmed(
     tx: &Tx<'_>,
     systems: &[System],
     person: RelationshipId,
@@ -333,24 +288,6 @@ fn have_all_confirmed(
         }
     }
     Ok(true)
-}
-
-/// Appends a `Purged` entry to our log. If it is about whole selectors, the grant's purge is also
-/// marked as complete.
-fn send_purged(tx: &mut Tx<'_>, peer: &Relationship, body: &Purged) -> StepResult<()> {
-    if let Purged::Selectors { grant, .. } = body
-        && let Some(mut grant) = Grant::find(tx, peer.id, *grant)?
-    {
-        mark_purged(tx, &mut grant);
-    }
-    log::append(tx, peer, body, None).map(drop)
-}
-
-/// Records on the holder's side that a grant's purge is complete.
-fn mark_purged(tx: &mut Tx<'_>, grant: &mut Grant) {
-    grant.purge = PurgeState::Confirmed;
-    grant.purged_at = Some(tx.wall());
-    grant.save(tx);
 }
 
 /// Starts or restarts the job that sends each waiting `Purged` entry once all systems have dropped
@@ -375,31 +312,6 @@ pub(crate) fn schedule_release(tx: &mut Tx<'_>) -> StoreResult<()> {
         tx.note_job();
     }
     Ok(())
-}
-
-/// Looks at one page of the waiting `Purged` entries, and sends those that all systems have
-/// confirmed. Returns the cursor of the next page, or `None` after the last.
-pub(crate) fn release_step(tx: &mut Tx<'_>, after: Option<Vec<u8>>) -> StepResult<Option<Vec<u8>>> {
-    let systems = System::load_all(tx)?;
-    let after = after.map(Key::from_stored);
-    let rows = tx.scan::<PendingPurge>(
-        &Key::table(Table::HeldPurges),
-        after.as_ref(),
-        RELEASED_AT_ONCE,
-    )?;
-    for (key, pending) in &rows {
-        let person = key.relationship_id();
-        if have_all_confirmed(tx, &systems, person)? {
-            tx.delete(key);
-            if let Some(peer) = Relationship::find(tx, person)? {
-                send_purged(tx, &peer, &pending.body)?;
-            }
-        }
-    }
-
-    Ok(rows
-        .get(RELEASED_AT_ONCE - 1)
-        .map(|(key, _)| key.as_bytes().to_vec()))
 }
 
 /// Registers a system. From then on no purge is confirmed to a lender until this system has
@@ -648,25 +560,6 @@ impl SystemView {
             oldest,
             system,
         })
-    }
-}
-
-/// Lists the people whose purge is not confirmed yet, each with the time since when.
-#[derive(Debug)]
-pub struct ListPendingPurges;
-
-impl Task for ListPendingPurges {
-    type Output = Vec<(RelationshipId, Timestamp)>;
-
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let rows = tx.scan_all::<PendingPurge>(&Key::table(Table::HeldPurges))?;
-        let mut people: Vec<(RelationshipId, Timestamp)> = rows
-            .iter()
-            .map(|(key, pending)| (key.first_id().into(), pending.since))
-            .collect();
-        people.sort_unstable();
-        people.dedup_by_key(|(person, _)| *person);
-        Ok(people)
     }
 }
 

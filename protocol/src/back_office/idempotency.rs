@@ -10,8 +10,8 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    back_office::feed::{Cursor, FeedEntry, FeedHead},
     model::{codec::Coded, id::RelationshipId, time::Timestamp},
-    sharing::feed::{Cursor, FeedEntry, FeedHead},
     step::{
         store::StoreResult,
         table::{Key, Table},

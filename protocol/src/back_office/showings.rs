@@ -14,7 +14,6 @@ use crate::{
         id::{GrantId, RelationshipId},
         time::Timestamp,
     },
-    sharing::grant::Grant,
     step::{store::StoreResult, table::Key, tx::Tx},
 };
 
@@ -37,12 +36,13 @@ const SHOWN_MAX: usize = 1_024;
 /// at `day`. Returns those that this caller had not been shown that day.
 pub(crate) fn record(
     tx: &mut Tx<'_>,
-    grant: &Grant,
+    person: RelationshipId,
+    grant: GrantId,
     indexes: &[u16],
     day: Timestamp,
 ) -> StoreResult<Vec<u16>> {
     let employee = tx.audit.actor.as_ref().map_or([0; 16], |actor| actor.id);
-    let key = Key::showings_of(grant.relationship).join(&employee);
+    let key = Key::showings_of(person).join(&employee);
     let mut row: ShowingsRow = tx.get(&key)?.unwrap_or_default();
     if row.day != day || row.shown.len() > SHOWN_MAX {
         row.day = day;
@@ -50,7 +50,7 @@ pub(crate) fn record(
     }
 
     let mut new = indexes.to_vec();
-    new.retain(|index| row.shown.insert((grant.id, *index)));
+    new.retain(|index| row.shown.insert((grant, *index)));
     if !new.is_empty() {
         tx.put(&key, &row);
     }

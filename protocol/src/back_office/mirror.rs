@@ -17,15 +17,15 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    back_office::{
+        feed::{Cursor, FeedHead},
+        systems::{AddSystem, ConfirmProgress, MIRROR, RemoveSystem, ResetProgress, System},
+    },
     model::{
         codec::Coded,
         id::{self, RelationshipId},
         refusal::Refusal,
         time::Timestamp,
-    },
-    sharing::{
-        feed::{Cursor, FeedHead},
-        systems::{AddSystem, ConfirmProgress, MIRROR, RemoveSystem, ResetProgress, System},
     },
     step::{
         outside_secrets::{SecretKind, SecretSlot, SlotContent},
