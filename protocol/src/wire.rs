@@ -18,3 +18,4 @@ pub mod recall;
 pub mod relayed;
 pub mod session;
 pub mod statement;
+pub mod sweep;

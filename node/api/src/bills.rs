@@ -480,7 +480,7 @@ json_enums! {
 
 /// Whether a sender writes through a mailing service, at which anybody can choose the same name.
 pub fn is_shared_sender(sender: &str) -> bool {
-    sender.contains(" via @") || allod_formats::import::mail::is_mailing_service(sender)
+    sender.contains(" via @") || allod_formats::import::sender_names::is_mailing_service(sender)
 }
 
 #[cfg(test)]

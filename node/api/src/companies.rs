@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use allod_formats::{
-    import::mail::{Sender, name_key},
+    import::{mail::Sender, sender_names::name_key},
     payee::means::Means,
 };
 use allod_protocol::model::time::Timestamp;

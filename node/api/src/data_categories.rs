@@ -2,7 +2,7 @@
 //!
 //! What a company holds is written as a category, as a path, or in the person's own words.
 
-use allod_formats::import::mail::name_key;
+use allod_formats::import::sender_names::name_key;
 use allod_protocol::model::postal::LINE_NAMES;
 
 struct Category {

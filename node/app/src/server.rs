@@ -4,6 +4,7 @@
 //! into one [`Command`], and returns the engine's answer. It decides nothing. The OpenAPI document,
 //! which is generated from the operations, describes what each route takes and returns.
 
+mod handler;
 #[macro_use]
 pub(crate) mod routes;
 

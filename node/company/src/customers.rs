@@ -1,6 +1,7 @@
 //! A company's customers: their table, their recent activity, and downloads of them as CSV files.
 
 mod downloads;
+mod lent_name;
 mod merge;
 mod names;
 pub mod roster;

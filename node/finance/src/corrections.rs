@@ -13,7 +13,7 @@ mod tests;
 use std::collections::HashMap;
 
 use allod_formats::{
-    import::mail::{name_key, short_name_key},
+    import::sender_names::{name_key, short_name_key},
     payee::Payee,
 };
 use itertools::Itertools;

@@ -2,7 +2,7 @@
 
 use unicode_normalization::UnicodeNormalization;
 
-use crate::import::mail::name_key;
+use crate::import::sender_names::name_key;
 
 /// Cyrillic and Greek letters, each with the Latin ones that they can pass for.
 const TWINS: [(&str, &str); 4] = [

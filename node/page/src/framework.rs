@@ -28,6 +28,7 @@ pub mod news;
 pub mod open_grants;
 pub mod overview;
 mod own_records;
+mod page_error;
 mod paging;
 pub mod parts;
 mod route;
@@ -63,8 +64,8 @@ pub use self::{
     form::{Choice, Field, Select, TextArea, labelled_control},
     form_data::{FormData, parse_choice},
     frame::{
-        PageError, PageResult, Tab, back_to_company, company_page_link, is_refusal,
-        not_found_screen, peer_mention, redirect, say_about_peers,
+        Tab, back_to_company, company_page_link, is_refusal, not_found_screen, peer_mention,
+        redirect, say_about_peers,
     },
     help::Topic,
     history::{list_held_details, list_own_details, list_peer_details},
@@ -78,6 +79,7 @@ pub use self::{
     own_records::{
         call_with_index, load_own_details, load_versions, own_detail, set_own_detail_request,
     },
+    page_error::{PageError, PageResult},
     paging::LINES_PER_PAGE,
     route::{Routes, get},
     shards::address_on_shard,

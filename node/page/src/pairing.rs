@@ -41,7 +41,7 @@ use crate::{
     },
     other_devices::DEVICES,
     peers::undelivered_revocations::moved_path,
-    relays,
+    relays::{self, relay_name},
 };
 
 /// How many of this node's codes can be shown at once.
@@ -330,7 +330,7 @@ pub async fn named_relays(
             .chain(relays.iter().map(|&relay| relay.to_owned())),
     );
     let row = |relay: &&str| {
-        Row::new(bdi(scan::relay_name(relay)))
+        Row::new(bdi(relay_name(relay)))
             .badge(icon_badge(Tone::Plain, Icon::Mail))
             .line("page-relays-accept-lead")
             .render()

@@ -394,3 +394,8 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
     };
     Ok(context.redirect_with_message(HERE, said))
 }
+
+/// A relay as screens name it, which is its URL without the usual `https://`.
+pub fn relay_name(url: &str) -> &str {
+    url.strip_prefix("https://").unwrap_or(url)
+}

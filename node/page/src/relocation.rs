@@ -23,7 +23,8 @@ use crate::{
         Field, FormData, OpenGrants, PageContext, PageError, PageResult, RELOCATION_PATH as HERE,
         Routes, bdi, get, labelled_control, parts::*, redirect, revoke_path, warning_span,
     },
-    pairing::{drawn, scan::relay_name},
+    pairing::drawn,
+    relays::relay_name,
 };
 
 const CANCEL: &str = "/settings/move/cancel";

@@ -10,7 +10,9 @@ mod corrections;
 mod debts;
 pub mod details;
 pub mod document;
+mod earlier_answers;
 mod fraud_warnings;
+mod identity;
 pub mod listing;
 mod owed;
 pub mod paper_bill;
@@ -19,6 +21,7 @@ mod payment_matching;
 mod quota;
 pub mod routes;
 pub mod senders;
+mod transaction;
 mod views;
 
 #[cfg(test)]

@@ -9,5 +9,6 @@ pub mod market_sync;
 mod publishing;
 mod ranking;
 pub(crate) mod routes;
+mod sellers;
 pub(crate) mod switches;
 mod views;

@@ -19,7 +19,7 @@ use allod_finance::{
     Books,
     sums::{Filter, Flow, GroupBy, INCOME, Line, PeriodLength, REFUNDS, Total, categories},
 };
-use allod_formats::import::mail;
+use allod_formats::import::sender_names::name_key;
 use allod_messages::insights::decimal_text;
 use allod_protocol::model::refusal::Code;
 use allod_search::Index;
@@ -182,7 +182,7 @@ async fn find_company_payees(api: &Api, books: &Books, who: &str) -> Reply<BTree
     match found {
         Ok(entry) => Ok(books
             .payees()
-            .filter(|name| entry.keys.contains(&mail::name_key(name)))
+            .filter(|name| entry.keys.contains(&name_key(name)))
             .map(Into::into)
             .collect()),
         Err(failure) if failure.code == Code::NotFound => Ok(books.find_payees(who)),

@@ -16,10 +16,7 @@ use allod_app::{
 };
 use allod_formats::{
     address::Line,
-    import::{
-        document::Details,
-        mail::{is_no_reply, name_key},
-    },
+    import::{document::Details, mail::is_no_reply, sender_names::name_key},
 };
 use rust_decimal::{Decimal, prelude::ToPrimitive};
 

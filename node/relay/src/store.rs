@@ -8,22 +8,28 @@ mod allowances;
 mod backups;
 mod bans;
 mod boards;
+mod call_table;
 mod calls;
 mod frames;
 mod ledger;
 mod links;
+mod mailbox_pass;
+mod mailbox_read;
 mod mailboxes;
 mod origins;
 mod passes;
 mod pushes;
 mod quote_requests;
+mod reader_table;
 mod readers;
 mod reading;
 mod restores;
 mod sellers;
+mod slot_table;
 mod slots;
 #[cfg(test)]
 mod tests;
+mod verified_proofs;
 mod watchers;
 
 use std::{

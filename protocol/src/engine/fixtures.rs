@@ -31,8 +31,8 @@ use crate::{
         tx::Tx,
     },
     wire::{
-        body::{Acknowledged, Profile},
-        header::{ENTRY_DOMAIN, Header},
+        body::Profile,
+        header::{Acknowledged, ENTRY_DOMAIN, Header},
         session::{PROTOCOL, SessionAnswer, SessionId, SessionRequest, SyncMessage},
     },
 };

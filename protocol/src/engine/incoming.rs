@@ -1,6 +1,6 @@
 //! Routes the requests and answers of other nodes to their pairing or session.
 
-use super::{EngineState, host, resuming::Requester};
+use super::{EngineState, host, sync::Requester};
 use crate::{
     exchanges::check_ins::make_preview,
     link::session::Hello,

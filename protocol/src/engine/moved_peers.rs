@@ -7,7 +7,7 @@
 
 use std::time::Duration;
 
-use super::{EngineState, mailboxes, resuming::Requester};
+use super::{EngineState, mailboxes, sync::Requester};
 use crate::{
     dispatch::cases::wants_contact,
     model::{

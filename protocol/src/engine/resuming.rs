@@ -4,7 +4,7 @@
 use super::{
     EngineState,
     intake::Source,
-    sync::{Presence, WaitEvent},
+    sync::{Presence, Requester, WaitEvent},
 };
 use crate::{
     exchanges::rekey,
@@ -24,14 +24,6 @@ use crate::{
         session::{LogOffer, RESTORE_GENERATION, Resumption, SyncMessage},
     },
 };
-
-/// Which side sent the request. A request always gets an answer, and an answer may need no
-/// follow-up.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Requester {
-    Us,
-    Them,
-}
 
 /// What is known of the session in which a message under the restore keys arrived.
 #[derive(Clone, Copy)]

@@ -1,7 +1,7 @@
 //! Delivers what is due to a connected peer, and acts on the notes that a step has left
 //! (`docs/protocol/core.md` §11).
 
-use super::{EngineState, links::is_settled, resuming::Requester};
+use super::{EngineState, links::is_settled};
 use crate::{
     dispatch::capability_entries,
     exchanges::{offers, quote_requests, rekey, threads},
@@ -57,6 +57,14 @@ pub(super) enum WaitEvent {
     Paired(RelationshipId),
     /// Our log to a peer ended, so the awaited entries in it will never be acknowledged.
     LogEnded(RelationshipId),
+}
+
+/// Which side sent the request. A request always gets an answer, and an answer may need no
+/// follow-up.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Requester {
+    Us,
+    Them,
 }
 
 /// Whether a peer was connected before its newest session.

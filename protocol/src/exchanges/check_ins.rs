@@ -5,6 +5,7 @@
 //! answers exactly what she saw, without waiting for the company, and any shard can take it.
 
 pub(crate) mod own;
+pub mod preview_view;
 pub(crate) mod previews;
 
 use std::time::Duration;
@@ -14,7 +15,8 @@ use serde::{Deserialize, Serialize};
 
 pub use self::{
     own::{ListOwnCheckIns, ShowOwnCheckIn},
-    previews::{ReadPreview, make_preview},
+    preview_view::ReadPreview,
+    previews::make_preview,
 };
 use crate::{
     back_office::feed::{self, ActivityKind},

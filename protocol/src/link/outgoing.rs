@@ -5,7 +5,10 @@ use crate::{
     model::limits::{ENTRIES_PER_SYNC_MAX, LEASE_MAX},
     peer::{log, relationship::Relationship},
     step::{command::PeerState, store::StoreResult, tx::Tx},
-    wire::{body::Acknowledged, header::WireEntry, session::SyncMessage},
+    wire::{
+        header::{Acknowledged, WireEntry},
+        session::SyncMessage,
+    },
 };
 
 /// The limit on the total size of the entries in one message.

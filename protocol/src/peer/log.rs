@@ -29,9 +29,9 @@ use crate::{
         tx::{Misbehaviour, StepResult, Tx},
     },
     wire::{
-        body::{Acknowledged, WireBody, entry_aad},
+        body::{WireBody, entry_aad},
         extras::Extras,
-        header::{ENTRY_DOMAIN, Hash, Header, LogHead, SignedHead, WireEntry},
+        header::{Acknowledged, ENTRY_DOMAIN, Hash, Header, LogHead, SignedHead, WireEntry},
         kind::{Draft, EntryKind},
         session::LogOffer,
     },

@@ -44,8 +44,7 @@ use crate::{
     },
     wire::{
         body::{CellRef, Cells, CellsPayload, Granted, KeysChanged, KeysPayload, Purged, Revoked},
-        extras::AddressNumber,
-        recall::SpentSweeps,
+        extras::{AddressNumber, SpentSweeps},
     },
 };
 

@@ -27,7 +27,8 @@ use crate::{
     wire::{
         body::Revoked,
         header::Hash,
-        recall::{Recall, RecallOutcome, RecallReceipt, RecalledGrant, Sweep},
+        recall::{Recall, RecallOutcome, RecallReceipt, RecalledGrant},
+        sweep::Sweep,
     },
 };
 

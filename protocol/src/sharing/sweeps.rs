@@ -11,7 +11,7 @@ use crate::{
         time::Timestamp,
     },
     step::{store::StoreResult, table::Key, tx::Tx},
-    wire::recall::{SpentSweeps, Sweep},
+    wire::{extras::SpentSweeps, sweep::Sweep},
 };
 
 /// The sweeps that both sides of one relationship have made. The row is created with the first.

@@ -25,20 +25,13 @@ use crate::{
         time::Timestamp,
         value::Value,
     },
-    wire::{doubt::Doubt, extras::WithinLimits, header::Hash, kind::EntryKind},
+    wire::{
+        doubt::Doubt,
+        extras::WithinLimits,
+        header::{Acknowledged, Hash},
+        kind::EntryKind,
+    },
 };
-
-/// How far the writer had verified the other side's log. In a signed entry, this cannot be denied
-/// later.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Acknowledged {
-    /// The other side's log.
-    pub log: LogId,
-    /// The sequence of its newest verified entry.
-    pub sequence: u64,
-    /// The hash of that entry's header.
-    pub hash: Hash,
-}
 
 /// The part of an entry that is retained, with its content still encoded.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

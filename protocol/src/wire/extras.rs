@@ -20,13 +20,13 @@ use crate::{
             EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, NAME_MAX_BYTES,
             PART_GROUND_MAX_BYTES, PART_KINDS_MAX, PARTS_MAX, PEER_MAILBOXES_MAX,
             RECIPIENT_SELECTORS_MAX, RECIPIENTS_MAX, RELAYS_MAX, SELECTORS_MAX,
-            SHORT_TEXT_MAX_BYTES, SYSTEMS_MAX, TEXT_MAX_BYTES,
+            SHORT_TEXT_MAX_BYTES, SWEEPS_NAMED_MAX, SYSTEMS_MAX, TEXT_MAX_BYTES,
         },
         path::{FieldName, Kind},
         relay::MailboxAddress,
         time::Timestamp,
     },
-    wire::{header::Hash, recall::SpentSweeps, session::LogOffer},
+    wire::{header::Hash, session::LogOffer, sweep::Sweep},
 };
 
 /// A body or an extra, with the limits and version that its reader checks.
@@ -208,6 +208,17 @@ fn is_even(number: u16) -> bool {
 fn parse<T: WithinLimits>(mut bytes: &[u8]) -> Option<T> {
     let extra: T = codec::decode_prefix(&mut bytes).ok()?;
     (bytes.is_empty() && extra.is_within_limits()).then_some(extra)
+}
+
+/// An extra that names the writer's last sweeps. If one of these sweeps arrives after the entry, it
+/// must not end what the entry lends.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SpentSweeps(pub Vec<Sweep>);
+
+impl WithinLimits for SpentSweeps {
+    fn is_within_limits(&self) -> bool {
+        (1..=SWEEPS_NAMED_MAX).contains(&self.0.len())
+    }
 }
 
 /// Which of its lender's addresses a grant lends as `contact/me` (`docs/protocol/lending.md`

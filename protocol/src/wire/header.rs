@@ -229,6 +229,18 @@ impl SignedHead {
     }
 }
 
+/// How far the writer had verified the other side's log. In a signed entry, this cannot be denied
+/// later.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Acknowledged {
+    /// The other side's log.
+    pub log: LogId,
+    /// The sequence of its newest verified entry.
+    pub sequence: u64,
+    /// The hash of that entry's header.
+    pub hash: Hash,
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -16,10 +16,10 @@ use crate::{
     model::{
         codec::{self, Coded},
         id::RouteId,
-        limits::{RECALL_MAX_BYTES, SWEEPS_NAMED_MAX},
+        limits::RECALL_MAX_BYTES,
         time::Timestamp,
     },
-    wire::{body::Revoked, extras::WithinLimits, header::Hash},
+    wire::{body::Revoked, extras::WithinLimits, header::Hash, sweep::Sweep},
 };
 
 const RECALL_AAD_KIND: &[u8] = b"recall";
@@ -99,27 +99,6 @@ pub struct RecalledGrant {
     pub at: Timestamp,
     /// The grant and its revoked selectors.
     pub revoked: Revoked,
-}
-
-/// The order to end all of the lender's grants, also those that only another copy of the lender's
-/// home knows. The holder applies it only once.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Sweep {
-    /// A random id, by which the holder recognises a repetition.
-    pub id: [u8; 16],
-    /// When it was ordered.
-    pub at: Timestamp,
-}
-
-/// An extra that names the writer's last sweeps. If one of these sweeps arrives after the entry, it
-/// must not end what the entry lends.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct SpentSweeps(pub Vec<Sweep>);
-
-impl WithinLimits for SpentSweeps {
-    fn is_within_limits(&self) -> bool {
-        (1..=SWEEPS_NAMED_MAX).contains(&self.0.len())
-    }
 }
 
 impl Coded for Recall {

@@ -13,10 +13,9 @@ use crate::{
         limits::{ENTRIES_PER_SYNC_MAX, MESSAGE_MAX_BYTES},
     },
     wire::{
-        body::Acknowledged,
         dismissal::Dismissal,
         doubt::Objection,
-        header::{SignedHead, WireEntry},
+        header::{Acknowledged, SignedHead, WireEntry},
     },
 };
 

@@ -9,17 +9,19 @@ use allod_protocol::{
         path::{FieldName, Kind},
         relay::{MailboxAddress, MailboxName, RelayUrl},
     },
-    wire::extras::{
-        AcceptedTerms, Account, AskTerms, Clause, DomainProof, DownloadedLines, Extra, Extras,
-        MailboxList, NamedRecipient, NamedRecipients, PassedTo, ReadReason, RestoreProof, Speaks,
-        SupportedKind, UseNote, UseNotes,
+    wire::{
+        extras::{
+            AcceptedTerms, Account, AskTerms, Clause, DomainProof, DownloadedLines, Extra, Extras,
+            MailboxList, NamedRecipient, NamedRecipients, PassedTo, ReadReason, RestoreProof,
+            Speaks, SpentSweeps, SupportedKind, UseNote, UseNotes,
+        },
+        sweep::Sweep,
     },
     wire::{
         extras::{
             AddressNumber, CompanyProof, CounterList, LiveKey, LiveProof, UndeliveredGrant,
             UndeliveredGrants,
         },
-        recall::{SpentSweeps, Sweep},
         session::LogOffer,
     },
 };

@@ -25,11 +25,11 @@ use allod_protocol::{
     },
     wire::{
         body::{
-            Acknowledged, CellContent, CellContext, CellRef, Cells, CellsPayload, Closed, Granted,
-            KeysChanged, KeysPayload, Paired, Revoked, Served, ServedOutcome, ServedPayload,
-            WireBody, entry_aad,
+            CellContent, CellContext, CellRef, Cells, CellsPayload, Closed, Granted, KeysChanged,
+            KeysPayload, Paired, Revoked, Served, ServedOutcome, ServedPayload, WireBody,
+            entry_aad,
         },
-        header::{ENTRY_DOMAIN, Header, LogHead, WireEntry},
+        header::{Acknowledged, ENTRY_DOMAIN, Header, LogHead, WireEntry},
     },
 };
 use serde_json::{Value as Json, json};

@@ -15,11 +15,13 @@ use allod_protocol::{
     peer::platform::Platform,
     peer::{mailboxes, pairing::invitation::parse_scanned, passes},
     wire::{
-        body::{Acknowledged, Revoked},
+        body::Revoked,
+        header::Acknowledged,
         post::Post,
-        recall::{Recall, RecallBinding, RecallOutcome, RecallReceipt, RecalledGrant, Sweep},
+        recall::{Recall, RecallBinding, RecallOutcome, RecallReceipt, RecalledGrant},
         relayed::{RelayedBinding, RelayedMessage},
         session::SyncMessage,
+        sweep::Sweep,
     },
 };
 use serde_json::{Value, json};

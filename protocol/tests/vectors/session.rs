@@ -14,8 +14,7 @@ use allod_protocol::{
     peer::relationship::Side,
     step::effect::SessionRef,
     wire::{
-        body::Acknowledged,
-        header::WireEntry,
+        header::{Acknowledged, WireEntry},
         session::{
             LogOffer, RESTORE_GENERATION, Resumption, SessionAnswer, SessionId, SessionRequest,
             SyncMessage,

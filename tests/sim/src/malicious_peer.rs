@@ -25,9 +25,8 @@ use allod_protocol::{
         tx::Tx,
     },
     wire::{
-        body::Acknowledged,
         doubt::Objection,
-        header::{ENTRY_DOMAIN, Header, LogHead, SignedHead, WireEntry},
+        header::{Acknowledged, ENTRY_DOMAIN, Header, LogHead, SignedHead, WireEntry},
         session::{
             LogOffer, PROTOCOL, Resumption, SessionAnswer, SessionId, SessionRequest, SyncMessage,
         },

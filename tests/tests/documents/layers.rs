@@ -11,8 +11,12 @@ use std::{
 
 use allod_harness::root;
 
-/// For each module, the modules that it imports from, with one such import.
-type Imports = BTreeMap<String, BTreeMap<String, String>>;
+/// A module's path within its crate. That of the crate's root is empty.
+type Module = Vec<String>;
+
+/// For each module, the siblings that it imports from, with one such import. A module counts
+/// together with its submodules.
+type Imports = BTreeMap<Module, BTreeMap<Module, String>>;
 
 /// The folders of `protocol/src`. Each imports only those before it.
 const FOLDERS: [&str; 12] = [
@@ -56,68 +60,36 @@ pub const CRATES: [&str; 23] = [
     "node/store",
 ];
 
-fn imports_of(name: &str, layer: &dyn Fn(&[&str]) -> String) -> Imports {
+/// The imports between siblings in all folders of a crate. Those between a module and its own
+/// submodules are left out.
+fn imports_of(name: &str) -> Imports {
     let mut imports = Imports::new();
-    read(
-        &root().join(name).join("src/lib.rs"),
-        &[],
-        layer,
-        &mut imports,
-    );
-    assert!(!imports.is_empty(), "the imports of {name} were not found");
+    read(&root().join(name).join("src/lib.rs"), &[], &mut imports);
+
+    // A path may also lead to an item of the parent, which is no sibling.
+    let modules: BTreeSet<Module> = imports.keys().cloned().collect();
+    for used in imports.values_mut() {
+        used.retain(|module, _| modules.contains(module));
+    }
     imports
 }
 
 #[test]
 fn no_modules_import_each_other_in_a_circle() {
     for name in CRATES {
-        let layer = if name == "node/page" {
-            module_of_page
-        } else {
-            module_of
-        };
-        assert_no_circle(&imports_of(name, &layer), &format!("{name}/src"));
-    }
-}
+        let imports = imports_of(name);
+        assert!(imports.len() > 1, "the modules of {name} were not found");
 
-#[test]
-fn the_files_of_the_csv_reader_and_of_the_postgres_store_form_no_circle() {
-    let folders: [(&str, &[&str]); 2] = [
-        ("node/formats", &["import", "csv"]),
-        ("node/store", &["postgres"]),
-    ];
-    for (name, module) in folders {
-        let folder = root().join(name).join("src").join(module.join("/"));
-        // Each file of the folder counts with its own submodules. All that lies outside is "".
-        let file_of = |path: &[&str]| match path.strip_prefix(module) {
-            Some([child, ..]) if folder.join(child).with_extension("rs").exists() => {
-                (*child).to_owned()
-            }
-            Some(_) => module.join("::"),
-            None => String::new(),
-        };
-
-        let mut imports = imports_of(name, &file_of);
-        imports.remove("");
+        let shortest = imports
+            .keys()
+            .filter_map(|module| circle(&imports, module))
+            .min_by_key(Vec::len);
         assert!(
-            imports.len() > 1,
-            "the files of {} were not found",
-            folder.display()
+            shortest.is_none(),
+            "a circle in {name}/src:\n{}",
+            shortest.unwrap_or_default().join("\n")
         );
-        assert_no_circle(&imports, &folder.display().to_string());
     }
-}
-
-fn assert_no_circle(imports: &Imports, folder: &str) {
-    let shortest = imports
-        .keys()
-        .filter_map(|module| circle(imports, module))
-        .min_by_key(Vec::len);
-    assert!(
-        shortest.is_none(),
-        "a circle in {folder}:\n{}",
-        shortest.unwrap_or_default().join("\n")
-    );
 }
 
 #[test]
@@ -128,17 +100,16 @@ fn each_folder_of_the_protocol_imports_only_those_below_it() {
             .position(|folder| *folder == name)
             .expect("each folder has its place")
     };
-    let mut imports = imports_of("protocol", &|path| {
-        path.first().copied().unwrap_or_default().to_owned()
-    });
-    imports.remove("");
+    let mut imports = imports_of("protocol");
+    imports.retain(|module, _| module.len() == 1);
+    assert!(
+        imports.values().any(|used| !used.is_empty()),
+        "the imports of the protocol were not found"
+    );
 
     for (from, used) in &imports {
-        for (to, import) in used
-            .iter()
-            .filter(|(to, _)| !["refusals", "words"].contains(&to.as_str()))
-        {
-            assert!(rank(to) < rank(from), "{import}");
+        for (to, import) in used {
+            assert!(rank(&to[0]) < rank(&from[0]), "{import}");
         }
     }
 }
@@ -229,35 +200,43 @@ pub fn code_and_modules(file: &Path) -> (Vec<String>, Vec<(String, PathBuf)>) {
     (code, modules)
 }
 
-/// Adds the imports of a module and of the modules that it declares.
-fn read(file: &Path, module: &[&str], layer: &dyn Fn(&[&str]) -> String, imports: &mut Imports) {
+/// Adds a module and the modules that it declares, each with its imports.
+fn read(file: &Path, module: &[&str], imports: &mut Imports) {
     let (code, modules) = code_and_modules(file);
     let code = code.join(" ");
-    let mut used = Vec::new();
+    imports.entry(to_module(module)).or_default();
     for (child, file) in &modules {
-        let child = [module, &[child]].concat();
-        read(file, &child, layer, imports);
-        used.push(child);
+        read(file, &[module, &[child]].concat(), imports);
     }
 
+    let mut used = Vec::new();
     for (start, _) in code
         .match_indices("crate::")
         .chain(code.match_indices("super::"))
     {
         let is_visibility = code[..start].ends_with("pub(in ");
-        if !is_visibility {
+        let is_inside_path = code[..start].ends_with("::");
+        if !is_visibility && !is_inside_path {
             used.extend(paths(module, &code[start..]));
         }
     }
 
-    for path in used.iter().filter(|path| layer(path) != layer(module)) {
+    for path in used {
+        // The two paths part at a pair of siblings, unless one of them leads into the other.
+        let Some(depth) = module.iter().zip(&path).position(|(from, to)| from != to) else {
+            continue;
+        };
         let import = format!("{} uses {}", file.display(), path.join("::"));
         imports
-            .entry(layer(module))
+            .entry(to_module(&module[..=depth]))
             .or_default()
-            .entry(layer(path))
+            .entry(to_module(&path[..=depth]))
             .or_insert(import);
     }
+}
+
+fn to_module(path: &[&str]) -> Module {
+    path.iter().copied().map(str::to_owned).collect()
 }
 
 /// The absolute paths that the path or `use` tree at the start of `code` names.
@@ -289,29 +268,8 @@ fn paths<'a>(module: &[&'a str], code: &'a str) -> Vec<Vec<&'a str>> {
     found
 }
 
-/// The module that a path leads into: a top-level one, or one in a folder of the protocol.
-fn module_of(path: &[&str]) -> String {
-    let is_folder =
-        |name: &&str| FOLDERS.contains(name) && !["wire", "record", "engine"].contains(name);
-    path[..path.len().min(if path.first().is_some_and(is_folder) {
-        2
-    } else {
-        1
-    })]
-        .join("::")
-}
-
-/// The same for the page, where each feature of computers counts by itself.
-fn module_of_page(path: &[&str]) -> String {
-    if let ["computer", feature, ..] = path {
-        format!("computer::{feature}")
-    } else {
-        module_of(path)
-    }
-}
-
 /// The shortest chain of imports from a module back to itself.
-fn circle<'a>(imports: &'a Imports, start: &'a str) -> Option<Vec<&'a str>> {
+fn circle<'a>(imports: &'a Imports, start: &'a Module) -> Option<Vec<&'a str>> {
     let mut reached = vec![(start, Vec::new())];
     let mut next = 0;
     while let Some((from, chain)) = reached.get(next).cloned() {
@@ -320,7 +278,7 @@ fn circle<'a>(imports: &'a Imports, start: &'a str) -> Option<Vec<&'a str>> {
             if to == start {
                 return Some(chain);
             }
-            if reached.iter().all(|(known, _)| known != to) {
+            if reached.iter().all(|(known, _)| *known != to) {
                 reached.push((to, chain));
             }
         }

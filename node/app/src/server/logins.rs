@@ -18,7 +18,7 @@ use axum::{http::request::Parts, response::Response};
 use serde_json::Value;
 
 use super::{
-    Api, ApiError, Reply, input::BufferedBody, openapi::OperationEntry, routes::ErasedHandler,
+    Api, ApiError, Reply, handler::ErasedHandler, input::BufferedBody, openapi::OperationEntry,
 };
 
 /// The operations that show values of the company's records without reading a record by its path.

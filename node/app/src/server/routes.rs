@@ -11,14 +11,18 @@ use allod_protocol::step::command::{Answer, Command};
 use axum::{
     Json, Router,
     extract::FromRequestParts,
-    http::{Method, request::Parts},
+    http::Method,
     response::{IntoResponse, Response},
     routing::{MethodFilter, on},
 };
-use futures::future::BoxFuture;
 use serde::Serialize;
 
-use super::{Api, ApiError, input, openapi::OperationEntry};
+use super::{
+    Api,
+    handler::{ErasedHandler, Handler},
+    input,
+    openapi::OperationEntry,
+};
 
 /// The result of a handler.
 pub type Reply<T> = Result<T, Failure>;
@@ -109,24 +113,6 @@ impl<const N: usize> From<[Self; N]> for Routes {
     fn from(parts: [Self; N]) -> Self {
         parts.into_iter().fold(Self::default(), Self::merge)
     }
-}
-
-/// The one type of all handlers, because axum compiles a tower of services for each type.
-pub(super) type ErasedHandler = Arc<
-    dyn Fn(Api, Parts, Arc<OperationEntry>) -> BoxFuture<'static, Result<Response, ApiError>>
-        + Send
-        + Sync,
->;
-
-/// A function that answers the operation `O`.
-#[diagnostic::on_unimplemented(
-    message = "this function is not a handler",
-    note = "write `async fn(Api, Operation) -> Reply<Answer>`, \
-        with the answer that `operations!` declares"
-)]
-pub trait Handler<O, Extractors> {
-    /// Boxes the function, together with the parsing of its request.
-    fn erase(self) -> ErasedHandler;
 }
 
 /// Implements [`Handler`] for functions that take these extractors before their operation.

@@ -1,12 +1,17 @@
 //! `rights show` for a request by letter: its deadlines, its history and its replies.
 
-use allod_api::{ClockStart, Day, LetterJson, LetterStep, NextStep, RequestState, RightWord};
+use allod_api::{
+    ClockStart, Day, LetterJson, LetterReply, LetterStep, NextStep, RequestState, RightWord,
+};
 use allod_client::letters::stop_cause;
 use allod_core::failure::Failure;
-use allod_messages::letters::{standing, wording};
+use allod_messages::{
+    letters::{standing, wording},
+    plain,
+};
 use itertools::Itertools;
 
-use super::{mail::quote_reply, writing::sending_hint};
+use super::writing::sending_hint;
 use crate::terminal::{
     CliResult, Row,
     formatting::format_utc_day,
@@ -44,6 +49,29 @@ pub fn show(mut properties: Row, view: &LetterJson) -> CliResult {
         print("")?;
     }
     print_lines(notes)
+}
+
+/// The lines that show a reply. A bar stands before its sender's words, so that they can't pass for
+/// Allod's.
+pub fn quote_reply(view: &LetterJson, reply: &LetterReply) -> Vec<String> {
+    let day = format_day(reply.day());
+    let mut lines = vec![format!("{day}  {}", wording::reply_title(lang(), reply))];
+    for note in wording::reply_notes(view, lang(), reply) {
+        lines.push(format!("  {note}"));
+    }
+
+    for line in [reply.subject.as_str(), ""]
+        .into_iter()
+        .chain(reply.text.lines())
+    {
+        lines.push(format!("  | {}", plain(line)).trim_end().to_owned());
+    }
+
+    if !reply.files.is_empty() {
+        let files = translate(msg!("letter-reply-files", files = reply.files.join(", ")));
+        lines.push(format!("  {files}"));
+    }
+    lines
 }
 
 /// Formats a day as the other dates of a table.

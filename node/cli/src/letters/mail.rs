@@ -3,16 +3,13 @@
 use allod_api::{
     LetterJson, LetterReply, MailedRequestJson, MailingOutcome, SEND_DEADLINE, SendLetter,
 };
-use allod_messages::{letters::wording, plain};
+use allod_messages::letters::wording;
 use clap::Args;
 
-use super::{details::format_day, parse_letter};
+use super::{details::quote_reply, parse_letter};
 use crate::terminal::{
     CliError, CliResult, Consent, Session,
-    screen::{
-        eprint_line, eprint_lines, eprint_message, lang, parse_or_print_json, print_message,
-        translate,
-    },
+    screen::{eprint_line, eprint_lines, eprint_message, lang, parse_or_print_json, print_message},
 };
 
 #[derive(Args)]
@@ -94,27 +91,4 @@ pub async fn confirm_reply(view: &LetterJson, reply: &LetterReply, consent: Cons
         eprint_lines(quote_reply(view, reply));
     }
     consent.confirm("letter-reply-ask").await
-}
-
-/// The lines that show a reply. A bar stands before its sender's words, so that they can't pass for
-/// Allod's.
-pub fn quote_reply(view: &LetterJson, reply: &LetterReply) -> Vec<String> {
-    let day = format_day(reply.day());
-    let mut lines = vec![format!("{day}  {}", wording::reply_title(lang(), reply))];
-    for note in wording::reply_notes(view, lang(), reply) {
-        lines.push(format!("  {note}"));
-    }
-
-    for line in [reply.subject.as_str(), ""]
-        .into_iter()
-        .chain(reply.text.lines())
-    {
-        lines.push(format!("  | {}", plain(line)).trim_end().to_owned());
-    }
-
-    if !reply.files.is_empty() {
-        let files = translate(msg!("letter-reply-files", files = reply.files.join(", ")));
-        lines.push(format!("  {files}"));
-    }
-    lines
 }

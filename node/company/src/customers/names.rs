@@ -3,8 +3,6 @@
 //! A customer who connects by a code sends no name, and the company stores none for them. A screen
 //! asks for it each time, so it is gone from every screen once it is taken back.
 
-use std::collections::HashMap;
-
 use allod_api::{
     AddressLabelJson, Items, KnownNameJson, ReadLentJson, ShowCustomerNames, ShowLabel,
 };
@@ -28,12 +26,13 @@ use allod_protocol::{
 use futures::future::join;
 use itertools::Itertools;
 
-use super::roster::read_customers;
+use super::{
+    lent_name::{NAME_FIELDS, lent_name},
+    roster::read_customers,
+};
 
 /// The most customers in one request for names: more than a screen lists.
 const PEOPLE_MAX: usize = 200;
-/// The fields of a person's own contact that make up her name. The first is the whole name.
-const NAME_FIELDS: [&str; 3] = ["name", "given_name", "family_name"];
 /// What a label has besides the name and the address.
 const FURTHER_FIELDS: [&str; 3] = ["organisation", "phone", "email"];
 
@@ -77,24 +76,6 @@ fn choose_purpose(view: &PersonView, wanted: &[Selector]) -> Option<Purpose> {
         .filter(|grant| count_among(grant, wanted) > 0)
         .max_by_key(|grant| count_among(grant, &label))
         .map(|grant| grant.purpose.clone())
-}
-
-/// The name among the values of these grants. It is empty if they have none.
-pub(super) fn lent_name<'g>(grants: impl IntoIterator<Item = &'g HeldGrantView>) -> String {
-    let home = postal::home();
-    let fields: HashMap<_, _> = grants
-        .into_iter()
-        .flat_map(|grant| &grant.records)
-        .filter(|(record, _)| *record == home)
-        .flat_map(|(_, fields)| fields)
-        .map(|(field, value)| (field.as_str(), value))
-        .collect();
-
-    let [whole, parts @ ..] = NAME_FIELDS;
-    match fields.get(whole) {
-        Some(name) => name.to_string(),
-        None => parts.iter().filter_map(|part| fields.get(part)).join(" "),
-    }
 }
 
 async fn show_label(api: Api, ShowLabel { name, grant }: ShowLabel) -> Reply<AddressLabelJson> {

@@ -49,7 +49,7 @@ use indexmap::IndexMap;
 use memchr::memmem::Finder;
 use tokio::sync::{Mutex, OwnedMutexGuard};
 
-use super::names::lent_name;
+use super::lent_name::lent_name;
 
 /// People that are read in one step, which then takes a few milliseconds.
 const CUSTOMERS_PER_STEP: usize = 50;

@@ -8,7 +8,7 @@ use std::{
 };
 
 use allod_formats::{
-    import::mail::name_key,
+    import::sender_names::name_key,
     payee::{
         self, Payee, brands,
         category::{OTHER, TRANSFERS},

@@ -21,7 +21,7 @@ pub(super) fn detect_format(bytes: &[u8], name: &str) -> Result<Format, LooksLik
     }
 
     // This comes before the rest, since a mail may contain a vCard or binary data.
-    if super::mail::recognises(&bytes[..bytes.len().min(SNIFF_MAX_BYTES)]) {
+    if super::mail_fields::recognises(&bytes[..bytes.len().min(SNIFF_MAX_BYTES)]) {
         return Err(LooksLike::Mail);
     }
 

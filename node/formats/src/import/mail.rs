@@ -8,7 +8,6 @@
 mod alias;
 mod authentication;
 mod author;
-mod fields;
 #[cfg(not(target_arch = "wasm32"))]
 mod summary;
 #[cfg(test)]
@@ -28,9 +27,12 @@ use self::author::Author;
 pub use self::summary::{HEADERS_JOB, HeaderReader, HeaderSummary};
 pub use self::{
     authentication::{Provider, ResultsHeader},
-    author::{first_label, is_mailing_service, is_no_reply, is_provider, name_key, short_name_key},
+    author::is_no_reply,
 };
-use super::limits::{MAIL_BLOCK_BYTES, MAIL_HEAD_MAX_BYTES, SENDERS_MAX};
+use super::{
+    limits::{MAIL_BLOCK_BYTES, MAIL_HEAD_MAX_BYTES, SENDERS_MAX},
+    mail_fields::strip_from_line,
+};
 
 /// A summary of one company's mail.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -129,18 +131,6 @@ pub struct Survey {
     pub senders: BTreeMap<String, Sender>,
     /// The names of private senders. They are shown once and never stored.
     pub people: BTreeSet<String>,
-}
-
-/// Whether a file that begins like this is an mbox, or one mail as a Maildir keeps it.
-#[must_use]
-pub(crate) fn recognises(beginning: &[u8]) -> bool {
-    author::is_mail(strip_from_line(beginning).unwrap_or(beginning))
-}
-
-/// The bytes after the `From …` line that begins each mail in an mbox.
-fn strip_from_line(bytes: &[u8]) -> Option<&[u8]> {
-    let line = bytes.strip_prefix(b"From ")?;
-    Some(&line[memchr::memchr(b'\n', line)? + 1..])
 }
 
 impl Survey {

@@ -19,7 +19,8 @@ use super::{
         FILE_MAX_BYTES, MEMBER_NAME_MAX_BYTES, OPENER_LIMITS, SENDER_MAX_BYTES, SENDERS_MAX,
         SNIFF_MAX_BYTES,
     },
-    mail::{self, Sender, Survey},
+    mail::{Sender, Survey},
+    mail_fields,
 };
 
 /// The sandbox job that opens a file.
@@ -185,7 +186,7 @@ fn run_in_child(parent: &Parent) -> io::Result<()> {
 
     if looks_like == Some(LooksLike::Mail) {
         let start = &beginning[..beginning.len().min(SNIFF_MAX_BYTES)];
-        if known_bytes > 0 && start.starts_with(b"From ") && mail::recognises(start) {
+        if known_bytes > 0 && start.starts_with(b"From ") && mail_fields::recognises(start) {
             file.seek(SeekFrom::Start(known_bytes))?;
             // The rest may begin inside a mail. An empty one in front keeps it an mbox.
             beginning = b"From \n\n".to_vec();

@@ -17,7 +17,7 @@ use super::{
     context::PageContext,
     form::{Choice, Field, labelled_control},
     form_data::FormData,
-    frame::PageError,
+    page_error::PageError,
     parts::*,
 };
 

@@ -14,8 +14,8 @@ use super::{
     Routes,
     context::PageContext,
     form_data::FormData,
-    frame::PageResult,
     news::{NewsContext, NewsItem, Rank, Urgency, sort_items},
+    page_error::PageResult,
     parts::*,
 };
 

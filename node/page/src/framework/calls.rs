@@ -11,7 +11,7 @@ use allod_client::{Client, ClientError, JsonRequest, PendingAnswer, parse_answer
 use allod_protocol::{model::refusal::Code, step::command::NodeKind};
 use serde::de::DeserializeOwned;
 
-use super::{Locale, context::PageContext, frame::PageError, parts::*};
+use super::{Locale, context::PageContext, page_error::PageError, parts::*};
 
 impl PageContext {
     /// Sends a request in the page's language, and leaves its error to the caller.

@@ -10,7 +10,7 @@ use allod_protocol::peer::petname::strip_badges;
 use itertools::Itertools;
 use maud::{Markup, html};
 
-use super::{bdi, context::PageContext, frame::PageError, marked, parts::*};
+use super::{bdi, context::PageContext, marked, page_error::PageError, parts::*};
 
 /// An answer that says who a peer is.
 pub trait Named {

@@ -9,8 +9,9 @@ use maud::Markup;
 use super::{
     Routes,
     context::PageContext,
-    frame::{PageError, Tab},
+    frame::Tab,
     news::{NewsContext, NewsSource},
+    page_error::PageError,
 };
 
 /// The future of what a device adds to a screen.

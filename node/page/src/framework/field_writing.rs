@@ -15,8 +15,9 @@ use maud::{Markup, Render, html};
 use super::{
     context::PageContext,
     form::Field,
-    frame::{PageError, is_refusal, say_about_peers},
+    frame::{is_refusal, say_about_peers},
     navigation::record_path,
+    page_error::PageError,
     parts::*,
 };
 

@@ -18,6 +18,7 @@ use super::{
     document::{LOGO, html_document},
     employee::SIGN_OUT_PATH,
     navigation::{RELOCATION_PATH, company_path},
+    page_error::{PageError, PageResult},
     parts::*,
     shards::{SHARD_AWAY_ERROR, rewrite_links_for_shard},
     warning_span,
@@ -66,24 +67,6 @@ impl Tab {
         }
     }
 }
-
-/// The response that is sent instead of a screen that failed or was replaced.
-pub struct PageError(Box<Response>);
-
-impl IntoResponse for PageError {
-    fn into_response(self) -> Response {
-        *self.0
-    }
-}
-
-impl From<Response> for PageError {
-    fn from(response: Response) -> Self {
-        Self(Box::new(response))
-    }
-}
-
-/// The return type of a screen's function.
-pub type PageResult = Result<Response, PageError>;
 
 /// Renders the "not found" screen.
 pub async fn not_found_screen(context: PageContext) -> Response {

@@ -19,9 +19,10 @@ use super::{
     context::PageContext,
     form::Field,
     form_data::FormData,
-    frame::{PageError, PageResult, Tab, back_to_company, peer_mention},
+    frame::{Tab, back_to_company, peer_mention},
     navigation::company_path,
     overview::CACHED_ENTRIES_MAX,
+    page_error::{PageError, PageResult},
     paging::LINES_PER_PAGE,
     parts::*,
 };

@@ -4,7 +4,7 @@ use allod_api::{Url, addressee_id};
 use allod_messages::fields::split_path;
 use maud::Markup;
 
-use super::{context::PageContext, frame::PageError, parts::*};
+use super::{context::PageContext, page_error::PageError, parts::*};
 
 /// The screen on which Allod moves to another device.
 pub const RELOCATION_PATH: &str = "/settings/move";

@@ -16,10 +16,10 @@ use maud::Markup;
 
 use super::{
     context::PageContext,
-    frame::PageError,
     lapse,
     navigation::revoke_path,
     overview::Overview,
+    page_error::PageError,
     parts::{locale, say},
 };
 

@@ -13,7 +13,7 @@ use allod_api::{
 use allod_protocol::step::command::{AskState, PeerState};
 use tokio::sync::Mutex;
 
-use super::{context::PageContext, frame::PageError};
+use super::{context::PageContext, page_error::PageError};
 
 /// How many log entries are cached.
 pub const CACHED_ENTRIES_MAX: usize = 500;

@@ -6,10 +6,7 @@ use allod_messages::fields::{self, ME};
 use maud::html;
 
 use super::{
-    context::PageContext,
-    frame::{PageError, Tab},
-    navigation::record_path,
-    parts::*,
+    context::PageContext, frame::Tab, navigation::record_path, page_error::PageError, parts::*,
 };
 
 /// How many versions of a value are read.

@@ -10,7 +10,7 @@ use maud::{Markup, html};
 
 use super::{
     context::PageContext,
-    frame::PageError,
+    page_error::PageError,
     parts::*,
     shards::{address_on_shard, routing_id},
 };

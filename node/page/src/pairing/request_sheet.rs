@@ -14,7 +14,7 @@ use allod_messages::{
 use allod_protocol::step::command::PeerState;
 use maud::{Markup, html};
 
-use super::{receipt, scan};
+use super::receipt;
 use crate::{
     asks::{
         loan_form::{Loan, LoanForm, render_namesake},
@@ -25,7 +25,9 @@ use crate::{
         Choice, FormData, PageContext, PageError, PageResult, Routes, Section, bdi,
         list_held_details, parts::*, redirect,
     },
-    peers, resume,
+    peers,
+    relays::relay_name,
+    resume,
 };
 
 /// The name of the box that says that an account is hers.
@@ -231,7 +233,7 @@ fn render_carriers(context: &PageContext, preview: &PreviewJson) -> Markup {
     }
 
     let host = context.phone().browser().host;
-    let relays = join_all_names(preview.relays.iter().map(|url| scan::relay_name(url)));
+    let relays = join_all_names(preview.relays.iter().map(|url| relay_name(url)));
     html! { p.hint.centred { (msg!("phone-app-from", host)) br; (msg!("phone-sent-through", relays)) } }
 }
 

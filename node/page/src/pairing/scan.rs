@@ -121,8 +121,3 @@ async fn connect_question(
         (render_code_form(context, form))
     })
 }
-
-/// A relay as screens name it, which is its URL without the usual `https://`.
-pub fn relay_name(url: &str) -> &str {
-    url.strip_prefix("https://").unwrap_or(url)
-}

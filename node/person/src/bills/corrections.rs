@@ -15,8 +15,8 @@ use allod_protocol::model::{
 use super::{
     debts::Joins,
     document::{Confirmations, Document, DocumentOrigin, OTHER, PAID_BY_HAND},
+    earlier_answers::EarlierAnswers,
     listing::ListedDocument,
-    owed::EarlierAnswers,
 };
 use crate::companies::stored_record;
 

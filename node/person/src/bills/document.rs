@@ -1,6 +1,9 @@
 //! One document as its record describes it, and what the user confirmed or denied.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 pub use allod_api::PAID_BY_HAND;
 use allod_api::{
@@ -9,15 +12,17 @@ use allod_api::{
 };
 use allod_app::server::rows::SingletonRow;
 use allod_finance::row::{Row as Record, compact_reference, truncate_label};
-use allod_formats::{import::mail::name_key, photo::PhotoFormat};
+use allod_formats::{import::sender_names::name_key, photo::PhotoFormat};
 use allod_protocol::model::codec::Coded;
 use itertools::Itertools;
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 
-use super::senders::identity::Identity;
-use crate::non_empty;
+use crate::{
+    companies::{register::CompanyEntry, sender_answers::SenderAnswer},
+    non_empty,
+};
 
 /// The category of a document that asks for a payment.
 pub const BILL: &str = "bill";
@@ -47,6 +52,44 @@ pub enum DocumentOrigin {
     Mail(String),
     /// An invoice from the connected shop with this id.
     Shop(String),
+}
+
+/// A company that the person pays, typed or confirmed.
+#[derive(Clone, Default)]
+pub struct KnownCompany {
+    pub id: String,
+    pub name: String,
+    /// Its listed domain, if mail came from there.
+    pub domain: Option<String>,
+}
+
+impl KnownCompany {
+    pub(super) fn of(entry: &CompanyEntry) -> Self {
+        Self {
+            id: entry.id(),
+            name: entry.name.clone(),
+            domain: entry.listed_domain().map(str::to_owned),
+        }
+    }
+}
+
+/// What the register and the person's answers say about a document's sender.
+#[derive(Clone, Default)]
+pub struct Identity {
+    pub answer: Option<Arc<SenderAnswer>>,
+    /// The known company whose name it uses, unless the person has said who it is.
+    pub claim: Option<KnownCompany>,
+    /// The register's id of the sender itself. It is empty if that is a known company's.
+    pub own_id: String,
+    /// The name that its connected sender chose, or was given.
+    pub petname: String,
+    /// Whether the person joined its connected sender to a company.
+    pub is_joined_peer: bool,
+    /// Whether it came through a service, and was among the documents that the person said yes to.
+    pub is_vouched_for: bool,
+    /// Whether it is from a kept address, and an unanswered sender used one of its names earlier,
+    /// or from a connected company, and another one bills under a name that looks the same.
+    pub is_name_contested: bool,
 }
 
 /// One document, such as an invoice, a reminder or a credit note. A missing text is empty.

@@ -17,10 +17,10 @@ use rust_decimal::Decimal;
 use super::{
     debts::Debt,
     document::{BILL, Confirmations, Document, DocumentOrigin, OTHER},
+    identity::accepted_key,
     payment_history::PaymentHistory,
     payment_matching,
     payment_matching::{ClaimPriority, Ledger},
-    senders::identity::accepted_key,
 };
 use crate::{companies::sender_answers::digest, non_empty};
 

@@ -32,10 +32,9 @@ use tokio::sync::Mutex;
 use super::{
     debts::{self, Joins},
     document::{Confirmations, Document, DocumentOrigin, PAID_BY_HAND},
-    fraud_warnings,
-    owed::EarlierAnswers,
+    earlier_answers::EarlierAnswers,
+    fraud_warnings, identity,
     payment_history::{self, AcceptedStatements, Statements},
-    senders::identity,
     views::{self, StateContext},
 };
 use crate::{companies::register::RegisterSources, excerpt};

@@ -15,7 +15,7 @@ use allod_finance::{
     row::{compact_reference, truncate_label},
 };
 use allod_formats::{
-    import::mail::name_key,
+    import::sender_names::name_key,
     payee::{brands, means::Means},
 };
 use allod_protocol::model::{codec::Coded, time::Timestamp};
@@ -28,7 +28,7 @@ use serde::{Deserialize, Serialize};
 use super::{
     debts::Debt,
     document::{DocumentOrigin, OTHER},
-    payment_matching::Transaction,
+    transaction::Transaction,
 };
 use crate::companies::register::Register;
 

@@ -10,7 +10,7 @@ use allod_app::{
     server::{Api, Reply, Routes, bad_parameter},
 };
 use allod_finance::days_between;
-use allod_formats::import::mail::{name_key, short_name_key};
+use allod_formats::import::sender_names::{name_key, short_name_key};
 use allod_protocol::model::refusal::Code;
 
 use super::{

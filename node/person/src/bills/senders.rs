@@ -1,7 +1,5 @@
 //! The one question about each sender, its evidence, and the routes that answer it.
 
-pub mod identity;
-
 use std::{
     collections::{HashMap, HashSet},
     sync::Arc,
@@ -13,18 +11,18 @@ use allod_api::{
 };
 use allod_app::server::{Api, Reply, Routes, bad_parameter};
 use allod_formats::{
-    import::mail::{name_key, short_name_key},
+    import::sender_names::{name_key, short_name_key},
     invoice::format_with_cents,
 };
 use allod_protocol::model::refusal::Refusal;
 use itertools::Itertools;
 use rust_decimal::Decimal;
 
-use self::identity::{accepted_key, words_of};
 use super::{
     debts::asked_by,
     document::{Confirmations, Document, DocumentOrigin, parse_amount},
     fraud_warnings::precedence,
+    identity::{accepted_key, words_of},
     listing::{self, ListedDocument, Listing},
     owed,
 };

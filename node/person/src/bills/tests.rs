@@ -14,8 +14,8 @@ use super::{
     document::{BILL, Confirmations, Document, DocumentOrigin, PAID_BY_HAND},
     fraud_warnings::assess_debts,
     payment_history::PaymentHistory,
-    payment_matching::Transaction,
     quota::Quota,
+    transaction::Transaction,
 };
 
 const OURS: &str = "FR7630006000011234567890189";

@@ -11,8 +11,8 @@ use rust_decimal::Decimal;
 use super::{
     debts::{Change, Debt, is_follow_up},
     document::{BILL, CREDIT_NOTE, Document, DocumentOrigin},
+    earlier_answers::EarlierAnswers,
     fraud_warnings::Assessment,
-    owed::EarlierAnswers,
     payment_matching::{Ledger, Settlement},
 };
 use crate::non_empty;

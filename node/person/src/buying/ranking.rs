@@ -35,7 +35,7 @@ use itertools::Itertools;
 use jiff::ToSpan;
 use rust_decimal::Decimal;
 
-use super::{views, views::is_proven};
+use super::sellers::{is_proven, seller_label};
 use crate::suggestions::ConfirmedBills;
 
 /// The user's data by which offers are priced and ranked.
@@ -114,7 +114,7 @@ impl Ranker {
                 .filter_map(|peer| peer.domain)
                 .filter(is_proven)
                 .collect(),
-            price_max: views::highest_price(quote_request),
+            price_max: highest_price(quote_request),
             is_for_energy: quote_request.category == Category::Energy,
         })
     }
@@ -224,7 +224,7 @@ impl Ranker {
         let mut json = ComparedJson {
             offer: view.id.to_full_string(),
             name: offer.name.clone(),
-            from: views::seller_label(&view.origin).to_owned(),
+            from: seller_label(&view.origin).to_owned(),
             peer,
             via: source.into(),
             quote: view.is_quote,
@@ -449,11 +449,7 @@ fn find_earlier_duplicates(offers: &[OfferView]) -> Vec<Option<&OfferView>> {
         };
 
         let earlier = earlier_by_name
-            .entry((
-                views::seller_label(&view.origin),
-                seller_key,
-                &view.offer.name,
-            ))
+            .entry((seller_label(&view.origin), seller_key, &view.offer.name))
             .or_default();
         let duplicate = earlier
             .iter()
@@ -518,4 +514,13 @@ fn describe_rate(rate: &Rate) -> TariffRateJson {
         days,
         kwh: rate.kwh.into(),
     }
+}
+
+/// The user's highest price for a quote request, in whole cents.
+pub fn highest_price(quote_request: &QuoteRequestView) -> Option<Amount> {
+    let max = quote_request.price_max.as_ref()?;
+    Some(Amount {
+        cents: max.value.millionths()? / 10_000,
+        currency: max.currency.clone(),
+    })
 }

@@ -40,7 +40,7 @@ use jiff::civil::Date;
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 
-use super::{ranking::Ranker, views::seller_label};
+use super::{ranking::Ranker, sellers::seller_label};
 use crate::{companies::lookup, letters::cancellations::Cancellation};
 
 /// In these categories an offer usually replaces a contract. In the others it is more often a

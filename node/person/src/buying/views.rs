@@ -10,24 +10,26 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
     relay::client::RelayClient,
 };
-use allod_formats::{offer::Amount, text::registered_domain};
+use allod_formats::text::registered_domain;
 use allod_messages::quotable;
 use allod_protocol::{
     exchanges::{
         quote_requests,
         quote_requests::{
-            ChoicePost, DealState, DealView, ListRelayWork, MailboxState, Origin,
-            QuoteRequestMailbox, QuoteRequestState, QuoteRequestView,
+            ChoicePost, DealState, DealView, ListRelayWork, MailboxState, QuoteRequestMailbox,
+            QuoteRequestState, QuoteRequestView,
         },
     },
     model::{refusal::Code, relay::RelayUrl},
-    peer::domain::{Standing, State},
+    peer::domain::Standing,
     step::{command, command::PeerView},
 };
 use serde::Serialize;
 
 use super::{
     market_sync::{JobKind, JobSchedule, problem_code},
+    ranking::highest_price,
+    sellers::seller_label,
     switches::Switches,
 };
 
@@ -101,34 +103,6 @@ pub fn require_same_digest(approved: Option<&str>, current: &str) -> Reply<()> {
     } else {
         Ok(())
     }
-}
-
-/// Whether this node has verified that the domain names this key, and no later check contradicts
-/// it.
-pub fn is_proven(domain: &Standing) -> bool {
-    matches!(domain.state, State::Proven | State::Stale)
-}
-
-/// How a seller is shown: by its domain if somebody verified that, and otherwise by its name.
-pub fn seller_label(origin: &Origin) -> &str {
-    match origin {
-        Origin::Typed { from, .. } => from,
-        Origin::Peer {
-            domain: Some(domain),
-            ..
-        } if is_proven(domain) => &domain.domain,
-        Origin::Peer { peer, .. } => peer,
-        Origin::Relay { seller, .. } => &seller.domain,
-    }
-}
-
-/// The user's highest price for a quote request, in whole cents.
-pub fn highest_price(quote_request: &QuoteRequestView) -> Option<Amount> {
-    let max = quote_request.price_max.as_ref()?;
-    Some(Amount {
-        cents: max.value.millionths()? / 10_000,
-        currency: max.currency.clone(),
-    })
 }
 
 /// Describes one quote request, as [`describe_quote_requests()`] does.
@@ -268,6 +242,7 @@ fn deal_failure_code(failure: &quote_requests::DealFailure) -> &'static str {
 #[cfg(test)]
 mod tests {
     use allod_formats::time_text::now;
+    use allod_protocol::peer::domain::State;
 
     use super::*;
 

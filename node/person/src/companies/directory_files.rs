@@ -27,7 +27,7 @@ use allod_core::{
 };
 use allod_formats::{
     address::{Address, Line},
-    import::mail::{first_label, name_key},
+    import::sender_names::{first_label, name_key},
     text::registered_domain,
 };
 use allod_messages::{Lang, letter_format::is_email, plain_lines};

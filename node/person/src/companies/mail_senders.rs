@@ -15,7 +15,10 @@ use allod_app::{
 };
 use allod_finance::Books;
 use allod_formats::{
-    import::mail::{Sender, first_label, name_key},
+    import::{
+        mail::Sender,
+        sender_names::{first_label, name_key},
+    },
     json::infer_scalar,
 };
 use allod_messages::letter_format::is_email;

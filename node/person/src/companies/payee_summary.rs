@@ -8,7 +8,7 @@ use std::{
 use allod_api::{ContractPriceJson, PaidJson, PayeeGuessJson};
 use allod_finance::{Books, Payment};
 use allod_formats::{
-    import::mail::{name_key, short_name_key},
+    import::sender_names::{name_key, short_name_key},
     payee,
     payee::{
         Payee,

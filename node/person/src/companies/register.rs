@@ -24,9 +24,12 @@ use allod_finance::{
     Books,
     corrections::{CorrectedCompany, Corrections},
 };
-pub use allod_formats::import::mail::short_name_key;
+pub use allod_formats::import::sender_names::short_name_key;
 use allod_formats::{
-    import::mail::{Sender, first_label, name_key},
+    import::{
+        mail::Sender,
+        sender_names::{first_label, name_key},
+    },
     look_alike::look_alike_key,
     payee::brands,
 };

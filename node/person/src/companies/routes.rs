@@ -10,7 +10,7 @@ use allod_app::server::{
     Api, Reply, Routes, parse_optional_timestamp,
     rows::{SingletonRow, short_digest},
 };
-use allod_formats::{import::mail::name_key, time_text::format_sortable};
+use allod_formats::{import::sender_names::name_key, time_text::format_sortable};
 use allod_messages::{letter_format::is_email, plain_lines};
 use allod_protocol::model::{
     codec::Coded,

@@ -19,7 +19,7 @@ use allod_app::server::{
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_finance::corrections::MARKER_FIELDS;
 use allod_formats::{
-    import::mail::{Sender, name_key},
+    import::{mail::Sender, sender_names::name_key},
     json,
     text::plain,
 };

@@ -18,7 +18,10 @@ use allod_app::{
 use allod_core::failure::Failure;
 pub use allod_formats::reply::MAIL_MAX_BYTES;
 use allod_formats::{
-    import::mail::{HeaderSummary, is_mailing_service, is_provider},
+    import::{
+        mail::HeaderSummary,
+        sender_names::{is_mailing_service, is_provider},
+    },
     reply,
     reply::{Attachment, Delivery, MailContents},
     text::registered_domain,

@@ -1,7 +1,5 @@
 //! The allowances that the operator has given to companies' keys.
 
-use std::collections::HashMap;
-
 use allod_core::relay::allowance_proof::AllowanceProof;
 use rusqlite::params;
 
@@ -11,11 +9,6 @@ use crate::{
     quota::{ClientAddress, Company},
     refusal::RequestResult,
 };
-
-/// The last proof that was verified for each key with an allowance. A company shows the same one
-/// with every call of a day.
-#[derive(Default)]
-pub(super) struct VerifiedProofs(HashMap<[u8; 32], AllowanceProof>);
 
 impl Ledger {
     /// Gives a key an allowance, in place of the one that it had.

@@ -9,20 +9,14 @@
 //! | an answer from a counter | the call's visitor | the call's pass |
 //! | any other | its sender | the call's pass |
 
-use std::collections::HashMap;
-
 use allod_protocol::{
     model::relay::MailboxName,
     wire::frame::{Frame, Part},
 };
 
-use super::{
-    frames::Admission,
-    ledger::Ledger,
-    passes::{Caller, MailboxPass},
-};
+use super::{call_table::Call, frames::Admission, ledger::Ledger, passes::Caller};
 use crate::{
-    limits::{CALLS_MAX, SHORT_FRAME_BYTES, weight},
+    limits::{SHORT_FRAME_BYTES, weight},
     quota::ClientAddress,
     refusal::RequestResult,
 };
@@ -43,41 +37,10 @@ impl FrameHead {
     }
 }
 
-/// The room that a call has beside that of its two ends.
-#[derive(Clone, Copy, Default)]
-struct Call {
-    /// The caller's address, and the counter that it has called.
-    visitor: Option<(ClientAddress, MailboxName)>,
-    pass: Option<MailboxPass>,
-}
-
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum Direction {
     FromCaller,
     Answer,
-}
-
-/// The calls that were used last, by the callee's mailbox and the caller's. They are in memory
-/// alone.
-#[derive(Default)]
-pub(super) struct Calls {
-    recent: HashMap<[MailboxName; 2], Call>,
-    older: HashMap<[MailboxName; 2], Call>,
-}
-
-impl Calls {
-    fn get(&mut self, mailboxes: [MailboxName; 2]) -> Option<Call> {
-        let call = *self.recent.get(&mailboxes).or(self.older.get(&mailboxes))?;
-        self.insert(mailboxes, call);
-        Some(call)
-    }
-
-    fn insert(&mut self, mailboxes: [MailboxName; 2], call: Call) {
-        if self.recent.len() >= CALLS_MAX {
-            self.older = std::mem::take(&mut self.recent);
-        }
-        self.recent.insert(mailboxes, call);
-    }
 }
 
 impl Ledger {

@@ -20,11 +20,11 @@ use rusqlite::{Connection, OptionalExtension, Params, Row, params, types::FromSq
 use tokio::sync::Notify;
 
 use super::{
-    allowances::VerifiedProofs,
-    calls::Calls,
+    call_table::Calls,
     frames::{Frames, micros},
-    readers::Readers,
-    slots::Slots,
+    reader_table::Readers,
+    slot_table::Slots,
+    verified_proofs::VerifiedProofs,
     watchers::Watchers,
 };
 use crate::{

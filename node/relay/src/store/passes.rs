@@ -12,7 +12,6 @@
 //! A pass is stored only as a hash with the mailbox for which it holds. So the disk does not tell
 //! which mailboxes belong to a counter, or who has called whom.
 
-use allod_crypto::sha256;
 use allod_protocol::{
     model::{pass::PassId, relay::MailboxName},
     wire::post::Post,
@@ -21,6 +20,7 @@ use rusqlite::params;
 
 use super::{
     ledger::{Ledger, to_sql_millis},
+    mailbox_pass::MailboxPass,
     mailboxes::MessageKind,
 };
 use crate::{
@@ -46,20 +46,6 @@ impl From<ClientAddress> for Caller {
             counters: Vec::new(),
             passes: Vec::new(),
         }
-    }
-}
-
-/// A pass at one mailbox.
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
-pub(super) struct MailboxPass {
-    name: MailboxName,
-    id: PassId,
-}
-
-impl MailboxPass {
-    /// What stands for it in one table. Each table has its own label, so that they can't be joined.
-    fn digest(self, table: &str) -> Vec<u8> {
-        sha256(&[table.as_bytes(), &self.name.0, &self.id.0])[..16].to_vec()
     }
 }
 

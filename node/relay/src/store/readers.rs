@@ -8,28 +8,21 @@
 //! learns which of them are missing. A mailbox is remembered only for whoever shows its own secret,
 //! and stays with all other readers that have it.
 
-use std::{
-    collections::{BTreeMap, HashMap, HashSet},
-    sync::Arc,
-};
+use std::{collections::HashMap, sync::Arc};
 
 use allod_core::relay::json::{ReadResponse, ReaderState};
 use allod_platform::rng;
-use allod_protocol::model::{relay::MailboxName, time::Timestamp};
+use allod_protocol::model::relay::MailboxName;
 use rand_core::Rng as _;
 use tokio::sync::Notify;
 
 use super::{
-    ledger::Ledger,
-    reading::{MailboxRead, Position, Precedence, Progress, ReadKind},
-    watchers::{MailboxQueue, Watch},
+    ledger::Ledger, mailbox_read::MailboxRead, reader_table::Reader, reading::ReadKind,
+    watchers::MailboxQueue,
 };
 use crate::{
-    limits::{
-        Allowance, ITEMS_AN_ANSWER, READER_LIFE, READER_RENEWAL_DAYS, READER_WEIGHT_MAILBOXES,
-        WATCHED_MAILBOXES,
-    },
-    quota::{ClientAddress, Pool, Share},
+    limits::{READER_RENEWAL_DAYS, READER_WEIGHT_MAILBOXES},
+    quota::ClientAddress,
     refusal::RequestResult,
 };
 
@@ -39,179 +32,6 @@ pub(crate) struct ReaderOrder {
     pub(crate) name: MailboxName,
     pub(crate) after: Option<String>,
     pub(crate) forget: Vec<MailboxName>,
-}
-
-/// All readers, and the room for their mailboxes.
-pub(crate) struct Readers {
-    by_name: HashMap<MailboxName, Reader>,
-    /// The room of all who have no allowance, which they share with reads that have no reader.
-    pub(crate) common_room: Pool,
-    /// The room of each company that has one, by its key and its allowance.
-    own_rooms: HashMap<([u8; 32], Allowance), Pool>,
-    /// How many restores the operator had declared when the readers were last checked.
-    restores: u64,
-}
-
-struct Reader {
-    /// A random number in its cursors, by which those of an earlier reader are recognised.
-    id: u64,
-    caller: ClientAddress,
-    room: Share,
-    watch: Watch,
-    /// How far the caller has confirmed each mailbox that it has got anything from.
-    positions: HashMap<MailboxName, Position>,
-    /// The mailboxes that had more than an answer took, in the order of their turns.
-    backlog: MailboxQueue,
-    /// The number in its cursors. It grows when a read names mailboxes, or an answer has anything.
-    last_answer: u64,
-    /// That number after the last read that named mailboxes.
-    last_naming: u64,
-    /// How far the last answer read its mailboxes.
-    unconfirmed: Vec<(MailboxName, Position)>,
-    read_at: Timestamp,
-    /// The day on which its mailboxes were last kept from expiring.
-    renewed_day: i64,
-}
-
-impl Default for Readers {
-    fn default() -> Self {
-        Self {
-            by_name: HashMap::new(),
-            common_room: Pool::new(WATCHED_MAILBOXES),
-            own_rooms: HashMap::new(),
-            restores: 0,
-        }
-    }
-}
-
-impl Readers {
-    /// Takes room for this many mailboxes, if the caller has that much left.
-    fn reserve(&mut self, caller: ClientAddress, mailboxes: usize) -> Option<Share> {
-        let Some(company) = caller.company() else {
-            return self.common_room.try_acquire(Some(caller), mailboxes).ok();
-        };
-
-        let room = self
-            .own_rooms
-            .entry((company.key, company.allowance))
-            .or_insert_with(|| Pool::new(company.allowance.raise(WATCHED_MAILBOXES)));
-        room.try_acquire(None, mailboxes).ok()
-    }
-
-    /// Removes a reader from the table, and charges it to this caller. One for which the caller has
-    /// no room is dropped.
-    fn take(&mut self, name: MailboxName, caller: ClientAddress) -> Option<Reader> {
-        let mut reader = self.by_name.remove(&name)?;
-        if reader.caller != caller {
-            let mailboxes = reader.weight();
-            reader.room.shrink_to(0);
-            reader.room = self.reserve(caller, mailboxes)?;
-            reader.caller = caller;
-        }
-        Some(reader)
-    }
-
-    /// Forgets the readers that have been silent for too long.
-    pub(super) fn remove_expired(&mut self, now: Timestamp) {
-        self.by_name
-            .retain(|_, reader| now.since(reader.read_at) < READER_LIFE);
-    }
-}
-
-impl Reader {
-    fn cursor(&self) -> String {
-        format!("{:x}.{:x}", self.id, self.last_answer)
-    }
-
-    fn has_issued(&self, cursor: &str) -> bool {
-        cursor.starts_with(&format!("{:x}.", self.id))
-    }
-
-    /// Whether this cursor was issued after mailboxes were last named.
-    fn follows_last_naming(&self, cursor: &str) -> bool {
-        let number = cursor.strip_prefix(&format!("{:x}.", self.id));
-        number
-            .and_then(|number| u64::from_str_radix(number, 16).ok())
-            .is_some_and(|number| number >= self.last_naming)
-    }
-
-    /// The room that it needs, in mailboxes.
-    fn weight(&self) -> usize {
-        READER_WEIGHT_MAILBOXES + self.watch.names().len()
-    }
-
-    fn forget(&mut self, names: &[MailboxName]) {
-        for name in names {
-            self.watch.remove(*name);
-            self.positions.remove(name);
-        }
-        self.watch.trim(&mut self.backlog);
-        self.room.shrink_to(self.weight());
-    }
-
-    fn set_position(&mut self, name: MailboxName, position: Position) {
-        if position == Position::default() {
-            self.positions.remove(&name);
-        } else {
-            self.positions.insert(name, position);
-        }
-    }
-
-    /// Adds the next mailboxes that have changed, and those of the backlog, to the `reads` of one
-    /// answer.
-    fn add_due_mailboxes(&mut self, reads: &mut Vec<MailboxRead>) {
-        let mut seen: HashSet<MailboxName> = reads.iter().map(|read| read.name).collect();
-        let backlog = self.backlog.take(ITEMS_AN_ANSWER);
-        let places: HashMap<MailboxName, usize> = backlog.iter().copied().zip(0..).collect();
-        let queues = [
-            (Precedence::New, self.watch.take_changed(ITEMS_AN_ANSWER)),
-            (Precedence::Backlog, backlog),
-        ];
-        for (precedence, names) in queues {
-            for name in names {
-                if self.watch.names().contains(&name) && seen.insert(name) {
-                    let position = self.positions.get(&name).copied().unwrap_or_default();
-                    reads.push(MailboxRead::new(name, position, precedence));
-                }
-            }
-        }
-
-        for read in reads {
-            read.place = places.get(&read.name).copied();
-        }
-    }
-
-    /// Notes what an answer has of its mailboxes, and queues those that have more. One that it did
-    /// not reach keeps its place in the backlog.
-    fn record_answer(&mut self, reads: &[MailboxRead]) {
-        let mut passed_over = BTreeMap::new();
-        for read in reads {
-            if !self.watch.names().contains(&read.name) {
-                continue;
-            }
-
-            if read.is_in_answer {
-                self.unconfirmed.push((read.name, read.position));
-            }
-            if matches!(read.progress, Progress::NotReached) && read.precedence == Precedence::New {
-                self.watch.mark_changed(read.name);
-            }
-            match (read.progress, read.place) {
-                (Progress::Finished, _) => {}
-                (Progress::NotReached, Some(place)) => {
-                    passed_over.insert(place, read.name);
-                }
-                (Progress::NotReached | Progress::Partial, _) => self.backlog.push(read.name),
-            }
-        }
-
-        for name in passed_over.into_values().rev() {
-            self.backlog.push_front(name);
-        }
-        if !self.unconfirmed.is_empty() {
-            self.last_answer += 1;
-        }
-    }
 }
 
 impl Ledger {

@@ -6,10 +6,7 @@
 //! read, or else one of the sender who holds the most. So filling a mailbox takes as many addresses
 //! as half its slots, and an owner who is away.
 
-use std::{
-    collections::HashMap,
-    hash::{BuildHasher, RandomState},
-};
+use std::collections::HashMap;
 
 use allod_protocol::model::relay::MailboxName;
 use rusqlite::params;
@@ -19,41 +16,10 @@ use super::{
     mailboxes::MessageKind,
 };
 use crate::{
-    limits::{KEYS_MAX, RELAYED_GRACE_BYTES, RESERVED_SLOTS, SENDER_SAFE_SLOTS, SLOTS_A_MAILBOX},
+    limits::{RELAYED_GRACE_BYTES, RESERVED_SLOTS, SENDER_SAFE_SLOTS, SLOTS_A_MAILBOX},
     quota::ClientAddress,
     refusal::{Refusal, RequestResult},
 };
-
-/// What is known of the mailboxes' slots in memory alone.
-#[derive(Default)]
-pub(super) struct Slots {
-    /// The key of the senders' tags. After a restart, a sender's new messages form a second group.
-    tags: RandomState,
-    /// How far the owner has read each mailbox that has more relayed messages than usual.
-    read_through: HashMap<MailboxName, i64>,
-}
-
-impl Slots {
-    /// Records how far a mailbox's owner has read, if the mailbox is tracked.
-    pub(super) fn record_read(&mut self, name: MailboxName, seq: i64) {
-        self.read_through
-            .entry(name)
-            .and_modify(|through| *through = seq);
-    }
-
-    /// Starts to track how far a mailbox is read.
-    fn track(&mut self, name: MailboxName) {
-        if self.read_through.len() >= KEYS_MAX {
-            self.read_through.clear();
-        }
-        self.read_through.entry(name).or_default();
-    }
-
-    /// A keyed hash that groups a sender's messages in one mailbox, without storing its address.
-    fn sender_tag(&self, name: MailboxName, from: ClientAddress) -> i64 {
-        self.tags.hash_one((name, from.site())).cast_signed()
-    }
-}
 
 impl Ledger {
     /// Makes sure that a mailbox has a slot for a new small relayed message. If all slots are

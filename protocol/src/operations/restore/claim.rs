@@ -42,8 +42,8 @@ use crate::{
         tx::{Note, StepResult, Tx},
     },
     wire::{
-        body::Acknowledged,
         doubt::{Doubt, Objection},
+        header::Acknowledged,
         session::LogOffer,
     },
 };

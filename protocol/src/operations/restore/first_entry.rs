@@ -13,9 +13,9 @@ use crate::{
     sharing::sweeps,
     step::tx::{Misbehaviour, StepResult, Tx},
     wire::{
-        body::{Acknowledged, Resumed, WireBody},
+        body::{Resumed, WireBody},
         extras::{Extras, LiveProof, MailboxList, RestoreProof},
-        header::WireEntry,
+        header::{Acknowledged, WireEntry},
         kind::EntryKind,
         session::LogOffer,
     },

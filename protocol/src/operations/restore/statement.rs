@@ -24,8 +24,7 @@ use crate::{
     },
     wire::{
         body::{Closed, Resumed},
-        extras::{CounterList, Extras, MailboxList},
-        recall::SpentSweeps,
+        extras::{CounterList, Extras, MailboxList, SpentSweeps},
         statement::GRANT_CASE,
     },
 };

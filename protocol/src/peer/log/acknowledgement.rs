@@ -12,10 +12,7 @@ use crate::{
         table::{EntryPart, Key},
         tx::{Misbehaviour, StepResult, Tx},
     },
-    wire::{
-        body::Acknowledged,
-        header::{ENTRY_DOMAIN, Header},
-    },
+    wire::header::{Acknowledged, ENTRY_DOMAIN, Header},
 };
 
 /// The verdict on a message's `have`.

@@ -12,7 +12,7 @@ use allod_protocol::{
     model::{refusal::Refusal, time::Timestamp, value::Moment},
     peer::{log, relationship::Relationship},
     step::command::PeerState,
-    wire::{body::Acknowledged, header::LogHead},
+    wire::header::{Acknowledged, LogHead},
 };
 use allod_sim::{World, malicious_peer::MaliciousPeer, network::NodeId, scenario::full_page};
 

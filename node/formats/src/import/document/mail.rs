@@ -215,7 +215,7 @@ impl Unwrapped {
         let contains = |mark: &str| memmem::find(bytes, mark.as_bytes()).is_some();
         let is_mail = || {
             name.ends_with(".eml")
-                || crate::import::mail::recognises(bytes) && contains("ontent-Type:")
+                || crate::import::mail_fields::recognises(bytes) && contains("ontent-Type:")
         };
 
         if depth > DEPTH_MAX

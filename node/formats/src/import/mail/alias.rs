@@ -3,8 +3,10 @@
 //! The provider confirms only the service, which forwards anybody's mail. So such a sender is never
 //! confirmed.
 
-use super::fields::{HeaderFields, Mailbox};
-use crate::text::registered_domain;
+use crate::{
+    import::mail_fields::{HeaderFields, Mailbox},
+    text::registered_domain,
+};
 
 /// The domains of SimpleLogin, Proton Pass, addy.io, Firefox Relay, DuckDuckGo and 33mail, and
 /// those of Apple's "Hide My Email", at which people also have mail accounts.

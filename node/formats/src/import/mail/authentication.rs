@@ -20,8 +20,10 @@ use serde::{Deserialize, Serialize};
 
 use self::header::MethodResult;
 pub use self::header::ResultsHeader;
-use super::fields::HeaderFields;
-use crate::{import::limits::UNSUBSCRIBE_MAX_BYTES, text::registered_domain};
+use crate::{
+    import::{limits::UNSUBSCRIBE_MAX_BYTES, mail_fields::HeaderFields},
+    text::registered_domain,
+};
 
 /// The methods whose failure speaks against a mail's sender.
 const SENDER_CHECKS: [&str; 3] = ["dmarc", "dkim", "spf"];

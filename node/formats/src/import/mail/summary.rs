@@ -14,12 +14,12 @@ use super::{
     Sender, alias,
     authentication::{AuthenticationResults, Provider, is_https},
     author::{Author, NAME_MAX_CHARS, classify_author},
-    fields::{ADDRESS_MAX_BYTES, HeaderFields},
 };
 use crate::{
     import::{
         document,
         limits::{MAIL_HEAD_MAX_BYTES, MAIL_HEADER_LIMITS},
+        mail_fields::{ADDRESS_MAX_BYTES, HeaderFields},
     },
     text::{plain, registered_domain},
 };

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use allod_api::{
     CompanyJson, CorrectionKind, ListCompanies, MergeCompany, ShowCompany, UndoCorrection, Url,
 };
-use allod_formats::import::mail::name_key;
+use allod_formats::import::sender_names::name_key;
 use allod_messages::corrections::merge_consequences;
 use maud::{Markup, Render, html};
 

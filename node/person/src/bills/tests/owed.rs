@@ -8,11 +8,12 @@ use crate::bills::{
     contract_document::{ContractDocument, ContractDocumentKind},
     debts::{Joins, group_into_debts, suggest_joins},
     document::{CREDIT_NOTE, Confirmations, Document, DocumentOrigin, OTHER},
+    earlier_answers::EarlierAnswers,
     fraud_warnings::assess_debts,
     listing::{ListedDocument, Listing},
-    owed::{EarlierAnswers, sum_to_pay, sum_up},
-    payment_matching::Transaction,
+    owed::{sum_to_pay, sum_up},
     senders::unpaid_after_yes,
+    transaction::Transaction,
     views::{StateContext, describe_debt, is_in_doubt, summarize_document},
 };
 

@@ -11,8 +11,8 @@ use crate::{
         debts::{Joins, group_into_debts},
         document::{CREDIT_NOTE, Confirmations, Document, DocumentOrigin, OTHER},
         fraud_warnings::assess_debts,
+        identity::{accepted_key, identify},
         payment_history::PaymentHistory,
-        senders::identity::{accepted_key, identify},
         views::describe_document,
     },
     companies::{

@@ -5,10 +5,7 @@ use std::collections::BTreeMap;
 use allod_api::{ID_PREFIX, PaidJson, PayeeGuessJson};
 use allod_app::server::{Api, Reply, rows::short_digest};
 use allod_finance::corrections::{Change, CorrectedCompany, Correction, Corrections};
-use allod_formats::import::{
-    derive_record_id,
-    mail::{Sender, name_key},
-};
+use allod_formats::import::{derive_record_id, mail::Sender, sender_names::name_key};
 use allod_protocol::{
     model::value::Value,
     step::command::{PeerState, PeerView},

@@ -11,7 +11,7 @@ use allod_finance::{
     days_between,
 };
 use allod_formats::{
-    import::mail::{first_label, name_key},
+    import::sender_names::{first_label, name_key},
     payee::{self, category::OTHER, means::Means},
 };
 use itertools::Itertools;

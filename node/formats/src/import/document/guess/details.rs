@@ -11,7 +11,7 @@ use super::{
 };
 use crate::import::{
     document::{Details, rows},
-    mail::{first_label, is_provider, name_key},
+    sender_names::{first_label, is_provider, name_key},
 };
 
 /// The most groups in which a customer number is printed.

@@ -6,10 +6,10 @@
 //! mail may not have, is also recognised by its end.
 
 use super::{
-    super::fields::HeaderFields,
     header::{MethodResult, ResultsHeader},
     is_aligned_host,
 };
+use crate::import::mail_fields::HeaderFields;
 
 /// What takes the place of a pass that the sender may have written.
 pub(super) const DOUBTED: &str = "doubted";

@@ -7,7 +7,7 @@ use std::{collections::HashMap, sync::Arc};
 
 use allod_api::{ID_PREFIX, SenderKind, is_shared_sender};
 use allod_formats::{
-    import::mail::{first_label, is_mailing_service, name_key, short_name_key},
+    import::sender_names::{first_label, is_mailing_service, name_key, short_name_key},
     look_alike::{look_alike_key, to_latin, without_number},
     payee::brands,
 };
@@ -15,7 +15,7 @@ use itertools::Itertools;
 use jiff::Timestamp;
 
 use crate::{
-    bills::document::{Confirmations, Document, DocumentOrigin},
+    bills::document::{Confirmations, Document, DocumentOrigin, KnownCompany},
     companies::{
         register::{CompanyEntry, Register},
         sender_answers::{SenderAnswer, SenderAnswers},
@@ -28,44 +28,6 @@ const NAME_WORDS_MAX: usize = 6;
 const PART_MIN: usize = 3;
 /// The fewest letters of a private address that count as a name. Many people share a shorter one.
 const MAILBOX_MIN: usize = 8;
-
-/// A company that the person pays, typed or confirmed.
-#[derive(Clone, Default)]
-pub struct KnownCompany {
-    pub id: String,
-    pub name: String,
-    /// Its listed domain, if mail came from there.
-    pub domain: Option<String>,
-}
-
-impl KnownCompany {
-    fn of(entry: &CompanyEntry) -> Self {
-        Self {
-            id: entry.id(),
-            name: entry.name.clone(),
-            domain: entry.listed_domain().map(str::to_owned),
-        }
-    }
-}
-
-/// What the register and the person's answers say about a document's sender.
-#[derive(Clone, Default)]
-pub struct Identity {
-    pub answer: Option<Arc<SenderAnswer>>,
-    /// The known company whose name it uses, unless the person has said who it is.
-    pub claim: Option<KnownCompany>,
-    /// The register's id of the sender itself. It is empty if that is a known company's.
-    pub own_id: String,
-    /// The name that its connected sender chose, or was given.
-    pub petname: String,
-    /// Whether the person joined its connected sender to a company.
-    pub is_joined_peer: bool,
-    /// Whether it came through a service, and was among the documents that the person said yes to.
-    pub is_vouched_for: bool,
-    /// Whether it is from a kept address, and an unanswered sender used one of its names earlier,
-    /// or from a connected company, and another one bills under a name that looks the same.
-    pub is_name_contested: bool,
-}
 
 impl Document {
     pub fn sender_kind(&self) -> SenderKind {
@@ -158,7 +120,7 @@ pub fn accepted_key(sender_key: &str) -> String {
     format!("accepted {sender_key}")
 }
 
-/// Gives each document its [`Identity`], and the name and the id of its company.
+/// Gives each document its `Identity`, and the name and the id of its company.
 pub fn identify(
     documents: &mut [Document],
     register: &Register,

@@ -146,6 +146,22 @@ impl<'m> HeaderFields<'m> {
     }
 }
 
+/// Whether a file that begins like this is an mbox, or one mail as a Maildir keeps it.
+#[must_use]
+pub(crate) fn recognises(beginning: &[u8]) -> bool {
+    is_mail(strip_from_line(beginning).unwrap_or(beginning))
+}
+
+/// The bytes after the `From …` line that begins each mail in an mbox.
+pub(super) fn strip_from_line(bytes: &[u8]) -> Option<&[u8]> {
+    let line = bytes.strip_prefix(b"From ")?;
+    Some(&line[memchr::memchr(b'\n', line)? + 1..])
+}
+
+pub(super) fn is_mail(bytes: &[u8]) -> bool {
+    HeaderFields::parse(bytes).get("from").is_some()
+}
+
 /// Converts a header's date to RFC 3339. Only the years from 1980 to 2100 are accepted.
 fn parse_time(text: &str) -> Option<String> {
     let parsed = MessageStream::new(format!("{text}\n").as_bytes())

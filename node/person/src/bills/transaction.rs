@@ -1,0 +1,70 @@
+//! One payment or refund, and what it has in common with a bill.
+
+use jiff::civil::Date;
+use rust_decimal::Decimal;
+
+use super::document::Document;
+
+/// A payment or a refund from the user's own statements. It has no `Debug`, so that it can't reach
+/// a log.
+#[derive(Clone, Default)]
+pub struct Transaction {
+    pub record: String,
+    pub day: Date,
+    /// Negative for money that came back.
+    pub amount: Decimal,
+    pub currency: String,
+    /// The amount and the currency before the bank converted them.
+    pub original_amount: Option<(Decimal, String)>,
+    /// The numbers of bills that its text quotes, made compact.
+    pub quoted_numbers: Vec<String>,
+    pub payee: String,
+    pub company_id: String,
+    /// The bank's texts and the payee's account, made compact.
+    pub label: String,
+    /// The person ordered it, and so chose its text and its account.
+    pub is_transfer: bool,
+    /// The IBAN that it went to, if the statement says so. That of a direct debit is left out, as
+    /// no bill names it.
+    pub account: String,
+    /// Whether it was paid by card.
+    pub is_card_payment: bool,
+    /// The name of the collected statement that it is from, until the person accepts that.
+    pub collected_from: Option<String>,
+}
+
+impl Transaction {
+    /// Whether its label contains one of the bill's bank accounts.
+    pub fn went_to_account_of(&self, bill: &Document) -> bool {
+        bill.accounts().any(|account| self.label.contains(account))
+    }
+
+    /// Its amount in a bill's currency, if the statement has that.
+    pub fn amount_in_currency_of(&self, bill: &Document) -> Option<Decimal> {
+        let is_same =
+            bill.currency.is_empty() || self.currency.is_empty() || bill.currency == self.currency;
+        let local = self
+            .original_amount
+            .as_ref()
+            .filter(|(_, currency)| *currency == bill.currency);
+        is_same
+            .then_some(self.amount)
+            .or(local.map(|(amount, _)| *amount))
+    }
+
+    /// Whether it went to another account or company than the bill's. This matters because anybody
+    /// can copy a bill's number and its company's name.
+    pub fn went_elsewhere(&self, bill: &Document) -> bool {
+        let is_other_account = !self.account.is_empty() && !bill.account_list.is_empty();
+        !self.went_to_account_of(bill) && (is_other_account || self.is_to_other_company_than(bill))
+    }
+
+    pub fn is_to_other_company_than(&self, bill: &Document) -> bool {
+        !self.company_id.is_empty() && !bill.company_id.is_empty() && !self.is_to_company_of(bill)
+    }
+
+    /// Whether its payee is the bill's company in the register.
+    pub fn is_to_company_of(&self, bill: &Document) -> bool {
+        !bill.company_id.is_empty() && bill.company_id == self.company_id
+    }
+}
