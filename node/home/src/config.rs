@@ -47,7 +47,7 @@ pub const STORE: &str = "store";
 /// The name of the vault file in the home.
 pub(crate) const VAULT: &str = "vault";
 /// The home format that this program reads and writes.
-pub const FORMAT: u32 = 4;
+pub const FORMAT: u32 = 5;
 
 /// The end of a company's settings file.
 const GATEWAY_EXAMPLE: &str = "
@@ -616,7 +616,7 @@ mod tests {
     #[test]
     fn settings_that_are_no_text_are_bad_settings() {
         let home = tempfile::tempdir().unwrap();
-        fs::write(home.path().join(FILE), b"format = 4\nnode = \"\xff\"\n").unwrap();
+        fs::write(home.path().join(FILE), b"format = 5\nnode = \"\xff\"\n").unwrap();
         let failure = Settings::load(home.path()).unwrap_err();
         assert_eq!(
             (failure.id, failure.code),
@@ -626,7 +626,7 @@ mod tests {
 
     #[test]
     fn settings_left_out_have_defaults() {
-        let read = read("format = 4\nnode = \"n\"\nname = \"alice\"\nkind = \"person\"\n").unwrap();
+        let read = read("format = 5\nnode = \"n\"\nname = \"alice\"\nkind = \"person\"\n").unwrap();
         assert_eq!(
             (read.listen.len(), read.store.engine, read.forwards_hints()),
             (4, EngineName::Sled, false)
@@ -673,7 +673,7 @@ mod tests {
         for (before, also) in [
             (person + "# mine\n", "# mine\n"),
             (
-                "format = 4\nnode = \"n\"\nname = \"a\"\nkind = \"person\"\n[store]\n".to_owned(),
+                "format = 5\nnode = \"n\"\nname = \"a\"\nkind = \"person\"\n[store]\n".to_owned(),
                 "[store]\n",
             ),
         ] {

@@ -447,6 +447,7 @@ fn no_sentence_uses_the_words_of_the_protocol() {
             // never match.
             let words: Vec<String> = line
                 .replace("allod mail ", "allod ")
+                .replace("allod peer ", "allod ")
                 .split(' ')
                 .map(str::to_lowercase)
                 .collect();

@@ -39,7 +39,7 @@ use crate::{
 
 /// The database's name in a home.
 pub(crate) const FILE: &str = "relay.sqlite";
-const FORMAT: i64 = 2;
+const FORMAT: i64 = 3;
 /// How long the relay and an operator's command wait for each other.
 const BUSY_WAIT: Duration = Duration::from_secs(20);
 /// `secure_delete` overwrites what is removed, so that the file does not keep closed quote requests
