@@ -1,6 +1,6 @@
 ## Les réponses calculées.
 
-help-data-short-answers = Montre les réponses arrondies, comme « 18 ans ou plus », à prêter à la place de vos données
+help-data-short-answers = Montrer les réponses arrondies, comme « 18 ans ou plus », à prêter à la place de vos données
 help-data-short-answers-more = Allod les calcule sur cet ordinateur, au premier du mois. Leurs chemins se lisent, se demandent et se prêtent comme les autres. Elles se prêtent une fois, personne ne les a prouvées, et qui en reçoit une ne voit pas ce qui a servi au calcul.
 
 answers-are-computed = Ce qui se trouve sous « answer » est calculé par Allod. On ne peut ni l’écrire, ni l’importer, ni le retirer.

@@ -106,24 +106,24 @@ log-withdrawn = a retiré { $ask }
 
 ## Aide.
 
-help-ask = Demande des informations à une entreprise ou à une personne
+help-ask = Demander des informations à une entreprise ou à une personne
 help-ask-paths = Ce qui vous est nécessaire, comme contact/me/email ou transaction/*/amount
 help-ask-optional = Une information facultative ; peut être répété
 help-ask-benefit = Ce que vous offrez en échange
-help-request-withdraw = Retire une demande d’informations que vous avez envoyée
-help-ask-everybody = Pour une entreprise : sollicite tous les clients, sauf ceux qui prêtent déjà cela ou ont déjà la demande
+help-request-withdraw = Retirer une demande d’informations que vous avez envoyée
+help-ask-everybody = Solliciter tous les clients de votre entreprise, sauf ceux qui prêtent déjà cela ou ont déjà la demande
 help-ask-everybody-paths = Ce qu’il vous faut, par exemple contact/me/email
 help-ask-everybody-optional = Une information facultative pour le client ; peut être répété
 help-ask-everybody-benefit = Ce que le client reçoit en échange
 help-ask-everybody-terms = Les conditions de votre entreprise, par leur nom dans allod terms list
 help-ask-everybody-dry-run = Dire seulement combien de clients recevraient la demande
-help-request = Lister les demandes d’informations, y répondre ou les refuser
-help-request-list = Liste les demandes d’informations reçues et envoyées
+help-request = Lister, accepter, refuser ou retirer des demandes d’informations, ou fixer des règles
+help-request-list = Lister les demandes d’informations reçues et envoyées
 help-request-list-incoming = Seulement les demandes reçues
 help-request-list-outgoing = Seulement les demandes envoyées
-help-request-show = Affiche une demande d’informations et ce que vous prêteriez exactement
-help-request-answer = Prête ce qui est demandé, ou une partie
+help-request-show = Afficher une demande d’informations et ce que vous prêteriez exactement
+help-request-answer = Prêter ce qui est demandé, ou une partie
 help-request-answer-only = Ne prêter que ceci ; peut être répété [par défaut : le nécessaire, et ce que vous acceptez en plus]
 help-request-answer-until = Prêter jusqu’à une autre date que celle demandée
 help-request-answer-more = Vous voyez les valeurs avant l’envoi. Sans --only, --yes prête tout ce qui est demandé, même ce qui est facultatif, mais rien de sensible.
-help-request-decline = Dit non à une demande d’informations
+help-request-decline = Dire non à une demande d’informations

@@ -146,7 +146,7 @@ agent-end-do = Disconnect
 
 ## Help.
 
-help-assistant = Connect your AI assistant, which then borrows like a company
+help-assistant = Connect, list or remove AI assistants, which borrow your details like a company
 help-assistant-add = Connect an assistant and print the lines for its settings
 help-assistant-add-name = What you call it
 help-assistant-add-runs-at = The company that runs its model, or "this machine"
@@ -155,7 +155,7 @@ help-assistant-show = Print the lines for its settings again
 help-assistant-show-name = The name of the assistant
 help-assistant-remove = Disconnect an assistant and take back everything it has
 help-assistant-remove-name = The name of the assistant
-help-assistant-mcp = The MCP server that your assistant starts automatically
+help-assistant-mcp = Run the MCP server; your assistant starts this command by itself
 help-assistant-mcp-name = The name you gave the assistant
 help-assistant-mcp-socket = Its socket, if a sandbox puts it somewhere else
 help-loans-used-since = Only since this time: a date, or a duration such as 7d

@@ -146,16 +146,16 @@ agent-end-do = Déconnecter
 
 ## Help.
 
-help-assistant = Connecte votre assistant IA, qui emprunte alors comme une entreprise
-help-assistant-add = Connecte un assistant et affiche les lignes pour ses réglages
+help-assistant = Connecter, lister ou retirer des assistants IA, qui empruntent comme une entreprise
+help-assistant-add = Connecter un assistant et afficher les lignes pour ses réglages
 help-assistant-add-name = Le nom que vous lui donnez
 help-assistant-add-runs-at = L’entreprise qui fait tourner son modèle, ou « cet ordinateur »
-help-assistant-list = Liste vos assistants
-help-assistant-show = Affiche à nouveau les lignes pour ses réglages
+help-assistant-list = Lister vos assistants
+help-assistant-show = Afficher à nouveau les lignes pour ses réglages
 help-assistant-show-name = Le nom de l’assistant
-help-assistant-remove = Déconnecte un assistant et lui reprend tout
+help-assistant-remove = Déconnecter un assistant et lui reprendre tout
 help-assistant-remove-name = Le nom de l’assistant
-help-assistant-mcp = Le serveur MCP que votre assistant lance lui-même
+help-assistant-mcp = Lancer le serveur MCP ; votre assistant exécute lui-même cette commande
 help-assistant-mcp-name = Le nom sous lequel vous avez ajouté l’assistant
 help-assistant-mcp-socket = Son socket, si un bac à sable le place ailleurs
 help-loans-used-since = Seulement depuis ce moment : une date, ou une durée comme 7d

@@ -44,18 +44,18 @@ passphrase-removed = Vous n’avez plus de phrase de passe. Toute personne ayant
 ## Aide.
 
 help-backup = Créer, programmer, lister ou restaurer des sauvegardes
-help-backup-create = Enregistre une sauvegarde chiffrée de vos données, à ouvrir avec vos 24 mots
+help-backup-create = Enregistrer une sauvegarde chiffrée de vos données, à ouvrir avec vos 24 mots
 help-backup-create-file = Le fichier à créer, que personne d’autre ne pourra lire
 help-backup-create-force = Remplacer le fichier s’il existe
 help-backup-create-more = Allod s’interrompt le temps de la sauvegarde, environ une seconde pour 100 000 fiches. Ce que vous retirez ensuite reste dans la sauvegarde.
-help-backup-restore = Restaure une sauvegarde de vos données dans un nouveau dossier
+help-backup-restore = Restaurer une sauvegarde de vos données dans un nouveau dossier
 help-backup-restore-file = Un fichier enregistré par allod backup create
 help-backup-restore-phrase-file = Lire vos 24 mots dans ce fichier [par défaut : au clavier ou sur l’entrée standard]
 help-backup-restore-passphrase-file = Lire la nouvelle phrase de passe dans ce fichier
 help-backup-restore-no-passphrase = Se passer de phrase de passe : l’accès au dossier suffira pour lire vos données
 help-backup-restore-engine = La base de données à utiliser : sled ou redb [par défaut : sled]
 help-backup-restore-more = Une restauration met vos prêts en pause. Si votre ancien ordinateur fonctionne encore, utilisez plutôt allod device move. Allod demande une nouvelle phrase de passe. Sans terminal, indiquez --passphrase-file ou --no-passphrase (sinon, code 6). Les réglages du réseau sont aussi restaurés. Le code de sortie est 7 si le fichier est incomplet ou a été modifié.
-help-passphrase = Change ou retire votre phrase de passe
+help-passphrase = Changer ou retirer votre phrase de passe
 help-passphrase-from-phrase = Utiliser vos 24 mots au lieu de l’ancienne phrase de passe, même si Allod est arrêté
 help-passphrase-new-passphrase-file = Lire la nouvelle phrase de passe dans ce fichier
 help-passphrase-no-passphrase = Retirer la phrase de passe

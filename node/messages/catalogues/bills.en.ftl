@@ -1,6 +1,6 @@
 ## Help.
 
-help-bill = List your bills, see what you owe, and mark them as paid
+help-bill = List, add or correct your bills, see what you owe, and mark them as paid
 help-bill-list = List your bills and documents, showing what’s due and what’s paid
 help-bill-list-more = Bills come from your email account (allod mail add) and from files (allod import). What Allod reads from a plain PDF is a guess, and is marked with ?. A bill never counts as spending: the payment on your statement does.
 help-bill-list-company = Only those from this company

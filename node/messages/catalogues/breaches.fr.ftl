@@ -60,12 +60,12 @@ page-why-how = Envoyée avec une demande d’accès à vos données. L’entrepr
 
 ## Help.
 
-help-admin-report-breach = Signale une fuite à toutes les personnes dont elle touche les prêts
+help-admin-report-breach = Signaler une fuite à toutes les personnes dont elle touche les prêts
 help-admin-report-breach-selectors = Ce qui a fuité, par exemple contact/me/email
 help-admin-report-breach-since = Le début de la fuite [sinon tous les prêts passés comptent]
 help-admin-report-breach-text = Ce qui s’est passé, les risques, les mesures prises et qui contacter
 help-admin-report-breach-dry-run = Montrer seulement qui est touché
 help-company-breach = Voir les fuites de données que des entreprises ont signalées
-help-company-breach-list = Montre les fuites signalées par des entreprises, et ce que vous pouvez faire
-help-company-breach-done = Marque un signalement comme réglé
+help-company-breach-list = Montrer les fuites signalées par des entreprises, et ce que vous pouvez faire
+help-company-breach-done = Marquer un signalement comme réglé
 help-company-breach-done-id = L’identifiant du signalement

@@ -151,7 +151,7 @@ node-quote-requests-refused = Your quote request wasn’t published: { $problem 
         [limit] { $relay } refused it because one of its limits has been reached.
        *[refused] { $relay } refused it.
     }
-    .try = try again tomorrow, or add another market: allod relay add URL
+    .try = try again tomorrow, or add another relay that hosts a market: allod relay add URL
 node-quote-requests-preview-changed = The information to be sent has changed since you saw it, so it wasn’t sent.
     .try = start again, and check what will be sent
 node-quote-requests-fits-several = Offer { $id } matches more than one of your quote requests.
@@ -190,7 +190,7 @@ node-quote-requests-not-blocked = { $domain } isn’t on your list of blocked we
 
 ## Help.
 
-help-quote = Say what you want to buy, and ask companies for quotes
+help-quote = Ask for quotes on what you want to buy; as a company, list quote requests
 help-quote-more = A quote request stays on this computer until you publish or send it. Its title and your maximum price are never sent.
 help-quote-add = Save a new quote request on this computer
 help-quote-add-text = What you want, in your own words. This is never sent
@@ -208,7 +208,7 @@ help-quote-close = Close a quote request, including at its markets
 help-any-quote-request = The quote request’s id, or the start of it
 help-any-tell = A computed answer to include, such as answer/energy/yearly; up to three
 help-any-say = One sentence that companies can read
-help-offer = Compare and choose offers; for a company, publish and make them
+help-offer = Compare, choose, follow or block offers; as a company, make and publish them
 help-offer-more = Offers are compared on this computer. When your Allod reads a market’s offers, that market sees your IP address, the category and the country.
 help-offer-list = Compare the offers for a quote request: those you qualify for first, then the cheapest
 help-offer-list-offline = Don’t contact any markets

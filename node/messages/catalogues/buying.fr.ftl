@@ -151,7 +151,7 @@ node-quote-requests-refused = Votre demande de devis n’a pas été publiée : 
         [limit] { $relay } l’a refusée, car l’une de ses limites est atteinte.
        *[refused] { $relay } l’a refusée.
     }
-    .try = réessayez demain, ou ajoutez un autre marché : allod relay add URL
+    .try = réessayez demain, ou ajoutez un autre relais qui héberge un marché : allod relay add URL
 node-quote-requests-preview-changed = Ce qui partirait a changé depuis que vous l’avez vu, et n’a donc pas été envoyé.
     .try = recommencez, et regardez ce qui partirait maintenant
 node-quote-requests-fits-several = L’offre { $id } convient à plusieurs de vos demandes de devis.
@@ -190,50 +190,50 @@ node-quote-requests-not-blocked = { $domain } n’est pas dans votre liste de si
 
 ## Help.
 
-help-quote = Dire ce que vous voulez acheter, et demander des devis
+help-quote = Demander des devis ; pour une entreprise, lister les demandes de devis reçues
 help-quote-more = Une demande de devis reste sur cet ordinateur tant que vous ne la publiez ni ne l’envoyez. Son titre et votre prix maximal ne partent jamais.
-help-quote-add = Enregistre une nouvelle demande de devis sur cet ordinateur
+help-quote-add = Enregistrer une nouvelle demande de devis sur cet ordinateur
 help-quote-add-text = Ce que vous voulez, avec vos mots. Ils ne partent jamais
 help-quote-add-category = energy, phone, insurance, bank, home, moving, vehicles, travel, shopping ou other
 help-quote-add-area = Un pays comme FR, ou une zone comme FR-69 [par défaut : votre pays]
 help-quote-add-max = Le plus que vous paieriez la première année, comme "620,00 EUR". Ce montant ne part jamais
 help-quote-add-until = La fin de la demande de devis, dans les 30 jours [par défaut : 30d]
 help-quote-add-terms = Les conditions qu’une entreprise doit accepter [par défaut : vos conditions habituelles]
-help-quote-list = Montre vos demandes de devis
-help-quote-publish = Dépose une demande de devis sur vos marchés, après avoir montré ce qui part
-help-quote-send = Demande une offre à une entreprise en votre nom, par Allod ou par lettre
+help-quote-list = Montrer vos demandes de devis
+help-quote-publish = Déposer une demande de devis sur vos marchés, après avoir montré ce qui part
+help-quote-send = Demander une offre à une entreprise en votre nom, par Allod ou par lettre
 help-quote-send-who = L’entreprise
 help-quote-send-to = Le fichier ou le dossier de la lettre, si l’entreprise n’a pas Allod
-help-quote-close = Met fin à une demande de devis, y compris sur ses marchés
+help-quote-close = Mettre fin à une demande de devis, y compris sur ses marchés
 help-any-quote-request = L’identifiant de la demande de devis, ou ses premières lettres
 help-any-tell = Une réponse calculée à joindre, comme answer/energy/yearly ; trois au plus
 help-any-say = Une phrase que les entreprises pourront lire
-help-offer = Compare et choisit des offres ; pour une entreprise, les publie et en fait
+help-offer = Comparer, choisir, suivre ou bloquer des offres ; pour une entreprise, en publier
 help-offer-more = Les offres sont comparées sur cet ordinateur. Quand votre Allod lit les offres d’un marché, celui-ci voit votre adresse IP, la catégorie et le pays.
-help-offer-list = Compare les offres d’une demande de devis : d’abord celles qui vous sont ouvertes, puis les moins chères
+help-offer-list = Comparer les offres d’une demande de devis : d’abord celles qui vous sont ouvertes, puis les moins chères
 help-offer-list-offline = Ne contacter aucun marché
-help-offer-add = Saisit une offre, ou votre contrat actuel
+help-offer-add = Saisir une offre, ou votre contrat actuel
 help-offer-add-from = Le nom de l’entreprise
 help-offer-add-price = Un prix payé en une fois, comme "620,00 EUR"
 help-offer-add-file = Le fichier d’une offre, pour un prix au mois ou au kWh
 help-offer-add-current = C’est votre contrat actuel
-help-offer-remove = Retire une offre que vous avez saisie
+help-offer-remove = Retirer une offre que vous avez saisie
 help-offer-remove-offer = L’identifiant de l’offre, ou ses premières lettres
-help-offer-accept = Choisit une offre, après avoir montré ce qui part
+help-offer-accept = Choisir une offre, après avoir montré ce qui part
 help-offer-accept-offer = L’identifiant de l’offre, ou ses premières lettres
 help-offer-accept-only = Ne prêter que ceci parmi ce que l’offre demande ; une information sensible doit être nommée
 help-offer-accept-terms = D’autres conditions que celles de la demande de devis
 help-offer-accept-quote-request = La demande de devis, si l’offre convient à plusieurs
-help-offer-cancel = Annule un choix en attente, et garde la demande de devis avec ses offres
-help-offer-follow = Demande à une entreprise reliée de vous montrer ses offres permanentes
+help-offer-cancel = Annuler un choix en attente, et garder la demande de devis avec ses offres
+help-offer-follow = Demander à une entreprise reliée de vous montrer ses offres permanentes
 help-offer-follow-who = L’entreprise
 help-offer-follow-category = Seulement cette catégorie, que l’entreprise apprend [par défaut : toutes]
-help-offer-unfollow = Cesse de suivre les offres d’une entreprise
+help-offer-unfollow = Cesser de suivre les offres d’une entreprise
 help-offer-unfollow-who = L’entreprise
-help-offer-followed = Montre de qui vous suivez les offres
-help-offer-block = Masque toutes les offres d’un site web, et annule un choix qui l’attend
+help-offer-followed = Montrer de qui vous suivez les offres
+help-offer-block = Masquer toutes les offres d’un site web, et annuler un choix qui l’attend
 help-offer-block-domain = Son nom, comme shop.example
-help-offer-unblock = Montre de nouveau les offres d’un site web
+help-offer-unblock = Montrer de nouveau les offres d’un site web
 help-offer-unblock-domain = Son nom, comme shop.example
-help-offer-blocked = Montre les sites web que vous avez bloqués
+help-offer-blocked = Montrer les sites web que vous avez bloqués
 quote-requests-yearly-on-bill = Les prix partent des { $kwh } kWh par an de votre facture { $document }. Pour corriger : allod set preference/energy/yearly_kwh=KWH

@@ -131,7 +131,7 @@ quote-requests-page-publish = Publish
 quote-requests-page-published = Published at { $relays }. Offers can take an hour to show on Today.
 quote-requests-page-sent = { $peer } has your quote request.
 quote-requests-page-sent-later = { $peer } doesn’t have your quote request yet. It will be sent as soon as possible.
-quote-requests-page-no-relay = A market is a website where companies read quote requests. You have none that you can use.
+quote-requests-page-no-relay = Companies read quote requests at a market. You have no usable relay that hosts one.
 
 ## Choosing.
 

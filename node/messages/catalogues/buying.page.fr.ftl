@@ -131,7 +131,7 @@ quote-requests-page-publish = Publier
 quote-requests-page-published = Publiée sur { $relays }. Une offre peut mettre une heure à paraître dans Aujourd’hui.
 quote-requests-page-sent = { $peer } a reçu votre demande de devis.
 quote-requests-page-sent-later = { $peer } n’a pas encore reçu votre demande de devis. Elle partira dès que possible.
-quote-requests-page-no-relay = Un marché est un site où les entreprises lisent les demandes de devis. Vous n’en avez aucun d’utilisable.
+quote-requests-page-no-relay = Les entreprises lisent les demandes de devis sur un marché. Vous n’avez aucun relais utilisable qui en héberge un.
 
 ## Choisir.
 

@@ -31,7 +31,7 @@ code-reach-internet = It contains a public address. Allod hasn’t checked that 
 code-reach-relay = It works from any network through your relay, as long as the relay is online and your Allod is running and unlocked.
 page-code-reach-relay = Any network
 code-from-relay = through a relay
-code-reach-network = It only works on your own network. To use a code in a letter, create a new one after allod relay add URL, or after allod admin reach.
+code-reach-network = It only works on your own network. To use a code in a letter, create a new one after allod relay add URL, or after setting a public address (allod admin reach --help).
 code-reach-computer = It only works on this computer. Run allod doctor to see how to let others reach you, then create a new code.
 code-reach-nowhere = Allod no longer gives out the addresses in this code, so it may not work any more. Create a new one.
 code-no-phones = Phones can’t use this code. They need one that was created after you added a relay.
@@ -66,7 +66,7 @@ code-from-nowhere = no longer yours
 
 ## Help.
 
-help-code = Create and print the QR codes that customers scan at your counter
+help-code = Create, list, print or withdraw the QR codes that customers scan at your counter
 help-code-list = List your codes
 help-code-add = Create a code, with the request for details sent to everyone who uses it
 help-code-add-front = Use this multiaddr instead of Allod’s own, for a host name or load balancer in front of all shards; can be repeated

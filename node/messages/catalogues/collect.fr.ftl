@@ -62,13 +62,13 @@ page-collect-waits = { $count ->
 
 ## Help.
 
-help-import-folder = Lit chaque fichier qui arrive dans un dossier
-help-import-folder-add = Lit les fichiers d’un dossier, puis chaque nouveau fichier tant qu’Allod est ouvert
+help-import-folder = Lire chaque fichier qui arrive dans un dossier
+help-import-folder-add = Lire les fichiers d’un dossier, puis chaque nouveau fichier tant qu’Allod est ouvert
 help-import-folder-add-folder = N’importe quel dossier, comme vos téléchargements ou celui de votre messagerie
-help-import-folder-list = Liste les dossiers, et les fichiers qui vous attendent
-help-import-folder-remove = Arrête de lire un dossier ; ce qui a été importé est conservé
+help-import-folder-list = Lister les dossiers, et les fichiers qui vous attendent
+help-import-folder-remove = Arrêter de lire un dossier ; ce qui a été importé est conservé
 help-import-folder-remove-folder = Un dossier affiché par allod import folder list
-help-import-folder-retry = Relit un fichier qu’Allod avait renoncé à lire
+help-import-folder-retry = Relire un fichier qu’Allod avait renoncé à lire
 help-import-folder-retry-file = Un fichier affiché par allod import folder list
 
 ## Recipes of `import --how`.

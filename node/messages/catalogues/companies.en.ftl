@@ -122,12 +122,12 @@ import-from-mail = Get your emails to see which companies have your data
 import-how-mail =
     Connect your email account, and skip the other steps. On the page, choose Connect an email account. In a terminal: allod mail add ADDRESS
     If you’d rather not, get a file. With Gmail, go to takeout.google.com. Select only Mail, and download the archive when it’s ready.
-    With another provider, use an email program. In Thunderbird, use the INBOX file in your profile’s ImapMail folder. In Apple Mail, choose Export Email account.
+    With another provider, use an email program. In Thunderbird, use the INBOX file in your profile’s ImapMail folder. In Apple Mail, choose Export Mailbox.
     Import the file as it is. It can be any size.
 
 ## Help.
 
-help-company = List the companies that have your data, and correct that list
+help-company = List the companies that have your data, correct that list, unsubscribe, or see leaks
 help-company-list = List the companies that have your data, and how Allod knows
 help-company-list-has = Only those that have or may have this: address, email, phone, or a detail like contact/me/city
 help-company-show = Show what one company has, and where your letters go
@@ -143,7 +143,7 @@ help-company-add-number = Your customer or contract number with it
 help-company-note = Note what a company has
 help-company-note-who = The company’s name or its domain
 help-company-note-what = address, email, phone, a detail like contact/me/city, or your own words in quotation marks
-help-company-note-not = It doesn’t have these: removes your note or Allod’s guess
+help-company-note-not = Remove your note or Allod’s guess, because it doesn’t have these
 help-company-remove = Remove a company from your list until you add it again
 help-company-remove-who = The company’s name or its domain
 help-company-merge = Merge two entries for the same company, after explaining what will change

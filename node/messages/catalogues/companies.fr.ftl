@@ -127,12 +127,12 @@ import-how-mail =
 
 ## Help.
 
-help-company = Lister les entreprises qui ont vos données, et corriger cette liste
-help-company-list = Liste les entreprises qui ont des informations sur vous, et comment Allod le sait
+help-company = Lister ou corriger les entreprises qui ont vos données, vous désabonner, voir les fuites
+help-company-list = Lister les entreprises qui ont des informations sur vous, et comment Allod le sait
 help-company-list-has = Seulement celles qui ont ou ont peut-être ceci : adresse, e-mail, téléphone, ou une information comme contact/me/city
-help-company-show = Montre ce qu’a une entreprise, et où envoyer vos lettres
+help-company-show = Montrer ce qu’a une entreprise, et où envoyer vos lettres
 help-company-show-who = Le nom de l’entreprise ou son domaine
-help-company-add = Ajoute une entreprise, ou change l’adresse où lui écrire
+help-company-add = Ajouter une entreprise, ou changer l’adresse où lui écrire
 help-company-add-name = Le nom de l’entreprise
 help-company-add-email = Son adresse e-mail pour les questions sur vos données
 help-company-add-address = Son adresse postale
@@ -140,23 +140,23 @@ help-company-add-web = Son site web, ou son formulaire de demande
 help-company-add-contract-email = Son adresse e-mail pour résilier un contrat ou annoncer un déménagement
 help-company-add-contract-address = Son adresse postale pour cela
 help-company-add-number = Votre numéro de client ou de contrat
-help-company-note = Note ce qu’a une entreprise
+help-company-note = Noter ce qu’a une entreprise
 help-company-note-who = Le nom de l’entreprise ou son domaine
 help-company-note-what = adresse, e-mail, téléphone, une information comme contact/me/city, ou vos propres mots entre guillemets
-help-company-note-not = Elle ne les a pas : retire votre note ou la supposition d’Allod
-help-company-remove = Retire une entreprise de votre liste jusqu’à ce que vous l’y remettiez
+help-company-note-not = Retirer votre note ou la supposition d’Allod, car elle ne les a pas
+help-company-remove = Retirer une entreprise de votre liste jusqu’à ce que vous l’y remettiez
 help-company-remove-who = Le nom de l’entreprise ou son domaine
-help-company-merge = Réunit deux entrées qui sont la même entreprise, après avoir dit ce que cela change
+help-company-merge = Réunir deux entrées qui sont la même entreprise, après avoir dit ce que cela change
 help-company-merge-who = Un nom, un domaine ou un identifiant
 help-company-merge-into = L’entrée dont le nom et l’adresse restent
-help-company-merge-yes = Les réunit sans demander
-help-company-reset = Annule toutes vos corrections sur une entreprise ou un bénéficiaire
+help-company-merge-yes = Les réunir sans demander
+help-company-reset = Annuler toutes vos corrections sur une entreprise ou un bénéficiaire
 help-company-reset-who = Le nom de l’entreprise ou son domaine
-help-company-find = Cherche dans la liste publique des entreprises, sur cet ordinateur
+help-company-find = Chercher dans la liste publique des entreprises, sur cet ordinateur
 help-company-find-text = Une partie de son nom ou de son domaine
-help-company-update = Télécharge la liste publique des entreprises depuis datenanfragen.de
+help-company-update = Télécharger la liste publique des entreprises depuis datenanfragen.de
 help-company-update-from = Une copie de cette liste ou de celle de la CNIL ; le mot cnil télécharge celle de la CNIL
-help-company-discover = Trouve des entreprises dans vos e-mails et vos paiements
+help-company-discover = Trouver des entreprises dans vos e-mails et vos paiements
 help-company-discover-file = Un fichier mbox, une archive ZIP qui en contient un, ou le dossier d’un logiciel de messagerie
 
 ## The page.
@@ -272,9 +272,9 @@ page-same-not = Laisser séparées
 
 ## Newsletters.
 
-help-company-unsubscribe = Vous désabonne des lettres d’information d’une entreprise, si ses e-mails le permettent
+help-company-unsubscribe = Vous désabonner des lettres d’information d’une entreprise, si ses e-mails le permettent
 help-company-unsubscribe-who = Le nom de l’entreprise ou son domaine
-help-company-unsubscribe-yes = Vous désabonne sans demander
+help-company-unsubscribe-yes = Vous désabonner sans demander
 unsubscribe-title = Lettres d’information
 unsubscribe-list = Pour arrêter les lettres d’information envoyées par { $sender }, Allod adresse une demande au site { $host }.
 unsubscribe-learns = Le site apprend quel abonnement prend fin, et voit l’adresse IP de cet ordinateur.

@@ -37,16 +37,16 @@ corrections-own = Un compte à moi
 
 ## Aide.
 
-help-company-rename = Renomme une entreprise ou un bénéficiaire, pour les paiements, e-mails et lettres passés et à venir
+help-company-rename = Renommer une entreprise ou un bénéficiaire, pour les paiements, e-mails et lettres passés et à venir
 help-company-rename-who = Une entreprise, ou quiconque a reçu un paiement de vous
 help-company-rename-name = Le nouveau nom. Si une autre entreprise le porte, les deux sont réunies
-help-company-set = Dit ce que sont vos paiements à quelqu’un, y compris ceux à venir
+help-company-set = Dire ce que sont vos paiements à quelqu’un, y compris ceux à venir
 help-company-set-who = Une entreprise, ou quiconque a reçu un paiement de vous
 help-company-set-category = groceries, restaurants, home, etc., ou own pour un compte à vous
 help-company-set-contract = Si ces paiements sont un contrat
 help-company-set-amount = Avec --contract no : seulement le paiement régulier de ce montant, s’il y en a plusieurs
-help-company-corrections = Liste vos corrections, la plus récente d’abord
-help-company-undo = Annule une correction
+help-company-corrections = Lister vos corrections, la plus récente d’abord
+help-company-undo = Annuler une correction
 help-company-undo-id = Son identifiant, tel que l’affiche allod company corrections
 
 ## La page.

@@ -2,7 +2,7 @@
 ## A company's customers.
 
 help-customer = List, search or download your customers
-help-customer-list = List a company’s customers, connected or not, search them, or save them for a spreadsheet
+help-customer-list = List your customers, connected or not, search them, or save them for a spreadsheet
 help-customer-list-search = Part of a name or customer number, or words in your own record. With --purpose, also whole words in what they lend
 help-customer-list-purpose = Show what is lent for this purpose. Each value counts as a use, and the customer is told
 help-customer-list-csv = Save those who have connected in this new file. The download is recorded and can’t be taken back

@@ -2,13 +2,13 @@
 ## Les clients d’une entreprise.
 
 help-customer = Lister, chercher ou télécharger vos clients
-help-customer-list = Liste les clients d’une entreprise, reliés ou non, les cherche ou les enregistre pour un tableur
+help-customer-list = Lister vos clients, reliés ou non, les chercher ou les enregistrer pour un tableur
 help-customer-list-search = Une partie d’un nom ou d’un numéro de client, ou des mots de votre fiche. Avec --purpose, aussi des mots entiers de ce qui est prêté
 help-customer-list-purpose = Montrer ce qui est prêté dans ce but. Chaque valeur compte comme une utilisation, et le client en est informé
-help-customer-list-csv = Enregistre les clients qui se sont reliés dans ce nouveau fichier. Le téléchargement est noté et ne peut pas être repris
+help-customer-list-csv = Enregistrer les clients qui se sont reliés dans ce nouveau fichier. Le téléchargement est noté et ne peut pas être repris
 help-customer-download = Suivre les fichiers de clients que vous avez téléchargés
-help-customer-download-list = Liste les fichiers où des clients ont été enregistrés, et ceux que vous devez supprimer
-help-customer-download-gone = Déclare qu’un fichier et toutes ses copies n’existent plus
+help-customer-download-list = Lister les fichiers où des clients ont été enregistrés, et ceux que vous devez supprimer
+help-customer-download-gone = Déclarer qu’un fichier et toutes ses copies n’existent plus
 help-customer-download-gone-download = L’identifiant du téléchargement, comme d-27znhewh
 
 customers-empty = Vous n’avez pas encore de clients.

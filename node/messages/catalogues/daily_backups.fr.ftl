@@ -50,8 +50,8 @@ backups-page-failing = Non enregistrées
 
 ## Help.
 
-help-backup-list = Afficher vos sauvegardes quotidiennes et celle déposée à un relais
-help-backup-schedule = Enregistre une sauvegarde dans ce dossier maintenant, puis chaque jour où Allod est déverrouillé ; celles d’un ancien dossier y restent
+help-backup-list = Afficher vos sauvegardes quotidiennes et celle déposée sur un relais
+help-backup-schedule = Enregistrer une sauvegarde dans ce dossier maintenant, puis chaque jour où Allod est déverrouillé ; celles d’un ancien dossier y restent
 help-backup-schedule-folder = Un dossier qui existe, de préférence sur un autre disque
 help-backup-schedule-keep = Combien de jours une sauvegarde est gardée, de 1 à 90 [par défaut : 7]
-help-backup-stop = N’enregistre plus de sauvegarde ; celles du dossier restent
+help-backup-stop = Arrêter les sauvegardes quotidiennes ; celles du dossier restent

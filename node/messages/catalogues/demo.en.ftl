@@ -51,7 +51,7 @@ demo-tariff-green = All green
 
 ## Help.
 
-help-demo = Let you try Allod with a made-up household and shop
+help-demo = Try Allod with a made-up household and shop
 help-demo-keep = Leave the demo running in the background
 help-demo-more = In a terminal, the demo gives you links to Ana’s page and the shop’s, and runs until you press Ctrl-C. Without a terminal, or with --json, it only checks each step. It never opens your own data.
 help-demo-host = Run the people and companies of a demo

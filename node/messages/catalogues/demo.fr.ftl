@@ -51,7 +51,7 @@ demo-tariff-green = Tout vert
 
 ## Aide.
 
-help-demo = Fait essayer Allod avec un foyer et une boutique fictifs
+help-demo = Essayer Allod avec un foyer et une boutique fictifs
 help-demo-keep = Laisser la démonstration tourner en arrière-plan
 help-demo-more = Dans un terminal, la démonstration donne un lien vers la page d’Ana et un vers celle de la boutique, puis tourne jusqu’à Ctrl-C. Sans terminal, ou avec --json, elle vérifie seulement chaque étape. Elle n’ouvre jamais vos propres données.
-help-demo-host = Fait tourner les personnes et les entreprises d’une démonstration
+help-demo-host = Faire tourner les personnes et les entreprises d’une démonstration

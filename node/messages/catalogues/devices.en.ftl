@@ -82,7 +82,7 @@ devices-page-adopt = Use them here too
 
 ## Help.
 
-help-device = Link your other devices, or move Allod to a new one
+help-device = Link, list or block your other devices, or move Allod to a new one
 help-device-list = List your other devices and their loans
 help-device-add = Link your phone or another computer; start this on both
 help-device-add-code = The code that the other device shows [default: show a code]

@@ -82,13 +82,13 @@ devices-page-adopt = Les utiliser ici aussi
 
 ## Aide.
 
-help-device = Relier vos autres appareils, ou transférer Allod sur un nouveau
-help-device-list = Liste vos autres appareils et leurs prêts
-help-device-add = Associe votre téléphone ou un autre ordinateur ; à lancer sur les deux
+help-device = Associer, lister ou bloquer vos autres appareils, ou transférer Allod sur un nouveau
+help-device-list = Lister vos autres appareils et leurs prêts
+help-device-add = Associer votre téléphone ou un autre ordinateur ; à lancer sur les deux
 help-device-add-code = Le code qu’affiche l’autre appareil [par défaut : afficher un code]
-help-device-block = Bloque définitivement un appareil perdu
+help-device-block = Bloquer définitivement un appareil perdu
 help-device-block-name = Son nom dans allod device list
-help-device-revoke = Demande à un autre appareil de reprendre l’un de ses prêts
+help-device-revoke = Demander à un autre appareil de reprendre l’un de ses prêts
 help-device-revoke-id = L’identifiant du prêt dans allod device list
 devices-page-loans-go-on = Ses propres prêts continuent.
 devices-page-block-next = Ses propres prêts continuent. Vous pourrez y mettre fin juste après, avec sa fiche de secours.
@@ -108,6 +108,6 @@ devices-lost-unsent = Certains prêts n’ont pas pris fin, et Allod ne réessai
 devices-lost-again = Réessayer
 devices-lost-coverage = La sauvegarde du téléphone date du { $day }, { $time }. Écrivez à toute entreprise rencontrée depuis.
 devices-lost-backup = La sauvegarde du téléphone date du { $at }. Écrivez à toute entreprise rencontrée depuis.
-help-device-lost = Met fin à tous les prêts d’un téléphone perdu, avec sa fiche de secours
+help-device-lost = Mettre fin à tous les prêts d’un téléphone perdu, avec sa fiche de secours
 help-device-lost-sheet = La fiche enregistrée [par défaut : demander ses 24 mots, ou lire stdin]
 help-device-lost-relay = Le relais qui garde sa sauvegarde, si vous tapez les mots

@@ -47,11 +47,11 @@ page-domain-again = Vérifier de nouveau
 
 ## Help.
 
-help-admin = Régler votre site, les accès du personnel, les clés d’API et la base, ou signaler une fuite
+help-admin = Régler site, adresse, personnel, clés d’API et base de données, ou signaler une fuite
 help-admin-domain = Vérifier le site de votre entreprise, ou afficher s’il l’est
-help-admin-domain-prove = Affiche le fichier à publier sur votre site, et regarde s’il y est
+help-admin-domain-prove = Afficher le fichier à publier sur votre site, et regarder s’il y est
 help-admin-domain-prove-name = Le site, par exemple shop.example
 help-admin-domain-prove-new-key = Remplacer la clé, si quelqu’un détient peut-être une de vos sauvegardes et vos 24 mots
-help-peer-verify = Vérifie tout de suite le site d’une entreprise ; Allod le fait aussi chaque semaine
+help-peer-verify = Vérifier tout de suite le site d’une entreprise ; Allod le fait aussi chaque semaine
 help-peer-verify-who = Le nom de l’entreprise
-help-admin-domain-remove = Retire la preuve et sa clé ; la prochaine preuve aura une nouvelle clé
+help-admin-domain-remove = Retirer la preuve et sa clé ; la prochaine preuve aura une nouvelle clé

@@ -9,5 +9,5 @@ watch-begins = En attente d’événements. Ctrl-C pour arrêter.
 
 ## Aide.
 
-help-log-watch = Affiche les événements en direct
+help-log-watch = Afficher les événements en direct
 help-log-watch-until = S’arrêter au premier événement de ce nom

@@ -485,10 +485,10 @@ help-any-selectors = Une information comme contact/me/email ; transaction/*/amou
 help-any-kind = Seulement les fiches de cette catégorie
 help-any-reason = La raison, avec vos propres mots
 
-help-allod = Gardez vos données sur votre ordinateur, prêtez-en une partie aux entreprises, puis reprenez-la
+help-allod = Garder vos données sur votre ordinateur, en prêter une partie aux entreprises, puis la reprendre
 
-help-completions = Fournit un script de complétion pour votre shell
+help-completions = Fournir un script de complétion pour votre shell
 help-completions-shell = bash, zsh, fish, elvish ou powershell
-help-man = Affiche le manuel
+help-man = Afficher le manuel
 help-man-verb = Seulement la page de cette commande
 help-man-to = Écrire toutes les pages dans ce dossier

@@ -154,7 +154,7 @@ demo-customer-runs =
 ## Help.
 
 help-admin-key = Manage the API keys with which your programs call the gateway
-help-admin-key-list = For a company: list the keys its programs use to call the gateway
+help-admin-key-list = List the keys that your programs use to call the gateway
 help-admin-key-add = Create a key and show its secret once
 help-admin-key-add-name = What you want to call the key
 help-admin-key-add-scope = What it may do: connect, ask, feed, give, rights, offers, messages, metrics, or read:PURPOSE; you can list several
@@ -162,7 +162,7 @@ help-admin-key-add-system = The system that keeps what this key reads, as named 
 help-admin-key-remove = Revoke a key immediately
 help-admin-key-remove-key = Its name, its id, or the first few characters of its id
 help-admin-system = Register your programs that keep copies of lent details
-help-admin-system-list = For a company: list its programs that keep copies, and how up to date each one is
+help-admin-system-list = List your programs that keep copies, and how up to date each one is
 help-admin-system-add = Register a program that keeps copies; customers then only get confirmation once it has removed what they took back
 help-admin-system-add-name = What you want to call it: letters and digits, with - _ or . between them
 help-admin-system-add-rights = It must also supply its part of every reply to a customer’s request
@@ -177,5 +177,5 @@ help-run-gateway = For a company: let its programs call this address using a key
 help-run-gateway-announce = Where the company’s other shards reach this gateway [default: where it listens, or this machine’s address]
 help-run-tls-cert = The gateway’s certificate with its chain, as PEM; required unless it’s on 127.0.0.1
 help-run-tls-key = The private key for that certificate, as PEM
-help-demo-customer = Start a made-up customer who accepts your invitation and keep running
+help-demo-customer = Start a made-up customer who accepts your invitation and keeps running
 help-demo-customer-invitation = Your invitation, which starts with ALLOD:

@@ -1,12 +1,12 @@
 ## Help.
 
 help-data-gift = Accepter ou refuser ce que des entreprises vous ont donné
-help-data-gift-list = Montre ce que des entreprises vous ont donné, et si c’est pris en compte
+help-data-gift-list = Montrer ce que des entreprises vous ont donné, et si c’est pris en compte
 help-data-gift-list-more = Ce qu’on vous donne se lit tout de suite. Cela n’entre dans vos totaux, dans votre liste d’entreprises et dans allod data query qu’après un oui, pour cette entreprise et cette sorte de fiches. La réponse à une de vos demandes n’en a pas besoin. Une entreprise refuse tout ce qu’elle n’a pas accepté d’avance.
-help-data-gift-accept = Prend en compte une sorte de fiches qu’une entreprise vous donne, maintenant et par la suite
+help-data-gift-accept = Prendre en compte une sorte de fiches qu’une entreprise vous donne, maintenant et par la suite
 help-data-gift-accept-peer = Qui les donne
 help-data-gift-accept-kind = La sorte de fiches, par exemple invoice ou transaction
-help-data-gift-refuse = Laisse à part une sorte de fiches qu’une entreprise vous a données, et n’en prend plus
+help-data-gift-refuse = Laisser à part une sorte de fiches qu’une entreprise vous a données, et ne plus en accepter
 help-data-gift-refuse-peer = Qui les donne
 help-data-gift-refuse-kind = La sorte de fiches, par exemple invoice ou transaction
 

@@ -266,7 +266,7 @@ log-used = used { log-things } ({ $count } { $count ->
 
 help-lend = Lend details to a company or a person, after showing them to you
 help-lend-lease = How long they can read their copy while you are offline [default: 7d]
-help-loans = List what you lend and what is lent to you
+help-loans = List what you lend or borrow, see who used it, print receipts, or give it back
 help-loans-given = Only what you lend
 help-loans-held = Only what is lent to you
 help-loans-show = Show one loan, its history and how it was used

@@ -253,20 +253,20 @@ log-used = a utilisé { log-things } ({ $count } fois)
 
 ## Aide.
 
-help-lend = Prête des informations à une entreprise ou à une personne, après les avoir affichées
+help-lend = Prêter des informations à une entreprise ou à une personne, après les avoir affichées
 help-lend-lease = Combien de temps la copie reste lisible quand vous êtes hors ligne [par défaut : 7d]
-help-loans = Liste ce que vous prêtez et ce qu’on vous prête
+help-loans = Lister vos prêts et emprunts, voir leurs utilisations et leurs reçus, ou en rendre un
 help-loans-given = Seulement ce que vous prêtez
 help-loans-held = Seulement ce qu’on vous prête
-help-loans-show = Affiche un prêt, son historique et ses utilisations
-help-loans-used = Affiche ce que les autres disent avoir utilisé
-help-take-back = Reprend un prêt, certaines informations, ou tout ce que quelqu’un a de vous
+help-loans-show = Afficher un prêt, son historique et ses utilisations
+help-loans-used = Afficher ce que les autres disent avoir utilisé
+help-take-back = Reprendre un prêt, certaines informations, ou tout ce que quelqu’un a de vous
 help-take-back-target = L’identifiant d’un prêt, ou le nom de son destinataire
 help-take-back-more = Dès la fin de la commande, plus rien n’est envoyé, même après une coupure de courant. Le destinataire peut se souvenir de ce qu’il a déjà lu.
 help-lend-mode = follow (versions suivantes aussi), once (cette version), reference (chaque lecture interroge), give (d’une entreprise, pour de bon) [par défaut : follow]
-help-loans-give-back = Rend ce qu’on vous a prêté, ou refuse ce qu’une entreprise vous donne
+help-loans-give-back = Rendre ce qu’on vous a prêté, ou refuser ce qu’une entreprise vous donne
 help-loans-give-back-remove = Retirer aussi les valeurs données, sauf celles que vous avez modifiées
-help-loans-access = Montre qui a une information, ou les prêts entre vous et quelqu’un
+help-loans-access = Montrer qui a une information, ou les prêts entre vous et quelqu’un
 help-loans-access-target = Un chemin comme contact/me/email, ou le nom d’une entreprise ou d’une personne
 grant-state-lapsed = en sommeil
 lapse-ahead = En sommeil le { $day } si vous n’ouvrez pas Allod d’ici là.

@@ -439,7 +439,7 @@ import-looks-like = { $looks_like ->
     [old-office] an old office document
     [empty] an empty file
     [binary] binary data
-    [mail] an email account
+    [mail] a file of emails
     [damaged] a damaged or password-protected archive or workbook
     [too-large] a file that’s too large when unpacked
     [invitation] an invitation
@@ -606,14 +606,14 @@ no-imports = You haven’t imported any files yet.
 
 ## Help.
 
-help-import = Import files; importing one again changes nothing
+help-import = Import files, list or undo imports, or watch a folder for new files
 help-import-file = Files, folders or ZIP archives: bank statements, contacts, meter readings, calendars, orders, tables, JSON
 help-import-me = Save your own card from the file as contact/me
 help-import-dry-run = Show what would happen without saving anything
-help-import-strict = Exit code 1 if something was left out or held back
+help-import-strict = Exit with code 1 if something was left out or held back
 help-import-undo = Undo an import, except for what has changed since; allod import list lists the ids
 help-import-yes = Also change details that you lend, and replace values that the file contradicts
-help-import-more = Allod asks before it changes anything that you lend. Without a terminal, it leaves those details as they are and lists them in held_back. Add --yes to change them.
+help-import-more = Importing a file again changes nothing. Allod asks before it changes anything that you lend. Without a terminal, it leaves those details as they are and lists them in held_back. Add --yes to change them.
 help-import-list = List the files you’ve imported, newest first
 help-import-format = Read it in this format, such as csv or ofx [default: detect it]
 help-import-how = Show where to get these files: bank, contacts, energy, calendar, orders, health or mail

@@ -434,7 +434,7 @@ import-looks-like = { $looks_like ->
     [old-office] un ancien document de bureautique
     [empty] un fichier vide
     [binary] des données binaires
-    [mail] une boîte mail
+    [mail] un fichier d’e-mails
     [damaged] une archive ou un classeur abîmé, ou protégé par un mot de passe
     [too-large] un fichier trop gros une fois décompressé
     [invitation] une invitation
@@ -605,21 +605,21 @@ no-imports = Vous n’avez encore importé aucun fichier.
 
 ## Aide.
 
-help-import = Importe des fichiers, sans créer de doublons
+help-import = Importer des fichiers, lister ou annuler des imports, ou surveiller un dossier
 help-import-file = Fichiers, dossiers ou archives ZIP : relevés bancaires, contacts, compteurs, agendas, commandes, tableaux, JSON
 help-import-me = Enregistrer votre propre carte dans contact/me
 help-import-dry-run = Montrer ce qui se passerait, sans rien enregistrer
-help-import-strict = Code de sortie 1 si quelque chose a été laissé de côté ou retenu
+help-import-strict = Sortir avec le code 1 si quelque chose a été laissé de côté ou retenu
 help-import-undo = Annuler un import, sauf ce qui a changé depuis ; allod import list donne les identifiants
 help-import-yes = Changer aussi les informations que vous prêtez, et remplacer les valeurs que le fichier contredit
-help-import-more = Allod demande votre accord avant de modifier une information prêtée. Sans terminal, il la laisse telle quelle et la signale dans held_back. Ajoutez --yes pour la modifier.
-help-import-list = Liste les fichiers importés, du plus récent au plus ancien
+help-import-more = Importer de nouveau un fichier ne crée pas de doublons. Allod demande votre accord avant de modifier une information prêtée. Sans terminal, il la laisse telle quelle et la signale dans held_back. Ajoutez --yes pour la modifier.
+help-import-list = Lister les fichiers importés, du plus récent au plus ancien
 help-import-format = Le lire dans ce format, par exemple csv ou ofx [par défaut : détection automatique]
 help-import-how = Dire où trouver ces fichiers : bank, contacts, energy, calendar, orders, health ou mail
 help-import-kind = Créer des fiches de cette catégorie
 help-import-map = Lire le sens des colonnes dans ce fichier, et le retenir pour les tableaux semblables
 help-import-ask = Montrer comment un tableau de paiements ou de relevés est lu, et me laisser le corriger d’abord
 help-import-about = La colonne qui désigne le client de chaque ligne : son numéro de client, son compte, un nom saisi par vous ou son identifiant
-help-export = Exporte vos fiches, sans ce qu’on vous prête
+help-export = Exporter vos fiches, sans ce qu’on vous prête
 help-export-format = zip contient tout, json tout sauf les originaux, vcard les contacts, ics l’agenda, csv une sorte de fiches [par défaut : selon le nom du fichier, sinon json]
 help-export-to = Écrire dans ce nouveau fichier, que personne d’autre ne pourra lire [par défaut : la sortie standard]

@@ -1,7 +1,7 @@
 ## Help
 
 help-data-search = Search your own details, best match first
-help-data-search-text = Word, or their first few letters; accents and capitals don’t matter
+help-data-search-text = Words, or their first few letters; accents and capitals don’t matter
 help-data-search-from = Search what this company or person lends you; each value shown counts as a use
 help-data-search-purpose = What you’re reading it for; required if it’s lent for several purposes
 help-data-search-limit = Show at most N values [default: 50]
@@ -10,7 +10,7 @@ help-data-query = Read your own records with SQL
 help-data-query-sql = A single SELECT, in SQLite syntax
 help-data-query-more = Each kind is a table and each detail a column, with id first. sum() is exact, except in a query with OVER. To see the tables: allod data query "SELECT sql FROM sqlite_schema"
 help-spending = Show where your money goes, and list the payments behind it
-help-spending-what = spend, income, left-out (not counted as spending), renews, energy, steps, sleep, weight, pulse, or a company’s name [default: spend]
+help-spending-what = spend, income, left-out (not counted as spending), energy, steps, sleep, weight, pulse, or a company’s name [default: spend]
 help-spending-since = The start date, or how long ago (90d)
 help-spending-until = The end date
 help-spending-by = day, month or year [default: month; year for a company]

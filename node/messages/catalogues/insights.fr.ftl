@@ -1,16 +1,16 @@
 ## Help
 
-help-data-search = Cherche des mots dans vos informations, le meilleur résultat d’abord
+help-data-search = Chercher des mots dans vos informations, le meilleur résultat d’abord
 help-data-search-text = Des mots, ou leurs premières lettres ; accents et majuscules ne comptent pas
 help-data-search-from = Chercher dans ce que cette entreprise ou personne vous prête ; chaque valeur affichée compte comme une utilisation
 help-data-search-purpose = Pourquoi vous le lisez ; nécessaire si c’est prêté pour plusieurs usages
 help-data-search-limit = Afficher au plus N valeurs [par défaut : 50]
 help-data-search-more = Une recherche trouve jusqu’à 2 000 de vos valeurs ; allod data query les trouve toutes. Ce qui vous est prêté par référence n’a pas de copie ici et n’est donc pas parcouru.
-help-data-query = Lit vos fiches avec SQL
+help-data-query = Lire vos fiches avec SQL
 help-data-query-sql = Un seul SELECT, tel que SQLite le comprend
 help-data-query-more = Chaque sorte de fiche est une table et chaque information une colonne, id en premier. sum() est exact, sauf dans une requête avec OVER. Pour voir les tables : allod data query "SELECT sql FROM sqlite_schema"
 help-spending = Afficher où va votre argent, et lister les paiements correspondants
-help-spending-what = spend (dépenses), income (revenus), left-out (hors dépenses), renews (contrats), energy, steps (pas), sleep (sommeil), weight (poids), pulse (pouls), ou le nom d’une entreprise [par défaut : spend]
+help-spending-what = spend (dépenses), income (revenus), left-out (hors dépenses), energy, steps (pas), sleep (sommeil), weight (poids), pulse (pouls), ou le nom d’une entreprise [par défaut : spend]
 help-spending-since = La date de début, ou une durée écoulée (90d)
 help-spending-until = La date de fin
 help-spending-by = day (jour), month (mois) ou year (année) [par défaut : month ; year pour une entreprise]

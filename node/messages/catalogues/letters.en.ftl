@@ -247,7 +247,7 @@ help-letter-write-reason = Why a shorter notice period applies to your tenancy
 help-letter-write-price = The amount of one payment, if you have several contracts with the company
 help-letter-write-by = You cancelled without a letter: button (online), or insurer (your new insurer did it)
 help-letter-write-on = The date you move, or the date you cancelled without a letter
-help-letter-ends = Records the end date of a contract you cancelled
+help-letter-ends = Record the end date of a contract you cancelled
 help-letter-ends-day = The end date
 help-letter-show-to = Save the latest letter (.pdf, .eml, .txt) or the deadline (.ics)
 help-letter-answer-file = A file you received in reply to your letter; it’s saved and imported
@@ -401,7 +401,7 @@ letter-filed-already = You’ve already recorded this reply.
 help-letter-send = Show the letter that’s waiting and send it from your email account
 help-letter-send-from = The email account to send from, if you have several
 help-letter-send-again = Send it even though it may already have been sent
-help-letter-answer-reply = The email to record as the reply, as listed by rights show; its attachments are imported
+help-letter-answer-reply = The email to record as the reply, as listed by allod letter show; its attachments are imported
 letter-how-mail = Nothing has been sent yet. To send it from your email account: allod letter send { $id }
     If you send it yourself: allod letter sent { $id } --by email (or post, or form)
 letter-how-doubt = To send it again: allod letter send { $id } --again

@@ -240,32 +240,32 @@ letter-how-move = { $sure ->
 
 help-letter-write-to = Où écrire la lettre : un dossier, ou un fichier .pdf, .eml ou .txt [sinon les trois, ici]
 help-letter-write-law = Le droit de la lettre : eu, fr, uk ou california [sinon celui de votre pays]
-help-letter-write-return-address = Met votre adresse postale sur la lettre
+help-letter-write-return-address = Mettre votre adresse postale sur la lettre
 help-letter-write-kind = Ce que vous résiliez : subscription (abonnement), phone, energy, insurance (auto, habitation), health (mutuelle), tenancy (location vide), furnished (meublé) ou other [sinon Allod le demande]
 help-letter-write-number = Votre numéro de contrat ou de client, qu’Allod retient ; pour un bail, l’adresse du logement
 help-letter-write-reason = Le motif d’un préavis réduit pour votre bail
 help-letter-write-price = Le montant d’un paiement, si vous y avez plusieurs contrats
 help-letter-write-by = Vous avez résilié sans lettre : button (en ligne) ou insurer (par votre nouvel assureur)
 help-letter-write-on = Le jour de votre déménagement, ou de la résiliation sans lettre
-help-letter-ends = Note la date de fin d’un contrat que vous avez résilié
+help-letter-ends = Noter la date de fin d’un contrat que vous avez résilié
 help-letter-ends-day = La date de fin
-help-letter-show-to = Enregistre la dernière lettre (.pdf, .eml, .txt) ou la date limite (.ics)
+help-letter-show-to = Enregistrer la dernière lettre (.pdf, .eml, .txt) ou la date limite (.ics)
 help-letter-answer-file = Un fichier reçu en réponse à votre lettre ; il est conservé et importé
 help-letter-answer-on = Le jour où la réponse à votre lettre est arrivée [sinon aujourd’hui]
-help-letter-sent = Note que la dernière lettre est partie, ce qui fait courir son délai
+help-letter-sent = Noter que la dernière lettre est partie, ce qui fait courir son délai
 help-letter-sent-on = Le jour de l’envoi [sinon aujourd’hui]
 help-letter-sent-received = Le jour de la réception, si vous le connaissez
 help-letter-sent-by = email, post, form (sur un site) ou hand (en main propre) ; pour un contrat, aussi button ou insurer
-help-letter-remind = Écrit une relance quand la réponse tarde ou est incomplète
+help-letter-remind = Écrire une relance quand la réponse tarde ou est incomplète
 help-letter-remind-text = Ce qui manque, avec vos mots
 help-letter-remind-to = { help-letter-write-to }
-help-letter-complain = Écrit une plainte au destinataire prévu par la loi
+help-letter-complain = Écrire une plainte au destinataire prévu par la loi
 help-letter-complain-text = Ce qui ne va pas, avec vos mots
 help-letter-complain-to = { help-letter-write-to }
 help-letter-complain-named = L’entreprise peut savoir qui se plaint
-help-letter-pause = Suspend le délai tant que l’entreprise vous attend (sauf en Californie)
+help-letter-pause = Suspendre le délai tant que l’entreprise vous attend (sauf en Californie)
 help-letter-pause-on = Le jour de sa question [sinon aujourd’hui]
-help-letter-resume = Fait repartir un délai suspendu
+help-letter-resume = Faire repartir un délai suspendu
 help-letter-resume-on = Le jour de votre réponse [sinon aujourd’hui]
 
 ## La page.
@@ -398,10 +398,10 @@ letter-filed-already = Vous avez déjà noté cette réponse.
 
 ## Sending through the email account.
 
-help-letter-send = Montre la lettre en attente, et l’envoie depuis votre boîte mail
+help-letter-send = Montrer la lettre en attente, et l’envoyer depuis votre boîte mail
 help-letter-send-from = La boîte mail qui envoie, si vous en avez plusieurs
-help-letter-send-again = L’envoie même si elle est peut-être déjà partie
-help-letter-answer-reply = Le message qui est la réponse, tel que rights show le nomme ; ses pièces jointes sont importées
+help-letter-send-again = L’envoyer même si elle est peut-être déjà partie
+help-letter-answer-reply = Le message qui est la réponse, tel que le nomme allod letter show ; ses pièces jointes sont importées
 letter-how-mail = Rien n’est encore parti. Pour l’envoyer depuis votre boîte mail : allod letter send { $id }
     Si vous l’envoyez vous-même : allod letter sent { $id } --by email (ou post, ou form)
 letter-how-doubt = Pour l’envoyer de nouveau : allod letter send { $id } --again

@@ -31,7 +31,7 @@ log-unknown = sent a message that needs a newer version of Allod (kind { $kind }
 
 ## Help.
 
-help-log = Show the history of your exchanges, without the values
+help-log = Show the history of your exchanges without the values, or watch events live
 help-log-since = Start from this long ago (24h), this date or this RFC 3339 time
 help-log-follow = Keep showing new entries
 help-log-verify = Check that the history is complete and signed; exit with code 7 if not

@@ -31,7 +31,7 @@ log-unknown = a envoyé un message qui nécessite une version plus récente d’
 
 ## Aide.
 
-help-log = Affiche l’historique de vos échanges, sans les valeurs
+help-log = Afficher l’historique de vos échanges, sans les valeurs, ou les suivre en direct
 help-log-since = Remonter d’une durée (24h), ou jusqu’à une date ou une heure RFC 3339
 help-log-follow = Continuer à afficher les nouvelles entrées
 help-log-verify = Vérifier que l’historique est complet et signé ; sinon, code de sortie 7

@@ -59,12 +59,12 @@ node-mail-no-question = Allod n’a ni question ni réponse pour { $id }.
 
 ## Help.
 
-help-mail-sync = Lit vos boîtes mail maintenant, et dit ce qui est arrivé depuis votre dernière consultation
+help-mail-sync = Lire vos boîtes mail maintenant, et dire ce qui est arrivé depuis votre dernière consultation
 help-mail-sync-address = Une boîte que montre allod mail list ; sinon, toutes
-help-mail-questions = Liste les e-mails d’adresses privées qui ressemblent à des factures
-help-mail-keep = Importe les factures d’une adresse privée, dès maintenant et par la suite
+help-mail-questions = Lister les e-mails d’adresses privées qui ressemblent à des factures
+help-mail-keep = Importer les factures d’une adresse privée, dès maintenant et par la suite
 help-mail-keep-ids = Des identifiants affichés par allod mail questions
-help-mail-ignore = N’ouvre pas les e-mails d’une adresse privée
+help-mail-ignore = Ne pas ouvrir les e-mails d’une adresse privée
 help-mail-ignore-ids = Des identifiants affichés par allod mail questions
-help-mail-undo = Oublie votre réponse pour une adresse privée, afin qu’Allod repose la question
+help-mail-undo = Oublier votre réponse pour une adresse privée, afin qu’Allod repose la question
 help-mail-undo-address = L’adresse e-mail de l’expéditeur

@@ -113,15 +113,15 @@ page-mail-account-notice-line = Aucune facture ni aucune réponse n’en est imp
 ## Help.
 
 help-mail = Relier votre boîte mail, pour y trouver entreprises, factures et réponses
-help-mail-add = Relie une boîte mail, ou change son mot de passe ou ses réglages
+help-mail-add = Relier une boîte mail, ou changer son mot de passe ou ses réglages
 help-mail-add-address = Votre adresse e-mail
 help-mail-add-imap = Le serveur de lecture : imaps://SERVEUR:PORT, ou imap:// pour STARTTLS. Sinon, Allod le cherche
 help-mail-add-smtp = Le serveur d’envoi : smtps://SERVEUR:PORT, ou smtp:// pour STARTTLS
 help-mail-add-user = L’identifiant, si ce n’est pas l’adresse
-help-mail-add-password-file = Lit le mot de passe de la boîte dans ce fichier
-help-mail-add-ca = Ne se fie qu’à l’autorité de certification de ce fichier PEM, pour cette seule boîte
+help-mail-add-password-file = Lire le mot de passe de la boîte dans ce fichier
+help-mail-add-ca = Ne se fier qu’à l’autorité de certification de ce fichier PEM, pour cette seule boîte
 help-mail-add-every = L’intervalle entre deux relèves ; 15m par défaut
-help-mail-add-yes = Envoie le mot de passe aux serveurs sans demander d’abord
-help-mail-list = Liste les boîtes mail, avec leur état
-help-mail-remove = Cesse de lire une boîte mail et oublie son mot de passe ; ce qui a déjà été importé est conservé
+help-mail-add-yes = Envoyer le mot de passe aux serveurs sans demander d’abord
+help-mail-list = Lister les boîtes mail, avec leur état
+help-mail-remove = Cesser de lire une boîte mail et oublier son mot de passe ; ce qui a déjà été importé est conservé
 help-mail-remove-address = Une adresse que montre allod mail list

@@ -80,9 +80,9 @@ check-mirror = miroir
 
 ## Help.
 
-help-admin-mirror = Conserve ce que vos clients prêtent dans votre base PostgreSQL
-help-admin-mirror-set = Crée le schéma allod dans une base et le remplit ; une ancienne base est d’abord vidée
+help-admin-mirror = Conserver ce que vos clients prêtent dans votre base PostgreSQL
+help-admin-mirror-set = Créer le schéma allod dans une base et le remplir ; une ancienne base est d’abord vidée
 help-admin-mirror-set-url-file = Le fichier qui contient l’URL de la base
 help-admin-mirror-set-yes = Si l’ancienne base ne peut pas être vidée, déclarer que ses copies n’existent plus
-help-admin-mirror-remove = Vide les tables du miroir, et cesse de les remplir
+help-admin-mirror-remove = Vider les tables du miroir, et cesser de les remplir
 help-admin-mirror-remove-yes = Si la base ne peut pas être vidée, déclarer que ses copies n’existent plus

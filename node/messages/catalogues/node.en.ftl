@@ -25,9 +25,9 @@ init-phrase = These 24 words unlock your data if you forget the passphrase. Writ
 init-phrase-alone = You need these 24 words to open a backup of your data. Write them down on paper. They won’t be shown again.
 init-backup = The words alone can’t restore your data. If you lose this computer, you’ll also need a backup. Once Allod is running, choose a folder on another disk: allod backup schedule FOLDER
 init-next = What to do next:
-    {"  "}allod start     starts Allod in the background.
-    {"  "}allod data me        saves your name, address and phone number, ready to lend.
-    {"  "}allod pair      connects you with a company.
+    {"  "}allod start      starts Allod in the background.
+    {"  "}allod data me    saves your name, address and phone number, ready to lend.
+    {"  "}allod pair       connects you with a company.
 init-next-company = What to do next:
     {"  "}allod start     starts Allod in the background.
     {"  "}allod pair      connects you with a customer.
@@ -212,7 +212,7 @@ doctor-moved = { $count ->
     [one] { $count } customer only has an old address for you
    *[other] { $count } customers only have an old address for you
  }, such as { $address }. Unless it still leads here, they can’t reach you to take something back.
-    .try = listen on the old address too (if it’s forwarded here, add it to --announce) and announce a host name before your next move; or list your addresses in your verified domain’s file, which allod admin domain prints; or send a new invitation, which the customer accepts with allod peer accept --moved
+    .try = listen on the old address too (if it’s forwarded here, add it to --announce) and announce a host name before your next move; or list your addresses in your verified domain’s file, which allod admin domain prints; or send a new invitation, which the customer accepts with allod peer accept --moved NAME
 doctor-listen-local = No one can reach you from another computer.
     .try = allod start --listen /ip4/0.0.0.0/tcp/{ $port }
 doctor-listen-here = No one can reach you from another computer, but you can reach others. To let them reach you: allod peer invite
@@ -270,7 +270,7 @@ help-run-announce = Tell others to connect to this multiaddr instead, such as /d
 help-run-first-visit = If Allod isn’t set up yet, start with the setup page
 help-run-standby = With a store in PostgreSQL: wait, and take over if the Allod serving this shard stops or fails
 help-run-locked = Start locked and wait for allod unlock
-help-service = Start Allod with your computer, or say whether it does
+help-service = Install, check or remove the service that starts Allod when you log in
 help-service-install = Start Allod now, and whenever you log in
 help-service-install-passphrase-file = Read the passphrase from this file [default: start locked]
 help-service-remove = Stop Allod and turn off starting at login
@@ -282,5 +282,5 @@ help-lock = Lock Allod and wipe your keys from memory
 help-unlock = Unlock Allod
 help-unlock-from-phrase = Use your 24 words, typed or on stdin
 help-doctor = Check for problems and suggest how to fix them
-help-doctor-strict = Exit code 1 if something needs attention
+help-doctor-strict = Exit with code 1 if something needs attention
 help-doctor-more = The exit code is 7 if your data is damaged, or if someone’s history differs from yours.

@@ -25,9 +25,9 @@ init-phrase = Ces 24 mots ouvrent vos données si vous oubliez la phrase de pass
 init-phrase-alone = Il vous faudra ces 24 mots pour ouvrir une sauvegarde de vos données. Écrivez-les sur papier : ils ne seront plus montrés.
 init-backup = Ces mots seuls ne restaurent rien : si cet ordinateur est perdu, il vous faudra aussi une sauvegarde. Une fois Allod démarré, choisissez un dossier sur un autre disque : allod backup schedule DOSSIER
 init-next = Et maintenant :
-    {"  "}allod start     démarre Allod en arrière-plan.
-    {"  "}allod data me        note votre nom, votre adresse et votre téléphone, que vous pourrez prêter.
-    {"  "}allod pair      vous relie à une entreprise.
+    {"  "}allod start      démarre Allod en arrière-plan.
+    {"  "}allod data me    note votre nom, votre adresse et votre téléphone, que vous pourrez prêter.
+    {"  "}allod pair       vous relie à une entreprise.
 init-next-company = Et maintenant :
     {"  "}allod start     démarre Allod en arrière-plan.
     {"  "}allod pair      vous relie à un client.
@@ -209,7 +209,7 @@ doctor-moved = { $count ->
     [one] { $count } client ne connaît qu’une de vos anciennes adresses
    *[other] { $count } clients ne connaissent qu’une de vos anciennes adresses
  }, par exemple { $address }. Si elle ne mène plus ici, il est impossible de vous y appeler pour reprendre une information.
-    .try = écouter aussi à l’ancienne adresse (si elle est redirigée ici, la mettre dans --announce), et annoncer un nom pour le prochain déménagement ; ou mettre vos adresses dans le fichier de votre domaine prouvé, que donne allod admin domain ; ou envoyer une nouvelle invitation, que le client accepte avec allod peer accept --moved
+    .try = écouter aussi à l’ancienne adresse (si elle est redirigée ici, la mettre dans --announce), et annoncer un nom pour le prochain déménagement ; ou mettre vos adresses dans le fichier de votre domaine prouvé, que donne allod admin domain ; ou envoyer une nouvelle invitation, que le client accepte avec allod peer accept --moved NOM
 doctor-listen-local = Personne ne peut vous joindre depuis un autre ordinateur.
     .try = allod start --listen /ip4/0.0.0.0/tcp/{ $port }
 doctor-listen-here = Personne ne peut vous joindre depuis un autre ordinateur, mais vous pouvez joindre les autres. Pour qu’on puisse vous joindre : allod peer invite
@@ -251,33 +251,33 @@ doctor-gap-memory = Ce système laisse un programme que vous lancez atteindre vo
 
 ## Aide.
 
-help-init = Prépare Allod et affiche vos 24 mots
+help-init = Préparer Allod et afficher vos 24 mots
 help-init-name = Votre nom, tel que les autres le verront
 help-init-kind = person (une personne) ou company (une entreprise) [par défaut : person]
 help-init-no-passphrase = Se passer de phrase de passe : l’accès au dossier suffira pour lire vos données
 help-init-more = Allod demande une phrase de passe. Sans terminal, indiquez --passphrase-file ou --no-passphrase (sinon, code 6). Vos 24 mots ne s’affichent qu’une fois.
-help-start = Démarre Allod en arrière-plan, et rend la main quand il est prêt
+help-start = Démarrer Allod en arrière-plan, et rendre la main quand il est prêt
 help-start-listen = Écouter à cette multiaddr ; peut être répété [par défaut : selon config.toml]
 help-start-announce = Dire aux autres d’appeler plutôt cette multiaddr, comme /dns/NOM/tcp/PORT ; peut être répété [par défaut : selon config.toml]
 help-start-locked = Démarrer verrouillé, et attendre allod unlock
 help-start-more = Allod demande votre phrase de passe si vous en avez une. Sans terminal, indiquez --passphrase-file ou --locked (sinon, code 6). Son journal est log/node.log, dans le dossier de vos données.
-help-run = Lance Allod dans cette fenêtre, jusqu’à Ctrl-C
+help-run = Lancer Allod dans cette fenêtre, jusqu’à Ctrl-C
 help-run-listen = Écouter à cette multiaddr ; peut être répété [par défaut : selon config.toml]
 help-run-announce = Dire aux autres d’appeler plutôt cette multiaddr, comme /dns/NOM/tcp/PORT ; peut être répété [par défaut : selon config.toml]
 help-run-first-visit = Commencer par la page d’accueil si Allod n’est pas encore prêt
 help-run-standby = Avec un stockage dans PostgreSQL : attendre, et prendre le relais quand l’Allod qui sert cette partition s’arrête ou tombe en panne
 help-run-locked = Démarrer verrouillé, et attendre allod unlock
-help-service = Démarre Allod avec votre ordinateur, ou dit s’il le fait
-help-service-install = Démarre Allod maintenant et à chaque ouverture de session
+help-service = Installer, vérifier ou retirer le service qui démarre Allod avec votre session
+help-service-install = Démarrer Allod maintenant et à chaque ouverture de session
 help-service-install-passphrase-file = Lire la phrase de passe dans ce fichier [par défaut : démarrer verrouillé]
-help-service-remove = Arrête Allod et désactive son démarrage automatique
-help-service-status = Indique si Allod démarre automatiquement et s’il est en marche
+help-service-remove = Arrêter Allod et désactiver son démarrage automatique
+help-service-status = Indiquer si Allod démarre automatiquement et s’il est en marche
 help-service-more = Sur un serveur, où personne n’ouvre de session : loginctl enable-linger
-help-status = Indique si Allod est en marche, qui est en ligne et ce que vous gardez
-help-stop = Arrête Allod
-help-lock = Verrouille Allod et retire vos clés de la mémoire
-help-unlock = Déverrouille Allod
+help-status = Indiquer si Allod est en marche, qui est en ligne et ce que vous gardez
+help-stop = Arrêter Allod
+help-lock = Verrouiller Allod et retirer vos clés de la mémoire
+help-unlock = Déverrouiller Allod
 help-unlock-from-phrase = Utiliser vos 24 mots, au clavier ou sur l’entrée standard
-help-doctor = Cherche les problèmes et dit comment les régler
-help-doctor-strict = Code de sortie 1 si quelque chose demande attention
+help-doctor = Chercher les problèmes et dire comment les régler
+help-doctor-strict = Sortir avec le code 1 si quelque chose demande attention
 help-doctor-more = Le code de sortie est 7 si vos données sont abîmées, ou si l’historique d’une relation diffère du vôtre.

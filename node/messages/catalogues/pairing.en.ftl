@@ -27,7 +27,7 @@ invitation-used = This invitation has already been used. If that wasn’t you, s
 invitation-own = This is your own invitation.
     .try = allod peer accept on the other person’s computer
 inviter-silent = There was no response from the addresses in this invitation.
-    .try = check that allod invite is still running there, and that you can reach their network
+    .try = check that allod peer invite is still running there, and that you can reach their network
 moved-not-proved = The computer at the addresses in this invitation didn’t prove that it’s { $peer }. Nothing was changed.
     .try = an invitation that comes from { $peer } itself (a large company must make it on the computer that holds your connection); if it has lost all its data, connect again from scratch: allod peer accept without --moved
 moved-silent = There was no response from { $peer } at the addresses in this invitation. Nothing was changed.
@@ -121,7 +121,7 @@ log-paired = confirmed the words; calls itself { $name } (not checked)
 
 ## Help.
 
-help-pair = Connect you with a company or a person: accepts their invitation, or show yours
+help-pair = Connect with a company or a person: accept their invitation, or show yours
 help-pair-text = Their invitation, or a link or message containing it; - reads stdin [default: show yours]
 help-pair-image = A photo or screenshot of their QR code
 help-pair-more = One side shows an invitation, and the other accepts it. For more options, see allod peer invite --help and allod peer accept --help.

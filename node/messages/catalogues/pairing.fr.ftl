@@ -121,11 +121,11 @@ log-paired = a confirmé les mots ; se nomme { $name } (non vérifié)
 
 ## Aide.
 
-help-pair = Vous relie à une entreprise ou à une personne : accepte son invitation, ou affiche la vôtre
+help-pair = Vous relier à une entreprise ou à une personne, par son invitation ou la vôtre
 help-pair-text = Son invitation, ou un lien ou un message qui la contient ; - lit l’entrée standard [par défaut : afficher la vôtre]
 help-pair-image = Une photo ou une capture d’écran de son code QR
 help-pair-more = D’un côté on affiche une invitation, de l’autre on l’accepte. Pour les autres options : allod peer invite --help et allod peer accept --help.
-help-peer-invite = Affiche une invitation pour vous relier à une entreprise ou à une personne
+help-peer-invite = Afficher une invitation pour vous relier à une entreprise ou à une personne
 help-peer-invite-png = Écrire le code QR dans ce fichier PNG
 help-peer-invite-svg = Écrire le code QR dans ce fichier SVG
 help-peer-invite-expires = Durée de validité de l’invitation [par défaut : 2m]
@@ -136,13 +136,13 @@ help-any-welcome = Une information facultative ; peut être répété
 help-any-in-return = Ce que vous offrez en échange
 help-any-lasts = La durée demandée, à partir de la mise en relation : 30d, 1y [par défaut : jusqu’à la reprise]
 help-any-own-terms = Les conditions de votre entreprise, par leur nom dans allod terms list
-help-peer-accept = Accepte une invitation, ou le code du comptoir d’une entreprise
+help-peer-accept = Accepter une invitation, ou le code du comptoir d’une entreprise
 help-peer-accept-text = L’invitation, ou un lien ou un message qui la contient [par défaut : au clavier ou sur l’entrée standard]
 help-peer-accept-image = Une photo ou une capture d’écran du code QR
 help-peer-accept-moved = L’invitation vient de cette entreprise, que vous connaissez et qui a déménagé
 help-peer-invitation = Lister ou annuler vos invitations
-help-peer-invitation-list = Liste vos invitations récentes
-help-peer-invitation-cancel = Annule toutes les invitations en cours
+help-peer-invitation-list = Lister vos invitations récentes
+help-peer-invitation-cancel = Annuler toutes les invitations en cours
 
 ## La page, pour qui a scanné un code de comptoir.
 
@@ -226,8 +226,8 @@ check-in-may-be-impostor = Rien n’a été prêté, car { $peer } se fait peut-
     .try = la même commande sans --yes, pour vérifier avant de décider
 check-in-needs-words = Avec cette invitation, il faut comparer six mots avant de prêter.
     .try = la même commande sans --lend, puis allod request list
-help-peer-accept-lend = Prête aussi les informations que le code exige, après les avoir affichées
-help-peer-accept-their-terms = Signe les conditions de l’entreprise, si le code en contient
+help-peer-accept-lend = Prêter aussi les informations que le code exige, après les avoir affichées
+help-peer-accept-their-terms = Signer les conditions de l’entreprise, si le code en contient
 code-other-company = Une autre entreprise a répondu à la place de celle que vous avez vue. Rien n’a été prêté.
     .try = scannez de nouveau le code
 no-preview = Cette invitation vient d’une personne : elle ne contient aucune demande.

@@ -24,7 +24,7 @@ paper-bill-bad-due = Indiquez la date d’échéance, ou laissez la case vide.
 
 ## The terminal.
 
-help-bill-add = Ajoute une facture papier, à partir d’une photo ou d’un scan et des valeurs que vous y lisez
+help-bill-add = Ajouter une facture papier, à partir d’une photo ou d’un scan et des valeurs que vous y lisez
 help-bill-add-photo = Un fichier JPEG, PNG, WebP, HEIC ou PDF, qu’Allod conserve sans le lire
 help-bill-add-company = L’entreprise qui l’a envoyée
 help-bill-add-amount = Le montant à payer

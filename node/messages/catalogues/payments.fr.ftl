@@ -1,6 +1,6 @@
 ## Help
 
-help-spending-payments = Liste les paiements derrière un chiffre, le plus récent d’abord
+help-spending-payments = Lister les paiements derrière un chiffre, le plus récent d’abord
 help-spending-payments-company = Seulement ceux faits à cette entreprise, ou à toute personne que vous avez payée
 help-spending-payments-category = Seulement cette catégorie, comme courses ; ou income (revenus), refunds (remboursements), own (vers vos comptes), repaid ou future
 help-spending-payments-since = La date de début, ou une durée écoulée (90d)

@@ -62,7 +62,7 @@ delivery-login = { delivery-word-queued }. You reach { $peer } through { $relay 
 delivery-failing-relays = Allod can’t reach { $peer } through { $relay }.
 peer-state-paused = says it restored a backup
 peer-state-contested = stopped: two computers using one name
-event-doubt = a second computer says it is { $peer }, or you; for details, see allod peer show
+event-doubt = a second computer says it is { $peer }, or you; for details, see allod peer show NAME
 log-doubt-rival = heard from a second computer using the other side’s name
 log-doubt-contested = stopped sharing, because two computers used the other side’s name
 
@@ -120,13 +120,13 @@ peer-customer-set = { $has-number ->
    *[no] { $peer } no longer has a customer number.
  }
 peer-customer-words = { $peer } connected by using your counter code or choosing an offer, which anyone can do. Does the customer you have in mind see these six words: { $words }?
-help-peer-customer = For a company: link a customer to one of your customer numbers, which they never see
+help-peer-customer = Link a customer to one of your company’s customer numbers, which they never see
 help-peer-customer-peer = The customer’s ID or name
 help-peer-customer-number = The number, as it appears in your files and systems
 help-peer-customer-remove = Remove the number; their records stay theirs
 page-company-account = Their account with you is { $account }.
 page-company-self-named = They may have chosen their current name. Your files are only matched to an account or a name that you entered.
-help-peer-account = For a company: set a customer’s account, for use with --about
+help-peer-account = Set a customer’s account at your company, for use with --about
 help-peer-account-peer = The customer’s name or ID
 help-peer-account-account = The account, as it appears in your files
 help-peer-account-remove = Remove the account; their records stay theirs
@@ -207,7 +207,7 @@ log-breach = reported a data leak ({ $selectors }): “{ $text }”
 
 ## Help.
 
-help-peer = List, invite, rename or disconnect those you’re connected with
+help-peer = List, invite, verify, rename or disconnect companies and people, or resume loans
 help-peer-list = List the companies and people you’re connected with
 help-peer-show = Show the details of one of them
 help-peer-rename = Change what you call one of them

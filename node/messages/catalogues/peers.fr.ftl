@@ -62,7 +62,7 @@ delivery-login = { delivery-word-queued }. Vous joignez { $peer } par { $relay }
 delivery-failing-relays = Allod ne peut pas joindre { $peer } par { $relay }.
 peer-state-paused = dit avoir restauré une sauvegarde
 peer-state-contested = arrêté : deux ordinateurs sous un même nom
-event-doubt = un deuxième ordinateur dit être { $peer }, ou vous ; allod peer show en dit plus
+event-doubt = un deuxième ordinateur dit être { $peer }, ou vous ; allod peer show NOM en dit plus
 log-doubt-rival = a rencontré un deuxième ordinateur qui utilisait le nom de l’autre partie
 log-doubt-contested = a cessé de partager, car deux ordinateurs se présentaient au nom de l’autre partie
 
@@ -120,13 +120,13 @@ peer-customer-set = { $has-number ->
    *[no] { $peer } n’a plus de numéro de client.
  }
 peer-customer-words = { $peer } a utilisé le code de votre comptoir ou choisi une offre, ce que tout le monde peut faire. Le client auquel vous pensez voit-il ces six mots : { $words } ?
-help-peer-customer = Pour une entreprise : rattache un client à l’un de vos numéros de client, qu’il ne voit jamais
+help-peer-customer = Rattacher un client à l’un des numéros de client de votre entreprise, qu’il ne voit jamais
 help-peer-customer-peer = L’identifiant ou le nom du client
 help-peer-customer-number = Le numéro, tel que vos fichiers et vos logiciels l’écrivent
 help-peer-customer-remove = Retirer le numéro ; ses fiches restent les siennes
 page-company-account = Son compte chez vous est { $account }.
 page-company-self-named = Son nom actuel vient peut-être d’elle. Vos fiches ne sont rattachées qu’à un compte ou à un nom que vous avez saisi.
-help-peer-account = Pour une entreprise : attribue à un client son compte, que --about accepte
+help-peer-account = Attribuer à un client son compte dans votre entreprise, à utiliser avec --about
 help-peer-account-peer = Le nom ou l’identifiant du client
 help-peer-account-account = Le compte, tel que vos fichiers l’écrivent
 help-peer-account-remove = Retirer le compte ; ses fiches restent les siennes
@@ -207,13 +207,13 @@ log-breach = a signalé une fuite de données ({ $selectors }) : « { $text }�
 
 ## Aide.
 
-help-peer = Lister, inviter, renommer ou quitter vos relations
-help-peer-list = Liste les entreprises et les personnes avec qui vous êtes en relation
-help-peer-show = Affiche le détail d’une relation
-help-peer-rename = Change le nom que vous donnez à une relation
+help-peer = Lister, inviter, vérifier, renommer ou quitter vos relations, ou relancer des prêts
+help-peer-list = Lister les entreprises et les personnes avec qui vous êtes en relation
+help-peer-show = Afficher le détail d’une relation
+help-peer-rename = Changer le nom que vous donnez à une relation
 help-peer-rename-old = Le nom actuel
 help-peer-rename-new = Le nouveau nom
-help-peer-sync = Envoie et reçoit les changements sans attendre
+help-peer-sync = Envoyer et recevoir les changements sans attendre
 
 ## La page, quand l’autre est une personne.
 

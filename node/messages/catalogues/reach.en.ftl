@@ -4,7 +4,7 @@ help-admin-reach = Choose the public address that your company’s customers are
 help-admin-reach-router = Ask your router to forward Allod’s port, and keep it forwarded while Allod runs
 help-admin-reach-address = Give customers a public address that you have set up yourself
 help-admin-reach-address-host = A name or an IP address, with the port that customers see if it isn’t Allod’s own
-help-admin-reach-off = Stop giving out that address, and has the router close the port
+help-admin-reach-off = Stop giving out that address, and have the router close the port
 
 reach-reached = A customer reached you from outside on { $at }.
 reach-only-by-relay = A customer reached you through a relay on { $at }. None has reached your public address yet.

@@ -1,10 +1,10 @@
 # Comment les clients joignent une entreprise depuis l’extérieur de son réseau.
 
-help-admin-reach = Choisit l’adresse publique donnée aux clients de votre entreprise
-help-admin-reach-router = Demande à votre box de rediriger le port d’Allod, tant qu’Allod est en marche
-help-admin-reach-address = Donne à vos clients une adresse publique que vous avez mise en place
+help-admin-reach = Choisir l’adresse publique donnée aux clients de votre entreprise
+help-admin-reach-router = Demander à votre box de rediriger le port d’Allod, tant qu’Allod est en marche
+help-admin-reach-address = Donner à vos clients une adresse publique que vous avez mise en place
 help-admin-reach-address-host = Un nom ou une adresse IP, avec le port vu par vos clients si ce n’est pas celui d’Allod
-help-admin-reach-off = Cesse de donner cette adresse, et fait refermer le port par la box
+help-admin-reach-off = Cesser de donner cette adresse, et faire refermer le port par la box
 
 reach-reached = Un client vous a joint de l’extérieur le { $at }.
 reach-only-by-relay = Un client vous a joint par un relais le { $at }. Aucun n’est encore passé par votre adresse publique.

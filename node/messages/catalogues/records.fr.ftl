@@ -130,20 +130,20 @@ event-field-changed = { $has-peer ->
 
 ## Aide.
 
-help-data-me = Demande votre nom, votre adresse, votre téléphone et votre e-mail, ou les montre
+help-data-me = Demander votre nom, votre adresse, votre téléphone et votre e-mail, ou les montrer
 help-data-me-change = Demander de nouveau, même ce qui est déjà là
-help-set = Enregistre une ou plusieurs informations
+help-set = Enregistrer une ou plusieurs informations
 help-set-concluded = Pour une entreprise : vous avez déduit ces valeurs sur le client, selon ces critères
 help-set-about = Pour une entreprise : le seul client qui peut recevoir la fiche (son numéro, compte ou identifiant, ou un nom saisi par vous), everybody (tous) ou nobody (aucun)
 help-set-fields = CHEMIN[:TYPE]=VALEUR, CHEMIN=@FICHIER, ou CHEMIN seul (demande la valeur, ou lit l’entrée standard)
 help-set-more = Tout est enregistré, ou rien. Une valeur dans un argument se voit dans la liste des processus et dans l’historique du shell : donnez CHEMIN seul et tapez la valeur, ou envoyez-la sur l’entrée standard. Un seul CHEMIN prend toute l’entrée, plusieurs en prennent une ligne chacun ; une dernière fin de ligne est enlevée. Une valeur qui commence par @ s’écrit avec deux. TYPE est text, integer, decimal, boolean, date, instant, bytes, list ou map ; sans lui, Allod prend le type habituel de ce chemin, à défaut celui de la valeur actuelle, à défaut text.
-help-get = Affiche vos informations, ou celles qu’on vous prête
+help-get = Afficher vos informations, ou celles qu’on vous prête
 help-get-purpose = La finalité de la lecture ; nécessaire si c’est prêté pour plusieurs finalités
 help-get-reason = Quelques mots que verra la personne qui prête, par exemple « commande 7 »
 help-get-more = Si vous ne demandez qu’une information, seule sa valeur s’affiche.
-help-data = Lister, chercher, interroger ou retirer vos propres données
-help-data-list = Liste les fiches et leur contenu, sans les valeurs
+help-data = Lister, chercher ou retirer vos fiches, voir leur historique, ou accepter des dons
+help-data-list = Lister les fiches et leur contenu, sans les valeurs
 help-data-list-prefix = Une catégorie comme contact, ou une fiche comme contact/me
-help-data-history = Affiche toutes les versions d’une information
-help-data-remove = Retire définitivement une information ou une fiche, et prévient ses destinataires
+help-data-history = Afficher toutes les versions d’une information
+help-data-remove = Retirer définitivement une information ou une fiche, et prévenir ses destinataires
 help-data-remove-more = Ceux à qui vous l’avez prêtée peuvent s’en souvenir. Elle reste aussi dans les sauvegardes déjà faites.

@@ -24,7 +24,7 @@ node-relays-bad-selling = { $what ->
    *[both] Indiquez à la fois ce que vous vendez et où.
  }
     .try = allod relay add relay.example --sell energy --area FR
-node-relays-needs-domain = Seule une entreprise confirmée par son site web peut vendre sur un relais, et aucun site ne vous confirme pour l’instant.
+node-relays-needs-domain = Seule une entreprise confirmée par son site web peut vendre sur un marché, et aucun site ne vous confirme pour l’instant.
     .try = allod admin domain prove --help
 node-relays-elsewhere = Le relais situé à { $relay } dit que son adresse est { $own }.
     .try = allod relay add { $own }
@@ -52,7 +52,7 @@ node-relays-unproven = Le relais { $relay } a refusé, car il n’a pas pu confi
     .try = allod admin domain
 node-relays-banned = Les responsables du relais { $relay } l’ont interdit.
     .try = demandez-leur pourquoi, ou prenez un autre relais : allod relay add URL
-node-relays-lacks = Le relais { $relay } n’a pas d’endroit où le déposer. Le destinataire est peut-être parti, ou ce relais ne couvre pas cette catégorie dans ce pays.
+node-relays-lacks = Le relais { $relay } n’a pas d’endroit où le déposer. Le destinataire est peut-être parti, ou le marché de ce relais ne couvre pas cette catégorie dans ce pays.
     .try = allod relay list
 node-relays-over = Selon le relais { $relay }, cette demande de devis ou cette offre a pris fin.
     .try = consultez de nouveau la liste
@@ -86,7 +86,7 @@ relays-lost-peer = Le relais { $relay } a perdu des messages ou ne répond plus.
 event-mailbox-lost = le relais { $id } a perdu les messages de { $peer }, qui a peut-être repris quelque chose
 relays-cut-off = C’était votre seul relais en commun avec { $peers }. Sauf liaison directe, plus rien ne passe entre vous tant que vous ne l’ajoutez pas de nouveau.
 relays-cut-off-lent = Attention : ce que vous avez prêté à { $peers } peut rester lisible de leur côté jusqu’à l’expiration du prêt, même si vous le reprenez.
-relays-removed-selling = Vos offres restent sur ce relais jusqu’à leur expiration, et vous ne voyez plus quand quelqu’un y en choisit une. Pour les retirer, ajoutez d’abord ce relais de nouveau.
+relays-removed-selling = Vos offres restent sur le marché de ce relais jusqu’à leur expiration, et vous ne voyez plus quand quelqu’un y en choisit une. Pour les retirer, ajoutez d’abord ce relais de nouveau.
 relays-none-own = Vous n’avez ajouté aucun relais vous-même. Pour en ajouter un : allod relay add URL
 relays-by-invitation = { $relay } ne sert qu’à joindre { $peers }, jusqu’à ce que la fin de la relation (allod peer forget) soit transmise.
 relays-none = Vous n’utilisez aucun relais. Il en faut un pour relier deux domiciles, ou pour recevoir des offres d’entreprises que vous ne connaissez pas : allod relay add URL
@@ -119,7 +119,7 @@ relays-reach-none-shop = Hors de votre réseau, vos clients ne peuvent pas vous 
 page-relays-title = Relais
 page-relays-link = Voir vos relais
 page-relays-lead = Ils transmettent des messages scellés et publient des offres. Trois au plus.
-relays-what = Un relais est un site qui publie des demandes de devis et des offres, et qui transmet des messages scellés quand deux ordinateurs ne peuvent pas se joindre.
+relays-what = Un relais est un site qui transmet des messages scellés quand deux ordinateurs ne peuvent pas se joindre. Il peut aussi héberger un marché, qui publie des demandes de devis et des offres.
 page-relays-none = Vous n’avez ajouté aucun relais.
 page-relays-by-invitation = Sert seulement à joindre { $peers }
 page-relays-sells = Vente : { $things } ({ $areas })
@@ -156,23 +156,23 @@ page-relays-accept-lead = Porte des messages scellés. Voit votre adresse IP et 
 
 ## Aide.
 
-help-relay = Ajouter, lister ou faire tourner des relais, qui portent des messages scellés
+help-relay = Ajouter, lister ou tenir des relais, pour les messages scellés et les marchés
 help-relay-more = { relays-what } Les relais sont facultatifs, et vous pouvez en utiliser trois au plus.
-help-relay-add = Utilise un relais, après vous avoir dit ce qu’il verra ; s’il est déjà utilisé, remplace ses options
+help-relay-add = Ajouter un relais, après vous avoir dit ce qu’il verra ; s’il est déjà utilisé, remplacer ses options
 help-relay-add-url = Son adresse, donnée par une association ou un proche
-help-relay-add-sell = Pour une entreprise au site web vérifié : energy, phone, insurance, bank, home, moving, vehicles, travel, shopping ou other
+help-relay-add-sell = Ce que votre entreprise vend sur le marché de ce relais, une fois son site vérifié : energy, phone, insurance, bank, home, moving, vehicles, travel, shopping ou other
 help-relay-add-area = Où vous vendez : un pays (FR) ou une partie d’un pays (FR-69) ; peut être répété
 help-relay-add-no-proxy = Ne plus passer par son proxy. Il verra alors votre adresse IP
 help-relay-add-proxy = Ne le contacter que par ce proxy, par exemple socks5://127.0.0.1:9050 pour Tor. Un mot de passe tapé ici reste dans l’historique du shell
-help-relay-remove = Cesse d’utiliser un relais
+help-relay-remove = Cesser d’utiliser un relais
 help-relay-remove-url = Une adresse qu’affiche allod relay list
-help-relay-follow = Utilise les relais qu’une entreprise vient d’indiquer, pour elle seule
+help-relay-follow = Utiliser les relais qu’une entreprise vient d’indiquer, pour elle seule
 help-relay-follow-peer = Son nom dans allod peer list
-help-relay-login = Donne au proxy d’un relais son identifiant et son mot de passe, par exemple après une restauration
+help-relay-login = Donner au proxy d’un relais son identifiant et son mot de passe, par exemple après une restauration
 help-relay-login-url = Une adresse affichée par allod relay list
 help-relay-login-login-file = Lire IDENTIFIANT:MOT_DE_PASSE dans ce fichier au lieu de le demander
-help-relay-lost = Affiche les clients dont un relais a perdu les messages, et qui ne se sont pas manifestés depuis
-help-relay-list = Liste vos relais, et indique s’ils répondent
+help-relay-lost = Afficher les clients dont un relais a perdu les messages, et qui ne se sont pas manifestés depuis
+help-relay-list = Lister vos relais, et indiquer s’ils répondent
 
 ## Ce qui se vend sur un relais, et ses pannes.
 
@@ -191,7 +191,7 @@ quote-requests-relay-unreachable = { $relay } n’a pas répondu.
 quote-requests-relay-refused = { $relay } a refusé.
 quote-requests-relay-limit = { $relay } a refusé, car l’une de ses limites est atteinte.
 node-quote-requests-relay-of-peer = Aucun marché ne peut recevoir votre demande de devis : { $relay } dépend d’un site appartenant à { $peer }, et { $peer } vous connaît.
-    .try = ajoutez un autre marché : allod relay add URL
+    .try = ajoutez un autre relais qui héberge un marché : allod relay add URL
 page-relays-accept-more = Continuer accepte ce relais, aussi pour les prochains codes. Le site de l’entreprise, si son code en indique un, voit aussi votre adresse IP.
 page-relays-accepted = Acceptés pour les codes
 page-relays-ask-again = Redemander

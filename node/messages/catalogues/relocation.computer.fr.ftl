@@ -35,19 +35,19 @@ relocation-arrived-next = Tapez ensuite allod start. Si vous faisiez des sauvega
 
 ## Aide.
 
-help-device-move = Transfère Allod sur un autre ordinateur ou un téléphone, sans rien mettre en pause
+help-device-move = Transférer Allod sur un autre ordinateur ou un téléphone, sans rien mettre en pause
 help-device-move-more = Tapez allod device move out sur l’ancien ordinateur, puis allod device move in et allod start sur le nouveau. Seule, cette commande montre où en est le transfert. Sans relais, ou avec plus de 4 Mio de données, commencez par allod device move key sur le nouvel ordinateur.
-help-device-move-out = Sur l’ancien ordinateur : cesse de fonctionner ici, et affiche un code ou enregistre un fichier
+help-device-move-out = Arrêter Allod sur cet ancien ordinateur, et afficher un code ou enregistrer un fichier pour le nouveau
 help-device-move-out-file = Le fichier à créer, pour un transfert sans relais
 help-device-move-out-key = Le fichier enregistré par allod device move key sur le nouvel ordinateur
 help-device-move-out-relay = Le relais par lequel envoyer vos données scellées [par défaut : un de ceux que vous utilisez]
-help-device-move-in = Sur le nouvel ordinateur : demande le code, ou ouvre le fichier
+help-device-move-in = Recevoir vos données sur le nouvel ordinateur, avec le code ou le fichier
 help-device-move-in-file = Le fichier enregistré par allod device move out [par défaut : demander le code, ou le lire sur stdin]
 help-device-move-in-passphrase-file = Lire la nouvelle phrase de passe dans ce fichier
 help-device-move-in-no-passphrase = Ne pas utiliser de phrase de passe : qui peut lire le dossier peut lire vos données
 help-device-move-in-force = Terminer un transfert que le relais ne peut pas confirmer ; seulement si Allod n’est plus sur l’ancien appareil
-help-device-move-key = Sur le nouvel ordinateur : enregistre la clé nécessaire à un transfert par fichier
+help-device-move-key = Enregistrer la clé nécessaire à un transfert par fichier ; à lancer sur le nouvel ordinateur
 help-device-move-key-file = Le fichier à créer ; il ne contient aucun secret
-help-device-move-cancel = Sur l’ancien ordinateur : remet Allod en marche ici, sauf si le nouvel appareil a pris le relais
+help-device-move-cancel = Remettre Allod en marche sur cet ancien ordinateur, sauf si le nouvel appareil l’a déjà remplacé
 help-device-move-cancel-force = Annuler même sans pouvoir le vérifier ; seulement si Allod n’a jamais démarré sur le nouvel appareil
-help-device-move-erase = Efface vos données de cet ordinateur une fois Allod lancé sur l’autre appareil
+help-device-move-erase = Effacer vos données de cet ordinateur une fois Allod lancé sur l’autre appareil

@@ -36,7 +36,7 @@ review-restore-no-certificate = The gateway is off, because a backup doesn’t i
     .try = put them where { $file } says, and remove the # before “address” there
 review-restore-trial = If you’re only testing the backup, stop here and remove this folder. Start it only if the old Allod has stopped for good: customers who hear from both need six words from you before they believe this one.
 review-restore-next = What to do next:
-    {"  "}allod start     starts Allod in the background.
+    {"  "}allod start           starts Allod in the background.
     {"  "}allod admin review    lists what is on hold, and how many customers are back.
 review-restore-site = Customers lend you nothing until you publish your new key on { $site }. Once Allod is running, this prints the file to publish: allod admin domain
 review-restore-no-site = You have no verified website, so each customer has to confirm your restore in their Allod. Tell them that you restored a backup, since Allod asks them that.

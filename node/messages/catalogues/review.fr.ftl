@@ -36,7 +36,7 @@ review-restore-no-certificate = La passerelle est désactivée, car une sauvegar
     .try = placez-les là où l’indique { $file }, et retirez-y le # devant « address »
 review-restore-trial = Si vous ne faites que tester la sauvegarde, arrêtez-vous là et retirez ce dossier. Ne le démarrez que si l’ancien Allod est arrêté pour de bon : un client qui entend les deux vous demandera six mots avant de croire celui-ci.
 review-restore-next = Et maintenant :
-    {"  "}allod start     démarre Allod en arrière-plan.
+    {"  "}allod start           démarre Allod en arrière-plan.
     {"  "}allod admin review    liste ce qui est suspendu, et le nombre de clients de retour.
 review-restore-site = Vos clients ne vous prêtent rien tant que vous n’avez pas publié votre nouvelle clé sur { $site }. Une fois Allod démarré, cette commande affiche le fichier à publier : allod admin domain
 review-restore-no-site = Vous n’avez pas de site web vérifié : chaque client doit donc confirmer votre restauration dans son Allod. Prévenez-les, car Allod leur demandera si vous l’avez annoncée.
@@ -74,5 +74,5 @@ review-page-approved = C’est approuvé.
 
 ## Help.
 
-help-admin-review = Liste ce qui est à vérifier après une restauration, et le nombre de clients de retour
-help-admin-review-approve = Réactive cette clé, ce code ou ce compte ; accepte aussi systems, gifts ou all
+help-admin-review = Lister ce qui est à vérifier après une restauration, et le nombre de clients de retour
+help-admin-review-approve = Réactiver cette clé, ce code ou ce compte ; vous pouvez aussi indiquer systems, gifts ou all

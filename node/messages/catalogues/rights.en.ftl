@@ -314,7 +314,7 @@ log-right-settled = says request { $id } has already had a reply
 
 ## Help.
 
-help-letter = Ask a company to show or erase your data, or cancel a contract; as a company, answer
+help-letter = Write or answer requests to see or erase data, cancel a contract or change address
 help-letter-list = List your requests to companies, or your customers’ requests to you
 help-letter-list-incoming = Only requests to you
 help-letter-list-outgoing = Only your own requests
@@ -323,7 +323,7 @@ help-letter-write-who = The company’s name
 help-letter-write-right = access (see), port (take elsewhere), rectify, erase, restrict, object, review (by a person), cancel (a contract) or undo (a purchase)
 help-letter-write-paths = What the request is about [default: everything]; use "rectify address" to report a move
 help-letter-show = Show one request with its deadline and its reply
-help-letter-answer = Records the reply to your letter. For a company: hands over, deletes or corrects the records, and signs the reply
+help-letter-answer = Record the reply to your letter; as a company, hand over, delete or correct the records, and sign the reply
 help-letter-answer-outcome = done, partly, refuse, or extend (two more months)
 help-letter-answer-ground = Why you’re refusing, keeping something, or need more time
 help-letter-answer-told = Someone you passed the request on to

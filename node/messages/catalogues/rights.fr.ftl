@@ -128,7 +128,7 @@ log-right-part-gone = n’a plus les données de la demande { $id }
 help-letter-answer-keep = Avec partly : un type, une fiche ou une information à écarter [pour une suppression : toutes vos propres fiches]
 help-letter-answer-until = Avec partly : jusqu’à quand vous le conservez
 help-letter-answer-by-hand = Vous l’avez fait vous-même : Allod ne fait que signer la réponse
-help-letter-lend = Prête à une autre entreprise ce qu’une réponse a apporté
+help-letter-lend = Prêter à une autre entreprise ce qu’une réponse a apporté
 help-letter-lend-paths = Seulement ce type, cette fiche ou cette information [sinon tout ce qui n’est pas sensible]
 page-kind-lent_copy = Copies de ce que vous avez prêté
 page-kind-former_value = Anciennes valeurs
@@ -314,22 +314,22 @@ log-right-settled = dit que la demande { $id } a déjà reçu sa réponse
 
 ## Aide.
 
-help-letter = Demander à voir ou supprimer vos données, ou résilier ; pour une entreprise, répondre
+help-letter = Écrire ou traiter des demandes d’accès, de suppression, de résiliation, de déménagement
 help-letter-list = Lister vos demandes aux entreprises, ou celles de vos clients
 help-letter-list-incoming = Seulement les demandes reçues
 help-letter-list-outgoing = Seulement vos propres demandes
-help-letter-write = Envoie une demande par Allod, ou en fait une lettre à envoyer vous-même
+help-letter-write = Envoyer une demande par Allod, ou en faire une lettre à envoyer vous-même
 help-letter-write-who = Le nom de l’entreprise
 help-letter-write-right = access (voir), port (emporter), rectify (corriger), erase (supprimer), restrict (limiter), object (s’opposer), review (réexamen humain), cancel (résilier) ou undo (se rétracter)
 help-letter-write-paths = Ce que la demande concerne [sinon tout] ; « rectify address » annonce un déménagement
-help-letter-show = Montre une demande, sa date limite et sa réponse
-help-letter-answer = Classe la réponse à votre lettre. Pour une entreprise : remet, supprime ou corrige les fiches, et signe la réponse
+help-letter-show = Montrer une demande, sa date limite et sa réponse
+help-letter-answer = Classer la réponse à votre lettre ; pour une entreprise, remettre, supprimer ou corriger les fiches, et signer la réponse
 help-letter-answer-outcome = done (fait), partly (en partie), refuse (refus) ou extend (deux mois de plus)
 help-letter-answer-ground = Pourquoi vous refusez, gardez quelque chose ou prenez plus de temps
 help-letter-answer-told = Un tiers à qui vous avez transmis la demande
 help-letter-answer-text = Un message pour la personne
 help-letter-write-text = Un message pour l’entreprise
-help-letter-withdraw = Retire votre demande
+help-letter-withdraw = Retirer votre demande
 help-any-request = L’identifiant d’une demande, ou son début
 
 ## La page.

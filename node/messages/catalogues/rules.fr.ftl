@@ -76,13 +76,13 @@ page-happened-rule-said-no = Une de vos règles a dit non à { $peer }.
 ## Help.
 
 help-request-rule = Définir des règles qui répondent aux demandes sans vous consulter
-help-request-rule-list = Montre à qui vous dites toujours non, et qui reçoit de nouveau les mêmes informations
-help-request-rule-add = Ajoute une règle, qui répond désormais sans vous consulter
+help-request-rule-list = Montrer à qui vous dites toujours non, et qui reçoit de nouveau les mêmes informations
+help-request-rule-add = Ajouter une règle, qui répond désormais sans vous consulter
 help-request-rule-add-action = refuse (dire non) ou lend (prêter de nouveau ce que vous avez prêté vous-même)
 help-request-rule-add-who = Le nom de l’entreprise [sinon n’importe qui, seulement pour refuser]
 help-request-rule-add-purpose = Seulement dans ce but, par exemple marketing
 help-request-rule-add-what = Seulement pour ces informations : contact/me/phone, transaction, ou "contact/*" pour vos contacts
-help-request-rule-remove = Supprime une règle
+help-request-rule-remove = Supprimer une règle
 help-request-rule-remove-rule = L’identifiant de la règle
-help-request-rule-keep = Approuve un prêt fait par une règle, pour ne plus le voir en tête
+help-request-rule-keep = Approuver un prêt fait par une règle, pour ne plus le voir en tête
 help-request-rule-keep-grant = L’identifiant du prêt

@@ -44,7 +44,7 @@ offers-followers = { $count ->
    *[other] { $count } customers follow your offers in this category and will get it when you’re in contact.
  }
 offers-followers-later = Customers who have it will be told next time you’re in contact.
-offers-at-no-relay = It isn’t listed at any market. For that, you need a verified website and a market where you sell.
+offers-at-no-relay = It isn’t listed at any market. For that, you need a verified website and a relay that hosts a market where you sell.
 offers-behind = The quote requests from { $relay } may be out of date. Either it didn’t respond or Allod is still reading them.
 offers-cut = Your markets have more quote requests than Allod can store, so the oldest are missing. Sell in fewer areas or categories to see them all.
 
@@ -74,18 +74,18 @@ offers-column-chosen = Chosen by
 
 ## Help.
 
-help-quote-received = For a company: list open quote requests from its customers and markets
+help-quote-received = List the open quote requests from your company’s customers and markets
 help-quote-received-quote-request = Show one quote request, with the customer’s terms: its id, or the start of it
 help-quote-received-category = Only this category, such as energy
 help-quote-received-area = Only quote requests in this area, such as FR or FR-69
 help-quote-received-from = Only those from customers, or only those from markets
 help-quote-received-offline = Don’t contact any markets; list what was already downloaded
-help-offer-sent = For a company: list its offers, and who chose them
-help-offer-publish = For a company: publish an offer to its followers and markets; replaces any with the same name
+help-offer-sent = List your company’s offers, and who chose them
+help-offer-publish = Publish your company’s offer to its followers and markets, replacing any with the same name
 help-offer-publish-file = The offer, as JSON; see make-offers.md in the guide
-help-offer-withdraw = For a company: withdraw an offer
+help-offer-withdraw = Withdraw one of your company’s offers
 help-offer-withdraw-offer = The offer’s id, or the start of it
-help-offer-make = For a company: reply to a quote request, up to three times
+help-offer-make = Reply to a quote request with your company’s offer, up to three times
 help-offer-make-quote-request = The quote request’s id in allod quote received, or the start of it
 help-offer-make-price = A one-off price including tax, such as "620.00 EUR"
 help-offer-make-file = The whole offer, as JSON

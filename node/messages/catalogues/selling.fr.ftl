@@ -44,7 +44,7 @@ offers-followers = { $count ->
    *[other] { $count } clients suivent vos offres de cette catégorie, et la reçoivent dès qu’ils sont en contact avec vous.
  }
 offers-followers-later = Les clients qui l’ont reçue seront prévenus à votre prochain contact.
-offers-at-no-relay = Elle n’est sur aucun marché. Il vous faut pour cela un site web vérifié, et un marché où vous vendez.
+offers-at-no-relay = Elle n’est sur aucun marché. Il vous faut pour cela un site web vérifié, et un relais qui héberge un marché où vous vendez.
 offers-behind = Les demandes de devis sur { $relay } ne sont peut-être pas à jour. Ce marché n’a pas répondu, ou Allod est encore en train de les lire.
 offers-cut = Vos marchés ont plus de demandes de devis qu’Allod n’en garde : les plus anciennes manquent. Vendez dans moins de zones ou de catégories pour les voir toutes.
 
@@ -74,22 +74,22 @@ offers-column-chosen = Choisie par
 
 ## Aide.
 
-help-quote-received = Pour une entreprise : liste les demandes de devis ouvertes de ses clients et de ses marchés
-help-quote-received-quote-request = Affiche cette seule demande de devis, avec les conditions du client : son identifiant, ou ses premières lettres
+help-quote-received = Lister les demandes de devis ouvertes des clients et des marchés de votre entreprise
+help-quote-received-quote-request = Afficher cette seule demande de devis, avec les conditions du client : son identifiant, ou ses premières lettres
 help-quote-received-category = Seulement cette catégorie, par exemple energy
 help-quote-received-area = Seulement les demandes de devis de cette zone, par exemple FR ou FR-69
 help-quote-received-from = Seulement celles des clients (customers), ou celles des marchés (markets)
-help-quote-received-offline = N’interroge aucun marché, et liste ce qui a déjà été lu
-help-offer-sent = Pour une entreprise : liste ses offres, et qui les a choisies
-help-offer-publish = Pour une entreprise : publie une offre pour ses abonnés et ses marchés ; le même nom la remplace
+help-quote-received-offline = N’interroger aucun marché, et lister ce qui a déjà été lu
+help-offer-sent = Lister les offres de votre entreprise, et qui les a choisies
+help-offer-publish = Publier une offre de votre entreprise pour ses abonnés et ses marchés, à la place de celle du même nom
 help-offer-publish-file = L’offre, en JSON ; voir la page make-offers.md du guide
-help-offer-withdraw = Pour une entreprise : retire une offre
+help-offer-withdraw = Retirer une offre de votre entreprise
 help-offer-withdraw-offer = L’identifiant de l’offre, ou ses premières lettres
-help-offer-make = Pour une entreprise : répond à une demande de devis, trois fois au plus
+help-offer-make = Répondre à une demande de devis par une offre de votre entreprise, trois fois au plus
 help-offer-make-quote-request = L’identifiant de la demande de devis dans allod quote received, ou ses premières lettres
 help-offer-make-price = Un paiement unique, taxes comprises, par exemple "620.00 EUR"
 help-offer-make-file = L’offre entière, en JSON
 help-offer-make-name = Le nom de l’offre
 help-offer-make-ask = Ce que la personne prête en la choisissant, comme contact/me/name ; peut se répéter
 help-offer-make-valid = Combien de temps on peut la choisir : une durée ou une date [par défaut : 30d]
-help-offer-make-take-terms = Signe les conditions de ce client si l’offre est choisie, même si vous ne les acceptez pas de tout le monde
+help-offer-make-take-terms = Signer les conditions de ce client si l’offre est choisie, même si vous ne les acceptez pas de tout le monde

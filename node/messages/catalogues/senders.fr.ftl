@@ -1,8 +1,8 @@
 ## La question sur chaque expéditeur de factures.
 
-help-bill-questions = Liste les expéditeurs de factures sur lesquels Allod vous interroge
+help-bill-questions = Lister les expéditeurs de factures sur lesquels Allod vous interroge
 help-bill-questions-all = Lister aussi ceux qui sont confirmés ou signalés comme arnaque
-help-bill-sender = Affiche ce qu’Allod sait d’un expéditeur, ou indique de qui il s’agit
+help-bill-sender = Afficher ce qu’Allod sait d’un expéditeur, ou indiquer de qui il s’agit
 help-bill-sender-sender = Son identifiant, son domaine ou son adresse
 help-bill-sender-confirm = Oui, c’est l’entreprise proposée
 help-bill-sender-company = C’est plutôt cette entreprise

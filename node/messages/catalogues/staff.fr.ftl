@@ -175,18 +175,18 @@ audit-column-count = Fois
 ## Help.
 
 help-admin-staff = Gérer les accès de votre personnel
-help-admin-staff-list = Liste les comptes du personnel, et dit où il se connecte
-help-admin-staff-add = Ajoute un compte, et affiche son mot de passe une seule fois
+help-admin-staff-list = Lister les comptes du personnel, et dire où il se connecte
+help-admin-staff-add = Ajouter un compte, et afficher son mot de passe une seule fois
 help-admin-staff-add-name = Le nom de la personne, ou celui qu’utilise votre authentification unique
 help-admin-staff-add-role = « view » consulte, « serve » sert aussi les clients, et « owner » peut aussi exporter et changer les réglages
-help-admin-staff-remove = Met fin à un compte immédiatement
+help-admin-staff-remove = Mettre fin à un compte immédiatement
 help-admin-staff-remove-name = Le nom du compte
-help-admin-staff-open = Ouvre la page au personnel sur votre réseau
+help-admin-staff-open = Ouvrir la page au personnel sur votre réseau
 help-admin-staff-open-address = Où écouter ; par défaut, le port 8443 de l’adresse de cet ordinateur sur votre réseau
-help-admin-staff-open-behind-proxy = N’écoute que sur cet ordinateur, sans TLS, pour un proxy qui le fournit
-help-admin-staff-open-single-sign-on = Permet à votre proxy de désigner un compte, et affiche le secret qu’il doit envoyer
-help-admin-staff-close = Ferme la page au personnel
-help-admin-audit = Liste qui a vu des informations de clients, et ce que le personnel a modifié
+help-admin-staff-open-behind-proxy = N’écouter que sur cet ordinateur, sans TLS, pour un proxy qui le fournit
+help-admin-staff-open-single-sign-on = Permettre à votre proxy de désigner un compte, et afficher le secret qu’il doit envoyer
+help-admin-staff-close = Fermer la page au personnel
+help-admin-audit = Lister qui a vu des informations de clients, et ce que le personnel a modifié
 help-admin-audit-customer = Seulement ce client
 help-admin-audit-by = Seulement cette personne ou cette clé, ou « computer » pour cet ordinateur
 audit-to = à { $names }

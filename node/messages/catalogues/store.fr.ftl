@@ -100,7 +100,7 @@ store-secret-next = Sur chaque machine, copiez { $new } à la place de l’ancie
 node-database-same-secret = Ce fichier contient le secret que la base utilise déjà.
     .try = un nouveau fichier d’au moins 32 octets aléatoires
 node-database-in-use = Un Allod utilise encore la base : le secret n’a pas été changé.
-    .try = allod stop dans chaque dossier, en commençant par les relais
+    .try = allod stop dans chaque dossier, en commençant par les Allod en réserve
 store-backup = Elle ne contient que la partition { $shard }, avec ses propres clients. Sa restauration donne un dossier ordinaire, sans base, qui ne doit jamais tourner en même temps que cette partition.
 
 ## Doctor.
@@ -145,15 +145,15 @@ doctor-writer-waits = La base n’a rien confirmé depuis quelques secondes : Al
 
 ## Help.
 
-help-admin-store = Place le stockage d’une entreprise dans PostgreSQL, pour avoir des relais et des partitions
-help-admin-store-move = Transfère dans PostgreSQL le stockage et les clés de ce dossier à l’arrêt ; peut être interrompu et relancé
+help-admin-store = Placer le stockage d’une entreprise dans PostgreSQL, pour avoir des Allod en réserve et des partitions
+help-admin-store-move = Transférer dans PostgreSQL le stockage et les clés de ce dossier à l’arrêt ; vous pouvez interrompre et relancer le transfert
 help-admin-store-move-url-file = Le fichier qui contient l’URL de la base
 help-admin-store-move-secret-file = Un fichier d’au moins 32 octets aléatoires, qui protège les clés à la place d’une phrase de passe
-help-admin-store-join = Crée un dossier qui ne contient que des réglages, pour un relais ou une nouvelle partition
+help-admin-store-join = Créer un dossier qui ne contient que des réglages, pour un Allod en réserve ou une nouvelle partition
 help-admin-store-join-url-file = Le fichier qui contient l’URL de la base
 help-admin-store-join-secret-file = Le fichier du secret actuel du stockage
 help-admin-store-join-shard = Le numéro d’une partition, ou « new » pour en ajouter une
-help-admin-store-restored = Accepte que la base soit revenue en arrière ; votre site ou les clients de cette partition devront le confirmer
+help-admin-store-restored = Accepter que la base soit revenue en arrière ; votre site ou les clients de cette partition devront le confirmer
 help-admin-store-restored-yes = Le déclarer bien qu’aucun dossier ne l’ait remarqué
-help-admin-store-secret = Remplace le secret qui protège la base ; arrêtez d’abord chaque Allod
+help-admin-store-secret = Remplacer le secret qui protège la base ; arrêtez d’abord chaque Allod
 help-admin-store-secret-new-file = Un fichier d’au moins 32 nouveaux octets aléatoires

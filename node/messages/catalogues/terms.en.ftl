@@ -185,7 +185,7 @@ log-terms-receipt = signed the receipt for a loan
 
 ## Help.
 
-help-terms = Show, write and proposes the terms you lend under
+help-terms = Show, write, propose or accept the terms of loans, and list signed agreements
 help-terms-list = List the terms you can lend under
 help-terms-show = Show terms, clause by clause
 help-terms-show-set = A name from allod terms list, or the id of a proposal, an agreement or a request for details
@@ -206,8 +206,8 @@ help-terms-answer = Reply to a proposal, a counter-offer, or the terms in a requ
 help-terms-answer-proposal = The id of the proposal or request for details, or the start of it
 help-terms-answer-answer = accept, decline, or counter (offer different terms, once only)
 help-terms-answer-set = The terms you’re offering instead
-help-terms-accept = For a company: choose the terms it signs automatically
-help-terms-accept-sets = Name from allod terms list; they replace the previous list
+help-terms-accept = Choose the terms that your company signs automatically
+help-terms-accept-sets = Names from allod terms list; they replace the previous list
 help-terms-accept-none = Clear the list
 help-terms-agreements = List the terms that both sides signed
 help-loans-receipt = Print a loan’s receipt, which others can check

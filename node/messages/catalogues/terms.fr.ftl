@@ -185,32 +185,32 @@ log-terms-receipt = a signé le reçu d’un prêt
 
 ## Help.
 
-help-terms = Montre, rédige et propose les conditions de vos prêts
+help-terms = Afficher, rédiger, proposer ou accepter des conditions de prêt, et lister les accords
 help-terms-list = Lister les conditions sous lesquelles vous pouvez prêter
-help-terms-show = Montre des conditions, clause par clause
+help-terms-show = Montrer des conditions, clause par clause
 help-terms-show-set = Un nom donné par allod terms list, ou l’identifiant d’une proposition, d’un accord ou d’une demande d’informations
-help-terms-clauses = Liste les clauses toutes prêtes
-help-terms-new = Rédige vos propres conditions
+help-terms-clauses = Lister les clauses toutes prêtes
+help-terms-new = Rédiger vos propres conditions
 help-terms-new-name = Un nom sans espace, que personne d’autre ne voit
 help-terms-new-clauses = Des conditions toutes prêtes, un mot donné par allod terms clauses, "Une phrase", ou MOT="Une phrase à sa place" ; "anglais | français" donne les deux
 help-terms-new-replace = Remplacer les conditions de ce nom ; ce qui est signé reste
-help-terms-default = Choisit les conditions qu’une entreprise signe avant tout prêt
+help-terms-default = Choisir les conditions qu’une entreprise signe avant tout prêt
 help-terms-default-set = Un nom donné par allod terms list
 help-terms-default-scope = Seulement pour un usage, ou une famille d’usages : everyday, tailoring, promotion, studies
-help-terms-propose = Signe des conditions et les envoie à une entreprise, ou écrit une lettre
+help-terms-propose = Signer des conditions et les envoyer à une entreprise, ou écrire une lettre
 help-terms-propose-who = Le nom de l’entreprise
 help-terms-propose-set = Un nom donné par allod terms list
 help-terms-propose-to = Le fichier ou le dossier de la lettre, si l’entreprise n’a pas Allod
-help-terms-proposals = Liste les propositions, et qui doit répondre
-help-terms-answer = Répond à une proposition, à une contre-proposition ou aux conditions d’une demande d’informations
+help-terms-proposals = Lister les propositions, et qui doit répondre
+help-terms-answer = Répondre à une proposition, à une contre-proposition ou aux conditions d’une demande d’informations
 help-terms-answer-proposal = L’identifiant de la proposition ou de la demande, ou son début
 help-terms-answer-answer = accept (accepter), decline (refuser) ou counter (en proposer d’autres, une fois)
 help-terms-answer-set = Les conditions que vous proposez à la place
-help-terms-accept = Pour une entreprise : choisit les conditions qu’elle signe d’office
+help-terms-accept = Choisir les conditions que votre entreprise signe d’office
 help-terms-accept-sets = Des noms donnés par allod terms list ; ils remplacent la liste précédente
 help-terms-accept-none = Vider la liste
-help-terms-agreements = Liste les conditions signées des deux côtés
-help-loans-receipt = Affiche le reçu d’un prêt, vérifiable par un tiers
+help-terms-agreements = Lister les conditions signées des deux côtés
+help-loans-receipt = Afficher le reçu d’un prêt, vérifiable par un tiers
 help-loans-receipt-format = text, ou iso27560 (JSON-LD) [par défaut : text]
 help-ask-terms = Les conditions de votre entreprise, par leur nom dans allod terms list
 

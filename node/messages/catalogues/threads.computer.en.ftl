@@ -26,7 +26,7 @@ threads-to-unmute = { $peer } is muted. To change that: allod message unmute { $
 
 ## Help.
 
-help-message = Send and read messages
+help-message = Send, read or mute messages between a company and its customers
 help-message-send = Send a short message to a company or a customer
 help-message-send-peer = Who gets it
 help-message-send-text = Plain text. A company needs a separate yes for advertising

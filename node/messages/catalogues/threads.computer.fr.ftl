@@ -26,15 +26,15 @@ threads-to-unmute = { $peer } est en sourdine. Pour changer cela : allod message
 
 ## Help.
 
-help-message = Envoyer et lire des messages
-help-message-send = Envoie un court message à une entreprise ou à un client
+help-message = Envoyer, lire ou refuser des messages entre une entreprise et ses clients
+help-message-send = Envoyer un court message à une entreprise ou à un client
 help-message-send-peer = Son destinataire
 help-message-send-text = Du texte simple. Une entreprise a besoin d’un accord distinct pour la publicité
-help-message-list = Montre vos messages, et qui attend une réponse
+help-message-list = Montrer vos messages, et qui attend une réponse
 help-message-list-peer = Montrer les messages échangés avec cette entreprise ou ce client
-help-message-mute = Refuse les messages de quelqu’un, sauf signalements de fuite et demandes
+help-message-mute = Refuser les messages de quelqu’un, sauf signalements de fuite et demandes
 help-message-mute-peer = Qui mettre en sourdine
-help-message-unmute = Accepte de nouveau les messages de quelqu’un
+help-message-unmute = Accepter de nouveau les messages de quelqu’un
 help-message-unmute-peer = Qui est en sourdine
-help-message-done = Indique que le message de quelqu’un n’attend pas de réponse
+help-message-done = Indiquer que le message de quelqu’un n’attend pas de réponse
 help-message-done-peer = Qui l’a écrit

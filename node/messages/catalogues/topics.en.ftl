@@ -75,7 +75,7 @@ topic-letters-text =
 topic-quotes = Quotes and offers
 topic-quotes-text =
     Offers are compared on this computer. Your title, maximum price and readings are never sent. Energy costs come from past usage, and next year may differ.
-    Anyone can run a relay, so get its address from someone you trust. It only claims which website an offer is from. Allod checks that when you choose.
+    A market is hosted by a relay. Anyone can run one, so get its address from someone you trust. A market only claims which website an offer is from. Allod checks that when you choose.
     Choosing lends what the offer asks for, until its end date or until you take it back. Rounded answers are lent once. Other companies only learn that your request has ended.
     If the company is offline, Allod tries for up to three days, and you can cancel until something is lent. The contract and payment happen outside Allod.
 
@@ -104,7 +104,7 @@ topic-customers-text =
 
 topic-selling = Your offers
 topic-selling-text =
-    A public offer goes to customers who follow you, and to your relays. To sell at a relay, verify your website, then add the relay in Settings.
+    A public offer goes to customers who follow you, and to your markets. To sell at a market, verify your website, then add the relay that hosts it in Settings.
     People see the first year’s cost, what you ask for, and whether you accept their terms. They lend nothing until they choose. Without a price per kWh, an energy offer shows no saving.
     You can reply three times to a quote request. Its answers are rounded and not proven, so check what matters before you sign.
     An offer that has ended stays listed for at least a week, or a year if it was chosen.

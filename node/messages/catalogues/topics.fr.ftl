@@ -75,7 +75,7 @@ topic-letters-text =
 topic-quotes = Devis et offres
 topic-quotes-text =
     Les offres sont comparées sur cet ordinateur. Votre titre, votre prix maximal et vos relevés ne sont jamais envoyés. Le coût de l’énergie vient de votre consommation passée, qui peut changer.
-    Tout le monde peut tenir un relais : demandez une adresse à quelqu’un de confiance. Un relais ne fait qu’indiquer le site d’une offre. Allod le vérifie quand vous choisissez.
+    Un marché est hébergé par un relais, et tout le monde peut en tenir un : demandez une adresse à quelqu’un de confiance. Un marché ne fait qu’indiquer le site d’une offre. Allod le vérifie quand vous choisissez.
     Choisir prête ce que l’offre demande, jusqu’à la date de fin ou jusqu’à votre reprise. Une réponse arrondie est prêtée une seule fois. Les autres entreprises apprennent seulement que votre demande a pris fin.
     Si l’entreprise est hors ligne, Allod réessaie jusqu’à trois jours, et vous pouvez annuler tant que rien n’est prêté. Le contrat et le paiement se font hors d’Allod.
 
@@ -104,7 +104,7 @@ topic-customers-text =
 
 topic-selling = Vos offres
 topic-selling-text =
-    Une offre pour tous part vers les clients qui vous suivent et vers vos relais. Pour vendre sur un relais, faites vérifier votre site, puis ajoutez le relais dans les Réglages.
+    Une offre pour tous part vers les clients qui vous suivent et vers vos marchés. Pour vendre sur un marché, faites vérifier votre site, puis ajoutez le relais qui l’héberge dans les Réglages.
     Chacun voit le coût de la première année, ce que vous demandez, et si vous acceptez ses conditions. Rien n’est prêté avant son choix. Sans prix du kWh, une offre d’énergie n’affiche aucune économie.
     Vous pouvez répondre trois fois à une demande de devis. Ses réponses sont arrondies et non prouvées : vérifiez ce qui compte avant de signer.
     Une offre terminée reste dans la liste au moins une semaine, ou un an si elle a été choisie.

@@ -213,7 +213,7 @@ fn a_move_that_ends_at_any_step_leaves_one_copy_to_serve_and_is_repeated() {
     assert!(
         copy.expect_refusal(&line)
             .message
-            .contains("another copy of this home")
+            .contains("another copy of this data folder")
     );
 
     assert_eq!(
@@ -326,7 +326,7 @@ fn a_wrong_url_secret_version_or_home_changes_nothing() {
         other
             .expect_refusal(&format!("admin store move {}", company.files()))
             .message
-            .contains("belongs to another home")
+            .contains("belongs to another data folder")
     );
     assert_eq!(
         other
@@ -355,7 +355,7 @@ fn a_wrong_url_secret_version_or_home_changes_nothing() {
     assert!(
         refused_start(&shop)
             .message
-            .contains("belongs to another home")
+            .contains("belongs to another data folder")
     );
 }
 

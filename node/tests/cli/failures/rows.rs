@@ -920,7 +920,7 @@ pub fn refused_rows() -> Vec<Row> {
             8,
             "unreachable",
             "There was no response from the addresses in this invitation.",
-            "check that allod invite is still running there, and that you can reach their network",
+            "check that allod peer invite is still running there, and that you can reach their network",
         ),
         row(
             "peer rename acme ana",
