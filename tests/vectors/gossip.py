@@ -1,4 +1,4 @@
-"""Section 26 of docs/protocol/relay.md: what markets say to each other. And a company's proof of section 25."""
+"""Section 26 of docs/protocol/relay.md: what markets say to each other. It also checks a company's proof to a relay (section 25)."""
 
 import re
 

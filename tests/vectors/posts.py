@@ -1,4 +1,4 @@
-"""Section 24 of docs/protocol/offers.md: what is posted at a relay about quote requests and offers."""
+"""Section 24 of docs/protocol/offers.md: the posts that carry quote requests, offers, quotes and choices."""
 
 import re
 
