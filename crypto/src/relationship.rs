@@ -62,7 +62,7 @@ pub struct KeySchedule {
     pub restore_psk: SecretKey,
     /// Seals the names that both sides send with the last messages of a pairing.
     pub profile_key: SecretKey,
-    /// Seals the messages that a relay keeps for the peer (`docs/protocol/reach.md` §27.4).
+    /// Seals the relayed messages for the peer (`docs/protocol/reach.md` §27.4).
     pub forward_key: SecretKey,
     /// The MAC key with which the inviter proves that it derived the same secret.
     pub confirm_inviter: SecretKey,

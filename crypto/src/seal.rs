@@ -67,7 +67,7 @@ pub enum Domain {
     Backup,
     /// A quote or a choice, under a secret that was encapsulated for its reader.
     RelayMessage,
-    /// A message that a relay keeps for a peer, under a key from the forward key.
+    /// A relayed message for a peer, under a key from the forward key.
     RelayedMessage,
 }
 

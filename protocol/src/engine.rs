@@ -216,8 +216,7 @@ struct EngineState {
     /// The links that came in through one of our mailboxes at a relay, each with whom that mailbox
     /// is for.
     mailbox_links: BTreeMap<Link, MailboxAudience>,
-    /// The running pass that updates the relay mailboxes of all relationships. `None` once it is
-    /// done.
+    /// The running pass that updates the mailboxes of all relationships. `None` once it is done.
     mailbox_review: Option<MailboxReview>,
     /// The outbound requests that decline a pairing, and their links.
     declines: BTreeMap<OutboundId, Link>,
@@ -517,7 +516,7 @@ impl Engine {
 }
 
 impl EngineState {
-    /// Resumes the work of an earlier run when the engine opens: background jobs, recalls, relay
+    /// Resumes the work of an earlier run when the engine opens: background jobs, recalls,
     /// mailboxes and invitations. A person's peers are scheduled for dialling here. A company reads
     /// the peers to dial later, a page at a time.
     fn resume_work(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
@@ -684,7 +683,7 @@ impl EngineState {
 
     /// Stores the uses of lent values that were counted in memory, and reports them to their
     /// lenders. A connected lender gets the report at once, unless it has had too many lately. For
-    /// an offline one, a post to its relay mailboxes is scheduled.
+    /// an offline one, a post to its mailboxes is scheduled.
     fn flush_uses(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for id in self.uses.flush(tx)? {
             if self.sessions.admit_report(id)
@@ -762,8 +761,8 @@ impl EngineState {
     }
 
     /// Gets a step's changes to a peer. A connected peer gets them over its session. For any other,
-    /// this schedules a post to its relay mailboxes and a dial, and publishes a gossip hint that
-    /// asks it to call.
+    /// this schedules a post to its mailboxes and a dial, and publishes a gossip hint that asks it
+    /// to call.
     fn notify_peer(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         if let Some(session) = self.sessions.newest(id) {
             self.sessions.request_sync(session);

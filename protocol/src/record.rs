@@ -386,7 +386,7 @@ fn list_rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> StepResult<Listin
     Ok(page.collect(found.into_iter(), |row| row.path().to_string()))
 }
 
-/// What `list` shows of one record.
+/// What `data list` shows of one record.
 pub fn describe(tx: &Tx<'_>, record: &RecordPath) -> StepResult<RecordView> {
     let row = require_row(tx, record)?;
     Ok(to_record_view(tx, &row)?)

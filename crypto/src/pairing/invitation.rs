@@ -4,7 +4,7 @@
 //! ```text
 //! text    = "ALLOD:" ‖ Base32(raw), upper case, no padding
 //! raw     = 2:u8 ‖ secret:32 ‖ bundle hash:32 ‖ expires:u64 ‖ count:u8 ‖ way × count ‖ SHA256(all before)[..4]
-//! way     = kind:u8 ‖ length:u16 ‖ body    kind 1 is an address, 2 a mailbox, and others are skipped
+//! way     = kind:u8 ‖ length:u16 ‖ body    kind 1 is an address, 2 a mailbox; others are skipped
 //! mailbox = name:16 ‖ the relay's URL in ASCII
 //! address = host ‖ transport:u8 (1 TCP, 2 QUIC) ‖ port:u16
 //! host    = 4 ‖ IPv4:4  |  6 ‖ IPv6:16  |  1 ‖ length:u8 ‖ name

@@ -387,7 +387,7 @@ fn padded_sizes_are_few_and_never_more_than_an_eighth_too_large() {
     }
     assert!(sizes.len() < 150, "{} sizes", sizes.len());
 
-    // The rule is from the document (Barman, Nikitin, Gasser 2019). For example, a length of 9 is
+    // The rule is from the paper (Barman, Nikitin, Gasser 2019). For example, a length of 9 is
     // padded to 10.
     assert_eq!(
         [padme(9), padme(257), padme(1000), padme(4097)],

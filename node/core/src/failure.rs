@@ -260,7 +260,7 @@ allod_protocol::refusals! {
 
     // Selling.
     OnlySellers { } = "node-offers-only-companies", Usage;
-    /// No customer and no relay has this quote request open.
+    /// No customer and no market has this quote request open.
     QuoteRequestNotOpen { id: Text } = "node-offers-quote-request-over", Expired;
     /// The categories of a quote and of its quote request.
     OtherCategory { offer: Text, quote_request: Text } = "node-offers-other-category", Usage;
@@ -354,7 +354,7 @@ allod_protocol::refusals! {
     NotEligible { answer: Text, quote_request: Text } = "node-quote-requests-not-eligible", Declined;
     /// An offer asks for a path without a value. `how` is `typed` or `computed`.
     OfferAsksMissing { path: Text, how: Text } = "node-quote-requests-asks-missing", NotFound;
-    /// No relay lists the offer any longer.
+    /// No market lists the offer any longer.
     OfferGone { quote_request: Text } = "node-quote-requests-offer-gone", Expired;
     SellerDenied { domain: Text } = "node-quote-requests-seller-denied", Declined;
     SellerSilent { domain: Text } = "node-quote-requests-seller-silent", Unreachable;

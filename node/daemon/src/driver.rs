@@ -2,9 +2,9 @@
 //! effects.
 //!
 //! ```text
-//! orders (API) ──┐
-//!                ├─▶ handle, handle, … ─▶ one commit ─▶ effects in order ─▶ API, network, watchers
-//! network, mailboxes ┘
+//! orders (API) ───┐
+//!                 ├─▶ handle each ─▶ one commit ─▶ effects in order ─▶ API, network, watchers
+//! network, relays ┘
 //! ```
 //!
 //! Up to [`BATCH_EVENTS_MAX`] waiting events form a batch and share one commit. Effects are

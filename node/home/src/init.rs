@@ -1,9 +1,9 @@
 //! Creates a home.
 //!
 //! A marker file exists from the first write to the last. `run` refuses a home that has it, and the
-//! next `init` or `restore` deletes that home and starts over. This loses nothing, since no node
-//! has run there. The marker is removed only after the recovery phrase has been shown, because a
-//! home with an unseen phrase could never be recovered.
+//! next `init` or `backup restore` deletes that home and starts over. This loses nothing, since no
+//! node has run there. The marker is removed only after the recovery phrase has been shown, because
+//! a home with an unseen phrase could never be recovered.
 
 use std::{
     fs, io,

@@ -1,5 +1,5 @@
-//! The requests and answers by which a market catches up with a linked one
-//! (`docs/protocol/relay.md` §26).
+//! The requests and answers by which a relay catches up with a linked one (`docs/protocol/relay.md`
+//! §26).
 
 use allod_core::relay::json::CURSOR_MAX_BYTES;
 use allod_protocol::model::{
@@ -16,7 +16,7 @@ pub const CATCH_UP: &str = "/allod/market/catch-up/1";
 /// What precedes the gossipsub version in its protocol's name, and a board in its topic's name.
 pub const GOSSIP: &str = "/allod/relay/gossip";
 
-/// What one market sends to a linked one.
+/// What one relay sends to a linked one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Request {
     /// Asks for a [`NoticePage`] of the notices after a cursor. An empty or unknown cursor reads
@@ -37,11 +37,10 @@ impl Coded for Request {
     const MAX_BYTES: usize = 4_096;
 }
 
-/// Notices in the order in which a market stored them.
+/// Notices in the order in which a relay stored them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NoticePage {
-    /// Who answers. Without this, a market could pass for linked by naming another's key as its
-    /// own.
+    /// Who answers. Without this, a relay could pass for linked by naming another's key as its own.
     pub relay: RelayUrl,
     /// Each is an encoded [`Notice`], so that one of a later version does not spoil the page.
     pub notices: Vec<ByteBuf>,

@@ -1,13 +1,12 @@
-//! Shares the boards with linked markets (`docs/protocol/relay.md` §26).
-//! A notice is a quote request, an offer or the end of one, signed by its origin: the market where
-//! it was posted.
+//! Shares the boards with linked relays (`docs/protocol/relay.md` §26). A notice is a quote
+//! request, an offer or the end of one, signed by its origin: the relay where it was posted.
 //!
 //!
-//! gossipsub is the quick way, and promises nothing. The sure way is that each market reads its
+//! gossipsub is the quick way, and promises nothing. The sure way is that each relay reads its
 //! neighbours' notices after a cursor: on connecting, when they report news, and every few minutes.
-//! A market passes on all that it has stored, so both ways reach across several links.
+//! A relay passes on all that it has stored, so both ways reach across several links.
 //!
-//! A market subscribes only to the boards that it has, since all possible boards don't fit into one
+//! A relay subscribes only to the boards that it has, since all possible boards don't fit into one
 //! gossipsub message.
 
 mod driver;
@@ -48,7 +47,7 @@ const FOLLOW_EVERY: Duration = Duration::from_millis(250);
 /// The least time between two reports of news.
 const NEWS_EVERY: Duration = Duration::from_millis(500);
 
-/// The open port for linked markets, before anything is answered.
+/// The open port for linked relays, before anything is answered.
 pub(crate) struct Gossip {
     swarm: Swarm<Behaviour>,
     topics: Topics,
@@ -128,7 +127,7 @@ impl Gossip {
     }
 }
 
-/// Keeps one task running for each linked market that the operator has named, and restarts it when
+/// Keeps one task running for each linked relay that the operator has named, and restarts it when
 /// the link is reset. It returns only if a task panics.
 async fn supervise_links(context: Arc<Context>, driver: mpsc::Sender<Command>) {
     let mut tasks = JoinSet::new();
@@ -167,8 +166,8 @@ async fn supervise_links(context: Arc<Context>, driver: mpsc::Sender<Command>) {
 }
 
 /// Waits for newly stored notices. It subscribes to their boards, publishes those that originate
-/// here, and tells the linked markets to catch up. It begins with `boards` and the notices after
-/// the position `after`, and returns only if the swarm's task is gone.
+/// here, and tells the linked relays to catch up. It begins with `boards` and the notices after the
+/// position `after`, and returns only if the swarm's task is gone.
 async fn announce_notices(
     context: &Context,
     driver: &mpsc::Sender<Command>,
@@ -203,7 +202,7 @@ async fn announce_notices(
         }
 
         send(Command::News).await?;
-        // We publish at half the rate at which other markets accept notices.
+        // We publish at half the rate at which other relays accept notices.
         sleep(NEWS_EVERY.max(2 * NOTICE_PACE * published)).await;
     }
 }

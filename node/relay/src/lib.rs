@@ -1,5 +1,5 @@
-//! A relay: mailboxes for what can't go directly, and boards of quote requests and offers
-//! (`docs/protocol/relay.md` §25, §26).
+//! A relay: mailboxes for what can't go directly, and a market, which is the boards of quote
+//! requests and offers (`docs/protocol/relay.md` §25, §26).
 //!
 //! [`Relay::start`] serves plain HTTP from a home of its own, for a proxy that adds TLS.
 //! [`Operator`] changes the same home from another process, whether the relay runs or not. The

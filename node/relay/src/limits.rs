@@ -232,7 +232,7 @@ pub const FRAME_LIFE: Duration = Duration::from_secs(30);
 pub const CHOICE_LIFE: Duration = Duration::from_secs(3_600);
 /// How long a mailbox stores a relayed message.
 pub const RELAYED_LIFE: Duration = Duration::from_secs(30 * 86_400);
-/// A quote outlives its quote request by this, for a person who was away on the last day.
+/// A quote outlives its quote request by this long, for a person who was away on the last day.
 pub const QUOTE_GRACE: Duration = Duration::from_secs(7 * 86_400);
 /// A mailbox that nobody reads or renews for this many days is removed.
 pub const MAILBOX_UNREAD_DAYS: i64 = 90;

@@ -1,5 +1,5 @@
-//! Fetches what strangers name from the web, with limits, so that nobody can use the market to
-//! flood a site.
+//! Fetches what strangers name from the web, with limits, so that nobody can use the relay to flood
+//! a site.
 //!
 //! Callers with the same question share one fetch, and its result is reused for a moment. New
 //! fetches are counted by who asks and by the registered domain that is asked.

@@ -1,4 +1,4 @@
-//! What a market says about one of its boards, signed so that other markets can pass it on
+//! What a relay says about one of its boards, signed so that other relays can pass it on
 //! (`docs/protocol/relay.md` §26).
 
 use allod_crypto::{SigningIdentity, VerifyKey, sha256};
@@ -21,7 +21,7 @@ use crate::{
 
 const SIGNATURE_CONTEXT: &str = "allod/notice/1";
 
-/// A message with the signature of its origin, the market where it was posted.
+/// A message with the signature of its origin, the relay where it was posted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Notice {
     pub statement: Statement,
@@ -132,7 +132,7 @@ pub(crate) struct BoardEntry {
 
 impl BoardEntry {
     /// Makes the board entry for a quote request, an offer or a withdrawal with this `id`. It
-    /// refuses a post for another board, and a quote request that names no mailbox at the market
+    /// refuses a post for another board, and a quote request that names no mailbox at the relay
     /// `origin`.
     pub(crate) fn from_post(
         post: &Post,

@@ -1,4 +1,4 @@
-//! All that a market asks of the world, apart from its own ports and disk.
+//! All that a relay asks of the world, apart from its own ports and disk.
 
 use std::sync::LazyLock;
 
@@ -25,11 +25,11 @@ pub trait Outside: Send + Sync {
     /// The keys that a domain's file names, as [`domain_file::fetch_keys`] gives them.
     fn fetch_domain_keys(&self, domain: String) -> BoxFuture<'static, Option<Vec<String>>>;
 
-    /// Whether another market is on this machine, and so may be dialled at an address that is not
+    /// Whether another relay is on this machine, and so may be dialled at an address that is not
     /// public.
     fn is_local(&self, relay: &RelayUrl) -> bool;
 
-    /// What another market says about itself, if it answers.
+    /// What another relay says about itself, if it answers.
     fn fetch_about(&self, relay: RelayAccess) -> BoxFuture<'static, Option<RelayInfo>>;
 
     /// Sends a push, follows no redirect, and returns the status of the answer, if there is one.

@@ -1,8 +1,8 @@
 //! Remembers which lent values each employee was shown today.
 //!
-//! A screen refreshes by itself, so showing a value counts as one use for each employee and day. The
-//! row is written in the step that stores the count, so a restart neither loses nor repeats a use.
-//! Whoever uses the node's own computer counts as one employee.
+//! A screen refreshes by itself, so showing a value counts as one use for each employee and day.
+//! The row is written in the step that stores the count, so a restart neither loses nor repeats a
+//! use. Whoever uses the node's own computer counts as one employee.
 
 use std::collections::BTreeSet;
 

@@ -84,9 +84,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Dials a peer at its addresses and its relay mailboxes. `turn` counts the attempts, and
-    /// rotates the addresses. Once a stranger has answered at one of the addresses, every second
-    /// turn goes to the mailboxes alone, since the stranger would always answer first.
+    /// Dials a peer at its addresses and its mailboxes. `turn` counts the attempts, and rotates the
+    /// addresses. Once a stranger has answered at one of the addresses, every second turn goes to
+    /// the mailboxes alone, since the stranger would always answer first.
     fn dial_peer(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
         let turn = self.dialler.address_turn(relationship.id);
         let met_stranger = self.dialler.met_stranger(relationship.id);

@@ -92,7 +92,7 @@ impl EngineState {
     }
 
     /// Continues a pairing with the inviter's answer. If the answer is a refusal or malformed, the
-    /// pairing first tries the relay mailboxes or the other addresses that it has left.
+    /// pairing first tries the mailboxes or the other addresses that it has left.
     fn on_pair_answer(
         &mut self,
         tx: &mut Tx<'_>,
@@ -346,8 +346,8 @@ impl EngineState {
     }
 
     /// Whether we answer `Unknown` to a hello that we do not recognise, instead of refusing the
-    /// request. Only a company does, over a direct link or at its counter's relay mailbox. It
-    /// depends on the link alone, so that nobody learns which routes exist.
+    /// request. Only a company does, over a direct link or at its counter's mailbox. It depends on
+    /// the link alone, so that nobody learns which routes exist.
     fn answers_unknown_hellos(&self, link: Link) -> bool {
         self.settings.kind == NodeKind::Company
             && (!link.is_through_relay()

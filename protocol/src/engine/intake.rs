@@ -40,8 +40,8 @@ use crate::{
 #[derive(Clone, Copy)]
 pub(super) enum Source {
     Session(SessionRef),
-    /// A relay kept it, perhaps for weeks. It is fresh if it is newer than all that came that way
-    /// before.
+    /// It waited at a relay, perhaps for weeks. It is fresh if it is newer than all that came that
+    /// way before.
     Relayed {
         peer: RelationshipId,
         is_fresh: bool,

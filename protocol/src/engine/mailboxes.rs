@@ -1,7 +1,5 @@
 //! Reaches peers through relays, and keeps our mailboxes there open (`docs/protocol/reach.md` §27).
 //!
-//! The names here call a mailbox at a relay a *mailbox*. It has nothing to do with email.
-//!
 //! A link through a mailbox is an ordinary link, with two differences. It serves only the peer that
 //! its mailbox is for, or two peers could find out that they know the same node. And a failure on
 //! it may be the relay's, so it never counts as a refusal by the peer.
@@ -50,7 +48,7 @@ impl MailboxReview {
     };
 }
 
-/// The effect that dials these addresses and, if there are any, these relay mailboxes.
+/// The effect that dials these addresses and, if there are any, these mailboxes.
 pub(super) fn dial_effect(
     outbound_id: OutboundId,
     addresses: Vec<String>,
@@ -112,7 +110,7 @@ pub(super) fn dial_chooser(
     Ok(())
 }
 
-/// Opens and closes our relay mailboxes for one relationship, so that they match our relays and its
+/// Opens and closes our mailboxes for one relationship, so that they match our relays and its
 /// state. Mailboxes at removed relays stay open while we hold grants of the peer, who may leave a
 /// revocation there.
 pub(super) fn update_mailboxes(
@@ -145,8 +143,8 @@ pub(super) fn update_mailboxes(
     Ok(())
 }
 
-/// Has the driver open a relationship's relay mailboxes again after a start: those at the
-/// `previous` relays that it still uses. Mailboxes at new relays have been opened already.
+/// Has the driver open a relationship's mailboxes again after a start: those at the `previous`
+/// relays that it still uses. Mailboxes at new relays have been opened already.
 fn reopen_mailboxes(tx: &mut Tx<'_>, relationship: &Relationship, mut previous: Vec<RelayAccess>) {
     let serves = MailboxAudience::Peer(relationship.id);
     previous.retain(|mailbox| relationship.mailboxes.own_relays.contains(mailbox));
@@ -155,9 +153,9 @@ fn reopen_mailboxes(tx: &mut Tx<'_>, relationship: &Relationship, mut previous: 
 }
 
 impl EngineState {
-    /// Gives a relationship relay mailboxes if it needs them, before this profile is sent to the
-    /// peer. It needs them if neither side has an address that everybody can dial, or if its
-    /// session goes through a relay.
+    /// Gives a relationship mailboxes if it needs them, before this profile is sent to the peer. It
+    /// needs them if neither side has an address that everybody can dial, or if its session goes
+    /// through a relay.
     pub(super) fn provide_mailboxes(
         &self,
         tx: &mut Tx<'_>,
@@ -187,8 +185,8 @@ impl EngineState {
         self.review_mailboxes(tx)
     }
 
-    /// Updates the relay mailboxes of the next page of relationships, in the pass that follows a
-    /// start or a change of our relays. It does nothing if no pass is running.
+    /// Updates the mailboxes of the next page of relationships, in the pass that follows a start or
+    /// a change of our relays. It does nothing if no pass is running.
     pub(super) fn review_mailboxes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some(MailboxReview { after, is_first }) = self.mailbox_review.take() else {
             return Ok(());
@@ -231,8 +229,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Brings a relationship's relay mailboxes up to date after a start, has the driver read them,
-    /// and schedules a post to the peer's.
+    /// Brings a relationship's mailboxes up to date after a start, has the driver read them, and
+    /// schedules a post to the peer's.
     pub(super) fn resume_mailboxes(
         &mut self,
         tx: &mut Tx<'_>,
@@ -252,9 +250,9 @@ impl EngineState {
             .is_some_and(|session| session.link.is_through_relay())
     }
 
-    /// Whether we answer this peer's hello over a link that came through one of our relay
-    /// mailboxes. A relationship's mailbox admits only its own peer, and the counter's mailbox
-    /// admits all. `None` if the link came through no mailbox of ours.
+    /// Whether we answer this peer's hello over a link that came through one of our mailboxes. A
+    /// relationship's mailbox admits only its own peer, and the counter's mailbox admits all.
+    /// `None` if the link came through no mailbox of ours.
     pub(super) fn mailbox_admits(
         &self,
         tx: &Tx<'_>,
@@ -272,9 +270,9 @@ impl EngineState {
         })
     }
 
-    /// Whether a link may carry this pairing request. A direct link and the counter's relay mailbox
-    /// carry any, and a relationship's mailbox carries none. An invitation's mailbox serves no
-    /// other invitation.
+    /// Whether a link may carry this pairing request. A direct link and the counter's mailbox carry
+    /// any, and a relationship's mailbox carries none. An invitation's mailbox serves no other
+    /// invitation.
     pub(super) fn may_pair(&self, tx: &Tx<'_>, link: Link, request: &PairRequest) -> bool {
         match (self.mailbox_links.get(&link), request) {
             (Some(MailboxAudience::Peer(_)), _) => false,
@@ -296,9 +294,9 @@ impl EngineState {
         }
     }
 
-    /// Starts a scanner's pairing over through the relay mailboxes that its invitation names,
-    /// because a stranger may have answered at its address. Returns `false` if there are no
-    /// mailboxes left to try.
+    /// Starts a scanner's pairing over through the mailboxes that its invitation names, because a
+    /// stranger may have answered at its address. Returns `false` if there are no mailboxes left to
+    /// try.
     pub(super) fn retry_pairing_through_mailboxes(
         &mut self,
         tx: &mut Tx<'_>,

@@ -1,7 +1,7 @@
 //! Holds replies until a peer acknowledges an entry or answers a live read.
 //!
 //! A command's writes are already durable. Waiting for an acknowledgement only decides whether the
-//! reply says `delivered`, `kept` or `queued`.
+//! reply says `delivered`, `relayed` or `queued`.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -52,7 +52,7 @@ pub struct RecallProgress {
     pub awaits_receipt: bool,
 }
 
-/// How far the relay post that carries a command's entries has come.
+/// How far the post that carries a command's entries has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PostStage {
     /// None will be stored in time.
@@ -186,8 +186,8 @@ impl PendingReplies {
             .collect()
     }
 
-    /// Moves each awaited relay post to this peer from the stage `from` to `to`, and sends the
-    /// replies that are then ready. A stored post raises its delivery's status to `Relayed`.
+    /// Moves each awaited post to this peer from the stage `from` to `to`, and sends the replies
+    /// that are then ready. A stored post raises its delivery's status to `Relayed`.
     pub fn advance_post(
         &mut self,
         tx: &mut Tx<'_>,

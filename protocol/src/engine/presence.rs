@@ -119,8 +119,8 @@ impl EngineState {
         dialable_addresses(&self.listen_addresses)
     }
 
-    /// Our profile for this peer. Its `hint_topic` is the number of the gossip topic for hints.
-    /// Each peer gets a random one, since a shared one would let peers link us.
+    /// Our profile for this peer. Its hint topic is random for each peer, since a shared one would
+    /// let peers link us.
     pub(super) fn profile_for(
         &self,
         tx: &Tx<'_>,
@@ -151,14 +151,14 @@ impl EngineState {
         Ok(is_phone_at_company || Arrival::load_or_default(tx, peer.id)?.by_code.is_some())
     }
 
-    /// Our profile during pairing. Its `hint_topic`, the gossip topic for hints, is a random
-    /// placeholder. The real one follows after confirmation, before any hint.
+    /// Our profile during pairing. Its hint topic is a random placeholder. The real one follows
+    /// after confirmation, before any hint.
     pub(super) fn pairing_profile(&self, tx: &mut Tx<'_>) -> Profile {
         let [hint_topic] = tx.random_bytes();
         self.profile_with_hint_topic(hint_topic % TOPICS)
     }
 
-    /// Our profile, with `hint_topic` as the number of the gossip topic for hints.
+    /// Our profile, with this hint topic.
     fn profile_with_hint_topic(&self, hint_topic: u8) -> Profile {
         Profile {
             name: self.settings.name.clone(),

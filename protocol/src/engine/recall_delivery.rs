@@ -131,7 +131,7 @@ impl EngineState {
     }
 
     /// Sends the recall of the next peer that is due by every route: its session, its addresses
-    /// from before a restore if it is contested, and its relay mailboxes. If nothing was posted, it
+    /// from before a restore if it is contested, and its mailboxes. If nothing was posted, it
     /// schedules the next attempt.
     pub(super) fn attempt_recall(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some((id, failures)) = self.recall_sender.scheduler.take_due(tx.now.running) else {
@@ -238,8 +238,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Posts a recall to the peer's relay mailboxes if that is needed and due. `failures` counts
-    /// the posts that failed before. Returns whether it posted.
+    /// Posts a recall to the peer's mailboxes if that is needed and due. `failures` counts the
+    /// posts that failed before. Returns whether it posted.
     fn post_recall_if_due(
         &mut self,
         tx: &mut Tx<'_>,
@@ -426,9 +426,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Applies a relay post if it is a valid recall. `only_from` is the peer whose mailbox the post
-    /// came from, and no other peer's recall is accepted there. It is `None` for the counter's
-    /// mailbox, which accepts the recall of any peer.
+    /// Applies a post from a mailbox if it is a valid recall. `only_from` is the peer whose mailbox
+    /// the post came from, and no other peer's recall is accepted there. It is `None` for the
+    /// counter's mailbox, which accepts the recall of any peer.
     pub(super) fn receive_posted_recall(
         &mut self,
         tx: &mut Tx<'_>,

@@ -1,8 +1,7 @@
 //! Posts relayed messages for peers that are offline, and receives theirs (`docs/protocol/reach.md`
 //! §27.4).
 //!
-//! A *relayed message* is a sync message that a relay stores until its peer collects it. The code
-//! calls a mailbox at a relay a *mailbox*.
+//! A *relayed message* is a sync message that a relay stores until its peer collects it.
 //!
 //! A post can't be withdrawn: a relay may deliver any that it has ever seen, at any time. So what
 //! a post carries counts as delivered in the step that writes it. A received post is a `Sync` like
@@ -79,7 +78,7 @@ struct Draft {
 }
 
 impl EngineState {
-    /// Schedules a check of whether a message has to be posted to a peer's relay mailboxes. It does
+    /// Schedules a check of whether a message has to be posted to a peer's mailboxes. It does
     /// nothing if we share no relay with the peer.
     pub(super) fn schedule_post(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
         if relationship.mailboxes.has_shared_relay() {
@@ -88,8 +87,8 @@ impl EngineState {
         }
     }
 
-    /// Schedules an urgent post to a peer's relay mailboxes, which replaces the one stored there.
-    /// It is called when something was revoked or removed.
+    /// Schedules an urgent post to a peer's mailboxes, which replaces the one stored there. It is
+    /// called when something was revoked or removed.
     pub(super) fn replace_post(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
         if relationship.mailboxes.has_shared_relay() {
             self.post_scheduler
@@ -114,7 +113,7 @@ impl EngineState {
         }
     }
 
-    /// Stops commands' replies from waiting for relay posts that are not due yet.
+    /// Stops commands' replies from waiting for posts that are not due yet.
     pub(super) fn skip_delayed_posts(&mut self, tx: &mut Tx<'_>) {
         for id in self.replies.peers_awaiting_posts() {
             if !self.post_scheduler.is_due(id, tx.now.running) {
@@ -124,8 +123,8 @@ impl EngineState {
         }
     }
 
-    /// Takes the next peer whose check is due, and posts a message to its relay mailboxes if it
-    /// needs one. A peer that answers in a session gets none. Replies that wait for the post go on
+    /// Takes the next peer whose check is due, and posts a message to its mailboxes if it needs
+    /// one. A peer that answers in a session gets none. Replies that wait for the post go on
     /// waiting only if it carries all that the peer lacks.
     pub(super) fn post_next_relayed_message(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some((id, failures)) = self.post_scheduler.take_due(tx.now.running) else {
@@ -153,9 +152,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Posts our unacknowledged entries and our head to a peer's relay mailboxes if a post is due,
-    /// and otherwise schedules the next check. `failures` counts the posts that failed before.
-    /// Returns whether it made a post that carries all that the peer lacks.
+    /// Posts our unacknowledged entries and our head to a peer's mailboxes if a post is due, and
+    /// otherwise schedules the next check. `failures` counts the posts that failed before. Returns
+    /// whether it made a post that carries all that the peer lacks.
     fn post_if_due(
         &mut self,
         tx: &mut Tx<'_>,
@@ -351,8 +350,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Posts the acknowledgements of `kept` alone, which contests a claim to be us. So short a post
-    /// fits into our pass, and no neighbour on our IP address can keep it out.
+    /// Posts the acknowledgements of `relayed` alone, which contests a claim to be us. So short a
+    /// post fits into our pass, and no neighbour on our IP address can keep it out.
     fn post_contest(
         &mut self,
         tx: &mut Tx<'_>,
@@ -432,8 +431,8 @@ impl EngineState {
         Ok(mailboxes::update_mailboxes(tx, &mut relationship)?)
     }
 
-    /// Receives a post from the relay mailbox that we have for a peer: a kept sync message, or else
-    /// a recall. Anybody may have put it there, so one that does not decrypt is dropped. If the
+    /// Receives a post from the mailbox that we have for a peer: a relayed message, or else a
+    /// recall. Anybody may have put it there, so one that does not decrypt is dropped. If the
     /// message calls for an answer, a sync or a post of ours is scheduled.
     pub(super) fn on_post_collected(
         &mut self,
@@ -526,8 +525,8 @@ impl EngineState {
     }
 }
 
-/// The key that seals a relay post to this peer, or `None` if we can't post to it. The key is of
-/// the generation that our hellos use, which the peer has even in the middle of a change of keys.
+/// The key that seals a post to this peer, or `None` if we can't post to it. The key is of the
+/// generation that our hellos use, which the peer has even in the middle of a change of keys.
 fn find_post_key(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<SecretKey>> {
     let Some(peer) = Relationship::find(tx, id)?.filter(|peer| peer.mailboxes.has_shared_relay())
     else {

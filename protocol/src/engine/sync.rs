@@ -249,7 +249,7 @@ impl EngineState {
     }
 
     /// Appends our profile to a peer's log if anything in it has changed since we last sent it,
-    /// including our relay mailboxes, our domain and the terms that we accept.
+    /// including our mailboxes, our domain and the terms that we accept.
     pub(super) fn send_profile_if_changed(
         &mut self,
         tx: &mut Tx<'_>,
@@ -599,7 +599,7 @@ impl EngineState {
 }
 
 /// Does the upkeep that has to wait for a message from the peer, which it wrote at `written_at`. It
-/// clears the record that our relay mailbox for the peer was lost.
+/// clears the record that our mailbox for the peer was lost.
 pub(super) fn on_peer_alive(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,

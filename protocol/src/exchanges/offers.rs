@@ -77,8 +77,8 @@ pub struct OwnOfferView {
     pub takes_terms: bool,
     /// Why it can no longer be chosen.
     pub ended: Option<Ending>,
-    /// The markets that it is posted to, each with whether the market has received the current
-    /// post. That is the offer, or its withdrawal once it was withdrawn.
+    /// The markets that it is posted to, each with whether it has received the current post. That
+    /// is the offer, or its withdrawal once it was withdrawn.
     pub relays: Vec<(RelayUrl, bool)>,
     /// Up to a thousand of those who chose it, newest first.
     pub chosen_by: Vec<ChosenBy>,

@@ -1,9 +1,9 @@
 //! A person's quote requests, the offers that are compared for them, and the choice
 //! (`docs/protocol/offers.md` §24).
 //!
-//! A quote request stays at home until the user publishes it at markets or sends it to a company.
-//! Their own text, highest price and typed-in offers never leave. The node judges prices and
-//! criteria, and does all HTTP: it asks [`ListRelayWork`] what to do, and answers with
+//! A quote request stays on the node until the user publishes it at markets or sends it to a
+//! company. Their own text, highest price and typed-in offers never leave. The node judges prices
+//! and criteria, and does all HTTP: it asks [`ListRelayWork`] what to do, and answers with
 //! [`RelayReport`] and [`StoreQuotes`]. An offer is chosen with
 //! [`crate::step::command::ChooseOffer`].
 
@@ -107,7 +107,7 @@ pub struct QuoteRequestView {
     pub ended: Option<Timestamp>,
     /// What was published.
     pub published: Option<Need>,
-    /// The markets that it is for, each with whether it has the quote request. Empty once the quote
+    /// The markets that it is for, each with whether it has arrived there. Empty once the quote
     /// request has ended.
     pub relays: Vec<(RelayUrl, bool)>,
     /// The companies at which it is open.
@@ -136,7 +136,7 @@ pub struct DealView {
     pub at: Timestamp,
     /// The fields that are lent for it.
     pub lends: Vec<FieldPath>,
-    /// The markets through which the seller is reached.
+    /// The relays through which the seller is reached.
     pub route: Route,
     /// The seller's petname, once the user is connected with it.
     pub peer: Option<String>,
@@ -312,7 +312,7 @@ fn reserve_slot(tx: &mut Tx<'_>) -> StepResult<()> {
     }
 
     if quote_requests.len() >= STORED_MAX {
-        // A quote request whose market mailbox still has to be closed is evicted last.
+        // A quote request whose mailbox still has to be closed is evicted last.
         let ended = quote_requests
             .iter()
             .filter(|quote_request| quote_request.ended.is_some());

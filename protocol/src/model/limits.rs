@@ -310,7 +310,7 @@ pub const OFFER_CONTENT_MAX_BYTES: usize = 4_096;
 pub const OFFER_ITEMS_MAX: usize = 32;
 /// How long an offer is valid at most.
 pub const OFFER_LIFETIME_MAX: Duration = Duration::from_secs(366 * 86_400);
-/// The most quotes of one seller for one quote request.
+/// The most quotes that one seller makes for one quote request.
 pub const QUOTES_PER_SELLER_MAX: usize = 3;
 /// The size of every posted quote.
 pub const QUOTE_BYTES: usize = 8_192;

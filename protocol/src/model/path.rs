@@ -306,7 +306,7 @@ impl fmt::Display for FieldPath {
     }
 }
 
-/// A record or a field: what `get`, `history` and `remove` take.
+/// A record or a field: what `get`, `data history` and `data remove` take.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Path {
     /// A whole record.

@@ -114,8 +114,8 @@ pub enum Label {
     Customer(Option<String>),
 }
 
-/// Changes a label of a customer. If they get a number, it is queued for linking. Its output is their
-/// id.
+/// Changes a label of a customer. If they get a number, it is queued for linking. Its output is
+/// their id.
 ///
 /// If they lose their number, the records that carry it are unlinked in the same step, since it may
 /// have been a typo. Those that were given to them stay, and so do all records of a customer who

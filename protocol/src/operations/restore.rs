@@ -435,7 +435,7 @@ fn derive_session_keys(
     relationship.forward_key = Some(StoredKey::from_key(&keys.forward_key));
     relationship.former_forward_key = None;
 
-    // The state of messages kept at relays is about the logs that ended.
+    // The state of relayed messages is about the logs that ended.
     tx.delete(&Key::postings(relationship.id));
     relationship.hint_key = StoredKey::from_key(&keys.hint_key);
     relationship.delete_former_hint_key(tx);

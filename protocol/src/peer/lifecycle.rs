@@ -57,8 +57,8 @@ impl Relationship {
         Ok(relationship)
     }
 
-    /// Replaces the relationship's relay mailboxes and saves it, and has the driver open and close
-    /// ours accordingly.
+    /// Replaces the relationship's mailboxes and saves it, and has the driver open and close ours
+    /// accordingly.
     pub(crate) fn set_mailboxes(&mut self, tx: &mut Tx<'_>, mailboxes: RelationshipMailboxes) {
         if mailboxes == self.mailboxes {
             return;
@@ -96,8 +96,8 @@ impl Relationship {
             && have_one_entry_each)
     }
 
-    /// Deletes a relationship and its rows, and closes its relay mailboxes. It is only for a
-    /// relationship that is pending, or that may be paired on our side alone.
+    /// Deletes a relationship and its rows, and closes its mailboxes. It is only for a relationship
+    /// that is pending, or that may be paired on our side alone.
     pub fn erase(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if self.state == PeerState::Paired {
             crate::peer::watch_event::emit_for_peer(tx, self, "closed");

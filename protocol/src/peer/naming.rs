@@ -42,8 +42,8 @@ pub(crate) fn check_account(account: &str) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// Refuses an account that an invitation could not show as it is. A stranger may have chosen it, and
-/// would otherwise make it look like somebody else's, or close the quotation marks around it.
+/// Refuses an account that an invitation could not show as it is. A stranger may have chosen it,
+/// and would otherwise make it look like somebody else's, or close the quotation marks around it.
 pub(crate) fn check_shown_account(account: &str) -> Result<(), Refusal> {
     let is_misleading = |character: char| {
         character.is_control()

@@ -94,7 +94,7 @@ pub struct Pairings {
     invitations: InvitationIndex,
     counter: CounterLimiter,
     choices: by_offer::Choices,
-    /// The invitations whose relay mailboxes are open.
+    /// The invitations whose mailboxes are open.
     entrances: OpenInvitationMailboxes,
     outbound_ids: BTreeMap<OutboundId, InvitationId>,
     /// Limits the first messages of links that have sent none before.
@@ -698,8 +698,8 @@ impl Pairings {
         std::mem::take(&mut self.finished_links)
     }
 
-    /// Closes the relay mailboxes of invitations that are used, cancelled or expired, unless a
-    /// pairing or a session still runs through them.
+    /// Closes the mailboxes of invitations that are used, cancelled or expired, unless a pairing or
+    /// a session still runs through them.
     pub(crate) fn close_spent_mailboxes(
         &mut self,
         tx: &mut Tx<'_>,

@@ -159,8 +159,8 @@ pub(crate) fn shown_number(petname: &str, tag: &[u8; 32]) -> Option<String> {
 }
 
 /// Whether a name could be read as a short number. It can if it is four digits and no more, or has
-/// them after a word for a number, as `customer-9135`, `No. 9 135` and `Ana n° 9l35` do. A name such
-/// as `Atelier 2000` can't.
+/// them after a word for a number, as `customer-9135`, `No. 9 135` and `Ana n° 9l35` do. A name
+/// such as `Atelier 2000` can't.
 #[must_use]
 pub fn imitates_short_number(name: &str) -> bool {
     const DIGITS: usize = 4;

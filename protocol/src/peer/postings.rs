@@ -95,9 +95,9 @@ impl Postings {
         self.stored_through = 0;
     }
 
-    /// The time until our next relay post to the peer is due, or `None` if there is nothing to
-    /// send. A post is due to carry entries, to renew leases, or to answer the peer. `digest` is
-    /// that of the post if it would carry entries, and `lease` is the shortest that it would renew.
+    /// The time until our next post to the peer is due, or `None` if there is nothing to send. A
+    /// post is due to carry entries, to renew leases, or to answer the peer. `digest` is that of
+    /// the post if it would carry entries, and `lease` is the shortest that it would renew.
     pub(crate) fn time_until_due(
         &self,
         now: Timestamp,

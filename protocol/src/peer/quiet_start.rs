@@ -2,7 +2,8 @@
 //! (`docs/protocol/devices.md` §29.1).
 //!
 //! A phone's app runs only while it is open. If it called its companies whenever a code opens it,
-//! each would learn when she scans elsewhere, and the code's own company would learn who is looking.
+//! each would learn when she scans elsewhere, and the code's own company would learn who is
+//! looking.
 
 use std::{collections::BTreeSet, time::Duration};
 

@@ -151,7 +151,7 @@ pub struct Relationship {
     pub(crate) hint_key: StoredKey,
     restore_psk: StoredKey,
     pseudonym_key: StoredKey,
-    /// The newest generation's key for the messages that a relay keeps. A backup has none.
+    /// The newest generation's key for relayed messages. A backup has none.
     pub(crate) forward_key: Option<StoredKey>,
     /// The proof in their newest profile, if its signature verifies. Whether the domain lists that
     /// key is checked elsewhere.
@@ -301,7 +301,7 @@ impl Relationship {
     }
 
     /// Replaces the peer's profile, and what its extras carry: the proof of its domain, the terms
-    /// that it accepts, and its relay mailboxes. The caller saves the row.
+    /// that it accepts, and its mailboxes. The caller saves the row.
     pub(crate) fn set_their_profile(
         &mut self,
         mut profile: Profile,
@@ -691,8 +691,8 @@ impl Relationship {
             .unwrap_or(&self.key_sets[0])
     }
 
-    /// The keys that seal the messages which a relay stores for the other side, each with its
-    /// generation, newest first. There are two during a key rotation.
+    /// The keys that seal relayed messages, each with its generation, newest first. There are two
+    /// during a key rotation.
     pub(crate) fn forward_keys(&self) -> impl Iterator<Item = (u32, allod_crypto::SecretKey)> {
         let keys = self.forward_key.iter().chain(&self.former_forward_key);
         self.key_sets

@@ -26,7 +26,7 @@ pub struct Relay {
     pub url: RelayUrl,
     /// The proxy through which it is contacted.
     pub proxy: Option<Proxy>,
-    /// The categories whose quote requests a company reads there.
+    /// The categories whose quote requests a company reads at its market.
     pub sells: Vec<Category>,
     /// Where it sells them.
     pub areas: Vec<Area>,

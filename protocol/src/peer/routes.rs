@@ -24,8 +24,8 @@ use crate::{
 };
 
 impl Relationship {
-    /// Replaces the list of the peer's relay mailboxes. Those that drop out are remembered for a
-    /// while if we share their relay, so that they still get our recalls.
+    /// Replaces the list of the peer's mailboxes. Those that drop out are remembered for a while if
+    /// we share their relay, so that they still get our recalls.
     pub(crate) fn replace_their_mailboxes(
         &mut self,
         mailboxes: Vec<MailboxAddress>,
@@ -62,8 +62,8 @@ impl Relationship {
             .with(&live))
     }
 
-    /// The name of the first relay mailbox of our counter, or `None` if this peer gets no list of
-    /// them. Comparing it with `announced_counter` shows whether the peer needs a new profile.
+    /// The name of the first mailbox of our counter, or `None` if this peer gets no list of them.
+    /// Comparing it with `announced_counter` shows whether the peer needs a new profile.
     pub(crate) fn counter_to_announce(&self, tx: &Tx<'_>) -> StoreResult<Option<MailboxName>> {
         Ok(self.own_counter(tx)?.first().map(|address| address.name))
     }

@@ -88,8 +88,8 @@ pub(crate) fn replace_address(
     Ok((written, emptied))
 }
 
-/// Removes the lines of a record's address with their history, also those that were emptied earlier.
-/// Returns how many had a value, and all that were removed.
+/// Removes the lines of a record's address with their history, also those that were emptied
+/// earlier. Returns how many had a value, and all that were removed.
 pub(crate) fn remove_address(
     tx: &mut Tx<'_>,
     record: &RecordPath,

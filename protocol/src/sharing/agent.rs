@@ -241,8 +241,8 @@ impl Task for ListAsksAndFields {
     }
 }
 
-/// Has an assistant say yes to the person's restore in advance. It comes from the same backup, so it
-/// has no reason to doubt her.
+/// Has an assistant say yes to the person's restore in advance. It comes from the same backup, so
+/// it has no reason to doubt her.
 #[derive(Debug)]
 pub(crate) struct BelievePerson(pub(crate) ClaimId);
 

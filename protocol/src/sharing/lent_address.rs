@@ -53,7 +53,8 @@ pub(crate) fn resolve(
 }
 
 /// The address that a new grant lends unless she chooses one: that of an earlier grant to this
-/// peer, or else her home. So a company that knows only her office does not get her home by default.
+/// peer, or else her home. So a company that knows only her office does not get her home by
+/// default.
 ///
 /// Grants for the same purpose come first, then running ones, then those that are kept up to date,
 /// and then the latest.

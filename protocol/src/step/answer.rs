@@ -109,7 +109,7 @@ impl VerifiedView {
     pub const OLDER_COPY: &str = "older-copy";
 }
 
-/// Something that happened, for `watch`.
+/// Something that happened, for `log watch`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WatchEvent {
     /// When it happened.

@@ -230,7 +230,7 @@ tables! {
     PairingMailboxes = b';', Unpadded;
     /// A person's quote requests.
     QuoteRequests = b'(', Padded;
-    /// The offers that the user typed in for each, and its quotes from relays.
+    /// The offers that the user typed in for each, and its quotes from markets.
     QuoteRequestOffers = b'*', Padded;
     /// The standing offers of the companies that the user follows.
     FollowedOffers = b'.', Padded;

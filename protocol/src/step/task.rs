@@ -37,7 +37,7 @@ pub trait Rider: Debug + Send + Sync {
 
 /// A type-erased [`Task`].
 pub trait AnyTask: Any + Debug + Send + Sync {
-    /// Calls [`Task::run`], and mailboxes its output.
+    /// Calls [`Task::run`], and boxes its output.
     fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> StepResult<AnyOutput>;
 
     /// See [`Task::MAY_USE_RESERVE`].

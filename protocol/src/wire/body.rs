@@ -479,7 +479,7 @@ fn is_valid_selection(selectors: &[Selector]) -> bool {
 
 impl WithinLimits for Profile {
     fn is_within_limits(&self) -> bool {
-        // `hint_topic` has to name one of the 64 gossip topics for hints.
+        // `hint_topic` has to be one of the 64 hint topics.
         has_at_most(&self.name, PETNAME_MAX_BYTES)
             && self.addresses.len() <= ADDRESSES_MAX
             && self

@@ -510,7 +510,7 @@ pub struct UndeliveredGrant {
     pub grant: GrantId,
     /// Whether it is the revocation of the whole grant that has not arrived.
     pub is_taken_back: bool,
-    /// Whether a relay keeps it.
+    /// Whether it waits at a relay.
     pub is_relayed: bool,
 }
 

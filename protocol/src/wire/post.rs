@@ -4,7 +4,7 @@
 //! post = version:u16 = 1 ‖ head ‖ tail
 //! ```
 //!
-//! The head is a [`PostHead`] in the codec. The tail is the sealed bytes of a frame or of a kept
+//! The head is a [`PostHead`] in the codec. The tail is the sealed bytes of a frame or of a relayed
 //! message. For a quote request, a quote and a choice it is zeros up to a fixed size, so that the
 //! length shows nothing. [`Post::decode`] checks all that needs no clock and no network: sizes,
 //! limits and signatures.
@@ -47,7 +47,7 @@ pub enum Post {
     Offer(Box<SignedOffer>),
     /// Takes standing offers off their boards.
     Withdrawal(Withdrawal),
-    /// An offer for one quote request, in that quote request's mailbox.
+    /// An offer for one quote request, in that request's mailbox.
     Quote(Quote),
     /// A sealed [`Choice`], in its seller's mailbox.
     Choice(Envelope),
@@ -272,7 +272,7 @@ impl WithinLimits for Inbox {
     }
 }
 
-/// A need on a board. Its key and its mailboxes serve this one quote request.
+/// A quote request on a board. Its key and its mailboxes serve it alone.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct QuoteRequest {
     /// What the person wants.
@@ -417,8 +417,8 @@ impl Withdrawal {
     }
 }
 
-/// A [`SignedOffer`] for one quote request, which only that quote request's owner can read. A relay
-/// sees who quoted, and no price.
+/// A [`SignedOffer`] for one quote request, which only that request's owner can read. A relay sees
+/// who quoted, and no price.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quote {
     /// The hash of the quote request that it answers.
@@ -450,8 +450,8 @@ impl Quote {
     }
 
     /// Decrypts the offer with the quote request's `secret` key. `None` unless the offer is valid,
-    /// answers this quote's quote request, and has the seller who signed the quote, whom the relay
-    /// checked.
+    /// answers the same quote request as this quote, and has the seller who signed the quote, whom
+    /// the relay checked.
     #[must_use]
     pub fn open(&self, secret: XWingSecret) -> Option<SignedOffer> {
         let offer: SignedOffer = self.envelope.open(b"quote", secret, QUOTE_PLAIN_BYTES)?;

@@ -53,7 +53,8 @@ impl World {
                 continue;
             };
             let process = self.nodes[node.0].process();
-            // A contest ends an earlier yes, so she answers again when her node shows something else.
+            // A contest ends an earlier yes, so she answers again when her node shows something
+            // else.
             if self.said_yes.insert((process, format!("{words} {shown}"))) {
                 let shown = String::new();
                 self.submit(node, AcceptBackup { peer, words, shown });

@@ -1,8 +1,8 @@
 //! A simulated disk that can crash, fill up, fail, or lie about syncing.
 //!
 //! Like the daemon's home, it holds the store's rows and the vault file. Commits are atomic. An
-//! honest disk syncs every commit, and a lying one syncs none. [`SimDisk::all_writes`] can keep every
-//! byte ever written, as an append-only store does.
+//! honest disk syncs every commit, and a lying one syncs none. [`SimDisk::all_writes`] can keep
+//! every byte ever written, as an append-only store does.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -182,8 +182,8 @@ impl SimDisk {
         self.keeps_wreckage
     }
 
-    /// Each key and value that was ever written since [`SimDisk::record_all_writes`], the present ones
-    /// too.
+    /// Each key and value that was ever written since [`SimDisk::record_all_writes`], the present
+    /// ones too.
     #[must_use]
     pub fn all_writes(&self) -> &BTreeSet<(Vec<u8>, Vec<u8>)> {
         &self.wreckage

@@ -1,4 +1,4 @@
-//! The fault profile of a run, called its fault_profile: which faults it has, and how often.
+//! The fault profile of a run: which faults it has, and how often.
 
 use std::time::Duration;
 

@@ -6,8 +6,8 @@
 //! - I4: heads never go backwards.
 //! - I5: every acknowledged record reads back identical, or the node reports damage.
 //!
-//! Commits are watched as they happen ([`ObservedChange`]). Checks that need the whole home run between the
-//! actions of a run.
+//! Commits are watched as they happen ([`ObservedChange`]). Checks that need the whole home run
+//! between the actions of a run.
 
 use std::collections::BTreeMap;
 

@@ -419,7 +419,7 @@ impl Model {
     ///
     /// # Panics
     /// If the command was acknowledged and the home does not say so (I5).
-    #[allow(clippy::too_many_arguments)] // One write's whole scenario, once.
+    #[allow(clippy::too_many_arguments)] // The arguments describe one write.
     pub fn record_write(
         &mut self,
         world: &World,

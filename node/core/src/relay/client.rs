@@ -300,7 +300,8 @@ impl RelayClient {
         Ok(names.map(MailboxName).collect())
     }
 
-    /// Closes a mailbox, with its quote request. One that is not there counts as closed.
+    /// Closes a mailbox, and the quote request that uses it. One that is not there counts as
+    /// closed.
     pub async fn close_mailbox(&self, secret: &MailboxSecret) -> Result<(), RelayError> {
         let path = mailbox_path(secret.name());
         self.call::<IgnoredAny>(Method::DELETE, path, Some(secret), Vec::new(), 0)

@@ -33,7 +33,7 @@ use crate::{
 /// How soon a link whose task has ended loses its connections.
 const TICK: Duration = Duration::from_millis(250);
 
-/// What the driver knows of a linked market.
+/// What the driver knows of a linked relay.
 #[derive(Clone)]
 pub(super) struct LinkedPeer {
     pub(super) peer: PeerId,
@@ -46,9 +46,9 @@ pub(super) struct LinkedPeer {
 
 /// What the driver tells a link's task.
 pub(super) struct Signals {
-    /// Something happened that is a reason to read the other market now.
+    /// Something happened that is a reason to read the other relay now.
     pub(super) wake: Notify,
-    /// The other market has exceeded its quota of gossip, and must be cut off.
+    /// The other relay has exceeded its quota of gossip, and must be cut off.
     pub(super) flood: Notify,
     /// One page is served to it at a time.
     pub(super) serving: Arc<Semaphore>,
@@ -67,7 +67,7 @@ pub(super) type RequestOutcome = Result<Vec<u8>, OutboundFailure>;
 
 /// What the other tasks ask of the driver.
 pub(super) enum Command {
-    /// Lets a linked market connect.
+    /// Lets a linked relay connect.
     Admit(RelayUrl, LinkedPeer),
     /// Sends a request, and dials first if it must.
     Request(
@@ -80,7 +80,7 @@ pub(super) enum Command {
     Validate(MessageId, PeerId, MessageAcceptance),
     /// Subscribes to a board, and publishes a notice of our own if one is given.
     Share(String, Option<Vec<u8>>),
-    /// Tells every linked market that we have stored something.
+    /// Tells every linked relay that we have stored something.
     News,
 }
 
@@ -121,7 +121,7 @@ impl Driver {
                 event = self.swarm.select_next_some() => self.handle_swarm_event(event),
                 Some(command) = commands.recv() => self.handle_command(command),
                 Some(page) = self.pages.join_next() => if let Ok(Some((channel, bytes))) = page {
-                    // The other market may have hung up.
+                    // The other relay may have hung up.
                     let _ = self.swarm.behaviour_mut().catch_up.send_response(channel, bytes);
                 },
                 _ = ticks.tick() => self.update_allowed_peers(),
@@ -137,7 +137,7 @@ impl Driver {
                 self.update_allowed_peers();
             }
             Command::Request(peer, addresses, request, reply) => {
-                // The dial uses a new port. If two markets dialled each other from their listening
+                // The dial uses a new port. If two relays dialled each other from their listening
                 // ports, TCP would merge both into one connection with two initiators, whose
                 // handshake fails. The dial is refused if we are connected already, and any other
                 // failure reaches the request.
@@ -174,7 +174,7 @@ impl Driver {
         }
     }
 
-    /// Allows the keys of the linked markets, and disconnects all others.
+    /// Allows the keys of the linked relays, and disconnects all others.
     fn update_allowed_peers(&mut self) {
         self.linked_peers
             .retain(|_, linked_peer| !linked_peer.inbox.is_closed());
@@ -194,7 +194,7 @@ impl Driver {
         }
     }
 
-    /// Handles an event of the swarm. A linked market that connects to us, or a confirmed one whose
+    /// Handles an event of the swarm. A linked relay that connects to us, or a confirmed one whose
     /// last connection closes, wakes its link's task. Gossip and catch-up messages are passed on.
     fn handle_swarm_event(&mut self, event: SwarmEvent<BehaviourEvent>) {
         match event {
@@ -265,8 +265,8 @@ impl Driver {
         }
     }
 
-    /// Answers a linked market's catch-up request, or passes the outcome of a request of ours to
-    /// the task that waits for it.
+    /// Answers a linked relay's catch-up request, or passes the outcome of a request of ours to the
+    /// task that waits for it.
     fn handle_catch_up_event(&mut self, event: request_response::Event<Vec<u8>, Vec<u8>>) {
         let (id, outcome) = match event {
             request_response::Event::Message {
@@ -297,7 +297,7 @@ impl Driver {
         }
     }
 
-    /// Answers a linked market's request: `News` wakes its link's task, and `Read` gets a page of
+    /// Answers a linked relay's request: `News` wakes its link's task, and `Read` gets a page of
     /// notices. An invalid request, or a second `Read` at the same time, is refused by dropping the
     /// channel.
     fn answer_request(&mut self, peer: PeerId, request: &[u8], channel: ResponseChannel<Vec<u8>>) {
@@ -359,8 +359,8 @@ impl Driver {
             .for_each(|linked| linked.signals.wake.notify_one());
     }
 
-    /// Finds the link to the market with this peer id. If two links name the same key, the
-    /// confirmed one wins, since the key has answered under its URL.
+    /// Finds the link to the relay with this peer id. If two links name the same key, the confirmed
+    /// one wins, since the key has answered under its URL.
     fn find_linked_peer(&self, peer: PeerId) -> Option<(&RelayUrl, &LinkedPeer)> {
         self.linked_peers
             .iter()

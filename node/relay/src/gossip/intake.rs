@@ -1,7 +1,7 @@
-//! Validates the notices that one linked market sends, and stores the valid ones.
+//! Validates the notices that one linked relay sends, and stores the valid ones.
 //!
-//! A notice is accepted if its signature verifies, its origin's own `GET /v1/relay` names that
-//! key, its content is valid, and its seller's domain names the seller's key. The linked market is
+//! A notice is accepted if its signature verifies, its origin's own `GET /v1/relay` names that key,
+//! its content is valid, and its seller's domain names the seller's key. The linked relay is
 //! trusted for none of these.
 
 use std::{
@@ -55,7 +55,7 @@ pub(super) enum Verdict {
     /// It was stored before.
     Known,
     /// It has ended, is banned, is for a board that we don't carry, or has a newer format. An
-    /// honest market may send such a notice.
+    /// honest relay may send such a notice.
     Dropped,
     Invalid,
     /// It may become valid later. `is_all` is set if that applies to every notice of this origin,
@@ -143,7 +143,7 @@ impl Intake {
         }
     }
 
-    /// Decodes a notice, and checks its signature, its content, and that this market carries it.
+    /// Decodes a notice, and checks its signature, its content, and that this relay carries it.
     fn decode_and_check(&self, bytes: &[u8]) -> Result<(Notice, BoardEntry), Verdict> {
         let notice = Notice::decode(bytes).map_err(|error| match error {
             DecodeError::Newer(_) => Verdict::Dropped,
@@ -196,7 +196,7 @@ impl Intake {
         Ok(notices)
     }
 
-    /// Checks that `key` is the signing key of the market `origin`, and asks that market if its
+    /// Checks that `key` is the signing key of the relay `origin`, and asks that relay if its
     /// stored key differs or is stale. Returns `None` if it is, and otherwise the verdict on all
     /// notices that it signed for that origin.
     async fn check_origin_key(
@@ -234,7 +234,7 @@ impl Intake {
         if known.key.is_some() && known.key == key {
             return Ok(None);
         }
-        // Another key is no proof of a lie, since a market that lost its disk has a new one.
+        // Another key is no proof of a lie, since a relay that lost its disk has a new one.
         Ok(Some(Verdict::Deferred {
             origin: origin.clone(),
             is_all: known.key.is_none(),
@@ -300,8 +300,8 @@ impl Intake {
     }
 }
 
-/// Asks a market's `GET /v1/relay` for its key, and stores that key as learned through the link
-/// `via`. Returns the key as a peer id, and the market's gossip address. `None` if the market does
+/// Asks a relay's `GET /v1/relay` for its key, and stores that key as learned through the link
+/// `via`. Returns the key as a peer id, and the relay's gossip address. `None` if the relay does
 /// not answer under this URL or does not gossip, or if the key can't be stored.
 pub(super) async fn fetch_origin_key(
     context: &Context,

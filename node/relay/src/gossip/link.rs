@@ -1,6 +1,6 @@
-//! One linked market: finding it, catching up with it, and validating its gossip.
+//! One linked relay: finding it, catching up with it, and validating its gossip.
 //!
-//! Each link is a task of its own with one batch at the database at a time, so a market that floods
+//! Each link is a task of its own with one batch at the database at a time, so a relay that floods
 //! or stalls holds up only itself. Its cursor moves past notices that must be deferred. A gap
 //! remembers where they began, and only that origin's notices are read again from there.
 
@@ -44,10 +44,10 @@ const ADDRESSES_MAX: usize = 4;
 
 /// Why a link stopped working.
 enum LinkError {
-    /// The connection was established, and the other market ended it.
+    /// The connection was established, and the other relay ended it.
     HungUp,
     Failed,
-    /// It floods, or sends what no honest market would.
+    /// It floods, or sends what no honest relay would.
     Misbehaved,
 }
 
@@ -57,7 +57,7 @@ impl From<Refusal> for LinkError {
     }
 }
 
-/// The task for one linked market.
+/// The task for one linked relay.
 pub(super) struct LinkTask {
     context: Arc<Context>,
     url: RelayUrl,
@@ -71,7 +71,7 @@ pub(super) struct LinkTask {
     invalid_count: usize,
 }
 
-/// The key that a market named, and where it listens.
+/// The key that a relay named, and where it listens.
 struct Endpoint {
     peer: PeerId,
     addresses: Vec<Multiaddr>,
@@ -116,7 +116,7 @@ impl LinkTask {
             };
             let was_linked = self.state == Some(LinkState::Linked);
 
-            // A market that was linked a moment ago and hangs up may only be stopping. The next
+            // A relay that was linked a moment ago and hangs up may only be stopping. The next
             // attempt shows which.
             let state = match error {
                 LinkError::HungUp if !was_linked => LinkState::OneSided,
@@ -144,9 +144,9 @@ impl LinkTask {
         }
     }
 
-    /// Disconnects the market, and returns after [`CUT_OFF`].
+    /// Disconnects the relay, and returns after [`CUT_OFF`].
     async fn cut_off(&mut self) {
-        // The driver disconnects a market whose inbox is closed.
+        // The driver disconnects a relay whose inbox is closed.
         (self.inbox_sender, self.inbox) = mpsc::channel(GOSSIP_WAITING);
         self.invalid_count = 0;
         sleep(CUT_OFF).await;
@@ -171,7 +171,7 @@ impl LinkTask {
                 catch_up_at = Instant::now() + CATCH_UP_EVERY;
             }
 
-            // The market's key and address are fetched again each day. Another key ends the link.
+            // The relay's key and address are fetched again each day. Another key ends the link.
             if resolved_at.elapsed() >= PROOF_FRESH {
                 endpoint = match self.resolve().await {
                     Some(fresh) if fresh.peer == endpoint.peer => fresh,
@@ -190,7 +190,7 @@ impl LinkTask {
         }
     }
 
-    /// Asks the market for its key and its gossip address. `None` if it can't be dialled.
+    /// Asks the relay for its key and its gossip address. `None` if it can't be dialled.
     async fn resolve(&self) -> Option<Endpoint> {
         let access = RelayAccess {
             url: self.url.clone(),
@@ -209,7 +209,7 @@ impl LinkTask {
             vec![socket]
         };
 
-        // The other market chose these, and must not aim us at this machine or its network.
+        // The other relay chose these, and must not aim us at this machine or its network.
         sockets.retain(|socket| is_public(socket.ip()) || self.context.outside.is_local(&self.url));
         if sockets.is_empty() {
             return None;
@@ -223,7 +223,7 @@ impl LinkTask {
         Some(Endpoint { peer, addresses })
     }
 
-    /// Fetches and stores all notices of the linked market after our cursor, page by page. After
+    /// Fetches and stores all notices of the linked relay after our cursor, page by page. After
     /// each page it saves the cursor, and the origins whose notices were deferred and must be read
     /// again.
     async fn catch_up(&mut self, endpoint: &Endpoint) -> Result<(), LinkError> {
@@ -409,7 +409,7 @@ impl LinkTask {
         }
     }
 
-    /// Has the swarm's task accept connections from this linked market.
+    /// Has the swarm's task accept connections from this linked relay.
     async fn admit(&self, linked_peer: LinkedPeer) -> Result<(), LinkError> {
         self.send(Command::Admit(self.url.clone(), linked_peer))
             .await

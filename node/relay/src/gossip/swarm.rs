@@ -1,4 +1,4 @@
-//! Builds the swarm: TCP with Noise and yamux, under the market's lasting key, for linked markets
+//! Builds the swarm: TCP with Noise and yamux, under the relay's lasting key, for linked relays
 //! alone.
 
 use std::{
@@ -40,11 +40,11 @@ const ANSWER_WITHIN: Duration = Duration::from_secs(20);
 /// The handshakes that strangers may have open. They can't keep a link down, since both of its
 /// sides dial.
 const HANDSHAKES_MAX: u32 = 64;
-/// Both sides may dial at once, and a restarted market's old connection may linger.
+/// Both sides may dial at once, and a restarted relay's old connection may linger.
 const CONNECTIONS_A_LINK: u32 = 4;
 const STREAMS_MAX: usize = 16;
 const TOPIC_MAX_BYTES: usize = 64;
-/// The gossip that waits for one slow market.
+/// The gossip that waits for one slow relay.
 const SENDING_MAX: usize = 1_024;
 
 type TopicFilter = MaxCountSubscriptionFilter<CallbackSubscriptionFilter<fn(&TopicHash) -> bool>>;
@@ -228,7 +228,7 @@ impl request_response::Codec for WholeStreamCodec {
     }
 }
 
-/// The peer id under which a market with this key is known.
+/// The peer id under which a relay with this key is known.
 pub(super) fn peer_id_from_key(key: &[u8; 32]) -> Option<PeerId> {
     let key = ed25519::PublicKey::try_from_bytes(key).ok()?;
     Some(PublicKey::from(key).to_peer_id())

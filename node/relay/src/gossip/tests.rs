@@ -1,4 +1,4 @@
-//! A market that is linked with one that says whatever a test wants.
+//! A relay that is linked with one that says whatever a test wants.
 
 use std::{
     collections::BTreeMap,
@@ -41,7 +41,7 @@ use crate::{
     },
 };
 
-/// The market `evil`. It never catches up, so all that it hears came by gossip.
+/// The relay `evil`. It never catches up, so all that it hears came by gossip.
 struct Evil {
     log: Arc<Mutex<Vec<Vec<u8>>>>,
     heard: Arc<Mutex<Vec<Notice>>>,
@@ -140,7 +140,7 @@ fn page(log: &[Vec<u8>], request: &[u8]) -> Vec<u8> {
     .encode()
 }
 
-/// Makes a market's routes name the key of its name.
+/// Makes a relay's routes name the key of its name.
 fn register(world: &World, name: &str, address: &str) {
     let key = peer_id_from_key(key(name).public().as_bytes())
         .unwrap()

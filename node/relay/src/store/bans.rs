@@ -7,13 +7,13 @@ use allod_protocol::model::relay::{QuoteRequestId, RelayUrl};
 use super::ledger::Ledger;
 use crate::refusal::{Refusal, RequestResult};
 
-/// Something that a market neither shows nor takes.
+/// Something that a relay neither shows nor takes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ban {
     /// The offers and quotes of this domain and of all below it.
     Domain(String),
     QuoteRequest(QuoteRequestId),
-    /// All that was posted at this other market.
+    /// All that was posted at this other relay.
     Origin(RelayUrl),
 }
 
@@ -49,7 +49,7 @@ impl Ledger {
         }
     }
 
-    /// Removes a ban, and returns whether it existed. If so, the linked markets are read again from
+    /// Removes a ban, and returns whether it existed. If so, the linked relays are read again from
     /// the start, since they still have the notices that it removed.
     pub(crate) fn lift_ban(&self, ban: &Ban) -> RequestResult<bool> {
         let was_banned = self.execute("DELETE FROM bans WHERE name = ?", [ban.to_string()])? > 0;
@@ -82,7 +82,7 @@ impl Ledger {
             .collect())
     }
 
-    /// Refuses a domain, a quote request or a market, in its written form, if it is banned.
+    /// Refuses a domain, a quote request or a relay, in its written form, if it is banned.
     pub(crate) fn check_not_banned(&self, name: &str) -> RequestResult<()> {
         if self.query_number("SELECT count(*) FROM bans WHERE name = ?", [name])? == 0 {
             Ok(())

@@ -1,6 +1,6 @@
 //! The boards: each origin's notices, and the one listing that readers see of them.
 //!
-//! A quote request is listed while the copy of any of its origins is open, and only an origin's own
+//! A quote request is listed while its copy at any of its origins is open, and only an origin's own
 //! closing ends its copy. Of a seller's offers and withdrawals of one name, the latest wins,
 //! whichever origin brought it. A closing or a withdrawal is kept until the message that it ended
 //! would have expired, which for a seller means the longest life of any offer.
@@ -41,7 +41,7 @@ struct Rival {
 }
 
 impl Ledger {
-    /// Signs and stores an offer or a withdrawal that was posted at this market. The sender is
+    /// Signs and stores an offer or a withdrawal that was posted at this relay. The sender is
     /// charged only if it is new.
     pub(crate) fn post_offer(
         &mut self,
@@ -56,7 +56,7 @@ impl Ledger {
         Ok(())
     }
 
-    /// Stores a notice that the linked market `via` brought, or one of our own, in place of those
+    /// Stores a notice that the linked relay `via` brought, or one of our own, in place of those
     /// that it outranks, and updates the board's listing. Returns `true` if it is new, and `false`
     /// for a duplicate. It refuses a notice that is outranked, banned, over a limit or from an
     /// unverified seller.
@@ -148,8 +148,8 @@ impl Ledger {
     }
 
     /// Loads the stored notices that compete with a new entry for its slot, which is one quote
-    /// request or one named offer of a seller. A seller's messages compete across origins, and a
-    /// quote request's only within one.
+    /// request or one named offer of a seller. A seller's messages compete across origins, and
+    /// those about a quote request only within one origin.
     fn load_rivals(
         &self,
         board: &str,
@@ -241,7 +241,7 @@ impl Ledger {
         })
     }
 
-    /// Makes a notice with this market as its origin.
+    /// Makes a notice with this relay as its origin.
     pub(super) fn sign_notice(&self, board: String, content: Content) -> Notice {
         Statement {
             origin: self.url.clone(),
@@ -350,7 +350,7 @@ impl Ledger {
     }
 
     /// Refuses a notice of `weight` bytes if its origin, the link `via` that brought it, or all
-    /// links together would exceed their share of this market's size.
+    /// links together would exceed their share of this relay's size.
     fn check_share(&self, via: &RelayUrl, origin: &str, weight: u64) -> RequestResult<()> {
         let all_links_max = self.size_max_bytes / 2;
         let link_count = self.query_number("SELECT count(*) FROM links", [])?;

@@ -1,5 +1,5 @@
-//! The markets that the operator has named, how far each has been read, and the pages that they
-//! read here.
+//! The relays that the operator has named, how far each has been read, and the pages that they read
+//! here.
 //!
 //! A link without a state is one that the operator has just named or reset. Its former task may
 //! still run for a moment, and writes nothing to it.
@@ -16,15 +16,15 @@ use crate::{
     refusal::RequestResult,
 };
 
-/// Another market that the operator has named.
+/// Another relay that the operator has named.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
     pub relay: RelayUrl,
-    /// `None` until the running market has tried it.
+    /// `None` until the running relay has tried it.
     pub state: Option<LinkState>,
 }
 
-/// How the last attempt to reach a linked market ended.
+/// How the last attempt to reach a linked relay ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
 pub enum LinkState {
@@ -66,7 +66,7 @@ impl Ledger {
         Ok(true)
     }
 
-    /// Removes the link to a market, and returns whether there was one.
+    /// Removes the link to a relay, and returns whether there was one.
     pub(crate) fn remove_link(&self, url: &RelayUrl) -> RequestResult<bool> {
         Ok(self.execute("DELETE FROM links WHERE url = ?", [url.as_str()])? > 0)
     }
@@ -83,7 +83,7 @@ impl Ledger {
         Ok(links.collect())
     }
 
-    /// Resets every link's state at the start, and also its cursor if the market now carries other
+    /// Resets every link's state at the start, and also its cursor if the relay now carries other
     /// boards than in its last run. Returns the boards that have notices, and the last allocated
     /// position.
     pub(crate) fn reset_links(&self, carried: &BoardFilter) -> RequestResult<(Vec<String>, i64)> {
@@ -126,7 +126,7 @@ impl Ledger {
         Ok(())
     }
 
-    /// How far a linked market has been read. It is empty at the start.
+    /// How far a linked relay has been read. It is empty at the start.
     pub(crate) fn link_cursor(&self, url: &RelayUrl) -> RequestResult<String> {
         Ok(self
             .query_value("SELECT cursor FROM links WHERE url = ?", [url.as_str()])?
@@ -206,7 +206,7 @@ impl Ledger {
         Ok(())
     }
 
-    /// Reads the page of notices after a cursor for the linked market `asker`, of the boards in
+    /// Reads the page of notices after a cursor for the linked relay `asker`, of the boards in
     /// `filter` and optionally of one `origin`. Removed notices, and those that originate at
     /// `asker`, are skipped.
     pub(crate) fn read_notice_page(

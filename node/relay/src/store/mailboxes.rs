@@ -269,7 +269,7 @@ impl Ledger {
     }
 
     /// Refuses a mailbox that belongs to a quote request, since that takes only quotes. The refusal
-    /// is the same whether the quote request is open or closed.
+    /// is the same whether the request is open or closed.
     pub(super) fn reject_quote_request_mailbox(&self, name: MailboxName) -> RequestResult<()> {
         let is_free = self.query_number(
             "SELECT count(*) FROM quote_requests WHERE mailbox = ?",

@@ -1,4 +1,4 @@
-//! The keys of other markets, as their own routes named them.
+//! The keys of other relays, as their own routes named them.
 
 use allod_protocol::model::relay::RelayUrl;
 use rusqlite::params;
@@ -9,7 +9,7 @@ use crate::{
     refusal::{Refusal, RequestResult},
 };
 
-/// What is known of another market.
+/// What is known of another relay.
 pub(crate) struct KnownOrigin {
     /// The bytes of its peer id.
     pub(crate) key: Option<Vec<u8>>,
@@ -19,7 +19,7 @@ pub(crate) struct KnownOrigin {
 }
 
 impl Ledger {
-    /// Loads what is known of a market, and refuses a banned one.
+    /// Loads what is known of a relay, and refuses a banned one.
     pub(crate) fn load_origin(&self, url: &RelayUrl) -> RequestResult<KnownOrigin> {
         self.check_not_banned(url.as_str())?;
 
@@ -35,7 +35,7 @@ impl Ledger {
         })
     }
 
-    /// Stores or refreshes the key of the market `url`, which we learned of through the link `via`.
+    /// Stores or refreshes the key of the relay `url`, which we learned of through the link `via`.
     /// Each origin gets a share of our size, so one link and one domain may introduce only a
     /// limited number, unless the origin is itself linked.
     pub(crate) fn store_origin_key(

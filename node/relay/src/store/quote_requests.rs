@@ -1,8 +1,8 @@
 //! The quote requests that are posted here, from their arrival to their closing.
 //!
 //! `waiting -> released -> closing -> closed`, and a round makes the first and the last step. A
-//! quote request that is closed while it waits never appears. A closed quote request is remembered
-//! until its last day, so that a replay revives nothing.
+//! quote request that is closed while it waits never appears. A closed one is remembered until its
+//! last day, so that a replay revives nothing.
 
 use allod_platform::rng;
 use allod_protocol::{
@@ -32,8 +32,8 @@ const CLOSE: &str =
 
 impl Ledger {
     /// Stores a quote request until the next round publishes it. `owned` is the mailbox whose
-    /// secret came with it, which the quote request must name and no other quote request may have
-    /// used. Posting an open quote request again changes nothing.
+    /// secret came with it, which it must name and no other quote request may have used. Posting it
+    /// again while it is open changes nothing.
     pub(crate) fn post_quote_request(
         &mut self,
         quote_request: &QuoteRequest,

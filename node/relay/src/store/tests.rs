@@ -353,7 +353,7 @@ fn a_mailbox_that_is_full_of_large_messages_takes_a_recall() {
 }
 
 #[test]
-fn whoever_fills_a_boxs_slots_over_weeks_gives_way_to_a_recall_and_cannot_push_it_out() {
+fn whoever_fills_a_mailboxs_slots_over_weeks_gives_way_to_a_recall_and_cannot_push_it_out() {
     let (world, mut ledger, _home) = ledger();
     for slot in 0..=u8::MAX {
         post(

@@ -1,4 +1,4 @@
-//! Honest markets with links between them. `gossip::tests` has the hostile ones.
+//! Honest relays with links between them. `gossip::tests` has the hostile ones.
 
 use allod_protocol::model::relay::Category;
 
@@ -61,7 +61,7 @@ async fn all_travels_over_two_links_also_what_came_while_the_middle_was_away() {
     assert_eq!(
         locked(&world.fetches).len(),
         3,
-        "each market asks the seller's site itself"
+        "each relay asks the seller's site itself"
     );
 
     two.stop().await;

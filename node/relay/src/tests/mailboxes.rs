@@ -511,7 +511,7 @@ async fn a_quote_goes_only_to_the_mailbox_of_its_open_quote_request_within_the_l
 }
 
 #[tokio::test]
-async fn a_wishs_mailbox_answers_strangers_the_same_until_the_round_tells_of_the_closing() {
+async fn a_quote_requests_mailbox_answers_strangers_the_same_until_its_closing_is_published() {
     let world = Arc::<World>::default();
     let relay = world.relay("one").await;
     let mine = secret(1);

@@ -218,8 +218,8 @@ impl EngineState {
     }
 
     /// Appends the queued changes of the `marked` grants to the logs of the holders that are within
-    /// reach, and schedules a post for each holder with relay mailboxes. Returns one pending
-    /// delivery for each holder.
+    /// reach, and schedules a post for each holder with mailboxes. Returns one pending delivery for
+    /// each holder.
     pub(in crate::engine) fn deliver_marked(
         &mut self,
         tx: &mut Tx<'_>,

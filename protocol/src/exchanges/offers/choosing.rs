@@ -33,9 +33,9 @@ use crate::{
     },
 };
 
-/// Decrypts a market post in which a stranger chooses one of our offers, and returns their
-/// invitation to pair. Returns `None` if the post is invalid, the offer is unknown or has ended, or
-/// it is a quote that was already chosen.
+/// Decrypts a post in which a stranger chooses one of our offers, and returns their invitation to
+/// pair. Returns `None` if the post is invalid, the offer is unknown or has ended, or it is a quote
+/// that was already chosen.
 ///
 /// An invitation with an address is refused, since anybody could make us dial into our own network
 /// with it.

@@ -32,7 +32,7 @@ pub struct QuoteRequestSent {
 }
 
 /// What a quote request reveals about its owner. It is a payload, so that it is in no log once the
-/// quote request has ended.
+/// request has ended.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct QuoteRequestPayload {
     /// The computed answers that the person chose to reveal, with their values.

@@ -501,7 +501,7 @@ impl EntryHandler for Offered {
 }
 
 impl EntryHandler for Withdrawn {
-    /// The quote request whose quote it is.
+    /// The quote request that it answers, if it is a quote.
     type Row = Option<PeerQuoteRequest>;
     const LINES: LogMessages = &[("log-offer-withdrawn", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;

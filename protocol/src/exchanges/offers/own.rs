@@ -49,7 +49,7 @@ pub enum Ending {
     Replaced,
 }
 
-/// Where a post goes at a market.
+/// Where a post goes at a relay.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Target {
     /// The board of offers of this category and country.
@@ -84,13 +84,13 @@ impl Coded for OwnOffer {}
 pub(super) enum Audience {
     /// A standing offer.
     Everybody,
-    /// A quote for a quote request on a market's board.
+    /// A quote that answers a quote request on a board.
     Stranger { quote_request: QuoteRequestId },
-    /// A quote for a connected customer's quote request.
+    /// A quote that answers a connected customer's quote request.
     Peer {
         relationship: RelationshipId,
         quote_request: QuoteRequestId,
-        /// The id of that quote request that users see.
+        /// The id by which users know that quote request.
         shown: QuoteRequestId,
         /// The quote request's terms, if the quote takes them.
         terms: Option<Vec<Clause>>,
@@ -110,12 +110,12 @@ pub(super) struct Signing {
 pub(super) struct OutgoingPost {
     #[serde(with = "serde_bytes")]
     pub(super) post: Vec<u8>,
-    /// After this no market takes it.
+    /// After this no relay takes it.
     pub(super) until: Timestamp,
     pub(super) destinations: Vec<Destination>,
 }
 
-/// A board or mailbox at one market, and whether it has the post.
+/// A board or mailbox at one relay, and whether it has the post.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Destination {
     pub(super) relay: RelayUrl,
@@ -175,7 +175,7 @@ pub(super) enum OfferIndex {
     Posts,
     /// An offer and a person who chose it, to the time.
     Choosers,
-    /// A board's quote request and a quote for it.
+    /// A quote request from a board, and a quote for it.
     Quotes,
     /// The offers with something to post.
     Unposted,
@@ -203,8 +203,9 @@ fn issued_key(at: Timestamp) -> Key {
 impl OwnOffer {
     /// Validates a new offer and enters it in the indexes. The caller saves it.
     ///
-    /// For a quote, `quote_request_until` is the end of its quote request. The quote is retained at
-    /// least that long, since it counts towards the limit of quotes for that quote request.
+    /// For a quote, `quote_request_until` is the end of the quote request that it answers. The
+    /// quote is retained at least that long, since it counts towards that request's limit of
+    /// quotes.
     pub(super) fn create(
         tx: &mut Tx<'_>,
         mut offer: Offer,

@@ -85,7 +85,7 @@ impl PeerQuoteRequest {
     }
 
     /// Sends a quote request to a connected company under a fresh id, stores it, and returns the
-    /// id. Refuses if too many quote requests are open at that company.
+    /// id. Refuses if too many are open at that company.
     pub(crate) fn send(
         tx: &mut Tx<'_>,
         peer: &Relationship,

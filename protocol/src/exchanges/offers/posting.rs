@@ -33,7 +33,8 @@ pub const SELLING_SHARD: u8 = 0;
 /// The most offers whose postings one call lists.
 const OFFERS_AT_ONCE: usize = 100;
 
-/// The markets at which we sell something. One that only serves to be reached gets no offers.
+/// The relays at whose markets we sell something. A relay that we only use to be reached gets no
+/// offers.
 ///
 /// Of a company's shards only the first sells there, so that an offer is posted once and its
 /// choices have one reader.
@@ -44,8 +45,8 @@ fn selling_relays(tx: &Tx<'_>) -> StoreResult<Vec<Relay>> {
     Ok(own_relays)
 }
 
-/// Signs `parts` of a market post with our domain's key. `signed_as` is the label that separates
-/// the signatures of different kinds of post. Returns `None` if we have no domain.
+/// Signs `parts` of a post with our domain's key. `signed_as` is the label that separates the
+/// signatures of different kinds of post. Returns `None` if we have no domain.
 pub(super) fn sign_as_seller(
     tx: &Tx<'_>,
     signed_as: &'static str,
@@ -63,9 +64,9 @@ pub(super) fn sign_as_seller(
     )
 }
 
-/// Signs an offer together with our inbox: the public key and the market mailboxes to which buyers
-/// send their choice. The inbox's secrets are created on first use. For a quote, `quote_request` is
-/// the hash of the quote request.
+/// Signs an offer together with our inbox: the public key and the mailboxes to which buyers send
+/// their choice. The inbox's secrets are created on first use. For a quote, `quote_request` is the
+/// hash of the quote request.
 ///
 /// Returns `None` without a domain, or without a market at which we sell.
 pub(super) fn sign_offer(
@@ -235,12 +236,12 @@ pub(super) fn withdraw(
     Ok(())
 }
 
-/// An offer, a quote or a withdrawal that a market does not have yet.
+/// An offer, a quote or a withdrawal that a relay does not have yet.
 #[derive(Clone, Debug)]
 pub struct Posting {
     /// The offer that it is about.
     pub offer: OfferId,
-    /// The market that gets it.
+    /// The relay that gets it.
     pub relay: RelayAccess,
     /// The board or mailbox there.
     pub to: Target,
@@ -329,8 +330,8 @@ fn pending_postings(tx: &Tx<'_>, own: &OwnOffer, own_relays: &[Relay]) -> Vec<Po
 
     let mut postings = Vec::new();
     for destination in &outgoing.destinations {
-        // A quote goes to the markets that its quote request names. A board of a market that was
-        // removed gets nothing more.
+        // A quote goes to the relays that its quote request names. The boards of a relay that was
+        // removed get nothing more.
         let is_quote = matches!(destination.to, Target::Box(_));
         let is_own_relay = own_relays
             .iter()
@@ -347,10 +348,10 @@ fn pending_postings(tx: &Tx<'_>, own: &OwnOffer, own_relays: &[Relay]) -> Vec<Po
     postings
 }
 
-/// What a market answered to a posting. A report that comes too late changes nothing.
+/// What a relay answered to a posting. A report that comes too late changes nothing.
 #[derive(Debug)]
 pub enum RecordPostResult {
-    /// The market has stored it.
+    /// The relay has stored it.
     Stored(Posting),
     /// It will never take it, for example since the quote request has ended. It is not tried there
     /// again.
@@ -392,7 +393,7 @@ impl Task for RecordPostResult {
     }
 }
 
-/// Has the standing offers and the newest hundred others posted again at a market that lost what it
+/// Has the standing offers and the newest hundred others posted again at a relay that lost what it
 /// had.
 #[derive(Debug)]
 pub struct PostAgain(pub RelayUrl);
@@ -425,7 +426,7 @@ impl Task for PostAgain {
     }
 }
 
-/// Lists the mailboxes in which choices arrive: one at each market where we sell, and none before
+/// Lists the mailboxes in which choices arrive: one at each relay where we sell, and none before
 /// the first signed offer. They are to be opened before an offer is posted.
 #[derive(Debug)]
 pub struct ListChoiceMailboxes;

@@ -159,7 +159,7 @@ fn too_many_quotes() -> StepError {
     .into()
 }
 
-/// Answers a customer's quote request. The offer gets the quote request's category.
+/// Answers a customer's quote request. The offer gets the request's category.
 #[derive(Debug)]
 pub struct QuotePeer {
     /// A prefix of the quote request's id.
@@ -219,8 +219,8 @@ impl Task for QuotePeer {
     }
 }
 
-/// Answers a board's quote request with a sealed quote, which [`super::ListPostings`] then lists.
-/// The offer gets the quote request's category.
+/// Answers a quote request from a board with a sealed quote, which [`super::ListPostings`] then
+/// lists. The offer gets the request's category.
 #[derive(Debug)]
 pub struct QuoteBoard {
     /// The quote request, as its board shows it.
@@ -302,8 +302,8 @@ impl Task for QuoteBoard {
     }
 }
 
-/// Lists our quotes for each of these quote requests of boards, withdrawn ones included, since they
-/// count towards the limit.
+/// Lists our quotes for each of these quote requests from boards, withdrawn ones included, since
+/// they count towards the limit.
 #[derive(Debug)]
 pub struct ListQuotesFor(pub Vec<QuoteRequestId>);
 

@@ -77,9 +77,9 @@ pub enum Origin {
     },
     /// A stranger.
     Relay {
-        /// Its domain and key, which only a market has checked.
+        /// Its domain and key, which only a relay has checked.
         seller: DomainClaim,
-        /// The markets to which a choice goes.
+        /// The relays to which a choice goes.
         relays: Vec<RelayUrl>,
     },
 }
@@ -119,7 +119,7 @@ fn lists_terms(offer: &Offer, terms: &ClauseSet) -> bool {
         || sets::code_of(&terms.clauses).is_some_and(|code| offer.terms.contains(&code))
 }
 
-/// Converts an offer from a board, or a quote that arrived at the market `quoted_at`.
+/// Converts an offer from a board, or a quote that arrived at the relay `quoted_at`.
 pub(super) fn from_signed_offer(signed: SignedOffer, quoted_at: Option<RelayUrl>) -> HeldOffer {
     let hash = signed.hash();
     let SignedOffer {

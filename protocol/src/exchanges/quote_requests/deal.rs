@@ -65,13 +65,13 @@ use crate::{
     },
 };
 
-/// How long a choice waits. Each renewal shows the user's address to the seller's markets, which a
+/// How long a choice waits. Each renewal shows the user's address to the seller's relays, which a
 /// bait offer would use.
 const WAIT_MAX: Duration = Duration::from_secs(3 * 86_400);
 
 /// What a choice needs of the engine's memory.
 pub(crate) trait DealContext {
-    /// Opens an invitation that names only mailboxes at these markets, and admits only this seller.
+    /// Opens an invitation that names only mailboxes at these relays, and admits only this seller.
     /// Returns its bytes too.
     fn invite_seller(
         &mut self,
@@ -89,8 +89,7 @@ pub(crate) trait DealContext {
     ) -> StepResult<GrantId>;
 }
 
-/// The quote requests whose choice waits, so that a peer's message need not read all quote
-/// requests.
+/// The quote requests whose choice waits, so that a peer's message need not read all the others.
 #[derive(Default, Serialize, Deserialize)]
 struct WaitingChoices(Vec<QuoteRequestId>);
 
@@ -263,7 +262,7 @@ impl Deal {
 
     /// Makes sure that the seller, with whom we are not connected yet, has a valid invitation to
     /// pair. If there is none or it is due for renewal, seals a new one into a post for the
-    /// seller's markets. Returns when to check again.
+    /// seller's relays. Returns when to check again.
     fn ensure_invited(
         &mut self,
         tx: &mut Tx<'_>,
@@ -286,7 +285,7 @@ impl Deal {
         if let Some(invited) = &self.invited {
             let (is_open, invitee) = by_offer::invitation_progress(tx, invited.id)?;
             // An invitation that was used without leading to a relationship is replaced after 1, 2,
-            // 4, … minutes, so that nobody can use up our allowance at the market that way.
+            // 4, … minutes, so that nobody can use up our allowance at the relay that way.
             let pause = INVITATION_LIFETIME_MAX
                 .min(Duration::from_secs(60 << self.wasted_invitations.min(6)));
             let renewal = match invitee {
@@ -446,9 +445,9 @@ impl Deal {
     }
 }
 
-/// Takes the quote request's chosen offer to its next stages, as far as is possible now: invites
-/// the seller if we are not connected, notifies it of the choice, proposes the terms, and once they
-/// are signed lends the fields and ends the quote request. The caller saves the quote request.
+/// Takes the chosen offer to its next stages, as far as is possible now: invites the seller if we
+/// are not connected, notifies it of the choice, proposes the terms, and once they are signed lends
+/// the fields and ends the quote request. The caller saves its row.
 fn advance(
     tx: &mut Tx<'_>,
     context: &mut impl DealContext,
@@ -512,9 +511,9 @@ pub(super) fn fail_choice(
     Ok(WaitingChoices::update(tx, quote_request)?)
 }
 
-/// Does what is due for a quote request: advances or fails its waiting choice, ends the quote
-/// request if it has expired, and deletes it after its retention time. A refusal here would block a
-/// peer's log or a timer, so it makes the choice fail or retry later instead.
+/// Does what is due for a quote request: advances or fails its waiting choice, ends the request if
+/// it has expired, and deletes it after its retention time. A refusal here would block a peer's log
+/// or a timer, so it makes the choice fail or retry later instead.
 pub(crate) fn handle_due(
     tx: &mut Tx<'_>,
     context: &mut impl DealContext,

@@ -1,5 +1,5 @@
 //! A person's quote requests as records of the kind `intent`, for the export. Their keys and
-//! mailboxes stay at home.
+//! mailboxes are not exported.
 
 use std::collections::BTreeSet;
 

@@ -28,7 +28,7 @@ pub struct Plan {
     pub terms: ClauseSet,
     /// Whether the seller takes those terms. It can be false only if nothing is lent.
     pub takes_terms: bool,
-    /// The markets through which the seller would be reached.
+    /// The relays through which the seller would be reached.
     pub route: Route,
 }
 
@@ -157,7 +157,7 @@ fn find_picked_offer(
     Ok(found.ok_or_else(|| Refusal::NoSuchOffer { id: id.to_string() })?)
 }
 
-/// The markets through which the seller is reached. There are none if it is connected already.
+/// The relays through which the seller is reached. There are none if it is connected already.
 fn choose_route(
     tx: &Tx<'_>,
     held: &HeldOffer,
@@ -189,7 +189,7 @@ fn choose_route(
     Ok(Route { ours, theirs })
 }
 
-/// The markets that are not `shunned`, or all of them if that leaves none.
+/// The relays that are not `shunned`, or all of them if that leaves none.
 fn avoid_if_possible(relays: Vec<RelayUrl>, shunned: &[RelayUrl]) -> Vec<RelayUrl> {
     let mut preferred = relays.clone();
     preferred.retain(|relay| !shunned.contains(relay));

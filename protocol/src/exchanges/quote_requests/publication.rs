@@ -31,7 +31,7 @@ use crate::{
     wire::post::{Inbox, Need, Post, QuoteRequest, SellerSignature},
 };
 
-/// The most quotes that a quote request stores from one market. Each market has its own share, so
+/// The most quotes that a quote request stores from one relay. Each relay has its own share, so
 /// that a dishonest one displaces no other's quotes.
 const QUOTES_MAX: usize = 100;
 
@@ -77,7 +77,7 @@ impl Task for PublishQuoteRequest {
 
 impl Publication {
     /// Makes fresh secrets for a quote request, and its post with a mailbox at each of these
-    /// markets.
+    /// relays.
     fn new(tx: &mut Tx<'_>, need: Need, relays: Vec<Relay>) -> Self {
         let receiver = XWingSecret::generate(tx.rng);
         let seed = SecretKey::random(tx.rng);
@@ -110,12 +110,12 @@ impl Publication {
     }
 }
 
-/// A quote request's mailbox at one market.
+/// A quote request's mailbox at one relay.
 #[derive(Clone, Debug)]
 pub struct QuoteRequestMailbox {
     /// The quote request that it belongs to.
     pub quote_request: QuoteRequestId,
-    /// The market, and how it is reached.
+    /// The relay, and how it is reached.
     pub relay: RelayAccess,
     /// What opens and reads the mailbox.
     pub secret: MailboxSecret,
@@ -136,18 +136,18 @@ pub enum MailboxState {
     ToPost,
     /// Read it, and pass what it holds to [`StoreQuotes`].
     ToRead,
-    /// Close it, and report [`RelayReport::Closed`]. The quote request has ended, or the market was
+    /// Close it, and report [`RelayReport::Closed`]. The quote request has ended, or the relay was
     /// removed.
     ToClose,
 }
 
-/// A choice that one of its seller's markets does not have yet. Post it, and report
+/// A choice that one of its seller's relays does not have yet. Post it, and report
 /// [`RelayReport::ChoicePosted`].
 #[derive(Clone, Debug)]
 pub struct ChoicePost {
     /// The quote request for which the offer was chosen.
     pub quote_request: QuoteRequestId,
-    /// The seller's market, and how it is reached.
+    /// The seller's relay, and how it is reached.
     pub relay: RelayAccess,
     /// The seller's mailbox there.
     pub to: MailboxName,
@@ -155,8 +155,8 @@ pub struct ChoicePost {
     pub post: Vec<u8>,
 }
 
-/// Lists the work at markets. The watch events `quote_request_changed` and `choice_due` say that
-/// the engine added some.
+/// Lists the work at relays. The watch events `quote_request_changed` and `choice_due` say that the
+/// engine added some.
 #[derive(Debug)]
 pub struct ListRelayWork;
 
@@ -172,7 +172,7 @@ impl Task for ListRelayWork {
             choices.extend(unposted_choices(&quote_request, &own_relays));
         }
 
-        // A mailbox at a market that was removed has the proxy from its own row.
+        // A mailbox at a relay that was removed has the proxy from its own row.
         for quote_request_mailbox in &mut mailboxes {
             relays::add_proxy_login(tx, &mut quote_request_mailbox.relay)?;
         }
@@ -180,8 +180,8 @@ impl Task for ListRelayWork {
     }
 }
 
-/// Lists the mailboxes in which a published quote request receives quotes, one for each market,
-/// each with whether the node must now post the quote request, read the mailbox or close it.
+/// Lists the mailboxes in which a published quote request receives quotes, one for each relay, each
+/// with whether the node must now post the request, read the mailbox or close it.
 fn mailboxes_of(
     quote_request: &QuoteRequestRow,
     own_relays: &[Relay],
@@ -221,7 +221,7 @@ fn mailboxes_of(
 }
 
 /// The posts that still have to carry the user's choice to the seller: one for each of the seller's
-/// markets that does not have it yet.
+/// relays that does not have it yet.
 fn unposted_choices(quote_request: &QuoteRequestRow, own_relays: &[Relay]) -> Vec<ChoicePost> {
     let Some(deal) = &quote_request.deal else {
         return Vec::new();
@@ -245,16 +245,16 @@ fn unposted_choices(quote_request: &QuoteRequestRow, own_relays: &[Relay]) -> Ve
     posts
 }
 
-/// What a market answered about a quote request. A report that comes too late changes nothing.
+/// What a relay answered about a quote request. A report that comes too late changes nothing.
 #[derive(Debug)]
 pub enum RelayReport {
-    /// The market has the quote request and its mailbox.
+    /// The relay has the quote request and its mailbox.
     Posted(QuoteRequestId, RelayUrl),
-    /// The market no longer knows the mailbox, so the quote request is to be posted again.
+    /// The relay no longer knows the mailbox, so the quote request is to be posted again.
     Lost(QuoteRequestId, RelayUrl),
-    /// The market has closed the mailbox.
+    /// The relay has closed the mailbox.
     Closed(QuoteRequestId, RelayUrl),
-    /// The market has the choice with this [`Post::id`].
+    /// The relay has the choice with this [`Post::id`].
     ChoicePosted(QuoteRequestId, RelayUrl, [u8; 16]),
 }
 
@@ -319,7 +319,7 @@ impl Task for RelayReport {
 pub struct StoreQuotes {
     /// The quote request whose mailbox was read.
     pub quote_request: QuoteRequestId,
-    /// The market of that mailbox.
+    /// The relay of that mailbox.
     pub relay: RelayUrl,
     /// A page at most, since each costs two signatures and a decapsulation.
     pub posts: Vec<Vec<u8>>,
@@ -358,7 +358,7 @@ impl Task for StoreQuotes {
                 continue;
             };
 
-            // Only a market has checked the domain, so a forger's key must not use up the share of
+            // Only a relay has checked the domain, so a forger's key must not use up the share of
             // the real one.
             let live = || stored.iter().filter(|held| is_live(held));
             let from_seller = live()

@@ -51,8 +51,8 @@ pub struct Amount {
     pub currency: String,
 }
 
-/// The stored row of a person's quote request. It is created when the user adds the quote request,
-/// and deleted [`RETENTION`] after the quote request has ended.
+/// The stored row of a person's quote request. It is created when the user adds the request, and
+/// deleted [`RETENTION`] after the request has ended.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct QuoteRequestRow {
     pub(super) id: QuoteRequestId,
@@ -65,8 +65,8 @@ pub(super) struct QuoteRequestRow {
     pub(super) terms: Option<String>,
     pub(super) ended: Option<Timestamp>,
     pub(super) published: Option<Need>,
-    /// The quote request's secrets and mailboxes at markets. `None` before it is published, and
-    /// once all its mailboxes are closed.
+    /// The quote request's secrets and mailboxes. `None` before it is published, and once all its
+    /// mailboxes are closed.
     pub(super) publication: Option<Publication>,
     /// The companies that it was sent to, each with the id under which that company knows it.
     pub(super) copies: Vec<(RelationshipId, QuoteRequestId)>,
@@ -86,11 +86,11 @@ pub(super) struct Publication {
     pub(super) mailboxes: Vec<MailboxRow>,
 }
 
-/// The stored state of a quote request's mailbox at one market.
+/// The stored state of a quote request's mailbox at one relay.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct MailboxRow {
     pub(super) relay: RelayUrl,
-    /// The market's proxy at the time. The mailbox is closed through it if the market is removed
+    /// The relay's proxy at the time. The mailbox is closed through it if the relay is removed
     /// meanwhile.
     pub(super) proxy: Option<Proxy>,
     pub(super) is_posted: bool,
@@ -129,7 +129,7 @@ pub(super) enum OfferSource {
     },
 }
 
-/// The markets through which a choice reaches a stranger. There are none once the user is connected
+/// The relays through which a choice reaches a stranger. There are none once the user is connected
 /// with the seller.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Route {
@@ -167,7 +167,7 @@ pub(super) struct SentInvitation {
     pub(super) at: Timestamp,
     #[serde(with = "serde_bytes")]
     pub(super) post: Vec<u8>,
-    /// The seller's markets that have it.
+    /// The seller's relays that have it.
     pub(super) posted: Vec<RelayUrl>,
 }
 
@@ -280,7 +280,7 @@ impl QuoteRequestRow {
     }
 
     /// Ends the quote request, notifies every company that it was sent to, and saves it. Its
-    /// mailboxes at markets are left for the node to close.
+    /// mailboxes are left for the node to close.
     pub(super) fn end(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for copy in PeerQuoteRequest::load_open(tx, &std::mem::take(&mut self.copies))? {
             let peer = Relationship::load(tx, copy.relationship)?;

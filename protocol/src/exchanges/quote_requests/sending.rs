@@ -1,4 +1,4 @@
-//! What a person asks of a connected company: a quote for a quote request, or its standing offers.
+//! What a person asks of a connected company: a quote, or its standing offers.
 
 use super::{
     OfferView, QuoteRequestView,
@@ -36,7 +36,7 @@ fn find_company(tx: &Tx<'_>, name: &str) -> StepResult<Relationship> {
     }
 }
 
-/// Shows what would leave of a quote request, for markets or for a connected company. It changes
+/// Shows what a quote request would reveal to markets or to a connected company. It changes
 /// nothing.
 #[derive(Debug)]
 pub struct DraftNeed {

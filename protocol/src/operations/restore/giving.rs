@@ -21,7 +21,7 @@ pub(crate) enum ResumeStatus {
     AwaitingCustomer,
     /// It is approved, and the customer has answered.
     Ready,
-    /// Nothing is on hold, or only `resume` ends that.
+    /// Nothing is on hold, or only `peer resume` ends that.
     Manual,
 }
 

@@ -115,8 +115,7 @@ pub(crate) fn resume_grants(
     Ok(resumed_grants)
 }
 
-/// Stores the live key and the relay mailboxes that the peer announced in the first entry of its
-/// new log.
+/// Stores the live key and the mailboxes that the peer announced in the first entry of its new log.
 fn adopt_new_home(tx: &mut Tx<'_>, peer: &mut Relationship, extras: &Extras) {
     peer.set_their_live(tx, extras.get());
     if let Some(MailboxList(mailboxes)) = extras.get() {

@@ -28,7 +28,7 @@ use crate::{
 struct Company(BTreeMap<String, Item>);
 
 impl Company {
-    /// Publishes as a node does, but leaves the engine undelivered.
+    /// Publishes as a node does, but does not tell the engine.
     fn takes(&mut self, shard: &mut Ours) -> Vec<Item> {
         let (mut items, _) = does(shard, ListUnpublished);
         items

@@ -36,7 +36,7 @@ use crate::{
     },
 };
 
-/// The pairings that choices may begin. Each may cost a new mailbox, of which a market allows 500 a
+/// The pairings that choices may begin. Each may cost a new mailbox, of which a relay allows 500 a
 /// day.
 const NEW_CHOICES_RATE: Rate = Rate {
     burst: 100,
@@ -128,7 +128,7 @@ pub(crate) fn invitation_progress(
 
 impl Pairings {
     /// Opens an invitation that only the seller of a chosen offer can use, with mailboxes at these
-    /// markets of the seller. Returns its id and its encoded bytes.
+    /// relays of the seller. Returns its id and its encoded bytes.
     pub(crate) fn invite_seller(
         &mut self,
         tx: &mut Tx<'_>,

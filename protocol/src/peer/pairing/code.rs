@@ -106,7 +106,7 @@ impl CodeRow {
         Ok(row.ok_or(Refusal::NoAddress {})?)
     }
 
-    /// The ways to reach us that a code lists: exactly these addresses, and the counter's relay
+    /// The ways to reach us that a code lists: exactly these addresses, and the counter's
     /// mailboxes.
     fn ways_with_addresses(tx: &mut Tx<'_>, multiaddrs: &[String]) -> StoreResult<Ways> {
         let (mut ways, _) = InvitationMailboxes::prepare_ways(tx, multiaddrs)?;

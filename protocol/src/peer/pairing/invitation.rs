@@ -117,8 +117,8 @@ impl Scanned {
         }
     }
 
-    /// The relay mailboxes at which a node on this platform calls the maker of the invitation or
-    /// code. There are none if it can dial an address that is open to all.
+    /// The mailboxes at which a node on this platform calls the maker of the invitation or code.
+    /// There are none if it can dial an address that is open to all.
     #[must_use]
     pub fn mailboxes_for(&self, platform: Platform) -> Vec<MailboxAddress> {
         if any_is_open_to_all(&self.addresses_for(platform)) {
@@ -128,7 +128,7 @@ impl Scanned {
         }
     }
 
-    /// The mailboxes at which its maker can be called: one a relay, and at most [`RELAYS_MAX`].
+    /// The mailboxes at which its maker can be called: one per relay, and at most [`RELAYS_MAX`].
     #[must_use]
     pub fn named_mailboxes(&self) -> Vec<MailboxAddress> {
         let listed = match self {

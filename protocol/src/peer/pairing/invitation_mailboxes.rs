@@ -63,7 +63,7 @@ pub(super) struct InvitationMailboxes {
 impl Coded for InvitationMailboxes {}
 
 impl InvitationMailboxes {
-    /// The addresses and relay mailboxes that a new invitation or code lists. For a person, it also
+    /// The addresses and mailboxes that a new invitation or code lists. For a person, it also
     /// returns the new mailboxes, which the caller has to open. A company uses its counter's
     /// mailboxes, which are opened here if they don't exist yet.
     pub(super) fn prepare_ways(
@@ -172,14 +172,14 @@ impl InvitationMailboxes {
     }
 }
 
-/// A person's invitations whose relay mailboxes are open. Each has its expiry, or `None` once it is
-/// used, cancelled or expired. An entry is removed when its mailboxes are closed.
+/// A person's invitations whose mailboxes are open. Each has its expiry, or `None` once it is used,
+/// cancelled or expired. An entry is removed when its mailboxes are closed.
 #[derive(Default)]
 pub(super) struct OpenInvitationMailboxes(BTreeMap<InvitationId, Option<Timestamp>>);
 
 impl OpenInvitationMailboxes {
-    /// Opens the relay mailboxes of the counter and of usable invitations again at the start. Those
-    /// of invitations that are used, cancelled or expired are closed.
+    /// Opens the mailboxes of the counter and of usable invitations again at the start. Those of
+    /// invitations that are used, cancelled or expired are closed.
     pub(super) fn reopen(tx: &mut Tx<'_>) -> StoreResult<Self> {
         let mut expiries = BTreeMap::new();
         for (id, entrance) in InvitationMailboxes::load_all(tx)? {
@@ -219,8 +219,8 @@ impl OpenInvitationMailboxes {
         }
     }
 
-    /// Closes the relay mailboxes of invitations that are used, cancelled or expired, unless they
-    /// are still in use.
+    /// Closes the mailboxes of invitations that are used, cancelled or expired, unless they are
+    /// still in use.
     pub(super) fn close_spent(
         &mut self,
         tx: &mut Tx<'_>,
@@ -317,8 +317,8 @@ impl CounterGeneration {
         tx.get(&Self::key())
     }
 
-    /// Gives this shard's counter new relay mailboxes, unless it has done so for this generation.
-    /// The present mailboxes stay open as the former counter, and the ones before them are closed.
+    /// Gives this shard's counter new mailboxes, unless it has done so for this generation. The
+    /// present mailboxes stay open as the former counter, and the ones before them are closed.
     fn begin(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if Self::load(tx)?.as_ref() == Some(&self) {
             return Ok(());

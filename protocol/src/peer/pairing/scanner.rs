@@ -303,8 +303,8 @@ impl Pairings {
     }
 
     /// Resets a scanner's handshake because a stranger may have answered at one of the addresses,
-    /// as happens with private ones. Returns that link, and what was scanned, whose relay mailboxes
-    /// are to be dialled. `None` if there are no mailboxes left to try.
+    /// as happens with private ones. Returns that link, and what was scanned, whose mailboxes are
+    /// to be dialled. `None` if there are no mailboxes left to try.
     pub(crate) fn fall_back_to_mailboxes(
         &mut self,
         tx: &mut Tx<'_>,

@@ -13,8 +13,8 @@ use crate::{
 };
 
 impl Relationship {
-    /// Draws a new live seed, from which our relay mailboxes and our live key derive. The mailboxes
-    /// of the new seed are not opened here.
+    /// Draws a new live seed, from which our mailboxes and our live key derive. The mailboxes of
+    /// the new seed are not opened here.
     pub(crate) fn renew_live_seed(&mut self, rng: &mut dyn CryptoRng) {
         self.live_seed = StoredKey::random(rng);
         self.opened_relays.clear();

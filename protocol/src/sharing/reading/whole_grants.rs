@@ -250,9 +250,9 @@ pub(crate) fn find_by_id<'r>(
     }
 }
 
-/// Leaves the grant whose id begins with `id`, with all that it lends or lets `recipient` have, even
-/// where a later grant overlaps it. Other grants for its purpose keep only the [`ADDRESSEE_FIELDS`]
-/// that it lacks.
+/// Leaves the grant whose id begins with `id`, with all that it lends or lets `recipient` have,
+/// even where a later grant overlaps it. Other grants for its purpose keep only the
+/// [`ADDRESSEE_FIELDS`] that it lacks.
 pub(crate) fn narrow_to_grant(
     readable: &mut Vec<(Grant, HeldGrantView, Vec<u16>)>,
     id: &str,

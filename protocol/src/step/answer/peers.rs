@@ -39,7 +39,7 @@ use crate::{
 pub enum Delivery {
     /// It is not sent yet, and goes out only while this node runs.
     Queued,
-    /// It is waiting at a relay, which says that it keeps it for the peer.
+    /// It is waiting at a relay, which says that it stores it for the peer.
     Relayed,
     /// The peer has stored it durably.
     Delivered,

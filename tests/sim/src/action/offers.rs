@@ -1,5 +1,5 @@
-//! An action in which a person quote requests, follows and chooses, or a company offers, quotes and
-//! withdraws.
+//! An action in which a person requests quotes, follows and chooses, or a company offers, quotes
+//! and withdraws.
 
 use std::time::Duration;
 

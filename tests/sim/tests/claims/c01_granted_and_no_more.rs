@@ -1,8 +1,8 @@
 //! C1: a company's whole state opens exactly the cells granted to it.
 //!
-//! Random grants of fields and columns, in all modes, to three companies. Of each the attacker gets
-//! every byte that its node ever wrote, every number that it ever drew, and all that was on any
-//! line; it must open every value that was lent, and none of the others.
+//! Random grants of fields and columns, in all modes, to three companies. From each company the
+//! attacker gets every byte that its node ever wrote, every number that it ever drew, and all that
+//! was on any line; it must open every value that was lent, and none of the others.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -232,7 +232,7 @@ fn check(simulation: &Simulation, search: Search) -> (usize, u64) {
 }
 
 #[test]
-fn a_companies_whole_state_opens_exactly_what_was_lent() {
+fn a_companys_whole_state_opens_exactly_what_was_lent() {
     let mut opened = 0;
     let mut tries = 0;
     for seed in 1_000..1_040 {

@@ -220,7 +220,7 @@ fn a_revocation_destroys_the_owners_own_keys_of_the_grant_and_drops_what_was_to_
 }
 
 #[test]
-fn after_purged_the_companies_home_opens_nothing_of_the_grant() {
+fn after_purged_the_companys_home_opens_nothing_of_the_grant() {
     let mut world = World::seeded(4_300);
     let mut values = Values {
         written: Vec::new(),

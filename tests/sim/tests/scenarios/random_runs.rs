@@ -10,7 +10,7 @@ fn a_seed_gives_the_same_run_twice_to_the_last_byte() {
         let [one, other] = [(); 2].map(|()| Simulation::from_seed(seed).run());
         assert!(
             one.steps > 100 && one.digest != [0; 32],
-            "seed {seed} replays"
+            "seed {seed} does some work"
         );
         assert_eq!(one, other, "seed {seed}");
     }

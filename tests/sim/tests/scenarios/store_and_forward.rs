@@ -1,4 +1,4 @@
-//! Two nodes that are never online together lend and take back by messages that a relay keeps.
+//! Two nodes that are never online together lend and take back by relayed messages.
 
 use std::time::Duration;
 

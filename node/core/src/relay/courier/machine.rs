@@ -55,9 +55,9 @@ pub struct Courier {
     rng: Box<dyn CryptoRng + Send>,
 }
 
-/// The upload of one relayed post, which is a message that a relay stores for a peer that is away,
-/// to one mailbox. A post replaces the earlier one with the same `slot`. An older post that arrived
-/// later would replace a revocation, so the uploads to a mailbox go in turn.
+/// The upload of one relayed post to one mailbox, where it waits for a peer that is away. A post
+/// replaces the earlier one with the same `slot`. An older post that arrived later would replace a
+/// revocation, so the uploads to a mailbox go in turn.
 struct Upload {
     outbound_id: OutboundId,
     relay: RelayAccess,

@@ -1,4 +1,4 @@
-//! Two offices and a relay in memory, with a clock that the tests move.
+//! Two couriers and a relay in memory, with a clock that the tests move.
 
 mod world;
 

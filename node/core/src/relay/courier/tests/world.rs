@@ -93,8 +93,8 @@ pub struct World {
     pub reserved: Vec<(MailboxName, usize)>,
     pub calls: [usize; 2],
     pub posted_bytes: usize,
-    /// What the offices have said of their mailboxes. It is kept apart from the events of links and
-    /// posts.
+    /// What the couriers have said of their mailboxes. It is kept apart from the events of links
+    /// and posts.
     pub mailbox_news: Vec<Event>,
 }
 
