@@ -1,4 +1,7 @@
-"""Scenarios of quote requests, offers and computed answers: `ALLOD_BIN=target/debug/allod buying.py [SCENARIO…]`."""
+"""Scenarios of quote requests, offers and computed answers.
+
+Run them with `ALLOD_BIN=target/debug/allod buying.py [SCENARIO…]`.
+"""
 
 import base64
 import datetime
@@ -443,7 +446,8 @@ def unchosen(lab):
     mine = published(ana, "energy", "--tell", YEARLY)
     got = seen(volt)
     posted, her_id = m.board("wishes/energy/FR")[0], volt.do("peer", "list")[0]["id"]
-    # Every key, id and mailbox name that she or her supplier can show, or that she ever gave its market.
+    # Every key, id and mailbox name that she or her supplier can show, or that she ever gave its
+    # relay.
     known = [node.raw(*line.split(), "--json").stdout for node in (ana, volt) for line in ("status", "peers", "log")]
     known += [
         invitation,
@@ -583,7 +587,7 @@ def false_board(lab):
     old = soon(lambda: board(m), "the offer")
     volt.do("offer", "publish", van("810"))
     soon(lambda: board(m) not in ([], old), "the newer offer")
-    # The second market is made to believe that a stranger's key is that of Volt's domain.
+    # The second relay is made to believe that a stranger's key is that of Volt's domain.
     fake = lab.company("ohm")
     lab.sites[volt.domain] = fake.do("admin", "domain", "prove", volt.domain)["file"]
     fake.do("relay", "add", other.url, "--sell", "moving", "--area", "FR", "--yes")

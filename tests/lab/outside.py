@@ -1,4 +1,7 @@
-"""Scenarios of a shop whose router runs Debian's miniupnpd: `ALLOD_BIN=target/debug/allod outside.py [SCENARIO…]`."""
+"""Scenarios of a shop whose router runs Debian's miniupnpd.
+
+Run them with `ALLOD_BIN=target/debug/allod outside.py [SCENARIO…]`.
+"""
 
 import re
 import subprocess

@@ -1,4 +1,7 @@
-"""Scenarios of nodes behind routers that meet through relays: `ALLOD_BIN=target/debug/allod admin reach.py [SCENARIO…]`."""
+"""Scenarios of nodes behind routers that meet through relays.
+
+Run them with `ALLOD_BIN=target/debug/allod reach.py [SCENARIO…]`.
+"""
 
 import contextlib
 import http.client

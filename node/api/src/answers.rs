@@ -20,7 +20,7 @@ json_structs! {
         missing?: Option<String>,
         /// It has left this month, and so stays the same for everybody until the next.
         fixed: bool,
-        /// It needs a yes of its own, and never stands in a quote request.
+        /// It needs a consent of its own, and is never part of a quote request.
         delicate: bool,
     }
 }

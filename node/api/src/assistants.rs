@@ -50,7 +50,7 @@ json_structs! {
         /// What its program starts, with `args`.
         command: String,
         args: Vec<String>,
-        /// All that a sandbox needs of the home.
+        /// All that a sandbox needs of the data folder.
         socket: String,
     }
 }

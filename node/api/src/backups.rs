@@ -39,7 +39,7 @@ operations! {
     /// Makes no more daily backups. Those in the folder stay until the person removes them.
     POST "/v1/backups/stop" StopBackups -> BackupsJson;
 
-    /// The backup that a relay keeps.
+    /// The backup that a relay stores.
     GET "/v1/backups/relay" ShowRelayBackup -> RelayBackupJson;
 
     /// Stores a backup at this relay and at the person's own relays, now and after each change.
@@ -47,7 +47,7 @@ operations! {
     /// these words. If this one fails, nothing changes. Otherwise those at other relays are
     /// deleted. It is refused for a company.
     POST "/v1/backups/relay" SetRelayBackup(relay: String) {
-        /// Up to two further relays that keep it too.
+        /// Up to two further relays that store it too.
         also: Option<Vec<String>>,
     } -> RelayBackupJson;
 
@@ -57,7 +57,7 @@ operations! {
 }
 
 states! {
-    /// How the backup at a relay compares with the home.
+    /// How the backup at a relay compares with the node's data.
     pub enum RelayBackupState {
         Off = "off",
         Checking = "checking",
@@ -86,12 +86,12 @@ json_structs! {
         holds_until: Option<Time>,
         /// Why the last attempt failed: `missing`, `full`, `forbidden` or `failed`.
         problem: Option<String>,
-        /// Whether the folder is on the same disk as the home, and would be lost with it.
+        /// Whether the folder is on the same disk as the data folder, and would be lost with it.
         same_disk: bool,
-        /// Whether this is a company's home, whose backups keep its records about customers, but no
+        /// Whether this is a company's node, whose backups keep its records about customers, but no
         /// lent value.
         holds_lent: bool,
-        /// The folder that was used until this home was restored. No backups are made until one is
+        /// The folder that was used until this node was restored. No backups are made until one is
         /// chosen again.
         before_restore: Option<String>,
         /// The backup at a relay, unless there is none.
@@ -102,11 +102,11 @@ json_structs! {
     pub struct RelayBackupJson {
         /// `off`; `checking` until the relay has answered after a start; `current`; `behind` while
         /// a change is on its way; `failing` if the relay does not take it; `too_large`;
-        /// `superseded` if another device has stored a newer one; or `restored`: this home was
+        /// `superseded` if another device has stored a newer one; or `restored`: this node was
         /// restored. The last two renew nothing until a relay is chosen again.
         state: Word<RelayBackupState> as String,
         relay: Option<String>,
-        /// The time of the backup that is there. It is absent if this home does not know it, or has
+        /// The time of the backup that is there. It is absent if this node does not know it, or has
         /// deleted it.
         last: Option<Time>,
         /// The other relays that have a current backup.
@@ -128,7 +128,7 @@ json_structs! {
 }
 
 impl RelayBackupJson {
-    /// Whether it holds the home as it is, or nothing is known that prevents its renewal.
+    /// Whether it holds the node's present data, or nothing is known that prevents its renewal.
     #[must_use]
     pub fn is_healthy(&self) -> bool {
         use RelayBackupState::{Behind, Checking, Current};

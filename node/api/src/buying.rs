@@ -26,7 +26,7 @@ operations! {
     /// Our quote requests, newest first. One that has ended is kept for 90 days.
     GET "/v1/quote-requests" ListQuoteRequests -> Items<QuoteRequestJson>;
 
-    /// Keeps a new quote request at home.
+    /// Stores a new quote request on this node, and sends it nowhere.
     POST "/v1/quote-requests" AddQuoteRequest(
         /// The user's own words, which never leave.
         text: String,
@@ -47,8 +47,8 @@ operations! {
     /// One quote request.
     GET "/v1/quote-requests/{id}" ShowQuoteRequest[id] -> QuoteRequestJson;
 
-    /// Ends a quote request everywhere, and cancels a choice that still waits. `relays` are those
-    /// that may still have it.
+    /// Ends a quote request everywhere, and cancels a choice that still waits. `relays` lists the
+    /// relays that may still have it.
     POST "/v1/quote-requests/{id}/close" CloseQuoteRequest[id] -> QuoteRequestJson;
 
     /// Cancels a choice that still waits. The quote request stays, with its offers.
@@ -69,7 +69,7 @@ operations! {
     #[serde(transparent)]
     POST "/v1/quote-requests/{id}/preview" PreviewQuoteRequest[id](body: TellRequest) -> QuoteRequestPreviewJson;
 
-    /// Posts a quote request at our markets, and waits for them for at most five seconds.
+    /// Posts a quote request on our relays' markets. It waits for them for at most five seconds.
     #[serde(transparent)]
     POST "/v1/quote-requests/{id}/publish" PublishQuoteRequest[id](body: TellRequest) -> QuoteRequestJson;
 
@@ -77,10 +77,10 @@ operations! {
     #[serde(transparent)]
     POST "/v1/quote-requests/{id}/send" SendQuoteRequest[id](body: TellRequest) -> QuoteRequestSentJson;
 
-    /// The offers for a quote request, judged at home. It asks our markets first, which learn the
+    /// The offers for a quote request, judged locally. It asks our relays first, which learn the
     /// category and the country.
     GET "/v1/quote-requests/{id}/offers" CompareOffers[id] {
-        /// Contacts no market.
+        /// Contacts no relay.
         offline: bool,
     } -> ComparisonJson;
 
@@ -170,7 +170,7 @@ states! {
 }
 
 json_structs! {
-    /// One quote request of ours.
+    /// One of our quote requests.
     #[derive(Clone)]
     pub struct QuoteRequestJson {
         quote_request: String,
@@ -267,14 +267,14 @@ json_structs! {
         /// The values of the answers, by path.
         tells: BTreeMap<String, Value> as Object,
         says: Option<String>,
-        /// With `relay`: each market in use. Those without a `problem` get the quote request and
-        /// see the user's IP address.
+        /// With `relay`: each relay in use. Those without a `problem` get the quote request and see
+        /// the user's IP address.
         relays: Vec<RelayUseJson>,
-        /// With `allod` and `letter`: the company, which knows whom the quote request is from.
+        /// With `allod` and `letter`: the company, which knows who sent the quote request.
         to: Option<String>,
         /// With `allod` and `letter`: the terms that go along.
         clauses: Vec<ClauseJson>,
-        /// With `allod` and `letter`: the markets that this quote request is published at, where
+        /// With `allod` and `letter`: the markets on which this quote request is published, where
         /// the company can recognise it.
         published_at?: Vec<String>,
         /// With `letter`: the whole letter. Allod does not send it.
@@ -282,7 +282,7 @@ json_structs! {
         digest: String,
     }
 
-    /// One market, and what kept it from being used.
+    /// One relay, and what kept it from being used.
     #[derive(Clone, Debug, PartialEq, Eq)]
     pub struct RelayUseJson {
         relay: String,
@@ -322,7 +322,7 @@ json_structs! {
         offer: String,
     }
 
-    /// The offers for one quote request, judged at home.
+    /// The offers for one quote request, judged locally.
     pub struct ComparisonJson {
         /// Eligible ones first. Then those with a price in `currency`, cheapest first, then other
         /// currencies, then those without a price.
@@ -337,8 +337,8 @@ json_structs! {
         /// The yearly kWh on a confirmed bill, if prices were computed from that because the user
         /// typed none.
         billed_kwh?: Option<crate::SuggestionJson>,
-        /// Each market in use. One that was asked saw the user's IP address, and the quote
-        /// request's category and country.
+        /// Each relay in use. One that was asked saw the user's IP address, and the quote request's
+        /// category and country.
         relays: Vec<RelayUseJson>,
         /// How many standing offers of markets are left out since the user blocked their domain.
         blocked: u64,
@@ -361,7 +361,7 @@ json_structs! {
         kwh: OfferNumber,
     }
 
-    /// One offer, judged at home.
+    /// One offer, judged locally.
     #[derive(Clone)]
     #[allow(clippy::struct_excessive_bools, reason = "each is a key of the JSON")]
     pub struct ComparedJson {
@@ -373,7 +373,7 @@ json_structs! {
         peer?: Option<String>,
         /// `typed`, `peer` or `relay`.
         via: Word<OfferSource> as String,
-        /// It was made for this quote request, and is no standing offer.
+        /// It was made for this quote request, and is not a standing offer.
         quote: bool,
         /// It is what the user has now.
         current: bool,
@@ -485,7 +485,7 @@ json_structs! {
         partial: bool,
     }
 
-    /// One criterion of a seller, tested at home.
+    /// One criterion of a seller, tested locally.
     #[derive(Clone)]
     pub struct RequirementJson {
         /// The path of a computed answer.
@@ -494,7 +494,7 @@ json_structs! {
         min?: Option<OfferNumber>,
         max?: Option<OfferNumber>,
         is?: Option<Value>,
-        /// The user's own answer, which stays at home.
+        /// The user's own answer, which never leaves this node.
         value?: Option<Value>,
         /// `too_low`, `too_high`, `differs`, `missing`, `other_currency` or `unknown`: why it is
         /// not met.
@@ -545,9 +545,9 @@ json_structs! {
         clauses: Vec<ClauseJson>,
         /// The web site that is asked whether the offer is its own. It sees the user's IP address.
         site: Option<String>,
-        /// The seller's markets, at which the choice is left. They see the user's IP address.
+        /// The seller's relays, at which the choice is left. They see the user's IP address.
         relays: Vec<String>,
-        /// The markets that the choice can't avoid, although another company that knows the user
+        /// The relays that the choice can't avoid, although another company that knows the user
         /// runs them.
         watched: Vec<RelayUseJson>,
         /// The running loans to the seller that share a field with this one and outlast it.

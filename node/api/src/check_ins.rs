@@ -116,7 +116,7 @@ json_structs! {
         at: Time,
         /// `connecting`, `awaiting_proof`, `awaiting_terms`, `sent` or `failed`.
         state: Word<CheckInState> as String,
-        /// `queued` (not sent yet), `kept` (waiting at a relay) or `delivered`.
+        /// `queued` (not sent yet), `relayed` (waiting at a relay) or `delivered`.
         delivery: Word<Delivery> as String,
         /// The request that it answers.
         ask?: Option<AskJson> = check_in.ask.map(Into::into),

@@ -14,7 +14,7 @@ use crate::{CorrectionJson, ImportedJson, Items, OrText, Time, Word};
 pub const ID_PREFIX: &str = "company/";
 /// What names the CNIL's list in place of an address.
 pub const CNIL: &str = "cnil";
-/// A mail account whose name contains one of these handles privacy requests, and cannot end a
+/// An address whose local part contains one of these handles privacy requests, and cannot end a
 /// contract.
 const PRIVACY_MAILBOXES: [&str; 10] = [
     "privacy",

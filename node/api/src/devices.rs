@@ -19,9 +19,9 @@ operations! {
     /// Asks the linked device that lists this loan to take it back. It does so when it next runs.
     POST "/v1/device-loans/{grant}/revoke" RevokeOnDevice[grant] -> DeviceRequestJson;
 
-    /// Ends all loans of a lost phone, with the backup that its recovery sheet finds at a relay.
-    /// It waits a few seconds for the companies' receipts. Nothing is tried again afterwards, and
-    /// neither this home's loans nor that backup change.
+    /// Ends all loans of a lost phone, with the backup that its recovery sheet finds at a relay. It
+    /// waits a few seconds for the companies' receipts. Nothing is tried again afterwards, and
+    /// neither this node's loans nor that backup change.
     POST "/v1/lost-device/revoke" RevokeWithSheet(
         /// The text of the sheet, or the phone's 24 words and then its relays.
         #[schema(value_type = String)]
@@ -72,8 +72,8 @@ json_structs! {
         /// Whether it was ended with that device's recovery sheet, and that waits at a relay. Once
         /// the holder has signed that it knows, the loan is not listed.
         ended_with_sheet?: bool,
-        /// How far the loan has come, or else its end: `queued` (not sent yet), `kept` (waiting at
-        /// a relay) or `delivered`.
+        /// How far the loan has come, or else its end: `queued` (not sent yet), `relayed` (waiting
+        /// at a relay) or `delivered`.
         delivery?: Option<Word<Delivery>> as Option<String>,
     }
 
@@ -101,8 +101,8 @@ json_structs! {
     pub struct SweptCompanyJson {
         /// Its name on the lost phone.
         peer: String,
-        /// `delivered` if it has signed a receipt, `kept` (waiting at a relay), or `queued`: it was
-        /// not sent, and won't be.
+        /// `delivered` if it has signed a receipt, `relayed` (waiting at a relay), or `queued`: it
+        /// was not sent, and won't be.
         delivery: Word<Delivery> as String,
         /// The relays that were offered it, if none of them took it.
         failing_relays?: Vec<String>,

@@ -169,8 +169,8 @@ operations! {
         body: RightPartRequest,
     ) -> WaitingForJson, routing = Customer;
 
-    /// The open quote requests of customers and relays, in the order in which they came. Relays are
-    /// read in the background.
+    /// The open quote requests of customers and markets, in the order in which they came. Markets
+    /// are read in the background.
     GET "/v1/received-quote-requests" GatewayListQuoteRequests {
         category: Option<String>,
         /// Only quote requests that overlap this area, such as `FR` or `FR-69`.

@@ -177,8 +177,8 @@ json_structs! {
         /// `lost` if the holder has no record of the grant since a restore.
         unconfirmed?: Option<Word<UnconfirmedPurge>> as Option<String>,
         /// For a grant of ours: how far it has come, or its end once any of it was taken back.
-        /// `queued` (not sent yet), `kept` (waiting at a relay), `delivered`, or `confirmed` (the
-        /// holder says that it removed its copy).
+        /// `queued` (not sent yet), `relayed` (waiting at a relay), `delivered`, or `confirmed`
+        /// (the holder says that it removed its copy).
         delivery?: Option<Word<Delivery>> as Option<String>,
         /// Hex of the agreement's hash.
         agreement: String,
@@ -391,10 +391,10 @@ json_structs! {
         lease_until: Option<Time>,
         /// The peer has reported that it downloaded some of this into a file. Absent otherwise.
         downloaded?: bool,
-        /// Another copy of this home may have sent the peer what this one has not. Absent
+        /// Another copy of this node may have sent the peer what this one has not. Absent
         /// otherwise.
         may_hold_unlisted?: bool,
-        /// This home is moving to another device. If that has taken over already, the revocation
+        /// This node is moving to another device. If that has taken over already, the revocation
         /// must be repeated there. Absent otherwise.
         moving?: bool,
         /// Those who were allowed to get any of it. Taking back does not reach them.

@@ -218,8 +218,8 @@ json_structs! {
         changed: u64,
         /// When it was taken back.
         undone: Option<Time>,
-        /// `bills` or `companies`, if it holds what the mail accounts brought. Undoing it does not
-        /// read those mails again.
+        /// `bills` or `companies`, if it holds what was read from the mail accounts. Undoing it
+        /// does not read those mails again.
         from_mail_account?: Option<String> = None,
     }
 

@@ -85,7 +85,7 @@ operations! {
     /// Sends the letter that waits, starts its clock, and leaves a copy in the mail account's Sent
     /// folder.
     POST "/v1/letters/{id}/send" SendLetter[id] {
-        /// The mail account that sends. It may be left out if there is only one.
+        /// The mail account to send from. It may be left out if there is only one.
         from: Option<String>,
         /// `letter.outgoing.fingerprint` of the answer that the person was shown.
         fingerprint: String,

@@ -2,7 +2,7 @@
 
 use crate::{Items, Secret, Time};
 
-/// The most bytes of certificates that one mail account has.
+/// The limit for the certificates of one mail account, in bytes.
 pub const MAIL_ACCOUNT_CA_MAX_BYTES: usize = 16 << 10;
 
 operations! {
@@ -45,7 +45,7 @@ operations! {
         every_s: Option<u64>,
     } -> MailAccountJson;
 
-    /// Stops reading a mail account, and forgets its password. What it brought stays.
+    /// Stops reading a mail account, and forgets its password. What was read from it stays.
     POST "/v1/mail/remove" RemoveMailAccount(mail_account: String) -> Items<MailAccountJson>;
 
     /// The open questions about mail from private addresses that looks like a bill. Allod has not

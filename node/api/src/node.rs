@@ -43,7 +43,7 @@ operations! {
     /// Wipes all keys from memory, until `unlock`. Links are closed, and commands are refused.
     POST "/v1/lock" Lock -> VaultJson;
 
-    /// Opens the vault again, with the passphrase or the 24 words. A home without a passphrase
+    /// Opens the vault again, with the passphrase or the 24 words. A node without a passphrase
     /// needs neither.
     POST "/v1/unlock" Unlock {
         #[schema(value_type = Option<String>)]
@@ -70,8 +70,8 @@ operations! {
     /// Makes a link to the page: whoever follows it within a minute is let in.
     POST "/v1/open" OpenPage -> OpenedJson;
 
-    /// Looks at home, vault, store, logs, clock and network. It reads the whole store, which can
-    /// take a while.
+    /// Checks the data folder, vault, store, logs, clock and network. It reads the whole store,
+    /// which can take a while.
     GET "/v1/doctor" RunDoctor -> DoctorJson;
 }
 
@@ -162,13 +162,13 @@ json_structs! {
         fields?: Option<u64>,
         grants?: Option<GrantCounts>,
         due?: Option<u64>,
-        /// Peers that know more of this home than it does itself: it is an older copy, and nothing
+        /// Peers that know more of this node than it does itself: it is an older copy, and nothing
         /// more is exchanged with them.
         older_than?: Vec<String>,
         /// A code has opened a phone's app, which has not called all its companies since. Their
         /// news may be waiting, and `POST /v1/sync` fetches it.
         quiet?: bool,
-        /// The home is moving to another device, and only reads and revokes. Absent otherwise.
+        /// The node is moving to another device, and only reads and revokes. Absent otherwise.
         moving?: bool,
         /// `open`: the keys are in memory. `sealed`: the node is locked, or is a standby.
         vault: Word<VaultState> as String,
@@ -188,7 +188,7 @@ json_structs! {
         database_awaited_since?: Option<Time>,
         /// The URL at which a company's programs call, if there is one.
         gateway?: Option<String>,
-        /// Whether it is a node of `allod demo`, whose home is removed when that ends.
+        /// Whether it is a node of `allod demo`, whose data folder is removed when that ends.
         demo?: bool,
         /// A disk that is nearly full, or what went wrong last with a peer that is not connected;
         /// that is only looked for where there are few.
@@ -281,7 +281,7 @@ impl CheckJson {
         self.id.starts_with("doctor-gap-")
     }
 
-    /// Whether there is something to do. A home that was set up today passes without a backup, but
+    /// Whether there is something to do. A node that was set up today passes without a backup, but
     /// needs one.
     pub fn needs_action(&self) -> bool {
         !self.ok || self.id == "doctor-backup-none"

@@ -119,7 +119,7 @@ operations! {
 
     /// Takes back what is lent to a peer, all of it or some selectors, durably, before it answers.
     POST "/v1/peers/{name}/revoke" RevokePeer[name] {
-        /// All that is lent to the peer where none is named, also by other copies of this home.
+        /// All that is lent to the peer where none is named, also by other copies of this node.
         /// `revoked` lists only the grants that this copy knows, and may then be empty.
         selectors: Vec<String>,
     } -> RevokedJson;
@@ -187,9 +187,9 @@ json_structs! {
         /// On a company's node: it has not been heard since the restore, so it can't be resumed
         /// yet.
         away?: bool = peer.is_away,
-        /// It is frozen since this home is an older copy than the peer knows.
+        /// It is frozen since this node is an older copy than the peer knows.
         knows_newer?: bool,
-        /// It may hold loans that another copy of this home has made. Taking back everything ends
+        /// It may hold loans that another copy of this node has made. Taking back everything ends
         /// those too.
         may_hold_unlisted?: bool,
         /// With `may_hold_unlisted`: when everything was taken back, if it has signed that it has
@@ -254,7 +254,7 @@ impl PeerJson {
         self.doubts.iter().find(|doubt| doubt.is_claim())
     }
 
-    /// Whether such a node exists, and the home that we know has not contested it.
+    /// Whether such a node exists, and the one that we know has not contested it.
     #[must_use]
     pub fn may_be_restored(&self) -> bool {
         self.open_claim()
@@ -364,7 +364,7 @@ impl DoubtJson {
     pub const PAUSED: &str = "doubt-paused";
     /// A restore of the peer is believed only by a yes or through its domain.
     pub const BACKUP_WAITS: &str = "doubt-backup-waits";
-    /// Somebody has restored a backup of the peer, whose own home still runs.
+    /// Somebody has restored a backup of the peer, whose own node still runs.
     pub const HOME_RUNS: &str = "doubt-claim-home-runs";
     /// Several nodes have restored a backup of the peer.
     pub const TWICE: &str = "doubt-claim-twice";
@@ -412,10 +412,10 @@ json_structs! {
         /// It may be empty with `everything`.
         selectors: Vec<String>,
         /// All was taken back, and the peer may hold more than `selectors` from another copy of
-        /// this home.
+        /// this node.
         everything?: bool = undelivered.is_everything,
-        /// `queued` (not sent yet) or `kept` (waiting at a relay), for the one that has come least
-        /// far.
+        /// `queued` (not sent yet) or `relayed` (waiting at a relay), for the one that has come
+        /// least far.
         delivery?: Option<Word<Delivery>> as Option<String> = Some(undelivered.delivery.into()),
         /// The relays that were offered the last post, if none of them took it.
         failing_relays?: Vec<String> = crate::to_texts(undelivered.failing_relays),
@@ -423,7 +423,7 @@ json_structs! {
         needs_login?: Vec<String> = crate::to_texts(undelivered.relays_lacking_login),
         /// A node says that it is the peer, restored. Its answer counts only once it is believed.
         paused?: bool = undelivered.is_paused,
-        /// It follows another copy of this home, which may get its answer.
+        /// It follows another copy of this node, which may get its answer.
         superseded?: bool = undelivered.is_superseded,
         /// When the peer was last heard.
         since: Time,

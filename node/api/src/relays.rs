@@ -12,8 +12,8 @@ operations! {
         /// `https://HOST[:PORT]`, or the host alone.
         relay: String,
     ) {
-        /// The categories whose quote requests a company reads there. It needs `areas` and a proven
-        /// domain.
+        /// The categories whose quote requests a company reads on its market. It needs `areas` and
+        /// a proven domain.
         sells: Vec<String>,
         /// Where it sells, such as `FR` or `FR-69`.
         areas: Vec<String>,

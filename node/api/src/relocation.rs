@@ -1,41 +1,42 @@
-//! Moving this home to another device. The new device has no node yet, so its side is no operation.
+//! Moving this node to another device. Nothing runs on the new device yet, so its side has no
+//! operation.
 
 use crate::{Raw, Secret, Word};
 
-/// The id of the error with which a home refuses a change while it is moving.
+/// The id of the error with which a node refuses a change while it is moving.
 pub const RELOCATION_UNDER_WAY: &str = "relocation-under-way";
 
 operations! {
     /// How far the move to another device has come. It contacts no relay.
     GET "/v1/relocation" ShowRelocation -> RelocationJson;
 
-    /// Retires this home, so that another device can go on with it. Until the move ends, the home
+    /// Retires this node, so that another device can go on with it. Until the move ends, the node
     /// contacts nobody, and refuses all changes except revocations. It takes either `relay` or
     /// `key`. If the relay does not take the copy, nothing changes. It is refused for a shard.
     POST "/v1/relocation" BeginRelocation {
         /// The relay at which the sealed copy waits. The copy may have about 4 MiB.
         relay: Option<String>,
-        /// The text of the new home's key, for a move by file.
+        /// The text of the new node's key, for a move by file.
         key: Option<String>,
-        /// The home's passphrase, if it has one.
+        /// The node's passphrase, if it has one.
         #[schema(value_type = Option<String>)]
         passphrase: Option<Secret>,
     } -> RelocationJson;
 
-    /// The file of a move by file, which only the new home opens. Each download holds all
+    /// The file of a move by file, which only the new node opens. Each download holds all
     /// revocations so far. After the first, the move can be cancelled only by force.
     GET "/v1/relocation/file" DownloadRelocation -> Raw,
         media_type = "application/octet-stream";
 
-    /// Lets this home run again, if the relay confirms that no other device has taken it.
+    /// Lets this node run again, if the relay confirms that no other device has taken it.
     POST "/v1/relocation/cancel" CancelRelocation {
-        /// Cancels although nothing confirms that. If another device runs the home all the same,
+        /// Cancels although nothing confirms that. If another device runs the node all the same,
         /// its peers stop sharing with both.
         force: bool,
     } -> RelocationJson;
 
-    /// Erases this home a moment after the answer, and stops its node. A home does so by itself
-    /// once its relay shows that the new device has everything.
+    /// Erases this data folder a moment after the answer, and stops its node. A node does so by
+    /// itself once its relay shows that the new device has everything.
     POST "/v1/relocation/erase" EraseRelocated {
         /// Erases although no relay has shown that the new device runs, as after a move by file.
         force: bool,
@@ -66,7 +67,7 @@ json_structs! {
         state: Word<RelocationState> as String,
         /// The relay of the move. Without a move it is the proposed one, if any is known.
         relay: Option<String>,
-        /// What to enter on the new device. Whoever has it can take the home.
+        /// What to enter on the new device. Whoever has it can take the node.
         code?: Option<String>,
         /// The fingerprint of the key to which the file is sealed.
         key?: Option<String>,

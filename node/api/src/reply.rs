@@ -70,7 +70,7 @@ json_structs! {
     #[derive(Debug)]
     pub struct DeliveryJson from status: DeliveryStatus {
         peer: String,
-        /// `queued` (not sent yet), `kept` (waiting at a relay) or `delivered`.
+        /// `queued` (not sent yet), `relayed` (waiting at a relay) or `delivered`.
         state: Word<Delivery> as String,
         /// Why it is not delivered: `offline`, `relay` (no relay took it), `unanswered`,
         /// `suspended`, `paused`, `paused_there`, `contested`, `older_copy` or

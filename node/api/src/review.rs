@@ -33,7 +33,7 @@ json_structs! {
         logins?: Vec<LoginJson>,
         /// The counter codes that are off.
         codes: Vec<ReviewCodeJson>,
-        /// The passwords and other outside secrets to enter again. A person's home has these too.
+        /// The passwords and other outside secrets to enter again. A person's node has these too.
         missing_secrets?: Vec<MissingSecretJson>,
         /// Present while invoices, and all else that customers are given or lent, are on hold.
         gifts?: bool = waiting.gifts,

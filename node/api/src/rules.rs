@@ -45,7 +45,7 @@ json_structs! {
         action: RuleAction,
         /// The id of the relationship that it is bound to; none for anybody.
         relationship: Option<String>,
-        /// The present name of that peer; none if this home does not have the relationship.
+        /// The present name of that peer; none if this node does not have the relationship.
         who: Option<String>,
         purposes: Vec<String>,
         what: Vec<String>,

@@ -11,7 +11,7 @@ use crate::{
 
 operations! {
     /// The open quote requests of customers and markets, oldest first. The first page asks the
-    /// markets, for at most five seconds.
+    /// relays, for at most five seconds.
     GET "/v1/received-quote-requests" ListReceivedQuoteRequests {
         category: Option<String>,
         /// Only quote requests that overlap this area, such as `FR` or `FR-69`.
@@ -22,15 +22,15 @@ operations! {
         after: Option<String>,
         /// Lists the newest first
         newest: bool,
-        /// Asks no market, and lists what was read before
+        /// Asks no relay, and lists what was read before
         offline: bool,
     } -> ReceivedQuoteRequestsJson, routing = Selling(QuoteRequests);
 
     /// One open quote request.
     GET "/v1/received-quote-requests/{id}" ShowReceivedQuoteRequest[id] -> ReceivedQuoteRequestJson, routing = Selling(QuoteRequest);
 
-    /// Answers a quote request with a quote, of which a company may make three. It waits for
-    /// markets for at most five seconds.
+    /// Answers a quote request with a quote, of which a company may make three. It waits for relays
+    /// for at most five seconds.
     #[serde(transparent)]
     POST "/v1/received-quote-requests/{id}/offers" MakeQuote[id](body: QuoteInput)
         -> OwnOfferJson, routing = Selling(QuoteRequest);
@@ -52,7 +52,7 @@ operations! {
     /// Withdraws an offer or a quote. Those who chose it stay customers.
     POST "/v1/offers/{id}/withdraw" WithdrawOffer[id] -> OwnOfferJson, routing = Selling(Offer);
 
-    /// The standing offers, whom they can reach, and how many quote requests are open. No market is
+    /// The standing offers, whom they can reach, and how many quote requests are open. No relay is
     /// asked.
     GET "/v1/selling" ShowSelling -> SellingJson, routing = Selling(Overview);
 }
@@ -76,7 +76,7 @@ states! {
 same_cases!(Ending => OfferEnding: Expired, Withdrawn, Replaced);
 
 json_structs! {
-    /// An open quote request. A stranger's has only what they posted.
+    /// An open quote request. That of a stranger has only what they posted.
     #[derive(Default)]
     pub struct ReceivedQuoteRequestJson {
         quote_request: String,
@@ -113,7 +113,7 @@ json_structs! {
         cursor: String,
         /// How many quote requests fit, on all pages.
         found: usize,
-        /// The markets that did not answer, or are still being read. Their quote requests may be
+        /// The relays that did not answer, or are still being read. Their quote requests may be
         /// missing or closed.
         behind?: Vec<String>,
         /// Present if the boards hold more quote requests than Allod keeps, so that the oldest are
@@ -164,11 +164,11 @@ json_structs! {
         /// Present if that quote request is no longer open, and this quote was not chosen. The
         /// seller is not told why.
         closed?: bool,
-        /// The customer whose quote request that is. At the gateway it is their `c-` id.
+        /// The customer who sent that quote request. At the gateway it is their `c-` id.
         peer?: Option<String>,
         /// Present if the company signs that customer's terms when they choose it.
         takes_terms?: bool,
-        /// The markets that it is for. Once it has ended, they are those of its withdrawal.
+        /// The relays that it is for. Once it has ended, they are those of its withdrawal.
         relays: Vec<OfferPlaceJson>,
         /// How many customers follow the category of a running standing offer.
         followers?: Option<u64>,
@@ -198,7 +198,7 @@ impl OwnOfferJson {
 }
 
 json_structs! {
-    /// One market that an offer is for.
+    /// One relay that an offer is for.
     #[derive(Clone)]
     pub struct OfferPlaceJson {
         relay: String,

@@ -67,8 +67,8 @@ pub fn routes() -> Routes {
     routes!("node", [relay_backup, set_relay_backup, stop_relay_backup])
 }
 
-/// Handles `GET /v1/backups/relay`, from what is stored and cached, without contacting a relay.
-/// It reports the relay whose backup is in the worst state. `also` lists the other relays whose
+/// Handles `GET /v1/backups/relay`, from what is stored and cached, without contacting any relay.
+/// It reports the one whose backup is in the worst state. `also` lists the other relays whose
 /// backup is current, and `deleting` those where one is still to be deleted.
 pub async fn relay_backup(api: Api, _: ShowRelayBackup) -> Reply<RelayBackupJson> {
     let plan = BackupPlan::load(&api).await?;
@@ -130,10 +130,10 @@ pub async fn relay_backup(api: Api, _: ShowRelayBackup) -> Reply<RelayBackupJson
     Ok(answer)
 }
 
-/// Derives the state of the backup at one relay from our record of it (`replica`), the relay's
-/// last answer (`finding`, which is `None` until it was asked), and the home's present `marks`. The
-/// backup is current if the relay has our last upload and the marks have not changed since.
-/// Returns `None` if that relay keeps no backups.
+/// Derives the state of the backup at one relay from our record of it (`replica`), the relay's last
+/// answer (`finding`, which is `None` until it was asked), and the home's present `marks`. The
+/// backup is current if the relay has our last upload and the marks have not changed since. Returns
+/// `None` if that relay stores no backups.
 fn state_at_relay(
     replica: Option<&Replica>,
     finding: Option<RemoteState>,

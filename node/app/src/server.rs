@@ -246,7 +246,7 @@ impl Api {
         &self.host.home
     }
 
-    /// The cached clients of relays.
+    /// The cached clients for relays.
     pub fn relays(&self) -> &ClientPool {
         &self.host.relays
     }

@@ -1,4 +1,4 @@
-//! The `addresses` command, which lists a person's addresses, lends another one in place of a
+//! The `loans address` command, which lists a person's addresses, lends another one in place of a
 //! loan's, or lends the lines that a loan lacks.
 
 use allod_api::{

@@ -1,5 +1,5 @@
-//! The `answers` command, which lists the computed answers, such as "over 18", that a person can
-//! lend instead of exact values.
+//! The `data short-answers` command, which lists the computed answers, such as "over 18", that a
+//! person can lend instead of exact values.
 
 use allod_api::{ComputedAnswerJson, ListComputedAnswers};
 use allod_messages::{answers, letter_format::long_date};

@@ -1,4 +1,4 @@
-//! The `app` command, which shows and sets the address that codes and invitations open.
+//! The `admin app` command, which shows and sets the address that codes and invitations open.
 
 use allod_api::{RemoveApp, SetApp, ShowApp};
 use clap::Args;

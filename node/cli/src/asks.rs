@@ -1,4 +1,4 @@
-//! The commands `ask`, `asks`, `answer` and `decline`. An ask is a request for a grant.
+//! The commands `ask` and `request`. An ask is a request for a grant.
 
 mod everybody;
 
@@ -394,7 +394,7 @@ fn lendable_selectors<'a>(ask: &'a AskJson, unset: &[&str]) -> Vec<&'a str> {
         .collect()
 }
 
-/// Formats selectors as the options that follow `answer ASK`.
+/// Formats selectors as the options that follow `request answer ASK`.
 fn format_only_options(selectors: &[&str]) -> String {
     selectors
         .iter()

@@ -1,7 +1,8 @@
 //! The person's own assistants, which borrow as companies do.
 //!
 //! ```text
-//! the assistant's program ─stdio─ `allod assistant mcp` ─its own socket─ four tools ─ its engine ─ the person's engine
+//! the assistant's program ─stdio─ `allod assistant mcp` ─its own socket─ four tools
+//!     ─ its engine ─ the person's engine
 //! ```
 
 pub(crate) mod mcp;

@@ -1,4 +1,4 @@
-//! The command `bills`, which lists bills and other documents, and acts on one of them.
+//! The command `bill`, which lists bills and other documents, and acts on one of them.
 
 mod owed;
 mod paper_bill;

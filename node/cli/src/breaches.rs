@@ -1,5 +1,5 @@
-//! The commands `breach`, with which a company notifies its customers of a data breach, and
-//! `breaches`, which lists the notices that a person has received.
+//! The commands `admin report-breach`, with which a company notifies its customers of a data
+//! breach, and `company breach`, which lists the notices that a person has received.
 
 use allod_api::{
     BreachAdvice, BreachJson, CloseBreach, ListBreaches, ReportBreach, ReportedBreachJson, Word,

@@ -1,4 +1,4 @@
-//! The commands `intent` and `offer`: a person's quote requests, the offers that their node ranks,
+//! The commands `quote` and `offer`: a person's quote requests, the offers that their node ranks,
 //! and the choice of one.
 
 mod lines;

@@ -1,5 +1,5 @@
-//! The `collect` command, which adds, lists and removes collected folders, and retries a failed
-//! file.
+//! The `import folder` command, which adds, lists and removes collected folders, and retries a
+//! failed file.
 
 use std::path::PathBuf;
 

@@ -1,8 +1,8 @@
 //! The tree of commands.
 //!
 //! The verbs of the main job stand at the top. All else is a noun with subcommands, as in
-//! `allod backup create list`. Each command's options and function are in its feature's module, and
-//! its texts are in the catalogues, under `help-` and its words.
+//! `allod backup list`. Each command's options and function are in its feature's module, and its
+//! texts are in the catalogues, under `help-` and its words.
 
 use allod_api::{
     AcceptedDocumentsJson, AddedKeyJson, AddedLoginJson, AddedSystemJson, AddressesJson, AgentJson,

@@ -1,4 +1,4 @@
-//! The `companies` command, which lists, adds, finds and discovers companies that hold the person's
+//! The `company` command, which lists, adds, finds and discovers companies that hold the person's
 //! data.
 
 use std::path::{Path, PathBuf};

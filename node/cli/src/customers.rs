@@ -1,5 +1,5 @@
-//! The commands `customers`, which lists, searches and downloads a company's customers, and
-//! `downloads`.
+//! The commands `customer list`, which lists, searches and downloads a company's customers, and
+//! `customer download`.
 
 use std::{
     io::Write,

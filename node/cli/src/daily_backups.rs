@@ -1,4 +1,4 @@
-//! The `backups` command, which starts, shows and stops the daily backups and the backup at a
+//! The subcommands of `backup` that start, show and stop the daily backups and the backup at a
 //! relay.
 
 use std::path::PathBuf;

@@ -1,4 +1,4 @@
-//! The `devices` command, which links, lists and blocks the person's other devices, and asks one to
+//! The `device` command, which links, lists and blocks the person's other devices, and asks one to
 //! revoke a grant.
 
 use std::path::PathBuf;

@@ -1,4 +1,5 @@
-//! The `domain` command, which proves this node's domain or checks a company's.
+//! The commands `admin domain`, which proves this node's domain, and `peer verify`, which checks a
+//! company's.
 
 use allod_api::{
     CheckDomain, DomainState, OwnDomainJson, ProveDomain, RemoveDomain, ShowDomain, placeholder_id,

@@ -1,5 +1,5 @@
-//! The `watch` command, which prints one event per line until Ctrl-C or the event that `--until`
-//! names.
+//! The `log watch` command, which prints one event per line until Ctrl-C or the event that
+//! `--until` names.
 
 use allod_core::event_buffer::EventJson;
 use allod_messages::Facts;

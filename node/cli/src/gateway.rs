@@ -1,5 +1,5 @@
-//! The commands `keys` and `systems`, which manage the API keys of a company's gateway and the
-//! company's own systems that use them.
+//! The commands `admin key` and `admin system`, which manage the API keys of a company's gateway
+//! and the company's own systems that use them.
 
 use allod_api::{
     AddKey, AddSystem, ChangeWebhook, KeyJson, ListKeys, ListSystems, RemoveKey, RemoveSystem,

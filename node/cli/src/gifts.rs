@@ -1,4 +1,4 @@
-//! The commands `gifts`, `data gift accept` and `data gift refuse`.
+//! The `data gift` command, which lists gifts, and accepts or refuses them.
 
 use allod_api::{AcceptGift, GiftJson, ListGifts, RefuseGift, ShowGift, ShowPeer};
 use allod_messages::{Message, for_shell};

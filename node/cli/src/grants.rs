@@ -326,7 +326,7 @@ pub fn summary_row(grant: &GrantJson) -> Row {
         .collect()
 }
 
-/// A grant's row with the details that `access` shows.
+/// A grant's row with the details that `loans access` shows.
 fn detail_row(grant: &GrantJson) -> Row {
     row! {
         "column-grant" => short_id(&grant.grant),

@@ -1,4 +1,4 @@
-//! The commands `import`, `search`, `query`, `insights` and `contract`.
+//! The commands `import`, `data search`, `data query`, `spending` and `contract`.
 
 pub mod contract;
 
@@ -180,7 +180,7 @@ pub struct InsightsArgs {
     page: PagingArgs,
 }
 
-/// What `insights` adds up.
+/// What `spending` adds up.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Topic {
     Spending,

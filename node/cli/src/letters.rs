@@ -1,4 +1,4 @@
-//! The parts of the `rights` command that handle letters.
+//! The parts of the `letter` command that write to companies without Allod.
 
 mod details;
 mod mail;
@@ -30,7 +30,7 @@ use crate::terminal::{
     screen::{is_json, lang, print, print_json, print_lines},
 };
 
-/// The actions of `rights` that exist for letters.
+/// The actions of `letter` that apply only to requests by letter.
 #[derive(Subcommand)]
 pub enum Action {
     Send(mail::SendArgs),
@@ -153,7 +153,7 @@ impl LetterOptions {
     }
 }
 
-/// Runs one of the actions of `rights` that exist for letters.
+/// Runs one of the actions of `letter` that apply only to requests by letter.
 pub async fn run(session: &Session, action: Action) -> CliResult {
     let step = match action {
         Action::Send(args) => return mail::send(session, args).await,

@@ -1,4 +1,4 @@
-//! The `mirror` command, which sets, shows and removes a company's PostgreSQL mirror.
+//! The `admin mirror` command, which sets, shows and removes a company's PostgreSQL mirror.
 
 use std::path::{Path, PathBuf};
 

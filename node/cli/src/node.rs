@@ -49,7 +49,7 @@ pub async fn run_by_program<A>(_: &Session, _: A) -> CliResult {
     unreachable!("`program::start` runs these verbs itself, since they need threads of their own")
 }
 
-/// Peers shown under `status`; `peers` shows all.
+/// How many peers `status` shows. `peer list` shows them all.
 const PEERS_SHOWN: usize = 20;
 
 #[derive(Args)]

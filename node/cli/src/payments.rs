@@ -1,4 +1,4 @@
-//! The command `payments`, which lists the payments behind a figure of `insights`.
+//! The command `spending payments`, which lists the payments behind a figure of `spending`.
 
 use allod_api::{PaymentJson, PaymentsTotalJson};
 use allod_finance::sums::categories;

@@ -1,4 +1,4 @@
-//! The `reach` command, which chooses the address that a company's customers are given.
+//! The `admin reach` command, which chooses the address that a company's customers are given.
 
 use std::time::Duration;
 

@@ -1,5 +1,5 @@
-//! The `recipients` command, `get --for`, and the lines with which other commands say who else gets
-//! the values of a grant.
+//! The `admin recipient` command, `get --for`, and the lines with which other commands say who else
+//! gets the values of a grant.
 
 use allod_api::{
     AddRecipient, AskJson, ListRecipients, OwnRecipientJson, RecipientJson, RemoveRecipient,

@@ -1,5 +1,5 @@
-//! The commands `resume`, which resumes a relationship after a restore, and `forget`, which ends
-//! one.
+//! The commands `peer resume`, which resumes a relationship after a restore, and `peer forget`,
+//! which ends one.
 
 use allod_api::{
     AcceptBackup, DeclineBackup, ForgetPeer, MaybeTime, PreviewGrant, ResumePeer, ShowPeer,

@@ -313,7 +313,7 @@ impl AllowanceJson {
     }
 }
 
-/// Parses a company's key, as `allod relay list` shows it there.
+/// Parses a company's key, as `allod relay list` shows it on that company's node.
 fn parse_company_key(typed: &str) -> CliResult<[u8; 32]> {
     let key = typed.trim().to_ascii_lowercase();
     from_hex(key.strip_prefix("ed25519:").unwrap_or(&key))
@@ -367,8 +367,8 @@ struct LiftedJson<'a> {
     lifted: &'a str,
 }
 
-/// Parses what is to be banned: a relay's URL, a domain, or the id of a quote request or its
-/// prefix.
+/// Parses what is to be banned: a relay's URL, a domain, or the id of a quote request, whole or its
+/// beginning.
 fn parse_ban(session: &Session, operator: &Operator, typed: &str) -> CliResult<Ban> {
     let typed = typed.to_ascii_lowercase();
     if typed.contains("://") {

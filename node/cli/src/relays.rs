@@ -1,5 +1,4 @@
-//! The commands `relay`, which adds, follows and removes a relay, and `relays`, which lists
-//! them.
+//! The `relay` command, which adds, lists, follows and removes relays.
 
 use std::path::{Path, PathBuf};
 

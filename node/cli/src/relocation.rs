@@ -1,4 +1,4 @@
-//! The `move` command, which takes a home to another device.
+//! The `device move` command, which takes a node to another device.
 //!
 //! `out`, `cancel` and `erase` call the old device's node. `key` and `in` work in this process,
 //! since no node runs on the new device yet.

@@ -1,5 +1,5 @@
-//! The `review` command, with which a company approves the keys, logins and codes that a restore
-//! has disabled.
+//! The `admin review` command, with which a company approves the keys, logins and codes that a
+//! restore has disabled.
 
 use allod_api::{ApproveReview, Request, ReviewJson, ShowReview};
 use allod_protocol::operations::review::{ALL, GIFTS, SYSTEMS};

@@ -1,4 +1,4 @@
-//! The `rules` command, which lists, adds and ends rules, and reports what they lent.
+//! The `request rule` command, which lists, adds and ends rules, and reports what they lent.
 
 use allod_api::{
     AddRule, AskFlag, AskFlagJson, KeepRuleLoan, ListRuleLoans, ListRules, RemoveRule, RuleAction,

@@ -1,4 +1,5 @@
-//! The commands `intents` and `offers`, and the actions of `offer` that are a company's.
+//! The commands `quote received` and `offer sent`, and the other actions of `offer` that are a
+//! company's.
 
 use std::path::{Path, PathBuf};
 

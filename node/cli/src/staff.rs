@@ -1,5 +1,5 @@
-//! The commands `staff`, which manages the logins to a company's page, and `audit`, which lists
-//! what they and the API keys did.
+//! The commands `admin staff`, which manages the logins to a company's page, and `admin audit`,
+//! which lists what they and the API keys did.
 
 use allod_api::{
     AddLogin, AuditJson, CloseStaffPage, ListAudit, ListStaff, LoginJson, OpenStaffPage,

@@ -1,5 +1,5 @@
-//! The `store` command, which moves a company's store to PostgreSQL and manages its shards. The
-//! work happens in this process, since no node runs in the home.
+//! The `admin store` command, which moves a company's store to PostgreSQL and manages its shards.
+//! The work happens in this process, since no node runs in the home.
 
 use std::{num::ParseIntError, path::PathBuf};
 

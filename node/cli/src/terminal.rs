@@ -3,8 +3,8 @@
 //! A command is a function that takes its arguments and a [`Session`], and returns [`CliResult`].
 //! It reaches the node through the session's `Client`, and the person through the functions of
 //! [`screen`]. Every error goes through one printer, including usage errors and panics. All
-//! commands talk to the running node, except `init`, `restore`, `run`, `demo`, `store` and the
-//! offline parts of `passphrase` and `doctor`.
+//! commands talk to the running node, except `init`, `backup restore`, `run`, `demo`, `admin store`
+//! and the offline parts of `passphrase` and `doctor`.
 
 pub(crate) mod arguments;
 pub(crate) mod background;

@@ -1,5 +1,5 @@
-//! The commands `terms`, `agreements` and `receipt`: the terms under which a person lends, and the
-//! proof of what both sides signed.
+//! The commands `terms`, `terms agreements` and `loans receipt`: the terms under which a person
+//! lends, and the proof of what both sides signed.
 
 use std::path::PathBuf;
 

@@ -1,4 +1,4 @@
-//! The commands `message` and `messages`, which send and show the messages exchanged with a peer.
+//! The `message` command, which sends and shows the messages exchanged with a peer.
 
 use allod_api::{
     ListThreads, MutePeer, SendMessage, SettleThread, ShowThread, ThreadJson, UnmutePeer,

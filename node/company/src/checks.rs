@@ -48,7 +48,7 @@ const NAMED_CUSTOMERS_MAX: usize = 10;
 /// The customers that are read to see whether any depend on a relay. Reading all would take
 /// minutes.
 const CUSTOMER_SAMPLE_SIZE: usize = 20;
-/// The lost boxes that one step lists. The engine serves nobody else during a step.
+/// The lost mailboxes that one step lists. The engine serves nobody else during a step.
 const LOST_BOXES_PER_STEP: usize = 100;
 /// Automatic renewals begin 30 days before expiry, so several have failed when this few are left.
 const CERTIFICATE_WARNING_DAYS: u32 = 14;
@@ -134,7 +134,7 @@ async fn check_codes(api: &Api) -> Reply<Option<Check>> {
     Ok(Some(check.with_number("count", unusable as u64)))
 }
 
-/// Gives up the boxes at each removed relay that no longer answers.
+/// Gives up the mailboxes at each removed relay that no longer answers.
 ///
 /// A relay may shut down after its removal, and only the shard that removed it checked it then.
 async fn give_up_silent_relays(api: &Api) -> Reply<()> {
@@ -146,7 +146,7 @@ async fn give_up_silent_relays(api: &Api) -> Reply<()> {
     Ok(())
 }
 
-/// Reports the customers whose boxes are lost, if there are any.
+/// Reports the customers whose mailboxes are lost, if there are any.
 fn check_lost_mailboxes(lost: &[LostMailboxView]) -> Option<Check> {
     let first = lost.first()?;
     let mut names: Vec<_> = lost

@@ -7,7 +7,7 @@
 //! [`gateway::listener::Listener`], and [`staff::port`] serves the page to its employees.
 //!
 //! [`customers::roster::Roster`] follows the feed in memory, and [`mirror`] copies what customers
-//! lend into the company's PostgreSQL database. [`selling::background`] works at its relays.
+//! lend into the company's PostgreSQL database. [`selling::background`] sells on its markets.
 //!
 //! If the store is in PostgreSQL, [`shards::Shards`] reaches the company's other nodes, and
 //! [`shards::router`] decides which of them answer a request.

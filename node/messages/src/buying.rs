@@ -30,7 +30,7 @@ pub fn format_number(lang: Lang, number: impl Display) -> String {
     number.to_string().replace('.', lang.pick(".", ","))
 }
 
-/// The id of the message about a market's problem, if it has one. The message takes `relay` and
+/// The id of the message about a relay's problem, if it has one. The message takes `relay` and
 /// `peer`.
 pub fn relay_problem_id(usage: &RelayUseJson) -> Option<&'static str> {
     Some(match usage.problem.as_deref()? {

@@ -26,7 +26,7 @@ pub fn named_by_invitations(
     named
 }
 
-/// Whether we sell at this relay.
+/// Whether we sell on this relay's market.
 pub fn sells_at(ours: &[RelayJson], relay: &str) -> bool {
     ours.iter()
         .any(|own| own.relay == relay && !own.sells.is_empty())

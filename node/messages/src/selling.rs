@@ -110,7 +110,7 @@ pub fn state_text(lang: Lang, offer: &OwnOfferJson) -> String {
     Messages::of(lang).text(id)
 }
 
-/// Sentences that say which markets and customers have received an offer and which have not. For an
+/// Sentences that say which relays and customers have received an offer and which have not. For an
 /// offer that has ended, they are about its withdrawal.
 pub fn delivery_sentences(lang: Lang, offer: &OwnOfferJson) -> Vec<String> {
     let messages = Messages::of(lang);
@@ -161,7 +161,7 @@ pub fn delivery_sentences(lang: Lang, offer: &OwnOfferJson) -> Vec<String> {
     sentences
 }
 
-/// Says whether an offer or its withdrawal has reached one market, and why the last attempt failed,
+/// Says whether an offer or its withdrawal has reached one relay, and why the last attempt failed,
 /// if it did.
 fn relay_sentence(messages: &Messages, sent: Sent, place: &OfferPlaceJson) -> String {
     let relay = &place.relay;
@@ -175,7 +175,7 @@ fn relay_sentence(messages: &Messages, sent: Sent, place: &OfferPlaceJson) -> St
     }
 }
 
-/// What is on its way to markets and customers.
+/// What is on its way to relays and customers.
 #[derive(Clone, Copy)]
 enum Sent {
     Offer,
@@ -183,7 +183,7 @@ enum Sent {
 }
 
 impl Sent {
-    /// The id of the sentence about the delivery of the offer or its withdrawal to a market.
+    /// The id of the sentence about the delivery of the offer or its withdrawal to a relay.
     fn relay_id(self, state: &Word<OfferDelivery>) -> String {
         let id = match (self, state.known()) {
             (Self::Offer, Some(OfferDelivery::Sent)) => "offers-offer-sent",

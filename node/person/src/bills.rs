@@ -1,7 +1,7 @@
 //! Bills and other documents.
 //!
-//! A *document* is one stored document, such as an invoice, a reminder or a credit note. A *debt*
-//! groups the documents about one bill, and is matched with payments to find what is left to pay.
+//! A *document* is one stored invoice, reminder, credit note or the like. A *debt* groups the
+//! documents about one bill, and is matched with payments to find what is left to pay.
 
 pub mod attachments;
 pub(crate) mod collected_statements;

@@ -1,6 +1,6 @@
 //! Requests by letter, to companies that do not run Allod or whose program can't read the request.
 //!
-//! They share the `rights` command, its listing and its screens with the requests that go over
+//! They share the `letter` command, its listing and its screens with the requests that go over
 //! Allod.
 
 pub mod cancellations;

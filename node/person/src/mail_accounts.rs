@@ -1,5 +1,4 @@
-//! The mail accounts that the person connected, with their passwords and their status. The API
-//! calls them mail accounts. They have nothing to do with the boxes at a relay.
+//! The mail accounts that the person connected, with their passwords and their status.
 //!
 //! They are stored in one sealed row, and each password as an outside secret, so none is searched,
 //! exported, granted or backed up. No route returns one. [`crate::mail`] reads their mail.
@@ -103,7 +102,7 @@ pub async fn load_all(api: &Api) -> Reply<Vec<MailAccount>> {
     .await
 }
 
-/// Loads the accounts of all mail accounts.
+/// Loads the [`Account`] of each connected mail account.
 pub async fn load_accounts(api: &Api) -> Reply<impl Iterator<Item = Account> + use<>> {
     Ok(load_all(api)
         .await?

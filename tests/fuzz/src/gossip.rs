@@ -1,4 +1,4 @@
-//! The fuzz target for what linked markets send each other.
+//! The fuzz target for what linked relays send each other.
 
 use allod_core::relay::{allowance_proof::AllowanceProof, credentials::Credentials};
 use allod_protocol::model::{codec::Coded, relay::RelayUrl};
@@ -8,7 +8,7 @@ use allod_relay::{
 };
 
 /// A notice, a request or a page: each has one encoding, and a notice's signature binds its origin.
-/// The headers with proofs, counters and passes are the other texts that only a market parses.
+/// The headers with proofs, counters and passes are the other texts that only a relay parses.
 pub fn gossip(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     for proof in AllowanceProof::parse_header(&text) {

@@ -147,7 +147,7 @@ pub fn import(items: Vec<ImportItem>) -> command::Import {
     command::Import::new(items, "import")
 }
 
-/// A person with so many records of one field, and a company that met her.
+/// A person with so many records of one field, and a company that is paired with her.
 pub fn with_records(records: usize, value_bytes: usize) -> Pair {
     let mut pair = Pair::in_memory();
     for page in pages(records, 1, value_bytes) {

@@ -251,7 +251,7 @@ fn column_paths(company: &Node) -> Vec<FieldPath> {
         .collect()
 }
 
-/// A company to whom fields are lent one by one, as many in a grant as one holds.
+/// A company to which fields are lent one by one, as many in a grant as one holds.
 fn lent_one_by_one() -> (Pair, Vec<FieldPath>) {
     let mut pair = fixtures::with_records(SINGLE_VALUES, VALUE_BYTES);
     let paths: Vec<FieldPath> = (0..SINGLE_VALUES)

@@ -31,7 +31,7 @@ use super::{
 /// Iterations of each case: each lends afresh, so that what is taken back is all that this company
 /// has.
 const ITERATIONS: usize = 12;
-/// Companies besides.
+/// The numbers of other companies.
 const OTHERS: [usize; 3] = [1, 100, 1_000];
 /// Cells of the small and of the large grants.
 const FEW: usize = 10;

@@ -1,7 +1,7 @@
-//! `mutants` plants one bug after another in a copy of the tree, and runs the test that is meant to
-//! catch it.
+//! `mutants` applies one mutant after another to a copy of the tree, and runs the test that is
+//! meant to catch it.
 //!
-//! Each test runs without its bug first, since one that fails anyway proves nothing. The copy is
+//! Each test runs without its mutant first, since one that fails anyway proves nothing. The copy is
 //! built in `target/mutants`, so that no mutant can end up in the project's own programs.
 
 use std::{
@@ -47,8 +47,8 @@ struct Scratch {
     target: PathBuf,
 }
 
-/// Plants the bugs that have one of these words in their names or test programs, or all if there is
-/// none.
+/// Applies the mutants that have one of these words in their names or test programs, or all if
+/// there is none.
 pub fn run(words: &[&str]) -> Done {
     let mut bugs = Mutant::all(root())?;
     let is_named = |bug: &Mutant| {

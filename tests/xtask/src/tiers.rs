@@ -36,8 +36,8 @@ const CI: &[&str] = &[
     "test(a_node_killed_at_any_moment_has_whatever_it_acknowledged)",
     "test(after_a_power_cut_a_node_has_whatever_it_acknowledged)",
     "test(older_home::)",
-    // The main end-to-end test each for the browser, the phone, routers, mail, and PostgreSQL as a
-    // mirror and as a store.
+    // One main end-to-end test for each of these: the browser, the phone, routers, mail, and
+    // PostgreSQL as a mirror and as a store.
     "test(browser::the_main_job_with_a_link_that_the_browser_opens)",
     "test(browser::demo::a_newcomer_lends_sees_it_at_the_shop_and_takes_it_back_in_english)",
     "test(phone::a_new_customer_lends_in_two_taps)",
@@ -62,7 +62,7 @@ const LONG_FORMS: &str =
 const MEMORY_SEARCHES: &str =
     "test(c13_no_plaintext_anywhere::) | test(::a_locked_node_has_no_key_in_its_memory)";
 
-/// The simulated runs that CI requires: three for each of the eight kinds of faults.
+/// The simulation runs that CI requires: three for each of the eight kinds of faults.
 const RUNS_IN_CI: u32 = 24;
 /// The further runs that `full` requires.
 const RUNS_IN_FULL: u32 = 276;
@@ -350,7 +350,7 @@ fn shipped() -> Done {
     shell::run(command("python3", "-B tests/systems/job.py --kills 3").arg(&program))
 }
 
-/// Simulates the runs that follow those of CI.
+/// Performs the simulation runs that follow those of CI.
 fn simulate_further_runs() -> Done {
     shell::run(&mut cargo(&format!(
         "simulate --from {RUNS_IN_CI} --seeds {RUNS_IN_FULL}"

@@ -43,7 +43,7 @@ json_enums! {
         Unplanned,
         /// The new address waits for its day.
         Waiting,
-        /// It is on hold, because the home was restored from a backup.
+        /// It is on hold, because the node was restored from a backup.
         Restored,
         /// It is on hold, because the address was changed in another way.
         Edited,

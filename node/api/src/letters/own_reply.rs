@@ -22,7 +22,7 @@ operations! {
     /// Sends the reply whose preview had this fingerprint, once. A clock that was stopped runs
     /// again.
     POST "/v1/letters/{id}/reply" SendReply[id](draft: ReplyDraft, fingerprint: String) {
-        /// The mail account that sends. It may be left out if there is only one.
+        /// The mail account to send from. It may be left out if there is only one.
         from: Option<String>,
         /// Only notes that the person has sent it.
         by_hand: bool,

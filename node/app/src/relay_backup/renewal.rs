@@ -53,7 +53,7 @@ pub(super) enum RemoteState {
     /// It has a newer one from another device.
     Newer,
     Failing,
-    /// It is one of her relays, and its program keeps no backups.
+    /// It is one of her relays, and its program stores no backups.
     Unsupported,
 }
 

@@ -1,4 +1,4 @@
-//! The clients of our relays, which follow each change to the list of relays.
+//! The clients for our relays, which are kept in step with the list of relays.
 
 use std::time::Duration;
 

@@ -83,7 +83,7 @@ async fn add_relay(api: Api, request: AddRelay) -> Reply<Items<RelayJson>> {
     change_and_list(api, ManageRelays::Add(relay)).await
 }
 
-/// Fetches the file of our own domain, and refuses unless it lists our key. Selling at a relay
+/// Fetches the file of our own domain, and refuses unless it lists our key. Selling on a market
 /// needs that proof.
 async fn require_proven_domain(api: &Api) -> Reply<()> {
     let claim = api.output(ManageDomain::Show).await?;

@@ -1,5 +1,5 @@
-//! The `mcp` command: a Model Context Protocol server that describes four tools and forwards their
-//! calls to the node.
+//! The `assistant mcp` command: a Model Context Protocol server that describes four tools and
+//! forwards their calls to the node.
 //!
 //! An assistant's program starts it. It holds no keys, decides nothing, and uses only one socket in
 //! the home. Its texts are for a model, and are not translated.

@@ -1,4 +1,4 @@
-//! The `restore` command, which creates a home from a backup and the 24 words.
+//! The `backup restore` command, which creates a home from a backup and the 24 words.
 //!
 //! The work happens in this process, since no node runs there yet.
 

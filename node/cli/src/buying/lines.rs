@@ -1,4 +1,4 @@
-//! The previews and warnings that the commands `intent` and `offer` share.
+//! The previews and warnings that the commands `quote` and `offer` share.
 
 use allod_api::{ChoiceJson, ClauseJson, RelayUseJson, Text};
 use allod_messages::{Message, buying};
@@ -33,7 +33,7 @@ pub fn clause_lines(clauses: &[ClauseJson]) -> Vec<String> {
     lines
 }
 
-/// One warning for each market that has a problem.
+/// One warning for each relay that has a problem.
 pub fn relay_problems(relays: &[RelayUseJson]) -> impl Iterator<Item = String> {
     relays.iter().filter_map(relay_problem)
 }

@@ -413,7 +413,7 @@ fn grant_lines(preview: &ChoicePreviewJson) -> Vec<String> {
     lines
 }
 
-/// What the company, its website and the markets learn from a choice, besides what is lent.
+/// What the company, its website and the relays learn from a choice, besides what is lent.
 fn disclosure_lines(preview: &ChoicePreviewJson) -> Vec<String> {
     let from = &company_name(&preview.offer);
     let mut lines = Vec::new();

@@ -1,4 +1,4 @@
-//! The command `intent`, which keeps a quote request private, publishes it, or sends it to one
+//! The command `quote`, which keeps a quote request private, publishes it, or sends it to one
 //! company.
 
 use std::path::PathBuf;
@@ -80,7 +80,7 @@ pub struct SendArgs {
     to: Option<PathBuf>,
 }
 
-/// Runs an action of `quote_request`. Without one, it lists the quote requests.
+/// Runs an action of `quote`.
 pub async fn quote_request(session: &Session, action: Action) -> CliResult {
     match action {
         Action::Add(args) => add(session, args).await,

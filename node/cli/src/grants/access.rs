@@ -1,5 +1,5 @@
-//! The `access` command, which shows who holds or may remember a field, or all grants to and from
-//! one peer.
+//! The `loans access` command, which shows who holds or may remember a field, or all grants to and
+//! from one peer.
 
 use allod_api::{CopyAccess, GrantJson, ListPeers, OptionalWord, ReadFields, ShowAccess, ShowPeer};
 use allod_formats::time_text::now;

@@ -1,4 +1,4 @@
-//! The `give-back` command, with which a holder ends a grant or refuses a company's gift.
+//! The `loans give-back` command, with which a holder ends a grant or refuses a company's gift.
 
 use allod_api::{GiveBack, ShowGrant};
 use allod_protocol::step::command::Delivery;

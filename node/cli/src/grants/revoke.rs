@@ -1,4 +1,4 @@
-//! The `revoke` command, which revokes one grant, some selectors of a peer, or all that a peer
+//! The `take-back` command, which revokes one grant, some selectors of a peer, or all that a peer
 //! holds.
 //!
 //! The output says what was delivered before, which other grant still lends the same, and whether

@@ -1,4 +1,4 @@
-//! The parts of the `rights` command that send a letter and show its replies.
+//! The parts of the `letter` command that send a letter and show its replies.
 
 use allod_api::{
     LetterJson, LetterReply, MailedRequestJson, MailingOutcome, SEND_DEADLINE, SendLetter,

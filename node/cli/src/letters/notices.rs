@@ -1,4 +1,4 @@
-//! The part of the `rights` command that cancels a contract.
+//! The part of the `letter` command that cancels a contract.
 
 use allod_api::{
     CancellingJson, ContractKind, ContractNotice, Law, Medium, NoticeRequest, RequestRight,

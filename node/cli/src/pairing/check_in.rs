@@ -1,4 +1,4 @@
-//! The part of `accept` that previews a company's code, and checks in with one step.
+//! The part of `peer accept` that previews a company's code, and checks in with one step.
 
 use std::time::Duration;
 

@@ -1,7 +1,8 @@
-//! The commands `get`, `list` and `history`, which show values, records and earlier versions.
+//! The commands `get`, `data list` and `data history`, which show values, records and earlier
+//! versions.
 //!
 //! For a single field, `get` prints only the value, so that scripts can use it. The other details
-//! are in JSON and in `history`.
+//! are in JSON and in `data history`.
 
 use std::io::{self, IsTerminal};
 
@@ -27,7 +28,7 @@ use crate::terminal::{
     screen::{eprint_message, print, translate, translate_word},
 };
 
-/// Fields of a record that a line of `list` names.
+/// How many fields of a record a line of `data list` names.
 const FIELDS_SHOWN: usize = 6;
 
 #[derive(Args)]

@@ -1,5 +1,5 @@
-//! The `me` command, which asks for the person's details in their language and stores them where
-//! companies ask for them.
+//! The `data me` command, which asks for the person's details in their language and stores them
+//! where companies ask for them.
 
 use allod_api::{FieldJson, Items, ReadFields, SetFields, SetItemJson, value_text};
 use allod_client::ClientError;

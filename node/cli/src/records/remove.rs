@@ -1,4 +1,4 @@
-//! The `remove` command, which removes a field at once, or a record after a preview and
+//! The `data remove` command, which removes a field at once, or a record after a preview and
 //! confirmation.
 
 use allod_api::{ListRecords, RemovePath};

@@ -1,4 +1,4 @@
-//! The background task that reads boards, posts offers and takes choices at a company's markets.
+//! The background task that reads boards, posts offers and takes choices at a company's relays.
 
 use allod_app::{relays, server::Api};
 use allod_core::system::wait_for_flag;
@@ -7,8 +7,8 @@ use futures::future::join_all;
 use super::{choices, quote_requests};
 use crate::selling::{board_sync, outbox};
 
-/// Works at a company's markets until the node stops. It restarts when they change, and pauses
-/// while the node is locked.
+/// Sells at a company's relays until the node stops. It restarts when they change, and pauses while
+/// the node is locked.
 pub async fn sell_forever(api: Api) {
     if !api.is_company() || !board_sync::works_at_relays(&api) {
         return;
@@ -25,7 +25,7 @@ pub async fn sell_forever(api: Api) {
     }
 }
 
-/// Reads boards, takes choices and posts offers at the markets where the company sells.
+/// Reads boards, takes choices and posts offers at the relays where the company sells.
 async fn work_at_relays(api: &Api) {
     api.state::<outbox::Outbox>().clear();
     let Ok(mut clients) = relays::own_relays::clients(api).await else {

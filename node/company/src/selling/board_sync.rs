@@ -27,28 +27,28 @@ use crate::shards::HasShards;
 
 /// The event that announces a new quote request.
 pub const QUOTE_REQUEST_EVENT: &str = "quote_request";
-/// A board is read once a round, but within these bounds, since the market names its own round.
+/// A board is read once a round, but within these bounds, since the relay names its own round.
 const PAUSE_MIN: Duration = Duration::from_secs(1);
 const PAUSE_MAX: Duration = Duration::from_secs(60);
-/// The pause after a market gave no usable answer.
+/// The pause after a relay gave no usable answer.
 const RETRY_PAUSE: Duration = Duration::from_secs(10);
-/// How many pages of one market are read at full speed. They fill the cache twice over.
+/// How many pages of one relay are read at full speed. They fill the cache twice over.
 const PAGE_BURST: u32 = 2_500;
 /// Beyond those, one more page is read in this time. That is eight times the design's million
 /// quote requests a day.
 const PAGE_INTERVAL: Duration = Duration::from_secs(1);
 
-/// The cached boards, and how far each market has been read.
+/// The cached boards, and how far each relay has been read.
 #[derive(Default)]
 pub struct BoardSync {
     boards: Mutex<Boards>,
     relays: Mutex<BTreeMap<RelayUrl, Arc<MarketSync>>>,
 }
 
-/// The state of reading one market.
+/// The state of reading one relay.
 #[derive(Default)]
 struct MarketSync {
-    /// Only the task that holds this lock reads the market.
+    /// Only the task that holds this lock reads the relay.
     rate_limit: tokio::sync::Mutex<PageRateLimit>,
     /// Whether the last sync reached the end of every board.
     is_current: Mutex<bool>,
@@ -96,7 +96,7 @@ impl BoardSync {
         *states = followed;
     }
 
-    /// The markets whose boards are not read to their end.
+    /// The relays whose boards are not read to their end.
     pub fn lagging_relays(&self) -> Vec<RelayUrl> {
         let states = locked(&self.relays);
         states
@@ -122,7 +122,7 @@ impl BoardSync {
             && boards.locate(quote_request).is_none()
     }
 
-    /// Reads what is new at one market. Returns whether all of it was read.
+    /// Reads what is new at one relay. Returns whether all of it was read.
     async fn sync_relay(&self, api: &Api, client: &RelayClient) -> bool {
         let Some(state) = locked(&self.relays).get(client.url()).cloned() else {
             return true;
@@ -139,7 +139,7 @@ impl BoardSync {
                 match has_more {
                     Some(true) => unread.push(board),
                     Some(false) => {}
-                    // The market answers, so its other boards may still be readable.
+                    // The relay answers, so its other boards may still be readable.
                     None if client.answered_within(RETRY_PAUSE) == Some(true) => is_current = false,
                     None => {
                         state.set_current(false);
@@ -214,7 +214,7 @@ pub async fn sync_forever(api: &Api, client: &RelayClient) {
     }
 }
 
-/// Reads what is new at all our markets, for at most [`WAIT_MAX`].
+/// Reads what is new at all our relays, for at most [`WAIT_MAX`].
 pub async fn sync_now(api: &Api) -> Result<(), Failure> {
     if !works_at_relays(api) {
         return Ok(());

@@ -1,13 +1,13 @@
 //! The quote requests that a company has read on the boards of its markets, merged and in the order
 //! in which they arrived.
 //!
-//! This is a cache in memory, which a start or an unlock fills again. No market is trusted. An id
-//! is computed from the quote request's own bytes, and a market can remove only what no other
-//! lists. When the cache is full, the market that fills most of it loses its oldest quote requests.
+//! This is a cache in memory, which a start or an unlock fills again. No relay is trusted. An id is
+//! computed from the quote request's own bytes, and a relay can remove only what no other lists.
+//! When the cache is full, the market that fills most of it loses its oldest quote requests.
 //!
 //! A quote request's key is three quarters of its size and is needed only for a quote. So only the
-//! newest keys are cached, and for any other quote request the cursor of its page, by which it can
-//! be read again.
+//! newest keys are cached, and for any other request the cursor of its page, by which it can be
+//! read again.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
@@ -84,7 +84,7 @@ pub enum QuoteRequestLocation {
     OnPage(Board, Vec<(RelayUrl, Arc<str>)>),
 }
 
-/// A page that no honest market sends. Nothing of it was applied.
+/// A page that no honest relay sends. Nothing of it was applied.
 #[derive(Debug, PartialEq, Eq)]
 pub struct BadPage;
 
@@ -368,7 +368,7 @@ impl BoardListing {
     }
 
     /// Removes a quote request from this board, and from the cache if no other market lists it.
-    /// Returns the quote request's end, if it was listed here.
+    /// Returns its end, if it was listed here.
     fn remove(&mut self, merged: &mut MergedQuoteRequests, number: u64) -> Option<Timestamp> {
         self.quote_requests.remove(&number)?;
         let entry = merged.quote_requests.get_mut(&number)?;
@@ -398,7 +398,7 @@ impl BoardQuoteRequest {
     }
 }
 
-/// Parses a quote request's id as a market writes it.
+/// Parses a quote request's id as a relay writes it.
 fn parse_hex_id(hex: &str) -> Option<QuoteRequestId> {
     let bytes = HEXLOWER.decode(hex.as_bytes()).ok()?;
     Some(QuoteRequestId::from_bytes(bytes.try_into().ok()?))

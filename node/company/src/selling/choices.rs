@@ -23,15 +23,15 @@ use tokio::{
 
 use crate::selling::outbox::{MailboxCheck, Outbox, POLL_INTERVAL};
 
-/// The pause after a first failure, of the market or of a connection. For the market it doubles up
-/// to [`RETRY_MAX`].
+/// The pause after a first failure, of the relay or of a connection. For the relay it doubles up to
+/// [`RETRY_MAX`].
 const RETRY_FIRST: Duration = Duration::from_secs(1);
 const RETRY_MAX: Duration = Duration::from_secs(20);
-/// A choice is tried for as long as a market keeps it.
+/// A choice is tried for as long as a relay keeps it.
 const CHOICE_LIFETIME: Duration = Duration::from_secs(3_600);
-/// The most choices of one market that wait for a connection. A further one displaces the oldest.
+/// The most choices of one relay that wait for a connection. A further one displaces the oldest.
 const WAITING_MAX: usize = 256;
-/// Reads begin at least this far apart, and so do the openings of two choices, whatever a market
+/// Reads begin at least this far apart, and so do the openings of two choices, whatever a relay
 /// sends.
 const READ_INTERVAL_MIN: Duration = Duration::from_millis(250);
 const CHOICE_PAUSE: Duration = Duration::from_millis(10);
@@ -56,7 +56,7 @@ impl PendingChoice {
     }
 }
 
-/// Takes the choices at one market. It never returns.
+/// Takes the choices at one relay. It never returns.
 pub async fn take_choices_forever(api: &Api, client: &RelayClient) {
     let secret = wait_for_own_mailbox(api, client).await;
     let (sender, arrivals) = mpsc::channel(1);
@@ -98,7 +98,7 @@ async fn read_mailbox_forever(
     }
 }
 
-/// Waits until we have a mailbox at this market, which is from our first signed offer on.
+/// Waits until we have a mailbox at this relay, which is from our first signed offer on.
 async fn wait_for_own_mailbox(api: &Api, client: &RelayClient) -> MailboxSecret {
     let mut signed = api.state::<Outbox>().offer_signed.subscribe();
     loop {
@@ -112,7 +112,7 @@ async fn wait_for_own_mailbox(api: &Api, client: &RelayClient) -> MailboxSecret 
     }
 }
 
-/// Sends the choices in the mailbox to `arrivals`, until the market fails or has lost the mailbox,
+/// Sends the choices in the mailbox to `arrivals`, until the relay fails or has lost the mailbox,
 /// or it is time to renew the mailbox.
 async fn read_until_renewal(
     client: &RelayClient,

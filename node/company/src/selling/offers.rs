@@ -254,8 +254,7 @@ fn choosers(offers: &[OwnOfferView]) -> Vec<RelationshipId> {
         .collect()
 }
 
-/// Whether a market or a customer has the offer. Once it has ended, whether all have its
-/// withdrawal.
+/// Whether a relay or a customer has the offer. Once it has ended, whether all have its withdrawal.
 fn delivery_state(view: &OwnOfferView, followers: &FollowerCounts) -> OfferDelivery {
     let is_quote = view.quote_request.is_some();
     let is_chosen = !view.chosen_by.is_empty();
@@ -292,7 +291,7 @@ fn sent_if(is_sent: bool) -> OfferDelivery {
     }
 }
 
-/// For each market of an offer, whether it has the offer, and why not.
+/// For each relay of an offer, whether it has the offer, and why not.
 fn describe_relays(outbox: &Outbox, view: &OwnOfferView) -> Vec<OfferPlaceJson> {
     let describe_relay = |(relay, is_posted): &(RelayUrl, bool)| {
         let problem = if *is_posted {

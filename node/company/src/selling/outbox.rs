@@ -1,7 +1,7 @@
-//! Posts offers, quotes and withdrawals to markets, and tries again until each market has them.
+//! Posts offers, quotes and withdrawals to relays, and tries again until each relay has them.
 //!
 //! The engine stores what is still to be posted, so nothing is lost at a restart. This module
-//! remembers only what went wrong, and when to try again. A quote request can name any market, so a
+//! remembers only what went wrong, and when to try again. A quote request can name any relay, so a
 //! silent one holds up no other.
 
 use std::{
@@ -36,12 +36,12 @@ use tokio::{
 pub const POLL_INTERVAL: Duration = Duration::from_secs(60);
 /// The pause after a first failure. It doubles with each further one.
 const RETRY_FIRST: Duration = Duration::from_secs(2);
-/// The longest pause for a silent market of our own, and for any other error.
+/// The longest pause for a silent relay of our own, and for any other error.
 const RETRY_OWN_RELAY_MAX: Duration = Duration::from_secs(30);
 const RETRY_MAX: Duration = Duration::from_secs(900);
-/// All is posted again this often, in case a market went back to a backup that has our mailbox.
+/// All is posted again this often, in case a relay went back to a backup that has our mailbox.
 const REPOST_INTERVAL: Duration = Duration::from_secs(86_400);
-/// The markets that are called at once. Each call takes a thread.
+/// The relays that are called at once. Each call takes a thread.
 const CONCURRENT_RELAYS_MAX: usize = 16;
 /// The most retries that are remembered.
 const RETRIES_MAX: usize = 4_096;
@@ -49,9 +49,9 @@ const RETRIES_MAX: usize = 4_096;
 /// The state of posting.
 #[derive(Default)]
 pub struct Outbox {
-    /// The failures by market and offer. Without an offer, the whole market is silent.
+    /// The failures by relay and offer. Without an offer, the whole relay is silent.
     retries: Mutex<HashMap<(RelayUrl, Option<OfferId>), Retry>>,
-    /// Our mailbox for choices at each market where we sell.
+    /// Our mailbox for choices at each relay where we sell.
     mailboxes: Mutex<BTreeMap<RelayUrl, Arc<tokio::sync::Mutex<OwnMailbox>>>>,
     /// Wakes the background when there may be something new to post.
     wake_up: watch::Sender<()>,
@@ -75,7 +75,7 @@ struct OwnMailbox {
     reposted_at: Option<Instant>,
 }
 
-/// When [`Outbox::open_mailbox`] calls the market.
+/// When [`Outbox::open_mailbox`] calls the relay.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum MailboxCheck {
     /// Only if the mailbox is not known to be open.
@@ -91,12 +91,12 @@ impl Outbox {
         locked(&self.mailboxes).clear();
     }
 
-    /// The id of the error that keeps an offer from a market.
+    /// The id of the error that keeps an offer from a relay.
     pub fn blocking_error(&self, offer: OfferId, relay: &RelayUrl) -> Option<&'static str> {
         self.pending_retry(offer, relay).map(|retry| retry.error_id)
     }
 
-    /// The failure of the whole market or of this offer, whichever delays the offer longer.
+    /// The failure of the whole relay or of this offer, whichever delays the offer longer.
     fn pending_retry(&self, offer: OfferId, relay: &RelayUrl) -> Option<Retry> {
         let retries = locked(&self.retries);
         let of_relay = retries.get(&(relay.clone(), None));
@@ -132,7 +132,7 @@ impl Outbox {
         }
     }
 
-    /// Forgets the failures of a market as a whole, and those of this offer there.
+    /// Forgets the failures of a relay as a whole, and those of this offer there.
     fn clear_retries(&self, relay: RelayUrl, offer: OfferId) {
         let mut retries = locked(&self.retries);
         retries.remove(&(relay.clone(), None));
@@ -141,7 +141,7 @@ impl Outbox {
 
     /// Opens our mailbox for choices.
     ///
-    /// A market that did not have the mailbox has lost our offers too, so they are posted again.
+    /// A relay that did not have the mailbox has lost our offers too, so they are posted again.
     pub async fn open_mailbox(
         &self,
         api: &Api,
@@ -177,7 +177,7 @@ impl Outbox {
         Ok(())
     }
 
-    /// Posts to all markets concurrently. Returns a refusal that is final, if there was one.
+    /// Posts to all relays concurrently. Returns a refusal that is final, if there was one.
     async fn post_all(&self, api: &Api, postings: Vec<Posting>) -> Option<Failure> {
         if postings.is_empty() {
             return None;
@@ -207,7 +207,7 @@ impl Outbox {
             }
         }
 
-        // Our own markets go first, so that those which quote requests name can't delay them.
+        // Our own relays go first, so that the ones named in quote requests can't delay them.
         calls.append(&mut foreign_calls);
         let refusals: Vec<_> = stream::iter(calls)
             .buffer_unordered(CONCURRENT_RELAYS_MAX)
@@ -216,7 +216,7 @@ impl Outbox {
         refusals.into_iter().flatten().next()
     }
 
-    /// Posts to one market, in order. `own_mailbox` is our mailbox there, if we sell there. Returns
+    /// Posts to one relay, in order. `own_mailbox` is our mailbox there, if we sell there. Returns
     /// a refusal that is final, if there was one.
     async fn post_to_relay(
         &self,
@@ -269,8 +269,8 @@ impl Outbox {
 
         if is_final(&posting.to, &error) {
             let _ = api.run(RecordPostResult::Refused(posting)).await;
-            // A quote request's mailbox is closed with it, so a missing mailbox means that the
-            // quote request is over.
+            // Closing a quote request closes its mailbox, so a missing mailbox means that the
+            // request is over.
             let error = match error {
                 RelayError::Refused {
                     code: ProblemCode::NotFound,
@@ -284,7 +284,7 @@ impl Outbox {
             return Some(error.to_failure(&relay));
         }
 
-        // A refusal delays only this offer, and any other error the whole market.
+        // A refusal delays only this offer, and any other error the whole relay.
         let refused_offer = matches!(error, RelayError::Refused { .. }).then_some(offer);
         let is_own_relay = posting.relay.named_by != NamedBy::Others;
         let pause_max = if refused_offer.is_none() && is_own_relay {
@@ -319,7 +319,7 @@ async fn send_posting(client: &RelayClient, posting: &Posting) -> Result<(), Rel
     posted.map(drop)
 }
 
-/// Whether trying again is of no use. A standing offer keeps waiting for its market, so that its
+/// Whether trying again is of no use. A standing offer keeps waiting for its relay, so that its
 /// screen can say why.
 fn is_final(to: &Target, error: &RelayError) -> bool {
     match error {

@@ -1,8 +1,8 @@
 //! Lists the open quote requests of customers and of boards as one list, in the order in which they
 //! came.
 //!
-//! Both kinds are numbered in memory. Of a customer's quote request only what a filter needs is
-//! cached, so that its answers are gone when the quote request ends.
+//! Both kinds are numbered in memory. For a customer's quote request, the cache holds only what a
+//! filter needs, so that its answers are gone when the request ends.
 
 use std::{
     cmp::Reverse,
@@ -274,7 +274,7 @@ pub async fn count(api: &Api) -> Result<QuoteRequestCounts, Failure> {
     })
 }
 
-/// Lists one page of the cached quote requests. It calls no market.
+/// Lists one page of the cached quote requests. It calls no relay.
 pub async fn list(
     api: &Api,
     filter: &QuoteRequestFilter,
@@ -447,8 +447,8 @@ pub async fn resolve(api: &Api, prefix: &str) -> Result<OpenQuoteRequest, Failur
 
     match matches.pop() {
         Some(quote_request) => Ok(quote_request),
-        // Nothing is stored of a quote request that has ended. A whole id was copied from a
-        // listing, so its quote request was open once.
+        // Nothing is stored about a quote request that has ended. A whole id was copied from a
+        // listing, so that request was open once.
         None if QuoteRequestId::parse(prefix).is_some() => {
             let id = prefix.to_owned();
             Err(NodeRefusal::QuoteRequestNotOpen { id }.into())
@@ -518,8 +518,8 @@ impl OpenQuoteRequest {
         }
     }
 
-    /// The quote request with its customer and our quotes. `quotes` is used only for a quote
-    /// request on a board, since a customer's comes with its own.
+    /// The quote request with its customer and our quotes. `quotes` is used only for a request on a
+    /// board, since a customer's comes with its own.
     fn into_json(self, quotes: &[OwnOfferView], roster: &Roster) -> ReceivedQuoteRequestJson {
         let mut json = self.public_json();
         let quotes_left = if let Some(quote_request) = self.from_customer {

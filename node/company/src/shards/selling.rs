@@ -2,9 +2,9 @@
 //! and at the gateway.
 //!
 //! Each shard has every standing offer, with its own followers and choosers. A quote request and
-//! its quotes are on one shard: the customer's, or for a board's quote request the one that works
-//! at markets. Only this node's own shard can refuse a listing. Any other that gives no part is
-//! noted as missing.
+//! its quotes are on one shard: the customer's, or for a request on a board, the one that works at
+//! relays. Only this node's own shard can refuse a listing. Any other that gives no part is noted
+//! as missing.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -31,7 +31,7 @@ use super::{
 };
 use crate::feed_query::WAIT_MAX_S;
 
-/// How long one shard may take. It waits for markets for much less.
+/// How long one shard may take. It waits for relays for much less.
 const SELLING_TIMEOUT: Duration = Duration::from_secs(30);
 /// The largest answer that is read, many times a page of offers with all who chose them.
 const READ_MAX_BYTES: usize = 256 * 1024 * 1024;
@@ -40,7 +40,7 @@ const UNAVAILABLE_STATUSES: [StatusCode; 2] =
     [StatusCode::SERVICE_UNAVAILABLE, StatusCode::GATEWAY_TIMEOUT];
 /// How often a listing that waits asks the shards again.
 const WAITING_PAUSE: Duration = Duration::from_secs(1);
-/// How many times, and with which pause, a change of a standing offer polls until the markets have
+/// How many times, and with which pause, a change of a standing offer polls until the relays have
 /// it.
 const POSTING_POLLS: usize = 10;
 const POSTING_PAUSE: Duration = Duration::from_millis(300);
@@ -91,7 +91,7 @@ fn coverage(call: &ShardCall) -> Coverage {
 }
 
 /// Adds the other shards' views of a standing offer to that of `first_shard`. After a change it
-/// waits briefly until the markets have the offer.
+/// waits briefly until the relays have the offer.
 async fn merge_offer(
     call: &ShardCall,
     others: &[u8],

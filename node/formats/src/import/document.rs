@@ -2,8 +2,8 @@
 //!
 //! A document is a PDF or an invoice in XML. An invoice in XML is exact, alone or inside a PDF. All
 //! that is taken from the text of a PDF is a guess, and the record lists it as one. A PDF of which
-//! nothing can be read is still a document. Variables call the [`DocumentContent`] that was
-//! extracted from a document its reading.
+//! nothing can be read is still a document. In variable names, a "reading" is the
+//! [`DocumentContent`] that was extracted from a document.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod confined;
@@ -61,7 +61,7 @@ pub struct DocumentFile {
 pub struct DocumentContent {
     pub category: Category,
     pub subtype: Option<Subtype>,
-    /// What a document that is no bill calls itself.
+    /// What a document that is not a bill calls itself.
     pub heading: Option<String>,
     /// Who issued it, as printed. That is the seller, unless the invoice is self-billed.
     pub author: Option<String>,

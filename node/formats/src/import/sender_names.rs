@@ -6,7 +6,7 @@ use unicode_normalization::UnicodeNormalization;
 
 pub(super) type WordSet = LazyLock<HashSet<&'static str>>;
 
-/// Mail providers at which anybody can have a mail account, under any top-level domain.
+/// Mail providers at which anybody can have an account, under any top-level domain.
 static PROVIDERS: WordSet = LazyLock::new(|| {
     word_set(
         "gmail googlemail outlook hotmail live msn yahoo ymail rocketmail aol icloud me mac \

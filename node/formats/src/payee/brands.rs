@@ -59,8 +59,8 @@ pub fn find(name: &str, country: Option<Country>) -> Option<Brand> {
         .or_else(|| find_after_trade(words, country))
 }
 
-/// The company that owns a host's registered domain. Domains at which anybody can have a mailbox
-/// have none.
+/// The company that owns a host's registered domain. Domains at which anybody can have a mail
+/// account have none.
 #[must_use]
 pub fn find_by_domain(host: &str) -> Option<Brand> {
     *LISTS

@@ -1,4 +1,4 @@
-//! Shows a company's checks on Today, and lists the customers whose box a relay has lost.
+//! Shows a company's checks on Today, and lists the customers whose mailbox a relay has lost.
 
 use allod_api::{CheckJson, ListChecks, ListLostMailboxes};
 use allod_messages::{Facts, Message};

@@ -299,7 +299,7 @@ async fn ask_to_replace(context: PageContext) -> PageResult {
 
 async fn replace(context: PageContext) -> PageResult {
     context.call(ReplaceCodes::new()).await?;
-    // The published file names the counter's boxes, which have changed.
+    // The published file names the counter's mailboxes, which have changed.
     let has_domain = context
         .try_call(ShowDomain::new().unchecked(true))
         .await

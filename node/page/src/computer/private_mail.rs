@@ -138,8 +138,8 @@ fn question_ids(sent: &FormData) -> Vec<String> {
         .collect()
 }
 
-/// Starts a reading of all mail accounts, and waits a little for it. A mail account that fails has
-/// its own row on Today, and its next reading catches up.
+/// Starts a reading of all mail accounts, and waits a little for it. An account that fails has its
+/// own row on Today, and its next reading catches up.
 async fn read_mail_accounts(context: &PageContext) {
     let client = context.client.clone();
     let reading = async move {

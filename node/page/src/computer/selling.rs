@@ -236,10 +236,10 @@ async fn show_offer(context: PageContext, id: String) -> PageResult {
     })
 }
 
-/// Which markets and customers have the offer.
+/// Which relays and customers have the offer.
 fn delivery_card(offer: &OwnOfferJson) -> Card {
     let sentences = selling::delivery_sentences(lang(), offer);
-    // No event says that a market has taken it, so the screen looks again by itself meanwhile.
+    // No event says that a relay has taken it, so the screen looks again by itself meanwhile.
     let is_untried = offer
         .relays
         .iter()

@@ -1,5 +1,5 @@
 //! A phone's recovery sheet, which has all that a restore needs: the 24 words, and the relays that
-//! keep the backup. It also says where alone to type them.
+//! store the backup. It also says where alone to type them.
 
 use allod_api::{RelayBackupState, ShowRelayBackup, Url};
 use allod_client::ClientError;

@@ -84,7 +84,7 @@ async fn restore_home(
         .await
         .map_err(why_failed)?;
 
-    // A file may be older than what a relay keeps, so only a relay's own backup replaces that.
+    // A file may be older than what a relay stores, so only a relay's own backup replaces that.
     if keeps_backing_up && !found.holders.is_empty() {
         let on_sheet = Vec::from_iter(found.sheet.relays.iter().map(ToString::to_string));
         // If both fail, Today says that the backup is out of date.

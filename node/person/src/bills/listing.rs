@@ -353,7 +353,7 @@ pub async fn find_document(api: &Api, id: &str) -> Reply<(ListedDocument, Docume
     Ok((debts[index].clone(), document))
 }
 
-/// The record paths of those documents of `documents` that have all `words`.
+/// The record paths of those `documents` that have all `words`.
 fn find_documents(
     index: &Index,
     documents: &[ListedDocument],

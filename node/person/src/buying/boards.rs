@@ -1,6 +1,6 @@
 //! Reads the boards of standing offers, and caches them in memory with their cursors.
 //!
-//! A market may lie or never end. So each offer is verified, a read stops at its deadline and goes
+//! A relay may lie or never end. So each offer is verified, a read stops at its deadline and goes
 //! on next time, and a board that is too large is cut off.
 
 use std::{
@@ -150,7 +150,7 @@ impl BoardCache {
 struct CachedBoard {
     /// Where the next read continues. `None` makes it start over.
     cursor: Option<String>,
-    /// The key is the id that is derived from the post's bytes, and not one that the market claims.
+    /// The key is the id that is derived from the post's bytes, and not one that the relay claims.
     offers: BTreeMap<String, CachedOffer>,
 }
 

@@ -80,7 +80,7 @@ fn can_choose(quote_request: &QuoteRequestView) -> bool {
 }
 
 /// Finds the one offer whose id starts with `id_prefix`, for the given quote request or for any.
-/// Markets are contacted only if it is not cached, as after a restart.
+/// Relays are contacted only if it is not cached, as after a restart.
 async fn find_offer(
     api: &Api,
     id_prefix: &str,
@@ -159,8 +159,8 @@ async fn find_candidates_at_relays(
     quote_requests: &[QuoteRequestView],
     id_prefix: &str,
 ) -> Reply<Vec<Candidate>> {
-    // Reading a board reveals its category to the market, so a mistyped id must not reveal all the
-    // user's quote requests.
+    // Reading a board reveals its category to the relay, so a mistyped id must not reveal all of
+    // the user's quote requests.
     let mut searched = quote_requests
         .iter()
         .filter(|quote_request| can_choose(quote_request))
@@ -333,7 +333,7 @@ fn claim_to_verify(origin: &Origin) -> Option<DomainClaim> {
     }
 }
 
-/// Finds the markets, the user's and the seller's, that a connected company other than the seller
+/// Finds the relays, the user's and the seller's, that a connected company other than the seller
 /// runs.
 async fn find_relays_to_avoid(api: &Api, origin: &Origin) -> Reply<Vec<(RelayUrl, RelayUseJson)>> {
     let Origin::Relay {
@@ -418,7 +418,7 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
         None => (Vec::new(), None, Route::default()),
     };
 
-    // The user is warned of avoided markets that the route has to use anyway.
+    // The user is warned of avoided relays that the route has to use anyway.
     avoided_relays.retain(|(url, _)| route.ours.contains(url) || route.theirs.contains(url));
 
     let values = preview_values(api, origin, &found.view.offer.purpose, &lent_paths).await?;

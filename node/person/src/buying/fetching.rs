@@ -31,7 +31,7 @@ use super::{
     views::{self, OwnRelay},
 };
 
-/// Whether markets are contacted, or only cached offers are used.
+/// Whether relays are contacted, or only cached offers are used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FetchMode {
     ContactRelays,
@@ -86,7 +86,7 @@ impl FoundOffer {
 pub struct FetchedOffers {
     /// Expired offers are included.
     pub offers: Vec<FoundOffer>,
-    /// The user's markets, each with its problem if it had one.
+    /// The user's relays, each with its problem if it had one.
     pub relays: Vec<RelayUseJson>,
     /// How many offers of boards are left out because the user blocked their domain.
     pub blocked_count: u64,
@@ -97,8 +97,8 @@ pub fn is_open(quote_request: &QuoteRequestView) -> bool {
     quote_request.ended.is_none() && now() < quote_request.until
 }
 
-/// Collects the offers for a quote request that could be chosen. It waits for markets for at most
-/// [`WAIT_MAX`], and contacts none for a quote request that has ended.
+/// Collects the offers for a quote request that could be chosen. It waits for relays for at most
+/// [`WAIT_MAX`], and contacts none if the request has ended.
 pub async fn fetch_offers(
     api: &Api,
     quote_request: &QuoteRequestView,
@@ -157,8 +157,8 @@ fn can_be_asked(path: &FieldPath) -> bool {
     !path.record.kind.is_reserved() && quotable(&text) == text
 }
 
-/// Whether a choice may be posted at this market. Plain `http` is local, so it must be one of the
-/// user's markets.
+/// Whether a choice may be posted at this relay. Plain `http` is local, so it must be one of the
+/// user's relays.
 fn may_post_choice_at(relay: &RelayUrl, own_urls: &[String]) -> bool {
     relay.as_str().starts_with("https://") || own_urls.iter().any(|url| url == relay.as_str())
 }
@@ -195,7 +195,7 @@ fn is_choosable(view: &OfferView, own_urls: &[String], peer_keys: &[[u8; 32]]) -
     }
 }
 
-/// Reads the board and the quote request's mailbox at each usable market, and records each market's
+/// Reads the board and the quote request's mailbox at each usable relay, and records each relay's
 /// problem.
 async fn refresh_from_relays(
     api: &Api,

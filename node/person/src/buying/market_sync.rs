@@ -1,8 +1,8 @@
-//! Runs the engine's pending work at markets: posting quote requests and choices, reading quotes,
+//! Runs the engine's pending work at relays: posting quote requests and choices, reading quotes,
 //! and closing mailboxes.
 //!
 //! The pending jobs are durable in the engine, so they continue after a restart. Memory holds only
-//! when each job is due and why it last failed. A lock for each market lets one job run there at a
+//! when each job is due and why it last failed. A lock for each relay lets one job run there at a
 //! time, so that no mailbox is opened after it was closed.
 
 use std::{
@@ -45,12 +45,12 @@ use super::boards::BoardCache;
 
 /// Quotes wait in their mailbox, so there is no hurry.
 const READ_INTERVAL: Duration = Duration::from_secs(3_600);
-/// The delay before retrying a market that gave no answer.
+/// The delay before retrying a relay that gave no answer.
 const UNREACHABLE_BACKOFF: Backoff = Backoff {
     min: Duration::from_secs(2),
     max: Duration::from_secs(600),
 };
-/// The delay before retrying a market that refused.
+/// The delay before retrying a relay that refused.
 const REFUSED_BACKOFF: Backoff = Backoff {
     min: Duration::from_secs(60),
     max: READ_INTERVAL,
@@ -59,7 +59,7 @@ const REFUSED_BACKOFF: Backoff = Backoff {
 const SLEEP_MAX: Duration = Duration::from_secs(600);
 /// The delay after the engine was too busy to answer.
 const BUSY_DELAY: Duration = Duration::from_secs(10);
-/// A mailbox holds one page of quotes. A market that sends more is not read to its end.
+/// A mailbox holds one page of quotes. A relay that sends more is not read to its end.
 const READS_MAX: usize = 4;
 /// The events after which the engine may have new jobs.
 const JOB_EVENTS: [&str; 4] = [
@@ -75,7 +75,7 @@ struct Backoff {
     max: Duration,
 }
 
-/// One piece of work at a market.
+/// One piece of work at a relay.
 enum Job {
     Mailbox(QuoteRequestMailbox),
     Choice(ChoicePost),
@@ -84,7 +84,7 @@ enum Job {
 /// What a job does.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum JobKind {
-    /// Opens a quote request's mailbox, and posts the quote request.
+    /// Opens a quote request's mailbox, and posts the request.
     Post,
     /// Reads the quotes in that mailbox.
     Read,
@@ -152,7 +152,7 @@ struct Attempt {
     error: Option<RelayError>,
 }
 
-/// When jobs are due, and the lock of each market.
+/// When jobs are due, and the lock of each relay.
 #[derive(Default)]
 pub struct JobSchedule {
     attempts: Mutex<BTreeMap<JobKey, Attempt>>,
@@ -234,7 +234,7 @@ impl JobSchedule {
     }
 }
 
-/// Whether a market refused on purpose. One that is unreachable or broken may soon succeed.
+/// Whether a relay refused on purpose. One that is unreachable or broken may soon succeed.
 pub fn is_refusal(error: &RelayError) -> bool {
     match error {
         RelayError::Refused { code, .. } => *code != ProblemCode::Failed,
@@ -259,7 +259,7 @@ pub fn problem_code(error: &RelayError) -> &'static str {
 pub async fn run_scheduler(api: Api) {
     let scheduler = async {
         loop {
-            // A change of the user's markets interrupts the round, and a new one begins.
+            // A change of the user's relays interrupts the round, and a new one begins.
             let mut relay_changes = relays::own_relays::changes(&api);
             tokio::select! {
                 () = run_due_jobs_and_wait(&api) => {}
@@ -294,8 +294,8 @@ async fn run_due_jobs_and_wait(api: &Api) {
     }
 }
 
-/// Runs the jobs that are due, at all markets concurrently. Returns how long to wait before the
-/// next call.
+/// Runs the jobs that are due, at all relays concurrently. Returns how long to wait before the next
+/// call.
 async fn run_due_jobs(api: &Api) -> Reply<Duration> {
     let schedule = api.state::<JobSchedule>();
     let jobs = Job::load_all(api).await?;
@@ -323,7 +323,7 @@ async fn run_due_jobs(api: &Api) -> Reply<Duration> {
     Ok(Duration::ZERO)
 }
 
-/// Runs the jobs of one quote request now, and waits for them until `deadline`. Returns the markets
+/// Runs the jobs of one quote request now, and waits for them until `deadline`. Returns the relays
 /// at which they did not finish.
 pub async fn run_quote_request_jobs(
     api: &Api,
@@ -351,7 +351,7 @@ pub async fn run_quote_request_jobs(
     Ok(join_all(runs).await.into_iter().flatten().collect())
 }
 
-/// Runs the jobs of one quote request at a market, if it gets that market's lock before `deadline`.
+/// Runs the jobs of one quote request at a relay, if it gets that relay's lock before `deadline`.
 /// Returns whether they finished.
 async fn run_quote_request_jobs_at_relay(
     api: Api,
@@ -383,7 +383,7 @@ async fn run_quote_request_jobs_at_relay(
     has_finished
 }
 
-/// Withdraws a quote request that every market refused, so that it is not posted after its failure
+/// Withdraws a quote request that every relay refused, so that it is not posted after its failure
 /// was reported.
 pub async fn unpublish(api: &Api, quote_request: QuoteRequestId, deadline: Instant) -> Reply<()> {
     let schedule = api.state::<JobSchedule>();
@@ -405,7 +405,7 @@ pub async fn unpublish(api: &Api, quote_request: QuoteRequestId, deadline: Insta
     Ok(())
 }
 
-/// Which of a market's jobs to run.
+/// Which of a relay's jobs to run.
 #[derive(Clone, Copy)]
 enum JobFilter {
     Due,
@@ -413,7 +413,7 @@ enum JobFilter {
     OfQuoteRequest(QuoteRequestId),
 }
 
-/// Runs the selected jobs at one market in turn, under that market's lock. Once the market is found
+/// Runs the selected jobs at one relay in turn, under that relay's lock. Once the relay is found
 /// unreachable, the remaining jobs fail without being tried.
 async fn run_jobs_at_relay(
     api: &Api,
@@ -444,7 +444,7 @@ async fn run_jobs_at_relay(
     Ok(())
 }
 
-/// The outer error is the engine's, and the inner one is the market's.
+/// The outer error is the engine's, and the inner one is the relay's.
 type JobOutcome = Reply<Result<(), RelayError>>;
 
 async fn run_job(api: &Api, job: &Job) -> JobOutcome {
@@ -459,7 +459,7 @@ async fn run_job(api: &Api, job: &Job) -> JobOutcome {
     }
 }
 
-/// Passes `report` to the engine if the call to the market succeeded.
+/// Passes `report` to the engine if the call to the relay succeeded.
 async fn report_if_ok(
     api: &Api,
     outcome: Result<(), RelayError>,
@@ -505,7 +505,7 @@ async fn close_mailbox(
     client: &RelayClient,
     mailbox: &QuoteRequestMailbox,
 ) -> JobOutcome {
-    // After its last day a quote request expires by itself, so a market that has gone is not tried
+    // After its last day a quote request expires by itself, so a relay that has gone is not tried
     // forever.
     let has_expired = match Post::decode(&mailbox.post) {
         Ok(Post::QuoteRequest(quote_request)) => quote_request.need.until() <= now(),
@@ -518,8 +518,8 @@ async fn close_mailbox(
     report_if_ok(api, outcome, report).await
 }
 
-/// Passes the new quotes in a quote request's mailbox to the engine. If the market has lost the
-/// mailbox, the quote request is posted again.
+/// Passes the new quotes in a quote request's mailbox to the engine. If the relay has lost the
+/// mailbox, the request is posted again.
 async fn read_quotes(api: &Api, client: &RelayClient, mailbox: &QuoteRequestMailbox) -> JobOutcome {
     let name = HEXLOWER.encode(&mailbox.secret.name().0);
     let relay = &mailbox.relay.url;

@@ -187,11 +187,11 @@ async fn add_recipient(
     Ok(())
 }
 
-/// The markets that a quote request would go to. A published quote request names its markets in its
-/// bytes, so they can't change.
+/// The relays that a quote request would go to. A published request names its relays in its bytes,
+/// so they can't change.
 ///
 /// # Errors
-/// Fails if the user has no market, or only markets that peers run.
+/// Fails if the user has no relay, or only relays that peers run.
 async fn select_relays(api: &Api, quote_request: &QuoteRequestView) -> Reply<Vec<RelayUseJson>> {
     if !quote_request.relays.is_empty() {
         return Ok(quote_request
@@ -230,11 +230,11 @@ async fn require_unchanged_preview(
     Ok(fresh)
 }
 
-/// Posts a quote request to the user's markets at once. If no market answers it stays queued.
+/// Posts a quote request to the user's markets at once. If no relay answers, it stays queued.
 ///
 /// # Errors
-/// Fails if the preview has changed. If all markets refuse, it fails and the quote request stays
-/// unpublished.
+/// Fails if the preview has changed. It also fails if all relays refuse, and the quote request then
+/// stays unpublished.
 pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<QuoteRequestJson> {
     if request.who.is_some() {
         return Err(bad_parameter(
@@ -277,7 +277,7 @@ pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<Quot
     views::describe_quote_request(api, quote_request).await
 }
 
-/// Returns the first market's refusal, if every market refused to post the quote request.
+/// Returns the first relay's refusal, if every relay refused to post the quote request.
 fn refusal_if_all_relays_refused(
     api: &Api,
     quote_request: &QuoteRequestView,

@@ -223,7 +223,7 @@ async fn compare_offers(
         .await
         .map_err(|_| internal_failure("comparison"))?;
 
-    // Contacting the markets may have changed the quote request.
+    // Contacting the relays may have changed the quote request.
     let quote_request = api
         .output(ShowQuoteRequestTask(quote_request.id.to_full_string()))
         .await?;

@@ -1,4 +1,4 @@
-//! Converts the engine's quote requests and choices to JSON, and decides which markets may be used
+//! Converts the engine's quote requests and choices to JSON, and decides which relays may be used
 //! for a quote request.
 
 use allod_api::{ChoiceJson, ChoiceState, QuoteRequestJson, RelayUseJson, Time};
@@ -33,16 +33,16 @@ use super::{
     switches::Switches,
 };
 
-/// One of the user's markets.
+/// One of the user's relays.
 pub struct OwnRelay {
     pub json: RelayUseJson,
-    /// It is `None` if a peer runs the market, since that peer could link a network address to the
+    /// It is `None` if a peer runs the relay, since that peer could link a network address to the
     /// user.
     pub client: Option<RelayClient>,
 }
 
-/// Whether a market is under a peer's registered domain. An unverified claim does not count, or any
-/// peer could exclude a market.
+/// Whether a relay is under a peer's registered domain. An unverified claim does not count, or any
+/// peer could exclude a relay.
 fn hosts_relay(domain: &Standing, relay: &RelayUrl) -> bool {
     let relay_domain = registered_domain(relay.host());
     domain.checked.is_some()
@@ -50,7 +50,7 @@ fn hosts_relay(domain: &Standing, relay: &RelayUrl) -> bool {
         && registered_domain(&domain.domain) == relay_domain
 }
 
-/// Describes a market, with the problem `of_peer` if one of these peers runs it.
+/// Describes a relay, with the problem `of_peer` if one of these peers runs it.
 pub fn describe_relay(peers: &[PeerView], relay: &RelayUrl) -> RelayUseJson {
     let operator = peers.iter().find(|peer| {
         peer.domain
@@ -67,7 +67,7 @@ pub fn describe_relay(peers: &[PeerView], relay: &RelayUrl) -> RelayUseJson {
     }
 }
 
-/// Loads the user's markets, with a client for each that no peer runs.
+/// Loads the user's relays, with a client for each that no peer runs.
 pub async fn load_own_relays(api: &Api) -> Reply<Vec<OwnRelay>> {
     let clients = relays::own_relays::clients(api).await?;
     let peers = api.output(command::Peers {}).await?;
@@ -115,7 +115,7 @@ pub async fn describe_quote_request(
         .remove(0))
 }
 
-/// Describes quote requests, each with its state at the markets, its choice and its switch.
+/// Describes quote requests, each with its state at the relays, its choice and its switch.
 pub async fn describe_quote_requests(
     api: &Api,
     quote_requests: Vec<QuoteRequestView>,
@@ -144,7 +144,7 @@ pub async fn describe_quote_requests(
 }
 
 /// Describes a quote request as the engine has it. `mailboxes` and `unposted_choices` are those of
-/// all quote requests.
+/// all requests.
 fn describe_without_switch(
     quote_request: QuoteRequestView,
     schedule: &JobSchedule,
@@ -200,7 +200,7 @@ fn describe_without_switch(
     }
 }
 
-/// Describes a choice that has yet to be posted at `unposted_count` markets.
+/// Describes a choice that has yet to be posted at `unposted_count` relays.
 fn describe_choice(deal: &DealView, unposted_count: usize) -> ChoiceJson {
     let is_posted_nowhere = unposted_count > 0 && unposted_count == deal.route.theirs.len();
     let (state, because) = match &deal.state {

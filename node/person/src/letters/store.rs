@@ -1,7 +1,7 @@
 //! Stores each request by letter as one of the person's own records, `request/ID`.
 //!
-//! Each member is a field of its own, such as `steps.0.letter.subject`, so that `get`, `search` and
-//! `export` show readable values.
+//! Each member is a field of its own, such as `steps.0.letter.subject`, so that `get`,
+//! `data search` and `export` show readable values.
 
 use std::sync::Arc;
 

@@ -33,8 +33,8 @@ pub enum Trigger {
 /// When each mail account is read next, by its address and the revision of its settings.
 type Schedule = HashMap<(String, u64), Instant>;
 
-/// Reads each mail account at its interval until the node stops. Without a mail account, and while
-/// the node is locked, it only waits for a change.
+/// Reads each mail account at its interval until the node stops. Without an account, and while the
+/// node is locked, it only waits for a change.
 pub async fn poll_forever(api: Api) {
     let mut changes = mail_accounts::subscribe_to_changes(&api);
     let polling = async {
@@ -86,7 +86,7 @@ async fn read_due_mail_accounts(api: &Api, schedule: &mut Schedule) -> Reply<()>
 }
 
 /// Reads a mail account once no other reading runs, and returns the folders that could not be
-/// finished. It starts again if the mail account gets other settings.
+/// finished. It starts again if the account gets other settings.
 ///
 /// # Errors
 /// The server failed, the node is locked, or the mail account is removed. The last two end it at
@@ -115,7 +115,7 @@ pub async fn read_exclusively(
 }
 
 /// Waits until a mail account's settings no longer have this revision. It fails if the node is
-/// locked or the mail account is removed.
+/// locked or the account is removed.
 async fn wait_for_new_settings(
     api: &Api,
     address: &str,

@@ -615,7 +615,7 @@ impl<'r> MailAccountReader<'r> {
         Ok(uids.len())
     }
 
-    /// The company at whose domain a private sender has its mail account.
+    /// The company at whose domain a private sender has their mail account.
     fn employer_of(&self, person: &Sender) -> Option<Sender> {
         let account = &self.mail_account.account;
         person.to_company(&Provider::new(&account.address, &account.imap.host))

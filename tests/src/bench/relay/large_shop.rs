@@ -1,7 +1,7 @@
 //! A shop with many mailboxes at one relay, against one with a hundred at another.
 //!
 //! Both have the product's courier, without an engine. It opens its mailboxes by itself, as after a
-//! relay's lost disk, and all its calls pass a relay that counts their bytes. The two are measured
+//! relay's lost disk, and all its calls pass a proxy that counts their bytes. The two are measured
 //! in turn, so that other work on the machine slows both.
 
 use std::{

@@ -1,8 +1,8 @@
-//! Ten markets in a ring with five chords, so that most are two or three links apart.
+//! Ten relays in a ring with five chords, so that most are two or three links apart.
 //!
 //! Each gets a tenth of the quote requests. Three are killed on the way, and start again two
 //! seconds later. One reader follows each board from the beginning, and counts how often it is
-//! given each quote request.
+//! given each one.
 
 use std::{
     collections::HashMap,
@@ -25,7 +25,7 @@ use crate::bench::{measure, node::Dir};
 const RELAYS: usize = 10;
 const KILLED: [usize; 3] = [2, 3, 7];
 const PAUSE: Duration = Duration::from_millis(100);
-/// The time between two quote requests at one market, which spreads 10,000 over many rounds.
+/// The time between two quote requests at one relay, which spreads 10,000 over many rounds.
 const QUOTE_REQUEST_EVERY: Duration = Duration::from_millis(20);
 const GIVE_UP: Duration = Duration::from_secs(600);
 
@@ -88,7 +88,7 @@ pub(super) async fn run(quote_requests: u32) {
     );
 }
 
-/// Posts each quote request until its market has acknowledged it, as a node does.
+/// Posts each quote request until its relay has acknowledged it, as a node does.
 async fn post(place: Place, mut numbers: Vec<u32>, posted: Arc<AtomicU32>) {
     while !numbers.is_empty() {
         let connected = async {

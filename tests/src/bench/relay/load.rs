@@ -1,8 +1,8 @@
 //! One relay under the design's million quote requests a day, with readers that wait.
 //!
-//! Each second, eleven people open a mailbox and post a quote request, and each quote request gets
-//! ten quotes: 132 writes. A hundred callers make 19 reads each, of those mailboxes and of the
-//! board. At the end every waiting reader must hear a frame.
+//! Each second, eleven people open a mailbox and post a quote request, and each request gets ten
+//! quotes: 132 writes. A hundred callers make 19 reads each, of those mailboxes and of the board.
+//! At the end every waiting reader must hear a frame.
 
 use std::{
     collections::HashMap,

@@ -1,4 +1,4 @@
-//! The cache of quote requests against markets that lie.
+//! The cache of quote requests against relays that lie.
 
 use allod_core::relay::json::Item;
 use allod_protocol::model::relay::{Category, MailboxAddress, MailboxName};

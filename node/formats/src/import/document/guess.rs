@@ -256,7 +256,7 @@ impl<'r> LabelledRows<'r> {
         instalments
     }
 
-    /// Whether the document says that it is no bill. One with an invoice number says that of an
+    /// Whether the document says that it is not a bill. One with an invoice number says that of an
     /// annex.
     fn denies_being_bill(&self) -> bool {
         let is_numbered = |label: &Label<'r>| self.reference_for(label).is_some();
@@ -656,7 +656,7 @@ impl<'r> LabelledRows<'r> {
     }
 }
 
-/// The subtype of a document that is no bill, by the role of its heading.
+/// The subtype of a document that is not a bill, by the role of its heading.
 const fn other_subtype(role: Role) -> Option<Subtype> {
     match role {
         Role::Schedule => Some(Subtype::Schedule),

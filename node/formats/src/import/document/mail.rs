@@ -260,7 +260,7 @@ impl Unwrapped {
     /// member could not be opened, or if it has too many members.
     fn open_archive(&mut self, file: &Attachment, depth: usize) -> Option<()> {
         let mut archive = ZipArchive::new(Cursor::new(&file.bytes)).ok()?;
-        // An office document is an archive too, and its parts are no documents.
+        // An office file is an archive too, but its parts are not documents.
         if ["[Content_Types].xml", "META-INF/manifest.xml"]
             .iter()
             .any(|name| archive.index_for_name(name).is_some())

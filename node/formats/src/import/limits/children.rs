@@ -49,8 +49,8 @@ pub(crate) const OPENER_LIMITS: Limits = Limits {
     },
     children: 4,
 };
-/// The limits of the child that reads the headers of a mail account. A MiB of them takes a few
-/// milliseconds.
+/// The limits of the child that reads the headers of the mails in a mail account. A MiB of them
+/// takes a few milliseconds.
 pub(crate) const MAIL_HEADER_LIMITS: Limits = Limits {
     memory_bytes: Allowance::fixed(512 * MIB),
     processor_seconds: Allowance {

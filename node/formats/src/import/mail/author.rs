@@ -20,14 +20,14 @@ use crate::{
     text::{plain, registered_domain},
 };
 
-/// Role mailboxes that somebody reads.
+/// Role addresses that somebody reads.
 static STAFFED_MAILBOXES: WordSet = LazyLock::new(|| {
     word_set(
         "contact info support service serviceclient serviceclients customerservice hello bonjour \
          help accueil privacy dpo",
     )
 });
-/// Role mailboxes that only send.
+/// Role addresses that only send.
 static AUTOMATED_MAILBOXES: WordSet = LazyLock::new(|| {
     word_set(
         "news newsletter notification notifications facture factures facturation billing invoice \
@@ -158,11 +158,11 @@ struct AuthorEvidence<'m> {
     subject: String,
     is_bulk: bool,
     is_discussion: bool,
-    /// Whether it is a role mailbox that somebody reads.
+    /// Whether it is a role address that somebody reads.
     is_staffed: bool,
-    /// Whether it is a role mailbox that only sends.
+    /// Whether it is a role address that only sends.
     is_automated: bool,
-    /// Whether neither the mailbox nor bulk headers suggest a company.
+    /// Whether neither the local part nor bulk headers suggest a company.
     seems_personal: bool,
     /// Whether the user's own address is at the same domain.
     is_neighbour: bool,
@@ -298,7 +298,7 @@ impl<'m> AuthorEvidence<'m> {
             return true;
         }
 
-        // All users of such a service share its mailbox, so that is nobody's own address.
+        // All users of such a service share its address, so that is nobody's own address.
         if !is_named_mailbox
             && !self.is_neighbour
             && INVOICING_SERVICES.contains(first_label(self.domain))
@@ -365,7 +365,7 @@ impl<'m> AuthorEvidence<'m> {
             && self.domain_name.is_none()
             && self.display_name != address;
         let (id, name) = if is_via_service {
-            // Shops may even share the mailbox, so that only their names tell them apart.
+            // Shops may even share the address, so that only their names tell them apart.
             (
                 format!("{} via @{domain}", name_key(&self.display_name)),
                 self.display_name,
@@ -415,7 +415,7 @@ impl<'m> AuthorEvidence<'m> {
     }
 }
 
-/// Whether a mailbox is named after the person whose full name is shown, as `c.roussel` is after
+/// Whether a local part is named after the person whose full name is shown, as `c.roussel` is after
 /// Claire Roussel.
 fn is_named_after_person(display_name: &str, local: &str) -> bool {
     let names: Vec<String> = display_name

@@ -235,7 +235,8 @@ fn is_message_id(id: &str) -> bool {
     (3..=ID_MAX_BYTES).contains(&id.len()) && id.bytes().all(|byte| byte.is_ascii_graphic())
 }
 
-/// Reads the headers of one mail account, in a child that starts with the first of them.
+/// Reads the headers of the mails in one mail account, in a child that starts with the first of
+/// them.
 #[derive(Clone)]
 pub struct HeaderReader {
     provider: Provider,

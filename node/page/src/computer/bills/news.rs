@@ -25,7 +25,7 @@ use crate::framework::{NewsContext, NewsItem, Rank, bdi, news::interleave_by_sen
 const PRESSING_DAYS: i64 = 7;
 /// A bill that is due later than this asks nothing of the person yet.
 const AHEAD_DAYS: i64 = 31;
-/// A bill that is older than this is no news, even if its mail was just copied into the mail
+/// A bill that is older than this is not news, even if its mail was just copied into the mail
 /// account.
 const NEW_AGE_MAX_DAYS: i64 = 45;
 /// How many bills of each sort get a row of their own. Those in doubt are a sort, so they displace

@@ -189,7 +189,7 @@ fn render_terms(preview: &ChoicePreviewJson, are_theirs: bool) -> Markup {
     }
 }
 
-/// Warns of other companies that know the user, and whose markets the choice can't avoid.
+/// Warns of other companies that know the user, and whose relays the choice can't avoid.
 fn render_watchers(preview: &ChoicePreviewJson) -> Markup {
     if preview.watched.is_empty() {
         return Markup::default();

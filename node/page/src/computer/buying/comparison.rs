@@ -46,8 +46,7 @@ pub async fn save_yearly_kwh(mut context: PageContext, id: String, sent: FormDat
 /// `wrong_kwh` is a yearly usage that was typed and could not be read.
 async fn render_screen(context: PageContext, id: String, wrong_kwh: Option<&str>) -> PageResult {
     let mut comparison = load_offers(&context, &id).await?;
-    // A market sees each visit, so it is not asked when the screen refreshes itself or turns a
-    // page.
+    // A relay sees each visit, so it is not asked when the screen refreshes itself or turns a page.
     let asks_relays = !context.is_refresh()
         && context.current_uri.query().is_none()
         && !comparison.relays.is_empty();
@@ -201,7 +200,7 @@ fn render_notice(context: &PageContext, quote_request: &QuoteRequestJson) -> Mar
     Notice::new(Icon::Clock, text).action(cancel_form).render()
 }
 
-/// Who has the quote request, which markets were asked, and what the prices are based on.
+/// Who has the quote request, which relays were asked, and what the prices are based on.
 fn details_card(
     comparison: &ComparisonJson,
     shown: &[ComparedJson],

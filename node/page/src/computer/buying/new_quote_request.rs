@@ -1,6 +1,6 @@
 //! The form for a new quote request. A contract whose price went up fills it in, with `from`,
-//! `category` and `currency`. If the user is already looking in that category, it leads to that
-//! quote request instead.
+//! `category` and `currency`. If the user is already looking in that category, it leads to the
+//! existing request instead.
 
 use allod_api::{AddQuoteRequest, ListQuoteRequests, ListTerms, QuoteRequestJson, Text, Url, Word};
 use allod_core::country;

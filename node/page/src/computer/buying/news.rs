@@ -1,4 +1,4 @@
-//! News for Today: offers that the user has not looked at, and what follows a choice. No market is
+//! News for Today: offers that the user has not looked at, and what follows a choice. No relay is
 //! asked for it.
 
 use allod_api::{CompareOffers, ComparedJson, ListQuoteRequests, QuoteRequestJson, SwitchStage};

@@ -19,7 +19,7 @@ pub fn quote_request_path(id: &str) -> Url {
     Url::new("/buy").segment(id)
 }
 
-/// Loads the offers that are here already. It contacts no market.
+/// Loads the offers that are here already. It contacts no relay.
 pub async fn load_offers(context: &PageContext, id: &str) -> Result<ComparisonJson, PageError> {
     call_with_index(context, CompareOffers::new(id).offline(true)).await
 }
@@ -78,7 +78,7 @@ pub fn still_listed_message(quote_request: &QuoteRequestJson) -> Option<Message>
     ))
 }
 
-/// Lists markets by their hosts.
+/// Lists relays by their hosts.
 pub fn join_relays<'m>(urls: impl IntoIterator<Item = &'m String>) -> Markup {
     join_all_names(
         urls.into_iter()
@@ -86,7 +86,7 @@ pub fn join_relays<'m>(urls: impl IntoIterator<Item = &'m String>) -> Markup {
     )
 }
 
-/// One sentence for each market that has a problem.
+/// One sentence for each relay that has a problem.
 pub fn relay_problems(relays: &[RelayUseJson]) -> Vec<Message> {
     let describe = |usage: &RelayUseJson| {
         let id = buying::relay_problem_id(usage)?;

@@ -1,5 +1,5 @@
-//! The screens that send a quote request to one company in the user's name, or with `public` to
-//! markets.
+//! The screens that send a quote request to one company in the user's name, or with `public`
+//! publish it on markets.
 //!
 //! The user first picks what goes along, and then sees all that would leave. Only the last button
 //! sends it.

@@ -13,7 +13,7 @@ use crate::framework::{Page, locked};
 #[derive(Default)]
 struct Visit {
     offers: HashSet<String>,
-    /// What each market did when it was asked. A screen that refreshes itself asks none, and must
+    /// What each relay did when it was asked. A screen that refreshes itself asks none, and must
     /// still say it.
     relays: Vec<RelayUseJson>,
 }
@@ -32,7 +32,7 @@ fn with_visit<T>(
     )
 }
 
-/// Notes that the user saw these offers. Returns what each market did when it was last asked.
+/// Notes that the user saw these offers. Returns what each relay did when it was last asked.
 pub fn note(page: &Page, comparison: &ComparisonJson, has_asked_relays: bool) -> Vec<RelayUseJson> {
     with_visit(page, &comparison.quote_request, |visit| {
         visit.offers = comparison

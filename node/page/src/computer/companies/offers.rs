@@ -16,7 +16,7 @@ fn is_from(offer: &ComparedJson, company: &CompanyJson) -> bool {
     }
 }
 
-/// Loads a row for each quote request in which the company has a part. It contacts no market.
+/// Loads a row for each quote request in which the company has a part. It contacts no relay.
 pub(super) async fn load_card(
     context: &PageContext,
     company: &CompanyJson,

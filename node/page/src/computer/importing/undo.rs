@@ -21,7 +21,8 @@ pub(super) async fn ask(context: PageContext, id: String) -> PageResult {
         .list_at_least(IMPORTS_MAX, ListImports::new())
         .await?;
     let import = imports.iter().find(|import| import.import == id);
-    // What a mail account brought can't be imported again, so the page does not offer to undo it.
+    // What was read from a mail account can't be imported again, so the page does not offer to undo
+    // it.
     let Some(import) =
         import.filter(|import| import.undone.is_none() && import.from_mail_account.is_none())
     else {

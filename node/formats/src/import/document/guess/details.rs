@@ -25,7 +25,7 @@ const ADDRESS_PLACES_MAX: usize = 16;
 /// The words of an address's line that has no number.
 const ADDRESS_WORDS: &str = "rue avenue boulevard place route chemin quai allee zi za zac service \
     road street lane house park way estate postfach";
-/// How the mailboxes begin that belong to a company rather than to a person.
+/// How the local parts of addresses begin that belong to a company rather than to a person.
 const ROLE_MAILBOXES: &str = "contact* info service* support* client* customer* hello bonjour \
     accueil gestion* compta* factur* billing accounts kunden* rechnung* buchhaltung klanten*";
 const NO_REPLY: [&str; 3] = ["noreply", "donotreply", "nepasrepondre"];
@@ -197,7 +197,7 @@ fn count_digits(text: &str) -> usize {
     text.bytes().filter(u8::is_ascii_digit).count()
 }
 
-/// The first email address that is a company's by its mailbox, or the author's by its name.
+/// The first email address that is a company's by its local part, or the author's by its name.
 fn find_author_email(text: &str, author: &str) -> Option<String> {
     let author_key = name_key(author);
     let is_authors = |address: &&str| {
