@@ -448,7 +448,7 @@ def unchosen(lab):
     posted, her_id = m.board("wishes/energy/FR")[0], volt.do("peer", "list")[0]["id"]
     # Every key, id and mailbox name that she or her supplier can show, or that she ever gave its
     # relay.
-    known = [node.raw(*line.split(), "--json").stdout for node in (ana, volt) for line in ("status", "peers", "log")]
+    known = [node.raw(*line.split(), "--json").stdout for node in (ana, volt) for line in ("status", "peer list", "log")]
     known += [
         invitation,
         json.dumps(ana.ready),
@@ -473,7 +473,7 @@ def unchosen(lab):
     soon(lambda: not watt.do("quote", "received"), "the end of the quote request")
     assert watt.domain not in lab.visited(ana), "her node visited an unchosen company's site"
     assert entries() == before and not watt.do("peer", "list") and not volt.do("loans", "--held")
-    told = "".join(loser.raw(verb, "--json").stdout for loser in (volt, watt) for verb in ("offers", "intents"))
+    told = "".join(loser.raw(*line.split(), "--json").stdout for loser in (volt, watt) for line in ("offer sent", "quote received"))
     held = "".join(watt.raw(verb, "--json").stdout for verb in ("log", "export"))
     pooled = posted + (json.dumps(got) + told + held).encode()
     assert not any(shows(pooled, text) for text in (*PRIVATE, ana.ip, mine)), "the losers know who she is"

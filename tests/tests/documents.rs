@@ -325,19 +325,19 @@ impl Reader {
         let has_shop = names.iter().any(|home| home == "shop");
         for home in names.iter().filter(|home| has_shop && *home != "shop") {
             self.start(
-                &format!("{} invite --png {home}.png --yes", allod(home)),
+                &format!("{} peer invite --png {home}.png --yes", allod(home)),
                 "The QR code is in …",
             );
             self.run(
                 &format!(
-                    "{} accept --image {home}.png --name {} --yes",
+                    "{} peer accept --image {home}.png --name {} --yes",
                     allod("shop"),
                     name(home)
                 ),
                 0,
                 "",
             );
-            self.wait(&format!("{} peers | grep online", allod(home)));
+            self.wait(&format!("{} peer list | grep online", allod(home)));
         }
     }
 

@@ -23,7 +23,7 @@ import posts
 from codec import (BODIES, CAPS, CELL_CONTENT, CONTENTS, PAIR_ANSWER, PAIR_REQUEST, PREVIEW_BODY, PROFILE, RESUMPTION, SELECTOR, SESSION_ANSWER,
                    SESSION_REQUEST, SIGNED_PREVIEW, SYNC, WIRE_BODY, Reader, decode, encode, is_canonical, is_preview, raw,
                    read_body, selector_text, write_body)
-from gossip import market_gossip  # noqa: F401 (found by its name)
+from gossip import relay_gossip  # noqa: F401 (found by its name)
 from holder import (CROCKFORD, GRANT_KIND, HOUR_MS, SERVED, Holder, Window, answer_hello, cell_aad, entry_aad, head_layout, header_hash,
                     header_layout, hint_layout, hint_tag, open_cell, open_request, pseudonym, read_message, record_key, shown_pseudonym,
                     takes_hint)

@@ -26,7 +26,7 @@ def is_valid(data):
                 and verifies(statement["key"], SIGNED_AS, encode(STATEMENT, statement), notice["signature"]))
 
 
-def market_gossip(check, file, _):
+def relay_gossip(check, file, _):
     seed, cases = bytes.fromhex(file["seed"]), file["notices"]
     for case in cases:
         check.same(case["name"], is_valid(bytes.fromhex(case["bytes"])), case["is_valid"])

@@ -175,7 +175,7 @@ operations! {
         category: Option<String>,
         /// Only quote requests that overlap this area, such as `FR` or `FR-69`.
         area: Option<String>,
-        /// `customers` or `relays`.
+        /// `customers` or `markets`.
         from: Option<String>,
         limit: Option<usize>,
         after: Option<String>,

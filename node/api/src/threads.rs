@@ -42,8 +42,9 @@ json_structs! {
         /// Its place in the thread, from 1.
         number: u64,
         at: Time,
-        /// `received` if the other side wrote it. Ours are `waiting`, `delivered`, `not_delivered`,
-        /// or `unconfirmed` if a restore or the end of the relationship came first.
+        /// `received` if the other side wrote it. Ours are `waiting`, `relayed`, `delivered`,
+        /// `not_delivered`, or `unconfirmed` if a restore or the end of the relationship came
+        /// first.
         state: Word<MessageState> as String,
         /// Plain text that nobody has checked. Escape it, and link to no site that it alone names.
         text: String,

@@ -38,7 +38,7 @@ pub struct QuoteRequestsArgs {
     category: Option<String>,
     #[arg(long)]
     area: Option<String>,
-    #[arg(long, value_name = "SOURCE", value_parser = ["customers", "relays"])]
+    #[arg(long, value_name = "SOURCE", value_parser = ["customers", "markets"])]
     from: Option<String>,
     #[arg(long)]
     offline: bool,

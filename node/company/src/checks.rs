@@ -33,7 +33,7 @@ pub(crate) struct GatewayCertificate(pub(crate) OnceLock<Arc<Certificate>>);
 /// The names that the checks have. They are the labels of a metric.
 pub const CHECK_NAMES: [&str; 6] = [
     "relays",
-    "boxes",
+    "mailboxes",
     "redundancy",
     "codes",
     "backup",
@@ -49,7 +49,7 @@ const NAMED_CUSTOMERS_MAX: usize = 10;
 /// minutes.
 const CUSTOMER_SAMPLE_SIZE: usize = 20;
 /// The lost mailboxes that one step lists. The engine serves nobody else during a step.
-const LOST_BOXES_PER_STEP: usize = 100;
+const LOST_MAILBOXES_PER_STEP: usize = 100;
 /// Automatic renewals begin 30 days before expiry, so several have failed when this few are left.
 const CERTIFICATE_WARNING_DAYS: u32 = 14;
 
@@ -158,7 +158,7 @@ fn check_lost_mailboxes(lost: &[LostMailboxView]) -> Option<Check> {
         names.push("…");
     }
 
-    let check = Check::problem("boxes", "doctor-mailboxes-lost")
+    let check = Check::problem("mailboxes", "doctor-mailboxes-lost")
         .with_text("relay", first.lost.relay.as_str());
     Some(check.with_text("peers", names.join(", ")))
 }
@@ -205,14 +205,14 @@ async fn list_lost_mailboxes(
 ) -> Reply<Items<LostMailboxJson>> {
     give_up_silent_relays(&api).await?;
 
-    let mut boxes = Vec::new();
+    let mut mailboxes = Vec::new();
     let mut after = None;
     loop {
-        let limit = LOST_BOXES_PER_STEP;
+        let limit = LOST_MAILBOXES_PER_STEP;
         let page = api.output(ListLostMailboxesTask { after, limit }).await?;
         // Only a full page can have another after it.
         after = page.get(limit - 1).map(|last| last.id);
-        boxes.extend(page.into_iter().map(lost_mailbox_json));
+        mailboxes.extend(page.into_iter().map(lost_mailbox_json));
 
         if after.is_none() {
             break;
@@ -220,9 +220,9 @@ async fn list_lost_mailboxes(
     }
 
     for (_, list) in others.forward_request::<Items<LostMailboxJson>>().await {
-        boxes.extend(list.items);
+        mailboxes.extend(list.items);
     }
-    Ok(Items::single_page(boxes))
+    Ok(Items::single_page(mailboxes))
 }
 
 fn lost_mailbox_json(view: LostMailboxView) -> LostMailboxJson {

@@ -49,7 +49,7 @@ trade-offer-does-not-ask = That offer doesn’t ask for { $path }.
 
 ## In the log
 
-log-wished = asked for an offer
+log-quote-requested = asked for an offer
 log-quote-request-ended = closed a quote request
 log-followed = asked to see offers
 log-unfollowed = stopped following offers

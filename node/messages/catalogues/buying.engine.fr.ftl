@@ -49,7 +49,7 @@ trade-offer-does-not-ask = Cette offre ne demande pas { $path }.
 
 ## Dans le journal
 
-log-wished = a demandé une offre
+log-quote-requested = a demandé une offre
 log-quote-request-ended = a clos une demande de devis
 log-followed = a demandé à voir les offres
 log-unfollowed = ne veut plus voir les offres

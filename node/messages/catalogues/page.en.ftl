@@ -80,7 +80,7 @@ page-kind-measurement = Measurements
 page-kind-request = Your letters
 page-kind-answer_file = Replies from companies
 page-kind-answer = Computed answers
-page-kind-quote-request = Your quote requests
+page-kind-intent = Your quote requests
 
 page-for-RequestedServiceProvision = to provide what you asked for
 page-for-DeliveryOfGoods = to deliver your order

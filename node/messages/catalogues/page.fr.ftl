@@ -80,7 +80,7 @@ page-kind-measurement = Mesures
 page-kind-request = Vos lettres
 page-kind-answer_file = Réponses des entreprises
 page-kind-answer = Réponses calculées
-page-kind-quote-request = Vos demandes de devis
+page-kind-intent = Vos demandes de devis
 
 page-for-RequestedServiceProvision = pour vous fournir ce que vous avez demandé
 page-for-DeliveryOfGoods = pour livrer votre commande

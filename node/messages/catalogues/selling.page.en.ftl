@@ -77,6 +77,7 @@ offers-filter-area = Area, such as FR-69
 offers-filter-any = All
 offers-quote-requests-none = No open quote requests.
 offers-from-customers = Your customers
+offers-from-markets = Markets
 offers-quote-request-title = { $category } in { $area }
 offers-quote-request-of-stranger = Someone at a market
 offers-quote-request-answered = Replied

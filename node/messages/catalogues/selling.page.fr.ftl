@@ -77,6 +77,7 @@ offers-filter-area = Zone, par exemple FR-69
 offers-filter-any = Toutes
 offers-quote-requests-none = Aucune demande de devis ouverte.
 offers-from-customers = Vos clients
+offers-from-markets = Marchés
 offers-quote-request-title = { $category }, zone { $area }
 offers-quote-request-of-stranger = Quelqu’un sur un marché
 offers-quote-request-answered = Répondu

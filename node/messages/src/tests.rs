@@ -319,8 +319,9 @@ fn a_phone_has_each_message_that_its_screens_or_its_other_messages_name() {
 fn ids_in(text: &str, known: &BTreeSet<String>, is_of_commands: bool) -> Vec<String> {
     // These also begin HTTP headers, options and codes.
     const COMMON: [&str; 5] = ["accept", "no", "not", "too", "unknown"];
-    // Modes of PostgreSQL, values of HTML's `autocomplete`, and the keyword of a clause.
-    const OF_OTHERS: [&str; 8] = [
+    // Modes of PostgreSQL, values of HTML's `autocomplete`, the keyword of a clause, a media
+    // type, and two stored rows.
+    const OF_OTHERS: [&str; 11] = [
         "verify-ca",
         "verify-full",
         "given-name",
@@ -329,6 +330,9 @@ fn ids_in(text: &str, known: &BTreeSet<String>, is_of_commands: bool) -> Vec<Str
         "address-level1",
         "address-level2",
         "purpose-only",
+        "delivery-status",
+        "mail-ledger",
+        "mail-private",
     ];
     // The commands' messages for empty listings begin with "no".
     let is_common = |first: &str| COMMON.contains(&first) && !(is_of_commands && first == "no");

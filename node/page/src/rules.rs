@@ -98,17 +98,13 @@ fn describe_rule(rule: &RuleJson, render_peer: fn(&str) -> Markup) -> Markup {
     } else {
         join_with_or(rule.what.iter().map(|selector| describe_selector(selector)))
     };
-    let quote_request = html! { (things) " " (describe_purposes(&terms)) };
+    let what = html! { (things) " " (describe_purposes(&terms)) };
 
     match rule.who.as_deref() {
         Some(who) if rule.what.is_empty() && terms.is_empty() => render_peer(who),
-        Some(who) => say(msg!(
-            "page-rules-when",
-            peer = render_peer(who),
-            quote_request
-        )),
+        Some(who) => say(msg!("page-rules-when", peer = render_peer(who), what)),
         None if rule.relationship.is_some() => say("rules-stranger"),
-        None => say(msg!("page-rules-whoever", quote_request)),
+        None => say(msg!("page-rules-whoever", what)),
     }
 }
 

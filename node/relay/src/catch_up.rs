@@ -14,7 +14,7 @@ use crate::{limits::NOTICES_A_PAGE, notice::Notice};
 /// The request-response protocol. Each side writes one message, and closes its half of the stream.
 pub const CATCH_UP: &str = "/allod/market/catch-up/1";
 /// What precedes the gossipsub version in its protocol's name, and a board in its topic's name.
-pub const GOSSIP: &str = "/allod/relay/gossip";
+pub const GOSSIP: &str = "/allod/market/gossip";
 
 /// What one relay sends to a linked one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -25,7 +25,7 @@ pub(crate) enum ClientAddress {
     /// A caller that has proved a key with an allowance.
     Company(Company),
     /// A caller that has shown the secret of this counter or backup, and is counted under it.
-    Box(MailboxName),
+    Mailbox(MailboxName),
 }
 
 /// A company with an allowance, at one IPv4 address or IPv6 /48. Each of its sites has its own

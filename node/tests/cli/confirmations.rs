@@ -272,7 +272,7 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
                 talk.screen
             );
 
-            let is_proven = line.starts_with("remove")
+            let is_proven = line.starts_with("data remove")
                 || talk
                     .screen
                     .contains("calls itself Acme; nobody has checked this");
@@ -536,7 +536,7 @@ fn ones_own_details_are_asked_for_and_enter_keeps_what_is_there() {
         ("Phone: ", ""),
         ("Email: ", ""),
     ];
-    let talk = talk(&[card.clone(), written, card], "me", &typed);
+    let talk = talk(&[card.clone(), written, card], "data me", &typed);
     let sent = concat!(
         r#"{"items":[{"path":"contact/me/street","value":"3 rue des Lilas"},"#,
         r#"{"path":"contact/me/city","value":"Lyon"}]}"#
@@ -622,7 +622,7 @@ fn whoever_cannot_be_reached_chooses_to_be_or_takes_the_code_of_the_other_side()
     let waited = answer(("GET", "/v1/pairings/v-1?seen=open"), over);
     let talked = talk(
         &[status.clone(), opened, invited, waited],
-        "invite",
+        "peer invite",
         &[("1 or 2? ", ""), ("1 or 2? ", "1")],
     );
     assert!(
@@ -644,7 +644,7 @@ fn whoever_cannot_be_reached_chooses_to_be_or_takes_the_code_of_the_other_side()
     let accepted = answer(("POST", "/v1/accept"), over);
     let talked = talk(
         &[status, no_preview(), accepted],
-        "invite",
+        "peer invite",
         &[("1 or 2? ", "2"), ("ALLOD:): ", "ALLOD:THEIRS")],
     );
     assert_eq!(
@@ -678,7 +678,7 @@ fn an_invitation_that_was_pasted_with_a_line_break_is_read_whole() {
 
     for (line, typed) in [
         (
-            "accept".to_owned(),
+            "peer accept".to_owned(),
             [(": ", first), (": ", rest)].as_slice(),
         ),
         (format!("peer accept {first}"), &[(": ", rest)]),
@@ -719,7 +719,7 @@ fn a_line_below_what_was_done_says_that_somebody_waits_for_an_answer() {
                 used.clone(),
                 answer(asks, &format!(r#"{{"items": [{items}]}}"#)),
             ],
-            "used",
+            "loans used",
             &[],
         );
         assert!(talk.screen.ends_with(line), "{}", talk.screen);

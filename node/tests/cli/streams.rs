@@ -154,7 +154,7 @@ fn long_listing() -> Value {
 
 #[test]
 fn a_reader_that_goes_away_is_no_failure() {
-    for form in ["list", "data list --json"] {
+    for form in ["data list", "data list --json"] {
         let fake = Fake::answering([answer("GET", "/v1/records?limit=500", &long_listing())]);
         let mut child = fake.command(&arguments(form), "C").spawn().unwrap();
         let mut some = [0; 100];

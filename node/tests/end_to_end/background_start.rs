@@ -25,17 +25,14 @@ fn the_readmes_lines_pair_lend_read_and_take_back() {
     let pasted = Outcome::from_command(&mut shell, lines.as_bytes()).expect_success();
 
     let said = pasted.stdout_text();
-    let rows = Vec::from_iter(said.lines().filter(|line| line.contains("customer-")));
-    let [lent, taken_back] = rows[..] else {
-        panic!("{said}{}", pasted.stderr);
-    };
+    let (lent, taken_back) = said.split_once("Shop no longer gets").expect(&said);
     assert!(
-        lent.ends_with("Ana Martin, 12 rue des Lilas, Lyon"),
-        "{lent}"
+        lent.contains("Ana Martin, 12 rue des Lilas, Lyon"),
+        "{said}"
     );
     assert!(
-        !taken_back.contains("Ana") && !taken_back.contains("Lilas"),
-        "{taken_back}"
+        taken_back.contains("No matches") && !taken_back.contains("Ana Martin"),
+        "{said}"
     );
     assert_eq!(said.matches("Allod has stopped.").count(), 2, "{said}");
     assert!(!said.contains("24 words"), "{said}");

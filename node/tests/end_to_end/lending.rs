@@ -2,7 +2,7 @@
 
 use std::{fs, path::PathBuf, thread, time::Duration};
 
-use allod_harness::{Engine, Node, World, alice_and_shop, lent_grant_id, until};
+use allod_harness::{Engine, Node, World, alice_and_shop, lent_grant_id, pair, until};
 use serde_json::Value;
 
 #[test]
@@ -298,4 +298,29 @@ fn a_person_sees_the_account_when_pairing_and_the_reason_of_each_read() {
             "{used:?}"
         );
     }
+}
+
+#[test]
+fn today_names_a_request_until_it_is_answered_and_a_revocation_until_it_has_arrived() {
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    let mut shop = world.company("shop");
+    pair(&shop, &ana);
+    let today = |node: &Node| node.run_text("today").expect_success().stdout_text();
+    assert!(today(&ana).starts_with("No request"), "{}", today(&ana));
+
+    ana.run("set contact/me/phone=0102030405");
+    let ask = shop.run("ask ana contact/me/phone --purpose delivery")["ask"].take();
+    until("the request has arrived", 30, || {
+        ana.run("today")["requests"][0]["ask"] == ask
+    });
+    assert!(today(&ana).contains("Requests for your details"));
+    assert!(today(&shop).starts_with("No request"), "{}", today(&shop));
+
+    ana.run(&format!("request answer {} --yes", ask.as_str().unwrap()));
+    assert!(today(&ana).starts_with("No request"), "{}", today(&ana));
+
+    shop.stop();
+    ana.run("take-back shop --yes");
+    assert!(today(&ana).contains("hasn’t been told"), "{}", today(&ana));
 }

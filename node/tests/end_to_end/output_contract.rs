@@ -44,7 +44,7 @@ fn each_answer_has_the_keys_that_the_contract_names() {
     let doctor = alice.run("doctor");
     check("doctor", &doctor["checks"][0], "name ok detail try");
     let set = alice.run("set contact/me/phone=1");
-    check("set", &set, "written told");
+    check("set", &set, "written deliveries");
     check("set.written", &set["written"][0], "path version");
     check(
         "get",
@@ -115,7 +115,7 @@ fn each_answer_has_the_keys_that_the_contract_names() {
     check(
         "answer",
         &given,
-        "grant peer selectors until lease_until told",
+        "grant peer selectors until lease_until deliveries",
     );
     check("answer.deliveries", &given["deliveries"][0], "peer state");
     check("asks.grant", &alice.items("request list --in")[0], "grant");
@@ -123,7 +123,7 @@ fn each_answer_has_the_keys_that_the_contract_names() {
     check(
         "grant",
         &grant,
-        "grant peer selectors until lease_until told",
+        "grant peer selectors until lease_until deliveries",
     );
     let keys =
         "grant peer direction selectors purpose mode from until lease_until state purge agreement";
@@ -173,14 +173,14 @@ fn each_answer_has_the_keys_that_the_contract_names() {
     let verified = alice.run("log --verify");
     check("log --verify", &verified, "ok entries gaps heads");
     let taken = alice.run(&format!("revoke {}", lent_grant_id(&grant)));
-    check("revoke", &taken, "revoked still_lent told purge");
+    check("revoke", &taken, "revoked still_lent deliveries purge");
     check(
         "revoke.revoked",
         &taken["revoked"][0],
         "grant selectors at delivered_through",
     );
     let gone = alice.run("peer forget shop --yes");
-    check("forget", &gone, "peer revoked told");
+    check("forget", &gone, "peer revoked deliveries");
     check("stop", &alice.run("stop"), "stopped");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     // Times are RFC 3339 in UTC, and ids have their prefix.
@@ -306,10 +306,10 @@ fn people_are_told_in_their_language() {
     );
     let lines = [
         "status",
-        "peers",
-        "list",
+        "peer list",
+        "data list",
         "get contact/me",
-        "grants",
+        "loans",
         "log",
         "loans access contact/me/city",
         "doctor",
@@ -336,7 +336,7 @@ fn people_are_told_in_their_language() {
         );
 
         // JSON is the same in each.
-        if line != "status" && line != "doctor" && line != "peers" {
+        if line != "status" && line != "doctor" && line != "peer list" {
             let json = |lang: &str| {
                 alice
                     .run_text(&format!("{line} --json --lang {lang}"))

@@ -542,3 +542,20 @@ fn records_survive_a_kill_after_each_answer(engine: Engine) {
         "{again}"
     );
 }
+
+#[test]
+fn the_table_of_records_is_sorted() {
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    let records = Vec::from_iter(('a'..='l').map(|letter| format!("note/{letter}")));
+    for record in &records {
+        ana.run(&format!("set {record}/text=x"));
+    }
+
+    let table = ana.run_text("data list").expect_success().stdout_text();
+    let listed = table
+        .lines()
+        .skip(1)
+        .filter_map(|row| row.split(' ').next());
+    assert_eq!(Vec::from_iter(listed), records);
+}

@@ -374,7 +374,11 @@ pub fn bodies() -> Vec<(&'static str, Body, Json)> {
             },
             Body::Resumed,
         ),
-        one("QuoteRequestSent", wished(), Body::QuoteRequestSent),
+        one(
+            "QuoteRequestSent",
+            quote_request_sent(),
+            Body::QuoteRequestSent,
+        ),
         one(
             "QuoteRequestEnded",
             offers::QuoteRequestEnded {
@@ -540,7 +544,7 @@ fn resumed(grants: usize, selectors: usize, epoch: u32, asks: usize) -> Vec<u8> 
     resumed.encode()
 }
 
-fn wished() -> offers::QuoteRequestSent {
+fn quote_request_sent() -> offers::QuoteRequestSent {
     let terms = negotiation(&[], false).first.clauses;
     let area = posts::area("FR-69");
     offers::QuoteRequestSent {
@@ -875,7 +879,7 @@ fn beyond_limits() -> Vec<(&'static str, u16, Vec<u8>)> {
             28,
             offers::QuoteRequestSent {
                 terms: Vec::new(),
-                ..wished()
+                ..quote_request_sent()
             }
             .encode(),
         ),

@@ -112,7 +112,7 @@ impl MailServer {
         let key = format!("{address}:{{PLAIN}}");
         all.lines()
             .find_map(|line| line.strip_prefix(&key))
-            .expect("it has this email account")
+            .expect("it has this mail account")
             .to_owned()
     }
 

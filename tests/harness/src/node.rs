@@ -104,7 +104,12 @@ impl Node {
     pub fn run_with_stdin(&self, line: &str, stdin: &str) -> Outcome {
         let words = words(line);
         let arguments: Vec<&str> = words.iter().map(String::as_str).collect();
-        Outcome::from_command(&mut self.command(&arguments), stdin.as_bytes())
+        let outcome = Outcome::from_command(&mut self.command(&arguments), stdin.as_bytes());
+
+        // A test that looks for what is absent would pass on a command that does not exist.
+        let is_unknown = outcome.exit == 2 && outcome.stderr.contains("\" command.");
+        assert!(!is_unknown, "{line}: {}", outcome.stderr);
+        outcome
     }
 
     /// Its JSON answer, or what refused it.

@@ -157,7 +157,7 @@ impl Node {
             .map(|file| file.to_str().expect("a path in UTF-8"));
         self.does(
             &[
-                &["store"],
+                &["admin", "store"],
                 words,
                 &["--url-file", url, "--secret-file", secret],
             ]

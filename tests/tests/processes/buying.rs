@@ -277,7 +277,7 @@ fn after_a_switch_the_new_supplier_counts_and_hears_of_a_move() {
         .iter()
         .find(|task| task["company"] == "Lumen")
         .unwrap();
-    assert_eq!([&lumen["role"], &lumen["state"]], ["energy", "undelivered"]);
+    assert_eq!([&lumen["role"], &lumen["state"]], ["energy", "untold"]);
     assert!(read(&mut page, "/move").contains("End the supply, and read the meter"));
 
     bring_statement(

@@ -107,14 +107,14 @@ fn only_a_command_that_just_shows_ends_with_its_reader() {
     assert_eq!(exit(&alice, "export", unread()), 0);
 
     let mut waiting = begins(&alice, "log watch --until revoked", unread(), unread());
-    let mut watching = begins(&alice, "watch", unread(), unread());
+    let mut watching = begins(&alice, "log watch", unread(), unread());
     let mut ended = || {
         shop.run(&format!("request withdraw {}", ask(&shop, &names.inviter)));
         watching.try_wait().unwrap().is_some()
     };
     until("the watch ends", 20, &mut ended);
     ended();
-    assert_eq!(wait(&mut watching, "watch"), 0);
+    assert_eq!(wait(&mut watching, "log watch"), 0);
 
     alice.stop();
     assert_ne!(

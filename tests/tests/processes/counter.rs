@@ -203,13 +203,13 @@ fn she_is_a_number_and_her_name_shows_only_while_she_lends_it() {
     let peer = format!("peer show {id}");
     let log = format!("log {id}");
     for command in [
-        "customers",
-        "peers",
+        "customer list",
+        "peer list",
         &peer,
         &log,
-        "messages",
-        "audit",
-        "grants",
+        "message list",
+        "admin audit",
+        "loans",
     ] {
         kept.push(shop.run(command).to_string());
     }

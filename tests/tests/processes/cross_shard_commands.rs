@@ -59,7 +59,7 @@ fn one_shards_commands_reach_all_customers_or_say_whom_they_leave_out() {
     let ([shop, mut second], [ana, ben, cleo]) =
         two_shards(&world, &Company::at(&world, &postgres.url()));
     assert_eq!(
-        names(&one_by_one(&shop, "customers")),
+        names(&one_by_one(&shop, "customer list")),
         ["Cleo", "Ana", "Ben"]
     );
     let found = shop.run("customer list --purpose delivery --search lyon");
@@ -67,7 +67,7 @@ fn one_shards_commands_reach_all_customers_or_say_whom_they_leave_out() {
     for (node, name) in [(&*second, "Yan"), (&*shop, "Zoe"), (&*second, "Xia")] {
         node.run(&format!("set contact/{name}/name={name}"));
     }
-    let all = one_by_one(&shop, "customers");
+    let all = one_by_one(&shop, "customer list");
     let expected = ["Cleo", "Ana", "Ben", "Zoe", "Xia", "Yan"];
     assert_eq!(
         [names(&all), names(&second.run("customer list"))],

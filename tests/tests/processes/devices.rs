@@ -115,7 +115,7 @@ fn a_code_links_no_device_unless_both_sides_began_under_devices() {
     let thief = world.person("thief");
     let shop = world.company("shop");
     ana.run(&format!("set {CITY}=Lyon"));
-    link(&thief, "device add", &ana, "accept");
+    link(&thief, "device add", &ana, "peer accept");
     assert!(ana.items("device list").is_empty());
     let seen = device(&thief, "it waits", |seen| seen["state"] == "waiting");
     assert_eq!(seen["newer"], serde_json::json!([]));

@@ -40,8 +40,8 @@ pub fn planted(world: &World) -> (Node, Node) {
 fn counts(node: &Node) -> [bool; 3] {
     let has = |line, word| node.run(line).to_string().contains(word);
     [
-        has("insights", "0.01"),
-        has("companies", "Planted"),
+        has("spending", "0.01"),
+        has("company list", "Planted"),
         has("query 'SELECT * FROM transaction'", "Planted"),
     ]
 }

@@ -140,9 +140,9 @@ fn a_locked_node_answers_nothing_until_it_is_unlocked() {
     for line in [
         "get contact/me/city",
         "set contact/me/city=Lyon",
-        "list",
-        "peers",
-        "grants",
+        "data list",
+        "peer list",
+        "loans",
         "log",
         "export",
     ] {
@@ -486,28 +486,28 @@ fn without_a_node_every_command_says_so() {
         "lock",
         "set a/b/c=1",
         "get a/b/c",
-        "list",
+        "data list",
         "data history a/b/c",
         "data remove a/b/c --yes",
         "export",
         "peer invite --yes",
         "peer accept ALLOD:AAAA --yes",
-        "invitations",
-        "peers",
-        "sync",
+        "peer invitation list",
+        "peer list",
+        "peer sync",
         "peer forget x --yes",
         "ask x a/b/c --purpose care",
-        "asks",
+        "request list",
         "request decline a-1",
         "request answer a-1 --yes",
         "grant x a/b/c --purpose care --yes",
-        "grants",
-        "used",
+        "loans",
+        "loans used",
         "revoke g-1",
         "loans access a/b/c",
         "log",
         "log --verify",
-        "watch",
+        "log watch",
     ] {
         let refused = alice.expect_refusal(line);
         assert_eq!(
@@ -550,7 +550,7 @@ fn a_node_with_nothing_in_it_refuses_as_its_table_says() {
         ("peer accept ALLOD: --yes", 1, "invalid"),
         ("peer accept --image missing.png --yes", 4, "not_found"),
         ("peer accept ALLOD:AAAA", 1, "invalid"),
-        ("invite", 2, "usage"),
+        ("peer invite", 2, "usage"),
         ("peer invite --expires 2h --yes", 2, "usage"),
         ("peer show acme", 4, "not_found"),
         ("peer rename acme shop", 4, "not_found"),
@@ -611,7 +611,14 @@ fn a_node_with_nothing_in_it_refuses_as_its_table_says() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 
     // Nothing of all this left anything behind.
-    for line in ["list", "peers", "grants", "asks", "invitations", "log"] {
+    for line in [
+        "data list",
+        "peer list",
+        "loans",
+        "request list",
+        "peer invitation list",
+        "log",
+    ] {
         assert_eq!(alice.items(line), Vec::<Value>::new(), "{line}");
     }
 }

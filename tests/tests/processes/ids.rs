@@ -93,16 +93,16 @@ fn the_json_of_a_whole_scenario_has_no_short_id_and_its_text_no_whole_one() {
     does(&alice, "peer forget shop --yes");
 
     let lists = [
-        "peers",
-        "asks",
-        "grants",
-        "used",
+        "peer list",
+        "request list",
+        "loans",
+        "loans used",
         "log",
         "log --verify",
-        "rights",
-        "imports",
-        "breaches",
-        "agreements",
+        "letter list",
+        "import list",
+        "company breach list",
+        "terms agreements",
     ];
     let mut lines = lists.map(str::to_owned).to_vec();
     lines.extend([

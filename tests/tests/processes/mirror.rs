@@ -232,7 +232,7 @@ fn what_a_restore_of_either_side_brings_back_is_removed_again() {
     awaits(&back, "state", "needs_url");
     assert_eq!(back.expect_refusal("admin mirror remove").code, "conflict");
     until("Ben is heard", 60, || {
-        back.run("peer show ben")["state"] == "paired"
+        back.run("peer show ben")["doubts"][0]["id"] == "doubt-we-need-a-yes"
     });
     assert_eq!(cities(&database), "Blois Caen");
     set(&back, &database.url(), "").unwrap();

@@ -171,7 +171,7 @@ fn follow_from_today(browser: &Browser, path: &str, text: &str) {
 fn assert_asks_for(node: &Node, said_at_restore: &str, commands: &[String]) {
     let mut outputs = vec![said_at_restore.to_owned()];
     for line in [
-        "review",
+        "admin review",
         "doctor",
         "admin review --lang fr",
         "doctor --lang fr",

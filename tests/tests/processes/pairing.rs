@@ -184,7 +184,7 @@ fn two_people_compare_the_words_at_their_terminals() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     let shop = world.company("shop");
-    let mut inviting = at_terminal(&alice, "invite");
+    let mut inviting = at_terminal(&alice, "peer invite");
     inviting.prompt("1 or 2?");
     inviting.type_in("1\n");
     let text = inviting.wait_for_line("ALLOD:");
@@ -192,7 +192,7 @@ fn two_people_compare_the_words_at_their_terminals() {
         .trim()
         .trim_start_matches(|letter: char| letter != 'A')
         .to_owned();
-    let mut accepting = at_terminal(&shop, "accept");
+    let mut accepting = at_terminal(&shop, "peer accept");
     accepting.prompt("Invitation");
     accepting.type_in(&format!("{text}\n"));
     let theirs = accepting.wait_for_line("1 ");
@@ -224,7 +224,7 @@ fn one_who_says_that_the_words_differ_ends_it_for_both() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     let shop = world.company("shop");
-    let mut inviting = at_terminal(&alice, "invite");
+    let mut inviting = at_terminal(&alice, "peer invite");
     inviting.prompt("1 or 2?");
     inviting.type_in("1\n");
     let text = inviting.wait_for_line("ALLOD:");

@@ -94,7 +94,7 @@ fn mail_payments_notes_and_loans_answer_who_has_the_address() {
     let ana = world.person("ana");
     let shop = world.company("shop");
     let bank = ana.run(&format!("import {}", put(&world, "bank.csv", BANK)));
-    assert_eq!(names(&ana, "companies"), ["Ondelle", "Salle Ourcq"]);
+    assert_eq!(names(&ana, "company list"), ["Ondelle", "Salle Ourcq"]);
     assert_eq!(
         ana.run("company show 'Chloé Besson'")["known_by"],
         json!(["bank"]),
@@ -246,7 +246,7 @@ fn an_address_from_a_public_list_is_a_guess_until_the_person_gives_one() {
             json!(["me@ondelle.example", null, false]),
         ),
     ] {
-        let company = ana.run(&format!("company list {line}"));
+        let company = ana.run(&format!("company {line}"));
         assert_eq!(
             json!([company["email"], company["address"], company["guessed"]]),
             expected,

@@ -124,6 +124,9 @@ fn a_relay_that_hands_out_an_older_backup_brings_no_loan_back() {
     assert!(restore(&again, &url, &ana.phrase).json().unwrap()["at"].is_string());
     again.start();
     again.run(&format!("set {CITY}=Brest"));
+    until("the shop believes her", 90, || {
+        shop.try_run("peer resume ana --backup --yes").is_ok()
+    });
     until("the shop says what was taken back", 90, || {
         again.items("loans --given")[0]["state"] == "revoked"
     });

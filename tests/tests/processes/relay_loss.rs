@@ -108,7 +108,7 @@ fn all_that_reports_a_revocation_as_waiting_names_the_relay_that_is_down() {
     };
     for line in [
         "take-back shop --yes",
-        "peers",
+        "peer list",
         "peer show shop",
         "loans access shop",
     ] {

@@ -68,7 +68,7 @@ fn a_company_that_moved_hears_of_a_revocation_once_the_person_says_whose_invitat
     let (ana, mut shop) = lent(&world, world.home("ana", "person"), "");
     moves(&ana, &mut shop);
     ana.run("revoke shop --yes");
-    let peers = says(&ana, "peers");
+    let peers = says(&ana, "peer list");
     assert!(
         peers.contains("not reached") && !peers.contains("connected"),
         "{peers}"
@@ -250,7 +250,7 @@ fn a_home_that_was_copied_and_runs_twice_is_told_so_on_both_copies() {
     copy.run("revoke shop --yes");
     shop.wait_for_refusal(CITY, "ana", "forked");
     until("the newer one is told of that", 30, || {
-        says(&ana, "peers").contains("two computers")
+        says(&ana, "peer list").contains("two computers")
     });
     until("the newer one learns what has ended", 30, || {
         ana.items("loans --given")

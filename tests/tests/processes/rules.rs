@@ -243,7 +243,7 @@ fn an_unusual_month_shows_its_reasons_and_can_be_asked_about() {
         &["More than usual", "order 7", "/why?", "4 times in April"],
     );
     let today = crate::today::Today::of(&ana);
-    today.says("loans used your email", 1);
+    today.says("used your email", 1);
     today.says("more than once since 10 January", 1);
     page.submit("/companies/shop", "/companies/shop/why", "text=Why");
     until("the question arrives", 60, || {

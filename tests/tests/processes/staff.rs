@@ -972,7 +972,7 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
         });
         let told = [
             "export",
-            "used",
+            "loans used",
             "log",
             &format!("letter show {request} --json"),
         ]

@@ -163,7 +163,7 @@ pub static FULL: &[Group] = &[
     },
     Group {
         name: "mail",
-        about: "MailAccounts, bills and letters.",
+        about: "Mail accounts, bills and letters.",
         tests: &[
             "test(/^(bills|household|letters|mail_reading|mail_accounts)::/)",
             "test(/^(mailed_letters|unsubscribing)::/)",
@@ -190,7 +190,7 @@ pub static FULL: &[Group] = &[
     },
     Group {
         name: "processes",
-        about: "All other scenarios between real processes.",
+        about: "All other end-to-end tests between real processes.",
         tests: &["all()"],
         run: run_tests,
     },

@@ -282,7 +282,7 @@ async fn send(session: &Session, args: SendArgs) -> CliResult {
 async fn save_letter(session: &Session, args: &SendArgs, letter: &Letter) -> CliResult {
     let company = session.call(ShowCompany::new(&args.who)).await?;
     let who = company.who.with_contract_addresses();
-    let stem = company_letter_stem("quote_request", &who.company);
+    let stem = company_letter_stem("quote-request", &who.company);
     let files = letter_files::save(letter, args.to.as_deref(), &stem, &[])?;
 
     end_if_json(&QuoteRequestSentJson {

@@ -134,7 +134,7 @@ fn parameter_limits(name: &str, path: &str) -> Option<Value> {
         "kind" if is_record => string_matching(NAME_PATTERN),
         "id" if is_record => string_matching(ID_PATTERN),
         "category" => one_of_or_empty(Category::iter().map(Category::as_str).collect()),
-        "from" => one_of_or_empty(vec!["customers", "relays"]),
+        "from" => one_of_or_empty(vec!["customers", "markets"]),
         _ => return None,
     })
 }

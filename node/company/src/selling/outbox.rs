@@ -314,7 +314,7 @@ async fn send_posting(client: &RelayClient, posting: &Posting) -> Result<(), Rel
             let board = Board::new(BoardKind::Offers, *category, area);
             client.post_to_board(&board, post, None).await
         }
-        Target::Box(name) => client.post_to_mailbox(*name, post).await,
+        Target::Mailbox(name) => client.post_to_mailbox(*name, post).await,
     };
     posted.map(drop)
 }
@@ -333,7 +333,7 @@ fn is_final(to: &Target, error: &RelayError) -> bool {
         }
         | RelayError::Unreachable
         | RelayError::NotARelay => false,
-        RelayError::Refused { .. } | RelayError::NotAllowed => matches!(to, Target::Box(_)),
+        RelayError::Refused { .. } | RelayError::NotAllowed => matches!(to, Target::Mailbox(_)),
     }
 }
 

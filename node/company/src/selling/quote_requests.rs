@@ -102,7 +102,7 @@ impl From<PeerQuoteRequestView> for QuoteRequestSummary {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Source {
     Customers,
-    Relays,
+    Markets,
 }
 
 /// Which quote requests are listed.
@@ -133,8 +133,8 @@ impl QuoteRequestFilter {
             source: match request.from.as_deref() {
                 None => None,
                 Some("customers") => Some(Source::Customers),
-                Some("relays") => Some(Source::Relays),
-                Some(_) => return Err(bad_parameter("from", "is not customers or relays")),
+                Some("markets") => Some(Source::Markets),
+                Some(_) => return Err(bad_parameter("from", "is not customers or markets")),
             },
             page: parse_page(request.limit, request.after)?,
             is_newest_first: request.newest,
@@ -142,7 +142,7 @@ impl QuoteRequestFilter {
     }
 
     /// Whether this is the first page of a listing that includes the quote requests at markets.
-    pub fn begins_with_relays(&self) -> bool {
+    pub fn begins_with_markets(&self) -> bool {
         self.page.after.is_none() && self.source != Some(Source::Customers)
     }
 
@@ -339,7 +339,7 @@ fn find_candidates<'a>(
 
     for (&number, quote_request) in boards.quote_requests() {
         let need = &quote_request.need;
-        if now < need.until() && filter.matches(Source::Relays, need.category, &need.area) {
+        if now < need.until() && filter.matches(Source::Markets, need.category, &need.area) {
             candidates.push(Candidate {
                 number,
                 id: quote_request.id,

@@ -35,7 +35,7 @@ async fn list_received_quote_requests(
     quote_requests::require_company(&api)?;
     let is_offline = request.offline;
     let filter = QuoteRequestFilter::parse(request)?;
-    if !is_offline && filter.begins_with_relays() {
+    if !is_offline && filter.begins_with_markets() {
         board_sync::sync_now(&api).await?;
     }
     quote_requests::list(&api, &filter).await

@@ -44,7 +44,7 @@ fn backup_notice(check: &CheckJson) -> Option<Notice> {
 fn check_item(check: &CheckJson) -> Option<NewsItem> {
     let (rank, name, link) = match check.name.as_str() {
         "relays" => (Rank::Overdue, "relays-check-silent", "/settings/relays"),
-        "boxes" => (Rank::Overdue, "relays-check-lost", LOST_PATH),
+        "mailboxes" => (Rank::Overdue, "relays-check-lost", LOST_PATH),
         "redundancy" => (Rank::Waits, "relays-check-single", "/settings/relays"),
         "codes" => (Rank::Waits, "relays-check-codes", "/code"),
         "certificate" => (Rank::Waits, "relays-check-certificate", "/settings/check"),

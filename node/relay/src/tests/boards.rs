@@ -341,21 +341,21 @@ async fn a_ban_takes_hold_while_the_relay_serves() {
     let relay = world.relay("one").await;
     let bad = offer("www.volt.example", "A", 0);
     let good = offer("revolt.example", "A", 0);
-    let wished = quote_request(1, &["one"]);
+    let requested = quote_request(1, &["one"]);
     for post in [&bad, &good] {
         relay.offer(post).await.unwrap();
     }
 
     relay
-        .quote_request(&secret(1), &wished, HOME)
+        .quote_request(&secret(1), &requested, HOME)
         .await
         .unwrap();
     world.pass(ROUND);
-    relay.shows(QUOTE_REQUESTS, &[&wished]).await;
+    relay.shows(QUOTE_REQUESTS, &[&requested]).await;
     let mut operator = relay.operator();
     let cursor = relay.page(OFFERS, "").await.next;
     let domain = Ban::Domain("volt.example".to_owned());
-    let quote_request_id = allod_protocol::model::relay::QuoteRequestId::from(Post::id(&wished));
+    let quote_request_id = allod_protocol::model::relay::QuoteRequestId::from(Post::id(&requested));
     assert_eq!(
         operator
             .find_quote_requests_by_prefix(&quote_request_id.short())
@@ -373,7 +373,7 @@ async fn a_ban_takes_hold_while_the_relay_serves() {
     assert!(relay.board(QUOTE_REQUESTS).await.is_empty());
     assert_eq!(relay.offer(&bad).await, refused("banned"));
     assert_eq!(
-        relay.quote_request(&secret(1), &wished, HOME).await,
+        relay.quote_request(&secret(1), &requested, HOME).await,
         refused("banned")
     );
     assert!(operator.lift_ban(&domain).unwrap());

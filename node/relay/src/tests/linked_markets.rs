@@ -167,17 +167,21 @@ async fn a_relay_that_lost_its_disk_is_linked_again_under_its_new_key() {
     let mut one = world.relay("one").await;
     let two = world.relay("two").await;
     link(&one, &two).await;
-    let wished = quote_request(1, &["one"]);
-    one.quote_request(&secret(1), &wished, HOME).await.unwrap();
+    let requested = quote_request(1, &["one"]);
+    one.quote_request(&secret(1), &requested, HOME)
+        .await
+        .unwrap();
     world.pass(ROUND);
-    two.shows(QUOTE_REQUESTS, &[&wished]).await;
+    two.shows(QUOTE_REQUESTS, &[&requested]).await;
     one.stop().await;
     std::fs::remove_dir_all(&one.config.home).unwrap();
     one.start().await;
     link(&one, &two).await;
-    one.quote_request(&secret(1), &wished, HOME).await.unwrap();
+    one.quote_request(&secret(1), &requested, HOME)
+        .await
+        .unwrap();
     world.pass(ROUND);
-    one.shows(QUOTE_REQUESTS, &[&wished]).await;
+    one.shows(QUOTE_REQUESTS, &[&requested]).await;
     one.close(&secret(1)).await;
     world.pass(ROUND);
     two.shows(QUOTE_REQUESTS, &[]).await;

@@ -433,11 +433,11 @@ async fn one_address_calls_and_pairs_at_a_mailbox_only_so_often_and_others_still
 async fn a_quote_goes_only_to_the_mailbox_of_its_open_quote_request_within_the_limits() {
     let (world, relay, other) = with_a_mailbox().await;
     let mine = secret(1);
-    let wished = quote_request(1, &["one"]);
-    relay.quote_request(&mine, &wished, HOME).await.unwrap();
+    let requested = quote_request(1, &["one"]);
+    relay.quote_request(&mine, &requested, HOME).await.unwrap();
     assert_eq!(
         relay
-            .post(&other, &quote("volt.example", &wished, 0), HOME)
+            .post(&other, &quote("volt.example", &requested, 0), HOME)
             .await,
         refused("malformed")
     );
@@ -452,20 +452,20 @@ async fn a_quote_goes_only_to_the_mailbox_of_its_open_quote_request_within_the_l
     locked(&world.sites).insert("fake.example".to_owned(), CheckResult::NotNamed);
     assert_eq!(
         relay
-            .post(&mine, &quote("fake.example", &wished, 0), HOME)
+            .post(&mine, &quote("fake.example", &requested, 0), HOME)
             .await,
         refused("unproven")
     );
 
     for number in [0, 1, 2, 2] {
         relay
-            .post(&mine, &quote("volt.example", &wished, number), HOME)
+            .post(&mine, &quote("volt.example", &requested, number), HOME)
             .await
             .unwrap();
     }
     assert_eq!(
         relay
-            .post(&mine, &quote("www.volt.example", &wished, 3), HOME)
+            .post(&mine, &quote("www.volt.example", &requested, 3), HOME)
             .await,
         refused("quotes_a_quote_request")
     );
@@ -474,7 +474,7 @@ async fn a_quote_goes_only_to_the_mailbox_of_its_open_quote_request_within_the_l
         relay
             .post(
                 &mine,
-                &quote(&format!("s{}.example", number / 3), &wished, number),
+                &quote(&format!("s{}.example", number / 3), &requested, number),
                 HOME,
             )
             .await
@@ -482,7 +482,7 @@ async fn a_quote_goes_only_to_the_mailbox_of_its_open_quote_request_within_the_l
     }
     assert_eq!(
         relay
-            .post(&mine, &quote("last.example", &wished, 0), HOME)
+            .post(&mine, &quote("last.example", &requested, 0), HOME)
             .await,
         refused("quotes_a_mailbox")
     );
@@ -495,7 +495,7 @@ async fn a_quote_goes_only_to_the_mailbox_of_its_open_quote_request_within_the_l
     );
     assert_eq!(
         relay
-            .post(&mine, &quote("volt.example", &wished, 0), HOME)
+            .post(&mine, &quote("volt.example", &requested, 0), HOME)
             .await,
         refused("banned")
     );
@@ -504,7 +504,7 @@ async fn a_quote_goes_only_to_the_mailbox_of_its_open_quote_request_within_the_l
     relay.close(&mine).await;
     assert_eq!(
         relay
-            .post(&mine, &quote("last.example", &wished, 0), HOME)
+            .post(&mine, &quote("last.example", &requested, 0), HOME)
             .await,
         refused("over")
     );
@@ -515,13 +515,13 @@ async fn a_quote_requests_mailbox_answers_strangers_the_same_until_its_closing_i
     let world = Arc::<World>::default();
     let relay = world.relay("one").await;
     let mine = secret(1);
-    let wished = quote_request(1, &["one"]);
-    relay.quote_request(&mine, &wished, HOME).await.unwrap();
+    let requested = quote_request(1, &["one"]);
+    relay.quote_request(&mine, &requested, HOME).await.unwrap();
     world.pass(ROUND);
-    relay.shows(QUOTE_REQUESTS, &[&wished]).await;
+    relay.shows(QUOTE_REQUESTS, &[&requested]).await;
     for number in 0..3 {
         relay
-            .post(&mine, &quote("volt.example", &wished, number), HOME)
+            .post(&mine, &quote("volt.example", &requested, number), HOME)
             .await
             .unwrap();
     }
@@ -532,13 +532,13 @@ async fn a_quote_requests_mailbox_answers_strangers_the_same_until_its_closing_i
         }
         assert_eq!(
             relay
-                .post(&mine, &quote("volt.example", &wished, 3), HOME)
+                .post(&mine, &quote("volt.example", &requested, 3), HOME)
                 .await,
             refused("quotes_a_quote_request")
         );
 
         relay
-            .post(&mine, &quote("watt.example", &wished, number), HOME)
+            .post(&mine, &quote("watt.example", &requested, number), HOME)
             .await
             .unwrap();
     };
@@ -558,7 +558,7 @@ async fn a_quote_requests_mailbox_answers_strangers_the_same_until_its_closing_i
     relay.shows(QUOTE_REQUESTS, &[]).await;
     assert_eq!(
         relay
-            .post(&mine, &quote("watt.example", &wished, 2), HOME)
+            .post(&mine, &quote("watt.example", &requested, 2), HOME)
             .await,
         refused("over")
     );

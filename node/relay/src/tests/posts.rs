@@ -47,7 +47,7 @@ pub(crate) fn quote_request_with(
     change: impl FnOnce(&mut Need),
 ) -> Vec<u8> {
     let area = Area::parse("FR-69").unwrap();
-    let says = format!("quote request number {number}");
+    let says = format!("wish number {number}");
     let mut need = Need {
         category: Category::Energy,
         area,

@@ -55,7 +55,7 @@ pub enum Target {
     /// The board of offers of this category and country.
     Board(Category, Area),
     /// The mailbox of a quote request.
-    Box(MailboxName),
+    Mailbox(MailboxName),
 }
 
 /// The stored row of an offer or quote that we made. It is deleted a week after the offer and its

@@ -284,7 +284,7 @@ impl Case for PeerQuoteRequest {
 
 impl EntryHandler for QuoteRequestSent {
     type Row = ();
-    const LINES: LogMessages = &[("log-wished", &[])];
+    const LINES: LogMessages = &[("log-quote-requested", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {

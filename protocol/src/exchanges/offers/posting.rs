@@ -332,7 +332,7 @@ fn pending_postings(tx: &Tx<'_>, own: &OwnOffer, own_relays: &[Relay]) -> Vec<Po
     for destination in &outgoing.destinations {
         // A quote goes to the relays that its quote request names. The boards of a relay that was
         // removed get nothing more.
-        let is_quote = matches!(destination.to, Target::Box(_));
+        let is_quote = matches!(destination.to, Target::Mailbox(_));
         let is_own_relay = own_relays
             .iter()
             .any(|relay| relay.url == destination.relay);

@@ -272,7 +272,7 @@ impl Task for QuoteBoard {
 
         let destination = |address: MailboxAddress| Destination {
             relay: address.relay,
-            to: Target::Box(address.name),
+            to: Target::Mailbox(address.name),
             is_posted: false,
         };
 

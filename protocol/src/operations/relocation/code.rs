@@ -124,14 +124,14 @@ mod tests {
     use crate::operations::relocation::Mark;
 
     /// Its secret is the bytes 0 to 19.
-    const CODE: &str = "move:aaaq-eaye-auda-ocaj-bifq-ydio-b4ib-ceqt@relay.example";
+    const CODE: &str = "move:aaaq-eaye-auda-ocaj-bifq-ydio-b4ib-ceqt@market.example";
 
     #[test]
     fn a_code_is_read_however_it_was_typed() {
         for typed in [
             CODE,
             " MOVE:AAAQEAYEAUDAOCAJBIFQYDIOB4IBCEQT@https://Relay.example/\n",
-            "move: aaaq eaye auda ocaj\nbifq ydio b4ib ceqt @ relay.example",
+            "move: aaaq eaye auda ocaj\nbifq ydio b4ib ceqt @ market.example",
         ] {
             assert_eq!(*MoveCode::parse(typed).unwrap().to_text(), CODE);
         }
@@ -141,7 +141,7 @@ mod tests {
     fn what_is_no_whole_code_is_refused() {
         for typed in [
             "",
-            "move:@relay.example",
+            "move:@market.example",
             "mové:@é",
             &CODE.replace("-ceqt", ""),
             &CODE.replace("-ceqt", "-ceqt-aaaa-aaaa"),

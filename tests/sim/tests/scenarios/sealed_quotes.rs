@@ -116,7 +116,7 @@ fn quote(world: &mut World, shop: NodeId, quote_request: &QuoteRequest) -> Vec<u
         },
     );
     let (to, post) = posts(world, shop).remove(0);
-    assert_eq!(to, Target::Box(quote_request.inbox.mailboxes[0].name));
+    assert_eq!(to, Target::Mailbox(quote_request.inbox.mailboxes[0].name));
     post
 }
 

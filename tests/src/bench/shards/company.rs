@@ -96,7 +96,8 @@ impl Company {
     /// The secret of a new key that reads the feed and what is lent. The node must run.
     pub fn key(&self, node: &Node) -> String {
         let add = [
-            "keys",
+            "admin",
+            "key",
             "add",
             "crm",
             "--scope",
@@ -223,7 +224,7 @@ impl Company {
     fn store(&self, node: &Node, action: &[&str]) {
         let mut command = self.command(&node.home);
         command
-            .arg("store")
+            .args(["admin", "store"])
             .args(action)
             .arg("--url-file")
             .arg(self.dir.at("url"));

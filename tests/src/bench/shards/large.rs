@@ -362,12 +362,16 @@ impl Large<'_> {
     fn long_work(&mut self) -> Result<(), String> {
         let file = self.shop.node.home.with_extension("backup");
         let commands: [&[&str]; 8] = [
-            &["backup", file.to_str().ok_or("the path is no text")?],
-            &["peers"],
-            &["grants"],
-            &["asks"],
-            &["used"],
-            &["access", "contact/me/city"],
+            &[
+                "backup",
+                "create",
+                file.to_str().ok_or("the path is no text")?,
+            ],
+            &["peer", "list"],
+            &["loans"],
+            &["request", "list"],
+            &["loans", "used"],
+            &["loans", "access", "contact/me/city"],
             &["log"],
             &["log", "--verify"],
         ];

@@ -18,12 +18,10 @@ use super::{Assistant, CITY, NEW, PASSPHRASE, add, ana, page, proved, unlock, wi
 
 /// Every command below `words` that the help lists, with a value for each of its arguments.
 fn commands(node: &Node, words: &str, ask: &str) -> Vec<String> {
-    let asking = if words.is_empty() {
-        "help all".to_owned()
-    } else {
-        format!("{words} -h")
-    };
-    let help = node.run_text(&asking).expect_success().stdout_text();
+    let help = node
+        .run_text(&format!("{words} -h"))
+        .expect_success()
+        .stdout_text();
     let usage = help
         .split_once("Usage: allod")
         .unwrap()
@@ -94,14 +92,14 @@ fn no_command_of_the_help_and_no_route_of_the_document_shows_or_lends_a_value() 
     /// These need no passphrase, or ask the node for nothing that it keeps.
     const OPEN: [&str; 12] = [
         "status",
-        "decline",
+        "request decline",
         "take-back",
         "open",
-        "mcp",
+        "assistant mcp",
         "init",
         "run",
         "start",
-        "restore",
+        "backup restore",
         "completions",
         "man",
         "passphrase",
@@ -154,7 +152,9 @@ fn no_command_of_the_help_and_no_route_of_the_document_shows_or_lends_a_value() 
         let said = outcome.stdout_text() + &outcome.stderr;
         assert!(!said.contains("Secret"), "{line}: {said}");
 
-        let is_open = OPEN.contains(&line.split(' ').next().unwrap());
+        let is_open = OPEN
+            .iter()
+            .any(|words| format!("{line} ").starts_with(&format!("{words} ")));
         if outcome.exit != 6 && !is_open {
             unasked.push(format!("{line}: {said}"));
         }

@@ -24,7 +24,7 @@ fn what_a_system_keeps_is_no_use_and_both_sides_read_that_its_purge_is_awaited()
     until("the report", 60, || !ana.items("loans used").is_empty());
     let hers = Tab::of(&ana);
     let its = Tab::of(&shop.node);
-    let printed = ["used", "log"].map(|line| {
+    let printed = ["loans used", "log"].map(|line| {
         (
             ana.run_text(line).expect_success().stdout_text(),
             "reads there aren’t counted",

@@ -63,7 +63,7 @@ fn a_pricing_program_hears_of_a_quote_request_and_quotes_and_reads_nothing_else_
         "area=FR",
         "area=FR-75",
         "category=bank",
-        "from=relays",
+        "from=markets",
     ];
     assert_eq!(queries.map(count), [0, 1, 0, 0, 0]);
 

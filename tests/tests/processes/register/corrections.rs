@@ -68,7 +68,7 @@ fn corrections_hold_for_the_next_file_and_in_a_fresh_home_and_are_undone_one_by_
     );
     other.run(&format!("import {here}/mine.json --me --yes"));
     for home in [&ana, &other] {
-        assert_eq!(names(home, "companies"), ["Chez Zoé"]);
+        assert_eq!(names(home, "company list"), ["Chez Zoé"]);
         assert_eq!(shown(home, "Quinel"), json!(["Chez Zoé", "restaurants", 4]));
         assert_eq!(home.expect_refusal("company show Brantome").exit, 4);
     }

@@ -45,7 +45,10 @@ fn a_peer_that_takes_a_companys_name_gets_nothing_that_is_meant_for_the_company(
         ana.run("company add Ondelle --email dpo@ondelle.example")["peer"],
         Value::Null
     );
-    assert_eq!(names(&ana, "companies"), ["Ondelle", "Ondelle", "Perrin"]);
+    assert_eq!(
+        names(&ana, "company list"),
+        ["Ondelle", "Ondelle", "Perrin"]
+    );
     let is_refused = |line: &str| {
         let refused = ana.run_text(line);
         assert_eq!(refused.exit, 2, "{line}: {}", refused.stderr);
@@ -324,7 +327,7 @@ fn a_letter_with_values_goes_to_no_guess_and_to_neither_of_two_domains() {
     let real = "Ondelle <contact@ondelle.example>";
     let alike = "Ondelle <contact@ondelle.test>";
     let is_refused = |line: &str, parts: &[&str]| {
-        let refused = ana.run_text(&format!("letter list {line} --to {here} --yes"));
+        let refused = ana.run_text(&format!("letter {line} --to {here} --yes"));
         assert_eq!(refused.exit, 2, "{line}");
         has(
             &refused.stderr,
@@ -339,10 +342,10 @@ fn a_letter_with_values_goes_to_no_guess_and_to_neither_of_two_domains() {
     for line in [
         "rectify address",
         "rectify contact/me/phone",
-        "loans access --text 'Born 1990'",
+        "access --text 'Born 1990'",
     ] {
         is_refused(
-            &format!("request Ondelle {line}"),
+            &format!("write Ondelle {line}"),
             &["contact@ondelle.example"],
         );
     }
@@ -351,7 +354,7 @@ fn a_letter_with_values_goes_to_no_guess_and_to_neither_of_two_domains() {
         &notice.message,
         &["only has a guess: contact@ondelle.example"],
     );
-    is_refused("request Ondelle access --return-address", &[]);
+    is_refused("write Ondelle access --return-address", &[]);
     let plain = ana.run(&format!("letter write Ondelle access --to {here} --yes"));
     assert!(
         !fs::read_to_string(plain["files"][2].as_str().unwrap())
@@ -367,7 +370,7 @@ fn a_letter_with_values_goes_to_no_guess_and_to_neither_of_two_domains() {
     ));
     assert_eq!(ana.run("company show Ondelle")["email"], Value::Null);
     let both = ["contact@ondelle.example", "contact@ondelle.test"];
-    is_refused("request Ondelle rectify address", &both);
+    is_refused("write Ondelle rectify address", &both);
 
     let mut page = page_of(&ana);
     page.submit(

@@ -173,7 +173,7 @@ fn a_recipient_for_another_country_is_not_proposed_nor_a_privacy_mail_account_fo
     );
     page.submit("/companies", "/companies/Livrix/country", "country=France");
     assert_eq!(proposed(), ["privacy@livrix.fr", "privacy@sonora.example"]);
-    assert_eq!(names(&ana, "companies").len(), 5);
+    assert_eq!(names(&ana, "company list").len(), 5);
 
     has(
         &page.get("/requests/new?who=Sonora&right=access").body,

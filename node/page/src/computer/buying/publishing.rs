@@ -231,7 +231,7 @@ async fn send(
     Ok(match (sent.letter, sent.deliveries.first()) {
         (Some(written), _) => letter_format::download(
             &written,
-            &company_letter_stem("quote_request", who),
+            &company_letter_stem("quote-request", who),
             step,
             &[],
         ),

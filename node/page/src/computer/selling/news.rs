@@ -99,7 +99,7 @@ fn render_relay_card(quote_request_count: usize) -> Option<Markup> {
     }
 
     let link = link_to(
-        format!("{QUOTE_REQUESTS_PATH}?from=relays"),
+        format!("{QUOTE_REQUESTS_PATH}?from=markets"),
         "offers-today-relays",
     );
     let row = Row::new(link).tag(Tone::Plain, quote_request_count.render());

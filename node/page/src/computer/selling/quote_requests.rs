@@ -91,7 +91,7 @@ fn render_filters(asked: &FormData) -> Markup {
     };
     let sources = [
         ("customers", "offers-from-customers"),
-        ("relays", "page-relays-title"),
+        ("markets", "offers-from-markets"),
     ];
     let categories = Category::iter()
         .map(Category::as_str)
