@@ -44,7 +44,7 @@ impl Company {
             ClientAddress::V4(address) => 1 << 63 | u64::from(address),
             ClientAddress::V6(prefix) => prefix as u64,
             ClientAddress::Company(company) => company.site,
-            ClientAddress::Box(_) => 0,
+            ClientAddress::Mailbox(_) => 0,
         };
         Self {
             key,
@@ -68,7 +68,7 @@ impl ClientAddress {
     pub(crate) const fn company(self) -> Option<Company> {
         match self {
             Self::Company(company) => Some(company),
-            Self::V4(_) | Self::V6(_) | Self::Box(_) => None,
+            Self::V4(_) | Self::V6(_) | Self::Mailbox(_) => None,
         }
     }
 

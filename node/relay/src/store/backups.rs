@@ -87,7 +87,7 @@ impl Ledger {
         }
 
         let account = if self.daily.free_fetches.charge(name, 1, now).is_ok() {
-            ClientAddress::Box(name)
+            ClientAddress::Mailbox(name)
         } else {
             let quota = &mut self.daily.backup_bytes;
             quota.charge_for(from, "out", weight, now)?;

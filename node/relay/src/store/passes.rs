@@ -55,7 +55,7 @@ impl Ledger {
         if caller.address.company().is_none() {
             for name in &caller.counters {
                 if self.is_counter(*name)? {
-                    return Ok(ClientAddress::Box(*name));
+                    return Ok(ClientAddress::Mailbox(*name));
                 }
             }
         }

@@ -197,7 +197,7 @@ fn a_pass_holds_only_where_its_owner_has_reserved_it_and_goes_with_its_mailbox()
 #[test]
 fn new_passes_without_end_cost_their_owner_as_much_as_new_mailboxes() {
     let (_, mut ledger, _home) = shop();
-    use_up(&mut ledger, ClientAddress::Box(COUNTER));
+    use_up(&mut ledger, ClientAddress::Mailbox(COUNTER));
     let mut reserve = |number| {
         let passes = vec![PassId([number; 16]), BACKUP];
         ledger.reserve_all(&[(MAILBOX, passes)], &owner()).unwrap()
@@ -235,7 +235,7 @@ fn a_pass_carries_a_call_in_both_directions_up_to_its_own_limit() {
     let (_, mut ledger, _home) = shop();
     ledger.open_mailbox(REPLY, ONE).unwrap();
     use_up(&mut ledger, ONE);
-    use_up(&mut ledger, ClientAddress::Box(COUNTER));
+    use_up(&mut ledger, ClientAddress::Mailbox(COUNTER));
     assert!(send(&mut ledger, [REPLY, MAILBOX], &ONE.into(), 4_096).is_err());
     send(&mut ledger, [REPLY, MAILBOX], &holder(&[BACKUP]), 4_096).unwrap();
 
@@ -317,7 +317,11 @@ fn a_counters_answers_count_against_the_address_that_has_called() {
     assert_eq!(refused, Err(Refusal::Limit("visitor_bytes_a_day")));
 
     let quota = &mut ledger.daily.frame_bytes;
-    let unspent = quota.check(ClientAddress::Box(COUNTER), FRAME_BYTES_A_DAY.max, START);
+    let unspent = quota.check(
+        ClientAddress::Mailbox(COUNTER),
+        FRAME_BYTES_A_DAY.max,
+        START,
+    );
     assert_eq!(unspent, Ok(()));
     send(&mut ledger, [REPLY, COUNTER], &ONE.into(), 99).unwrap();
     send(&mut ledger, [COUNTER, REPLY], &owner(), 4_096).unwrap();
@@ -354,7 +358,7 @@ fn a_backup_is_fetched_three_times_a_day_whatever_its_address_has_fetched() {
     let quota = &mut ledger.daily.backup_bytes;
     quota.add_for(ONE, "out", BACKUP_BYTES_A_DAY.max, START);
 
-    let free = Ok((b"sealed".to_vec(), ClientAddress::Box(MAILBOX)));
+    let free = Ok((b"sealed".to_vec(), ClientAddress::Mailbox(MAILBOX)));
     for _ in 0..3 {
         assert!(ledger.load_backup(MAILBOX, ONE) == free);
     }
