@@ -88,7 +88,7 @@ impl EngineState {
     }
 
     /// Schedules an urgent post to a peer's mailboxes, which replaces the one stored there. It is
-    /// called when something was revoked or removed.
+    /// called when something was revoked or removed, or a claim to be us must be contested.
     pub(super) fn replace_post(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
         if relationship.mailboxes.has_shared_relay() {
             self.post_scheduler
@@ -457,6 +457,7 @@ impl EngineState {
         let is_fresh = Postings::load_or_default(tx, id)?.last_received_at < at
             && at <= tx.wall().after(CLOCK_AHEAD_MAX);
         let has_entries = !sync.entries.is_empty();
+        let was_warned = relationship.doubts.is_warned(tx.wall());
         let have = sync.have.first().map(|have| have.sequence);
         let acknowledged_before = log::load_own(tx, &relationship)?.acknowledged;
         let next_before = log::load_peer(tx, &relationship)?.next_sequence;
@@ -503,7 +504,13 @@ impl EngineState {
             }
         })?;
         mailboxes::update_mailboxes(tx, &mut relationship)?;
-        self.schedule_post(tx, &relationship);
+        // Our answer contests a claim, and a phone may be closed again in a second. Only the first
+        // warning skips the delays, so that a peer can't spend our quota at the relay.
+        if !was_warned && relationship.doubts.is_warned(tx.wall()) {
+            self.replace_post(tx, &relationship);
+        } else {
+            self.schedule_post(tx, &relationship);
+        }
         Ok(())
     }
 

@@ -385,6 +385,11 @@ pub(crate) fn approve(
     let now = tx.wall();
     let name = peer.petname.clone();
     peer.doubts.drop_lapsed_claims(now);
+    let has_listed_yes = peer
+        .doubts
+        .claims
+        .iter()
+        .any(|claim| peer.doubts.is_approved(claim.id, now));
     let claims = &mut peer.doubts.claims;
     let Some(newest) = claims.last() else {
         return Err(Refusal::NoBackupWaits { peer: name }.into());
@@ -403,8 +408,10 @@ pub(crate) fn approve(
 
     let named = claims.iter().find(|claim| claim.id.words() == words);
     let named = named.map(|claim| claim.id);
-    // A flood of claims may have pushed out the one that has these words.
-    let may_be_unlisted = claims.len() == CLAIMS_MAX && allod_crypto::Sas::are_words(&words);
+    // A flood of claims may have pushed out the one that has these words. But they may be a
+    // typing mistake too, which must not replace a yes to a stored claim.
+    let may_be_unlisted =
+        !has_listed_yes && claims.len() == CLAIMS_MAX && allod_crypto::Sas::are_words(&words);
     if named.is_none() && !may_be_unlisted {
         return Err(Refusal::ClaimWordsDiffer { peer: name }.into());
     }

@@ -280,6 +280,49 @@ fn a_post_that_a_relay_holds_back_until_after_a_claim_contests_nothing() {
 }
 
 #[test]
+fn a_phone_that_is_open_for_two_seconds_contests_a_thief() {
+    let (mut world, alice, shop, _) = phone_and_shop(4_434);
+    let stolen = backup(&world, alice);
+    world.stop(alice);
+    claiming_phone(&mut world, "thief", stolen);
+    world.stop(shop);
+
+    world.start(alice);
+    world.run_for(Duration::from_secs(2));
+    world.stop(alice);
+    world.start(shop);
+    world.run_for(GLANCE);
+    assert_eq!(doubts(&mut world, shop, alice), ["doubt-claim-home-runs"]);
+}
+
+#[test]
+fn mistyped_words_end_no_earlier_yes_when_the_list_of_claims_is_full() {
+    let (mut world, alice, shop, _) = lent(4_435);
+    let home = backup(&world, alice);
+    for _ in 0..CLAIMS_MAX {
+        world.stop_and_restore_unannounced(alice, home.clone());
+        world.run_for(GLANCE);
+    }
+    let words = own_words(&mut world, alice, shop);
+    world.stop(alice);
+    let wrong = words.split(' ').rev().collect::<Vec<_>>().join(" ");
+    assert_eq!(
+        say_yes(&mut world, shop, "alice", &wrong),
+        Ok(ClaimMatch::Unlisted)
+    );
+
+    assert_eq!(
+        say_yes(&mut world, shop, "alice", &words),
+        Ok(ClaimMatch::Listed)
+    );
+    assert!(matches!(
+        say_yes(&mut world, shop, "alice", &wrong),
+        Err(Refusal::ClaimWordsDiffer { .. })
+    ));
+    assert_eq!(doubts(&mut world, shop, alice), ["doubt-claim-approved"]);
+}
+
+#[test]
 fn a_replayed_post_contests_nothing() {
     let (mut world, alice, shop, _) = phone_and_shop(4_413);
     world.stop(shop);
