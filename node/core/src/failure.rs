@@ -446,8 +446,8 @@ allod_protocol::refusals! {
     RelocationOverLimit { relay: Text } = "node-relocation-over-limit", Declined;
     /// The home is staged, and its relay does not answer.
     RelocationStaged {} = "node-relocation-staged", Unreachable;
-    /// The staged home has taken over, so it may be the only copy.
-    RelocationWon {} = "node-relocation-won", Conflict;
+    /// Nothing shows that the staged home has lost its move, so it may be the only copy.
+    RelocationNotLost {} = "node-relocation-not-lost", Conflict;
     /// The relay shows neither our copy nor an authentic mark.
     RelocationUndecided { relay: Text } = "node-relocation-undecided", Conflict;
     /// A move was to be cancelled after its file was made.

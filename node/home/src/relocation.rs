@@ -222,18 +222,24 @@ pub async fn force_arrival(dir: &Path) -> Result<(), Failure> {
     let_run(dir)
 }
 
-/// Deletes a staged home, because its owner says that Allod runs on another device.
+/// Deletes a staged home whose move was cancelled, or won by another device.
 ///
 /// # Errors
-/// `NodeRefusal::RelocationWon` if the relay shows that this copy has taken over, since the old
-/// home then erases itself. Otherwise if the folder can't be written.
+/// `NodeRefusal::RelocationNotLost` unless the relay shows one of those two marks, since the old home
+/// may have erased itself otherwise. Or if the folder can't be written.
 pub async fn discard_staged(dir: &Path) -> Result<(), Failure> {
     let home = Home::open(dir)?;
     let Some(arrival) = load_arrival(dir)? else {
         return Ok(());
     };
-    if arrival.confirm(COMPUTER).await.is_ok() {
-        return Err(NodeRefusal::RelocationWon {}.into());
+    let losses = [
+        NodeRefusal::RelocationUsed {},
+        NodeRefusal::RelocationCancelled {},
+    ]
+    .map(Failure::from);
+    let outcome = arrival.confirm(COMPUTER).await;
+    if !outcome.is_err_and(|failure| losses.contains(&failure)) {
+        return Err(NodeRefusal::RelocationNotLost {}.into());
     }
 
     Unfinished::mark(&home).with_path(dir)?;

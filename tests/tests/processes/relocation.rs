@@ -505,6 +505,10 @@ fn a_relay_that_forges_or_loses_what_it_holds_erases_no_home_and_starts_none() {
         "conflict"
     );
     assert!(new.expect_refusal("run").message.contains("can’t confirm"));
+    assert_eq!(
+        new.expect_refusal("device move erase --yes").code,
+        "conflict"
+    );
     scenario.assert_retired();
 
     scenario.ana.run("device move erase --yes");
