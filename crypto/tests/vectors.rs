@@ -491,7 +491,7 @@ fn invitations_keep_to_their_vectors() {
     for (name, text) in [
         (
             "a mailbox and an unknown kind are skipped",
-            with_ways(&[(2, b"a mailbox"), (1, address), (200, b"")]),
+            with_ways(&[(2, b"a box"), (1, address), (200, b"")]),
         ),
         (
             "an unknown host is skipped",
@@ -565,7 +565,7 @@ fn invitations_keep_to_their_vectors() {
         ),
         (
             "with unknown ways alone",
-            with_ways(&[(2, b"a mailbox")]),
+            with_ways(&[(2, b"a box")]),
             "Newer",
         ),
         (

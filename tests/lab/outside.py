@@ -70,7 +70,7 @@ def connect(customer, shop):
     customer.do("set", f"{CITY}=Villeurbanne")
     s = customer.do("peer", "accept", code, "--yes")["peer"]
     customer.do("request", "answer", eventually(lambda: customer.do("request", "list")[0]["ask"], what="the ask"), "--yes")
-    name = f"customer-{customer.do('peers', 'show', s)['number']}"
+    name = f"customer-{customer.do('peer', 'show', s)['number']}"
     reads(shop, name, "Villeurbanne")
     return s, name
 

@@ -124,7 +124,12 @@ pub async fn ask(session: &Session, args: AskArgs) -> CliResult {
             return everybody::ask_everybody(session, *args).await;
         }
         (None, Some((peer, args))) => args.into_request(peer)?,
-        (None, None) => return Err(CliError::usage("cli-no-verb")),
+        (None, None) => {
+            return Err(CliError::usage(msg!(
+                "cli-no-verb",
+                help = "allod ask --help"
+            )));
+        }
     };
 
     let answer = session.call_or_print_json(&request).await?;

@@ -233,6 +233,8 @@ commands! {
 commands! {
     /// The subcommands of `loans`.
     LoansCommand {
+        List(grants::GrantsArgs) => grants::grants,
+            HelpNotes::items::<GrantJson>().with_ask_reminder();
         Show(grants::ShowArgs) => grants::show,
             HelpNotes::default().example("allod loans").with_ask_reminder();
         Used(grants::UsedArgs) => grants::used, HelpNotes::items::<UsedJson>().with_ask_reminder();
@@ -298,6 +300,7 @@ commands! {
 commands! {
     /// The subcommands of `spending`.
     SpendingCommand {
+        Show(insights::InsightsArgs) => insights::insights, HelpNotes::items::<SumJson>();
         Payments(payments::PaymentsArgs) => payments::payments,
             HelpNotes::items::<PaymentJson>()
                 .example("allod spending payments --category groceries --since 30d");

@@ -2,8 +2,8 @@
 
 use allod_api::{
     AskJson, AskWay, BreachJson, ContractJson, DocumentJson, ListAsks, ListBreaches, ListContracts,
-    ListDocuments, ListRights, ListThreads, ListUndeliveredRevocations, RequestJson, ShowStatus,
-    ThreadJson, UndeliveredPeerJson,
+    ListDocuments, ListPeers, ListRights, ListThreads, ListUndeliveredRevocations, PeerJson,
+    RequestJson, ShowCustomerNews, ShowPeer, ShowStatus, ThreadJson, UndeliveredPeerJson,
 };
 use allod_messages::insights::figures::{CONTRACT_NEAR_DAYS, days_until};
 use allod_protocol::step::command::NodeKind;
@@ -12,7 +12,7 @@ use utoipa::ToSchema;
 
 use crate::{
     asks, bills, breaches, insights,
-    peers::descriptions::print_undelivered_revocation,
+    peers::{descriptions::print_undelivered_revocation, doubts::print_doubts},
     rights,
     terminal::{
         CliResult, PagingArgs, Row, Session,
@@ -26,6 +26,8 @@ use crate::{
 
 #[derive(Default, Serialize, ToSchema)]
 pub struct TodayJson {
+    /// The peers with a doubt about their identity or ours. A company gets the first three.
+    doubted: Vec<PeerJson>,
     undelivered_revocations: Vec<UndeliveredPeerJson>,
     breaches: Vec<BreachJson>,
     bills: Vec<DocumentJson>,
@@ -39,11 +41,16 @@ pub async fn today(session: &Session, _: NoArgs) -> CliResult {
     let today = fetch(session).await?;
     end_if_json(&today)?;
 
+    for peer in &today.doubted {
+        print_doubts(&peer.peer, &peer.doubts)?;
+    }
     for item in &today.undelivered_revocations {
         print_undelivered_revocation(&item.peer, Some(&item.undelivered), None)?;
     }
     today.breaches.iter().try_for_each(breaches::print_breach)?;
-    let mut is_first = today.undelivered_revocations.is_empty() && today.breaches.is_empty();
+    let mut is_first = today.doubted.is_empty()
+        && today.undelivered_revocations.is_empty()
+        && today.breaches.is_empty();
 
     let sections = [
         ("today-bills", rows(&today.bills, bills::summary_row)),
@@ -92,9 +99,18 @@ async fn fetch(session: &Session) -> CliResult<TodayJson> {
         today.letters = session.paged_listing(letters, &all).fetch_all().await?;
         let messages = ListThreads::new().awaiting(true);
         today.messages = session.paged_listing(messages, &all).fetch_all().await?;
+        for id in session
+            .call(ShowCustomerNews::new().so_far(true))
+            .await?
+            .doubted
+        {
+            today.doubted.push(session.call(ShowPeer::new(id)).await?);
+        }
         return Ok(today);
     }
 
+    today.doubted = session.call(ListPeers::new()).await?.items;
+    today.doubted.retain(|peer| !peer.doubts.is_empty());
     today.breaches = session.call(ListBreaches::new()).await?.items;
     today.breaches.retain(|breach| !breach.done);
     today.bills = session.call(ListDocuments::new().due(true)).await?.items;

@@ -190,7 +190,7 @@ node-quote-requests-not-blocked = { $domain } isn’t on your list of blocked we
 
 ## Help.
 
-help-quote = Ask for quotes on what you want to buy; as a company, list quote requests
+help-quote = Add, publish or send a request for quotes; as a company, see those received
 help-quote-more = A quote request stays on this computer until you publish or send it. Its title and your maximum price are never sent.
 help-quote-add = Save a new quote request on this computer
 help-quote-add-text = What you want, in your own words. This is never sent

@@ -190,7 +190,7 @@ node-quote-requests-not-blocked = { $domain } n’est pas dans votre liste de si
 
 ## Help.
 
-help-quote = Demander des devis ; pour une entreprise, lister les demandes de devis reçues
+help-quote = Ajouter, publier ou envoyer une demande de devis ; pour une entreprise, voir celles reçues
 help-quote-more = Une demande de devis reste sur cet ordinateur tant que vous ne la publiez ni ne l’envoyez. Son titre et votre prix maximal ne partent jamais.
 help-quote-add = Enregistrer une nouvelle demande de devis sur cet ordinateur
 help-quote-add-text = Ce que vous voulez, avec vos mots. Ils ne partent jamais

@@ -1,7 +1,7 @@
 ## Errors.
 
 code-only-companies = Only a company can have a counter code.
-    .try = allod peer invite, which creates a single-use invitation
+    .try = for a single-use invitation: allod peer invite
 code-too-many = You already have { $most } counter codes. That’s the limit.
     .try = allod code list, then allod code remove with one you no longer use
 code-not-found = You don’t have a counter code with the id { $id }.
@@ -66,7 +66,7 @@ code-from-nowhere = no longer yours
 
 ## Help.
 
-help-code = Create, list, print or withdraw the QR codes that customers scan at your counter
+help-code = Add, list, show or remove the QR codes that customers scan at your counter
 help-code-list = List your codes
 help-code-add = Create a code, with the request for details sent to everyone who uses it
 help-code-add-front = Use this multiaddr instead of Allod’s own, for a host name or load balancer in front of all shards; can be repeated

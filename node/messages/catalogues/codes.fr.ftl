@@ -1,7 +1,7 @@
 ## Erreurs.
 
 code-only-companies = Seule une entreprise a un code de comptoir.
-    .try = allod peer invite, qui crée une invitation à usage unique
+    .try = pour une invitation à usage unique : allod peer invite
 code-too-many = Vous avez déjà { $most } codes de comptoir. C’est le maximum.
     .try = allod code list, puis allod code remove avec un code qui ne sert plus
 code-not-found = Vous n’avez pas de code de comptoir { $id }.
@@ -66,7 +66,7 @@ code-from-nowhere = n’est plus la vôtre
 
 ## Aide.
 
-help-code = Créer, lister, imprimer ou retirer les codes QR que vos clients scannent au comptoir
+help-code = Ajouter, lister, afficher ou retirer les codes QR que vos clients scannent au comptoir
 help-code-list = Lister vos codes
 help-code-add = Créer un code, avec la demande d’informations que reçoit toute personne qui s’en sert
 help-code-add-front = Inscrire cette multiadresse à la place de celles d’Allod, pour un nom ou un répartiteur de charge placé devant toutes les partitions ; peut être répété

@@ -127,7 +127,7 @@ import-how-mail =
 
 ## Help.
 
-help-company = List the companies that have your data, correct that list, unsubscribe, or see leaks
+help-company = List, show or correct the companies that have your data, and see their leaks
 help-company-list = List the companies that have your data, and how Allod knows
 help-company-list-has = Only those that have or may have this: address, email, phone, or a detail like contact/me/city
 help-company-show = Show what one company has, and where your letters go

@@ -127,7 +127,7 @@ import-how-mail =
 
 ## Help.
 
-help-company = Lister ou corriger les entreprises qui ont vos données, vous désabonner, voir les fuites
+help-company = Lister, afficher ou corriger les entreprises qui ont vos données, et voir leurs fuites
 help-company-list = Lister les entreprises qui ont des informations sur vous, et comment Allod le sait
 help-company-list-has = Seulement celles qui ont ou ont peut-être ceci : adresse, e-mail, téléphone, ou une information comme contact/me/city
 help-company-show = Montrer ce qu’a une entreprise, et où envoyer vos lettres

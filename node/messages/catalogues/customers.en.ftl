@@ -1,7 +1,7 @@
 
 ## A company's customers.
 
-help-customer = List, search or download your customers
+help-customer = List or search your customers; with list --csv, save them for a spreadsheet
 help-customer-list = List your customers, connected or not, search them, or save them for a spreadsheet
 help-customer-list-search = Part of a name or customer number, or words in your own record. With --purpose, also whole words in what they lend
 help-customer-list-purpose = Show what is lent for this purpose. Each value counts as a use, and the customer is told

@@ -1,7 +1,7 @@
 
 ## Les clients d’une entreprise.
 
-help-customer = Lister, chercher ou télécharger vos clients
+help-customer = Lister ou chercher vos clients ; avec list --csv, les enregistrer pour un tableur
 help-customer-list = Lister vos clients, reliés ou non, les chercher ou les enregistrer pour un tableur
 help-customer-list-search = Une partie d’un nom ou d’un numéro de client, ou des mots de votre fiche. Avec --purpose, aussi des mots entiers de ce qui est prêté
 help-customer-list-purpose = Montrer ce qui est prêté dans ce but. Chaque valeur compte comme une utilisation, et le client en est informé

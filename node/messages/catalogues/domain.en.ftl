@@ -47,7 +47,7 @@ page-domain-again = Check again
 
 ## Help.
 
-help-admin = Set up your website, address, staff, API keys and database, or report a data leak
+help-admin = Manage your company’s domain, staff, gateway keys, systems, mirror and store
 help-admin-domain = Verify your company’s website, or show whether it’s verified
 help-admin-domain-prove = Print the file to publish on your website, and check that it’s there
 help-admin-domain-prove-name = The website, such as shop.example

@@ -47,7 +47,7 @@ page-domain-again = Vérifier de nouveau
 
 ## Help.
 
-help-admin = Régler site, adresse, personnel, clés d’API et base de données, ou signaler une fuite
+help-admin = Gérer le domaine, le personnel, les clés de passerelle, les systèmes et la base de l’entreprise
 help-admin-domain = Vérifier le site de votre entreprise, ou afficher s’il l’est
 help-admin-domain-prove = Afficher le fichier à publier sur votre site, et regarder s’il y est
 help-admin-domain-prove-name = Le site, par exemple shop.example

@@ -263,7 +263,7 @@ system-cut-short = it ends unexpectedly
 ## Wrong usage.
 
 cli-no-verb = You need to enter a command.
-    .try = allod --help
+    .try = { $help }
 cli-unknown-verb = There’s no "{ $verb }" command.
     .try = { $help }
 cli-unknown-verb-near = There’s no "{ $verb }" command. Did you mean { $nearest }?
@@ -284,7 +284,7 @@ cli-missing = { $command } needs { $what ->
     [file] a file
     [old] a name
     [new] a new name
-   *[other] another argument
+   *[other] { $option }
  }.
     .try = { $example }
 cli-option-needs-value = { $option } needs a value.

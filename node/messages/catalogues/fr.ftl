@@ -264,7 +264,7 @@ system-cut-short = il est incomplet
 ## Mauvais usage.
 
 cli-no-verb = Il manque une commande.
-    .try = allod --help
+    .try = { $help }
 cli-unknown-verb = Il n’y a pas de commande « { $verb } ».
     .try = { $help }
 cli-unknown-verb-near = Il n’y a pas de commande « { $verb } ». Vouliez-vous dire { $nearest } ?
@@ -285,7 +285,7 @@ cli-missing = { $command } attend { $what ->
     [file] un fichier
     [old] un nom
     [new] un nouveau nom
-   *[other] un argument de plus
+   *[other] { $option }
  }.
     .try = { $example }
 cli-option-needs-value = { $option } demande une valeur.

@@ -10,10 +10,15 @@ help-data-query = Read your own records with SQL
 help-data-query-sql = A single SELECT, in SQLite syntax
 help-data-query-more = Each kind is a table and each detail a column, with id first. sum() is exact, except in a query with OVER. To see the tables: allod data query "SELECT sql FROM sqlite_schema"
 help-spending = Show where your money goes, and list the payments behind it
+help-spending-show = Show what you’ve spent and used, as allod spending does
 help-spending-what = spend, income, left-out (not counted as spending), energy, steps, sleep, weight, pulse, or a company’s name [default: spend]
+help-spending-show-what = { help-spending-what }
 help-spending-since = The start date, or how long ago (90d)
+help-spending-show-since = { help-spending-since }
 help-spending-until = The end date
+help-spending-show-until = { help-spending-until }
 help-spending-by = day, month or year [default: month; year for a company]
+help-spending-show-by = { help-spending-by }
 help-spending-more = { insights-guessed } { insights-left-out-guessed } Each currency is added up separately.
 
 ## Refusals, and empty answers

@@ -10,10 +10,15 @@ help-data-query = Lire vos fiches avec SQL
 help-data-query-sql = Un seul SELECT, tel que SQLite le comprend
 help-data-query-more = Chaque sorte de fiche est une table et chaque information une colonne, id en premier. sum() est exact, sauf dans une requête avec OVER. Pour voir les tables : allod data query "SELECT sql FROM sqlite_schema"
 help-spending = Afficher où va votre argent, et lister les paiements correspondants
+help-spending-show = Afficher vos dépenses et consommations, comme allod spending
 help-spending-what = spend (dépenses), income (revenus), left-out (hors dépenses), energy, steps (pas), sleep (sommeil), weight (poids), pulse (pouls), ou le nom d’une entreprise [par défaut : spend]
+help-spending-show-what = { help-spending-what }
 help-spending-since = La date de début, ou une durée écoulée (90d)
+help-spending-show-since = { help-spending-since }
 help-spending-until = La date de fin
+help-spending-show-until = { help-spending-until }
 help-spending-by = day (jour), month (mois) ou year (année) [par défaut : month ; year pour une entreprise]
+help-spending-show-by = { help-spending-by }
 help-spending-more = { insights-guessed } { insights-left-out-guessed } Chaque devise est additionnée à part.
 
 ## Refusals, and empty answers

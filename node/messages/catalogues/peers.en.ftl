@@ -207,7 +207,7 @@ log-breach = reported a data leak ({ $selectors }): “{ $text }”
 
 ## Help.
 
-help-peer = List, invite, verify, rename or disconnect companies and people, or resume loans
+help-peer = List, invite, verify, rename or forget those you’re connected with
 help-peer-list = List the companies and people you’re connected with
 help-peer-show = Show the details of one of them
 help-peer-rename = Change what you call one of them

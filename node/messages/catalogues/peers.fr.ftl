@@ -207,7 +207,7 @@ log-breach = a signalé une fuite de données ({ $selectors }) : « { $text }�
 
 ## Aide.
 
-help-peer = Lister, inviter, vérifier, renommer ou quitter vos relations, ou relancer des prêts
+help-peer = Lister, inviter, vérifier, renommer ou quitter vos relations
 help-peer-list = Lister les entreprises et les personnes avec qui vous êtes en relation
 help-peer-show = Afficher le détail d’une relation
 help-peer-rename = Changer le nom que vous donnez à une relation

@@ -314,7 +314,7 @@ log-right-settled = says request { $id } has already had a reply
 
 ## Help.
 
-help-letter = Write or answer requests to see or erase data, cancel a contract or change address
+help-letter = Write, list or answer letters that ask to see or erase data, or cancel a contract
 help-letter-list = List your requests to companies, or your customers’ requests to you
 help-letter-list-incoming = Only requests to you
 help-letter-list-outgoing = Only your own requests

@@ -314,7 +314,7 @@ log-right-settled = dit que la demande { $id } a déjà reçu sa réponse
 
 ## Aide.
 
-help-letter = Écrire ou traiter des demandes d’accès, de suppression, de résiliation, de déménagement
+help-letter = Écrire, lister ou traiter des lettres pour voir ou supprimer des données, ou résilier
 help-letter-list = Lister vos demandes aux entreprises, ou celles de vos clients
 help-letter-list-incoming = Seulement les demandes reçues
 help-letter-list-outgoing = Seulement vos propres demandes

@@ -320,8 +320,8 @@ fn ids_in(text: &str, known: &BTreeSet<String>, is_of_commands: bool) -> Vec<Str
     // These also begin HTTP headers, options and codes.
     const COMMON: [&str; 5] = ["accept", "no", "not", "too", "unknown"];
     // Modes of PostgreSQL, values of HTML's `autocomplete`, the keyword of a clause, a media
-    // type, and two stored rows.
-    const OF_OTHERS: [&str; 11] = [
+    // type, two stored rows, and the name of a letter's file.
+    const OF_OTHERS: [&str; 12] = [
         "verify-ca",
         "verify-full",
         "given-name",
@@ -333,6 +333,7 @@ fn ids_in(text: &str, known: &BTreeSet<String>, is_of_commands: bool) -> Vec<Str
         "delivery-status",
         "mail-ledger",
         "mail-private",
+        "quote-request",
     ];
     // The commands' messages for empty listings begin with "no".
     let is_common = |first: &str| COMMON.contains(&first) && !(is_of_commands && first == "no");

@@ -16,13 +16,14 @@ const NAMING_ARGUMENTS: [&str; 11] = [
 /// The beginnings of the ids that [`FindShard`] finds.
 const ID_PREFIXES: [&str; 6] = ["c-", "r-", "a-", "g-", "t-", "s-"];
 /// The commands that cover this node's shard only, unless they name an id.
-const SINGLE_SHARD_COMMANDS: [&str; 17] = [
+const SINGLE_SHARD_COMMANDS: [&str; 18] = [
     "peer list",
     "peer show",
     "peer rename",
     "peer account",
     "peer customer",
     "loans",
+    "loans list",
     "loans show",
     "loans used",
     "loans access",

@@ -86,7 +86,10 @@ pub fn handle_parse_error(error: &clap::Error, typed: &[OsString], command: &Com
         ErrorKind::DisplayHelp | ErrorKind::DisplayVersion => print_help(&error.render()),
         ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand if !is_json() => {
             eprint_line(error.render().to_string().trim_end());
-            Err(CliError::usage("cli-no-verb"))
+            Err(CliError::usage(msg!(
+                "cli-no-verb",
+                help = help_command(typed, command)
+            )))
         }
         _ => Err(CliError::usage(explain(
             error,
@@ -102,7 +105,7 @@ fn explain(error: &clap::Error, help: &str) -> Message {
     let facts = facts!(help, option = &option);
     match error.kind() {
         ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand | ErrorKind::MissingSubcommand => {
-            "cli-no-verb".into()
+            msg!("cli-no-verb", ..facts)
         }
         ErrorKind::UnknownArgument => {
             let nearest = context_text(error, ContextKind::SuggestedArg);

@@ -528,7 +528,7 @@ fn help_completions_and_manual_are_there_without_a_home() {
         "set warns of the shell’s history"
     );
 
-    let wrong = nobody.run_text("stauts");
+    let wrong = allod_harness::Outcome::from_command(&mut nobody.command(&["stauts"]), b"");
     assert_eq!(wrong.exit, 2);
     assert!(wrong.stderr.contains("status"), "{wrong}");
     assert!(!nobody.home.exists());

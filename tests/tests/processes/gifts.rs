@@ -42,7 +42,7 @@ fn counts(node: &Node) -> [bool; 3] {
     [
         has("spending", "0.01"),
         has("company list", "Planted"),
-        has("query 'SELECT * FROM transaction'", "Planted"),
+        has("data query 'SELECT * FROM transaction'", "Planted"),
     ]
 }
 

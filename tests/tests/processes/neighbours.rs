@@ -178,4 +178,9 @@ fn a_neighbour_does_not_keep_her_from_contesting_a_thief() {
     until("her answer contests him", 90, || {
         doubt(&street.shop) == "doubt-claim-home-runs"
     });
+
+    assert_eq!(street.shop.run("today")["doubted"][0]["id"], anas_id);
+    ana.start();
+    let today = ana.run_text("today").stdout_text();
+    assert!(today.contains("Someone has a copy of your data"), "{today}");
 }

@@ -227,7 +227,7 @@ fn a_home_that_was_copied_and_runs_twice_is_told_so_on_both_copies() {
 
     ana.run("set contact/me/city=Nice");
     until("the newer one is told", 30, || {
-        says(&ana, "peer show shop").contains("a second computer")
+        says(&ana, "peer show shop").contains("Someone has a copy of your data")
     });
     until("the older one is told", 30, || {
         says(&copy, "peer show shop").contains("older than the version")

@@ -65,9 +65,11 @@ fn commands(node: &Node, words: &str, ask: &str) -> Vec<String> {
         line
     };
 
-    // Its usage can't show that one of its options is needed.
+    // Their usage can't show that one of their options is needed.
     let line = if line.starts_with("company set") {
         line + " --contract no"
+    } else if line.starts_with("device move out") {
+        "device move out --relay http://127.0.0.1:1 --yes".to_owned()
     } else {
         line
     };

@@ -335,7 +335,7 @@ impl Visit {
         self.step(SUBMIT, "quote-request-public");
         browser.wait_for_text(
             ".decide",
-            self.says("The relay sees your IP address", "votre adresse IP"),
+            self.says("The market sees your IP address", "votre adresse IP"),
         );
         assert_eq!(browser.texts(".facts mark").len(), 3);
 

@@ -328,7 +328,7 @@ impl Visit {
 
         let other = Desktop::new(&self.world, "laptop");
         browser.go(&other.launch(&[]));
-        browser.follow(self.says("[form][value=en]", "[form][value=fr]"));
+        browser.follow(self.says("[form=before][value=en]", "[form=before][value=fr]"));
         browser.audit_screen("restore");
         browser.choose_file(&copy);
         self.words_and_a_new_passphrase();
