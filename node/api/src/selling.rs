@@ -27,7 +27,8 @@ operations! {
     } -> ReceivedQuoteRequestsJson, routing = Selling(QuoteRequests);
 
     /// One open quote request.
-    GET "/v1/received-quote-requests/{id}" ShowReceivedQuoteRequest[id] -> ReceivedQuoteRequestJson, routing = Selling(QuoteRequest);
+    GET "/v1/received-quote-requests/{id}" ShowReceivedQuoteRequest[id]
+        -> ReceivedQuoteRequestJson, routing = Selling(QuoteRequest);
 
     /// Answers a quote request with a quote, of which a company may make three. It waits for relays
     /// for at most five seconds.

@@ -46,7 +46,8 @@ pub fn notice(peer: &PeerJson) -> Option<Notice> {
     };
 
     let text = html! {
-        (describe_delivery(peer, undelivered)) " " (describe_access(undelivered)) " " (say_about("page-undelivered-do", name))
+        (describe_delivery(peer, undelivered)) " " (describe_access(undelivered))
+        " " (say_about("page-undelivered-do", name))
     };
     let mut notice = Notice::new(Icon::Clock, text).title(msg!(
         title_id,

@@ -129,7 +129,9 @@ fn build_document_line(bill: &Bill<'_>, document: &DocumentSummaryJson) -> Table
     };
 
     // The details have the mark of the bill's own amount.
-    let mark = html! { @if document.amount_guessed && document.document != bill.document { (say("documents-unchecked")) } };
+    let mark = html! {
+        @if document.amount_guessed && document.document != bill.document { (say("documents-unchecked")) }
+    };
     let changes = bill
         .changes
         .iter()

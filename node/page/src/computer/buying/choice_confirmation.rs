@@ -67,7 +67,9 @@ pub async fn ask(context: PageContext, id: String, wanted: FormData) -> PageResu
     let title = msg!("quote-requests-page-choose-title", peer = seller(offer));
     let origin = html! {
         (render_origin(offer))
-        @if offer.via == OfferSource::Peer && offer.checked_by.is_none() { " " (say("quote-requests-page-unconfirmed")) }
+        @if offer.via == OfferSource::Peer && offer.checked_by.is_none() {
+            " " (say("quote-requests-page-unconfirmed"))
+        }
     };
 
     context.sheet(&title).show(html! {
@@ -87,7 +89,10 @@ pub async fn ask(context: PageContext, id: String, wanted: FormData) -> PageResu
 fn render_offer_card(ChoicePreviewJson { offer, .. }: &ChoicePreviewJson) -> Markup {
     card(facts(html! {
         @if offer.name != offer.from { (fact("quote-requests-column-offer", quoted(&offer.name))) }
-        (fact("quote-requests-page-first-year", html! { b { (render_price(offer)) } div { (render_price_tags(offer)) } }))
+        (fact(
+            "quote-requests-page-first-year",
+            html! { b { (render_price(offer)) } div { (render_price_tags(offer)) } },
+        ))
     }))
 }
 
@@ -151,7 +156,11 @@ fn render_sensitive_choices(preview: &ChoicePreviewJson, details: &[FieldGroup])
             @for (index, detail) in details.iter().enumerate() {
                 @let label = html! { (bdi(&detail.label)) (say("label-colon")) (marked(&detail.value)) };
                 @let selectors = detail.selectors.join(" ");
-                (required_checkbox(&format!("only{index}"), Some(&selectors), with_hint(label, "quote-requests-page-delicate")))
+                (required_checkbox(
+                    &format!("only{index}"),
+                    Some(&selectors),
+                    with_hint(label, "quote-requests-page-delicate"),
+                ))
             }
             @for (index, requirement) in preview.reveals.iter().enumerate() {
                 @let label = marked(render_criterion(&preview.offer, requirement));
@@ -212,12 +221,15 @@ fn render_choice_form(
     let offer = &preview.offer;
     let consequences = html! {
         (say("quote-requests-page-outside"))
-        @if !offer.asks.is_empty() && !offer.is_typed() { " " (say_about("quote-requests-page-may-remember", seller(offer))) }
+        @if !offer.asks.is_empty() && !offer.is_typed() {
+            " " (say_about("quote-requests-page-may-remember", seller(offer)))
+        }
     };
     let no = secondary_button_to(quote_request_path(id), "page-not-now");
 
     html! {
-        form.stack #choose method="post" action=(context.form_action(quote_request_path(id).literal_segment("choose"))) {
+        form.stack #choose method="post"
+            action=(context.form_action(quote_request_path(id).literal_segment("choose"))) {
             (no_default_button())
             (pass_on(wanted, &["offer", "terms"]))
             (hidden_field("digest", &preview.digest))

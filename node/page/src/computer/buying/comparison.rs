@@ -80,7 +80,9 @@ async fn render_screen(context: PageContext, id: String, wrong_kwh: Option<&str>
             (card(empty_state(Icon::Offer, "quote-requests-page-no-offers", Markup::default())))
         } @else {
             div.columns.compared {
-                @for offer in shown { (offer_card(&context, quote_request, shown, offer, cheapest == Some(&offer.offer))) }
+                @for offer in shown {
+                    (offer_card(&context, quote_request, shown, offer, cheapest == Some(&offer.offer)))
+                }
             }
         }
         (context.pager_with_size(items.len(), OFFERS_PER_PAGE))
@@ -220,7 +222,10 @@ fn details_card(
 
     let listed = facts(html! {
         @if quote_request.is_open() {
-            (fact("quote-requests-column-sent", if recipients.0.is_empty() { say("quote-requests-page-nobody") } else { recipients }))
+            (fact(
+                "quote-requests-column-sent",
+                if recipients.0.is_empty() { say("quote-requests-page-nobody") } else { recipients },
+            ))
         }
         @if !asked.is_empty() {
             @let hosts = join_relays(asked.iter().map(|usage| &usage.relay));

@@ -92,8 +92,14 @@ async fn render_form(
             }
             (fold_open_if("quote-requests-page-more", has_more, html! {
                 div.fields {
-                    div.pair { (form.text("currency", "label-currency")) (form.number("max", "quote-requests-page-max")) }
-                    (form.field(Input::Date, "until", with_hint("quote-requests-last-day", "quote-requests-page-until-hint")))
+                    div.pair {
+                        (form.text("currency", "label-currency")) (form.number("max", "quote-requests-page-max"))
+                    }
+                    (form.field(
+                        Input::Date,
+                        "until",
+                        with_hint("quote-requests-last-day", "quote-requests-page-until-hint"),
+                    ))
                     (form.select("terms", "terms-page", terms))
                 }
             }))

@@ -146,7 +146,8 @@ fn next_step_item(reader: &NewsContext, quote_request: &QuoteRequestJson) -> Opt
     };
 
     let finish = html! {
-        form method="post" action=(reader.form_action(quote_request_path(&quote_request.quote_request).literal_segment("switch"))) {
+        form method="post"
+            action=(reader.form_action(quote_request_path(&quote_request.quote_request).literal_segment("switch"))) {
             button name="stage" value=(next_stage.as_str()) { (say(button)) }
         }
     };

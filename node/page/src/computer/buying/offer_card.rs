@@ -203,7 +203,9 @@ fn render_tariff(tariff: &TariffJson) -> Markup {
     let meter = say_text("quote-requests-price-meter");
     let has_no_other = tariff.kwh.is_none() && tariff.monthly.is_zero();
     html! {
-        @if !tariff.once.is_zero() || has_no_other { p { (msg!("quote-requests-price-once", price = price(tariff.once))) } }
+        @if !tariff.once.is_zero() || has_no_other {
+            p { (msg!("quote-requests-price-once", price = price(tariff.once))) }
+        }
         @if !tariff.monthly.is_zero() { p { (msg!("quote-requests-price-monthly", price = price(tariff.monthly))) } }
         @if let Some(kwh) = tariff.kwh { p { (msg!("quote-requests-price-kwh", price = price(kwh))) } }
         @for rate in &tariff.rates {

@@ -66,12 +66,15 @@ pub async fn show(context: PageContext) -> PageResult {
         rows(followed.iter().map(followed_row))
     };
 
-    context.screen(Tab::Contracts, "quote-requests-page-sources").show(html! {
-        (back_link("/buy", "page-place-buy"))
-        (PageHeader::new("quote-requests-page-sources").action(secondary_button_to("/settings/relays", "page-relays-title")))
-        (Card::new("quote-requests-page-followed").part(followed_list))
-        (Card::new("quote-requests-page-blocked").part(rows(blocked.iter().map(blocked_row))))
-    })
+    context
+        .screen(Tab::Contracts, "quote-requests-page-sources")
+        .show(html! {
+            (back_link("/buy", "page-place-buy"))
+            (PageHeader::new("quote-requests-page-sources")
+                .action(secondary_button_to("/settings/relays", "page-relays-title")))
+            (Card::new("quote-requests-page-followed").part(followed_list))
+            (Card::new("quote-requests-page-blocked").part(rows(blocked.iter().map(blocked_row))))
+        })
 }
 
 pub async fn ask_to_block(context: PageContext, wanted: FormData) -> PageResult {

@@ -125,7 +125,9 @@ async fn render_form(
             }
             div.fields {
                 (form.number("monthly", "quote-requests-page-monthly"))
-                @if is_energy { (form.number("kwh", with_hint("offers-form-price-kwh", "quote-requests-page-kwh-hint"))) }
+                @if is_energy {
+                    (form.number("kwh", with_hint("offers-form-price-kwh", "quote-requests-page-kwh-hint")))
+                }
                 div.pair {
                     (form.text("currency", "label-currency"))
                     (form.number("once", "offers-form-price-once"))

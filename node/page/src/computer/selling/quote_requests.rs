@@ -128,7 +128,11 @@ fn render_quote_requests(quote_requests: &[ReceivedQuoteRequestJson]) -> Markup 
 fn quote_request_line(quote_request: &ReceivedQuoteRequestJson) -> TableLine {
     let answers = selling::shared_answers(lang(), quote_request);
     let sender = html! {
-        @if let Some(who) = &quote_request.who { (name(&locale(), who)) } @else { (say("offers-quote-request-of-stranger")) }
+        @if let Some(who) = &quote_request.who {
+            (name(&locale(), who))
+        } @else {
+            (say("offers-quote-request-of-stranger"))
+        }
     };
 
     TableLine::new(link_to(quote_request_path(&quote_request.quote_request), render_title(quote_request)))
@@ -240,7 +244,10 @@ async fn render_screen(
 /// All that the quote request holds.
 fn details_card(quote_request: &ReceivedQuoteRequestJson) -> Card {
     let details = facts(html! {
-        (fact("offers-column-from", quote_request.who.as_ref().map_or_else(|| say("offers-quote-request-of-stranger"), link)))
+        (fact(
+            "offers-column-from",
+            quote_request.who.as_ref().map_or_else(|| say("offers-quote-request-of-stranger"), link),
+        ))
         (fact("quote-requests-last-day", last_day(quote_request)))
         @if let Some(says) = &quote_request.says { (fact("offers-column-says", quoted(says))) }
         @for (label, value) in selling::shared_answers(lang(), quote_request) {
@@ -249,7 +256,11 @@ fn details_card(quote_request: &ReceivedQuoteRequestJson) -> Card {
     });
     let terms = html! {
         @if let Some(is_accepted) = quote_request.accepts_terms {
-            @let summary = if is_accepted { "offers-quote-request-terms-accepted" } else { "offers-quote-request-terms-open" };
+            @let summary = if is_accepted {
+                "offers-quote-request-terms-accepted"
+            } else {
+                "offers-quote-request-terms-open"
+            };
             (fold_open_if(summary, !is_accepted, terms::numbered(&quote_request.clauses)))
         }
     };
