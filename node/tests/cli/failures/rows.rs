@@ -217,7 +217,7 @@ pub fn usage_rows() -> Vec<Row> {
             2,
             "usage",
             "\"soon\" isn’t a date or time you can use with --until.",
-            "30d, 2026-12-31 or 2026-12-31T18:00:00Z",
+            "30d, 2030-12-31 or 2030-12-31T18:00:00Z",
         ),
         row(
             "grant acme contact/me/email --purpose adverts --yes",
@@ -294,7 +294,7 @@ pub fn usage_rows() -> Vec<Row> {
             2,
             "usage",
             "\"yesterday\" isn’t a date or time you can use with --since.",
-            "30d, 2026-12-31 or 2026-12-31T18:00:00Z",
+            "30d, 2030-12-31 or 2030-12-31T18:00:00Z",
         ),
         row(
             "peer invite --expires soon --yes",

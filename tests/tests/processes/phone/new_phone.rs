@@ -80,7 +80,10 @@ fn one_sheet_restores_her_and_one_tap_resumes_loans_that_wait_until_the_shop_con
         counter.open(&phone);
         phone.wait_for_text(
             "main",
-            pick("Your loans wait until", "Vos prêts attendent que"),
+            pick(
+                "Loans newer than your backup",
+                "plus récents que votre sauvegarde",
+            ),
         );
         phone.audit_screen("phone-resumed-waiting");
         counter
