@@ -130,7 +130,7 @@ mod tests {
     fn a_code_is_read_however_it_was_typed() {
         for typed in [
             CODE,
-            " MOVE:AAAQEAYEAUDAOCAJBIFQYDIOB4IBCEQT@https://Relay.example/\n",
+            " MOVE:AAAQEAYEAUDAOCAJBIFQYDIOB4IBCEQT@https://Market.example/\n",
             "move: aaaq eaye auda ocaj\nbifq ydio b4ib ceqt @ market.example",
         ] {
             assert_eq!(*MoveCode::parse(typed).unwrap().to_text(), CODE);
@@ -146,7 +146,7 @@ mod tests {
             &CODE.replace("-ceqt", ""),
             &CODE.replace("-ceqt", "-ceqt-aaaa-aaaa"),
             &CODE.replace("move:", "mode:"),
-            &CODE.replace("@relay", "@http://relay"),
+            &CODE.replace("@market", "@http://market"),
             &format!("https://app.example/#{CODE}"),
         ] {
             assert!(MoveCode::parse(typed).is_none(), "{typed}");
