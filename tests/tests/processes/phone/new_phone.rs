@@ -89,8 +89,14 @@ fn one_sheet_restores_her_and_one_tap_resumes_loans_that_wait_until_the_shop_con
         counter
             .shop
             .run(&format!("message send {customer} Ready-after"));
-        let thread = read(&mut enter(&counter.shop), &format!("/messages/{customer}"));
-        assert_eq!(thread.matches("Held since their restore").count(), 2);
+        let thread = counter.shop.items(&format!("message list {customer}"));
+        let is_uncollected = |message: &serde_json::Value| {
+            message["state"] == "waiting" || message["state"] == "relayed"
+        };
+        assert!(
+            thread.len() == 2 && thread.iter().all(is_uncollected),
+            "{thread:?}"
+        );
 
         crate::backup::confirm_restore(&counter.shop, &customer);
         counter.shop.wait_for_value(STREET, &customer, ADDRESS[0].1);
