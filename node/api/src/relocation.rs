@@ -39,6 +39,7 @@ operations! {
     /// itself once its relay shows that the new device has everything.
     POST "/v1/relocation/erase" EraseRelocated {
         /// Erases although no relay has shown that the new device runs, as after a move by file.
+        /// It is refused while the relay shows that nobody has taken the copy.
         force: bool,
     } -> RelocationJson;
 }

@@ -341,9 +341,13 @@ async fn erase_relocated(api: Api, request: EraseRelocated) -> Reply<RelocationJ
     let progress = api.state::<Progress>();
     let guard = progress.lock.lock().await;
 
+    // The owner's word stands in for a relay that says nothing, and never against what it shows.
+    let has_relay = matches!(load(&api).await?.way, Way::Relay(_));
+    let has_relay_answered = has_relay && request.force && follow(&api).await.is_ok();
+
     let may_erase = match load(&api).await?.stage {
         Stage::Sealing => false,
-        Stage::Offered => request.force,
+        Stage::Offered => request.force && !has_relay_answered,
         Stage::Arrived { .. } | Stage::Erasing => true,
     };
     if !may_erase {

@@ -525,6 +525,9 @@ fn force_does_not_start_a_home_whose_move_was_cancelled() {
     scenario
         .relay
         .kill_at(Cut::Request, &new, "device move in --no-passphrase", &code);
+    // Nor does her word erase the old one while its copy still waits at the relay.
+    let refused = scenario.ana.expect_refusal("device move erase --yes");
+    assert!(refused.message.contains("Nothing shows"), "{refused:?}");
     scenario.ana.run("device move cancel");
 
     assert_eq!(
