@@ -13,10 +13,13 @@
 //!
 //! Each step consumes the previous state, so no message is answered twice. Both people then compare
 //! the [`Sas`] on their screens. Pairing grants no access to data.
+//!
+//! Whoever scans a counter code needs no handshake, and sends an [`opening`] instead.
 
 pub mod bundle;
 pub mod handshake;
 pub mod invitation;
+pub mod opening;
 pub mod words;
 
 pub use bundle::{Bundle, BundleError, BundleSecrets};
@@ -25,7 +28,8 @@ pub use handshake::{
     Scanner, ScannerAwaitsFourth, ScannerAwaitsSecond, first_message_is_genuine,
 };
 pub use invitation::{
-    AddressError, CounterCode, DialAddress, Host, Invitation, InvitationError, RelayMailbox,
-    Transport, Ways,
+    AddressError, CodeIdentity, CounterCode, DialAddress, Host, Invitation, InvitationError,
+    RelayMailbox, Transport, Ways, code_name, fingerprint,
 };
+pub use opening::{Prekey, PrekeySecrets};
 pub use words::{Emoji, Sas};

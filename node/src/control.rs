@@ -5,7 +5,7 @@ use std::sync::{Arc, OnceLock, Weak};
 
 use allod_api::ShowOpenApi;
 use allod_app::{
-    books, domain, files, pairing, relays,
+    books, domain, files, relays,
     relocation::{self, Device},
     server::{Api, Reply, Routes, openapi, path_excerpt},
 };
@@ -103,7 +103,6 @@ fn background_tasks(api: &Api) -> Vec<BoxFuture<'static, ()>> {
     vec![
         Box::pin(api.company().run_sync(Arc::clone(api.node()))),
         Box::pin(domain::check::check_domains_forever(api.clone())),
-        Box::pin(pairing::retrying::retry_forever(api.clone())),
         Box::pin(allod_app::devices::sync_devices_forever(api.clone())),
         Box::pin(allod_app::relay_backup::renew_forever(api.clone())),
         Box::pin(relocation::follow_forever(api.clone())),
@@ -384,13 +383,8 @@ mod contract {
             "get /v1/previews/{id}",
             "post /v1/previews/{id}/check-in",
             "get /v1/own-check-ins",
-            "post /v1/own-check-ins/retry",
-            "delete /v1/own-check-ins/{person}",
             "get /v1/accepted-relays",
             "post /v1/accepted-relays/remove",
-            "post /v1/retries",
-            "get /v1/retries",
-            "delete /v1/retries/{id}",
             "get /v1/app",
             "put /v1/app",
             "delete /v1/app",
@@ -485,6 +479,8 @@ mod contract {
             "post /v1/peers/{name}/label",
             "post /v1/pairings/{id}/claim",
             "post /v1/peers/{name}/adopt-labels",
+            "get /v1/customers/queue",
+            "post /v1/customers/queue/served",
             "get /v1/customers/news",
             "get /v1/customers/order",
             "get /v1/shards",

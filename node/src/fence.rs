@@ -9,8 +9,8 @@ use std::sync::{Arc, Mutex};
 use allod_api::{
     AcceptInvitation, AddKey, AddMailAccount, AddRelay, AddSystem, BeginRelocation, ChangeWebhook,
     CheckDomain, FindMailServers, LetOthersReach, OpenStaffPage, Operation, PreviewCode,
-    ProveDomain, ReportMove, RetryCode, RevokeWithSheet, Route, ScheduleBackups, SetMirror,
-    SetReach, SetRelayBackup, Unsubscribe, UpdateDirectory,
+    ProveDomain, ReportMove, RevokeWithSheet, Route, ScheduleBackups, SetMirror, SetReach,
+    SetRelayBackup, Unsubscribe, UpdateDirectory,
 };
 use allod_app::server::{ApiError, input::BufferedBody};
 use allod_core::{failure::NodeRefusal, system::locked};
@@ -23,7 +23,7 @@ use axum::{
 };
 
 /// The operations that reach beyond the demo, open a port or need one, or write outside the home.
-const REFUSED: [Route; 20] = [
+const REFUSED: [Route; 19] = [
     AddKey::ROUTE,
     AddMailAccount::ROUTE,
     AddRelay::ROUTE,
@@ -36,7 +36,6 @@ const REFUSED: [Route; 20] = [
     OpenStaffPage::ROUTE,
     ProveDomain::ROUTE,
     ReportMove::ROUTE,
-    RetryCode::ROUTE,
     RevokeWithSheet::ROUTE,
     ScheduleBackups::ROUTE,
     SetRelayBackup::ROUTE,
@@ -94,7 +93,7 @@ impl Fence {
             .addresses()
             .iter()
             .any(|address| !members.contains(address));
-        names_relay || names_stranger
+        names_relay || names_stranger || invitation.domain().is_some()
     }
 }
 

@@ -307,7 +307,6 @@ pub(crate) fn wake_features(api: &Api) {
     allod_person::mail_accounts::notify_change(api);
     allod_daemon::daily_backups::schedule::wake(api);
     allod_app::files::wake_cleanup(api);
-    allod_app::pairing::retrying::wake(api);
     tokio::spawn(allod_company::customers::roster::update(api.clone()));
     tokio::spawn(allod_daemon::assistants::summary::remove_unused(
         api.clone(),
@@ -363,6 +362,7 @@ async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
             // The checks above have already named a lock or an unreadable store.
             let company_checks = allod_company::checks::run_checks(&api).await;
             checks.extend(company_checks.unwrap_or_default());
+            checks.extend(allod_company::own_domain::check_card_key(&api).await);
         } else {
             checks.extend(allod_daemon::daily_backups::routes::check_backups(&api).await);
         }

@@ -16,6 +16,8 @@
 //! module of their own.
 
 mod applying_rules;
+mod card_fetches;
+mod card_publishing;
 mod census;
 mod checking_in;
 mod command;
@@ -36,6 +38,7 @@ mod limits;
 mod links;
 mod mailboxes;
 mod moved_peers;
+mod openings;
 #[cfg(test)]
 mod pairing_abuse_tests;
 mod pause_ends;
@@ -68,6 +71,7 @@ use rand_core::CryptoRng;
 use recall_delivery::RecallSender;
 use sync::WaitEvent;
 
+use self::{card_fetches::CardFetches, card_publishing::CardPublisher, openings::Openings};
 use crate::{
     back_office::audit::AuditBuffer,
     engine::event_source::EventSource,
@@ -78,7 +82,8 @@ use crate::{
         invariants,
         post_scheduler::{POST_DELAY, PostOutcome, PostScheduler},
         session::Sessions,
-        shares::{self, Shares},
+        shares,
+        shares::Shares,
     },
     model::{
         id::{Link, OutboundId, RelationshipId},
@@ -90,11 +95,7 @@ use crate::{
         backlog::Backlog, pairing::Pairings, platform::Platform, quiet_start::StartCause,
         relationship::Relationship,
     },
-    sharing::{
-        reading::ReadCache,
-        reassign,
-        usage::{self, UseCounter},
-    },
+    sharing::{reading::ReadCache, reassign, usage, usage::UseCounter},
     step::{
         command::{NodeKind, PeerState},
         effect::{Channel, Effect, MailboxAudience, Message},
@@ -180,6 +181,7 @@ pub struct Engine {
 /// stored.
 struct EngineState {
     settings: Settings,
+    started_at: Timestamp,
     /// Whether the home is moving. After a cancelled move it stays set until the next start.
     is_retired: bool,
     sessions: Sessions,
@@ -189,7 +191,9 @@ struct EngineState {
     post_scheduler: PostScheduler,
     recall_sender: RecallSender,
     pairings: Pairings,
-    check_in_timers: checking_in::CheckInTimers,
+    card_fetches: CardFetches,
+    card_publisher: CardPublisher,
+    openings: Openings,
     replies: PendingReplies,
     delayed_reads: DelayedReads,
     cache: ReadCache,
@@ -284,13 +288,16 @@ impl Engine {
         let live = EngineState {
             sessions: Sessions::new(settings.kind),
             settings,
+            started_at: now.wall,
             is_retired: Departure::exists(view)?,
             dialler,
             quiet_until: None,
             post_scheduler: PostScheduler::new(now.running),
             recall_sender: RecallSender::new(now.running),
             pairings: Pairings::default(),
-            check_in_timers: checking_in::CheckInTimers::default(),
+            card_fetches: CardFetches::default(),
+            card_publisher: CardPublisher::default(),
+            openings: Openings::default(),
             replies: PendingReplies::default(),
             delayed_reads: DelayedReads::default(),
             cache: ReadCache::default(),
@@ -358,6 +365,7 @@ impl Engine {
 
         let source = EventSource::from_event(&event, &self.state.sessions);
         let mut tx = Tx::new(view, &self.vault, &mut *rng, now);
+        tx.started_at = self.state.started_at;
         let outcome = if self.state.is_retired {
             self.state.run_retired_step(event, &mut tx)
         } else {
@@ -541,7 +549,7 @@ impl EngineState {
             self.resume_relationships(tx)?;
         }
 
-        self.check_in_timers.restart(tx)?;
+        self.publish_cards_soon(tx);
         self.recall_sender.resume(tx)?;
         self.review_mailboxes(tx)?;
         Ok(self.pairings.load_stored(tx)?)
@@ -559,7 +567,7 @@ impl EngineState {
     /// Passes an event to its handler.
     fn route_event(&mut self, event: Event, tx: &mut Tx<'_>) -> StepResult<()> {
         // The outbound id shows whether a dial or a request belongs to a search for a moved peer,
-        // or to a recall. Those arms come before the general ones.
+        // a recall, a card or an opening. Those arms come before the general ones.
         match event {
             Event::Command { ticket, command } => {
                 self.run_command_and_count_revision(tx, ticket, command)
@@ -574,7 +582,8 @@ impl EngineState {
                 self.dialler.reset_all_backoffs(tx.now.running, tx.rng);
                 self.post_scheduler.reschedule_all(tx.now.running);
                 self.recall_sender.scheduler.reschedule_all(tx.now.running);
-                Ok(self.check_in_timers.restart(tx)?)
+                self.publish_cards_soon(tx);
+                Ok(())
             }
 
             Event::LinkUp {
@@ -610,6 +619,40 @@ impl EngineState {
                 self.on_recall_post_ended(tx, outbound_id, PostOutcome::Stored)
             }
 
+            Event::LinkUp {
+                link,
+                outbound_id: Some(outbound_id),
+            } if self.card_fetches.contains(outbound_id) => {
+                self.on_card_link_up(tx, link, outbound_id)
+            }
+            Event::DialFailed { outbound_id } | Event::Failed { outbound_id }
+                if self.card_fetches.contains(outbound_id) =>
+            {
+                self.finish_card_fetch(tx, outbound_id, None)
+            }
+            Event::Answered { outbound_id, bytes } if self.card_fetches.contains(outbound_id) => {
+                self.finish_card_fetch(tx, outbound_id, Some(&bytes))
+            }
+            Event::PostStored { outbound_id } if self.card_publisher.contains(outbound_id) => {
+                self.on_card_filed(tx, outbound_id, PostOutcome::Stored)
+            }
+            Event::Failed { outbound_id } if self.card_publisher.contains(outbound_id) => {
+                self.on_card_filed(tx, outbound_id, PostOutcome::Failed)
+            }
+            Event::Answered { outbound_id, .. } | Event::Failed { outbound_id }
+                if self.openings.contains(outbound_id) =>
+            {
+                self.on_opening_sent(tx, outbound_id)
+            }
+            Event::OpeningCollected {
+                relay,
+                sender,
+                post,
+            } => self.on_opening_collected(tx, relay, sender, post),
+            Event::CardsLost => {
+                self.publish_cards_soon(tx);
+                Ok(())
+            }
             Event::LinkUp { link, outbound_id } => self.on_link_up(tx, link, outbound_id),
             Event::Located { link, place } => {
                 if self.links.contains(&link) {
@@ -618,7 +661,7 @@ impl EngineState {
                 Ok(())
             }
             Event::Called { link, origin } => {
-                self.pairings.record_origin(link, origin);
+                self.pairings.counter.origins.insert(link, origin);
                 self.on_link_up(tx, link, None)
             }
             Event::CalledAtMailbox { link, serves } => {
@@ -730,8 +773,6 @@ impl EngineState {
             }
         }
 
-        self.redial_counters(tx);
-        self.finish_scans(tx)?;
         // Values that this step took into our own records, such as gifts, go on to their holders.
         let received = std::mem::take(&mut tx.received_fields);
         if !received.is_empty() {

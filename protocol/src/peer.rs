@@ -5,6 +5,7 @@ pub mod arrival;
 pub(crate) mod backlog;
 pub(crate) mod budget;
 pub mod capabilities;
+pub mod card_key;
 pub mod case;
 pub mod chosen_labels;
 pub mod company_key;

@@ -1,7 +1,7 @@
 //! The wire formats of `docs/protocol/`, without the logic that acts on them.
 
 pub mod body;
-pub mod counter;
+pub mod card;
 pub mod dismissal;
 pub mod doubt;
 pub mod extras;
@@ -11,6 +11,7 @@ pub mod hint;
 pub mod kind;
 pub mod notice;
 pub mod offer;
+pub mod opening;
 pub mod pair;
 pub mod post;
 pub mod preview;

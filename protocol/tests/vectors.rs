@@ -12,12 +12,12 @@
 mod bodies;
 #[path = "vectors/broken.rs"]
 mod broken;
+#[path = "vectors/cards.rs"]
+mod cards;
 #[path = "vectors/cells.rs"]
 mod cells;
 #[path = "vectors/codec.rs"]
 mod codec;
-#[path = "vectors/counter.rs"]
-mod counter;
 #[path = "vectors/extras.rs"]
 mod extras;
 #[path = "vectors/frames.rs"]
@@ -28,12 +28,12 @@ mod heads;
 mod home;
 #[path = "vectors/log.rs"]
 mod log;
+#[path = "vectors/opening.rs"]
+mod opening;
 #[path = "vectors/pairing.rs"]
 mod pairing;
 #[path = "vectors/posts.rs"]
 mod posts;
-#[path = "vectors/preview.rs"]
-mod preview;
 #[path = "vectors/reach.rs"]
 mod reach;
 #[path = "vectors/rekey.rs"]
@@ -242,7 +242,7 @@ fn stored(name: &str) -> Option<String> {
         };
     }
     let all = all!(
-        "bodies" "cells" "codec" "counter" "extras" "frames" "heads" "hints" "log" "pairing" "posts" "preview"
+        "bodies" "cards" "cells" "codec" "extras" "frames" "heads" "hints" "log" "opening" "pairing" "posts"
         "reach" "rekey" "rights" "session" "terms"
     );
     all.iter()

@@ -10,6 +10,7 @@ mod documents {
     mod layers;
     mod platform;
     mod protocol_sections;
+    mod standard_fields;
 }
 
 use std::{

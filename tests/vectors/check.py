@@ -9,7 +9,6 @@ passphrase key is taken from the opened vault.
 """
 
 import argparse
-import base64
 import json
 import pathlib
 import sys
@@ -17,12 +16,12 @@ import traceback
 
 sys.dont_write_bytecode = True
 
+import cards
 import frames
 import pairing
 import posts
-from codec import (BODIES, CAPS, CELL_CONTENT, CONTENTS, PAIR_ANSWER, PAIR_REQUEST, PREVIEW_BODY, PROFILE, RESUMPTION, SELECTOR, SESSION_ANSWER,
-                   SESSION_REQUEST, SIGNED_PREVIEW, SYNC, WIRE_BODY, Reader, decode, encode, is_canonical, is_preview, raw,
-                   read_body, selector_text, write_body)
+from codec import (BODIES, CAPS, CELL_CONTENT, CONTENTS, PAIR_ANSWER, PAIR_REQUEST, PROFILE, RESUMPTION, SELECTOR, SESSION_ANSWER,
+                   SESSION_REQUEST, SYNC, WIRE_BODY, Reader, decode, encode, is_canonical, raw, read_body, selector_text, write_body)
 from gossip import relay_gossip  # noqa: F401 (found by its name)
 from holder import (CROCKFORD, GRANT_KIND, HOUR_MS, SERVED, Holder, Window, answer_hello, cell_aad, entry_aad, head_layout, header_hash,
                     header_layout, hint_layout, hint_tag, open_cell, open_request, pseudonym, read_message, record_key, shown_pseudonym,
@@ -364,6 +363,9 @@ def protocol_extras(check, file, _):
         if case["outcome"] == "read" and case["number"] == 35:
             signed = un(file["tag"]) + b"\1" + un(file["log"]) + un(file["readers_log"])
             check.same(name, verifies(un(file["live_key"]), b"allod/live/1", signed, un(extra)), True)
+        if case["outcome"] == "read" and case["number"] in (41, 45):
+            signed_as = {41: b"allod/company/1", 45: b"allod/card-key/1"}[case["number"]]
+            check.same(name, verifies(un(extra["key"]), signed_as, un(file["tag"]) + b"\1", un(extra["signature"])), True)
     for case in file["cases"]:
         check.refused(case["name"], case["outcome"], read, case)
 
@@ -449,6 +451,25 @@ def protocol_terms(check, file, _):
         check.same(case["name"], lines, case["lines"])
         for place, key in enumerate(keys):
             check.same(case["name"], verifies(key, b"allod/loan/1", lines.encode(), un(case["signatures"][place])), True)
+    for case in file["with_card"]:
+        check.same(case["name"], _agreement_by_card(tag, keys[0], read_body(3, un(case["bytes"]))[0]), case.get("agreement"))
+        check.same(case["name"], "taken" if "agreement" in case else "dropped", case["outcome"])
+
+
+def _agreement_by_card(tag, person, body):
+    """The agreement of a proposal that a card has accepted, or None if it is invalid."""
+    if len(body["steps"]) != 2:
+        return None
+    proffer, accept = body["steps"]
+    clauses = [(clause["machine"], tuple(map(tuple, clause["sentences"]))) for clause in body["first"]["clauses"]]
+    offered = (tag + b"\2\0\0" + text_hash(body["first"]["salt"], clauses) + bytes(32)
+               + u64(2**64 - 1 if body["until"] is None else body["until"]) + u64(proffer["at"]) + (body["ask"] or b""))
+    key, by = accept["verb"]["AcceptByCard"], accept["domain"]
+    accepted = key + text_hash(bytes(16), sorted(set(clauses))) + u64(accept["at"])
+    is_valid = (proffer["at"] - accept["at"] <= 14 * 86_400_000 and verifies(person, b"allod/terms/1", offered, proffer["signature"])
+                and verifies(key, b"allod/terms-card/1", accepted, accept["signature"])
+                and (not by or verifies(by["key"], b"allod/terms-card-domain/1", accepted + by["domain"].encode(), by["signature"])))
+    return sha256(b"allod/agreement/2", offered, accepted) if is_valid else None
 
 
 def _loan_lines(grant, recipients):
@@ -727,105 +748,12 @@ def protocol_pairing(check, file, _):
         check.refused(case["name"], case["refusal"], taken, un(case["profile"]))
 
 
-def protocol_counter(check, file, _):
-    seed, receiver_seed = un(file["seed"]), un(file["receiver_seed"])
-    key, receiver = verify_key(seed), xwing_expand(receiver_seed)[0]
-    port = (4001).to_bytes(2, "little")
-    ways = [b"\1\x0cshop.example\2" + port, bytes([4, 192, 0, 2, 7, 1]) + port]
-    code = b"\3" + key + b"\2" + b"".join(b"\1" + len(way).to_bytes(2, "little") + way for way in ways)
-    code += sha256(code)[:4]
-    check.same("code", "ALLOD:" + base64.b32encode(code).decode().rstrip("="), file["code"])
-    check.refused("the code as an invitation", "Newer", read_invitation, file["code"])
-    name = sha256(b"allod/code/name/1", code)[:16]
-    check.same("its name", name, file["code_name"])
-    check.same("fetch", encode(PAIR_REQUEST, {"Fetch": {"code": name.hex(), "receiver": receiver.hex()}}), file["fetch"])
-
-    invitation = read_invitation(file["invitation"])
-    check.same("the invitation's name", invitation["name"], file["invitation_name"])
-    check.same("first", encode(PAIR_REQUEST, {"First": {"name": file["invitation_name"], "noise": "07" * 80}}), file["first"])
-
-    dice, asked, bound_to = Dice(7), name + sha256(receiver), aad(b"code-invitation", name)
-    ciphertext, shared = xwing_encapsulate(receiver, dice.take(64))
-    sealed = sealed_with(dice.take(32), derive(shared, b"allod/code/seal/1"), "allod/pairing-message/1", bound_to,
-                         invitation["raw"], "none")
-    signature = sign(seed, b"allod/code/issued/1", asked + ciphertext + sealed)
-    issued = {"ciphertext": ciphertext.hex(), "sealed": sealed.hex(), "signature": signature.hex()}
-    check.same("issued", encode(PAIR_ANSWER, {"Issued": issued}), file["answers"][0]["frame"])
-
-    def fetched(frame):
-        answer = decode(PAIR_ANSWER, frame, 16_384)
-        if isinstance(answer, str):
-            return {"NoSuchCode": "code-unknown-there", "Busy": "code-busy"}[answer]
-        (case, parts), = answer.items()
-        said = parts.get("ciphertext", b""), parts.get("sealed", b"")
-        if not verifies(key, f"allod/code/{case.lower()}/1".encode(), asked + b"".join(said), parts["signature"]):
-            return "code-not-proved"
-        if case == "Withdrawn":
-            return "code-withdrawn"
-        opening = derive(xwing_decapsulate(receiver_seed, said[0]), b"allod/code/seal/1")
-        check.same("opened", unseal(opening, "allod/pairing-message/1", bound_to, said[1], "none"), invitation["raw"].hex())
-        return "taken"
-
-    for case in file["answers"]:
-        check.refused(case["name"], case["outcome"], fetched, un(case["frame"]))
+def protocol_cards(check, file, _):
+    cards.check_cards(check, file, page_lists()[1])
 
 
-def protocol_preview(check, file, _):
-    code_seed, receiver_seed, scanned_hash = (un(file[name]) for name in ("code_seed", "receiver_seed", "scanned_hash"))
-    receiver, preview = xwing_expand(receiver_seed)[0], file["preview"]
-    name = un(preview["body"]["scanned"])
-    asked, bound_to, domain = name + sha256(receiver), aad(b"preview", name), "allod/pairing-message/1"
-    check.same("look", encode(PAIR_REQUEST, {"Look": {"name": name.hex(), "receiver": receiver.hex()}}), file["look"])
-
-    def tag_of(body):
-        return sha256(b"allod/preview/1", encode(PREVIEW_BODY, body))
-
-    for seed, proof in zip(file["company_seeds"], preview["keys"]):
-        check.same("a company's proof", sign(un(seed), b"allod/company/1", tag_of(preview["body"]) + b"\1"), proof["signature"])
-    dice = Dice(7)
-    ciphertext, shared = xwing_encapsulate(receiver, dice.take(64))
-    sealed = sealed_with(dice.take(32), derive(shared, b"allod/preview/seal/1" + scanned_hash), domain, bound_to,
-                         encode(SIGNED_PREVIEW, preview), "padme")
-    signature = sign(code_seed, b"allod/code/shown/1", asked + ciphertext + sealed)
-    shown = {"ciphertext": ciphertext.hex(), "sealed": sealed.hex(), "signature": signature.hex()}
-    check.same("shown", encode(PAIR_ANSWER, {"Shown": shown}), file["to_code"][0]["frame"])
-
-    def is_genuine(read, key):
-        body, site = read["body"], read["domain"]
-        signed = tag_of(body) + b"\1"
-        return (body["scanned"] == name and body["nonce"] == sha256(receiver) and (body["invitation"] is None) == (key is not None)
-                and is_preview(body) and 1 <= len(read["keys"]) <= 4
-                and all(verifies(one["key"], b"allod/company/1", signed, one["signature"]) for one in read["keys"])
-                and (not site or verifies(site["key"], b"allod/domain/1", site["domain"].encode() + signed + u64(site["until"]), site["signature"])))
-
-    def looked(key, frame):
-        unproved = "code-not-proved" if key else "pairing-failed"
-        answer = decode(PAIR_ANSWER, frame, 16_384)
-        if answer == "NoPreview":
-            return "no-preview"
-        (case, parts), = answer.items()
-        said = parts.get("ciphertext", b""), parts.get("sealed", b"")
-        if key and not (len(parts["signature"]) == 64
-                        and verifies(key, f"allod/code/{case.lower()}/1".encode(), asked + b"".join(said), parts["signature"])):
-            return unproved
-        if case == "Withdrawn":
-            return "code-withdrawn"
-        opening = derive(xwing_decapsulate(receiver_seed, said[0]), b"allod/preview/seal/1" + scanned_hash)
-        try:
-            read = decode(SIGNED_PREVIEW, unseal(opening, domain, bound_to, said[1], "padme"))
-        except Refused:
-            return unproved
-        return "taken" if is_genuine(read, key) else unproved
-
-    for section, key in (("to_code", verify_key(code_seed)), ("to_invitation", None)):
-        for case in file[section]:
-            check.refused(case["name"], case["outcome"], looked, key, un(case["frame"]))
-
-    receipt = file["receipt"]
-    tag = un(receipt["tag"])
-    check.same("number", 1000 + int.from_bytes(sha256(b"allod/short-number/1", tag)[:4], "little") % 9000, receipt["number"])
-    bits = int.from_bytes(sha256(b"allod/receipt-words/1", tag)[:6], "big") >> 6
-    check.same("words", [page_lists()[1][bits >> 35 - 7 * i & 127] for i in range(6)], receipt["words"])
+def protocol_opening(check, file, _):
+    cards.check_opening(check, file, page_lists()[1])
 
 
 def protocol_posts(check, file, _):

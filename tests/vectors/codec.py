@@ -291,13 +291,11 @@ ACKNOWLEDGED = Struct(log=ID, sequence=U64, hash=HASH)
 HEAD = Struct(head=Struct(log=ID, sequence=U64, hash=HASH, at=U64, until=U64), signature=OPEN)
 ENTRY = Struct(header=OPEN, signature=OPEN, body=OPEN, payload=OPEN)
 SYNC = Struct(heads=Many(HEAD), have=Many(ACKNOWLEDGED), entries=Many(ENTRY), proof=OPEN)
+CARD_ADDRESS = Struct(key=HASH, name=ID)
 PAIR_REQUEST = Enum(First=Struct(name=ID, noise=OPEN), Third=Struct(attempt=ID, noise=OPEN),
-                    Fifth=Struct(attempt=ID, noise=OPEN, profile=OPEN), Declined=Struct(attempt=ID),
-                    Fetch=Struct(code=ID, receiver=OPEN), Look=Struct(name=ID, receiver=OPEN))
+                    Fifth=Struct(attempt=ID, noise=OPEN, profile=OPEN), Declined=Struct(attempt=ID), Card=CARD_ADDRESS, Opening=OPEN)
 PAIR_ANSWER = Enum(Second=Struct(attempt=ID, noise=OPEN), Fourth=Struct(noise=OPEN), Done=Struct(profile=OPEN),
-                   Used=None, Expired=None, Failed=None, Issued=Struct(ciphertext=OPEN, sealed=OPEN, signature=OPEN),
-                   Withdrawn=Struct(signature=OPEN), NoSuchCode=None, Busy=None,
-                   Shown=Struct(ciphertext=OPEN, sealed=OPEN, signature=OPEN), NoPreview=None)
+                   Used=None, Expired=None, Failed=None, Card=OPEN, NoCard=None, Opened=None, Busy=None)
 SESSION_REQUEST = Enum(Hello=Struct(route=ID, generation=U32, session=ID, noise=OPEN),
                        Sealed=Struct(session=ID, counter=U64, sealed=OPEN), Recall=Struct(recall=OPEN))
 SESSION_ANSWER = Enum(Welcome=Struct(noise=OPEN), Sealed=Struct(sealed=OPEN), Unknown=None, Receipt=Struct(sealed=OPEN))
@@ -328,7 +326,7 @@ CAPS = {"PairRequest": (PAIR_REQUEST, 16_384), "PairAnswer": (PAIR_ANSWER, 16_38
         "CellContent": (CELL_CONTENT, MIB // 2), "DeviceState": (DEVICE_STATE, 105_472)}
 
 TERMS_TEXT = Struct(salt=ID, clauses=Many(Struct(machine=STRING, sentences=Many(Tuple(STRING, STRING)))))
-TERMS_STEP = Struct(verb=Enum(Proffer=None, Counter=None, Accept=None, Decline=None), at=U64, signature=OPEN,
+TERMS_STEP = Struct(verb=Enum(Proffer=None, Counter=None, Accept=None, Decline=None, AcceptByCard=HASH), at=U64, signature=OPEN,
                     domain=Maybe(Struct(domain=STRING, key=HASH, signature=OPEN)))
 CATEGORY = Enum(Energy=None, Phone=None, Insurance=None, Bank=None, Home=None, Moving=None, Vehicles=None, Travel=None, Shopping=None,
                 Other=None)
@@ -387,10 +385,19 @@ BODIES = {
 RECIPIENTS = Many(Struct(name=STRING, site=STRING, selectors=Many(U16)))
 DOMAIN_PROOF = Struct(domain=STRING, key=HASH, until=U64, signature=OPEN)
 COMPANY_PROOF = Struct(key=HASH, signature=OPEN)
-PREVIEW_BODY = Struct(scanned=ID, nonce=HASH, at=U64, name=STRING, invitation=Maybe(ID), account=Maybe(STRING), accepted_terms=Many(STRING),
-                      ask=Enum(Nothing=None, Follows=None, Here=Struct(asked=BODIES[5], terms=Maybe(TERMS_TEXT), recipients=Maybe(RECIPIENTS))))
-SIGNED_PREVIEW = Struct(body=PREVIEW_BODY, keys=Many(COMPANY_PROOF), domain=Maybe(DOMAIN_PROOF))
-BODIES[36] = Struct(preview=PREVIEW_BODY, proof=COMPANY_PROOF, open=Many(U16))
+MAILBOXES = Many(Struct(relay=STRING, name=ID))
+SHOWN_ASK = Enum(Nothing=None, Follows=None,
+                 Here=Struct(asked=BODIES[5], lasts_ms=Maybe(U64), terms=Maybe(TERMS_TEXT), recipients=Maybe(RECIPIENTS)))
+PREVIEW_BODY = Struct(scanned=ID, at=U64, name=STRING, invitation=Maybe(ID), account=Maybe(STRING), accepted_terms=Many(STRING), ask=SHOWN_ASK)
+ENTRANCE = Struct(prekey=OPEN, addresses=Many(STRING), mailboxes=MAILBOXES, counter=MAILBOXES, speaks=SPEAKS)
+CARD_BODY = Struct(preview=PREVIEW_BODY, proof=COMPANY_PROOF, entrance=Maybe(ENTRANCE))
+CARD = Struct(body=CARD_BODY, keys=Many(COMPANY_PROOF), domain=Maybe(DOMAIN_PROOF),
+              terms=Many(Struct(clauses=HASH, signature=OPEN, domain_signature=OPEN)))
+FILING = Struct(address=CARD_ADDRESS, shard=U8, issued=U64, until=U64, content=Enum(Sealed=OPEN, Full=None, Withdrawn=None))
+FILED_CARD = Struct(filing=FILING, signature=OPEN)
+GREETING = Struct(code=ID, commitment=HASH, kind=NODE, name=STRING)
+OPENING = Struct(header=OPEN, post=OPEN)
+BODIES[36] = Struct(preview=PREVIEW_BODY, proof=COMPANY_PROOF, ask=ID, open=Many(U16), nonce=Maybe(HASH))
 
 
 def _fits(text, most):
@@ -490,7 +497,7 @@ def is_preview(body):
     is_ask = not here or (_within_limits(5, here["asked"]) and (not here["terms"] or _is_text(here["terms"]))
                           and (here["recipients"] is None or _are_recipients(here["recipients"])))
     return (is_ask and _fits(body["name"], 64) and _fits(body["account"] or "", 128)
-            and EXTRAS[5].within_limits(body["accepted_terms"]) and len(encode(PREVIEW_BODY, body)) <= 12_288)
+            and EXTRAS[5].within_limits(body["accepted_terms"]) and len(encode(PREVIEW_BODY, body)) <= 14_336)
 
 
 def _is_check_in(body):
@@ -637,17 +644,19 @@ EXTRAS = {
                   len(tallies) <= 256 and all(len(one["fields"]) <= 512 for one in tallies) for tallies in (outcome["done"], outcome["kept"]))),
     19: Extra((16,), Struct(systems=Many(SYSTEM_OUTCOME), given_back=TALLIES), _is_covered),
     21: Extra((14,), Many(U16), lambda lines: len(lines) <= 256 and all(one < other for one, other in zip(lines, lines[1:]))),
-    23: Extra((1, 2, 21), Many(Struct(relay=STRING, name=ID)), _is_mailbox_list),
+    23: Extra((1, 2, 21), MAILBOXES, _is_mailbox_list),
     25: Extra((5, 7), RECIPIENTS, _are_recipients),
     27: Extra((14,), STRING, _is_recipient_name),
     29: Extra((21,), Struct(key=HASH, signature=OPEN), lambda proof: len(proof["signature"]) == 64),
     31: Extra((1, 2, 21), HASH, lambda key: True),
-    33: Extra((1, 2, 21), Many(Struct(relay=STRING, name=ID)), lambda mailboxes: _is_mailbox_list(mailboxes) and len(mailboxes) <= 3),
+    33: Extra((1, 2, 21), MAILBOXES, lambda mailboxes: _is_mailbox_list(mailboxes) and len(mailboxes) <= 3),
     35: Extra((21,), OPEN, lambda signature: len(signature) == 64),
     37: Extra((7, 21), Many(SWEEP), lambda sweeps: 1 <= len(sweeps) <= 8),
     39: Extra((34,), Many(Struct(grant=ID, is_taken_back=Bool(), is_relayed=Bool())), lambda loans: 1 <= len(loans) <= 6_144),
     41: Extra((1, 2), COMPANY_PROOF, lambda proof: len(proof["signature"]) == 64),
     43: Extra((7,), U32, lambda number: number > 0),
+    45: Extra((1, 2), COMPANY_PROOF, lambda proof: len(proof["signature"]) == 64),
+    47: Extra((1,), Struct(number=U16, salt=HASH), lambda admission: 1000 <= admission["number"] <= 9999),
 }
 
 

@@ -60,8 +60,11 @@ class Holder:
         self.headers, self.grants, self.head, self.state = [], {}, None, "paired"
         self.own_log, self.own_headers, self.acknowledged = own_log, [], 0
         self.live, self.proof, self.speaks, self.notices = None, b"", [], []
+        self.first_extras = {}
         # Each rights request by its id, and whether it is open.
         self.requests = {}
+        # The ids of the lender's sweeps that have no further effect, and the newest that has acted.
+        self.spent_sweeps, self.swept = set(), None
         # The (kind, body) of each entry that we owe in answer to what was received.
         self.owed = []
 
@@ -134,6 +137,8 @@ class Holder:
             if not self.requests.get(said["request"]) or said["step"] not in ("Withdrawn", "Settled"):
                 return "kept"
             self.requests[said["request"]] = False
+        if kind == PAIRED:
+            self.first_extras = extras
         if kind == PAIRED and 1 in extras:
             self.speaks = extras[1]["kinds"]
         if kind == NOTICE:
@@ -144,7 +149,9 @@ class Holder:
             self.owed.append((PURGED, {"Selectors": said}))
             return "taken"
         if kind == GRANT_KIND:
-            return self._granted(said, payload)
+            outcome = self._granted(said, payload)
+            self._apply_sweeps(self.grants[said["grant"]], {sweep["id"] for sweep in extras.get(37, [])})
+            return outcome
         if kind == CLOSED:
             self.state = "closed"
         if kind in (KEYS, CELLS, REVOKED, SERVED):
@@ -174,6 +181,33 @@ class Holder:
         self.grants[said["grant"]] = {**said, "texts": texts, "keys": keys, "cells": {}, "gone": set(),
                                       "epochs": [0] * len(texts)}
         return "taken"
+
+    def _apply_sweeps(self, grant, named):
+        """Ends a new grant that a sweep has overtaken (section 15.4)."""
+        self.spent_sweeps |= named
+        if self.swept and self.swept["id"] not in named and grant["not_before"] < self.swept["at"]:
+            self._sweep(grant)
+
+    def _sweep(self, grant):
+        if grant["mode"] != "Give":
+            self._revoked(grant, {"selectors": range(len(grant["texts"]))}, None)
+
+    def recall(self, now, recall):
+        """Applies a verified recall, and returns the outcome for each of its loans (section 15.4)."""
+        outcomes = []
+        for loan in recall["loans"]:
+            grant = self.grants.get(loan["revoked"]["grant"])
+            if grant:
+                self._revoked(grant, loan["revoked"], None)
+            outcomes.append("Purged" if grant else "Unknown")
+
+        sweep = recall["sweep"]
+        if sweep and sweep["id"] not in self.spent_sweeps:
+            self.spent_sweeps.add(sweep["id"])
+            self.swept = {"id": sweep["id"], "at": min(sweep["at"], now)}
+            for grant in self.grants.values():
+                self._sweep(grant)
+        return outcomes
 
     def _keys(self, grant, said, payload):
         if payload is None:

@@ -11,7 +11,7 @@ from sealing import aad, schedule, sealed_with, u64
 BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567"
 
 
-def _is_host_name(name):
+def is_host_name(name):
     labels = name.split(".")
     plain = set("abcdefghijklmnopqrstuvwxyz0123456789-")
     return len(name) <= 253 and all(1 <= len(label) <= 63 and set(label) <= plain and "-" not in (label[0], label[-1])
@@ -55,7 +55,7 @@ def find_invitation(text):
     raise Refused("NotAnInvitation")
 
 
-def _taker(data, refusal):
+def taker(data, refusal):
     rest = bytearray(data)
 
     def take(count):
@@ -78,32 +78,41 @@ def _address(take):
     return (kind, host, transport, int.from_bytes(take(2), "little")) if transport in (1, 2) else None
 
 
-def _parse_invitation(data):
-    summed = len(data) >= 4 and sha256(data[:-4])[:4] == data[-4:]
-    if data and data[0] != 2:
-        raise Refused("Newer" if data[0] > 2 and summed else "Damaged")
-    take, rest = _taker(data, "CutShort")
-    take(1)
-    secret, bundle_hash, expires = take(32), take(32), int.from_bytes(take(8), "little")
-    count, addresses, mailboxes = take(1)[0], [], []
+def _is_summed(data):
+    return len(data) >= 4 and sha256(data[:-4])[:4] == data[-4:]
+
+
+def read_ways(data, take, rest):
+    """Reads the ways and the sum, with which an invitation and a counter code end."""
+    count, addresses, mailboxes, has_card = take(1)[0], [], [], False
     if count > 16:
         raise Refused("Damaged")
     for _ in range(count):
         kind = take(1)[0]
-        take_of_body, left = _taker(take(int.from_bytes(take(2), "little")), "Damaged")
+        take_of_body, left = taker(take(int.from_bytes(take(2), "little")), "Damaged")
         address = _address(take_of_body) if kind == 1 else None
         if kind == 2 and re.fullmatch(rb"[!-~]{1,255}", left[16:]):
             mailboxes.append((bytes(left[:16]), left[16:].decode()))
         if address and left:
             raise Refused("Damaged")
         addresses += [address] if address else []
+        has_card |= kind == 4
     take(4)
     names = [host.decode("utf-8", "replace") for kind, host, _, _ in addresses if kind == 1]
-    if rest or not summed or any(port == 0 for *_, port in addresses) or not all(map(_is_host_name, names)):
+    if rest or not _is_summed(data) or any(port == 0 for *_, port in addresses) or not all(map(is_host_name, names)):
         raise Refused("Damaged")
     if count and not addresses and not mailboxes:
         raise Refused("Newer")
-    return {"raw": data, "secret": secret, "bundle_hash": bundle_hash, "expires": expires, "addresses": addresses, "mailboxes": mailboxes,
+    return {"addresses": addresses, "mailboxes": mailboxes, "has_card": has_card}
+
+
+def _parse_invitation(data):
+    if data and data[0] != 2:
+        raise Refused("Newer" if data[0] > 2 and _is_summed(data) else "Damaged")
+    take, rest = taker(data, "CutShort")
+    take(1)
+    secret, bundle_hash, expires = take(32), take(32), int.from_bytes(take(8), "little")
+    return {"raw": data, "secret": secret, "bundle_hash": bundle_hash, "expires": expires, **read_ways(data, take, rest),
             "hash": sha256(data), "name": sha256(b"allod/pair/name/1", data)[:16], "psk": derive(secret, b"allod/pair/psk/1")}
 
 

@@ -15,17 +15,18 @@ RECEIPT = Struct(outcomes=OUTCOMES, signature=OPEN)
 POST_OF_RELAYED = b"\1\0\6"
 
 
-def _named(name):
+def named(name):
     return sha256(b"vector ", name.encode())
 
 
 def _text(case):
     ways = [(1, bytes([4, 192, 168, 1, 2, 1]) + (4001).to_bytes(2, "little"))] * case["has_address"]
-    ways += [(2, _named(relay)[:16] + relay.encode()) for relay in case["relays"]]
+    ways += [(2, named(relay)[:16] + relay.encode()) for relay in case["relays"]]
     if case["name"] == "a code":
-        made = b"\3" + verify_key(_named("code key"))
+        company = sha256(b"allod/code/company/1", verify_key(named("former key")))[:16]
+        made = b"\3" + verify_key(named("card key")) + company + named("code id")[:16] + b"\0"
     else:
-        made = b"\2" + sha256(b"vector dice secret") + _named("bundle hash") + u64(1_795_000_000)
+        made = b"\2" + sha256(b"vector dice secret") + named("bundle hash") + u64(1_795_000_000)
     made += bytes([len(ways)]) + b"".join(bytes([kind]) + len(body).to_bytes(2, "little") + body for kind, body in ways)
     return "ALLOD:" + base64.b32encode(made + sha256(made)[:4]).decode().rstrip("=")
 
@@ -131,7 +132,7 @@ def protocol_reach(check, file, _):
     for case in file["texts"]:
         check.same(case["name"], _text(case), case["text"])
         is_code = case["name"] == "a code"
-        mailboxes = [(_named(one)[:16], one) for one in case["relays"]] if is_code else read_invitation(case["text"])["mailboxes"]
+        mailboxes = [(named(one)[:16], one) for one in case["relays"]] if is_code else read_invitation(case["text"])["mailboxes"]
         check.same(case["name"], used_mailboxes(mailboxes), case["used"])
     key = derive(un(kept["forward_key"]), b"allod/kept-key/1")
     bound_to = aad(b"kept", un(kept["tag"]), b"\1", un(kept["writers_log"]), un(kept["readers_log"]))

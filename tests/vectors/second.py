@@ -3,8 +3,9 @@
 
     second.py PATH-TO-ALLOD
 
-It starts an `allod` in a directory of its own, scans its invitation, and goes through the whole scenario with it. It leaves out all that section
-20 says may be left out: it listens nowhere, lends nothing, hints nothing, and keeps nothing on a disk.
+It starts a person's `allod` in a directory of its own, scans its invitation, and goes through the whole scenario with it. It then starts a shop's,
+and connects by its counter code. It leaves out all that section 20 says may be left out: it listens nowhere, lends nothing, hints nothing, and
+keeps nothing on a disk.
 """
 
 import contextlib
@@ -19,13 +20,15 @@ import time
 
 sys.dont_write_bytecode = True
 
-from codec import (BODIES, EXTRA, MIB, PAIR_ANSWER, PAIR_REQUEST, PROFILE, SESSION_ANSWER, SESSION_REQUEST, SYNC, WIRE_BODY, decode,
-                   encode, read_body, write_body)
+from cards import begin_opening, card_of_code, opening_post, read_code, text_to_raw
+from codec import (BODIES, EXTRA, GREETING, MIB, PAIR_ANSWER, PAIR_REQUEST, PROFILE, SESSION_ANSWER, SESSION_REQUEST, SYNC, WIRE_BODY,
+                   decode, encode, read_body, write_body)
 from holder import PAIRED, Holder, Window, entry_aad, hash_at, head_layout, header_layout, open_request, read_message
 from libp2p import Connection
 from pairing import BUNDLE_BYTES, compared, is_usable_bundle, read_invitation
 from primitives import (Noise, derive, hkdf, hmac, sha256, sign, verifies, verify_key, x25519, xwing_decapsulate,
                         xwing_encapsulate, xwing_expand)
+from reach import KEPT, OUTCOMES, POST_OF_RELAYED, RECEIPT, open_recall
 from sealing import aad, chain_step, schedule, seal, u32, u64, unseal
 
 PAIR, SESSION = "/allod/pair/1", "/allod/session/1"
@@ -50,12 +53,13 @@ def require(what, holds):
 class Company:
     """One relationship, as its scanner and holder."""
 
-    def __init__(self, text):
-        self.invitation = read_invitation(text)
-        _, host, _, port = next(a for a in self.invitation["addresses"] if a[0] == 4 and a[2] == 1)
+    def __init__(self, scanned):
+        self.scanned = scanned
+        _, host, _, port = next(a for a in scanned["addresses"] if a[0] == 4 and a[2] == 1)
         self.connection = Connection(".".join(map(str, host)), port, {SESSION}, self.serve)
         self.profile = {"name": "Second", "kind": "Company", "addresses": [], "hint_topic": 3}
         self.sessions, self.entries, self.have, self.counter = {}, [], 0, 0
+        self.live_seed, self.misses_entries = secrets.token_bytes(32), False
         self.lock = threading.RLock()
 
     # 6. Pairing
@@ -64,12 +68,12 @@ class Company:
         draw = secrets.token_bytes
         self.seed, self.static, xwing, self.route, self.log = draw(32), draw(32), draw(32), draw(16), draw(16)
         mine = b"\1" + verify_key(self.seed) + x25519(self.static) + xwing_expand(xwing)[0] + self.route + self.log
-        noise = Noise("XXpsk0", 0, self.invitation["hash"] + b"\1\2", self.invitation["psk"], self.static, draw(32))
+        noise = Noise("XXpsk0", 0, self.scanned["hash"] + b"\1\2", self.scanned["psk"], self.static, draw(32))
         nonce = draw(32)
-        second = self.pairs("First", name=self.invitation["name"], noise=noise.write(sha256(b"allod/sas/1", nonce, mine)))["Second"]
+        second = self.pairs("First", name=self.scanned["name"], noise=noise.write(sha256(b"allod/sas/1", nonce, mine)))["Second"]
         payload = noise.read(second["noise"])
         theirs, their_nonce = payload[:BUNDLE_BYTES], payload[BUNDLE_BYTES:]
-        require("the invitation names the bundle", sha256(theirs) == self.invitation["bundle_hash"])
+        require("the invitation names the bundle", sha256(theirs) == self.scanned["bundle_hash"])
         require("the bundle can be used", is_usable_bundle(theirs) and noise.rs == theirs[33:65])
         ct_a, ss_a = xwing_encapsulate(theirs[65:1281], draw(64))
         third = {"attempt": second["attempt"], "noise": noise.write(nonce + mine + ct_a)}
@@ -86,7 +90,7 @@ class Company:
         ct_b, signature, mac = plain[:1120], plain[1120:1184], plain[1184:]
         said = theirs + mine + ct_a + ct_b
         rs = hkdf(h, b"".join(splits) + ss_a + xwing_decapsulate(xwing, ct_b), b"allod/rs/1" + sha256(said))
-        self.keys, self.tag = schedule(rs), sha256(h, self.invitation["hash"], said)
+        self.keys, self.tag = schedule(rs), sha256(h, self.scanned["hash"], said)
         by = [self.tag + bytes([role]) for role in (0, INVITER, SCANNER)]
         require("they signed", verifies(theirs[1:33], b"allod/pair/signature/1", by[INVITER], signature))
         require("they have the secret", hmac(self.keys["confirm_inviter"], by[INVITER]) == mac)
@@ -101,6 +105,35 @@ class Company:
         self.holder = Holder(self.tag, theirs[1:33], self.their_log, self.keys["chain_inviter"], self.log)
         return compared(nonce, their_nonce, theirs, mine)[1], their_profile["name"]
 
+    # 6.4, 6.5. Cards and openings
+
+    def fetch_card(self):
+        filed = self.pairs("Card", key=self.scanned["card_key"], name=self.scanned["name"])["Card"]
+        return card_of_code(self.scanned, "Unknown", filed)
+
+    def make_opening(self, card):
+        """Makes the relationship, and returns the post that opens it."""
+        draw, prekey = secrets.token_bytes, card["body"]["entrance"]["prekey"]
+        self.seed, self.static = draw(32), draw(32)
+        greeting = {"code": self.scanned["id"], "commitment": sha256(b"allod/opening/nonce/1", draw(32)), "kind": "Company", "name": "Second"}
+        hello = verify_key(self.seed) + x25519(self.static) + encode(GREETING, greeting)
+        header, agreed = begin_opening(card["body"]["proof"]["key"], prekey, hello, draw)
+
+        self.keys, self.tag, self.their_static = agreed["keys"], agreed["tag"], prekey[32:64]
+        self.route, self.log = agreed["scanner"]["route"], agreed["scanner"]["log"]
+        self.their_route, self.their_log = agreed["inviter"]["route"], agreed["inviter"]["log"]
+        self.chain = self.keys["chain_scanner"]
+        self.holder = Holder(self.tag, prekey[:32], self.their_log, self.keys["chain_inviter"], self.log)
+        self.confirm()
+
+        bound_to = aad(b"kept", self.tag, bytes([SCANNER]), self.log, self.their_log)
+        plain = encode(KEPT, {"at": now_ms(), "sync": {**self.sync(), "heads": []}})
+        relayed = sealed(derive(self.keys["forward_key"], b"allod/kept-key/1"), "allod/kept/1", bound_to, plain, "steps")
+        return opening_post(draw(16), header, POST_OF_RELAYED + draw(16) + relayed)
+
+    def bring(self, post):
+        return decode(PAIR_ANSWER, self.connection.ask(PAIR, encode(PAIR_REQUEST, {"Opening": post})), 16_384)
+
     def pairs(self, case, **parts):
         return decode(PAIR_ANSWER, self.connection.ask(PAIR, encode(PAIR_REQUEST, {case: parts})), 16_384)
 
@@ -108,6 +141,10 @@ class Company:
         return self.keys["profile_key"], "allod/pairing-message/1", aad(b"pairing-profile", self.tag, bytes([role]))
 
     # 9. Our log
+
+    def confirm(self):
+        with self.lock:
+            self.append(PAIRED, {"profile": self.profile}, {1: SPOKEN, 31: verify_key(self.live_seed)})
 
     def last_hash(self):
         return hash_at(self.holder.own_headers, len(self.entries))
@@ -168,8 +205,7 @@ class Company:
     def serve(self, data):
         (case, said), = decode(SESSION_REQUEST, data, MIB).items()
         if case == "Recall":
-            # Recalls are optional for a holder: the revocation comes in the log too.
-            return encode(SESSION_ANSWER, "Unknown")
+            return encode(SESSION_ANSWER, {"Receipt": {"sealed": self.take_recall(said["recall"])}})
         if case == "Hello":
             if said["route"] != self.route or said["generation"] != 0:
                 return None
@@ -186,6 +222,18 @@ class Company:
             answer = sealed(mine, *self.message_place(h, 2, said["counter"]), encode(SYNC, self.sync()), "steps")
         return encode(SESSION_ANSWER, {"Sealed": {"sealed": answer}})
 
+    def take_recall(self, data):
+        """Applies a recall, and returns its sealed receipt (section 15.4)."""
+        key = derive(self.keys["restore_psk"], b"allod/recall-key/1")
+        recall = open_recall(data, key, aad(b"recall", self.tag, bytes([INVITER])), self.holder.key)
+        with self.lock:
+            outcomes = self.holder.recall(now_ms(), recall)
+            self.append_what_is_owed()
+
+        bound_to = aad(b"recall-receipt", self.tag, bytes([INVITER]))
+        signature = sign(self.live_seed, b"allod/recall-receipt/1", bound_to + recall["signature"] + OUTCOMES.write(outcomes))
+        return sealed(key, "allod/kept/1", bound_to, encode(RECEIPT, {"outcomes": outcomes, "signature": signature}), "steps")
+
     def sync(self):
         head = {"log": self.log, "sequence": len(self.entries), "hash": self.last_hash(), "at": now_ms()}
         head["until"] = head["at"] + (LEASE_MAX_MS if self.holder.headers and self.holder.state == "paired" else 0)
@@ -201,7 +249,7 @@ class Company:
                 require("they acknowledge what we wrote", self.holder.is_ours(have))
                 named = self.entries[have["sequence"] - 1] if have["sequence"] else None
                 require("they prove it", sync["proof"] == (named["header"] + named["signature"] if named else b""))
-            for entry in sync["entries"]:
+            for entry in [] if self.misses_entries else sync["entries"]:
                 self.holder.receive(now_ms(), entry)
                 self.append_what_is_owed()
             self.have = max([self.have] + [have["sequence"] for have in sync["have"]])
@@ -219,7 +267,7 @@ class Company:
 
 
 @contextlib.contextmanager
-def node(program):
+def node(program, name, kind):
     """An `allod` that runs, and a way to give it commands."""
     with tempfile.TemporaryDirectory() as directory:
         home = pathlib.Path(directory) / "home"
@@ -234,7 +282,7 @@ def node(program):
             require(f"allod {arguments[0]} works", process.returncode == 0)
             return [json.loads(line) for line in said.splitlines() if line]
 
-        allod("init", "--name", "Alice", "--no-passphrase")
+        allod("init", "--name", name, "--kind", kind, "--no-passphrase")
         daemon = start("run", "--listen", "/ip4/127.0.0.1/tcp/0")
         try:
             require("the node is ready", json.loads(daemon.stdout.readline())["ready"])
@@ -244,15 +292,14 @@ def node(program):
             daemon.wait()
 
 
-def main(program):
-    with node(program) as (allod, start):
+def hold_a_loan(program):
+    with node(program, "Alice", "person") as (allod, start):
         allod("set", "contact/me/city=Paris", "transaction/a/amount:decimal=9.99", "transaction/b/amount:decimal=-120")
         invite = start("peer", "invite", "--yes")
-        company = Company(json.loads(invite.stdout.readline())["invitation"])
+        company = Company(read_invitation(json.loads(invite.stdout.readline())["invitation"]))
         places, name = company.pair()
         require("their profile is theirs", name == "Alice")
-        with company.lock:
-            company.append(PAIRED, {"profile": company.profile}, {1: SPOKEN})
+        company.confirm()
         company.hello()
         company.request()
         require("both are paired", company.waits_for(lambda: company.holder.headers and company.have))
@@ -286,13 +333,18 @@ def main(program):
         require("they name what they cannot read", company.waits_for(lambda: company.holder.notices == notices))
         print("newer: an odd extra is skipped; a new kind, version, even extra and case of an enum each get a notice")
 
+        allod("revoke", "Second", "contact/me/city", "--yes")
+        require("the revocation arrives", company.waits_for(lambda: company.holder.reads(*city) is None))
+        # It takes no entry meanwhile, as if she had restored a backup.
+        company.misses_entries = True
         allod("revoke", "Second", "--yes")
-        require("the revocation arrives", company.waits_for(lambda: not grant["keys"] and not grant["cells"]))
+        require("the recall arrives", company.waits_for(lambda: not grant["keys"] and not grant["cells"]))
+        company.misses_entries = False
         company.request()
         confirmed = any(item["purge"] == "confirmed" for item in allod("loans")[0]["items"])
         require("the purge is confirmed", confirmed)
         require("the logs hold together", allod("log", "--verify")[0]["ok"])
-        print("revoked: keys and cells dropped, and the other side knows")
+        print("revoked in the log and by a recall: keys and cells dropped, and the other side knows")
 
         asked = allod("letter", "write", "Second", "erase", "contact/me", "--yes")[0]["request"]
         require("the request arrives", company.waits_for(lambda: company.holder.requests))
@@ -304,5 +356,25 @@ def main(program):
         print("asked to erase: receipt and answer signed, and the other side knows")
 
 
+def connect_by_a_code(program):
+    with node(program, "Shop", "company") as (allod, _):
+        customer = Company(read_code(text_to_raw(allod("code", "add")[0]["code"])))
+        card = customer.fetch_card()
+        require("the card names the shop", card["body"]["preview"]["name"] == "Shop")
+
+        post = customer.make_opening(card)
+        require("junk behind the header opens nothing", customer.bring(post[:-1] + bytes([post[-1] ^ 1])) == "Failed")
+        require("the opening is taken", customer.bring(post) == "Opened")
+        require("it may be repeated", customer.bring(post) == "Opened")
+        customer.hello()
+        customer.request()
+        require("the shop answers", customer.waits_for(lambda: customer.holder.first_extras))
+        require("it proves its card key", customer.holder.first_extras[45]["key"] == customer.scanned["card_key"])
+        numbers = [peer["number"] for peer in allod("peer", "list")[0]["items"]]
+        require("it has one customer, with the number that it sent", numbers == [customer.holder.first_extras[47]["number"]])
+        print("connected by a code: one opening, one relationship")
+
+
 if __name__ == "__main__":
-    main(sys.argv[1])
+    hold_a_loan(sys.argv[1])
+    connect_by_a_code(sys.argv[1])

@@ -4,7 +4,7 @@
 //! ```text
 //! text    = "ALLOD:" ‖ Base32(raw), upper case, no padding
 //! raw     = 2:u8 ‖ secret:32 ‖ bundle hash:32 ‖ expires:u64 ‖ count:u8 ‖ way × count ‖ SHA256(all before)[..4]
-//! way     = kind:u8 ‖ length:u16 ‖ body    kind 1 is an address, 2 a mailbox; others are skipped
+//! way     = kind:u8 ‖ length:u16 ‖ body    kind 1 is an address, 2 a mailbox, 4 a card
 //! mailbox = name:16 ‖ the relay's URL in ASCII
 //! address = host ‖ transport:u8 (1 TCP, 2 QUIC) ‖ port:u16
 //! host    = 4 ‖ IPv4:4  |  6 ‖ IPv6:16  |  1 ‖ length:u8 ‖ name
@@ -33,12 +33,13 @@ use crate::{
 mod counter;
 mod find;
 
-pub use counter::CounterCode;
+pub use counter::{CodeIdentity, CounterCode, code_name, fingerprint};
 
 const PREFIX: &str = "ALLOD:";
 const VERSION: u8 = 2;
 const WAY_ADDRESS: u8 = 1;
 const WAY_MAILBOX: u8 = 2;
+const WAY_CARD: u8 = 4;
 const RAW_MAX_BYTES: usize = (INVITATION_TEXT_MAX_BYTES - PREFIX.len()) * 5 / 8;
 const CHECKSUM_BYTES: usize = 4;
 /// How much of an invalid text is quoted in the error.
@@ -97,6 +98,8 @@ pub struct Ways {
     pub addresses: Vec<DialAddress>,
     /// Its mailboxes at relays.
     pub mailboxes: Vec<RelayMailbox>,
+    /// Whether they lead to a card, as those of a company's invitation do.
+    pub has_card: bool,
 }
 
 /// A mailbox at a relay, at which a node can be called.
@@ -272,6 +275,16 @@ impl Invitation {
         &self.ways.mailboxes
     }
 
+    /// Whether its maker is a company, which publishes a card for it.
+    pub fn has_card(&self) -> bool {
+        self.ways.has_card
+    }
+
+    /// Derives a key for the purpose `info`, which only those have who have seen the invitation.
+    pub fn derive(&self, info: &[u8]) -> SecretKey {
+        self.secret.derive_parts(&[info, &self.hash()])
+    }
+
     /// When it expires, in seconds since the Unix epoch.
     pub fn expires_unix_s(&self) -> u64 {
         self.expires_unix_s
@@ -352,7 +365,7 @@ impl From<Vec<DialAddress>> for Ways {
     fn from(addresses: Vec<DialAddress>) -> Ways {
         Ways {
             addresses,
-            mailboxes: Vec::new(),
+            ..Ways::default()
         }
     }
 }
@@ -376,7 +389,7 @@ impl Ways {
     /// Validates the ways, and encodes them after their count.
     fn encode(&self) -> Result<Vec<u8>, AddressError> {
         self.check()?;
-        let count = self.addresses.len() + self.mailboxes.len();
+        let count = self.addresses.len() + self.mailboxes.len() + usize::from(self.has_card);
         if count > INVITATION_WAYS_MAX {
             return Err(AddressError::TooMany);
         }
@@ -390,6 +403,9 @@ impl Ways {
         for relay_mailbox in &self.mailboxes {
             let body = [&relay_mailbox.name[..], relay_mailbox.relay.as_bytes()].concat();
             push_way(&mut encoded, WAY_MAILBOX, &body);
+        }
+        if self.has_card {
+            push_way(&mut encoded, WAY_CARD, &[]);
         }
         Ok(encoded)
     }
@@ -538,7 +554,9 @@ impl Reader<'_, InvitationError> {
             error: InvitationError::Damaged,
         };
 
-        if kind == WAY_MAILBOX {
+        if kind == WAY_CARD {
+            ways.has_card = true;
+        } else if kind == WAY_MAILBOX {
             if let Some((name, url)) = body.rest.split_first_chunk()
                 && is_relay_url(url)
             {

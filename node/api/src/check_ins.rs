@@ -7,23 +7,25 @@ use allod_protocol::{
 };
 
 use crate::{
-    AskDetailJson, AskJson, DomainJson, DoneJson, ErrorBody, Items, NamesakeJson, OrText, Time,
-    Word, peers::list_hosts,
+    AskDetailJson, AskJson, DomainJson, DoneJson, Items, NamesakeJson, OrText, Time, Word,
+    peers::list_hosts,
 };
 
 /// The id of the refusal that says that an invitation has no preview, and must be accepted.
 pub const NO_PREVIEW: &str = "no-preview";
 
 operations! {
-    /// On a person's node: fetches what a company's code or invitation asks for, and checks the
-    /// site that it names. The company does not learn who asks, and nothing is connected. The
-    /// invitation of a person or a device is refused with the id `no-preview`.
+    /// Fetches what a company's code or invitation asks for, from the company or from its relays,
+    /// and checks the site that it names. The company may be offline. It does not learn who asks,
+    /// and nothing is connected. The invitation of a person or a device is refused with the id
+    /// `no-preview`, and so is a company's whose card can't be fetched.
     POST "/v1/previews" PreviewCode(
         /// The counter code or invitation, `ALLOD:…`, or a link or a message that holds it.
         text: String,
     ) {
         /// The relays that may be contacted, as for `POST /v1/accept`. They then count as accepted
-        /// for later codes.
+        /// for later codes. Beside a public address, a code is refused for its relays only if that
+        /// address does not answer. A phone needs none for a counter code.
         relays: Vec<String>,
     } -> PreviewJson;
 
@@ -32,9 +34,8 @@ operations! {
     GET "/v1/previews/{id}" ShowPreview[id] -> PreviewJson;
 
     /// Connects with the company of a preview unless it is known, tells it that the person is
-    /// there, and lends. It answers once that is stored, and the node then tries to send it for
-    /// three days. The invitation of an unknown company is refused, since its words must be
-    /// compared.
+    /// there, and lends. It answers once that is stored, and `delivery` says how far it has come.
+    /// The invitation of an unknown company is refused, since its words must be compared.
     POST "/v1/previews/{id}/check-in" CheckIn[id] {
         /// The selectors of the request that are lent. Without any, nothing is.
         lend: Vec<String>,
@@ -62,13 +63,6 @@ operations! {
     /// The person's latest check-in with each company, newest first.
     GET "/v1/own-check-ins" ListOwnCheckIns -> Items<OwnCheckInJson>;
 
-    /// Tries at once to send the check-ins that wait.
-    POST "/v1/own-check-ins/retry" RetryCheckIns -> DoneJson;
-
-    /// Drops a check-in that has not connected yet, or that has failed. A loan that was made has to
-    /// be revoked instead.
-    DELETE "/v1/own-check-ins/{person}" CancelCheckIn[person] -> DoneJson;
-
     /// The relays that codes may name without a further question, besides the node's own.
     GET "/v1/accepted-relays" ListAcceptedRelays -> Items<AcceptedRelayJson>;
 
@@ -84,8 +78,12 @@ json_structs! {
         person: String,
         /// Our name for the company if it is `known`. Otherwise its own, which nothing proves.
         name: String,
-        /// It has proved the key of a company that we are connected with.
+        /// It is signed by a key that a company has proven in its relationship with us.
         known: bool,
+        /// Our name for the company that it claims to be, if that has not proven its key to us. A
+        /// check-in asks that company first, and is refused with the id `card-key-unproven` if the
+        /// proof does not come.
+        unproven?: Option<String>,
         /// The connection that it may be posing as, until it is lent something.
         namesake?: Option<NamesakeJson>,
         /// It comes from an invitation, and not from a counter code.
@@ -96,6 +94,8 @@ json_structs! {
         domain?: Option<DomainJson>,
         addresses: Vec<String>,
         relays: Vec<String>,
+        /// On a phone: those of `relays` that the person has not accepted. A check-in accepts them.
+        new_relays?: Vec<String>,
         /// What it asks for, and the values that would leave.
         request?: Option<AskDetailJson>,
         /// The selectors of `request` that it has already, for that purpose and those recipients.
@@ -104,17 +104,19 @@ json_structs! {
 
     /// A check-in of our own.
     pub struct OwnCheckInJson from check_in: OwnCheckInView {
-        /// The id of the relationship, or the one that it will have.
+        /// The id of the relationship.
         person: String = check_in.person.to_full_string(),
-        /// Our name for the company, or its own until it is connected.
+        /// Our name for the company.
         name: String,
-        /// The relationship exists.
-        connected: bool = check_in.peer.is_some(),
-        /// The short number by which the company knows the person. It proves nothing.
+        /// The short number by which the company knows the person. It comes with the company's
+        /// first answer, and proves nothing.
         number?: Option<u16>,
+        /// For an invitation: the six words that the company compares.
         words?: Vec<String>,
         at: Time,
-        /// `connecting`, `awaiting_proof`, `awaiting_terms`, `sent` or `failed`.
+        /// `sent`; `awaiting_terms` (nothing is lent until the company signs her terms, and she
+        /// answers its request); `not_lent` (that request has ended); `unanswered` (for three
+        /// days); `taken_back` or `given_back`.
         state: Word<CheckInState> as String,
         /// `queued` (not sent yet), `relayed` (waiting at a relay) or `delivered`.
         delivery: Word<Delivery> as String,
@@ -124,8 +126,6 @@ json_structs! {
         lend: Vec<String>,
         until: Option<Time>,
         grants: Vec<String>,
-        /// Why it failed.
-        error?: Option<serde_json::Value> as Option<ErrorBody> = None,
     }
 
     /// A relay that the person accepted for a code.

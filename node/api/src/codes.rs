@@ -17,9 +17,9 @@ operations! {
     /// The counter codes that are not withdrawn, newest first.
     GET "/v1/codes" ListCodes -> Items<CodeJson>;
 
-    /// Withdraws all counter codes, whose keys every earlier backup holds, and moves the counter to
-    /// new mailboxes. Each gets a successor with the same ask and addresses, and with the present
-    /// relays. The answer lists these.
+    /// Withdraws all counter codes, replaces the company's key and its card key, and moves the
+    /// counter to new mailboxes. Each code gets a successor with the same ask and addresses, and
+    /// with the present relays. The answer lists these. A domain's file must be published again.
     POST "/v1/codes/replace" ReplaceCodes -> Items<CodeJson>;
 
     /// Withdraws a counter code. Those who came by it stay connected.
@@ -41,7 +41,6 @@ states! {
         Down = "down",
         OneShard = "one-shard",
         OneComputer = "one-computer",
-        Relay = "relay",
     }
 }
 
@@ -77,9 +76,9 @@ json_structs! {
         front?: bool,
         /// The shards that give out one of its addresses.
         shards?: Vec<u8>,
-        /// Why a failure can stop it, although other nodes of the company serve: `down` (all these
-        /// shards are down now), `one-shard`, `one-computer` (it lacks the address of its shard's
-        /// standby) or `relay` (one shard reads its mailbox).
+        /// Why a failure can stop a code without a relay, although other nodes of the company
+        /// serve: `down` (all these shards are down now), `one-shard`, or `one-computer` (it lacks
+        /// the address of its shard's standby).
         risk?: Option<Word<CodeRisk>> as Option<String>,
         /// Its `terms` are the code of a standard set, or `own`.
         ask?: Option<PlannedAskJson>,

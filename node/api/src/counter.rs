@@ -1,8 +1,22 @@
-//! What a company's screens show of the customers whom it serves: their names and their labels.
+//! What a company's screens show of the customers whom it serves: who waits, their names and their
+//! labels.
 
-use crate::{DoneJson, Items, ReadLentJson};
+use crate::{CustomerDeedJson, DoneJson, Items, ReadLentJson, Time};
 
 operations! {
+    /// The customers who have connected or scanned again, and are not marked as served. It holds no
+    /// lent value, counts no use, and covers all shards.
+    GET "/v1/customers/queue" ShowQueue -> QueueJson;
+
+    /// Takes customers off the queue until they scan again. It covers all shards.
+    POST "/v1/customers/queue/served" MarkServed(
+        /// A scan that arrived after this time stays in the queue.
+        until: Time,
+    ) {
+        /// A customer's whole id. Without it, all are marked.
+        person: Option<String>,
+    } -> DoneJson;
+
     /// The names of those of these customers who connected without one: that in the company's own
     /// record, or else the one that they lend now. A lent name counts as one use for each employee
     /// and day. It covers all shards.
@@ -39,6 +53,14 @@ operations! {
 }
 
 json_structs! {
+    /// The customers who wait to be served.
+    pub struct QueueJson {
+        /// The latest scan of each, in the order of arrival.
+        scans: Vec<CustomerDeedJson>,
+        /// So much has happened that older scans may be missing.
+        is_cut?: bool,
+    }
+
     /// The name of a customer who connected without one.
     pub struct KnownNameJson {
         /// The customer's whole id.

@@ -259,6 +259,8 @@ json_structs! {
         deed: Word<CustomerDeed> as String = CustomerDeed::from(activity.kind).into(),
         selectors: Vec<String> = activity.selectors.iter().map(Selector::text).collect(),
         at: Time,
+        /// When the customer tapped, by their clock, if that was while the company was away.
+        waited_since?: Option<Time> = activity.waited_since.map(Time),
     }
 }
 

@@ -114,6 +114,9 @@ json_structs! {
         /// The file that is published names the key, but lists other addresses than `file` does, or
         /// none.
         is_outdated: bool,
+        /// When the domain last answered this node, it did not name the card key of `file`, which a
+        /// restore and `POST /v1/codes/replace` change. Counter codes fail until it is published.
+        lacks_card_key?: bool,
         /// For 30 days after a restore, `file` has a key that ends the customers' pauses once it is
         /// published.
         restore?: Option<RestoreKeyJson>,
@@ -123,7 +126,7 @@ json_structs! {
     pub struct RestoreKeyJson {
         /// When the restore was made.
         at: Time,
-        /// The domain named the key when it last answered this node.
+        /// The domain named this key and the card key when it last answered this node.
         is_published: bool,
     }
 

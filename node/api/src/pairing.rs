@@ -10,8 +10,7 @@ use allod_protocol::{
 };
 
 use crate::{
-    DeliveryJson, DoneJson, ErrorBody, Items, PlannedAskJson, Time, Word, to_texts,
-    word::PairingStageSchema,
+    DeliveryJson, ErrorBody, Items, PlannedAskJson, Time, Word, to_texts, word::PairingStageSchema,
 };
 
 /// The id of the refusal that asks for consent to a code's relays.
@@ -43,9 +42,10 @@ operations! {
     /// Cancels all that are open.
     DELETE "/v1/invitations" CancelInvitations -> Items<InvitationJson>;
 
-    /// Accepts someone's invitation; answers once there are words to compare.
+    /// Accepts someone's invitation; answers once there are words to compare. A counter code is
+    /// refused with the id `code-needs-check-in`, since it begins with `POST /v1/previews`.
     POST "/v1/accept" AcceptInvitation(
-        /// The invitation or counter code, `ALLOD:…`, or a link or a message that holds it.
+        /// The invitation, `ALLOD:…`, or a link or a message that holds it.
         text: String,
     ) {
         /// What the peer is to be called here.
@@ -78,34 +78,6 @@ operations! {
     /// Says whether the words are the same on both screens.
     #[serde(transparent)]
     POST "/v1/pairings/{id}/confirm" ConfirmPairing[id](body: ConfirmRequest) -> PairingJson;
-
-    /// On a person's node: tries a counter code for three days, and connects without a further
-    /// question as soon as its company responds. At most 8 codes are tried at once.
-    POST "/v1/retries" RetryCode(
-        /// A counter code. An invitation is refused, since its words must be compared.
-        text: String,
-    ) {
-        /// The relays that may be contacted for it, as for `POST /v1/accept`.
-        relays: Vec<String>,
-    } -> DoneJson;
-
-    /// The codes that are tried, and those that ended in the last week.
-    GET "/v1/retries" ListRetries -> Items<RetryJson>;
-
-    /// Stops trying a code. One that has led to a connection is not found.
-    DELETE "/v1/retries/{id}" StopRetry[id] -> DoneJson;
-}
-
-states! {
-    /// What has become of a counter code that is tried again.
-    pub enum RetryState {
-        Trying = "trying",
-        Reached = "reached",
-        Unanswered = "unanswered",
-        Withdrawn = "withdrawn",
-        Failed = "failed",
-        Restored = "restored",
-    }
 }
 
 states! {
@@ -119,19 +91,6 @@ states! {
 }
 
 json_structs! {
-    /// A counter code whose company did not respond when it was scanned.
-    pub struct RetryJson {
-        id: String,
-        /// `trying`, `reached`, `unanswered`, `withdrawn`, `failed`, or `restored`: a restore has
-        /// stopped it.
-        state: Word<RetryState> as String,
-        scanned: Time,
-        /// No try begins after this.
-        until: Time,
-        /// With `reached`: the company.
-        peer?: Option<String>,
-    }
-
     /// An invitation to show.
     #[derive(Clone)]
     pub struct InvitedJson {
@@ -188,9 +147,6 @@ json_structs! {
         person?: Option<String>,
         /// The customer number that our invitation carried, or else its account.
         customer?: Option<String>,
-        /// It began with a counter code: nobody compares the words now, and `same` only says
-        /// whether to connect.
-        by_code?: bool,
         /// A customer who was connected already has used the invitation. `person` is their existing
         /// id, the words are those on their receipt, and there are no emoji. They get `customer`
         /// only if they have neither a number nor an account.

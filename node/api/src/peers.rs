@@ -154,9 +154,10 @@ json_structs! {
         /// an account.
         words?: Vec<String>,
         /// Four digits that both sides show at the counter. Several customers may have the same,
-        /// and it proves nothing.
-        number: u16,
-        /// The six words that both sides show with `number`.
+        /// and it proves nothing. After a counter code, it comes with the company's first answer.
+        number?: Option<u16>,
+        /// The six words that link it to an account. They are empty until both sides have all their
+        /// parts.
         receipt_words: Vec<String>,
         domain?: Option<DomainJson> = None,
         restore_check?: Option<RestoreCheckJson>,
@@ -299,7 +300,9 @@ impl PeerJson {
     #[must_use]
     pub fn may_have_lost_us(&self) -> bool {
         let is_open = self.state == PeerState::Paired || self.state == PeerState::Restored;
-        is_open && self.is_unreachable_company() && self.doubts.is_empty()
+        // One that has yet to answer an opening has never known us.
+        let has_known_us = self.number.is_some();
+        is_open && has_known_us && self.is_unreachable_company() && self.doubts.is_empty()
     }
 
     /// Whether it is a company that the node tried and failed to reach.

@@ -495,7 +495,7 @@ same_cases!(OpenProposalState => NegotiationState: Proposed, Countered);
 fn answer_word(verb: Verb) -> Option<Word<TermsAnswerWord>> {
     Some(Word::Known(match verb {
         Verb::Proffer => return None,
-        Verb::Accept => TermsAnswerWord::Accept,
+        Verb::Accept | Verb::AcceptByCard(_) => TermsAnswerWord::Accept,
         Verb::Decline => TermsAnswerWord::Decline,
         Verb::Counter => TermsAnswerWord::Counter,
     }))

@@ -4,8 +4,9 @@ use allod_api::{
     AddressLines, AddressesJson, CompleteAddress, ListAddresses, ReplaceAddress, SavedAddressJson,
     SetAddress, WrittenJson, convert_all, deliveries_json,
 };
+use allod_core::failure::NodeRefusal;
 use allod_formats::{
-    address::{Address, Line},
+    address::{Address, Country, Line},
     text::plain,
 };
 use allod_protocol::{
@@ -34,15 +35,28 @@ pub fn routes() -> Routes {
     )
 }
 
-/// Reads the lines of a request, without the characters that can't be printed. `parameter` is their
-/// name in the request.
+/// Reads the lines of a request, without the characters that can't be printed, and with the
+/// country as its code. `parameter` is their name in the request.
 pub fn parse_lines(parameter: &'static str, lines: &AddressLines) -> Reply<Address> {
     if lines.keys().any(|name| Line::parse(name).is_none()) {
         return Err(bad_parameter(parameter, "has an unknown line"));
     }
-    Ok(Address::from_fields(
-        lines.iter().map(|(name, text)| (name, plain(text))),
-    ))
+
+    let mut address = Address::from_fields(lines.iter().map(|(name, text)| (name, plain(text))));
+    address.set(Line::Country, parse_country(address.get(Line::Country))?);
+    Ok(address)
+}
+
+/// Reads a country that was typed as a name or a code, and returns the code that is stored
+/// (`docs/protocol/fields.md` §35.2). A blank text stays empty.
+pub fn parse_country(text: &str) -> Reply<&'static str> {
+    if text.trim().is_empty() {
+        return Ok("");
+    }
+    let unknown = || NodeRefusal::UnknownCountry {
+        text: text.chars().take(64).collect(),
+    };
+    Ok(Country::find(text).ok_or_else(unknown)?.code)
 }
 
 /// Reads the record of the address that a request chooses for a loan.

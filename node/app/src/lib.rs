@@ -71,7 +71,6 @@ pub fn routes() -> Routes {
         pairing::links::routes(),
         pairing::check_ins::routes(),
         pairing::relay_consent::routes(),
-        pairing::retrying::routes(),
         pairing::routes::routes(),
         peers::routes(),
         records::routes::routes(),

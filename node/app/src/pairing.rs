@@ -1,8 +1,7 @@
 //! Invitations, and the pairing of two nodes.
 
+pub mod card_fetch;
 pub mod check_ins;
 pub mod links;
 pub(crate) mod relay_consent;
-mod retry_list;
-pub mod retrying;
 pub mod routes;

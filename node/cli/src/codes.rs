@@ -130,7 +130,6 @@ fn risk_sentence_id(risk: &Word<CodeRisk>) -> String {
         Word::Known(CodeRisk::Down) => "code-risk-down",
         Word::Known(CodeRisk::OneShard) => "code-risk-one-shard",
         Word::Known(CodeRisk::OneComputer) => "code-risk-one-computer",
-        Word::Known(CodeRisk::Relay) => "code-risk-relay",
         Word::Unknown(word) => return placeholder_id("code-risk", word),
     };
     id.to_owned()
@@ -183,7 +182,7 @@ async fn replace(session: &Session, consent: &Consent) -> CliResult {
         "code-replaced"
     })?;
 
-    // The published file names the counter's mailboxes, which have changed.
+    // The published file names the card key and the counter's mailboxes, which have changed.
     let Ok(own) = session.call(ShowDomain::new().unchecked(true)).await else {
         return Ok(());
     };
@@ -246,6 +245,5 @@ const fn risk_label_id(risk: CodeRisk) -> &'static str {
         CodeRisk::Down => "code-only-down",
         CodeRisk::OneShard => "code-only-one-shard",
         CodeRisk::OneComputer => "code-only-one-computer",
-        CodeRisk::Relay => "code-only-relay",
     }
 }

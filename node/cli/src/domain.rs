@@ -6,6 +6,7 @@ use allod_api::{
 };
 use clap::{Args, Subcommand};
 
+use crate::terminal::CliError;
 use crate::{
     peers::descriptions,
     terminal::{
@@ -14,6 +15,7 @@ use crate::{
         screen::{eprint_message, print, print_message},
     },
 };
+use allod_protocol::model::refusal::Code;
 
 #[derive(Subcommand)]
 pub enum Action {
@@ -30,7 +32,15 @@ pub enum Action {
 
 pub async fn domain(session: &Session, args: ActionArgs<Action>) -> CliResult {
     match args.action {
-        None => print_own_domain(&session.call_or_print_json(ShowDomain::new()).await?),
+        None => {
+            let own = session.call_or_print_json(ShowDomain::new()).await?;
+            print_own_domain(&own)?;
+            if stops_codes(&own) {
+                let message = msg!("domain-own-stops-codes", site = &own.domain);
+                return Err(CliError::failed(Code::Failed, message));
+            }
+            Ok(())
+        }
         Some(Action::Prove { name, new_key }) => {
             let own = session
                 .call_or_print_json(ProveDomain::new(name).new_key(new_key))
@@ -38,7 +48,11 @@ pub async fn domain(session: &Session, args: ActionArgs<Action>) -> CliResult {
             if new_key {
                 eprint_message("domain-new-key");
             }
-            print_own_domain(&own)
+            print_own_domain(&own)?;
+            if stops_codes(&own) {
+                eprint_message(msg!("domain-own-stops-codes", site = &own.domain));
+            }
+            Ok(())
         }
         Some(Action::Remove { consent }) => {
             consent.confirm("domain-remove-ask").await?;
@@ -68,9 +82,15 @@ pub async fn verify(session: &Session, args: VerifyArgs) -> CliResult {
     }
 }
 
+/// Whether the published file is ours, but names no card key or an earlier one.
+fn stops_codes(own: &OwnDomainJson) -> bool {
+    own.state == DomainState::Proven && own.lacks_card_key
+}
+
 /// Prints the file that proves this node's domain, and whether it is published.
 fn print_own_domain(own: &OwnDomainJson) -> CliResult {
     let state_id = match own.state.known() {
+        Some(DomainState::Proven) if stops_codes(own) => "domain-own-old-file",
         Some(DomainState::Proven) => "domain-own-proven",
         Some(DomainState::Denied) => "domain-own-denied",
         Some(DomainState::Unchecked) => "domain-own-unchecked",

@@ -11,15 +11,18 @@ use std::{
 use allod_api::{
     AcceptInvitation, CancelInvitations, ConfirmPairing, ConfirmRequest, InvitationState, Invite,
     InvitedJson, LetOthersReach, ListInvitations, ListPeers, MovedJson, NodeReach, OrText,
-    PAIRING_DEADLINE, PairingJson, PairingState, PlannedAskJson, ReportMove, Request, ShowPairing,
-    ShowPeer, ShowStatus, Text, Time, Word, invitation_relays,
+    PAIRING_DEADLINE, PairingJson, PairingState, PlannedAskJson, RELAYS_NOT_AGREED, ReportMove,
+    Request, ShowPairing, ShowPeer, ShowStatus, Text, Time, Word, invitation_relays, to_texts,
 };
 use allod_crypto::limits::INVITATION_SEARCHED_MAX_BYTES;
 use allod_formats::qr;
 use allod_messages::Lang;
 use allod_protocol::{
     model::refusal::{Code, Refusal},
-    peer::{pairing::invitation::parse_scanned, platform::Platform},
+    peer::{
+        pairing::invitation::{Scanned, parse_scanned},
+        platform::Platform,
+    },
     step::command::{Delivery, NodeKind},
 };
 use clap::{Args, Subcommand};
@@ -330,7 +333,7 @@ pub struct AcceptArgs {
     is_device: bool,
 }
 
-/// Reads an invitation, calls its node, and completes the pairing.
+/// Checks in with a code, or calls the node of an invitation and completes the pairing.
 pub async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
     let text = match &args.image {
         Some(picture) => scan_invitation_picture(picture).await?,
@@ -352,9 +355,13 @@ pub async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
     let consent = consent.require_node_and_obtainable(session).await?;
     let relays = confirm_relays(&text, consent).await?;
 
+    if !args.is_device && matches!(parse_scanned(&text), Ok(Scanned::Code(_))) {
+        return accept_code(session, &text, &relays, &args, consent).await;
+    }
+
     // With another name, the person asks for a second connection.
     if !args.is_device && args.name.is_none() {
-        let preview = check_in::fetch_preview(session, &text, &relays).await?;
+        let preview = check_in::preview_invitation(session, &text, &relays).await?;
         if let Some(preview) = &preview
             && consent.has_human_reader()
         {
@@ -362,8 +369,8 @@ pub async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
         }
 
         match preview {
-            Some(preview) if preview.known || (args.lending.lend && !preview.needs_words()) => {
-                return check_in::check_in(session, &preview, &args.lending, consent).await;
+            Some(preview) if !preview.needs_words() => {
+                return check_in::check_in(session, &preview, &args.lending, None, consent).await;
             }
             _ if args.lending.lend => return Err(CliError::usage("check-in-needs-words")),
             _ => {}
@@ -389,11 +396,43 @@ pub async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
     complete_pairing(session, &id, pairing, side, consent).await
 }
 
+/// Shows what a counter code asks for, and checks in with it.
+async fn accept_code(
+    session: &Session,
+    text: &str,
+    relays: &[String],
+    args: &AcceptArgs,
+    consent: Consent,
+) -> CliResult {
+    let preview = match check_in::fetch_preview(session, text, relays).await {
+        // The code's public address has not answered, so its relays are needed after all.
+        Err(CliError::Failed(failure)) if failure.id == RELAYS_NOT_AGREED => {
+            let named = to_texts(parse_scanned(text)?.named_relays());
+            let relays = confirm_named_relays(named, consent).await?;
+            check_in::fetch_preview(session, text, &relays).await?
+        }
+        other => other?,
+    };
+
+    if consent.has_human_reader() {
+        descriptions::warn_of_namesake(preview.namesake.as_ref());
+    }
+    if !is_json() && !preview.known {
+        mention_unreachable_peers(session).await;
+    }
+    let name = args.name.as_deref();
+    check_in::check_in(session, &preview, &args.lending, name, consent).await
+}
+
 /// Names the relays of an invitation, if it has any, and asks before they are contacted.
 async fn confirm_relays(text: &str, consent: Consent) -> CliResult<Vec<String>> {
     let relays = parse_scanned(text)
         .map(|scanned| invitation_relays(&scanned, Platform::Computer))
         .unwrap_or_default();
+    confirm_named_relays(relays, consent).await
+}
+
+async fn confirm_named_relays(relays: Vec<String>, consent: Consent) -> CliResult<Vec<String>> {
     if relays.is_empty() {
         return Ok(relays);
     }
@@ -563,8 +602,6 @@ struct PairedJson<'a> {
     confirmed: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     account: Option<&'a str>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    by_code: Option<bool>,
 }
 
 /// Our side of a pairing.
@@ -589,7 +626,7 @@ async fn complete_pairing(
         pairing = confirm_pairing(session, id, &pairing, side, consent).await?;
     }
 
-    if pairing.stage == PairingState::Waiting && !pairing.by_code {
+    if pairing.stage == PairingState::Waiting {
         eprint_unless_json("pairing-waiting");
     }
 
@@ -597,8 +634,7 @@ async fn complete_pairing(
     print_paired(session, &pairing).await
 }
 
-/// Asks whether both sides show the same words, and sends the answer to the node. For a counter
-/// code it asks whether to connect instead.
+/// Asks whether both sides show the same words, and sends the answer to the node.
 async fn confirm_pairing(
     session: &Session,
     id: &str,
@@ -606,32 +642,22 @@ async fn confirm_pairing(
     side: Side<'_>,
     consent: Consent,
 ) -> CliResult<PairingJson> {
-    if !pairing.by_code {
-        reject_on_error(session, print_comparison_words(pairing, consent)).await?;
-    }
+    reject_on_error(session, print_comparison_words(pairing, consent)).await?;
 
     if consent.will_prompt() {
         eprint_line(&describe_peer(session, "pairing-with", pairing).await);
-        if pairing.by_code {
-            eprint_message("pairing-by-code");
-        }
         if pairing.device {
             eprint_message("devices-warning");
         }
     }
 
-    let (question, refusal) = if pairing.by_code {
-        ("pairing-by-code-ask", Refusal::CodeDeclined {})
-    } else {
-        ("pairing-ask", Refusal::WordsDiffer {})
-    };
-    let same = consent.yes || reject_on_error(session, ask_yes_no(question).await).await?;
+    let same = consent.yes || reject_on_error(session, ask_yes_no("pairing-ask").await).await?;
     if !same {
         // The refusal is reported whatever the node answers.
         let _ = session
             .call(ConfirmPairing::new(id, ConfirmRequest::DIFFERENT))
             .await;
-        return Err(refusal.into());
+        return Err(Refusal::WordsDiffer {}.into());
     }
 
     let account = match side {
@@ -660,7 +686,6 @@ async fn print_paired(session: &Session, pairing: &PairingJson) -> CliResult {
             .collect(),
         confirmed: pairing.confirmed,
         account: pairing.account.as_deref(),
-        by_code: pairing.by_code.then_some(true),
     })?;
 
     let peer = pairing.peer.as_text();
@@ -671,13 +696,6 @@ async fn print_paired(session: &Session, pairing: &PairingJson) -> CliResult {
 
     print(&describe_peer(session, "pairing-done", pairing).await)?;
     warn_of_other_attempts(pairing);
-    if pairing.by_code {
-        return print_message(msg!(
-            "pairing-by-code-next",
-            words = join_numbered(pairing.words.iter().map(safe_text)),
-            peer
-        ));
-    }
     print_message(msg!("pairing-next", peer))
 }
 

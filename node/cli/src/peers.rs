@@ -82,14 +82,21 @@ async fn set_customer_number(
     number: Option<String>,
     consent: Consent,
 ) -> CliResult {
-    // Anybody can scan a counter code, so the words confirm who this customer is.
+    // Anybody can scan a counter code, so her receipt confirms who this customer is.
     let peer = session.call(ShowPeer::new(name)).await?;
     if peer.by_code && number.is_some() {
-        let question = msg!(
-            "peer-customer-words",
-            peer = &peer.peer,
-            words = peer.words.join(" ")
-        );
+        let question = match peer.number.filter(|_| peer.words.is_empty()) {
+            Some(number) => msg!(
+                "peer-customer-number",
+                peer = &peer.peer,
+                number = number.to_string()
+            ),
+            None => msg!(
+                "peer-customer-words",
+                peer = &peer.peer,
+                words = peer.words.join(" ")
+            ),
+        };
         consent.confirm(question).await?;
     }
 
@@ -219,7 +226,7 @@ async fn show_peer(session: &Session, name: &str) -> CliResult {
     })?;
 
     print_relay_advice(&peer)?;
-    if peer.by_code {
+    if !peer.words.is_empty() {
         print_message(msg!("peer-by-code", words = peer.words.join(" ")))?;
     }
     if peer.self_named && peer.account.is_none() && peer.customer.is_none() {

@@ -1,7 +1,7 @@
 //! The `admin review` command, with which a company approves the keys, logins and codes that a
 //! restore has disabled.
 
-use allod_api::{ApproveReview, Request, ReviewJson, ShowReview};
+use allod_api::{ApproveReview, Request, ReviewJson, ShowDomain, ShowReview};
 use allod_protocol::operations::review::{ALL, GIFTS, SYSTEMS};
 use clap::Args;
 
@@ -26,6 +26,9 @@ pub async fn review(session: &Session, args: ReviewArgs) -> CliResult {
     print_missing_secrets(&pending)?;
     if !pending.is_empty() {
         print_pending(&pending)?;
+        if !pending.codes.is_empty() {
+            print_printed_codes_advice(session).await?;
+        }
     } else if pending.missing_secrets.is_empty() {
         print_message("review-none")?;
     }
@@ -43,6 +46,15 @@ pub async fn review(session: &Session, args: ReviewArgs) -> CliResult {
         print_message("review-phones")
     } else {
         Ok(())
+    }
+}
+
+/// Says what makes printed codes work again, since no backup holds the key that they name.
+async fn print_printed_codes_advice(session: &Session) -> CliResult {
+    match session.call(ShowDomain::new().unchecked(true)).await {
+        Ok(own) if own.restore.as_ref().is_some_and(|key| key.is_published) => Ok(()),
+        Ok(own) => print_with_hint(msg!("review-restore-publish-codes", site = &own.domain)),
+        Err(_) => print_with_hint("review-restore-print-codes"),
     }
 }
 

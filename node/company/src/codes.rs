@@ -30,6 +30,8 @@ use allod_protocol::{
 use allod_store::postgres::Member;
 use futures::future::{join, join_all};
 
+use crate::own_domain;
+
 /// How often the relays are asked for their limits, so that an operator's change soon takes
 /// effect.
 const LIMITS_REFRESH_INTERVAL: Duration = Duration::from_secs(600);
@@ -44,7 +46,7 @@ pub fn routes() -> Routes {
 fn code_json(code: CodeView, members: &[Member]) -> CodeJson {
     let named_shards = shards_named_in(&code, members);
     let reach = code_reach(&code, members);
-    let risk = code_risk(&code, &reach, &named_shards, members.len());
+    let risk = code_risk(&code, &named_shards, members.len());
 
     CodeJson {
         id: code.id.to_full_string(),
@@ -101,12 +103,7 @@ fn code_reach(code: &CodeView, members: &[Member]) -> CodeReach {
         .collect();
 
     if !code.relays.is_empty() && !any_is_open_to_all(&addresses) {
-        // A computer ignores the mailbox beside a public address, even if that is no longer ours.
-        if any_is_open_to_all(&code.addresses) {
-            CodeReach::Nowhere
-        } else {
-            CodeReach::Relay
-        }
+        CodeReach::Relay
     } else if addresses.is_empty() {
         CodeReach::Nowhere
     } else if any_public(&addresses) {
@@ -119,14 +116,10 @@ fn code_reach(code: &CodeView, members: &[Member]) -> CodeReach {
 }
 
 /// The single point of failure that a code depends on, if it has one.
-fn code_risk(
-    code: &CodeView,
-    reach: &CodeReach,
-    named_shards: &[&Member],
-    shard_count: usize,
-) -> Option<CodeRisk> {
+fn code_risk(code: &CodeView, named_shards: &[&Member], shard_count: usize) -> Option<CodeRisk> {
     match named_shards {
-        _ if *reach == CodeReach::Relay && shard_count > 1 => Some(CodeRisk::Relay),
+        // A relay hands out the card of every shard, and keeps loans for one that is down.
+        _ if !code.relays.is_empty() => None,
         [] => None,
         _ if named_shards.iter().all(|member| !member.is_up) => Some(CodeRisk::Down),
         [_] if shard_count > 1 => Some(CodeRisk::OneShard),
@@ -200,6 +193,7 @@ pub async fn codes(api: Api, _: ListCodes) -> Reply<Items<CodeJson>> {
 
 async fn replace_codes(api: Api, _: ReplaceCodes) -> Reply<Items<CodeJson>> {
     let replaced = api.output(code::ReplaceCodes).await?;
+    own_domain::note_new_card_key(&api).await?;
     let mut listed = codes(api, ListCodes::new()).await?;
 
     for code in &mut listed.items {

@@ -27,7 +27,7 @@ mod give;
 mod idempotency_key;
 mod lent_address;
 pub mod mirror;
-mod own_domain;
+pub mod own_domain;
 mod recipients;
 pub mod review;
 pub mod selling;

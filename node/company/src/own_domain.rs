@@ -5,17 +5,24 @@ use allod_api::{
     Time,
 };
 use allod_app::server::{Api, Reply, Routes};
-use allod_core::{computer::COMPUTER, domain_file, domain_file::format_key};
+use allod_core::{
+    computer::COMPUTER,
+    doctor::Check,
+    domain_file,
+    domain_file::{FileKeys, PublishedFile, format_key},
+};
 use allod_daemon::{HasNode, shard_addresses};
 use allod_protocol::{
-    model::refusal::Refusal,
+    model::{codec::Coded, refusal::Refusal},
     peer::{
+        card_key::ShowCardKey,
         domain::{CheckResult, ListedAddresses, ManageDomain, usable_addresses},
-        pairing::invitation_mailboxes::ListCounterMailboxes,
+        pairing::{card_check::SiteKey, invitation_mailboxes::ListCounterMailboxes},
         restore_key::{ListRecentKeys, MarkPublished},
     },
-    step::command,
+    step::{command, table::Key},
 };
+use serde::{Deserialize, Serialize};
 
 /// The routes of this module.
 pub fn routes() -> Routes {
@@ -29,6 +36,48 @@ enum FileCheck {
     Skip,
 }
 
+/// The card key that our domain's file named when it last answered this node.
+#[derive(Serialize, Deserialize)]
+struct LastNamedCardKey(SiteKey);
+
+impl Coded for LastNamedCardKey {}
+
+impl LastNamedCardKey {
+    /// Stores what the domain has said, unless it did not answer. Returns its last answer.
+    async fn update(api: &Api, answer: SiteKey) -> Reply<SiteKey> {
+        api.step(move |tx| {
+            let key = Key::meta("named-card-key");
+            let last = tx.get(&key)?.map_or(SiteKey::Unknown, |Self(last)| last);
+            if answer == SiteKey::Unknown || answer == last {
+                return Ok(last);
+            }
+
+            tx.put(&key, &Self(answer));
+            Ok(answer)
+        })
+        .await
+    }
+}
+
+/// Notes that our domain's file, if we have one, can't name the card key that was just drawn.
+pub(crate) async fn note_new_card_key(api: &Api) -> Reply<()> {
+    if api.output(ManageDomain::Show).await?.is_some() {
+        LastNamedCardKey::update(api, SiteKey::Missing).await?;
+    }
+    Ok(())
+}
+
+/// The line in `doctor` for a domain whose file does not name the card key, so that customers can't
+/// use the company's codes.
+pub async fn check_card_key(api: &Api) -> Option<Check> {
+    let own = run_domain_task(api, ManageDomain::Show, FileCheck::Fetch)
+        .await
+        .ok()?;
+    let problem = Check::problem("domain", "domain-own-stops-codes");
+    own.lacks_card_key
+        .then(|| problem.with_text("site", own.domain))
+}
+
 /// Runs a task on the company's domain, and describes the file to publish and whether it is.
 async fn run_domain_task(api: &Api, task: ManageDomain, check: FileCheck) -> Reply<OwnDomainJson> {
     let claim = api.output(task).await?.ok_or(Refusal::NoDomain {})?;
@@ -36,33 +85,34 @@ async fn run_domain_task(api: &Api, task: ManageDomain, check: FileCheck) -> Rep
     let mut restores = api.output(ListRecentKeys).await?;
     let restore_keys: Vec<_> = restores.iter().map(|restore| restore.key).collect();
 
-    let (result, published_addresses, published_keys) = match check {
-        FileCheck::Fetch => domain_file::fetch_with_restores(COMPUTER, &claim).await,
-        FileCheck::Skip => (
-            CheckResult::NoAnswer,
-            ListedAddresses::default(),
-            Vec::new(),
-        ),
+    let published_file = match check {
+        FileCheck::Fetch => PublishedFile::fetch(COMPUTER, &claim.domain).await,
+        FileCheck::Skip => PublishedFile::UNANSWERED,
     };
+    let result = published_file.find_key(&claim.key);
+    let card_key = api.output(ShowCardKey).await?.ok_or(Refusal::NoDomain {})?;
+    let named_card_key = LastNamedCardKey::update(api, published_file.card_key()).await?;
+    let lacks_card_key = ![SiteKey::Unknown, SiteKey::Named(card_key)].contains(&named_card_key);
 
     if result != CheckResult::NoAnswer && !restore_keys.is_empty() {
-        let published = restore_keys
-            .iter()
-            .copied()
-            .filter(|key| published_keys.contains(&format_key(key)));
-        restores = api.output(MarkPublished(published.collect())).await?;
+        restores = api.output(MarkPublished(published_file.restores())).await?;
     }
 
-    let is_published = restores.iter().all(|restore| restore.is_published);
+    let is_published = !lacks_card_key && restores.iter().all(|restore| restore.is_published);
     let restore = restores.first().map(|newest| RestoreKeyJson {
         at: Time(newest.at),
         is_published,
     });
 
     let addresses = addresses_to_publish(api, &status.addresses).await?;
-    let (file, required_addresses) = domain_file::render(&claim.key, &restore_keys, addresses);
+    let keys = FileKeys {
+        domain: &claim.key,
+        card: &card_key,
+        restores: &restore_keys,
+    };
+    let (file, required_addresses) = domain_file::render(keys, addresses);
     let is_outdated = result == CheckResult::Named
-        && !domain_file::covers(&published_addresses, &required_addresses);
+        && !domain_file::covers(&published_file.addresses(), &required_addresses);
     let state = match result {
         CheckResult::Named => DomainState::Proven,
         CheckResult::NotNamed => DomainState::Denied,
@@ -78,6 +128,7 @@ async fn run_domain_task(api: &Api, task: ManageDomain, check: FileCheck) -> Rep
         file,
         state: state.into(),
         is_outdated,
+        lacks_card_key,
         restore,
     })
 }

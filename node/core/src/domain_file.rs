@@ -8,7 +8,10 @@ use allod_protocol::{
         limits::ADDRESSES_MAX,
         relay::{MailboxAddress, MailboxName, RelayUrl},
     },
-    peer::domain::{CheckResult, DomainClaim, ListedAddresses, usable_addresses},
+    peer::{
+        domain::{CheckResult, DomainClaim, ListedAddresses, usable_addresses},
+        pairing::card_check::SiteKey,
+    },
     sharing::grant::hex,
 };
 use serde::Serialize;
@@ -23,12 +26,102 @@ use crate::{
 const FILE_MAX_BYTES: usize = 16 * 1_024;
 const FETCH_TIMEOUT: Duration = Duration::from_secs(10);
 
+/// What a domain has answered when it was asked for its file. The value is null if it has none.
+#[derive(Clone, Debug)]
+pub struct PublishedFile(Option<Value>);
+
+impl PublishedFile {
+    /// The domain did not answer, or was not asked.
+    pub const UNANSWERED: Self = Self(None);
+
+    /// Fetches a domain's file.
+    pub async fn fetch(environment: &dyn Environment, domain: &str) -> Self {
+        // These names are never public, and should not reach a name server (RFC 6761).
+        if domain.ends_with(".localhost") {
+            return Self::UNANSWERED;
+        }
+
+        let url = url_for_domain(domain);
+        let request = environment.fetch(
+            &url,
+            &[],
+            FILE_MAX_BYTES as u64,
+            FETCH_TIMEOUT,
+            Reach::PublicOnly,
+        );
+        match request.await {
+            Ok(bytes) => Self::parse(&bytes),
+            Err(WebError::Status(404 | 410) | WebError::Redirected | WebError::TooLarge) => {
+                Self(Some(Value::Null))
+            }
+            _ => Self::UNANSWERED,
+        }
+    }
+
+    /// Reads the body of an answer. A file of an unknown format names nothing.
+    #[must_use]
+    pub fn parse(bytes: &[u8]) -> Self {
+        let file = serde_json::from_slice(bytes).ok();
+        let known = file.filter(|file: &Value| file["format"] == 1);
+        Self(Some(known.unwrap_or_default()))
+    }
+
+    /// Whether it names this key as one of the domain's.
+    #[must_use]
+    pub fn find_key(&self, key: &[u8; 32]) -> CheckResult {
+        find_key(self.keys().as_deref(), key)
+    }
+
+    /// The card key that it names.
+    #[must_use]
+    pub fn card_key(&self) -> SiteKey {
+        let Some(file) = &self.0 else {
+            return SiteKey::Unknown;
+        };
+        let key = file["card"].as_str().and_then(parse_key);
+        key.map_or(SiteKey::Missing, SiteKey::Named)
+    }
+
+    /// The keys that it publishes for restores from a backup. They are listed apart from `keys`,
+    /// whose secret halves are in every backup.
+    #[must_use]
+    pub fn restores(&self) -> Vec<[u8; 32]> {
+        let listed = self
+            .0
+            .iter()
+            .flat_map(|file| parse_strings(&file["restores"]));
+        listed.filter_map(|key| parse_key(&key)).collect()
+    }
+
+    /// The addresses that it lists.
+    #[must_use]
+    pub fn addresses(&self) -> ListedAddresses {
+        self.0.as_ref().map(parse_listed).unwrap_or_default()
+    }
+
+    fn keys(&self) -> Option<Vec<String>> {
+        self.0.as_ref().map(|file| parse_strings(&file["keys"]))
+    }
+}
+
+/// The keys that a company's file is to name.
+#[derive(Clone, Copy)]
+pub struct FileKeys<'k> {
+    /// The key of the domain.
+    pub domain: &'k [u8; 32],
+    /// The key that signs the company's cards.
+    pub card: &'k [u8; 32],
+    /// The keys of its restores.
+    pub restores: &'k [[u8; 32]],
+}
+
 #[derive(Serialize)]
 struct DomainFile<'l> {
     format: u8,
     keys: [String; 1],
-    #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    restores: &'l [String],
+    card: String,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    restores: Vec<String>,
     addresses: &'l [String],
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     shards: &'l [Vec<String>],
@@ -65,59 +158,21 @@ pub async fn fetch(
     environment: &dyn Environment,
     claim: &DomainClaim,
 ) -> (CheckResult, ListedAddresses) {
-    let (found, listed, _) = fetch_with_restores(environment, claim).await;
-    (found, listed)
+    let file = PublishedFile::fetch(environment, &claim.domain).await;
+    (file.find_key(&claim.key), file.addresses())
 }
 
-/// Fetches the domain's file. Returns whether it names the claimed key, the addresses that it
-/// lists, and the keys that it publishes for restores from a backup, in the form of [`format_key`].
-pub async fn fetch_with_restores(
-    environment: &dyn Environment,
-    claim: &DomainClaim,
-) -> (CheckResult, ListedAddresses, Vec<String>) {
-    let Some(file) = fetch_file(environment, &claim.domain).await else {
-        return (
-            CheckResult::NoAnswer,
-            ListedAddresses::default(),
-            Vec::new(),
-        );
-    };
-    let keys = parse_keys(&file);
-    (
-        find_key(Some(&keys), &claim.key),
-        parse_listed(&file),
-        parse_restores(&file),
-    )
-}
-
-/// Fetches the keys of the restores that a domain's file names. There are none if the domain does
-/// not answer.
-pub async fn fetch_restores(environment: &dyn Environment, domain: &str) -> Vec<[u8; 32]> {
-    let Some(file) = fetch_file(environment, domain).await else {
-        return Vec::new();
-    };
-    parse_restores(&file)
-        .iter()
-        .filter_map(|key| from_hex(key.strip_prefix("ed25519:")?))
-        .collect()
-}
-
-/// Writes the JSON file that a company publishes at its domain, with its `key`, the keys of its
-/// `restores`, and its addresses. Returns the text, and the part of `listed` that fitted into it.
+/// Writes the JSON file that a company publishes at its domain, with its keys and its addresses.
+/// Returns the text, and the part of `listed` that fitted into it.
 ///
 /// Peers treat a file that is too large as not naming the key. So the shards of a very large
 /// company get fewer addresses each, and the last ones none.
 #[must_use]
-pub fn render(
-    key: &[u8; 32],
-    restores: &[[u8; 32]],
-    mut listed: ListedAddresses,
-) -> (String, ListedAddresses) {
-    let restores: Vec<String> = restores.iter().map(format_key).collect();
+pub fn render(keys: FileKeys<'_>, mut listed: ListedAddresses) -> (String, ListedAddresses) {
     let mut addresses_per_shard = ADDRESSES_MAX;
 
     loop {
-        let text = to_json(key, &restores, &listed);
+        let text = to_json(keys, &listed);
         // An editor may add a line ending.
         if text.len() + 2 <= FILE_MAX_BYTES {
             return (text, listed);
@@ -134,15 +189,16 @@ pub fn render(
     }
 }
 
-fn to_json(key: &[u8; 32], restores: &[String], listed: &ListedAddresses) -> String {
+fn to_json(keys: FileKeys<'_>, listed: &ListedAddresses) -> String {
     let listed_mailbox = |address: &MailboxAddress| ListedMailbox {
         relay: address.relay.to_string(),
         name: hex(&address.name.0),
     };
     let file = DomainFile {
         format: 1,
-        keys: [format_key(key)],
-        restores,
+        keys: [format_key(keys.domain)],
+        card: format_key(keys.card),
+        restores: keys.restores.iter().map(format_key).collect(),
         addresses: &listed.addresses,
         shards: &listed.shards,
         relays: listed.counter.iter().map(listed_mailbox).collect(),
@@ -173,10 +229,7 @@ fn has_all_addresses(published: &[String], required: &[String]) -> bool {
 /// Fetches the keys that a domain names, in the form of [`format_key`]. `None` if it did not
 /// answer.
 pub async fn fetch_keys(environment: &dyn Environment, domain: &str) -> Option<Vec<String>> {
-    fetch_file(environment, domain)
-        .await
-        .as_ref()
-        .map(parse_keys)
+    PublishedFile::fetch(environment, domain).await.keys()
 }
 
 /// What a result of [`fetch_keys`] says about one key.
@@ -189,48 +242,9 @@ pub fn find_key(keys: Option<&[String]>, key: &[u8; 32]) -> CheckResult {
     }
 }
 
-/// Fetches the file. It is null if the domain answers that it has none, and `None` if the domain
-/// does not answer.
-async fn fetch_file(environment: &dyn Environment, domain: &str) -> Option<Value> {
-    // These names are never public, and should not reach a name server (RFC 6761).
-    if domain.ends_with(".localhost") {
-        return None;
-    }
-
-    let url = url_for_domain(domain);
-    let request = environment.fetch(
-        &url,
-        &[],
-        FILE_MAX_BYTES as u64,
-        FETCH_TIMEOUT,
-        Reach::PublicOnly,
-    );
-    match request.await {
-        Ok(bytes) => Some(serde_json::from_slice(&bytes).unwrap_or_default()),
-        Err(WebError::Status(404 | 410) | WebError::Redirected | WebError::TooLarge) => {
-            Some(Value::Null)
-        }
-        _ => None,
-    }
-}
-
-/// Returns the keys that a domain's file names. A file of an unknown format names none.
-fn parse_keys(file: &Value) -> Vec<String> {
-    if file["format"] == 1 {
-        parse_strings(&file["keys"])
-    } else {
-        Vec::new()
-    }
-}
-
-/// Returns the keys that a domain's file publishes for restores from a backup. They are listed
-/// apart from `keys`, whose secret halves are in every backup.
-fn parse_restores(file: &Value) -> Vec<String> {
-    if file["format"] == 1 {
-        parse_strings(&file["restores"])
-    } else {
-        Vec::new()
-    }
+/// Reads a key in the form of [`format_key`].
+fn parse_key(text: &str) -> Option<[u8; 32]> {
+    from_hex(text.strip_prefix("ed25519:")?)
 }
 
 fn parse_listed(file: &Value) -> ListedAddresses {
@@ -276,6 +290,12 @@ mod tests {
 
     use super::*;
 
+    const KEYS: FileKeys<'_> = FileKeys {
+        domain: &[7; 32],
+        card: &[9; 32],
+        restores: &[],
+    };
+
     #[test]
     fn the_domains_own_key_is_never_read_as_that_of_a_restore() {
         let addresses = vec![format!("/dns/{}.example/tcp/1", "a".repeat(230)); ADDRESSES_MAX];
@@ -284,15 +304,33 @@ mod tests {
             addresses,
             counter: Vec::new(),
         };
-        let (text, _) = render(&[7; 32], &[[8; 32]; RESTORE_KEYS_MAX], listed);
+        let keys = FileKeys {
+            restores: &[[8; 32]; RESTORE_KEYS_MAX],
+            ..KEYS
+        };
+        let (text, _) = render(keys, listed);
         assert!(text.len() < FILE_MAX_BYTES);
 
-        let file = serde_json::from_str(&text).unwrap();
-        assert_eq!(parse_keys(&file), [format_key(&[7; 32])]);
-        assert_eq!(
-            parse_restores(&file),
-            vec![format_key(&[8; 32]); RESTORE_KEYS_MAX]
-        );
+        let file = PublishedFile::parse(text.as_bytes());
+        assert_eq!(file.keys().unwrap(), [format_key(&[7; 32])]);
+        assert_eq!(file.restores(), [[8; 32]; RESTORE_KEYS_MAX]);
+        assert_eq!(file.card_key(), SiteKey::Named([9; 32]));
+    }
+
+    #[test]
+    fn only_a_site_that_did_not_answer_leaves_its_card_key_open() {
+        assert_eq!(PublishedFile::UNANSWERED.card_key(), SiteKey::Unknown);
+
+        let key = format_key(&[9; 32]);
+        for text in [
+            "<html>".to_owned(),
+            format!(r#"{{"format":1,"keys":["{key}"]}}"#),
+            format!(r#"{{"format":2,"card":"{key}"}}"#),
+            r#"{"format":1,"card":"ed25519:09"}"#.to_owned(),
+        ] {
+            let file = PublishedFile::parse(text.as_bytes());
+            assert_eq!(file.card_key(), SiteKey::Missing, "{text}");
+        }
     }
 
     #[test]
@@ -305,7 +343,7 @@ mod tests {
                 shards,
                 ..ListedAddresses::default()
             };
-            let (text, listed) = render(&[7; 32], &[], all.clone());
+            let (text, listed) = render(KEYS, all.clone());
             assert!(text.len() < FILE_MAX_BYTES && kept.contains(&listed.shards.len()));
 
             let read = parse_listed(&serde_json::from_str(&text).unwrap());

@@ -158,6 +158,7 @@ allod_protocol::refusals! {
     NoMethod { path: Text } = "node-no-method", Usage;
     BadBody { why: Text } = "node-bad-body", Usage;
     BadParameter { name: Text, why: Text } = "node-bad-parameter", Usage;
+    UnknownCountry { text: Text } = "node-unknown-country", Invalid;
     BodyTooLarge { most: Number } = "node-body-too-large", TooLarge;
     TooSlow { seconds: Number } = "node-too-slow", Failed;
     TooManyWatchers { most: Number } = "node-too-many-watchers", Conflict;

@@ -32,10 +32,9 @@ use crate::{
 /// The row without which a home leaves its backup at a relay alone. The first home may still renew
 /// that backup, and whoever has stolen the first home could open a newer one.
 pub const RENEWS_RELAY_BACKUP: &str = "relay-backup/renewed";
-/// The rows that hold a decision which must be made again after a restore. Without the first,
-/// counter codes are no longer tried. The second is the agreement to a move, which may have been
-/// cancelled since.
-const DROPPED_ROWS: [&str; 3] = ["retries/not-restored", "move_agreed", RENEWS_RELAY_BACKUP];
+/// The rows that hold a decision which must be made again after a restore. The first is the
+/// agreement to a move, which may have been cancelled since.
+const DROPPED_ROWS: [&str; 2] = ["move_agreed", RENEWS_RELAY_BACKUP];
 
 /// Reads a backup's header. `path` names the input in error messages.
 ///

@@ -38,7 +38,7 @@ pub struct NodeAddresses {
     announced: watch::Sender<Announced>,
     /// The public address from which a peer last called.
     pub(crate) called_from: watch::Sender<Option<IpAddr>>,
-    /// Changes when a peer has called through a relay.
+    /// Changes when a peer has called, or somebody has used a counter code, through a relay.
     pub(crate) called_by_relay: watch::Sender<()>,
 }
 
@@ -208,7 +208,9 @@ impl Bridge {
             Event::Answered { outbound_id, bytes } => (self.lane_of(*outbound_id), bytes.len()),
             Event::Failed { outbound_id } => (self.lane_of(*outbound_id), 0),
             Event::Collected { peer, post } => (Lane::Posts(*peer), post.len()),
-            Event::CollectedAtCounter { post } => (Lane::Other, post.len()),
+            Event::CollectedAtCounter { post } | Event::OpeningCollected { post, .. } => {
+                (Lane::Other, post.len())
+            }
             Event::DialFailed { .. } => (Lane::AfterPosts, 0),
             _ => (Lane::Other, 0),
         };
@@ -231,6 +233,8 @@ impl Bridge {
                 self.requests.remove(outbound_id);
             }
             Event::CalledAtMailbox { link, .. } => _ = self.relay_callers.insert(*link),
+            // A customer who lends by a code may never open a link.
+            Event::OpeningCollected { .. } => self.listening.called_by_relay.send_replace(()),
             Event::LinkDown { link } => _ = self.relay_callers.remove(link),
             _ => {}
         }

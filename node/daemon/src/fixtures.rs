@@ -295,7 +295,7 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         shown_number: None,
         by_code: false,
         words: Vec::new(),
-        number: 4821,
+        number: Some(4821),
         receipt_words: Vec::new(),
         domain: None,
         restore_check: None,

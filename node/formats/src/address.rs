@@ -561,6 +561,7 @@ mod tests {
         for (typed, code) in [
             ("deu", "DE"),
             ("Deutschland", "DE"),
+            ("Frankreich", "FR"),
             ("etats unis", "US"),
             ("U.K.", "GB"),
             (" The Netherlands", "NL"),

@@ -17,6 +17,7 @@ mod camt;
 mod cell_parsing;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod confined;
+mod country;
 mod csv;
 mod detect;
 mod digest;
@@ -312,7 +313,12 @@ impl Collector {
 
     /// Adds a record, or reports it as skipped if it has no fields or too many. Fails if the file
     /// exceeds its budget or the limit on records.
-    fn add_record(&mut self, record: ImportItem, position: Position) -> Result<(), ImportError> {
+    fn add_record(
+        &mut self,
+        mut record: ImportItem,
+        position: Position,
+    ) -> Result<(), ImportError> {
+        country::write_as_code(&mut record);
         if self.records.len() >= RECORDS_MAX {
             return Err(ImportError::TooManyRecords);
         }

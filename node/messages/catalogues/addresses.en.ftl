@@ -66,3 +66,5 @@ help-request-answer-address = The saved address that this loan lends; contact/me
 help-loans-address-complete = Lend it the lines that an older loan lacks
 address-newer = Has a newer address
 address-adopt = Use this address here
+node-unknown-country = "{ $text }" isn’t a country that Allod knows.
+    .try = its name in English, or its two-letter code, such as FR

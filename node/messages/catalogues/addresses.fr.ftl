@@ -66,3 +66,5 @@ help-request-answer-address = L’adresse enregistrée à prêter ; contact/me e
 help-loans-address-complete = Lui prêter les lignes qui manquent à un ancien prêt
 address-newer = A une adresse plus récente
 address-adopt = Utiliser cette adresse ici
+node-unknown-country = « { $text } » n’est pas un pays connu d’Allod.
+    .try = son nom en français, ou son code à deux lettres, comme FR

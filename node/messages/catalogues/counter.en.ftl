@@ -1,10 +1,18 @@
 # A company’s counter, and a customer’s label.
 
-counter-latest = Latest scan: { $number }
+counter-waiting = Waiting
+counter-away = Came while you were away
+counter-nobody = No one is waiting.
+counter-serve = Open
+counter-done = Done
+counter-close = Close
+counter-all-done = Mark all as done
+counter-more = { $count } more
+counter-older = { $count } from earlier days
+counter-queue-cut = Only the latest scans are listed. Everyone is under <a href="/customers">Customers</a>.
+counter-ended = Loan ended
 counter-new = New customer
 counter-returned = Scanned again
-counter-no-scan = No one has scanned your code today.
-counter-same-words = Same words on their phone?
 counter-open = Open customer
 counter-earlier = Earlier today
 counter-show-code = Show code

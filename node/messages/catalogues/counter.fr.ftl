@@ -1,10 +1,18 @@
 # Le comptoir d’une entreprise, et l’étiquette d’un client.
 
-counter-latest = Dernier scan : { $number }
+counter-waiting = En attente
+counter-away = Pendant votre absence
+counter-nobody = Personne n’attend.
+counter-serve = Ouvrir
+counter-done = Terminé
+counter-close = Fermer
+counter-all-done = Tout marquer comme terminé
+counter-more = { $count } de plus
+counter-older = { $count } des jours précédents
+counter-queue-cut = Seuls les derniers scans sont listés. Tout le monde figure dans <a href="/customers">Clients</a>.
+counter-ended = Prêt terminé
 counter-new = Nouveau client
 counter-returned = De retour
-counter-no-scan = Personne n’a scanné votre code aujourd’hui.
-counter-same-words = Les mêmes mots sur son téléphone ?
 counter-open = Voir le client
 counter-earlier = Plus tôt aujourd’hui
 counter-show-code = Afficher le code

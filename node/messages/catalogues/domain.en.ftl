@@ -22,10 +22,13 @@ domain-restore-confirmed = { $peer } restored its data from a backup. Its websit
 domain-own-proven = Your customers see “{ $site }, checked today”. Keep this file at { $url }
 domain-own-denied = { $site } doesn’t confirm your identity yet. Publish this file at { $url }
 domain-own-unchecked = { $site } didn’t respond over HTTPS at a public address. Publish this file at { $url }
-domain-own-next = Until then, your customers may see a warning. Once the file is in place, check it: allod admin domain
+domain-own-next = Until then, your customers may see a warning, and your counter codes may be refused. Once the file is in place, check it: allod admin domain
 domain-new-key = Your website has a new key. Publish the new file in place of the old one now: customers see a warning until you do.
 domain-own-outdated = The file on your website doesn’t list your current addresses. Publish this one so customers can find you after a move.
-domain-remove-ask = Your customers will see a warning until you verify a website again. Remove verification?
+domain-own-stops-codes = Customers can’t use your counter codes, because the file on { $site } is missing or doesn’t have their current key.
+    .try = allod admin domain > allod.json, then publish that file at /.well-known/allod.json
+domain-own-old-file = { $site } has an earlier version of this file. Publish this one at { $url }
+domain-remove-ask = Your customers will see a warning until you verify a website again, and you’ll need to print your counter codes again. Remove verification?
 domain-removed = You no longer have a verified website. Remove the old key from the file on your site too.
 
 ## Events.

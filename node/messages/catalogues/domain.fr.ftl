@@ -22,10 +22,13 @@ domain-restore-confirmed = { $peer } a restauré ses données à partir d’une 
 domain-own-proven = Vos clients voient « { $site }, vérifié aujourd’hui ». Laissez ce fichier à l’adresse { $url }
 domain-own-denied = { $site } ne confirme pas encore votre identité. Publiez ce fichier à l’adresse { $url }
 domain-own-unchecked = { $site } n’a pas répondu en HTTPS à une adresse publique. Publiez ce fichier à l’adresse { $url }
-domain-own-next = D’ici là, vos clients peuvent voir un avertissement. Une fois le fichier en place, vérifiez : allod admin domain
+domain-own-next = D’ici là, vos clients peuvent voir un avertissement, et vos codes de comptoir peuvent être refusés. Une fois le fichier en place, vérifiez : allod admin domain
 domain-new-key = Votre site a une nouvelle clé. Publiez sans attendre le nouveau fichier à la place de l’ancien : d’ici là, vos clients voient un avertissement.
 domain-own-outdated = Le fichier de votre site ne donne pas vos adresses actuelles. Publiez celui-ci, pour que vos clients vous retrouvent après un déménagement.
-domain-remove-ask = Vos clients verront un avertissement tant que vous n’aurez pas fait vérifier un site. Retirer la preuve ?
+domain-own-stops-codes = Vos clients ne peuvent pas utiliser vos codes de comptoir, car le fichier de { $site } est absent ou ne contient pas leur clé actuelle.
+    .try = allod admin domain > allod.json, puis publier ce fichier à l’adresse /.well-known/allod.json
+domain-own-old-file = { $site } publie une ancienne version de ce fichier. Publiez celle-ci à l’adresse { $url }
+domain-remove-ask = Vos clients verront un avertissement tant que vous n’aurez pas fait vérifier un site, et vous devrez réimprimer vos codes de comptoir. Retirer la preuve ?
 domain-removed = Vous n’avez plus de site vérifié. Retirez aussi l’ancienne clé de son fichier.
 
 ## Events.

@@ -109,6 +109,7 @@ check-codes = counter codes
 check-certificate = certificate
 check-limits = limits
 check-review = restore
+check-domain = website
 check-memory = memory
 check-defences = defences
 doctor-home-ok = only you can open it

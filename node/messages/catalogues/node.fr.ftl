@@ -109,6 +109,7 @@ check-codes = codes de comptoir
 check-certificate = certificat
 check-limits = limites
 check-review = restauration
+check-domain = site web
 check-memory = mémoire
 check-defences = protections
 doctor-home-ok = personne d’autre n’y a accès

@@ -120,6 +120,7 @@ peer-customer-set = { $has-number ->
    *[no] { $peer } no longer has a customer number.
  }
 peer-customer-words = { $peer } connected by using your counter code or choosing an offer, which anyone can do. Does the customer you have in mind see these six words: { $words }?
+peer-customer-number = { $peer } connected by using your counter code, which anyone can do. Does the receipt of the customer you have in mind show No. { $number }?
 help-peer-customer = Link a customer to one of your company’s customer numbers, which they never see
 help-peer-customer-peer = The customer’s ID or name
 help-peer-customer-number = The number, as it appears in your files and systems

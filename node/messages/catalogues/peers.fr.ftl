@@ -120,6 +120,7 @@ peer-customer-set = { $has-number ->
    *[no] { $peer } n’a plus de numéro de client.
  }
 peer-customer-words = { $peer } a utilisé le code de votre comptoir ou choisi une offre, ce que tout le monde peut faire. Le client auquel vous pensez voit-il ces six mots : { $words } ?
+peer-customer-number = { $peer } a utilisé le code de votre comptoir, ce que tout le monde peut faire. Le reçu du client auquel vous pensez porte-t-il le n° { $number } ?
 help-peer-customer = Rattacher un client à l’un des numéros de client de votre entreprise, qu’il ne voit jamais
 help-peer-customer-peer = L’identifiant ou le nom du client
 help-peer-customer-number = Le numéro, tel que vos fichiers et vos logiciels l’écrivent

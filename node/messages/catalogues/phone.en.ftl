@@ -23,7 +23,8 @@ relays-reach-phone = Your phone only needs its own relay to show a code.
 
 ## What the app says without its engine. `cargo xtask web` puts these into index.html, so they are plain single lines.
 
-shell-starting = Allod is starting. If nothing happens, switch on JavaScript or update your browser.
+shell-starting = Allod is starting…
+shell-no-script = Allod needs JavaScript. Switch it on for this site.
 shell-lacking = This browser can’t run Allod. In an iPhone’s Lockdown Mode, allow this site. Otherwise use an up-to-date Safari, Chrome or Firefox, outside private tabs and other apps.
 shell-shared-address = Allod won’t start here, because other pages at this address could read your data. Whoever provides it must give it a web address of its own.
 shell-no-storage = Your browser won’t let Allod store its data. Allow this site to store data, leave private browsing or free up some space.
@@ -40,6 +41,15 @@ phone-not-checked = Allod couldn’t check for messages. Some may be waiting.
 phone-lend-line = Taking back needs this browser or a backup. It can’t undo what was read or passed on.
 phone-app-from = App from { $host }
 phone-sent-through = Sent sealed through { $relays }
+phone-app-from-first = App from { $host }, which could read your details.
+phone-new-relays = { $count ->
+    [one] New relay: { $relays }. It sees your IP address.
+   *[other] New relays: { $relays }. They see your IP address.
+}
+phone-about-relay = What a relay does
+phone-sheet-loading = Allod is still loading. You can start typing.
+phone-sheet-opening = Allod is still loading.
+phone-sheet-more = It asks for more, which appears in a moment.
 phone-welcome-lend = Lend { $details }.
 phone-welcome-details = your details
 phone-welcome-take-back = Take them back.

@@ -23,7 +23,8 @@ relays-reach-phone = Votre téléphone n’a besoin de son propre relais que pou
 
 ## Ce que dit l’application sans son moteur. `cargo xtask web` le met dans index.html, donc en simples lignes.
 
-shell-starting = Allod démarre. Si rien ne se passe, activez JavaScript ou mettez votre navigateur à jour.
+shell-starting = Allod démarre…
+shell-no-script = Allod a besoin de JavaScript. Activez-le pour ce site.
 shell-lacking = Ce navigateur ne peut pas lancer Allod. En mode Isolement de l’iPhone, autorisez ce site. Sinon, prenez un Safari, Chrome ou Firefox récent, hors onglet privé ou autre application.
 shell-shared-address = Allod ne démarre pas ici, car d’autres pages à cette adresse pourraient lire vos données. Qui le fournit doit lui donner sa propre adresse web.
 shell-no-storage = Votre navigateur ne laisse pas Allod enregistrer ses données. Autorisez ce site à le faire, quittez la navigation privée ou libérez de l’espace.
@@ -40,6 +41,15 @@ phone-not-checked = Allod n’a pas pu relever vos messages. Certains attendent 
 phone-lend-line = Pour les reprendre, il faut ce navigateur ou une sauvegarde. Ce qui a été lu ou transmis le reste.
 phone-app-from = Application fournie par { $host }
 phone-sent-through = Envoi scellé par { $relays }
+phone-app-from-first = Application fournie par { $host }, qui pourrait lire vos informations.
+phone-new-relays = { $count ->
+    [one] Nouveau relais : { $relays }. Il voit votre adresse IP.
+   *[other] Nouveaux relais : { $relays }. Ils voient votre adresse IP.
+}
+phone-about-relay = À quoi sert un relais
+phone-sheet-loading = Allod se charge. Vous pouvez déjà écrire.
+phone-sheet-opening = Allod se charge.
+phone-sheet-more = La suite de la demande s’affiche dans un instant.
 phone-welcome-lend = Prêtez { $details }.
 phone-welcome-details = vos informations
 phone-welcome-take-back = Reprenez-les.

@@ -38,8 +38,12 @@ review-restore-trial = If you’re only testing the backup, stop here and remove
 review-restore-next = What to do next:
     {"  "}allod start           starts Allod in the background.
     {"  "}allod admin review    lists what is on hold, and how many customers are back.
-review-restore-site = Customers lend you nothing until you publish your new key on { $site }. Once Allod is running, this prints the file to publish: allod admin domain
+review-restore-site = Customers lend you nothing, and your printed codes don’t work, until you publish your new keys on { $site }. Once Allod is running, this prints the file to publish: allod admin domain
 review-restore-no-site = You have no verified website, so each customer has to confirm your restore in their Allod. Tell them that you restored a backup, since Allod asks them that.
+review-restore-publish-codes = Printed codes work again once the new file is on { $site }. Reprint any that you made before you verified that website.
+    .try = allod admin domain > allod.json, then publish that file
+review-restore-print-codes = The counter codes you printed no longer work, because a backup doesn’t hold their key. Print them again after your review, unless only one of several shards was restored.
+    .try = allod code list, then allod code show ID --png code.png
 
 ## The page.
 
@@ -56,7 +60,7 @@ review-page-complete = Confirm list
 review-page-key-how = It allows: { $scopes }. If you removed it after the backup, remove it again.
 review-page-login-how = Login. Remove it if they left or got a new password since. Then reopen the page to employees in Settings.
 review-page-code = Counter code ({ $made })
-review-page-code-how = Remove it if you withdrew it after the backup.
+review-page-code-how = Remove it if you withdrew it after the backup. Otherwise print it again, since old signs may no longer work.
 review-page-mirror = Your database’s mirror
 review-page-gifts = Invoices, and what you lend customers
 review-page-gifts-how = First take back again whatever you took back since. Continue after your last invoice number: reusing one changes that customer’s invoice.

@@ -38,8 +38,12 @@ review-restore-trial = Si vous ne faites que tester la sauvegarde, arrêtez-vous
 review-restore-next = Et maintenant :
     {"  "}allod start           démarre Allod en arrière-plan.
     {"  "}allod admin review    liste ce qui est suspendu, et le nombre de clients de retour.
-review-restore-site = Vos clients ne vous prêtent rien tant que vous n’avez pas publié votre nouvelle clé sur { $site }. Une fois Allod démarré, cette commande affiche le fichier à publier : allod admin domain
+review-restore-site = Vos clients ne vous prêtent rien, et vos codes imprimés ne fonctionnent pas, tant que vous n’avez pas publié vos nouvelles clés sur { $site }. Une fois Allod démarré, cette commande affiche le fichier à publier : allod admin domain
 review-restore-no-site = Vous n’avez pas de site web vérifié : chaque client doit donc confirmer votre restauration dans son Allod. Prévenez-les, car Allod leur demandera si vous l’avez annoncée.
+review-restore-publish-codes = Vos codes imprimés fonctionneront de nouveau une fois le nouveau fichier publié sur { $site }. Réimprimez ceux qui datent d’avant la vérification de ce site.
+    .try = allod admin domain > allod.json, puis publier ce fichier
+review-restore-print-codes = Vos codes de comptoir imprimés ne fonctionnent plus, car une sauvegarde ne contient pas leur clé. Réimprimez-les après votre vérification, sauf si une seule de vos partitions a été restaurée.
+    .try = allod code list, puis allod code show ID --png code.png
 
 ## The page.
 
@@ -56,7 +60,7 @@ review-page-complete = Confirmer la liste
 review-page-key-how = Elle permet : { $scopes }. Si vous l’aviez retirée après la sauvegarde, retirez-la de nouveau.
 review-page-login-how = Compte. Retirez-le en cas de départ ou de nouveau mot de passe depuis. Rouvrez ensuite la page au personnel dans les réglages.
 review-page-code = Code de comptoir ({ $made })
-review-page-code-how = Si vous l’aviez retiré après la sauvegarde, retirez-le de nouveau.
+review-page-code-how = Si vous l’aviez retiré après la sauvegarde, retirez-le de nouveau. Sinon, réimprimez-le : les anciennes affiches peuvent ne plus fonctionner.
 review-page-mirror = Le miroir dans votre base de données
 review-page-gifts = Vos factures, et ce que vous prêtez à vos clients
 review-page-gifts-how = Reprenez d’abord ce que vous aviez repris depuis. Continuez après votre dernier numéro de facture : en réutiliser un modifie la facture de ce client.

@@ -80,6 +80,7 @@ impl Features for Computer {
             buying::routes,
             checks::routes,
             codes::routes,
+            counter::routes,
             collected_folders::routes,
             companies::routes,
             customer::routes,

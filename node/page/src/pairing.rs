@@ -6,7 +6,7 @@
 
 pub mod receipt;
 mod request_sheet;
-pub mod retries;
+
 pub mod scan;
 
 use std::time::Duration;
@@ -19,7 +19,10 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_formats::qr;
-use allod_protocol::{model::refusal::Code, peer::pairing::invitation::parse_scanned};
+use allod_protocol::{
+    model::refusal::Code,
+    peer::pairing::invitation::{Scanned, parse_scanned},
+};
 use axum::{
     body::Bytes,
     extract::{Multipart, State},
@@ -31,7 +34,6 @@ use maud::{Markup, PreEscaped, Render, html};
 
 use self::scan::Source;
 use crate::{
-    asks::render_asker,
     domain::{self, identity},
     framework::{
         Choice, Field, FormData, LINES_PER_PAGE, Locale, Page, PageContext, PageError, PageResult,
@@ -48,10 +50,7 @@ use crate::{
 const CODES_MAX: usize = 8;
 /// How long a screen waits for what may not come soon.
 const BRIEFLY: Duration = Duration::from_millis(400);
-/// How long it waits for the confirmation and for the request that follow a counter code by
-/// themselves.
-const COUNTER_AWAITED: Duration = Duration::from_secs(5);
-/// The pause between two looks for that request.
+/// The pause between two looks for the request that may follow a pairing.
 const LOOK_EVERY: Duration = Duration::from_millis(100);
 
 /// What a code is entered for.
@@ -88,8 +87,6 @@ pub fn routes() -> Routes {
         .merge([receipt::routes, request_sheet::routes])
         .route("/connect", get(connect).post(read_code))
         .post("/connect/show", invite)
-        .post("/connect/retries", retries::begin)
-        .post("/connect/retries/{id}/stop", retries::stop)
         .post("/connect/{id}/stop", stop)
         .route("/connect/frame", routing::post(read_camera_frame))
         .get("/connect/{id}", show_stage)
@@ -195,7 +192,6 @@ async fn show_connect_screen(
         .part(show_form(context, Aim::Company).await?);
     let other_ways = html! {
         (render_unreachable(context, typed).await?)
-        (retries::under_way(context).await?)
         (our_code)
     };
 
@@ -268,8 +264,8 @@ async fn read_code(context: PageContext, form: Multipart) -> PageResult {
     refuse(&context, sent.untrimmed("text"), Aim::of(&sent), why).await
 }
 
-/// Previews a company's code for a person. Any other code, and an invitation to which she has said
-/// yes, is accepted.
+/// Previews a counter code, and for a person also an invitation. An invitation to which she has
+/// said yes is accepted.
 async fn use_code(
     context: &PageContext,
     code: &str,
@@ -277,7 +273,8 @@ async fn use_code(
     relays: &[&str],
 ) -> PageResult {
     let aim = Aim::of(sent);
-    if aim == Aim::Company && !context.is_company() && !sent.has("connect") {
+    let has_preview = !context.is_company() || matches!(parse_scanned(code), Ok(Scanned::Code(_)));
+    if aim == Aim::Company && has_preview && !sent.has("connect") {
         scan::open(context, code, Source::Form, relays).await
     } else {
         accept(context, code, aim, relays).await
@@ -303,7 +300,7 @@ async fn relays_question(
     let title = msg!("page-relays-accept-title", count = relays.len());
     let (_, back_path) = beginning(aim == Aim::Device);
     let form = html! {
-        (named_relays(context, typed, relays, Markup::default()).await?)
+        (named_relays(context, typed, relays).await?)
         @if let Aim::Moved(peer) = aim { (hidden_field("moved", peer)) }
         @if aim == Aim::Device { (hidden_field("device", "yes")) }
         (submit_or("page-go-on", back_path, "page-not-now"))
@@ -314,12 +311,10 @@ async fn relays_question(
 }
 
 /// Renders the relays of a code, what they learn, and the hidden fields that agree to them.
-/// `first_row` stands above them.
-pub async fn named_relays(
+async fn named_relays(
     context: &PageContext,
     typed: &str,
     relays: &[&str],
-    first_row: Markup,
 ) -> Result<Markup, PageError> {
     let addresses = parse_scanned(typed)
         .map(|scanned| scanned.addresses())
@@ -333,9 +328,8 @@ pub async fn named_relays(
         Row::new(bdi(relay_name(relay)))
             .badge(icon_badge(Tone::Plain, Icon::Mail))
             .line("page-relays-accept-lead")
-            .render()
     };
-    let all_rows = rows(std::iter::once(first_row).chain(relays.iter().map(row)));
+    let all_rows = rows(relays.iter().map(row));
     let more =
         html! { (paragraph("page-relays-accept-more")) p { (help_link(Topic::WhoSeesWhat)) } };
 
@@ -526,13 +520,8 @@ async fn poll(
 async fn show_stage(context: PageContext, id: String, renamed: FormData) -> PageResult {
     let mut view = poll(&context, &id, PairingState::Open, BRIEFLY).await?;
     let (title, _) = beginning(view.device);
-    let patience = if view.by_code {
-        COUNTER_AWAITED
-    } else {
-        BRIEFLY
-    };
     if view.stage == PairingState::Waiting {
-        let later = poll(&context, &id, PairingState::Waiting, patience).await?;
+        let later = poll(&context, &id, PairingState::Waiting, BRIEFLY).await?;
         if later.stage != PairingState::Waiting {
             view = later;
         }
@@ -568,7 +557,7 @@ async fn show_stage(context: PageContext, id: String, renamed: FormData) -> Page
                 (render_unreachable(&context, "").await?)
             }
         }
-        Some(PairingState::Waiting) if !view.by_code => render_waiting(
+        Some(PairingState::Waiting) => render_waiting(
             &context,
             say_about("page-waiting-title", peer),
             companies_path(&context),
@@ -585,7 +574,7 @@ async fn show_stage(context: PageContext, id: String, renamed: FormData) -> Page
         Some(PairingState::Paired) => {
             return Ok(
                 match context
-                    .with_timeout(patience, first_ask(&context, peer))
+                    .with_timeout(BRIEFLY, first_ask(&context, peer))
                     .await
                 {
                     Some(ask) => redirect(Url::new("/asks").segment(&ask?)),
@@ -600,12 +589,7 @@ async fn show_stage(context: PageContext, id: String, renamed: FormData) -> Page
             let error = allod_client::parse_answer(view.error.take().unwrap_or_default())
                 .map_err(|error| context.error_screen(&error))?;
             let reason = context.error_text(&error).render();
-            let next_step = if error.id == "code-withdrawn" {
-                "page-connect-other-code"
-            } else {
-                "page-try-again"
-            };
-            render_ended(&context, reason, next_step, &view)
+            render_ended(&context, reason, &view)
         }
         _ => render_waiting(&context, "page-connect-calling", "/connect"),
     };
@@ -643,8 +627,7 @@ async fn device_name(context: &PageContext) -> Result<String, PageError> {
         .unwrap_or_default())
 }
 
-/// Asks whether the other side shows the same six words. After a counter code, which has no words
-/// to compare, it asks whether to connect.
+/// Asks whether the other side shows the same six words.
 fn render_comparison(
     context: &PageContext,
     id: &str,
@@ -655,33 +638,21 @@ fn render_comparison(
     let peer = view.peer.as_text();
     let (header, line) = if view.device {
         (headline("devices-page-words"), "devices-warning")
-    } else if view.by_code {
-        (
-            heading(msg!("page-by-code-title", peer), render_asker(company)),
-            "page-connect-lead",
-        )
     } else {
         (
             heading(msg!("page-words-title", peer), identity(company)),
             "page-words-how",
         )
     };
-    let (no, yes) = if view.by_code {
-        ("label-say-no", "label-connect")
-    } else {
-        ("page-words-differ", "page-words-same")
-    };
-    let may_rename = view.device || (context.is_owner() && !context.is_phone() && !view.by_code);
-    let no = html! { button.second name="same" value="no" formnovalidate { (say(no)) } };
-    let yes = html! { button name="same" value="yes" { (say(yes)) } };
+    let may_rename = view.device || (context.is_owner() && !context.is_phone());
+    let no = html! { button.second name="same" value="no" formnovalidate { (say("page-words-differ")) } };
+    let yes = html! { button name="same" value="yes" { (say("page-words-same")) } };
 
     html! {
         (header)
-        @if !view.by_code {
-            (word_list(&view.words))
-            @if let (Some(account), Some(_)) = (&view.account, &view.customer) {
-                (Notice::new(Icon::Person, msg!("page-words-account", account)))
-            }
+        (word_list(&view.words))
+        @if let (Some(account), Some(_)) = (&view.account, &view.customer) {
+            (Notice::new(Icon::Person, msg!("page-words-account", account)))
         }
         @if view.others_tried > 0 { (render_failure(msg!("page-words-others", count = view.others_tried))) }
         (context.form(format!("/connect/{id}/words"), html! {
@@ -740,10 +711,7 @@ async fn answer_words(context: PageContext, id: String, sent: FormData) -> PageR
         .await;
     if !same {
         let view = answer.unwrap_or_default();
-        if view.by_code {
-            return Ok(redirect(format!("/connect/{id}")));
-        }
-        let content = render_ended(&context, "page-words-stopped-why", "page-try-again", &view);
+        let content = render_ended(&context, "page-words-stopped-why", &view);
         return context.sheet(beginning(view.device).0).show(content);
     }
 
@@ -779,14 +747,9 @@ fn render_waiting(context: &PageContext, title: impl Phrase, leave_path: &str) -
 }
 
 /// Renders a pairing that ended without a connection.
-fn render_ended(
-    context: &PageContext,
-    reason: impl Phrase,
-    next_step: &'static str,
-    view: &PairingJson,
-) -> Markup {
+fn render_ended(context: &PageContext, reason: impl Phrase, view: &PairingJson) -> Markup {
     let (_, first_path) = beginning(view.device);
-    let line = if view.by_code || view.device {
+    let line = if view.device {
         Markup::default()
     } else {
         say("page-connect-new-code")
@@ -796,7 +759,7 @@ fn render_ended(
     html! {
         (heading("page-connect-failed", "page-connect-nothing-lent"))
         (render_failure(reason))
-        (decision(line, leave, button_to(first_path, next_step)))
+        (decision(line, leave, button_to(first_path, "page-try-again")))
     }
 }
 

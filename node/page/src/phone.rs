@@ -60,7 +60,10 @@ impl Features for Phone {
     ) -> FeatureFuture<'c, Markup> {
         Box::pin(async move {
             match section {
-                Section::RelayConsent(hosts) => Ok(browser_warnings::shared_domain(context, hosts)),
+                Section::RelayConsent(hosts) => Ok(html! {
+                    @if context.phone().is_only_looking() { (browser_warnings::trust(context)) }
+                    (browser_warnings::shared_domain(context, hosts))
+                }),
                 Section::BeforeLending(hosts) => {
                     let warnings = browser_warnings::before_lending(context, hosts).await?;
                     Ok(html! { (warnings) (install::before_lending(context)) })

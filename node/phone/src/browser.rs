@@ -1,25 +1,16 @@
-//! What the app asks of the shell, and the [`Environment`] that is made of it.
-//!
-//! A browser's objects can't leave their thread, but portable code needs futures that can. So each
-//! call runs in a local task, and its caller gets only the result.
+//! What the app asks of the shell, besides the timers and the HTTP of its environment.
 
-use std::{cell::OnceCell, net::IpAddr, time::Duration};
+use std::cell::{OnceCell, RefCell};
 
-use allod_core::{
-    disk_space::DiskSpace,
-    http_client::{Connection, HttpCall, Reach, Route, WebError, is_public},
-    system::{BoxFuture, Environment},
-};
+use allod_core::{disk_space::DiskSpace, system::BoxFuture};
 use allod_page::framework::{BrowserInfo, Permission};
+use allod_phone_environment::call;
 use allod_protocol::{
     model::relay::RelayUrl,
     step::store::{Batch, StoreFault},
 };
-use axum::http::{Request, Uri};
 use js_sys::{Array, Promise, Uint8Array};
-use tokio::sync::oneshot;
-use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 #[wasm_bindgen]
 extern "C" {
@@ -36,20 +27,6 @@ extern "C" {
     /// taken over.
     #[wasm_bindgen(method)]
     fn erase(this: &Shell, path: &str) -> Promise;
-
-    /// Gives `[status, body]`. A redirect is not followed, and has the status 0.
-    #[wasm_bindgen(method)]
-    fn http(
-        this: &Shell,
-        line: Array,
-        headers: Array,
-        body: Option<Uint8Array>,
-        most: f64,
-        signal: JsValue,
-    ) -> Promise;
-
-    #[wasm_bindgen(method)]
-    fn sleep(this: &Shell, milliseconds: f64, signal: JsValue) -> Promise;
 
     /// Gives the text of the QR code in a picture, or null.
     #[wasm_bindgen(method)]
@@ -91,20 +68,12 @@ extern "C" {
     #[wasm_bindgen(js_namespace = console)]
     fn error(text: &str);
 
-    type AbortController;
-
-    #[wasm_bindgen(constructor)]
-    fn new() -> AbortController;
-
-    #[wasm_bindgen(method, getter)]
-    fn signal(this: &AbortController) -> JsValue;
-
-    #[wasm_bindgen(method)]
-    fn abort(this: &AbortController);
 }
 
 thread_local! {
     static SHELL: OnceCell<Shell> = const { OnceCell::new() };
+    /// The writes that wait for [`commit_deferred`], while commits are deferred.
+    static DEFERRED: RefCell<Option<Batch>> = const { RefCell::new(None) };
 }
 
 /// Stores the shell for all later calls, and has panics logged to the console.
@@ -146,27 +115,42 @@ pub fn notify_stopped() {
     shell().stopped();
 }
 
-/// Begins an asynchronous call to the JavaScript shell at once. Returns a future of what `read`
-/// makes of the promise's value, or of `None` if it was rejected. Dropping the future fires the
-/// abort signal that `begin` was given.
-fn call_shell<T: Send + 'static>(
-    begin: impl FnOnce(&Shell, JsValue) -> Promise,
-    read: fn(JsValue) -> Option<T>,
-) -> BoxFuture<'static, Option<T>> {
-    let (mut done, outcome) = oneshot::channel();
-    let controller = AbortController::new();
-    let promise = JsFuture::from(begin(&shell(), controller.signal()));
-    spawn_local(async move {
-        tokio::select! {
-            value = promise => drop(done.send(value.ok().and_then(read))),
-            () = done.closed() => controller.abort(),
-        }
+/// Keeps all commits in memory, until [`commit_deferred`]. This is safe only for a new home, which
+/// has nobody to send anything to before the person sends a form.
+pub fn defer_commits() {
+    DEFERRED.with_borrow_mut(|deferred| {
+        deferred.get_or_insert_with(Batch::new);
     });
-    Box::pin(async { outcome.await.ok().flatten() })
 }
 
-/// Writes a batch to IndexedDB. The future ends when it is durable.
+/// Whether commits are kept in memory.
+pub fn are_commits_deferred() -> bool {
+    DEFERRED.with_borrow(Option::is_some)
+}
+
+/// Writes what was deferred, the whole home in the first transaction. Later commits are durable
+/// again.
+pub async fn commit_deferred() -> Result<(), StoreFault> {
+    // What comes meanwhile is deferred too, so that no row is stored without its home.
+    while let Some(batch) = DEFERRED.take().filter(|batch| !batch.is_empty()) {
+        defer_commits();
+        write(&batch).await?;
+    }
+    Ok(())
+}
+
+/// Writes a batch to IndexedDB. The future ends when it is durable, unless commits are deferred.
 pub fn commit(batch: &Batch) -> BoxFuture<'static, Result<(), StoreFault>> {
+    DEFERRED.with_borrow_mut(|deferred| match deferred {
+        Some(deferred) => {
+            deferred.append(batch.clone());
+            Box::pin(async { Ok(()) })
+        }
+        None => write(batch),
+    })
+}
+
+fn write(batch: &Batch) -> BoxFuture<'static, Result<(), StoreFault>> {
     let keys = batch
         .writes()
         .map(|(key, _)| Uint8Array::from(key))
@@ -174,10 +158,7 @@ pub fn commit(batch: &Batch) -> BoxFuture<'static, Result<(), StoreFault>> {
     let values = batch
         .writes()
         .map(|(_, value)| value.map_or(JsValue::NULL, |bytes| Uint8Array::from(bytes).into()));
-    let committed = call_shell(
-        |shell, _| shell.commit(keys, values.collect()),
-        |_| Some(()),
-    );
+    let committed = call(|_| shell().commit(keys, values.collect()), |_| Some(()));
     Box::pin(async {
         committed.await.ok_or_else(|| StoreFault::Io {
             detail: "IndexedDB".to_owned(),
@@ -187,7 +168,7 @@ pub fn commit(batch: &Batch) -> BoxFuture<'static, Result<(), StoreFault>> {
 
 /// Empties IndexedDB, and has the app start again at the screen `path`.
 pub fn erase(path: &str) -> BoxFuture<'static, Result<(), StoreFault>> {
-    let erased = call_shell(|shell, _| shell.erase(path), |_| Some(()));
+    let erased = call(|_| shell().erase(path), |_| Some(()));
     Box::pin(async {
         erased.await.ok_or_else(|| StoreFault::Io {
             detail: "IndexedDB".to_owned(),
@@ -198,22 +179,19 @@ pub fn erase(path: &str) -> BoxFuture<'static, Result<(), StoreFault>> {
 /// The text of the QR code in a picture. It is read in a worker, which is ended if it takes too
 /// long.
 pub fn scan(picture: &[u8]) -> BoxFuture<'static, Option<String>> {
-    call_shell(
-        |shell, _| shell.scan(picture.into()),
-        |text| text.as_string(),
-    )
+    call(|_| shell().scan(picture.into()), |text| text.as_string())
 }
 
 /// Waits for the person's answer to the browser's question about notifications, if it has asked.
 pub async fn await_permission() -> Permission {
-    call_shell(|shell, _| shell.permission(), |_| Some(())).await;
+    call(|_| shell().permission(), |_| Some(())).await;
     describe().permission
 }
 
 /// The browser's endpoint for the relay of this request, or `None` if it gives none.
 pub fn subscribe(request: &str) -> BoxFuture<'static, Option<String>> {
-    call_shell(
-        |shell, _| shell.subscribe(request),
+    call(
+        |_| shell().subscribe(request),
         |endpoint| endpoint.as_string(),
     )
 }
@@ -221,163 +199,10 @@ pub fn subscribe(request: &str) -> BoxFuture<'static, Option<String>> {
 /// Ends the browser's subscriptions for all other relays.
 pub fn keep_subscriptions(relays: &[&RelayUrl]) -> BoxFuture<'static, Option<()>> {
     let urls = relays.iter().map(|url| JsValue::from(url.as_str()));
-    call_shell(
-        |shell, _| shell.keep_subscriptions(urls.collect()),
-        |_| Some(()),
-    )
+    call(|_| shell().keep_subscriptions(urls.collect()), |_| Some(()))
 }
 
 /// Shows a notification, if the app is out of sight.
 pub fn announce(text: &str) -> BoxFuture<'static, Option<()>> {
-    call_shell(|shell, _| shell.announce(text), |_| Some(()))
-}
-
-/// The status with which `fetch` reports a redirect that it did not follow.
-const OPAQUE_REDIRECT: u16 = 0;
-
-/// The browser in which the app runs.
-pub const BROWSER: &dyn Environment = &BrowserEnvironment;
-
-struct BrowserEnvironment;
-
-impl Environment for BrowserEnvironment {
-    fn sleep(&self, time: Duration) -> BoxFuture<'static, ()> {
-        let slept = call_shell(
-            |shell, signal| shell.sleep(time.as_secs_f64() * 1_000.0, signal),
-            |_| Some(()),
-        );
-        Box::pin(async { slept.await.unwrap_or_default() })
-    }
-
-    fn spawn(&self, task: BoxFuture<'static, ()>) {
-        spawn_local(task);
-    }
-
-    fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send>) {
-        spawn_local(async { work() });
-    }
-
-    /// A browser does not say where a redirect leads, so none is followed. Nor does it tell a site
-    /// that lacks the header `Access-Control-Allow-Origin` from one that is down.
-    fn fetch<'a>(
-        &self,
-        url: &'a str,
-        _redirect_origins: &'a [&str],
-        max_bytes: u64,
-        timeout: Duration,
-        reach: Reach,
-    ) -> BoxFuture<'a, Result<Vec<u8>, WebError>> {
-        Box::pin(async move {
-            let request = Request::get(url)
-                .body(None)
-                .map_err(|_| WebError::NotAllowed)?;
-            let call = HttpCall {
-                request,
-                timeout,
-                answer_max_bytes: max_bytes + 1,
-                is_long_poll: false,
-            };
-
-            match Fetcher(reach).send(call).await? {
-                (200..300, body) if body.len() as u64 > max_bytes => Err(WebError::TooLarge),
-                (200..300, body) => Ok(body),
-                (OPAQUE_REDIRECT, _) => Err(WebError::Unreachable),
-                (status, _) => Err(WebError::Status(status)),
-            }
-        })
-    }
-
-    /// A page can't choose a proxy, and must not go round one that the person asked for.
-    fn connect(&self, route: Route) -> Option<Box<dyn Connection>> {
-        match route {
-            Route::Direct(reach) => Some(Box::new(Fetcher(reach))),
-            Route::Default => Some(Box::new(Fetcher(Reach::Any))),
-            Route::Proxy(_) => None,
-        }
-    }
-
-    fn is_served_locally(&self) -> bool {
-        is_this_machine(&describe().host)
-    }
-}
-
-fn is_this_machine(host: &str) -> bool {
-    matches!(host, "localhost" | "127.0.0.1" | "[::1]") || host.ends_with(".localhost")
-}
-
-/// Whether a host that is no plain IP address may lead into the local network.
-fn is_local_name(host: &str) -> bool {
-    let Some((_, last_label)) = host.rsplit_once('.') else {
-        return true;
-    };
-    // A browser reads a last label that begins with a digit as part of an address, such as `127.1`.
-    let is_numeric = last_label.starts_with(|first: char| first.is_ascii_digit());
-    is_numeric || matches!(last_label, "local" | "localhost")
-}
-
-/// Makes HTTP calls with the browser's `fetch`, to the hosts within this reach.
-struct Fetcher(Reach);
-
-impl Fetcher {
-    /// Whether a request to this URL is within this fetcher's [`Reach`]. A page can't see the
-    /// address behind a name, so only literal addresses and local-looking names count as private.
-    /// Any other name needs a valid certificate, which routers and printers lack.
-    fn may_call(&self, uri: &Uri) -> bool {
-        let host = uri.host().unwrap_or_default().trim_end_matches('.');
-        let is_private = match host.trim_matches(['[', ']']).parse::<IpAddr>() {
-            Ok(address) => !is_public(address),
-            Err(_) => is_local_name(host),
-        };
-
-        match (uri.scheme_str(), self.0) {
-            (Some("https"), reach) => reach == Reach::Any || !is_private,
-            (Some("http"), Reach::Any) => is_this_machine(host),
-            _ => false,
-        }
-    }
-}
-
-impl Connection for Fetcher {
-    fn send(&self, http_call: HttpCall) -> BoxFuture<'_, Result<(u16, Vec<u8>), WebError>> {
-        let HttpCall {
-            request,
-            timeout: within,
-            answer_max_bytes,
-            ..
-        } = http_call;
-        if !self.may_call(request.uri()) {
-            return Box::pin(async { Err(WebError::NotAllowed) });
-        }
-
-        let pair = |one: &str, other: &str| Array::of2(&one.into(), &other.into());
-        let line = pair(request.method().as_str(), &request.uri().to_string());
-        let headers = request.headers().iter();
-        let headers = headers
-            .map(|(name, value)| pair(name.as_str(), value.to_str().unwrap_or_default()))
-            .collect();
-        let body = request.body().as_deref().map(Uint8Array::from);
-        let answer = call_shell(
-            |shell, signal| shell.http(line, headers, body, answer_max_bytes as f64, signal),
-            parse_http_answer,
-        );
-
-        Box::pin(async move {
-            BROWSER
-                .timeout(within, answer)
-                .await
-                .flatten()
-                .ok_or(WebError::Unreachable)
-        })
-    }
-
-    /// The browser owns the sockets, and a call ends when its future is dropped.
-    fn shut_down(&self) {}
-}
-
-/// Converts the shell's `[status, body]`.
-fn parse_http_answer(answer: JsValue) -> Option<(u16, Vec<u8>)> {
-    let answer: Array = answer.dyn_into().ok()?;
-    let status = answer.get(0).as_f64()? as u16;
-    let body = Uint8Array::new(&answer.get(1)).to_vec();
-    Some((status, body))
+    call(|_| shell().announce(text), |_| Some(()))
 }

@@ -27,6 +27,7 @@ use allod_core::{
 };
 use allod_crypto::Vault;
 use allod_formats::time_text;
+use allod_phone_environment::BROWSER;
 use allod_platform::rng;
 use allod_protocol::{
     engine::{Settings, Step, host::Host},
@@ -41,10 +42,7 @@ use allod_protocol::{
 };
 use tokio::sync::{mpsc, oneshot};
 
-use crate::{
-    browser::{self, BROWSER},
-    home::Home,
-};
+use crate::{browser, home::Home};
 
 /// The longest sleep. A phone's timers stop while its screen is off.
 const SLEEP_MAX: Duration = Duration::from_secs(30);

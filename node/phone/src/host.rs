@@ -30,6 +30,7 @@ use allod_page::{
     Phone,
     framework::{BrowserInfo, Host, MoveSource, Notifications, Page, PhoneHost, Visit},
 };
+use allod_phone_environment::BROWSER;
 use allod_platform::{rng, sandbox::Stopped};
 use allod_protocol::{
     model::time::Timestamp, operations::relocation::MoveKey, peer::quiet_start::StartCause,
@@ -41,8 +42,7 @@ use tokio::sync::{Mutex as AsyncMutex, MutexGuard};
 use zeroize::Zeroizing;
 
 use crate::{
-    browser::{self, BROWSER},
-    driver,
+    browser, driver,
     home::{Settings, Stored},
     node, push,
 };
@@ -308,6 +308,17 @@ impl PhoneHost for App {
         );
         let (vault, _) = Vault::create(Protection::None, &mut rng());
         Box::pin(self.create_and_start(settings, vault, MemoryStore::new()))
+    }
+
+    fn create_home_for_look(&self, name: String) -> BoxFuture<'_, Result<(), Failure>> {
+        if self.is_first_visit() {
+            browser::defer_commits();
+        }
+        self.create_home(name)
+    }
+
+    fn is_only_looking(&self) -> bool {
+        browser::are_commits_deferred()
     }
 
     fn restore_home(

@@ -6,9 +6,9 @@
 //! ```
 //!
 //! The shell in `web` is the one document. It calls [`start`] once, and [`request`] for each
-//! screen. `browser` is all that this crate asks of it. `home` is what is stored, `driver` runs the
-//! engine, `node` serves the operations that a daemon serves on a computer, and `host` serves the
-//! page.
+//! screen. `browser` is what this crate asks of it, besides timers and HTTP. `home` is what is
+//! stored, `driver` runs the engine, `node` serves the operations that a daemon serves on a
+//! computer, and `host` serves the page.
 //!
 //! A panic ends the whole app, since WebAssembly can't unwind. The shell then offers to open it
 //! again.
@@ -27,6 +27,7 @@ mod push;
 
 use std::sync::OnceLock;
 
+use allod_phone_environment::Web;
 use allod_protocol::peer::quiet_start::StartCause;
 use axum::{
     Router,
@@ -50,12 +51,14 @@ static SCREENS: OnceLock<Router> = OnceLock::new();
 #[wasm_bindgen]
 pub async fn start(
     shell: Shell,
+    web: Web,
     keys: Array,
     values: Array,
     lang: String,
     has_code: bool,
 ) -> Result<(), String> {
     browser::attach(shell);
+    allod_phone_environment::attach(web);
     let started_by = if has_code {
         StartCause::Code
     } else {
@@ -82,7 +85,7 @@ pub async fn start(
 /// Answers a request for a screen. Returns its status, its headers as pairs, and its body.
 ///
 /// # Errors
-/// If the request is malformed, or the app has not started.
+/// If the request is malformed, the app has not started, or its new home can't be stored.
 #[wasm_bindgen]
 pub async fn request(
     method: String,
@@ -91,6 +94,12 @@ pub async fn request(
     is_refresh: bool,
     body: Vec<u8>,
 ) -> Result<Array, JsError> {
+    // Only a form changes anything, so the first one is what makes a look a home.
+    if method != "GET" {
+        let stored = browser::commit_deferred().await;
+        stored.map_err(|_| JsError::new("the home was not stored"))?;
+    }
+
     let request = Request::builder()
         .method(method.as_str())
         .uri(path)

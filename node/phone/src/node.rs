@@ -9,7 +9,6 @@ use allod_api::{
 };
 use allod_app::{
     devices, domain,
-    pairing::retrying,
     relay_backup::{self, snapshot},
     relocation::{self, Device},
     server::{Api, ApiError, Hooks, Host, Reply, Routes, input, internal_failure, path_excerpt},
@@ -28,6 +27,7 @@ use allod_core::{
     system::{BoxFuture, Environment, Instant, System},
 };
 use allod_page::framework::{Page, random_token};
+use allod_phone_environment::BROWSER;
 use allod_protocol::{
     model::time::Now,
     operations::view,
@@ -51,7 +51,7 @@ use tower::ServiceExt;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::{
-    browser::{self, BROWSER},
+    browser,
     driver::{self, Driver, Order},
     home::Home,
     push,
@@ -153,7 +153,6 @@ pub async fn start(
         .attach(Direct::new(BROWSER, api.stopping(), answer));
 
     spawn_local(domain::check::check_domains_forever(api.clone()));
-    spawn_local(retrying::retry_forever(api.clone()));
     spawn_local(devices::sync_devices_forever(api.clone()));
     spawn_local(relay_backup::renew_forever(api.clone()));
     spawn_local(relocation::follow_forever(api.clone()));
@@ -198,12 +197,8 @@ impl Device for Node {
         self.home.settings().has_words
     }
 
-    fn restart<'a>(&self, api: &'a Api) -> BoxFuture<'a, Reply<()>> {
-        Box::pin(async {
-            node().request(Order::Restart).await?;
-            retrying::wake(api);
-            Ok(())
-        })
+    fn restart<'a>(&self, _: &'a Api) -> BoxFuture<'a, Reply<()>> {
+        Box::pin(node().request(Order::Restart))
     }
 
     fn erase<'a>(&self, _: &'a Api) -> BoxFuture<'a, Reply<()>> {

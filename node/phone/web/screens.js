@@ -53,8 +53,15 @@ export function screens(request) {
     return target;
   }
 
-  // Loads a screen. `step` is the method of `history` that records it.
-  async function go(url, options = {}, step = "pushState") {
+  function replaceScreen(parts) {
+    document.body.replaceChildren(...parts);
+    scrollTo(0, 0);
+    (document.querySelector("[autofocus]") ?? document.querySelector("main")).focus({ preventScroll: true });
+  }
+
+  // Loads a screen. `step` is the method of `history` that records it. `handOver` may put its parts into the document
+  // itself, and then returns true.
+  async function go(url, options = {}, step = "pushState", handOver = () => false) {
     const [turn, isPost] = [++pending, options.method === "POST"];
     posts += isPost;
     document.body.ariaBusy = true;
@@ -70,9 +77,8 @@ export function screens(request) {
     shown = new AbortController();
     document.documentElement.lang = page.documentElement.lang;
     document.body.className = page.body.className;
-    document.body.replaceChildren(...page.body.children);
-    scrollTo(0, 0);
-    (document.querySelector("[autofocus]") ?? document.querySelector("main")).focus({ preventScroll: true });
+    const parts = [...page.body.children];
+    if (!handOver(parts)) replaceScreen(parts);
     reveal(here.hash);
     document.querySelector("[autofocus]")?.scrollIntoView({ block: "center" });
     enhance({
@@ -115,7 +121,7 @@ export function screens(request) {
   addEventListener("popstate", ({ state }) => state?.path && go(state.path, {}, "replaceState"));
 
   return {
-    open: (path) => go(path, {}, "replaceState"),
+    open: (path, handOver) => go(path, {}, "replaceState", handOver),
     look: () => look(),
     isSending: () => posts > 0,
     // Nothing that was under way is shown afterwards.

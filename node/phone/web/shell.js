@@ -1,6 +1,7 @@
 // Starts the app, and gives it what it needs of the browser: storage, timers, HTTP and the QR reader.
 import load, { request, start, wake } from "./app.js";
 import { device } from "./device.js";
+import { earlySheet } from "./early.js";
 import { screens } from "./screens.js";
 import { TakenOver, open } from "./storage.js";
 
@@ -16,7 +17,9 @@ const LINK_MAX = 4096;
 
 const notes = document.querySelector("main.shell");
 const ended = new AbortController();
-let [page, isLasting, reader] = [null, false, null];
+let [page, early, isLasting, reader] = [null, null, false, null];
+const web = { http, sleep, host: location.hostname };
+const region = /^[a-z]+(?:-[a-z]{4})?-([a-z]{2})\b/i.exec(navigator.language)?.[1] ?? "";
 const phone = device(() => page?.look());
 // A reload and the history keep what led to this tab. An address that is typed, or the app's icon, begins anew.
 const isNewVisit = performance.getEntriesByType("navigation")[0]?.type === "navigate";
@@ -38,6 +41,7 @@ function rememberCode(value) {
 function end(id, detail) {
   if (ended.signal.aborted) return;
   ended.abort();
+  early?.close();
   page?.close();
   for (const note of notes.querySelectorAll("p")) note.hidden = note.id !== id;
   Object.assign(notes.querySelector("#detail"), { hidden: !detail, textContent: detail });
@@ -105,13 +109,15 @@ function scan(picture) {
   });
 }
 
+const codeInAddress = () => location.hash.slice(1, LINK_MAX).replace(/%3A/i, ":");
+
 // The screen for the code in the address, which is then removed, so that the browser's history does not keep it.
 function linked() {
-  const code = location.hash.slice(1, LINK_MAX);
+  const code = codeInAddress();
   if (!code) return null;
   isOpenedByCode = rememberCode(true);
   history.replaceState(null, "", "/");
-  return `/scanned?${new URLSearchParams({ text: code.replace(/%3A/i, ":") })}`;
+  return `/scanned?${new URLSearchParams({ text: code })}`;
 }
 
 // A link in a running app starts it again, since only a start by a code leaves her companies alone. Nothing more is
@@ -137,23 +143,22 @@ async function main() {
   if (top !== self || !["/", "/index.html"].includes(location.pathname)) return end("shared-address");
   const needed = [self.WebAssembly, self.indexedDB, navigator.locks, navigator.serviceWorker, crypto.randomUUID];
   if (!needed.every(Boolean) || !CSS.supports("selector(:has(a))")) return end("lacking");
-  try {
-    await load();
-  } catch (error) {
-    return end(error instanceof WebAssembly.CompileError ? "lacking" : "not-loaded");
-  }
+  const loaded = load().catch((error) => end(error instanceof WebAssembly.CompileError ? "lacking" : "not-loaded"));
+  const hasCode = location.hash.length > 1;
+  if (hasCode) early = earlySheet(web, notes);
   // A camera opens each link in a new tab, so the newest tab wins. The lock tells the older one at once.
   navigator.locks.request("allod", { steal: true }, () => new Promise(() => {})).catch(() => end("elsewhere"));
   const home = await open().catch(() => end("no-storage"));
   if (!home) return;
+  early?.draw(codeInAddress(), region, home.keys.length === 0);
+  await loaded;
+  if (ended.signal.aborted) return;
   isLasting = await navigator.storage?.persisted?.().catch(() => false);
   // Some browsers ask the person, so this waits for a tap.
   const persist = () => navigator.storage?.persist?.().then((granted) => (isLasting = granted), () => {});
   addEventListener("submit", persist, { once: true });
   const shell = {
     ...phone.calls,
-    http,
-    sleep,
     scan,
     commit: async (keys, values) => {
       ended.signal.throwIfAborted();
@@ -171,22 +176,23 @@ async function main() {
     describe: () => {
       const [host, is_iphone_tab] = [location.hostname, navigator.standalone === false];
       const tab = { is_lasting: Boolean(isLasting), is_iphone_tab, is_opened_by_code: isOpenedByCode };
-      return JSON.stringify({ ...phone.describe(), ...tab, host });
+      return JSON.stringify({ ...phone.describe(), ...tab, host, region });
     },
     news: () => setTimeout(() => page?.look()),
     stopped: () => end("crashed")
   };
   const crashed = ({ error, reason }) => (error ?? reason) instanceof WebAssembly.RuntimeError && end("crashed");
   for (const type of ["error", "unhandledrejection"]) addEventListener(type, crashed);
-  const hasCode = location.hash.length > 1;
-  await start(shell, home.keys, home.values, navigator.language, hasCode)
+  await start(shell, early?.engineWeb ?? web, home.keys, home.values, navigator.language, hasCode)
     .catch((why) => end("unreadable", String(why)));
   if (ended.signal.aborted) return;
   page = screens(request);
   const resume = () => document.hidden || (home.measure(), wake(), page.look());
   document.addEventListener("visibilitychange", resume, { signal: ended.signal });
   addEventListener("online", resume, { signal: ended.signal });
-  await page.open(linked() ?? history.state?.path ?? "/");
+  const path = linked() ?? history.state?.path ?? "/";
+  await page.open(path, early?.handOver);
+  if (early?.wasDeclined()) await page.open("/");
   // Without it the app works all the same, as long as its host does.
   navigator.serviceWorker.register("/sw.js").catch(() => {});
 }

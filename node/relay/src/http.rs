@@ -3,6 +3,7 @@
 //! It speaks HTTP/1.1, over TLS or plainly to a proxy that adds TLS. Only such a proxy may name the
 //! caller.
 
+mod card_routes;
 pub(crate) mod metrics;
 mod push_routes;
 mod reads;
@@ -74,6 +75,15 @@ pub(crate) struct Server {
 struct MeteredBody {
     bytes: Vec<u8>,
     shares: Vec<Share>,
+    kind: BodyKind,
+}
+
+/// What an answer's body is.
+#[derive(Clone, Copy, Default)]
+enum BodyKind {
+    #[default]
+    Json,
+    Raw,
 }
 
 impl MeteredBody {
@@ -88,7 +98,11 @@ impl MeteredBody {
         if bytes.len() > SMALL_BODY_BYTES {
             shares.push(bodies.try_acquire(Some(to), bytes.len())?);
         }
-        Ok(Self { bytes, shares })
+        Ok(Self {
+            bytes,
+            shares,
+            kind: BodyKind::Json,
+        })
     }
 }
 
@@ -247,16 +261,16 @@ impl Server {
         match self.route_with_seat(request, from).await {
             Ok(body) => {
                 self.counters.count_served();
-                json_response(200, body)
+                build_response(200, body)
             }
             Err(refusal) => {
                 self.counters.count_refused(&refusal);
                 let (status, error) = refusal.to_problem();
                 let body = MeteredBody {
                     bytes: serde_json::to_vec(&RefusalBody { error }).unwrap_or_default(),
-                    shares: Vec::new(),
+                    ..MeteredBody::default()
                 };
-                json_response(status, body)
+                build_response(status, body)
             }
         }
     }
@@ -334,12 +348,15 @@ impl Server {
     }
 }
 
-/// Builds an HTTP response with a JSON body, which is not cached and which any site's scripts may
-/// read.
-fn json_response(status: u16, body: MeteredBody) -> Response<Body> {
+/// Builds an HTTP response, which is not cached and which any site's scripts may read.
+fn build_response(status: u16, body: MeteredBody) -> Response<Body> {
+    let content_type = match body.kind {
+        BodyKind::Json => "application/json",
+        BodyKind::Raw => "application/octet-stream",
+    };
     // No route uses cookies, so every site's scripts may call all of them.
     let headers = [
-        (header::CONTENT_TYPE, "application/json"),
+        (header::CONTENT_TYPE, content_type),
         (header::CACHE_CONTROL, "no-store"),
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
         (header::ACCESS_CONTROL_ALLOW_ORIGIN, "*"),

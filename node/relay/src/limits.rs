@@ -30,11 +30,15 @@ impl Allowance {
     /// A limit as it applies to the company. It can open all its mailboxes again in one day.
     pub(crate) fn raise(self, limit: Limit) -> Limit {
         let customers = u64::from(self.customers);
+        let factor = customers.div_ceil(MAILBOXES_A_DAY.max).max(1);
         let max = if limit == WATCHED_MAILBOXES {
             // A shard that has restarted has two readers for a while.
             2 * customers + WATCHED_MAILBOXES.max / SHARES
+        } else if limit == OPENINGS_A_MAILBOX {
+            // Each post to a full mailbox counts them all.
+            limit.max * factor.min(16)
         } else if RAISED.contains(&limit) {
-            limit.max * customers.div_ceil(MAILBOXES_A_DAY.max).max(1)
+            limit.max * factor
         } else {
             limit.max
         };
@@ -44,7 +48,7 @@ impl Allowance {
 
 /// The limits that an allowance multiplies. They grow together, so that frames never use up what
 /// revocations need.
-const RAISED: [Limit; 8] = [
+const RAISED: [Limit; 11] = [
     MAILBOXES_A_DAY,
     COUNTERS_A_DAY,
     BYTES_A_DAY,
@@ -53,6 +57,9 @@ const RAISED: [Limit; 8] = [
     READ_BYTES_A_MINUTE,
     VISITOR_MAILBOXES_A_DAY,
     VISITOR_BYTES_A_DAY,
+    CARDS_A_DAY,
+    OPENING_MAILBOXES_A_DAY,
+    OPENINGS_A_DAY,
 ];
 
 macro_rules! listed {
@@ -91,6 +98,21 @@ listed! {
     /// One counter's answers to one address in one UTC day, with that address's frames to it beyond
     /// its own limits. It is more than a node sends one peer in a day.
     VISITOR_BYTES_A_DAY: "visitor_bytes_a_day" = 64 << 20;
+    /// The new cards of one address in one UTC day, and again those that expire within a day, as an
+    /// invitation's does.
+    CARDS_A_DAY: "cards_a_day" = 1_000;
+    /// The filings of one card in one UTC day beyond its sender's limits or in a full relay, and
+    /// again its withdrawals. A company files each card every hour.
+    SPARE_FILINGS_A_DAY: "spare_filings_a_day" = 64;
+    /// The mailboxes that one address lets take openings in one UTC day. Nobody's bytes pay for
+    /// openings, and this many full ones hold as much as `bytes_a_day`.
+    OPENING_MAILBOXES_A_DAY: "opening_mailboxes_a_day" = 4;
+    /// The new openings of one address to one mailbox in one UTC day, and again its replacements.
+    OPENINGS_A_DAY: "openings_a_day" = 200;
+    /// The replacements of one opening in one UTC day beyond that.
+    SPARE_REPLACEMENTS_A_DAY: "spare_replacements_a_day" = 8;
+    /// The openings that wait in one mailbox.
+    OPENINGS_A_MAILBOX: "openings_a_mailbox" = 1_024;
     /// The recalls of one pass in one UTC day beyond its holder's limits, and again its mailboxes.
     PASS_USES_A_DAY: "pass_uses_a_day" = 64;
     /// The frames of one pass's calls in one UTC day and in each direction, beyond their senders'
@@ -199,6 +221,12 @@ pub const RESERVED_SLOTS: u64 = 4;
 /// A sender who holds no more unread slots in a mailbox than this, which is one copy's, loses none
 /// to another sender.
 pub const SENDER_SAFE_SLOTS: u64 = 2;
+/// A network gets this many openings into a mailbox that is full of replacements. So blocking one
+/// takes at least 128 networks.
+pub const OVERFLOW_OPENINGS_A_NETWORK: u64 = 8;
+/// A card may be this much larger than the space that it was given. That is one more relay or
+/// address, with its padding.
+pub const CARD_GRACE_BYTES: usize = 1_024;
 /// The largest post that a pass holds. A recall is padded to 16 KiB at most.
 pub const RECALL_POST_MAX_BYTES: usize = 17 << 10;
 /// The passes that one mailbox keeps reserved, at itself and at its owner's counters. Two passes at
@@ -230,8 +258,13 @@ pub const DAY: Duration = Duration::from_secs(86_400);
 pub const FRAME_LIFE: Duration = Duration::from_secs(30);
 /// How long a mailbox stores a choice.
 pub const CHOICE_LIFE: Duration = Duration::from_secs(3_600);
-/// How long a mailbox stores a relayed message.
+/// How long a mailbox stores a relayed message or an opening.
 pub const RELAYED_LIFE: Duration = Duration::from_secs(30 * 86_400);
+/// A shard gets no new customers once its card is this much older than another's. It files one
+/// every hour.
+pub const SHARD_SILENCE: Duration = Duration::from_secs(2 * 3_600);
+/// How long the cards of a restored copy stay. A shop that is closed for the night keeps its codes.
+pub const RESTORED_CARD_LIFE: Duration = DAY;
 /// A quote outlives its quote request by this long, for a person who was away on the last day.
 pub const QUOTE_GRACE: Duration = Duration::from_secs(7 * 86_400);
 /// A mailbox that nobody reads or renews for this many days is removed.
@@ -264,8 +297,9 @@ pub const SCRAPES_AT_ONCE: usize = 8;
 pub const OTHER_FILES: u64 = 256;
 /// The request line and the headers of one request.
 pub const HEAD_MAX_BYTES: usize = 16 * 1_024;
-/// A body up to this size needs no share of [`BODY_BYTES`], so that no recall does.
-pub const SMALL_BODY_BYTES: usize = RECALL_POST_MAX_BYTES;
+/// A body up to this size needs no share of [`BODY_BYTES`], so that no recall does, and no card
+/// or opening of the usual size.
+pub const SMALL_BODY_BYTES: usize = 20 << 10;
 /// The JSON of a read, an opening or a reservation of the most mailboxes.
 pub const READ_MAX_BYTES: usize = 256 * 1_024;
 /// The time for a request's headers, again for its body, and again for taking its answer.

@@ -23,6 +23,8 @@ pub(crate) enum Refusal {
     Ended,
     /// The stored backup is not the one that the caller expects.
     OtherVersion,
+    /// The same shard has issued the stored card later.
+    LaterCard,
     TooLarge,
     /// The limit of this name is reached.
     Limit(&'static str),
@@ -63,6 +65,7 @@ impl Refusal {
                 ProblemCode::Over,
                 "The backup has another version than the expected one.",
             ),
+            Self::LaterCard => (409, ProblemCode::Over, "A later card is filed."),
             Self::TooLarge => (413, ProblemCode::TooLarge, "The body is too large."),
             Self::Limit(_) => (
                 429,

@@ -4,6 +4,7 @@ mod allowances;
 mod backups;
 mod boards;
 mod capacity;
+mod cards;
 mod linked_markets;
 mod mailboxes;
 mod passes;

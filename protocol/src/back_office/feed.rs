@@ -385,6 +385,8 @@ pub struct Activity {
     pub selectors: Vec<Selector>,
     /// When it arrived, by our clock.
     pub at: Timestamp,
+    /// When the customer tapped, by their clock, if that was while the company was away.
+    pub waited_since: Option<Timestamp>,
 }
 
 impl Coded for Activity {}
@@ -411,11 +413,13 @@ pub(crate) fn record_activity(
     }
 
     move_to_end(tx, person)?;
+    let late = tx.late_check_ins.iter().rfind(|(late, _)| *late == person);
     let mut activity = Activity {
         person,
         kind,
         selectors,
         at: tx.wall(),
+        waited_since: late.map(|(_, at)| *at),
     };
     let recent = tx.scan::<Activity>(&Key::table(Table::Activity), None, RECENT_LINES)?;
     let mut head = FeedHead::find(tx)?.unwrap_or_default();

@@ -6,8 +6,10 @@ use crate::{
     exchanges::{breach, threads},
     model::id::GrantId,
     peer::{
-        capabilities::{self, Capabilities},
-        company_key, domain,
+        arrival::Arrival,
+        capabilities,
+        capabilities::Capabilities,
+        card_key, company_key, domain,
         entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         log,
         relationship::Relationship,
@@ -27,10 +29,13 @@ use crate::{
 };
 
 /// Appends the first entry of our log to a newly paired peer. It carries the proofs of our domain
-/// and our company key, and the sets of terms that we accept, if we have any.
+/// and our keys, the sets of terms that we accept, and the number of a customer who came by an
+/// opening, as far as we have these.
 pub(crate) fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: &Paired) -> StepResult<()> {
     let extras = Extras::from_option(domain::announce(tx, peer)?.as_ref())
         .with_optional(company_key::announce(tx, peer)?)
+        .with_optional(card_key::announce(tx, peer)?)
+        .with_optional(Arrival::admission(tx, peer)?)
         .with_optional(sets::mark_announced(tx, peer.id)?);
     begin_log_with(tx, peer, first, extras)
 }

@@ -30,7 +30,8 @@ use crate::{
     sharing::{
         agent,
         agreement::is_built_in,
-        ask::{self, Ask},
+        ask,
+        ask::Ask,
         delivery, gift, give_back,
         grant::{Grant, GrantTerms},
         grant_history,
@@ -39,9 +40,10 @@ use crate::{
         terms::{AgreementId, choice::agreement_for},
     },
     step::{
+        command,
         command::{
-            self, AnyCommand, AnyOutput, Command, DeliveryObstacle, FieldView, GrantView,
-            GrantedView, ImportPage, Lending, Listing, Mode, NodeKind, PeerState, PeerView, Ticket,
+            AnyCommand, AnyOutput, Command, DeliveryObstacle, FieldView, GrantView, GrantedView,
+            ImportPage, Lending, Listing, Mode, NodeKind, PeerState, PeerView, Ticket,
         },
         store::StoreResult,
         task::AnyTask,
@@ -204,7 +206,9 @@ impl EngineState {
             AnyCommand::Accept { text, petname } => {
                 return self.accept_invitation(tx, ticket, &text, petname);
             }
-            AnyCommand::Preview { text } => return self.fetch_preview(tx, ticket, &text),
+            AnyCommand::FetchCard { card, addresses } => {
+                return self.fetch_card(tx, ticket, card, addresses);
+            }
             AnyCommand::CheckIn {
                 token,
                 lend,
@@ -224,15 +228,6 @@ impl EngineState {
                     account,
                 };
                 command::CheckIn::box_output(self.check_in(tx, tap)?)
-            }
-            AnyCommand::CancelCheckIn { person } => {
-                self.cancel_check_in(tx, person)?;
-                command::CancelCheckIn::box_output(())
-            }
-            AnyCommand::RetryCheckIns {} => {
-                self.check_in_timers.restart(tx)?;
-                self.sync_now(tx, None)?;
-                command::RetryCheckIns::box_output(())
             }
             AnyCommand::ClaimInvitation {
                 id,

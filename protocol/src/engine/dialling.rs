@@ -1,16 +1,11 @@
 //! Dials the peers that are due, at their addresses first and then at their mailboxes.
 
-use super::{
-    EngineState,
-    links::is_settled,
-    mailboxes::{self, dial_effect},
-};
+use super::{EngineState, links::is_settled, mailboxes, mailboxes::dial_effect};
 use crate::{
     link::dialler::{DialProblem, TURNS_MAX},
     model::{
         address::any_is_public,
         id::{OutboundId, RelationshipId},
-        local_network::PrivateAddresses,
     },
     peer::{
         domain,
@@ -33,8 +28,8 @@ use crate::{
 /// every four hours. A relay limits how often an address may dial it, and the person may need
 /// those dials to pair again.
 const COUNTER_EVERY: usize = 32;
-/// The same while only the counter can lead to the company: both sides were restored, or a check-in
-/// waits for a pairing that the company may have erased.
+/// The same while only the counter can lead to the company: both sides were restored, or our
+/// opening is unanswered.
 const COUNTER_EVERY_UNFINISHED: usize = 4;
 /// Once a stranger has answered, one turn in this many tries a private address that a company no
 /// longer names. The number is a prime above the three lists that take turns.
@@ -145,9 +140,7 @@ impl EngineState {
         } else if self.settings.kind == NodeKind::Person {
             let are_both_restored =
                 peer.doubts.has_claim(now) && incarnation::awaits_peer(tx, peer)?;
-            let may_be_erased =
-                peer.is_confirmation_overdue(now) && tx.has(&Key::own_check_in(peer.id))?;
-            let period = if are_both_restored || may_be_erased {
+            let period = if are_both_restored || peer.opening.is_some() {
                 COUNTER_EVERY_UNFINISHED
             } else {
                 COUNTER_EVERY
@@ -163,22 +156,6 @@ impl EngineState {
     pub(super) fn dial_claimant(&mut self, tx: &Tx<'_>, id: RelationshipId) {
         self.dialler.remove(id);
         self.dialler.add(id, tx.now.running);
-    }
-
-    /// Dials again for the pairings by counter code that have to try another address.
-    pub(super) fn redial_counters(&mut self, tx: &mut Tx<'_>) {
-        for redial in self.pairings.take_redials() {
-            if let Some(link) = redial.old_link {
-                self.close_link_if_unused(tx, link, None);
-            }
-            let outbound_id = self.new_outbound_id();
-            self.pairings.register_outbound(outbound_id, redial.pairing);
-            tx.push_effect(Effect::Dial {
-                outbound_id,
-                addresses: redial.addresses,
-                private: PrivateAddresses::Any,
-            });
-        }
     }
 
     /// Dials the public address of a peer that is connected only through a relay.

@@ -2,15 +2,13 @@
 
 use super::{EngineState, host, sync::Requester};
 use crate::{
-    exchanges::check_ins::make_preview,
     link::session::Hello,
     model::{
         codec::Coded,
         id::{Exchange, InvitationId, Link, OutboundId, RelationshipId, RouteId},
-        refusal::Refusal,
     },
-    operations::restore::{self, former_keys::FormerKeys},
-    peer::{domain, relationship::Relationship},
+    operations::{restore, restore::former_keys::FormerKeys},
+    peer::relationship::Relationship,
     sharing::agent::Agent,
     step::{
         command::NodeKind,
@@ -41,10 +39,19 @@ impl EngineState {
             return Ok(());
         };
 
-        let profile = self.pairing_profile(tx);
-        let answer = self
-            .pairings
-            .on_request(tx, link, request, &profile, make_preview)?;
+        let answer = match request {
+            PairRequest::Card(_) | PairRequest::Opening(_)
+                if !self.pairings.admit_first_message(link, tx.now.running) =>
+            {
+                None
+            }
+            PairRequest::Card(address) => Some(self.answer_with_card(tx, address)?),
+            PairRequest::Opening(post) => Some(self.answer_opening(tx, link, &post)?),
+            handshake => {
+                let profile = self.pairing_profile(tx);
+                self.pairings.on_request(tx, link, handshake, &profile)?
+            }
+        };
         answer_or_refuse(tx, exchange, answer.map(|answer| answer.encode()));
         Ok(())
     }
@@ -92,7 +99,7 @@ impl EngineState {
     }
 
     /// Continues a pairing with the inviter's answer. If the answer is a refusal or malformed, the
-    /// pairing first tries the mailboxes or the other addresses that it has left.
+    /// pairing first tries the mailboxes that it has left.
     fn on_pair_answer(
         &mut self,
         tx: &mut Tx<'_>,
@@ -100,27 +107,14 @@ impl EngineState {
         bytes: &[u8],
     ) -> StepResult<()> {
         let answer = PairAnswer::decode(bytes).unwrap_or(PairAnswer::Failed);
-        if matches!(answer, PairAnswer::NoSuchCode | PairAnswer::Failed)
-            && self.retry_pairing_through_mailboxes(tx, id)?
-        {
-            return Ok(());
-        }
-
-        let refusal = match answer {
-            PairAnswer::Busy => Some(Refusal::CounterBusy {}),
-            PairAnswer::NoSuchCode => Some(Refusal::CodeUnknownThere {}),
-            _ => None,
-        };
-        if let Some(refusal) = refusal
-            && self.pairings.retry_after_refusal(tx, id, refusal)
-        {
+        if answer == PairAnswer::Failed && self.retry_pairing_through_mailboxes(tx, id)? {
             return Ok(());
         }
 
         let profile = self.pairing_profile(tx);
         let next_request = self.pairings.on_answer(tx, id, answer, &profile)?;
         self.send_pair_request(tx, id, next_request);
-        self.confirm_for_check_in(tx, id)?;
+
         self.send_hello_to_chooser(tx, id)
     }
 
@@ -167,12 +161,7 @@ impl EngineState {
             return Ok(());
         }
 
-        self.on_hello_failed(tx, id, link)?;
-        // Of a company's shards, all but one answer so.
-        if peer.is_confirmation_overdue(tx.wall()) && !domain::load_shards(tx, id)?.are_listed() {
-            self.reconnect_check_in(tx, id)?;
-        }
-        Ok(())
+        self.on_hello_failed(tx, id, link)
     }
 
     /// Processes the answer to our sync request with this counter. An answer that does not decrypt

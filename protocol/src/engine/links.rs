@@ -58,15 +58,27 @@ impl EngineState {
             if !self.check_relay_share(tx, link, id) {
                 return self.on_hello_failed(tx, id, link);
             }
-            if let Some(relationship) = Relationship::find(tx, id)? {
-                self.send_recall(tx, &relationship, link)?;
-                self.send_hello(tx, &relationship, link)?;
+            if let Some(relationship) = Relationship::find(tx, id)?
+                && !self.send_opening(tx, &relationship, link)?
+            {
+                self.greet(tx, &relationship, link)?;
             }
         } else if let Some(id) = self.pairings.take_outbound(outbound_id) {
             let next_request = self.pairings.on_connected(tx, id, link)?;
             self.send_pair_request(tx, id, next_request);
         }
         Ok(())
+    }
+
+    /// Sends our recall, if there is one, and our hello over a link that we have dialled for a peer.
+    pub(super) fn greet(
+        &mut self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        link: Link,
+    ) -> StoreResult<()> {
+        self.send_recall(tx, peer, link)?;
+        self.send_hello(tx, peer, link)
     }
 
     /// Starts a session handshake with a peer over a link. It uses the present keys, or after every
@@ -388,6 +400,7 @@ impl EngineState {
         let is_used = self.sessions.uses_link(link, except)
             || self.pairings.uses_link(link)
             || self.recall_sender.uses_link(link)
+            || self.openings.uses_link(link)
             || self.declines.values().any(|other| *other == link);
         if !is_used {
             self.close_link(tx, link);

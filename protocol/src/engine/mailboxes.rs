@@ -14,7 +14,8 @@ use crate::{
         relay::RelayAccess,
     },
     peer::{
-        mailboxes::{self, MailboxNeed},
+        mailboxes,
+        mailboxes::MailboxNeed,
         pairing::{invitation::Scanned, invitation_mailboxes},
         platform::Platform,
         postings::{PendingReply, Postings},
@@ -71,7 +72,7 @@ pub(super) fn dial_effect(
     }
 }
 
-/// Dials these addresses, and the mailboxes that an invitation or a counter code names.
+/// Dials these addresses, and the mailboxes that an invitation names.
 pub(super) fn dial_inviter(
     tx: &mut Tx<'_>,
     outbound_id: OutboundId,
@@ -178,6 +179,7 @@ impl EngineState {
     /// the pass that does the same for all relationships.
     pub(super) fn on_relays_changed(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         invitation_mailboxes::apply_relay_changes(tx)?;
+        self.publish_cards_soon(tx);
         self.mailbox_review = Some(MailboxReview {
             after: None,
             is_first: self.mailbox_review.is_some_and(|review| review.is_first),
@@ -263,6 +265,7 @@ impl EngineState {
             None => None,
             Some(MailboxAudience::Peer(own)) => Some(*own == peer),
             Some(MailboxAudience::Counter) => Some(true),
+            Some(MailboxAudience::Openings) => Some(false),
             Some(MailboxAudience::Invitation(id)) => Some(
                 self.pairings.was_paired_over(link, peer)
                     || invitation_mailboxes::accepts_hellos(tx, *id)?,
@@ -270,17 +273,15 @@ impl EngineState {
         })
     }
 
-    /// Whether a link may carry this pairing request. A direct link and the counter's mailbox carry
-    /// any, and a relationship's mailbox carries none. An invitation's mailbox serves no other
+    /// Whether a link may carry this pairing request. A direct link carries any, the counter's mailbox
+    /// any of a handshake, and a relationship's mailbox none. An invitation's mailbox serves no other
     /// invitation.
     pub(super) fn may_pair(&self, tx: &Tx<'_>, link: Link, request: &PairRequest) -> bool {
         match (self.mailbox_links.get(&link), request) {
-            (Some(MailboxAudience::Peer(_)), _) => false,
+            (Some(MailboxAudience::Peer(_) | MailboxAudience::Openings), _) => false,
+            (Some(_), PairRequest::Card(_) | PairRequest::Opening(_)) => false,
             (Some(MailboxAudience::Counter), _) | (_, PairRequest::Declined { .. }) => true,
-            (
-                Some(MailboxAudience::Invitation(id)),
-                PairRequest::First { name, .. } | PairRequest::Look { name, .. },
-            ) => {
+            (Some(MailboxAudience::Invitation(id)), PairRequest::First { name, .. }) => {
                 // The last byte may be a shard's number.
                 tx.invitation_tag(name)[..15] == id.as_bytes()[..15]
             }

@@ -10,6 +10,7 @@ use crate::{
     },
     peer::{
         arrival::Arrival,
+        card_key,
         platform::Platform,
         relationship::{Relationship, Side},
     },
@@ -45,9 +46,10 @@ impl EngineState {
         }
     }
 
-    /// Sends our profile to the connected peers, and starts to dial those that know an outdated
-    /// address.
+    /// Sends our profile to the connected peers, starts to tell those that know an outdated address
+    /// or card key, and has our cards issued anew.
     pub(super) fn announce_profile(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        self.publish_cards_soon(tx);
         for id in self.sessions.connected_peers() {
             if let Some(relationship) = Relationship::find(tx, id)? {
                 self.send_profile_if_changed(tx, relationship)?;
@@ -56,18 +58,19 @@ impl EngineState {
         self.dial_peers_with_stale_address(tx, None)
     }
 
-    /// Queues a dial to each offline peer that knows an outdated address of ours, for the page of
-    /// relationships after `after`. It sets the cursor from which the next tick continues. A person
-    /// dials all peers anyway, and skips this.
+    /// Queues a dial to each offline peer that knows an outdated address of ours, and a post to each
+    /// that knows an outdated card key, for the page of relationships after `after`. It sets the
+    /// cursor from which the next tick continues. A person dials all peers anyway, and skips this.
     pub(super) fn dial_peers_with_stale_address(
         &mut self,
         tx: &mut Tx<'_>,
         after: Option<RelationshipId>,
     ) -> StepResult<()> {
         self.announce_cursor = None;
-        if self.settings.kind == NodeKind::Person || self.reachable_addresses().is_empty() {
+        if self.settings.kind == NodeKind::Person {
             return Ok(());
         }
+        let can_be_dialled = !self.reachable_addresses().is_empty();
 
         let page = Relationship::load_page(tx, after, PEERS_AT_ONCE)?;
         if page.len() == PEERS_AT_ONCE {
@@ -75,11 +78,19 @@ impl EngineState {
         }
 
         for relationship in page {
-            let is_connected = self.sessions.is_connected(relationship.id);
-            if self.knows_stale_address(&relationship)
-                && !is_connected
-                && relationship.state == PeerState::Paired
+            if self.sessions.is_connected(relationship.id)
+                || relationship.state != PeerState::Paired
             {
+                continue;
+            }
+
+            // She can lend by a new code only once she has this proof, and we may be asleep then.
+            if relationship.mailboxes.has_shared_relay()
+                && card_key::needs_announcing(tx, relationship.id)?
+            {
+                self.schedule_post(tx, &relationship);
+            }
+            if can_be_dialled && self.knows_stale_address(&relationship) {
                 self.add_to_waiting_list(tx, &relationship)?;
                 self.dialler.schedule_turn(tx.now.running);
             }

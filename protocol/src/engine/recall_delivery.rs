@@ -22,7 +22,10 @@ use crate::{
     },
     operations::restore::former_keys::FormerKeys,
     peer::{incarnation, locality::DialPurpose, relationship::Relationship},
-    sharing::recalls::{self, OutgoingRecall, Recalls, StoredPost},
+    sharing::{
+        recalls,
+        recalls::{OutgoingRecall, Recalls, StoredPost},
+    },
     step::{
         command::{Direction, PeerState},
         effect::{Channel, Destination, Effect, Message, RelayAction, Urgency},
@@ -53,6 +56,8 @@ pub(super) struct RecallSender {
     /// The running dials to peers' addresses from before a restore.
     dials: BTreeMap<OutboundId, RelationshipId>,
     requests: BTreeMap<OutboundId, PendingRecall>,
+    /// The running posts that put a recall in the place of an opening.
+    openings: BTreeSet<OutboundId>,
 }
 
 /// A recall that was sent over a link, and waits for its receipt.
@@ -70,6 +75,7 @@ impl RecallSender {
             unposted: BTreeSet::new(),
             dials: BTreeMap::new(),
             requests: BTreeMap::new(),
+            openings: BTreeSet::new(),
         }
     }
 
@@ -97,6 +103,7 @@ impl RecallSender {
     pub(super) fn contains(&self, outbound_id: OutboundId) -> bool {
         self.dials.contains_key(&outbound_id)
             || self.requests.contains_key(&outbound_id)
+            || self.openings.contains(&outbound_id)
             || self.scheduler.contains(outbound_id)
     }
 
@@ -271,6 +278,8 @@ impl EngineState {
             sealed,
         }
         .encode();
+        self.replace_opening_by_recall(tx, peer, &post)?;
+
         // The type is shared with relayed messages. For a recall, `through` holds its version, and
         // `log` and `acknowledges` are not used.
         let flight = PostInFlight {
@@ -301,6 +310,39 @@ impl EngineState {
         Ok(true)
     }
 
+    /// Puts the post of a recall in the place of our unanswered opening, if we can't post the
+    /// revocation in our log. The company knows no route of ours before it has read the header, and
+    /// would drop the recall at its counter.
+    fn replace_opening_by_recall(
+        &mut self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        post: &[u8],
+    ) -> StoreResult<()> {
+        let Some(opening) = &peer.opening else {
+            return Ok(());
+        };
+        if !self.is_retired && !incarnation::awaits_peer(tx, peer)? {
+            return Ok(());
+        }
+
+        let outbound_id = self.new_outbound_id();
+        self.recall_sender.openings.insert(outbound_id);
+        let to_destination = |(relay, name)| Destination {
+            relay,
+            name,
+            passes: Vec::new(),
+        };
+        let mailboxes = peer.mailboxes.shared_mailboxes().map(to_destination);
+        tx.push_effect(Effect::Relay(RelayAction::Store {
+            outbound_id,
+            mailboxes: mailboxes.collect(),
+            post: opening.wrap(post.to_vec()),
+            urgency: Urgency::Routine,
+        }));
+        Ok(())
+    }
+
     /// Sends a recall over the link that was opened to a peer's former address.
     pub(super) fn on_recall_connected(
         &mut self,
@@ -324,6 +366,7 @@ impl EngineState {
         outbound_id: OutboundId,
         outcome: PostOutcome,
     ) -> StepResult<()> {
+        self.recall_sender.openings.remove(&outbound_id);
         let scheduler = &mut self.recall_sender.scheduler;
         let Some((flight, _)) = scheduler.finish_post(outbound_id, outcome, tx.now.running) else {
             return Ok(());

@@ -19,7 +19,8 @@ use crate::{
     dispatch::capability_entries,
     exchanges::{quote_requests, rekey},
     link::{
-        outgoing::{self, EntryBudget},
+        outgoing,
+        outgoing::EntryBudget,
         post_scheduler::{POST_DELAY, PostInFlight, PostOutcome},
     },
     model::{
@@ -28,10 +29,7 @@ use crate::{
     },
     operations::{
         push,
-        restore::{
-            claim::{self, SignOfLife},
-            former_keys::FormerKeys,
-        },
+        restore::{claim, claim::SignOfLife, former_keys::FormerKeys},
     },
     peer::{
         capabilities,
@@ -66,6 +64,9 @@ const REPORT_EVERY: Duration = Duration::from_secs(3_600);
 /// After so many failed posts an answer is no longer owed. The peer may have closed its mailboxes
 /// for good.
 const ANSWER_ATTEMPTS_MAX: u32 = 10;
+
+/// Total size of the entries in an opening. With its head it fits the third size of padding.
+const OPENING_ENTRIES_MAX_BYTES: usize = 52 * 1024;
 
 /// A relayed message that is ready to be sealed.
 struct Draft {
@@ -175,7 +176,10 @@ impl EngineState {
             .min(postings.went_back_to.unwrap_or(u64::MAX))
             + 1;
         let budget = EntryBudget {
-            bytes: RELAYED_MAX_BYTES,
+            bytes: match relationship.opening {
+                Some(_) => OPENING_ENTRIES_MAX_BYTES,
+                None => RELAYED_MAX_BYTES,
+            },
             allows_oversized_first: true,
         };
         let entries = outgoing::load_entries(tx, &relationship, first, budget)?;
@@ -303,21 +307,12 @@ impl EngineState {
         } = draft;
         let own_log = log::load_own(tx, relationship)?;
         let their_log = log::load_peer(tx, relationship)?;
-        let binding = RelayedBinding {
-            tag: relationship.tag,
-            writer: relationship.side.role(),
-            writers_log: own_log.log,
-            readers_log: their_log.log,
-        };
+        let binding = outgoing_binding(tx, relationship)?;
         if relationship.doubts.is_warned(tx.wall()) {
             self.post_contest(tx, relationship, key, &binding, &relayed);
         }
-        let post = relayed.seal(
-            key,
-            &binding,
-            derive_slot(&relationship.mailbox_seed()),
-            tx.rng,
-        );
+
+        let post = seal_post(tx, relationship, key, &relayed)?;
         let outbound_id = self.new_outbound_id();
 
         let flight = PostInFlight {
@@ -532,19 +527,61 @@ impl EngineState {
     }
 }
 
-/// The key that seals a post to this peer, or `None` if we can't post to it. The key is of the
-/// generation that our hellos use, which the peer has even in the middle of a change of keys.
-fn find_post_key(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<SecretKey>> {
-    let Some(peer) = Relationship::find(tx, id)?.filter(|peer| peer.mailboxes.has_shared_relay())
-    else {
+/// Seals our opening with the first entry of our log alone, for a direct link. The session that
+/// follows brings the rest. `None` if we have no opening to send.
+pub(super) fn seal_first_entry(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+) -> StoreResult<Option<Vec<u8>>> {
+    if peer.opening.is_none() {
+        return Ok(None);
+    }
+    let Some(key) = find_forward_key(tx, peer)? else {
         return Ok(None);
     };
 
+    let entries = outgoing::load_entries(tx, peer, 1, EntryBudget::ONE_ENTRY)?;
+    let mut sync = outgoing::build_sync(tx, peer, entries)?;
+    // A head renews leases, which only a post or a session accounts for.
+    sync.heads.clear();
+    let relayed = RelayedMessage {
+        at: tx.wall(),
+        sync,
+    };
+    seal_post(tx, peer, &key, &relayed).map(Some)
+}
+
+/// Seals a relayed message as a post. It is an opening until the company has answered.
+fn seal_post(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    key: &SecretKey,
+    relayed: &RelayedMessage,
+) -> StoreResult<Vec<u8>> {
+    let binding = outgoing_binding(tx, peer)?;
+    let post = relayed.seal(key, &binding, derive_slot(&peer.mailbox_seed()), tx.rng);
+    Ok(match &peer.opening {
+        Some(opening) => opening.wrap(post),
+        None => post,
+    })
+}
+
+/// The key that seals a post to this peer, or `None` if we can't post to it.
+fn find_post_key(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<SecretKey>> {
+    match Relationship::find(tx, id)? {
+        Some(peer) if peer.mailboxes.has_shared_relay() => find_forward_key(tx, &peer),
+        _ => Ok(None),
+    }
+}
+
+/// The key that seals a relayed message to this peer, or `None` if it would not read one. The key is
+/// of the generation that our hellos use, which the peer has even in the middle of a change of keys.
+fn find_forward_key(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<SecretKey>> {
     let reads_relayed_messages =
-        capabilities::peer_reads(tx, id, (RelayedMessage::KIND, 1), &Extras::default())?;
+        capabilities::peer_reads(tx, peer.id, (RelayedMessage::KIND, 1), &Extras::default())?;
     if !reads_relayed_messages
         || peer.state == PeerState::Pending
-        || incarnation::awaits_peer(tx, &peer)?
+        || incarnation::awaits_peer(tx, peer)?
     {
         return Ok(None);
     }
@@ -553,6 +590,16 @@ fn find_post_key(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<SecretKe
         .forward_keys()
         .find(|(generation, _)| *generation == peer.hello_generation)
         .map(|(_, key)| key))
+}
+
+/// The associated data under which our posts to a peer are sealed.
+fn outgoing_binding(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<RelayedBinding> {
+    Ok(RelayedBinding {
+        tag: peer.tag,
+        writer: peer.side.role(),
+        writers_log: log::load_own(tx, peer)?.log,
+        readers_log: log::load_peer(tx, peer)?.log,
+    })
 }
 
 /// The associated data under which a peer's posts to us are sealed. It names both logs. A restored

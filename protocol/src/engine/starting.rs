@@ -10,7 +10,6 @@ use std::collections::BTreeSet;
 use super::EngineState;
 use crate::{
     dispatch::cases::wants_contact,
-    exchanges::check_ins::own::OwnCheckIn,
     model::id::RelationshipId,
     peer::{
         pairing::erase_unconfirmed,
@@ -92,13 +91,12 @@ impl EngineState {
     }
 }
 
-/// Whether contact with a peer can wait. It can't if a revocation is on its way, or if a pairing, a
-/// check-in or a restore is unfinished.
+/// Whether contact with a peer can wait. It can't if a revocation is on its way, or if a pairing, an
+/// opening or a restore is unfinished.
 fn can_wait(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-    let is_checking_in = OwnCheckIn::find(tx, peer.id)?.is_some_and(|row| row.is_waiting());
     Ok(peer.their_profile.kind == NodeKind::Company
         && peer.state == PeerState::Paired
-        && !is_checking_in
+        && peer.opening.is_none()
         && !peer.is_doubted_by_peer()
         && !tx.has(&Key::recalls(peer.id))?)
 }

@@ -10,15 +10,16 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    operations::restore::{
-        self,
-        claim::{self, SignOfLife},
+    operations::{
+        restore,
+        restore::{claim, claim::SignOfLife},
     },
     peer::{
         arrival::Arrival,
+        card_key,
         case::Case,
-        company_key, domain,
-        log::{self, HeadReceived},
+        company_key, domain, log,
+        log::HeadReceived,
         postings::{PendingReply, Postings},
         relationship::{PeerRef, Relationship},
         watch_event,
@@ -280,11 +281,13 @@ impl EngineState {
             || relationship.announced_counter != counter
             || domain::needs_announcing(tx, relationship.id)?
             || company_key::needs_announcing(tx, relationship.id)?
+            || card_key::needs_announcing(tx, relationship.id)?
             || sets::needs_announcing(tx, relationship.id)?;
 
         if has_changed {
             let extras = Extras::from_option(domain::announce(tx, &relationship)?.as_ref())
                 .with_optional(company_key::announce(tx, &relationship)?)
+                .with_optional(card_key::announce(tx, &relationship)?)
                 .with_optional(sets::mark_announced(tx, relationship.id)?);
             let extras = relationship.add_home_extras(tx, extras)?;
             log::append_with_extras(tx, &relationship, &profile, &extras, None)?;
@@ -375,7 +378,8 @@ impl EngineState {
     /// that were skipped.
     pub(super) fn set_disk_low(&mut self, tx: &mut Tx<'_>, is_low: bool) -> StepResult<()> {
         self.is_disk_low = is_low;
-        self.pairings.set_disk_low(is_low);
+        self.pairings.is_disk_low = is_low;
+        self.publish_cards_soon(tx);
         if is_low {
             return Ok(());
         }
@@ -413,7 +417,11 @@ impl EngineState {
                 }
                 Note::PairingConfirmed(id) => {
                     let peer = Relationship::load(tx, id)?;
-                    if Arrival::confirms_automatically(tx, &peer)? {
+                    let arrival = Arrival::load_or_default(tx, id)?;
+                    if arrival.is_newcomer(&peer) {
+                        self.welcome_customer(tx, peer)?;
+                    } else if arrival.by_offer.is_some() && !peer.confirmed_here {
+                        // Nobody compares the words of a chosen offer, so our side follows the other's.
                         self.confirm_pairing_locally(tx, peer)?;
                     } else {
                         self.complete_pairing_if_confirmed(tx, peer)?;
@@ -439,6 +447,8 @@ impl EngineState {
                     self.reached_limits.insert(limit, (tx.wall(), peer));
                 }
                 Note::InvitationClaimed(id, person) => self.claim_for_customer(tx, id, person)?,
+                Note::InvitationChanged(id) => self.publish_invitation(tx, id)?,
+                Note::CardsChanged => self.publish_cards_soon(tx),
                 Note::InvitationDropped(id) => self.cancel_choice_invitation(tx, id)?,
                 Note::Ended(id) => {
                     let peer = Relationship::load(tx, id)?;
@@ -565,7 +575,6 @@ impl EngineState {
                 WaitEvent::InSync(id) => {
                     self.release_delayed_reads(tx, id)?;
                     quote_requests::recheck_choices(tx, id)?;
-                    self.advance_check_in(tx, id)?;
                     self.apply_notes(tx)?;
                 }
                 WaitEvent::Acknowledged {
@@ -587,10 +596,7 @@ impl EngineState {
                     Err(refusal) => self.replies.fail_live_read(tx, &nonce, refusal),
                 },
                 WaitEvent::AskReceived(peer, ask) => self.apply_rules(tx, peer, ask)?,
-                WaitEvent::Paired(id) => {
-                    self.pairings.complete(tx, id);
-                    self.advance_check_in(tx, id)?;
-                }
+                WaitEvent::Paired(id) => self.pairings.complete(tx, id),
                 WaitEvent::LogEnded(id) => self.replies.stop_waiting_for(tx, id),
             }
         }

@@ -45,8 +45,15 @@ const TIMERS: &[Timer] = &[
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, now| until_monotonic(state.check_in_timers.next_at(), now),
-        work: EngineState::try_due_check_ins,
+        due_in: |state, now| {
+            until_monotonic(state.openings.next_at().filter(|_| !state.is_disk_low), now)
+        },
+        work: EngineState::take_next_opening,
+    },
+    Timer {
+        runs: Runs::WhenDue,
+        due_in: |state, now| until_monotonic(state.card_publisher.next_at(), now),
+        work: EngineState::publish_cards,
     },
     REPLIES,
     Timer {

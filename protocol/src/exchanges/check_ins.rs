@@ -4,50 +4,56 @@
 //! Her entry returns the signed preview to the company, and both sides make the ask from it. So she
 //! answers exactly what she saw, without waiting for the company, and any shard can take it.
 
-pub(crate) mod own;
-pub mod preview_view;
-pub(crate) mod previews;
+pub(crate) mod cards;
+mod previews;
+pub(crate) mod receipt;
+pub(crate) mod seen_card;
+pub(crate) mod tap;
 
 use std::time::Duration;
 
 use allod_crypto::Role;
 use serde::{Deserialize, Serialize};
 
-pub use self::{
-    own::{ListOwnCheckIns, ShowOwnCheckIn},
-    preview_view::ReadPreview,
-    previews::make_preview,
-};
 use crate::{
-    back_office::feed::{self, ActivityKind},
+    back_office::{feed, feed::ActivityKind},
     model::{
         codec::Coded,
-        limits::{OPEN_ASKS_MAX, PENDING_LIFETIME},
+        id::InvitationId,
+        limits::{CARD_RETENTION, OPEN_ASKS_MAX, PENDING_LIFETIME},
         time::Timestamp,
     },
     peer::{
         arrival::Arrival,
         budget::{Budget, ROW_BYTES},
+        card_key,
         case::Case,
-        company_key,
         entry_handler::{AfterEnd, Authorized, EntryHandler, LogMessages},
-        pairing::looking,
+        pairing::card_source::CardSource,
         relationship::Relationship,
         subject,
     },
-    sharing::ask,
+    sharing::{ask, ask::Ask, terms::by_card},
     step::{
         command::{AskDirection, PeerState, WatchEvent},
         store::StoreResult,
-        table::{Key, Table},
+        table::Key,
         tx::{Note, StepResult, Tx},
     },
-    wire::preview::{CheckedIn, PreviewBody, ShownAsk},
+    wire::{
+        opening::commit_to,
+        preview::{CheckedIn, ShownAsk},
+    },
 };
 
-/// How long a company stands by a preview. It is longer than a scanner keeps trying, and limits
-/// for how long the terms in it are signed.
-const PREVIEW_LIFETIME: Duration = Duration::from_secs(14 * 86_400);
+pub use self::{
+    receipt::{ListOwnCheckIns, ShowOwnCheckIn},
+    seen_card::{ReadCard, ReadPreview},
+};
+
+/// A check-in that is older than this on arrival has waited for us, even if we seem to have run.
+/// The computer may have slept. It is longer than most clocks are wrong.
+const LATE_AFTER: Duration = Duration::from_secs(300);
 /// The counter shows at most one check-in of a customer in this time.
 const SHOWN_EVERY: Duration = Duration::from_secs(60);
 
@@ -62,12 +68,12 @@ impl EntryHandler for CheckedIn {
     const LINES: LogMessages = &[("log-checked-in", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    /// Allows the entry if our present key signed its preview, and not long ago. A former key does
-    /// not count, since the thief of a backup could write asks in our name with it.
+    /// Allows the entry if our present card key signed its preview, and not long ago. A former key
+    /// does not count, since a thief could write asks in our name with it.
     fn authorize(&self, tx: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         let is_allowed = subject::is_company(tx)?
-            && company_key::own_key(tx)? == Some(self.proof.key)
-            && tx.wall().since(self.preview.at) <= PREVIEW_LIFETIME
+            && card_key::own_key(tx)? == Some(self.proof.key)
+            && tx.wall().since(self.preview.at) <= CARD_RETENTION
             && self.proof.is_signed_for(&self.preview.tag(), Role::Inviter);
         Ok(is_allowed.then_some(()))
     }
@@ -79,48 +85,72 @@ impl EntryHandler for CheckedIn {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let CheckedIn { preview, open, .. } = entry.body();
+        let body = entry.body();
+        let preview = &body.preview;
         if Budget::Asks.charge(tx, peer, ROW_BYTES)?.is_none() {
             return Ok(());
         }
+        if entry.at() < tx.started_at || tx.wall().since(entry.at()) > LATE_AFTER {
+            tx.late_check_ins.push((peer.id, entry.at()));
+        }
 
-        // The preview stands for the ask that would otherwise follow a pairing by a code.
+        // Another shard may have issued the card.
+        if let ShownAsk::Here {
+            terms: Some(terms), ..
+        } = &preview.ask
+        {
+            by_card::note_offered(tx, &terms.clauses)?;
+        }
+
         let mut arrival = Arrival::load_or_default(tx, peer.id)?;
-        let came_by_it = arrival
-            .by_code
-            .as_ref()
-            .is_some_and(|code| code.name == preview.scanned);
+        let mut came_by_it = false;
+        if let Some(by_code) = &mut arrival.by_code {
+            came_by_it = by_code.name == preview.scanned;
+            if body
+                .nonce
+                .is_some_and(|nonce| commit_to(&nonce) == by_code.commitment)
+            {
+                by_code.nonce = body.nonce;
+            }
+        }
         arrival.ask = match preview.ask {
-            ShownAsk::Follows => looking::planned_ask(tx, &preview.scanned)?,
+            ShownAsk::Follows => {
+                CardSource::find(tx, &preview.scanned)?.and_then(|found| found.ask)
+            }
             ShownAsk::Nothing | ShownAsk::Here { .. } => None,
         };
         arrival.save(tx, peer.id);
         ask::send_invitation_ask(tx, peer)?;
-        open_ask(tx, peer, preview, open)?;
+        open_ask(tx, peer, body, entry.at())?;
 
-        if let Some(invitation) = preview.invitation {
+        // Without her part of the six words, there is nothing to compare.
+        let invitation = preview
+            .invitation
+            .filter(|_| !arrival.words(peer).is_empty());
+        if let Some(invitation) = invitation {
             tx.note(Note::InvitationClaimed(invitation, peer.id));
         }
         let has_just_paired = came_by_it && tx.wall().since(peer.since) < PENDING_LIFETIME;
-        Ok(show_visit(tx, peer, preview, has_just_paired)?)
+        Ok(show_visit(tx, peer, invitation, has_just_paired)?)
     }
 }
 
-/// Stores the ask of our preview, narrowed to the selectors at the indexes `open`. It does nothing
-/// if that ask was used before, or if the customer is over a limit.
+/// Stores the ask of our preview, narrowed to what a check-in at the time `at` has opened. It does
+/// nothing if she has used its id before, or is over a limit.
 fn open_ask(
     tx: &mut Tx<'_>,
     peer: &Relationship,
-    preview: &PreviewBody,
-    open: &[u16],
+    body: &CheckedIn,
+    at: Timestamp,
 ) -> StoreResult<()> {
-    let whole = previews::shown_ask(preview, peer.id, AskDirection::Out);
-    let Some(mut ask) = whole.and_then(|ask| previews::narrow(ask, open)) else {
+    let whole = previews::shown_ask(&body.preview, (peer.id, body.ask), AskDirection::Out, at);
+    let Some(mut ask) = whole.and_then(|ask| previews::narrow(ask, &body.open)) else {
         return Ok(());
     };
+    // Her clock must not decide where it stands in our lists.
+    ask.at = at.min(tx.wall());
 
-    let is_used = tx.has(&Key::table(Table::AskIds).join(ask.id.as_bytes()))?;
-    if is_used
+    if Ask::find(tx, peer.id, ask.id)?.is_some()
         || peer.state != PeerState::Paired
         || ask::count_open(tx, peer.id, AskDirection::Out)? >= OPEN_ASKS_MAX
     {
@@ -141,7 +171,7 @@ fn open_ask(
 fn show_visit(
     tx: &mut Tx<'_>,
     peer: &Relationship,
-    preview: &PreviewBody,
+    invitation: Option<InvitationId>,
     has_just_paired: bool,
 ) -> StoreResult<()> {
     let key = Key::last_check_in(peer.id);
@@ -160,10 +190,10 @@ fn show_visit(
             tx.put(&key, &LastCheckIn(Timestamp::from_millis(0)));
         }
     }
-    if !is_repeated || preview.invitation.is_some() {
+    if !is_repeated || invitation.is_some() {
         tx.notify_watchers(WatchEvent {
             peer: Some(peer.petname.clone()),
-            id: preview.invitation.map(|id| id.to_full_string()),
+            id: invitation.map(|id| id.to_full_string()),
             ..WatchEvent::new("checked_in", now)
         });
     }

@@ -4,7 +4,7 @@ use crate::{
     model::time::Timestamp,
     peer::{
         arrival::Arrival,
-        capabilities,
+        capabilities, card_key,
         case::Case,
         company_key, domain,
         entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
@@ -49,9 +49,17 @@ impl EntryHandler for Paired {
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
         peer.confirmed_there = true;
+        if peer.finish_opening() {
+            if let Some(admission) = entry.extras().get() {
+                Arrival::take_admission(tx, peer, admission)?;
+            }
+            watch_event::emit_for_case(tx, peer, "check_in", peer.id.to_full_string());
+        }
+
         peer.set_their_profile(entry.body().profile.clone(), entry.extras(), tx.wall());
         peer.set_their_live(tx, entry.extras().get());
         company_key::learn(tx, peer, entry.extras())?;
+        card_key::learn(tx, peer, entry.extras())?;
         domain::schedule_check(tx, peer)?;
         capabilities::set_peer_capabilities(tx, peer.id, entry.extras().get().unwrap_or_default())?;
         peer.save(tx);
@@ -94,6 +102,7 @@ impl EntryHandler for Profile {
         peer.set_their_profile(entry.body().clone(), entry.extras(), tx.wall());
         domain::schedule_check(tx, peer)?;
         company_key::learn(tx, peer, entry.extras())?;
+        card_key::learn(tx, peer, entry.extras())?;
         tx.note(Note::ProfileReceived(peer.id));
         peer.save(tx);
         Ok(())

@@ -63,11 +63,30 @@ pub(crate) const USED_REPORTS_AT_ONCE: u32 = 6;
 /// Most pairings under way as the scanner, and as many as a person's inviter. Each costs a row and
 /// two keys.
 pub const PENDING_MAX: usize = 64;
-/// Most check-ins of a person that wait to connect with their companies.
-pub const CHECK_INS_WAITING_MAX: usize = 8;
-/// Bytes of the largest preview without its proofs, so that it fits into one answer with them.
-pub const PREVIEW_MAX_BYTES: usize = 12 * 1024;
-/// Most keys that a company proves in a preview: its present one, and those that it replaced last.
+/// Bytes of the largest card before it is sealed. A longer ask is left out of it.
+pub const CARD_MAX_BYTES: usize = 14 * 1024;
+/// Bytes of the largest sealed and signed card, so that it fits into one answer while pairing.
+pub const FILED_CARD_MAX_BYTES: usize = 16_000;
+/// Most texts of terms that one card accepts: that of its ask, and the company's sets.
+pub const CARD_TERMS_MAX: usize = 17;
+/// How long a card takes new customers, and stands for the company's acceptance of its terms. A
+/// shop can be closed for a holiday of two weeks.
+pub const CARD_LIFETIME: Duration = Duration::from_secs(14 * 86_400);
+/// How long a regular checks in by a card. She needs no prekey, but her post may wait 30 days, and
+/// must arrive within [`CARD_RETENTION`].
+pub const CARD_LIFETIME_FOR_REGULARS: Duration = Duration::from_secs(30 * 86_400);
+/// How long a relay keeps a card, and a company stands by its preview. A regular needs no prekey,
+/// and her check-in may then wait at the relay for 30 days.
+pub const CARD_RETENTION: Duration = Duration::from_secs(60 * 86_400);
+/// Bytes of the largest opening, as a post. It holds a header and a relayed message of the third
+/// size of padding.
+pub const OPENING_MAX_BYTES: usize = 64 * 1024;
+/// How long an opening may be unanswered before the customer is told to scan again. A company keeps
+/// a replaced prekey for as long.
+pub const OPENING_PATIENCE: Duration = Duration::from_secs(3 * 86_400);
+/// The short numbers, which are easy to say at a counter.
+pub const SHORT_NUMBERS: std::ops::RangeInclusive<u16> = 1_000..=9_999;
+/// Most keys that a company proves in a card: its present one, and those that it replaced last.
 pub const COMPANY_KEYS_MAX: usize = 4;
 /// Most open invitations of a person.
 pub const INVITATIONS_MAX: usize = 32;
@@ -153,8 +172,8 @@ pub(crate) const CONFIRMED_PENDING_LIFETIME: Duration = Duration::from_secs(30 *
 pub const INVITATION_LIFETIME: Duration = Duration::from_secs(120);
 /// Longest lifetime of an invitation.
 pub const INVITATION_LIFETIME_MAX: Duration = Duration::from_secs(3_600);
-/// How long accepting a code may take on a bad line. Connecting and each of the handshake's steps
-/// have half a minute.
+/// How long accepting an invitation, or fetching a card, may take on a bad line. Connecting and each
+/// request have half a minute.
 pub const ACCEPT_WITHIN: Duration = Duration::from_secs(180);
 /// The longest grant that an ask can name by its duration: a hundred years, so that its end is a
 /// date that can be shown.

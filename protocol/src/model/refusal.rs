@@ -663,18 +663,27 @@ refusals! {
     CodeWithdrawn { } = "code-withdrawn", Expired;
     /// Whoever answered at a counter code's addresses says that it does not know the code.
     CodeUnknownThere { } = "code-unknown-there", NotFound;
-    /// Whoever answered there did not sign with the code's key.
+    /// The card is not signed by the keys that the code names.
     CodeNotProved { } = "code-not-proved", Declined;
-    /// Whoever answered a check-in's pairing proved another key than its preview did.
-    OtherCompany { } = "code-other-company", Declined;
-    /// The invitation is a person's, so it has no preview.
+    /// The domain of a counter code does not name the key of its card.
+    CodeNotOfSite { site: Text } = "code-not-of-site", Declined;
+    /// The company has replaced the key of this code's card.
+    CodeOutdated { peer: Text } = "code-outdated", Expired;
+    /// The company has issued no card for two weeks, so nobody new can connect.
+    CardExpired { peer: Text } = "card-expired", Expired;
+    /// The card is signed by the lasting key of a company that we know, but our relationship with
+    /// that company has not proven its card key.
+    CardKeyUnproven { peer: Text } = "card-key-unproven", Conflict;
+    /// The company has yet to answer our opening, so there are no six words to compare.
+    OpeningUnanswered { peer: Text } = "opening-unanswered", Conflict;
+    /// A counter code was given where an invitation is accepted.
+    CodeNeedsCheckIn { } = "code-needs-check-in", Usage;
+    /// The invitation has no card, as a person's never has.
     NoPreview { } = "no-preview", NotFound;
     /// The text is not the token of a preview.
     PreviewDamaged { } = "preview-damaged", Invalid;
     /// The invitation is that of a company that we don't know, so its words must be compared.
     WordsNeeded { } = "words-needed", Conflict;
-    /// The company was not reached in the three days after a check-in.
-    CheckInUnanswered { peer: Text } = "check-in-unanswered", Unreachable;
     /// The preview no longer fits how things stand with the company.
     CheckInFailed { peer: Text } = "check-in-failed", Conflict;
     /// The invitation links her to an account, and her check-in does not name that one.
@@ -687,10 +696,9 @@ refusals! {
     CustomerNeedsAccount { } = "customer-needs-account", Usage;
     /// Nobody answered there.
     CounterSilent { } = "code-silent", Unreachable;
-    /// The counter's rate is used up, or the company's disk is nearly full.
+    /// The company's disk is nearly full, so it takes no new customers.
     CounterBusy { } = "code-busy", Unreachable;
-    /// Our person scanned a counter code, and then chose not to connect.
-    CodeDeclined { } = "code-declined", Declined;
+
     /// The home is retired for a move, and only reads and revokes.
     Moving { } = "relocation-under-way", Conflict;
     /// The home is not retired.

@@ -1,7 +1,7 @@
 //! Decides what a backup holds of each row (`docs/protocol/files.md` §21).
 //!
-//! A backup allows a restore, a revocation and the use of printed codes, and nothing else. So the
-//! keys of sessions, logs, hints, relayed messages and mailboxes stay out, and so do the values
+//! A backup allows a restore and a revocation, and nothing else. So prekeys and the keys of cards,
+//! sessions, logs, hints, relayed messages and mailboxes stay out, and so do the values
 //! that others have lent to us. A restore replaces or fetches all of these anyway. The secrets that
 //! open something outside Allod stay out too, and the owner enters them again.
 
@@ -52,7 +52,7 @@ pub fn export_row<'row>(
         Table::Recalls => return row.redact(Recalls::change_slot, rng),
         Table::OutsideSecrets => return row.redact(SecretRow::remove_secret, rng),
         Table::HintKeys | Table::Invitations | Table::Postings => false,
-        Table::OwnCheckIns => false,
+        Table::OwnCheckIns | Table::CardSecrets | Table::Openings => false,
         Table::Cells | Table::FieldKeys | Table::BacklogPayloads => false,
         Table::Meta => key != Departure::key().as_bytes(),
         Table::Entries => key.last() != Some(&(EntryPart::Payload as u8)),
@@ -119,7 +119,6 @@ pub fn export_row<'row>(
         | Table::Mirror
         | Table::ApiKeys
         | Table::Codes
-        | Table::ScannedCodes
         | Table::Downloads
         | Table::Downloaded
         | Table::AwaitedTerms

@@ -23,7 +23,6 @@ mod statement;
 
 use allod_crypto::{ChainValue, RelationshipSecret, SigningIdentity};
 use statement::load_peer_statement;
-pub(crate) use statement::{apply_statement, end_all_loans, have_both_logs_begun, resume_grants};
 
 use crate::{
     dispatch::cases,
@@ -40,6 +39,7 @@ use crate::{
             FormerLog, Incarnation, all_logs, awaits_peer, delete_old_routes, is_peer_log_resumed,
         },
         log,
+        pairing::invitation_mailboxes,
         relationship::{Freeze, KeySet, PeerRef, Relationship, Side, periods_since_pairing},
         restore_key,
     },
@@ -56,6 +56,8 @@ use crate::{
         session::{LogOffer, RESTORE_GENERATION},
     },
 };
+
+pub(crate) use statement::{apply_statement, end_all_loans, have_both_logs_begun, resume_grants};
 
 /// Whether an accepted offer changed the peer's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -232,6 +234,13 @@ fn prepare_home(tx: &mut Tx<'_>, kind: NodeKind) -> StoreResult<Option<SigningId
     }
 
     crate::operations::review::suspend_until_reviewed(tx)?;
+
+    // A database that went back in time still has its prekeys, but not the list of the openings that it
+    // has taken. A replayed one would revive its loan.
+    tx.delete_all(&Key::table(Table::CardSecrets))?;
+    invitation_mailboxes::forget_opening_mailboxes(tx);
+    crate::operations::shared::ask_for_card_key(tx);
+
     Ok(Some(restore_key::generate(tx)?))
 }
 
@@ -375,6 +384,7 @@ pub(crate) fn switch_to_offered_log(
     derive_session_keys(tx, relationship, &incarnation, ours, theirs)?;
 
     incarnation.save(tx, relationship.id);
+    relationship.finish_opening();
     reset_announcements(relationship);
     relationship.save(tx);
     if let Some(statement) = earlier_statement {

@@ -3,9 +3,11 @@
 
 use crate::{
     back_office::{
-        api_keys::{self, ApiKey},
+        api_keys,
+        api_keys::ApiKey,
         staff::{Login, ProxySecret},
-        systems::{self, System},
+        systems,
+        systems::System,
     },
     model::{id::CodeId, refusal::Refusal, time::Timestamp},
     peer::{
@@ -19,7 +21,7 @@ use crate::{
         outside_secrets::{SecretKind, SecretSlot},
         store::StoreResult,
         task::Task,
-        tx::{StepResult, Tx},
+        tx::{Note, StepResult, Tx},
     },
 };
 
@@ -199,6 +201,7 @@ impl Task for Approve {
             }
         }
 
+        tx.note(Note::CardsChanged);
         unreviewed.save(tx);
         Ok(load_pending(tx)?)
     }

@@ -19,13 +19,14 @@ use crate::{
     exchanges::offers,
     model::{codec::Coded, limits::STEP_MAX_BYTES},
     peer::{
-        company_key, domain,
+        card_key, company_key, domain,
         pairing::{app_address, code, invitation_mailboxes},
         relays, restore_key, subject,
     },
     sharing::recipients,
     step::{
-        shared::{self, ShardMembership, SharedKind},
+        shared,
+        shared::{ShardMembership, SharedKind},
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -41,6 +42,7 @@ const SORTS: &[SharedKind] = &[
     staff::SHARED,
     domain::SHARED,
     company_key::SHARED,
+    card_key::SHARED,
     restore_key::SHARED,
     mirror::SHARED,
     relays::SHARED,
@@ -157,6 +159,19 @@ pub(crate) fn mark_changed_items(tx: &mut Tx<'_>) -> StoreResult<()> {
         report.get_or_init(|| names.into_iter().collect());
     }
     Ok(())
+}
+
+/// Forgets that a restored home has agreed on a card key, since its backup held none. It then adopts
+/// that of the other shards, if there are any, and their printed codes go on working.
+pub(crate) fn ask_for_card_key(tx: &mut Tx<'_>) {
+    let name = card_key::SHARED.item_name("");
+    let item = ItemRef {
+        sort: &card_key::SHARED,
+        name: &name,
+        id: "",
+    };
+    tx.delete(&item.mark_key(tx));
+    tx.delete(&Key::agreed(tx.shared_tag(&name)));
 }
 
 /// Makes this home the shard with this number, and marks as unpublished all its shared items that
@@ -350,8 +365,10 @@ fn reconcile(
 
     if tx.has(&item.mark_key(tx))? {
         tx.delete(&item.mark_key(tx));
-        // Shards that begin together each draw a key for the company, and keep the one that lost.
-        let is_first_key = agreed == 0 && item.sort.prefix == company_key::SHARED.prefix;
+        // Shards that begin together each draw the company's keys, and so does a restored one.
+        let is_key =
+            [company_key::SHARED.prefix, card_key::SHARED.prefix].contains(&item.sort.prefix);
+        let is_first_key = agreed == 0 && is_key;
         if !is_same && !is_first_key {
             outcome.lost.push(remote.name.clone());
         }

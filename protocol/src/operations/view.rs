@@ -14,20 +14,16 @@ use std::{
     time::Duration,
 };
 
-pub use self::{
-    latest::{ListLatestEntries, ListRecentEntries},
-    tasks::*,
-    verify::{Verify, verify_counts},
-};
 use crate::{
-    dispatch::kinds::{self, Body},
+    dispatch::{kinds, kinds::Body},
     exchanges::{rights::needs_letters, rules::RuleAnswer},
     link::{dialler::Dialler, session::Sessions},
     model::{
         id::{Link, LogId, RelationshipId},
         limits::PREVIEW_MAX_VALUES,
         path::{FieldName, FieldPath, Kind, RecordPath, Selector},
-        postal::{self, Line},
+        postal,
+        postal::Line,
         time::Timestamp,
     },
     peer::{
@@ -39,8 +35,8 @@ use crate::{
         incarnation, log,
         postings::Postings,
         relationship::{Freeze, Relationship},
-        relays, restore_key,
-        subject::{self, load_home_kind},
+        relays, restore_key, subject,
+        subject::load_home_kind,
     },
     record,
     sharing::{
@@ -64,6 +60,12 @@ use crate::{
         tx::{StepError, StepResult, Tx},
     },
     wire::body::{Paired, Profile, WireBody},
+};
+
+pub use self::{
+    latest::{ListLatestEntries, ListRecentEntries},
+    tasks::*,
+    verify::{Verify, verify_counts},
 };
 
 /// The message ids of all lines in views, each with the names of its arguments. The message
@@ -165,10 +167,8 @@ pub fn peer_view(
 
     let labels = ChosenLabels::load_or_default(tx, relationship.id)?;
     let arrival = Arrival::load_or_default(tx, relationship.id)?;
-    let uncompared_words = arrival
-        .by_code
-        .map(|by_code| by_code.words)
-        .or(arrival.by_offer);
+    let is_uncompared = arrival.by_code.is_some() || arrival.by_offer.is_some();
+    let receipt_words = arrival.words(relationship);
 
     let may_hold_unlisted =
         relationship.state != PeerState::Closed && recalls::may_lack_grants(tx, relationship)?;
@@ -180,13 +180,14 @@ pub fn peer_view(
 
     Ok(PeerView {
         is_device: !subject::is_company(tx)? && tx.has(&Key::device(relationship.id))?,
-        by_code: uncompared_words.is_some(),
-        receipt_words: match &uncompared_words {
-            Some(words) => words.clone(),
-            None => relationship.derived_words(),
+        by_code: is_uncompared,
+        words: if is_uncompared {
+            receipt_words.clone()
+        } else {
+            Vec::new()
         },
-        words: uncompared_words.unwrap_or_default(),
-        number: relationship.short_number(),
+        receipt_words,
+        number: relationship.number,
         shown_number: relationship.shown_number(),
         self_named: subject::is_company(tx)?
             && relationship.shown_number().is_none()

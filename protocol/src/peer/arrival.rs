@@ -14,9 +14,13 @@ use crate::{
         purpose::Purpose,
         time::Timestamp,
     },
-    peer::relationship::{PeerRef, Relationship, Side},
+    peer::relationship::{Relationship, Side},
     step::{command::Mode, store::StoreResult, table::Key, tx::Tx},
-    wire::extras::Clause,
+    wire::{
+        extras::{Admission, Clause},
+        header::Hash,
+        opening::six_words,
+    },
 };
 
 /// A checked ask that has no peer yet. It holds the text of its terms, so a later change of them
@@ -43,7 +47,7 @@ pub struct PlannedAsk {
     pub clauses: Option<Vec<Clause>>,
 }
 
-/// How a relationship began. The row is written when the pairing's handshake finishes, and deleted
+/// How a relationship began. The row is written with the relationship, and deleted
 /// once it is empty or the relationship is erased.
 #[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Arrival {
@@ -54,24 +58,35 @@ pub(crate) struct Arrival {
     pub(crate) by_offer: Option<Vec<String>>,
 }
 
-/// What both sides keep of a pairing by a counter code.
+/// What both sides keep of an opening.
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct CodeArrival {
-    /// The code's name.
+    /// The name of the counter code.
     pub(crate) name: [u8; 16],
-    /// The six words, which nobody compared during the pairing.
-    pub(crate) words: Vec<String>,
+    /// What the opening said of the customer's nonce.
+    pub(crate) commitment: Hash,
+    /// Her part of the six words. The company learns it when she first uses an invitation.
+    pub(crate) nonce: Option<[u8; 32]>,
+    /// The company's part, which it draws after her commitment and sends in its answer.
+    pub(crate) salt: Option<[u8; 32]>,
     /// The first ask that the scanner received, which no rule answers.
     pub(crate) first_ask: Option<AskId>,
 }
 
 impl Coded for Arrival {}
 
-/// The six words that a receipt and the counter show for a relationship.
+/// The six words that both sides compare before a known customer is linked to an account. It is
+/// empty while this side lacks a part of them.
 pub(crate) fn receipt_words(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<String>> {
-    let arrival = Arrival::load_or_default(tx, peer.id)?;
-    let kept = arrival.by_code.map(|code| code.words).or(arrival.by_offer);
-    Ok(kept.unwrap_or_else(|| peer.derived_words()))
+    Ok(Arrival::load_or_default(tx, peer.id)?.words(peer))
+}
+
+/// Whether a relationship began with the opening of a counter code.
+///
+/// # Errors
+/// A fault of the store.
+pub fn came_by_code(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    Ok(Arrival::load_or_default(tx, peer.id)?.by_code.is_some())
 }
 
 impl Arrival {
@@ -79,31 +94,58 @@ impl Arrival {
         Ok(tx.get(&Key::arrival(id))?.unwrap_or_default())
     }
 
-    /// The relationships that began when we scanned a code.
-    pub(crate) fn peers_from_code(
-        tx: &Tx<'_>,
-        code: &[u8; 16],
-    ) -> StoreResult<Vec<RelationshipId>> {
-        let rows = tx.scan_all::<PeerRef>(&Key::scanned_code(tx.invitation_tag(code)))?;
-        Ok(rows.into_iter().map(|(_, PeerRef(id))| id).collect())
-    }
-
-    /// Adds a relationship to the index of the code that we scanned.
-    pub(crate) fn index_scanned_code(tx: &mut Tx<'_>, code: &[u8; 16], id: RelationshipId) {
-        tx.put(
-            &Key::scanned_code(tx.invitation_tag(code)).join(id.as_bytes()),
-            &PeerRef(id),
-        );
-    }
-
-    /// Deletes a relationship's row, and its entry in the index of scanned codes.
-    pub(crate) fn erase(tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
-        if let Some(by_code) = Self::load_or_default(tx, id)?.by_code {
-            tx.delete(&Key::scanned_code(tx.invitation_tag(&by_code.name)).join(id.as_bytes()));
+    /// The row of a relationship that an opening began.
+    pub(crate) fn by_code(by_code: CodeArrival) -> Self {
+        Self {
+            by_code: Some(by_code),
+            ..Self::default()
         }
+    }
+
+    /// The words of [`receipt_words`].
+    pub(crate) fn words(&self, peer: &Relationship) -> Vec<String> {
+        let Some(by_code) = &self.by_code else {
+            return self
+                .by_offer
+                .clone()
+                .unwrap_or_else(|| peer.derived_words());
+        };
+        let (Some(nonce), Some(salt)) = (&by_code.nonce, &by_code.salt) else {
+            return Vec::new();
+        };
+        six_words(&peer.tag, nonce, salt)
+            .words()
+            .map(str::to_owned)
+            .to_vec()
+    }
+
+    /// What this company has drawn for a customer who came by an opening, for its first entry.
+    pub(crate) fn admission(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Admission>> {
+        let by_code = Self::load_or_default(tx, peer.id)?.by_code;
+        let drawn = peer.number.zip(by_code.and_then(|by_code| by_code.salt));
+        Ok(drawn.map(|(number, salt)| Admission { number, salt }))
+    }
+
+    /// Stores what the company has drawn for us, from its answer to our opening. The caller saves
+    /// `peer`.
+    pub(crate) fn take_admission(
+        tx: &mut Tx<'_>,
+        peer: &mut Relationship,
+        admission: Admission,
+    ) -> StoreResult<()> {
+        let mut arrival = Self::load_or_default(tx, peer.id)?;
+        if let Some(by_code) = &mut arrival.by_code {
+            by_code.salt = Some(admission.salt);
+            peer.number = Some(admission.number);
+            arrival.save(tx, peer.id);
+        }
+        Ok(())
+    }
+
+    /// Deletes a relationship's rows.
+    pub(crate) fn erase(tx: &mut Tx<'_>, id: RelationshipId) {
         tx.delete(&Key::arrival(id));
         tx.delete(&Key::last_check_in(id));
-        Ok(())
     }
 
     /// Returns whether this is the first ask of a company whose counter code we scanned, and if so
@@ -126,13 +168,9 @@ impl Arrival {
         Ok(true)
     }
 
-    /// Whether our side has yet to confirm this pairing, and does so by itself once the peer has.
-    /// That applies if the peer scanned our counter code, or if the choice of an offer began the
-    /// pairing.
-    pub(crate) fn confirms_automatically(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-        let arrival = Self::load_or_default(tx, peer.id)?;
-        let scanned_our_code = peer.side == Side::Inviter && arrival.by_code.is_some();
-        Ok(!peer.confirmed_here && (arrival.by_offer.is_some() || scanned_our_code))
+    /// Whether this is a customer whose opening we have yet to answer.
+    pub(crate) fn is_newcomer(&self, peer: &Relationship) -> bool {
+        !peer.confirmed_here && peer.side == Side::Inviter && self.by_code.is_some()
     }
 
     /// Whether this is the seller that our person chose, so that our side confirms as soon as a

@@ -1,9 +1,9 @@
 //! A company's lasting key, by which a person recognises it (`docs/protocol/counter-codes.md`
 //! §6.6).
 //!
-//! The key only selects a relationship. It seals nothing, and opens no session. All shards share
-//! it, and backups hold it. Replacing the codes replaces it too, and the former keys go on signing
-//! previews, for the customers who have not heard of the new one.
+//! It seals nothing, opens no session, and alone leads no loan anywhere, since backups hold it. All
+//! shards share it. Replacing the codes replaces it too, and the former keys go on signing cards,
+//! for the customers who have not heard of the new one.
 
 use std::cmp::Reverse;
 
@@ -16,7 +16,8 @@ use crate::{
     step::{
         command::{NodeKind, PeerState},
         secret::StoredKey,
-        shared::{self, SharedKind},
+        shared,
+        shared::SharedKind,
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -68,6 +69,15 @@ impl OwnKeys {
             Some(keys) => keys,
             None => Self::default().add_new(tx),
         })
+    }
+
+    /// This company's present key, which it draws if it has none.
+    fn load_present(tx: &mut Tx<'_>) -> StoreResult<KeyPair> {
+        let mut keys = match Self::load(tx)? {
+            Some(keys) => keys,
+            None => Self::default().add_new(tx),
+        };
+        Ok(keys.0.swap_remove(0))
     }
 
     /// Draws and stores a new present key, and drops the oldest if there are too many.
@@ -131,9 +141,30 @@ pub(crate) const SHARED: SharedKind = SharedKind {
     },
 };
 
-/// Gives a company its key, unless it has one.
-pub(crate) fn ensure(tx: &mut Tx<'_>) -> StoreResult<()> {
-    OwnKeys::load_or_create(tx).map(drop)
+/// This company's present public key. It is drawn if there is none.
+pub(crate) fn ensure(tx: &mut Tx<'_>) -> StoreResult<[u8; 32]> {
+    Ok(OwnKeys::load_present(tx)?.public)
+}
+
+/// Signs with this company's present key. `statement` builds the bytes from the public key, and
+/// `domain` is the label that separates this kind of signature from others. Returns the public key
+/// and the signature.
+pub(crate) fn sign(
+    tx: &mut Tx<'_>,
+    domain: &'static str,
+    statement: impl FnOnce(&[u8; 32]) -> Vec<u8>,
+) -> StoreResult<([u8; 32], Vec<u8>)> {
+    let KeyPair { public, seed } = OwnKeys::load_present(tx)?;
+    Ok((
+        public,
+        tx.sign(seed.bytes(), domain, &statement(&public)).to_vec(),
+    ))
+}
+
+/// Whether this is our present key, or one that we have lately replaced.
+pub(crate) fn is_own(tx: &Tx<'_>, key: &[u8; 32]) -> StoreResult<bool> {
+    let OwnKeys(pairs) = OwnKeys::load(tx)?.unwrap_or_default();
+    Ok(pairs.iter().any(|pair| pair.public == *key))
 }
 
 /// Gives a company a new key, since every earlier backup holds the present one.
@@ -144,7 +175,7 @@ pub(crate) fn replace(tx: &mut Tx<'_>) -> StoreResult<()> {
 }
 
 /// Our present public key, if we have one.
-pub(crate) fn own_key(tx: &Tx<'_>) -> StoreResult<Option<[u8; 32]>> {
+fn own_key(tx: &Tx<'_>) -> StoreResult<Option<[u8; 32]>> {
     let keys = OwnKeys::load(tx)?.unwrap_or_default();
     Ok(keys.0.first().map(|pair| pair.public))
 }
@@ -155,8 +186,8 @@ pub(crate) fn prove(tx: &mut Tx<'_>, tag: &Hash, role: Role) -> StoreResult<Opti
     Ok(keys.0.first().map(|pair| pair.prove(tx, tag, role)))
 }
 
-/// The proofs by all our keys for the preview `tag`, the present key's first.
-pub(crate) fn prove_preview(tx: &mut Tx<'_>, tag: &Hash) -> StoreResult<Vec<CompanyProof>> {
+/// The proofs by all our keys for the card `tag`, the present key's first.
+pub(crate) fn prove_card(tx: &mut Tx<'_>, tag: &Hash) -> StoreResult<Vec<CompanyProof>> {
     let OwnKeys(pairs) = OwnKeys::load_or_create(tx)?;
     Ok(pairs
         .iter()
@@ -218,31 +249,24 @@ pub(crate) fn proven_by(extras: &Extras, tag: &Hash, role: Role) -> Option<[u8; 
 pub(crate) fn learn(tx: &mut Tx<'_>, peer: &Relationship, extras: &Extras) -> StoreResult<()> {
     if peer.their_profile.kind == NodeKind::Company
         && let Some(key) = proven_by(extras, &peer.tag, peer.side.role().other())
-        && ProvenKey::load(tx, peer.id)?.is_none_or(|known| known.key != key)
     {
-        let at = tx.wall();
-        tx.put(&row_key(PROVEN_KEYS, peer.id), &ProvenKey { key, at });
+        remember(tx, peer.id, key)?;
     }
     Ok(())
 }
 
-/// Whether this peer has proven a key that is not `key`.
-pub(crate) fn has_other_key(
-    tx: &Tx<'_>,
-    peer: RelationshipId,
-    key: &[u8; 32],
-) -> StoreResult<bool> {
-    Ok(ProvenKey::load(tx, peer)?.is_some_and(|known| known.key != *key))
+/// Stores that a company has proven this key, in place of any earlier one.
+pub(crate) fn remember(tx: &mut Tx<'_>, peer: RelationshipId, key: [u8; 32]) -> StoreResult<()> {
+    if !has_key(tx, peer, &key)? {
+        let at = tx.wall();
+        tx.put(&row_key(PROVEN_KEYS, peer), &ProvenKey { key, at });
+    }
+    Ok(())
 }
 
 /// Whether the newest key that this peer has proven is `key`.
 pub(crate) fn has_key(tx: &Tx<'_>, peer: RelationshipId, key: &[u8; 32]) -> StoreResult<bool> {
     Ok(ProvenKey::load(tx, peer)?.is_some_and(|known| known.key == *key))
-}
-
-/// Whether this peer has proven a key.
-pub(crate) fn has_proven_key(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
-    tx.has(&row_key(PROVEN_KEYS, peer))
 }
 
 /// Whether scanning a company's code leads back to this relationship. Only our person can end that,

@@ -5,14 +5,15 @@ use crate::{
     peer::{
         arrival::Arrival,
         chosen_labels::ChosenLabels,
-        mailboxes::{self, RelationshipMailboxes},
+        mailboxes,
+        mailboxes::RelationshipMailboxes,
         relationship::{NewRelationship, PeerRef, Relationship},
         subject,
     },
     step::{
         command::PeerState,
         deadline::{Deadline, PAIRING},
-        effect::MailboxAudience,
+        effect::{Effect, MailboxAudience, RelayAction},
         secret::StoredKey,
         shared,
         store::StoreResult,
@@ -82,6 +83,17 @@ impl Relationship {
         self.save(tx);
     }
 
+    /// Gives a new relationship its first mailboxes. The relays need not be asked whether they are
+    /// there, which saves a customer who waits at the counter one round trip.
+    pub(crate) fn set_new_mailboxes(&mut self, tx: &mut Tx<'_>, mailboxes: RelationshipMailboxes) {
+        let serves = MailboxAudience::Peer(self.id);
+        for own in mailboxes::derive_own(&self.mailbox_seed(), serves, &mailboxes.own_relays) {
+            tx.push_effect(Effect::Relay(RelayAction::Create(own)));
+        }
+        self.mailboxes.own_relays.clone_from(&mailboxes.own_relays);
+        self.set_mailboxes(tx, mailboxes);
+    }
+
     /// Whether only our side may be paired: our `Paired` is unacknowledged, and neither log holds
     /// anything else. The other person may have cancelled just as ours confirmed.
     pub(crate) fn may_be_one_sided(&self, tx: &Tx<'_>) -> StoreResult<bool> {
@@ -113,6 +125,7 @@ impl Relationship {
         ChosenLabels::default().save(tx, self.id)?;
         crate::peer::domain::erase(tx, self.id);
         crate::peer::company_key::erase(tx, self.id);
+        crate::peer::card_key::erase(tx, self.id);
         crate::peer::restore_key::erase(tx, self.id);
         self.delete_hint_keys(tx);
         tx.delete(&Key::peer_to_dial(self.id));
@@ -128,7 +141,7 @@ impl Relationship {
             tx.delete(&Key::postings(self.id));
         }
 
-        Arrival::erase(tx, self.id)?;
+        Arrival::erase(tx, self.id);
         tx.delete(&Key::concerns(self.id));
         tx.delete(&Key::budgets(self.id));
         tx.delete(&Key::sweeps(self.id));

@@ -45,6 +45,12 @@ pub(crate) enum DialPurpose {
 }
 
 impl Relationship {
+    /// Sets where a company that we have just connected with may be dialled. `place` is the private
+    /// address from which its card came.
+    pub(crate) fn set_first_place(&mut self, place: Option<&LocalPlace>) {
+        self.locality = Locality::after_pairing(self, place);
+    }
+
     /// The private address at which a company has last answered.
     pub(crate) fn local_address(&self) -> Option<&String> {
         match &self.locality {

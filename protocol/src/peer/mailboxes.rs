@@ -14,7 +14,7 @@ use crate::{
         relay::{MailboxAddress, MailboxName, MailboxSecret, RelayAccess, RelayUrl},
         time::Timestamp,
     },
-    peer::relays::{self, Relay},
+    peer::{relays, relays::Relay},
     step::{
         effect::{Effect, MailboxAudience, OwnMailbox, RelayAction, RelayRoute},
         tx::Tx,
@@ -161,6 +161,26 @@ pub(crate) fn derive_addresses(seed: &SecretKey, relays: &[RelayAccess]) -> Vec<
     relays.iter().map(address).collect()
 }
 
+/// A seed's mailbox at each of these relays.
+pub(crate) fn derive_own(
+    seed: &SecretKey,
+    serves: MailboxAudience,
+    relays: &[RelayAccess],
+) -> Vec<OwnMailbox> {
+    relays
+        .iter()
+        .map(|access| derive_one(seed, serves, access))
+        .collect()
+}
+
+fn derive_one(seed: &SecretKey, serves: MailboxAudience, relay: &RelayAccess) -> OwnMailbox {
+    OwnMailbox {
+        relay: relay.clone(),
+        secret: MailboxSecret::derive(seed, &relay.url),
+        audience: serves,
+    }
+}
+
 /// Opens and closes a seed's mailboxes, so that they are at the `new` relays and no longer at the
 /// `old` ones.
 pub(crate) fn move_mailboxes(
@@ -170,12 +190,7 @@ pub(crate) fn move_mailboxes(
     old: &[RelayAccess],
     new: &[RelayAccess],
 ) {
-    let own_mailbox = |access: &RelayAccess| OwnMailbox {
-        relay: access.clone(),
-        secret: MailboxSecret::derive(seed, &access.url),
-        audience: serves,
-    };
-
+    let own_mailbox = |access| derive_one(seed, serves, access);
     for access in old {
         if !new.iter().any(|other| other.url == access.url) {
             tx.push_effect(Effect::Relay(RelayAction::Close(own_mailbox(access))));

@@ -13,22 +13,22 @@
 //! otherwise. It is kept longer once our person has confirmed, since the other side may already be
 //! paired.
 //!
-//! A counter code yields an invitation for each scanner. The company's side confirms such a pairing
-//! by itself, but only after the scanner's person has, so one that is left unfinished is erased
-//! like any other.
+//! A counter code needs none of this. It leads to a card, and whoever connects by that sends an
+//! [`opening`], which the company may read much later.
 
 pub mod app_address;
 pub(crate) mod by_offer;
+pub mod card_check;
+pub(crate) mod card_source;
 pub mod code;
 pub mod counter;
 pub mod invitation;
 mod invitation_index;
 pub mod invitation_mailboxes;
 mod inviter;
-pub mod looking;
+pub(crate) mod opening;
 mod pairing_table;
-mod redial;
-mod retries;
+pub(crate) mod prekeys;
 pub(crate) mod returning;
 mod scanner;
 mod state;
@@ -41,35 +41,33 @@ use std::{
 
 use allod_crypto::{Aad, Domain, KeySchedule, Padding, Role, Sas, SecretKey, hmac16, open, seal};
 
-pub(crate) use self::state::ScanPurpose;
 use self::{
     counter::CounterLimiter,
     invitation::{InvitationRow, InvitationState},
     invitation_index::InvitationIndex,
     invitation_mailboxes::OpenInvitationMailboxes,
-    looking::FinishedLook,
     pairing_table::PairingTable,
-    redial::Redial,
     state::{FinishedHandshake, Handshake, Pairing},
 };
 use crate::{
     model::{
         id::{InvitationId, Link, LogId, OutboundId, RelationshipId, RouteId},
         limits::PENDING_LIFETIME,
-        local_network::{LocalPlace, Locality},
+        local_network::LocalPlace,
         refusal::Refusal,
         time::Now,
     },
     peer::{
-        arrival::{Arrival, CodeArrival},
+        arrival::Arrival,
         chosen_labels::ChosenLabels,
         company_key, naming,
-        petname::{find_free_petname, numbered_name, petname_from_own_name},
+        petname::{find_free_petname, numbered_name, petname_from_own_name, short_number},
         relationship::{NewRelationship, Relationship, Side},
         subject,
     },
     step::{
-        command::{self, Command, NodeKind, PairingStage, PairingView, PeerState, Ticket},
+        command,
+        command::{Command, NodeKind, PairingStage, PairingView, PeerState, Ticket},
         effect::Effect,
         store::StoreResult,
         table::Key,
@@ -77,6 +75,8 @@ use crate::{
     },
     wire::{body::Profile, extras::Extras, kind::EntryKind, pair::PairRequest},
 };
+
+pub(crate) use self::scanner::check_scanned;
 
 /// How long a handshake may take between two messages.
 const STEP_DEADLINE: Duration = Duration::from_secs(30);
@@ -92,7 +92,9 @@ const TIMEOUTS_PER_TICK: usize = 64;
 pub struct Pairings {
     pairings: PairingTable,
     invitations: InvitationIndex,
-    counter: CounterLimiter,
+    pub(crate) counter: CounterLimiter,
+    /// The disk is nearly full, so no stranger is admitted.
+    pub(crate) is_disk_low: bool,
     choices: by_offer::Choices,
     /// The invitations whose mailboxes are open.
     entrances: OpenInvitationMailboxes,
@@ -107,20 +109,8 @@ pub struct Pairings {
     timeout_declines: Vec<(Link, PairRequest)>,
     /// The links of pairings that ended after showing their words, until the engine takes them.
     finished_links: Vec<Link>,
-    /// The further dials of scanners, until the engine takes them.
-    redials: Vec<Redial>,
-    /// Our looks that are over, until the engine takes them.
-    finished_looks: Vec<FinishedLook>,
-    /// The name of the code or invitation that showed a preview last, and so is a company's.
-    last_previewed: Option<[u8; 16]>,
-    /// The private address at which it did.
-    last_previewed_at: Option<LocalPlace>,
     /// The links that lead to private addresses.
     pub(crate) places: BTreeMap<Link, LocalPlace>,
-    /// The newest pairing of each check-in, by the id that its relationship is to have.
-    check_ins: BTreeMap<RelationshipId, InvitationId>,
-    /// The check-ins whose pairings have ended, and why, until the engine takes them.
-    ended_check_ins: Vec<(RelationshipId, Refusal)>,
 }
 
 /// Allows [`FIRSTS_PER_SECOND`] events in each second.
@@ -223,8 +213,7 @@ fn create_relationship(
 ) -> StoreResult<Relationship> {
     let their_profile = new.their_profile.clone();
     let pending_until = tx.wall().after(PENDING_LIFETIME);
-    let mut relationship =
-        Relationship::create_with_id(tx, new, pending_until, pairing.purpose.person())?;
+    let mut relationship = Relationship::create(tx, new, pending_until)?;
     labels.save(tx, relationship.id)?;
 
     if let Some(seed) = pairing.live_seed.take() {
@@ -234,7 +223,7 @@ fn create_relationship(
     relationship.is_public_only = pairing.by_offer && pairing.role == Role::Scanner;
     relationship.set_their_profile(their_profile, extras, tx.wall());
     if relationship.their_profile.kind == NodeKind::Company && !subject::is_company(tx)? {
-        relationship.locality = Locality::after_pairing(&relationship, place);
+        relationship.set_first_place(place);
     }
     company_key::learn(tx, &relationship, extras)?;
 
@@ -243,7 +232,7 @@ fn create_relationship(
     Ok(relationship)
 }
 
-/// Stores how a new relationship began: its planned ask, its code or offer, the company's counter,
+/// Stores how a new relationship began: its planned ask, its offer, the company's counter,
 /// and its invitation.
 fn record_arrival(
     tx: &mut Tx<'_>,
@@ -255,16 +244,12 @@ fn record_arrival(
     let words = || sas.words().map(str::to_owned).to_vec();
     let arrival = Arrival {
         ask: pairing.ask.take().map(|ask| *ask),
-        by_code: pairing.code.map(|name| CodeArrival {
-            name,
-            words: words(),
-            first_ask: None,
-        }),
+        by_code: None,
         by_offer: pairing.by_offer.then(words),
     };
     arrival.save(tx, relationship.id);
 
-    // After a direct pairing, the mailboxes of a code may be those of another shard.
+    // Only mailboxes at which the company has answered are known to be its own.
     let is_company = relationship.their_profile.kind == NodeKind::Company;
     if is_company
         && !pairing.named_mailboxes.is_empty()
@@ -321,9 +306,9 @@ impl Pairings {
         self.places.remove(&link);
     }
 
-    /// Counts a request that begins a pairing (message 1 or a `Fetch`), and returns whether it is
+    /// Counts a stranger's first message, opening or request for a card, and returns whether it is
     /// within the rate limit. A link's first such request has a separate limit from its later ones.
-    fn admit_first_message(&mut self, link: Link, running: Duration) -> bool {
+    pub(crate) fn admit_first_message(&mut self, link: Link, running: Duration) -> bool {
         let is_new_link = self.tried_links.insert(link);
         let limiter = if is_new_link {
             &mut self.new_link_limiter
@@ -367,13 +352,12 @@ impl Pairings {
             name: pairing.requested_petname.clone(),
             customer: pairing.customer.clone(),
         };
-        // A person who comes by our code has no name here, even if her program sends one. A phone
-        // sends none by an invitation either.
+        // A phone sends no name.
         let is_nameless = pairing.role == Role::Inviter
-            && (pairing.code.is_some() || their_profile.name.is_empty())
+            && their_profile.name.is_empty()
             && subject::is_company(tx)?
             && their_profile.kind != NodeKind::Company;
-        let number = is_nameless.then(|| numbered_name(&paired.transcript));
+        let number = is_nameless.then(|| numbered_name(short_number(&paired.transcript)));
         self.free_labels(tx, &labels)?;
         let their_key = company_key::proven_by(&extras, &paired.transcript, paired.role.other());
         if labels.name.is_none()
@@ -421,11 +405,8 @@ impl Pairings {
         let mut relationship = create_relationship(tx, pairing, new, labels, &extras, place)?;
         record_arrival(tx, id, pairing, &mut relationship, &paired.sas)?;
 
-        // Whoever printed a counter code does not know who scans it, so an account would be a lie.
-        match (pairing.role, pairing.code) {
-            (Role::Scanner, Some(code)) => Arrival::index_scanned_code(tx, &code, relationship.id),
-            (Role::Scanner, None) => pairing.account = extras.get(),
-            (Role::Inviter, _) => {}
+        if pairing.role == Role::Scanner {
+            pairing.account = extras.get();
         }
 
         pairing.relationship = Some(relationship.id);
@@ -472,16 +453,6 @@ impl Pairings {
         if let Some(pairing) = self.pairings.get_mut(id)
             && !matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired)
         {
-            match pairing.purpose {
-                ScanPurpose::Pair => {}
-                ScanPurpose::Look(ticket) => {
-                    let outcome = Err(reason);
-                    return self.finish_look(id, FinishedLook { ticket, outcome });
-                }
-                ScanPurpose::CheckIn { person, .. } => {
-                    self.ended_check_ins.push((person, reason.clone()));
-                }
-            }
             pairing.end_reason = Some(reason);
             pairing.handshake = Handshake::Idle;
             pairing.deadline = tx.now.running + PENDING_LIFETIME;
@@ -562,17 +533,15 @@ impl Pairings {
     }
 
     /// Refuses to confirm an accepted invitation whose account she has not recognised. Whoever
-    /// asked the company for it can pass it on, and confirms its words without her. A check-in has
-    /// had her answer at its tap.
+    /// asked the company for it can pass it on, and confirms its words without her.
     pub(crate) fn require_agreed_account(
         &mut self,
         tx: &Tx<'_>,
         id: InvitationId,
     ) -> StepResult<()> {
         let pairing = self.get_or_load(tx, id)?;
-        let is_hers_to_confirm = pairing.role == Role::Scanner
-            && pairing.stage == PairingStage::Comparing
-            && matches!(pairing.purpose, ScanPurpose::Pair);
+        let is_hers_to_confirm =
+            pairing.role == Role::Scanner && pairing.stage == PairingStage::Comparing;
         if is_hers_to_confirm
             && let Some(account) = &pairing.account
             && pairing.agreed_account.as_ref() != Some(&account.0)
@@ -630,7 +599,6 @@ impl Pairings {
         let decline = pairing.decline_request();
         // Before the words are shown, this cancels the invitation.
         let reason = match pairing.stage {
-            _ if pairing.code.is_some() => Refusal::CodeDeclined {},
             PairingStage::Open => Refusal::PairingCancelled {},
             _ => Refusal::WordsDiffer {},
         };
@@ -673,24 +641,6 @@ impl Pairings {
     /// Takes the declines to send for pairings that nobody confirmed in time.
     pub(crate) fn take_timeout_declines(&mut self) -> Vec<(Link, PairRequest)> {
         std::mem::take(&mut self.timeout_declines)
-    }
-
-    /// The unfinished pairing of the check-in at this company, if there is one.
-    pub(crate) fn find_check_in(&self, person: RelationshipId) -> Option<InvitationId> {
-        let id = *self.check_ins.get(&person)?;
-        self.pairings.get(id)?.is_in_progress().then_some(id)
-    }
-
-    /// Whether this is the pairing of a check-in, and its handshake has just finished.
-    pub(crate) fn awaits_confirmation_by_check_in(&self, id: InvitationId) -> bool {
-        self.pairings.get(id).is_some_and(|pairing| {
-            pairing.purpose.person().is_some() && pairing.stage == PairingStage::Comparing
-        })
-    }
-
-    /// Takes the check-ins whose pairings have ended, each with the reason.
-    pub(crate) fn take_ended_check_ins(&mut self) -> Vec<(RelationshipId, Refusal)> {
-        std::mem::take(&mut self.ended_check_ins)
     }
 
     /// Takes the links of finished pairings, which may now be unused.

@@ -135,7 +135,7 @@ pub(crate) fn with_peer_prefix(name: &str) -> String {
     format!("{FALLBACK_NAME}-{name}")
 }
 
-/// The short number of the relationship whose pairing has this `tag`, from 1000 to 9999. Both sides
+/// The short number of the relationship whose handshake has this `tag`, from 1000 to 9999. Both sides
 /// derive it, so shards need not agree on it, and it tells nobody how many customers there are.
 #[must_use]
 pub fn short_number(tag: &[u8; 32]) -> u16 {
@@ -145,16 +145,16 @@ pub fn short_number(tag: &[u8; 32]) -> u16 {
 }
 
 /// What a company calls a customer who came by a code, and so without a name.
-pub(crate) fn numbered_name(tag: &[u8; 32]) -> String {
-    format!("{NUMBERED_PREFIX}{}", short_number(tag))
+pub(crate) fn numbered_name(number: u16) -> String {
+    format!("{NUMBERED_PREFIX}{number}")
 }
 
 /// Returns what follows the prefix, such as `4821` or `4821-2`, if `petname` is the numbered name
-/// of the relationship with this `tag`. Any other number in a name means nothing.
-pub(crate) fn shown_number(petname: &str, tag: &[u8; 32]) -> Option<String> {
+/// of the relationship with this short number. Any other number in a name means nothing.
+pub(crate) fn shown_number(petname: &str, own_number: u16) -> Option<String> {
     let rest = petname.strip_prefix(NUMBERED_PREFIX)?;
     let (number, place) = rest.split_once('-').unwrap_or((rest, "1"));
-    let is_own = number == short_number(tag).to_string() && place.parse::<u64>().is_ok();
+    let is_own = number == own_number.to_string() && place.parse::<u64>().is_ok();
     is_own.then(|| rest.to_owned())
 }
 

@@ -6,12 +6,11 @@
 
 mod keys;
 mod live;
+mod opening;
 
 use allod_crypto::{AgreementIdentity, Role, Sas, SigningIdentity, VerifyKey, hmac16};
 use serde::{Deserialize, Serialize};
 
-pub(crate) use self::keys::{HintKeyRow, RekeyStage};
-pub use self::keys::{KeySet, RekeyState};
 use crate::{
     model::{
         address::any_is_public,
@@ -30,7 +29,8 @@ use crate::{
         doubts::Doubts,
         fallback_addresses::FallbackAddresses,
         mailboxes::{FormerMailbox, RelationshipMailboxes},
-        petname::{self, is_valid_petname},
+        petname,
+        petname::is_valid_petname,
     },
     step::{
         command::PeerState,
@@ -46,6 +46,10 @@ use crate::{
         header::Hash,
     },
 };
+
+pub(crate) use self::keys::{HintKeyRow, RekeyStage};
+pub use self::keys::{KeySet, RekeyState};
+pub(crate) use self::opening::SentOpening;
 
 /// How many peers are searched for a suggestion after a mistyped name. A company has too many to
 /// search all.
@@ -115,7 +119,7 @@ pub struct Relationship {
     pub pending_until: Timestamp,
     /// Our person said that the words are the same.
     pub confirmed_here: bool,
-    /// Their `Paired` entry was verified.
+    /// Their `Paired` entry was verified, or their card stands for it.
     pub confirmed_there: bool,
     /// The peer's newest profile.
     pub their_profile: Profile,
@@ -189,6 +193,12 @@ pub struct Relationship {
     pub(crate) announced_counter: Option<MailboxName>,
     /// The relays that have opened our mailbox, so that its loss is noticed.
     pub(crate) opened_relays: Vec<RelayUrl>,
+    /// The number from 1000 to 9999 that both sides show for it. After an opening, the customer
+    /// learns it from the company's answer.
+    pub number: Option<u16>,
+    /// Our opening, until the company has answered it. Meanwhile `mailboxes` lists the company's
+    /// mailboxes for openings as the peer's.
+    pub(crate) opening: Option<Box<SentOpening>>,
 }
 
 impl Coded for Relationship {}
@@ -281,6 +291,8 @@ impl Relationship {
             their_former_mailboxes: Vec::new(),
             announced_counter: None,
             opened_relays: Vec::new(),
+            number: Some(petname::short_number(&new.tag)),
+            opening: None,
         }
     }
 
@@ -330,17 +342,28 @@ impl Relationship {
         }
     }
 
-    /// The number from 1000 to 9999 that both sides show for it.
-    #[must_use]
-    pub fn short_number(&self) -> u16 {
-        petname::short_number(&self.tag)
+    /// Whether the company has not answered our opening, and may have destroyed its prekey by this
+    /// time.
+    pub(crate) fn is_opening_overdue(&self, at: Timestamp) -> bool {
+        let opening = self.opening.as_ref();
+        opening.is_some_and(|opening| opening.is_overdue(at))
+    }
+
+    /// Forgets our opening and the mailboxes that it went to, since the company has shown that it
+    /// has the relationship. Returns whether there was one. The caller saves the row.
+    pub(crate) fn finish_opening(&mut self) -> bool {
+        let had_opening = self.opening.take().is_some();
+        if had_opening {
+            self.mailboxes.peer_mailboxes.clear();
+        }
+        had_opening
     }
 
     /// The number that a company shows in place of the petname of a customer who came without a
     /// name. It is the short number, with `-2` or the like if an earlier customer has it too.
     #[must_use]
     pub fn shown_number(&self) -> Option<String> {
-        petname::shown_number(&self.petname, &self.tag)
+        petname::shown_number(&self.petname, self.number?)
     }
 
     /// The six words that both sides show if they have kept none from their pairing.

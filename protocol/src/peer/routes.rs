@@ -79,10 +79,18 @@ impl Relationship {
 
     /// The routes to the peer's own mailboxes.
     pub(crate) fn routes(&self) -> Vec<RelayRoute> {
-        self.mailboxes
-            .shared_mailboxes()
+        self.own_mailboxes_of_peer()
             .map(|(relay, to)| self.route_to(relay, to))
             .collect()
+    }
+
+    /// The mailboxes that the peer has for this relationship, at the relays where we have one too.
+    /// There are none while our opening is unanswered.
+    fn own_mailboxes_of_peer(&self) -> impl Iterator<Item = (RelayAccess, MailboxName)> {
+        let is_answered = self.opening.is_none();
+        self.mailboxes
+            .shared_mailboxes()
+            .filter(move |_| is_answered)
     }
 
     /// A route to a mailbox. The answers come to our mailbox at the same relay.
@@ -129,7 +137,7 @@ impl Relationship {
     /// mailboxes change when it restores a backup, and this copy of our home may not have heard of
     /// that.
     pub(crate) fn recall_mailboxes(&self, now: Timestamp) -> Vec<(RelayAccess, MailboxName)> {
-        let mut mailboxes: Vec<_> = self.mailboxes.shared_mailboxes().collect();
+        let mut mailboxes: Vec<_> = self.own_mailboxes_of_peer().collect();
         mailboxes.extend(self.shared_counter_mailboxes());
         for former in &self.their_former_mailboxes {
             if now.since(former.replaced_at) < FORMER_MAILBOXES_RETENTION

@@ -21,7 +21,8 @@ use crate::{
     },
     peer::{
         arrival::{Arrival, PlannedAsk},
-        budget::{self, Budget},
+        budget,
+        budget::Budget,
         case::{Case, CaseTable},
         entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         log,
@@ -330,7 +331,7 @@ pub(crate) fn describe_planned(planned: PlannedAsk) -> PairingAsk {
 }
 
 /// Returns the earlier of `until` and `now + lasts`, or `None` if neither is set.
-fn earliest_end(
+pub(crate) fn earliest_end(
     until: Option<Timestamp>,
     lasts: Option<Duration>,
     now: Timestamp,

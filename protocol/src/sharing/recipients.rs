@@ -19,11 +19,12 @@ use crate::{
     peer::{budget, petname::is_invisible, subject},
     step::{
         command::Recipient,
-        shared::{self, SharedKind},
+        shared,
+        shared::SharedKind,
         store::StoreResult,
         table::Key,
         task::Task,
-        tx::{StepResult, Tx},
+        tx::{Note, StepResult, Tx},
     },
     wire::extras::{NamedRecipient, NamedRecipients, is_host, is_recipient_name},
 };
@@ -204,6 +205,7 @@ fn save(tx: &mut Tx<'_>, purpose: &str, recipients: Vec<Recipient>) {
         tx.put(&key(purpose), &RecipientsRow(recipients));
     }
     SHARED.note_changed(tx, purpose);
+    tx.note(Note::CardsChanged);
 }
 
 /// Loads our recipients for all purposes, each with its purpose.

@@ -5,6 +5,7 @@
 //! repairs a restored side. Once a text is accepted, grants name the agreement's hash, and every
 //! value is bound to it.
 
+pub mod by_card;
 pub mod choice;
 mod negotiation;
 mod pending_index;
@@ -13,13 +14,11 @@ pub mod receipt;
 mod tasks;
 
 pub use negotiation::{
-    DomainSignature, Negotiation, NegotiationState, Parties, Party, SIGNED_AS, SignedStep, Verb,
-    text_hash,
+    DomainSignature, Negotiation, NegotiationState, Parties, Party, SIGNED_AS, SignedStep,
+    StepSignature, Verb, card_statement, clauses_hash, text_hash,
 };
 use serde::{Deserialize, Serialize};
-pub use tasks::{ListProposals, ProposalView, Propose, Reply, Response, ShowProposal};
 
-pub use crate::sharing::clauses::{self, TermsText, sets};
 use crate::{
     model::{
         codec::Coded,
@@ -45,6 +44,10 @@ use crate::{
     },
     wire::{body::Closed, extras::Clause, header::Hash, kind::EntryKind, statement::OpenCase},
 };
+
+pub use tasks::{ListProposals, ProposalView, Propose, Reply, Response, ShowProposal};
+
+pub use crate::sharing::clauses::{self, TermsText, sets};
 
 /// The most proposals that one relationship stores, signed ones included.
 pub const PROPOSALS_MAX: usize = 128;
@@ -221,7 +224,6 @@ fn propose(
     until: Option<Timestamp>,
 ) -> StepResult<Proposal> {
     let peer = Relationship::resolve_paired(tx, peer)?;
-    check_parties(tx, &peer)?;
     let proposals = Proposal::load_all_with(tx, peer.id)?;
     let is_same = |Proposal { body, .. }: &&Proposal| {
         !body.next_verbs().is_empty()
@@ -232,9 +234,25 @@ fn propose(
         return Ok(open.clone());
     }
 
-    if proposals.len() >= PROPOSALS_MAX {
+    let body = begin_negotiation(tx, &peer, clauses, ask, until)?;
+    let mut proposal = Proposal::create(tx, &peer, body)?;
+    proposal.take_step(tx, &peer, Verb::Proffer)?;
+    Ok(proposal)
+}
+
+/// A negotiation of these clauses that has no step yet. It is refused unless we may propose them to
+/// this peer.
+fn begin_negotiation(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    clauses: Vec<Clause>,
+    ask: Option<AskId>,
+    until: Option<Timestamp>,
+) -> StepResult<Negotiation> {
+    check_parties(tx, peer)?;
+    if Proposal::load_all_with(tx, peer.id)?.len() >= PROPOSALS_MAX {
         return Err(Refusal::TooManyCases {
-            peer: peer.petname,
+            peer: peer.petname.clone(),
             most: PROPOSALS_MAX as u64,
             verb: LIST_COMMAND.to_owned(),
         }
@@ -245,17 +263,13 @@ fn propose(
     if !is_within_limits(&first) {
         return Err(Refusal::TermsTooLong {}.into());
     }
-
-    let body = Negotiation {
+    Ok(Negotiation {
         first,
         counter: None,
         ask,
         until,
         steps: Vec::new(),
-    };
-    let mut proposal = Proposal::create(tx, &peer, body)?;
-    proposal.take_step(tx, &peer, Verb::Proffer)?;
-    Ok(proposal)
+    })
 }
 
 /// Returns when a relationship was closed, or `None` if it is not. That is the time of our own
@@ -401,7 +415,7 @@ impl EntryHandler for Negotiation {
             }
             None => Proposal::load_all_with(tx, peer.id)?.len() < PROPOSALS_MAX,
         };
-        if !is_continuation {
+        if !is_continuation || !by_card::is_genuine(tx, peer, self)? {
             return Ok(None);
         }
 
@@ -440,7 +454,7 @@ impl EntryHandler for Negotiation {
         let line = match self.steps.last().map(|step| step.verb) {
             None | Some(Verb::Proffer) => LogLine::new("log-terms-proposed"),
             Some(Verb::Counter) => LogLine::new("log-terms-countered"),
-            Some(Verb::Accept) => LogLine::new("log-terms-accepted"),
+            Some(Verb::Accept | Verb::AcceptByCard(_)) => LogLine::new("log-terms-accepted"),
             Some(Verb::Decline) => LogLine::new("log-terms-declined"),
         };
         Ok(line.fact("id", shown))

@@ -11,7 +11,6 @@
 
 use std::{fmt::Debug, time::Duration};
 
-pub use crate::step::answer::*;
 use crate::{
     model::{
         answer::MonthlyAnswers,
@@ -28,8 +27,10 @@ use crate::{
         shared::ChangedNames,
         task::{AnyTask, Rider, Task},
     },
-    wire::post::SignedOffer,
+    wire::{card::CardAddress, post::SignedOffer},
 };
+
+pub use crate::step::answer::*;
 
 /// A page of a listing: at most `limit` items, after the one whose cursor is `after`.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
@@ -479,22 +480,24 @@ commands! {
     } -> CodeView;
     /// The counter codes that are not withdrawn, newest first.
     Codes {} -> Vec<CodeView>;
-    /// Accepts an invitation or a counter code.
+    /// Accepts an invitation.
     Accept {
         /// A text that contains it.
         text: String,
         /// The petname to give the new peer.
         petname: Option<String>,
     } -> PairingView;
-    /// Fetches the preview of a company's counter code or invitation. It connects nobody, uses
+    /// Dials a company for a card, and returns the filed card as it came. It connects nobody, uses
     /// nothing up, and sends the same whether we know the company or not.
-    Preview {
-        /// A text that contains it.
-        text: String,
-    } -> PreviewView;
+    FetchCard {
+        /// Where the card is filed.
+        card: CardAddress,
+        /// The multiaddrs to dial. The first that connects is asked.
+        addresses: Vec<String>,
+    } -> Vec<u8>;
     /// Acts on a preview: connects if need be, tells the company that our person is here, and
-    /// lends. It is stored before it answers, and tried for three days. Repeating it changes
-    /// nothing.
+    /// lends. All that is in our log when it answers, whether the company is online or not.
+    /// Repeating it changes nothing.
     CheckIn {
         /// The `token` of the preview.
         token: String,
@@ -512,13 +515,6 @@ commands! {
         /// The account to which she agrees to be linked. It must be that of the preview.
         account: Option<String>,
     } -> OwnCheckInView;
-    /// Drops the check-in at a company, so that nothing more is sent for it. A sent one stays.
-    CancelCheckIn {
-        /// The `person` of its preview.
-        person: RelationshipId,
-    } -> ();
-    /// Tries now to reach the companies whose check-ins have not arrived.
-    RetryCheckIns {} -> ();
     /// Uses up an invitation of this shard for a customer of another, who has checked in with it.
     /// Its words are then to be compared.
     ClaimInvitation {

@@ -1,15 +1,17 @@
 //! The engine's output: effects that the driver performs once the writes that they depend on are
 //! durable.
 
+use allod_crypto::sha256;
+
 use crate::{
     model::{
         id::{Exchange, InvitationId, Link, OutboundId, RelationshipId},
         local_network::PrivateAddresses,
         pass::{Pass, PassId},
-        relay::{MailboxName, MailboxSecret, RelayAccess, RelayUrl},
+        relay::{MailboxAddress, MailboxName, MailboxSecret, RelayAccess, RelayUrl, truncate_hash},
     },
     step::answer::{Outcome, Ticket, WatchEvent},
-    wire::session::SessionId,
+    wire::{post::Post, session::SessionId},
 };
 
 /// One of the two request-response protocols.
@@ -151,7 +153,7 @@ pub enum RelayAction {
         /// The passes.
         passes: Vec<PassId>,
     },
-    /// Posts these bytes to each mailbox, once and without a retry.
+    /// Posts to each mailbox what [`Destination::adapt`] gives, once and without a retry.
     /// [`crate::step::event::Event::PostStored`] follows if any relay took them, and else
     /// `Failed`.
     Store {
@@ -164,6 +166,26 @@ pub enum RelayAction {
         /// Whether the relays should wake the mailboxes' owner.
         urgency: Urgency,
     },
+    /// Like [`Self::Open`], for a mailbox whose secret was just drawn. The relay need not be asked
+    /// whether it is there.
+    Create(OwnMailbox),
+    /// Files a card at a relay, once and without a retry. That also opens `mailbox`, and lets it
+    /// take openings. [`crate::step::event::Event::PostStored`] follows, or else `Failed`.
+    PublishCard {
+        /// The id that the resulting event repeats.
+        outbound_id: OutboundId,
+        /// Our mailbox for openings at that relay.
+        mailbox: OwnMailbox,
+        /// The encoded [`crate::wire::card::FiledCard`].
+        card: Vec<u8>,
+    },
+    /// Deletes an opening that we have dealt with. A newer post in its slot stays.
+    DeleteOpening {
+        /// The mailbox in which it lies.
+        mailbox: OwnMailbox,
+        /// The id of the post.
+        post: [u8; 16],
+    },
 }
 
 impl RelayAction {
@@ -173,7 +195,11 @@ impl RelayAction {
             Self::Dial { mailboxes, .. } => {
                 mailboxes.iter_mut().map(|route| &mut route.relay).collect()
             }
-            Self::Open(own_mailbox) | Self::Close(own_mailbox) => vec![&mut own_mailbox.relay],
+            Self::Open(mailbox)
+            | Self::Create(mailbox)
+            | Self::Close(mailbox)
+            | Self::PublishCard { mailbox, .. }
+            | Self::DeleteOpening { mailbox, .. } => vec![&mut mailbox.relay],
             Self::Reserve { .. } => Vec::new(),
             Self::Store { mailboxes, .. } => mailboxes.iter_mut().map(|to| &mut to.relay).collect(),
         }
@@ -215,6 +241,22 @@ pub struct Destination {
     pub passes: Vec<Pass>,
 }
 
+impl Destination {
+    /// The bytes that this mailbox gets for the post of a [`RelayAction::Store`].
+    ///
+    /// Everybody knows a company's mailboxes for openings. So an opening has another slot at each
+    /// relay, or one relay could replace it at the others with a post that it has kept.
+    #[must_use]
+    pub fn adapt(&self, post: &[u8]) -> Vec<u8> {
+        let Ok(Post::Opening { slot, body }) = Post::decode(post) else {
+            return post.to_vec();
+        };
+        let relay = self.relay.url.as_str().as_bytes();
+        let slot = truncate_hash(sha256(&[b"allod/opening/slot/1", &slot, relay]));
+        Post::Opening { slot, body }.encode()
+    }
+}
+
 /// One of our mailboxes, at which others call us.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OwnMailbox {
@@ -226,6 +268,17 @@ pub struct OwnMailbox {
     pub audience: MailboxAudience,
 }
 
+impl OwnMailbox {
+    /// The address at which others post to it.
+    #[must_use]
+    pub fn address(&self) -> MailboxAddress {
+        MailboxAddress {
+            relay: self.relay.url.clone(),
+            name: self.secret.name(),
+        }
+    }
+}
+
 /// Whom a mailbox of ours is for. A link that comes through it serves nobody else.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MailboxAudience {
@@ -233,6 +286,8 @@ pub enum MailboxAudience {
     Peer(RelationshipId),
     /// Whoever accepts this invitation of a person.
     Invitation(InvitationId),
-    /// Whoever accepts an invitation or scans a counter code of a company.
+    /// Whoever accepts an invitation of a company, and any of its customers.
     Counter,
+    /// Whoever has scanned a company's counter code. It takes openings, and no calls.
+    Openings,
 }

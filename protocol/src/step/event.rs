@@ -4,7 +4,7 @@ use crate::{
     model::{
         id::{Exchange, Link, Origin, OutboundId, RelationshipId},
         local_network::LocalPlace,
-        relay::MailboxAddress,
+        relay::{MailboxAddress, RelayUrl},
     },
     step::{
         command::{AnyCommand, Ticket},
@@ -76,6 +76,18 @@ pub enum Event {
         /// The bytes of the post.
         post: Vec<u8>,
     },
+    /// An opening was in our mailbox for openings. It comes again after a restart, unless it was
+    /// deleted.
+    OpeningCollected {
+        /// The relay that has it.
+        relay: RelayUrl,
+        /// The relay's tag for the network that it came from, by which networks take turns.
+        sender: u64,
+        /// The bytes of the post.
+        post: Vec<u8>,
+    },
+    /// A relay says that our mailbox for openings is not there, so it has lost our cards too.
+    CardsLost,
     /// A relay has opened our mailbox for this peer.
     MailboxOpened {
         /// The peer.

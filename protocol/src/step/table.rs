@@ -174,7 +174,8 @@ tables! {
     Rights = b'k', Padded;
     /// What the checks of a peer's domain showed (0), and which domain of ours we announced to a
     /// peer (1). The keys of our restores (2), and those that a peer's domain names (3). The
-    /// company key that a peer has proven (5), and which of ours it knows (6).
+    /// company key that a peer has proven (5), and which of ours it knows (6). The same for card
+    /// keys (7, 8).
     Domains = b'8', Unpadded;
     /// The asks that a rule answered.
     AsksAnsweredByRules = b'9', Unpadded;
@@ -210,11 +211,13 @@ tables! {
     Mirror = b')', Padded;
     /// The keys of a company's gateway, by the hash of their secret.
     ApiKeys = b'6', Unpadded;
-    /// A company's counter codes, with their keys.
+    /// A company's counter codes.
     Codes = b'x', Unpadded;
-    /// Index from a counter code that we scanned to its relationships.
-    ScannedCodes = b'[', Unpadded;
-    /// A person's latest check-in at each company.
+    /// A company's card keys (0) and prekeys (1).
+    CardSecrets = 0xd1, Unpadded;
+    /// The openings that a company has taken, each with its relationship.
+    Openings = 0xd2, Unpadded;
+    /// The receipt of our latest check-in at each company.
     OwnCheckIns = 0xd0, Padded;
     /// The files that a company downloaded. Each is followed by its people (0), and by when it is
     /// due for whom (1).
@@ -675,7 +678,7 @@ keys! {
     last_check_in(id: RelationshipId) = Arrivals[id.as_bytes(), &[1]];
     own_check_in(id: RelationshipId) = OwnCheckIns[id.as_bytes()];
     code(id: CodeId) = Codes[id.as_bytes()];
-    scanned_code(tag: [u8; 16]) = ScannedCodes[&tag];
+    opening(tag: [u8; 16]) = Openings[&tag];
 
     // A company's feed and systems.
     feed(position: u64, person: RelationshipId) =

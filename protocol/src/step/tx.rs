@@ -17,7 +17,6 @@ use allod_crypto::{Domain, KeyedHmac, Padding, Vault, Zeroizing, open, seal_with
 use rand_core::CryptoRng;
 
 use self::packs::OpenPacks;
-pub(crate) use self::scans::id_prefixes;
 use crate::{
     model::{
         audit::PendingAudit,
@@ -40,6 +39,8 @@ use crate::{
     },
     wire::body::Served,
 };
+
+pub(crate) use self::scans::id_prefixes;
 
 /// The result of a step, or of a part of one.
 pub type StepResult<T> = Result<T, StepError>;
@@ -128,6 +129,10 @@ pub enum Note {
     QuoteRequestDue(QuoteRequestId),
     /// This customer has checked in with this invitation, which may be another shard's.
     InvitationClaimed(InvitationId, RelationshipId),
+    /// This invitation was made, used or cancelled, so its card is to be filed anew.
+    InvitationChanged(InvitationId),
+    /// Something that the cards of our codes say has changed.
+    CardsChanged,
     /// A choice no longer wants this invitation.
     InvitationDropped(InvitationId),
     /// The peer answered a live read. The value has no path yet, and a forged one counts only if a
@@ -172,6 +177,10 @@ pub struct Tx<'a> {
     /// Fields of ours that a peer's entry changed. Their followers are notified at the end of the
     /// step.
     pub(crate) received_fields: Vec<WrittenField>,
+    /// When the engine was started. What a peer wrote before that has waited for us.
+    pub(crate) started_at: Timestamp,
+    /// The customers whose check-ins in this step have waited for us, and when each tapped.
+    pub(crate) late_check_ins: Vec<(RelationshipId, Timestamp)>,
     /// What a task removed of our records. The engine notifies their followers and shreds the old
     /// bytes.
     pub(crate) removed_records: Vec<RecordRemoval>,
@@ -240,6 +249,8 @@ impl<'a> Tx<'a> {
             effects: Vec::new(),
             peers_with_news: BTreeSet::new(),
             received_fields: Vec::new(),
+            started_at: Timestamp::default(),
+            late_check_ins: Vec::new(),
             removed_records: Vec::new(),
             due_grants: BTreeSet::new(),
             changed_records: Vec::new(),
@@ -275,6 +286,7 @@ impl<'a> Tx<'a> {
         let batch = self.batch.clone();
         let effect_count = self.effects.len();
         let note_count = self.notes.len();
+        let received_count = self.received_fields.len();
         let packs = self.packs.clone();
 
         let result = part(self);
@@ -283,6 +295,7 @@ impl<'a> Tx<'a> {
             self.batch = batch;
             self.effects.truncate(effect_count);
             self.notes.truncate(note_count);
+            self.received_fields.truncate(received_count);
             self.written_cache = PlaintextCache::default();
         }
         result

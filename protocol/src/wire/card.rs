@@ -1,292 +1,286 @@
-//! What a company's code or invitation shows before anybody connects
-//! (`docs/protocol/counter-codes.md` §6.5).
+//! A company's card, which tells the scanner of a code all that she needs in order to lend
+//! (`docs/protocol/counter-codes.md` §6.4).
 //!
-//! The company's key signs the name of what was scanned and the scanner's fresh key. So a false
-//! code can't pass on the preview of a real one, and nobody can replay one to a scanner.
+//! A [`Card`] is sealed under what was scanned, and travels as a [`FiledCard`]. A relay checks only
+//! the signature of that, and learns neither the company's name nor what it asks for.
 
 use allod_crypto::{
-    Aad, CryptoRng, Domain, Padding, Role, SecretKey, SigningIdentity, VerifyKey, XWingSecret,
-    Zeroizing, open, seal, sha256, xwing,
+    Aad, CryptoRng, Domain, Invitation, Padding, Role, SecretKey, SigningIdentity, VerifyKey, open,
+    seal, sha256,
 };
 use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{
+        codec,
         codec::Coded,
-        id::InvitationId,
-        limits::{COMPANY_KEYS_MAX, PETNAME_MAX_BYTES, PREVIEW_MAX_BYTES},
-        refusal::Refusal,
+        limits::{
+            ADDRESS_MAX_BYTES, ADDRESSES_MAX, CARD_MAX_BYTES, CARD_TERMS_MAX, COMPANY_KEYS_MAX,
+            FILED_CARD_MAX_BYTES, RELAYS_MAX,
+        },
+        relay::MailboxAddress,
         time::Timestamp,
     },
     wire::{
-        body::Asked,
-        counter::FetchRequest,
-        extras::{
-            AcceptedTerms, Account, AskTerms, CompanyProof, DomainProof, NamedRecipients,
-            WithinLimits,
-        },
+        extras::{CardProof, CompanyProof, DomainProof, Speaks, WithinLimits, is_valid_signature},
         header::Hash,
-        pair::PairAnswer,
+        preview::PreviewBody,
     },
 };
 
-const SHOWN_DOMAIN: &str = "allod/code/shown/1";
-
-/// What a company tells one scanner of one code or invitation.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct PreviewBody {
+/// Where a card is filed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct CardAddress {
+    /// The key that signs what is filed there: the card key for a code, and [`filing_key`] for an
+    /// invitation.
+    pub key: [u8; 32],
     /// The name of the code or invitation.
-    pub scanned: [u8; 16],
-    /// The SHA-256 of the scanner's fresh key.
-    pub nonce: Hash,
-    /// When it was made, by the company's clock.
-    pub at: Timestamp,
-    /// What the company calls itself, which proves nothing.
-    pub name: String,
-    /// The company's id of the invitation. `None` for a code.
-    pub invitation: Option<InvitationId>,
-    /// The account that the invitation was made for.
-    pub account: Option<Account>,
-    /// The standard sets of terms that the company accepts.
-    pub accepted_terms: AcceptedTerms,
-    /// What it asks for.
-    pub ask: ShownAsk,
+    pub name: [u8; 16],
 }
 
-/// The ask of a preview.
+/// What one shard of a company publishes for one code or invitation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum ShownAsk {
-    /// The company asks for nothing.
-    Nothing,
-    /// The ask is too long for a preview, and comes as an entry after the check-in.
-    Follows,
-    /// The ask, with the extras that its entry would have.
-    Here {
-        /// Its body.
-        asked: Box<Asked>,
-        /// The company's own terms.
-        terms: Option<AskTerms>,
-        /// Who else would get some of it.
-        recipients: Option<NamedRecipients>,
-    },
+pub struct Filing {
+    /// Where it is filed.
+    pub address: CardAddress,
+    /// The shard that has issued it. A company without shards is shard 0.
+    pub shard: u8,
+    /// When it was issued. It replaces what the same shard has issued earlier.
+    pub issued: Timestamp,
+    /// When a relay drops it.
+    pub until: Timestamp,
+    /// The card, or why there is none.
+    pub content: CardContent,
 }
 
-impl Coded for PreviewBody {}
+/// The card of a filing, or why there is none.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum CardContent {
+    /// The result of [`Card::seal`].
+    Sealed(#[serde(with = "serde_bytes")] Vec<u8>),
+    /// This shard takes no new customers now.
+    Full,
+    /// The code is withdrawn, or the invitation is used or cancelled.
+    Withdrawn,
+}
 
-impl PreviewBody {
-    /// What the proofs of a preview sign, in place of a pairing's tag.
+/// A signed filing, as a relay stores it and as a company answers with it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FiledCard {
+    /// What is signed.
+    pub filing: Filing,
+    /// The signature by the key of its address.
+    #[serde(with = "serde_bytes")]
+    pub signature: Vec<u8>,
+}
+
+impl Coded for FiledCard {
+    const MAX_BYTES: usize = FILED_CARD_MAX_BYTES;
+}
+
+impl FiledCard {
+    /// The domain-separation string of the signature.
+    pub const SIGNATURE_DOMAIN: &'static str = "allod/card/filed/1";
+
+    /// Signs a filing with the key of its address.
+    #[must_use]
+    pub fn sign(filing: Filing, key: &SigningIdentity) -> Self {
+        let signature = key.sign(Self::SIGNATURE_DOMAIN, &filing.to_statement());
+        Self {
+            filing,
+            signature: signature.to_vec(),
+        }
+    }
+
+    /// Decodes a filed card. `None` unless the key of its own address has signed it.
+    #[must_use]
+    pub fn verify(bytes: &[u8]) -> Option<Self> {
+        let filed = Self::decode(bytes).ok()?;
+        let is_signed = is_valid_signature(
+            &VerifyKey::from_bytes(filed.filing.address.key),
+            Self::SIGNATURE_DOMAIN,
+            &filed.filing.to_statement(),
+            &filed.signature,
+        );
+        is_signed.then_some(filed)
+    }
+}
+
+impl Filing {
+    /// The bytes that are signed.
+    fn to_statement(&self) -> Vec<u8> {
+        let mut bytes = Vec::new();
+        codec::encode_into(self, &mut bytes);
+        bytes
+    }
+}
+
+/// What a card says.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CardBody {
+    /// What the company asks for.
+    pub preview: PreviewBody,
+    /// The card key's proof of the preview. A check-in returns it.
+    pub proof: CardProof,
+    /// How a new customer connects. An invitation has none, since its words must be compared.
+    pub entrance: Option<Entrance>,
+}
+
+impl Coded for CardBody {}
+
+impl CardBody {
+    /// What the company's key and its domain's key sign, in place of a pairing's tag.
     #[must_use]
     pub fn tag(&self) -> Hash {
-        sha256(&[b"allod/preview/1", &self.encode()])
+        sha256(&[b"allod/card/1", &self.encode()])
     }
 }
 
-impl WithinLimits for PreviewBody {
-    fn is_within_limits(&self) -> bool {
-        let is_ask_valid = match &self.ask {
-            ShownAsk::Nothing | ShownAsk::Follows => true,
-            ShownAsk::Here {
-                asked,
-                terms,
-                recipients,
-            } => {
-                asked.is_within_limits()
-                    && terms.as_ref().is_none_or(AskTerms::is_within_limits)
-                    && recipients
-                        .as_ref()
-                        .is_none_or(NamedRecipients::is_within_limits)
-            }
-        };
-        is_ask_valid
-            && self.name.len() <= PETNAME_MAX_BYTES
-            && self.account.as_ref().is_none_or(Account::is_within_limits)
-            && self.accepted_terms.is_within_limits()
-            && self.encoded_len() <= PREVIEW_MAX_BYTES
-    }
-}
-
-/// A preview with the proofs of who made it.
+/// All that a new customer needs in order to open a relationship with one shard.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct SignedPreview {
-    /// What is signed.
-    pub body: PreviewBody,
+pub struct Entrance {
+    /// The encoded [`allod_crypto::pairing::Prekey`].
+    #[serde(with = "serde_bytes")]
+    pub prekey: Vec<u8>,
+    /// The multiaddrs at which the shard can be dialled.
+    pub addresses: Vec<String>,
+    /// The mailboxes that take openings. No backup holds their secrets.
+    pub mailboxes: Vec<MailboxAddress>,
+    /// The mailboxes of the shard's counter, which take recalls also after a restore.
+    pub counter: Vec<MailboxAddress>,
+    /// The kinds of entry that the company reads.
+    pub speaks: Speaks,
+}
+
+impl WithinLimits for Entrance {
+    fn is_within_limits(&self) -> bool {
+        let is_short = |address: &String| address.len() <= ADDRESS_MAX_BYTES;
+        let is_list = |list: &[MailboxAddress]| {
+            list.len() <= RELAYS_MAX
+                && list.is_sorted_by(|previous, next| previous.relay < next.relay)
+        };
+
+        self.addresses.len() <= ADDRESSES_MAX
+            && self.addresses.iter().all(is_short)
+            && is_list(&self.mailboxes)
+            && is_list(&self.counter)
+            && self.speaks.is_within_limits()
+    }
+}
+
+/// A company's acceptance of one text of terms, for whoever proposes it while the card is valid
+/// (`docs/protocol/terms.md` §32).
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CardTerms {
+    /// The hash of the text's clauses.
+    pub clauses: Hash,
+    /// The signature by the company's present key.
+    #[serde(with = "serde_bytes")]
+    pub signature: Vec<u8>,
+    /// The signature by its domain's key. It is empty if the company has no domain.
+    #[serde(with = "serde_bytes")]
+    pub domain_signature: Vec<u8>,
+}
+
+/// A card, with the proofs of who made it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Card {
+    /// What the proofs sign.
+    pub body: CardBody,
     /// A proof by the company's present key, and then one by each former key, newest first.
     pub keys: Vec<CompanyProof>,
     /// A proof by the key of its domain, if it has one.
     pub domain: Option<DomainProof>,
+    /// The terms that it accepts. Each has signatures of its own, which go into receipts.
+    pub terms: Vec<CardTerms>,
 }
 
-impl Coded for SignedPreview {}
+impl Coded for Card {
+    const MAX_BYTES: usize = CARD_MAX_BYTES;
+}
 
-impl SignedPreview {
-    /// Whether it is within its limits, and each of its proofs verifies.
+impl Card {
+    /// Seals the card for those who have seen its code or invitation.
+    pub fn seal(&self, secret: &CardSecret, rng: &mut dyn CryptoRng) -> Vec<u8> {
+        seal(
+            &secret.0,
+            Domain::PairingMessage,
+            &Aad::new(b"card").finish(),
+            &self.encode(),
+            Padding::Padme,
+            rng,
+        )
+    }
+
+    /// Opens a sealed card. `None` unless it is within its limits, and its proofs verify. The caller
+    /// checks that they are by the keys that it expects.
     #[must_use]
-    pub fn is_valid(&self) -> bool {
+    pub fn open(sealed: &[u8], secret: &CardSecret) -> Option<Self> {
+        let plain = open(
+            &secret.0,
+            Domain::PairingMessage,
+            &Aad::new(b"card").finish(),
+            sealed,
+            Padding::Padme,
+        )
+        .ok()?;
+        Self::decode(&plain).ok().filter(Self::is_valid)
+    }
+
+    /// The card key, which has signed its preview.
+    #[must_use]
+    pub fn card_key(&self) -> [u8; 32] {
+        self.body.proof.key
+    }
+
+    fn is_valid(&self) -> bool {
+        let CardBody {
+            preview,
+            proof,
+            entrance,
+        } = &self.body;
+        let is_within_limits = preview.is_within_limits()
+            && entrance.as_ref().is_none_or(Entrance::is_within_limits)
+            && (1..=COMPANY_KEYS_MAX).contains(&self.keys.len())
+            && self
+                .domain
+                .as_ref()
+                .is_none_or(DomainProof::is_within_limits)
+            && self.terms.len() <= CARD_TERMS_MAX;
+        if !is_within_limits {
+            return false;
+        }
+
         let tag = self.body.tag();
         let is_signed = |proof: &CompanyProof| proof.is_signed_for(&tag, Role::Inviter);
-        let is_domain_signed = |proof: &DomainProof| {
-            proof.is_within_limits() && proof.is_signed_for(&tag, Role::Inviter)
-        };
-        self.body.is_within_limits()
-            && (1..=COMPANY_KEYS_MAX).contains(&self.keys.len())
+        let is_domain_signed = |proof: &DomainProof| proof.is_signed_for(&tag, Role::Inviter);
+        proof.is_signed_for(&preview.tag(), Role::Inviter)
             && self.keys.iter().all(is_signed)
             && self.domain.as_ref().is_none_or(is_domain_signed)
     }
 }
 
-/// One request for a preview, as both sides know it.
-pub struct LookRequest<'a> {
-    /// The name of the code or invitation.
-    pub name: [u8; 16],
-    /// The SHA-256 of its raw bytes, which only those know who have seen it.
-    pub hash: Hash,
-    /// The scanner's fresh X-Wing public key.
-    pub receiver: &'a [u8],
-}
+/// The key that seals the card of one code or invitation. Whoever has scanned that can derive it.
+#[derive(Debug)]
+pub struct CardSecret(SecretKey);
 
-impl LookRequest<'_> {
-    /// The `nonce` that the preview must have.
+impl CardSecret {
+    /// That of the counter code with this id.
     #[must_use]
-    pub fn nonce(&self) -> Hash {
-        sha256(&[self.receiver])
+    pub fn of_code(id: &[u8; 16]) -> Self {
+        Self(SecretKey::from_bytes(sha256(&[b"allod/card/code/1", id])))
     }
 
-    /// Answers with a preview that is sealed to the scanner's fresh key. A code's `key` signs the
-    /// answer, and an invitation has none. `None` if the scanner's key is unusable.
-    pub fn answer(
-        &self,
-        key: Option<&SigningIdentity>,
-        preview: &SignedPreview,
-        rng: &mut dyn CryptoRng,
-    ) -> Option<PairAnswer> {
-        let (ciphertext, shared) = xwing::encapsulate(self.receiver.try_into().ok()?, rng).ok()?;
-        let (sealing_key, aad) = self.sealing_key_and_aad(&shared);
-        let sealed = seal(
-            &sealing_key,
-            Domain::PairingMessage,
-            &aad,
-            &preview.encode(),
-            Padding::Padme,
-            rng,
-        );
-
-        let signed = self.as_fetch().bytes_to_sign(&ciphertext, &sealed);
-        let signature = key.map(|key| key.sign(SHOWN_DOMAIN, &signed).to_vec());
-        Some(PairAnswer::Shown {
-            ciphertext: ciphertext.to_vec(),
-            sealed,
-            signature: signature.unwrap_or_default(),
-        })
-    }
-
-    /// Verifies the answer to this request, and returns the preview in it. `key` is that of the
-    /// code, or `None` for an invitation. `secret` belongs to [`Self::receiver`].
-    ///
-    /// # Errors
-    /// The reason why there is no preview. An answer that proves nothing is
-    /// [`Refusal::CodeNotProved`] for a code, and [`Refusal::PairingFailed`] for an invitation.
-    pub fn open_answer(
-        &self,
-        key: Option<&VerifyKey>,
-        secret: XWingSecret,
-        answer: &PairAnswer,
-    ) -> Result<SignedPreview, Refusal> {
-        if let Some(preview) = self.open_preview(key, secret, answer) {
-            return Ok(preview);
-        }
-        Err(match (key, answer) {
-            (Some(key), _) => self.as_fetch().refusal_for(key, answer),
-            (None, PairAnswer::NoPreview) => Refusal::NoPreview {},
-            (None, PairAnswer::Used) => Refusal::InvitationUsed {},
-            (None, PairAnswer::Expired) => Refusal::InvitationExpired { seconds: 0 },
-            (None, PairAnswer::Busy) => Refusal::CounterBusy {},
-            (None, PairAnswer::NoSuchCode) => Refusal::InviterSilent {},
-            (None, _) => Refusal::PairingFailed {},
-        })
-    }
-
-    /// The preview in an answer, if it is genuine and was made for this very request.
-    fn open_preview(
-        &self,
-        key: Option<&VerifyKey>,
-        secret: XWingSecret,
-        answer: &PairAnswer,
-    ) -> Option<SignedPreview> {
-        let PairAnswer::Shown {
-            ciphertext,
-            sealed,
-            signature,
-        } = answer
-        else {
-            return None;
-        };
-        if let Some(key) = key {
-            let signed = self.as_fetch().bytes_to_sign(ciphertext, sealed);
-            let signature = signature.as_slice().try_into().ok()?;
-            key.verify(SHOWN_DOMAIN, &signed, signature).ok()?;
-        }
-
-        let ciphertext = ciphertext.as_slice().try_into().ok()?;
-        let shared = secret.decapsulate(ciphertext).ok()?;
-        let (sealing_key, aad) = self.sealing_key_and_aad(&shared);
-        let plain: Zeroizing<Vec<u8>> = open(
-            &sealing_key,
-            Domain::PairingMessage,
-            &aad,
-            sealed,
-            Padding::Padme,
-        )
-        .ok()?;
-
-        let preview = SignedPreview::decode(&plain).ok()?;
-        let is_for_request = preview.body.scanned == self.name
-            && preview.body.nonce == self.nonce()
-            && preview.body.invitation.is_some() == key.is_none();
-        (is_for_request && preview.is_valid()).then_some(preview)
-    }
-
-    /// A code's key signs the same parts of a request as when an invitation is fetched.
-    pub(crate) fn as_fetch(&self) -> FetchRequest<'_> {
-        FetchRequest {
-            code: self.name,
-            receiver: self.receiver,
-        }
-    }
-
-    /// The key and the AAD that seal the preview. The key also depends on what was scanned, since
-    /// whoever carries the request sees its name and could repeat it.
-    fn sealing_key_and_aad(&self, shared: &SecretKey) -> (SecretKey, Vec<u8>) {
-        (
-            shared.derive_parts(&[b"allod/preview/seal/1", &self.hash]),
-            Aad::new(b"preview").id(&self.name).finish(),
-        )
+    /// That of an invitation.
+    #[must_use]
+    pub fn of_invitation(invitation: &Invitation) -> Self {
+        Self(invitation.derive(b"allod/card/invitation/1"))
     }
 }
 
-/// The body of the entry by which a person tells a company that she has acted on its preview.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct CheckedIn {
-    /// The preview that she saw.
-    pub preview: PreviewBody,
-    /// Its proof by the company's present key.
-    pub proof: CompanyProof,
-    /// The indexes of those selectors of its ask that she is about to answer, required first and in
-    /// ascending order. They make an open ask on both sides. None makes no ask.
-    pub open: Vec<u16>,
-}
-
-impl WithinLimits for CheckedIn {
-    fn is_within_limits(&self) -> bool {
-        let selector_count = match &self.preview.ask {
-            ShownAsk::Here { asked, .. } => asked.required.len() + asked.optional.len(),
-            ShownAsk::Nothing | ShownAsk::Follows => 0,
-        };
-        self.preview.is_within_limits()
-            && self.proof.is_within_limits()
-            && self.open.is_sorted_by(|previous, next| previous < next)
-            && self
-                .open
-                .iter()
-                .all(|index| usize::from(*index) < selector_count)
-    }
+/// The key that files an invitation's card. An invitation names no card key, so its secret gives
+/// one. Whoever has seen it can replace the card, just as he can use the invitation up.
+#[must_use]
+pub fn filing_key(invitation: &Invitation) -> SigningIdentity {
+    SigningIdentity::from_bytes(invitation.derive(b"allod/card/filing/1").expose())
 }

@@ -13,13 +13,14 @@ use serde_bytes::ByteBuf;
 
 use crate::{
     model::{
-        codec::{self, DecodeError},
+        codec,
+        codec::DecodeError,
         id::{GrantId, LogId},
         limits::{
             CAPABILITY_KINDS_MAX, CLAUSES_MAX, DEVICE_GRANTS_MAX_BYTES, DOMAIN_MAX_BYTES,
             EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, NAME_MAX_BYTES,
             PART_GROUND_MAX_BYTES, PART_KINDS_MAX, PARTS_MAX, PEER_MAILBOXES_MAX,
-            RECIPIENT_SELECTORS_MAX, RECIPIENTS_MAX, RELAYS_MAX, SELECTORS_MAX,
+            RECIPIENT_SELECTORS_MAX, RECIPIENTS_MAX, RELAYS_MAX, SELECTORS_MAX, SHORT_NUMBERS,
             SHORT_TEXT_MAX_BYTES, SWEEPS_NAMED_MAX, SYSTEMS_MAX, TEXT_MAX_BYTES,
         },
         path::{FieldName, Kind},
@@ -101,6 +102,8 @@ extras! {
     39 => UndeliveredGrants, on [34];
     41 => CompanyProof, on [1, 2];
     43 => AddressNumber, on [7];
+    45 => CardProof, on [1, 2];
+    47 => Admission, on [1];
     #[cfg(test)]
     9_000 => made_up::Condition, on made_up::kinds_with_condition();
 }
@@ -329,7 +332,7 @@ impl WithinLimits for DomainProof {
     }
 }
 
-/// A company's lasting key vouches for one side of one relationship, or for one preview.
+/// A company's lasting key vouches for one side of one relationship, or for one card.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CompanyProof {
     /// The company's Ed25519 public key.
@@ -344,7 +347,7 @@ impl CompanyProof {
     pub const SIGNATURE_DOMAIN: &'static str = "allod/company/1";
 
     /// The bytes that the company's key signs. `tag` is the hash of a pairing's handshake or of a
-    /// preview, and `role` the company's role in it.
+    /// card, and `role` the company's role in it.
     #[must_use]
     pub fn statement(tag: &Hash, role: Role) -> Vec<u8> {
         [&tag[..], &[role.byte()]].concat()
@@ -365,6 +368,55 @@ impl CompanyProof {
 impl WithinLimits for CompanyProof {
     fn is_within_limits(&self) -> bool {
         self.signature.len() == 64
+    }
+}
+
+/// A company's card key vouches for one side of one relationship, or for one preview. No backup
+/// holds that key.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CardProof {
+    /// The card key, an Ed25519 public key.
+    pub key: [u8; 32],
+    /// The key's signature of [`CompanyProof::statement`].
+    #[serde(with = "serde_bytes")]
+    pub signature: Vec<u8>,
+}
+
+impl CardProof {
+    /// The domain-separation string of the signature.
+    pub const SIGNATURE_DOMAIN: &'static str = "allod/card-key/1";
+
+    /// Whether the proof's own key signed it for this `tag` and `role`.
+    #[must_use]
+    pub fn is_signed_for(&self, tag: &Hash, role: Role) -> bool {
+        is_valid_signature(
+            &VerifyKey::from_bytes(self.key),
+            Self::SIGNATURE_DOMAIN,
+            &CompanyProof::statement(tag, role),
+            &self.signature,
+        )
+    }
+}
+
+impl WithinLimits for CardProof {
+    fn is_within_limits(&self) -> bool {
+        self.signature.len() == 64
+    }
+}
+
+/// What a company draws for a customer who came by an opening. She can choose the relationship's
+/// tag, so neither the short number nor the six words may follow from that alone.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Admission {
+    /// Her short number, from 1000 to 9999.
+    pub number: u16,
+    /// The company's part of the six words.
+    pub salt: [u8; 32],
+}
+
+impl WithinLimits for Admission {
+    fn is_within_limits(&self) -> bool {
+        SHORT_NUMBERS.contains(&self.number)
     }
 }
 

@@ -1,11 +1,11 @@
 //! Messages of `/allod/pair/1` (`docs/protocol/core.md` §6.3).
 //!
 //! Three requests and their answers carry the five handshake messages. A fourth request declines,
-//! another fetches the invitation of a counter code, and the last asks for a preview.
+//! another fetches a card, and the last brings an opening.
 
 use serde::{Deserialize, Serialize};
 
-use crate::model::codec::Coded;
+use crate::{model::codec::Coded, wire::card::CardAddress};
 
 /// Bytes of the largest message on this channel.
 pub(crate) const PAIR_MAX_BYTES: usize = 16 * 1024;
@@ -49,23 +49,10 @@ pub enum PairRequest {
         /// The attempt, or the MAC that stands for it.
         attempt: AttemptId,
     },
-    /// Asks for an invitation by the name of a counter code. `receiver` is a fresh X-Wing key, and
-    /// also the nonce.
-    Fetch {
-        /// The counter code's name.
-        code: [u8; 16],
-        /// The scanner's X-Wing public key.
-        #[serde(with = "serde_bytes")]
-        receiver: Vec<u8>,
-    },
-    /// Asks for the preview of a counter code or an invitation, and uses nothing up.
-    Look {
-        /// The name of the code or invitation.
-        name: [u8; 16],
-        /// A fresh X-Wing public key of the scanner, which is also the nonce.
-        #[serde(with = "serde_bytes")]
-        receiver: Vec<u8>,
-    },
+    /// Asks for the card of a counter code or an invitation, and uses nothing up.
+    Card(CardAddress),
+    /// Brings a whole [`crate::wire::post::Post::Opening`], as a relay would.
+    Opening(#[serde(with = "serde_bytes")] Vec<u8>),
 }
 
 /// An answer on the pairing channel.
@@ -97,42 +84,14 @@ pub enum PairAnswer {
     Expired,
     /// The handshake failed, or the attempt is unknown.
     Failed,
-    /// An invitation for this connection, sealed to the receiver and signed by the code's key.
-    Issued {
-        /// The X-Wing ciphertext for the receiver.
-        #[serde(with = "serde_bytes")]
-        ciphertext: Vec<u8>,
-        /// The invitation, sealed under the encapsulated secret.
-        #[serde(with = "serde_bytes")]
-        sealed: Vec<u8>,
-        /// The signature by the code's key.
-        #[serde(with = "serde_bytes")]
-        signature: Vec<u8>,
-    },
-    /// The company withdrew the code, as its key attests.
-    Withdrawn {
-        /// The signature by the code's key.
-        #[serde(with = "serde_bytes")]
-        signature: Vec<u8>,
-    },
-    /// This node has no such code.
-    NoSuchCode,
-    /// The counter takes nobody from this address now.
+    /// An encoded [`crate::wire::card::FiledCard`], as a relay would serve it.
+    Card(#[serde(with = "serde_bytes")] Vec<u8>),
+    /// This node has no card at that address.
+    NoCard,
+    /// The company has the relationship of the opening, and answers its hello.
+    Opened,
+    /// The company takes no new customer from this address now.
     Busy,
-    /// A preview, sealed to the receiver.
-    Shown {
-        /// The X-Wing ciphertext for the receiver.
-        #[serde(with = "serde_bytes")]
-        ciphertext: Vec<u8>,
-        /// The signed preview, sealed under the encapsulated secret and what was scanned.
-        #[serde(with = "serde_bytes")]
-        sealed: Vec<u8>,
-        /// The signature by the code's key. Empty for an invitation.
-        #[serde(with = "serde_bytes")]
-        signature: Vec<u8>,
-    },
-    /// The invitation is a person's, and has no preview.
-    NoPreview,
 }
 
 impl Coded for PairRequest {

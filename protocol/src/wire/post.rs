@@ -16,11 +16,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{
-        codec::{self, DecodeError},
+        codec,
+        codec::DecodeError,
         limits::{
             CHOICE_BYTES, NAME_MAX_BYTES, OFFER_ITEMS_MAX, OFFER_LIFETIME_MAX, OFFER_MAX_BYTES,
-            POST_MAX_BYTES, QUOTE_BYTES, QUOTE_REQUEST_ANSWERS_MAX, QUOTE_REQUEST_BYTES,
-            QUOTE_REQUEST_SENTENCE_MAX_BYTES, RELAYS_MAX,
+            OPENING_MAX_BYTES, POST_MAX_BYTES, QUOTE_BYTES, QUOTE_REQUEST_ANSWERS_MAX,
+            QUOTE_REQUEST_BYTES, QUOTE_REQUEST_SENTENCE_MAX_BYTES, RELAYS_MAX,
         },
         relay::{
             Area, Category, ComputedAnswer, MailboxAddress, OfferId, QuoteRequestId, truncate_hash,
@@ -60,6 +61,13 @@ pub enum Post {
         /// The sealed message.
         sealed: Vec<u8>,
     },
+    /// A new customer's first post to a company. It replaces the earlier one with the same slot.
+    Opening {
+        /// Names what it replaces.
+        slot: [u8; 16],
+        /// The encoded [`crate::wire::opening::Opening`]. A relay does not look inside.
+        body: Vec<u8>,
+    },
 }
 
 /// The part of a [`Post`] that is written in the codec.
@@ -72,6 +80,7 @@ enum PostHead {
     Choice(Envelope),
     Frame,
     Relayed { slot: [u8; 16] },
+    Opening { slot: [u8; 16] },
 }
 
 /// The slot of a post that answers a warning of a rival begins with these bytes. A pass holds one
@@ -106,6 +115,7 @@ impl Post {
             Self::Choice(envelope) => (PostHead::Choice(envelope.clone()), &[]),
             Self::Frame(bytes) => (PostHead::Frame, bytes),
             Self::Relayed { slot, sealed } => (PostHead::Relayed { slot: *slot }, sealed),
+            Self::Opening { slot, body } => (PostHead::Opening { slot: *slot }, body),
         };
 
         let mut bytes = VERSION.to_le_bytes().to_vec();
@@ -141,6 +151,12 @@ impl Post {
                 return Ok(Self::Relayed {
                     slot,
                     sealed: tail.to_vec(),
+                });
+            }
+            PostHead::Opening { slot } if bytes.len() <= OPENING_MAX_BYTES => {
+                return Ok(Self::Opening {
+                    slot,
+                    body: tail.to_vec(),
                 });
             }
             PostHead::QuoteRequest(quote_request) if quote_request.is_within_limits() => {
@@ -193,7 +209,11 @@ impl Post {
             Self::QuoteRequest(_) => Some(QUOTE_REQUEST_BYTES),
             Self::Quote(_) => Some(QUOTE_BYTES),
             Self::Choice(_) => Some(CHOICE_BYTES),
-            Self::Offer(_) | Self::Withdrawal(_) | Self::Frame(_) | Self::Relayed { .. } => None,
+            Self::Offer(_)
+            | Self::Withdrawal(_)
+            | Self::Frame(_)
+            | Self::Relayed { .. }
+            | Self::Opening { .. } => None,
         }
     }
 }

@@ -34,7 +34,7 @@ use allod_protocol::{
 };
 use serde_json::{Value as Json, json};
 
-use crate::{bytes16, bytes32, check, hex, posts, preview, shown, terms::negotiation};
+use crate::{bytes16, bytes32, cards, check, hex, posts, shown, terms::negotiation};
 
 pub fn at(millis: u64) -> Timestamp {
     Timestamp::from_millis(millis)
@@ -410,7 +410,7 @@ pub fn bodies() -> Vec<(&'static str, Body, Json)> {
             Body::Chosen,
         ),
         one("Said", threads::MessageEntry {}, Body::Said),
-        one("CheckedIn", preview::checked_in(), Body::CheckedIn),
+        one("CheckedIn", cards::checked_in(), Body::CheckedIn),
         one("Device, marked", devices::DeviceEntry::Marked, Body::Device),
         one("Device, state", devices::DeviceEntry::State, Body::Device),
         one(

@@ -19,8 +19,8 @@ use allod_protocol::{
     },
     wire::{
         extras::{
-            AddressNumber, CompanyProof, CounterList, LiveKey, LiveProof, UndeliveredGrant,
-            UndeliveredGrants,
+            AddressNumber, Admission, CardProof, CompanyProof, CounterList, LiveKey, LiveProof,
+            UndeliveredGrant, UndeliveredGrants,
         },
         session::LogOffer,
     },
@@ -29,9 +29,10 @@ use serde_json::{Value as Json, json};
 
 use crate::{
     bodies::{at, bodies},
-    bytes16, bytes32, check, hex,
+    bytes16, bytes32,
+    cards::{card_proof, company_proof},
+    check, hex,
     home::tag,
-    preview::company_proof,
     shown,
 };
 
@@ -201,6 +202,11 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         NamedRecipients(all.iter().map(one).collect())
     };
 
+    let admission = |number| Admission {
+        number,
+        salt: bytes32("salt"),
+    };
+
     let extras = [
         on("RightRequested", &AnswerKey(vec![7; 1_216]), "read"),
         on("RightRequested", &AnswerKey(vec![7; 32]), "malformed"),
@@ -333,6 +339,19 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
             },
             "malformed",
         ),
+        on("Profile", &card_proof("card key", &tag()), "read"),
+        on(
+            "Paired",
+            &CardProof {
+                key: [7; 32],
+                signature: vec![7; 63],
+            },
+            "malformed",
+        ),
+        on("Paired", &admission(1_000), "read"),
+        on("Paired", &admission(9_999), "read"),
+        on("Paired", &admission(999), "malformed"),
+        on("Paired", &admission(10_000), "malformed"),
     ];
 
     let many = |count: u8| {
@@ -399,7 +418,8 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
     check(
         "extras.json",
         "Each extra behind the named body of bodies.json, then other bodies. Each case starts from no state: the bytes alone decide. \
-         The domain proof is signed for the inviter of the relationship with this tag, and the restore's proof for its log `log` \
+         The proofs of a domain, a company key and a card key are signed for the inviter of the relationship \
+         with this tag, and the restore's proof for its log `log` \
          with the chain value `chain`. The live proof is by `live_key`, for that log and `readers_log`.",
         json!({ "tag": hex(&tag()), "log": hex(&log), "chain": hex(&offer.chain), "readers_log": hex(&readers_log),
             "live_key": hex(&live.public().to_bytes()), "extras": extras.as_slice(), "cases": cases }),

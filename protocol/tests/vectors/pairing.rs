@@ -11,7 +11,6 @@ use allod_crypto::{
     seal,
 };
 use allod_protocol::{
-    exchanges::check_ins::make_preview,
     model::{codec::Coded, id::Link},
     peer::{pairing::Pairings, relationship::Side},
     wire::{
@@ -220,7 +219,7 @@ impl Invited {
         let pairings = &mut self.pairings;
         self.home
             .step(now, &mut self.rng, |tx| {
-                pairings.on_request(tx, link, request, &profile, make_preview)
+                pairings.on_request(tx, link, request, &profile)
             })
             .unwrap()
     }

@@ -26,7 +26,7 @@ use allod_protocol::{
 };
 use serde_json::{Value, json};
 
-use crate::{TestRng, bodies::at, bytes16, bytes32, check, hex, key, shown};
+use crate::{TestRng, bodies::at, bytes16, bytes32, cards::code_identity, check, hex, key, shown};
 
 /// Invitations and a code, each with the mailboxes that it names and those that a scanner uses.
 fn texts() -> Vec<Value> {
@@ -68,15 +68,13 @@ fn texts() -> Vec<Value> {
         let ways = Ways {
             addresses: Vec::from_iter(has_address.then(|| address.clone())),
             mailboxes,
+            has_card: false,
         };
 
         let text = if name == "a code" {
-            CounterCode::new(
-                SigningIdentity::from_bytes(&bytes32("code key")).public(),
-                ways,
-            )
-            .unwrap()
-            .to_text()
+            CounterCode::new(code_identity(None), ways)
+                .unwrap()
+                .to_text()
         } else {
             let made = Invitation::new(
                 bytes32("bundle hash"),

@@ -1,8 +1,11 @@
 //! Fuzz targets that decode wire and stored formats, and check that they encode to the same bytes.
 
+use std::sync::LazyLock;
+
 use allod_crypto::{
-    Bundle, Invitation, Vault, VerifyKey, limits::INVITATION_SEARCHED_MAX_BYTES,
-    pairing::CounterCode,
+    Bundle, Invitation, SecretKey, Vault, VerifyKey,
+    limits::INVITATION_SEARCHED_MAX_BYTES,
+    pairing::{CounterCode, Prekey, PrekeySecrets, opening::Header as OpeningHeader},
 };
 use allod_protocol::{
     dispatch::kinds::Body,
@@ -26,18 +29,20 @@ use allod_protocol::{
     step::job::Job,
     wire::{
         body::{CellContent, CellsPayload, KeysPayload, ServedPayload, WireBody},
+        card::{Card, CardSecret, FiledCard},
         extras::WithinLimits,
         frame::Frame,
         header::{Header, SignedHead, WireEntry},
         hint,
+        opening::{Greeting, Opening},
         pair::{PairAnswer, PairRequest},
         post::Post,
-        preview::SignedPreview,
         recall::{Recall, RecallBinding, RecallReceipt},
         relayed::{RelayedBinding, RelayedMessage},
         session::{Resumption, SessionAnswer, SessionRequest, SyncMessage},
     },
 };
+use allod_sim::rng::TestRng;
 use strum::IntoEnumIterator;
 
 /// What decodes, encodes to the very bytes.
@@ -73,6 +78,7 @@ pub fn invitation(bytes: &[u8]) {
 pub fn counter_code(bytes: &[u8]) {
     if let Ok(read) = CounterCode::from_bytes(bytes) {
         assert_eq!(read.as_bytes(), bytes);
+        assert!(read.identity().card_key.is_usable());
         assert_eq!(
             CounterCode::find(&read.to_text()),
             Ok(read),
@@ -86,6 +92,13 @@ pub fn counter_code(bytes: &[u8]) {
     if let Ok(read) = parse_scanned(&String::from_utf8_lossy(bytes)) {
         let again = parse_scanned(&read.to_text()).expect("what we write, we read");
         assert_eq!(again.to_text(), read.to_text());
+        assert!(
+            !read
+                .domain()
+                .unwrap_or_default()
+                .contains(['/', ':', '@', '?', '#']),
+            "a code's domain is more than a host"
+        );
     }
 }
 
@@ -110,13 +123,52 @@ pub fn pairing(bytes: &[u8]) {
     }
 }
 
-/// The preview of a code or an invitation, as it is inside its seal.
-pub fn preview(bytes: &[u8]) {
-    if let Some(mut read) = coded::<SignedPreview>(bytes)
-        && read.is_valid()
+/// A filed card, as a relay or a scanner gets it, and a card as it is inside its seal.
+pub fn card(bytes: &[u8]) {
+    if let Some(mut read) = coded::<FiledCard>(bytes)
+        && FiledCard::verify(bytes).is_some()
     {
-        read.body.nonce[0] ^= 1;
-        assert!(!read.is_valid(), "a proof holds for another scanner");
+        read.filing.address.name[0] ^= 1;
+        assert!(
+            FiledCard::verify(&read.encode()).is_none(),
+            "a filing holds for another code"
+        );
+    }
+
+    // Whoever has seen a code can seal any card for it.
+    let secret = CardSecret::of_code(&[1; 16]);
+    let opens = |card: &Card| {
+        let sealed = card.seal(&secret, &mut TestRng::stream(1, "card"));
+        Card::open(&sealed, &secret).is_some()
+    };
+    if let Some(mut read) = coded::<Card>(bytes)
+        && opens(&read)
+    {
+        read.body.preview.scanned[0] ^= 1;
+        assert!(!opens(&read), "a proof holds for another code");
+    }
+}
+
+/// An opening as a post, its prekey, and the greeting inside its header.
+pub fn opening(bytes: &[u8]) {
+    static SECRETS: LazyLock<PrekeySecrets> =
+        LazyLock::new(|| PrekeySecrets::from_seed(&SecretKey::from_bytes([5; 32])));
+
+    coded::<Greeting>(bytes);
+    if let Ok(prekey) = Prekey::from_bytes(bytes) {
+        assert_eq!(prekey.to_bytes(), bytes);
+    }
+
+    let Some(read) = Opening::from_post(bytes) else {
+        return;
+    };
+    let slot = bytes[3..19].try_into().expect("a slot follows the head");
+    assert_eq!(read.to_post(slot), bytes, "two encodings mean the same");
+    if let Some(header) = OpeningHeader::parse(&read.header) {
+        assert!(
+            SECRETS.open_header(&[6; 32], &header).is_err(),
+            "a header opens under another prekey"
+        );
     }
 }
 
@@ -213,7 +265,7 @@ pub fn relayed(bytes: &[u8]) {
     coded::<RelayedMessage>(bytes);
     coded::<Recall>(bytes);
     coded::<RecallReceipt>(bytes);
-    let restore_psk = allod_crypto::SecretKey::from_bytes([3; 32]);
+    let restore_psk = SecretKey::from_bytes([3; 32]);
     let binding = RecallBinding {
         tag: [1; 32],
         lender: allod_crypto::Role::Inviter,
@@ -233,12 +285,7 @@ pub fn relayed(bytes: &[u8]) {
         readers_log: log,
     };
     assert!(
-        RelayedMessage::open(
-            bytes,
-            &allod_crypto::SecretKey::from_bytes([3; 32]),
-            &binding
-        )
-        .is_none(),
+        RelayedMessage::open(bytes, &SecretKey::from_bytes([3; 32]), &binding).is_none(),
         "a forgery opens"
     );
 }

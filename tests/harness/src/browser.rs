@@ -656,7 +656,7 @@ impl Browser {
     #[track_caller]
     pub fn audit_screen(&self, name: &str) {
         let mut found = self.run_script(
-            r"const bytes = performance.getEntries().filter(one => one.initiatorType != 'fetch' && !/\/app(_bg.wasm|.js)$/.test(one.name)).reduce((sum, one) => sum + (one.transferSize || 0), 0);
+            r"const bytes = performance.getEntries().filter(one => one.initiatorType != 'fetch' && !/\/(app|sheet)(_bg.wasm|.js)$/.test(one.name)).reduce((sum, one) => sum + (one.transferSize || 0), 0);
               return [
                 document.documentElement.scrollWidth > innerWidth && 'wider than the window',
                 document.querySelectorAll('h1').length != 1 && 'not one title',

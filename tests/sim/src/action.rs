@@ -33,10 +33,13 @@ use allod_protocol::{
     },
     operations::view,
     peer::petname::{EVERYBODY, NOBODY},
-    step::command::{
-        self, AnyCommand, AnyOutput, AskDirection, AskState, Command, Consent, Direction,
-        FieldView, GrantedView, ImportItem, ImportPage, Lending, Mode, NodeKind, Outcome,
-        PairingStage, PeerState, RevokedView, WordsComparison,
+    step::{
+        command,
+        command::{
+            AnyCommand, AnyOutput, AskDirection, AskState, Command, Consent, Direction, FieldView,
+            GrantedView, ImportItem, ImportPage, Lending, Mode, NodeKind, Outcome, PairingStage,
+            PeerState, RevokedView, WordsComparison,
+        },
     },
 };
 
@@ -137,7 +140,7 @@ pub const SIDE_ACTIONS: &[SideAction] = &[
     ("rights", 8, rights::act),
     ("terms", 12, terms::act),
     ("moving", 20, address_change::act),
-    ("counter", 16, counter::act),
+    ("counter", 8, counter::act),
     ("systems", 6, systems::act),
     ("downloading", 12, downloads::act),
     ("passing", 8, recipients::act),
@@ -257,7 +260,7 @@ impl Actors<'_> {
             let is_read = matches!(command, AnyCommand::Get { .. });
             let patience = if matches!(
                 command,
-                AnyCommand::Accept { .. } | AnyCommand::Preview { .. }
+                AnyCommand::Accept { .. } | AnyCommand::FetchCard { .. }
             ) {
                 ACCEPT_WITHIN
             } else {

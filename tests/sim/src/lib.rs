@@ -51,6 +51,7 @@ pub mod peer_attack;
 pub mod relay;
 mod relocation;
 pub mod rng;
+pub mod scanning;
 pub mod scenario;
 pub mod simulation;
 pub mod subjects;

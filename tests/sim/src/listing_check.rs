@@ -7,7 +7,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use allod_protocol::{
     model::path::{FieldPath, Kind, RecordPath, Selector},
     operations::view,
-    peer::relationship::Relationship,
+    peer::{
+        arrival,
+        relationship::{Relationship, Side},
+    },
     record,
     sharing::gift,
     step::{
@@ -169,11 +172,14 @@ fn check_in_common(tx: &Tx<'_>, name: &str) {
     let record: RecordPath = "contact/me".parse().expect("a record");
     let mut seen = BTreeSet::new();
     for peer in Relationship::load_all(tx).expect("a home that nobody touched reads") {
-        let keys = [
-            peer.my_key().to_bytes().to_vec(),
-            peer.agreement_identity().public().to_vec(),
-            peer.tag.to_vec(),
-        ];
+        // A company has published the keys of an opened relationship in its card, for everybody.
+        let by_code = arrival::came_by_code(tx, &peer).expect("a home that nobody touched reads");
+        let is_by_own_card = by_code && peer.side == Side::Inviter;
+        let mut keys = vec![peer.tag.to_vec()];
+        if !is_by_own_card {
+            keys.push(peer.my_key().to_bytes().to_vec());
+            keys.push(peer.agreement_identity().public().to_vec());
+        }
         let ids = [
             peer.my_first_log.as_bytes().to_vec(),
             peer.pseudonym(&record).as_bytes().to_vec(),

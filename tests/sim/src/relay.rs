@@ -13,6 +13,7 @@ use allod_protocol::{
         relay::{MailboxName, RelayUrl},
     },
     step::effect::MailboxAudience,
+    wire::card::{CardAddress, FiledCard},
 };
 
 use crate::network::{NodeId, Process};
@@ -32,7 +33,7 @@ pub struct RelayFaults {
     /// They hand it out up to an hour late, perhaps after its successor.
     pub delays: u32,
     /// They also hand out some post that they have ever seen: to its reader, its writer or anybody,
-    /// perhaps with a flipped bit.
+    /// perhaps with a flipped bit. They serve any card that they have ever had.
     pub lies: u32,
     /// They lose their disks.
     pub forgets: u32,
@@ -60,7 +61,7 @@ impl RelayFaults {
     };
 }
 
-/// A relayed message that a node gave to a relay.
+/// A relayed message or an opening that a node gave to a relay.
 #[derive(Clone, Debug)]
 pub struct Posted {
     pub from: NodeId,
@@ -81,6 +82,8 @@ pub struct SimRelays {
     pub mailboxes: BTreeMap<MailboxLocation, BTreeMap<[u8; 16], usize>>,
     /// The passes that were last reserved at each mailbox. These relays have no limits to lift.
     pub passes: BTreeMap<MailboxLocation, Vec<PassId>>,
+    /// Every card that was ever filed at each relay and address, oldest first.
+    pub cards: BTreeMap<(RelayUrl, CardAddress), Vec<FiledCard>>,
     /// Who reads each mailbox, or did so last.
     pub readers: BTreeMap<MailboxLocation, (Process, MailboxAudience)>,
     /// The mailbox that each link came through.

@@ -30,6 +30,7 @@ mod scenarios {
     mod message_threads;
     mod network_faults;
     mod one_time_grants;
+    mod openings;
     mod overlapping_grants;
     mod pairing;
     mod persistence;

@@ -38,7 +38,7 @@ fn a_card_becomes_her_own_and_her_letter_and_her_export_have_its_flat() {
     assert_eq!(robin.get("contact/me/address_extra"), "Flat 3B");
 
     let exported = robin.run_text("export --format vcard").to_string();
-    let line = ":;Flat 3B;18 Weaver Street;Bristol;Avon;BS1 4ZZ;United Kingdom";
+    let line = ":;Flat 3B;18 Weaver Street;Bristol;Avon;BS1 4ZZ;GB";
     assert!(exported.contains(line), "{exported}");
 
     robin.run("set contact/me/email=robin@example.org");

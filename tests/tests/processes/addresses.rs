@@ -1,6 +1,7 @@
 //! An address on the page and in the terminal: typed, completed, moved, and replaced in one loan.
 
-use allod_harness::{Engine, Node, World, eventually, http::Http, pair, until};
+use allod_harness::{Engine, Node, World, control::request, eventually, http::Http, pair, until};
+use serde_json::json;
 
 use crate::letters::has;
 
@@ -162,7 +163,39 @@ fn a_request_for_three_lines_is_answered_with_the_flat_and_the_country() {
 
     ana.run("set contact/me/address_extra=B contact/me/country=France");
     shop.wait_for_value("contact/me/address_extra", "ana", "B");
-    shop.wait_for_value("contact/me/country", "ana", "France");
+    shop.wait_for_value("contact/me/country", "ana", "FR");
+}
+
+#[test]
+fn a_country_is_stored_and_lent_as_its_code_however_it_was_written() {
+    let world = World::new(Engine::Sled);
+    let (ana, shop) = (world.person("ana"), world.company("shop"));
+    pair(&shop, &ana);
+    ana.run("set contact/me/country=Frankreich");
+    ana.run("lend shop contact/me/country --purpose delivery --yes");
+    shop.wait_for_value("contact/me/country", "ana", "FR");
+
+    let refused = ana.expect_refusal("set contact/me/country=Atlantis");
+    has(&refused.message, &["Atlantis", "isn’t a country"]);
+    let set_office = |country: &str| {
+        let lines =
+            json!({ "street": "Siam", "postcode": "29200", "city": "Brest", "country": country });
+        let body = json!({ "record": "address/office", "lines": lines });
+        request(&ana, "POST", "/v1/address", &body.to_string()).json()
+    };
+    assert_eq!(
+        set_office("Atlantis")["error"]["id"],
+        "node-unknown-country"
+    );
+    set_office("france");
+    assert_eq!(ana.get("address/office/country"), "FR");
+
+    let file = world.directory().join("contacts.csv");
+    std::fs::write(&file, "name,country\nBen,Allemagne\nCleo,Atlantis\n").unwrap();
+    ana.run(&format!("import {} --kind contact", file.display()));
+    assert_eq!(ana.get("contact/ben/country"), "DE");
+    assert_eq!(ana.get("contact/cleo/country_as_written"), "Atlantis");
+    ana.expect_refusal("get contact/cleo/country");
 }
 
 #[test]

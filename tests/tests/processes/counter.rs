@@ -26,13 +26,24 @@ pub fn delivery_code(shop: &Node) -> String {
     code["code"].as_str().unwrap().to_owned()
 }
 
-/// A person who has scanned the code and lent what it asks for, with her row in the shop's table.
-pub fn customer_by_code(world: &World, shop: &Node, code: &str) -> (Node, Value) {
-    let ana = world.person(NAME);
-    ana.run(&format!(
-        "set 'contact/me/name={NAME}' 'contact/me/street=18 quai Perrache' \
+/// A person who lives in this street of Lyon.
+pub fn person_at(world: &World, name: &str, street: &str) -> Node {
+    let person = world.person(name);
+    person.run(&format!(
+        "set 'contact/me/name={name}' 'contact/me/street={street}' \
          contact/me/postcode=69002 contact/me/city=Lyon contact/me/country=FR"
     ));
+    person
+}
+
+/// The address of the counter with this customer's card.
+pub fn serving(id: &str) -> String {
+    format!("/?serving={id}")
+}
+
+/// A person who has scanned the code and lent what it asks for, with her row in the shop's table.
+pub fn customer_by_code(world: &World, shop: &Node, code: &str) -> (Node, Value) {
+    let ana = person_at(world, NAME, "18 quai Perrache");
     ana.run(&format!("peer accept {code} --lend --yes"));
     let row = eventually("her loan arrives", 60, || {
         let mut rows = shop.items("customer list").into_iter();
@@ -64,21 +75,19 @@ fn showing_counts_once_for_each_employee_and_each_handover_is_reported() {
     let (ana, row) = customer_by_code(&world, &shop, &delivery_code(&shop));
     let id = row["who"]["person"].as_str().unwrap();
     let screen = format!("/customers/{id}");
-    let receipt = ana.items("peer list").remove(0);
+    let number = format!("No. {}", row["who"]["number"]);
+
+    let listed = read(&mut enter(&shop), "/");
+    assert!(
+        listed.contains(&number) && !listed.contains(SURNAME),
+        "{listed}"
+    );
+    assert_eq!(uses_before_a_handover(&ana, &shop, id), 0);
 
     for _ in 0..2 {
         let mut page = enter(&shop);
-        let counter = read(&mut page, "/");
-        let number = format!("No. {}", receipt["number"]);
-        let word = receipt["receipt_words"][5].as_str().unwrap();
-        for part in [
-            &number,
-            word,
-            "New customer",
-            NAME,
-            "69002 Lyon",
-            "Copy for DPD",
-        ] {
+        let counter = read(&mut page, &serving(id));
+        for part in [&number, "New customer", NAME, "69002 Lyon", "Copy for DPD"] {
             assert!(counter.contains(part), "{part}: {counter}");
         }
         for path in [&screen, "/customers", "/activity"] {
@@ -90,14 +99,15 @@ fn showing_counts_once_for_each_employee_and_each_handover_is_reported() {
 
     let (tablet, _) = Tablet::at(&shop);
     let mut looking = tablet.hired(&shop, "Val", "view");
-    let mut serving = tablet.hired(&shop, "Sam", "serve");
-    let counter = looking.get("/").body;
+    let mut clerk = tablet.hired(&shop, "Sam", "serve");
+    let counter = looking.get(&serving(id)).body;
     assert!(counter.contains("Perrache") && !counter.contains("Copy for"));
-    assert!(!counter.contains("Order ready"));
+    assert!(!counter.contains("Order ready") && !counter.contains("/counter/served"));
+    assert!(clerk.get(&serving(id)).body.contains("data-copies"));
     assert_eq!(uses_before_a_handover(&ana, &shop, id), 3 * LENT_VALUES);
 
     for form in ["to=DPD", "to=DPD&print=yes"] {
-        let sheet = serving.send("POST", &format!("{screen}/passed"), form).body;
+        let sheet = clerk.send("POST", &format!("{screen}/passed"), form).body;
         assert!(sheet.contains("69002 LYON"), "{sheet}");
     }
     let audit = shop.items("admin audit --by Sam");
@@ -106,11 +116,21 @@ fn showing_counts_once_for_each_employee_and_each_handover_is_reported() {
     assert_eq!(handovers["recipients"][0], "DPD");
 
     for _ in 0..2 {
-        serving.send("POST", &format!("{screen}/ready"), "");
+        clerk.send("POST", &format!("{screen}/ready"), "");
     }
     let thread = request(&ana, "GET", "/v1/peers/shop/messages", "").json();
     assert_eq!(thread["items"][0]["text"], "Your order is ready.");
     assert!(thread["items"][1].is_null(), "a double tap sends one");
+
+    let queue = || request(&shop, "GET", "/v1/customers/queue", "").json()["scans"].clone();
+    let done = format!(
+        "person={id}&until={}",
+        queue()[0]["did"]["at"].as_str().unwrap()
+    );
+    looking.send("POST", "/counter/served", &done);
+    assert_eq!(queue()[0]["who"]["person"], id);
+    clerk.send("POST", "/counter/served", &done);
+    assert!(queue()[0].is_null());
 }
 
 #[test]
@@ -118,9 +138,9 @@ fn a_stranger_who_calls_himself_by_her_number_does_not_pass_as_her() {
     let world = World::new(Engine::Sled);
     let shop = world.company("shop");
     let code = delivery_code(&shop);
-    let (ana, row) = customer_by_code(&world, &shop, &code);
+    let (_ana, row) = customer_by_code(&world, &shop, &code);
     let petname = row["who"]["name"].as_str().unwrap();
-    let number = format!("No. {}", ana.items("peer list")[0]["number"]);
+    let number = format!("No. {}", row["who"]["number"]);
 
     // Two strangers call their nodes so, and a third lends it as his name.
     for name in [petname, &number] {
@@ -163,14 +183,14 @@ fn she_is_a_number_and_her_name_shows_only_while_she_lends_it() {
     let code = delivery_code(&shop);
     let (ana, row) = customer_by_code(&world, &shop, &code);
     let id = row["who"]["person"].as_str().unwrap();
-    let number = ana.items("peer list")[0]["number"].to_string();
+    let number = row["who"]["number"].to_string();
     assert_eq!(row["who"]["name"], format!("customer-{number}"));
     ana.run("message send shop 'Please ring twice.'");
 
     let mut page = enter(&shop);
     let by_name = "/customers?q=quillevere";
     let screens = [
-        "/".to_owned(),
+        serving(id),
         "/activity".to_owned(),
         "/messages".to_owned(),
         format!("/messages/{id}"),
@@ -221,14 +241,37 @@ fn she_is_a_number_and_her_name_shows_only_while_she_lends_it() {
     shop.run("set contact/k7/name='Anne of the till' contact/k7/customer_number=K-7");
     shop.run(&format!("peer customer {id} K-7 --yes"));
     ana.run(&format!("peer accept {code} --yes"));
-    let counter = read(&mut page, "/");
-    assert!(
-        counter.contains("Scanned again") && counter.contains("Anne of the till"),
-        "{counter}"
-    );
+    let counter = eventually("her scan arrives", 60, || {
+        Some(read(&mut page, &serving(id))).filter(|it| it.contains("Scanned again"))
+    });
+    assert!(counter.contains("Anne of the till"), "{counter}");
     shop.run(&format!("peer rename {id} Regular"));
     let found = shop.items(&format!("customer list --search {number}"));
     assert_eq!(found[0]["who"]["name"], "Regular");
+}
+
+#[test]
+fn a_running_loan_without_a_readable_address_has_no_button_for_the_carrier() {
+    let world = World::new(Engine::Sled);
+    let shop = world.company("shop");
+    let (ana, row) = customer_by_code(&world, &shop, &delivery_code(&shop));
+    let id = row["who"]["person"].as_str().unwrap();
+    let mut page = enter(&shop);
+    assert!(read(&mut page, &serving(id)).contains("Copy for DPD"));
+
+    let address = r#"{ "path": "contact/me", "whole_address": true }"#;
+    assert_eq!(request(&ana, "POST", "/v1/remove", address).status, 200);
+    until("her address is gone", 60, || {
+        !read(&mut page, &serving(id)).contains("Perrache")
+    });
+
+    for path in [serving(id), format!("/customers/{id}")] {
+        let shown = read(&mut page, &path);
+        assert!(
+            shown.contains(NAME) && !shown.contains("Copy for"),
+            "{shown}"
+        );
+    }
 }
 
 #[test]

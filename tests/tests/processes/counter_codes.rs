@@ -1,17 +1,19 @@
 //! Tests of counter codes and of invitations with a request, on real nodes.
 
+use std::collections::BTreeSet;
+
 use allod_harness::{
     BackgroundCommand, Engine, Node, World, control::request, eventually, free_port, raw_store,
     until,
 };
 use allod_protocol::step::table::Key;
 use allod_tests::real::clock::Clock;
-use serde_json::json;
+use serde_json::{Value, json};
 
-use crate::{
-    backup::restored,
-    insights::{enter, read},
-};
+use crate::insights::{enter, read};
+
+const CITY: &str = "contact/me/city";
+const PHONE: &str = "contact/me/phone";
 
 #[test]
 fn a_copied_name_is_lent_only_what_the_person_names_herself() {
@@ -34,6 +36,12 @@ fn a_copied_name_is_lent_only_what_the_person_names_herself() {
 
     // Connecting first, even under another name, and asking afterwards gains it nothing.
     ana.run(&format!("peer accept {code} --name bread --yes"));
+    assert_eq!(ana.run("peer show bread")["calls_itself"], "MiII");
+    let customer = impostor.items("peer list").remove(0);
+    let customer = customer["id"].as_str().unwrap();
+    impostor.run(&format!(
+        "ask {customer} contact/me/city --purpose delivery"
+    ));
     let open_ask = || {
         eventually("the request arrives", 60, || {
             let mut asks = ana.items("request list --in").into_iter();
@@ -54,8 +62,6 @@ fn a_copied_name_is_lent_only_what_the_person_names_herself() {
     ana.run(&format!(
         "request answer {ask} --only contact/me/city --yes"
     ));
-    let customer = impostor.items("peer list").remove(0);
-    let customer = customer["id"].as_str().unwrap();
     impostor.run(&format!("ask {customer} contact/me/name --purpose care"));
     let ask = open_ask();
     let sheet = enter(&ana).get(&format!("/asks/{ask}")).body;
@@ -64,7 +70,7 @@ fn a_copied_name_is_lent_only_what_the_person_names_herself() {
 }
 
 #[test]
-fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
+fn a_printed_code_connects_and_lends_after_a_restart_until_it_is_withdrawn() {
     let world = World::new(Engine::Sled);
     let mut shop = world.company("shop");
     let ana = world.person("ana");
@@ -98,15 +104,13 @@ fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
     shop.start();
 
     let connected = ana.run(&format!("peer accept --image {picture} --yes"));
-    until("the request arrives", 60, || {
-        !ana.items("request list").is_empty()
-    });
     let customer = shop.items("peer list").remove(0);
     assert_eq!(
-        (&customer["words"], &customer["by_code"]),
-        (&connected["words"], &true.into())
+        (&customer["number"], &customer["by_code"]),
+        (&connected["number"], &true.into())
     );
-    assert!(customer["account"].is_null() && ana.items("request list")[0]["until"].is_string());
+    assert!(customer["account"].is_null() && connected["words"].is_null());
+    assert!(ana.items("loans").is_empty());
 
     // The same code again only says that she is there, unless she asks to lend.
     let here = ana.run(&format!("peer accept {text} --yes"));
@@ -117,7 +121,9 @@ fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
     let lend = format!("peer accept {text} --lend --yes");
     assert_eq!(ana.expect_refusal(&lend).code, "not_found");
     ana.run("set contact/me/city=Lyon contact/me/phone=0639981234");
-    assert_eq!(ana.run(&lend)["lend"], json!(["contact/me/city"]));
+    let lent = ana.run(&lend);
+    assert_eq!(lent["lend"], json!(["contact/me/city"]));
+    assert!(lent["until"].is_string(), "{lent}");
     shop.wait_for_value("contact/me/city", customer["id"].as_str().unwrap(), "Lyon");
     assert_eq!(shop.items("peer list").len(), 1);
 
@@ -186,13 +192,12 @@ fn the_owner_replaces_all_codes_in_the_terminal_and_on_the_page() {
         panic!("one code is in use")
     };
     assert_ne!(newest["id"], new["id"]);
-    ana.run(&format!(
-        "peer accept {} --yes",
+    ana.run("set contact/me/city=Lyon");
+    let lent = ana.run(&format!(
+        "peer accept {} --lend --yes",
         newest["code"].as_str().unwrap()
     ));
-    until("the request arrives", 60, || {
-        !ana.items("request list").is_empty()
-    });
+    shop.wait_for_value("contact/me/city", &name_at_shop(&lent), "Lyon");
 }
 
 #[test]
@@ -322,140 +327,190 @@ fn a_shop_learns_that_its_own_relay_allows_more_customers() {
 }
 
 #[test]
-fn a_code_of_a_shop_that_is_off_is_tried_for_three_days_and_today_tells_how_it_ended() {
-    let world = World::new(Engine::Sled);
-    let mut shop = world.company("shop");
-    let mut ana = world.home("ana", "person");
-    let (clock, environment) = Clock::beside(&ana.home);
-    ana.environment = environment;
-    // The end-to-end test ends at the true time, at which the shop runs.
-    clock.set("-4d");
-    ana.start();
-    ana.run("set contact/me/city=Lyon contact/me/name=Ana");
-    let add = "code add --ask contact/me/city --ask contact/me/name --purpose delivery";
-    let [good, withdrawn] = [(); 2].map(|()| shop.run(add));
-    shop.run(&format!(
-        "code remove {}",
-        withdrawn["id"].as_str().unwrap()
-    ));
-    let [good, withdrawn] = [&good, &withdrawn].map(|code| code["code"].as_str().unwrap());
-    shop.stop();
-
-    let scan = format!(
-        "--part\r\nContent-Disposition: form-data; name=\"text\"\r\n\r\n{good}\r\n--part--\r\n"
+fn a_shop_that_was_off_reads_what_was_lent_meanwhile_and_never_what_was_taken_back() {
+    lend_while_the_shop_is_away(
+        |shop| drop(shop.stop()),
+        |shop| {
+            // After a week without a word from them, the loans' leases would be over.
+            let (clock, environment) = Clock::beside(&shop.home);
+            shop.environment = environment;
+            clock.set("+6d");
+            shop.start();
+        },
     );
-    let asked = enter(&ana).submit("/connect", "/connect", &scan).body;
-    assert!(
-        ["keep trying", "Anyone can print a code", "IP address"]
-            .iter()
-            .all(|part| asked.contains(part)),
-        "{asked}"
-    );
-    assert!(
-        !today(&ana).contains("trying"),
-        "nothing is tried without her yes"
-    );
-    keep_trying(&ana, good);
-    clock.set("-1h");
-    assert!(today(&ana).contains("within three days"));
-
-    keep_trying(&ana, good);
-    let backup = world.directory().join("backup");
-    ana.run(&format!("backup create {}", backup.display()));
-    let id = request(&ana, "GET", "/v1/retries", "").json()["items"][0]["id"].take();
-    let stop = format!("/connect/retries/{}/stop", id.as_str().unwrap());
-    crate::page::presses(&ana, "/", &stop);
-    assert!(!today(&ana).contains("trying"));
-    let back = world.uninitialised_node("back");
-    restored(&back, &backup, &ana.phrase, Engine::Sled)
-        .json()
-        .unwrap();
-    assert!(today(&back.started()).contains("stopped trying when you restored"));
-
-    shop.start();
-    keep_trying(&ana, good);
-    let by_hand = request(
-        &ana,
-        "POST",
-        "/v1/accept",
-        &json!({ "text": good }).to_string(),
-    )
-    .json();
-    request(
-        &ana,
-        "POST",
-        &format!("/v1/pairings/{}/confirm", by_hand["id"].as_str().unwrap()),
-        r#"{"same":false}"#,
-    );
-    assert!(
-        !today(&ana).contains("trying"),
-        "an earlier scan does not overrule her no"
-    );
-
-    keep_trying(&ana, withdrawn);
-    keep_trying(&ana, good);
-    ana.kill_and_restart();
-    ana.run("lock");
-    clock.set("+0");
-    ana.run("unlock");
-    until("the request arrives", 60, || {
-        !ana.items("request list").is_empty()
-    });
-    let told = today(&ana);
-    assert!(
-        ["has withdrawn", "now connected", "Not verified"]
-            .iter()
-            .all(|part| told.contains(part)),
-        "{told}"
-    );
-    assert!(ana.items("loans").is_empty());
-
-    let mut page = enter(&ana);
-    let ask = format!(
-        "/asks/{}",
-        ana.items("request list")[0]["ask"].as_str().unwrap()
-    );
-    for day in ["", "2001-01-01"] {
-        let again = page
-            .submit(
-                &ask,
-                &ask,
-                &format!("lend=contact/me/city&until=day&day={day}"),
-            )
-            .body;
-        assert!(
-            again.contains(r#"city" checked>"#) && again.contains(r#"value="contact/me/name">"#),
-            "{again}"
-        );
-    }
-    page.submit(&ask, &ask, "lend=contact/me/city");
-    let customer = shop.items("peer list").remove(0);
-    shop.wait_for_value("contact/me/city", customer["id"].as_str().unwrap(), "Lyon");
-    assert!(!today(&ana).contains("now connected"));
 }
 
 #[test]
-fn trying_again_skips_neither_the_words_of_an_invitation_nor_the_consent_to_a_relay() {
+fn a_shop_that_was_locked_reads_what_was_lent_meanwhile_and_never_what_was_taken_back() {
+    lend_while_the_shop_is_away(
+        |shop| drop(shop.run("lock")),
+        |shop| drop(shop.run("unlock")),
+    );
+}
+
+/// While the shop is away, one customer lends, a second lends and takes back, and a regular lends
+/// more. None of them is online when it returns.
+fn lend_while_the_shop_is_away(leave: fn(&mut Node), come_back: fn(&mut Node)) {
+    let world = World::new(Engine::Sled);
+    let mut shop = world.home("shop", "company").only_dialling().started();
+    let (_relay, url) = relay_of(&world, &shop);
+    let [for_city, for_phone] = [CITY, PHONE].map(|path| {
+        let code = shop.run(&format!("code add --ask {path} --purpose delivery"));
+        format!(
+            "peer accept {} --lend --yes",
+            code["code"].as_str().unwrap()
+        )
+    });
+    let mut customers = ["Lyon", "Dijon", "Brest"].map(|city| {
+        let person = world.home(city, "person").only_dialling().started();
+        person.run(&format!("relay add {url} --yes"));
+        person.run(&format!("set {CITY}={city} {PHONE}=0639981234"));
+        person
+    });
+    let [first, second, regular] = &customers;
+    regular.run(&for_city);
+    wait_until_filed(first, &for_phone);
+    let regulars_name = eventually("the regular has her number", 60, || {
+        let peer = regular.run("peer show shop");
+        peer["number"].is_number().then(|| name_at_shop(&peer))
+    });
+    shop.wait_for_value(CITY, &regulars_name, "Brest");
+
+    leave(&mut shop);
+    let said = first.run_text(&for_city).expect_success().stdout_text();
+    assert!(
+        said.contains("Waiting at the relay for shop") && !said.contains("No."),
+        "{said}"
+    );
+    assert_eq!(second.run(&for_city)["delivery"], "relayed");
+    second.run("take-back shop --yes");
+    until("her new post is at the relay", 60, || {
+        second.run("peer show shop")["undelivered"]["delivery"] == "relayed"
+    });
+    let more = regular.run(&for_phone);
+    assert_eq!(
+        (&more["delivery"], &more["lend"]),
+        (&json!("relayed"), &json!([PHONE]))
+    );
+    for customer in &mut customers {
+        customer.stop();
+    }
+
+    come_back(&mut shop);
+    shop.wait_for_value(PHONE, &regulars_name, "0639981234");
+    let cities = eventually("both openings are read", 60, || {
+        let read = |peer: Value| match shop.read_lent(CITY, peer["id"].as_str().unwrap()) {
+            Ok(city) => city.as_str().unwrap().to_owned(),
+            Err(refused) => refused.code,
+        };
+        let cities = BTreeSet::from_iter(shop.items("peer list").into_iter().map(read));
+        (cities.len() == 3).then_some(cities)
+    });
+    assert_eq!(Vec::from_iter(cities), ["Brest", "Lyon", "revoked"]);
+
+    let news = request(&shop, "GET", "/v1/customers/news", "").json();
+    let newest = &news["deeds"][0]["did"];
+    assert!(newest["waited_since"].is_string(), "{news}");
+}
+
+#[test]
+fn another_company_at_a_codes_address_does_not_hide_the_card_at_its_relay() {
+    let world = World::new(Engine::Sled);
+    let mut shop = world.company("shop");
+    let ana = world.person("ana");
+    let (_relay, url) = relay_of(&world, &shop);
+    ana.run(&format!("relay add {url} --yes"));
+    let code = shop.run("code add")["code"].take();
+    let scanned = json!({ "text": code }).to_string();
+    until("the card is at the relay", 60, || {
+        shop.stop();
+        let is_filed = request(&ana, "POST", "/v1/previews", &scanned).status == 200;
+        shop.start();
+        is_filed
+    });
+    shop.stop();
+
+    let mut successor = world.home("successor", "company");
+    successor.listen = shop.listen.clone();
+    successor.start();
+    let receipt = ana.run(&format!("peer accept {} --yes", code.as_str().unwrap()));
+    assert_eq!(receipt["name"], "shop");
+    assert!(successor.items("peer list").is_empty());
+}
+
+/// Waits until the relay has the card of the code in this command. It lends nothing.
+fn wait_until_filed(person: &Node, accept: &str) {
+    let body = json!({ "text": accept }).to_string();
+    until("the card is at the relay", 60, || {
+        request(person, "POST", "/v1/previews", &body).status == 200
+    });
+}
+
+#[test]
+fn a_code_skips_neither_the_preview_nor_the_consent_to_a_relay() {
     let world = World::new(Engine::Sled);
     let shop = world.company("shop");
     let ana = world.person("ana");
-    let retry = |body: serde_json::Value| request(&ana, "POST", "/v1/retries", &body.to_string());
+    let post = |path: &str, body: Value| request(&ana, "POST", path, &body.to_string()).json();
+    let (_relay, url) = relay_of(&world, &shop);
+    let code = shop.run("code add")["code"].take();
+
+    for (path, body, refusal) in [
+        (
+            "/v1/previews",
+            json!({ "text": code }),
+            "node-relays-not-agreed",
+        ),
+        (
+            "/v1/accept",
+            json!({ "text": code, "relays": [url] }),
+            "code-needs-check-in",
+        ),
+    ] {
+        assert_eq!(post(path, body)["error"]["id"], refusal);
+    }
+    let preview = post("/v1/previews", json!({ "text": code, "relays": [url] }));
+    assert_eq!(preview["name"], "shop", "{preview}");
+    assert!(shop.items("peer list").is_empty());
+
+    // The preview of an invitation is no way around its words.
     let invited = request(&shop, "POST", "/v1/invitations", "{}").json();
-    assert_eq!(
-        retry(json!({ "text": invited["invitation"].as_str().unwrap() })).status,
-        400
+    let preview = post("/v1/previews", json!({ "text": invited["invitation"] }));
+    let check_in = format!("/v1/previews/{}/check-in", preview["id"].as_str().unwrap());
+    assert_eq!(post(&check_in, json!({}))["error"]["id"], "words-needed");
+}
+
+#[test]
+fn a_company_connects_by_the_code_of_another_under_a_name_of_its_choice() {
+    let world = World::new(Engine::Sled);
+    let mill = world.company("mill");
+    let bakery = world.company("bakery");
+    let accept = format!(
+        "peer accept {} --yes",
+        mill.run("code add")["code"].as_str().unwrap()
     );
 
-    let (_relay, url) = relay_of(&world, &shop);
-    let code = shop.run("code add");
     assert_eq!(
-        retry(json!({ "text": code["code"] })).json()["error"]["id"],
-        "node-relays-not-agreed"
+        bakery.expect_refusal(&format!("{accept} --name=-x")).code,
+        "usage"
     );
+    assert!(mill.items("peer list").is_empty());
     assert_eq!(
-        retry(json!({ "text": code["code"], "relays": [url] })).status,
-        200
+        bakery.run(&format!("{accept} --name flour"))["name"],
+        "flour"
     );
+    until("the mill knows it", 60, || {
+        mill.try_run("peer show bakery").is_ok()
+    });
+
+    let refused = bakery.expect_refusal(&format!("{accept} --name wheat"));
+    assert!(refused.message.contains("already connected"), "{refused:?}");
+    assert_eq!(bakery.items("peer list").len(), 1);
+}
+
+/// What a shop calls the customer whose receipt or relationship this is.
+pub fn name_at_shop(shown_to_her: &Value) -> String {
+    format!("customer-{}", shown_to_her["number"])
 }
 
 /// Starts a relay, adds it to the shop's, and returns it with its address.
@@ -468,24 +523,4 @@ pub fn relay_of(world: &World, shop: &Node) -> (BackgroundCommand, String) {
     relay.next_json();
     shop.run(&format!("relay add {url} --yes"));
     (relay, url)
-}
-
-fn keep_trying(node: &Node, code: &str) {
-    let text = String::from_iter(code.bytes().map(|byte| format!("%{byte:02x}")));
-    enter(node).submit("/connect", "/connect/retries", &format!("text={text}"));
-    assert!(today(node).contains("Stop trying"));
-}
-
-/// Today with all its news. A jump of the clock closes the page, so it is opened first.
-fn today(node: &Node) -> String {
-    let mut page = enter(node);
-    let mut shown = String::new();
-    if page.get("/").status != 200 {
-        page.submit("/open", "/open", "");
-    }
-    until("Today is complete", 60, || {
-        shown = page.get("/").body;
-        !shown.is_empty() && !shown.contains("there may be more")
-    });
-    shown
 }

@@ -1,10 +1,20 @@
 //! Tests of counter codes, the domain's file and offers in a company with several shards.
 
-use allod_harness::{Company, Engine, Member, Node, Postgres, World, until};
+use std::{collections::BTreeSet, process::Command};
+
+use allod_harness::{
+    Company, Engine, Member, Node, Outcome, Postgres, World, control::request, until,
+};
+use allod_protocol::{
+    peer::pairing::invitation::{Scanned, parse_scanned},
+    wire::card::FiledCard,
+};
+use data_encoding::HEXLOWER;
 use serde_json::{Value, json};
 
 use crate::{
-    counter::customer_by_code,
+    counter::{customer_by_code, serving},
+    counter_codes::relay_of,
     cross_shard_commands::two_shards,
     insights::{enter, read},
     routers::holds_with,
@@ -14,11 +24,11 @@ fn text(value: &Value) -> &str {
     value.as_str().unwrap()
 }
 
-/// Scans a code, and waits for its request from this shard.
+/// Scans a code, and checks that this shard has answered.
 fn connects(person: &Node, code: &Value, shard: &Member) {
     person.run(&format!("peer accept {} --yes", text(&code["code"])));
-    until("the code's request arrives", 60, || {
-        person.items("request list").len() == 1
+    until("its answer arrives", 60, || {
+        person.items("peer list")[0]["number"].is_number()
     });
     let known = &person.items("peer list")[0]["addresses"];
     assert!(
@@ -100,6 +110,56 @@ fn printed_codes_work_after_the_move_while_a_shard_is_added_frozen_and_down() {
 }
 
 #[test]
+fn one_code_takes_loans_at_a_relay_while_both_shards_are_off() {
+    let postgres = Postgres::start();
+    let world = World::new(Engine::Sled);
+    let company = Company::at(&world, &postgres.url());
+    let mut first = company.start_first_shard("shop");
+    let mut second = company.new_shard("second").started();
+    let (_relay, url) = relay_of(&world, &first);
+    let code = first.run("code add --ask contact/me/city --purpose delivery");
+    assert!(code["risk"].is_null(), "{code}");
+    let accept = format!("peer accept {} --lend --yes", text(&code["code"]));
+    let customer = |city: &str| {
+        let person = world.home(city, "person").only_dialling().started();
+        person.run(&format!("relay add {url} --yes"));
+        person.run(&format!("set contact/me/city={city}"));
+        person
+    };
+    let [ana, ben] = ["Lyon", "Dijon"].map(customer);
+
+    // The relay hands out the card of a random shard, also of the one that did not make the code.
+    let Ok(Scanned::Code(scanned)) = parse_scanned(text(&code["code"])) else {
+        panic!("it is a code");
+    };
+    let card = format!(
+        "/v1/cards/{}/{}",
+        HEXLOWER.encode(&scanned.identity().card_key.to_bytes()),
+        HEXLOWER.encode(&scanned.name())
+    );
+    let mut shards = BTreeSet::new();
+    until("both shards have filed a card", 60, || {
+        let filed = Outcome::from_command(Command::new("curl").arg(format!("{url}{card}")), b"");
+        shards.extend(FiledCard::verify(&filed.stdout).map(|filed| filed.filing.shard));
+        shards.len() == 2
+    });
+
+    first.stop();
+    second.stop();
+    for person in [&ana, &ben] {
+        assert_eq!(person.run(&accept)["delivery"], "relayed");
+    }
+
+    first.start();
+    second.start();
+    until("the company has both loans, each once", 60, || {
+        let rows = first.items("customer list --purpose delivery");
+        let shown = json!(rows).to_string();
+        rows.len() == 2 && shown.contains("Lyon") && shown.contains("Dijon")
+    });
+}
+
+#[test]
 fn any_shards_code_or_invitation_leads_to_her_one_relationship_and_she_keeps_her_number() {
     let postgres = Postgres::start();
     let world = World::new(Engine::Sled);
@@ -118,9 +178,16 @@ fn any_shards_code_or_invitation_leads_to_her_one_relationship_and_she_keeps_her
     dan.run(&format!("peer accept {} --yes", code_of(&first)));
     let mut page = enter(&first);
     until("her visit is at the other shard's counter", 60, || {
-        let counter = read(&mut page, "/");
-        counter.contains(&format!("No. {number} Scanned again")) && counter.contains("Quillévéré")
+        read(&mut page, "/").contains(&format!("No. {number} Scanned again"))
     });
+    let id = text(&row()["who"]["person"]).to_owned();
+    assert!(read(&mut page, &serving(&id)).contains("Quillévéré"));
+    let queue = || request(&first, "GET", "/v1/customers/queue", "").json()["scans"].clone();
+    let scans = queue();
+    let newest = scans.as_array().unwrap().last().unwrap();
+    let done = format!("person={id}&until={}", text(&newest["did"]["at"]));
+    page.submit(&serving(&id), "/counter/served", &done);
+    assert!(!queue().to_string().contains(&id));
 
     for (shard, offered) in [(&first, "K-1"), (&first, "K-2"), (&second, "K-3")] {
         let mut inviting = shard.spawn(&format!(

@@ -183,16 +183,18 @@ fn a_script_erases_nothing_and_reports_no_breach_without_a_yes() {
 }
 
 #[test]
-fn who_came_by_the_counter_code_is_linked_only_after_the_six_words_were_compared() {
+fn who_came_by_the_counter_code_is_linked_only_after_her_screen_was_compared() {
     let world = World::new(Engine::Sled);
     let shop = world.company("shop");
     let ana = world.person("Ana");
-    let words = ana.run(&format!(
+    ana.run(&format!(
         "peer accept {} --yes",
         shop.run("code add")["code"].as_str().unwrap()
-    ))["words"]
-        .clone();
-    let name = format!("customer-{}", ana.items("peer list")[0]["number"]);
+    ));
+    let number = allod_harness::eventually("the shop answers", 60, || {
+        ana.items("peer list")[0]["number"].as_u64()
+    });
+    let name = format!("customer-{number}");
     let known = || {
         shop.try_run(&format!("peer show {name}"))
             .ok()
@@ -202,16 +204,10 @@ fn who_came_by_the_counter_code_is_linked_only_after_the_six_words_were_compared
     let tab = Tab::of(&shop);
     let path = format!("/customers/{}/number", peer["id"].as_str().unwrap());
 
-    let listed: String = words
-        .as_array()
-        .unwrap()
-        .iter()
-        .flat_map(|it| ["<li>", it.as_str().unwrap(), "</li>"])
-        .collect();
-    assert!(tab.get(&path).contains(&listed));
+    assert!(tab.get(&path).contains("Their phone shows"));
     assert!(
         tab.post(&path, "number=10042")
-            .contains("Compare the six words first")
+            .contains("Compare with their screen first")
     );
     assert_eq!(
         shop.expect_refusal(&format!("peer customer {name} 10042"))

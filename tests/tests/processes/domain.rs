@@ -2,8 +2,10 @@
 
 use std::{fs, process::Command};
 
-use allod_harness::{BackgroundCommand, Engine, Node, Outcome, World, pair, require_tools, until};
-use serde_json::Value;
+use allod_harness::{
+    BackgroundCommand, Engine, Node, Outcome, World, control::request, pair, require_tools, until,
+};
+use serde_json::{Value, json};
 
 /// Serves the folder `www`, and notes each POST in `posts`. The certificate holds for all hosts but
 /// `wrong.example`.
@@ -214,6 +216,81 @@ fn a_restored_company_is_believed_after_publishing_its_new_file() {
             .stdout_text()
             .contains("Its website, shop.example, confirmed this on")
     );
+}
+
+#[test]
+fn a_printed_code_follows_the_card_key_that_its_site_names_and_no_other() {
+    let world = World::new(Engine::Sled);
+    let mut web = web(&world);
+    let ana = home(&world, &web, "ana", "person")
+        .only_dialling()
+        .started();
+    let mut shop = home(&world, &web, "shop", "company");
+    shop.listen = vec!["/ip4/203.0.113.7/tcp/4001".to_owned()];
+    shop.start();
+    let file = world.directory().join("www/.well-known/allod.json");
+    let publish = |own: &Value| fs::write(&file, own["file"].as_str().unwrap()).unwrap();
+    let preview = |code: &Value| {
+        let body = json!({ "text": code["code"] }).to_string();
+        request(&ana, "POST", "/v1/previews", &body).json()
+    };
+    let stops_codes = |shop: &Node| {
+        let said = shop.run_text("doctor").stdout_text();
+        said.contains("can’t use your counter codes")
+    };
+
+    let without_domain = shop.run("code add");
+    let before = shop.run("admin domain prove shop.example");
+    let printed = shop.run("code add");
+    for code in [&without_domain, &printed] {
+        assert_eq!(preview(code)["error"]["id"], "code-not-of-site");
+    }
+    assert!(stops_codes(&shop));
+    publish(&before);
+    for code in [&without_domain, &printed] {
+        assert_eq!(preview(code)["domain"]["state"], "proven");
+    }
+    assert!(!stops_codes(&shop));
+
+    // Whoever has only the website names a key under which the code has no card.
+    let mut taken_over: Value = serde_json::from_str(before["file"].as_str().unwrap()).unwrap();
+    taken_over["card"] = taken_over["keys"][0].clone();
+    fs::write(&file, taken_over.to_string()).unwrap();
+    assert_eq!(preview(&printed)["error"]["id"], "code-not-of-site");
+    let checked = shop.run_text("admin domain");
+    assert!(
+        checked.exit == 1 && checked.stdout_text().contains("\"card\""),
+        "{}",
+        checked.stderr
+    );
+
+    // A restore draws a new key, and the new file leads the printed code to it.
+    let backup = world.directory().join("shop.backup");
+    shop.run(&format!("backup create {}", backup.display()));
+    shop.stop();
+    fs::remove_dir_all(&shop.home).unwrap();
+    super::backup::restored(&shop, &backup, &shop.phrase, Engine::Sled)
+        .json()
+        .unwrap();
+    shop.start();
+    shop.run("admin review --approve all");
+    publish(&before);
+    assert!(stops_codes(&shop));
+    publish(&shop.run("admin domain"));
+    assert_eq!(preview(&printed)["domain"]["state"], "proven");
+    assert!(!stops_codes(&shop));
+
+    // Replacing the codes asks for an upload, even before the site is checked again.
+    let replaced = shop.items("code replace --yes").remove(0);
+    let own = request(&shop, "GET", "/v1/domain?unchecked=true", "").json();
+    assert_eq!(own["lacks_card_key"], true, "{own}");
+    let today = crate::page::screen(&shop, "/");
+    assert!(today.contains("Publish your new key"), "{today}");
+
+    // While the site is down, only the printed key counts.
+    web.kill();
+    assert_eq!(preview(&replaced)["domain"]["state"], "unchecked");
+    assert!(preview(&printed)["error"].is_object());
 }
 
 #[test]

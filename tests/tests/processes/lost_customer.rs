@@ -35,6 +35,8 @@ fn a_customer_whom_the_backup_does_not_know_connects_again_only_after_disconnect
         .json()
         .unwrap();
     shop.start();
+    let review = shop.run_text("admin review").stdout_text();
+    assert!(review.contains("you printed no longer work"), "{review}");
     shop.run(&format!(
         "admin review --approve {}",
         code["id"].as_str().unwrap()
@@ -48,15 +50,24 @@ fn a_customer_whom_the_backup_does_not_know_connects_again_only_after_disconnect
     let said = shown.expect_success().stdout_text();
     assert!(said.contains("allod peer forget shop"), "{said}");
 
-    // A thief of the backup shows the same code, so the code alone makes no second relationship.
-    assert_eq!(ana.run(&accept)["delivery"], "queued");
+    // No backup holds the key of the printed code. A thief of the backup can print a new one, so
+    // that alone makes no second relationship.
+    let refused = ana.expect_refusal(&accept);
+    assert!(refused.message.contains("leads nowhere"), "{refused:?}");
+    let reprinted = shop.run("code show")["code"].take();
+    let accept = format!("peer accept {} --yes", reprinted.as_str().unwrap());
+    let refused = ana.expect_refusal(&accept);
+    assert!(
+        refused.message.contains("hasn’t confirmed to you"),
+        "{refused:?}"
+    );
     assert_eq!(ana.items("peer list").len(), 1);
     assert_eq!(ana.run("peer show shop")["state"], "paired");
 
     let again = "/companies/shop/again";
     assert!(read(&mut page, again).contains("A thief of its backup"));
     crate::page::presses(&ana, again, again);
-    let peer = ana.run(&accept)["peer"].as_str().unwrap().to_owned();
+    let peer = ana.run(&accept)["name"].as_str().unwrap().to_owned();
     ana.run(&format!(
         "grant {peer} contact/me/city --purpose delivery --yes"
     ));

@@ -95,7 +95,7 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
     shop.wait_for_value(&street, "ana", NEW);
     assert_eq!(shop.read_lent("contact/me/city", "ana").unwrap(), "Lyon");
     assert!(shop.read_lent("contact/me/address_extra", "ana").is_err());
-    assert_eq!(ana.get("contact/me/country"), "France");
+    assert_eq!(ana.get("contact/me/country"), "FR");
     has(
         &ana.expect_refusal("letter moving --cancel").message,
         &["already your address"],
@@ -174,7 +174,7 @@ fn a_changed_or_cancelled_move_discards_its_drafts_and_names_those_who_were_told
     let view = ana.run("letter moving");
     assert_eq!(
         [&view["stage"], &view["pending"]["country"]],
-        ["waiting", "France"]
+        ["waiting", "FR"]
     );
     let draft = write();
     plan(&ana, 20);

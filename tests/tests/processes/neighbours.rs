@@ -6,9 +6,10 @@ use std::{
     net::TcpStream,
 };
 
-use allod_harness::{BackgroundCommand, Engine, Node, World, until};
+use allod_harness::{BackgroundCommand, Engine, Node, World, eventually, until};
 use allod_protocol::{model::relay::MailboxSecret, wire::post::Post};
 use data_encoding::HEXLOWER;
+use serde_json::Value;
 
 use crate::counter_codes::relay_of;
 
@@ -43,8 +44,10 @@ impl Street {
         let person = self.world.home(name, "person").only_dialling().started();
         person.run(&format!("relay add {} --yes", self.url));
         person.run(&format!("set {CITY}={city}"));
-        let number =
-            person.run(&format!("peer accept {} --lend --yes", self.code))["number"].clone();
+        person.run(&format!("peer accept {} --lend --yes", self.code));
+        let number = eventually("the shop answers", 60, || {
+            Some(person.run("peer show shop")["number"].take()).filter(Value::is_number)
+        });
 
         let peers = self.shop.items("peer list");
         let peer = peers.iter().find(|peer| peer["number"] == number).unwrap();

@@ -4,6 +4,7 @@
 //! tests.
 
 mod bills;
+mod early_sheet;
 mod hostile;
 mod interruptions;
 mod new_phone;
@@ -12,6 +13,8 @@ mod push_service;
 mod relocation;
 mod returning;
 mod shipped;
+mod sleeping_shop;
+mod trace;
 
 use std::{
     env, fs,
@@ -30,6 +33,8 @@ use allod_harness::{
 use allod_tests::real::clock::Clock;
 use allod_xtask::site::Site;
 use serde_json::json;
+
+use self::trace::Trace;
 
 const SHOP: &str = "Corner Shop";
 const ANA: &str = "Anastasia";
@@ -186,9 +191,7 @@ impl Counter {
     /// Goes from the link to the shop's request, and fills it in.
     fn connect(&self, phone: &Browser, look: impl Fn(&str)) {
         phone.go(&self.link());
-        phone.find("#relays");
-        look("phone-first");
-        phone.follow(BUTTON);
+
         fill_in_the_sheet(phone);
         look("phone-ask");
     }
@@ -219,10 +222,15 @@ fn customer_of(shop: &Node) -> String {
         .to_owned()
 }
 
-/// Types her name and address into a request.
+/// Waits for the engine's sheet, and types her name and address into it.
 fn fill_in_the_sheet(phone: &Browser) {
+    phone.find("#lend");
+    type_details(phone);
+}
+
+fn type_details(phone: &Browser) {
     phone.fill("[name$='/name']", ANA);
-    phone.select("#country", "FR");
+    phone.select("[name=country]", "FR");
     for (line, value) in ADDRESS {
         phone.fill(&format!("[name={line}]"), value);
     }
@@ -234,6 +242,19 @@ fn code_of(shop: &Node, more: &str) -> String {
         "code add --ask contact/me/name{asked} --optional contact/me/phone --purpose delivery --for 1y {more}"
     ));
     code["code"].as_str().unwrap().to_owned()
+}
+
+fn has(phone: &Browser, selector: &str) -> bool {
+    let script = format!("return document.querySelector({}) != null", json!(selector));
+    phone.run_script(&script) == true
+}
+
+/// Runs a script at the start of each later document. Returns what removes it again.
+fn run_before_app(phone: &Browser, script: &str) -> serde_json::Value {
+    phone.devtools(
+        "Page.addScriptToEvaluateOnNewDocument",
+        json!({ "source": script }),
+    )
 }
 
 /// Follows the link whose path begins like this.
@@ -322,14 +343,14 @@ fn look_at_all_screens(phone: &Browser) {
 
 #[test]
 #[ignore = "it needs the app: cargo xtask full phone"]
-fn a_new_customer_lends_in_two_taps_and_takes_back_while_the_shop_is_off() {
+fn a_new_customer_lends_in_one_tap_and_takes_back_while_the_shop_is_off() {
     for language in [0, FRENCH] {
         let mut counter = Counter::new();
         let mut phone = counter.phone(language);
         phone.audits = true;
         counter.connect(&phone, |name| phone.audit_screen(name));
         phone.follow("#lend");
-        assert_eq!(phone.clicks.get(), 2);
+        assert_eq!(phone.clicks.get(), 1);
         phone.find("#receipt");
         counter
             .shop
@@ -449,10 +470,9 @@ fn the_app_reads_a_code_with_its_camera_and_from_a_photo() {
     phone.follow("form[action^='/first?'] button");
     visit(&phone, "/connect");
     phone.choose_file(&picture);
-    phone.wait_for_text("#relays", &counter.relay_url);
-    visit(&phone, "/connect");
+    phone.wait_for_text("#carriers", &counter.relay_url);
+    jump(&phone, "/connect");
     phone.follow("[data-camera] button");
-    phone.follow(BUTTON);
     phone.wait_for_text("h1", SHOP);
     assert_eq!(
         phone.run_script("return location.href"),

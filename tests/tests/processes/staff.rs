@@ -35,7 +35,7 @@ const SERVE: &str = "GET /customers/{id}/ask, POST /customers/{id}/ask, POST /cu
     GET /connect/{id}, \
     GET /connect/{id}/code, POST /connect/{id}/words, POST /connect/{id}/stop, GET /requests, GET /requests/received, \
     GET /requests/earlier, GET /shop/quote-requests, GET /shop/quote-requests/{id}, GET /customers/{id}/passed, \
-    POST /customers/{id}/passed, POST /customers/{id}/ready, \
+    POST /customers/{id}/passed, POST /customers/{id}/ready, POST /counter/served, \
     POST /customers/{id}/age, GET /messages, GET /messages/{id}, POST /messages/{id}, \
     POST /messages/{id}/done, POST /messages/{id}/mute, POST /messages/{id}/unmute";
 const NOT_EVEN_THE_OWNER: &str = "/lock /first /link /settings/passphrase /settings/words /settings/restart \
@@ -560,7 +560,10 @@ fn the_audit_has_each_change_by_a_login_and_each_look_at_a_customers_record() {
     let mut vic = stranger.hired(&shop, "Vic", "view");
     let mut olga = stranger.hired(&shop, "Olga", "owner");
     hire(&shop, "Sam", "serve");
-    // Signing in leads to the counter, which shows the address of the customer who came last.
+    // Signing in leads to the counter, which reads nothing until a customer is opened.
+    assert!(audit(&shop, "--by Vic").is_empty());
+    vic.get(&crate::counter::serving(&id));
+    olga.get(&crate::counter::serving(&id));
     assert_eq!(audit(&shop, "--by Vic"), ["Vic read Ana"]);
 
     let table = vic.get("/customers").body;
@@ -881,6 +884,9 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
     let (stranger, _) = Tablet::at(&shop);
     let [mut sam, mut olga] =
         [("Sam", "serve"), ("Olga", "owner")].map(|(name, role)| stranger.hired(&shop, name, role));
+    for clerk in [&mut sam, &mut olga] {
+        clerk.get(&crate::counter::serving(&id_of(&second, "Cleo")));
+    }
     assert_eq!(sam.get(&format!("/shard/1/customers/{his}")).status, 200);
     assert!(
         sam.send(

@@ -3,6 +3,7 @@
 use std::process::Command;
 
 use allod_harness::{Engine, Node, Outcome, World, http::Http, pair, require_tools, root, until};
+use data_encoding::HEXLOWER;
 use serde_json::Value;
 
 fn paired(world: &World) -> (Node, Node) {
@@ -85,6 +86,11 @@ fn both_sides_have_one_receipt_that_another_program_checks() {
             .contains("no one can tell who signed")
     );
 
+    check_as_third_party(&data);
+}
+
+/// Has another program check a receipt of a delivery under `SD-BASE-DP`, and refuse altered ones.
+fn check_as_third_party(data: &str) {
     require_tools(&["python3"]);
     let check = |data: &str| {
         Outcome::from_command(
@@ -93,7 +99,7 @@ fn both_sides_have_one_receipt_that_another_program_checks() {
         )
     };
     assert!(
-        check(&data)
+        check(data)
             .expect_success()
             .stdout_text()
             .contains("shop.localhost signed")
@@ -111,6 +117,34 @@ fn both_sides_have_one_receipt_that_another_program_checks() {
             "{lie}"
         );
     }
+}
+
+#[test]
+fn terms_that_a_code_accepts_give_a_receipt_that_another_program_checks() {
+    let world = World::new(Engine::Sled);
+    let alice = world.person("alice");
+    let shop = world.company("shop");
+    shop.run("admin domain prove shop.localhost");
+    let code = shop.run("code add --ask contact/me/city --purpose delivery --terms SD-BASE-DP");
+    alice.run("set contact/me/city=Lyon");
+
+    let accept = format!(
+        "peer accept {} --lend --their-terms --yes",
+        text(&code["code"])
+    );
+    let grant = text(&alice.run(&accept)["grants"][0]);
+    let show = format!("loans receipt {grant} --format iso27560");
+    let receipt = |node: &Node| node.run_text(&show).stdout_text();
+    until("the receipts are the same", 60, || {
+        receipt(&alice) == receipt(&shop)
+    });
+
+    let data = receipt(&alice);
+    assert!(
+        data.contains(&HEXLOWER.encode(b"allod/terms-card/1")),
+        "{data}"
+    );
+    check_as_third_party(&data);
 }
 
 #[test]

@@ -17,7 +17,7 @@ const ARM: &str = "aarch64-unknown-linux-gnu";
 const MACOS: &str = "aarch64-apple-darwin";
 pub const WASM: &str = "wasm32-unknown-unknown";
 /// The crates that a phone runs, which need no operating system.
-const PORTABLE: [&str; 13] = [
+const PORTABLE: [&str; 15] = [
     "crypto",
     "protocol",
     "formats",
@@ -30,7 +30,9 @@ const PORTABLE: [&str; 13] = [
     "app",
     "page",
     "phone",
+    "phone-environment",
     "phone-reader",
+    "phone-sheet",
 ];
 /// The portable crates must not depend on these, although some of them compile for WebAssembly.
 const FOR_COMPUTERS: [&str; 6] = ["clap", "hyper", "libp2p", "rusqlite", "sled", "ureq"];

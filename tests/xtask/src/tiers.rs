@@ -40,7 +40,7 @@ const CI: &[&str] = &[
     // PostgreSQL as a mirror and as a store.
     "test(browser::the_main_job_with_a_link_that_the_browser_opens)",
     "test(browser::demo::a_newcomer_lends_sees_it_at_the_shop_and_takes_it_back_in_english)",
-    "test(phone::a_new_customer_lends_in_two_taps)",
+    "test(phone::a_new_customer_lends_in_one_tap)",
     "test(routers::two_homes_behind_the_hardest_routers)",
     "test(mailed_letters::a_letter_goes_once_as_it_was_shown)",
     "test(mirror::a_purge_waits_for_a_locked_row)",

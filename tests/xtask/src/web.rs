@@ -14,9 +14,14 @@ use crate::{
 };
 
 /// Each crate's library, with the name under which the app loads it.
-const MODULES: [(&str, &str); 2] = [("allod_phone", "app"), ("allod_phone_reader", "qr")];
-const OF_SHELL: [&str; 5] = [
+const MODULES: [(&str, &str); 3] = [
+    ("allod_phone", "app"),
+    ("allod_phone_sheet", "sheet"),
+    ("allod_phone_reader", "qr"),
+];
+const OF_SHELL: [&str; 6] = [
     "shell.js",
+    "early.js",
     "screens.js",
     "storage.js",
     "device.js",
@@ -52,15 +57,10 @@ fn build_in(build: Build, target: &Path) -> Done<PathBuf> {
         &format!("build --locked --target {WASM} --profile {profile}"),
     );
 
-    compile
-        .args([
-            "-p",
-            "allod-phone",
-            "-p",
-            "allod-phone-reader",
-            "--target-dir",
-        ])
-        .arg(&scratch);
+    for (library, _) in MODULES {
+        compile.arg("-p").arg(library.replace('_', "-"));
+    }
+    compile.arg("--target-dir").arg(&scratch);
 
     if build == Build::Shipped {
         shell::run(&mut tools.command("cargo", "fetch --quiet --locked"))?;

@@ -3,44 +3,77 @@
 //!
 //! ```text
 //! text = "ALLOD:" ‖ Base32(raw)
-//! raw  = 3:u8 ‖ verify key:32 ‖ count:u8 ‖ way × count ‖ SHA256(all before)[..4]
+//! raw  = 3:u8 ‖ card key:32 ‖ company:16 ‖ id:16 ‖ length:u8 ‖ domain ‖ count:u8 ‖ way × count
+//!        ‖ SHA256(all before)[..4]
 //! ```
 //!
-//! A code holds no secret. Its first byte tells it from an invitation.
+//! A code is public. Its first byte tells it from an invitation.
 
 use data_encoding::BASE32_NOPAD;
 
 use super::{
     AddressError, CHECKSUM_BYTES, DialAddress, InvitationError, PREFIX, RAW_MAX_BYTES,
-    RelayMailbox, Ways, checksum, find, parse_text, truncate_hash,
+    RelayMailbox, Ways, checksum, find, is_host_name, parse_text, truncate_hash,
 };
 use crate::{identity::VerifyKey, key::sha256, reader::Reader};
 
 const VERSION: u8 = 3;
 
-/// The ways to a company, and the key that signs the invitations that are fetched from there.
+/// What a counter code says about whose it is.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CodeIdentity {
+    /// The key that signs the company's cards, unless its domain names another.
+    pub card_key: VerifyKey,
+    /// The [`fingerprint`] of the company's lasting key, which signs its cards too.
+    pub company: [u8; 16],
+    /// Tells this code from the company's others. Only those know it who have seen the code.
+    pub id: [u8; 16],
+    /// The company's domain, if it had one when the code was printed.
+    pub domain: Option<String>,
+}
+
+/// Who a company is, and the ways by which its card is fetched.
 #[derive(Clone, PartialEq, Eq)]
 pub struct CounterCode {
-    /// The original bytes, including unknown ways, because its name binds all of them.
+    /// The original bytes, including unknown ways.
     raw: Vec<u8>,
-    key: VerifyKey,
+    identity: CodeIdentity,
     ways: Ways,
 }
 
 impl CounterCode {
-    /// Creates a counter code from the key that verifies its invitations, and the addresses and
-    /// mailboxes at which the company is reached.
+    /// Creates a counter code that names these addresses and mailboxes.
     ///
     /// # Errors
-    /// [`AddressError`] if an address is invalid, or there are too many.
-    pub fn new(key: VerifyKey, ways: impl Into<Ways>) -> Result<CounterCode, AddressError> {
+    /// [`AddressError`] if an address or the domain is invalid, or there are too many.
+    pub fn new(identity: CodeIdentity, ways: impl Into<Ways>) -> Result<CounterCode, AddressError> {
         let ways = ways.into();
-        let mut raw = [&[VERSION][..], key.as_bytes(), &ways.encode()?].concat();
+        if !identity.domain.as_deref().is_none_or(is_host_name) {
+            return Err(AddressError::HostName);
+        }
+
+        let domain = identity.domain.as_deref().unwrap_or_default().as_bytes();
+        let length = u8::try_from(domain.len()).expect("a host name has 253 bytes at most");
+        let mut raw = [
+            &[VERSION][..],
+            identity.card_key.as_bytes(),
+            &identity.company,
+            &identity.id,
+            &[length],
+            domain,
+            &ways.encode()?,
+        ]
+        .concat();
         if raw.len() + CHECKSUM_BYTES > RAW_MAX_BYTES {
             return Err(AddressError::TooMany);
         }
+
         raw.extend(checksum(&raw));
-        Ok(CounterCode { raw, key, ways })
+        Ok(CounterCode {
+            raw,
+            identity,
+            ways,
+        })
     }
 
     /// Returns the first complete code in a text, by the rules of [`super::Invitation::find`].
@@ -48,8 +81,8 @@ impl CounterCode {
         find::find(text, |piece| parse_text(piece, CounterCode::from_bytes))
     }
 
-    /// Parses the raw bytes. Any other version, and a key that can't be used, are
-    /// [`InvitationError::Damaged`].
+    /// Parses the raw bytes. Any other version, a key that can't be used, and a domain that is no
+    /// host name are [`InvitationError::Damaged`].
     pub fn from_bytes(raw: &[u8]) -> Result<CounterCode, InvitationError> {
         if raw.len() > RAW_MAX_BYTES {
             return Err(InvitationError::TooLong);
@@ -63,15 +96,20 @@ impl CounterCode {
             return Err(InvitationError::Damaged);
         }
 
-        let key = VerifyKey::from_bytes(reader.array()?);
+        let identity = CodeIdentity {
+            card_key: VerifyKey::from_bytes(reader.array()?),
+            company: reader.array()?,
+            id: reader.array()?,
+            domain: Some(reader.read_host_name()?).filter(|name| !name.is_empty()),
+        };
         let ways = reader.read_ways_and_checksum(raw, VERSION)?;
-        if !key.is_usable() {
+        if !identity.card_key.is_usable() || !identity.domain.as_deref().is_none_or(is_host_name) {
             return Err(InvitationError::Damaged);
         }
 
         Ok(CounterCode {
             raw: raw.to_vec(),
-            key,
+            identity,
             ways,
         })
     }
@@ -86,15 +124,14 @@ impl CounterCode {
         format!("{PREFIX}{}", BASE32_NOPAD.encode(&self.raw))
     }
 
-    /// The name by which its company looks it up. A code with the same key and other addresses has
-    /// another name.
+    /// The name under which its card is filed.
     pub fn name(&self) -> [u8; 16] {
-        truncate_hash(&sha256(&[b"allod/code/name/1", &self.raw]))
+        code_name(&self.identity.id)
     }
 
-    /// The key that verifies the invitations that are fetched with this code.
-    pub fn key(&self) -> &VerifyKey {
-        &self.key
+    /// Whose it is.
+    pub fn identity(&self) -> &CodeIdentity {
+        &self.identity
     }
 
     /// The addresses at which the company can be dialled.
@@ -102,10 +139,21 @@ impl CounterCode {
         &self.ways.addresses
     }
 
-    /// The company's mailboxes at relays.
+    /// The mailboxes of the company's counter. Their relays have its card.
     pub fn mailboxes(&self) -> &[RelayMailbox] {
         &self.ways.mailboxes
     }
+}
+
+/// The name of the code with this id. It does not reveal the id, and stays when the company's keys
+/// change.
+pub fn code_name(id: &[u8; 16]) -> [u8; 16] {
+    truncate_hash(&sha256(&[b"allod/code/name/2", id]))
+}
+
+/// The short form in which a code names a company's lasting key.
+pub fn fingerprint(company_key: &[u8; 32]) -> [u8; 16] {
+    truncate_hash(&sha256(&[b"allod/code/company/1", company_key]))
 }
 
 opaque_debug!(CounterCode);

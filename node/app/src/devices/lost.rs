@@ -325,8 +325,11 @@ impl RecallingHome {
     fn adapt(&self, mut errand: RelayAction) -> Option<RelayAction> {
         match &mut errand {
             RelayAction::Dial { addresses, .. } => addresses.clear(),
-            RelayAction::Open(_) | RelayAction::Store { .. } => {}
-            RelayAction::Close(_) | RelayAction::Reserve { .. } => return None,
+            RelayAction::Open(_) | RelayAction::Create(_) | RelayAction::Store { .. } => {}
+            RelayAction::Close(_)
+            | RelayAction::Reserve { .. }
+            | RelayAction::PublishCard { .. }
+            | RelayAction::DeleteOpening { .. } => return None,
         }
 
         for relay in errand.relays_mut() {

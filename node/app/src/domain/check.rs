@@ -4,7 +4,7 @@
 
 use std::time::Duration;
 
-use allod_core::domain_file::{fetch, fetch_restores};
+use allod_core::domain_file::{PublishedFile, fetch};
 use allod_protocol::peer::{
     domain::{DomainCheck, NextCheck, RecordCheck},
     restore_key::{self, KeyCheck, RecordKeyCheck},
@@ -64,10 +64,10 @@ async fn check_claims_forever(api: &Api) {
 /// Fetches the restore keys that a company publishes at its domain, and passes them to the engine.
 /// A published key confirms the company's restore from a backup.
 async fn check_restore_key(api: &Api, look: KeyCheck) -> Reply<()> {
-    let named = fetch_restores(api.system().environment(), &look.domain).await;
+    let file = PublishedFile::fetch(api.system().environment(), &look.domain).await;
     api.run(RecordKeyCheck {
         check: look,
-        published_keys: named,
+        published_keys: file.restores(),
     })
     .await
     .map(drop)

@@ -3,14 +3,23 @@
 //!
 //! A preview is kept under a random id, so a check-in answers exactly the request that was shown.
 
-use std::{collections::VecDeque, sync::Mutex};
+use std::{
+    collections::VecDeque,
+    sync::{Arc, Mutex},
+    time::Duration,
+};
 
 use allod_api::{
-    AskDetailJson, AskFlagJson, CancelCheckIn, CheckIn, DomainJson, DomainState, DoneJson, Items,
-    ListOwnCheckIns, OwnCheckInJson, PreviewCode, PreviewJson, RetryCheckIns, ShowPreview,
-    TermsChoiceJson, Time, convert_all, invitation_relays, to_texts,
+    AskDetailJson, AskFlagJson, CheckIn, DomainJson, DomainState, Items, ListOwnCheckIns,
+    OwnCheckInJson, PreviewCode, PreviewJson, ShowPreview, TermsChoiceJson, Time, convert_all,
+    to_texts,
 };
-use allod_core::{domain_file, failure::Failure, own_name::generate_node_id, system::locked};
+use allod_core::{
+    domain_file::{PublishedFile, format_key},
+    failure::Failure,
+    own_name::generate_node_id,
+    system::locked,
+};
 use allod_platform::rng;
 use allod_protocol::{
     exchanges::{
@@ -18,27 +27,34 @@ use allod_protocol::{
         rules::{Flags, is_beyond_purpose},
     },
     model::{
-        id::RelationshipId,
+        address::group_by_host_and_port,
         path::{ONLY_FOR, Selector},
         refusal::Refusal,
+        relay::RelayUrl,
     },
     operations::view,
     peer::{
-        domain::{CheckResult, DomainClaim},
-        pairing::invitation::parse_scanned,
+        domain::CheckResult,
+        pairing::invitation::{Scanned, parse_scanned},
+        relays::{ManageRelays, access_for},
     },
-    sharing::terms::choice::{ChooseTerms, PlannedGrant, choose_unconnected},
+    sharing::terms::{
+        by_card,
+        choice::{ChooseTerms, PlannedGrant, TermsStatus, choose_unconnected},
+    },
     step::command::{
         self, AskView, CheckInTerms, FieldView, OnMissingField, OwnCheckInView, PreviewView,
         WithAnswers,
     },
+    wire::card::Card,
 };
+use rand_core::Rng;
 
 use super::{
-    relay_consent::{accept_relays, allow_dialling, explain_silence},
-    retry_list::retry_id,
-    retrying,
-    routes::error_body,
+    card_fetch::{CardFetch, Dial, ValidCard},
+    relay_consent::{
+        CardRelays, accept_relays, allow_card_fetch, ask_for_consent, explain_silence, find_new,
+    },
 };
 use crate::{
     namesakes,
@@ -52,18 +68,15 @@ use crate::{
 
 /// The most previews that are kept. A person answers one at a time.
 const PREVIEWS_MAX: usize = 8;
+/// How often a check-in looks whether a company's proof of its card key has come, and the pause
+/// before each look. Together they allow a few round trips to a relay on a slow phone.
+const PROOF_LOOKS_MAX: usize = 20;
+const PROOF_LOOK_PAUSE: Duration = Duration::from_millis(200);
 
 pub fn routes() -> Routes {
     routes!(
         "pairing",
-        [
-            preview_code,
-            show_preview,
-            check_in,
-            list_own_check_ins,
-            retry_check_ins,
-            cancel_check_in
-        ]
+        [preview_code, show_preview, check_in, list_own_check_ins]
     )
 }
 
@@ -73,9 +86,11 @@ struct Fetched {
     id: String,
     /// The company's signed request, as the engine reads it.
     token: String,
+    card: Arc<Card>,
     domain: Option<DomainJson>,
     addresses: Vec<String>,
-    relays: Vec<String>,
+    /// The relays that were asked for the card.
+    relays: Vec<RelayUrl>,
 }
 
 /// The latest previews, newest first.
@@ -104,50 +119,90 @@ impl Previews {
 /// Handles `POST /v1/previews`.
 async fn preview_code(api: Api, request: PreviewCode) -> Reply<PreviewJson> {
     let scanned = parse_scanned(&request.text)?;
-    if api.is_company() {
-        return Err(Refusal::NoPreview {}.into());
-    }
-    allow_dialling(&api, &scanned, &request.relays).await?;
-    accept_relays(&api, &scanned, &request.relays).await?;
+    let relays = allow_card_fetch(&api, &scanned, &request.relays).await?;
+    let (ValidCard { filed, card }, file) = fetch_card(&api, &scanned, &relays).await?;
 
-    let text = scanned.to_text();
-    let preview = api
-        .output(command::Preview { text: text.clone() })
-        .await
-        .map_err(|failure| explain_silence(failure, &scanned, api.platform()))?;
-    // The person now decides herself, and a retry from an earlier scan must not overrule her.
-    retrying::remove(&api, retry_id(&text)).await?;
-
-    // A known company's site is fetched too, or it could tell who knows it.
-    let domain = match preview.domain.clone() {
-        Some((domain, key)) => Some(check_site(&api, DomainClaim { domain, key }).await),
-        None => None,
+    let read = check_ins::ReadCard {
+        text: scanned.to_text(),
+        filed,
+        site: file.card_key(),
+        relays: relays.allowed.clone(),
     };
+    let preview = api.output(read).await?;
     let fetched = Fetched {
         id: generate_node_id(&mut rng()),
         token: preview.token.clone(),
-        domain,
+        card: Arc::new(card),
+        domain: describe_site(&api, &preview, &file),
         addresses: scanned.addresses(),
-        relays: invitation_relays(&scanned, api.platform()),
+        relays: relays.allowed,
     };
     api.state::<Previews>().remember(fetched.clone());
     describe(&api, fetched, preview).await
 }
 
-/// Looks whether a site names the key that has signed a request.
-async fn check_site(api: &Api, claim: DomainClaim) -> DomainJson {
-    let (found, _) = domain_file::fetch(api.system().environment(), &claim).await;
-    let (state, checked) = match found {
-        CheckResult::Named => (DomainState::Proven, Some(Time(api.now()))),
-        CheckResult::NotNamed => (DomainState::Denied, None),
+/// Fetches the card and its domain's file. A known company's are fetched like any other's, or it
+/// could tell who knows it.
+async fn fetch_card(
+    api: &Api,
+    scanned: &Scanned,
+    relays: &CardRelays,
+) -> Reply<(ValidCard, PublishedFile)> {
+    let mut hosts = group_by_host_and_port(&scanned.addresses_for(api.platform()));
+    if !hosts.is_empty() {
+        // The shard that answers gets the customer.
+        let first = rng().next_u32() as usize % hosts.len();
+        hosts.rotate_left(first);
+    }
+
+    let ours = api.output(ManageRelays::List).await?;
+    let client = |url| api.relays().get(&access_for(&ours, url));
+    let fetch = CardFetch {
+        environment: api.system().environment(),
+        scanned,
+        relays: relays.allowed.iter().map(client).collect(),
+        hosts: hosts.into_iter().map(|host| dial(api, host)).collect(),
+    };
+
+    fetch.run().await.map_err(|refusal| match refusal {
+        Refusal::CounterSilent {} if !relays.withheld.is_empty() => {
+            ask_for_consent(&relays.withheld)
+        }
+        other => explain_silence(other.into(), scanned, &relays.allowed),
+    })
+}
+
+/// Has the engine dial the host with these addresses.
+fn dial(api: &Api, addresses: Vec<String>) -> Dial<'_> {
+    Box::new(move |card| {
+        let addresses = addresses.clone();
+        Box::pin(async move {
+            let unknown = Refusal::CodeUnknownThere {};
+            match api.output(command::FetchCard { card, addresses }).await {
+                Ok(filed) => Ok(filed),
+                Err(failure) if failure.id == unknown.id() => Err(unknown),
+                Err(_) => Err(Refusal::CounterSilent {}),
+            }
+        })
+    })
+}
+
+/// The site that a card claims. A backup holds the domain's key, so that alone proves nothing.
+fn describe_site(api: &Api, preview: &PreviewView, file: &PublishedFile) -> Option<DomainJson> {
+    let (name, key) = preview.domain.clone()?;
+    let (state, checked) = match file.find_key(&key) {
+        CheckResult::Named if preview.is_card_key_named => {
+            (DomainState::Proven, Some(Time(api.now())))
+        }
+        CheckResult::Named | CheckResult::NotNamed => (DomainState::Denied, None),
         CheckResult::NoAnswer => (DomainState::Unchecked, None),
     };
-    DomainJson {
-        key: domain_file::format_key(&claim.key),
-        name: claim.domain,
+    Some(DomainJson {
+        key: format_key(&key),
+        name,
         state: state.into(),
         checked,
-    }
+    })
 }
 
 /// Handles `GET /v1/previews/{id}`.
@@ -169,7 +224,7 @@ async fn describe(api: &Api, fetched: Fetched, preview: PreviewView) -> Reply<Pr
         Some(ask) => Some(AskDetailJson {
             namesake: namesake.clone(),
             site_denies: fetched.domain.as_ref().is_some_and(DomainJson::is_denied),
-            ..describe_request(api, &preview, ask).await?
+            ..describe_request(api, &preview, &fetched.card, ask).await?
         }),
         None => None,
     };
@@ -178,19 +233,26 @@ async fn describe(api: &Api, fetched: Fetched, preview: PreviewView) -> Reply<Pr
         person: preview.person.to_full_string(),
         known: preview.known.is_some(),
         name: preview.known.unwrap_or(preview.name),
+        unproven: preview.unproven,
         namesake,
         invitation: preview.is_invitation,
         account: preview.account,
         domain: fetched.domain,
         addresses: fetched.addresses,
-        relays: fetched.relays,
+        relays: to_texts(&fetched.relays),
+        new_relays: to_texts(find_new(api, fetched.relays).await?),
         request,
         lent: to_texts(preview.lent),
     })
 }
 
 /// Adds what the person needs to decide on a request, as `GET /v1/asks/{id}` does.
-async fn describe_request(api: &Api, preview: &PreviewView, ask: &AskView) -> Reply<AskDetailJson> {
+async fn describe_request(
+    api: &Api,
+    preview: &PreviewView,
+    card: &Card,
+    ask: &AskView,
+) -> Reply<AskDetailJson> {
     let selectors = Vec::from_iter(ask.selectors.iter().map(|(selector, _)| selector.clone()));
     let values = load_values(api, preview, &selectors).await?;
 
@@ -206,7 +268,7 @@ async fn describe_request(api: &Api, preview: &PreviewView, ask: &AskView) -> Re
         alike: similar_values::find(api, ask, &values).await?,
         values: convert_all(values),
         flags: AskFlagJson::from_flags(flags),
-        under: Some(choose_terms(api, preview, ask).await?),
+        under: Some(choose_terms(api, preview, card, ask).await?),
         agent: None,
         namesake: None,
         site_denies: false,
@@ -243,10 +305,16 @@ async fn load_values(
     Ok(values)
 }
 
-/// Finds the terms that a loan would go under. A known company may have signed some already.
-async fn choose_terms(api: &Api, preview: &PreviewView, ask: &AskView) -> Reply<TermsChoiceJson> {
+/// Finds the terms that a loan would go under. A known company may have signed some already, and
+/// the card may sign them.
+async fn choose_terms(
+    api: &Api,
+    preview: &PreviewView,
+    card: &Card,
+    ask: &AskView,
+) -> Reply<TermsChoiceJson> {
     let purpose = ask.purpose.clone();
-    if let Some(peer) = preview.known.clone()
+    let mut choice = if let Some(peer) = preview.known.clone()
         && preview.clauses.is_none()
     {
         let choose = ChooseTerms {
@@ -254,17 +322,66 @@ async fn choose_terms(api: &Api, preview: &PreviewView, ask: &AskView) -> Reply<
             named: None,
             propose: false,
         };
-        return Ok(api.output(choose).await?.into());
-    }
+        api.output(choose).await?
+    } else {
+        let asked = preview.clauses.clone();
+        let accepted = preview.accepted_terms.clone();
+        api.step(move |tx| choose_unconnected(tx, &purpose, asked, &accepted))
+            .await?
+    };
 
-    let asked = preview.clauses.clone();
-    let accepted = preview.accepted_terms.clone();
-    let choice = api.step(move |tx| choose_unconnected(tx, &purpose, asked, &accepted));
-    Ok(choice.await?.into())
+    if let TermsStatus::Unsent { is_announced } = &mut choice.status {
+        *is_announced = by_card::accepts(card, &choice.preferred.clauses);
+    }
+    Ok(choice.into())
 }
 
 /// Handles `POST /v1/previews/{id}/check-in`.
 async fn check_in(api: Api, request: CheckIn) -> Reply<OwnCheckInJson> {
+    let fetched = api.state::<Previews>().find(&request.id)?;
+    let view = match tap(&api, &fetched.token, &request).await {
+        Err(failure) if is_unproven(&failure) => {
+            wait_for_proof(&api, &fetched.token).await?;
+            tap(&api, &fetched.token, &request).await?
+        }
+        outcome => outcome?,
+    };
+
+    // The loan is made even if this fails, and she is then shown the relays as new once more.
+    if let Ok(new) = find_new(&api, fetched.relays).await {
+        let _ = accept_relays(&api, new).await;
+    }
+    Ok(view.into())
+}
+
+fn is_unproven(failure: &Failure) -> bool {
+    let peer = String::new();
+    failure.id == Refusal::CardKeyUnproven { peer }.id()
+}
+
+/// Syncs with the company that a card claims to be, and waits briefly for its proof of the card's
+/// key. That proof may lie unread in her mailbox, since a start for a scan contacts nobody.
+async fn wait_for_proof(api: &Api, token: &str) -> Reply<()> {
+    let read = || {
+        let token = token.to_owned();
+        api.output(check_ins::ReadPreview { token })
+    };
+    let Some(peer) = read().await?.unproven else {
+        return Ok(());
+    };
+
+    api.output(command::Sync { peer: Some(peer) }).await?;
+    for _ in 0..PROOF_LOOKS_MAX {
+        api.system().sleep(PROOF_LOOK_PAUSE).await;
+        if read().await?.unproven.is_none() {
+            break;
+        }
+    }
+    Ok(())
+}
+
+/// Gives the engine the check-in that a request describes.
+async fn tap(api: &Api, token: &str, request: &CheckIn) -> Reply<OwnCheckInView> {
     let lend = parse_selectors(&request.lend)?;
     let address = request.address.as_deref().map(str::parse).transpose();
     let terms = if request.accept_terms {
@@ -272,53 +389,32 @@ async fn check_in(api: Api, request: CheckIn) -> Reply<OwnCheckInJson> {
     } else {
         request
             .terms
+            .clone()
             .map_or(CheckInTerms::Default, CheckInTerms::Named)
     };
     let answers = match api.host.hooks.before_lending {
-        Some(supply) => Some(supply(&api, &lend).await?),
+        Some(supply) => Some(supply(api, &lend).await?),
         None => None,
     };
 
     let check_in = command::CheckIn {
-        token: api.state::<Previews>().find(&request.id)?.token,
+        token: token.to_owned(),
         lend,
         until: parse_optional_timestamp(&request.until)?,
         mode: request.mode.as_ref().map(require_mode).transpose()?,
         address: address.map_err(|_| bad_parameter("address", "must name a record"))?,
         terms,
-        account: request.account,
+        account: request.account.clone(),
     };
-    let check_in = command::Ending(request.end, check_in);
-    let view = match answers {
-        Some(answers) => api.output(WithAnswers(answers, check_in)).await?,
-        None => api.output(check_in).await?,
-    };
-    Ok(check_in_json(view))
-}
-
-fn check_in_json(mut view: OwnCheckInView) -> OwnCheckInJson {
-    let failure = view.failure.take().map(Failure::from);
-    OwnCheckInJson {
-        error: failure.and_then(error_body),
-        ..view.into()
+    let check_in = command::Ending(request.end.clone(), check_in);
+    match answers {
+        Some(answers) => api.output(WithAnswers(answers, check_in)).await,
+        None => api.output(check_in).await,
     }
 }
 
 /// Handles `GET /v1/own-check-ins`.
 async fn list_own_check_ins(api: Api, _: ListOwnCheckIns) -> Reply<Items<OwnCheckInJson>> {
     let views = api.output(check_ins::ListOwnCheckIns).await?;
-    Ok(views.into_iter().map(check_in_json).collect())
-}
-
-/// Handles `POST /v1/own-check-ins/retry`.
-async fn retry_check_ins(api: Api, _: RetryCheckIns) -> Reply<DoneJson> {
-    api.output(command::RetryCheckIns {}).await?;
-    Ok(DoneJson::done())
-}
-
-/// Handles `DELETE /v1/own-check-ins/{person}`.
-async fn cancel_check_in(api: Api, CancelCheckIn { person }: CancelCheckIn) -> Reply<DoneJson> {
-    let person = RelationshipId::parse(&person).ok_or(Refusal::NoSuchPairing {})?;
-    api.output(command::CancelCheckIn { person }).await?;
-    Ok(DoneJson::done())
+    Ok(views.into_iter().map(Into::into).collect())
 }

@@ -1,15 +1,14 @@
 //! Requires consent to the relays that an invitation names, and explains why an inviter was not
 //! reached.
 
-use allod_api::{
-    AcceptedRelayJson, DoneJson, Items, ListAcceptedRelays, RemoveAcceptedRelay, invitation_relays,
-};
+use allod_api::{AcceptedRelayJson, DoneJson, Items, ListAcceptedRelays, RemoveAcceptedRelay};
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_protocol::{
     model::{address::any_is_open_to_all, codec::Coded, refusal::Refusal, relay::RelayUrl},
     peer::{pairing::invitation::Scanned, platform::Platform, relays::ManageRelays},
     step::table::Key,
 };
+use itertools::Itertools;
 use serde::{Deserialize, Serialize};
 
 use crate::server::{Api, Reply, Routes};
@@ -67,10 +66,12 @@ async fn remove_accepted_relay(api: Api, request: RemoveAcceptedRelay) -> Reply<
     Ok(DoneJson::done())
 }
 
-/// Stores that later codes may name the relays of this one to which the caller has `agreed`.
-pub async fn accept_relays(api: &Api, scanned: &Scanned, agreed: &[String]) -> Reply<()> {
-    let mut relays = scanned.relays_for(api.platform());
-    relays.retain(|url| is_among(url, agreed));
+/// Stores that later codes may name these relays.
+pub async fn accept_relays(api: &Api, relays: Vec<RelayUrl>) -> Reply<()> {
+    if relays.is_empty() {
+        return Ok(());
+    }
+
     AcceptedRelays::update(api, move |accepted| {
         accepted.retain(|url| !relays.contains(url));
         accepted.extend(relays);
@@ -86,53 +87,87 @@ fn is_among(url: &RelayUrl, typed: &[String]) -> bool {
         .any(|text| RelayUrl::parse(text).as_ref() == Some(url))
 }
 
-/// Refuses unless each relay that a scanned invitation or code would make us contact is one of
-/// ours, was accepted before, or is among the URLs that the caller has `agreed` to. A phone also
-/// refuses a code without any relay, since it can't dial addresses.
-pub async fn require_consent(api: &Api, scanned: &Scanned, agreed: &[String]) -> Reply<()> {
-    let mut unknown = scanned.relays_for(api.platform());
-    if unknown.is_empty() && api.platform() == Platform::Phone {
+/// Returns those of these relays that are neither ours nor accepted.
+pub async fn find_new(api: &Api, mut relays: Vec<RelayUrl>) -> Reply<Vec<RelayUrl>> {
+    if !relays.is_empty() {
+        let ours = api.output(ManageRelays::List).await?;
+        let accepted = AcceptedRelays::load(api).await?;
+        relays.retain(|url| ours.iter().all(|relay| relay.url != *url));
+        relays.retain(|url| !accepted.contains(url));
+    }
+    Ok(relays)
+}
+
+/// The refusal that asks for consent to these relays.
+pub fn ask_for_consent(relays: &[RelayUrl]) -> Failure {
+    let relays = relays.iter().join(", ");
+    NodeRefusal::RelaysNotAgreed { relays }.into()
+}
+
+/// Lets the network dial the addresses of a scanned invitation or code.
+///
+/// It refuses unless each relay that this would make us contact is one of ours, was accepted
+/// before, or is among the URLs that the caller has `agreed` to. A phone also refuses a code
+/// without any relay, since it can't dial addresses.
+pub async fn allow_dialling(api: &Api, scanned: &Scanned, agreed: &[String]) -> Reply<()> {
+    let mut needed = scanned.relays_for(api.platform());
+    if needed.is_empty() && api.platform() == Platform::Phone {
         return Err(NodeRefusal::CodeNotForPhones {}.into());
     }
 
-    unknown.retain(|url| !is_among(url, agreed));
-    if !unknown.is_empty() {
-        let ours = api.output(ManageRelays::List).await?;
-        let accepted = AcceptedRelays::load(api).await?;
-        unknown.retain(|url| ours.iter().all(|relay| relay.url != *url));
-        unknown.retain(|url| !accepted.contains(url));
-    }
-    if unknown.is_empty() {
-        return Ok(());
+    needed.retain(|url| !is_among(url, agreed));
+    let new = find_new(api, needed).await?;
+    if !new.is_empty() {
+        return Err(ask_for_consent(&new));
     }
 
-    let urls: Vec<&str> = unknown.iter().map(RelayUrl::as_str).collect();
-    Err(NodeRefusal::RelaysNotAgreed {
-        relays: urls.join(", "),
-    }
-    .into())
-}
-
-/// Checks the caller's consent to the relays of a scanned invitation or code, as
-/// [`require_consent`] does, and then lets the network dial its addresses.
-pub async fn allow_dialling(api: &Api, scanned: &Scanned, agreed_relays: &[String]) -> Reply<()> {
-    require_consent(api, scanned, agreed_relays).await?;
     if let Some(before_dialling) = api.host.hooks.before_dialling {
         before_dialling(api, scanned.addresses()).await;
     }
     Ok(())
 }
 
-/// Makes the failure "the inviter did not answer" more specific. It names the relays that were
+/// The relays of a code or an invitation, by whether they may be asked for its card.
+pub struct CardRelays {
+    pub allowed: Vec<RelayUrl>,
+    /// Those beside a public address to which the person has not agreed.
+    pub withheld: Vec<RelayUrl>,
+}
+
+/// Decides which relays are asked for a card, and stores those that the caller has `agreed` to. It
+/// refuses as [`allow_dialling`] does, except that a phone opens a counter code like any link.
+pub async fn allow_card_fetch(
+    api: &Api,
+    scanned: &Scanned,
+    agreed: &[String],
+) -> Reply<CardRelays> {
+    let mut allowed = scanned.named_relays();
+    let is_link = api.platform() == Platform::Phone && matches!(scanned, Scanned::Code(_));
+    if !is_link || allowed.is_empty() {
+        allow_dialling(api, scanned, agreed).await?;
+    }
+
+    let newly_agreed = allowed.iter().filter(|url| is_among(url, agreed));
+    accept_relays(api, newly_agreed.cloned().collect()).await?;
+
+    let mut withheld = Vec::new();
+    if !is_link {
+        withheld = find_new(api, allowed.clone()).await?;
+        allowed.retain(|url| !withheld.contains(url));
+    }
+    Ok(CardRelays { allowed, withheld })
+}
+
+/// Makes the failure "the inviter did not answer" more specific. It names the `relays` that were
 /// tried too, or says that a relay is needed because the inviter has no public address. Any other
 /// failure is returned unchanged.
-pub fn explain_silence(failure: Failure, scanned: &Scanned, platform: Platform) -> Failure {
+pub fn explain_silence(failure: Failure, scanned: &Scanned, relays: &[RelayUrl]) -> Failure {
     let is_code = failure.id == (Refusal::CounterSilent {}).id();
     if !is_code && failure.id != (Refusal::InviterSilent {}).id() {
         return failure;
     }
 
-    let relays = invitation_relays(scanned, platform).join(", ");
+    let relays = relays.iter().join(", ");
     if !relays.is_empty() {
         return if is_code {
             NodeRefusal::CodeSilentAtRelays { relays }.into()

@@ -32,8 +32,6 @@ use allod_protocol::{
 use super::{
     links::app_link,
     relay_consent::{allow_dialling, explain_silence},
-    retry_list::retry_id,
-    retrying,
 };
 use crate::{
     devices,
@@ -97,7 +95,7 @@ pub fn pairing_json(mut pairing: PairingView) -> PairingJson {
     }
 }
 
-pub(super) fn error_body(failure: Failure) -> Option<serde_json::Value> {
+fn error_body(failure: Failure) -> Option<serde_json::Value> {
     serde_json::to_value(error_json(&failure).error).ok()
 }
 
@@ -187,24 +185,23 @@ pub async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
     })
 }
 
-/// Handles `POST /v1/accept`, which begins a pairing from a scanned invitation or counter code.
-/// With `device`, the other node is to become one of the person's own devices, which a counter code
-/// can't do.
+/// Handles `POST /v1/accept`, which begins a pairing from a scanned invitation. With `device`, the
+/// other node is to become one of the person's own devices.
 async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
     // The engine refuses a text that is not an invitation.
     let scanned = parse_scanned(&request.text).ok();
     if request.device {
         devices::require_person(&api)?;
-        if let Some(Scanned::Code(_)) = scanned {
-            return Err(Refusal::NotADevice {}.into());
-        }
     }
-    if let Some(scanned) = &scanned {
-        allow_dialling(&api, scanned, &request.relays).await?;
+    match &scanned {
+        Some(Scanned::Code(_)) if request.device => return Err(Refusal::NotADevice {}.into()),
+        Some(Scanned::Code(_)) => return Err(Refusal::CodeNeedsCheckIn {}.into()),
+        Some(invitation) => allow_dialling(&api, invitation, &request.relays).await?,
+        None => {}
     }
 
     let explain = |failure| match &scanned {
-        Some(scanned) => explain_silence(failure, scanned, api.platform()),
+        Some(scanned) => explain_silence(failure, scanned, &scanned.relays_for(api.platform())),
         None => failure,
     };
     let accept = command::Accept {
@@ -214,13 +211,6 @@ async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
     let pairing = api.output(accept).await.map_err(explain)?;
     if request.device {
         devices::register_device_pairing(&api, pairing.id);
-    }
-
-    if let Some(Scanned::Code(code)) = &scanned
-        && pairing.ended.is_none()
-    {
-        // The person now decides herself, and a retry from an earlier scan must not overrule her.
-        retrying::remove(&api, retry_id(&code.to_text())).await?;
     }
 
     let error = pairing
@@ -348,7 +338,6 @@ mod tests {
             account: None,
             person: None,
             customer: None,
-            by_code: false,
             is_returning: false,
             relays: Vec::new(),
         };

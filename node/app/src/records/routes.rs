@@ -27,10 +27,13 @@ use axum::http::{HeaderMap, header::CONTENT_LANGUAGE};
 use data_encoding::BASE64;
 
 use super::labels::{self, list_labels};
-use crate::server::{
-    Api, Reply, Routes, bad_parameter,
-    input::{parse_field_path, parse_kind, parse_path, parse_purpose, parse_record_path},
-    parse_page,
+use crate::{
+    addresses::parse_country,
+    server::{
+        Api, Reply, Routes, bad_parameter,
+        input::{parse_field_path, parse_kind, parse_path, parse_purpose, parse_record_path},
+        parse_page,
+    },
 };
 
 pub fn routes() -> Routes {
@@ -197,13 +200,18 @@ fn parse_set_item(item: SetItemJson, lang: Lang) -> Reply<SetItem> {
 /// Turns typed text into the engine's input for a field of the type `expected`. Lists and maps
 /// (JSON) and bytes (Base64) are parsed here. For other types the engine gets the text itself with
 /// its `readings`, which are the values that it could mean in the language `lang`. If `expected` is
-/// `None`, only the engine knows the type, and it gets a reading for each type that fits.
+/// `None`, only the engine knows the type, and it gets a reading for each type that fits. A
+/// country becomes its code.
 pub fn input_from_text(
     path: &FieldPath,
     expected: Option<Type>,
     text: String,
     lang: Lang,
 ) -> Reply<Input> {
+    if Line::at(path) == Some(Line::Country) {
+        return Ok(Input::Typed(Value::text(parse_country(&text)?)));
+    }
+
     match expected {
         Some(expected @ (Type::List | Type::Map | Type::Bytes)) => {
             json::parse_input(expected, &text)
@@ -241,7 +249,8 @@ fn input_from_bytes(
     bytes: Vec<u8>,
     lang: Lang,
 ) -> Reply<Input> {
-    if expected == Some(Type::Bytes) {
+    let is_country = Line::at(path) == Some(Line::Country);
+    if expected == Some(Type::Bytes) && !is_country {
         return Ok(Input::Typed(Value::Scalar(Scalar::Bytes(bytes))));
     }
     match (String::from_utf8(bytes), expected) {

@@ -65,6 +65,9 @@ impl ChangeMarks {
 
             let state = peer.state.as_str();
             digest.update(format!("{} {state} {}\n", peer.id, peer.petname));
+            // The number comes with a company's first answer. A backup from before that can only
+            // end the loan.
+            digest.update([u8::from(peer.number.is_some())]);
             for grant in Grant::load_all_with(tx, peer.id)?
                 .iter()
                 .filter(|grant| grant.is_ours())

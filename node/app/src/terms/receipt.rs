@@ -8,7 +8,7 @@ use allod_protocol::{
         agreement::find_texts,
         grant::hex,
         terms,
-        terms::{DomainSignature, receipt, receipt::Receipt},
+        terms::{StepSignature, Verb, receipt, receipt::Receipt},
     },
     step::command::Mode,
     wire::extras,
@@ -148,27 +148,26 @@ fn negotiation_signatures(receipt: &Receipt) -> Vec<Signature> {
         .iter()
         .zip(negotiation.statements(parties));
     for (round, (step, statement)) in steps.enumerate() {
-        let verb = format!("{:?}", step.verb).to_lowercase();
-        signatures.push(Signature::new(
-            SIDES[round % 2],
-            &verb,
-            &parties.signer(round).key,
-            terms::SIGNED_AS,
-            &statement,
-            &step.signature,
-        ));
+        let about = match step.verb {
+            Verb::Proffer => "proffer",
+            Verb::Counter => "counter",
+            Verb::Accept | Verb::AcceptByCard(_) => "accept",
+            Verb::Decline => "decline",
+        };
+        let describe = |by, one: StepSignature<'_>| {
+            Signature::new(
+                by,
+                about,
+                &one.key,
+                one.signed_as,
+                &one.statement,
+                one.signature,
+            )
+        };
 
-        if let Some(by_domain) = &step.domain {
-            let vouched = DomainSignature::statement(&by_domain.domain, parties, &statement);
-            signatures.push(Signature::new(
-                "domain",
-                &verb,
-                &by_domain.key,
-                DomainSignature::SIGNED_AS,
-                &vouched,
-                &by_domain.signature,
-            ));
-        }
+        let (own, by_domain) = step.signatures(parties, round, &statement);
+        signatures.push(describe(SIDES[round % 2], own));
+        signatures.extend(by_domain.map(|one| describe("domain", one)));
     }
     signatures
 }

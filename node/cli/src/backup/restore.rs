@@ -174,7 +174,14 @@ fn print_company_advice(session: &Session, review: &ReviewJson, site: Option<Str
     print_paragraph("review-restore-next")?;
     match site {
         Some(site) => print_paragraph(msg!("review-restore-site", site)),
-        None => print_paragraph("review-restore-no-site"),
+        None => {
+            print_paragraph("review-restore-no-site")?;
+            if codes > 0 {
+                print_with_hint("review-restore-print-codes")
+            } else {
+                Ok(())
+            }
+        }
     }
 }
 

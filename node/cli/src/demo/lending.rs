@@ -101,27 +101,26 @@ pub fn check_lending(progress: &mut DemoProgress, folder: &Path) -> DemoResult {
     Ok(())
 }
 
-/// Gives the shop a counter code. Two customers scan it and lend, and Ana scans it and has not
-/// answered yet.
+/// Gives the shop a counter code. Two customers scan it and lend. Ana only connects by it, and has
+/// not answered the shop's request yet.
 pub fn open_counter(progress: &mut DemoProgress, folder: &Path) -> DemoResult {
     progress.begin(Step::Counter);
     let shop = DemoNode::new(Actor::Shop, folder);
     let picture = shop.file_path("counter.png");
     let reason = translate("demo-reason");
-    let mut add_code = vec![
-        "code",
-        "add",
+    let wanted = Vec::from_iter([NAME].into_iter().chain(Address::PATHS));
+    let options = [
+        "--optional",
+        PHONE,
         "--purpose",
         "delivery",
         "--reason",
         &reason,
-        "--for",
-        "1y",
     ];
-    for path in [NAME].into_iter().chain(Address::PATHS) {
-        add_code.extend(["--ask", path]);
-    }
-    add_code.extend(["--optional", PHONE, "--png", &picture]);
+
+    let mut add_code = vec!["code", "add", "--for", "1y", "--png", &picture];
+    add_code.extend(wanted.iter().flat_map(|path| ["--ask", path]));
+    add_code.extend(options);
     shop.run(&add_code)?;
     let scan = ["peer", "accept", "--image", &picture, "--yes"];
 
@@ -131,26 +130,28 @@ pub fn open_counter(progress: &mut DemoProgress, folder: &Path) -> DemoResult {
     ] {
         let customer = DemoNode::new(actor, folder);
         customer.set_details(person)?;
-        customer.run(&scan)?;
-        customer.run(&["request", "answer", &wait_for_ask(&customer)?, "--yes"])?;
+        customer.run(&[&scan[..], &["--lend"]].concat())?;
         let petname = find_at_counter(&shop, &customer)?;
         shop.run(&["peer", "customer", &petname, number, "--yes"])?;
     }
 
     let ana = DemoNode::new(Actor::Ana, folder);
     ana.run(&scan)?;
+    let petname = find_at_counter(&shop, &ana)?;
+    shop.run(&[&["ask", &petname, "--until", "1y"], &wanted[..], &options].concat())?;
     wait_for_ask(&ana).map(drop)
 }
 
-/// Returns the shop's name for a customer who came by its code, by the six words of her receipt.
+/// Returns the shop's name for a customer who came by its code, by the number on her receipt.
 fn find_at_counter(shop: &DemoNode, customer: &DemoNode) -> DemoResult<String> {
-    let words = customer.wait_for(&["peer", "list"], |peers: Items<PeerJson>| {
-        let only_peer = peers.items.into_iter().next()?;
-        Some(only_peer.receipt_words)
-    })?;
+    let number = customer.wait_for(&["peer", "show", &shop.name], |peer: PeerJson| peer.number)?;
     shop.wait_for(&["peer", "list"], |peers: Items<PeerJson>| {
         let mut peers = peers.items.into_iter();
-        Some(peers.find(|peer| peer.receipt_words == words)?.peer)
+        Some(
+            peers
+                .find(|peer| peer.by_code && peer.number == Some(number))?
+                .peer,
+        )
     })
 }
 

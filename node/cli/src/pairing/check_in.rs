@@ -4,13 +4,18 @@ use std::time::Duration;
 
 use allod_api::{
     AskDetailJson, CheckIn, CheckInState, ListOlderLoans, ListOwnCheckIns, MaybeTime, NO_PREVIEW,
-    OwnCheckInJson, PAIRING_DEADLINE, PreviewCode, PreviewJson, TermsState, Text,
+    OwnCheckInJson, PAIRING_DEADLINE, PreviewCode, PreviewJson, RenamePeer, ShowPeer, TermsState,
+    Text,
 };
 use allod_messages::{
     fields::{groups_of_selectors, is_home_line, is_own_address},
     locale::Locale,
 };
-use allod_protocol::{model::refusal::Code, step::command::Delivery};
+use allod_protocol::{
+    model::refusal::{Code, Refusal},
+    peer::petname::is_valid_node_name,
+    step::command::Delivery,
+};
 use clap::Args;
 use itertools::Itertools;
 
@@ -23,15 +28,19 @@ use crate::{
     rules::warn_of_flags,
     terminal::{
         CliError, CliResult, Consent, Session,
-        error::Failure,
         formatting::safe_text,
-        screen::{end_if_json, eprint_line, eprint_lines, eprint_message, lang, print_message},
+        screen::{
+            end_if_json, eprint_line, eprint_lines, eprint_message, lang, print, print_message,
+            translate,
+        },
     },
     terms::change_lines,
 };
 
 /// How often the command looks whether a check-in has arrived. It then says that it has not.
 const LOOKS_MAX: usize = 100;
+/// How many of those looks may find it waiting at a relay. A company that runs reads it at once.
+const RELAYED_LOOKS_MAX: usize = 30;
 const LOOK_EVERY: Duration = Duration::from_millis(100);
 
 #[derive(Args, Default)]
@@ -44,27 +53,42 @@ pub struct LendArgs {
     pub account: Option<String>,
 }
 
-/// Fetches the request of a code. Returns `None` for the invitation of a person or a device.
+/// Fetches the request of a code or an invitation.
 pub async fn fetch_preview(
     session: &Session,
     text: &str,
     relays: &[String],
-) -> CliResult<Option<PreviewJson>> {
+) -> CliResult<PreviewJson> {
     let request = PreviewCode::new(text).relays(relays);
-    match session.call_within(request, PAIRING_DEADLINE).await {
+    session.call_within(request, PAIRING_DEADLINE).await
+}
+
+/// Fetches the request of an invitation. Returns `None` if it has none, as a person's never has.
+pub async fn preview_invitation(
+    session: &Session,
+    text: &str,
+    relays: &[String],
+) -> CliResult<Option<PreviewJson>> {
+    match fetch_preview(session, text, relays).await {
         Err(CliError::Failed(failure)) if failure.id == NO_PREVIEW => Ok(None),
         other => other.map(Some),
     }
 }
 
-/// Tells a company that the person is there. With `--lend`, it also lends what the company requires
-/// and lacks.
+/// Connects with a company unless it is known, and tells it that the person is there. With
+/// `--lend`, it also lends what the company requires and lacks. `name` is the petname for a new
+/// one.
 pub async fn check_in(
     session: &Session,
     preview: &PreviewJson,
     args: &LendArgs,
+    name: Option<&str>,
     consent: Consent,
 ) -> CliResult {
+    if let Some(name) = name {
+        require_free_name(session, preview, name).await?;
+    }
+
     let peer = &preview.name;
     let identity = describe_stranger(peer, preview.domain.as_ref());
     let lacking = lacking_selectors(preview);
@@ -104,17 +128,55 @@ pub async fn check_in(
         if consent.will_prompt() {
             eprint_line(&identity);
         }
-        consent.confirm(msg!("check-in-ask", peer)).await?;
+        if consent.will_prompt() && !preview.known {
+            eprint_message("pairing-by-code");
+        }
+        let question = if preview.known {
+            "check-in-ask"
+        } else {
+            "check-in-connect-ask"
+        };
+        consent.confirm(msg!(question, peer)).await?;
     }
 
-    let check_in = wait_for_arrival(session, session.call(request).await?).await?;
+    let mut check_in = session.call(request).await?;
+    if let Some(name) = name.filter(|name| *name != check_in.name) {
+        session
+            .call(RenamePeer::new(&check_in.person, name))
+            .await?;
+        name.clone_into(&mut check_in.name);
+    }
+
+    let check_in = wait_for_arrival(session, check_in).await?;
     end_if_json(&check_in)?;
+    if !preview.known {
+        let peer = &check_in.name;
+        let connected = translate(msg!("pairing-done", peer));
+        print(&format!("{connected} {identity}"))?;
+    }
     print_receipt(&check_in)?;
     if !args.lend && !lacking.is_empty() {
         let selectors = lacking.iter().map(safe_text).join(", ");
-        print_message(msg!("check-in-lacks", peer, selectors))?;
+        print_message(msg!("check-in-lacks", peer = &check_in.name, selectors))?;
     }
     Ok(())
+}
+
+/// Refuses `--name` before anything is sent, unless the company is new and the name is free.
+async fn require_free_name(session: &Session, preview: &PreviewJson, name: &str) -> CliResult {
+    if preview.known {
+        let message = msg!("check-in-known-already", peer = &preview.name);
+        return Err(CliError::failed(Code::AlreadyExists, message));
+    }
+
+    let name = name.to_owned();
+    if !is_valid_node_name(&name) {
+        return Err(Refusal::BadPetname { name }.into());
+    }
+    match session.call(ShowPeer::new(&name)).await {
+        Ok(peer) if peer.peer == name => Err(Refusal::PetnameTaken { name }.into()),
+        _ => Ok(()),
+    }
 }
 
 /// Returns the account to which the person agrees to be linked, if the invitation has `named` one:
@@ -210,16 +272,19 @@ fn show_loan(
     preview_grant(holder, &values, &ask.purpose, until, &ask.mode, consent)
 }
 
-/// Waits a while for a check-in to arrive, and returns how far it has come. Fails if it has failed.
+/// Waits a while for a check-in to arrive, and returns how far it has come.
 async fn wait_for_arrival(
     session: &Session,
     mut check_in: OwnCheckInJson,
 ) -> CliResult<OwnCheckInJson> {
+    let mut relayed_looks = 0;
     for _ in 0..LOOKS_MAX {
-        if check_in.state == CheckInState::Failed {
-            return Err(Failure::from_json(&check_in.error.unwrap_or_default())?.into());
-        }
-        if check_in.delivery.known() >= Some(Delivery::Delivered) {
+        let has_arrived = check_in.delivery.known() >= Some(Delivery::Delivered);
+        relayed_looks += usize::from(check_in.delivery == Delivery::Relayed);
+        if (has_arrived && check_in.number.is_some())
+            || check_in.state == CheckInState::GivenBack
+            || relayed_looks > RELAYED_LOOKS_MAX
+        {
             break;
         }
 
@@ -238,20 +303,26 @@ async fn wait_for_arrival(
 }
 
 fn print_receipt(check_in: &OwnCheckInJson) -> CliResult {
-    let id = match check_in.delivery.known() {
-        Some(Delivery::Queued) | None => "check-in-unsent",
-        Some(Delivery::Relayed) => "check-in-relayed",
-        Some(_) if check_in.lend.is_empty() => "check-in-here",
-        Some(_) => "check-in-lent",
+    let peer = &check_in.name;
+    let id = match (check_in.state.known(), check_in.delivery.known()) {
+        (Some(CheckInState::GivenBack), _) => {
+            return print_message(msg!("check-in-given-back", peer));
+        }
+        (Some(CheckInState::AwaitingTerms), _) => "check-in-awaiting-terms",
+        (Some(CheckInState::NotLent), _) => "check-in-not-lent",
+        (_, Some(Delivery::Queued) | None) => "check-in-unsent",
+        (_, Some(Delivery::Relayed)) => "check-in-relayed",
+        _ if check_in.lend.is_empty() => "check-in-here",
+        _ => "check-in-lent",
     };
-    print_message(msg!(id, peer = &check_in.name))?;
+    print_message(msg!(id, peer))?;
 
-    match check_in.number {
-        Some(number) => print_message(msg!(
-            "check-in-receipt",
-            number = number.to_string(),
-            words = join_numbered(check_in.words.iter().map(safe_text))
-        )),
-        None => Ok(()),
+    if let Some(number) = check_in.number {
+        print_message(msg!("check-in-receipt", number = number.to_string()))?;
     }
+    if !check_in.words.is_empty() {
+        let words = join_numbered(check_in.words.iter().map(safe_text));
+        print(&format!("  {words}"))?;
+    }
+    Ok(())
 }

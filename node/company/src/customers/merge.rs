@@ -10,7 +10,7 @@ use itertools::Itertools;
 /// The most rights requests, asks and doubted customers that the news names, of each.
 pub const NAMED_MAX: usize = 3;
 /// The most activities in the news, which is as many as one shard stores.
-const ACTIVITIES_MAX: usize = 200;
+pub const ACTIVITIES_MAX: usize = 200;
 /// The customers that are named for one download, as on one shard.
 const DOWNLOAD_NAMES_MAX: usize = 20;
 

@@ -95,6 +95,8 @@ pub struct Customer {
     /// When the last activity happened, or else the pairing.
     pub changed_at: Timestamp,
     last_activity: Option<(ActivityKind, Arc<[Selector]>)>,
+    /// When the customer tapped for that activity, if it has waited for the company.
+    waited_since: Option<Timestamp>,
     /// The index ([`purpose_index_of`]) of each purpose that the customer lends for, with the time when the
     /// last such grant ends.
     purposes: Box<[(Option<usize>, Timestamp)]>,
@@ -154,7 +156,7 @@ impl Standing {
     fn load(tx: &mut Tx<'_>, id: RelationshipId) -> Result<Self, StepError> {
         let labels = ChosenLabels::load_or_default(tx, id)?;
         let peer = Relationship::find(tx, id)?;
-        let short_number = peer.as_ref().map(Relationship::short_number);
+        let short_number = peer.as_ref().and_then(|peer| peer.number);
         let shown_number = peer.as_ref().and_then(Relationship::shown_number);
         let open_peer = peer.filter(|peer| peer.state != PeerState::Closed);
         let requests = Request::load_open_with(tx, id)?
@@ -333,6 +335,7 @@ impl Roster {
             kind: *kind,
             selectors: selectors.to_vec(),
             at: customer.changed_at,
+            waited_since: customer.waited_since,
         })
     }
 
@@ -455,6 +458,7 @@ impl Roster {
             name_hashes: name_hashes.into(),
             search_text: search_text_of(&view.name, view.customer.as_deref()).into(),
             changed_at: last.as_ref().map_or(view.since, |last| last.at),
+            waited_since: last.as_ref().and_then(|last| last.waited_since),
             last_activity: last.map(|last| (last.kind, self.intern(last.selectors))),
             name: view.name.into(),
             number: view.customer.map(Into::into),

@@ -59,11 +59,12 @@ impl RosterWait {
     }
 }
 
-/// The routes of this module, and those of downloads and names.
+/// The routes of this module, and those of downloads, names and the queue.
 pub fn routes() -> Routes {
     routes!("customers", [customer_table, customer_order, customer_news])
         .merge(super::downloads::routes())
         .merge(super::names::routes())
+        .merge(super::queue::routes())
 }
 
 async fn customer_table(

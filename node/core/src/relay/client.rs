@@ -12,6 +12,7 @@ use allod_protocol::{
         relay::{Board, MailboxName, MailboxSecret, NamedBy, RelayAccess, RelayUrl},
     },
     step::effect::Urgency,
+    wire::card::CardAddress,
 };
 use data_encoding::{BASE64, HEXLOWER};
 use http::{Method, Request};
@@ -75,6 +76,15 @@ pub enum RelayError {
 }
 
 impl RelayError {
+    /// Whether the same call may succeed later.
+    pub(super) fn is_transient(&self) -> bool {
+        match self {
+            Self::Unreachable => true,
+            Self::Refused { code, .. } => matches!(code, ProblemCode::Limit | ProblemCode::Failed),
+            Self::NotAllowed | Self::NotARelay => false,
+        }
+    }
+
     /// The failure that a person reads. It repeats none of the relay's own text.
     #[must_use]
     pub fn to_failure(&self, relay: &RelayUrl) -> Failure {
@@ -340,6 +350,65 @@ impl RelayClient {
         self.call(Method::POST, path, None, post, 0).await
     }
 
+    /// Posts a marker to our own mailbox for openings. No flood keeps that out.
+    pub async fn post_marker(
+        &self,
+        secret: &MailboxSecret,
+        post: Vec<u8>,
+    ) -> Result<(), RelayError> {
+        let path = mailbox_path(secret.name());
+        self.call::<IgnoredAny>(Method::POST, path, Some(secret), post, 0)
+            .await?;
+        Ok(())
+    }
+
+    /// Deletes one opening from our mailbox. One that is not there counts as deleted.
+    pub async fn delete_opening(
+        &self,
+        secret: &MailboxSecret,
+        post: [u8; 16],
+    ) -> Result<(), RelayError> {
+        let path = format!(
+            "{}/posts/{}",
+            mailbox_path(secret.name()),
+            HEXLOWER.encode(&post)
+        );
+        self.call::<IgnoredAny>(Method::DELETE, path, Some(secret), Vec::new(), 0)
+            .await?;
+        Ok(())
+    }
+
+    /// Files an encoded [`allod_protocol::wire::card::FiledCard`]. That also opens the mailbox, and
+    /// lets it take openings.
+    ///
+    /// # Errors
+    /// [`ProblemCode::Over`] if the relay has a later filing of the same shard.
+    pub async fn file_card(
+        &self,
+        secret: &MailboxSecret,
+        card: Vec<u8>,
+    ) -> Result<Opened, RelayError> {
+        let path = mailbox_path(secret.name()) + "/card";
+        self.call(Method::PUT, path, Some(secret), card, 0).await
+    }
+
+    /// Fetches one card that is filed at this address, unverified. The request has no headers, so
+    /// it does not say who scans, and a browser sends it without a preflight.
+    pub async fn fetch_card(&self, address: CardAddress) -> Result<Option<Vec<u8>>, RelayError> {
+        let key = HEXLOWER.encode(&address.key);
+        let name = HEXLOWER.encode(&address.name);
+        let request = Request::get(format!("{}/v1/cards/{key}/{name}", self.url())).body(None);
+
+        match self.send(request, 0, Ok).await {
+            Ok(card) => Ok(Some(card)),
+            Err(RelayError::Refused {
+                code: ProblemCode::NotFound,
+                ..
+            }) => Ok(None),
+            Err(error) => Err(error),
+        }
+    }
+
     /// Sets where and when the relay wakes us for an open mailbox, or with `None` has it forget
     /// that.
     pub async fn set_push(
@@ -493,8 +562,7 @@ impl RelayClient {
         self.call(Method::GET, path, None, Vec::new(), 0).await
     }
 
-    /// Waits for the lease, sends one request, and parses its answer. `wait_s` is how long the
-    /// relay may hold the answer back.
+    /// Sends one request with our credentials, and parses its answer as JSON.
     async fn call<T: DeserializeOwned>(
         &self,
         method: Method,
@@ -502,6 +570,20 @@ impl RelayClient {
         secret: Option<&MailboxSecret>,
         body: Vec<u8>,
         wait_s: u64,
+    ) -> Result<T, RelayError> {
+        let request = self.build_request(method, &path, secret, body);
+        let parse =
+            |bytes: Vec<u8>| serde_json::from_slice(&bytes).map_err(|_| RelayError::NotARelay);
+        self.send(request, wait_s, parse).await
+    }
+
+    /// Waits for the lease, sends one request, and parses its answer. `wait_s` is how long the
+    /// relay may hold the answer back.
+    async fn send<T>(
+        &self,
+        request: http::Result<Request<Option<Vec<u8>>>>,
+        wait_s: u64,
+        parse: fn(Vec<u8>) -> Result<T, RelayError>,
     ) -> Result<T, RelayError> {
         if !self.state.lease.wait_until_held().await || self.state.post_permits.is_closed() {
             return Err(RelayError::Unreachable);
@@ -518,11 +600,12 @@ impl RelayClient {
             .connection
             .as_ref()
             .ok_or(RelayError::NotAllowed)?;
-        let timeout = CALL_TIMEOUT + Duration::from_secs(wait_s) + transfer_time(body.len());
-        let Ok(request) = self.build_request(method, &path, secret, body) else {
+        let Ok(request) = request else {
             return self.record_outcome(Err(RelayError::NotAllowed));
         };
 
+        let body_bytes = request.body().as_ref().map_or(0, Vec::len);
+        let timeout = CALL_TIMEOUT + Duration::from_secs(wait_s) + transfer_time(body_bytes);
         let call = HttpCall {
             request,
             timeout,
@@ -533,7 +616,10 @@ impl RelayClient {
             WebError::NotAllowed => RelayError::NotAllowed,
             _ => RelayError::Unreachable,
         });
-        self.record_outcome(answer.and_then(|(status, bytes)| parse_answer(status, &bytes)))
+        self.record_outcome(answer.and_then(|(status, bytes)| match status {
+            200..300 => parse(bytes),
+            _ => Err(parse_refusal(status, &bytes)),
+        }))
     }
 
     fn build_request(
@@ -559,17 +645,9 @@ impl RelayClient {
             }
         }
 
-        if matches!(method, Method::GET | Method::DELETE) {
-            return request.body(None);
-        }
-        let content_type = if matches!(path, "read" | "mailboxes" | "passes") {
-            "application/json"
-        } else {
-            "application/octet-stream"
-        };
-        request
-            .header("content-type", content_type)
-            .body(Some(body))
+        // With a content type of its own, a browser would send a preflight first.
+        let has_body = !matches!(method, Method::GET | Method::DELETE);
+        request.body(has_body.then_some(body))
     }
 
     /// Records what a call's outcome shows about the relay, and passes it on.
@@ -607,11 +685,8 @@ fn choose_route(access: &RelayAccess, environment: &dyn Environment) -> Option<R
     }
 }
 
-fn parse_answer<T: DeserializeOwned>(status: u16, bytes: &[u8]) -> Result<T, RelayError> {
-    if (200..300).contains(&status) {
-        return serde_json::from_slice(bytes).map_err(|_| RelayError::NotARelay);
-    }
-    Err(match serde_json::from_slice(bytes) {
+fn parse_refusal(status: u16, bytes: &[u8]) -> RelayError {
+    match serde_json::from_slice(bytes) {
         Ok(RefusalBody { error }) => RelayError::Refused {
             code: error.code,
             limit: error.limit,
@@ -622,7 +697,7 @@ fn parse_answer<T: DeserializeOwned>(status: u16, bytes: &[u8]) -> Result<T, Rel
         },
         Err(_) if status >= 500 || status == 429 => RelayError::Unreachable,
         Err(_) => RelayError::NotARelay,
-    })
+    }
 }
 
 impl Item {
@@ -630,6 +705,12 @@ impl Item {
     #[must_use]
     pub fn decode_body(&self) -> Option<Vec<u8>> {
         BASE64.decode(self.body.as_bytes()).ok()
+    }
+
+    /// The tag of the network that has sent an opening.
+    #[must_use]
+    pub fn decode_sender(&self) -> Option<u64> {
+        from_hex(self.sender.as_ref()?).map(u64::from_be_bytes)
     }
 }
 

@@ -10,12 +10,14 @@
 //! Nothing here logs a relay, a mailbox or a payload.
 
 mod dials;
+mod filings;
 mod limits;
 mod link;
 mod links;
 mod machine;
 mod mailboxes;
 mod messages;
+mod openings;
 mod reservations;
 mod task;
 #[cfg(test)]

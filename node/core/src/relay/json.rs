@@ -83,7 +83,7 @@ pub struct Gossip {
     pub key: String,
 }
 
-/// The answer to `PUT /v1/mailboxes/NAME`.
+/// The answer to `PUT /v1/mailboxes/NAME`, and to the filing of a card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Opened {
     /// The mailbox was not there, so whatever belongs to it must be posted again.
@@ -246,6 +246,9 @@ pub struct BoardPage {
 pub struct Item {
     pub id: String,
     pub body: String,
+    /// For an opening, 8 bytes that are the same for all that one network has sent to this mailbox.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sender: Option<String>,
 }
 
 /// The body of every refusal.
@@ -280,7 +283,7 @@ pub enum ProblemCode {
     /// 404: no such mailbox or route, or a board that this relay does not carry.
     NotFound,
     /// 409: the quote request is closed, or the offer was replaced or withdrawn, or the backup has
-    /// another version.
+    /// another version, or a later card is filed.
     Over,
     /// 413.
     TooLarge,

@@ -46,11 +46,14 @@ impl fmt::Display for Event<'_> {
             Event::VaultReplaced => f.write_str("vault replaced"),
             Event::CalledAtMailbox { link, .. } => write!(f, "link {link} is up through a mailbox"),
             Event::PostStored { outbound_id } => write!(f, "outbound {outbound_id} is stored"),
-            Event::Collected { post, .. } | Event::CollectedAtCounter { post } => {
+            Event::Collected { post, .. }
+            | Event::CollectedAtCounter { post }
+            | Event::OpeningCollected { post, .. } => {
                 write!(f, "collected {} bytes", post.len())
             }
             Event::MailboxOpened { .. } => f.write_str("mailbox opened"),
             Event::MailboxMissing { .. } => f.write_str("mailbox missing"),
+            Event::CardsLost => f.write_str("cards lost"),
             Event::Closing => f.write_str("closing"),
         }
     }

@@ -79,8 +79,9 @@ impl Country {
         countries
     }
 
-    /// Finds a country by its code of two or three letters, or by its name in English, French or
-    /// its own language. Case, accents, punctuation and a leading "the" don't matter.
+    /// Finds a country by its code of two or three letters, or by its name in English, French,
+    /// German, Spanish, Italian or its own language. Case, accents, punctuation and a leading "the"
+    /// don't matter.
     #[must_use]
     pub fn find(name_or_code: &str) -> Option<&'static Self> {
         let name = name_or_code.trim().to_lowercase();

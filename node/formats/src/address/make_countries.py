@@ -41,7 +41,8 @@ ALSO = {
 NAMES = """
 const name = (lang, code, style) => new Intl.DisplayNames(lang, {type: "region", style}).of(code);
 const own = code => new Intl.Locale("und-" + code).maximize().language;
-const names = code => [name("en", code), name("fr", code), name("en", code, "short"), name(own(code), code)];
+const foreign = code => [own(code), "de", "es", "it"].map(lang => name(lang, code));
+const names = code => [name("en", code), name("fr", code), name("en", code, "short"), ...foreign(code)];
 console.log(JSON.stringify(process.argv.slice(1).map(names)));
 """
 
@@ -69,7 +70,8 @@ def main():
         english, french, *others = names
         others += [iso.get(code, {}).get(key, "") for key in ["alpha_3", "common_name"]] + ALSO.get(code, [])
         others += {"US": ["United States of America"], "CZ": ["Czech Republic"]}.get(code, []) + [own["name"].title()]
-        seen = {"", code.lower(), english.lower(), french.lower()}
+        # Guernsey and Jersey share "Channel Islands", so it names neither.
+        seen = {"", "channel islands", code.lower(), english.lower(), french.lower()}
         others = [name for name in others if name.lower() not in seen and not seen.add(name.lower())]
 
         # Mozambique's layout has no space between the city and the province.

@@ -134,7 +134,6 @@ fn render_problems(code: &CodeJson) -> Markup {
             Some(CodeRisk::Down) => (line("page-code-risk-down", true)),
             Some(CodeRisk::OneShard) => (line("page-code-risk-one-group", false)),
             Some(CodeRisk::OneComputer) => (line("code-risk-one-computer", false)),
-            Some(CodeRisk::Relay) => (line("page-code-risk-relay", false)),
             None => {},
         }
         @if let Some(id) = code.phones_message_id() {
@@ -299,7 +298,7 @@ async fn ask_to_replace(context: PageContext) -> PageResult {
 
 async fn replace(context: PageContext) -> PageResult {
     context.call(ReplaceCodes::new()).await?;
-    // The published file names the counter's mailboxes, which have changed.
+    // The published file names the card key, which has changed.
     let has_domain = context
         .try_call(ShowDomain::new().unchecked(true))
         .await

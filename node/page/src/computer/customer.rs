@@ -30,7 +30,7 @@ use itertools::Itertools;
 use maud::{Markup, Render, html};
 
 use self::label::Label;
-pub use self::labels::render_words;
+
 use crate::{
     computer::{selling, tabs::for_a_company},
     domain::identity,
@@ -269,7 +269,7 @@ fn render_connection(
 ) -> Markup {
     let last_heard = locale().when(&peer.last_seen.unwrap_or(peer.since));
     let known = html! {
-        (fact("counter-number", short_number(&locale(), peer.number)))
+        @if let Some(number) = peer.number { (fact("counter-number", short_number(&locale(), number))) }
         (fact("customers-column-since", locale().day(&peer.since)))
         (fact("page-serve-last-heard", last_heard))
         (fact("checked-title", age_check))
@@ -284,6 +284,6 @@ fn render_connection(
         .part(facts(known))
         .padded(remarks)
         .part(age::render_form(context, peer))
-        .part(labels::render_folds(context, peer))
+        .part(labels::render_rename(context, peer))
         .render()
 }

@@ -45,6 +45,7 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     }
 
     let Some(customers) = waiting.customers.filter(|customers| customers.away > 0) else {
+        items.extend(stopped_codes_news(reader).await);
         return Ok(items);
     };
 
@@ -67,6 +68,18 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     .icon(Icon::Person);
     items.push(count.cause(customers.restored.0.as_millis()));
     Ok(items)
+}
+
+/// Asks for the upload of our site's file, if customers can't use our codes without it.
+async fn stopped_codes_news(reader: &NewsContext) -> Option<NewsItem> {
+    if !locale().for_company {
+        return None;
+    }
+    let own = reader.call(ShowDomain::new().unchecked(true)).await.ok()?;
+    let why = msg!("domain-own-stops-codes", site = &own.domain);
+    let item = NewsItem::new(Rank::Overdue, "review-publish", SITE, why);
+    own.lacks_card_key
+        .then(|| item.icon(Icon::Upload).without_done_button())
 }
 
 /// How the page asks for a missing secret.

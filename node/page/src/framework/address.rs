@@ -58,6 +58,14 @@ pub fn incomplete_tag() -> Markup {
     tag(Tone::Ask, "address-incomplete")
 }
 
+/// The address with which an empty form begins. On a phone it has the country of the browser's
+/// region.
+pub fn blank_address(context: &PageContext) -> Address {
+    let phone = context.page.host().phone();
+    let country = phone.and_then(|phone| Country::find(&phone.browser().region));
+    Address::from_fields(country.map(|country| (Line::Country.name(), country.code)))
+}
+
 /// The fields of an address. Each is named as its line is.
 pub struct AddressForm {
     address: Address,
@@ -237,7 +245,11 @@ pub fn new_address_record() -> String {
 
 /// The part of a form in which a person sees the address that a loan lends, and can choose or
 /// type another one for it.
-pub struct AddressChoice(AddressesJson);
+pub struct AddressChoice {
+    saved: AddressesJson,
+    /// What the form begins with if she has no address.
+    blank: Address,
+}
 
 impl AddressChoice {
     /// Loads her addresses for a new loan. `peer` is `None` for a company that is not connected yet.
@@ -247,28 +259,35 @@ impl AddressChoice {
         purpose: &str,
     ) -> Result<Self, PageError> {
         let request = ListAddresses::new().peer(peer).purpose(purpose);
-        Ok(Self(context.call(request).await?))
+        Ok(Self::new(context, context.call(request).await?))
     }
 
     /// Loads her addresses for a loan that she has made.
     pub async fn load_for(context: &PageContext, loan: &GrantJson) -> Result<Self, PageError> {
         let mut addresses = context.call(ListAddresses::new()).await?;
         loan.address_record().clone_into(&mut addresses.proposed);
-        Ok(Self(addresses))
+        Ok(Self::new(context, addresses))
+    }
+
+    fn new(context: &PageContext, saved: AddressesJson) -> Self {
+        Self {
+            saved,
+            blank: blank_address(context),
+        }
     }
 
     /// The record whose address is lent unless she chooses another.
     pub fn record(&self) -> &str {
-        &self.0.proposed
+        &self.saved.proposed
     }
 
     /// The address in that record.
     pub fn address(&self) -> Address {
         let chosen = self
-            .0
+            .saved
             .items
             .iter()
-            .find(|saved| saved.record == self.0.proposed);
+            .find(|saved| saved.record == self.saved.proposed);
         chosen.map_or_else(Address::default, |saved| Address::from_fields(&saved.lines))
     }
 
@@ -293,14 +312,14 @@ impl AddressChoice {
         let picked = self.others().find(|it| it.record == sent.value("address"));
         let saved = picked.or_else(|| {
             let lines = AddressForm::from_form(sent).read().ok()?.to_map();
-            self.0.items.iter().find(|it| it.lines == lines)
+            self.saved.items.iter().find(|it| it.lines == lines)
         });
         saved.map(|saved| saved.record.as_str())
     }
 
     fn others(&self) -> impl Iterator<Item = &SavedAddressJson> {
-        self.0.items.iter().filter(|saved| {
-            saved.record != self.0.proposed
+        self.saved.items.iter().filter(|saved| {
+            saved.record != self.saved.proposed
                 && Address::from_fields(&saved.lines).missing().is_empty()
         })
     }
@@ -310,7 +329,12 @@ impl AddressChoice {
     pub fn render_lines(&self, lent: &[String], sent: Option<&FormData>) -> Markup {
         let address = self.address();
         if self.is_empty() {
-            return self.render_others(lent, sent, AddressForm::new(&address));
+            let begun = if address.is_empty() {
+                &self.blank
+            } else {
+                &address
+            };
+            return self.render_others(lent, sent, AddressForm::new(begun));
         }
 
         let wants_other = sent.is_some_and(|sent| sent.has("other_address"));

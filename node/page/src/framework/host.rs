@@ -101,6 +101,13 @@ pub trait PhoneHost: Sync {
     /// Makes a home without a passphrase, and starts its node.
     fn create_home(&self, name: String) -> BoxFuture<'_, Result<(), Failure>>;
 
+    /// Works like [`Self::create_home`], but stores nothing until the person sends a form. So a
+    /// phone on which she has only looked at a code can still take a backup or a move.
+    fn create_home_for_look(&self, name: String) -> BoxFuture<'_, Result<(), Failure>>;
+
+    /// Whether the home was made for a look, and is not stored yet.
+    fn is_only_looking(&self) -> bool;
+
     /// Makes a home from a backup, and starts its node.
     fn restore_home(
         &self,
@@ -146,6 +153,8 @@ pub enum MoveSource {
 pub struct BrowserInfo {
     /// The host that provides the app's files.
     pub host: String,
+    /// The region in the browser's language, such as `FR`. It may be empty, or no country.
+    pub region: String,
     /// Whether it has promised not to clear the app's storage by itself.
     pub is_lasting: bool,
     /// Whether a code has led to this tab. Its maker then chose the host.

@@ -1,14 +1,15 @@
-//! The receipt that a person shows at a company's counter, and what stands in its place while her
-//! check-in has not left.
+//! The receipt that a person shows at a company's counter. It says how far her latest check-in has
+//! come, and changes by itself.
 
 use std::time::Duration;
 
 use allod_api::{
-    CancelCheckIn, CheckInState, ErrorBody, GrantJson, ListOwnCheckIns, OptionalWord,
-    OwnCheckInJson, PeerJson, RecipientJson, RetryCheckIns, SyncPeers, Url,
+    CheckInState, GrantJson, ListOwnCheckIns, OptionalWord, OwnCheckInJson, PeerJson,
+    RecipientJson, Url,
 };
 use allod_client::ClientError;
 use allod_messages::{
+    Message,
     delivery::Progress,
     fields::{ME, group_fields},
 };
@@ -16,30 +17,26 @@ use allod_protocol::step::command::{Delivery, GrantState, NodeKind, PeerState};
 use maud::{Markup, html};
 
 use crate::{
-    asks::{ask_path, loan_form::purpose_fact},
+    asks::ask_path,
     framework::{
         NewsContext, NewsItem, OpenGrants, PageContext, PageError, PageResult, Rank, Routes,
-        Section, bdi, company_path, history::render_marks, lapse, marked, parts::*, redirect,
-        revoke_path, timestamp_of,
+        Section, bdi, company_path, lapse, marked, parts::*, redirect, revoke_path,
     },
     grants, peers, recipients, resume,
 };
 
-/// How long a tap waits for the company, so that "Not sent yet" is rarely seen in passing.
-const RECEIPT_AWAITED: Duration = Duration::from_secs(4);
+/// How long a tap waits for its post to leave, so that "Not sent yet" is rarely seen in passing.
+const POST_AWAITED: Duration = Duration::from_secs(4);
 /// The pause between two looks in that time.
-const LOOK_EVERY: Duration = Duration::from_millis(100);
+const LOOK_EVERY: Duration = Duration::from_millis(50);
 /// How many details a receipt lists. The company's page has all.
 const DETAILS_SHOWN: usize = 12;
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .get("/receipt/{person}", show)
-        .post("/receipt/{person}/retry", retry)
-        .post("/receipt/{person}/cancel", cancel)
+    Routes::new().get("/receipt/{person}", show)
 }
 
-/// The path of the receipt of the relationship with this id, which may not exist yet.
+/// The path of the receipt of the relationship with this id.
 fn path(person: &str) -> String {
     Url::new("/receipt").segment(person).as_str().to_owned()
 }
@@ -59,11 +56,11 @@ pub fn row(context: &PageContext, company: &PeerJson) -> Markup {
     card(rows([row]))
 }
 
+/// Renders her number, which comes with the company's first answer.
 fn render_number(company: &PeerJson) -> Markup {
-    say(msg!(
-        "page-receipt-number",
-        number = company.number.to_string()
-    ))
+    html! {
+        @if let Some(number) = company.number { (msg!("page-receipt-number", number = number.to_string())) }
+    }
 }
 
 async fn load_check_in(
@@ -74,20 +71,17 @@ async fn load_check_in(
     Ok(all.into_iter().find(|check_in| check_in.person == person))
 }
 
-/// Waits briefly until a check-in has arrived or failed, and then leads to its receipt.
+/// Waits briefly until a check-in has left, and then leads to its receipt.
 pub async fn show_once_sent(context: &PageContext, person: &str) -> PageResult {
-    let is_under_way = |check_in: OwnCheckInJson| {
-        check_in.state != CheckInState::Failed && delivery_of(&check_in) < Delivery::Delivered
-    };
-    let arrival = async {
-        while let Ok(check_in) = load_check_in(context, person).await
-            && check_in.is_some_and(is_under_way)
+    let departure = async {
+        while let Ok(Some(check_in)) = load_check_in(context, person).await
+            && delivery_of(&check_in) == Delivery::Queued
         {
             context.client.environment().sleep(LOOK_EVERY).await;
         }
     };
 
-    context.with_timeout(RECEIPT_AWAITED, arrival).await;
+    context.with_timeout(POST_AWAITED, departure).await;
     Ok(redirect(path(person)))
 }
 
@@ -157,35 +151,42 @@ pub async fn load_loans(context: &PageContext, company: &PeerJson) -> Result<Loa
 
 async fn show(context: PageContext, person: String) -> PageResult {
     let check_in = load_check_in(&context, &person).await?;
-    if let Some(check_in) = &check_in {
-        match check_in.state.known() {
-            Some(CheckInState::Sent) => {}
-            Some(CheckInState::Failed) => return show_failure(&context, check_in),
-            _ => return show_unconnected(&context, check_in),
-        }
-    }
-
     let company = context.load_peer(&person).await?;
-    if company.state == PeerState::Closed {
-        return Ok(redirect(company_path(&company.peer)));
-    }
-    let loans = load_loans(&context, &company).await?;
-    let of_loans = Progress::from_grants(&loans.grants).map(|progress| progress.delivery);
-    let least = check_in.iter().map(delivery_of).chain(of_loans).min();
-
     let receipt = Receipt {
         context: &context,
         company: &company,
         check_in: check_in.as_ref(),
-        loans,
+        loans: load_loans(&context, &company).await?,
     };
-    match least {
-        Some(Delivery::Queued) => receipt.show_unsent(),
-        delivery => receipt.show(delivery).await,
+
+    let Some(check_in) = &check_in else {
+        if company.state == PeerState::Closed {
+            return Ok(redirect(company_path(&company.peer)));
+        }
+        return receipt.show_running().await;
+    };
+    match check_in.state.known() {
+        Some(CheckInState::Sent) => receipt.show_running().await,
+        Some(CheckInState::AwaitingTerms) => receipt.show_awaiting_terms(check_in),
+        Some(CheckInState::Unanswered) => receipt.show_unanswered(),
+        Some(CheckInState::TakenBack) => receipt.show_taken_back(check_in).await,
+        Some(CheckInState::GivenBack) => receipt.show_ended(given_back(check_in)),
+        Some(CheckInState::NotLent) | None => {
+            receipt.show_ended(("page-receipt-not-lent", "page-receipt-request-over"))
+        }
     }
 }
 
-/// The receipt of a company that is connected.
+/// The title and the line about a check-in that its company has ended.
+fn given_back(check_in: &OwnCheckInJson) -> (&'static str, &'static str) {
+    if check_in.grants.is_empty() {
+        ("page-connect-failed", "page-receipt-disconnected")
+    } else {
+        ("page-receipt-given-back", "page-receipt-loan-ended")
+    }
+}
+
+/// A company's receipt.
 struct Receipt<'r> {
     context: &'r PageContext,
     company: &'r PeerJson,
@@ -212,9 +213,10 @@ impl Receipt<'_> {
     /// Renders the way out at a company that has lost her. With a verified site, that is only on
     /// the company's page.
     fn reconnect_link(&self) -> Markup {
-        let path = peers::claims::reconnect_path(self.company);
+        let company = self.company;
+        let path = peers::claims::reconnect_path(company);
         html! {
-            @if self.company.may_have_lost_us() && self.company.domain.is_none() {
+            @if company.may_have_lost_us() && company.domain.is_none() {
                 (link_line(path, "page-again-ask"))
             }
         }
@@ -225,16 +227,41 @@ impl Receipt<'_> {
         html! { @if !self.loans.grants.is_empty() { (secondary_button_to(take_back, "page-take-back")) } }
     }
 
-    /// Shows the receipt. `delivery` says how far the check-in and the loans have come.
-    async fn show(&self, delivery: Option<Delivery>) -> PageResult {
-        let context = self.context;
-        let peer = &self.company.peer;
-        let title = if self.has_lent() {
-            msg!("page-receipt-lent-to", peer)
-        } else {
-            msg!("page-receipt-at", peer)
+    fn about_company(&self, id: &'static str) -> Message {
+        msg!(id, peer = &self.company.peer)
+    }
+
+    /// Shows how far the check-in and the running loans have come.
+    async fn show_running(&self) -> PageResult {
+        let of_loans = Progress::from_grants(&self.loans.grants).map(|progress| progress.delivery);
+        let of_check_in = self.check_in.map(delivery_of);
+        let is_relayed = match of_check_in.into_iter().chain(of_loans).min() {
+            Some(Delivery::Queued) => return self.show_unsent(),
+            delivery => delivery == Some(Delivery::Relayed),
         };
-        let is_relayed = delivery == Some(Delivery::Relayed);
+
+        let title = self.about_company(if is_relayed {
+            "page-receipt-waiting"
+        } else if self.has_lent() {
+            "page-receipt-lent-to"
+        } else {
+            "page-receipt-at"
+        });
+        let context = self.context;
+        context.sheet(&title).show(html! {
+            (self.render_cover(&title, is_relayed))
+            (card(&self.loans.facts))
+            (lapse::line_for_lender(context, lapse::first(&self.loans.grants)))
+            @if let Some(obstacle) = self.obstacle() { (obstacle) }
+            (self.reconnect_link())
+            (context.section(Section::OnReceipt(self.company)).await?)
+            (decision(Markup::default(), self.take_back_button(), done_button()))
+        })
+    }
+
+    /// Renders what she shows at the counter. Only an invitation has words, which the company
+    /// compares before it links an account.
+    fn render_cover(&self, title: &Message, is_relayed: bool) -> Markup {
         let status = html! {
             @if is_relayed {
                 (say("page-receipt-relayed"))
@@ -242,163 +269,144 @@ impl Receipt<'_> {
                 (msg!("page-receipt-received", when = locale().moment(check_in.at.0)))
             }
         };
-
-        let cover = html! {
-            div.cover #receipt data-wait[is_relayed] {
-                span.badge { @if is_relayed { (Icon::Clock) } @else { (Icon::Check) } }
-                div role="status" { h1 { (title) } p.soft { (status) } }
-                div {
-                    p.hint { (say("page-receipt-show")) }
-                    p.value {
-                        (render_number(self.company))
-                        @if let Some(name) = &self.loans.name { " " (marked(bdi(name))) }
-                    }
-                }
-                (word_list(&self.company.receipt_words))
-            }
+        let who = html! {
+            (render_number(self.company))
+            @if let Some(name) = &self.loans.name { " " (marked(bdi(name))) }
         };
-        let done = button_to("/", "page-taken-done");
-        context.sheet(&title).show(html! {
-            (cover)
-            (card(&self.loans.facts))
-            (lapse::line_for_lender(context, lapse::first(&self.loans.grants)))
-            @if let Some(obstacle) = self.obstacle() { (obstacle) }
-            (self.reconnect_link())
-            (context.section(Section::OnReceipt(self.company)).await?)
-            (decision(Markup::default(), self.take_back_button(), done))
-        })
+        let words = self.check_in.map_or(&[][..], |check_in| &check_in.words);
+
+        html! {
+            div.cover #receipt {
+                span.badge data-wait[is_relayed] { @if is_relayed { (Icon::Clock) } @else { (Icon::Check) } }
+                div role="status" { h1 { (title) } p.soft { (status) } }
+                @if !who.0.is_empty() { div { p.hint { (say("page-receipt-show")) } p.value { (who) } } }
+                @if !words.is_empty() { (word_list(words)) }
+            }
+        }
     }
 
     fn show_unsent(&self) -> PageResult {
-        let context = self.context;
+        let obstacle = self.obstacle();
+        let mut header = PageHeader::new("page-unsent").badge(icon_badge(Tone::Bad, Icon::Clock));
+        if obstacle.is_none() {
+            header = header.line(keep_open());
+        }
         let to = facts(fact("page-receipt-to", bdi(&self.company.peer)));
-        let again = retry_button(context, &self.company.id);
-        context.sheet("page-unsent").show(html! {
-            @if let Some(obstacle) = self.obstacle() {
-                (unsent_header(Markup::default()))
-                (obstacle)
-            } @else {
-                (unsent_header(keep_open()))
-            }
+
+        self.context.sheet("page-unsent").show(html! {
+            div #unsent role="status" data-wait { (header) }
+            @if let Some(obstacle) = obstacle { (obstacle) }
             (card(html! { (to) (self.loans.facts) }))
             (self.reconnect_link())
-            (decision(Markup::default(), self.take_back_button(), again))
-            (leave_link())
+            (decision(Markup::default(), self.take_back_button(), today_button()))
+        })
+    }
+
+    /// Shows that she has lent nothing, and leads to the request that stays open.
+    fn show_awaiting_terms(&self, check_in: &OwnCheckInJson) -> PageResult {
+        let is_unsent = delivery_of(check_in) == Delivery::Queued;
+        let line = html! {
+            (self.about_company("page-receipt-terms"))
+            @if is_unsent { br; span data-wait { (keep_open()) } }
+        };
+        let review = html! {
+            @if let Some(ask) = &check_in.ask { (secondary_button_to(ask_path(&ask.ask), "label-review")) }
+        };
+
+        let buttons = decision(Markup::default(), review, done_button());
+        self.show_state("page-receipt-not-lent-yet", Icon::Clock, line, buttons)
+    }
+
+    fn show_unanswered(&self) -> PageResult {
+        let header = PageHeader::new("page-receipt-unanswered")
+            .badge(icon_badge(Tone::Bad, Icon::Clock))
+            .line(self.about_company("page-receipt-unanswered-how"));
+        let scan = button_to("/connect", "page-today-scan");
+
+        self.context.sheet("page-receipt-unanswered").show(html! {
+            div #outcome role="status" { (header) }
+            (card(&self.loans.facts))
+            (decision(Markup::default(), self.take_back_button(), scan))
+        })
+    }
+
+    /// Shows how far the end of the check-in's loans has come.
+    async fn show_taken_back(&self, check_in: &OwnCheckInJson) -> PageResult {
+        let company = self.company;
+        let mut grants = self.context.load_given_grants(Some(&company.id)).await?;
+        grants.retain(|grant| check_in.grants.contains(&grant.grant));
+
+        let (icon, line) = match Progress::from_revocations(&grants, company).delivery {
+            Delivery::Queued => {
+                let unheard = self.about_company("page-receipt-unheard");
+                (
+                    Icon::Clock,
+                    html! { span data-wait { (unheard) br; (keep_open()) } },
+                )
+            }
+            Delivery::Relayed => {
+                let unconfirmed = self.about_company("page-receipt-unconfirmed");
+                (Icon::Clock, html! { span data-wait { (unconfirmed) } })
+            }
+            _ => (Icon::Check, say(self.about_company("page-receipt-heard"))),
+        };
+        let buttons = decision(Markup::default(), self.take_back_button(), done_button());
+        self.show_state("page-taken-title", icon, line, buttons)
+    }
+
+    fn show_ended(&self, (title, line): (&'static str, &'static str)) -> PageResult {
+        let buttons = decision(Markup::default(), self.take_back_button(), done_button());
+        self.show_state(
+            title,
+            Icon::TakeBack,
+            say(self.about_company(line)),
+            buttons,
+        )
+    }
+
+    /// Shows a check-in that lends nothing at present, above what the company has by other loans.
+    fn show_state(
+        &self,
+        title: &'static str,
+        icon: Icon,
+        line: Markup,
+        buttons: Markup,
+    ) -> PageResult {
+        let header = PageHeader::new(title)
+            .badge(icon_badge(Tone::Plain, icon))
+            .line(line);
+        self.context.sheet(title).show(html! {
+            div #outcome role="status" { (header) }
+            (Card::new("page-receipt-still").part(&self.loans.facts))
+            (buttons)
         })
     }
 }
 
-fn unsent_header(line: Markup) -> Markup {
-    let header = PageHeader::new("page-unsent").badge(icon_badge(Tone::Bad, Icon::Clock));
-    html! { div #unsent role="status" data-wait { (header.line(line)) } }
-}
-
 fn keep_open() -> Markup {
-    html! { (bold("page-unsent-open")) br; (say("page-unsent-how")) }
+    html! { (bold("page-unsent-open")) " " (say("page-unsent-how")) }
 }
 
-fn retry_button(context: &PageContext, person: &str) -> Markup {
-    context.post_form(path(person) + "/retry", main_button("page-try-again"))
+fn done_button() -> Markup {
+    button_to("/", "page-taken-done")
 }
 
-fn leave_link() -> Markup {
-    html! { p.centred { (link_to("/", "page-back-today")) } }
+fn today_button() -> Markup {
+    secondary_button_to("/", "page-back-today")
 }
 
-/// Shows a check-in that has lent nothing yet, since the company has not answered, has not proved
-/// the code's key or has not signed her terms.
-fn show_unconnected(context: &PageContext, check_in: &OwnCheckInJson) -> PageResult {
-    let line = match check_in.state.known() {
-        Some(CheckInState::AwaitingProof) => say_about("page-unsent-proof", &check_in.name),
-        Some(CheckInState::AwaitingTerms) => say_about("page-unsent-terms", &check_in.name),
-        _ => keep_open(),
-    };
-    let until = timestamp_of(&check_in.until);
-    let planned = facts(html! {
-        (fact("page-receipt-to", bdi(&check_in.name)))
-        @if !check_in.lend.is_empty() && let Some(ask) = &check_in.ask {
-            (fact("page-ask-details", render_marks(&check_in.lend)))
-            (purpose_fact(&ask.purpose))
-            (fact("page-receipt-lent", html! { span.sentence { (locale().until(until)) } }))
-            (recipients::passed_to_fact(&ask.recipients))
-        }
-    });
-
-    let person = &check_in.person;
-    let cancel = context.post_form(
-        path(person) + "/cancel",
-        secondary_button("page-unsent-cancel"),
-    );
-    context.sheet("page-unsent").show(html! {
-        (unsent_header(line))
-        (card(planned))
-        (decision(Markup::default(), cancel, retry_button(context, person)))
-        (leave_link())
-    })
-}
-
-/// Says why a check-in has lent nothing.
-fn show_failure(context: &PageContext, check_in: &OwnCheckInJson) -> PageResult {
-    let error = check_in.error.clone().unwrap_or_default();
-    let error: ErrorBody =
-        allod_client::parse_answer(error).map_err(|error| context.error_screen(&error))?;
-    let close = context.post_form(
-        path(&check_in.person) + "/cancel",
-        secondary_button("page-not-now"),
-    );
-    // The request of a company that is connected stays open.
-    let next = match &check_in.ask {
-        Some(ask) if check_in.connected => button_to(ask_path(&ask.ask), "label-review"),
-        _ => button_to("/connect", "page-today-scan"),
-    };
-
-    let title = say_about("page-check-in-failed", &check_in.name);
-    context.sheet("page-connect-nothing-lent").show(html! {
-        (headline(title))
-        div role="alert" { (Notice::warning(bdi(&context.error_text(&error)))) }
-        (decision(Markup::default(), close, next))
-    })
-}
-
-async fn retry(context: PageContext, person: String) -> PageResult {
-    context.call(RetryCheckIns::new()).await?;
-    // A company that is not connected yet is not found.
-    let sync = context.call_or_none(SyncPeers::new().peer(&person));
-    if let Some(synced) = context.with_timeout(RECEIPT_AWAITED, sync).await {
-        synced?;
-    }
-    show_once_sent(&context, &person).await
-}
-
-/// Drops a check-in. If it has left in the meantime, its receipt shows that.
-async fn cancel(context: PageContext, person: String) -> PageResult {
-    let outcome = context.try_call(CancelCheckIn::new(&person)).await;
-    let check_in = load_check_in(&context, &person).await?;
-    if check_in.is_some_and(|check_in| check_in.state == CheckInState::Sent) {
-        return Ok(context.redirect_with_message(path(&person), "page-unsent-left"));
-    }
-
-    outcome.map_err(|error| context.redirect_with_refusal("/", &error))?;
-    Ok(context.redirect_with_success("/", "page-connect-nothing-lent"))
-}
-
-/// Returns a news item for each check-in that has not left, or has failed.
+/// Returns a news item for each check-in that its company has not answered for days, or has ended.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
-    let mut check_ins = reader.list_first_page(ListOwnCheckIns::new()).await?;
-    check_ins.retain(|check_in| check_in.state != CheckInState::Sent);
-
+    let check_ins = reader.list_first_page(ListOwnCheckIns::new()).await?;
     let item = |check_in: &OwnCheckInJson| {
-        let path = path(&check_in.person);
-        let item = |line| NewsItem::new(Rank::Waits, bdi(&check_in.name), &path, line);
-        let item = if check_in.state == CheckInState::Failed {
-            item("page-connect-nothing-lent").icon(Icon::Warning)
-        } else {
-            item("page-unsent-open")
-                .icon(Icon::Clock)
-                .tag(Tone::Bad, "page-unsent")
-                .without_done_button()
+        let (line, icon) = match check_in.state.known()? {
+            CheckInState::Unanswered => ("page-receipt-unanswered", Icon::Clock),
+            CheckInState::GivenBack => (given_back(check_in).0, Icon::TakeBack),
+            _ => return None,
         };
-        item.action(&path, "page-today-view").cause(check_in.at)
+        let path = path(&check_in.person);
+        let item = NewsItem::new(Rank::Waits, bdi(&check_in.name), &path, line).icon(icon);
+        Some(item.action(&path, "page-today-view").cause(check_in.at))
     };
-    Ok(check_ins.iter().map(item).collect())
+    Ok(check_ins.iter().filter_map(item).collect())
 }

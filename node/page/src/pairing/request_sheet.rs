@@ -4,8 +4,11 @@
 //! Nothing has told the company who is looking. Only the sheet's button does, so saying no is a
 //! link.
 
+use std::time::Duration;
+
 use allod_api::{
-    AskDetailJson, CheckIn, DomainState, PeerJson, PreviewJson, ShowPreview, TermsState, Url,
+    AskDetailJson, CheckIn, DomainState, PeerJson, PreviewJson, ShowPreview, SyncPeers, TermsState,
+    Url,
 };
 use allod_messages::{
     Message,
@@ -22,7 +25,7 @@ use crate::{
     },
     domain,
     framework::{
-        Choice, FormData, PageContext, PageError, PageResult, Routes, Section, bdi,
+        Choice, FormData, PageContext, PageError, PageResult, Routes, Section, Topic, bdi,
         list_held_details, parts::*, redirect,
     },
     peers,
@@ -32,9 +35,13 @@ use crate::{
 
 /// The name of the box that says that an account is hers.
 const OWN_ACCOUNT: &str = "mine";
+/// How long she waits for a company to confirm a code.
+const PROOF_AWAITED: Duration = Duration::from_secs(4);
 
 pub fn routes() -> Routes {
-    Routes::new().get_post("/previews/{id}", show, answer)
+    Routes::new()
+        .get_post("/previews/{id}", show, answer)
+        .post("/previews/{id}/check", ask_for_proof)
 }
 
 /// The path of a preview's sheet.
@@ -52,7 +59,13 @@ struct Sheet {
 impl Sheet {
     /// Loads a preview. One that the node has forgotten leads back to its code.
     async fn load(context: &PageContext, id: &str) -> Result<Self, PageError> {
-        let Some(mut preview) = context.call_or_none(ShowPreview::new(id)).await? else {
+        // A phone that has only looked has no home after a reload.
+        let found = if context.page.host().is_first_visit() {
+            None
+        } else {
+            context.call_or_none(ShowPreview::new(id)).await?
+        };
+        let Some(mut preview) = found else {
             return Err(match context.query.non_empty("text") {
                 Some(code) if context.is_phone() => {
                     redirect(Url::new("/scanned").with_param("text", code))
@@ -177,6 +190,9 @@ async fn show(context: PageContext, id: String) -> PageResult {
     if company.is_some_and(|company| company.state == PeerState::Restored) {
         return Ok(redirect(resume::HERE));
     }
+    if let Some(peer) = &sheet.preview.unproven {
+        return show_unproven(&context, &id, peer);
+    }
 
     match sheet.request() {
         Some(request) if sheet.needs_loan() || context.query.has("more") => {
@@ -184,6 +200,33 @@ async fn show(context: PageContext, id: String) -> PageResult {
         }
         _ => show_arrival(&context, &sheet).await,
     }
+}
+
+/// Says that a code claims to be that of a known company, which has not confirmed it. A thief of
+/// the company's backup can make such a code, so nothing of it is shown.
+fn show_unproven(context: &PageContext, id: &str, peer: &str) -> PageResult {
+    let no = secondary_button_to("/", "page-not-now");
+    let line = say_about("page-unproven-how", peer);
+    let buttons = decision(line, no, main_button("phone-quiet-check"));
+
+    context.sheet("page-unproven-title").show(html! {
+        (headline("page-unproven-title"))
+        div #unproven role="alert" { (Notice::warning(say_about("page-unproven", peer))) }
+        (context.form(path(id).segment("check"), buttons))
+    })
+}
+
+/// Fetches the messages of the company that an unproven code names, since one may confirm it.
+async fn ask_for_proof(context: PageContext, id: String) -> PageResult {
+    let sheet = Sheet::load(&context, &id).await?;
+    if let Some(peer) = &sheet.preview.unproven {
+        let sync = context.call(SyncPeers::new().peer(peer));
+        context
+            .with_timeout(PROOF_AWAITED, sync)
+            .await
+            .transpose()?;
+    }
+    Ok(redirect(path(&id)))
 }
 
 /// Shows what a company asks for. If the form comes back with a mistake, it is filled in as it was
@@ -220,21 +263,67 @@ async fn show_request(
         .sheet(&title)
         .bad_request_if(sent.is_some())
         .show(html! {
+            (render_welcome(context))
             (heading(title, sheet.render_identity()))
             (sheet.render_notices(context))
             div data-still { (context.form(path(&preview.id), fields)) }
+            (render_relay_help(preview))
         })
 }
 
-/// Names the app's host and the relays, unless the screen before has just done so.
+/// Whether a link has led somebody here who has no Allod in this browser.
+fn is_newcomer(context: &PageContext) -> bool {
+    context.is_phone() && context.phone().is_only_looking()
+}
+
+fn render_welcome(context: &PageContext) -> Markup {
+    html! {
+        @if is_newcomer(context) {
+            p.hint.centred #welcome { (say("phone-welcome-line")) br; (say("phone-scan-there")) }
+        }
+    }
+}
+
+/// Names the app's host and the relays, unless the screen before has just done so. Each that is new
+/// to her comes with what it can see.
 fn render_carriers(context: &PageContext, preview: &PreviewJson) -> Markup {
     if !context.is_phone() || context.query.has("agreed") {
         return Markup::default();
     }
 
     let host = context.phone().browser().host;
-    let relays = join_all_names(preview.relays.iter().map(|url| relay_name(url)));
-    html! { p.hint.centred { (msg!("phone-app-from", host)) br; (msg!("phone-sent-through", relays)) } }
+    let app = if is_newcomer(context) {
+        msg!("phone-app-from-first", host)
+    } else {
+        msg!("phone-app-from", host)
+    };
+
+    let names = |urls: &[String]| join_all_names(urls.iter().map(|url| relay_name(url)));
+    let count = preview.new_relays.len();
+    let relays = if count == 0 {
+        msg!("phone-sent-through", relays = names(&preview.relays))
+    } else {
+        msg!(
+            "phone-new-relays",
+            relays = names(&preview.new_relays),
+            count
+        )
+    };
+    html! { p.hint.centred #carriers { (app) br; (relays) } }
+}
+
+/// Says more about a relay that is new to her.
+fn render_relay_help(preview: &PreviewJson) -> Markup {
+    if preview.new_relays.is_empty() {
+        return Markup::default();
+    }
+
+    let more = html! {
+        (paragraph("page-relays-accept-lead"))
+        (paragraph("page-relays-accept-more"))
+        p { (help_link(Topic::WhoSeesWhat)) }
+    };
+    card(fold("phone-about-relay", more))
 }
 
 /// Asks whether to tell a known company that she is there, or to connect with one that asks for
@@ -276,16 +365,19 @@ async fn show_arrival(context: &PageContext, sheet: &Sheet) -> PageResult {
     let no = secondary_button_to("/", no);
     let yes = html! { button #here name="here" value="yes" { (say(yes)) } };
     let fields = html! {
+        @if !preview.known { (context.section(Section::BeforeLending(&preview.hosts())).await?) }
         (sheet.render_account_choice())
         (render_carriers(context, preview))
         (decision(line, no, yes))
     };
     context.sheet(&title).show(html! {
+        (render_welcome(context))
         (PageHeader::new(title).badge(icon_badge(Tone::Good, Icon::Shop)).line(sheet.render_identity()))
         (sheet.render_notices(context))
         (has)
         (render_namesake(preview.namesake.as_ref()))
         (context.form(path(&preview.id), fields))
+        (render_relay_help(preview))
     })
 }
 

@@ -1,27 +1,23 @@
-//! What follows the scan of a company's code: the consent to a new relay, and the fetch of its
-//! request.
+//! What follows the scan of a company's code: the fetch of its request, and the consent to a new
+//! relay if the node asks for that.
 //!
-//! Fetching tells nobody who asks, so a link may start it at a relay that the person has accepted.
-//! Connecting always takes a tap of hers.
+//! Fetching tells nobody who asks, so a link may start it. Connecting always takes a tap of the
+//! person's.
 
 use allod_api::{
     ErrorBody, NO_PREVIEW, PAIRING_DEADLINE, PreviewCode, PreviewJson, RELAYS_NOT_AGREED,
 };
 use allod_client::ClientError;
-use allod_protocol::{
-    model::refusal::Code,
-    peer::pairing::invitation::{Scanned, parse_scanned},
-};
+use allod_protocol::{model::refusal::Code, peer::pairing::invitation::parse_scanned};
 use maud::{Markup, html};
 
 use super::{
     Aim, accept, refuse, relays_question, render_code_form,
     request_sheet::{self, render_stranger},
-    retries,
 };
 use crate::{
     asks::loan_form::render_namesake,
-    framework::{PageContext, PageResult, bdi, parts::*, redirect},
+    framework::{PageContext, PageResult, parts::*, redirect},
 };
 
 /// How a code has reached the page.
@@ -47,7 +43,7 @@ pub async fn open(
         Ok(preview) => Some(preview),
         Err(ClientError::Rejected(error)) if error.id == NO_PREVIEW => None,
         Err(ClientError::Rejected(error)) if error.code != Code::Locked => {
-            return explain(context, typed, relays, &error).await;
+            return explain(context, typed, &error).await;
         }
         Err(error) => return Err(context.error_screen(&error)),
     };
@@ -69,28 +65,18 @@ pub async fn open(
 }
 
 /// Shows why a code has brought no request, and what can be done about it.
-async fn explain(
-    context: &PageContext,
-    typed: &str,
-    relays: &[&str],
-    error: &ErrorBody,
-) -> PageResult {
+async fn explain(context: &PageContext, typed: &str, error: &ErrorBody) -> PageResult {
     if error.id == RELAYS_NOT_AGREED {
         let named = Vec::from_iter(error.fact("relays").split(", "));
         return relays_question(context, typed, Aim::Company, &named).await;
     }
 
-    let why = context.error_text(error);
-    match parse_scanned(typed) {
-        Ok(Scanned::Code(_)) if error.code == Code::Unreachable => {
-            retries::question(context, typed, relays, bdi(&why))
-        }
-        Err(_) if error.id != "invitation-newer" => {
-            let why = say_text("page-connect-not-a-code");
-            refuse(context, typed, Aim::Company, why).await
-        }
-        _ => refuse(context, typed, Aim::Company, why).await,
-    }
+    let why = if parse_scanned(typed).is_err() && error.id != "invitation-newer" {
+        say_text("page-connect-not-a-code")
+    } else {
+        context.error_text(error)
+    };
+    refuse(context, typed, Aim::Company, why).await
 }
 
 /// Asks before an invitation is used, whose six words are compared next. That of a person has no

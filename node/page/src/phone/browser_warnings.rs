@@ -16,14 +16,10 @@ use crate::{
 
 /// Says who can change the app.
 pub fn trust(context: &PageContext) -> Markup {
-    card(rows([host_row(context)]))
-}
-
-/// The row that names the app's host.
-pub fn host_row(context: &PageContext) -> Row {
-    Row::new(bdi(&context.phone().browser().host))
+    let row = Row::new(bdi(&context.phone().browser().host))
         .badge(icon_badge(Tone::Plain, Icon::Phone))
-        .line("phone-trust")
+        .line("phone-trust");
+    card(rows([row]))
 }
 
 /// Warns if the app comes from the domain of one of these URLs, addresses or names.

@@ -1,15 +1,14 @@
 //! The screens on which a phone's app opens: its first visit, and a code that came as a link.
 //!
-//! The first visit is one screen and asks for nothing, since its reader may be standing at a
-//! counter. Anybody can make a link, so opening one contacts no relay that she has not accepted,
-//! and connects her with nobody.
+//! A link leads straight to its sheet, also on a first visit, since its reader may be standing at a
+//! counter. Anybody can make a link, so opening one stores nothing and connects her with nobody.
 
-use allod_api::{ShowStatus, Url, invitation_relays};
+use allod_api::{ShowStatus, invitation_relays};
 use allod_core::failure::NodeRefusal;
-use allod_messages::{Lang, fields::as_strs};
+use allod_messages::Lang;
 use allod_protocol::peer::{pairing::invitation::parse_scanned, platform::Platform};
 use axum::{http::StatusCode, response::Response};
-use maud::{Markup, PreEscaped, Render, html};
+use maud::{Markup, PreEscaped, html};
 
 use super::browser_warnings;
 use crate::{
@@ -35,75 +34,77 @@ pub fn routes() -> Routes {
         .post("/first/language", language)
 }
 
-/// The relays that a code names, or the sentence that says why a phone can't use it.
-fn relays_of(code: &str) -> Result<Vec<String>, String> {
+/// Checks that a phone can use a code. The error is the sentence that says why not.
+fn check_code(code: &str) -> Result<(), String> {
     let scanned = parse_scanned(code).map_err(|_| say_text("page-connect-not-a-code"))?;
-    let relays = invitation_relays(&scanned, Platform::Phone);
-    if relays.is_empty() {
-        Err(say_text((NodeRefusal::CodeNotForPhones {}).id()))
-    } else {
-        Ok(relays)
+    if invitation_relays(&scanned, Platform::Phone).is_empty() {
+        return Err(say_text((NodeRefusal::CodeNotForPhones {}).id()));
     }
+    Ok(())
+}
+
+/// The name of a new home. Only her linked devices see it: a company gets her name as a loan.
+fn home_name() -> String {
+    say_text("label-phone")
 }
 
 async fn scanned(context: PageContext, given: FormData) -> PageResult {
     let code = given.untrimmed("text");
     if context.page.host().is_first_visit() {
-        return Ok(redirect(Url::new("/first").with_param("text", code)));
+        if context.phone().has_staged_home() {
+            return Ok(redirect(arrival::HERE));
+        }
+        if let Err(why) = check_code(code) {
+            return Ok(show_welcome(
+                &context,
+                html! { (Notice::warning(html! { (why) })) },
+            ));
+        }
+        if let Err(failure) = context.phone().create_home_for_look(home_name()).await {
+            return Ok(context.redirect_with_message("/first", why_failed(failure)));
+        }
     }
 
     if context.call(ShowStatus::new().brief(true)).await?.moving {
         return Ok(redirect(RELOCATION_PATH));
     }
-    match relays_of(code) {
-        Ok(_) => scan::open(&context, code, Source::Link, &[]).await,
+    match check_code(code) {
+        Ok(()) => scan::open(&context, code, Source::Link, &[]).await,
         Err(why) => pairing::refuse(&context, "", Aim::Company, why).await,
     }
 }
 
-async fn welcome(context: PageContext, given: FormData) -> PageResult {
-    let code = given.non_empty("text");
+async fn welcome(context: PageContext, given: FormData) -> Response {
     if !context.page.host().is_first_visit() {
-        return Ok(match code {
-            Some(code) => redirect(Url::new("/scanned").with_param("text", code)),
-            None => redirect("/"),
-        });
+        return redirect("/");
     }
-
     if context.phone().has_staged_home() {
-        return Ok(context.redirect_keeping_message(arrival::HERE));
+        return context.redirect_keeping_message(arrival::HERE);
     }
 
-    let fields = match code.map(|code| (code, relays_of(code))) {
-        Some((code, Ok(relays))) => {
-            let host = browser_warnings::host_row(&context).render();
-            let cancel = secondary_button_to("/first", "page-not-now");
-            html! {
-                (pairing::named_relays(&context, code, &as_strs(&relays), host).await?)
-                (decision("phone-scan-there", cancel, main_button("page-go-on")))
-            }
-        }
-        unusable => html! {
-            @if let Some((_, Err(why))) = unusable { (Notice::warning(html! { (why) })) }
-            (browser_warnings::trust(&context))
-            (submit("page-go-on"))
-        },
-    };
+    show_welcome(
+        &context,
+        html! { @if given.has("moved") { (render_moved(&context)) } },
+    )
+}
 
+fn show_welcome(context: &PageContext, notice: Markup) -> Response {
     // Whoever made a link may also have made this app, and must not be given her 24 words.
-    let may_restore = code.is_none() && context.may_ask_for_words();
+    let may_restore = context.may_ask_for_words();
+    let fields = html! { (browser_warnings::trust(context)) (submit("page-go-on")) };
+
     let content = html! {
-        (render_cover(&context, code))
+        (render_cover(context))
         (context.said_first())
-        @if given.has("moved") { (render_moved(&context)) }
-        @if may_restore { (super::arrival::on_welcome(&context)) }
+        (notice)
+        @if may_restore { (super::arrival::on_welcome(context)) }
         (context.form("/first", fields))
         @if may_restore {
             p.centred { (link_to(arrival::HERE, "relocation-in")) }
             p.centred { (link_to(RESTORE, "phone-restore")) }
         }
     };
-    Ok(bare_screen(StatusCode::OK, "phone-welcome", &content))
+    bare_screen(StatusCode::OK, "phone-welcome", &content)
 }
 
 /// Says that the home which was here has moved away.
@@ -117,10 +118,9 @@ fn render_moved(context: &PageContext) -> Markup {
 }
 
 /// Renders the logo, the other language, and what Allod is for.
-fn render_cover(context: &PageContext, code: Option<&str>) -> Markup {
+fn render_cover(context: &PageContext) -> Markup {
     let other = lang().pick(Lang::French, Lang::English);
     let language = html! {
-        (hidden_field("text", code.unwrap_or_default()))
         button.plain name="lang" value=(other.as_str()) lang=(other.as_str()) {
             (Locale::new(other).say("phone-language"))
         }
@@ -143,18 +143,12 @@ fn render_cover(context: &PageContext, code: Option<&str>) -> Markup {
 
 async fn language(context: PageContext, sent: FormData) -> Response {
     context.page.host().set_lang(sent.lang());
-    redirect(Url::new("/first").with_optional_param("text", sent.non_empty("text")))
+    redirect("/first")
 }
 
-async fn create(mut context: PageContext, sent: FormData) -> PageResult {
-    // Only her linked devices see this name. A company gets hers as a loan.
-    if let Err(failure) = context.phone().create_home(say_text("label-phone")).await {
-        context.flash = Some(why_failed(failure));
-        return welcome(context, sent).await;
-    }
-
-    match sent.non_empty("text") {
-        Some(code) => scan::open(&context, code, Source::Link, &sent.values("relay")).await,
-        None => Ok(redirect("/")),
+async fn create(context: PageContext) -> Response {
+    match context.phone().create_home(home_name()).await {
+        Ok(()) => redirect("/"),
+        Err(failure) => context.redirect_with_message("/first", why_failed(failure)),
     }
 }

@@ -16,7 +16,6 @@ pub fn of_lending(reader: &NewsContext) -> Vec<NewsSource<'_>> {
         peers::undelivered_revocations::news(reader).boxed(),
         domain::news(reader).boxed(),
         pairing::receipt::news(reader).boxed(),
-        pairing::retries::news(reader).boxed(),
         threads::news(reader).boxed(),
         gifts::news(reader).boxed(),
         devices::news(reader).boxed(),

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_api::{ShowStatus, SyncPeers};
 use allod_core::relay::client_pool::Collection;
-use allod_formats::address::Address;
+
 use allod_messages::fields::ME;
 use axum::routing;
 use futures::future::join_all;
@@ -15,8 +15,11 @@ use crate::{
     domain::load_unverified,
     framework::{
         Holding, NewsContext, NewsItem, OpenGrants, PageContext, PageError, PageResult,
-        RELOCATION_PATH, ReplaceableScreen, Routes, Section, Tab, address::AddressForm,
-        agenda::Agenda, bdi, company_page_link, frame, history, lapse, load_own_details, parts::*,
+        RELOCATION_PATH, ReplaceableScreen, Routes, Section, Tab,
+        address::{AddressForm, blank_address},
+        agenda::Agenda,
+        bdi, company_page_link, frame, history, lapse, load_own_details,
+        parts::*,
         redirect, revoke_path,
     },
 };
@@ -232,7 +235,7 @@ fn holder_row(context: &PageContext, holding: &Holding, is_unverified: bool) -> 
 /// Renders the form with which a new user begins. Companies ask most often for an address.
 fn render_address_card(context: &PageContext) -> Markup {
     let fields = html! {
-        (AddressForm::new(&Address::default()))
+        (AddressForm::new(&blank_address(context)))
         (footnote("page-begin-lead"))
         @if context.is_phone() { (secondary_submit("page-save")) } @else { (submit("page-save")) }
     };

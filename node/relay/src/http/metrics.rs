@@ -203,6 +203,12 @@ fn add_storage_metrics(metrics: &mut Metrics, stock: &StorageStats) {
         "Stored messages in mailboxes",
         stock.messages,
     );
+    metrics.add_gauge(
+        "relay_openings",
+        "Those messages that are new customers' first",
+        stock.openings,
+    );
+    metrics.add_gauge("relay_cards", "Companies' filed cards", stock.cards);
     metrics.add_gauge("relay_backups", "People's backups", stock.backups);
 
     let stored = [

@@ -94,6 +94,15 @@ impl Server {
             {
                 self.delete_push(require_owner(name)?, from).await
             }
+            (&Method::PUT, ("mailboxes", rest)) if let Some(name) = rest.strip_suffix("/card") => {
+                self.put_card(require_owner(name)?, body, caller()).await
+            }
+            (&Method::GET, ("cards", address)) => self.get_card(address, from).await,
+            (&Method::DELETE, ("mailboxes", rest))
+                if let Some((name, id)) = rest.split_once("/posts/") =>
+            {
+                self.delete_opening(require_owner(name)?, id, from).await
+            }
             (&Method::PUT, ("mailboxes", name)) => {
                 let name = require_owner(name)?;
                 let callee = query_parameter(query, "calls").map(parse_mailbox_name);
@@ -119,7 +128,8 @@ impl Server {
                     Some("1") => Urgency::News,
                     _ => Urgency::Routine,
                 };
-                self.post_to_mailbox(parse_mailbox_name(name)?, body, urgency, caller())
+                let to = parse_mailbox_name(name)?;
+                self.post_to_mailbox(to, body, urgency, owned_mailbox, caller())
                     .await
             }
             (&Method::POST, ("boards", board)) => {
@@ -307,12 +317,14 @@ impl Server {
     }
 
     /// Delivers a post to a mailbox, and answers with its id. A frame of a live connection stays in
-    /// memory. A quote, a choice or a relayed message is stored on disk.
+    /// memory. All else is stored on disk. An opening that comes with the secret of its mailbox,
+    /// as `owned_mailbox`, is a marker.
     async fn post_to_mailbox(
         &self,
         to: MailboxName,
         body: MeteredBody,
         urgency: Urgency,
+        owned_mailbox: Option<MailboxName>,
         caller: Caller,
     ) -> RequestResult<MeteredBody> {
         let from = caller.address;
@@ -325,12 +337,24 @@ impl Server {
                 let MeteredBody {
                     bytes,
                     shares: _shares,
+                    ..
                 } = body;
                 // A frame is not written to disk, so it needs no transaction.
                 self.context
                     .store
                     .read(move |ledger| ledger.post_frame(to, &caller, head, (id, bytes)))
                     .await?;
+            }
+            Post::Opening { slot, body: copy } => {
+                drop(copy);
+                let posting = self.context.store.write(move |ledger| {
+                    if owned_mailbox == Some(to) {
+                        ledger.post_marker(to, body.as_ref())
+                    } else {
+                        ledger.post_opening(to, from, slot, body.as_ref())
+                    }
+                });
+                posting.await?;
             }
             mut post => {
                 if let Post::Relayed { sealed, .. } = &mut post {

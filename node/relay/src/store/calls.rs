@@ -54,6 +54,7 @@ impl Ledger {
         (id, body): ([u8; 16], Vec<u8>),
     ) -> RequestResult<()> {
         self.reject_quote_request_mailbox(to)?;
+        self.reject_opening_mailbox(to)?;
         self.require_mailbox(to)?;
 
         let now = self.now();

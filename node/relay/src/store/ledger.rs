@@ -39,7 +39,7 @@ use crate::{
 
 /// The database's name in a home.
 pub(crate) const FILE: &str = "relay.sqlite";
-const FORMAT: i64 = 3;
+const FORMAT: i64 = 4;
 /// How long the relay and an operator's command wait for each other.
 const BUSY_WAIT: Duration = Duration::from_secs(20);
 /// `secure_delete` overwrites what is removed, so that the file does not keep closed quote requests
@@ -104,6 +104,13 @@ pub(super) struct DailyQuotas {
     pub(super) pass_uses: Quota,
     pub(super) pass_frame_bytes: Quota,
     pub(super) free_fetches: Quota,
+    pub(super) cards: AddressQuota,
+    pub(super) opening_mailboxes: AddressQuota,
+    /// This counts by address and mailbox.
+    pub(super) openings: AddressQuota,
+    /// These two count by card and by slot.
+    pub(super) spare_filings: Quota,
+    pub(super) spare_replacements: Quota,
 }
 
 impl DailyQuotas {
@@ -132,6 +139,11 @@ impl DailyQuotas {
             pass_uses: Quota::new(limits::PASS_USES_A_DAY, DAY),
             pass_frame_bytes: Quota::new(limits::PASS_FRAME_BYTES_A_DAY, DAY),
             free_fetches: Quota::new(limits::FREE_FETCHES_A_DAY, DAY),
+            cards: quota(limits::CARDS_A_DAY, DAY),
+            opening_mailboxes: quota(limits::OPENING_MAILBOXES_A_DAY, DAY),
+            openings: quota(limits::OPENINGS_A_DAY, DAY),
+            spare_filings: Quota::new(limits::SPARE_FILINGS_A_DAY, DAY),
+            spare_replacements: Quota::new(limits::SPARE_REPLACEMENTS_A_DAY, DAY),
         }
     }
 }
@@ -140,6 +152,8 @@ impl DailyQuotas {
 pub(crate) struct StorageStats {
     pub(crate) mailboxes: u64,
     pub(crate) messages: u64,
+    pub(crate) openings: u64,
+    pub(crate) cards: u64,
     pub(crate) backups: u64,
     pub(crate) is_full: bool,
     pub(crate) used_bytes: u64,
@@ -287,6 +301,7 @@ impl Ledger {
             ("listings", "seq", "until", now),
             ("origins", "url", "checked", stale),
             ("backups", "name", "until", now),
+            ("cards", "rowid", "until", now),
             (
                 "mailboxes",
                 "name",
@@ -314,6 +329,8 @@ impl Ledger {
         Ok(StorageStats {
             mailboxes: self.query_number("SELECT count(*) FROM mailboxes", [])?,
             messages: self.query_number("SELECT count(*) FROM messages", [])?,
+            openings: self.query_number("SELECT count(*) FROM openings", [])?,
+            cards: self.query_number("SELECT count(*) FROM cards", [])?,
             backups: self.query_number("SELECT count(*) FROM backups", [])?,
             is_full: self.is_full,
             used_bytes: self.used_bytes,

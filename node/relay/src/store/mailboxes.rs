@@ -33,6 +33,9 @@ pub(super) enum MessageKind {
     Relayed = 2,
     /// A relayed message in the slot of a pass.
     Recall = 3,
+    Opening = 4,
+    /// The post of its owner in a mailbox for openings.
+    Marker = 5,
 }
 
 impl MessageKind {
@@ -42,11 +45,11 @@ impl MessageKind {
 }
 
 /// The message that occupies a slot.
-struct StoredMessage {
-    seq: i64,
-    id: [u8; 16],
+pub(super) struct StoredMessage {
+    pub(super) seq: i64,
+    pub(super) id: [u8; 16],
     until: i64,
-    weight: i64,
+    pub(super) weight: i64,
 }
 
 impl Ledger {
@@ -144,6 +147,7 @@ impl Ledger {
         if kind != MessageKind::Quote {
             self.reject_quote_request_mailbox(to)?;
         }
+        self.reject_opening_mailbox(to)?;
         self.require_mailbox(to)?;
 
         let previous = self.load_slot(to, kind, slot, now)?;
@@ -209,7 +213,7 @@ impl Ledger {
     }
 
     /// Loads the message in a slot, unless it has expired.
-    fn load_slot(
+    pub(super) fn load_slot(
         &self,
         name: MailboxName,
         kind: MessageKind,
@@ -375,5 +379,6 @@ pub(super) fn encode_item(id: [u8; 16], body: &[u8]) -> Item {
     Item {
         id: HEXLOWER.encode(&id),
         body: BASE64.encode(body),
+        sender: None,
     }
 }

@@ -190,22 +190,22 @@ impl Ledger {
     ) -> RequestResult<Vec<Item>> {
         let name = read.name;
         let now = self.now();
-        let sql = "SELECT seq, id FROM messages WHERE mailbox = ? AND seq > ? AND until > ?
-            ORDER BY seq LIMIT ?";
+        let sql = "SELECT seq, id, tag FROM messages LEFT JOIN openings USING (seq)
+            WHERE messages.mailbox = ? AND seq > ? AND until > ? ORDER BY seq LIMIT ?";
         let values = params![
             name.0,
             read.position.stored,
             to_sql_millis(now),
             turn.items as i64 + 1
         ];
-        let stored: Vec<(i64, [u8; 16])> = self.query_rows(sql, values)?;
+        let stored: Vec<(i64, [u8; 16], Option<i64>)> = self.query_rows(sql, values)?;
         let mut stored = stored.into_iter().peekable();
         let mut frames = self.frames.in_mailbox(name, now).peekable();
 
         let mut items = Vec::new();
         let mut is_held_back = false;
         while turn.has_capacity() && budget.has_capacity() {
-            let next_stored = stored.peek().map_or(i64::MAX, |(seq, _)| *seq);
+            let next_stored = stored.peek().map_or(i64::MAX, |(seq, ..)| *seq);
             if let Some(frame) = frames.next_if(|frame| frame.follows < next_stored) {
                 read.position.frame = frame.seq;
                 // A frame's first read is free, since its sender was charged for it. If it had to
@@ -224,7 +224,7 @@ impl Ledger {
                 turn.spend(&frame.body);
                 budget.spend(&frame.body);
                 items.push(encode_item(frame.id, &frame.body));
-            } else if let Some((seq, id)) = stored.next() {
+            } else if let Some((seq, id, tag)) = stored.next() {
                 let body: Vec<u8> = self
                     .query_value("SELECT body FROM messages WHERE seq = ?", [seq])?
                     .unwrap_or_default();
@@ -239,7 +239,10 @@ impl Ledger {
                 self.mark_collected(name);
                 turn.spend(&body);
                 budget.spend(&body);
-                items.push(encode_item(id, &body));
+                items.push(Item {
+                    sender: tag.map(|tag| HEXLOWER.encode(&tag.to_be_bytes())),
+                    ..encode_item(id, &body)
+                });
             } else {
                 break;
             }

@@ -41,6 +41,8 @@ impl Ledger {
         let mark = "INSERT OR IGNORE INTO restored_mailboxes
             SELECT name FROM mailboxes WHERE name NOT IN (SELECT mailbox FROM quote_requests)";
         self.execute(mark, [])?;
+        self.shorten_restored_cards()?;
+
         let count =
             "INSERT INTO restores VALUES (0, 1) ON CONFLICT DO UPDATE SET count = count + 1";
         self.execute(count, [])?;

@@ -207,3 +207,33 @@ CREATE TABLE guest_mailboxes (
     until INTEGER
 ) WITHOUT ROWID;
 CREATE INDEX guest_mailboxes_by_until ON guest_mailboxes (until) WHERE until IS NOT NULL;
+
+-- Each shard's last filing for a code or an invitation. `store/cards.rs` has the numbers of `kind`.
+CREATE TABLE cards (
+    key BLOB NOT NULL,
+    name BLOB NOT NULL,
+    shard INTEGER NOT NULL,
+    kind INTEGER NOT NULL,
+    issued INTEGER NOT NULL,
+    until INTEGER NOT NULL,
+    weight INTEGER NOT NULL,
+    body BLOB NOT NULL,
+    UNIQUE (key, name, shard)
+);
+CREATE INDEX cards_by_until ON cards (until);
+
+-- The mailboxes that take openings. `customers` is their owner's allowance, which also holds while it is away.
+CREATE TABLE opening_mailboxes (
+    name BLOB PRIMARY KEY REFERENCES mailboxes ON DELETE CASCADE,
+    customers INTEGER
+) WITHOUT ROWID;
+
+-- The messages that are openings, each with a tag as in `senders`.
+CREATE TABLE openings (
+    seq INTEGER PRIMARY KEY REFERENCES messages ON DELETE CASCADE,
+    mailbox BLOB NOT NULL,
+    tag INTEGER NOT NULL,
+    is_replacement INTEGER NOT NULL
+);
+CREATE INDEX openings_by_tag ON openings (mailbox, tag, is_replacement);
+CREATE INDEX openings_by_id ON messages (mailbox, id) WHERE kind IN (4, 5);

@@ -1,5 +1,7 @@
 //! Limits that take too many calls to reach through the port.
 
+mod cards;
+mod openings;
 mod passes;
 
 use std::{sync::Arc, time::Duration};
@@ -42,6 +44,13 @@ fn post(ledger: &mut Ledger, from: ClientAddress, body: &[u8]) -> RequestResult<
     ledger.with_savepoint(|ledger| {
         ledger.post_message(MAILBOX, from, &Post::decode(body).unwrap(), body)
     })
+}
+
+/// Makes the relay count as full.
+fn fill_relay(ledger: &mut Ledger) {
+    ledger.commit().unwrap();
+    ledger.size_max_bytes = 1;
+    ledger.begin().unwrap();
 }
 
 /// Takes a proven seller's post from a link.

@@ -5,12 +5,15 @@ use std::time::Duration;
 use allod_crypto::{SigningIdentity, sha256, xwing};
 use allod_protocol::{
     model::{
+        codec::Coded,
+        limits::CARD_RETENTION,
         purpose::Purpose,
         relay::{Area, Category, MailboxAddress, MailboxSecret},
         time::Timestamp,
         value::Decimal,
     },
     wire::{
+        card::{CardAddress, CardContent, FiledCard, Filing},
         offer::{Offer, Price},
         post::{
             Envelope, Inbox, Need, Post, Quote, QuoteRequest, SellerSignature, SignedOffer,
@@ -176,6 +179,33 @@ pub(crate) fn relayed(slot: u8, sealed: &[u8]) -> Vec<u8> {
         sealed: sealed.to_vec(),
     }
     .encode()
+}
+
+pub(crate) fn opening(slot: u64, body: &[u8]) -> Vec<u8> {
+    Post::Opening {
+        slot: u128::from(slot).to_be_bytes(),
+        body: body.to_vec(),
+    }
+    .encode()
+}
+
+/// A filing of shard 0 for the shop's code with this number.
+pub(crate) fn filing(code: u64, issued_s: u64, content: CardContent) -> Filing {
+    let issued = START.after(Duration::from_secs(issued_s));
+    Filing {
+        address: CardAddress {
+            key: key("shop").public().to_bytes(),
+            name: u128::from(code).to_be_bytes(),
+        },
+        shard: 0,
+        issued,
+        until: issued.after(CARD_RETENTION),
+        content,
+    }
+}
+
+pub(crate) fn signed(filing: &Filing) -> Vec<u8> {
+    FiledCard::sign(filing.clone(), &key("shop")).encode()
 }
 
 pub(crate) fn frame(bytes: &[u8]) -> Vec<u8> {

@@ -4,7 +4,7 @@
 //! row, so PostgreSQL puts them in one order. Each statement about `sealed` names one shard.
 
 /// The version of the schema, and of the rows in it, that this program writes and reads.
-pub(super) const VERSION: i32 = 4;
+pub(super) const VERSION: i32 = 5;
 
 /// The shard's row changes with each commit, so its page is left mostly empty and the vault lies
 /// outside it.

@@ -12,7 +12,6 @@ use crate::{
     },
     peer::{
         arrival::PlannedAsk,
-        company_key,
         pairing::{
             app_address,
             code::CodeRow,
@@ -23,8 +22,9 @@ use crate::{
     },
     sharing::ask,
     step::{
+        command,
         command::{
-            self, AnyOutput, CodeAddresses, CodeView, Command, Invite, PairingAsk, PairingStage,
+            AnyOutput, CodeAddresses, CodeView, Command, Invite, PairingAsk, PairingStage,
             PeerState, Ticket, WordsComparison,
         },
         store::StoreResult,
@@ -53,7 +53,6 @@ impl EngineState {
         }
 
         let ask = plan_ask(tx, ask, tx.wall().after(lifetime))?;
-        company_key::ensure(tx)?;
         let invitee = Invitee {
             account,
             customer,
@@ -73,13 +72,12 @@ impl EngineState {
         at: CodeAddresses,
     ) -> StepResult<CodeView> {
         let ask = plan_ask(tx, ask, tx.wall())?;
-        company_key::ensure(tx)?;
         let row = CodeRow::add(tx, &self.reachable_addresses(), at, ask)?;
         self.code_view(tx, row)
     }
 
     /// The views of the counter codes in use.
-    pub(super) fn list_codes(&self, tx: &Tx<'_>) -> StepResult<Vec<CodeView>> {
+    pub(super) fn list_codes(&self, tx: &mut Tx<'_>) -> StepResult<Vec<CodeView>> {
         CodeRow::load_active(tx)?
             .into_iter()
             .map(|row| self.code_view(tx, row))
@@ -87,8 +85,8 @@ impl EngineState {
     }
 
     /// Describes a counter code, including which of its addresses and relays are still ours.
-    fn code_view(&self, tx: &Tx<'_>, row: CodeRow) -> StepResult<CodeView> {
-        let code = row.parse_code()?;
+    fn code_view(&self, tx: &mut Tx<'_>, row: CodeRow) -> StepResult<CodeView> {
+        let code = row.to_code(tx)?;
         let our_addresses: Vec<_> = self
             .listen_addresses
             .iter()
@@ -118,7 +116,7 @@ impl EngineState {
         })
     }
 
-    /// Accepts an invitation or a counter code, and dials its maker. The reply waits until there
+    /// Accepts an invitation, and dials its maker. The reply waits until there
     /// are words to compare, or the pairing has ended.
     pub(super) fn accept_invitation(
         &mut self,

@@ -11,6 +11,7 @@ use crate::{
         id::{GrantId, RelationshipId},
         limits::{NAME_MAX_BYTES, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES},
         path::{FieldPath, Selector},
+        postal,
         purpose::Purpose,
         refusal::Refusal,
         time::Timestamp,
@@ -18,11 +19,10 @@ use crate::{
     peer::{chosen_labels::ChosenLabels, incarnation, relationship::Relationship, subject},
     sharing::{
         grant::{Grant, SystemRetention},
-        reading::{
-            self, ReadOutcome,
-            whole_grants::{self, ReadBudget},
-        },
-        usage::{self, UseCounter},
+        reading,
+        reading::{ReadOutcome, whole_grants, whole_grants::ReadBudget},
+        usage,
+        usage::UseCounter,
     },
     step::{
         command::{PeerState, PersonView, Usage},
@@ -313,13 +313,18 @@ impl EngineState {
             }
             Usage::Shown { day, reason, .. } => {
                 let new = showings::record(tx, grant.relationship, grant.id, selectors, *day)?;
-                let counted = if reason.is_empty() {
-                    &new[..]
-                } else {
-                    selectors
+                // An address is shown as a whole, also when only one of its lines is new.
+                let is_new = |index: u16| {
+                    let selector = grant.selector(index);
+                    new.iter().any(|other| {
+                        *other == index
+                            || postal::are_of_one_address(grant.selector(*other), selector)
+                    })
                 };
+                let mut counted = selectors.to_vec();
+                counted.retain(|index| !reason.is_empty() || is_new(*index));
                 if !counted.is_empty() {
-                    count_showing(tx, grant, counted, reason)?;
+                    count_showing(tx, grant, &counted, reason)?;
                     unreported.is_news = true;
                 }
             }

@@ -11,7 +11,7 @@ use crate::{
         EngineState,
         pending_replies::{PendingDelivery, PostStage, RecallProgress},
     },
-    exchanges::check_ins::own::OwnCheckIn,
+    exchanges::check_ins::receipt::OwnCheckIn,
     model::{limits::SELECTORS_MAX, path::Selector, postal, refusal::Refusal, time::Timestamp},
     peer::{backlog::Backlog, case::Case, log, relationship::Relationship, subject},
     sharing::{
@@ -19,15 +19,17 @@ use crate::{
         grant::{Ended, Grant},
         grant_history,
         holding::drop_all,
-        recalls::{self, Recalls},
+        recalls,
+        recalls::Recalls,
         recipients,
         revocation::{find_overlapping, revoke},
         suspended, usage,
     },
     step::{
+        command,
         command::{
-            self, Command, DeliveryObstacle, Direction, PeerState, PurgeState, RevokedGrant,
-            RevokedView, Ticket,
+            Command, DeliveryObstacle, Direction, PeerState, PurgeState, RevokedGrant, RevokedView,
+            Ticket,
         },
         tx::{StepResult, Tx},
     },
@@ -167,7 +169,7 @@ impl EngineState {
         let relationship = Relationship::resolve(tx, peer)?;
         let selectors = expand_whole_address(tx, &relationship, selectors)?;
         let selectors = selectors.as_slice();
-        let unsent = OwnCheckIn::cancel_if_lending(tx, relationship.id, selectors)?;
+
         // Revoking everything also sends a sweep, which ends grants that this home does not know.
         let is_sweep_queued = selectors.is_empty() && queue_sweep(tx, &relationship)?;
 
@@ -212,9 +214,6 @@ impl EngineState {
             !postal::is_in_whole_address(selector, selectors)
                 || !ended.any(|line| postal::are_of_one_address(selector, line))
         });
-        // A refusal would undo the step, and the check-in would lend them after all.
-        not_lent.retain(|selector| !unsent.contains(selector));
-
         let may_lack_grants = recalls::may_lack_grants(tx, &relationship)?;
         if let Some(selector) = not_lent.first() {
             if may_lack_grants {
@@ -233,7 +232,7 @@ impl EngineState {
         // A copy of a home learns that it is old only from the peer. So without a session our list
         // of grants may be stale, and the sweep goes out even if nothing was revoked here.
         let knows_all_grants = !may_lack_grants && self.sessions.is_connected(relationship.id);
-        if revoked.is_empty() && unsent.is_empty() && (knows_all_grants || !is_sweep_queued) {
+        if revoked.is_empty() && (knows_all_grants || !is_sweep_queued) {
             return Err(Refusal::NothingLent {
                 peer: peer.to_owned(),
                 selector: String::new(),
@@ -390,7 +389,7 @@ impl EngineState {
         peer: &str,
     ) -> StepResult<()> {
         let mut relationship = Relationship::resolve(tx, peer)?;
-        OwnCheckIn::delete(tx, relationship.id)?;
+
         if relationship.state == PeerState::Pending {
             if let Some((link, request)) =
                 self.pairings.cancel_for_relationship(tx, relationship.id)
@@ -414,25 +413,7 @@ impl EngineState {
             .into());
         }
 
-        if relationship.state == PeerState::Paired {
-            // This is the last chance to report pending uses.
-            self.flush_uses(tx)?;
-            usage::send_report(tx, &relationship)?;
-        }
-
-        queue_sweep(tx, &relationship)?;
-        let revoked = end_all_grants(tx, &relationship)?;
-
-        Backlog::load_or_default(tx, relationship.id)?.shred_payloads(tx)?;
-        suspended::delete_all(tx, relationship.id)?;
-        log::append(tx, &relationship, &Closed {}, None)?;
-        self.expedite_delivery(tx, &relationship)?;
-        relationship.state = PeerState::Closed;
-        relationship.save(tx);
-        crate::exchanges::rights::parcel::send_withheld_parts(tx, &relationship)?;
-        crate::exchanges::quote_requests::handle_closed(tx, &relationship)?;
-        crate::exchanges::devices::handle_closed_by_us(tx, &relationship)?;
-
+        let revoked = self.close_relationship(tx, &mut relationship)?;
         let deliveries = vec![self.revocation_delivery(tx, &relationship)?];
         self.replies.reply_when_delivered(
             tx,
@@ -441,6 +422,35 @@ impl EngineState {
             deliveries,
         );
         Ok(())
+    }
+
+    /// Closes a relationship that is neither pending nor closed. Returns the ids of the grants that
+    /// it has revoked.
+    pub(in crate::engine) fn close_relationship(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &mut Relationship,
+    ) -> StepResult<Vec<String>> {
+        if relationship.state == PeerState::Paired {
+            // This is the last chance to report pending uses.
+            self.flush_uses(tx)?;
+            usage::send_report(tx, relationship)?;
+        }
+
+        queue_sweep(tx, relationship)?;
+        let revoked = end_all_grants(tx, relationship)?;
+        Backlog::load_or_default(tx, relationship.id)?.shred_payloads(tx)?;
+        suspended::delete_all(tx, relationship.id)?;
+        OwnCheckIn::delete(tx, relationship.id)?;
+
+        log::append(tx, relationship, &Closed {}, None)?;
+        self.expedite_delivery(tx, relationship)?;
+        relationship.state = PeerState::Closed;
+        relationship.save(tx);
+        crate::exchanges::rights::parcel::send_withheld_parts(tx, relationship)?;
+        crate::exchanges::quote_requests::handle_closed(tx, relationship)?;
+        crate::exchanges::devices::handle_closed_by_us(tx, relationship)?;
+        Ok(revoked)
     }
 }
 

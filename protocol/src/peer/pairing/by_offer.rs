@@ -180,15 +180,14 @@ impl Pairings {
             Some(pairing) if pairing.stage == PairingStage::Paired => {
                 return Ok(Err(ChoiceStatus::Connected));
             }
-            Some(pairing) if pairing.end_reason == Some(pairing.unanswered_refusal()) => {
+            Some(pairing) if pairing.end_reason == Some(Refusal::InviterSilent {}) => {
                 (&mut self.choices.retries, RETRIES_RATE)
             }
             Some(_) => return Ok(Err(ChoiceStatus::Refused)),
         };
 
         // Half of the capacity stays free for the invitations that our own person accepts.
-        let is_busy =
-            self.counter.is_closed || pairings.count(PairingQuota::Scanning) >= PENDING_MAX / 2;
+        let is_busy = self.is_disk_low || pairings.count(PairingQuota::Scanning) >= PENDING_MAX / 2;
         if is_busy || !allowance.try_take(rate, tx.now.running) {
             return Ok(Err(ChoiceStatus::Waiting));
         }

@@ -92,7 +92,7 @@ impl Drop for InvitationRow {
 pub enum Scanned {
     /// An invitation, which serves one attempt.
     Invitation(Invitation),
-    /// A company's counter code, with which an invitation is fetched.
+    /// A company's counter code, which leads to its card.
     Code(CounterCode),
 }
 
@@ -151,7 +151,8 @@ impl Scanned {
     }
 
     /// The relays at which its maker listens.
-    pub(crate) fn named_relays(&self) -> Vec<RelayUrl> {
+    #[must_use]
+    pub fn named_relays(&self) -> Vec<RelayUrl> {
         self.named_mailboxes()
             .into_iter()
             .map(|address| address.relay)

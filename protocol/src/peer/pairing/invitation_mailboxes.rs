@@ -5,6 +5,8 @@
 //! A person has new ones for each invitation, so that two invitations share nothing. A company has
 //! one lasting set for all its invitations and codes, since a relay allows few new mailboxes a day.
 //! Each of its shards draws its own set, so that no two read one mailbox.
+//!
+//! A company's cards name a further set, which takes openings. No backup holds its seed.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +16,10 @@ use allod_crypto::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::invitation::{InvitationRow, InvitationState, pick_addresses};
+use super::{
+    invitation::{InvitationRow, InvitationState, pick_addresses},
+    prekeys::Prekeys,
+};
 use crate::{
     model::{
         address::parse_multiaddr,
@@ -23,15 +28,12 @@ use crate::{
         relay::{MailboxAddress, NamedBy, RelayAccess},
         time::Timestamp,
     },
-    peer::{
-        mailboxes,
-        relays::{self, Relay},
-        subject,
-    },
+    peer::{mailboxes, relays, relays::Relay, subject},
     step::{
-        effect::MailboxAudience,
+        effect::{MailboxAudience, OwnMailbox},
         secret::StoredKey,
-        shared::{self, SharedKind},
+        shared,
+        shared::SharedKind,
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -48,7 +50,10 @@ const FORMER_COUNTER: InvitationId = InvitationId::from_bytes([0xff; 16]);
 /// The ids of a company's own mailboxes, which its backups hold.
 pub(crate) const COUNTERS: [InvitationId; 2] = [COUNTER_ID, FORMER_COUNTER];
 
-/// The mailboxes of one invitation, or of the counter.
+/// The id of the mailboxes that take openings.
+const OPENINGS_ID: InvitationId = InvitationId::from_bytes([0xfe; 16]);
+
+/// The mailboxes of one invitation, of the counter, or for openings.
 #[derive(Serialize, Deserialize)]
 pub(super) struct InvitationMailboxes {
     /// The seed from which the secret of each mailbox is derived.
@@ -151,6 +156,8 @@ impl InvitationMailboxes {
     ) {
         let serves = if COUNTERS.contains(&id) {
             MailboxAudience::Counter
+        } else if id == OPENINGS_ID {
+            MailboxAudience::Openings
         } else {
             MailboxAudience::Invitation(id)
         };
@@ -189,7 +196,7 @@ impl OpenInvitationMailboxes {
                 && row.expires > tx.wall()
             {
                 expiries.insert(id, Some(row.expires));
-            } else if !COUNTERS.contains(&id) {
+            } else if !COUNTERS.contains(&id) && id != OPENINGS_ID {
                 entrance.close(tx, id);
                 continue;
             }
@@ -249,14 +256,16 @@ impl OpenInvitationMailboxes {
     }
 }
 
-/// Closes the mailboxes at relays that are no longer ours. The counter also gets one at each new
+/// Closes the mailboxes at relays that are no longer ours. A company also gets its own at each new
 /// relay.
 pub(crate) fn apply_relay_changes(tx: &mut Tx<'_>) -> StoreResult<()> {
     let our_relays = relays::load_ours(tx)?;
     for (id, mut entrance) in InvitationMailboxes::load_all(tx)? {
         let old = std::mem::take(&mut entrance.relays);
         for relay in &our_relays {
-            if id == COUNTER_ID || old.iter().any(|access| access.url == relay.url) {
+            if [COUNTER_ID, OPENINGS_ID].contains(&id)
+                || old.iter().any(|access| access.url == relay.url)
+            {
                 entrance.relays.push(relay.access());
             }
         }
@@ -290,6 +299,30 @@ pub(crate) fn counter_mailboxes(tx: &Tx<'_>) -> StoreResult<Vec<MailboxAddress>>
         .unwrap_or_default())
 }
 
+/// This shard's mailboxes for openings, in ascending order of relay.
+pub(crate) fn opening_mailboxes(tx: &Tx<'_>) -> StoreResult<Vec<OwnMailbox>> {
+    let row = tx.get::<InvitationMailboxes>(&Key::pairing_mailboxes(OPENINGS_ID))?;
+    let derive = |row: InvitationMailboxes| {
+        mailboxes::derive_own(&row.seed.key(), MailboxAudience::Openings, &row.relays)
+    };
+    Ok(row.map(derive).unwrap_or_default())
+}
+
+/// Like [`opening_mailboxes`], but opens them if this company has a relay and none yet.
+pub(crate) fn ensure_opening_mailboxes(tx: &mut Tx<'_>) -> StoreResult<Vec<OwnMailbox>> {
+    let accesses: Vec<_> = relays::load_ours(tx)?.iter().map(Relay::access).collect();
+    if !accesses.is_empty() && !tx.has(&Key::pairing_mailboxes(OPENINGS_ID))? {
+        InvitationMailboxes::generate(tx, &[], &accesses).save(tx, OPENINGS_ID, &[]);
+    }
+    opening_mailboxes(tx)
+}
+
+/// Drops our mailboxes for openings at a restore. They are not closed, since the node that was copied
+/// may still read them.
+pub(crate) fn forget_opening_mailboxes(tx: &mut Tx<'_>) {
+    tx.delete(&Key::pairing_mailboxes(OPENINGS_ID));
+}
+
 /// Lists the mailboxes of this company's counter, for the file at its domain.
 #[derive(Debug)]
 pub struct ListCounterMailboxes;
@@ -318,7 +351,8 @@ impl CounterGeneration {
     }
 
     /// Gives this shard's counter new mailboxes, unless it has done so for this generation. The
-    /// present mailboxes stay open as the former counter, and the ones before them are closed.
+    /// present mailboxes stay open as the former counter, and the ones before them are closed. Its
+    /// prekeys and its mailboxes for openings go at once, since they served only withdrawn codes.
     fn begin(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if Self::load(tx)?.as_ref() == Some(&self) {
             return Ok(());
@@ -326,6 +360,12 @@ impl CounterGeneration {
 
         tx.put(&Self::key(), &self);
         SHARED.note_changed(tx, "");
+
+        Prekeys::load(tx)?.shred_all(tx)?;
+        if let Some(row) = tx.get::<InvitationMailboxes>(&Key::pairing_mailboxes(OPENINGS_ID))? {
+            row.close(tx, OPENINGS_ID);
+        }
+
         if let Some(mut entrance) =
             tx.get::<InvitationMailboxes>(&Key::pairing_mailboxes(COUNTER_ID))?
         {

@@ -12,7 +12,6 @@ use super::{
     invitation::{InvitationRow, InvitationState, Invitee},
     invitation_index,
     invitation_mailboxes::InvitationMailboxes,
-    looking::MakePreview,
     open_profile, seal_profile,
     state::{Handshake, PairingQuota, derive_keys},
 };
@@ -31,11 +30,10 @@ use crate::{
         command::{InvitationView, PairingStage},
         store::StoreResult,
         table::{Key, Table},
-        tx::{StepResult, Tx},
+        tx::{Note, StepResult, Tx},
     },
     wire::{
         body::Profile,
-        counter::FetchRequest,
         extras::{Account, Extras},
         pair::{AttemptId, PairAnswer, PairRequest},
     },
@@ -109,7 +107,8 @@ impl Pairings {
             .into());
         }
 
-        let (ways, entrance) = InvitationMailboxes::prepare_ways_at(tx, addresses, accesses)?;
+        let (mut ways, entrance) = InvitationMailboxes::prepare_ways_at(tx, addresses, accesses)?;
+        ways.has_card = is_company;
         if ways.is_empty() {
             return Err(Refusal::NoAddress {}.into());
         }
@@ -134,33 +133,23 @@ impl Pairings {
         };
         tx.put(&Key::invitation(id), &row);
         self.invitations.add(id, expires);
+        tx.note(Note::InvitationChanged(id));
         if let Some(entrance) = entrance {
             self.entrances.open(tx, id, &entrance, expires);
         }
         Ok((id, invitation.to_text().to_string(), expires))
     }
 
-    /// Answers a request on the pairing channel. `None` refuses it without an answer.
+    /// Answers a request of a handshake. `None` refuses it without an answer.
     pub fn on_request(
         &mut self,
         tx: &mut Tx<'_>,
         link: Link,
         request: PairRequest,
         profile: &Profile,
-        make_preview: MakePreview,
     ) -> StepResult<Option<PairAnswer>> {
         match request {
-            PairRequest::Look { name, receiver } => {
-                Ok(self.on_look(tx, link, (name, &receiver), &profile.name, make_preview)?)
-            }
             PairRequest::First { name, noise } => self.on_first(tx, link, name, &noise),
-            PairRequest::Fetch { code, receiver } => {
-                let fetch = FetchRequest {
-                    code,
-                    receiver: &receiver,
-                };
-                Ok(self.on_fetch(tx, link, &fetch)?)
-            }
             PairRequest::Third { attempt, noise } => match self.find_by_attempt(link, attempt) {
                 Some(id) => self.on_third(tx, id, &noise),
                 None => Ok(Some(PairAnswer::Failed)),
@@ -170,13 +159,14 @@ impl Pairings {
                 noise,
                 profile: sealed_profile,
             } => match self.find_by_attempt(link, attempt) {
-                Some(id) => self.on_fifth(tx, id, link, &noise, &sealed_profile, profile),
+                Some(id) => self.on_fifth(tx, id, &noise, &sealed_profile, profile),
                 None => Ok(Some(PairAnswer::Failed)),
             },
             PairRequest::Declined { attempt } => {
                 self.on_declined(tx, link, attempt)?;
                 Ok(Some(PairAnswer::Failed))
             }
+            PairRequest::Card(_) | PairRequest::Opening(_) => Ok(None),
         }
     }
 
@@ -206,7 +196,6 @@ impl Pairings {
         &mut self,
         tx: &mut Tx<'_>,
         id: InvitationId,
-        link: Link,
         noise: &[u8],
         sealed_profile: &[u8],
         our_profile: &Profile,
@@ -231,10 +220,6 @@ impl Pairings {
         if !by_offer::admits_scanner(tx, id, &rest.transcript, &scanner)? {
             return self.fail_handshake(tx, id);
         }
-        if pairing.code.is_some() && !self.counter.admit_handshake(tx, link)? {
-            return self.fail_handshake(tx, id);
-        }
-
         let (their_profile, _) = &scanner;
         let is_public = any_is_open_to_all(&our_profile.addresses)
             || any_is_open_to_all(&their_profile.addresses);
@@ -307,23 +292,6 @@ impl Pairings {
         name: [u8; 16],
         noise: &[u8],
     ) -> StepResult<Option<PairAnswer>> {
-        let id = invitation_index::id_for(tx, &name)?;
-        // An invitation that the counter issued is in memory only. The counter has limited this
-        // attempt already, so a flood of first messages must not hold it up.
-        if let Some(pairing) = self.pairings.get_mut(id)
-            && pairing.link == Some(link)
-        {
-            match pairing.take_handshake() {
-                Handshake::InviterIssued {
-                    secrets,
-                    invitation,
-                } => {
-                    return self.answer_first(tx, (id, link), &invitation, *secrets, noise);
-                }
-                other => pairing.handshake = other,
-            }
-        }
-
         if !self.admit_first_message(link, tx.now.running) {
             return Ok(None);
         }
@@ -360,6 +328,7 @@ impl Pairings {
         tx.put(&Key::invitation(id), &row);
         self.invitations.mark_spent(id, row.expires);
         self.entrances.mark_spent(id);
+        tx.note(Note::InvitationChanged(id));
     }
 
     /// Starts the inviter's handshake with a genuine first message, and answers with message 2 and
@@ -408,6 +377,7 @@ impl Pairings {
         tx.put(&key, &row);
         self.invitations.mark_spent(id, row.expires);
         self.entrances.mark_spent(id);
+        tx.note(Note::InvitationChanged(id));
         Ok(true)
     }
 

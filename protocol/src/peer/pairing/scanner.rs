@@ -1,20 +1,16 @@
 //! The scanner's side of a pairing: it dials the inviter and sends messages 1, 3 and 5.
 
 use allod_crypto::{
-    Role, XWingSecret, Zeroizing,
-    pairing::{BundleSecrets, CounterCode, Invitation, Scanner, ScannerAwaitsFourth},
+    Role,
+    pairing::{BundleSecrets, Invitation, Scanner, ScannerAwaitsFourth},
 };
 
 use super::{
     Pairings, STEP_DEADLINE,
     code::CodeRow,
     invitation::{Scanned, parse_scanned},
-    invitation_index,
-    looking::FinishedLook,
-    open_profile,
-    retries::Retries,
-    seal_profile,
-    state::{Handshake, Pairing, PairingQuota, ScanPurpose, derive_keys},
+    invitation_index, open_profile, seal_profile,
+    state::{Handshake, Pairing, PairingQuota, derive_keys},
 };
 use crate::{
     model::{
@@ -24,16 +20,15 @@ use crate::{
         limits::PENDING_MAX,
         refusal::Refusal,
     },
-    peer::{arrival::Arrival, company_key, domain, platform::Platform, relationship::Relationship},
+    peer::{company_key, domain, platform::Platform},
     step::{
-        command::{NodeKind, PeerState},
+        command::{NodeKind, PairingStage},
         shared,
         store::StoreResult,
         tx::{StepResult, Tx},
     },
     wire::{
         body::Profile,
-        counter::open_fetch_answer,
         extras::Extras,
         header::Hash,
         pair::{PairAnswer, PairRequest},
@@ -51,19 +46,22 @@ fn handshake_for_invitation(tx: &mut Tx<'_>, invitation: Invitation) -> Handshak
     }
 }
 
-/// The state in which a scanner dials the maker of the invitation or code in this text.
-fn handshake_for_text(tx: &mut Tx<'_>, text: &str) -> Result<Handshake, Refusal> {
-    Ok(match parse_scanned(text)? {
-        Scanned::Invitation(invitation) => handshake_for_invitation(tx, invitation),
-        Scanned::Code(code) => Handshake::ScannerDialsCounter(Box::new(code)),
-    })
+/// Refuses a code or an invitation that is our own, and an invitation that has expired.
+pub(crate) fn check_scanned(tx: &Tx<'_>, scanned: &Scanned) -> StepResult<()> {
+    match scanned {
+        Scanned::Invitation(invitation) => check_invitation(tx, invitation),
+        Scanned::Code(code) => match CodeRow::find_by_name(tx, &code.name())? {
+            Some(_) => Err(Refusal::InvitationOwn {}.into()),
+            None => Ok(()),
+        },
+    }
 }
 
-/// Refuses an invitation that is our own or has expired.
 fn check_invitation(tx: &Tx<'_>, invitation: &Invitation) -> StepResult<()> {
     if invitation_index::find_id_by_name(tx, &invitation.name())?.is_some() {
         return Err(Refusal::InvitationOwn {}.into());
     }
+
     let now_s = tx.wall().as_millis() / 1_000;
     match now_s.checked_sub(invitation.expires_unix_s()) {
         Some(seconds) => Err(Refusal::InvitationExpired { seconds }.into()),
@@ -71,65 +69,16 @@ fn check_invitation(tx: &Tx<'_>, invitation: &Invitation) -> StepResult<()> {
     }
 }
 
-/// Refuses a counter code by which we are connected already, unless another petname is requested.
-/// Erases what an earlier scan left if our person never confirmed it.
-fn check_code(tx: &mut Tx<'_>, code: &CounterCode, petname: Option<&str>) -> StepResult<()> {
-    erase_unconfirmed_scans(tx, code)?;
-    for id in Arrival::peers_from_code(tx, &code.name())? {
-        let peer = Relationship::load(tx, id)?;
-        match peer.state {
-            PeerState::Closed => {}
-            _ if petname.is_some_and(|requested| requested != peer.petname) => {}
-            PeerState::Pending => {
-                return Err(Refusal::PeerPending { peer: peer.petname }.into());
-            }
-            _ => {
-                return Err(Refusal::ConnectedAlready { peer: peer.petname }.into());
-            }
-        }
+/// Finds the invitation in a text. A counter code is refused, since it has no handshake.
+fn parse_invitation(text: &str) -> Result<Invitation, Refusal> {
+    match parse_scanned(text)? {
+        Scanned::Invitation(invitation) => Ok(invitation),
+        Scanned::Code(_) => Err(Refusal::CodeNeedsCheckIn {}),
     }
-    Ok(())
-}
-
-/// Erases what an earlier scan of a counter code left, if our person never confirmed it.
-fn erase_unconfirmed_scans(tx: &mut Tx<'_>, code: &CounterCode) -> StoreResult<()> {
-    for id in Arrival::peers_from_code(tx, &code.name())? {
-        let peer = Relationship::load(tx, id)?;
-        if peer.state == PeerState::Pending && !peer.confirmed_here {
-            peer.erase(tx)?;
-        }
-    }
-    Ok(())
-}
-
-/// Notes the link over which a `Fetch` or a `Look` goes, and how long its answer may take.
-fn await_first_answer(tx: &Tx<'_>, pairing: &mut Pairing, link: Link) {
-    pairing.link = Some(link);
-    let timeout = match &mut pairing.tries {
-        Some(tries) => tries.on_connected(tx.now.running),
-        None => STEP_DEADLINE,
-    };
-    pairing.deadline = tx.now.running + timeout;
-}
-
-/// Returns the request for a preview, which has only the name of what was scanned and a fresh key.
-fn begin_look(tx: &mut Tx<'_>, pairing: &mut Pairing, link: Link, scanned: Scanned) -> NextRequest {
-    await_first_answer(tx, pairing, link);
-    let secret = Box::new(XWingSecret::generate(tx.rng));
-    let request = PairRequest::Look {
-        name: scanned.name(),
-        receiver: secret.public().to_vec(),
-    };
-    pairing.handshake = Handshake::ScannerAwaitsPreview {
-        scanned: Box::new(scanned),
-        secret,
-    };
-    Some((link, request))
 }
 
 /// Why a finished handshake must not become a relationship, given the extras of the inviter's
-/// profile. A check-in needs the company of its preview. Any other pairing must not be a second one
-/// with a company, unless our person gave it another name.
+/// profile. It must not be a second one with a company, unless our person gave it another name.
 fn reason_to_decline(
     tx: &Tx<'_>,
     pairing: &Pairing,
@@ -137,10 +86,6 @@ fn reason_to_decline(
     tag: &Hash,
 ) -> StoreResult<Option<Refusal>> {
     let proven = company_key::proven_by(extras, tag, Role::Inviter);
-    if let ScanPurpose::CheckIn { key, .. } = pairing.purpose {
-        return Ok((proven != Some(key)).then_some(Refusal::OtherCompany {}));
-    }
-
     let Some(known) = company_key::find_company(tx, proven.as_slice())? else {
         return Ok(None);
     };
@@ -198,7 +143,7 @@ fn answer_fourth(
 }
 
 impl Pairings {
-    /// Begins a pairing as the scanner of the invitation or counter code in `text`. Returns the
+    /// Begins a pairing as the scanner of the invitation in `text`. Returns the
     /// pairing's id, what was scanned, and the addresses to dial. `connected_at` gives the petname
     /// of a connected peer that has these addresses, so that we don't pair with it twice.
     ///
@@ -212,55 +157,8 @@ impl Pairings {
         petname: Option<String>,
         connected_at: impl FnOnce(&Tx<'_>, &[String]) -> StoreResult<Option<String>>,
     ) -> StepResult<(InvitationId, Scanned, Vec<String>)> {
-        let scanned = parse_scanned(text)?;
-        if let Scanned::Code(code) = &scanned {
-            check_code(tx, code, petname.as_deref())?;
-        }
-
-        // A different petname means that this is another node at the same address.
-        let platform = Platform::load(tx)?;
-        let mut connected_as = connected_at(tx, &scanned.addresses_for(platform))?;
-        if petname.is_some() && petname != connected_as {
-            connected_as = None;
-        }
-        // A code is not used up, so we can refuse without contacting its company. That is not done
-        // if we would call through a relay, since the code's addresses are then private ones,
-        // which many nodes share.
-        if matches!(scanned, Scanned::Code(_))
-            && let Some(peer) = connected_as.take()
-            && scanned.relays_for(platform).is_empty()
-        {
-            return Err(Refusal::ConnectedAlready { peer }.into());
-        }
-
-        let (id, addresses) = self.begin_scan(tx, &scanned, ScanPurpose::Pair)?;
-        let pairing = self.pairings.get_mut(id).expect("it was just made");
-        pairing.connected_as = connected_as;
-        pairing.requested_petname = petname;
-        Ok((id, scanned, addresses))
-    }
-
-    /// Prepares to dial the maker of an invitation or a counter code. Returns the id of this scan,
-    /// and the addresses to dial.
-    ///
-    /// # Errors
-    /// `StepError::Refused` if what was scanned is expired or our own, or if too many pairings are
-    /// open.
-    pub(crate) fn begin_scan(
-        &mut self,
-        tx: &mut Tx<'_>,
-        scanned: &Scanned,
-        purpose: ScanPurpose,
-    ) -> StepResult<(InvitationId, Vec<String>)> {
-        match scanned {
-            Scanned::Invitation(invitation) => check_invitation(tx, invitation)?,
-            Scanned::Code(code) if CodeRow::find_by_name(tx, &code.name())?.is_some() => {
-                return Err(Refusal::InvitationOwn {}.into());
-            }
-            Scanned::Code(code) if purpose.person().is_some() => erase_unconfirmed_scans(tx, code)?,
-            Scanned::Code(_) => {}
-        }
-
+        let invitation = parse_invitation(text)?;
+        check_invitation(tx, &invitation)?;
         if self.pairings.count(PairingQuota::Scanning) >= PENDING_MAX {
             return Err(Refusal::TooManyOpen {
                 most: PENDING_MAX as u64,
@@ -269,37 +167,39 @@ impl Pairings {
         }
 
         let platform = Platform::load(tx)?;
-        let mut addresses = scanned.addresses_for(platform);
+        let scanned = parse_scanned(text)?;
+        let addresses = scanned.addresses_for(platform);
         let id = InvitationId::random(tx.rng);
         let id = shared::with_shard_byte(tx, id)?;
         let mut pairing = Pairing::new(Role::Scanner, tx.now.running + STEP_DEADLINE);
-        pairing.purpose = purpose;
+
+        // A different petname means that this is another node at the same address.
+        pairing.connected_as = connected_at(tx, &addresses)?;
+        if petname.is_some() && petname != pairing.connected_as {
+            pairing.connected_as = None;
+        }
+        pairing.requested_petname = petname;
+
         // Nobody has chosen a phone's name, so it would tell a company nothing.
-        let is_of_company = self.last_previewed == Some(scanned.name());
-        pairing.withholds_name =
-            matches!(scanned, Scanned::Code(_)) || (platform == Platform::Phone && is_of_company);
+        pairing.withholds_name = platform == Platform::Phone && invitation.has_card();
         pairing.named_mailboxes = scanned.mailboxes_for(platform);
         pairing.relays = scanned.relays_for(platform);
         pairing.is_inviter_public = any_is_open_to_all(&addresses);
-        if let Scanned::Code(code) = scanned {
-            pairing.code = Some(code.name());
-            if platform == Platform::Computer {
-                let (tries, first_addresses) = Retries::new(code, id.as_bytes()[0], tx.now.running);
-                pairing.tries = Some(Box::new(tries));
-                addresses = first_addresses;
-            }
-        }
-
-        let text = Zeroizing::new(scanned.to_text());
-        pairing.handshake = handshake_for_text(tx, &text)?;
         if !pairing.relays.is_empty() {
-            pairing.fallback_text = Some(text);
+            pairing.fallback_text = Some(invitation.to_text());
         }
+        pairing.handshake = handshake_for_invitation(tx, invitation);
+
         self.pairings.insert(id, pairing);
-        if let Some(person) = purpose.person() {
-            self.check_ins.insert(person, id);
+        Ok((id, scanned, addresses))
+    }
+
+    /// Ends a scanner's pairing whose dial or request has failed, unless it has shown its words.
+    pub fn on_unanswered(&mut self, tx: &mut Tx<'_>, id: InvitationId) {
+        let pairing = self.pairings.get(id);
+        if pairing.is_some_and(|pairing| pairing.stage == PairingStage::Open) {
+            self.end(tx, id, Refusal::InviterSilent {});
         }
-        Ok((id, addresses))
     }
 
     /// Resets a scanner's handshake because a stranger may have answered at one of the addresses,
@@ -320,14 +220,13 @@ impl Pairings {
             return Ok(None);
         };
 
-        pairing.handshake = handshake_for_text(tx, &text)?;
+        pairing.handshake = handshake_for_invitation(tx, parse_invitation(&text)?);
         pairing.link = None;
         pairing.deadline = tx.now.running + STEP_DEADLINE;
         Ok(Some((link, parse_scanned(&text)?)))
     }
 
-    /// Handles the scanner's connection to the inviter. Returns the request to send: a `Look` for
-    /// a preview, a `Fetch` for a counter code, or else message 1 of the handshake.
+    /// Handles the scanner's connection to the inviter. Returns message 1 of the handshake.
     pub fn on_connected(
         &mut self,
         tx: &mut Tx<'_>,
@@ -341,21 +240,11 @@ impl Pairings {
         if link.is_through_relay() {
             // The addresses did not lead to it, so they say nothing about who it is.
             pairing.fallback_text = None;
-            pairing.tries = None;
+
             pairing.connected_as = None;
         }
 
-        let is_look = matches!(pairing.purpose, ScanPurpose::Look(_));
         match pairing.take_handshake() {
-            Handshake::ScannerDials { invitation, .. } if is_look => Ok(begin_look(
-                tx,
-                pairing,
-                link,
-                Scanned::Invitation(*invitation),
-            )),
-            Handshake::ScannerDialsCounter(code) if is_look => {
-                Ok(begin_look(tx, pairing, link, Scanned::Code(*code)))
-            }
             Handshake::ScannerDials {
                 secrets,
                 invitation,
@@ -369,16 +258,6 @@ impl Pairings {
                 pairing.handshake = Handshake::ScannerAwaitsSecond(Box::new(state));
                 let name = invitation.name();
                 Ok(Some((link, PairRequest::First { name, noise })))
-            }
-            Handshake::ScannerDialsCounter(code) => {
-                await_first_answer(tx, pairing, link);
-                let secret = Box::new(XWingSecret::generate(tx.rng));
-                let request = PairRequest::Fetch {
-                    code: code.name(),
-                    receiver: secret.public().to_vec(),
-                };
-                pairing.handshake = Handshake::ScannerAwaitsInvitation { code, secret };
-                Ok(Some((link, request)))
             }
             other => {
                 pairing.handshake = other;
@@ -405,23 +284,6 @@ impl Pairings {
         pairing.deadline = tx.now.running + STEP_DEADLINE;
         pairing.fallback_text = None;
         match (pairing.take_handshake(), answer) {
-            (Handshake::ScannerAwaitsPreview { scanned, secret }, answer) => {
-                if let ScanPurpose::Look(ticket) = pairing.purpose {
-                    let preview = scanned.open_preview(*secret, &answer);
-                    let outcome = preview.map(|preview| (*scanned, preview));
-                    self.finish_look(id, FinishedLook { ticket, outcome });
-                }
-                Ok(None)
-            }
-            (Handshake::ScannerAwaitsInvitation { code, secret }, answer) => {
-                match open_fetch_answer(&code, *secret, &answer) {
-                    Ok(invitation) => {
-                        pairing.handshake = handshake_for_invitation(tx, invitation);
-                        self.on_connected(tx, id, link)
-                    }
-                    Err(reason) => self.fail(tx, id, reason),
-                }
-            }
             (Handshake::ScannerAwaitsSecond(_), PairAnswer::Second { attempt, .. })
                 if pairing.connected_as.is_some() =>
             // We are connected with this inviter already, so the pairing is declined.

@@ -3,14 +3,14 @@
 use std::time::Duration;
 
 use allod_crypto::{
-    KeySchedule, Role, XWingSecret, Zeroizing,
+    KeySchedule, Role, Zeroizing,
     pairing::{
-        Bundle, BundleSecrets, CounterCode, Invitation, InviterAwaitsFifth, InviterAwaitsThird,
-        Paired, Sas, ScannerAwaitsFourth, ScannerAwaitsSecond,
+        Bundle, BundleSecrets, Invitation, InviterAwaitsFifth, InviterAwaitsThird, Paired, Sas,
+        ScannerAwaitsFourth, ScannerAwaitsSecond,
     },
 };
 
-use super::{invitation::Scanned, retries::Retries, returning::Returning};
+use super::returning::Returning;
 use crate::{
     model::{
         id::{InvitationId, Link, RelationshipId},
@@ -19,7 +19,8 @@ use crate::{
     },
     peer::{
         arrival::PlannedAsk,
-        mailboxes::{self, MailboxNeed, RelationshipMailboxes},
+        mailboxes,
+        mailboxes::{MailboxNeed, RelationshipMailboxes},
         relays,
     },
     step::{
@@ -36,22 +37,8 @@ use crate::{
 
 /// The state of a handshake.
 pub(super) enum Handshake {
-    /// The counter gave out this invitation, which is stored nowhere.
-    InviterIssued {
-        secrets: Box<BundleSecrets>,
-        invitation: Box<Invitation>,
-    },
     InviterAwaitsThird(Box<InviterAwaitsThird>),
     InviterAwaitsFifth(Box<InviterAwaitsFifth>),
-    ScannerDialsCounter(Box<CounterCode>),
-    ScannerAwaitsInvitation {
-        code: Box<CounterCode>,
-        secret: Box<XWingSecret>,
-    },
-    ScannerAwaitsPreview {
-        scanned: Box<Scanned>,
-        secret: Box<XWingSecret>,
-    },
     ScannerDials {
         secrets: Box<BundleSecrets>,
         invitation: Box<Invitation>,
@@ -66,36 +53,11 @@ pub(super) enum Handshake {
     Idle,
 }
 
-/// Why a scanner dials.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ScanPurpose {
-    /// To pair, which our person confirms later. Every inviter's pairing has this too.
-    Pair,
-    /// To fetch a preview for this command.
-    Look(Ticket),
-    /// To pair for a check-in, with the company that has `key`. The relationship gets the id
-    /// `person`.
-    CheckIn {
-        person: RelationshipId,
-        key: [u8; 32],
-    },
-}
-
-impl ScanPurpose {
-    /// The id that a check-in has chosen for the relationship.
-    pub(super) fn person(self) -> Option<RelationshipId> {
-        match self {
-            Self::CheckIn { person, .. } => Some(person),
-            Self::Pair | Self::Look(_) => None,
-        }
-    }
-}
-
 /// One pairing, from its invitation until some minutes after its end.
 pub(super) struct Pairing {
     pub(super) stage: PairingStage,
     pub(super) role: Role,
-    pub(super) purpose: ScanPurpose,
+
     pub(super) handshake: Handshake,
     /// The customer who has used our invitation without a handshake, since she is connected
     /// already.
@@ -120,9 +82,7 @@ pub(super) struct Pairing {
     pub(super) customer: Option<String>,
     /// Our invitation's ask, until the relationship's row holds it.
     pub(super) ask: Option<Box<PlannedAsk>>,
-    /// The name of the counter code with which it began.
-    pub(super) code: Option<[u8; 16]>,
-    /// The relays that its invitation or code names.
+    /// The relays that its invitation names.
     pub(super) relays: Vec<RelayUrl>,
     /// The mailboxes that what we scanned names.
     pub(super) named_mailboxes: Vec<MailboxAddress>,
@@ -130,8 +90,6 @@ pub(super) struct Pairing {
     pub(super) is_inviter_public: bool,
     /// The text that we scanned, until its mailboxes have had their turn or its maker has answered.
     pub(super) fallback_text: Option<Zeroizing<String>>,
-    /// What a scanner of a counter code has left to try.
-    pub(super) tries: Option<Box<Retries>>,
     /// The mailboxes that our profile listed, until the relationship's row holds them.
     pub(super) mailboxes: RelationshipMailboxes,
     /// The live seed of the coming relationship, from which those mailboxes derive.
@@ -159,7 +117,7 @@ pub(super) enum PairingQuota {
     Scanning,
     /// Somebody used an invitation that our side made.
     Inviting,
-    /// It is over, has not begun, or was admitted by the counter's own limits.
+    /// It is over, or has not begun.
     Uncounted,
 }
 
@@ -168,7 +126,7 @@ impl Pairing {
         Self {
             stage: PairingStage::Open,
             role,
-            purpose: ScanPurpose::Pair,
+
             handshake: Handshake::Idle,
             returning: None,
             attempt: None,
@@ -182,12 +140,12 @@ impl Pairing {
             agreed_account: None,
             customer: None,
             ask: None,
-            code: None,
+
             relays: Vec::new(),
             named_mailboxes: Vec::new(),
             is_inviter_public: false,
             fallback_text: None,
-            tries: None,
+
             mailboxes: RelationshipMailboxes::default(),
             live_seed: None,
             withholds_name: false,
@@ -213,7 +171,7 @@ impl Pairing {
         is_public: bool,
     ) -> StoreResult<Option<MailboxList>> {
         let our_relays = relays::load_ours(tx)?;
-        // Only the side on which a person saw these relays uses them: who scanned a code, or
+        // Only the side on which a person saw these relays uses them: who scanned them, or
         // who chose an offer.
         let person_saw_relays = match self.role {
             Role::Scanner => !self.by_offer,
@@ -258,28 +216,12 @@ impl Pairing {
         !matches!(self.stage, PairingStage::Paired | PairingStage::Ended)
     }
 
-    /// The reason with which a scanner's pairing ends if it gets no further answer. A refusal from
-    /// an earlier try takes precedence over silence.
-    pub(super) fn unanswered_refusal(&self) -> Refusal {
-        if let Some(tries) = &self.tries
-            && let Some(refusal) = &tries.refusal
-        {
-            refusal.clone()
-        } else if self.code.is_some() {
-            Refusal::CounterSilent {}
-        } else {
-            Refusal::InviterSilent {}
-        }
-    }
-
     /// The limit on concurrent pairings towards which this pairing counts now.
     pub(super) fn quota(&self) -> PairingQuota {
         match self.role {
             _ if !self.is_in_progress() => PairingQuota::Uncounted,
             Role::Scanner => PairingQuota::Scanning,
-            Role::Inviter if self.attempt.is_some() && self.code.is_none() => {
-                PairingQuota::Inviting
-            }
+            Role::Inviter if self.attempt.is_some() => PairingQuota::Inviting,
             Role::Inviter => PairingQuota::Uncounted,
         }
     }
@@ -314,7 +256,7 @@ impl Pairing {
             person,
             customer,
             account,
-            by_code: self.code.is_some(),
+
             is_returning: self.returning.is_some(),
             relays: self.relays.clone(),
         }

@@ -26,8 +26,13 @@ impl TokenBucket {
         true
     }
 
+    /// When an empty bucket gains its next token, on the monotonic clock.
+    pub(super) fn next_token_at(self, rate: Rate) -> Duration {
+        (self.full_at + rate.every).saturating_sub(rate.every * rate.burst)
+    }
+
     /// Whether a token could be taken at the monotonic time `running`.
-    pub(super) fn has_token(self, rate: Rate, running: Duration) -> bool {
+    fn has_token(self, rate: Rate, running: Duration) -> bool {
         // Each missing token moves `full_at` one interval into the future.
         let full_after_taking = self.full_at.max(running) + rate.every;
         full_after_taking <= running + rate.every * rate.burst

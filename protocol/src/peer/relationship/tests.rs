@@ -204,7 +204,7 @@ fn a_name_that_a_stranger_chose_never_reads_as_a_short_number() {
 fn only_the_number_of_the_relationship_itself_is_shown_for_a_name() {
     let (mut ours, peers) = Ours::with(Side::Inviter, &["ana"], PeerState::Paired);
     let mut peer = ours.sees(|tx| Relationship::load(tx, peers[0].ours).unwrap());
-    let own = peer.short_number();
+    let own = peer.number.unwrap();
     let other = if own == 9_135 { 9_136 } else { 9_135 };
     for (petname, shown) in [
         (format!("customer-{own}"), Some(own.to_string())),

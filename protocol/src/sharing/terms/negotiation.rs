@@ -8,17 +8,21 @@ use serde::{Deserialize, Serialize};
 
 use super::ProposalId;
 use crate::{
-    model::{id::AskId, time::Timestamp},
+    model::{id::AskId, limits::CARD_LIFETIME, time::Timestamp},
     peer::relationship::Relationship,
     sharing::clauses::{TermsText, encode_for_hash, is_within_limits},
     wire::{
-        extras::{DomainProof, WithinLimits},
+        extras::{Clause, DomainProof, WithinLimits},
         header::Hash,
     },
 };
 
 /// The domain separator of each step's signature.
 pub const SIGNED_AS: &str = "allod/terms/1";
+/// The domain separator of the company's signature in a card.
+pub const CARD_SIGNED_AS: &str = "allod/terms-card/1";
+/// That of its domain's signature there.
+pub const CARD_DOMAIN_SIGNED_AS: &str = "allod/terms-card-domain/1";
 /// The start of the year 9999. A receipt has to show every signed time as a date.
 const TIME_MAX: Timestamp = Timestamp::from_millis(253_370_764_800_000);
 
@@ -63,6 +67,42 @@ pub enum Verb {
     Accept,
     /// Declines the open text.
     Decline,
+    /// Accepts the first text by what a card has said in advance. It is signed by this lasting key of
+    /// the company, and dated like the card.
+    AcceptByCard([u8; 32]),
+}
+
+impl Verb {
+    /// The number of its case.
+    #[must_use]
+    pub fn number(self) -> u8 {
+        match self {
+            Self::Proffer => 0,
+            Self::Counter => 1,
+            Self::Accept => 2,
+            Self::Decline => 3,
+            Self::AcceptByCard(_) => 4,
+        }
+    }
+}
+
+/// One signature of a step, with all that a third party needs in order to check it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StepSignature<'a> {
+    /// The Ed25519 public key.
+    pub key: [u8; 32],
+    /// The domain separator.
+    pub signed_as: &'static str,
+    /// The bytes that are signed under it.
+    pub statement: Vec<u8>,
+    /// The signature.
+    pub signature: &'a [u8],
+}
+
+impl StepSignature<'_> {
+    fn is_valid(&self) -> bool {
+        is_valid_signature(self.key, self.signed_as, &self.statement, self.signature)
+    }
 }
 
 /// The state of a negotiation. After a declined counter-offer the first text is proposed again.
@@ -171,6 +211,26 @@ pub fn text_hash(text: &TermsText) -> Hash {
     sha256(&[b"allod/terms-text/1", &encode_for_hash(text)])
 }
 
+/// The hash by which a card names clauses. It depends on neither their order nor a salt.
+#[must_use]
+pub fn clauses_hash(clauses: &[Clause]) -> Hash {
+    let mut clauses = clauses.to_vec();
+    clauses.sort_by(|left, right| {
+        (&left.machine, &left.sentences).cmp(&(&right.machine, &right.sentences))
+    });
+    clauses.dedup();
+    text_hash(&TermsText {
+        salt: [0; 16],
+        clauses,
+    })
+}
+
+/// The bytes by which the company with this key accepts clauses in a card that it issues at `at`.
+#[must_use]
+pub fn card_statement(company_key: &[u8; 32], clauses: &Hash, at: Timestamp) -> Vec<u8> {
+    [&company_key[..], clauses, &at.as_millis().to_le_bytes()].concat()
+}
+
 /// Whether `signature` is that of `key` over `bytes`, under this domain separator.
 pub(super) fn is_valid_signature(
     key: [u8; 32],
@@ -217,7 +277,7 @@ impl Negotiation {
     #[must_use]
     pub fn state(&self) -> NegotiationState {
         match self.steps.last().map(|step| step.verb) {
-            Some(Verb::Accept) => NegotiationState::Accepted,
+            Some(Verb::Accept | Verb::AcceptByCard(_)) => NegotiationState::Accepted,
             Some(Verb::Counter) => NegotiationState::Countered,
             _ if self.next_verbs().is_empty() => NegotiationState::Declined,
             _ => NegotiationState::Proposed,
@@ -264,14 +324,19 @@ impl Negotiation {
             let role = parties.signer(round.into()).role;
             let parts: [&[u8]; 7] = [
                 &parties.tag,
-                &[role.byte(), round, step.verb as u8],
+                &[role.byte(), round, step.verb.number()],
                 &text_hash(self.text_in(round.into())),
                 &previous_hash,
                 &until_ms.to_le_bytes(),
                 &step.at.as_millis().to_le_bytes(),
                 ask,
             ];
-            let statement = parts.concat();
+            let statement = match step.verb {
+                Verb::AcceptByCard(key) => {
+                    card_statement(&key, &clauses_hash(&self.first.clauses), step.at)
+                }
+                _ => parts.concat(),
+            };
             previous_hash = sha256(&[&statement]);
             statements.push(statement);
         }
@@ -319,25 +384,17 @@ impl Negotiation {
     /// valid too.
     fn is_step_valid(&self, parties: &Parties, round: usize, statement: &[u8]) -> bool {
         let step = &self.steps[round];
-        let signer = parties.signer(round);
-        if !self.allowed_verbs(round).contains(&step.verb)
-            || !is_valid_signature(signer.key, SIGNED_AS, statement, &step.signature)
-        {
-            return false;
-        }
-
-        let Some(domain) = &step.domain else {
-            return true;
+        let is_allowed = match step.verb {
+            // A card answers only a proposal, and only one that was made while it was valid.
+            Verb::AcceptByCard(_) => round == 1 && self.steps[0].at.since(step.at) <= CARD_LIFETIME,
+            verb => self.allowed_verbs(round).contains(&verb),
         };
         let is_companys_step = round % 2 == 1;
-        let vouched = DomainSignature::statement(&domain.domain, parties, statement);
-        is_companys_step
-            && is_valid_signature(
-                domain.key,
-                DomainSignature::SIGNED_AS,
-                &vouched,
-                &domain.signature,
-            )
+
+        let (own, by_domain) = step.signatures(parties, round, statement);
+        is_allowed
+            && own.is_valid()
+            && by_domain.is_none_or(|by_domain| is_companys_step && by_domain.is_valid())
     }
 
     /// The agreement's hash, once a text is accepted.
@@ -375,6 +432,48 @@ impl WithinLimits for Negotiation {
 }
 
 impl SignedStep {
+    /// The signature of its signer, and that of the company's domain if it has one. `round` is its
+    /// index, and `statement` its part of [`Negotiation::statements`].
+    #[must_use]
+    pub fn signatures(
+        &self,
+        parties: &Parties,
+        round: usize,
+        statement: &[u8],
+    ) -> (StepSignature<'_>, Option<StepSignature<'_>>) {
+        let (key, signed_as) = match self.verb {
+            Verb::AcceptByCard(key) => (key, CARD_SIGNED_AS),
+            _ => (parties.signer(round).key, SIGNED_AS),
+        };
+        let own = StepSignature {
+            key,
+            signed_as,
+            statement: statement.to_vec(),
+            signature: &self.signature,
+        };
+
+        let by_domain = self.domain.as_ref().map(|vouched| {
+            let domain = &vouched.domain;
+            let (signed_as, statement) = match self.verb {
+                Verb::AcceptByCard(_) => (
+                    CARD_DOMAIN_SIGNED_AS,
+                    [statement, domain.as_bytes()].concat(),
+                ),
+                _ => (
+                    DomainSignature::SIGNED_AS,
+                    DomainSignature::statement(domain, parties, statement),
+                ),
+            };
+            StepSignature {
+                key: vouched.key,
+                signed_as,
+                statement,
+                signature: &vouched.signature,
+            }
+        });
+        (own, by_domain)
+    }
+
     /// Whether the step's time is in range, its signature has the 64 bytes of Ed25519, and its
     /// domain signature is within the limits. No signature is verified.
     fn is_well_formed(&self) -> bool {

@@ -5,28 +5,33 @@ use strum::{EnumIter, EnumString, IntoStaticStr};
 
 use super::{AskView, Delivery};
 use crate::{
-    model::{id::RelationshipId, path::Selector, refusal::Refusal, time::Timestamp},
+    model::{id::RelationshipId, path::Selector, time::Timestamp},
     wire::extras::Clause,
 };
 
 /// What a company's code or invitation shows before the person has decided anything.
 #[derive(Clone, Debug)]
 pub struct PreviewView {
-    /// The signed preview, in at most 32,768 hexadecimal digits. The engine keeps nothing of it.
+    /// The card and what was scanned, in hexadecimal digits. The engine keeps nothing of it.
     pub token: String,
     /// The relationship with this company, or the id that a new one will have.
     pub person: RelationshipId,
     /// What the company calls itself, which proves nothing.
     pub name: String,
-    /// Its petname, if it has proven the key of a company that we are connected with.
+    /// Its petname, if our relationship with a company has proven the card's key.
     pub known: Option<String>,
+    /// The petname of the company whose lasting key has signed the card, if our relationship with it
+    /// has not proven the card's key. The card may then be a thief's, and a check-in is refused.
+    pub unproven: Option<String>,
     /// Whether an invitation was scanned, and not a counter code.
     pub is_invitation: bool,
     /// The account that the invitation was made for.
     pub account: Option<String>,
-    /// The domain that it claims, and the key that signed the preview. The claim is proven only if
-    /// the domain's file names that key.
+    /// The domain that it claims, and the key that signed the card for it. The claim is proven only
+    /// if the domain's file names that key, and the card key too.
     pub domain: Option<(String, [u8; 32])>,
+    /// Whether the domain's file has named the card key.
+    pub is_card_key_named: bool,
     /// What it asks for.
     pub ask: Option<AskView>,
     /// The company's own terms, if the ask brings any.
@@ -53,16 +58,19 @@ pub enum CheckInTerms {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
 pub enum CheckInState {
-    /// The company has not been reached yet, and is tried for three days.
-    Connecting,
-    /// The company that she knows has yet to prove the newest key of the preview.
-    AwaitingProof,
-    /// The company has yet to sign the terms.
-    AwaitingTerms,
-    /// Its entry and its grants are in our log.
+    /// Its entry and its grants are in our log. Its delivery says how far they have come.
     Sent,
-    /// It has lent nothing, and is not tried again.
-    Failed,
+    /// The company has yet to sign her terms, so nothing is lent. Its ask is open, and she lends by
+    /// answering that.
+    AwaitingTerms,
+    /// That ask has ended without a loan.
+    NotLent,
+    /// The company has not answered her opening for three days. It may still read it.
+    Unanswered,
+    /// She has taken back what it lent.
+    TakenBack,
+    /// The company has given it back, or has ended the relationship.
+    GivenBack,
 }
 
 impl CheckInState {
@@ -76,23 +84,19 @@ impl CheckInState {
 /// A person's latest check-in at one company.
 #[derive(Clone, Debug)]
 pub struct OwnCheckInView {
-    /// The relationship's id, also before it exists.
+    /// The relationship.
     pub person: RelationshipId,
-    /// The company's petname, or what it calls itself until it has one.
+    /// The company's petname.
     pub name: String,
-    /// Its petname, once the relationship exists.
-    pub peer: Option<String>,
-    /// The relationship's short number, once it exists.
+    /// The relationship's short number. After an opening, it comes with the company's answer.
     pub number: Option<u16>,
-    /// Its six words. Empty until it exists.
+    /// The six words that the company compares if it was an invitation. Empty for a code.
     pub words: Vec<String>,
     /// When she tapped.
     pub at: Timestamp,
     /// How far it has come here.
     pub state: CheckInState,
-    /// Why it failed.
-    pub failure: Option<Refusal>,
-    /// How far its entry and its running grants have come. `Queued` unless it is sent.
+    /// How far its entry and its running grants have come.
     pub delivery: Delivery,
     /// The whole ask of the preview.
     pub ask: Option<AskView>,

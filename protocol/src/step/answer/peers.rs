@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-pub use allod_crypto::pairing::Emoji;
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, EnumString, IntoStaticStr};
 
@@ -18,6 +17,8 @@ use crate::{
     },
     wire::body::{Mode, NodeKind},
 };
+
+pub use allod_crypto::pairing::Emoji;
 
 /// How far something of ours has come. Later stages are greater.
 #[derive(
@@ -163,11 +164,9 @@ pub struct PairingView {
     pub person: Option<RelationshipId>,
     /// The customer number that our invitation carried, or else its account.
     pub customer: Option<String>,
-    /// It began with a counter code, so nobody on the other side compares the words now.
-    pub by_code: bool,
     /// A customer who was connected already has used our invitation, so it makes no relationship.
     pub is_returning: bool,
-    /// The relays that its invitation or code names.
+    /// The relays that its invitation names.
     pub relays: Vec<RelayUrl>,
 }
 
@@ -331,12 +330,13 @@ pub struct PeerView {
     pub by_code: bool,
     /// Whether our person has marked it as another device of theirs.
     pub is_device: bool,
-    /// The six words of such a pairing, for comparing later. Empty for any other.
+    /// The six words of such a pairing, for comparing later. Empty for any other, and while this side
+    /// lacks a part of them.
     pub words: Vec<String>,
     /// The short number that both sides show, from 1000 to 9999. It is not unique, proves nothing,
-    /// and names nobody in any command.
-    pub number: u16,
-    /// The six words that both sides show at a counter: `words`, or else six that are derived.
+    /// and names nobody in any command. After an opening, it comes with the company's answer.
+    pub number: Option<u16>,
+    /// The six words that link it to an account: `words`, or else six that are derived.
     pub receipt_words: Vec<String>,
     /// The domain that it claims, and whether that is proven.
     pub domain: Option<DomainView>,

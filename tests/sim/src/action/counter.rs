@@ -1,16 +1,22 @@
-//! An action in which a company makes or withdraws a counter code, or somebody scans one: to
-//! connect, or to check in with one tap.
+//! An action in which a company makes, withdraws or replaces a counter code, and somebody scans one.
+//! The company may be asleep at her tap, and she may take back before it wakes.
 
 use allod_protocol::{
+    exchanges::check_ins::ReadCard,
     model::purpose::Purpose,
-    peer::pairing::code::RemoveCode,
-    step::command::{
-        self, CheckInTerms, Mode, NodeKind, PairingAsk, PairingStage, WordsComparison,
+    peer::pairing::{
+        card_check::SiteKey,
+        code::{RemoveCode, ReplaceCodes},
+        invitation::parse_scanned,
+    },
+    step::{
+        command,
+        command::{CodeView, Mode, NodeKind, PairingAsk, PreviewView},
     },
 };
 
 use super::{Actors, FIELDS};
-use crate::network::NodeId;
+use crate::{network::NodeId, scanning::tap};
 
 pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(shop) = actors
@@ -19,65 +25,12 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     else {
         return;
     };
-    let Some(Ok((mut codes, _))) = actors.command(shop, command::Codes {}).answer else {
+    let Some(code) = ensure_code(actors, shop) else {
         return;
     };
-
-    if codes.is_empty() {
-        let ask = PairingAsk {
-            required: vec![
-                actors
-                    .rng
-                    .pick(&FIELDS)
-                    .expect("there are fields")
-                    .parse()
-                    .expect("it is a selector"),
-            ],
-            optional: Vec::new(),
-            purpose: Purpose::parse("DeliveryOfGoods").expect("a known purpose"),
-            reason: None,
-            benefit: None,
-            until: None,
-            duration: None,
-            mode: Mode::Follow,
-            terms: None,
-        };
-
-        let added = actors
-            .command(
-                shop,
-                command::AddCode {
-                    ask: Some(Box::new(ask)),
-                    at: command::CodeAddresses::Here,
-                },
-            )
-            .answer;
-        codes.extend(added.and_then(Result::ok).map(|(code, _)| code));
-    }
-    let Some(code) = codes.pop() else { return };
-
-    let is_withdrawn = actors.rng.below(4) == 0
-        && matches!(
-            actors
-                .command(
-                    shop,
-                    RemoveCode {
-                        code: code.id.to_full_string()
-                    }
-                )
-                .answer,
-            Some(Ok(_))
-        );
-
-    let Some(scanner) = actors.someone() else {
+    let Some(scanner) = actors.someone().filter(|scanner| *scanner != shop) else {
         return;
     };
-    if actors.world.nodes[scanner.0].kind == NodeKind::Person && actors.rng.below(2) == 0 {
-        return check_in(actors, scanner, shop, code.text);
-    }
-    if scanner == shop || !actors.are_apart(scanner, shop) || !actors.are_apart(shop, scanner) {
-        return;
-    }
 
     actors.say(|world| {
         format!(
@@ -86,52 +39,12 @@ pub(super) fn act(actors: &mut Actors<'_>) {
             world.name(shop)
         )
     });
-    let Some(Ok((view, _))) = actors
-        .command(
-            scanner,
-            command::Accept {
-                text: code.text,
-                petname: None,
-            },
-        )
-        .answer
-    else {
+    let Some(seen) = scan(actors, scanner, &code) else {
         return;
     };
-
-    if view.stage == PairingStage::Comparing {
-        let is_trusted = !actors.model.is_tampered(shop);
-        assert!(
-            !(is_withdrawn && is_trusted),
-            "{} took somebody by a withdrawn code",
-            actors.world.name(shop)
-        );
-
-        let words = if actors.rng.below(5) == 0 {
-            WordsComparison::Different
-        } else {
-            WordsComparison::Same
-        };
-        actors.command(scanner, command::Confirm { id: view.id, words });
-    }
-}
-
-/// A person looks at a code, and then says no, says that she is here, or lends what it asks for.
-fn check_in(actors: &mut Actors<'_>, person: NodeId, shop: NodeId, text: String) {
-    actors.say(|world| {
-        format!(
-            "{} looks at the counter code of {}",
-            world.name(person),
-            world.name(shop)
-        )
-    });
-    let Some(Ok((seen, _))) = actors.command(person, command::Preview { text }).answer else {
-        return;
-    };
-
     match &seen.known {
         Some(petname) => {
-            let peers = actors.world.known_peers(person);
+            let peers = actors.world.known_peers(scanner);
             let known = peers.iter().find(|known| known.petname == *petname);
             assert!(
                 known.is_none_or(|known| known.calls_itself == actors.world.name(shop)),
@@ -139,28 +52,110 @@ fn check_in(actors: &mut Actors<'_>, person: NodeId, shop: NodeId, text: String)
                 actors.world.name(shop)
             );
         }
-        None if actors.are_apart(person, shop) && actors.are_apart(shop, person) => {}
+        None if actors.are_apart(scanner, shop) && actors.are_apart(shop, scanner) => {}
         None => return,
     }
 
-    let asked = seen.ask.iter().flat_map(|ask| &ask.selectors);
-    let lend = match actors.rng.below(5) {
-        0 => return,
-        1 => Vec::new(),
-        _ => asked.map(|(selector, _)| selector.clone()).collect(),
-    };
-    // The grant is made whenever the company is reached.
-    let now_us = actors.world.now_us;
-    actors.model.choosers.entry(person).or_insert(now_us);
-    let tap = command::CheckIn {
-        token: seen.token,
-        lend,
+    change_behind_her_back(actors, shop, &code);
+    check_in(actors, scanner, &seen);
+}
+
+/// A code of the company, which makes one if it has none.
+fn ensure_code(actors: &mut Actors<'_>, shop: NodeId) -> Option<CodeView> {
+    let (mut codes, _) = actors.command(shop, command::Codes {}).answer?.ok()?;
+    if let Some(code) = codes.pop() {
+        return Some(code);
+    }
+
+    let field = actors.rng.pick(&FIELDS).expect("there are fields");
+    let ask = PairingAsk {
+        required: vec![field.parse().expect("it is a selector")],
+        optional: Vec::new(),
+        purpose: Purpose::parse("DeliveryOfGoods").expect("a known purpose"),
+        reason: None,
+        benefit: None,
         until: None,
-        mode: None,
-        terms: CheckInTerms::Default,
-        address: None,
-        account: None,
+        duration: None,
+        mode: Mode::Follow,
+        terms: (actors.rng.below(3) == 0).then(|| "SD-BASE-DP".to_owned()),
     };
-    actors.command(person, tap);
-    actors.model.observe_choices(actors.world);
+    let add = command::AddCode {
+        ask: Some(Box::new(ask)),
+        at: command::CodeAddresses::Here,
+    };
+    let (code, _) = actors.command(shop, add).answer?.ok()?;
+    Some(code)
+}
+
+/// Fetches the card of a code from one of its relays, or else from the company.
+fn scan(actors: &mut Actors<'_>, scanner: NodeId, code: &CodeView) -> Option<PreviewView> {
+    let scanned = parse_scanned(&code.text).expect("it is a code");
+    let card = scanned
+        .card_address(SiteKey::Unknown)
+        .expect("it is a code");
+    let relays = scanned.named_relays();
+
+    let filed = match actors.world.fetch_at_relays(scanner, &relays, card) {
+        Some(filed) => filed,
+        None => {
+            let addresses = scanned.addresses();
+            let fetch = command::FetchCard { card, addresses };
+            actors.command(scanner, fetch).answer?.ok()?.0
+        }
+    };
+    let read = ReadCard {
+        text: code.text.clone(),
+        filed,
+        site: SiteKey::Unknown,
+        relays,
+    };
+    Some(actors.command(scanner, read).answer?.ok()?.0)
+}
+
+/// Between her scan and her tap, the company may withdraw the code, replace it, or fall asleep.
+fn change_behind_her_back(actors: &mut Actors<'_>, shop: NodeId, code: &CodeView) {
+    match actors.rng.below(12) {
+        0 | 1 => {
+            let code = code.id.to_full_string();
+            actors.command(shop, RemoveCode { code });
+        }
+        2 => drop(actors.command(shop, ReplaceCodes)),
+        3..=6 if actors.world.is_running(shop) && !actors.world.takes_shifts => {
+            let asleep = std::time::Duration::from_secs(actors.rng.between(1, 600));
+            actors.world.note_fault("a shop asleep at a tap");
+            actors.world.stop(shop);
+            actors.world.start_in(shop, asleep);
+        }
+        _ => {}
+    }
+}
+
+/// She says no, says that she is here, or lends what the code asks for and perhaps takes it back.
+fn check_in(actors: &mut Actors<'_>, scanner: NodeId, seen: &PreviewView) {
+    let mut tap = tap(seen);
+    let is_person = actors.world.nodes[scanner.0].kind == NodeKind::Person;
+    match actors.rng.below(6) {
+        0 => return,
+        1 => tap.lend.clear(),
+        2 => tap.terms = command::CheckInTerms::Asked,
+        _ => {}
+    }
+    if !is_person {
+        tap.lend.clear();
+    }
+
+    let done = actors.command(scanner, tap);
+    actors
+        .model
+        .observe_grants(actors.world, scanner, done.span);
+
+    if let Some(Ok((receipt, _))) = done.answer
+        && let Some(grant) = receipt.grants.into_iter().next()
+        && actors.rng.below(3) == 0
+    {
+        let done = actors.command(scanner, command::RevokeGrant { grant });
+        actors
+            .model
+            .observe_grants(actors.world, scanner, done.span);
+    }
 }

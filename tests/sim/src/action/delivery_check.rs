@@ -8,7 +8,10 @@ use allod_protocol::{
 };
 
 use super::Actors;
-use crate::{model::Span, network::NodeId};
+use crate::{
+    model::{GrantFacts, Span},
+    network::NodeId,
+};
 
 impl Actors<'_> {
     /// Checks that each follower reported as reached has the new version, or has dropped a removed
@@ -129,10 +132,12 @@ impl Actors<'_> {
         // A grant with an end time may have expired while the command ran.
         for facts in between.filter(|facts| facts.not_after.is_none()) {
             for (selector, back) in facts.selectors.iter().zip(&facts.taken) {
-                let same = taken
-                    .iter()
-                    .flat_map(|(one, _)| &one.selectors)
-                    .any(|one| overlap(one, selector));
+                // The street of her office is not that of her home.
+                let lent = source(facts, selector);
+                let same = taken.iter().any(|(one, ended)| {
+                    let mut sources = one.selectors.iter().map(|one| source(ended, one));
+                    sources.any(|one| overlap(&one, &lent))
+                });
                 let named = (facts.id.to_string(), selector.clone());
                 let is_named = view.still_lent.contains(&named);
                 assert!(
@@ -238,5 +243,13 @@ impl Actors<'_> {
             }
         }
         reached
+    }
+}
+
+/// What a selector of this grant reads in its owner's records.
+fn source(facts: &GrantFacts, selector: &Selector) -> Selector {
+    match selector {
+        Selector::Field(path) => Selector::Field(facts.source_of(path)),
+        column @ Selector::Column { .. } => column.clone(),
     }
 }

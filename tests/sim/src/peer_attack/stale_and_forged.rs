@@ -13,7 +13,8 @@ use allod_protocol::{
     },
     sharing::grant::Grant,
     step::{
-        command::{self, Direction, Mode},
+        command,
+        command::{Direction, Mode},
         effect::Channel,
     },
     wire::{
@@ -221,11 +222,7 @@ pub(super) fn junk_pairings(world: &mut World, peer: &MaliciousPeer, rng: &mut T
             }
             .encode(),
             3 => PairRequest::Declined { attempt }.encode(),
-            4 => PairRequest::Fetch {
-                code: attempt,
-                receiver: noise,
-            }
-            .encode(),
+            4 => PairRequest::Opening(noise).encode(),
             _ => noise,
         };
         world.inject(victim, Channel::Pair, request);

@@ -1,16 +1,22 @@
 //! Performs a node's errands at the simulated relays.
 
+use std::{collections::BTreeMap, time::Duration};
+
 use allod_protocol::{
-    model::limits::RELAYED_SMALL_BYTES,
     model::{
+        codec::Coded,
         id::{Link, OutboundId},
-        relay::{MailboxAddress, MailboxName, RelayAccess},
+        limits::RELAYED_SMALL_BYTES,
+        relay::{MailboxAddress, MailboxName, RelayAccess, RelayUrl},
     },
     step::{
         effect::{MailboxAudience, OwnMailbox, RelayAction},
         event::Event,
     },
-    wire::post::Post,
+    wire::{
+        card::{CardAddress, CardContent, FiledCard},
+        post::Post,
+    },
 };
 
 use super::{Coming, World};
@@ -21,6 +27,9 @@ use crate::{
 
 /// As in the daemon: the mailboxes are tried if no address has answered by then.
 const HEAD_START_US: u64 = 2_000_000;
+
+/// As at a real relay: a shard whose card is this much older than another's is taken to be down.
+const HEARD_WITHIN: Duration = Duration::from_secs(2 * 3_600);
 
 impl World {
     pub(super) fn run_errand(&mut self, from: Process, errand: RelayAction) {
@@ -79,6 +88,27 @@ impl World {
                 self.relays.readers.insert(place.clone(), (from, serves));
                 self.read_mailbox(&place);
             }
+            RelayAction::Create(own) => self.create_mailbox(from, &own),
+            RelayAction::PublishCard {
+                outbound_id,
+                mailbox,
+                card,
+            } => {
+                let event = if self.file_card(from, &mailbox, &card) {
+                    Event::PostStored { outbound_id }
+                } else {
+                    Event::Failed { outbound_id }
+                };
+                let wait = self.network.lines.delay_us(&mut self.chance);
+                self.plan(wait, Coming::Notice { to: from, event });
+            }
+            RelayAction::DeleteOpening { mailbox, post } => {
+                let place = self.contact(from, &mailbox.relay, mailbox.secret.name());
+                let relays = &mut self.relays;
+                if let Some(posts) = relays.mailboxes.get_mut(&place) {
+                    posts.retain(|_, index| Post::id(&relays.posted[*index].bytes) != post);
+                }
+            }
             RelayAction::Close(OwnMailbox { relay, secret, .. }) => {
                 let place = self.contact(from, &relay, secret.name());
                 self.relays.readers.remove(&place);
@@ -105,7 +135,7 @@ impl World {
                         from: from.node,
                         to,
                         at_us: self.now_us,
-                        bytes: post.clone(),
+                        bytes: destination.adapt(&post),
                         urgency,
                         passes: destination.passes,
                     });
@@ -120,6 +150,58 @@ impl World {
                 self.plan(wait, Coming::Notice { to: from, event });
             }
         }
+    }
+
+    /// Opens a mailbox that is known to be new, and so is never reported as missing.
+    fn create_mailbox(&mut self, from: Process, own: &OwnMailbox) {
+        let place = self.contact(from, &own.relay, own.secret.name());
+        self.relays
+            .readers
+            .insert(place.clone(), (from, own.audience));
+        if let (Some(_), MailboxAudience::Peer(peer)) = (self.reader_of(&place), own.audience) {
+            self.relays.mailboxes.entry(place).or_default();
+            let address = own.address();
+            self.receive(from.node, Event::MailboxOpened { peer, address });
+        }
+    }
+
+    /// Files a card. Returns whether the relay says that it did.
+    fn file_card(&mut self, from: Process, mailbox: &OwnMailbox, card: &[u8]) -> bool {
+        let filed = FiledCard::verify(card).expect("a node files only signed cards");
+        let place = self.contact(from, &mailbox.relay, mailbox.secret.name());
+        if self.relays.down.contains(&place.0)
+            || self.befalls(self.relays.fault_rates.refuses, "card refused")
+        {
+            return false;
+        }
+
+        let address = (place.0.clone(), filed.filing.address);
+        self.relays.cards.entry(address).or_default().push(filed);
+        self.relays.mailboxes.entry(place).or_default();
+        true
+    }
+
+    /// The card that a relay serves: that of a random shard which it has heard from lately, and which
+    /// takes customers.
+    pub(crate) fn serve_card(&mut self, relay: &RelayUrl, card: CardAddress) -> Option<Vec<u8>> {
+        if self.relays.down.contains(relay) {
+            return None;
+        }
+        let is_lying = self.befalls(self.relays.fault_rates.lies, "an old card is served");
+        let all = self.relays.cards.get(&(relay.clone(), card))?;
+        if is_lying {
+            return self.chance.pick(all).map(FiledCard::encode);
+        }
+
+        let newest = all.last()?;
+        let by_shard = BTreeMap::from_iter(all.iter().map(|filed| (filed.filing.shard, filed)));
+        let mut open = Vec::from_iter(by_shard.into_values());
+        open.retain(|filed| {
+            matches!(filed.filing.content, CardContent::Sealed(_))
+                && newest.filing.content != CardContent::Withdrawn
+                && newest.filing.issued.since(filed.filing.issued) <= HEARD_WITHIN
+        });
+        Some(self.chance.pick(&open).unwrap_or(&newest).encode())
     }
 
     fn contact(
@@ -231,6 +313,7 @@ impl World {
     pub fn wipe_relays(&mut self) {
         self.note_fault("relay lost its disk");
         self.relays.mailboxes.clear();
+        self.relays.cards.clear();
         self.read_all_mailboxes();
     }
 
@@ -259,7 +342,11 @@ impl World {
                 self.receive(reader.node, Event::MailboxOpened { peer, address });
             }
 
-            let posts: Vec<usize> = self
+            if serves == MailboxAudience::Openings && !self.relays.mailboxes.contains_key(place) {
+                self.receive(reader.node, Event::CardsLost);
+            }
+
+            let mut posts: Vec<usize> = self
                 .relays
                 .mailboxes
                 .entry(place.clone())
@@ -267,6 +354,7 @@ impl World {
                 .values()
                 .copied()
                 .collect();
+            posts.sort_unstable();
             posts
                 .into_iter()
                 .for_each(|index| self.hand_out_sometime(place, index));
@@ -275,8 +363,10 @@ impl World {
 
     /// Takes a post. Returns whether the relay says that it stored it.
     fn keep(&mut self, posted: Posted) -> bool {
-        let Ok(Post::Relayed { slot, .. }) = Post::decode(&posted.bytes) else {
-            panic!("a node posts only relayed messages")
+        let Ok(Post::Relayed { slot, .. } | Post::Opening { slot, .. }) =
+            Post::decode(&posted.bytes)
+        else {
+            panic!("a node posts only relayed messages and openings")
         };
 
         self.trace.note(self.now_us, &[&posted.bytes]);
@@ -391,6 +481,19 @@ impl World {
             MailboxAudience::Counter => {
                 self.receive(reader.node, Event::CollectedAtCounter { post })
             }
+            MailboxAudience::Openings => {
+                // Each node stands for a network of its own.
+                let sender = self.relays.posted[index].from.0 as u64;
+                let relay = place.0.clone();
+                self.receive(
+                    reader.node,
+                    Event::OpeningCollected {
+                        relay,
+                        sender,
+                        post,
+                    },
+                );
+            }
             MailboxAudience::Invitation(_) => {}
         }
     }
@@ -398,7 +501,7 @@ impl World {
     /// When the post that an event brings left its writer. A flipped bit may have changed its slot,
     /// but not its end.
     pub(super) fn posted_at(&self, event: &Event) -> Option<u64> {
-        let Event::Collected { post, .. } = event else {
+        let (Event::Collected { post, .. } | Event::OpeningCollected { post, .. }) = event else {
             return None;
         };
         let same = self

@@ -8,7 +8,7 @@ use allod_protocol::{
     engine::Step,
     model::codec::Coded,
     step::{
-        command::WatchEvent,
+        command::{AnyCommand, WatchEvent},
         effect::{Effect, Message, RelayAction},
         event::Event,
         store::{Batch, Overlay},
@@ -118,6 +118,9 @@ impl World {
 
             if let Event::Answered { bytes, .. } = &event {
                 has_paired |= matches!(PairAnswer::decode(bytes), Ok(PairAnswer::Done { .. }));
+            }
+            if let Event::Command { command, .. } = &event {
+                has_paired |= matches!(command, AnyCommand::CheckIn { .. });
             }
             batch.posted_us = self.posted_at(&event);
             if self.handle(id, event, &mut batch).is_err() {
@@ -461,13 +464,16 @@ fn in_words(event: &Event) -> String {
         Event::VaultReplaced => "its vault is replaced".to_owned(),
         Event::CalledAtMailbox { link, .. } => format!("is called at a mailbox over link {link}"),
         Event::PostStored { outbound_id } => format!("outbound {outbound_id} is stored"),
-        Event::Collected { post, .. } | Event::CollectedAtCounter { post } => {
+        Event::Collected { post, .. }
+        | Event::CollectedAtCounter { post }
+        | Event::OpeningCollected { post, .. } => {
             format!("collects {} bytes", post.len())
         }
         Event::MailboxOpened { address, .. } => {
             format!("has a mailbox opened at {}", address.relay)
         }
         Event::MailboxMissing { address, .. } => format!("finds no mailbox at {}", address.relay),
+        Event::CardsLost => "the loss of its cards".to_owned(),
         Event::Closing => "closing".to_owned(),
     }
 }
@@ -519,7 +525,7 @@ fn effect_in_words(effect: &Effect) -> String {
                 mailboxes.len()
             )
         }
-        Effect::Relay(RelayAction::Open(own)) => {
+        Effect::Relay(RelayAction::Open(own) | RelayAction::Create(own)) => {
             format!(
                 "opens a mailbox for {:?} at {}",
                 own.audience, own.relay.url
@@ -538,6 +544,12 @@ fn effect_in_words(effect: &Effect) -> String {
             outbound_id, post, ..
         }) => {
             format!("posts {} bytes as outbound {outbound_id}", post.len())
+        }
+        Effect::Relay(RelayAction::PublishCard { outbound_id, .. }) => {
+            format!("files a card as outbound {outbound_id}")
+        }
+        Effect::Relay(RelayAction::DeleteOpening { mailbox, .. }) => {
+            format!("deletes an opening at {}", mailbox.relay.url)
         }
         Effect::ReplaceVault => "replaces its vault".to_owned(),
     }

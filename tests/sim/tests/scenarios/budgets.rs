@@ -194,7 +194,8 @@ fn a_phone_takes_less_of_a_peer_than_a_computer_and_a_claimed_restore_gives_it_l
         let shop = world.company("shop");
         world.add_relay(shop, "one");
         world.pair(shop, alice);
-        world.set_about(shop, "order/1/item", "tea", "alice");
+        let her_name = world.name_at(shop, alice);
+        world.set_about(shop, "order/1/item", "tea", &her_name);
         world.grant(shop, alice, ["order/1/item"]);
         world.settle();
         let backup = restore::backup(&world, shop);

@@ -2,41 +2,56 @@
 
 use std::time::Duration;
 
-use allod_crypto::{Role, SigningIdentity, VerifyKey, XWingSecret, pairing::CounterCode, sha256};
+use allod_crypto::{
+    Role, SigningIdentity, VerifyKey,
+    pairing::{CodeIdentity, CounterCode},
+};
 use allod_protocol::{
     back_office::feed::{Activity, ActivityKind, RecentActivity},
     dispatch::kinds::Body,
     exchanges::check_ins::{ReadPreview, ShowOwnCheckIn},
-    model::{codec::Coded, id::RelationshipId, postal, refusal::Refusal},
+    model::{
+        codec::Coded,
+        id::{AskId, RelationshipId},
+        postal,
+        refusal::Refusal,
+    },
     peer::{
         company_key::{RELAY_DOMAIN, ShowCompanyKey, SignRelayChallenge},
         domain::ManageDomain,
-        pairing::code::{RemoveCode, ReplaceCodes},
+        pairing::{
+            card_check::SiteKey,
+            code::ReplaceCodes,
+            invitation::{Scanned, parse_scanned},
+        },
         platform::Platform,
-        relationship::Relationship,
     },
-    sharing::{agreement::is_built_in, grant::hex, terms::sets::SetsTask},
+    sharing::{
+        agreement::is_built_in,
+        terms::{ListProposals, Reply, Response, sets::SetsTask},
+    },
     step::{
+        command,
         command::{
-            self, AskState, CheckInState, CheckInTerms, CodeAddresses, CodeView, Delivery,
-            Direction, OwnCheckInView, PairingAsk, PairingStage, PeerState, PeerView, PreviewView,
+            AskState, CheckInState, CheckInTerms, CodeAddresses, CodeView, Delivery, Direction,
+            OwnCheckInView, PairingAsk, PairingStage, PeerState, PeerView, PreviewView,
             WordsComparison,
         },
         effect::Channel,
-        store::Batch,
-        table::{Key, Table},
+        table::Table,
     },
     wire::{
-        extras::CompanyProof,
+        card::{CardAddress, CardContent, CardSecret, FiledCard},
+        extras::{CardProof, CompanyProof},
         pair::{PairAnswer, PairRequest},
-        preview::{CheckedIn, LookRequest, ShownAsk, SignedPreview},
+        preview::{CheckedIn, ShownAsk},
     },
 };
-use allod_sim::{World, malicious_peer::MaliciousPeer, network::NodeId, rng::TestRng};
+use allod_sim::{
+    World, malicious_peer::MaliciousPeer, network::NodeId, rng::TestRng, scanning::tap,
+};
 
-use super::{invitations::asking, restore::backup};
-
-use super::postal_addresses as addresses;
+use super::{invitations::asking, postal_addresses as addresses, restore::backup};
 
 const CITY: &str = "contact/me/city";
 const PHONE: &str = "contact/me/phone";
@@ -91,30 +106,13 @@ pub fn add_code(world: &mut World, shop: NodeId, ask: Box<PairingAsk>) -> CodeVi
     world.run_ok(shop, add)
 }
 
-fn try_preview(world: &mut World, person: NodeId, text: &str) -> Result<PreviewView, Refusal> {
-    let text = text.to_owned();
-    world.try_run(person, command::Preview { text })
-}
-
 pub fn preview(world: &mut World, person: NodeId, text: &str) -> PreviewView {
-    try_preview(world, person, text).unwrap()
+    // A code that was just made needs a moment to reach its relay.
+    world.run_for(Duration::from_secs(1));
+    world.scan(person, text).unwrap()
 }
 
-/// The tap that lends all that a preview asks for.
-fn tap(seen: &PreviewView) -> command::CheckIn {
-    let asked = seen.ask.iter().flat_map(|ask| &ask.selectors);
-    command::CheckIn {
-        token: seen.token.clone(),
-        lend: asked.map(|(selector, _)| selector.clone()).collect(),
-        until: None,
-        mode: None,
-        terms: CheckInTerms::Default,
-        address: None,
-        account: seen.account.clone(),
-    }
-}
-
-fn receipt(world: &mut World, person: NodeId, company: RelationshipId) -> OwnCheckInView {
+pub fn receipt(world: &mut World, person: NodeId, company: RelationshipId) -> OwnCheckInView {
     let show = ShowOwnCheckIn { person: company };
     world.run_ok(person, show).expect("she has tapped")
 }
@@ -143,28 +141,15 @@ fn events(world: &World, node: NodeId, name: &str) -> usize {
         .count()
 }
 
-/// The preview of a code, as a stranger fetches it with the key of `seed`.
-fn look(world: &mut World, shop: NodeId, code: &CounterCode, seed: u8) -> SignedPreview {
-    let secret = XWingSecret::from_bytes(&[seed; 32]);
-    let receiver = secret.public();
-    let request = PairRequest::Look {
-        name: code.name(),
-        receiver: receiver.to_vec(),
-    };
+/// The filed card of a code, as a stranger fetches it.
+fn fetch_card(world: &mut World, shop: NodeId, code: &Scanned) -> Vec<u8> {
+    let request = PairRequest::Card(code.card_address(SiteKey::Unknown).unwrap());
     let link = world.link_from_stranger(shop);
     let bytes = world.request_from_outside(shop, link, Channel::Pair, request.encode());
-    let answer = PairAnswer::decode(&bytes.unwrap()).unwrap();
-    look_request(code, &receiver)
-        .open_answer(Some(code.key()), secret, &answer)
-        .unwrap()
-}
-
-fn look_request<'a>(code: &CounterCode, receiver: &'a [u8]) -> LookRequest<'a> {
-    LookRequest {
-        name: code.name(),
-        hash: sha256(&[code.as_bytes()]),
-        receiver,
-    }
+    let Ok(PairAnswer::Card(filed)) = PairAnswer::decode(&bytes.unwrap()) else {
+        panic!("the shop has a card for its code")
+    };
+    filed
 }
 
 #[test]
@@ -202,11 +187,11 @@ fn she_says_no_scans_again_takes_her_time_and_lends_without_a_name() {
         );
         let [customer] = peers(&mut world, shop).try_into().unwrap();
         assert_eq!(customer.announced_name, "");
-        assert_eq!(customer.peer, format!("customer-{}", customer.number));
         assert_eq!(
-            (hers.number, hers.words),
-            (Some(customer.number), customer.words)
+            customer.peer,
+            format!("customer-{}", customer.number.unwrap())
         );
+        assert_eq!(hers.number, customer.number);
         assert_eq!(world.text(shop, alice, CITY), "Lyon");
         for node in [alice, shop] {
             let states: Vec<_> = world.asks(node).iter().map(|ask| ask.state).collect();
@@ -267,13 +252,9 @@ fn a_signal_that_is_lost_while_she_connects_leaves_the_shop_one_customer() {
                 let known = world.known_peers(node);
                 known.iter().any(|peer| peer.state == state)
             };
-            let (watched, state) = if has_shop_heard {
-                (shop, PeerState::Paired)
-            } else {
-                (alice, PeerState::Pending)
-            };
+            let watched = if has_shop_heard { shop } else { alice };
             world.submit(alice, tap(&seen));
-            while !has(&world, watched, state) {
+            while !has(&world, watched, PeerState::Paired) {
                 assert!(world.step());
             }
 
@@ -302,68 +283,40 @@ fn a_signal_that_is_lost_while_she_connects_leaves_the_shop_one_customer() {
 }
 
 #[test]
-fn an_unsent_tap_says_so_can_be_taken_back_and_ends_after_three_days_or_with_its_code() {
-    let Shop {
-        mut world,
-        shop,
-        code,
-        alice,
-    } = shop(78_020, Platform::Computer);
-    let seen = preview(&mut world, alice, &code.text);
-    let person = seen.person;
-    world.stop(shop);
-    world.run_ok(alice, tap(&seen));
-    world.run_for(5 * MINUTE);
-    let waiting = receipt(&mut world, alice, person);
-    assert_eq!(
-        (waiting.state, waiting.delivery),
-        (CheckInState::Connecting, Delivery::Queued)
-    );
+fn a_tap_that_no_relay_takes_says_so_and_arrives_when_the_shop_is_back_unless_it_was_taken_back() {
+    for is_taken_back in [false, true] {
+        let Shop {
+            mut world,
+            shop,
+            code,
+            alice,
+        } = shop(78_020, Platform::Computer);
+        let seen = preview(&mut world, alice, &code.text);
+        world.stop(shop);
+        world.run_ok(alice, tap(&seen));
+        world.run_for(5 * MINUTE);
+        let waiting = receipt(&mut world, alice, seen.person);
+        assert_eq!(
+            (waiting.state, waiting.delivery),
+            (CheckInState::Sent, Delivery::Queued)
+        );
 
-    let with_tap = backup(&world, alice);
-    world.run_ok(alice, command::CancelCheckIn { person });
-    world.start(shop);
-    world.run_for(10 * MINUTE);
-    assert!(peers(&mut world, shop).is_empty());
-    world.stop_and_restore(alice, with_tap);
-    world.run_for(10 * MINUTE);
-    assert!(peers(&mut world, shop).is_empty(), "no restore revives it");
+        if is_taken_back {
+            world.revoke(alice, &waiting.grants[0]);
+        }
+        world.run_for(3 * DAY);
+        let expected = if is_taken_back {
+            CheckInState::TakenBack
+        } else {
+            CheckInState::Unanswered
+        };
+        assert_eq!(receipt(&mut world, alice, seen.person).state, expected);
 
-    world.stop(shop);
-    world.run_ok(alice, tap(&seen));
-    world.stop(alice);
-    world.run_for(3 * DAY + MINUTE);
-    world.start(shop);
-    world.start(alice);
-    world.run_for(MINUTE);
-    let peer = "shop".to_owned();
-    assert_eq!(
-        receipt(&mut world, alice, person).failure,
-        Some(Refusal::CheckInUnanswered { peer })
-    );
-
-    let id = code.id.to_full_string();
-    world.run_ok(shop, RemoveCode { code: id });
-    world.run_ok(alice, tap(&seen));
-    world.run_for(MINUTE);
-    let withdrawn = Some(Refusal::CodeWithdrawn {});
-    assert_eq!(receipt(&mut world, alice, person).failure, withdrawn);
-    assert_eq!(try_preview(&mut world, alice, &code.text).err(), withdrawn);
-    assert!(peers(&mut world, shop).is_empty());
-}
-
-#[test]
-fn cancelling_too_late_leaves_the_receipt_of_the_loan() {
-    let Shop {
-        mut world,
-        code,
-        alice,
-        ..
-    } = shop(78_021, Platform::Computer);
-    let person = lend_by(&mut world, alice, &code.text).person;
-    world.run_ok(alice, command::CancelCheckIn { person });
-    let hers = receipt(&mut world, alice, person);
-    assert_eq!((hers.state, hers.grants.len()), (CheckInState::Sent, 1));
+        world.start(shop);
+        world.run_for(10 * MINUTE);
+        assert_eq!(peers(&mut world, shop).len(), 1);
+        assert_eq!(world.peek(shop, alice, CITY).is_none(), is_taken_back);
+    }
 }
 
 #[test]
@@ -384,8 +337,14 @@ fn a_tap_lends_only_what_its_preview_asked() {
         world.try_run(alice, more).err(),
         Some(Refusal::NotAsked { selector })
     );
-    let hex_of = |text: &str| hex(text.as_bytes());
-    let token = seen.token.replace(&hex_of("city"), &hex_of("note"));
+    let mut token = seen.token.clone();
+    let middle = token.len() / 2;
+    let other_digit = if &token[middle..=middle] == "0" {
+        "1"
+    } else {
+        "0"
+    };
+    token.replace_range(middle..=middle, other_digit);
     assert_eq!(
         world.try_run(alice, ReadPreview { token }).err(),
         Some(Refusal::PreviewDamaged {})
@@ -438,16 +397,6 @@ fn another_code_leads_to_the_same_relationship_and_lends_what_is_missing() {
         assert_eq!(lend_by(&mut world, alice, &code.text).grants.len(), 1);
         assert_eq!(world.text(shop, alice, CITY), "Lyon");
 
-        let peer = "shop".to_owned();
-        let accept = command::Accept {
-            text: second.text,
-            petname: None,
-        };
-        let refusal = world
-            .try_run(alice, accept)
-            .map_or_else(Some, |view| view.ended);
-        assert_eq!(refusal, Some(Refusal::ConnectedAlready { peer }));
-        world.run_for(MINUTE);
         assert_eq!(peers(&mut world, shop).len(), 1);
         assert_eq!(peers(&mut world, alice).len(), 1);
     }
@@ -506,12 +455,11 @@ fn a_company_that_copies_a_name_meets_a_stranger_and_gets_no_common_identifier()
     assert_eq!(returns(&mut world, shop), 0);
     let [there] = peers(&mut world, impostor).try_into().unwrap();
     let [here] = peers(&mut world, shop).try_into().unwrap();
-    assert_ne!(there.words, here.words);
     assert_ne!(there.number, here.number);
 }
 
 #[test]
-fn a_false_code_can_neither_pass_on_nor_replay_the_real_preview() {
+fn a_false_code_can_neither_pass_on_nor_refile_the_real_card() {
     let Shop {
         mut world,
         shop,
@@ -520,41 +468,39 @@ fn a_false_code_can_neither_pass_on_nor_replay_the_real_preview() {
     } = shop(78_070, Platform::Computer);
     let mut rng = TestRng::stream(78_070, "strangers");
     let real = CounterCode::find(&code.text).unwrap();
+    let scanned = Scanned::Code(real.clone());
+    let genuine = fetch_card(&mut world, shop, &scanned);
+    let card = scanned.open_card(&genuine, SiteKey::Unknown).unwrap();
     let sticker_key = SigningIdentity::random(&mut rng);
-    let sticker = CounterCode::new(sticker_key.public(), Vec::new()).unwrap();
-    // Its maker fetches with the very key of his victim, and so has a preview with her nonce.
-    let fetched = look(&mut world, shop, &real, 1);
 
-    let mut opened = |code: &CounterCode, preview: &SignedPreview, seed| {
-        let secret = XWingSecret::from_bytes(&[seed; 32]);
-        let receiver = secret.public();
-        let request = look_request(code, &receiver);
-        let answer = request.answer(Some(&sticker_key), preview, &mut rng);
-        request.open_answer(Some(code.key()), secret, &answer.unwrap())
-    };
-    let mut renamed = fetched.clone();
-    renamed.body.scanned = sticker.name();
-    for (code, preview) in [
-        (&sticker, &fetched),
-        (&sticker, &renamed),
-        (&real, &fetched),
-    ] {
-        assert_eq!(opened(code, preview, 1), Err(Refusal::CodeNotProved {}));
+    // His sticker copies all of the code but its key, or also has an id of its own.
+    for id in [real.identity().id, [7; 16]] {
+        let identity = CodeIdentity {
+            card_key: sticker_key.public(),
+            id,
+            ..real.identity().clone()
+        };
+        let sticker = CounterCode::new(identity, Vec::new()).unwrap();
+        let mut filing = FiledCard::verify(&genuine).unwrap().filing;
+        filing.address = CardAddress {
+            key: sticker_key.public().to_bytes(),
+            name: sticker.name(),
+        };
+        filing.content = CardContent::Sealed(card.seal(&CardSecret::of_code(&id), &mut rng));
+        let refiled = FiledCard::sign(filing, &sticker_key).encode();
+
+        let sticker = Scanned::Code(sticker);
+        for (code, filed) in [
+            (&sticker, &genuine),
+            (&sticker, &refiled),
+            (&scanned, &refiled),
+        ] {
+            assert_eq!(
+                code.open_card(filed, SiteKey::Unknown),
+                Err(Refusal::CodeNotProved {})
+            );
+        }
     }
-
-    // With a key of his own he is just another company, and only for the scanner who asked.
-    let statement = CompanyProof::statement(&renamed.body.tag(), Role::Inviter);
-    renamed.keys = vec![CompanyProof {
-        key: sticker_key.public().to_bytes(),
-        signature: sticker_key
-            .sign(CompanyProof::SIGNATURE_DOMAIN, &statement)
-            .to_vec(),
-    }];
-    assert!(opened(&sticker, &renamed, 1).is_ok());
-    assert_eq!(
-        opened(&sticker, &renamed, 2),
-        Err(Refusal::CodeNotProved {})
-    );
 }
 
 #[test]
@@ -572,7 +518,7 @@ fn a_company_that_she_has_left_meets_a_stranger() {
     let seen = preview(&mut world, alice, &code.text);
     assert!(seen.known.is_none() && seen.person != before.id);
     let hers = lend_by(&mut world, alice, &code.text);
-    assert_ne!(hers.words, before.words);
+    assert_ne!(hers.number, before.number);
     assert_eq!(hers.name, "shop");
     let former = peers(&mut world, alice)
         .into_iter()
@@ -600,7 +546,11 @@ fn she_is_recognised_after_a_restore_of_either_side() {
     let copy = backup(&world, shop);
     world.stop_and_restore(shop, copy);
     assert_eq!(world.run_ok(shop, ShowCompanyKey), key);
-    assert!(preview(&mut world, alice, &second.text).known.is_some());
+    // The restored shop has a new card key, which it proves once she believes it.
+    world.run_for(10 * MINUTE);
+    let reprinted = world.run_ok(shop, command::Codes {}).remove(0);
+    assert_ne!(reprinted.text, second.text);
+    assert!(preview(&mut world, alice, &reprinted.text).known.is_some());
 
     let Shop {
         mut world,
@@ -634,7 +584,7 @@ fn replacing_the_codes_keeps_her_recognised_and_makes_the_stolen_key_a_strangers
         ..
     } = customer(78_100, Platform::Computer);
     let old_key = world.run_ok(shop, ShowCompanyKey).unwrap();
-    let stolen = backup(&world, shop);
+    let stolen = world.nodes[shop.0].backup();
     let thief = world.company("thief");
     world.stop(thief);
     world.nodes[thief.0].disk = stolen;
@@ -657,17 +607,20 @@ fn replacing_the_codes_keeps_her_recognised_and_makes_the_stolen_key_a_strangers
     let heard = std::mem::replace(&mut world.nodes[alice.0].disk, unheard);
     let seen = world.would_answer(alice, ReadPreview { token }).unwrap();
     world.nodes[alice.0].disk = heard;
+    assert_eq!(seen.unproven.as_deref(), Some("shop"));
+    world.run_for(MINUTE);
+    let seen = preview(&mut world, alice, &new_code.text);
     assert_eq!(seen.known.as_deref(), Some("shop"));
 
-    world.run_for(MINUTE);
     world.start(thief);
     let false_code = add_code(&mut world, thief, asking(PHONE));
-    assert_eq!(preview(&mut world, alice, &false_code.text).known, None);
+    let seen = preview(&mut world, alice, &false_code.text);
+    assert_eq!((seen.known, seen.unproven), (None, None));
 }
 
 /// Starts a copy of the shop from its backup, and returns it with a code that asks for her city.
 fn thief_of(world: &mut World, shop: NodeId) -> (NodeId, CodeView) {
-    let stolen = backup(world, shop);
+    let stolen = world.nodes[shop.0].backup();
     let thief = world.company("thief");
     world.stop(thief);
     world.nodes[thief.0].disk = stolen;
@@ -684,16 +637,22 @@ fn a_peer_that_proves_a_stolen_key_later_does_not_take_the_place_of_its_owner() 
         code,
         alice,
     } = shop(78_101, Platform::Computer);
-    let (_, false_code) = thief_of(&mut world, shop);
+    let stolen = world.nodes[shop.0].disk.clone();
+    let (thief, _) = thief_of(&mut world, shop);
+    // This thief has the whole data folder, and so the card key too.
+    world.stop(thief);
+    world.nodes[thief.0].disk = stolen;
+    world.start(thief);
     lend_by(&mut world, alice, &code.text);
-
     let accept = command::Accept {
-        text: false_code.text,
+        text: world.invitation(thief).1,
         petname: Some("other".to_owned()),
     };
     let id = world.run_ok(alice, accept).id;
     let words = WordsComparison::Same;
     world.run_ok(alice, command::Confirm { id, words });
+    let id = world.run_ok(thief, command::Invitations {})[0].id;
+    world.run_ok(thief, command::Confirm { id, words });
     world.run_for(MINUTE);
     assert_eq!(peers(&mut world, alice).len(), 2);
     let seen = preview(&mut world, alice, &code.text);
@@ -719,10 +678,14 @@ fn a_new_code_lends_to_the_company_and_not_to_the_thief_of_its_former_key() {
 
         world.run_ok(shop, ReplaceCodes);
         let new_code = add_code(&mut world, shop, asking(PHONE));
-        let person = lend_by(&mut world, alice, &new_code.text).person;
         world.run_for(MINUTE);
-        let state = receipt(&mut world, alice, person).state;
-        assert_eq!(state == CheckInState::AwaitingProof, is_thief_first);
+        let seen = preview(&mut world, alice, &new_code.text);
+        let refusal = world.try_run(alice, tap(&seen)).err();
+        world.run_for(MINUTE);
+        assert_eq!(
+            matches!(refusal, Some(Refusal::CardKeyUnproven { .. })),
+            is_thief_first
+        );
         let expected = if is_thief_first { 1 } else { 2 };
         assert_eq!(world.grants(met, Direction::Held).len(), expected);
     }
@@ -749,69 +712,53 @@ fn she_can_lend_from_a_preview_on_which_she_only_said_that_she_is_here() {
 }
 
 #[test]
-fn taking_back_cancels_a_loan_that_waits_for_its_terms() {
-    for selectors in [Vec::new(), vec![CITY]] {
-        let Shop {
-            mut world,
-            shop,
-            alice,
-            ..
-        } = shop(78_104, Platform::Computer);
-        let mut ask = asking(CITY);
-        ask.terms = Some("SD-BASE-ATP-DP".to_owned());
-        let code = add_code(&mut world, shop, ask);
-        let seen = preview(&mut world, alice, &code.text);
-        let her_own = command::CheckIn {
-            terms: CheckInTerms::Named("SD-BASE-DP".to_owned()),
-            ..tap(&seen)
-        };
-        world.run_ok(alice, her_own);
-        world.run_for(MINUTE);
-        let waiting = receipt(&mut world, alice, seen.person);
-        assert_eq!(waiting.state, CheckInState::AwaitingTerms);
-
-        world.revoke_fields(alice, shop, &selectors);
-        assert_eq!(world.rows(alice, Table::OwnCheckIns), 0);
-    }
-}
-
-#[test]
-fn a_relationship_from_before_company_keys_learns_the_key() {
+fn terms_that_the_card_does_not_accept_lend_nothing_until_she_answers_the_signed_ask() {
     let Shop {
         mut world,
         shop,
-        code,
         alice,
-    } = customer(78_110, Platform::Computer);
-    let second = add_code(&mut world, shop, asking(PHONE));
-    let by_first = preview(&mut world, alice, &code.text).token;
-    let by_second = preview(&mut world, alice, &second.text).token;
-    for node in [alice, shop] {
-        world.stop(node);
-        let peer = peer_id(&world, node);
-        let mut batch = Batch::new();
-        for bucket in [5, 6] {
-            let key = Key::table(Table::Domains).join(&[bucket]);
-            batch.delete(key.join(peer.as_bytes()).as_bytes().to_vec());
-        }
-        world.nodes[node.0].disk.commit(&batch).unwrap();
-    }
-    let is_known = |world: &World, token: &str| {
-        let token = token.to_owned();
-        let seen = world.would_answer(alice, ReadPreview { token }).unwrap();
-        seen.known.is_some()
+        ..
+    } = shop(78_104, Platform::Computer);
+    let mut ask = asking(CITY);
+    ask.terms = Some("SD-BASE-ATP-DP".to_owned());
+    let code = add_code(&mut world, shop, ask);
+    let seen = preview(&mut world, alice, &code.text);
+    let her_own = command::CheckIn {
+        terms: CheckInTerms::Named("SD-BASE-DP".to_owned()),
+        ..tap(&seen)
     };
-    assert!(is_known(&world, &by_first), "by the code that she came by");
-    assert!(!is_known(&world, &by_second));
-
-    world.start(shop);
-    world.start(alice);
+    world.run_ok(alice, her_own);
     world.run_for(MINUTE);
-    assert!(is_known(&world, &by_second));
-}
 
-fn peer_id(world: &World, node: NodeId) -> RelationshipId {
-    world.inspect(node, |tx| Relationship::load_all(tx).unwrap()[0].id)
+    let list = ListProposals {
+        peer: None,
+        state: None,
+        page: allod_sim::scenario::full_page(),
+    };
+    let id = world.run_ok(shop, list).items[0]
+        .proposal
+        .shown_id
+        .to_string();
+    world.run_ok(
+        shop,
+        Reply {
+            id,
+            response: Response::Accept,
+        },
+    );
+    world.run_for(MINUTE);
+    let waiting = receipt(&mut world, alice, seen.person);
+    assert_eq!(waiting.state, CheckInState::AwaitingTerms);
+    assert!(world.grants(alice, Direction::Given).is_empty());
+
+    let ask = world.asks(alice).remove(0).ask;
+    world.answer_ask(alice, &ask, &[]);
+    world.run_for(MINUTE);
+    assert_eq!(world.text(shop, alice, CITY), "Lyon");
+    assert_eq!(
+        receipt(&mut world, alice, seen.person).state,
+        CheckInState::Sent
+    );
 }
 
 #[test]
@@ -834,7 +781,7 @@ fn a_code_that_another_shard_answers_leads_to_her_own() {
     assert_eq!(seen.known.as_deref(), Some("shop"));
     assert_eq!(seen.domain.unwrap().0, "shop.example");
     let hers = lend_by(&mut world, alice, &code.text);
-    assert_eq!(hers.words, world.peer(shop, alice).receipt_words);
+    assert_eq!(hers.number, world.peer(shop, alice).number);
     assert_eq!(world.text(shop, alice, PHONE), "0600");
     assert_eq!(world.asks(shop)[0].state, AskState::Granted);
     assert!(peers(&mut world, other).is_empty());
@@ -878,8 +825,8 @@ fn an_invitation_gives_a_known_customer_a_number_after_the_words_and_never_repla
                 assert_eq!(ended.person, Some(customer.id));
                 assert_eq!(ended.customer.as_deref(), kept);
             }
-            let again = try_preview(&mut world, alice, &text);
-            assert_eq!(again.err(), Some(Refusal::InvitationUsed {}));
+            let again = world.scan(alice, &text);
+            assert_eq!(again.err(), Some(Refusal::NoPreview {}));
         }
         assert_eq!(world.text(shop, alice, PHONE), "0600");
     }
@@ -957,12 +904,15 @@ fn a_look_leaves_an_invitation_open_and_a_stranger_compares_its_words() {
         pending.announced_name, "",
         "a phone tells a company no name"
     );
-    assert_eq!(pending.peer, format!("customer-{}", pending.number));
+    assert_eq!(
+        pending.peer,
+        format!("customer-{}", pending.number.unwrap())
+    );
 
     let bob = world.person_at_home("bob", &["one"]);
     let (_, text) = world.invitation(bob);
     world.settle();
-    let refusal = try_preview(&mut world, alice, &text).err();
+    let refusal = world.scan(alice, &text).err();
     assert_eq!(refusal, Some(Refusal::NoPreview {}));
 }
 
@@ -1070,8 +1020,7 @@ fn a_check_in_that_lends_no_address_leaves_that_of_her_running_loan() {
     let person = tap_with(&mut world, CheckInTerms::Named("SD-BASE-DP".to_owned()));
     let waiting = receipt(&mut world, alice, person);
     assert_eq!(waiting.state, CheckInState::AwaitingTerms);
-    world.run_ok(alice, command::CancelCheckIn { person });
-    world.run_for(MINUTE);
+
     assert_eq!(world.text(shop, alice, CITY), "Lyon");
 
     tap_with(&mut world, CheckInTerms::Asked);
@@ -1149,12 +1098,15 @@ fn a_customer_can_neither_flood_the_counter_nor_write_asks_for_the_shop() {
         code,
         alice,
     } = customer(78_170, Platform::Computer);
-    let code = CounterCode::find(&code.text).unwrap();
-    let SignedPreview { body, mut keys, .. } = look(&mut world, shop, &code, 1);
+    let code = parse_scanned(&code.text).unwrap();
+    let filed = fetch_card(&mut world, shop, &code);
+    let card = code.open_card(&filed, SiteKey::Unknown).unwrap().body;
     let genuine = CheckedIn {
-        preview: body,
-        proof: keys.remove(0),
+        preview: card.preview,
+        proof: card.proof,
+        ask: AskId::from_bytes([7; 16]),
         open: vec![0],
+        nonce: None,
     };
     let mut forged = genuine.clone();
     if let ShownAsk::Here { asked, .. } = &mut forged.preview.ask {
@@ -1163,11 +1115,9 @@ fn a_customer_can_neither_flood_the_counter_nor_write_asks_for_the_shop() {
     let mut self_signed = forged.clone();
     let key = SigningIdentity::from_bytes(&[7; 32]);
     let statement = CompanyProof::statement(&forged.preview.tag(), Role::Inviter);
-    self_signed.proof = CompanyProof {
+    self_signed.proof = CardProof {
         key: key.public().to_bytes(),
-        signature: key
-            .sign(CompanyProof::SIGNATURE_DOMAIN, &statement)
-            .to_vec(),
+        signature: key.sign(CardProof::SIGNATURE_DOMAIN, &statement).to_vec(),
     };
 
     let shown = events(&world, shop, "checked_in");

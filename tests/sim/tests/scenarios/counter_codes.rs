@@ -2,26 +2,19 @@
 
 use std::time::Duration;
 
-use allod_crypto::{
-    BundleSecrets, Invitation, InvitationError, XWingSecret,
-    pairing::{CounterCode, Scanner},
-};
+use allod_crypto::{Invitation, InvitationError};
 use allod_protocol::{
     exchanges::rules::{AddRule, Rule},
-    model::{codec::Coded, id::Link, refusal::Refusal},
+    model::refusal::Refusal,
     peer::pairing::code::RemoveCode,
     step::{
-        command::{self, AskState, CodeView, PairingStage, PeerState, WordsComparison},
-        effect::Channel,
-    },
-    wire::{
-        counter::open_fetch_answer,
-        pair::{PairAnswer, PairRequest},
+        command,
+        command::{AskState, CodeView, PeerState},
     },
 };
-use allod_sim::{World, network::NodeId, rng::TestRng};
+use allod_sim::{World, network::NodeId};
 
-use super::{invitations::asking, restore::backup};
+use super::{check_ins::lend_by, invitations::asking};
 
 const CITY: &str = "contact/me/city";
 
@@ -38,53 +31,22 @@ fn counter(seed: u64) -> (World, NodeId, CodeView) {
     (world, shop, code)
 }
 
-fn connects(world: &mut World, person: NodeId, code: &CodeView) {
-    let scanned = world.accept_invitation(person, &code.text);
-    assert_eq!(
-        (&scanned.stage, scanned.by_code),
-        (&PairingStage::Comparing, true),
-        "{:?}",
-        scanned.ended
-    );
-
-    world.run_ok(
-        person,
-        command::Confirm {
-            id: scanned.id,
-            words: WordsComparison::Same,
-        },
-    );
-    assert_eq!(
-        world
-            .pairing(person, scanned.id, PairingStage::Waiting)
-            .stage,
-        PairingStage::Paired
-    );
+fn connects(world: &mut World, scanner: NodeId, code: &CodeView) {
+    world.connect_by_code(scanner, &code.text);
     world.settle();
 }
 
 fn refusal(world: &mut World, node: NodeId, text: &str) -> Option<Refusal> {
-    world
-        .try_run(
-            node,
-            command::Accept {
-                text: text.to_owned(),
-                petname: None,
-            },
-        )
-        .map_or_else(Some, |view| view.ended)
+    world.scan(node, text).err()
 }
 
 #[test]
 fn a_code_connects_one_after_another_with_nobody_at_the_shop_until_it_is_withdrawn() {
     let (mut world, shop, code) = counter(30_200);
     let [alice, bob, carol] = ["alice", "bob", "carol"].map(|name| world.person_behind_nat(name));
-    let copy = backup(&world, shop);
-    world.stop_and_restore(shop, copy);
+
     world.set(alice, CITY, "Lyon");
-    // She scans twice, and confirms only the second time.
-    world.accept_invitation(alice, &code.text);
-    connects(&mut world, alice, &code);
+    let lent = lend_by(&mut world, alice, &code.text);
     world.crash(shop);
     world.start(shop);
     connects(&mut world, bob, &code);
@@ -92,22 +54,23 @@ fn a_code_connects_one_after_another_with_nobody_at_the_shop_until_it_is_withdra
     let hers = world.peer(alice, shop);
     let mut theirs = world.run_ok(shop, command::Peers {});
     theirs.sort_by_key(|peer| peer.since);
+    assert_eq!((hers.state, theirs.len()), (PeerState::Paired, 2));
     assert_eq!(
-        (hers.state, hers.words.len(), theirs.len()),
-        (PeerState::Paired, 6, 2)
+        (theirs[0].number, theirs[0].by_code, &theirs[0].account),
+        (lent.number, true, &None)
     );
+    assert_ne!(theirs[1].number, lent.number);
+
+    let accept = command::Accept {
+        text: code.text.clone(),
+        petname: None,
+    };
     assert_eq!(
-        (&theirs[0].words, theirs[0].by_code, &theirs[0].account),
-        (&hers.words, true, &None)
+        world.try_run(carol, accept).err(),
+        Some(Refusal::CodeNeedsCheckIn {})
     );
-    assert_ne!(theirs[1].words, hers.words);
+
     world.stop(shop);
-    assert_eq!(
-        refusal(&mut world, alice, &code.text),
-        Some(Refusal::ConnectedAlready {
-            peer: "shop".to_owned()
-        })
-    );
     assert_eq!(
         refusal(&mut world, carol, &code.text),
         Some(Refusal::CounterSilent {})
@@ -129,14 +92,12 @@ fn a_code_connects_one_after_another_with_nobody_at_the_shop_until_it_is_withdra
         refusal(&mut world, carol, &code.text),
         Some(Refusal::CodeWithdrawn {})
     );
-    let ask = world.asks(alice).pop().expect("the code's request");
-    world.answer_ask(alice, &ask.ask, &[]);
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.text(shop, alice, CITY), "Lyon");
 }
 
 #[test]
-fn no_rule_answers_the_request_of_a_code() {
+fn no_rule_answers_the_first_request_of_a_company_that_she_met_by_a_code() {
     let (mut world, shop, code) = counter(30_201);
     let alice = world.person("alice");
     world.run_ok(
@@ -147,49 +108,48 @@ fn no_rule_answers_the_request_of_a_code() {
         }),
     );
     connects(&mut world, alice, &code);
-    let later = world.ask(shop, alice, &[CITY], &[]);
-    world.settle();
-    let asks = world.asks(alice);
-    assert_eq!(asks.len(), 2);
 
-    for ask in asks {
+    for expected in [AskState::Open, AskState::Declined] {
+        let id = world.ask(shop, alice, &[CITY], &[]);
+        world.settle();
+        let asks = world.asks(alice);
         assert_eq!(
-            ask.state,
-            if ask.ask == later {
-                AskState::Declined
-            } else {
-                AskState::Open
-            }
+            asks.iter().find(|ask| ask.ask == id).unwrap().state,
+            expected
         );
     }
 }
 
 #[test]
-fn a_flood_from_one_place_leaves_nothing_and_keeps_nobody_else_out() {
+fn a_company_connects_by_a_code_under_its_own_name() {
+    let (mut world, shop, code) = counter(30_205);
+    let supplier = world.company("supplier");
+    connects(&mut world, supplier, &code);
+
+    let [theirs] = world.run_ok(shop, command::Peers {}).try_into().unwrap();
+    assert_eq!(
+        (theirs.peer.as_str(), theirs.state),
+        ("supplier", PeerState::Paired)
+    );
+}
+
+#[test]
+fn a_flood_from_one_place_is_cut_short_and_keeps_nobody_else_out() {
     let (mut world, shop, code) = counter(30_202);
     let [mallory, alice, bob] =
         ["mallory", "alice", "bob"].map(|name| world.person_behind_nat(name));
-    let mut taken = 0;
-    for number in 0..250 {
-        let scanned = world.run_ok(
-            mallory,
-            command::Accept {
-                text: code.text.clone(),
-                petname: Some(format!("n{number}")),
-            },
-        );
-        taken += usize::from(scanned.stage == PairingStage::Comparing);
-        assert!(
-            scanned
-                .ended
-                .is_none_or(|why| why == Refusal::CounterBusy {})
-        );
+    let fresh = world.nodes[mallory.0].disk.clone();
+    for _ in 0..60 {
+        connects(&mut world, mallory, &code);
+        world.stop(mallory);
+        world.nodes[mallory.0].disk = fresh.clone();
+        world.start(mallory);
     }
-    assert_eq!(taken, 30);
+    assert_eq!(world.known_peers(shop).len(), 30);
+
     connects(&mut world, alice, &code);
     world.pair(shop, bob);
-    world.run_for(Duration::from_secs(660));
-    assert_eq!(world.known_peers(shop).len(), 2);
+    assert_eq!(world.known_peers(shop).len(), 32);
 
     let carol = world.person("carol");
     world.set_low_on_space(shop, true);
@@ -199,70 +159,6 @@ fn a_flood_from_one_place_leaves_nothing_and_keeps_nobody_else_out() {
     );
     world.set_low_on_space(shop, false);
     connects(&mut world, carol, &code);
-}
-
-fn answer(
-    world: &mut World,
-    shop: NodeId,
-    link: Link,
-    request: &PairRequest,
-) -> Option<PairAnswer> {
-    world
-        .request_from_outside(shop, link, Channel::Pair, request.encode())
-        .map(|bytes| PairAnswer::decode(&bytes).unwrap())
-}
-
-#[test]
-fn a_fetched_invitation_serves_only_its_fetcher_once_and_over_its_connection() {
-    let (mut world, shop, view) = counter(30_203);
-    let mut rng = TestRng::stream(30_203, "strangers");
-    let code = CounterCode::find(&view.text).unwrap();
-    let secret = |byte| XWingSecret::from_bytes(&[byte; 32]);
-    let fetch = |code: &CounterCode| PairRequest::Fetch {
-        code: code.name(),
-        receiver: secret(1).public().to_vec(),
-    };
-    let link = world.link_from_stranger(shop);
-    let other_link = world.link_from_stranger(shop);
-    let issued = answer(&mut world, shop, link, &fetch(&code)).unwrap();
-    assert_eq!(
-        open_fetch_answer(&code, secret(2), &issued).err(),
-        Some(Refusal::CodeNotProved {}),
-        "another's nonce"
-    );
-
-    let invitation = open_fetch_answer(&code, secret(1), &issued).unwrap();
-    let (_, noise) =
-        Scanner::start(&invitation, BundleSecrets::generate(&mut rng), &mut rng).unwrap();
-    let first = PairRequest::First {
-        name: invitation.name(),
-        noise,
-    };
-    assert_eq!(answer(&mut world, shop, other_link, &first), None);
-    // Junk on the same connection uses up the pace of first messages, which does not hold this one.
-    for _ in 0..150 {
-        world.inject_over(
-            shop,
-            other_link,
-            Channel::Pair,
-            PairRequest::First {
-                name: [7; 16],
-                noise: vec![7; 80],
-            }
-            .encode(),
-        );
-    }
-    assert!(matches!(
-        answer(&mut world, shop, link, &first),
-        Some(PairAnswer::Second { .. })
-    ));
-    assert_eq!(answer(&mut world, shop, link, &first), None);
-
-    let readdressed = CounterCode::new(*code.key(), Vec::new()).unwrap();
-    assert_eq!(
-        answer(&mut world, shop, link, &fetch(&readdressed)),
-        Some(PairAnswer::NoSuchCode)
-    );
 }
 
 #[test]

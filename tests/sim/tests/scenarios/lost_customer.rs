@@ -7,12 +7,13 @@ use allod_protocol::{
     model::{codec::Coded, id::RouteId, refusal::Refusal},
     peer::{platform::Platform, relationship::Relationship},
     step::{
-        command::{self, GrantState, PairingStage, PeerState, PurgeState, WordsComparison},
+        command,
+        command::{GrantState, PeerState, PurgeState},
         effect::Channel,
     },
     wire::session::{SessionAnswer, SessionId, SessionRequest},
 };
-use allod_sim::{World, disk::SimDisk, network::NodeId};
+use allod_sim::{World, disk::SimDisk, network::NodeId, scanning::tap};
 
 use super::restore::{backup, lent};
 
@@ -23,7 +24,7 @@ struct Late {
     world: World,
     alice: NodeId,
     shop: NodeId,
-    code: String,
+
     grant: String,
     /// The shop's disk from before she came.
     before: SimDisk,
@@ -62,28 +63,13 @@ fn joins_after_the_backup(seed: u64, platform: Platform) -> Late {
         world,
         alice,
         shop,
-        code,
         grant,
         before,
     }
 }
 
 fn connects(world: &mut World, alice: NodeId, code: &str) {
-    let scanned = world.accept_invitation(alice, code);
-    assert_eq!(
-        scanned.stage,
-        PairingStage::Comparing,
-        "{:?}",
-        scanned.ended
-    );
-
-    world.run_ok(
-        alice,
-        command::Confirm {
-            id: scanned.id,
-            words: WordsComparison::Same,
-        },
-    );
+    world.connect_by_code(alice, code);
     world.run_for(MINUTE);
 }
 
@@ -94,7 +80,6 @@ fn she_connects_again_only_after_disconnecting_on_a_computer_and_on_a_phone() {
             mut world,
             alice,
             shop,
-            code,
             before,
             ..
         } = joins_after_the_backup(54_100, platform);
@@ -104,13 +89,11 @@ fn she_connects_again_only_after_disconnecting_on_a_computer_and_on_a_phone() {
         assert!(!lost.online && lost.last_problem.is_some(), "{lost:?}");
 
         // The shop's thief answers in just the same way.
-        let accept = command::Accept {
-            text: code.clone(),
-            petname: None,
-        };
+        let code = world.run_ok(shop, command::Codes {}).remove(0).text;
+        let seen = world.scan(alice, &code).unwrap();
         assert_eq!(
-            world.try_run(alice, accept).unwrap_err(),
-            Refusal::ConnectedAlready {
+            world.try_run(alice, tap(&seen)).unwrap_err(),
+            Refusal::CardKeyUnproven {
                 peer: "shop".to_owned()
             }
         );

@@ -11,7 +11,8 @@ use allod_protocol::{
         refusal::{Code, Refusal},
     },
     step::{
-        command::{self, Command, PairingStage, PeerState, WordsComparison},
+        command,
+        command::{Command, PairingStage, PeerState, WordsComparison},
         effect::Channel,
     },
     wire::pair::{PairAnswer, PairRequest},
@@ -1053,15 +1054,7 @@ fn accepting_on_a_slow_line_that_loses_the_last_message_ends_within_its_limit() 
     let mut world = World::seeded(48_702);
     let alice = world.person("alice");
     let shop = world.company("shop");
-    let text = world
-        .run_ok(
-            shop,
-            command::AddCode {
-                ask: None,
-                at: command::CodeAddresses::Here,
-            },
-        )
-        .text;
+    let (_, text, _) = world.run_ok(shop, command::Invite::new(Duration::from_secs(600)));
     world.network.lines.least_us = 7_000_000;
     world.network.lines.most_us = 7_000_000;
     world.wiretap = Some(Vec::new());
@@ -1074,15 +1067,8 @@ fn accepting_on_a_slow_line_that_loses_the_last_message_ends_within_its_limit() 
             petname: None,
         },
     );
-    while world
-        .wiretap
-        .iter()
-        .flatten()
-        .filter(|frame| frame.is_answer)
-        .count()
-        < 2
-    {
-        assert!(world.step());
+    while !world.wiretap.iter().flatten().any(|frame| frame.is_answer) {
+        assert!(world.step() && world.now_us - began_us < micros(ACCEPT_WITHIN));
     }
 
     world.network.lines.lost = 1_000_000;
@@ -1090,5 +1076,5 @@ fn accepting_on_a_slow_line_that_loses_the_last_message_ends_within_its_limit() 
         panic!("it is answered")
     };
     assert!(outcome.is_err() || outcome.is_ok_and(|(view, _)| view.stage == PairingStage::Ended));
-    assert!((60_000_000..micros(ACCEPT_WITHIN)).contains(&(world.now_us - began_us)));
+    assert!((45_000_000..micros(ACCEPT_WITHIN)).contains(&(world.now_us - began_us)));
 }

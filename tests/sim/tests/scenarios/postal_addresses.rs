@@ -252,6 +252,23 @@ fn in_lyon(seed: u64) -> (World, NodeId, NodeId) {
 }
 
 #[test]
+fn a_shown_address_with_one_new_line_counts_as_a_use_of_all_its_lines() {
+    let (mut world, alice, shop) = in_lyon(96_100);
+    lend(&mut world, alice, shop, Mode::Follow, &[]);
+    let count_uses = |world: &mut World| {
+        world.settle();
+        shown(world, shop);
+        world.run_for(Duration::from_secs(120));
+        let reported = world.reported_uses(alice, shop);
+        reported.iter().map(|line| line.count).sum::<u64>()
+    };
+    assert_eq!(count_uses(&mut world), 4);
+
+    world.run_ok(alice, set_address(HOME, RENO));
+    assert_eq!(count_uses(&mut world), 4 + 5);
+}
+
+#[test]
 fn an_address_that_gains_or_loses_a_line_has_changed_and_only_an_empty_one_is_removed() {
     let (mut world, alice, shop) = in_lyon(78_101);
     lend(&mut world, alice, shop, Mode::Follow, &[]);

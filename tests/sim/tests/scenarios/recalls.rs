@@ -416,8 +416,8 @@ fn restored_phone(world: &mut World, backup: SimDisk) -> NodeId {
 
 /// The indexes of all posts with a recall that takes back everything from this holder.
 fn posted_sweeps(world: &World, lender: NodeId, holder: NodeId) -> Vec<usize> {
-    let name = world.name(lender);
-    let peer = world.inspect(holder, |tx| Relationship::resolve(tx, name).unwrap());
+    let name = world.name_at(holder, lender);
+    let peer = world.inspect(holder, |tx| Relationship::resolve(tx, &name).unwrap());
     let binding = peer.recall_binding(Direction::Held);
     let is_sweep = |index: &usize| {
         let Ok(Post::Relayed { sealed, .. }) = Post::decode(&world.relays.posted[*index].bytes)
@@ -492,7 +492,7 @@ fn a_shop_whose_relay_lost_its_mailboxes_names_who_may_have_taken_back() {
     world.run_for(A_WHILE);
     assert_eq!(
         Vec::from_iter(lost(&mut world).into_iter().map(|view| view.peer)),
-        ["alice"]
+        [world.name_at(shop, alice)]
     );
     assert_eq!(world.peer(shop, alice).lost_mailbox_at, Some(url("one")));
 

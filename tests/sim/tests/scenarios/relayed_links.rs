@@ -5,15 +5,13 @@ use std::time::Duration;
 use allod_protocol::{
     model::refusal::{Code, Refusal},
     peer::{
-        pairing::{
-            counter::MailboxesADay,
-            invitation::{Scanned, parse_scanned},
-        },
+        pairing::invitation::{Scanned, parse_scanned},
         platform::Platform,
         relays::ManageRelays,
     },
     step::{
-        command::{self, NodeKind, PairingStage, PeerState, Via, WordsComparison},
+        command,
+        command::{NodeKind, PairingStage, PeerState, Via, WordsComparison},
         effect::{Channel, MailboxAudience},
     },
 };
@@ -175,7 +173,7 @@ fn an_invitations_mailbox_survives_a_restart_and_goes_with_the_invitation() {
 }
 
 #[test]
-fn a_shop_has_one_mailbox_for_all_its_invitations_and_codes() {
+fn a_shop_has_the_same_two_mailboxes_for_all_its_invitations_and_codes() {
     let mut world = World::seeded(3);
     let shop = shop_at_home(&mut world);
     let ana = world.person_at_home("ana", &[]);
@@ -197,15 +195,13 @@ fn a_shop_has_one_mailbox_for_all_its_invitations_and_codes() {
     );
 
     restart(&mut world, &[shop]);
-    assert_eq!(served(&world, shop), [MailboxAudience::Counter]);
-    let view = world.accept_invitation(ana, &code.text);
-    world.run_ok(
-        ana,
-        command::Confirm {
-            id: view.id,
-            words: WordsComparison::Same,
-        },
+    let serves = served(&world, shop);
+    assert!(
+        serves.len() == 2
+            && serves.contains(&MailboxAudience::Counter)
+            && serves.contains(&MailboxAudience::Openings)
     );
+    world.connect_by_code(ana, &code.text);
     restart_later(&mut world, ana);
     assert_eq!(world.peer(shop, ana).via, Some(Via::Relay));
 
@@ -222,60 +218,6 @@ fn restart_later(world: &mut World, node: NodeId) {
 }
 
 #[test]
-fn a_flood_through_the_relay_leaves_the_counter_open() {
-    let mut world = World::seeded(4);
-    let shop = world.company("shop");
-    let ana = world.person_at_home("ana", &[]);
-    world.add_relay(shop, "one");
-    let text = world
-        .run_ok(
-            shop,
-            command::AddCode {
-                ask: None,
-                at: command::CodeAddresses::Here,
-            },
-        )
-        .text;
-    world.wiretap = Some(Vec::new());
-    let view = world.accept_invitation(ana, &text);
-    world.run_ok(
-        ana,
-        command::Confirm {
-            id: view.id,
-            words: WordsComparison::Different,
-        },
-    );
-    let fetch = first_request(&world, ana, Channel::Pair);
-    let counter = mailbox_for(&world, shop, MailboxAudience::Counter);
-    world.wiretap = Some(Vec::new());
-    for _ in 0..700 {
-        let link = world.call_at(&counter);
-        world.inject_over(shop, link, Channel::Pair, fetch.clone());
-        world.run_for(Duration::from_millis(10));
-    }
-    world.run_for(Duration::from_secs(2));
-    let issued = world
-        .wiretap
-        .iter()
-        .flatten()
-        .filter(|frame| frame.from == shop && frame.bytes.len() > 1_000);
-    assert!((600..650).contains(&issued.count()));
-    assert_eq!(
-        world.accept_invitation(ana, &text).stage,
-        PairingStage::Comparing
-    );
-
-    // Fetching uses up nothing of what customers need who can only come through the relay.
-    world.run_for(Duration::from_secs(1));
-    let bo = world.person_at_home("bo", &[]);
-    world.change_addresses(shop);
-    assert_eq!(
-        world.accept_invitation(bo, &text).stage,
-        PairingStage::Comparing
-    );
-}
-
-#[test]
 fn a_public_company_names_its_mailbox_and_a_computer_ignores_it() {
     let mut world = World::seeded(5);
     let shop = world.node("shop", NodeKind::Company, Reach::Public);
@@ -288,10 +230,7 @@ fn a_public_company_names_its_mailbox_and_a_computer_ignores_it() {
             at: command::CodeAddresses::Here,
         },
     );
-    assert_eq!(
-        (&code.relays[..], &served(&world, shop)[..]),
-        (&[url("one")][..], &[MailboxAudience::Counter][..])
-    );
+    assert_eq!(code.relays, [url("one")]);
 
     for text in [&code.text, &world.invitation(shop).1] {
         let scanned = parse_scanned(text).unwrap();
@@ -305,9 +244,9 @@ fn a_public_company_names_its_mailbox_and_a_computer_ignores_it() {
     restart_later(&mut world, ana);
     assert_eq!(world.peer(ana, shop).via, Some(Via::Direct));
     assert!(world.relays.contacted.iter().all(|(node, _)| *node == shop));
-    assert_eq!(
-        served(&world, shop),
-        [MailboxAudience::Counter],
+    let is_for_peer = |serves: &MailboxAudience| matches!(serves, MailboxAudience::Peer(_));
+    assert!(
+        !served(&world, shop).iter().any(is_for_peer),
         "a customer who dials costs no mailbox"
     );
 }
@@ -346,23 +285,26 @@ fn replaced_codes_keep_their_ask_and_share_neither_key_nor_mailbox_with_the_old_
         old.ask.as_ref().unwrap().required
     );
     assert_ne!(mailboxes(new), mailboxes(&old));
+    let counters = |world: &World| {
+        served(world, shop)
+            .into_iter()
+            .filter(|serves| *serves == MailboxAudience::Counter)
+            .count()
+    };
     assert_eq!(
-        served(&world, shop),
-        [MailboxAudience::Counter; 2],
+        counters(&world),
+        2,
         "the old mailbox still takes revocations"
     );
     world.change_addresses(shop);
     let ana = world.person_at_home("ana", &[]);
-    assert_eq!(
-        world.accept_invitation(ana, &new.text).stage,
-        PairingStage::Comparing
-    );
+    world.run_for(MINUTE);
+    world.connect_by_code(ana, &new.text);
+    world.run_for(MINUTE);
+    assert_eq!(world.known_peers(shop).len(), 1);
 
     world.run_ok(shop, allod_protocol::peer::pairing::code::ReplaceCodes);
-    let counters = served(&world, shop)
-        .into_iter()
-        .filter(|serves| *serves == MailboxAudience::Counter);
-    assert_eq!(counters.count(), 2, "the oldest mailbox is closed");
+    assert_eq!(counters(&world), 2, "the oldest mailbox is closed");
 }
 
 #[test]
@@ -397,42 +339,6 @@ fn a_code_is_dead_for_phones_once_its_last_relay_is_removed() {
 
     world.run_ok(shop, allod_protocol::peer::pairing::code::ReplaceCodes);
     assert_eq!(dead(&mut world), []);
-}
-
-#[test]
-fn a_public_company_answers_its_code_at_its_mailbox_too() {
-    let mut world = World::seeded(51);
-    let shop = world.node("shop", NodeKind::Company, Reach::Public);
-    let ana = world.person_at_home("ana", &[]);
-    world.add_relay(shop, "one");
-    let text = world
-        .run_ok(
-            shop,
-            command::AddCode {
-                ask: None,
-                at: command::CodeAddresses::Here,
-            },
-        )
-        .text;
-
-    let Scanned::Code(code) = parse_scanned(&text).unwrap() else {
-        panic!("it is a counter code")
-    };
-
-    let counter = mailbox_for(&world, shop, MailboxAudience::Counter);
-    world.wiretap = Some(Vec::new());
-    let view = world.accept_invitation(ana, &text);
-    world.run_ok(
-        ana,
-        command::Confirm {
-            id: view.id,
-            words: WordsComparison::Different,
-        },
-    );
-    let fetch = first_request(&world, ana, Channel::Pair);
-    assert!(
-        !code.addresses().is_empty() && answers(&mut world, shop, &counter, Channel::Pair, &fetch)
-    );
 }
 
 #[test]
@@ -481,10 +387,10 @@ fn a_stranger_at_a_private_address_stops_neither_pairing_nor_calling() {
             },
         )
         .text;
-    assert_eq!(
-        world.accept_invitation(bo, &text).stage,
-        PairingStage::Comparing
-    );
+    world.run_for(MINUTE);
+    world.connect_by_code(bo, &text);
+    world.run_for(MINUTE);
+    assert_eq!(world.known_peers(shop).len(), 1);
 }
 
 #[test]
@@ -645,83 +551,4 @@ fn a_restored_home_has_its_mailboxes_again() {
     world.run_for(MINUTE);
     assert!(!world.known_peer(ana, bo).unwrap().waits);
     assert_eq!(world.peer(bo, ana).relays, [url("one")]);
-}
-
-#[test]
-fn a_counter_takes_200_customers_at_once_through_its_relay_and_then_one_in_five_minutes() {
-    let mut world = World::seeded(48_601);
-    let shop = shop_at_home(&mut world);
-    let ana = world.person_at_home("ana", &[]);
-    let text = world
-        .run_ok(
-            shop,
-            command::AddCode {
-                ask: None,
-                at: command::CodeAddresses::Here,
-            },
-        )
-        .text;
-
-    let is_taken = |world: &mut World| {
-        let view = world.accept_invitation(ana, &text);
-        view.stage == PairingStage::Comparing
-            && world
-                .try_run(
-                    ana,
-                    command::Confirm {
-                        id: view.id,
-                        words: WordsComparison::Different,
-                    },
-                )
-                .is_ok()
-    };
-    let taken = (0..260).take_while(|_| is_taken(&mut world)).count();
-    assert!((200..230).contains(&taken), "{taken}");
-    world.run_for(5 * MINUTE);
-    assert!(is_taken(&mut world));
-}
-
-#[test]
-fn a_counter_takes_more_where_its_relays_allow_more() {
-    let mut world = World::seeded(48_602);
-    let shop = shop_at_home(&mut world);
-    let ana = world.person_at_home("ana", &[]);
-    let text = world
-        .run_ok(
-            shop,
-            command::AddCode {
-                ask: None,
-                at: command::CodeAddresses::Here,
-            },
-        )
-        .text;
-
-    let taken = |world: &mut World, most: usize| {
-        let is_taken = |_: &usize| {
-            let view = world.accept_invitation(ana, &text);
-            view.stage == PairingStage::Comparing
-                && world
-                    .try_run(
-                        ana,
-                        command::Confirm {
-                            id: view.id,
-                            words: WordsComparison::Different,
-                        },
-                    )
-                    .is_ok()
-        };
-        (0..most).take_while(is_taken).count()
-    };
-    assert!(taken(&mut world, 260) < 260);
-
-    world.run_ok(shop, MailboxesADay(16 * 500));
-    taken(&mut world, 60);
-    world.run_for(5 * MINUTE);
-    let later = taken(&mut world, 60);
-    assert!((16..24).contains(&later), "{later}");
-
-    // The largest allowance admits them faster than one scanner can come.
-    world.run_ok(shop, MailboxesADay(u64::MAX));
-    world.run_for(MINUTE / 4);
-    assert_eq!(taken(&mut world, 60), 60);
 }

@@ -11,7 +11,10 @@ use allod_protocol::{
     model::{purpose::Purpose, refusal::Refusal},
     operations::review::{ALL, Approve, GIFTS, List, SYSTEMS},
     peer::{pairing::code::RemoveCode, relationship::Relationship},
-    step::command::{self, PairingStage, PeerState, PersonView, PurgeState, ReadPeople, Usage},
+    step::{
+        command,
+        command::{PeerState, PersonView, PurgeState, ReadPeople, Usage},
+    },
 };
 use allod_sim::{
     World,
@@ -103,10 +106,8 @@ fn keys_and_codes_of_a_backup_are_off_until_each_is_approved() {
         world.try_run(shop, UseKey(kept.1)).unwrap_err(),
         Refusal::Unauthorized {}
     );
-    assert_ne!(
-        world.accept_invitation(ana, &code.text).stage,
-        PairingStage::Comparing
-    );
+    let reprinted = world.run_ok(shop, command::Codes {}).remove(0).text;
+    assert!(world.scan(ana, &reprinted).is_err());
 
     world.run_ok(shop, Approve(kept.0.to_full_string()));
     assert!(
@@ -118,10 +119,7 @@ fn keys_and_codes_of_a_backup_are_off_until_each_is_approved() {
         Err(Refusal::NothingToReview { .. })
     ));
     world.run_ok(shop, Approve(code.id.to_full_string()));
-    assert_eq!(
-        world.accept_invitation(ana, &code.text).stage,
-        PairingStage::Comparing
-    );
+    assert!(world.scan(ana, &reprinted).is_ok());
 }
 
 #[test]

@@ -6,9 +6,12 @@ use std::time::Duration;
 use allod_protocol::{
     model::refusal::{Code, Refusal},
     peer::domain::{CheckResult, ListedAddresses, ManageDomain},
-    step::command::{self, CodeAddresses, PairingStage, PeerState, WordsComparison},
+    step::{
+        command,
+        command::{CodeAddresses, PeerState},
+    },
 };
-use allod_sim::{World, network::NodeId};
+use allod_sim::{World, network::NodeId, scanning::tap};
 
 use super::address_discovery::serves_file;
 
@@ -96,20 +99,7 @@ fn a_scanner_passes_shards_that_are_down_mute_or_busy_and_then_calls_only_the_on
         world.nodes[mute.0].is_mute = true;
         world.set_low_on_space(busy, true);
         let alice = world.person_behind_nat("alice");
-        let scanned = world.accept_invitation(alice, &code);
-        assert_eq!(
-            scanned.stage,
-            PairingStage::Comparing,
-            "{:?}",
-            scanned.ended
-        );
-        world.run_ok(
-            alice,
-            command::Confirm {
-                id: scanned.id,
-                words: WordsComparison::Same,
-            },
-        );
+        world.connect_by_code(alice, &code);
         world.settle();
         assert_eq!(
             world.peer(alice, serving).addresses,
@@ -122,7 +112,7 @@ fn a_scanner_passes_shards_that_are_down_mute_or_busy_and_then_calls_only_the_on
         let bob = world.person_behind_nat("bob");
         world.stop(down);
         assert_eq!(
-            world.accept_invitation(bob, &code).ended,
+            world.scan(bob, &code).err(),
             Some(Refusal::CounterBusy {}),
             "the code is good"
         );
@@ -130,39 +120,20 @@ fn a_scanner_passes_shards_that_are_down_mute_or_busy_and_then_calls_only_the_on
 }
 
 #[test]
-fn a_front_that_leads_to_another_shard_each_time_is_tried_again() {
-    let (mut world, [busy, serving], _) = company(33_010);
+fn a_card_that_came_through_a_front_leads_to_the_shard_that_issued_it() {
+    let (mut world, [other, serving], _) = company(33_010);
     let front = vec!["/dns/shop.example/tcp/4001".to_owned()];
-    let code = world.run_ok(
-        serving,
-        command::AddCode {
-            ask: None,
-            at: CodeAddresses::Front(front.clone()),
-        },
-    );
-    world.nodes[busy.0].took_over = front.clone();
-    world.nodes[serving.0].took_over = front;
+    let at = CodeAddresses::Front(front.clone());
+    let code = world.run_ok(serving, command::AddCode { ask: None, at });
+    world.nodes[serving.0].took_over = front.clone();
     let alice = world.person_behind_nat("alice");
+    let seen = world.scan(alice, &code.text).unwrap();
 
-    let scan = world.submit(
-        alice,
-        command::Accept {
-            text: code.text,
-            petname: None,
-        },
-    );
-
-    // The first shard does not have this code yet.
-    while world.network.links.is_empty() {
-        world.step();
-    }
-
-    world.nodes[busy.0].took_over.clear();
-    world.wait_for(scan);
-    assert_eq!(
-        world.peer(alice, serving).addresses,
-        world.nodes[serving.0].addresses()
-    );
+    world.nodes[serving.0].took_over.clear();
+    world.nodes[other.0].took_over = front;
+    world.run_ok(alice, tap(&seen));
+    world.settle();
+    assert_eq!(world.peer(serving, alice).state, PeerState::Paired);
 }
 
 #[test]

@@ -446,13 +446,14 @@ fn a_stolen_phone_stays_connected_until_the_shop_says_yes_to_her_words() {
     world.run_for(GLANCE);
     let words = own_words(&mut world, new, shop);
 
+    let her_name = world.name_at(shop, stolen_phone);
     let wrong = words.split(' ').rev().collect::<Vec<_>>().join(" ");
     assert!(matches!(
-        say_yes(&mut world, shop, "alice", &wrong),
+        say_yes(&mut world, shop, &her_name, &wrong),
         Err(Refusal::ClaimWordsDiffer { .. })
     ));
     let typed = words.to_uppercase().replace(' ', ", ");
-    say_yes(&mut world, shop, "alice", &typed).unwrap();
+    say_yes(&mut world, shop, &her_name, &typed).unwrap();
     world.run_for(A_WHILE);
 
     world.set(stolen_phone, CITY, "Nowhere");

@@ -70,10 +70,9 @@ fn a_shop_prints_a_code_and_a_person_lends_by_it_in_both_languages() {
         let name = customer["peer"].as_str().unwrap();
         shop.wait_for_value("contact/me/street", name, "18 quai Perrache");
         shop.wait_for_refusal("contact/me/phone", name, "no_grant");
-        assert_eq!(
-            serde_json::json!(browser.texts(".words li")),
-            customer["receipt_words"]
-        );
+        browser.wait_for_text("#receipt", &customer["number"].to_string());
+        let words = browser.run_script("return document.querySelector('.words')");
+        assert!(words.is_null());
         browser.audit_screen("code-receipt");
         let scan = || {
             browser.go(&format!("/connect?text={text}"));

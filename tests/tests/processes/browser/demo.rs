@@ -86,7 +86,7 @@ impl Tour {
         }
     }
 
-    /// She lends, and the shop's open counter shows her address. Its other screens are no further
+    /// She lends, and the shop opens her address at its counter. Its other screens are no further
     /// use.
     fn lend(&self) {
         let Self { ana, shop, .. } = self;
@@ -95,8 +95,9 @@ impl Tour {
         look(ana, "ask");
         ana.follow("#lend");
 
-        shop.wait_for_text("#latest #label", "12 rue des Lilas");
-        shop.follow("#latest a[href^='/customers/']");
+        shop.follow("#waiting li:last-child a");
+        shop.wait_for_text("#serving #label", "12 rue des Lilas");
+        shop.follow("#serving a[href^='/customers/']");
         shop.wait_for_text("h1", ANA);
         look(shop, "customer");
         shop.follow("#lent form.part button");

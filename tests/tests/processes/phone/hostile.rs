@@ -4,7 +4,7 @@ use super::*;
 
 #[test]
 #[ignore = "it needs the app: cargo xtask full phone"]
-fn a_link_contacts_nobody_before_her_yes_and_links_no_device() {
+fn an_invitation_contacts_nobody_before_her_yes_and_links_no_device() {
     let counter = Counter::new();
     let phone = counter.phone(0);
     let thief = counter.world.person("thief");
@@ -90,9 +90,9 @@ fn a_loan_that_cannot_be_stored_never_leaves() {
     let phone = counter.phone(0);
     counter.connect(&phone, |_| ());
 
-    // The typed address and name are stored, and the commit after them fails.
+    // The new home, the typed address and the name are stored, and the commit after them fails.
     phone.run_script(
-        "const begin = IDBDatabase.prototype.transaction; let left = 2;
+        "const begin = IDBDatabase.prototype.transaction; let left = 3;
          IDBDatabase.prototype.transaction = function (store, mode, options) {
            const transaction = begin.call(this, store, mode, options);
            if (mode == 'readwrite' && left-- <= 0) queueMicrotask(() => transaction.abort());

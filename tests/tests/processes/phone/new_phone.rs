@@ -209,8 +209,8 @@ fn settings_empty_the_phone_after_saying_what_is_lost_and_no_code_leads_to_a_res
     let mut phone = counter.phone(0);
     phone.audits = true;
     counter.scan(&phone, &counter.code);
-    phone.find("#relays");
-    for path in ["/first", "/first/restore"] {
+    phone.find("#lend");
+    for path in ["/first", "/first/restore", "/settings"] {
         jump(&phone, path);
         assert!(!asks_for_words(&phone), "{path}");
     }

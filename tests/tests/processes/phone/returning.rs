@@ -17,11 +17,6 @@ fn count_words(phone: &Browser) -> u64 {
     count.as_u64().unwrap()
 }
 
-fn has(phone: &Browser, selector: &str) -> bool {
-    let script = format!("return document.querySelector({}) != null", json!(selector));
-    phone.run_script(&script) == true
-}
-
 #[test]
 #[ignore = "it needs the app: cargo xtask full phone"]
 fn she_says_no_lends_and_returns_by_any_code_as_one_customer() {
@@ -31,16 +26,13 @@ fn she_says_no_lends_and_returns_by_any_code_as_one_customer() {
     phone.audits = true;
 
     counter.scan(&phone, &counter.code);
-    phone.wait_for_text(".decide", "Already have Allod? Scan there.");
-    assert!(!has(
-        &phone,
-        "a[data-to*=restore], input:not([type=hidden])"
-    ));
-    let first_words = count_words(&phone);
-    phone.follow(BUTTON);
+    phone.wait_for_text("#welcome", "Already have Allod? Scan there.");
     phone.wait_for_text("h1", SHOP);
-    let words = first_words + count_words(&phone);
-    assert!(words <= 115, "{words} words come before a loan");
+    phone.wait_for_text("#carriers", "localhost, which could read your details");
+    phone.wait_for_text("#carriers", &format!("New relay: {}", counter.relay_url));
+    assert!(!has(&phone, "a[data-to*=restore]"));
+    let words = count_words(&phone);
+    assert!(words <= 105, "{words} words come before a loan");
     for token in ["name", "address-line1", "postal-code", "address-level2"] {
         assert!(has(&phone, &format!("[autocomplete~={token}]")), "{token}");
     }
@@ -53,9 +45,13 @@ fn she_says_no_lends_and_returns_by_any_code_as_one_customer() {
         "a no tells the shop nothing"
     );
 
-    // The relay is accepted now, so the code opens the sheet. It has kept nothing that she typed.
+    // A look stores nothing, so this phone can still take a backup or a move.
+    phone.go("about:blank");
+    phone.go(&counter.site.url);
+    phone.find("a[data-to='/first/restore']");
+    phone.find("a[data-to='/first/move']");
+
     counter.scan(&phone, &counter.code);
-    phone.wait_for_text("main", "Sent sealed through");
     fill_in_the_sheet(&phone);
     phone.follow("#lend");
     phone.wait_for_text("#receipt", "Received");
@@ -63,13 +59,15 @@ fn she_says_no_lends_and_returns_by_any_code_as_one_customer() {
     let customer = counter.customer();
     let known = shop.run(&format!("peer show {customer}"));
     assert_eq!(known["calls_itself"], "");
-    assert_eq!(known["receipt_words"], json!(phone.texts(".words li")));
+    assert!(!has(&phone, ".words"));
     let receipt = format!("No. {} {ANA}", known["number"]);
     assert_eq!(phone.texts("#receipt .value"), [receipt.as_str()]);
     shop.wait_for_value(NAME, &customer, ANA);
 
     counter.scan(&phone, &code_of(shop, ""));
     phone.wait_for_text("h1", "you’re here");
+    phone.wait_for_text("#carriers", "Sent sealed through");
+    assert!(!has(&phone, "#welcome"));
     phone.audit_screen("phone-here");
     phone.follow("#here");
     phone.wait_for_text("#receipt", "Received");
@@ -79,6 +77,7 @@ fn she_says_no_lends_and_returns_by_any_code_as_one_customer() {
     counter.scan(&phone, inviting.next_json()["invitation"].as_str().unwrap());
     phone.fill("[name$='/email']", "ana@example.org");
     phone.follow("#lend");
+    phone.find("#receipt .words");
     shop.wait_for_value("contact/me/email", &customer, "ana@example.org");
 
     take_back(&phone);
@@ -160,11 +159,11 @@ fn a_company_that_copies_a_known_name_is_a_stranger_for_whom_nothing_is_ticked()
     phone.wait_for_text("#said", "Nothing was lent");
     assert!(impostor.items("peer list").is_empty());
 
-    // Once she wants to be asked again, no link reaches that relay by itself.
+    // Once she wants to be asked again, the sheet names that relay as new.
     jump(&phone, "/settings/relays");
     phone.follow("[action*=ask-again] button");
     counter.scan(&phone, &counter.code);
-    phone.wait_for_text("#relays", &counter.relay_url);
+    phone.wait_for_text("#carriers", &format!("New relay: {}", counter.relay_url));
 }
 
 #[test]
@@ -181,14 +180,15 @@ fn a_loan_without_a_signal_reads_not_sent_and_leaves_once_the_app_is_back_online
         phone.devtools("Network.emulateNetworkConditions", conditions);
     };
 
-    // The first loan is cancelled, and only the second may arrive.
+    // The first loan is taken back, and only the second may be read.
     counter.connect(&phone, |_| ());
     set_offline(true);
     phone.follow("#lend");
     phone.wait_for_text("#unsent", "Keep Allod open");
     phone.audit_screen("phone-unsent");
-    phone.follow(".decide .second");
-    phone.wait_for_text("#said", "Nothing was lent");
+    visit(&phone, "/take-back");
+    phone.follow(BUTTON);
+    phone.go("about:blank");
     set_offline(false);
 
     counter.scan(&phone, &counter.code);
@@ -197,7 +197,7 @@ fn a_loan_without_a_signal_reads_not_sent_and_leaves_once_the_app_is_back_online
     phone.follow("#lend");
     phone.find("#unsent");
     jump(&phone, "/");
-    phone.wait_for_text("#todo", "Not sent yet");
+    phone.wait_for_text("#undelivered", "Not sent yet");
     assert!(counter.shop.items("loans").is_empty());
 
     phone.go("about:blank");
@@ -205,5 +205,17 @@ fn a_loan_without_a_signal_reads_not_sent_and_leaves_once_the_app_is_back_online
     counter.open(&phone);
     let customer = counter.customer();
     counter.shop.wait_for_value(STREET, &customer, ADDRESS[0].1);
-    counter.shop.wait_for_refusal(NAME, &customer, "no_grant");
+    assert!(counter.shop.read_lent(NAME, &customer).is_err());
+}
+
+#[test]
+#[ignore = "it needs the app: cargo xtask full phone"]
+fn the_country_is_that_of_her_browser_and_lend_is_in_view() {
+    let counter = Counter::new();
+    let phone = counter.phone(FRENCH);
+    counter.scan(&phone, &counter.code);
+    phone.find("#lend");
+    assert_eq!(phone.run_script("return country.value"), "FR");
+    let is_in_view = "return lend.getBoundingClientRect().bottom <= innerHeight && scrollY == 0";
+    assert_eq!(phone.run_script(is_in_view), true);
 }

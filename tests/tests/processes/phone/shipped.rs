@@ -1,10 +1,13 @@
 //! Tests of the app as it is shipped.
 
-use std::{process::Command, time::Instant};
+use std::process::Command;
 
 use super::*;
 
-const DOWNLOAD_MAX_BYTES: u64 = 3_000_000;
+/// The app without its early sheet.
+const APP_MAX_BYTES: u64 = 3_000_000;
+/// The early sheet. On the slow phone it must arrive in about a second.
+const EARLY_SHEET_MAX_BYTES: u64 = 300_000;
 
 #[test]
 #[ignore = "it needs the shipped app: cargo xtask full web"]
@@ -25,7 +28,7 @@ fn a_customer_lends_and_takes_back_in_webkit() {
         .wait_for_refusal(STREET, &counter.customer(), "revoked");
 }
 
-/// It prints the times, and asserts only the size.
+/// It prints the times, and asserts only the size and the round trips.
 #[test]
 #[ignore = "it needs the shipped app: cargo xtask full web"]
 fn the_download_is_small_and_a_slow_phone_lends_in_seconds() {
@@ -61,7 +64,13 @@ fn the_download_is_small_and_a_slow_phone_lends_in_seconds() {
     // The reader of QR codes is not needed to open a link.
     let (reader, first): (Vec<&str>, _) = files.iter().partition(|name| name.contains("/qr"));
     let [reader, first] = [reader, first].map(|names| names.iter().map(size).sum::<u64>());
-    println!("With Brotli the app has {first} bytes, and its QR reader {reader} more.");
+    let early: u64 = files
+        .iter()
+        .filter(|name| name.contains("/sheet"))
+        .map(size)
+        .sum();
+    println!("With Brotli the app has {first} bytes, of which its early sheet has {early}.");
+    println!("Its QR reader has {reader} more.");
 
     counter.site.switch_to(Some(&packed));
     let phone = counter.phone(0);
@@ -72,22 +81,24 @@ fn the_download_is_small_and_a_slow_phone_lends_in_seconds() {
     phone.devtools("Network.enable", json!({}));
     phone.devtools("Network.emulateNetworkConditions", slow);
     phone.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": 4 }));
-    let began = Instant::now();
+    Trace::begin(&phone);
     counter.lend(&phone);
-    println!(
-        "From the link to a lent address, on the first visit: {:.1?}.",
-        began.elapsed()
-    );
+    let first_visit = Trace::read(&phone);
+    println!("On the first visit. {}", first_visit.summary());
 
     phone.wait_for_value("navigator.serviceWorker.controller");
     let other = counter.world.company("Grocer");
     other.run(&format!("relay add {} --yes", counter.relay_url));
     counter.code = code_of(&other, "");
     phone.go("about:blank");
-    let began = Instant::now();
+
     phone.go(&counter.link());
     phone.follow("#lend");
     other.wait_for_value(STREET, &customer_of(&other), ADDRESS[0].1);
-    println!("At a second shop: {:.1?}.", began.elapsed());
-    assert!(first <= DOWNLOAD_MAX_BYTES);
+    let second_shop = Trace::read(&phone);
+    println!("At a second shop. {}", second_shop.summary());
+
+    first_visit.assert_few_trips();
+    second_shop.assert_few_trips();
+    assert!(first - early <= APP_MAX_BYTES && early <= EARLY_SHEET_MAX_BYTES);
 }

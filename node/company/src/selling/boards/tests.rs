@@ -80,6 +80,7 @@ fn only_open_quote_requests_of_the_board_and_our_areas_are_taken_and_under_their
     lies.items.push(Item {
         id: String::new(),
         body: "no Base64".to_owned(),
+        sender: None,
     });
     let mut boards = following();
     assert_eq!(
@@ -218,6 +219,7 @@ fn page(quote_requests: &[QuoteRequest]) -> BoardPage {
     let item = |quote_request: &QuoteRequest| Item {
         id: String::new(),
         body: BASE64.encode(&Post::QuoteRequest(quote_request.clone()).encode()),
+        sender: None,
     };
     BoardPage {
         items: quote_requests.iter().map(item).collect(),

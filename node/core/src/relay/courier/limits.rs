@@ -98,6 +98,18 @@ pub const PAUSE_AFTER_REFUSED_RESERVATION: Duration = Duration::from_secs(3_600)
 /// read of lent values waits as long for a peer.
 pub const FIRST_READ_TIMEOUT: Duration = Duration::from_secs(2);
 
+/// Cards that are on their way to one relay at a time.
+pub const CONCURRENT_FILINGS_MAX: usize = 8;
+/// Cards that wait to be filed. That is four rounds of 96 codes at eight relays.
+pub const FILINGS_MAX: usize = 3_072;
+/// Openings that are being deleted at one relay at a time. Nobody waits for that.
+pub const CONCURRENT_DELETIONS_MAX: usize = 4;
+/// Openings that wait to be deleted at one relay, at 48 bytes each.
+pub const DELETIONS_MAX: usize = 65_536;
+/// The engine hears at most this often that one relay has lost our cards, since it then files all
+/// of them at every relay.
+pub const CARDS_LOST_INTERVAL: Duration = Duration::from_secs(60);
+
 /// Events that the engine has not taken. While as many more wait here, no mailbox is read.
 pub const PENDING_EVENTS_MAX: usize = 16;
 /// How long a courier may still post after its engine has ended.

@@ -29,6 +29,7 @@ use rand_core::CryptoRng;
 
 use super::{
     dials::{Dials, DirectDial},
+    filings::Filings,
     limits::{ITEMS_MAX, PENDING_EVENTS_MAX},
     link::{LinkStage, MailboxLink},
     links::Links,
@@ -36,7 +37,11 @@ use super::{
     messages::{Call, MailboxPair, Order, Outcome, Output, PostOrigin},
 };
 use crate::{
-    relay::{client::RelayError, client_pool::Collection, json::ReadResponse},
+    relay::{
+        client::RelayError,
+        client_pool::Collection,
+        json::{Item, ReadResponse},
+    },
     system::Instant,
 };
 
@@ -52,6 +57,7 @@ pub struct Courier {
     pending_answers: BTreeMap<OutboundId, usize>,
     /// The relayed posts that are on their way to a mailbox, or wait for the one before them.
     uploads: Vec<Upload>,
+    filings: Filings,
     rng: Box<dyn CryptoRng + Send>,
 }
 
@@ -84,6 +90,7 @@ impl Courier {
             dials: Dials::default(),
             pending_answers: BTreeMap::new(),
             uploads: Vec::new(),
+            filings: Filings::default(),
             rng,
         }
     }
@@ -108,7 +115,7 @@ impl Courier {
     }
 
     /// Starts what the engine wants done at relays: a dial, opening or closing one of our
-    /// mailboxes, or storing a post for a peer that is away.
+    /// mailboxes, storing a post for a peer that is away, filing a card, or deleting an opening.
     fn handle_errand(&mut self, errand: RelayAction, now: Instant) {
         match errand {
             RelayAction::Dial {
@@ -129,6 +136,11 @@ impl Courier {
                 self.dials.start(outbound_id, direct, routes, now);
             }
             RelayAction::Open(own_mailbox) => self.open_mailbox(own_mailbox, now),
+            RelayAction::Create(own_mailbox) => {
+                relay_state(&mut self.relays, &own_mailbox.relay, &mut *self.rng, now)
+                    .assume_missing(&own_mailbox.secret, now);
+                self.open_mailbox(own_mailbox, now);
+            }
             RelayAction::Close(OwnMailbox { relay, secret, .. }) => {
                 self.dials.on_mailbox_closed(&relay.url, secret.name());
                 relay_state(&mut self.relays, &relay, &mut *self.rng, now)
@@ -151,6 +163,16 @@ impl Courier {
                 post,
                 urgency,
             } => self.queue_relayed_post(outbound_id, mailboxes, &post, urgency),
+            RelayAction::PublishCard {
+                outbound_id,
+                mailbox,
+                card,
+            } => self.filings.push(outbound_id, mailbox, card, &mut self.out),
+            RelayAction::DeleteOpening { mailbox, post } => {
+                if let Some(state) = self.relays.get_mut(&mailbox.relay.url) {
+                    state.openings.delete(mailbox.secret, post);
+                }
+            }
         }
     }
 
@@ -168,6 +190,7 @@ impl Courier {
             // Nothing more may take the old route, which may be the one without a proxy.
             self.links.abort_at(&relay.url, &mut self.out);
             self.dials.on_relay_lost(&relay.url, now);
+            self.filings.reroute(&relay);
             state.access = relay;
             state.restart_reads(now, &mut self.out);
         }
@@ -191,16 +214,17 @@ impl Courier {
 
         self.pending_answers.insert(outbound_id, mailboxes.len());
         let slot = match Post::decode(post) {
-            Ok(Post::Relayed { slot, .. }) => Some(slot),
+            Ok(Post::Relayed { slot, .. } | Post::Opening { slot, .. }) => Some(slot),
             _ => None,
         };
 
-        for Destination {
-            relay,
-            name: to,
-            passes,
-        } in mailboxes
-        {
+        for destination in mailboxes {
+            let unsent = Some(destination.adapt(post));
+            let Destination {
+                relay,
+                name: to,
+                passes,
+            } = destination;
             let is_replaced = |older: &mut Upload| {
                 older.is_for(&relay.url, to) && older.slot == slot && older.unsent.is_some()
             };
@@ -215,7 +239,7 @@ impl Courier {
                 relay: relay.clone(),
                 to,
                 slot,
-                unsent: Some(post.to_vec()),
+                unsent,
                 urgency: if replaces_news {
                     Urgency::News
                 } else {
@@ -236,16 +260,22 @@ impl Courier {
             && let Some(post) = first.unsent.take()
         {
             let sender = PostOrigin::RelayedPost(first.outbound_id);
-            self.out.calls.push((
-                first.relay.clone(),
-                Call::Post {
+            let state = self.relays.get(relay);
+            let call = match state.and_then(|state| state.secret_for_openings(to)) {
+                Some(secret) => Call::PostMarker {
+                    secret,
+                    post,
+                    sender,
+                },
+                None => Call::Post {
                     to,
                     post,
                     sender,
                     urgency: first.urgency,
                     passes: first.passes.clone(),
                 },
-            ));
+            };
+            self.out.calls.push((first.relay.clone(), call));
         }
     }
 
@@ -289,6 +319,24 @@ impl Courier {
                 }
             }
             Outcome::Read { number, mail } => self.on_read(relay, number, mail, now),
+            Outcome::Filed {
+                outbound_id,
+                result,
+            } => {
+                // A filing may open a lost mailbox before any read has missed it.
+                if result.as_ref().is_ok_and(|opened| opened.created)
+                    && let Some(state) = self.relays.get_mut(relay)
+                {
+                    state.openings.on_missing();
+                }
+                self.filings
+                    .on_filed(relay, outbound_id, result.is_ok(), &mut self.out);
+            }
+            Outcome::Deleted { deletion, result } => {
+                if let Some(state) = self.relays.get_mut(relay) {
+                    state.openings.on_deleted(deletion, &result, now);
+                }
+            }
             Outcome::Closed => {}
         }
     }
@@ -321,9 +369,7 @@ impl Courier {
             .iter()
             .flat_map(|(name, items)| items.iter().map(move |item| (*name, item)));
         for (name, item) in items.take(ITEMS_MAX) {
-            if let Some(post) = item.decode_body() {
-                self.on_post_received(relay, name, post, now);
-            }
+            self.on_item_received(relay, name, item, now);
         }
     }
 
@@ -370,21 +416,24 @@ impl Courier {
     }
 
     /// Handles a post that was found in our mailbox `own`. A stored message goes to the engine if
-    /// the mailbox is a peer's, or if it is the counter's and the message is small. A frame goes to
-    /// its link, or is handled as one without a link. Anything else is dropped.
-    fn on_post_received(
-        &mut self,
-        relay: &RelayUrl,
-        own: MailboxName,
-        post: Vec<u8>,
-        now: Instant,
-    ) {
-        let Some(state) = self.relays.get(relay) else {
+    /// the mailbox is a peer's, or if it is the counter's and the message is small. The mailbox for
+    /// openings yields nothing else. A frame goes to its link, or is handled as one without a link.
+    /// Anything else is dropped.
+    fn on_item_received(&mut self, relay: &RelayUrl, own: MailboxName, item: &Item, now: Instant) {
+        let (Some(state), Some(post)) = (self.relays.get(relay), item.decode_body()) else {
             return;
         };
 
         let serves = state.mailboxes.get(&own).and_then(|mailbox| mailbox.serves);
         match (Post::decode(&post), serves) {
+            (Ok(Post::Opening { .. }), Some(MailboxAudience::Openings)) => {
+                self.out.events.push_back(Event::OpeningCollected {
+                    relay: relay.clone(),
+                    sender: item.decode_sender().unwrap_or_default(),
+                    post,
+                });
+            }
+            (_, Some(MailboxAudience::Openings)) => {}
             (Ok(Post::Relayed { .. }), Some(MailboxAudience::Peer(peer))) => {
                 self.out.events.push_back(Event::Collected { peer, post });
             }
@@ -508,6 +557,7 @@ impl Courier {
 
             state.open_missing(now, out);
             state.reserve_due(now, out);
+            state.openings.advance(&state.access, now, out);
             if out.events.len() < PENDING_EVENTS_MAX {
                 state.start_read(now, out);
             }

@@ -28,6 +28,7 @@ use super::{
         PAUSE_AFTER_REFUSED_OPEN, PAUSE_MAX, PAUSE_MIN, READS_RATE, REOPEN_AFTER, STRAYS_RATE,
     },
     messages::{Call, Output},
+    openings::OpeningChores,
     reservations::Reservations,
 };
 use crate::{
@@ -133,6 +134,7 @@ pub struct RelayState {
     pub access: RelayAccess,
     pub mailboxes: BTreeMap<MailboxName, Mailbox>,
     pub reservations: Reservations,
+    pub openings: OpeningChores,
     /// Those of `mailboxes` that serve a company's counter.
     counters: BTreeSet<MailboxName>,
     reader_secret: MailboxSecret,
@@ -150,8 +152,8 @@ pub struct RelayState {
     to_open: BTreeMap<Priority, BTreeSet<(Instant, MailboxName)>>,
     /// The mailboxes that serve nobody.
     unserved: BTreeSet<MailboxName>,
-    /// The peers' mailboxes that have not been read yet, which are awaited until
-    /// `first_read_deadline`.
+    /// The mailboxes that may hold a revocation and have not been read yet, which are awaited until
+    /// `first_read_deadline`. They are the peers', and that for openings.
     unread: BTreeSet<MailboxName>,
     first_read_deadline: Instant,
     is_opening: bool,
@@ -173,6 +175,7 @@ impl RelayState {
             access,
             mailboxes: BTreeMap::new(),
             reservations: Reservations::new(now),
+            openings: OpeningChores::new(now),
             counters: BTreeSet::new(),
             reader_secret,
             cursor: None,
@@ -227,13 +230,14 @@ impl RelayState {
             self.reservations.add_counter(name);
         }
 
-        let MailboxAudience::Peer(peer) = serves else {
-            return;
-        };
-        if needs_naming {
+        if needs_naming && matches!(serves, MailboxAudience::Peer(_) | MailboxAudience::Openings) {
             self.unread.insert(name);
             self.first_read_deadline = now + FIRST_READ_TIMEOUT;
         }
+
+        let MailboxAudience::Peer(peer) = serves else {
+            return;
+        };
         if was_missing {
             let address = self.address_of(name);
             out.events
@@ -243,6 +247,20 @@ impl RelayState {
             let address = self.address_of(name);
             out.events.push_back(Event::MailboxOpened { peer, address });
         }
+    }
+
+    /// Notes that a mailbox can't be at the relay yet, so that it is opened without a read before.
+    pub fn assume_missing(&mut self, secret: &MailboxSecret, now: Instant) {
+        let mailbox = self.mailbox_entry(secret.name(), secret, now);
+        if mailbox.state == MailboxState::Unknown && mailbox.serves.is_none() {
+            mailbox.state = MailboxState::Missing;
+        }
+    }
+
+    /// The secret of this mailbox, if it is ours and takes openings.
+    pub fn secret_for_openings(&self, name: MailboxName) -> Option<MailboxSecret> {
+        let mailbox = self.mailboxes.get(&name)?;
+        (mailbox.serves == Some(MailboxAudience::Openings)).then(|| mailbox.secret.clone())
     }
 
     /// Stops serving a mailbox. It is closed once its links have ended, or after
@@ -612,7 +630,8 @@ impl RelayState {
         }
     }
 
-    /// Notes that the relay lacks a mailbox, and tells the engine if it is a peer's.
+    /// Notes that the relay lacks a mailbox, and tells the engine if it is a peer's or that for
+    /// openings.
     fn mark_missing(&mut self, name: MailboxName, out: &mut Output) {
         let Some(mailbox) = self.mailboxes.get_mut(&name) else {
             return;
@@ -631,6 +650,9 @@ impl RelayState {
         }
 
         mailbox.was_missing_unserved = mailbox.serves.is_none();
+        if mailbox.serves == Some(MailboxAudience::Openings) {
+            self.openings.on_missing();
+        }
         if let Some(MailboxAudience::Peer(peer)) = mailbox.serves {
             let address = self.address_of(name);
             out.events

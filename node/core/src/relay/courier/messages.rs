@@ -24,7 +24,7 @@ use allod_protocol::{
 use crate::{
     relay::{
         client::{Reader, RelayError},
-        json::ReadResponse,
+        json::{Opened, ReadResponse},
     },
     system::Instant,
 };
@@ -86,6 +86,25 @@ pub enum Call {
         urgency: Urgency,
         passes: Vec<Pass>,
     },
+    /// Posts to our own mailbox for openings, which takes that however full it is.
+    PostMarker {
+        secret: MailboxSecret,
+        post: Vec<u8>,
+        sender: PostOrigin,
+    },
+    FileCard {
+        outbound_id: OutboundId,
+        secret: MailboxSecret,
+        card: Vec<u8>,
+    },
+    Delete(Deletion),
+}
+
+/// An opening that is to be deleted from our mailbox.
+#[derive(Clone)]
+pub struct Deletion {
+    pub secret: MailboxSecret,
+    pub post: [u8; 16],
 }
 
 impl Call {
@@ -93,7 +112,13 @@ impl Call {
     pub fn passes(&self) -> &[Pass] {
         match self {
             Self::OpenForDial(RelayRoute { passes, .. }) | Self::Post { passes, .. } => passes,
-            Self::Read { .. } | Self::Open(_) | Self::Reserve(_) | Self::Close(_) => &[],
+            Self::Read { .. }
+            | Self::Open(_)
+            | Self::Reserve(_)
+            | Self::Close(_)
+            | Self::PostMarker { .. }
+            | Self::FileCard { .. }
+            | Self::Delete(_) => &[],
         }
     }
 }
@@ -129,6 +154,14 @@ pub enum Outcome {
     Posted {
         sender: PostOrigin,
         posted: Result<(), RelayError>,
+    },
+    Filed {
+        outbound_id: OutboundId,
+        result: Result<Opened, RelayError>,
+    },
+    Deleted {
+        deletion: Deletion,
+        result: Result<(), RelayError>,
     },
 }
 

@@ -185,5 +185,25 @@ async fn perform(client: &RelayClient, call: Call) -> Outcome {
             sender,
             posted: client.post_with_urgency(to, post, urgency).await.map(drop),
         },
+        Call::PostMarker {
+            secret,
+            post,
+            sender,
+        } => Outcome::Posted {
+            sender,
+            posted: client.post_marker(&secret, post).await,
+        },
+        Call::FileCard {
+            outbound_id,
+            secret,
+            card,
+        } => Outcome::Filed {
+            outbound_id,
+            result: client.file_card(&secret, card).await,
+        },
+        Call::Delete(deletion) => Outcome::Deleted {
+            result: client.delete_opening(&deletion.secret, deletion.post).await,
+            deletion,
+        },
     }
 }

@@ -68,12 +68,18 @@ pub fn render_their_asks(asks: &[AskJson]) -> Markup {
     html! { @if !open.is_empty() { (needs(&open)) } }
 }
 
-/// Renders what the company has asked the customer for.
+/// Renders the company's open requests to the customer, and its latest one if they said no. What
+/// they lent stands among the loans.
 pub fn render_our_asks(context: &PageContext, peer: &PeerJson, asks: &[AskJson]) -> Markup {
     let ours = asks.iter().filter(|ask| ask.direction == AskWay::Out);
-    Card::new("page-serve-asked")
+    let latest = ours.clone().max_by_key(|ask| ask.at);
+    let declined = latest.filter(|ask| ask.state == AskState::Declined);
+    let shown = ours
+        .filter(|ask| ask.state == AskState::Open)
+        .chain(declined);
+    Card::new("page-serve-our-asks")
         .id("asked")
-        .part(rows(ours.map(|ask| ask_row(context, peer, ask))))
+        .part(rows(shown.map(|ask| ask_row(context, peer, ask))))
         .render()
 }
 
@@ -89,22 +95,16 @@ fn ask_row(context: &PageContext, peer: &PeerJson, ask: &AskJson) -> Row {
     if let Some(reason) = &ask.declined_because {
         row = row.line(quoted(&fields::shortened(reason)));
     }
-
-    match ask.state.known() {
-        Some(AskState::Open) => {
-            let withdraw = html! {
-                (hidden_field("ask", &ask.ask))
-                (row_button("label-withdraw", details))
-            };
-            row.tag(Tone::Ask, "label-waiting")
-                .action(context.post_form(subpath(peer, "withdraw"), withdraw))
-        }
-        Some(AskState::Granted) => row.tag(Tone::Good, "label-lent"),
-        Some(AskState::Partly) => row.tag(Tone::Good, "page-serve-ask-partly"),
-        Some(AskState::Declined) => row.tag(Tone::Plain, "page-serve-ask-declined"),
-        Some(AskState::Withdrawn) => row.tag(Tone::Plain, "page-serve-ask-withdrawn"),
-        None => row,
+    if ask.state == AskState::Declined {
+        return row.tag(Tone::Plain, "page-serve-ask-declined");
     }
+
+    let withdraw = html! {
+        (hidden_field("ask", &ask.ask))
+        (row_button("label-withdraw", details))
+    };
+    row.tag(Tone::Ask, "label-waiting")
+        .action(context.post_form(subpath(peer, "withdraw"), withdraw))
 }
 
 /// Renders the company's records about the customer, besides its contact record and its checks.

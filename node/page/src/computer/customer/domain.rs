@@ -55,6 +55,8 @@ async fn show_screen(context: &PageContext, typed: &str) -> PageResult {
                 @if let Some(restore) = &own.restore {
                     @let text = if restore.is_published { "restore-key-published" } else { "restore-key-upload" };
                     (Notice::new(Icon::Upload, text))
+                } @else if own.lacks_card_key {
+                    (Notice::new(Icon::Upload, msg!("domain-own-stops-codes", site = &own.domain)))
                 }
                 (sides(render_steps(context, own), render_changes(context, input)))
             } @else {
@@ -125,6 +127,8 @@ fn render_check_result(own: &OwnDomainJson) -> Markup {
             (warning_span(said))
         } @else if lacks_restore {
             (warning_span(msg!("restore-key-old-file", site = &own.domain)))
+        } @else if own.lacks_card_key {
+            (warning_span(msg!("domain-own-stops-codes", site = &own.domain)))
         } @else {
             (success_text(said))
         }

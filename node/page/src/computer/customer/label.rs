@@ -58,6 +58,8 @@ pub fn routes() -> Routes {
 pub struct Label {
     /// The running loans.
     loans: Vec<GrantJson>,
+    /// Whether a loan was taken back or has run out.
+    has_ended_loan: bool,
     /// The purpose for which `values` are lent, if there are any.
     purpose: Option<String>,
     /// One for each address, the latest first. There is one even if she lends no address.
@@ -77,8 +79,13 @@ impl Label {
     ) -> Result<Self, ClientError> {
         // The loans are listed after the read, so that each value finds its own.
         let read = client.call(ShowLabel::new(&peer.id)).await;
+        let (loans, ended): (Vec<_>, Vec<_>) = load_loans(client, peer)
+            .await?
+            .into_iter()
+            .partition(is_grant_open);
         let mut label = Self {
-            loans: load_running_loans(client, peer).await?,
+            loans,
+            has_ended_loan: !ended.is_empty(),
             purpose: None,
             parts: vec![AddressPart::default()],
             refusal: None,
@@ -278,8 +285,13 @@ impl Label {
             paragraph(tag(Tone::Plain, "customers-disconnected"))
         } else if lapse::is_past(lapses) {
             html! { p { (lapse::state_tag(lapses)) } (lapse::line(lapses)) }
+        } else if self.loans.iter().any(lends_stored_address) {
+            paragraph(tag(Tone::Bad, "page-serve-unreadable"))
         } else {
-            paragraph(muted_text("counter-no-address"))
+            html! {
+                @if self.loans.is_empty() && self.has_ended_loan { p { (tag(Tone::Plain, "counter-ended")) } }
+                (paragraph(muted_text("counter-no-address")))
+            }
         }
     }
 
@@ -297,13 +309,16 @@ impl Label {
         carriers
     }
 
-    /// Whether a carrier may get more than a name, and still has the address if it was named for one.
+    /// Whether a carrier may get more than a name. If it was named for an address, that must still
+    /// be lent, and be readable now.
     fn has_label_for(&self, carrier: &RecipientJson) -> bool {
         let has_address =
             |it: &RecipientJson| it.selectors.iter().any(|line| fields::is_of_address(line));
         let mut named = self.loans.iter().flat_map(|loan| &loan.recipients);
         if named.any(|it| it.name == carrier.name && has_address(it)) {
-            return has_address(carrier);
+            let is_unreadable = self.find_loan_for(carrier, lends_stored_address).is_some()
+                && self.parts.iter().all(|it| it.values.address().is_empty());
+            return has_address(carrier) && !is_unreadable;
         }
         carrier
             .selectors
@@ -421,6 +436,11 @@ impl Label {
             }
         }
     }
+}
+
+/// Whether a loan has a line of the address, and not by reference, so that a label would show it.
+fn lends_stored_address(loan: &GrantJson) -> bool {
+    loan.mode != Mode::Reference && loan.selectors.iter().any(|it| fields::is_home_line(it))
 }
 
 /// Whether this employee may hand over the customer's values, or write to her.
@@ -582,11 +602,17 @@ pub async fn load_running_loans(
     client: &Client,
     peer: &PeerJson,
 ) -> Result<Vec<GrantJson>, ClientError> {
+    let mut loans = load_loans(client, peer).await?;
+    loans.retain(is_grant_open);
+    Ok(loans)
+}
+
+async fn load_loans(client: &Client, peer: &PeerJson) -> Result<Vec<GrantJson>, ClientError> {
     let request = ListGrants::new()
         .peer(&peer.id)
         .direction(GrantDirection::Held);
     let mut loans = fetch_pages(client, allod_api::Request::to_call(&request), usize::MAX).await?;
-    loans.retain(|loan| loan.mode != Mode::Give && is_grant_open(loan));
+    loans.retain(|loan| loan.mode != Mode::Give);
     Ok(loans)
 }
 

@@ -1,6 +1,7 @@
 //! Screens on which a company links a customer to its own number, renames them, or disconnects.
 
 use allod_api::{ForgetPeer, PeerJson, RenamePeer, SetPeerCustomer, Text};
+use allod_messages::customers::short_number;
 use maud::{Markup, html};
 
 use super::{load_customer, render_identity, subpath};
@@ -20,23 +21,10 @@ pub fn routes() -> Routes {
         .get_post("/customers/{id}/end", ask_to_end, end)
 }
 
-/// Renders the six words that the customer's receipt shows too.
-pub fn render_words(peer: &PeerJson) -> Markup {
-    html! {
-        ol.words lang="en" aria-label=(say_text("page-serve-words")) {
-            @for word in &peer.receipt_words { li { (word) } }
-        }
-    }
-}
-
-/// Renders the disclosures of a customer's screen with their six words and the form for their name.
-pub fn render_folds(context: &PageContext, peer: &PeerJson) -> Markup {
-    html! {
-        @if peer.by_code {
-            (fold("page-serve-words", html! { (render_words(peer)) (footnote("page-serve-by-code")) }))
-        }
-        (context.folded_form("page-company-rename", subpath(peer, "name"), "page-save", name_field(peer)))
-    }
+/// Renders the disclosure of a customer's screen with the form for their name.
+pub fn render_rename(context: &PageContext, peer: &PeerJson) -> Markup {
+    let path = subpath(peer, "name");
+    context.folded_form("page-company-rename", path, "page-save", name_field(peer))
 }
 
 async fn ask_number(context: PageContext, id: String) -> PageResult {
@@ -50,13 +38,7 @@ fn number_form(context: &PageContext, peer: &PeerJson, number: &str) -> PageResu
         (heading(say_about("page-serve-link-title", name), render_identity(peer)))
         (context.form(subpath(peer, "number"), html! {
             (Field::text("number", "page-serve-link-how", number))
-            @if peer.by_code {
-                (Card::untitled().padded(render_words(peer)).part(
-                    Choice::checkbox("same", "same", "yes")
-                        .required(true)
-                        .label_with_title("page-serve-same", "page-serve-same-how")
-                ))
-            }
+            @if peer.by_code { (render_comparison(peer)) }
             (decision(
                 say_about("page-serve-link-gets", name),
                 secondary_button_to(customer_path(&peer.id), "page-not-now"),
@@ -64,6 +46,24 @@ fn number_form(context: &PageContext, peer: &PeerJson, number: &str) -> PageResu
             ))
         }))
     })
+}
+
+/// Renders the check that a customer who came by a code is who the company takes them for. They
+/// have six words only once they have used an invitation, and until then only a receipt's number.
+fn render_comparison(peer: &PeerJson) -> Card {
+    let same = Choice::checkbox("same", "same", "yes").required(true);
+    if peer.words.is_empty() {
+        let number = peer.number.map(|it| short_number(&locale(), it));
+        let title = msg!(
+            "page-serve-same-number",
+            number = &number.unwrap_or_default()
+        );
+        return Card::untitled().part(same.label_with_title(title, "page-serve-same-number-how"));
+    }
+
+    Card::untitled()
+        .padded(word_list(&peer.words))
+        .part(same.label_with_title("page-serve-same", "page-serve-same-how"))
 }
 
 async fn link(mut context: PageContext, id: String, sent: FormData) -> PageResult {

@@ -30,6 +30,7 @@ const VIEW_ROUTES: &[&str] = &[
 
 /// The further routes of an employee who serves customers.
 const SERVE_ROUTES: &[&str] = &[
+    "POST /counter/served",
     "GET /customers/{id}/ask",
     "POST /customers/{id}/ask",
     "POST /customers/{id}/withdraw",

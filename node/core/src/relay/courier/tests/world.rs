@@ -26,11 +26,13 @@ use crate::relay::{
         machine::Courier,
         messages::{Call, LinkCommand, Order, Outcome},
     },
-    json::{Item, MailboxPage, ProblemCode, ReadResponse, ReaderState},
+    json::{Item, MailboxPage, Opened, ProblemCode, ReadResponse, ReaderState},
 };
 
 pub const ANA: usize = 0;
 pub const BO: usize = 1;
+/// The tag that the relays give every post.
+pub const SENDER: u64 = u64::MAX - 1;
 
 pub fn access(relay: &str) -> RelayAccess {
     RelayAccess {
@@ -361,6 +363,35 @@ impl World {
                     refused: alive.map(|()| HashSet::new()),
                 }
             }
+            Call::PostMarker {
+                secret,
+                post,
+                sender,
+            } => {
+                let posts = self.mailboxes.entry((relay.clone(), secret.name()));
+                posts.or_default().push(post.clone());
+                Outcome::Posted {
+                    sender: *sender,
+                    posted: alive,
+                }
+            }
+            Call::FileCard {
+                outbound_id,
+                secret,
+                ..
+            } => {
+                let mailbox = (relay.clone(), secret.name());
+                let created = !self.mailboxes.contains_key(&mailbox);
+                self.mailboxes.entry(mailbox).or_default();
+                Outcome::Filed {
+                    outbound_id: *outbound_id,
+                    result: alive.map(|()| Opened { created }),
+                }
+            }
+            Call::Delete(deletion) => Outcome::Deleted {
+                deletion: deletion.clone(),
+                result: alive,
+            },
             Call::Close(secret) => {
                 self.mailboxes.remove(&(relay.clone(), secret.name()));
                 Outcome::Closed
@@ -414,6 +445,7 @@ impl World {
                     let items = posts.iter().skip(after.unwrap_or(0)).map(|post| Item {
                         id: String::new(),
                         body: BASE64.encode(post),
+                        sender: Some(HEXLOWER.encode(&SENDER.to_be_bytes())),
                     });
                     let items: Vec<_> = items.collect();
                     if !items.is_empty() {

@@ -1,0 +1,83 @@
+//! The routes by which a company files its cards and deletes openings, and a scanner fetches a
+//! card.
+
+use allod_core::relay::json::{Opened, from_hex};
+use allod_protocol::{
+    model::{limits::FILED_CARD_MAX_BYTES, relay::MailboxName},
+    wire::card::{CardAddress, FiledCard},
+};
+use hyper::body::Incoming;
+use serde_json::json;
+
+use super::{BodyKind, MeteredBody, Server};
+use crate::{
+    quota::ClientAddress,
+    refusal::{Refusal, RequestResult},
+    store::Caller,
+};
+
+impl Server {
+    /// Files the card in a body, for a caller who has shown the secret of `mailbox`.
+    pub(super) async fn put_card(
+        &self,
+        mailbox: MailboxName,
+        body: Incoming,
+        caller: Caller,
+    ) -> RequestResult<MeteredBody> {
+        let from = caller.address;
+        let body = self.receive_body(body, FILED_CARD_MAX_BYTES, from).await?;
+        let filed = FiledCard::verify(&body.bytes).ok_or(Refusal::Malformed(
+            "The body is not a card that the key of its address has signed.",
+        ))?;
+
+        let created = self
+            .context
+            .store
+            .write(move |ledger| ledger.file_card(mailbox, &caller, &filed.filing, body.as_ref()))
+            .await?;
+        self.json_body(&Opened { created }, from)
+    }
+
+    /// Answers with one card that is filed under `KEY/NAME`. No limit of an address applies, since
+    /// a neighbour could use that up.
+    pub(super) async fn get_card(
+        &self,
+        path: &str,
+        from: ClientAddress,
+    ) -> RequestResult<MeteredBody> {
+        let address = parse_card_address(path).ok_or(Refusal::Malformed(
+            "A card's key is 64 hexadecimal digits, and its name 32.",
+        ))?;
+        let bytes = self
+            .read_fairly(from, move |ledger| ledger.choose_card(address))
+            .await?;
+        Ok(MeteredBody {
+            bytes,
+            shares: Vec::new(),
+            kind: BodyKind::Raw,
+        })
+    }
+
+    /// Deletes one opening from a mailbox whose secret the caller has shown.
+    pub(super) async fn delete_opening(
+        &self,
+        mailbox: MailboxName,
+        id: &str,
+        from: ClientAddress,
+    ) -> RequestResult<MeteredBody> {
+        let id = from_hex(id).ok_or(Refusal::Malformed("A post's id is 32 hexadecimal digits."))?;
+        self.context
+            .store
+            .write(move |ledger| ledger.delete_opening(mailbox, id))
+            .await?;
+        self.json_body(&json!({}), from)
+    }
+}
+
+fn parse_card_address(path: &str) -> Option<CardAddress> {
+    let (key, name) = path.split_once('/')?;
+    Some(CardAddress {
+        key: from_hex(key)?,
+        name: from_hex(name)?,
+    })
+}

@@ -1,0 +1,256 @@
+//! Keeps a company's cards at its relays, and retires its prekeys (`docs/protocol/counter-codes.md`
+//! §6.4).
+//!
+//! A *round* issues the card of every code anew, and files it at every relay. One runs at each
+//! start, after each change, and every hour, since a relay prefers the shards that it has heard from
+//! lately. Nothing of this is stored.
+
+use std::{collections::BTreeSet, time::Duration};
+
+use super::EngineState;
+use crate::{
+    dispatch::kinds::Body,
+    exchanges::check_ins::cards::Issuer,
+    link::post_scheduler::{POST_DELAY, PostOutcome},
+    model::{
+        codec::Coded,
+        id::{InvitationId, OutboundId},
+    },
+    peer::pairing::{
+        card_source::CardSource,
+        code::CodeRow,
+        invitation_mailboxes,
+        prekeys::{PrekeyName, Prekeys},
+    },
+    step::{
+        command::NodeKind,
+        effect::{Destination, Effect, RelayAction, Urgency},
+        store::StoreResult,
+        tx::{StepResult, Tx},
+    },
+    wire::{card::CardAddress, pair::PairAnswer, post::Post},
+};
+
+/// The time between two rounds in which nothing has changed or failed.
+const ROUND_EVERY: Duration = Duration::from_secs(3_600);
+/// The longest wait after a round that a relay did not take. The waits double from [`POST_DELAY`].
+const RETRY_DELAY_MAX: Duration = Duration::from_secs(300);
+
+/// The rounds of this run.
+#[derive(Default)]
+pub(super) struct CardPublisher {
+    /// When the next round is due, on the monotonic clock.
+    due_at: Option<Duration>,
+    round: Option<Round>,
+    /// How many rounds in a row have failed.
+    failures: u32,
+    shredding: Option<Shredding>,
+}
+
+/// A round whose relays have not all answered.
+struct Round {
+    unanswered: BTreeSet<OutboundId>,
+    has_failed: bool,
+    /// The prekeys that no relay serves once it has succeeded.
+    superseded: Vec<PrekeyName>,
+}
+
+/// Prekeys that wait until our mailboxes for openings are read to their end. A mailbox hands out its
+/// posts in order, so we post a marker to each, and wait for all to come back.
+struct Shredding {
+    prekeys: Vec<PrekeyName>,
+    markers: Vec<Vec<u8>>,
+}
+
+impl CardPublisher {
+    /// Schedules a round at this time, unless an earlier one is planned.
+    fn schedule(&mut self, at: Duration) {
+        self.due_at = Some(self.due_at.map_or(at, |planned| planned.min(at)));
+    }
+
+    /// When the next round begins. It waits for the one before.
+    pub(super) fn next_at(&self) -> Option<Duration> {
+        self.due_at.filter(|_| self.round.is_none())
+    }
+
+    /// Whether this is the id of a card that the running round has filed.
+    pub(super) fn contains(&self, outbound_id: OutboundId) -> bool {
+        let round = self.round.as_ref();
+        round.is_some_and(|round| round.unanswered.contains(&outbound_id))
+    }
+}
+
+impl EngineState {
+    /// Schedules a round at once, if we are a company.
+    pub(super) fn publish_cards_soon(&mut self, tx: &Tx<'_>) {
+        if self.settings.kind == NodeKind::Company {
+            self.card_publisher.schedule(tx.now.running);
+        }
+    }
+
+    /// Files the cards of all codes at all our relays.
+    pub(super) fn publish_cards(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        self.card_publisher.due_at = None;
+        let codes = CodeRow::load_published(tx)?;
+        if codes.is_empty() && Prekeys::load(tx)?.is_empty() {
+            return Ok(());
+        }
+
+        let mut unanswered = BTreeSet::new();
+        for row in codes {
+            if let Some(source) = CardSource::of_code(tx, row)? {
+                unanswered.extend(self.file_card(tx, &source)?);
+            }
+        }
+        self.card_publisher.round = Some(Round {
+            unanswered,
+            has_failed: false,
+            superseded: Prekeys::load(tx)?.superseded(tx)?,
+        });
+
+        self.begin_shredding(tx)?;
+        Ok(self.finish_round_if_answered(tx)?)
+    }
+
+    /// Files the card of a company's invitation, or that it is spent. That is tried only once. An
+    /// invitation without a card still pairs.
+    pub(super) fn publish_invitation(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+    ) -> StoreResult<()> {
+        if let Some(source) = CardSource::of_invitation(tx, id)? {
+            self.file_card(tx, &source)?;
+        }
+        Ok(())
+    }
+
+    /// Answers a scanner who has dialled us for a card.
+    pub(super) fn answer_with_card(
+        &self,
+        tx: &mut Tx<'_>,
+        address: CardAddress,
+    ) -> StoreResult<PairAnswer> {
+        let Some(source) = CardSource::find(tx, &address.name)? else {
+            return Ok(PairAnswer::NoCard);
+        };
+        let mut filed = self.card_issuer().issue(tx, &source)?.into_iter();
+        let asked = filed.find(|filed| filed.filing.address == address);
+        Ok(asked.map_or(PairAnswer::NoCard, |filed| PairAnswer::Card(filed.encode())))
+    }
+
+    /// Handles a relay's answer to a card of the running round.
+    pub(super) fn on_card_filed(
+        &mut self,
+        tx: &mut Tx<'_>,
+        outbound_id: OutboundId,
+        outcome: PostOutcome,
+    ) -> StepResult<()> {
+        if let Some(round) = &mut self.card_publisher.round {
+            round.unanswered.remove(&outbound_id);
+            round.has_failed |= outcome == PostOutcome::Failed;
+        }
+        Ok(self.finish_round_if_answered(tx)?)
+    }
+
+    /// Notes a post from our mailboxes for openings, which may be a marker of ours. It shreds the
+    /// prekeys that have waited for the last one.
+    pub(super) fn take_marker(&mut self, tx: &mut Tx<'_>, post: &[u8]) -> StoreResult<()> {
+        if let Some(shredding) = &mut self.card_publisher.shredding {
+            shredding.markers.retain(|marker| marker != post);
+        }
+        self.shred_if_read(tx)
+    }
+
+    /// Issues a card, and files it at each of our relays. Returns the ids of those requests.
+    fn file_card(&mut self, tx: &mut Tx<'_>, source: &CardSource) -> StoreResult<Vec<OutboundId>> {
+        let mailboxes = invitation_mailboxes::ensure_opening_mailboxes(tx)?;
+        let mut requests = Vec::new();
+        if mailboxes.is_empty() {
+            return Ok(requests);
+        }
+
+        for filed in self.card_issuer().issue(tx, source)? {
+            for mailbox in &mailboxes {
+                let outbound_id = self.new_outbound_id();
+                requests.push(outbound_id);
+                tx.push_effect(Effect::Relay(RelayAction::PublishCard {
+                    outbound_id,
+                    mailbox: mailbox.clone(),
+                    card: filed.encode(),
+                }));
+            }
+        }
+        Ok(requests)
+    }
+
+    fn card_issuer(&self) -> Issuer {
+        Issuer {
+            name: self.settings.name.clone(),
+            addresses: self.reachable_addresses(),
+            speaks: Body::supported_kinds(),
+            is_full: self.is_disk_low,
+        }
+    }
+
+    /// Ends the round once all relays have answered, and schedules the next.
+    fn finish_round_if_answered(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        let publisher = &mut self.card_publisher;
+        let Some(round) = publisher.round.take_if(|round| round.unanswered.is_empty()) else {
+            return Ok(());
+        };
+
+        let wait = if round.has_failed {
+            publisher.failures += 1;
+            (POST_DELAY * (1 << publisher.failures.min(8)) / 2).min(RETRY_DELAY_MAX)
+        } else {
+            publisher.failures = 0;
+            Prekeys::load(tx)?.mark_replaced(tx, &round.superseded);
+            ROUND_EVERY
+        };
+        publisher.schedule(tx.now.running + wait);
+        Ok(())
+    }
+
+    /// Posts a marker to each of our mailboxes for openings, if a prekey has outlived its cards. If
+    /// one is lost, the next round tries again.
+    fn begin_shredding(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        let prekeys = Prekeys::load(tx)?.outlived(tx.wall());
+        // A relay that fails is not asked more often than its rounds would be anyway.
+        if prekeys.is_empty() || self.card_publisher.failures > 0 {
+            return Ok(());
+        }
+
+        let mut markers = Vec::new();
+        for mailbox in invitation_mailboxes::ensure_opening_mailboxes(tx)? {
+            let marker = Post::Opening {
+                slot: tx.random_bytes(),
+                body: Vec::new(),
+            };
+            let destination = Destination {
+                name: mailbox.secret.name(),
+                relay: mailbox.relay,
+                passes: Vec::new(),
+            };
+            markers.push(destination.adapt(&marker.encode()));
+            tx.push_effect(Effect::Relay(RelayAction::Store {
+                outbound_id: self.new_outbound_id(),
+                mailboxes: vec![destination],
+                post: marker.encode(),
+                urgency: Urgency::Routine,
+            }));
+        }
+
+        self.card_publisher.shredding = Some(Shredding { prekeys, markers });
+        self.shred_if_read(tx)
+    }
+
+    fn shred_if_read(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        let has_taken_all = self.openings.has_taken_all();
+        let shredding = &mut self.card_publisher.shredding;
+        match shredding.take_if(|shredding| shredding.markers.is_empty() && has_taken_all) {
+            Some(shredding) => Prekeys::load(tx)?.shred(tx, &shredding.prekeys),
+            None => Ok(()),
+        }
+    }
+}

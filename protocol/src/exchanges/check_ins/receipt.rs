@@ -1,0 +1,214 @@
+//! The receipt of a person's latest check-in at each company.
+//!
+//! It only says what she tapped. How far that has come is read from her log, her ask and her
+//! grants, and nothing is ever sent because of it.
+
+use serde::{Deserialize, Serialize};
+
+use super::{previews, seen_card::SeenCard};
+use crate::{
+    model::{
+        codec::Coded,
+        id::{AskId, LogId, RelationshipId},
+        path::{RecordPath, Selector},
+        postal,
+        time::Timestamp,
+    },
+    peer::{arrival, case::Case, relationship::Relationship, watch_event},
+    sharing::{
+        ask::Ask,
+        grant::{Ended, Grant},
+        status::DeliveryEvidence,
+    },
+    step::{
+        command::{AskDirection, CheckIn, CheckInState, Delivery, OwnCheckInView, PeerState},
+        store::StoreResult,
+        table::{Key, Table},
+        task::Task,
+        tx::{StepResult, Tx},
+    },
+    wire::preview::PreviewBody,
+};
+
+/// One receipt's row. No backup holds it.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct OwnCheckIn {
+    pub(super) person: RelationshipId,
+    /// The nonce of the scan that she acted on.
+    pub(super) scan: [u8; 16],
+    pub(super) preview: PreviewBody,
+    /// When she tapped.
+    pub(super) at: Timestamp,
+    /// Where our log has its entry.
+    pub(super) entry: (LogId, u64),
+    /// The id of the ask that it opened, if it lends anything.
+    pub(super) ask: AskId,
+    pub(super) lend: Vec<Selector>,
+    pub(super) until: Option<Timestamp>,
+    /// The record whose address it lends.
+    pub(super) address: Option<RecordPath>,
+}
+
+impl Coded for OwnCheckIn {}
+
+impl OwnCheckIn {
+    pub(crate) fn find(tx: &Tx<'_>, person: RelationshipId) -> StoreResult<Option<Self>> {
+        tx.get(&Key::own_check_in(person))
+    }
+
+    /// Deletes the receipt of a company that she leaves.
+    pub(crate) fn delete(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
+        if tx.has(&Key::own_check_in(person))? {
+            tx.delete(&Key::own_check_in(person));
+        }
+        Ok(())
+    }
+
+    /// Writes the row, and tells the watchers.
+    pub(super) fn save(&self, tx: &mut Tx<'_>, peer: &Relationship) {
+        tx.put(&Key::own_check_in(self.person), self);
+        watch_event::emit_for_case(tx, peer, "check_in", self.person.to_full_string());
+    }
+
+    /// Whether a tap on this card only repeats this check-in.
+    pub(crate) fn is_repeated_by(
+        &self,
+        tx: &Tx<'_>,
+        seen: &SeenCard,
+        tap: &CheckIn,
+    ) -> StoreResult<bool> {
+        if self.scan != seen.fetched.nonce {
+            return Ok(false);
+        }
+
+        // With other terms, a second tap may lend what the first could not.
+        let has_lent = !self.load_grants(tx)?.is_empty();
+        let lent = match self.whole_ask() {
+            Some(ask) => previews::lent_already(tx, &ask, tap.address.as_ref())?,
+            None => Vec::new(),
+        };
+        let is_other_address = tap.address.is_some() && tap.address != self.address;
+        let is_covered = |one: &Selector| {
+            let is_other_line = is_other_address && postal::selects_home_line(one);
+            lent.contains(one) || (has_lent && self.lend.contains(one) && !is_other_line)
+        };
+        Ok(tap.lend.iter().all(is_covered))
+    }
+
+    /// The check-in as the person sees it.
+    pub(crate) fn view(&self, tx: &Tx<'_>) -> StoreResult<OwnCheckInView> {
+        let peer = Relationship::load(tx, self.person)?;
+        let grants = self.load_grants(tx)?;
+        let words = match self.preview.invitation {
+            Some(_) => arrival::receipt_words(tx, &peer)?,
+            None => Vec::new(),
+        };
+
+        Ok(OwnCheckInView {
+            person: self.person,
+            number: peer.number,
+            words,
+            at: self.at,
+            state: self.state(tx, &peer, &grants)?,
+            delivery: self.delivery(tx, &peer, &grants)?,
+            ask: self.whole_ask().map(|ask| ask.view(&peer.petname)),
+            lend: self.lend.clone(),
+            until: self.until,
+            grants: grants
+                .iter()
+                .map(|grant| grant.shown_id.to_string())
+                .collect(),
+            name: peer.petname,
+        })
+    }
+
+    fn state(
+        &self,
+        tx: &Tx<'_>,
+        peer: &Relationship,
+        grants: &[Grant],
+    ) -> StoreResult<CheckInState> {
+        // She has no receipt of a company that she has left, so it is the company that has closed.
+        if peer.state == PeerState::Closed || grants.iter().any(|grant| grant.given_back) {
+            return Ok(CheckInState::GivenBack);
+        }
+
+        let is_revoked = |grant: &Grant| matches!(grant.ended, Some(Ended::Revoked { .. }));
+        if !grants.is_empty() && grants.iter().all(is_revoked) {
+            return Ok(CheckInState::TakenBack);
+        }
+        if peer.is_opening_overdue(tx.wall()) {
+            return Ok(CheckInState::Unanswered);
+        }
+
+        Ok(match Ask::find(tx, self.person, self.ask)? {
+            Some(ask) if !ask.is_over() => CheckInState::AwaitingTerms,
+            Some(_) if grants.is_empty() => CheckInState::NotLent,
+            _ => CheckInState::Sent,
+        })
+    }
+
+    /// How far its entry and its running grants have come.
+    fn delivery(
+        &self,
+        tx: &Tx<'_>,
+        peer: &Relationship,
+        grants: &[Grant],
+    ) -> StoreResult<Delivery> {
+        let evidence = DeliveryEvidence::load(tx, peer)?;
+        let mut least = evidence.entry_delivery(self.entry);
+        for grant in grants.iter().filter(|grant| grant.ended.is_none()) {
+            least = least.min(evidence.grant_delivery(tx, grant)?);
+        }
+        Ok(least)
+    }
+
+    /// The grants that have answered its ask.
+    fn load_grants(&self, tx: &Tx<'_>) -> StoreResult<Vec<Grant>> {
+        let mut grants = Vec::new();
+        if let Some(ask) = Ask::find(tx, self.person, self.ask)? {
+            for id in ask.grant.into_iter().chain(ask.answers_grant) {
+                grants.extend(Grant::find(tx, self.person, id)?);
+            }
+        }
+        Ok(grants)
+    }
+
+    fn whole_ask(&self) -> Option<Ask> {
+        let key = (self.person, self.ask);
+        previews::shown_ask(&self.preview, key, AskDirection::In, self.at)
+    }
+}
+
+/// Lists the person's latest check-in at each company, newest first.
+#[derive(Debug)]
+pub struct ListOwnCheckIns;
+
+impl Task for ListOwnCheckIns {
+    type Output = Vec<OwnCheckInView>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        let mut views = Vec::new();
+        for row in tx.scan_values::<OwnCheckIn>(&Key::table(Table::OwnCheckIns))? {
+            views.push(row.view(tx)?);
+        }
+        views.sort_by_key(|view| std::cmp::Reverse(view.at));
+        Ok(views)
+    }
+}
+
+/// Shows the person's latest check-in at one company, if there is one.
+#[derive(Debug)]
+pub struct ShowOwnCheckIn {
+    /// The `person` of its preview.
+    pub person: RelationshipId,
+}
+
+impl Task for ShowOwnCheckIn {
+    type Output = Option<OwnCheckInView>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        let row = OwnCheckIn::find(tx, self.person)?;
+        Ok(row.map(|row| row.view(tx)).transpose()?)
+    }
+}
