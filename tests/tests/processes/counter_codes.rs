@@ -379,7 +379,9 @@ fn lend_while_the_shop_is_away(leave: fn(&mut Node), come_back: fn(&mut Node)) {
     leave(&mut shop);
     let said = first.run_text(&for_city).expect_success().stdout_text();
     assert!(
-        said.contains("Waiting at the relay for shop") && !said.contains("No."),
+        said.contains("Waiting at the relay for shop")
+            && said.contains("Lapses on")
+            && !said.contains("No."),
         "{said}"
     );
     assert_eq!(second.run(&for_city)["delivery"], "relayed");

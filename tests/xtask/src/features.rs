@@ -71,7 +71,9 @@ fn builds(selection: &str) -> Done<BTreeSet<Build>> {
 fn tested_packages() -> Done<Vec<String>> {
     let members = builds("--workspace --depth 0")?;
     let names = members.iter().map(|build| build.name().to_owned());
-    Ok(names.filter(|name| !name.ends_with("-features")).collect())
+    // The phone's early sheet is only ever built for WebAssembly, and tested in a browser.
+    let has_tests = |name: &String| !name.ends_with("-features") && name != "allod-phone-sheet";
+    Ok(names.filter(has_tests).collect())
 }
 
 /// The builds in `tested` whose package the program has only with other features.

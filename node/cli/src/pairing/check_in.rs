@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use allod_api::{
     AskDetailJson, CheckIn, CheckInState, ListOlderLoans, ListOwnCheckIns, MaybeTime, NO_PREVIEW,
-    OwnCheckInJson, PAIRING_DEADLINE, PreviewCode, PreviewJson, RenamePeer, ShowPeer, TermsState,
-    Text,
+    OwnCheckInJson, PAIRING_DEADLINE, PreviewCode, PreviewJson, RenamePeer, ShowGrant, ShowPeer,
+    TermsState, Text,
 };
 use allod_messages::{
     fields::{groups_of_selectors, is_home_line, is_own_address},
-    locale::Locale,
+    locale::{Locale, timestamp_of},
 };
 use allod_protocol::{
     model::refusal::{Code, Refusal},
@@ -155,6 +155,7 @@ pub async fn check_in(
         print(&format!("{connected} {identity}"))?;
     }
     print_receipt(&check_in)?;
+    print_lapse(session, &check_in).await?;
     if !args.lend && !lacking.is_empty() {
         let selectors = lacking.iter().map(safe_text).join(", ");
         print_message(msg!("check-in-lacks", peer = &check_in.name, selectors))?;
@@ -300,6 +301,20 @@ async fn wait_for_arrival(
         }
     }
     Ok(check_in)
+}
+
+/// Says when a loan that waits at a relay lapses, since she may now switch her computer off.
+async fn print_lapse(session: &Session, check_in: &OwnCheckInJson) -> CliResult {
+    if check_in.delivery.known() != Some(Delivery::Relayed) {
+        return Ok(());
+    }
+    for grant in &check_in.grants {
+        let shown = session.call(ShowGrant::new(grant).brief(true)).await?;
+        if let Some(day) = timestamp_of(&shown.grant.lapses) {
+            print_message(msg!("lapse-ahead", day))?;
+        }
+    }
+    Ok(())
 }
 
 fn print_receipt(check_in: &OwnCheckInJson) -> CliResult {

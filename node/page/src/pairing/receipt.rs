@@ -251,7 +251,9 @@ impl Receipt<'_> {
         context.sheet(&title).show(html! {
             (self.render_cover(&title, is_relayed))
             (card(&self.loans.facts))
-            (lapse::line_for_lender(context, lapse::first(&self.loans.grants)))
+            // She is told that she can close Allod, and a closed computer renews nothing either.
+            @let lapses = lapse::first(&self.loans.grants);
+            @if is_relayed { (lapse::line(lapses)) } @else { (lapse::line_for_lender(context, lapses)) }
             @if let Some(obstacle) = self.obstacle() { (obstacle) }
             (self.reconnect_link())
             (context.section(Section::OnReceipt(self.company)).await?)

@@ -12,13 +12,14 @@ use crate::{
     },
     peer::{
         arrival::PlannedAsk,
+        card_key, company_key,
         pairing::{
             app_address,
             code::CodeRow,
             invitation::{Invitee, Scanned},
         },
         relationship::Relationship,
-        relays,
+        relays, subject,
     },
     sharing::ask,
     step::{
@@ -53,6 +54,11 @@ impl EngineState {
         }
 
         let ask = plan_ask(tx, ask, tx.wall().after(lifetime))?;
+        // Shards publish what a command changes, so a handshake must not be the one to draw these.
+        if subject::is_company(tx)? {
+            company_key::ensure(tx)?;
+            card_key::ensure(tx)?;
+        }
         let invitee = Invitee {
             account,
             customer,
