@@ -675,7 +675,7 @@ impl EngineState {
                 self.on_post_ended(tx, outbound_id, PostOutcome::Failed)
             }
             Event::Collected { peer, post } => self.on_post_collected(tx, peer, &post),
-            Event::CollectedAtCounter { post } => self.receive_posted_recall(tx, None, &post),
+            Event::CollectedAtCounter { post } => self.on_counter_collected(tx, post),
             Event::MailboxOpened { peer, address } => {
                 if let Some(mut peer) = Relationship::find(tx, peer)? {
                     peer.mark_mailbox_opened(tx, &address);

@@ -38,6 +38,7 @@ states! {
 
     /// Why one failure can stop a counter code.
     pub enum CodeRisk {
+        Unfiled = "unfiled",
         Down = "down",
         OneShard = "one-shard",
         OneComputer = "one-computer",
@@ -76,9 +77,9 @@ json_structs! {
         front?: bool,
         /// The shards that give out one of its addresses.
         shards?: Vec<u8>,
-        /// Why a failure can stop a code without a relay, although other nodes of the company
-        /// serve: `down` (all these shards are down now), `one-shard`, or `one-computer` (it lacks
-        /// the address of its shard's standby).
+        /// Why the code may fail. `unfiled` means that a relay did not take its card at the last
+        /// attempt. A code without a relay may be `down` (all these shards are down now),
+        /// `one-shard`, or `one-computer` (it lacks the address of its shard's standby).
         risk?: Option<Word<CodeRisk>> as Option<String>,
         /// Its `terms` are the code of a standard set, or `own`.
         ask?: Option<PlannedAskJson>,

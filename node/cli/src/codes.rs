@@ -127,6 +127,7 @@ fn reach_sentence_id(reach: &Word<CodeReach>) -> String {
 
 fn risk_sentence_id(risk: &Word<CodeRisk>) -> String {
     let id = match risk {
+        Word::Known(CodeRisk::Unfiled) => "code-risk-unfiled",
         Word::Known(CodeRisk::Down) => "code-risk-down",
         Word::Known(CodeRisk::OneShard) => "code-risk-one-shard",
         Word::Known(CodeRisk::OneComputer) => "code-risk-one-computer",
@@ -242,6 +243,7 @@ const fn reach_label_id(reach: CodeReach) -> &'static str {
 
 const fn risk_label_id(risk: CodeRisk) -> &'static str {
     match risk {
+        CodeRisk::Unfiled => "code-only-unfiled",
         CodeRisk::Down => "code-only-down",
         CodeRisk::OneShard => "code-only-one-shard",
         CodeRisk::OneComputer => "code-only-one-computer",

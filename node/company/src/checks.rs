@@ -127,7 +127,8 @@ async fn check_codes(api: &Api) -> Reply<Option<Check>> {
         .filter(|code| code.is_unusable_for_phones())
         .count();
     if unusable == 0 {
-        return Ok(None);
+        let is_unfiled = codes.iter().any(|code| code.is_unfiled);
+        return Ok(is_unfiled.then(|| Check::problem("codes", "doctor-codes-unfiled")));
     }
 
     let check = Check::problem("codes", "doctor-codes-dead");

@@ -119,7 +119,7 @@ fn code_reach(code: &CodeView, members: &[Member]) -> CodeReach {
 fn code_risk(code: &CodeView, named_shards: &[&Member], shard_count: usize) -> Option<CodeRisk> {
     match named_shards {
         // A relay hands out the card of every shard, and keeps loans for one that is down.
-        _ if !code.relays.is_empty() => None,
+        _ if !code.relays.is_empty() => code.is_unfiled.then_some(CodeRisk::Unfiled),
         [] => None,
         _ if named_shards.iter().all(|member| !member.is_up) => Some(CodeRisk::Down),
         [_] if shard_count > 1 => Some(CodeRisk::OneShard),

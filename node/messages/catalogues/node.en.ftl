@@ -182,6 +182,8 @@ doctor-mailboxes-lost = The relay { $relay } has lost messages or gone offline. 
     .try = don’t use their data until they’re back in touch; allod relay lost lists them all
 doctor-relay-single = Customers reach you through one relay, { $relay }. If it fails or loses its messages, you won’t learn that they took their data back.
     .try = allod relay add URL, with a second relay
+doctor-codes-unfiled = One of your relays isn’t accepting your counter codes, so customers may not be able to use them.
+    .try = check this computer’s date and time, then allod relay list
 doctor-codes-dead = { $count ->
     [one] One printed code names
    *[other] { $count } printed codes name

@@ -182,6 +182,8 @@ doctor-mailboxes-lost = Le relais { $relay } a perdu des messages ou ne répond 
     .try = n’utilisez pas leurs données avant leur retour ; allod relay lost les affiche tous
 doctor-relay-single = Vos clients passent par un seul relais, { $relay }. S’il tombe en panne ou perd ses messages, vous ne saurez pas qu’ils ont repris leurs données.
     .try = allod relay add URL, avec un second relais
+doctor-codes-unfiled = Un de vos relais n’accepte pas vos codes de comptoir : vos clients risquent de ne pas pouvoir s’en servir.
+    .try = vérifiez la date et l’heure de cet ordinateur, puis allod relay list
 doctor-codes-dead = { $count ->
     [one] Un code imprimé n’indique
    *[other] { $count } codes imprimés n’indiquent

@@ -73,6 +73,11 @@ impl CardPublisher {
         self.due_at.filter(|_| self.round.is_none())
     }
 
+    /// Whether a relay has not taken a card of the last round.
+    pub(super) fn has_failed(&self) -> bool {
+        self.failures > 0
+    }
+
     /// Whether this is the id of a card that the running round has filed.
     pub(super) fn contains(&self, outbound_id: OutboundId) -> bool {
         let round = self.round.as_ref();

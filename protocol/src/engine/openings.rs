@@ -5,11 +5,15 @@
 //! back in the same post is never readable. The post is deleted at its relay after that step's
 //! commit, and a crash in between only has it read again.
 
+mod early_recalls;
 mod queue;
 
 use std::{collections::BTreeMap, time::Duration};
 
-use self::queue::{Collected, Queue};
+use self::{
+    early_recalls::EarlyRecalls,
+    queue::{Collected, Queue},
+};
 use super::EngineState;
 use crate::{
     model::{
@@ -42,6 +46,7 @@ use crate::{
 #[derive(Default)]
 pub(super) struct Openings {
     waiting: Queue,
+    early_recalls: EarlyRecalls,
     /// When the rate limit admits the next one, on the monotonic clock.
     next_turn: Duration,
     requests: BTreeMap<OutboundId, (RelationshipId, Link)>,
@@ -88,6 +93,21 @@ impl EngineState {
 
         self.openings.waiting.push(newcomer.name, sender, collected);
         self.take_next_opening(tx)
+    }
+
+    /// Receives a post from the mailbox of our counter, which takes recalls.
+    pub(super) fn on_counter_collected(
+        &mut self,
+        tx: &mut Tx<'_>,
+        post: Vec<u8>,
+    ) -> StepResult<()> {
+        if let Some(route) = EarlyRecalls::route_of(&post)
+            && Relationship::find_by_route(tx, route)?.is_none()
+        {
+            self.openings.early_recalls.keep(route, post);
+            return Ok(());
+        }
+        self.receive_posted_recall(tx, None, &post)
     }
 
     /// Takes the waiting opening whose turn it is, if the disk and the rate limit allow it.
@@ -231,6 +251,7 @@ impl EngineState {
         let Some(first) = copies.first() else {
             return Ok(false);
         };
+        let mut early_recalls = Vec::new();
         let id = match opening::examine(tx, &first.header)? {
             Examined::Void => return Ok(false),
             Examined::Known(id) => id,
@@ -242,12 +263,17 @@ impl EngineState {
                     newcomer.void(tx);
                     return Ok(false);
                 }
-                newcomer.create_relationship(tx)?.id
+                let peer = newcomer.create_relationship(tx)?;
+                early_recalls = self.openings.early_recalls.find(peer.hello_keys().my_route);
+                peer.id
             }
         };
 
         for copy in copies {
             self.on_post_collected(tx, id, &copy.post)?;
+        }
+        for post in &early_recalls {
+            self.receive_posted_recall(tx, Some(id), post)?;
         }
         // Anybody who has seen a header can put junk behind it, which must not use it up.
         match Relationship::find(tx, id)? {

@@ -26,12 +26,17 @@ use crate::{
 
 impl EngineState {
     /// Goes through a person's relationships at the start. It erases those that were not confirmed
-    /// in time, and schedules a dial to the other peers unless they are to be left alone.
+    /// in time, and closes those that were restored before the company had answered. It schedules a
+    /// dial to the other peers unless they are to be left alone.
     pub(super) fn resume_relationships(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let mut left_alone = BTreeSet::new();
-        for relationship in Relationship::load_all(tx)? {
+        for mut relationship in Relationship::load_all(tx)? {
             if erase_unconfirmed(tx, &relationship, tx.now)? {
                 continue;
+            }
+            // A restored log goes on only with the live key of the company's first answer.
+            if relationship.state == PeerState::Restored && relationship.opening.is_some() {
+                self.close_relationship(tx, &mut relationship)?;
             }
 
             if self.settings.started_by == StartCause::Code && can_wait(tx, &relationship)? {

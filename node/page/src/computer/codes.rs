@@ -110,6 +110,7 @@ pub fn counter_card(code: &CodeJson) -> Card {
 fn render_reach_tag(code: &CodeJson) -> Markup {
     match code.reach.known() {
         _ if code.risk.is(CodeRisk::Down) => tag(Tone::Bad, "systems-webhook-failing"),
+        _ if code.risk.is(CodeRisk::Unfiled) => tag(Tone::Doubt, "systems-webhook-failing"),
         Some(CodeReach::Internet) => tag(Tone::Doubt, "page-code-untested"),
         Some(CodeReach::Relay) if code.link.is_none() => tag(Tone::Doubt, "page-code-no-camera"),
         Some(CodeReach::Relay) => tag(Tone::Good, "page-code-reach-relay"),
@@ -131,6 +132,7 @@ fn render_problems(code: &CodeJson) -> Markup {
             Some(CodeReach::Nowhere) | None => (line("page-code-reach-nowhere", true)),
         }
         @match code.risk.as_ref().and_then(Word::known) {
+            Some(CodeRisk::Unfiled) => (line("code-risk-unfiled", true)),
             Some(CodeRisk::Down) => (line("page-code-risk-down", true)),
             Some(CodeRisk::OneShard) => (line("page-code-risk-one-group", false)),
             Some(CodeRisk::OneComputer) => (line("code-risk-one-computer", false)),

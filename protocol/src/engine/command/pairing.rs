@@ -104,6 +104,7 @@ impl EngineState {
             named.partition(|url| our_relays.iter().any(|relay| relay.url == *url));
 
         Ok(CodeView {
+            is_unfiled: self.card_publisher.has_failed(),
             relays,
             lost_relays,
             id: row.id,

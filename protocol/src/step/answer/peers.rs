@@ -214,6 +214,9 @@ pub struct CodeView {
     pub relays: Vec<RelayUrl>,
     /// The other relays that it names.
     pub lost_relays: Vec<RelayUrl>,
+    /// Whether one of our relays did not take our cards at the last attempt. It may be down, or
+    /// refuse them because our clock is wrong.
+    pub is_unfiled: bool,
     /// The ask that goes to whoever pairs by it.
     pub ask: Option<PairingAsk>,
     /// The URL to which its picture links.

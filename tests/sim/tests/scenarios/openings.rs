@@ -345,13 +345,24 @@ fn a_revocation_that_no_longer_fits_into_her_opening_leaves_nothing_readable() {
     street.world.stop(alice);
 
     street.wake_shop();
-    assert_eq!(
-        street
-            .world
-            .peek(street.shop, alice, "note/n0/text")
-            .map(|text| text.len()),
-        Some(10_000)
-    );
+    assert_eq!(street.city_of(alice), None);
+    let held = street.world.grant_of(street.shop, &lent.grants[0]);
+    assert_eq!(held.state, GrantState::Revoked);
+}
+
+#[test]
+fn a_recall_that_is_read_before_her_opening_ends_its_loan() {
+    let mut street = Street::new(96_024);
+    let (alice, lent) = street.waiting_loan();
+    street.world.revoke(alice, &lent.grants[0]);
+    street.world.run_for(MINUTE);
+    street.world.stop(alice);
+
+    // The post with her revocation has failed, so the relay has her loan and her recall.
+    street.withhold();
+    street.wake_shop();
+    street.deliver(street.openings_of(alice)[0]);
+    assert_eq!(street.customers().len(), 1);
     assert_eq!(street.city_of(alice), None);
 }
 
@@ -361,7 +372,12 @@ fn a_relay_that_withholds_her_revocation_gets_her_no_false_confirmation() {
     let (alice, lent) = street.waiting_loan();
     street.world.revoke(alice, &lent.grants[0]);
     street.world.stop(alice);
-    street.withhold();
+    street
+        .world
+        .relays
+        .mailboxes
+        .values_mut()
+        .for_each(BTreeMap::clear);
     street.wake_shop();
     street.deliver(street.openings_of(alice)[0]);
     assert_eq!(street.city_of(alice).as_deref(), Some("Lyon"));
@@ -438,7 +454,11 @@ fn a_restored_phone_ends_a_loan_that_the_shop_has_not_read_or_has() {
         }
 
         street.world.stop_and_restore(alice, backup);
-        street.world.revoke(alice, &lent.grants[0]);
+        let ended = street.world.grant_of(alice, &lent.grants[0]);
+        assert_eq!(
+            (ended.state, ended.purge),
+            (GrantState::Revoked, PurgeState::Awaited)
+        );
         street.world.run_for(MINUTE);
         street.world.stop(alice);
 
@@ -450,10 +470,20 @@ fn a_restored_phone_ends_a_loan_that_the_shop_has_not_read_or_has() {
 
         street.world.start(alice);
         street.world.run_for(MINUTE);
-        if !has_shop_read {
-            street.lend(alice);
-            assert_eq!(street.city_of(alice).as_deref(), Some("Lyon"));
-        }
+        let again = street.lend(alice);
+        let held = street.world.grant_of(street.shop, &again.grants[0]);
+        assert_eq!(held.state, GrantState::Active);
+    }
+}
+
+#[test]
+fn a_relay_that_refuses_the_cards_is_shown_with_the_code_until_it_takes_them() {
+    let mut street = Street::new(96_032);
+    for is_refused in [true, false] {
+        street.world.set_relay_down("one", is_refused);
+        street.world.run_for(61 * MINUTE);
+        let codes = street.world.run_ok(street.shop, command::Codes {});
+        assert_eq!(codes[0].is_unfiled, is_refused);
     }
 }
 
