@@ -115,8 +115,9 @@ json_structs! {
         words?: Vec<String>,
         at: Time,
         /// `sent`; `awaiting_terms` (nothing is lent until the company signs her terms, and she
-        /// answers its request); `not_lent` (that request has ended); `unanswered` (for three
-        /// days); `taken_back` or `given_back`.
+        /// answers its request); `terms_answered` (it has signed, declined or changed them);
+        /// `not_lent` (that request has ended); `unanswered` (for three days); `taken_back` or
+        /// `given_back`.
         state: Word<CheckInState> as String,
         /// `queued` (not sent yet), `relayed` (waiting at a relay) or `delivered`.
         delivery: Word<Delivery> as String,

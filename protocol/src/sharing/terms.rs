@@ -394,6 +394,12 @@ impl Case for Proposal {
     }
 }
 
+/// Whether a company has yet to answer terms that we have proposed to it.
+pub(crate) fn awaits_company(tx: &Tx<'_>, company: RelationshipId) -> StoreResult<bool> {
+    let is_open = |proposal: &Proposal| proposal.body.state() == NegotiationState::Proposed;
+    Ok(Proposal::load_all_with(tx, company)?.iter().any(is_open))
+}
+
 impl EntryHandler for Negotiation {
     type Row = Option<Proposal>;
     const LINES: LogMessages = &[

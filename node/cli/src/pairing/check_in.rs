@@ -103,7 +103,8 @@ pub async fn check_in(
         && args.lend
         && !lacking.is_empty()
     {
-        if consent.yes && detail.may_be_impostor() {
+        // An unproven code is refused below, for the true reason.
+        if consent.yes && detail.may_be_impostor() && preview.unproven.is_none() {
             let message = msg!("check-in-may-be-impostor", peer);
             return Err(CliError::failed(Code::Conflict, message));
         }
@@ -324,6 +325,8 @@ fn print_receipt(check_in: &OwnCheckInJson) -> CliResult {
             return print_message(msg!("check-in-given-back", peer));
         }
         (Some(CheckInState::AwaitingTerms), _) => "check-in-awaiting-terms",
+        (Some(CheckInState::TermsAnswered), _) => "check-in-terms-answered",
+        (Some(CheckInState::Unanswered), _) => "check-in-unanswered",
         (Some(CheckInState::NotLent), _) => "check-in-not-lent",
         (_, Some(Delivery::Queued) | None) => "check-in-unsent",
         (_, Some(Delivery::Relayed)) => "check-in-relayed",

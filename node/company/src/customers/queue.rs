@@ -114,18 +114,27 @@ impl ServedScans {
     }
 }
 
+/// The latest scan of each customer who has not disconnected since.
 fn latest_scans(recent: &[Activity]) -> impl Iterator<Item = &Activity> {
+    use ActivityKind::{Joined, Left, Returned};
     recent
         .iter()
-        .filter(|it| matches!(it.kind, ActivityKind::Joined | ActivityKind::Returned))
-        .unique_by(|scan| scan.person)
+        .filter(|it| matches!(it.kind, Joined | Returned | Left))
+        .unique_by(|it| it.person)
+        .filter(|it| it.kind != Left)
 }
 
 #[cfg(test)]
 mod tests {
-    use ActivityKind::{Joined, Lent, Returned};
+    use ActivityKind::{Joined, Left, Lent, Returned};
 
     use super::*;
+
+    #[test]
+    fn a_customer_who_has_disconnected_does_not_wait() {
+        let recent = [did(1, Left, 30), did(2, Joined, 20), did(1, Joined, 10)];
+        assert_eq!(waiting(&ServedScans::default(), &recent), [customer(2)]);
+    }
 
     #[test]
     fn a_served_customer_waits_again_once_she_scans_again() {

@@ -167,7 +167,12 @@ async fn show(context: PageContext, person: String) -> PageResult {
     };
     match check_in.state.known() {
         Some(CheckInState::Sent) => receipt.show_running().await,
-        Some(CheckInState::AwaitingTerms) => receipt.show_awaiting_terms(check_in),
+        Some(CheckInState::AwaitingTerms) => {
+            receipt.show_open_request(check_in, "page-receipt-terms")
+        }
+        Some(CheckInState::TermsAnswered) => {
+            receipt.show_open_request(check_in, "page-receipt-terms-answered")
+        }
         Some(CheckInState::Unanswered) => receipt.show_unanswered(),
         Some(CheckInState::TakenBack) => receipt.show_taken_back(check_in).await,
         Some(CheckInState::GivenBack) => receipt.show_ended(given_back(check_in)),
@@ -305,10 +310,10 @@ impl Receipt<'_> {
     }
 
     /// Shows that she has lent nothing, and leads to the request that stays open.
-    fn show_awaiting_terms(&self, check_in: &OwnCheckInJson) -> PageResult {
+    fn show_open_request(&self, check_in: &OwnCheckInJson, why: &'static str) -> PageResult {
         let is_unsent = delivery_of(check_in) == Delivery::Queued;
         let line = html! {
-            (self.about_company("page-receipt-terms"))
+            (self.about_company(why))
             @if is_unsent { br; span data-wait { (keep_open()) } }
         };
         let review = html! {

@@ -191,7 +191,7 @@ async fn show(context: PageContext, id: String) -> PageResult {
         return Ok(redirect(resume::HERE));
     }
     if let Some(peer) = &sheet.preview.unproven {
-        return show_unproven(&context, &id, peer);
+        return show_unproven(&context, &id, &context.load_peer(peer).await?);
     }
 
     match sheet.request() {
@@ -204,7 +204,10 @@ async fn show(context: PageContext, id: String) -> PageResult {
 
 /// Says that a code claims to be that of a known company, which has not confirmed it. A thief of
 /// the company's backup can make such a code, so nothing of it is shown.
-fn show_unproven(context: &PageContext, id: &str, peer: &str) -> PageResult {
+fn show_unproven(context: &PageContext, id: &str, company: &PeerJson) -> PageResult {
+    let peer = &company.peer;
+    // One that has never answered may have lost her first loan, and then can't confirm anything.
+    let may_never_confirm = company.number.is_none();
     let no = secondary_button_to("/", "page-not-now");
     let line = say_about("page-unproven-how", peer);
     let buttons = decision(line, no, main_button("phone-quiet-check"));
@@ -212,6 +215,7 @@ fn show_unproven(context: &PageContext, id: &str, peer: &str) -> PageResult {
     context.sheet("page-unproven-title").show(html! {
         (headline("page-unproven-title"))
         div #unproven role="alert" { (Notice::warning(say_about("page-unproven", peer))) }
+        @if may_never_confirm { (link_line(peers::claims::reconnect_path(company), "page-again-ask")) }
         (context.form(path(id).segment("check"), buttons))
     })
 }

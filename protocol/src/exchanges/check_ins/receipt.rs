@@ -19,6 +19,7 @@ use crate::{
         ask::Ask,
         grant::{Ended, Grant},
         status::DeliveryEvidence,
+        terms,
     },
     step::{
         command::{AskDirection, CheckIn, CheckInState, Delivery, OwnCheckInView, PeerState},
@@ -142,7 +143,13 @@ impl OwnCheckIn {
         }
 
         Ok(match Ask::find(tx, self.person, self.ask)? {
-            Some(ask) if !ask.is_over() => CheckInState::AwaitingTerms,
+            Some(ask) if !ask.is_over() => {
+                if terms::awaits_company(tx, self.person)? {
+                    CheckInState::AwaitingTerms
+                } else {
+                    CheckInState::TermsAnswered
+                }
+            }
             Some(_) if grants.is_empty() => CheckInState::NotLent,
             _ => CheckInState::Sent,
         })

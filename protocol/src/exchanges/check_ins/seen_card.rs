@@ -105,7 +105,7 @@ impl SeenCard {
             Some(peer) if self.has_outlived_opening(&peer) => Acquaintance::Lost(peer),
             Some(peer) => Acquaintance::Regular(peer),
             None => match company_key::find_company(tx, &company_keys)? {
-                Some(peer) if peer.is_opening_overdue(tx.wall()) && self.has_site_of(&peer) => {
+                Some(peer) if self.has_replaced_key_of_opening(tx, &peer) => {
                     Acquaintance::Lost(peer)
                 }
                 Some(peer) => return Ok(Acquaintance::Unproven(peer)),
@@ -139,13 +139,14 @@ impl SeenCard {
         Ok(())
     }
 
-    /// Whether the website of this company names the card's key. It is true if she knows of none.
-    fn has_site_of(&self, peer: &Relationship) -> bool {
+    /// Whether the company has lost the key to which her unanswered opening went. Its website must
+    /// name this card's key. If she knows of none, three days without an answer must do.
+    fn has_replaced_key_of_opening(&self, tx: &Tx<'_>, peer: &Relationship) -> bool {
         let Some(known) = &peer.their_domain else {
-            return true;
+            return peer.is_opening_overdue(tx.wall());
         };
         let claimed = self.card.domain.as_ref().map(|proof| &proof.domain);
-        claimed == Some(&known.domain) && self.is_key_named_by_site()
+        peer.opening.is_some() && claimed == Some(&known.domain) && self.is_key_named_by_site()
     }
 
     fn is_key_named_by_site(&self) -> bool {

@@ -63,6 +63,8 @@ pub enum CheckInState {
     /// The company has yet to sign her terms, so nothing is lent. Its ask is open, and she lends by
     /// answering that.
     AwaitingTerms,
+    /// It has signed, declined or changed her terms. Its ask is still open.
+    TermsAnswered,
     /// That ask has ended without a loan.
     NotLent,
     /// The company has not answered her opening for three days. It may still read it.

@@ -729,6 +729,8 @@ fn terms_that_the_card_does_not_accept_lend_nothing_until_she_answers_the_signed
     };
     world.run_ok(alice, her_own);
     world.run_for(MINUTE);
+    let waiting = receipt(&mut world, alice, seen.person);
+    assert_eq!(waiting.state, CheckInState::AwaitingTerms);
 
     let list = ListProposals {
         peer: None,
@@ -747,8 +749,8 @@ fn terms_that_the_card_does_not_accept_lend_nothing_until_she_answers_the_signed
         },
     );
     world.run_for(MINUTE);
-    let waiting = receipt(&mut world, alice, seen.person);
-    assert_eq!(waiting.state, CheckInState::AwaitingTerms);
+    let answered = receipt(&mut world, alice, seen.person);
+    assert_eq!(answered.state, CheckInState::TermsAnswered);
     assert!(world.grants(alice, Direction::Given).is_empty());
 
     let ask = world.asks(alice).remove(0).ask;

@@ -502,29 +502,35 @@ fn a_phone_that_is_moving_ends_a_loan_that_the_shop_has_not_read() {
 
 #[test]
 fn a_shop_that_is_restored_before_it_reads_gets_the_loan_only_by_a_new_tap() {
-    let mut street = Street::with_domain(96_040, Some("shop.example"));
-    let shop = street.shop;
-    let backup = street.world.nodes[shop.0].backup();
-    let (alice, lent) = street.waiting_loan();
-    street.world.stop_and_restore(shop, backup);
-    let site = street.site_of(shop);
-    street.world.run_for(MINUTE);
+    for domain in [Some("shop.example"), None] {
+        let mut street = Street::with_domain(96_040, domain);
+        let shop = street.shop;
+        let backup = street.world.nodes[shop.0].backup();
+        let (alice, lent) = street.waiting_loan();
+        street.world.stop_and_restore(shop, backup);
+        street.world.run_for(MINUTE);
+        let text = street.world.run_ok(shop, command::Codes {}).remove(0).text;
 
-    let text = street.code.text.clone();
-    let early = street.world.scan_with_site(alice, &text, site).unwrap();
-    assert_eq!((&early.known, early.unproven.is_some()), (&None, true));
+        let unconfirmed = street.world.scan(alice, &text).unwrap();
+        assert_eq!(unconfirmed.unproven.as_deref(), Some("shop"));
 
-    street.world.run_for(3 * DAY + MINUTE);
-    assert!(street.customers().is_empty());
-    let hers = receipt(&mut street.world, alice, lent.person);
-    assert_eq!(hers.state, CheckInState::Unanswered);
+        // A website confirms the new key at once. Without one, she waits for three days.
+        let mut site = street.site_of(shop);
+        if domain.is_none() {
+            site = SiteKey::Unknown;
+            street.world.run_for(3 * DAY + MINUTE);
+            let hers = receipt(&mut street.world, alice, lent.person);
+            assert_eq!(hers.state, CheckInState::Unanswered);
+        }
+        assert!(street.customers().is_empty());
 
-    let seen = street.world.scan_with_site(alice, &text, site).unwrap();
-    street.world.run_ok(alice, tap(&seen));
-    street.world.run_for(MINUTE);
-    assert_eq!(street.city_of(alice).as_deref(), Some("Lyon"));
-    let former = street.world.grant_of(alice, &lent.grants[0]);
-    assert_eq!(former.state, GrantState::Revoked);
+        let seen = street.world.scan_with_site(alice, &text, site).unwrap();
+        street.world.run_ok(alice, tap(&seen));
+        street.world.run_for(MINUTE);
+        assert_eq!(street.city_of(alice).as_deref(), Some("Lyon"));
+        let former = street.world.grant_of(alice, &lent.grants[0]);
+        assert_eq!(former.state, GrantState::Revoked);
+    }
 }
 
 #[test]
