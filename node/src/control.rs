@@ -41,6 +41,7 @@ fn all_routes() -> Routes {
     Routes::from([
         allod_app::routes(),
         allod_daemon::routes(),
+        allod_imports::routes::routes(),
         allod_person::routes(),
         allod_company::routes(),
         crate::lifecycle::routes(),

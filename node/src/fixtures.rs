@@ -24,7 +24,7 @@ use crate::{
 
 impl TestHome {
     pub fn socket(&self) -> std::path::PathBuf {
-        self.dir().join(allod_core::limits::SOCKET)
+        self.dir().join(allod_platform::home::SOCKET)
     }
 
     /// The inputs for starting a daemon in this home, on loopback ports.

@@ -20,20 +20,22 @@ use allod_cli::{
         },
     },
 };
-use allod_client::{Client, letters};
+use allod_client::Client;
 use allod_core::failure::{Failure, NodeRefusal};
-use allod_formats::{import, text::plain_json};
+use allod_filing::letters;
+use allod_formats::import;
 use allod_home::{
     config::{GatewaySettings, Settings},
     passphrase::PassphraseSources,
 };
-use allod_messages::{Lang, Messages, failure::error_json};
+use allod_messages::{Messages, failure::error_json};
 use allod_person::companies;
 use allod_platform::{
     desktop, process,
     sandbox::{self, Job},
     signals::{ShutdownCause, Signals, StopSignal},
 };
+use allod_text::untrusted::plain_json;
 use clap::{ArgMatches, Command, FromArgMatches, Parser, Subcommand, ValueEnum};
 use tokio::runtime;
 
@@ -107,7 +109,7 @@ pub fn main() -> ExitCode {
     } else {
         OutputFormat::Text
     };
-    let language = usage::find_lang_option(&typed).unwrap_or_else(Lang::from_system);
+    let language = usage::find_lang_option(&typed).unwrap_or_else(allod_home::language::of_system);
     screen::init(form, language);
 
     // A panic is printed once, in the requested form, by the code that catches it.

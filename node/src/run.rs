@@ -32,7 +32,7 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
     kind::ConfiguredKind,
     lease::{Lease, ShardEnd},
-    limits::{NETWORK_EVENTS_MAX, PREDECESSOR_TIMEOUT, SHUTDOWN_TIMEOUT, SOCKET},
+    limits::{NETWORK_EVENTS_MAX, PREDECESSOR_TIMEOUT, SHUTDOWN_TIMEOUT},
     relay::client_pool::ClientPool,
     system::wait_for_flag,
 };
@@ -47,8 +47,8 @@ use allod_daemon::{
     server::socket::{self, ClientLimits, GatewayUrl, Socket},
 };
 use allod_home::{
-    Prompt, clock,
-    clock::Clock,
+    Prompt,
+    clock::{self, Clock},
     config::{GatewaySettings, Settings, normalize_announced},
     init, logging,
     passphrase::PassphraseSources,
@@ -59,7 +59,7 @@ use allod_network::NetworkCommand;
 use allod_page::{Computer, framework::Page, server::FirstVisit};
 use allod_platform::{
     file::display_path,
-    home::{Home, HomeError, own_user},
+    home::{Home, HomeError, SOCKET, own_user},
     local_socket, process, rng, service,
     signals::{ShutdownCause, Signals},
 };

@@ -32,7 +32,7 @@ operations! {
         folder: String,
     ) {
         /// The days that a backup is kept, from 1 to 90. The default is 7.
-        #[serde(deserialize_with = "allod_formats::json::integer")]
+        #[serde(deserialize_with = "allod_text::json::integer")]
         keep: Option<u8>,
     } -> BackupsJson;
 

@@ -4,9 +4,10 @@ mod paper_bill;
 
 use std::collections::BTreeMap;
 
-pub use allod_formats::import::document::Subtype;
 use allod_protocol::model::value::Type;
 use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 pub use self::paper_bill::*;
 use crate::{Items, Standing};
@@ -480,7 +481,55 @@ json_enums! {
 
 /// Whether a sender writes through a mailing service, at which anybody can choose the same name.
 pub fn is_shared_sender(sender: &str) -> bool {
-    sender.contains(" via @") || allod_formats::import::sender_names::is_mailing_service(sender)
+    sender.contains(" via @") || allod_text::sender_names::is_mailing_service(sender)
+}
+
+/// What a document is besides its category.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
+pub enum Subtype {
+    Reminder,
+    /// It replaces an earlier invoice.
+    Correction,
+    /// A mail that names a bill without attaching it.
+    Announcement,
+    /// The customer wrote it, so an invoice is money that is owed to the person.
+    SelfBilled,
+    /// A mail or a letter that says that a price goes up.
+    PriceNotice,
+    /// It lists the payments that are to come.
+    Schedule,
+    Payslip,
+    Quote,
+    ProForma,
+    /// It confirms a payment.
+    Receipt,
+    /// A mail or a file that may be a bill, and could not be read.
+    Unread,
+}
+
+impl Subtype {
+    /// Whether it goes with the category `other`, and so with nothing that is owed.
+    #[must_use]
+    pub const fn is_other(self) -> bool {
+        !matches!(
+            self,
+            Self::Reminder | Self::Correction | Self::Announcement | Self::SelfBilled
+        )
+    }
+
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    /// Parses the word that [`Self::as_str`] returns.
+    #[must_use]
+    pub fn parse(word: &str) -> Option<Self> {
+        word.parse().ok()
+    }
 }
 
 #[cfg(test)]

@@ -2,13 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use allod_formats::{
-    import::{mail::Sender, sender_names::name_key},
-    payee::means::Means,
-};
 use allod_protocol::model::time::Timestamp;
+use allod_text::sender_names::name_key;
 
-use crate::{CorrectionJson, ImportedJson, Items, OrText, Time, Word};
+use crate::{CorrectionJson, ImportedJson, Items, Means, OrText, Sender, Time, Word};
 
 /// The prefix of a company's id, unless the company is only a peer. A petname cannot contain `/`.
 pub const ID_PREFIX: &str = "company/";

@@ -188,7 +188,7 @@ impl ListedLoanJson {
                 values.push(LentValueJson {
                     selector: selector.text(),
                     r#type: value.value_type().into(),
-                    value: allod_formats::json::to_json(value),
+                    value: allod_text::json::to_json(value),
                 });
             }
         }

@@ -2,8 +2,8 @@
 //!
 //! What a company holds is written as a category, as a path, or in the person's own words.
 
-use allod_formats::import::sender_names::name_key;
 use allod_protocol::model::postal::LINE_NAMES;
+use allod_text::sender_names::name_key;
 
 struct Category {
     name: &'static str,

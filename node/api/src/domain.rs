@@ -57,7 +57,7 @@ json_structs! {
 /// Formats a name with the registered domain first, so that `bank.example.thief.example` does not
 /// read as the bank's.
 fn display_domain(name: &str) -> String {
-    match allod_formats::text::registered_domain(name) {
+    match allod_text::sender_names::registered_domain(name) {
         Some(registered) if registered != name => format!("{registered} ({name})"),
         _ => name.to_owned(),
     }

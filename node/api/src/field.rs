@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use allod_formats::json::to_json;
 use allod_protocol::{
     exchanges::rights::RequestId,
     model::{
@@ -14,6 +13,7 @@ use allod_protocol::{
         value,
     },
 };
+use allod_text::json::to_json;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use zeroize::{Zeroize, Zeroizing};

@@ -28,7 +28,7 @@ operations! {
         /// What is asked of them once both sides are paired.
         ask: Option<PlannedAskJson>,
         /// How long it is good, in seconds; 120 unless given.
-        #[serde(deserialize_with = "allod_formats::json::integer")]
+        #[serde(deserialize_with = "allod_text::json::integer")]
         expires_s: Option<u64>,
         /// Whether the answer has the QR code.
         svg: bool,
@@ -142,7 +142,7 @@ operations! {
     /// Repeating it changes nothing, and another invoice with the same number gets 409.
     #[serde(transparent)]
     POST "/v1/people/{person}/invoices" GatewaySendInvoice[person](
-        body: allod_formats::invoice::Invoice,
+        body: crate::invoice::Invoice,
     ) -> GivenJson, routing = Customer;
 
     /// The messages between the company and a person, newest first. The feed lists a person who has
@@ -395,10 +395,10 @@ json_structs! {
         benefit: Option<String>,
         /// RFC 3339. Whoever pairs after that is not asked.
         until: Option<OrText<Timestamp>> as Option<String> =
-            ask.until.and_then(allod_formats::time_text::try_format_sortable).map(OrText::Text),
+            ask.until.and_then(allod_text::time_text::try_format_sortable).map(OrText::Text),
         /// How long the loan is to last from the moment of asking, in seconds. With `until`, the
         /// earlier end counts.
-        #[serde(default, deserialize_with = "allod_formats::json::integer")]
+        #[serde(default, deserialize_with = "allod_text::json::integer")]
         lasts_s: Option<u64> = ask.duration.map(|lasts| lasts.as_secs()),
         /// `follow` unless given, `once` or `reference`.
         mode: Option<Word<Mode>> as Option<String>,

@@ -31,7 +31,7 @@ operations! {
         #[schema(value_type = Option<String>)]
         mode: Option<Word<Mode>>,
         /// How long after our last word it may still be read, in seconds.
-        #[serde(deserialize_with = "allod_formats::json::integer")]
+        #[serde(deserialize_with = "allod_text::json::integer")]
         lease_s: Option<u64>,
         /// The terms to lend under; the person's default unless given.
         terms: Option<String>,

@@ -1,12 +1,13 @@
 //! Importing files, and listing and undoing imports.
 
-use allod_formats::import::{Format, Understood};
 use allod_protocol::step::command::{
     AboutOtherView, HeldBackView, ImportView, ImportedRecordView, UndoneView,
 };
 use serde_json::{Map, Value};
 
-use crate::{Items, Time, Word, field::IntoField, to_texts};
+use crate::{
+    Items, Time, Word, field::IntoField, file_format::Format, table::Understood, to_texts,
+};
 
 /// The word for an export with its originals, and the ending of its file.
 pub const ZIP_FORMAT: &str = "zip";

@@ -24,7 +24,7 @@ operations! {
     /// One `SELECT` over all own records: a table a kind, a column a field.
     POST "/v1/query" RunQuery(sql: String) {
         #[schema(value_type = Option<usize>, minimum = 1)]
-        #[serde(deserialize_with = "allod_formats::json::integer")]
+        #[serde(deserialize_with = "allod_text::json::integer")]
         limit: Option<NonZeroUsize>,
         after: Option<String>,
     } -> Items<QueryRowJson>;
@@ -402,3 +402,6 @@ json_structs! {
         to: String,
     }
 }
+
+/// The kind of the records that hold samples of health, such as steps or weight.
+pub const HEALTH_KIND: &str = "health";

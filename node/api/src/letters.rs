@@ -9,7 +9,7 @@ mod proceeding;
 
 use std::time::Duration;
 
-use allod_formats::text::plain;
+use allod_text::untrusted::plain;
 
 pub use self::{day::*, mail::*, moving::*, notice::*, own_reply::*, proceeding::*};
 use crate::{NextStep, RequestJson, RequestState, RightWord, SentRequestJson, Word};

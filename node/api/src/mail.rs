@@ -1,5 +1,8 @@
 //! Connecting, reading and removing mail accounts.
 
+mod sender;
+
+pub use self::sender::Sender;
 use crate::{Items, Secret, Time};
 
 /// The limit for the certificates of one mail account, in bytes.

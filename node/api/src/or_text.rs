@@ -1,7 +1,7 @@
 //! Members of requests that have a type, and that the node checks itself.
 
-use allod_formats::time_text::rfc3339;
 use allod_protocol::model::{purpose::Purpose, time::Timestamp};
+use allod_text::time_text::rfc3339;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::Text;

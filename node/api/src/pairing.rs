@@ -22,7 +22,7 @@ operations! {
     /// Opens an invitation.
     POST "/v1/invitations" Invite {
         /// How long it is good, in seconds; 120 unless given.
-        #[serde(deserialize_with = "allod_formats::json::integer")]
+        #[serde(deserialize_with = "allod_text::json::integer")]
         expires_s: Option<u64>,
         /// The label of the customer's account, which they see before they confirm: 128 bytes at
         /// most.
@@ -189,3 +189,7 @@ impl ConfirmRequest {
         account: None,
     };
 }
+
+/// How long a caller may wait for a pairing's next stage. It is below the usual timeouts of proxies
+/// and clients.
+pub const LONG_POLL: std::time::Duration = std::time::Duration::from_secs(25);

@@ -1,5 +1,8 @@
 //! The payments behind a figure.
 
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
 use crate::Listing;
 
 /// What the path of each payment's record begins with.
@@ -79,4 +82,29 @@ json_structs! {
 
 impl Listing for PaymentsJson {
     type Item = PaymentJson;
+}
+
+/// A way of paying.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum Means {
+    DirectDebit,
+    /// The company pays the person.
+    Salary,
+    /// The rent, or a standing order to a firm.
+    Rent,
+    Transfer,
+    /// By card on a web site, or through a wallet.
+    Online,
+    /// By card, with no sign of a web site.
+    Card,
+    Unknown,
+}
+
+impl Means {
+    /// Whether such a payment shows that the company knows the person's bank account.
+    #[must_use]
+    pub fn proves_account(self) -> bool {
+        matches!(self, Self::DirectDebit | Self::Salary)
+    }
 }

@@ -1,6 +1,5 @@
 //! Paired peers: their state, their names, and ending or resuming a relationship.
 
-use allod_formats::time_text;
 use allod_protocol::{
     model::{purpose::Purpose, value::Type},
     operations::peer_overview::PeerOverview,
@@ -9,6 +8,7 @@ use allod_protocol::{
     },
     wire::body::NodeKind,
 };
+use allod_text::time_text;
 
 use crate::{
     AskJson, DeliveryJson, DomainJson, DoneJson, FieldJson, GrantJson, Items, OptionalWord, OrText,

@@ -1,11 +1,11 @@
 //! Operations that write, read, search and remove records.
 
-use allod_formats::{export, json, time_text::format_sortable};
 use allod_protocol::{
     model::value::Type,
     sharing::gift,
     step::command::{ExportedRecord, FieldView, RecordView, WrittenField},
 };
+use allod_text::{json, time_text::format_sortable};
 use serde_json::{Map, Value};
 
 use crate::{DeliveryJson, Items, Listing, Time, Word};
@@ -24,7 +24,7 @@ operations! {
     /// Writes an invoice as the record `invoice/NUMBER`, and gives it to a customer for good.
     /// Repeating it changes nothing, and another invoice with the same number is refused.
     #[serde(transparent)]
-    POST "/v1/peers/{name}/invoices" SendInvoice[name](body: allod_formats::invoice::Invoice)
+    POST "/v1/peers/{name}/invoices" SendInvoice[name](body: crate::invoice::Invoice)
         -> GivenJson;
 
     /// Writes fields, all or none.
@@ -203,9 +203,9 @@ impl From<ExportedRecord> for ExportedJson {
         let mut fields = Map::new();
         for (name, field) in &exported.fields {
             let at = format_sortable(field.at);
-            let mut json = export::field_to_json(&field.value, field.version, &at, &field.source);
+            let mut json = field_to_json(&field.value, field.version, &at, &field.source);
             if field.source.starts_with(gift::SOURCE_PREFIX) {
-                json[export::ACCEPTED_MEMBER] = (!exported.unaccepted.contains(name)).into();
+                json[ACCEPTED_MEMBER] = (!exported.unaccepted.contains(name)).into();
             }
             fields.insert(name.to_string(), json);
         }
@@ -275,4 +275,25 @@ json_structs! {
         /// `value` and `type` by field name, without files.
         fields: Value as Object,
     }
+}
+
+/// The member of a field that was received as a gift. It says whether the gift is accepted.
+pub const ACCEPTED_MEMBER: &str = "accepted";
+
+/// Builds the JSON object of one field in an export. `at` is the time of this version in RFC 3339,
+/// and `source` says where the value came from, such as `typed`.
+#[must_use]
+pub fn field_to_json(
+    value: &allod_protocol::model::value::Value,
+    version: u64,
+    at: &str,
+    source: &str,
+) -> Value {
+    serde_json::json!({
+        "type": value.value_type().as_str(),
+        "value": json::to_typed_json(value),
+        "version": version,
+        "at": at,
+        "source": source,
+    })
 }

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use allod_formats::{lang::Lang, text::plain};
 pub use allod_protocol::sharing::terms::clauses::Enforcement;
 use allod_protocol::{
     model::{purpose::Purpose, time::Timestamp},
@@ -17,6 +16,7 @@ use allod_protocol::{
     },
     wire::extras::Clause,
 };
+use allod_text::{lang::Lang, untrusted::plain};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::ToSchema;

@@ -74,7 +74,7 @@ impl MaybeTime for Option<OrText<Timestamp>> {
 
 impl<T: Text + ?Sized> MaybeTime for T {
     fn timestamp(&self) -> Option<Timestamp> {
-        allod_formats::time_text::parse_rfc3339(self.as_text())
+        allod_text::time_text::parse_rfc3339(self.as_text())
     }
 }
 

@@ -31,7 +31,7 @@ impl Time {
 
 impl fmt::Display for Time {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&allod_formats::time_text::format_sortable(self.0))
+        f.write_str(&allod_text::time_text::format_sortable(self.0))
     }
 }
 

@@ -5,14 +5,14 @@ use allod_api::{
     SetAddress, WrittenJson, convert_all, deliveries_json,
 };
 use allod_core::failure::NodeRefusal;
-use allod_formats::{
-    address::{Address, Country, Line},
-    text::plain,
-};
 use allod_protocol::{
     model::{path::RecordPath, purpose::Purpose, value::Value},
     operations::addresses,
     step::command::{self, Input, SetItem},
+};
+use allod_text::{
+    address::{Address, Country, Line},
+    untrusted::plain,
 };
 
 use crate::server::{

@@ -1,4 +1,4 @@
-//! The logic that a person's node and a company's share: records, imports, peers and lending.
+//! The logic that a person's node and a company's share: records, peers and lending.
 //!
 //! [`routes`] returns the handlers of this crate as [`server::Routes`]. Each handler takes a
 //! [`server::Api`], through which it runs commands in the engine, and an operation of
@@ -26,8 +26,6 @@ pub mod events;
 pub mod files;
 mod gifts;
 mod grants;
-#[cfg(not(target_arch = "wasm32"))]
-pub mod imports;
 pub mod index;
 #[cfg(not(target_arch = "wasm32"))]
 mod listings;
@@ -85,7 +83,6 @@ pub fn routes() -> Routes {
         #[cfg(not(target_arch = "wasm32"))]
         Routes::from([
             files::routes::upload_routes(),
-            imports::routes::routes(),
             rights::answers::routes(),
             search::routes(),
         ]),

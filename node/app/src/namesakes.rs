@@ -3,11 +3,11 @@
 //! The answer is part of a preview and of an ask, so that the page and the terminal warn alike.
 
 use allod_api::NamesakeJson;
-use allod_formats::look_alike::{look_alike_key, without_number};
 use allod_protocol::{
     operations::view::ListGrants,
     step::command::{self, Direction, Page, PeerState, PeerView},
 };
+use allod_text::look_alike::{look_alike_key, without_number};
 
 use crate::server::{Api, Reply};
 

@@ -4,7 +4,6 @@
 //! hand count, since a number in the address book is somebody else's.
 
 use allod_api::AlikeJson;
-use allod_formats::json;
 use allod_messages::fields::ALSO_ME;
 use allod_protocol::{
     model::{
@@ -14,6 +13,7 @@ use allod_protocol::{
     record::SOURCE_TYPED,
     step::command::{self, AskView, FieldView, Page},
 };
+use allod_text::json;
 
 use crate::server::{Api, Reply};
 

@@ -5,12 +5,12 @@ use allod_api::{
     AddressesJson, AskJson, CompleteAddress, FieldJson, GrantDirection, GrantJson, ListAddresses,
     ListGrants, PreviewGrant, ReplaceAddress, SavedAddressJson,
 };
-use allod_formats::address::Address;
 use allod_messages::{
     fields::{ME, is_home_line, loans_following_address, loans_to_complete},
     plain,
 };
 use allod_protocol::model::refusal::Refusal;
+use allod_text::address::Address;
 use clap::Args;
 
 use crate::{

@@ -9,7 +9,6 @@ use allod_api::{
     ListAsks, ListOlderLoans, MaybeTime, ReadFields, SendAsk, SetFields, SetItemJson, ShowAsk,
     ShowPeer, TermsChoiceJson, Text, WithdrawAsk, Word, value_text,
 };
-use allod_formats::time_text;
 use allod_messages::{
     fields::{address_around, is_in_filled_address, with_address_lines},
     for_shell, plain,
@@ -23,6 +22,7 @@ use allod_protocol::{
     },
     step::command::AskState,
 };
+use allod_text::time_text;
 use clap::{Args, Subcommand};
 use itertools::Itertools;
 

@@ -7,10 +7,10 @@ use std::path::{Path, PathBuf};
 
 use allod_api::{BACKUP_RECORDS_HEADER, BACKUP_TIME_HEADER, DownloadBackup};
 use allod_core::disk_space::DiskSpace;
-use allod_formats::time_text;
 use allod_home::config::Settings;
 use allod_messages::Argument;
 use allod_protocol::model::refusal::Code;
+use allod_text::time_text;
 use clap::Args;
 use hyper::header::CONTENT_LENGTH;
 use serde::Serialize;

@@ -10,11 +10,11 @@ use allod_api::{
     SearchDirectory, SenderKind, ShowCompany, Standing, Text, UndoCorrection, Unsubscribe,
     UnsubscribeJson, UnsubscribeState, UpdateDirectory, Who,
 };
-use allod_client::imports::{
+use allod_core::failure::Failure;
+use allod_filing::imports::{
     files::{Content, file_name_of},
     survey::{SurveyMode, send_survey},
 };
-use allod_core::failure::Failure;
 use allod_formats::import::mail::Survey;
 use allod_messages::{
     corrections::{category_name, correction_message, merge_consequences},

@@ -11,12 +11,12 @@ use allod_api::{
     ForgetDownload, LentValueJson, ListCustomers, ListDownloads, ListedCustomerJson,
     ListedLoanJson, OptionalWord, value_text,
 };
-use allod_formats::address::{Address, Line};
 use allod_messages::{
     customers::{labels, recorded_name},
     fields, plain,
 };
 use allod_protocol::{model::relay::ComputedAnswer, step::command::PeerState};
+use allod_text::address::{Address, Line};
 use clap::{Args, Subcommand};
 use itertools::Itertools;
 

@@ -13,10 +13,9 @@ use allod_api::{
     Lend, ListGrants, ListOlderLoans, ListRecords, ListUses, OptionalWord, PreviewGrant,
     RevokedJson, ShowGrant, ShowPeer, UsedJson, Word, placeholder_id,
 };
-use allod_formats::time_text;
-use allod_messages::delivery::Progress;
 use allod_messages::{
     Facts,
+    delivery::Progress,
     fields::{sources_of, with_address_lines},
     for_shell,
     terms::mode_id,
@@ -30,6 +29,7 @@ use allod_protocol::{
     },
     step::command::{Delivery, GrantState, Mode, PurgeState, UnconfirmedPurge},
 };
+use allod_text::time_text;
 use clap::Args;
 
 use crate::{

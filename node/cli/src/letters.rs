@@ -13,7 +13,7 @@ use allod_api::{
     ADDRESS_PATH, AddCompany, AddLetterStep, AnswerRight, Law, LetterJson, Medium, NoticeRequest,
     OutcomeWord, RequestJson, RequestRight, RightWord, ShowMove, ShowRight, StepKind, Text,
 };
-use allod_client::letters;
+use allod_filing::letters;
 use allod_messages::letters::{refusal::LetterRefusal, wording};
 use clap::{Args, Subcommand};
 use serde_json::Value;

@@ -14,7 +14,6 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_core::{computer::blocking, own_name::derive_node_name};
-use allod_formats::time_text;
 use allod_home::{
     InitOptions,
     doctor::{examine_defences, examine_offline},
@@ -23,6 +22,7 @@ use allod_messages::{Facts, doctor::report};
 use allod_platform::process;
 use allod_protocol::{model::refusal::Code, step::command::NodeKind};
 use allod_store::postgres::PostgresStore;
+use allod_text::time_text;
 use clap::{Args, Subcommand, ValueEnum};
 use itertools::Itertools;
 use serde::Serialize;

@@ -25,6 +25,7 @@ use allod_protocol::{
     },
     step::command::{Delivery, NodeKind},
 };
+use allod_qr::{PICTURE_SIZE_MAX_BYTES, ReadError};
 use clap::{Args, Subcommand};
 use itertools::Itertools;
 use serde::Serialize;
@@ -532,7 +533,7 @@ async fn scan_invitation_picture(path: &Path) -> CliResult<String> {
     let file = &path.display().to_string();
     let mut bytes = Vec::new();
     // The read is asynchronous so that Ctrl-C works, and capped because a pipe has no size.
-    let max_bytes = qr::PICTURE_SIZE_MAX_BYTES as u64 + 1;
+    let max_bytes = PICTURE_SIZE_MAX_BYTES as u64 + 1;
     let reading = async {
         File::open(path)
             .await?
@@ -560,15 +561,13 @@ async fn scan_invitation_picture(path: &Path) -> CliResult<String> {
     Ok(text)
 }
 
-fn scan_error(error: qr::ReadError, file: &str) -> CliError {
+fn scan_error(error: ReadError, file: &str) -> CliError {
     match error {
-        qr::ReadError::NotAPicture => {
-            CliError::failed(Code::Invalid, msg!("cli-not-a-picture", file))
-        }
-        qr::ReadError::TooManyBytes { .. } | qr::ReadError::TooLarge { .. } => {
+        ReadError::NotAPicture => CliError::failed(Code::Invalid, msg!("cli-not-a-picture", file)),
+        ReadError::TooManyBytes { .. } | ReadError::TooLarge { .. } => {
             CliError::failed(Code::TooLarge, msg!("cli-picture-too-large", file))
         }
-        qr::ReadError::NoCode { width, height } => {
+        ReadError::NoCode { width, height } => {
             let width = width.to_string();
             let height = height.to_string();
             CliError::failed(Code::Invalid, msg!("cli-no-code", file, width, height))

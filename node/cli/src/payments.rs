@@ -1,8 +1,7 @@
 //! The command `spending payments`, which lists the payments behind a figure of `spending`.
 
 use allod_api::{PaymentJson, PaymentsTotalJson};
-use allod_finance::sums::categories;
-use allod_formats::payee::key;
+use allod_finance::{payee::key, sums::categories};
 use allod_messages::{
     Facts,
     insights::figures::{count_text, group_name},

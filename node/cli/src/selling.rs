@@ -9,7 +9,7 @@ use allod_api::{
     WithdrawOffer,
 };
 use allod_core::failure::Failure;
-use allod_formats::offer::{self, FILE_MAX_BYTES};
+use allod_finance::offer::{self, FILE_MAX_BYTES};
 use allod_messages::selling;
 use clap::{Args, Subcommand};
 use itertools::Itertools;

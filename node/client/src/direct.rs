@@ -3,18 +3,18 @@
 
 use std::sync::{Arc, Weak};
 
-use allod_core::system::{Environment, wait_for_flag};
-use axum::{extract::Request, response::Response};
+use allod_platform::scheduler::Scheduler;
+use axum_core::{extract::Request, response::Response};
 use futures::future::BoxFuture;
 use tokio::sync::{oneshot, watch};
 
 use crate::{ClientError, PendingAnswer, Transport, broken};
 
-/// The transport from a page to its own node. It does not keep that node alive.
+/// The transport to a node in the same process. It does not keep that node alive.
 pub struct Direct(Weak<InProcessServer>);
 
 struct InProcessServer {
-    environment: &'static dyn Environment,
+    scheduler: &'static dyn Scheduler,
     handler: Box<dyn Fn(Request) -> BoxFuture<'static, Response> + Send + Sync>,
 }
 
@@ -22,19 +22,19 @@ impl Direct {
     /// Passes requests to `handler` until `stopping` becomes true. Later ones fail with
     /// [`ClientError::NotRunning`].
     pub fn new(
-        environment: &'static dyn Environment,
-        stopping: watch::Receiver<bool>,
+        scheduler: &'static dyn Scheduler,
+        mut stopping: watch::Receiver<bool>,
         handler: impl Fn(Request) -> BoxFuture<'static, Response> + Send + Sync + 'static,
     ) -> Self {
         let server = Arc::new(InProcessServer {
-            environment,
+            scheduler,
             handler: Box::new(handler),
         });
         let direct = Self(Arc::downgrade(&server));
 
         // This task holds the only strong reference.
-        environment.spawn(Box::pin(async move {
-            wait_for_flag(stopping).await;
+        scheduler.spawn(Box::pin(async move {
+            let _ = stopping.wait_for(|is_stopping| *is_stopping).await;
             drop(server);
         }));
         direct
@@ -52,7 +52,7 @@ impl Transport for Direct {
 
         // In a task of its own, a handler runs beside its caller, and a panic breaks only this
         // request.
-        server.environment.spawn(Box::pin(async move {
+        server.scheduler.spawn(Box::pin(async move {
             tokio::select! {
                 biased;
                 response = answer => drop(caller.send(response)),
@@ -73,7 +73,7 @@ mod tests {
     use std::{future::pending, time::Duration};
 
     use allod_api::ShowStatus;
-    use allod_core::computer::COMPUTER;
+    use allod_platform::scheduler::Tokio;
     use tokio::{sync::mpsc, time::timeout};
 
     use super::*;
@@ -83,8 +83,8 @@ mod tests {
     async fn a_handler_that_panics_breaks_only_its_request() {
         let (_stop, stopping) = watch::channel(false);
         let client = Client::with_transport(
-            COMPUTER,
-            Direct::new(COMPUTER, stopping, |_| Box::pin(async { panic!("a bug") })),
+            &Tokio,
+            Direct::new(&Tokio, stopping, |_| Box::pin(async { panic!("a bug") })),
         );
         for _ in 0..2 {
             assert!(matches!(
@@ -98,14 +98,14 @@ mod tests {
     async fn neither_an_abandoned_request_nor_the_client_keeps_a_stopped_node_alive() {
         let (stop, stopping) = watch::channel(false);
         let (node, mut dropped) = mpsc::channel::<()>(1);
-        let direct = Direct::new(COMPUTER, stopping, move |_| {
+        let direct = Direct::new(&Tokio, stopping, move |_| {
             let node = node.clone();
             Box::pin(async move {
                 let _node = node;
                 pending().await
             })
         });
-        let client = Client::with_transport(COMPUTER, direct);
+        let client = Client::with_transport(&Tokio, direct);
         assert!(matches!(
             client.call_within(ShowStatus::new(), Duration::ZERO).await,
             Err(ClientError::TimedOut(_))

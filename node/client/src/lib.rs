@@ -20,22 +20,12 @@
 //! }
 //! # Ok::<(), std::io::Error>(())
 //! ```
-//!
-//! The modules have what the page and the command line both do around a request, such as reading
-//! the files to import.
 
 #![deny(missing_docs)]
 
 mod direct;
 #[cfg(not(target_arch = "wasm32"))]
-pub mod files;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod first_visit;
-#[cfg(not(target_arch = "wasm32"))]
-pub mod imports;
-pub mod lease;
-#[cfg(not(target_arch = "wasm32"))]
-pub mod letters;
 pub mod shards;
 #[cfg(not(target_arch = "wasm32"))]
 mod socket;
@@ -44,27 +34,24 @@ pub mod staff;
 
 use std::{
     collections::VecDeque,
-    io,
+    fmt, io,
     sync::{Arc, OnceLock},
     time::Duration,
 };
 
 use allod_api::{
-    ErrorBody, ErrorJson, LOGIN_HEADER, PASSPHRASE_FILE_HEADER, PASSPHRASE_HEADER,
+    ErrorBody, ErrorJson, LOGIN_HEADER, LONG_POLL, PASSPHRASE_FILE_HEADER, PASSPHRASE_HEADER,
     PASSPHRASE_NEEDED, Raw, Request as _, Url, Watch,
 };
-use allod_core::{failure::Failure, limits::LONG_POLL, system::Environment};
-use allod_messages::{Lang, failure::error_json};
-use axum::{
-    body::Bytes,
-    extract::Request,
-    http::{
-        header::{ACCEPT, CONTENT_LANGUAGE, CONTENT_TYPE, HOST},
-        request::Builder,
-    },
-    response::Response,
-};
+use allod_platform::scheduler::Scheduler;
+use allod_text::lang::Lang;
+use axum_core::{extract::Request, response::Response};
+use bytes::Bytes;
 use futures::future::BoxFuture;
+use http::{
+    header::{ACCEPT, CONTENT_LANGUAGE, CONTENT_TYPE, HOST},
+    request::Builder,
+};
 use http_body_util::{BodyExt, Full, Limited, combinators::UnsyncBoxBody};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -122,9 +109,32 @@ impl ClientError {
     }
 }
 
-impl From<Failure> for ClientError {
-    fn from(failure: Failure) -> Self {
-        Self::Rejected(Box::new(error_json(&failure).error))
+impl From<ErrorJson> for ClientError {
+    fn from(refusal: ErrorJson) -> Self {
+        Self::Rejected(Box::new(refusal.error))
+    }
+}
+
+impl fmt::Display for ClientError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NotRunning => f.write_str("The node is not running."),
+            Self::ConnectFailed(_) => f.write_str("The node's socket refused the connection."),
+            Self::TimedOut(waited) => {
+                write!(f, "The node did not answer within {} s.", waited.as_secs())
+            }
+            Self::Broken(why) => write!(f, "The node's answer could not be read: {why}"),
+            Self::Rejected(error) => f.write_str(&error.message),
+        }
+    }
+}
+
+impl std::error::Error for ClientError {
+    fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
+        match self {
+            Self::ConnectFailed(error) => Some(error),
+            _ => None,
+        }
     }
 }
 
@@ -158,7 +168,7 @@ pub trait Transport: Send + Sync {
 /// A client of one node's control API.
 #[derive(Clone)]
 pub struct Client {
-    environment: &'static dyn Environment,
+    scheduler: &'static dyn Scheduler,
     transport: Arc<OnceLock<Box<dyn Transport>>>,
     /// The passphrase in Base64, which is sent with each request.
     passphrase: OnceLock<Zeroizing<String>>,
@@ -174,10 +184,10 @@ impl Client {
     /// A client that sends its requests through this transport.
     #[must_use]
     pub fn with_transport(
-        environment: &'static dyn Environment,
+        scheduler: &'static dyn Scheduler,
         transport: impl Transport + 'static,
     ) -> Self {
-        let client = Self::detached(environment);
+        let client = Self::detached(scheduler);
         client.attach(transport);
         client
     }
@@ -185,9 +195,9 @@ impl Client {
     /// A client in the node's own process. Its requests fail as not running until
     /// [`Client::attach`] is called.
     #[must_use]
-    pub fn detached(environment: &'static dyn Environment) -> Self {
+    pub fn detached(scheduler: &'static dyn Scheduler) -> Self {
         Self {
-            environment,
+            scheduler,
             transport: Arc::default(),
             passphrase: OnceLock::new(),
             is_passphrase_from_file: false,
@@ -200,12 +210,6 @@ impl Client {
     /// Connects a client that has no transport yet, and all its clones.
     pub fn attach(&self, transport: impl Transport + 'static) {
         self.transport.get_or_init(|| Box::new(transport));
-    }
-
-    /// The timers and tasks that this client uses.
-    #[must_use]
-    pub fn environment(&self) -> &'static dyn Environment {
-        self.environment
     }
 
     /// Sends this passphrase with each further request. Clones that were made before do not.
@@ -288,7 +292,7 @@ impl Client {
         let builder = Request::builder().method(method);
         let answer = async move { read_json_body(self.send(builder, &url, body).await?).await };
         Box::pin(async move {
-            self.environment
+            self.scheduler
                 .timeout(deadline, answer)
                 .await
                 .ok_or(ClientError::TimedOut(deadline))?
@@ -348,12 +352,12 @@ impl Client {
         deadline: Duration,
     ) -> Result<Download, ClientError> {
         let opened = self
-            .environment
+            .scheduler
             .timeout(deadline, self.send(builder, url, Body::None))
             .await;
         Ok(Download {
             response: opened.ok_or(ClientError::TimedOut(deadline))??,
-            environment: self.environment,
+            scheduler: self.scheduler,
         })
     }
 
@@ -375,14 +379,14 @@ impl Client {
         }
 
         let body = match body {
-            Body::None => axum::body::Body::empty(),
+            Body::None => axum_core::body::Body::empty(),
             Body::Json(json) => {
                 builder = builder
                     .header(CONTENT_TYPE, "application/json")
                     .header(CONTENT_LANGUAGE, self.lang.as_str());
                 json.to_string().into()
             }
-            Body::Raw(body) => axum::body::Body::new(body),
+            Body::Raw(body) => axum_core::body::Body::new(body),
         };
 
         let transport = self.transport.get().ok_or(ClientError::NotRunning)?;
@@ -395,7 +399,7 @@ impl Client {
 
         let refusal = serde_json::from_slice::<ErrorJson>(&read_json_body(response).await?);
         match refusal {
-            Ok(refusal) => Err(ClientError::Rejected(Box::new(refusal.error))),
+            Ok(refusal) => Err(refusal.into()),
             Err(_) => Err(broken(status)),
         }
     }
@@ -438,7 +442,7 @@ async fn read_json_body(response: Response) -> Result<Bytes, ClientError> {
 /// A file that is being downloaded from the node.
 pub struct Download {
     response: Response,
-    environment: &'static dyn Environment,
+    scheduler: &'static dyn Scheduler,
 }
 
 impl Download {
@@ -449,7 +453,7 @@ impl Download {
     }
 
     /// The rest of the file, as the body of another response. That one breaks off if this one does.
-    pub fn into_body(self) -> axum::body::Body {
+    pub fn into_body(self) -> axum_core::body::Body {
         self.response.into_body()
     }
 
@@ -460,7 +464,7 @@ impl Download {
     pub async fn next(&mut self) -> Result<Option<Bytes>, ClientError> {
         loop {
             let frame = self
-                .environment
+                .scheduler
                 .timeout(STREAM_SILENCE, self.response.frame())
                 .await;
             let Some(frame) = frame.ok_or(ClientError::TimedOut(STREAM_SILENCE))? else {

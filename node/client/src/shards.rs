@@ -5,8 +5,8 @@ use std::{
     sync::{Arc, Mutex, OnceLock},
 };
 
-use allod_core::system::locked;
-use axum::http::{HeaderMap, request::Builder};
+use allod_platform::locked;
+use http::{HeaderMap, request::Builder};
 
 use crate::Client;
 

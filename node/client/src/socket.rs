@@ -9,9 +9,8 @@ use std::{
     time::Duration,
 };
 
-use allod_core::{computer::COMPUTER, limits::SOCKET};
-use allod_platform::local_socket;
-use axum::{body::Body, extract::Request, response::Response};
+use allod_platform::{home::SOCKET, local_socket, scheduler::Tokio};
+use axum_core::{body::Body, extract::Request, response::Response};
 use hyper::client::conn::http1;
 use hyper_util::rt::TokioIo;
 use tokio::time::{sleep, timeout};
@@ -31,7 +30,7 @@ impl Client {
     /// The client of this socket.
     #[must_use]
     pub fn for_socket(socket: PathBuf) -> Self {
-        Self::with_transport(COMPUTER, SocketTransport(socket))
+        Self::with_transport(&Tokio, SocketTransport(socket))
     }
 }
 

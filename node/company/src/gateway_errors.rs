@@ -4,8 +4,10 @@
 pub mod advice;
 
 use allod_app::server::ApiError;
-use allod_client::lease;
-use allod_core::failure::{Failure, NodeRefusal};
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    lease::responses,
+};
 use allod_messages::failure::error_json;
 use allod_protocol::model::{
     id::RelationshipId,
@@ -92,7 +94,7 @@ fn is_temporary(failure: &Failure) -> bool {
         failure.code == Code::Unreachable && failure.id.starts_with("node-company-");
     is_node_unavailable(failure)
         || lacks_shared_rows
-        || lease::is_lease_refusal(failure)
+        || responses::is_lease_refusal(failure)
         || failure.id == "node-gateway-shard-away"
 }
 

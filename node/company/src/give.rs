@@ -1,7 +1,10 @@
 //! The routes with which a company writes an invoice or another record about a customer, and sends
 //! it as a gift (`docs/protocol/lending.md` §10.5).
 
-use allod_api::{CHECK_KIND, GiveToPeer, GivenJson, INVOICE_KIND, SendInvoice, deliveries_json};
+use allod_api::{
+    CHECK_KIND, GiveToPeer, GivenJson, INVOICE_KIND, SendInvoice, deliveries_json,
+    invoice::{Invoice, InvoiceError},
+};
 use allod_app::{
     records::routes::{input_from_text, language_of},
     server::{
@@ -11,10 +14,6 @@ use allod_app::{
 };
 use allod_core::failure::NodeRefusal;
 use allod_finance::row::compact_reference;
-use allod_formats::{
-    invoice::{Invoice, InvoiceError},
-    json,
-};
 use allod_messages::Lang;
 use allod_protocol::{
     model::{
@@ -25,6 +24,7 @@ use allod_protocol::{
     },
     step::command::{self, DeliveryStatus, Input, SetItem},
 };
+use allod_text::json;
 use axum::http::HeaderMap;
 use serde_json::{Map, Value};
 

@@ -2,11 +2,6 @@
 //! programs.
 
 use allod_api::LentAddressJson;
-use allod_formats::{
-    address::{ADDRESSEE_FIELDS, Address},
-    lang::Lang,
-    text::plain,
-};
 use allod_protocol::{
     model::{
         path::{FieldName, RecordPath, Selector},
@@ -15,6 +10,11 @@ use allod_protocol::{
         value::Value,
     },
     step::command::HeldGrantView,
+};
+use allod_text::{
+    address::{ADDRESSEE_FIELDS, Address},
+    lang::Lang,
+    untrusted::plain,
 };
 
 /// Like [`describe`], but the recipient of her own address may come from any of `loans` that has the

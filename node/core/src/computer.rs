@@ -8,7 +8,11 @@ pub mod web;
 
 use std::time::Duration;
 
-use allod_platform::{file::display_path, home::HomeError};
+use allod_platform::{
+    file::display_path,
+    home::HomeError,
+    scheduler::{Scheduler, Tokio},
+};
 
 use self::connection::AgentPool;
 use crate::{
@@ -22,15 +26,17 @@ pub const COMPUTER: &dyn Environment = &NativeEnvironment;
 
 struct NativeEnvironment;
 
-impl Environment for NativeEnvironment {
+impl Scheduler for NativeEnvironment {
     fn sleep(&self, time: Duration) -> BoxFuture<'static, ()> {
-        Box::pin(tokio::time::sleep(time))
+        Tokio.sleep(time)
     }
 
     fn spawn(&self, task: BoxFuture<'static, ()>) {
-        tokio::spawn(task);
+        Tokio.spawn(task);
     }
+}
 
+impl Environment for NativeEnvironment {
     fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send>) {
         tokio::task::spawn_blocking(work);
     }

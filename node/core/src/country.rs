@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use allod_formats::address;
+use allod_text::address;
 use serde::Deserialize;
 
 /// Countries that the list names often, and whose law Allod does not know.

@@ -9,8 +9,8 @@ use std::{
     sync::{Arc, Mutex},
 };
 
-use allod_formats::time_text::format_sortable;
 use allod_protocol::step::command::WatchEvent;
+use allod_text::time_text::format_sortable;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use tokio::sync::{OwnedSemaphorePermit, watch};

@@ -5,10 +5,9 @@
 //! id of the message that explains it.
 
 mod faults;
-mod import;
 
 use allod_crypto::PhraseError;
-use allod_formats::offer::OfferError;
+use allod_platform::sandbox::Stopped;
 use allod_protocol::{
     model::refusal::{Code, Fact, Refusal},
     step::store::StoreFault,
@@ -390,7 +389,7 @@ allod_protocol::refusals! {
     NotAList { from: Text } = "node-not-a-list", Invalid;
 
     // An offer's file.
-    /// The fields are those of [`OfferError`].
+    /// The fields are those of `OfferError` in `allod-finance`.
     BadOffer { member: Text, fault: Text, detail: Text } = "node-bad-offer", Invalid;
     /// The text is no amount such as `620.00 EUR`.
     BadAmount { text: Text } = "node-bad-amount", Usage;
@@ -521,6 +520,19 @@ pub struct Failure {
 }
 
 impl Failure {
+    /// The failure for a file whose reading was aborted. `file` may be empty.
+    #[must_use]
+    pub fn from_stopped_reader(why: Stopped, file: &str) -> Self {
+        match why {
+            Stopped::NotStarted => NodeRefusal::ReaderNotStarted {}.into(),
+            _ => NodeRefusal::FileStopped {
+                file: file.to_owned(),
+                cause: why.as_str().to_owned(),
+            }
+            .into(),
+        }
+    }
+
     /// A file or directory of the home could not be read or written.
     #[must_use]
     pub fn io(path: &std::path::Path, error: &dyn std::fmt::Display) -> Self {
@@ -561,17 +573,6 @@ impl From<StoreFault> for Failure {
             StoreFault::Full => Refusal::DiskFull {}.into(),
             StoreFault::Io { detail } => NodeRefusal::StoreIo { detail }.into(),
         }
-    }
-}
-
-impl From<OfferError> for Failure {
-    fn from(error: OfferError) -> Self {
-        NodeRefusal::BadOffer {
-            member: error.member,
-            fault: error.fault.as_str().to_owned(),
-            detail: error.detail,
-        }
-        .into()
     }
 }
 

@@ -10,6 +10,8 @@
 //! waits in [`Lease::wait_until_held`]. A node with a local store always holds its lease, and none
 //! of these calls costs it anything.
 
+pub mod responses;
+
 use std::{
     sync::{Arc, Mutex},
     time::Duration,

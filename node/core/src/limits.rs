@@ -4,8 +4,6 @@ use std::time::Duration;
 
 use allod_protocol::model::limits::STEP_MAX_BYTES;
 
-/// The control socket's name in the home.
-pub const SOCKET: &str = "control.sock";
 /// Simultaneous connections to the control socket. Further ones wait in the system's backlog.
 pub const CONNECTIONS_MAX: usize = 256;
 /// Simultaneous watchers. Each holds its connection indefinitely, so this leaves most connections
@@ -20,9 +18,6 @@ pub const BODY_MAX_BYTES: usize = 1024 * 1024;
 pub const IMPORT_MAX_BYTES: usize = 256 * 1024 * 1024;
 /// How long a caller may take for its headers, and then for its body.
 pub const CALLER_DEADLINE: Duration = Duration::from_secs(10);
-/// How long a caller may wait for a pairing's next stage. It is below the usual timeouts of proxies
-/// and clients.
-pub const LONG_POLL: Duration = Duration::from_secs(25);
 /// The number of events that are kept for a watcher that reconnects.
 pub const EVENTS_RETAINED_MAX: usize = 1_024;
 /// A watcher is sent something at least this often, so that both sides notice a dead connection.

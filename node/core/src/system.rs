@@ -6,6 +6,7 @@
 use std::{self, ops::Deref, time::Duration};
 
 pub use allod_platform::locked;
+use allod_platform::scheduler::Scheduler;
 use allod_protocol::{
     model::time::Now,
     step::command::{Answer, AnyCommand, AnyOutput, Command, Output, downcast},
@@ -62,13 +63,7 @@ impl Deref for dyn System {
 }
 
 /// Timers, tasks and HTTP.
-pub trait Environment: Send + Sync + 'static {
-    /// Ends when this time has passed since the call.
-    fn sleep(&self, time: Duration) -> BoxFuture<'static, ()>;
-
-    /// Starts a task that nobody waits for.
-    fn spawn(&self, task: BoxFuture<'static, ()>);
-
+pub trait Environment: Scheduler {
     /// Starts slow work, on another thread if there is one.
     fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send>);
 
@@ -101,14 +96,7 @@ impl dyn Environment {
         timeout: Duration,
         work: F,
     ) -> impl Future<Output = Option<F::Output>> + use<F> {
-        let elapsed = self.sleep(timeout);
-        async {
-            tokio::select! {
-                biased;
-                output = work => Some(output),
-                () = elapsed => None,
-            }
-        }
+        <dyn Scheduler>::timeout(self, timeout, work)
     }
 
     /// Runs slow work where it holds up no other task.

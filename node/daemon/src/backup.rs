@@ -4,7 +4,7 @@
 
 use allod_api::{BACKUP_RECORDS_HEADER, BACKUP_TIME_HEADER, DownloadBackup};
 use allod_app::server::{Api, Reply, Routes};
-use allod_formats::time_text::format_sortable;
+use allod_text::time_text::format_sortable;
 use axum::{
     body::Body,
     http::header::{CONTENT_LENGTH, CONTENT_TYPE},

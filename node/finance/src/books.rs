@@ -5,10 +5,6 @@ mod tests;
 
 use std::{collections::BTreeSet, sync::OnceLock};
 
-use allod_formats::{
-    offer::HourRange,
-    payee::{self, means::MeansByPayee},
-};
 use allod_protocol::{sharing::gift::SOURCE_PREFIX, step::command::ImportItem, wire::offer::Price};
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
@@ -20,7 +16,9 @@ use crate::{
     corrections::{self, Correction, Corrections},
     derived,
     movement::{Movement, Movements, Role},
+    offer::HourRange,
     owner::Owner,
+    payee::{self, means::MeansByPayee},
     payment::Payment,
     readings::{self, MeterReading, Usage},
     refunds,

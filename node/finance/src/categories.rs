@@ -1,8 +1,10 @@
 //! The categories that finance adds to those of payees, and those that its rules single out.
 
-use allod_formats::payee::{category, trades};
-
-use crate::{label, row::Row};
+use crate::{
+    label,
+    payee::{category, trades},
+    row::Row,
+};
 
 /// The category of a card repayment when the card's own payments were not imported.
 pub const CARD: &str = category::CARD;

@@ -14,13 +14,13 @@ use std::{
 };
 
 use allod_core::country;
-use allod_formats::time_text::{from_jiff, to_jiff};
 use allod_protocol::model::{
     answer::Month,
     relay::{Area, ComputedAnswer},
     time::Timestamp,
     value::Scalar,
 };
+use allod_text::time_text::{from_jiff, to_jiff};
 use jiff::{Span, civil::Date, tz::TimeZone};
 use rust_decimal::{Decimal, RoundingStrategy, prelude::ToPrimitive};
 use strum::IntoStaticStr;

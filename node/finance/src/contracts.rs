@@ -8,7 +8,6 @@ mod series;
 #[cfg(test)]
 mod tests;
 
-use allod_formats::payee::category::OTHER;
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
@@ -16,6 +15,7 @@ use rust_decimal::Decimal;
 use self::series::{Evidence, Series};
 pub use self::{rhythm::Rhythm, series::is_within_percent};
 use super::{Payment, days_between};
+use crate::payee::category::OTHER;
 
 /// A contract has ended if the statements continue for more than this many days after a missed
 /// payment.

@@ -12,16 +12,14 @@ mod tests;
 
 use std::collections::HashMap;
 
-use allod_formats::{
-    import::sender_names::{name_key, short_name_key},
-    payee::Payee,
-};
+use allod_text::sender_names::{name_key, short_name_key};
 use itertools::Itertools;
 use rust_decimal::Decimal;
 
 pub(crate) use self::apply::assign_corrected_roles;
 pub use self::record::{Change, Correction, MARKER_FIELDS, RecordFields};
 pub use crate::categories::parse_category;
+use crate::payee::Payee;
 
 /// The combined corrections of one company.
 #[derive(Clone, Default)]

@@ -7,11 +7,12 @@ use std::{
     sync::LazyLock,
 };
 
-use allod_formats::payee::{PaymentTexts, key, means::Means};
+use allod_api::Means;
 use itertools::Itertools;
 use serde::Deserialize;
 
 use super::owner::Owner;
+use crate::payee::{PaymentTexts, key};
 
 type WordSet = HashSet<String>;
 

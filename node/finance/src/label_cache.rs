@@ -3,12 +3,13 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use allod_formats::payee::{Guess, Payee, PaymentTexts, means::Means};
+use allod_api::Means;
 
 use super::{
     label::{self, Label},
     owner::Owner,
 };
+use crate::payee::{Guess, Payee, PaymentTexts};
 
 /// The most labels that are remembered, and the most bytes of each. Others are read again each
 /// time.

@@ -5,8 +5,9 @@
 //! stays with its owner is not spending. All of this is guessed from labels, so what is excluded is
 //! listed with its reason, and the person's [`corrections`] override every guess.
 //!
+//! - [`payee`] finds out from a bank's label who was paid.
 //! - [`sums`] adds payments up, and [`contracts`] finds those that recur.
-//! - [`readings`] sums meter readings by day, and [`tariff`] prices an offer with them.
+//! - [`readings`] sums meter readings by day, and [`tariff`] prices an [`offer`] with them.
 //! - [`computed`] rounds all this to answers that can be shared, such as a yearly consumption.
 //!
 //! Nothing here reads the store. `allod-search` supplies the records, and caches the books.
@@ -21,7 +22,9 @@ mod derived;
 mod label;
 mod label_cache;
 mod movement;
+pub mod offer;
 mod owner;
+pub mod payee;
 mod payment;
 pub mod readings;
 mod refunds;

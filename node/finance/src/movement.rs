@@ -2,20 +2,20 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use allod_formats::payee::{self, Payee, PaymentTexts, means::Means};
+use allod_api::Means;
 use jiff::tz::TimeZone;
 use rust_decimal::Decimal;
 
 use super::{
     CARD, Payment,
     categories::typed_category,
-    label,
-    label::{Label, Party},
+    label::{self, Label, Party},
     label_cache::{LabelCache, ParsedTexts},
     owner::Owner,
     parse_amount, parse_day,
     row::{Row, compact_reference},
 };
+use crate::payee::{self, Payee, PaymentTexts};
 
 /// The most currencies, since each gets its own sums and chart. The person's rows and companies'
 /// rows count separately.

@@ -2,9 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use allod_formats::payee::{brands::Country, key};
-
 use super::row::{compact_reference, truncate_label};
+use crate::payee::{brands::Country, key};
 
 /// The length of the shortest IBAN. A shorter number may appear in a label by chance.
 const IBAN_MIN: usize = 15;

@@ -2,9 +2,11 @@
 
 use std::sync::Arc;
 
-use allod_formats::payee::{Payee, means::Means};
+use allod_api::Means;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
+
+use crate::payee::Payee;
 
 /// A payment or a refund.
 pub struct Payment {

@@ -7,13 +7,14 @@ mod timed;
 
 use std::collections::{BTreeMap, HashMap};
 
-use allod_formats::{import::direction_of, payee::key};
+use allod_text::vocabulary::direction_of;
 use jiff::{Timestamp, civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 
 pub use self::timed::MeterReading;
 use self::timed::{DayCounts, Interval, MeterDay};
 use super::{DAY_SECONDS, add_days, parse_amount, parse_day, row::Row};
+use crate::payee::key;
 
 /// The shortest day, when clocks go forward.
 const SHORT_DAY_SECONDS: i64 = 23 * 3_600;

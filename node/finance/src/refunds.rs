@@ -5,16 +5,16 @@
 
 use std::collections::BTreeMap;
 
-use allod_formats::payee::{
-    Payee,
-    category::{OTHER, TRANSFERS},
-    means::Means,
-};
+use allod_api::Means;
 use rust_decimal::Decimal;
 
 use super::{
     INCOME, INSURANCE, SHOPPING, days_between, label,
     movement::{Ledger, Movement, Role},
+};
+use crate::payee::{
+    Payee,
+    category::{OTHER, TRANSFERS},
 };
 
 /// A credit from a private person that is labelled as a refund may come this many days after the

@@ -13,13 +13,13 @@ use std::{
     ops::{Range, RangeInclusive},
 };
 
-use allod_formats::payee::{self, category};
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 use strum::VariantArray;
 
 use super::{Books, FUTURE, OWN_TRANSFER, Payment, REPAID};
+use crate::payee::{self, category};
 
 /// The category of all income.
 pub const INCOME: &str = "income";

@@ -10,7 +10,6 @@ mod criteria;
 mod tests;
 mod year;
 
-use allod_formats::offer::{Amount, HourRange};
 use allod_protocol::{
     model::value::Decimal,
     wire::offer::{Hours, Price},
@@ -23,6 +22,7 @@ pub use self::{
     criteria::{Verdict, evaluate_criterion},
     year::{CoveredMonth, ReadingYear},
 };
+use crate::offer::{Amount, HourRange};
 
 /// Prices are in millionths.
 const MILLIONTHS_A_CENT: i128 = 10_000;

@@ -6,11 +6,7 @@ use std::{
     ops::RangeInclusive,
 };
 
-use allod_formats::payee::{
-    Payee,
-    category::{OTHER, TRANSFERS},
-    means::Means,
-};
+use allod_api::Means;
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
@@ -19,6 +15,10 @@ use super::{
     INCOME, Payment, add_days, days_between,
     label::{Label, Party, card_marks},
     movement::{Ledger, Movement, Role},
+};
+use crate::payee::{
+    Payee,
+    category::{OTHER, TRANSFERS},
 };
 
 /// Two banks may book one transfer this many days apart, over a long weekend.

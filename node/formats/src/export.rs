@@ -20,11 +20,8 @@ mod table;
 
 use std::io::{self, Write};
 
-use allod_protocol::model::value::Value;
+use allod_api::ACCEPTED_MEMBER;
 use serde_json::{Value as Json, json};
-
-pub use self::table::escape_formulas;
-use crate::json::to_typed_json;
 
 /// The member that marks an export; its value is the version.
 pub const VERSION_MEMBER: &str = "allod";
@@ -34,26 +31,10 @@ pub const VERSION: u64 = 1;
 pub const RECORDS_MEMBER: &str = "records";
 /// The folder of an exported archive that holds the originals.
 pub const ORIGINALS_FOLDER: &str = "allod.originals";
-/// The member of a field that was received as a gift. It says whether the gift is accepted.
-pub const ACCEPTED_MEMBER: &str = "accepted";
-
 /// Whether this path, inside an archive or a folder, is that of an exported original.
 #[must_use]
 pub fn is_original(path: &str) -> bool {
     path.rsplit('/').nth(1) == Some(ORIGINALS_FOLDER)
-}
-
-/// Builds the JSON object of one field in an export. `at` is the time of this version in RFC 3339,
-/// and `source` says where the value came from, such as `typed`.
-#[must_use]
-pub fn field_to_json(value: &Value, version: u64, at: &str, source: &str) -> Json {
-    json!({
-        "type": value.value_type().as_str(),
-        "value": to_typed_json(value),
-        "version": version,
-        "at": at,
-        "source": source,
-    })
 }
 
 /// The format of an export. Only JSON holds everything.
@@ -162,7 +143,7 @@ impl<W: Write> ExportWriter<W> {
                 write!(
                     self.out,
                     "{comma}\n{}",
-                    crate::text::plain_json(&record.to_string())
+                    allod_text::untrusted::plain_json(&record.to_string())
                 )?;
             }
             ExportFormat::Vcard => self
@@ -207,6 +188,9 @@ fn field_texts(field: &Json) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
+    use allod_api::field_to_json;
+    use allod_api::file_format::Format;
+    use allod_protocol::model::value::Value;
     use allod_protocol::model::{
         path::{FieldName, RecordPath},
         value::{Date, Decimal, Moment, Scalar, Type},
@@ -214,7 +198,7 @@ mod tests {
     use strum::IntoEnumIterator;
 
     use super::*;
-    use crate::import::{self, Format};
+    use crate::import;
 
     fn moment(text: &str) -> Moment {
         Moment::parse(text).unwrap()
@@ -274,7 +258,7 @@ mod tests {
     ) -> Vec<u8> {
         let mut document = ExportWriter::begin(Vec::new(), format, "2026-11-24T06:00:00Z").unwrap();
         for (record, fields) in records {
-            let fields: crate::json::Members = fields
+            let fields: allod_text::json::Members = fields
                 .iter()
                 .map(|(name, value)| {
                     (

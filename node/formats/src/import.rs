@@ -25,6 +25,7 @@ pub mod document;
 mod drafts;
 mod edf;
 mod enedis;
+mod failure;
 mod formats;
 mod google_contacts;
 mod green_button;
@@ -44,13 +45,15 @@ mod qif;
 mod reasons;
 mod records;
 mod references;
-pub mod sender_names;
 mod signature;
 mod text;
 mod vcard;
-mod vocabulary;
 mod xlsx;
 
+use allod_api::{
+    file_format::Format,
+    table::{TableMap, Understood},
+};
 use allod_platform::sandbox::Stopped;
 use allod_protocol::model::{
     limits::FIELDS_PER_RECORD_MAX,
@@ -64,13 +67,7 @@ use serde::{Deserialize, Serialize};
 pub use self::{
     archive::{Archive, Member, ZIP_SIGNATURE},
     budget::Budget,
-    csv::{
-        map::{Column, TableMap, Topic},
-        memory::TableMaps,
-        meter::{ReadingSum, direction_of},
-        preview::{ColumnSample, Payment, Understood},
-    },
-    formats::{EXPORTS, Format},
+    csv::memory::TableMaps,
     reasons::{JsonFault, LooksLike, Position, Reason, Skipped},
     records::Records,
 };
@@ -182,18 +179,6 @@ pub enum ImportError {
     },
 }
 
-/// Derives a field name from free text.
-#[must_use]
-pub fn derive_field_name(words: &str) -> String {
-    names::normalise_name(words, "").unwrap_or_else(|| "note".to_owned())
-}
-
-/// Derives a record id from free text.
-#[must_use]
-pub fn derive_record_id(words: &str) -> String {
-    names::slug(words).unwrap_or_else(|| "new".to_owned())
-}
-
 /// Reads a file in this process, and decodes all its records. The node calls [`confined::read`]
 /// instead.
 ///
@@ -237,7 +222,7 @@ fn read_encoded(bytes: &[u8], hints: Hints<'_>) -> Result<EncodedImport, ImportE
         });
     }
 
-    let imported = format.read(bytes, &hints)?;
+    let imported = formats::read(format, bytes, &hints)?;
     if imported.records.is_empty() {
         let looks_like = detect::describe_empty_file(bytes, imported.format);
         return Err(ImportError::NothingFound {

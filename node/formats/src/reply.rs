@@ -11,15 +11,13 @@ mod tests;
 use std::io::{self, Cursor, Read, Seek};
 
 use allod_platform::sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped, Stream};
+use allod_text::untrusted::{plain, plain_lines};
 use itertools::Itertools;
 use mail_parser::{Message, MimeHeaders};
 use serde::{Deserialize, Serialize};
 
 pub use self::delivery::Delivery;
-use crate::{
-    mime,
-    text::{plain, plain_lines},
-};
+use crate::mime;
 
 /// The largest mail that is read. Few providers take a larger one.
 pub const MAIL_MAX_BYTES: usize = 32 * 1024 * 1024;

@@ -71,7 +71,7 @@ pub fn check_home(home: &Path) -> Check {
         }
     }
 
-    for name in [vault_file::FILE, config::FILE, allod_core::limits::SOCKET] {
+    for name in [vault_file::FILE, config::FILE, allod_platform::home::SOCKET] {
         let path = home.join(name);
         if let Some(access) = file::shared(&path) {
             return open_to_others(NAME, &path, access);

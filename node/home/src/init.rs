@@ -12,7 +12,6 @@ use std::{
 
 use allod_core::{
     failure::{Failure, NodeRefusal},
-    limits::SOCKET,
     own_name::{derive_node_name, generate_node_id},
     vault::normalized,
 };
@@ -20,7 +19,7 @@ use allod_crypto::{Protection, Vault};
 use allod_network::ports;
 use allod_platform::{
     file::{display_path, make_directory_private},
-    home::{self, Home, WithPath, create_directory, replace_file, sync_directory},
+    home::{self, Home, SOCKET, WithPath, create_directory, replace_file, sync_directory},
     local_socket, rng,
 };
 use allod_protocol::step::command::NodeKind;

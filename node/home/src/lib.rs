@@ -38,6 +38,7 @@ pub mod doctor;
 mod fixtures;
 pub mod init;
 pub mod keyring;
+pub mod language;
 pub mod logging;
 pub mod passphrase;
 pub mod relocation;

@@ -1,11 +1,11 @@
 //! Describes computed answers for people, on the page and in the terminal alike.
 
 use allod_finance::computed::{AGE_BANDS, MONTHLY_MAX, NO_CURRENCY, YEARLY_MAX_KWH};
-use allod_formats::json::scalar_to_json;
 use allod_protocol::model::{
     relay::{Area, ComputedAnswer},
     value::Scalar,
 };
+use allod_text::json::scalar_to_json;
 use serde_json::Value as Json;
 
 use crate::{Lang, Message, Messages, currency::currency_affixes, plain};

@@ -8,8 +8,8 @@ use allod_api::{
     Standing, Subtype, Url,
 };
 use allod_finance::days_between;
-use allod_formats::import::sender_names::{name_key, short_name_key};
 use allod_protocol::model::value::Type;
+use allod_text::sender_names::{name_key, short_name_key};
 use itertools::{Itertools, chain};
 use jiff::civil::Date;
 use maud::Markup;

@@ -5,7 +5,7 @@ use std::fmt::Display;
 use allod_api::{
     CustomerDeed, CustomerNameJson, DeedJson, ListedCustomerJson, Time, Word, placeholder_id,
 };
-use allod_formats::address::Line;
+use allod_text::address::Line;
 use maud::{Markup, html};
 
 use crate::{

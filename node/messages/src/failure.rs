@@ -2,8 +2,8 @@
 
 use allod_api::{ErrorBody, ErrorJson};
 use allod_core::failure::Failure;
-use allod_formats::time_text::try_format_sortable;
 use allod_protocol::model::refusal::{Code, Fact};
+use allod_text::time_text::try_format_sortable;
 use axum::http::StatusCode;
 use serde_json::{Map, Value};
 

@@ -6,10 +6,6 @@
 use std::collections::BTreeSet;
 
 use allod_api::{DocumentCategory, FieldJson, GrantJson, LabelJson, Subtype, Text};
-use allod_formats::{
-    address::{Address, Country, Line},
-    import::derive_field_name,
-};
 use allod_protocol::{
     exchanges::rights::{CONCLUDED, FORMER_VALUE, LENT_COPY},
     model::{
@@ -24,6 +20,10 @@ use allod_protocol::{
     record::labels::THEIR_LABELS,
     sharing::{gift::ID_PREFIX, summary::Summary},
     step::command::{GrantState, Mode},
+};
+use allod_text::{
+    address::{Address, Country, Line},
+    names::derive_field_name,
 };
 use itertools::Itertools;
 use maud::Markup;

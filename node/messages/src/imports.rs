@@ -2,11 +2,11 @@
 //!
 //! The terminal and the page ask the same questions, and the answers form a map.
 
-use allod_api::{MailingListJson, placeholder_id};
-use allod_core::http_client::host_of;
-use allod_formats::import::{
-    Column, ColumnSample, Payment, ReadingSum, TableMap, Topic, Understood, mail::Sender,
+use allod_api::{
+    MailingListJson, Sender, placeholder_id,
+    table::{Column, ColumnSample, Payment, ReadingSum, TableMap, Topic, Understood},
 };
+use allod_core::http_client::host_of;
 use allod_protocol::model::value::Decimal;
 use strum::{EnumString, IntoEnumIterator, IntoStaticStr};
 

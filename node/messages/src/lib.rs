@@ -64,12 +64,12 @@ mod uses;
 
 use std::{borrow::Cow, io, sync::LazyLock};
 
-use allod_formats::time_text;
-pub use allod_formats::{
-    lang::Lang,
-    text::{plain, plain_lines},
-};
 pub use allod_platform::shell::quoted as for_shell;
+use allod_text::time_text;
+pub use allod_text::{
+    lang::Lang,
+    untrusted::{plain, plain_lines},
+};
 use fluent::{FluentArgs, FluentResource, FluentValue, concurrent::FluentBundle};
 use itertools::Itertools;
 use jiff::tz::TimeZone;

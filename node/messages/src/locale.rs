@@ -10,9 +10,9 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use allod_api::MaybeTime;
 use allod_core::failure::Failure;
-use allod_formats::time_text;
 use allod_platform::sandbox::Stopped;
 use allod_protocol::model::{id::abbreviate_ids, time::Timestamp};
+use allod_text::time_text;
 use jiff::{ZonedDateTime, civil::Date, tz::TimeZone};
 use maud::{Markup, PreEscaped, Render, html};
 use rust_decimal::Decimal;

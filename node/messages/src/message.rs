@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 
 use allod_api::Time;
-use allod_formats::time_text;
 use allod_protocol::model::{refusal::Fact, time::Timestamp};
+use allod_text::time_text;
 use maud::Markup;
 use serde_json::{Map, Value};
 

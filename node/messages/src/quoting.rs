@@ -1,6 +1,6 @@
 //! Makes a stranger's text fit to stand between quotation marks.
 
-use allod_formats::text::plain;
+use allod_text::untrusted::plain;
 use itertools::Itertools;
 
 const QUOTATION_MARKS: &str =

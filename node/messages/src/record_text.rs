@@ -1,7 +1,7 @@
 //! Names and summarises a record, from its fields as the search index gives them.
 
-use allod_formats::address::Address;
 use allod_protocol::operations::customer_list::NUMBER_FIELD;
+use allod_text::address::Address;
 use itertools::Itertools;
 use serde_json::Value;
 

@@ -8,11 +8,11 @@ use allod_api::{
     RevokeOnDevice, Url,
 };
 use allod_client::ClientError;
-use allod_formats::address::{Address, Line};
 use allod_messages::{
     delivery,
     fields::{ME, is_of_address, purpose, selector_label},
 };
+use allod_text::address::{Address, Line};
 use maud::{Markup, Render, html};
 
 pub use crate::other_devices::DEVICES as HERE;

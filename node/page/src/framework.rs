@@ -41,6 +41,7 @@ use std::sync::{
 };
 
 use allod_client::Client;
+use allod_core::system::Environment;
 pub use allod_core::{relocation::Confirmation, system::locked};
 use allod_messages::Lang;
 pub use allod_messages::{
@@ -91,6 +92,7 @@ pub use self::{
 pub struct Page(Arc<PageState>);
 
 struct PageState {
+    environment: &'static dyn Environment,
     client: Client,
     host: Box<dyn Host>,
     features: &'static dyn Features,
@@ -103,11 +105,16 @@ struct PageState {
 }
 
 impl Page {
-    /// Creates the page of the node that this client calls.
+    /// Creates a page. Its requests fail as not running until a node is attached to its client.
     #[must_use]
-    pub fn new(client: Client, host: Box<dyn Host>, features: &'static dyn Features) -> Self {
+    pub fn new(
+        environment: &'static dyn Environment,
+        host: Box<dyn Host>,
+        features: &'static dyn Features,
+    ) -> Self {
         Self(Arc::new(PageState {
-            client,
+            environment,
+            client: Client::detached(environment),
             host,
             features,
             is_company: AtomicBool::default(),
@@ -115,6 +122,11 @@ impl Page {
             overview: overview::Cache::default(),
             lock_signal: watch::Sender::default(),
         }))
+    }
+
+    /// The timers, tasks and HTTP of the computer or phone that shows the page.
+    pub(crate) fn environment(&self) -> &'static dyn Environment {
+        self.0.environment
     }
 
     /// Routes all screens. Whoever serves them must refuse requests from other sites, and add the

@@ -18,11 +18,11 @@ use allod_api::{
     Text, Url,
 };
 use allod_client::ClientError;
-use allod_formats::qr;
 use allod_protocol::{
     model::refusal::Code,
     peer::pairing::invitation::{Scanned, parse_scanned},
 };
+use allod_qr::PICTURE_SIZE_MAX_BYTES;
 use axum::{
     body::Bytes,
     extract::{Multipart, State},
@@ -93,7 +93,7 @@ pub fn routes() -> Routes {
         .get("/connect/{id}/code", show_code)
         .post("/connect/{id}/words", answer_words)
         .route("/link", routing::get(link))
-        .body_limit(qr::PICTURE_SIZE_MAX_BYTES)
+        .body_limit(PICTURE_SIZE_MAX_BYTES)
 }
 
 async fn connect(context: PageContext, query: FormData) -> PageResult {
@@ -442,7 +442,7 @@ struct Codes(std::sync::Mutex<Vec<InvitedJson>>);
 
 /// Draws a text as a QR code.
 pub fn drawn(text: &str) -> Markup {
-    let code = qr::Code::new(text)
+    let code = allod_qr::Code::new(text)
         .map(|code| code.to_svg())
         .unwrap_or_default();
     // We drew this SVG ourselves, so it is not escaped. Its XML declaration does not belong in
@@ -607,7 +607,7 @@ async fn first_ask(context: &PageContext, peer: &str) -> Result<String, PageErro
         {
             return Ok(ask.ask.clone());
         }
-        context.client.environment().sleep(LOOK_EVERY).await;
+        context.page.environment().sleep(LOOK_EVERY).await;
     }
 }
 

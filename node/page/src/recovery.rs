@@ -144,7 +144,7 @@ impl SheetForm {
         let (origin, bytes, holders) = match self.backup_file.clone() {
             Some((name, bytes)) => (name, bytes, Vec::new()),
             None => {
-                let fetched = sheet.fetch_backup(context.client.environment()).await;
+                let fetched = sheet.fetch_backup(context.page.environment()).await;
                 let fetched = fetched.map_err(why_failed)?;
                 (fetched.relay, fetched.bytes.into(), fetched.holders)
             }

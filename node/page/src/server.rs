@@ -22,7 +22,7 @@ use std::{
 };
 
 use allod_api::{Secret, Unlock};
-use allod_client::{Client, Direct};
+use allod_client::Direct;
 use allod_core::{
     computer::COMPUTER,
     failure::{Failure, NodeRefusal},
@@ -237,8 +237,8 @@ impl Page {
     /// Creates the page of this home. It does not listen yet.
     #[must_use]
     pub fn for_home(home: &Path, first_visit: FirstVisit, features: &'static dyn Features) -> Self {
-        let settings =
-            PageSettings::load(home).unwrap_or_else(|| PageSettings::new(Lang::from_system()));
+        let settings = PageSettings::load(home)
+            .unwrap_or_else(|| PageSettings::new(allod_home::language::of_system()));
         Self::with_server(home, settings, Auth::default(), first_visit, features)
     }
 
@@ -271,7 +271,7 @@ impl Page {
             first_visit,
             shards: OnceLock::new(),
         };
-        Self::new(Client::detached(COMPUTER), Box::new(server), features)
+        Self::new(COMPUTER, Box::new(server), features)
     }
 
     /// Connects the page with its node, once that has started.

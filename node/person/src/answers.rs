@@ -5,8 +5,8 @@ use allod_app::{
     computed,
     server::{Api, Reply, Routes},
 };
-use allod_formats::json::scalar_to_json;
 use allod_protocol::model::{relay::ComputedAnswer, value::Scalar};
+use allod_text::json::scalar_to_json;
 use jiff::civil::Date;
 use strum::IntoEnumIterator;
 

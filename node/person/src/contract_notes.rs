@@ -16,12 +16,12 @@ use allod_finance::{
     contracts::{Contract, Rhythm},
     days_between,
 };
-use allod_formats::text::plain;
 use allod_protocol::{
     exchanges::quote_requests::ListQuoteRequests,
     model::{path::Kind, value::Value},
 };
 use allod_search::Index;
+use allod_text::untrusted::plain;
 use itertools::Itertools;
 use jiff::{Span, civil::Date};
 use rust_decimal::Decimal;

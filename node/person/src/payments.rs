@@ -19,10 +19,10 @@ use allod_finance::{
     Books,
     sums::{Filter, Flow, GroupBy, INCOME, Line, PeriodLength, REFUNDS, Total, categories},
 };
-use allod_formats::import::sender_names::name_key;
 use allod_messages::insights::decimal_text;
 use allod_protocol::model::refusal::Code;
 use allod_search::Index;
+use allod_text::sender_names::name_key;
 use itertools::Itertools;
 
 use crate::{

@@ -14,10 +14,8 @@ use allod_app::{
     records::sender::{LetterSender, load_sender},
     server::{Api, Reply, Routes},
 };
-use allod_formats::{
-    address::Line,
-    import::{document::Details, mail::is_no_reply, sender_names::name_key},
-};
+use allod_formats::import::{document::Details, mail::is_no_reply};
+use allod_text::{address::Line, sender_names::name_key};
 use rust_decimal::{Decimal, prelude::ToPrimitive};
 
 use crate::{

@@ -26,7 +26,6 @@ use allod_core::{
     system::Instant,
 };
 use allod_crypto::Vault;
-use allod_formats::time_text;
 use allod_phone_environment::BROWSER;
 use allod_platform::rng;
 use allod_protocol::{
@@ -40,6 +39,7 @@ use allod_protocol::{
         store::{Batch, Store, StoreResult},
     },
 };
+use allod_text::time_text;
 use tokio::sync::{mpsc, oneshot};
 
 use crate::{browser, home::Home};

@@ -8,7 +8,6 @@ use std::{
 };
 
 use allod_app::{relay_backup, server::Api};
-use allod_client::Client;
 use allod_core::{
     failure::{Failure, NodeRefusal},
     kind::ConfiguredKind,
@@ -104,7 +103,7 @@ pub async fn serve(
         creation_lock: AsyncMutex::default(),
         stored: AsyncMutex::new(stored),
     };
-    let page = PAGE.get_or_init(|| Page::new(Client::detached(BROWSER), Box::new(app), &Phone));
+    let page = PAGE.get_or_init(|| Page::new(BROWSER, Box::new(app), &Phone));
 
     if let Some((home, store)) = ready {
         let started = node::start(home, store, page, started_by).await;

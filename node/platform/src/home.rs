@@ -22,6 +22,8 @@ pub use self::system::sync_directory;
 use crate::file;
 pub use crate::user::{User, own_user};
 
+/// The control socket's name in the home.
+pub const SOCKET: &str = "control.sock";
 /// The name of the settings file. A folder is a home once it has this file.
 pub const SETTINGS_FILE: &str = "config.toml";
 /// The file whose lock says that a process owns the home.

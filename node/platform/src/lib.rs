@@ -13,8 +13,8 @@
 //! It supports Linux, macOS and Windows. A module holds what they share and the documentation. What
 //! differs is in its submodule `system`, which is a file named after the system.
 //!
-//! WebAssembly gets only the items of this file, [`bucket`], [`shell::quoted`], and the types of
-//! the sandbox's limits.
+//! WebAssembly gets only the items of this file, [`bucket`], [`scheduler`], [`shell::quoted`], and
+//! the types of the sandbox's limits.
 //!
 //! # Errors
 //! A function that returns an [`std::io::Result`] passes on the operating system's error, unless
@@ -40,7 +40,7 @@ pub mod bucket;
 pub mod caller;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod defences;
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(all(feature = "desktop", not(target_arch = "wasm32")))]
 pub mod desktop;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod disk;
@@ -61,6 +61,7 @@ pub mod process;
 pub mod routers;
 #[cfg_attr(target_arch = "wasm32", path = "sandbox/allowance.rs")]
 pub mod sandbox;
+pub mod scheduler;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod service;
 #[cfg_attr(target_arch = "wasm32", path = "shell/quoting.rs")]

@@ -52,7 +52,7 @@ pub struct Internet;
 
 impl Outside for Internet {
     fn now(&self) -> Timestamp {
-        allod_formats::time_text::now()
+        allod_text::time_text::now()
     }
 
     fn fetch_domain_keys(&self, domain: String) -> BoxFuture<'static, Option<Vec<String>>> {

@@ -29,7 +29,7 @@ fn error_body(failure: &Failure) -> String {
             let value = match fact {
                 Fact::Text(text) => json!(text),
                 Fact::Number(number) => json!(number),
-                Fact::Time(time) => json!(allod_formats::time_text::format_sortable(*time)),
+                Fact::Time(time) => json!(allod_text::time_text::format_sortable(*time)),
             };
             ((*name).to_owned(), value)
         })

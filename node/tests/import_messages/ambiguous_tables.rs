@@ -3,9 +3,8 @@
 
 use std::{fs, path::Path};
 
-use allod_formats::import::{
-    self, Hints, ImportError, Imported, TableMap, TableMaps, Topic, Understood,
-};
+use allod_api::table::{TableMap, Topic, Understood};
+use allod_formats::import::{self, Hints, ImportError, Imported, TableMaps};
 
 use crate::{
     kind,

@@ -3,7 +3,8 @@
 
 use std::{fs, path::PathBuf};
 
-use allod_formats::import::{self, Hints, ImportError, ImportItem, Imported, TableMap, Topic};
+use allod_api::table::{TableMap, Topic};
+use allod_formats::import::{self, Hints, ImportError, ImportItem, Imported};
 use allod_messages::Lang;
 use allod_protocol::model::path::Kind;
 

@@ -2,14 +2,16 @@
 
 use std::io::Cursor;
 
+use allod_api::file_format::Format;
 use allod_client::Client;
 use allod_core::failure::Failure;
+use allod_finance::{offer, payee};
 use allod_formats::{
     import::{
-        self, Archive, Format, Hints, Records, health,
+        self, Archive, Hints, Records, health,
         mail::{HeaderSummary, Provider, ResultsHeader, Survey},
     },
-    json, offer, payee, reply,
+    reply,
 };
 use allod_messages::{Lang, Message, Messages};
 use allod_protocol::model::{
@@ -18,6 +20,7 @@ use allod_protocol::model::{
     time::Timestamp,
     value::{Type, Value},
 };
+use allod_text::json;
 use strum::IntoEnumIterator;
 use tokio::io::AsyncReadExt;
 
@@ -179,7 +182,7 @@ pub fn health(bytes: &[u8]) {
     };
 
     let figures = |mut records: Records| {
-        records.retain(|kind, _| kind != health::KIND);
+        records.retain(|kind, _| kind != allod_api::HEALTH_KIND);
         records
     };
     let once = merge(Vec::new());

@@ -83,7 +83,7 @@ impl Caller {
 #[must_use]
 pub fn quote_request(number: u32, relay: &RelayUrl) -> Vec<u8> {
     let last_day =
-        u16::try_from(allod_formats::time_text::now().day() + 7).expect("the year is before 2149");
+        u16::try_from(allod_text::time_text::now().day() + 7).expect("the year is before 2149");
     let area = Area::parse("FR").expect("a country");
     let need = Need {
         category: Category::Energy,

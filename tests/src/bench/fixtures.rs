@@ -3,7 +3,6 @@
 use std::{fmt::Write, time::Duration};
 
 use allod_crypto::{AgreementIdentity, RelationshipSecret, SecretKey, SigningIdentity};
-use allod_formats::time_text;
 use allod_protocol::{
     model::{
         id::{LogId, RouteId},
@@ -18,6 +17,7 @@ use allod_protocol::{
     },
     wire::body::Profile,
 };
+use allod_text::time_text;
 use getrandom::SysRng;
 use rand_core::{Rng, UnwrapErr};
 

@@ -1,7 +1,7 @@
 //! The benchmark's table: the ten rows that users feel, from one run on the default engine.
 
-use allod_formats::time_text;
 use allod_store::EngineName;
+use allod_text::time_text;
 
 use super::{
     bank, change, customers,

@@ -6,14 +6,15 @@
 use std::{hint::black_box, time::Instant};
 
 use allod_finance::{
+    offer,
     readings::MeterReading,
     tariff::{self, ReadingYear, Verdict},
 };
-use allod_formats::{offer, time_text};
 use allod_protocol::{
     model::{relay::ComputedAnswer, value::Scalar},
     wire::offer::Offer,
 };
+use allod_text::time_text;
 use serde_json::json;
 
 use super::measure::{Series, print, verdict};

@@ -7,6 +7,7 @@
 use std::{
     collections::{BTreeMap, BTreeSet},
     path::{Path, PathBuf},
+    process::Command,
 };
 
 use allod_harness::root;
@@ -34,7 +35,7 @@ const FOLDERS: [&str; 12] = [
     "engine",
 ];
 
-pub const CRATES: [&str; 23] = [
+pub const CRATES: [&str; 26] = [
     "crypto",
     "protocol",
     "node",
@@ -45,9 +46,11 @@ pub const CRATES: [&str; 23] = [
     "node/company",
     "node/core",
     "node/daemon",
+    "node/filing",
     "node/finance",
     "node/formats",
     "node/home",
+    "node/imports",
     "node/mail",
     "node/relay",
     "node/messages",
@@ -58,6 +61,25 @@ pub const CRATES: [&str; 23] = [
     "node/qr",
     "node/search",
     "node/store",
+    "node/text",
+];
+
+/// Our crates and the libraries that read files, speak mail or write PDF.
+const FILES_AND_MAIL: [&str; 14] = [
+    "allod-filing",
+    "allod-formats",
+    "allod-imports",
+    "allod-mail",
+    "calamine",
+    "calcard",
+    "chardetng",
+    "lettre",
+    "lopdf",
+    "mail-builder",
+    "mail-parser",
+    "pdf-extract",
+    "pdf-writer",
+    "zip",
 ];
 
 /// The imports between siblings in all folders of a crate. Those between a module and its own
@@ -118,11 +140,13 @@ fn each_folder_of_the_protocol_imports_only_those_below_it() {
 fn no_interface_depends_on_logic_and_a_person_and_a_company_not_on_each_other() {
     let apart: [(&[&str], &[&str]); 3] = [
         (
-            &["api", "messages", "client", "page", "cli"],
-            &["app", "person", "company", "daemon", "page", "cli"],
+            &["api", "messages", "client", "filing", "page", "cli"],
+            &[
+                "app", "imports", "person", "company", "daemon", "page", "cli",
+            ],
         ),
         (
-            &["app", "person"],
+            &["app", "imports", "person"],
             &["person", "company", "daemon", "page", "cli"],
         ),
         (
@@ -137,6 +161,61 @@ fn no_interface_depends_on_logic_and_a_person_and_a_company_not_on_each_other() 
             assert!(wrong.is_empty(), "{name} depends on {wrong:?}");
         }
     }
+}
+
+#[test]
+fn the_core_needs_no_file_reader_mail_or_pdf_library() {
+    assert_eq!(compiled_for("allod-node", &FILES_AND_MAIL), FILES_AND_MAIL);
+    for package in ["allod-api", "allod-client", "allod-core", "allod-store"] {
+        let wrong = compiled_for(package, &FILES_AND_MAIL);
+        assert!(wrong.is_empty(), "{package} depends on {wrong:?}");
+    }
+}
+
+#[test]
+fn the_client_needs_no_server_no_tls_and_no_desktop() {
+    let heavy = [
+        "allod-core",
+        "allod-messages",
+        "axum",
+        "libp2p",
+        "open",
+        "rustls",
+    ];
+    assert_eq!(compiled_for("allod-node", &heavy), heavy);
+
+    let wrong = compiled_for("allod-client", &heavy);
+    assert!(wrong.is_empty(), "the client depends on {wrong:?}");
+}
+
+/// Those of `names` that cargo compiles for a program which depends on this package alone.
+fn compiled_for<'n>(package: &str, names: &[&'n str]) -> Vec<&'n str> {
+    let output = Command::new(env!("CARGO"))
+        .args([
+            "tree",
+            "--frozen",
+            "--edges",
+            "normal,build",
+            "--prefix",
+            "none",
+        ])
+        .args(["--package", package])
+        .current_dir(root())
+        .output()
+        .unwrap();
+    assert!(
+        output.status.success(),
+        "{}",
+        String::from_utf8_lossy(&output.stderr)
+    );
+
+    let tree = String::from_utf8(output.stdout).unwrap();
+    let compiled = BTreeSet::from_iter(tree.lines().filter_map(|line| line.split(' ').next()));
+    names
+        .iter()
+        .copied()
+        .filter(|name| compiled.contains(name))
+        .collect()
 }
 
 /// Our crates that the manifest of this one reaches, also through others, on any target and in its

@@ -2,8 +2,9 @@
 
 use std::fs;
 
+use allod_api::file_format::Format;
 use allod_formats::import::{
-    self, Format, Hints, ImportError,
+    self, Hints, ImportError,
     document::{self, DOCUMENT_JOB, DOCUMENT_MAX_BYTES},
 };
 use allod_harness::{Engine, World};

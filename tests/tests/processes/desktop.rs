@@ -2,11 +2,11 @@
 
 use std::{fs, path::Path, process::Command, time::Duration};
 
-use allod_formats::time_text;
 use allod_harness::{
     BackgroundCommand, Engine, World, binary, desktop::Desktop, eventually, http::Http, pair,
     require_tools, root, until,
 };
+use allod_text::time_text;
 use dbus::{Message, blocking::Connection, channel::Channel};
 
 /// What a program printed; it must succeed.

@@ -323,7 +323,7 @@ fn a_web_site_connects_an_invented_customer_whose_request_a_system_answers() {
     );
     assert!(text(&invited["svg"]).starts_with("<svg"));
     let link = format!("https://app.example/#{}", text(&invited["invitation"]));
-    let picture = allod_formats::qr::Code::new(&link).unwrap().to_svg();
+    let picture = allod_qr::Code::new(&link).unwrap().to_svg();
     assert_eq!(invited["link"], link);
     assert!(picture.ends_with(&*text(&invited["svg"])));
     let pairing = format!("/v1/pairings/{}", text(&invited["id"]));

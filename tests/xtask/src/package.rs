@@ -41,11 +41,11 @@ const LICENCES: [(&str, &str); 4] = [
     ("LICENSE-MIT", "share/doc/allod/LICENSE-MIT"),
     ("LICENSE-APACHE", "share/doc/allod/LICENSE-APACHE"),
     (
-        "node/formats/src/payee/brands/LICENSE-open.md",
+        "node/finance/src/payee/brands/LICENSE-open.md",
         "share/doc/allod/LICENSE-name-suggestion-index",
     ),
     (
-        "node/formats/src/address/NOTICE.md",
+        "node/text/src/address/NOTICE.md",
         "share/doc/allod/NOTICE-addresses",
     ),
 ];
@@ -64,8 +64,8 @@ const IN_INSTALLER: [&str; 7] = [
     "README.md",
     "LICENSE-MIT",
     "LICENSE-APACHE",
-    "node/formats/src/payee/brands/LICENSE-open.md",
-    "node/formats/src/address/NOTICE.md",
+    "node/finance/src/payee/brands/LICENSE-open.md",
+    "node/text/src/address/NOTICE.md",
 ];
 
 const PATH_QUERIES: [&str; 4] = [

@@ -11,7 +11,7 @@ use std::{
 };
 
 /// The directories that mutants change.
-const SOURCES: [&str; 21] = [
+const SOURCES: [&str; 24] = [
     "crypto/src",
     "protocol/src",
     "node/api/src",
@@ -21,9 +21,11 @@ const SOURCES: [&str; 21] = [
     "node/company/src",
     "node/core/src",
     "node/daemon/src",
+    "node/filing/src",
     "node/finance/src",
     "node/formats/src",
     "node/home/src",
+    "node/imports/src",
     "node/relay/src",
     "node/messages/src",
     "node/network/src",
@@ -33,6 +35,7 @@ const SOURCES: [&str; 21] = [
     "node/search/src",
     "node/src",
     "node/store/src",
+    "node/text/src",
 ];
 
 pub struct Mutant {

@@ -17,9 +17,10 @@ const ARM: &str = "aarch64-unknown-linux-gnu";
 const MACOS: &str = "aarch64-apple-darwin";
 pub const WASM: &str = "wasm32-unknown-unknown";
 /// The crates that a phone runs, which need no operating system.
-const PORTABLE: [&str; 15] = [
+const PORTABLE: [&str; 16] = [
     "crypto",
     "protocol",
+    "text",
     "formats",
     "api",
     "core",

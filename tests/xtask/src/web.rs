@@ -30,7 +30,7 @@ const OF_SHELL: [&str; 6] = [
 const OF_PAGE: [&str; 3] = ["page.js", "style.css", "icon.svg"];
 const SHELL: &str = "node/phone/web";
 /// The notice for the table of countries, which is in the app.
-const ADDRESS_NOTICE: &str = "node/formats/src/address/NOTICE.md";
+const ADDRESS_NOTICE: &str = "node/text/src/address/NOTICE.md";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Build {

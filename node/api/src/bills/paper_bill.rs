@@ -1,8 +1,7 @@
 //! A bill on paper, which the person adds as a photo and three values.
 
-use allod_formats::{import::document::is_pdf, photo::PhotoFormat};
-
 use super::DocumentJson;
+use crate::file_format::{PhotoFormat, is_pdf};
 
 operations! {
     /// Adds a bill whose values the person typed. The body is its photo (JPEG, PNG, WebP or HEIC)

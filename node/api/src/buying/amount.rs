@@ -2,7 +2,6 @@
 
 use std::fmt;
 
-use allod_formats::offer::Amount;
 use allod_protocol::model::value;
 use rust_decimal::Decimal;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error};
@@ -13,15 +12,6 @@ use utoipa::ToSchema;
 pub struct OfferAmount {
     pub number: Decimal,
     pub currency: String,
-}
-
-impl From<Amount> for OfferAmount {
-    fn from(amount: Amount) -> Self {
-        Self {
-            number: OfferNumber::from_cents(amount.cents).0,
-            currency: amount.currency,
-        }
-    }
 }
 
 impl Serialize for OfferAmount {
@@ -83,23 +73,6 @@ impl<'de> Deserialize<'de> for OfferNumber {
         match String::deserialize(deserializer)?.as_str() {
             "" => Ok(Self(Decimal::ZERO)),
             text => text.parse().map(Self).map_err(D::Error::custom),
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_amount_keeps_its_sign_and_both_decimals() {
-        for (cents, text) in [(0, "0.00 EUR"), (-5, "-0.05 EUR"), (62_000, "620.00 EUR")] {
-            let amount = OfferAmount::from(Amount {
-                cents,
-                currency: "EUR".to_owned(),
-            });
-            assert_eq!(serde_json::json!(amount), text);
-            assert!(serde_json::from_value::<OfferAmount>(text.into()).unwrap() == amount);
         }
     }
 }

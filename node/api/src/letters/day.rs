@@ -1,7 +1,7 @@
 //! A day of the calendar, as letters and their deadlines use it.
 
-use allod_formats::time_text::parse_rfc3339;
 use allod_protocol::model::time::Timestamp;
+use allod_text::time_text::parse_rfc3339;
 use jiff::{
     civil::{Date, Weekday},
     tz::TimeZone,

@@ -3,7 +3,7 @@
 //! A mailing is `Unknown -> Sent | Refused`, and a bounce ends it as `Bounced`. It is stored as
 //! `Unknown` before the server gets the letter, so that is what a crash leaves behind.
 
-use allod_formats::time_text::parse_rfc3339;
+use allod_text::time_text::parse_rfc3339;
 
 use crate::{Day, LetterStep, Medium, Proceeding, StepKind};
 
@@ -66,7 +66,7 @@ json_structs! {
         to: String,
         at: String,
         /// The index of the letter among the steps.
-        #[serde(deserialize_with = "allod_formats::json::integer")]
+        #[serde(deserialize_with = "allod_text::json::integer")]
         letter: u64,
         outcome: MailingOutcome,
     }

@@ -1,8 +1,6 @@
 //! The two notices about a contract: its cancellation, and a move.
 
-use allod_formats::payee::means::Means;
-
-use crate::{CompanyJson, Day, Who};
+use crate::{CompanyJson, Day, Means, Who};
 
 json_structs! {
     /// What a cancellation needs to know about a company.

@@ -69,7 +69,7 @@ json_structs! {
         /// It has no Message-ID if the person sent the reply by hand.
         mailing: Mailing,
         /// How many steps came before it.
-        #[serde(deserialize_with = "allod_formats::json::integer")]
+        #[serde(deserialize_with = "allod_text::json::integer")]
         after: u64,
         /// The mail that it answers.
         reply: String,

@@ -1,6 +1,6 @@
 //! One request by letter: what was asked, and each step since. Steps are only ever added.
 
-use allod_formats::import::derive_record_id;
+use allod_text::names::derive_record_id;
 
 use crate::{
     ContractNotice, Day, Law, Letter, LetterMove, LetterReply, Mailing, Medium, MoveRole, OwnReply,
@@ -279,7 +279,7 @@ json_structs! {
     #[serde(default)]
     pub struct AnswerContents {
         files: Vec<AnswerFile>,
-        #[serde(default, deserialize_with = "allod_formats::json::integer")]
+        #[serde(default, deserialize_with = "allod_text::json::integer")]
         records: u64,
         /// The names of the fields of those records.
         things: Vec<String>,
@@ -302,7 +302,7 @@ json_structs! {
         name: String,
         /// The record that holds its bytes; empty if it is too large to keep.
         kept: String,
-        #[serde(default, deserialize_with = "allod_formats::json::integer")]
+        #[serde(default, deserialize_with = "allod_text::json::integer")]
         records: u64,
         /// Records of it were left out, since a loan would have passed them on.
         would_leave?: bool,

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use allod_formats::time_text::format_sortable;
 use allod_protocol::{
     exchanges::rights::{
         self, COMPANY_LOG, CONCLUDED, FORMER_VALUE, LENT_COPY, Outcome, Right, SystemOutcome,
@@ -11,6 +10,7 @@ use allod_protocol::{
     model::path::Kind,
     record::labels::THEIR_LABELS,
 };
+use allod_text::time_text::format_sortable;
 use serde_json::Value;
 
 use crate::{FieldJson, RecipientJson, Time, Word, convert_all, to_texts};

@@ -1,10 +1,10 @@
 //! The routes `/v1/files`, which store a file of a company's answer and download any stored file.
 
 use allod_api::{
-    DownloadFile, FILE_NAME_HEADER, INVOICE_KIND, StoredFileJson, UploadFile, safe_name_for,
+    DownloadFile, FILE_NAME_HEADER, INVOICE_KIND, StoredFileJson, UploadFile, file_format::is_pdf,
+    invoice::ORIGINAL_FIELDS, safe_name_for,
 };
 use allod_core::failure::NodeRefusal;
-use allod_formats::{import::document, invoice::ORIGINAL_FIELDS};
 use allod_protocol::{
     model::value::{Scalar, Value},
     sharing::gift,
@@ -99,11 +99,7 @@ async fn download_invoice_original(api: &Api, id: &str) -> Reply<Response> {
         .ok_or(NodeRefusal::NoFile {})?
         .to_string();
     let stem = name.rsplit_once('.').map_or(&*name, |(stem, _)| stem);
-    let extension = if document::is_pdf(&bytes) {
-        "pdf"
-    } else {
-        "xml"
-    };
+    let extension = if is_pdf(&bytes) { "pdf" } else { "xml" };
     let name = safe_name_for(&format!("{stem}.{extension}"), &bytes);
     Ok((download_headers(&name, bytes.len() as u64), bytes).into_response())
 }

@@ -3,9 +3,10 @@
 //! It needs no bank statement and no file reader, so a phone runs it too. An invoice can replace or
 //! credit only another of the same sender.
 
-use allod_api::{INVOICE_KIND, InvoiceJson, InvoiceState, Items, ListInvoices};
+use allod_api::{
+    INVOICE_KIND, InvoiceJson, InvoiceState, Items, ListInvoices, invoice::format_with_cents,
+};
 use allod_finance::days_between;
-use allod_formats::invoice::format_with_cents;
 use allod_messages::{fields::split_path, plain, record_text::text_in};
 use allod_protocol::{
     model::{time::Timestamp, value::Date},

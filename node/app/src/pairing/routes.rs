@@ -7,14 +7,11 @@
 use std::{collections::VecDeque, sync::Mutex, time::Duration};
 
 use allod_api::{
-    AcceptInvitation, CancelInvitations, ConfirmPairing, Invite, InvitedJson, ListInvitations,
-    MovedJson, PairingJson, PlannedAskJson, ReportMove, ShowPairing, Time, convert_all,
+    AcceptInvitation, CancelInvitations, ConfirmPairing, Invite, InvitedJson, LONG_POLL,
+    ListInvitations, MovedJson, PairingJson, PlannedAskJson, ReportMove, ShowPairing, Time,
+    convert_all,
 };
-use allod_core::{
-    failure::Failure,
-    limits::{LONG_POLL, PAIRINGS_SHOWN_MAX},
-    system::locked,
-};
+use allod_core::{failure::Failure, limits::PAIRINGS_SHOWN_MAX, system::locked};
 use allod_messages::failure::error_json;
 use allod_protocol::{
     model::{

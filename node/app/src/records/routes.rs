@@ -5,7 +5,6 @@ use allod_api::{
     RecordJson, RemovePath, RemovedJson, SetFields, SetItemJson, Time, WrittenJson, convert_all,
     deliveries_json,
 };
-use allod_formats::json;
 use allod_messages::{Lang, typed};
 use allod_protocol::{
     exchanges::rights::CONCLUDED,
@@ -23,6 +22,7 @@ use allod_protocol::{
     },
     step::command::{self, Input, Page, ReadContext, SetItem},
 };
+use allod_text::json;
 use axum::http::{HeaderMap, header::CONTENT_LANGUAGE};
 use data_encoding::BASE64;
 

@@ -1,11 +1,11 @@
 //! The person's name and address for use as a letter's sender.
 
-use allod_formats::{
+use allod_messages::letter_format::is_email;
+use allod_protocol::step::command::{self, FieldView};
+use allod_text::{
     address::{Address, Line},
     json,
 };
-use allod_messages::letter_format::is_email;
-use allod_protocol::step::command::{self, FieldView};
 use serde_json::Value as Json;
 
 use crate::server::{Api, Reply, input::parse_path};

@@ -7,13 +7,14 @@ use allod_api::{
     ChosenOfferJson, DealingsJson, ListAgeChecks, PassOn, ReadLent, ReadLentJson, ReadValueJson,
     ShowDealings, Time, to_texts,
 };
-use allod_formats::{json, offer, time_text};
+use allod_finance::offer;
 use allod_protocol::{
     exchanges::offers,
     model::{path::Selector, purpose::Purpose, time::Timestamp},
     operations::{checks::ListChecks, peer_overview::ReadPeerOverview},
     step::command::{self, Mode, Page, Usage},
 };
+use allod_text::{json, time_text};
 use jiff::tz::TimeZone;
 
 use crate::{

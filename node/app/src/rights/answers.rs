@@ -4,14 +4,17 @@ use allod_api::{
     AnswerRight, GuessesJson, OutcomeWord, PreviewRight, RecipientJson, RightCorrectionJson,
     RightPreviewJson, SentRequestJson, convert_all,
 };
-use allod_formats::json;
 use allod_protocol::{
     exchanges::rights::{self, Explanation, RequestStep},
     model::limits::SELECTORS_MAX,
     operations::fulfil::{self, clues::GatherClues},
 };
+use allod_text::json;
 
-use super::{parts, unlinked_records, unlinked_records::ManualSearch};
+use super::{
+    parts,
+    unlinked_records::{self, ManualSearch},
+};
 use crate::server::{
     Api, Reply, Routes, bad_parameter, input::parse_record_path, parse_optional_timestamp,
 };

@@ -7,7 +7,6 @@ use allod_api::{
     WaitingForJson,
 };
 use allod_core::failure::Failure;
-use allod_formats::json::{from_json, infer_scalar};
 use allod_protocol::{
     exchanges::rights::SystemKeeps,
     model::{
@@ -19,6 +18,7 @@ use allod_protocol::{
     operations::fulfil::parts::{ListOpenRequests, PutPart, SystemRecord},
     step::command::Page,
 };
+use allod_text::json::{from_json, infer_scalar};
 
 use crate::server::{
     Api, Reply, Routes, bad_parameter,

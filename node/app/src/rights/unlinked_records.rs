@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use allod_api::{EvidenceJson, GuessesJson, SameWord, UnlinkedJson};
-use allod_formats::payee::key;
+use allod_finance::payee::key;
 use allod_messages::{fields::ME, record_text::text_in};
 use allod_protocol::{
     exchanges::rights::path_covers,

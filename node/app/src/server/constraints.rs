@@ -4,7 +4,6 @@
 //! each rule is stated once, by name.
 
 use allod_core::limits::{PAGE_MAX, PASSPHRASE_MAX_BYTES};
-use allod_formats::import;
 use allod_protocol::{
     model::{
         limits::{
@@ -94,7 +93,7 @@ fn field_constraints(owner: &str, name: &str) -> Vec<Keyword> {
         (_, "purpose") => one_of_words(Purpose::all()),
         (_, "purposes") => list_of_strings(0, field_constraints(owner, "purpose")),
         (_, "for") => one_of_words(Purpose::all().chain(sets::CLASSES).chain([sets::ALL])),
-        (_, "format") => one_of_words(import::Format::WORDS.iter().copied()),
+        (_, "format") => one_of_words(allod_api::file_format::Format::WORDS.iter().copied()),
         ("SetItemJson", "type") => {
             one_of_words(value::Type::iter().map(|value_type| value_type.as_str()))
         }

@@ -9,11 +9,11 @@ use std::sync::Arc;
 use allod_api::{
     LetOthersReach, ListOfKind, Operation, ReadHistory, Route, RunQuery, Search, SetReach,
 };
-use allod_formats::import::document::iban;
 use allod_protocol::{
     back_office::{audit, staff::CheckAccounts},
     model::refusal::Code,
 };
+use allod_text::iban;
 use axum::{http::request::Parts, response::Response};
 use serde_json::Value;
 

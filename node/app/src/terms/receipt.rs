@@ -1,18 +1,20 @@
 //! Renders a receipt as JSON-LD, following ISO/IEC TS 27560 with the DPV 2.3 vocabulary.
 
-use allod_formats::time_text::format_sortable;
 use allod_messages::{Facts, Lang, Messages};
 use allod_protocol::{
     model::path::Selector,
     sharing::{
         agreement::find_texts,
         grant::hex,
-        terms,
-        terms::{StepSignature, Verb, receipt, receipt::Receipt},
+        terms::{
+            self, StepSignature, Verb,
+            receipt::{self, Receipt},
+        },
     },
     step::command::Mode,
     wire::extras,
 };
+use allod_text::time_text::format_sortable;
 use serde::Serialize;
 use serde_json::{Value, json};
 

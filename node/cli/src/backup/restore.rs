@@ -10,17 +10,17 @@ use std::{
 };
 
 use allod_api::ReviewJson;
-use allod_client::imports::files::CountingFile;
 use allod_core::{
     backup::ClosedBackup, computer::COMPUTER, kind::ConfiguredKind, restore::fetch_backup,
 };
-use allod_formats::time_text::format_sortable;
+use allod_filing::imports::files::CountingFile;
 use allod_home::{
     RestoreOptions,
     config::{self, Settings},
     restore::read_backup,
 };
 use allod_store::EngineName;
+use allod_text::time_text::format_sortable;
 use clap::{Args, ValueEnum};
 use serde::Serialize;
 use tokio::task::spawn_blocking;

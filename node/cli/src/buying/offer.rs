@@ -9,7 +9,7 @@ use allod_api::{
     ListFollowed, OfferIdJson, PreviewChoice, RemoveTypedOffer, Request, Text, TypeOffer,
     UnblockDomain, UnfollowOffers,
 };
-use allod_formats::offer::FILE_MAX_BYTES;
+use allod_finance::offer::FILE_MAX_BYTES;
 use allod_messages::{buying, for_shell};
 use clap::{Args, Subcommand};
 use itertools::Itertools;

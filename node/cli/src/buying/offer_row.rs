@@ -4,13 +4,14 @@ use allod_api::{
     CheckedBy, ComparedJson, OfferAmount, OfferNumber, OptionalWord, RequirementJson, TariffJson,
     TariffRateJson, Text, value_text,
 };
-use allod_formats::{offer::facts, text::registered_domain};
+use allod_finance::offer::facts;
 use allod_messages::{
     Facts,
     buying::{describe_answer, estimate_reasons, format_number, with_zone},
     plain, quotable,
 };
 use allod_protocol::model::{relay::Category, value::Type};
+use allod_text::sender_names::registered_domain;
 use itertools::Itertools;
 use serde_json::Value;
 use strum::IntoEnumIterator;

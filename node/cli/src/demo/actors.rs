@@ -164,7 +164,7 @@ impl Address {
 
     pub fn to_single_line(&self) -> String {
         let fields = Self::PATHS.into_iter().zip(self.lines());
-        allod_formats::address::Address::from_fields(fields).one_line(lang())
+        allod_text::address::Address::from_fields(fields).one_line(lang())
     }
 }
 

@@ -134,7 +134,7 @@ pub fn populate(progress: &mut DemoProgress, folder: &Path) -> DemoResult {
     progress.begin(Step::Import);
     let ana = DemoNode::new(Actor::Ana, folder);
     let today = locale()
-        .local_date(allod_formats::time_text::now())
+        .local_date(allod_text::time_text::now())
         .ok_or("the clock shows no valid date")?;
     ana.set_details(&ANA)?;
 

@@ -2,12 +2,12 @@
 //! from one peer.
 
 use allod_api::{CopyAccess, GrantJson, ListPeers, OptionalWord, ReadFields, ShowAccess, ShowPeer};
-use allod_formats::time_text::now;
 use allod_messages::fields::{is_own_address, own_address_selectors};
 use allod_protocol::{
     model::postal,
     step::command::{GrantState, PurgeState, UnconfirmedPurge},
 };
+use allod_text::time_text::now;
 use clap::Args;
 
 use crate::{

@@ -13,16 +13,16 @@ use std::{
 use allod_api::{
     FILE_STOPPED, IMPORT_CONTRADICTS, ImportFile, ImportedFileJson, ImportedFileState,
     ImportedJson, Request,
+    file_format::Format,
+    table::{Topic, Understood},
 };
-use allod_client::{
-    Body,
-    imports::{
-        files::{Content, InputFile},
-        survey::{SurveyMode, send_survey},
-    },
-};
+use allod_client::Body;
 use allod_core::failure::Failure;
-use allod_formats::import::{Format, LooksLike, Topic, Understood};
+use allod_filing::imports::{
+    files::{Content, InputFile},
+    survey::{SurveyMode, send_survey},
+};
+use allod_formats::import::LooksLike;
 use allod_messages::{imports::UNSURE, plain};
 use allod_protocol::model::refusal::Code;
 use clap::Args;

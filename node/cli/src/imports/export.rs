@@ -9,7 +9,7 @@ use std::{
 };
 
 use allod_api::{ExportRecords, ExportedJson, ZIP_FORMAT};
-use allod_client::files::{Archive, ArchiveChunk, original_fingerprint};
+use allod_filing::export::{Archive, ArchiveChunk, original_fingerprint};
 use allod_formats::export::{ExportFormat, ExportWriter, ORIGINALS_FOLDER};
 use clap::{Args, builder::PossibleValuesParser};
 use serde::Serialize;

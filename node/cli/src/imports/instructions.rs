@@ -1,8 +1,7 @@
 //! The command `import --how`, which explains step by step how to get each export. It needs no
 //! running node.
 
-use allod_api::Items;
-use allod_formats::import::Format;
+use allod_api::{Items, file_format::Format};
 use allod_messages::{Lang, Messages};
 use itertools::Itertools;
 use serde::Serialize;
@@ -22,7 +21,7 @@ struct Guide {
     steps_id: &'static str,
 }
 
-/// One guide for each of [`EXPORTS`](allod_formats::import::EXPORTS), and then the recipes.
+/// One guide for each of [`EXPORTS`](allod_api::file_format::EXPORTS), and then the recipes.
 const GUIDES: [Guide; 10] = [
     Guide {
         export: "bank",
@@ -124,7 +123,7 @@ fn english_steps(guide: &Guide) -> StepsJson<'_> {
 
 #[cfg(test)]
 mod tests {
-    use allod_formats::import::EXPORTS;
+    use allod_api::file_format::EXPORTS;
 
     use super::*;
 

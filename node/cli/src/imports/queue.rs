@@ -6,7 +6,7 @@ use std::{
     sync::{Arc, atomic::AtomicU64},
 };
 
-use allod_client::imports::files::{Content, InputFile, InputFiles, UnopenedFile, file_name_of};
+use allod_filing::imports::files::{Content, InputFile, InputFiles, UnopenedFile, file_name_of};
 use allod_formats::import::{mail::Survey, opening::Opener};
 use tokio::task::spawn_blocking;
 

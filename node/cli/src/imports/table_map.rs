@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeSet, io, path::Path};
 
-use allod_formats::import::{TableMap, Topic, Understood};
+use allod_api::table::{TableMap, Topic, Understood};
 use allod_messages::{
     imports::{self, Question, is_payments, is_readings, map_of},
     plain,

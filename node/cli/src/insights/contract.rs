@@ -1,7 +1,7 @@
 //! The command `contract`, which lists contracts, and shows or corrects one.
 
 use allod_api::{ContractJson, CorrectContract, ListContracts};
-use allod_formats::payee::key;
+use allod_finance::payee::key;
 use allod_messages::{
     insights::figures::{full_name, notice_period, price, price_at, source_id},
     typed,

@@ -3,8 +3,8 @@
 use allod_api::{
     ClockStart, Day, LetterJson, LetterReply, LetterStep, NextStep, RequestState, RightWord,
 };
-use allod_client::letters::stop_cause;
 use allod_core::failure::Failure;
+use allod_filing::letters::stop_cause;
 use allod_messages::{
     letters::{standing, wording},
     plain,

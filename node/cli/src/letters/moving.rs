@@ -4,8 +4,8 @@ use allod_api::{
     AddressLines, CancelMove, MoveJson, MoveStage, MoveTaskJson, MoveTaskState, MoveTick, PlanMove,
     ShowMove, SuggestionsJson, Text, TickMove,
 };
-use allod_formats::address::{Address, Line};
 use allod_messages::{letters::moving, plain};
+use allod_text::address::{Address, Line};
 use clap::Args;
 use itertools::Itertools;
 

@@ -11,13 +11,10 @@ use std::{
 
 use allod_api::{Request, ShowStatus, StatusJson, Stop, VaultState, Word};
 use allod_client::ClientError;
-use allod_core::{
-    failure::{Failure, NodeRefusal},
-    limits::SOCKET,
-};
+use allod_core::failure::{Failure, NodeRefusal};
 use allod_home::{config::Settings, init};
 use allod_messages::for_shell;
-use allod_platform::file::display_path;
+use allod_platform::{file::display_path, home::SOCKET};
 use allod_protocol::model::refusal::Code;
 use clap::Args;
 use serde::Serialize;

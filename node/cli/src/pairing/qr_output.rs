@@ -5,9 +5,9 @@ use std::{
     path::Path,
 };
 
-use allod_formats::qr;
 use allod_platform::file;
 use allod_protocol::model::refusal::Code;
+use allod_qr::{Margin, Paint};
 use unicode_width::UnicodeWidthStr;
 
 use crate::terminal::{
@@ -19,7 +19,7 @@ use crate::terminal::{
 
 /// A QR code, and the files that hold it.
 pub struct QrOutput<'a> {
-    code: qr::Code,
+    code: allod_qr::Code,
     png: Option<&'a Path>,
     svg: Option<&'a Path>,
 }
@@ -27,8 +27,8 @@ pub struct QrOutput<'a> {
 impl<'a> QrOutput<'a> {
     /// Draws the QR code of a text, and writes it to the files that are named.
     pub fn create(text: &str, png: Option<&'a Path>, svg: Option<&'a Path>) -> CliResult<Self> {
-        let code =
-            qr::Code::new(text).map_err(|_| CliError::failed(Code::Failed, "cli-code-too-long"))?;
+        let code = allod_qr::Code::new(text)
+            .map_err(|_| CliError::failed(Code::Failed, "cli-code-too-long"))?;
         if let Some(file) = png {
             write_picture(file, &code.to_png())?;
         }
@@ -59,9 +59,9 @@ impl<'a> QrOutput<'a> {
         // With both colours set, the code scans on any background. Without colour, the background
         // is a guess.
         let paint = if has_colour() {
-            qr::Paint::BlackOnWhite
+            Paint::BlackOnWhite
         } else {
-            qr::Paint::Plain
+            Paint::Plain
         };
 
         // The code goes above the caption if both fit with the cursor's line. Otherwise it goes
@@ -72,7 +72,7 @@ impl<'a> QrOutput<'a> {
             .sum();
         let fitting_margin = |rows_below: usize| {
             let free_rows = rows.saturating_sub(rows_below);
-            [qr::Margin::Standard, qr::Margin::Narrow]
+            [Margin::Standard, Margin::Narrow]
                 .into_iter()
                 .find(|margin| code.fits(*margin, columns, free_rows))
         };

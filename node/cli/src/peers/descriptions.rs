@@ -4,12 +4,11 @@ use allod_api::{
     CheckDomain, CopyAccess, DomainJson, DomainState, MaybeTime, NamesakeJson, PeerJson,
     ProblemJson, ShowPeer, UndeliveredRevocationsJson,
 };
-use allod_formats::time_text;
-use allod_messages::delivery::Progress;
-use allod_messages::plain;
+use allod_messages::{delivery::Progress, plain};
 use allod_protocol::{
     model::refusal::Refusal, peer::petname::strip_badges, step::command::PeerState,
 };
+use allod_text::time_text;
 
 use super::doubts;
 use crate::terminal::{

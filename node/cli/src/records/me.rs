@@ -3,9 +3,9 @@
 
 use allod_api::{FieldJson, Items, ReadFields, SetFields, SetItemJson, value_text};
 use allod_client::ClientError;
-use allod_formats::address::{Address, Line};
 use allod_messages::Lang;
 use allod_protocol::model::{path::Kind, postal::LINE_NAMES, refusal::Code, schema::Schema};
+use allod_text::address::{Address, Line};
 use clap::Args;
 use itertools::Itertools;
 use serde_json::Value;

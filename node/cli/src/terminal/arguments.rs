@@ -5,9 +5,9 @@
 
 use std::path::PathBuf;
 
-use allod_formats::time_text::{self, TimeBound, now};
 use allod_messages::{insights::period::Period, typed};
 use allod_protocol::model::{refusal::Refusal, time::Timestamp, value::Type};
+use allod_text::time_text::{self, TimeBound, now};
 use clap::{Args, Subcommand};
 
 use super::{

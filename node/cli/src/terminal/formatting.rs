@@ -4,10 +4,12 @@
 use std::time::Duration;
 
 use allod_api::{DeliveryJson, FieldJson, MaybeTime, Text, value_text};
-use allod_formats::time_text;
-use allod_messages::delivery::{GROUPED, Progress};
 use allod_messages::{
-    Lang, Message, answers, fields::lowercase_for_sentence, insights::figures::parse_number, plain,
+    Lang, Message, answers,
+    delivery::{GROUPED, Progress},
+    fields::lowercase_for_sentence,
+    insights::figures::parse_number,
+    plain,
 };
 use allod_protocol::{
     model::{
@@ -23,6 +25,7 @@ use allod_protocol::{
     peer::petname::EVERYBODY,
     step::command::Mode,
 };
+use allod_text::time_text;
 use itertools::Itertools;
 use jiff::tz::TimeZone;
 

@@ -6,7 +6,7 @@ use std::{
 };
 
 use allod_api::Letter;
-use allod_messages::letter_format::{self, FORMATS};
+use allod_filing::letter_file::{self, FORMATS};
 
 use super::{
     error::{AtPath, CliResult},
@@ -26,10 +26,10 @@ pub fn save(
 ) -> CliResult<Vec<String>> {
     let mut written = Vec::new();
     for (format, path) in output_paths(destination, stem) {
-        let bytes = letter_format::render_file(letter, format, enclosed);
+        let bytes = letter_file::render_file(letter, format, enclosed);
         written.push(write_new(&path, &bytes)?);
 
-        let missing_glyphs = letter_format::unprintable_characters(letter);
+        let missing_glyphs = letter_file::unprintable_characters(letter);
         if format == "pdf" && !missing_glyphs.is_empty() {
             eprint_message(msg!("letter-font-lacks", letters = missing_glyphs));
         }

@@ -7,7 +7,7 @@
 use std::marker::PhantomData;
 
 use allod_api::{Call, Listing, Request};
-use allod_formats::text::plain_json;
+use allod_text::untrusted::plain_json;
 use itertools::Itertools;
 use serde_json::Value;
 

@@ -20,10 +20,10 @@ use std::{
 };
 
 use allod_api::{MaybeTime, Text, Word};
-use allod_formats::{text::plain_json, time_text};
 use allod_messages::{Facts, Lang, Message, Messages, locale::Locale, plain, purpose_id};
 use allod_platform::terminal;
 use allod_protocol::model::{id::abbreviate_ids, purpose::Purpose};
+use allod_text::{time_text, untrusted::plain_json};
 use comfy_table::{
     Attribute, Cell, CellAlignment, ColumnConstraint, ContentArrangement, Table as Drawn, Width,
     presets,

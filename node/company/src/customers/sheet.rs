@@ -4,7 +4,6 @@
 use std::{cmp::Reverse, collections::BTreeMap};
 
 use allod_api::{LentValueJson, ListedCustomerJson, ListedLoanJson};
-use allod_formats::{address::Address, export::escape_formulas};
 use allod_messages::{
     Lang,
     customers::{labels, purpose_name},
@@ -17,6 +16,7 @@ use allod_protocol::model::{
     postal::{self, Line},
     value::Type,
 };
+use allod_text::{address::Address, untrusted::escape_formulas};
 use itertools::Itertools;
 
 /// The most columns of values. Customers choose what they lend, and the rarest fields share one

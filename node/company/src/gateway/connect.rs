@@ -2,20 +2,19 @@
 
 use allod_api::{
     AskedJson, CustomerInvitedJson, GatewayAsk, GatewayConfirm, GatewayInvite, GatewayPairing,
-    Invite, PairingJson,
+    Invite, LONG_POLL, PairingJson,
 };
 use allod_app::{
     asks,
     pairing::routes::{confirm_words, invite as invite_customer, pairing_json, parse_planned_ask},
     server::{Api, Reply, bad_parameter, internal_failure},
 };
-use allod_core::limits::LONG_POLL;
-use allod_formats::qr;
 use allod_messages::failure::error_json;
 use allod_protocol::{
     model::{id::InvitationId, refusal::Refusal},
     step::command::{self, PairingView, WordsComparison},
 };
+use allod_qr::Code;
 use axum::Extension;
 use serde_json::json;
 use tokio::time::timeout;
@@ -55,7 +54,7 @@ pub async fn invite(api: Api, request: GatewayInvite) -> Reply<CustomerInvitedJs
 
 /// The QR code of a text, without the XML declaration, so that it can stand inside a web page.
 fn inline_qr_svg(text: &str) -> Reply<String> {
-    let svg = qr::Code::new(text)
+    let svg = Code::new(text)
         .map_err(|_| internal_failure("qr"))?
         .to_svg();
     let start = svg.find("<svg").unwrap_or(0);

@@ -9,13 +9,11 @@ use std::sync::Arc;
 
 use allod_api::{
     AskDelivery, CodeReach, CodeRisk, Enforcement, OfferDelivery, OfferEnding, PairingState,
+    invoice::{LINES_MAX, NAME_MAX_CHARS, NOTE_MAX_CHARS, NUMBER_MAX_CHARS, ORIGINAL_MAX_BYTES},
 };
 use allod_app::server::{
     ID_PATTERN, NAME_PATTERN,
     openapi::{OperationEntry, build_document},
-};
-use allod_formats::invoice::{
-    LINES_MAX, NAME_MAX_CHARS, NOTE_MAX_CHARS, NUMBER_MAX_CHARS, ORIGINAL_MAX_BYTES,
 };
 use allod_protocol::{
     exchanges::threads::MessageState,
@@ -266,7 +264,7 @@ fn limited_members() -> Vec<MemberKeywords> {
     all
 }
 
-/// The schema of the file that `allod_formats::offer` reads.
+/// The schema of the file that `allod_finance::offer` reads.
 fn offer_file_schema() -> Value {
     let bound = json!({ "type": ["string", "number"] });
     let scalar = json!({ "type": ["string", "number", "boolean"] });

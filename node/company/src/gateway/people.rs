@@ -14,16 +14,15 @@ use allod_app::{
     },
 };
 use allod_core::failure::NodeRefusal;
-use allod_formats::json;
 use allod_messages::Lang;
 use allod_protocol::{
     back_office::{api_keys::Scope, idempotency::HasChanged},
     model::{id::RelationshipId, purpose::Purpose},
-    operations::checks::ListChecks,
-    operations::customer_list::Label,
+    operations::{checks::ListChecks, customer_list::Label},
     peer::petname::EVERYBODY,
     step::command::{self, HeldGrantView, PersonView, Usage},
 };
+use allod_text::json;
 use axum::Extension;
 
 use super::{

@@ -159,9 +159,9 @@ mod tests {
         let offer = document["components"]["schemas"]["OfferFile"]["properties"]
             .as_object()
             .unwrap();
-        assert_eq!(offer.len(), allod_formats::offer::MEMBERS.len());
+        assert_eq!(offer.len(), allod_finance::offer::MEMBERS.len());
         assert!(
-            allod_formats::offer::MEMBERS
+            allod_finance::offer::MEMBERS
                 .iter()
                 .all(|member| offer.contains_key(*member))
         );

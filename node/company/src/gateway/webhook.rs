@@ -19,16 +19,15 @@ use std::{
 use allod_core::{
     computer::web::{SystemProxy, build_agent},
     failure::{Failure, NodeRefusal},
-    http_client,
-    http_client::Reach,
+    http_client::{self, Reach},
     system::locked,
 };
 use allod_daemon::Node;
-use allod_formats::time_text::{format_sortable, now};
 use allod_protocol::back_office::{
     feed::Cursor,
     systems::{EndWebhook, ListDueWebhooks, ListQuoteRequestWebhooks, Webhook, WebhookTarget},
 };
+use allod_text::time_text::{format_sortable, now};
 use data_encoding::{BASE64, HEXLOWER};
 use rand_core::Rng;
 use serde_json::json;

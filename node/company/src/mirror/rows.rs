@@ -4,11 +4,11 @@
 use std::time::{Duration, SystemTime};
 
 use allod_api::LentAddressJson;
-use allod_formats::json::to_json;
 use allod_protocol::{
     model::{id::RelationshipId, path::FieldName, time::Timestamp, value::Value},
     step::command::{HeldGrantView, PersonView},
 };
+use allod_text::json::to_json;
 use serde::Serializer as _;
 use serde_json::{Value as Json, json};
 

@@ -11,7 +11,6 @@ use allod_app::{
     server::Api,
 };
 use allod_core::{failure::Failure, relay::client::RelayClient, system::locked};
-use allod_formats::time_text::now;
 use allod_protocol::{
     exchanges::offers::SELLING_SHARD,
     model::relay::{Board, Category, QuoteRequestId, RelayUrl},
@@ -19,6 +18,7 @@ use allod_protocol::{
     step::command::WatchEvent,
     wire::post::QuoteRequest,
 };
+use allod_text::time_text::now;
 use futures::future::join_all;
 use tokio::time::{Instant, sleep, timeout};
 

@@ -8,10 +8,7 @@ use allod_api::{
 };
 use allod_app::server::{Api, bad_parameter};
 use allod_core::failure::{Failure, NodeRefusal};
-use allod_formats::{
-    offer::{self, Amount, Defaults},
-    time_text::now,
-};
+use allod_finance::offer::{self, Amount, Defaults};
 use allod_protocol::{
     exchanges::offers::{
         CountFollowers, Ending, FollowerCounts, ListOffers, ListStandingOffers, OwnOfferView,
@@ -21,16 +18,17 @@ use allod_protocol::{
     peer::{domain::ManageDomain, relays::ManageRelays},
     step::command::Page,
 };
+use allod_text::time_text::now;
 use serde_json::Value;
 use tokio::time::sleep;
 
-use super::{
-    quote_requests,
-    quote_requests::{OpenQuoteRequest, require_company},
-};
+use super::quote_requests::{self, OpenQuoteRequest, require_company};
 use crate::{
     customers::roster::{self, Roster},
-    selling::{board_sync, outbox, outbox::Outbox},
+    selling::{
+        board_sync,
+        outbox::{self, Outbox},
+    },
     shards::HasShards,
 };
 

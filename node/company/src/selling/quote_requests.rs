@@ -19,7 +19,6 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
     system::wait_for_flag,
 };
-use allod_formats::{json::to_json, time_text::now};
 use allod_messages::quotable;
 use allod_protocol::{
     exchanges::offers::{
@@ -37,6 +36,7 @@ use allod_protocol::{
     step::command::Page,
     wire::post::Need,
 };
+use allod_text::{json::to_json, time_text::now};
 use rand_core::Rng;
 use tokio::{
     sync::{Mutex, OwnedMutexGuard},
@@ -46,8 +46,7 @@ use tokio::{
 use crate::{
     customers::roster::{self, Roster},
     selling::{
-        board_sync,
-        board_sync::{BoardSync, QUOTE_REQUEST_EVENT},
+        board_sync::{self, BoardSync, QUOTE_REQUEST_EVENT},
         boards::Boards,
     },
 };

@@ -8,8 +8,8 @@ use allod_app::server::{
     Api, ApiError,
     input::{BufferedBody, peek_operation},
 };
-use allod_client::{ANSWER_DEADLINE, lease, shards::MissingShards};
-use allod_core::failure::Failure;
+use allod_client::{ANSWER_DEADLINE, shards::MissingShards};
+use allod_core::{failure::Failure, lease::responses};
 use allod_daemon::HasNode;
 use axum::{
     body::{Body, Bytes},
@@ -176,7 +176,7 @@ impl ShardCall {
     /// otherwise.
     pub async fn answer_under_lease(&self, answer: impl Future<Output = Response>) -> Response {
         let node_lease = &self.api.node().lease;
-        match lease::run_under_lease(node_lease, &self.head.method, answer).await {
+        match responses::run_under_lease(node_lease, &self.head.method, answer).await {
             Ok(response) => rewrite_error(response, &self.head.uri),
             Err(failure) => error_response(failure),
         }

@@ -23,6 +23,7 @@ use allod_client::{
     shards::{MISSING_HEADER, MissingShards, SHARD_HEADER, format_shards},
 };
 use allod_core::{computer::COMPUTER, failure::Failure};
+use allod_messages::failure::error_json;
 use axum::{
     Json,
     extract::{MatchedPath, Request, State},
@@ -242,7 +243,10 @@ struct ShardTransport {
 
 impl Transport for ShardTransport {
     fn send(&self, request: Request) -> PendingAnswer<'_, Response> {
-        Box::pin(async move { Ok(self.shards.send_control(self.shard, request).await?) })
+        Box::pin(async move {
+            let response = self.shards.send_control(self.shard, request).await;
+            response.map_err(|failure| error_json(&failure).into())
+        })
     }
 }
 

@@ -16,7 +16,6 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
     system::locked,
 };
-use allod_formats::time_text::format_sortable;
 use allod_messages::assistants::{
     denied::{BAD_ARGUMENTS, BAD_FIELDS, TOO_MANY, ToolError},
     text::{FIELDS_MAX, REASON_MAX_CHARS, value_for_assistant, visible_text},
@@ -37,6 +36,7 @@ use allod_protocol::{
     },
     step::command::{self, AskState, AskView, Command, Lending, Mode, ReadContext},
 };
+use allod_text::time_text::format_sortable;
 use axum::{Extension, Json, Router, extract::State, http::Uri, routing::post};
 use itertools::Itertools;
 use serde::{Deserialize, Serialize};
@@ -261,7 +261,7 @@ impl Caller {
 
             for field in fields {
                 values.push(ReadValue {
-                    value: value_for_assistant(&allod_formats::json::to_json(&field.value)),
+                    value: value_for_assistant(&allod_text::json::to_json(&field.value)),
                     field: field.path,
                     at: format_sortable(field.at),
                     source,

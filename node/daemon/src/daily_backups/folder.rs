@@ -11,9 +11,9 @@ use std::{
 };
 
 use allod_core::disk_space::DiskSpace;
-use allod_formats::time_text::{from_jiff, to_jiff};
 use allod_home::backup::BackupFile;
 use allod_protocol::model::time::Timestamp;
+use allod_text::time_text::{from_jiff, to_jiff};
 use serde::{Deserialize, Serialize};
 
 pub const DAY: Duration = Duration::from_secs(86_400);

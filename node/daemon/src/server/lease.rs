@@ -7,8 +7,7 @@
 
 use allod_api::{OpenPage, Operation, Route, RunDoctor, ShowOpenApi, ShowStatus, Stop};
 use allod_app::server::ApiError;
-use allod_client::lease::run_under_lease;
-use allod_core::lease::Lease;
+use allod_core::lease::{Lease, responses::run_under_lease};
 use axum::{
     Router,
     extract::{Request, State},

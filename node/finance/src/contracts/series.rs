@@ -4,16 +4,16 @@
 //! it keeps its day, and its price seldom changes. Only a bill may differ each time, and a price in
 //! another currency a little.
 
-use allod_formats::payee::{
-    category::{OTHER, TRANSFERS},
-    means::Means,
-};
+use allod_api::Means;
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 use super::Rhythm::{self, Months, Weeks};
-use crate::{CARD, GROCERIES, INSURANCE, Payment, SERVICES, SHOPPING, days_between};
+use crate::{
+    CARD, GROCERIES, INSURANCE, Payment, SERVICES, SHOPPING, days_between,
+    payee::category::{OTHER, TRANSFERS},
+};
 
 /// Payments in these categories are never a contract, unless the person says so.
 const NON_CONTRACT_CATEGORIES: [&str; 2] = ["cash", CARD];

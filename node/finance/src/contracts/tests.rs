@@ -1,4 +1,4 @@
-use allod_formats::payee::means::Means::{self, Card, DirectDebit, Online, Transfer};
+use allod_api::Means::{self, Card, DirectDebit, Online, Transfer};
 use jiff::{Span, civil::Weekday};
 
 use super::{
@@ -19,7 +19,7 @@ fn payment(day: Date, cents: i64, means: Means, category: &'static str) -> Payme
         day,
         amount: Decimal::new(cents, 2),
         currency: "EUR".into(),
-        payee: allod_formats::payee::from_label("Ondelle", "").map(Into::into),
+        payee: crate::payee::from_label("Ondelle", "").map(Into::into),
         category,
         is_guessed: true,
         is_from_company: false,

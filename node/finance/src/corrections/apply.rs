@@ -7,13 +7,7 @@ use std::{
     sync::Arc,
 };
 
-use allod_formats::{
-    import::sender_names::name_key,
-    payee::{
-        self, Payee, brands,
-        category::{OTHER, TRANSFERS},
-    },
-};
+use allod_text::sender_names::name_key;
 use rust_decimal::Decimal;
 
 use super::{Change, Corrections};
@@ -21,6 +15,10 @@ use crate::{
     INCOME, OWN_TRANSFER, Payment,
     contracts::Contract,
     movement::{Movement, Role},
+    payee::{
+        self, Payee, brands,
+        category::{OTHER, TRANSFERS},
+    },
 };
 
 /// What the corrections mean for the payments to one payee.

@@ -10,11 +10,11 @@
 //! `payees` comes with `renamed`, `category` and maybe `payment`, `contract`, `no_contract`, or
 //! with none of them.
 
-use allod_formats::time_text::{format_sortable, parse_rfc3339};
 use allod_protocol::model::{
     time::Timestamp,
     value::{Scalar, Value},
 };
+use allod_text::time_text::{format_sortable, parse_rfc3339};
 use rust_decimal::Decimal;
 
 use crate::{INCOME, categories::parse_category, parse_amount, row::Row};

@@ -1,7 +1,7 @@
 //! Tests of corrections, with the statement of an invented person.
 
-use allod_formats::json;
 use allod_protocol::model::time::Timestamp;
+use allod_text::json;
 
 use super::*;
 use crate::{

@@ -1,6 +1,5 @@
 //! Tests prices against a plain sum over every reading, and criteria by example.
 
-use allod_formats::{offer, time_text};
 use allod_protocol::{
     model::{
         relay::{Category, ComputedAnswer},
@@ -8,12 +7,13 @@ use allod_protocol::{
     },
     wire::offer::{Criterion, Rate},
 };
+use allod_text::time_text;
 use jiff::{Timestamp, tz::TimeZone};
 use rust_decimal::{Decimal as Number, RoundingStrategy};
 use serde_json::{Value as Json, json};
 
 use super::*;
-use crate::readings::MeterReading;
+use crate::{offer, readings::MeterReading};
 
 fn paris() -> TimeZone {
     time_text::find_zone("Europe/Paris").unwrap()

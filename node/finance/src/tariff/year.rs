@@ -7,8 +7,8 @@ use std::{
     sync::{Arc, Mutex},
 };
 
-use allod_formats::time_text;
 use allod_platform::locked;
+use allod_text::time_text;
 use jiff::{SignedDuration, Span, Timestamp, civil::Date, tz::TimeZone};
 use rust_decimal::{Decimal, prelude::ToPrimitive};
 

@@ -5,13 +5,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use allod_text::address::VCARD_PARTS;
 use calcard::common::timezone::Tz;
 use itertools::Itertools;
 use jiff::{Timestamp, tz::TimeZone};
 use serde_json::Value as Json;
 
 use super::field_texts;
-use crate::address::VCARD_PARTS;
 
 /// A longer line is folded.
 const LINE_MAX_BYTES: usize = 75;

@@ -7,6 +7,7 @@ use std::{
 };
 
 use allod_protocol::model::{path::Kind, schema::Schema};
+use allod_text::untrusted::escape_formulas;
 use serde_json::Value as Json;
 
 use super::field_texts;
@@ -76,57 +77,5 @@ impl Table {
             csv.write_record([id.as_str()].into_iter().chain(cells))?;
         }
         csv.flush()
-    }
-}
-
-/// The characters at which a spreadsheet may begin a new cell or row. French ones split at
-/// semicolons and ignore our quotes.
-const SEPARATORS: [char; 4] = [';', '\t', '\n', '\r'];
-
-/// Puts `'` before each part that a spreadsheet could run as a formula, but leaves amounts and
-/// phone numbers alone. Anybody who pays a cent can choose a text in a bank statement.
-pub fn escape_formulas(cell: &str) -> String {
-    let mut safe = String::with_capacity(cell.len());
-    for part in cell.split_inclusive(SEPARATORS) {
-        let trimmed = part.trim_start_matches(|c: char| c.is_whitespace() || c == '"');
-        let may_run = match trimmed.chars().next() {
-            Some('=' | '@' | '＝' | '＠') => true,
-            // Right behind a separator, even a plain number would run on into the next cells of the
-            // line.
-            Some('+' | '-' | '＋' | '－') => {
-                part.chars().any(|c| c.is_alphabetic() || "\"&".contains(c))
-                    || !(safe.is_empty() || part.starts_with(' '))
-            }
-            _ => false,
-        };
-
-        if may_run {
-            safe.push('\'');
-        }
-        safe.push_str(part);
-    }
-    safe
-}
-
-#[cfg(test)]
-mod tests {
-    use super::escape_formulas;
-
-    #[test]
-    fn no_formula_begins_behind_a_separator_either() {
-        for (cell, safe) in [
-            ("x;=SUM(A1:A9);", "x;'=SUM(A1:A9);"),
-            ("x\t@A1\r\n-A1\r+A1", "x\t'@A1\r\n'-A1\r'+A1"),
-            ("x;\"=A1\"; =A1", "x;'\"=A1\";' =A1"),
-            ("x;+1", "x;'+1"),
-            ("-1&\"", "'-1&\""),
-            ("=1+1", "'=1+1"),
-            ("\t=A1", "\t'=A1"),
-        ] {
-            assert_eq!(escape_formulas(cell), safe);
-        }
-        for plain in ["-12.50", "+33 1; +33 2", "a;b", "a@b.example", ""] {
-            assert_eq!(escape_formulas(plain), plain);
-        }
     }
 }

@@ -4,16 +4,17 @@
 //!
 //! The test files follow descriptions of this format. No real export has been tried.
 
+use allod_api::file_format::Format;
 use allod_protocol::model::value::Date;
+use allod_text::names::derive_field_name;
 
 use super::{
-    EncodedImport, Format, Hints, ImportError,
+    EncodedImport, Hints, ImportError,
     cell_parsing::{NumberFormat, parse_instant},
     csv::{
         self,
         entries::{Entries, Entry},
     },
-    derive_field_name,
 };
 
 /// Whether the first line of a text has the column titles of Amazon's order history.

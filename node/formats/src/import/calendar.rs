@@ -10,16 +10,17 @@ mod zones;
 
 use std::collections::HashMap;
 
+use allod_api::file_format::Format;
 use allod_protocol::model::value::Moment;
+use allod_text::names::derive_field_name;
 use calcard::common::timezone::Tz;
 use jiff::{civil::DateTime, tz::TimeZone};
 
 use self::zones::Zones;
 use super::{
-    EncodedImport, Format, Hints, ImportError, Reason,
+    EncodedImport, Hints, ImportError, Reason,
     cell_parsing::parse_compact_date,
     csv::entries::{Entries, Entry},
-    derive_field_name,
     limits::RECORDS_MAX,
     text::decode,
 };
@@ -297,7 +298,7 @@ impl<'l> Property<'l> {
         // Our own database also knows a name in other capitals.
         let name = self.zone_name()?;
         let standard_name = name.parse::<Tz>().ok().and_then(|zone| zone.name());
-        crate::time_text::find_zone(&standard_name.unwrap_or(name.into()))
+        allod_text::time_text::find_zone(&standard_name.unwrap_or(name.into()))
     }
 
     /// Parses this property's value as an instant, in a well-known zone or in one of the `zones`

@@ -3,10 +3,11 @@
 //! Each booked `Ntry` becomes a transaction. A batch is one movement on the account, and has its
 //! parts as fields.
 
+use allod_api::file_format::Format;
 use allod_protocol::model::value::{Date, Decimal};
 
 use super::{
-    EncodedImport, Format, Hints, ImportError, Reason,
+    EncodedImport, Hints, ImportError, Reason,
     cell_parsing::parse_plain_number,
     csv::entries::{Entries, Entry},
     limits::BATCH_PARTS_MAX,

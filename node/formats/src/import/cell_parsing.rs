@@ -5,16 +5,31 @@
 //! any, the cell is not parsed. The text of a parsed number is not kept: its digits are exact, and
 //! a copy would outlive the field's removal.
 
+/// The order of dates that a column map states.
+pub(super) fn mapped_day_order(map: &TableMap) -> Option<DateFormat> {
+    map.days.map(|order| match order {
+        DayOrder::Ymd => DateFormat::year_first(),
+        DayOrder::Dmy => DateFormat::DAY_FIRST,
+        DayOrder::Mdy => DateFormat::MONTH_FIRST,
+    })
+}
+
+/// The format of numbers that a column map states.
+pub(super) fn mapped_number_format(map: &TableMap) -> Option<NumberFormat> {
+    map.decimal
+        .map(|point| NumberFormat::with_point(if point == Point::Dot { '.' } else { ',' }))
+}
+
 #[cfg(test)]
 mod tests;
 
 use std::collections::BTreeSet;
 
+use allod_api::table::{DayOrder, Point, TableMap};
 use allod_protocol::model::value::{Date, Decimal, Moment};
+use allod_text::vocabulary::{Direction, is_date_filler, parse_measure, parse_month};
 use jiff::{fmt::strtime::BrokenDownTime, tz::TimeZone};
 use serde::{Deserialize, Serialize};
-
-use super::vocabulary::{Direction, is_date_filler, parse_measure, parse_month};
 
 /// The longest number or date, with its prefix and suffix.
 const CELL_MAX_BYTES: usize = 48;

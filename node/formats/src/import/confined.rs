@@ -6,6 +6,10 @@
 
 use std::io::{self, Cursor, Read, Seek};
 
+use allod_api::{
+    file_format::{Format, is_pdf},
+    table::TableMap,
+};
 use allod_platform::{
     process::give_back_memory,
     sandbox::{Job, Parent, Stopped, Stream},
@@ -14,7 +18,7 @@ use allod_protocol::model::path::Kind;
 use serde::Deserialize;
 
 use super::{
-    EncodedImport, Format, Hints, ImportError, Records, TableMap, TableMaps,
+    EncodedImport, Hints, ImportError, Records, TableMaps,
     budget::Budget,
     document,
     limits::{
@@ -44,7 +48,7 @@ pub fn read(bytes: impl AsRef<[u8]>, hints: Hints<'_>) -> Result<EncodedImport, 
     // A PDF gets the narrower limits of its own job, and is kept even if it kills that child.
     if hints.about.is_none()
         && hints.format.is_none_or(Format::is_document)
-        && document::is_pdf(bytes.as_ref())
+        && is_pdf(bytes.as_ref())
     {
         return document::import_confined(bytes.as_ref(), &hints);
     }

@@ -9,8 +9,7 @@ use allod_protocol::{
     },
     step::command::ImportItem,
 };
-
-use crate::address::Country;
+use allod_text::address::Country;
 
 /// The field that keeps what a file has in place of a known country.
 const AS_WRITTEN: &str = "country_as_written";

@@ -18,7 +18,6 @@ mod drafts;
 pub(super) mod entries;
 mod header;
 mod identity;
-pub(crate) mod map;
 pub(crate) mod memory;
 pub(crate) mod meter;
 mod money;
@@ -30,7 +29,12 @@ mod signs;
 mod skipping;
 mod table;
 
+use allod_api::{
+    file_format::Format,
+    table::{TableMap, Topic},
+};
 use allod_protocol::model::{path::Kind, schema::Schema};
+use allod_text::names::plain_title;
 use csv::StringRecord;
 
 use self::{
@@ -39,7 +43,6 @@ use self::{
     entries::Entries,
     header::{KnownTitles, Layout, is_value, most_common_width},
     identity::collect_records,
-    map::{TableMap, Topic, plain_title},
     memory::titles_digest,
     meter::Readings,
     money::AmountColumns,
@@ -47,7 +50,7 @@ use self::{
     table::{Preamble, Table},
 };
 use super::{
-    Collector, EncodedImport, Format, Hints, ImportError, Notes, Position, Reason,
+    Collector, EncodedImport, Hints, ImportError, Notes, Position, Reason,
     limits::{COLUMNS_MAX, HEADER_SEARCH_LINES, RECORDS_MAX},
     text::decode,
 };
@@ -107,7 +110,7 @@ pub(super) fn read_titled_rows(
     let titles: Vec<_> = header
         .iter()
         .take(COLUMNS_MAX)
-        .map(super::derive_field_name)
+        .map(allod_text::names::derive_field_name)
         .collect();
 
     let (rows, too_wide): (Vec<_>, Vec<_>) =

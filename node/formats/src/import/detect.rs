@@ -2,11 +2,10 @@
 
 use std::{io::Cursor, path::Path};
 
+use allod_api::file_format::{Format, is_pdf};
 use zip::ZipArchive;
 
-use super::{
-    Format, LooksLike, document, limits::SNIFF_MAX_BYTES, signature::detect_signature, text, vcard,
-};
+use super::{LooksLike, limits::SNIFF_MAX_BYTES, signature::detect_signature, text, vcard};
 
 /// The part that makes a ZIP archive a workbook.
 pub(super) const WORKBOOK: &str = "xl/workbook.xml";
@@ -16,7 +15,7 @@ pub(super) fn detect_format(bytes: &[u8], name: &str) -> Result<Format, LooksLik
     if super::health::is_condensed(bytes) {
         return Ok(Format::AppleHealth);
     }
-    if document::is_pdf(bytes) {
+    if is_pdf(bytes) {
         return Ok(Format::Pdf);
     }
 
@@ -34,7 +33,9 @@ pub(super) fn detect_format(bytes: &[u8], name: &str) -> Result<Format, LooksLik
     let sample = text_sample(bytes);
     let first = sample.trim_start();
     match (
-        Format::ALL.iter().find(|format| format.recognises(first)),
+        Format::ALL
+            .iter()
+            .find(|format| super::formats::recognises(**format, first)),
         detect_by_prefix(first),
     ) {
         // A web page may hold a table.

@@ -2,10 +2,9 @@
 
 use std::fmt;
 
+use allod_text::json::Members;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
-
-use crate::json::Members;
 
 /// A digest in progress. Each part is prefixed with its length, so that the boundaries between
 /// cells count.

@@ -8,7 +8,6 @@
 #[cfg(not(target_arch = "wasm32"))]
 mod confined;
 mod guess;
-pub mod iban;
 mod invoice;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod mail;
@@ -17,13 +16,21 @@ mod rows;
 
 use std::path::Path;
 
+use allod_api::{
+    Subtype,
+    file_format::{Format, find_pdf, is_pdf},
+};
 use allod_protocol::model::{
     path::{FieldName, RecordPath},
     value::{Date, Decimal, Scalar, Value},
 };
+use allod_text::{
+    iban,
+    untrusted::{plain, plain_lines},
+    vocabulary::is_currency_code,
+};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
-use strum::{EnumString, IntoStaticStr};
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use self::confined::*;
@@ -31,11 +38,9 @@ pub use self::guess::mail::{is_about_money, is_named_like_invoice, looks_like_bi
 pub(super) use self::invoice::{is_cii, is_ubl};
 pub use super::limits::DOCUMENT_MAX_BYTES;
 use super::{
-    EncodedImport, Format, Hints, ImportError, ImportItem, Imported, LooksLike, Notes,
+    EncodedImport, Hints, ImportError, ImportItem, Imported, LooksLike, Notes,
     budget::truncate_label, limits::DOCUMENT_TEXT_MAX_BYTES, signature::detect_signature,
-    vocabulary::is_currency_code,
 };
-use crate::text::{plain, plain_lines};
 
 /// With 96 bits in the id, nobody can make a file that takes the place of another person's bill.
 const ID_DIGITS: usize = 24;
@@ -150,54 +155,6 @@ pub enum Category {
     CreditNote,
     #[default]
     Other,
-}
-
-/// What a document is besides its [`Category`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
-#[serde(rename_all = "snake_case")]
-#[strum(serialize_all = "snake_case")]
-pub enum Subtype {
-    Reminder,
-    /// It replaces an earlier invoice.
-    Correction,
-    /// A mail that names a bill without attaching it.
-    Announcement,
-    /// The customer wrote it, so an invoice is money that is owed to the person.
-    SelfBilled,
-    /// A mail or a letter that says that a price goes up.
-    PriceNotice,
-    /// It lists the payments that are to come.
-    Schedule,
-    Payslip,
-    Quote,
-    ProForma,
-    /// It confirms a payment.
-    Receipt,
-    /// A mail or a file that may be a bill, and could not be read.
-    Unread,
-}
-
-impl Subtype {
-    /// Whether it goes with [`Category::Other`], and so with nothing that is owed.
-    #[must_use]
-    pub const fn is_other(self) -> bool {
-        !matches!(
-            self,
-            Self::Reminder | Self::Correction | Self::Announcement | Self::SelfBilled
-        )
-    }
-
-    /// The word on the command line and in JSON.
-    #[must_use]
-    pub fn as_str(self) -> &'static str {
-        self.into()
-    }
-
-    /// Parses the word that [`Self::as_str`] returns.
-    #[must_use]
-    pub fn parse(word: &str) -> Option<Self> {
-        word.parse().ok()
-    }
 }
 
 /// The SHA-256 of a file, in hex.
@@ -538,32 +495,6 @@ impl Category {
             Self::Other => "other",
         }
     }
-}
-
-/// Whether a file is a PDF.
-#[must_use]
-pub fn is_pdf(bytes: &[u8]) -> bool {
-    find_pdf(bytes).is_some()
-}
-
-/// A file from its PDF header on. Some web servers put a byte order mark or an empty line in front.
-///
-/// Viewers allow any bytes there, up to 1,024. Such a file must also end as a PDF, so that an
-/// archive or a mail that holds one is not taken for it.
-fn find_pdf(bytes: &[u8]) -> Option<&[u8]> {
-    let trimmed = bytes
-        .strip_prefix(b"\xEF\xBB\xBF")
-        .unwrap_or(bytes)
-        .trim_ascii_start();
-    if trimmed.starts_with(b"%PDF") {
-        return Some(trimmed);
-    }
-
-    let start = memchr::memmem::find(&bytes[..bytes.len().min(1_024)], b"%PDF-")?;
-    bytes
-        .trim_ascii_end()
-        .ends_with(b"%%EOF")
-        .then(|| &bytes[start..])
 }
 
 /// Imports a document in this process.

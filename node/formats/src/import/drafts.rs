@@ -11,6 +11,7 @@ use allod_protocol::model::{
     schema::Schema,
     value::Value,
 };
+use allod_text::names::slug;
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
 use super::{
@@ -18,7 +19,7 @@ use super::{
     digest::Digest,
     field_text,
     limits::RECORDS_MAX,
-    names::{IdAllocator, first_day, slug},
+    names::{IdAllocator, first_day},
 };
 
 /// The fields that distinguish people with the same name, best first.

@@ -6,10 +6,11 @@
 //!
 //! The test files follow descriptions of this format. No real export has been tried.
 
+use allod_api::file_format::Format;
 use jiff::{SignedDuration, civil::Time};
 
 use super::{
-    EncodedImport, Format, Hints, ImportError, Reason,
+    EncodedImport, Hints, ImportError, Reason,
     cell_parsing::parse_plain_number,
     csv::{self, entries::Entries},
     power::{FrenchClock, SortOrder, parse_local_time},

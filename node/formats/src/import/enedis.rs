@@ -5,11 +5,12 @@
 //!
 //! The test files follow descriptions of this format. No real export has been tried.
 
+use allod_api::file_format::Format;
 use allod_protocol::model::value::Date;
 use jiff::{SignedDuration, Timestamp};
 
 use super::{
-    EncodedImport, Format, Hints, ImportError, Reason,
+    EncodedImport, Hints, ImportError, Reason,
     cell_parsing::parse_plain_number,
     csv::{self, entries::Entries},
     power::{FrenchClock, SortOrder, electricity_entry, parse_local_time},

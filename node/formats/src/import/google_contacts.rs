@@ -4,6 +4,7 @@
 //!
 //! The test files follow descriptions of this format. No real export has been tried.
 
+use allod_api::file_format::Format;
 use allod_protocol::model::{
     path::Kind,
     schema::Schema,
@@ -11,7 +12,7 @@ use allod_protocol::model::{
 };
 
 use super::{
-    EncodedImport, Format, Hints, ImportError,
+    EncodedImport, Hints, ImportError,
     csv::{
         self,
         entries::{Entries, Entry},

@@ -4,10 +4,11 @@
 
 use std::collections::HashMap;
 
+use allod_api::file_format::Format;
 use allod_protocol::model::value::{Decimal, Moment};
 
 use super::{
-    EncodedImport, Format, Hints, ImportError, Reason,
+    EncodedImport, Hints, ImportError, Reason,
     csv::entries::{Entries, Entry},
     markup::{Document, Tree},
     text::decode,

@@ -18,18 +18,19 @@ use std::io::{self, Read};
 use serde::{Deserialize, Serialize};
 
 #[doc(hidden)]
-pub use self::export::count_attributes;
+use allod_api::file_format::Format;
+
 use self::{
     export::Export,
     series::{Measure, Sample},
 };
 pub use self::{
+    export::count_attributes,
     merge::merge,
-    series::{Device, KIND, Series},
+    series::{Device, Series},
 };
 use super::{
-    Collector, EncodedImport, Format, Hints, ImportError, Notes, Position, Reason,
-    budget::truncate_label,
+    Collector, EncodedImport, Hints, ImportError, Notes, Position, Reason, budget::truncate_label,
 };
 
 /// How a condensed export begins. It passes only between processes of one program, and is never

@@ -14,6 +14,7 @@
 
 use std::{collections::HashMap, fmt};
 
+use allod_api::{ACCEPTED_MEMBER, file_format::Format};
 use allod_protocol::{
     model::{
         limits::{FIELDS_PER_RECORD_MAX, ITEMS_PER_VALUE_MAX, VALUE_MAX_BYTES},
@@ -23,6 +24,10 @@ use allod_protocol::{
     },
     sharing::gift::SOURCE_PREFIX,
 };
+use allod_text::{
+    json::{Members, from_json, infer_scalar},
+    names::{fit_name, name_digest, normalise_name},
+};
 use serde::{
     Deserializer as _,
     de::{Error, MapAccess, SeqAccess, Visitor},
@@ -30,19 +35,15 @@ use serde::{
 use serde_json::{Value as Json, error::Category, value::RawValue};
 
 use super::{
-    Collector, EncodedImport, Format, Hints, ImportError, ImportItem, JsonFault, Notes, Position,
-    Reason,
+    Collector, EncodedImport, Hints, ImportError, ImportItem, JsonFault, Notes, Position, Reason,
     digest::DigestBuilder,
     drafts::{Draft, Drafts, normalise_uid},
     limits::{JSON_ITEM_MAX_BYTES, RECORDS_MAX},
-    names::{FieldNamer, fit_name, name_digest, normalise_name, numbered_name},
+    names::{FieldNamer, numbered_name},
     text::decode,
     too_many_fields, value_too_large,
 };
-use crate::{
-    export::{ACCEPTED_MEMBER, RECORDS_MEMBER, VERSION, VERSION_MEMBER},
-    json::{Members, from_json, infer_scalar},
-};
+use crate::export::{RECORDS_MEMBER, VERSION, VERSION_MEMBER};
 
 /// The depths to which objects are flattened. The next is tried if one gives too many fields.
 const FLATTENING_DEPTHS: [usize; 3] = [usize::MAX, 2, 1];

@@ -26,11 +26,6 @@ pub(crate) const SKIPS_MAX: usize = 10_000;
 pub(crate) const SKIPS_MAX_BYTES: usize = 1024 * 1024;
 /// The longest text that a file states once and each of its records repeats. An IBAN has 34 bytes.
 pub const LABEL_MAX_BYTES: usize = 256;
-/// The longest field name that is derived from a file. It leaves space for a number and a suffix
-/// such as `.label`.
-pub(crate) const FOREIGN_NAME_MAX_BYTES: usize = 48;
-/// The longest record id that is made from a name, so that it stays readable.
-pub(crate) const SLUG_MAX_BYTES: usize = 64;
 /// The size of the sample from which the format is detected.
 pub(crate) const SNIFF_MAX_BYTES: usize = 64 * 1024;
 /// The size of the sample from which a legacy encoding is guessed. More does not improve the guess.

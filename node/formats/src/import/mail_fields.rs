@@ -1,9 +1,8 @@
 //! The header fields of one mail (RFC 5322). Only the few that matter are decoded.
 
 use allod_protocol::model::time::Timestamp;
+use allod_text::time_text::format_sortable;
 use mail_parser::{HeaderValue, parsers::MessageStream};
-
-use crate::time_text::format_sortable;
 
 /// The most bytes in an address.
 pub(super) const ADDRESS_MAX_BYTES: usize = 120;

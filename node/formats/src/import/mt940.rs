@@ -7,10 +7,11 @@
 
 mod details;
 
+use allod_api::file_format::Format;
 use allod_protocol::model::value::{Date, Decimal};
 
 use super::{
-    EncodedImport, Format, Hints, ImportError, Reason,
+    EncodedImport, Hints, ImportError, Reason,
     cell_parsing::{parse_compact_date, parse_plain_number},
     csv::entries::{Entries, Entry},
     references::{self, DifferentReferences, Overlaps},

@@ -1,117 +1,18 @@
-//! Derives field names and record ids from the names in a file.
+//! Gives the columns and records of a file their field names and ids.
 
-use std::{
-    borrow::Cow,
-    collections::{HashMap, HashSet},
-};
+use std::collections::{HashMap, HashSet};
 
 use allod_protocol::model::{
     path::{FieldName, ID_FIELD, RecordId},
     schema::{Field, Schema},
     value::{Date, Moment, Scalar, Value},
 };
-use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
+use allod_text::names::{derive_record_id, slug};
 
-use super::{
-    digest::Digest,
-    field_text,
-    limits::{FOREIGN_NAME_MAX_BYTES, SLUG_MAX_BYTES},
-};
+use super::{digest::Digest, field_text};
 
 /// The field that holds a file's own `id`, since that name is reserved for the record's id.
 pub(super) const SOURCE_ID: &str = "source_id";
-
-/// Normalises a foreign name: `Číslo účtu` gives `cislo_uctu`, and `createdAt` gives `created_at`.
-/// Characters in `keep` are preserved. A long name is truncated and gets a digest. Returns `None`
-/// if no letter or digit remains.
-pub(super) fn normalise_name(foreign: &str, keep: &str) -> Option<String> {
-    let mut plain = String::with_capacity(foreign.len());
-    // Most cells of a table come here, and ASCII needs no decomposing.
-    let unaccented: Cow<'_, str> = match foreign.is_ascii() {
-        true => foreign.into(),
-        false => foreign
-            .nfkd()
-            .filter(|letter| !is_combining_mark(*letter))
-            .collect(),
-    };
-
-    // A capital after a small letter begins a word (`createdAt`), unless only one letter precedes
-    // it (`kWh`, `eMail`).
-    let mut after_lowercase = false;
-    let mut word_length = 0;
-    for letter in unaccented.chars() {
-        if letter.is_ascii_uppercase() && after_lowercase && word_length > 1 {
-            plain.push('_');
-            word_length = 0;
-        }
-
-        after_lowercase = letter.is_ascii_lowercase() || letter.is_ascii_digit();
-        word_length = if letter.is_ascii_alphanumeric() {
-            word_length + 1
-        } else {
-            0
-        };
-        match letter.to_ascii_lowercase() {
-            lowercase @ ('a'..='z' | '0'..='9') => plain.push(lowercase),
-            'ß' => plain.push_str("ss"),
-            'æ' | 'Æ' => plain.push_str("ae"),
-            'œ' | 'Œ' => plain.push_str("oe"),
-            'ø' | 'Ø' => plain.push('o'),
-            'ł' | 'Ł' => plain.push('l'),
-            'đ' | 'Đ' => plain.push('d'),
-            allowed if keep.contains(allowed) => plain.push(allowed),
-            _ if !plain.is_empty() && !plain.ends_with('_') => plain.push('_'),
-            _ => {}
-        }
-    }
-
-    let plain = plain.trim_matches(['_', '.', '-']);
-    let first = plain.chars().next()?;
-    let plain = if first.is_ascii_digit() {
-        format!("n_{plain}")
-    } else {
-        plain.to_owned()
-    };
-    Some(fit_name(plain, foreign))
-}
-
-/// Truncates `plain` if it is too long, and then appends a digest of the original name.
-pub(super) fn fit_name(plain: String, original: &str) -> String {
-    if plain.len() <= FOREIGN_NAME_MAX_BYTES {
-        return plain;
-    }
-    let digits = name_digest(original);
-    format!(
-        "{}_{digits}",
-        &plain[..FOREIGN_NAME_MAX_BYTES - digits.len() - 1]
-    )
-}
-
-/// Twelve hex digits that stand for a name which can't be used in a field name as it is.
-pub(super) fn name_digest(name: &str) -> String {
-    Digest::from_parts([name]).short_hex()
-}
-
-/// A readable id for a name: `Dr. Ida Köhnlein` gives `dr-ida-köhnlein`.
-pub(super) fn slug(name: &str) -> Option<String> {
-    let mut slug = String::new();
-    for letter in name.chars().flat_map(char::to_lowercase).nfc() {
-        let next = if letter.is_alphanumeric() || is_combining_mark(letter) {
-            letter
-        } else {
-            '-'
-        };
-        if slug.len() + next.len_utf8() > SLUG_MAX_BYTES {
-            break;
-        }
-        if next != '-' || (!slug.is_empty() && !slug.ends_with('-')) {
-            slug.push(next);
-        }
-    }
-
-    let slug = slug.trim_matches('-');
-    (!slug.is_empty()).then(|| slug.to_owned())
-}
 
 /// Maps column titles or member names to fields, with or without a schema.
 pub(super) struct FieldNamer<'s> {
@@ -232,7 +133,7 @@ impl IdAllocator {
         let base = if RecordId::parse(&base).is_ok() {
             base
         } else {
-            super::derive_record_id(&base)
+            derive_record_id(&base)
         };
         let number = self.last_number.entry(base.clone()).or_insert(0);
         loop {
@@ -282,6 +183,7 @@ fn day_of(value: &Value) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use allod_protocol::model::path::Kind;
+    use allod_text::names::normalise_name;
     use proptest::prelude::*;
 
     use super::*;
@@ -294,46 +196,6 @@ mod tests {
             .into_iter()
             .map(|(name, _)| name.as_str().to_owned())
             .collect()
-    }
-
-    #[test]
-    fn foreign_names_become_plain_ones() {
-        for (foreign, plain) in [
-            ("Číslo účtu", "cislo_uctu"),
-            ("createdAt", "created_at"),
-            ("speakToAs", "speak_to_as"),
-            ("iPhoneSE", "iphone_se"),
-            (
-                "Beguenstigter/Zahlungspflichtiger",
-                "beguenstigter_zahlungspflichtiger",
-            ),
-            ("Straße", "strasse"),
-            ("  E-Mail 1 - Value ", "e_mail_1_value"),
-            ("URL", "url"),
-            ("2026 (kWh)", "n_2026_kwh"),
-            ("@type", "type"),
-            ("Nr.", "nr"),
-        ] {
-            assert_eq!(
-                normalise_name(foreign, "").as_deref(),
-                Some(plain),
-                "{foreign}"
-            );
-        }
-        assert_eq!(normalise_name("金額", ""), None);
-        assert_eq!(
-            normalise_name("x-phonetic-first-name", "-").as_deref(),
-            Some("x-phonetic-first-name")
-        );
-    }
-
-    #[test]
-    fn long_names_stay_distinct() {
-        let long = "a".repeat(60);
-        let one = normalise_name(&long, "").unwrap();
-        let two = normalise_name(&format!("{long}b"), "").unwrap();
-        assert_eq!(one.len(), FOREIGN_NAME_MAX_BYTES);
-        assert_ne!(one, two);
     }
 
     #[test]
@@ -358,13 +220,6 @@ mod tests {
             names("stamp", &["id", "id", "source_id"]),
             ["source_id", "source_id_2", "source_id_3"]
         );
-    }
-
-    #[test]
-    fn a_slug_is_a_word_in_any_script() {
-        assert_eq!(slug("Dr. Ida Köhnlein").as_deref(), Some("dr-ida-köhnlein"));
-        assert_eq!(slug("山田 太郎").as_deref(), Some("山田-太郎"));
-        assert_eq!(slug(" ../* "), None);
     }
 
     proptest! {

@@ -5,13 +5,15 @@
 
 use std::collections::{HashMap, HashSet};
 
+use allod_api::file_format::Format;
 use allod_protocol::model::value::{Scalar, Value};
+use allod_text::names::derive_field_name;
 
 use super::{
-    EncodedImport, Format, Hints, ImportError, ImportItem, Reason,
+    EncodedImport, Hints, ImportError, ImportItem, Reason,
     cell_parsing::{parse_compact_date, parse_plain_number},
     csv::entries::{Entries, Entry},
-    derive_field_name, field_text,
+    field_text,
     markup::{Document, Tree},
     text::decode,
 };

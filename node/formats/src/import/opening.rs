@@ -8,6 +8,7 @@
 
 use std::io::{self, Read, Seek, SeekFrom};
 
+use allod_api::Sender;
 use allod_platform::sandbox::{Job, Parent, Sandbox, Stopped, Stream};
 use serde::{Deserialize, Serialize};
 
@@ -19,7 +20,7 @@ use super::{
         FILE_MAX_BYTES, MEMBER_NAME_MAX_BYTES, OPENER_LIMITS, SENDER_MAX_BYTES, SENDERS_MAX,
         SNIFF_MAX_BYTES,
     },
-    mail::{Sender, Survey},
+    mail::Survey,
     mail_fields,
 };
 

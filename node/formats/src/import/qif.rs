@@ -2,10 +2,13 @@
 //!
 //! A split payment is one record, with its parts as fields.
 
+use allod_api::{file_format::Format, table::Topic};
+
 use super::{
-    EncodedImport, Format, Hints, ImportError, Reason, Topic, Understood,
-    cell_parsing::{DateFormat, NumberFormat},
+    EncodedImport, Hints, ImportError, Reason,
+    cell_parsing::{DateFormat, NumberFormat, mapped_day_order, mapped_number_format},
     csv::entries::{Entries, Entry},
+    csv::preview::ambiguity_error,
     text::decode,
 };
 
@@ -57,11 +60,8 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, Imp
         numbers.observe(payment.amount());
     }
 
-    let days = days.or_answer(hints.map.and_then(|map| map.day_order()));
-    let numbers = hints
-        .map
-        .and_then(|map| map.number_format())
-        .unwrap_or(numbers);
+    let days = days.or_answer(hints.map.and_then(mapped_day_order));
+    let numbers = hints.map.and_then(mapped_number_format).unwrap_or(numbers);
     let number = |text: &str| numbers.parse_amount(text).map(|amount| amount.signed());
     for payment in payments {
         if payment.is_opening_balance() {
@@ -72,14 +72,10 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, Imp
         let day = payment.day();
         let amount = payment.amount();
         if days.is_ambiguous(&day) {
-            return Err(Understood::ambiguity_error(Topic::Days, &day, hints.map));
+            return Err(ambiguity_error(Topic::Days, &day, hints.map));
         }
         if numbers.is_ambiguous(amount) {
-            return Err(Understood::ambiguity_error(
-                Topic::Decimal,
-                amount,
-                hints.map,
-            ));
+            return Err(ambiguity_error(Topic::Decimal, amount, hints.map));
         }
 
         // Files go back to the 1980s. Quicken marks a year from 2000 on with an apostrophe.

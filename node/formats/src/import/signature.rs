@@ -1,7 +1,8 @@
 //! Recognises empty and binary files by their first bytes.
 
+use allod_api::file_format::PhotoFormat;
+
 use super::{LooksLike, limits::SNIFF_MAX_BYTES, text};
-use crate::photo::PhotoFormat;
 
 /// Recognises a file that is empty or binary, by its first bytes. Returns `None` for what may be
 /// text.

@@ -28,11 +28,16 @@ mod property;
 
 use std::collections::{HashMap, HashSet};
 
+use allod_api::file_format::Format;
 use allod_protocol::model::{
     limits::FIELDS_PER_RECORD_MAX,
     path::{FieldName, Kind},
     schema::Schema,
     value::{Moment, Scalar, Value},
+};
+use allod_text::{
+    address::VCARD_PARTS,
+    names::{fit_name, normalise_name},
 };
 use encoding_rs::Encoding;
 
@@ -41,15 +46,14 @@ use self::{
     property::{Content, OMITTED_YEAR, Property, count_soft_breaks},
 };
 use super::{
-    Collector, EncodedImport, Format, Hints, ImportError, Notes, Position, Reason,
+    Collector, EncodedImport, Hints, ImportError, Notes, Position, Reason,
     cell_parsing::DateFormat,
     drafts::{Draft, Drafts, content_digest, joined_name, normalise_uid},
     field_text,
     limits::PROPERTY_MAX_BYTES,
-    names::{fit_name, normalise_name, numbered_name},
+    names::numbered_name,
     text,
 };
-use crate::address::VCARD_PARTS;
 
 const NAME_PARTS: [&str; 5] = [
     "family_name",

@@ -7,11 +7,12 @@
 
 use std::io::{self, Cursor, Read};
 
+use allod_api::{file_format::Format, table::Topic};
 use calamine::{DataRef, Reader, Xlsx};
 use zip::ZipArchive;
 
 use super::{
-    EncodedImport, Format, Hints, ImportError, LooksLike, Position, Reason, Skipped, Topic, detect,
+    EncodedImport, Hints, ImportError, LooksLike, Position, Reason, Skipped, detect,
     limits::{COLUMNS_MAX, FILE_MAX_BYTES, RECORDS_MAX},
 };
 

@@ -7,8 +7,9 @@ use std::{
     path::Path,
 };
 
+use allod_api::file_format::Format;
 use allod_formats::import::{
-    self, Archive, Format, Hints, ImportError, Imported, LooksLike, Position, Reason,
+    self, Archive, Hints, ImportError, Imported, LooksLike, Position, Reason,
 };
 use zip::{ZipWriter, write::SimpleFileOptions};
 

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use allod_formats::import::{self, Hints, ImportError, ImportItem, Imported, TableMap};
+use allod_api::table::TableMap;
+use allod_formats::import::{self, Hints, ImportError, ImportItem, Imported};
 use allod_protocol::model::{
     path::Kind,
     value::{Type, Value},
@@ -15,7 +16,7 @@ pub fn kind(word: &str) -> Kind {
 /// Reads a file for somebody who answers that only a minus is money out, and accepts a guess at the
 /// payee.
 pub fn read_as_written(bytes: &[u8], hints: Hints<'_>) -> Result<Imported, ImportError> {
-    use allod_formats::import::Topic::{Counterparty, Credit, Direction, Signs};
+    use allod_api::table::Topic::{Counterparty, Credit, Direction, Signs};
     match import::read(bytes, hints) {
         Err(ImportError::Unsure(table))
             if table

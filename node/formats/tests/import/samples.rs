@@ -2,7 +2,8 @@
 
 use std::{fs, path::PathBuf};
 
-use allod_formats::import::{self, Format, Hints, Imported};
+use allod_api::file_format::Format;
+use allod_formats::import::{self, Hints, Imported};
 use allod_protocol::model::value::Type;
 
 use crate::{holds, kind, lacks, paths};

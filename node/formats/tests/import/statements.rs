@@ -331,7 +331,7 @@ fn an_apostrophe_before_the_year_of_a_qif_date_stands_for_any_separator() {
 
 #[test]
 fn a_pdf_may_follow_a_few_other_bytes_but_a_file_that_only_holds_one_is_none() {
-    use allod_formats::import::document::is_pdf;
+    use allod_api::file_format::is_pdf;
     assert!(is_pdf(b"\x00\x01 header %PDF-1.4\n%%EOF\r\n"));
     assert!(
         !is_pdf(b"PK\x03\x04 a.pdf%PDF-1.4\n%%EOF\nPK\x05\x06")

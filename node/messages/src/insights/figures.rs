@@ -3,11 +3,10 @@
 use std::{cmp::Reverse, collections::BTreeMap};
 
 use allod_api::{
-    CancelledJson, ContractJson, ContractPeriod, IN_BED, PaymentsTotalJson, PriceSource, SumJson,
-    Url,
+    CancelledJson, ContractJson, ContractPeriod, HEALTH_KIND, IN_BED, PaymentsTotalJson,
+    PriceSource, SumJson, Url,
 };
 use allod_finance::{days_between, row};
-use allod_formats::import::health::KIND;
 use itertools::Itertools;
 use jiff::{Span, civil::Date};
 use rust_decimal::{Decimal, RoundingStrategy::MidpointAwayFromZero, prelude::ToPrimitive};
@@ -306,15 +305,15 @@ pub fn day_title(locale: &Locale, kind: &str, text: impl Fn(&str) -> String) -> 
         ("steps", _) => ("steps", "count", "steps"),
         ("sleep", _) if text("hours_asleep").is_empty() => (IN_BED, "hours_in_bed", "h"),
         ("sleep", _) => ("sleep", "hours_asleep", "h"),
-        (KIND, "steps") => ("steps", "sum", "steps"),
-        (KIND, "sleep") => ("sleep", "sum", "h"),
-        (KIND, IN_BED) => (IN_BED, "sum", "h"),
-        (KIND, "weight") => ("weight", "mean", "kg"),
-        (KIND, "pulse") => ("pulse", "mean", "bpm"),
+        (HEALTH_KIND, "steps") => ("steps", "sum", "steps"),
+        (HEALTH_KIND, "sleep") => ("sleep", "sum", "h"),
+        (HEALTH_KIND, IN_BED) => (IN_BED, "sum", "h"),
+        (HEALTH_KIND, "weight") => ("weight", "mean", "kg"),
+        (HEALTH_KIND, "pulse") => ("pulse", "mean", "bpm"),
         _ => return None,
     };
     let value = parse_plausible(&text(field))?;
-    if kind == KIND && text("unit") != unit {
+    if kind == HEALTH_KIND && text("unit") != unit {
         return None;
     }
 
@@ -362,12 +361,12 @@ mod tests {
 
         let in_bed = [("measure", IN_BED), ("unit", "h"), ("sum", "8")];
         assert_eq!(
-            title(KIND, &in_bed).unwrap(),
+            title(HEALTH_KIND, &in_bed).unwrap(),
             "2 mars 2020 · 8 h 00 min au lit"
         );
         assert_eq!(
             title(
-                KIND,
+                HEALTH_KIND,
                 &[("measure", "weight"), ("unit", "lb"), ("mean", "154")]
             ),
             None

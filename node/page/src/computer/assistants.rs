@@ -9,12 +9,12 @@ use allod_api::{
     AddAgent, AgentJson, AskJson, AskWay, FieldJson, ListAgents, ListAsks, ListGrants, ListUses,
     RUNS_HERE, RemoveAgent, RevokePeer, Text, UsedJson,
 };
-use allod_formats::time_text;
 use allod_messages::{assistants::setup::snippets, fields::selector_label};
 use allod_protocol::{
     model::time::Timestamp,
     step::command::{AskState, GrantState},
 };
+use allod_text::time_text;
 use futures::future::try_join_all;
 use itertools::Itertools;
 use maud::{Markup, Render, html};

@@ -7,11 +7,9 @@ use allod_api::{
     AddCompany, CNIL, CompanyJson, KnownBy, ListKinds, ListedCompanyJson, NoteCompany,
     RemoveCompany, SearchDirectory, ShowDirectoryLists, Text, UpdateDirectory, Url,
 };
-use allod_client::{
-    ClientError,
-    imports::survey::{SurveyMode, send_survey},
-};
+use allod_client::ClientError;
 use allod_core::country;
+use allod_filing::imports::survey::{SurveyMode, send_survey};
 use allod_protocol::model::refusal::Code;
 use axum::extract::{DefaultBodyLimit, Request};
 use itertools::Itertools;

@@ -4,10 +4,12 @@
 
 use allod_api::{ContractJson, ListUnknownPayees, OWN, UnknownPayeesJson, Url};
 use allod_client::ClientError;
-use allod_finance::sums::{INCOME, REFUNDS};
-use allod_formats::payee::{
-    category::{ALL, OTHER, TRANSFERS},
-    key,
+use allod_finance::{
+    payee::{
+        category::{ALL, OTHER, TRANSFERS},
+        key,
+    },
+    sums::{INCOME, REFUNDS},
 };
 use allod_messages::{Message, corrections::category_name};
 use maud::{Markup, html};

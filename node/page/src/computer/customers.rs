@@ -8,7 +8,6 @@ use allod_api::{
     DownloadRequest, ForgetDownload, ListCustomers, ListDownloads, ListedCustomerJson,
     ListedLoanJson, OptionalWord, ShowCustomerNews, Url,
 };
-use allod_formats::address::Address;
 use allod_messages::{
     customers::{describe_deed, name, purpose_name, recorded_name},
     fields,
@@ -16,6 +15,7 @@ use allod_messages::{
     record_text::text_in,
 };
 use allod_protocol::step::command::PeerState;
+use allod_text::address::Address;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 

@@ -6,9 +6,9 @@ use allod_api::{
     BACKUP_KEEP_DAYS, BACKUP_RECENT_DAYS, BackupsJson, ScheduleBackups, ShowBackups, StopBackups,
 };
 use allod_client::ClientError;
-use allod_formats::time_text;
 use allod_messages::Message;
 use allod_protocol::model::time::Timestamp;
+use allod_text::time_text;
 use maud::{Markup, Render, html};
 
 use super::folder_choice::{FolderChoice, chosen_folder};

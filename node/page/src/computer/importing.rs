@@ -9,16 +9,13 @@ mod undo;
 
 use std::{collections::BTreeSet, sync::Mutex};
 
-use allod_api::{IMPORT_CONTRADICTS, ImportFile, ImportJson, ImportedJson, ListImports};
-use allod_client::{
-    Body, ClientError,
-    imports::survey::{SurveyMode, send_survey},
+use allod_api::{
+    IMPORT_CONTRADICTS, ImportFile, ImportJson, ImportedJson, ListImports,
+    file_format::PhotoFormat, table::Understood,
 };
-use allod_formats::{
-    export::is_original,
-    import::{Member, Understood},
-    photo::PhotoFormat,
-};
+use allod_client::{Body, ClientError};
+use allod_filing::imports::survey::{SurveyMode, send_survey};
+use allod_formats::{export::is_original, import::Member};
 use allod_messages::fields;
 use axum::{
     body::Bytes,
@@ -450,7 +447,7 @@ fn last_outcomes(context: &PageContext) -> Vec<Outcome> {
 
 #[cfg(test)]
 mod tests {
-    use allod_formats::import::EXPORTS;
+    use allod_api::file_format::EXPORTS;
 
     use super::GUIDES;
 

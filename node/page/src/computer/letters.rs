@@ -14,7 +14,7 @@ use allod_api::{
     ANSWER_FILE_KIND, AddLetterStep, AnswerContents, LetterJson, Medium, ShowRight, StepKind, Url,
     to_texts,
 };
-use allod_client::letters;
+use allod_filing::letters;
 use allod_messages::{letter_format::attachment, letters::wording, rights::path};
 use axum::{
     extract::{DefaultBodyLimit, Multipart, Path},

@@ -7,12 +7,12 @@ use allod_api::{
     Text, TickMove,
 };
 use allod_client::ClientError;
-use allod_formats::address::Address;
 use allod_messages::{
     fields::ME,
     letters::moving,
     rights::{correct_path, path},
 };
+use allod_text::address::Address;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 

@@ -2,7 +2,7 @@
 //! node checks them.
 
 use allod_api::{OwnOfferJson, TariffRateJson};
-use allod_formats::offer::HourRange;
+use allod_finance::offer::HourRange;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 

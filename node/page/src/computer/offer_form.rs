@@ -1,12 +1,12 @@
 //! What the screens for buying and selling share: forms with their mistakes, prices, and durations.
 
 use allod_client::ClientError;
-use allod_formats::time_text;
 use allod_messages::typed;
 use allod_protocol::model::{
     limits::NAME_MAX_BYTES,
     value::{Decimal, Type},
 };
+use allod_text::time_text;
 use maud::{Markup, html};
 
 use crate::framework::{FormData, PageContext, PageError, bdi, labelled_control, parts::*};

@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 
 use allod_api::{CompanyJson, FoundJson, ListDocuments, Search, SortedRecordJson, Url};
-use allod_formats::import::sender_names::name_key;
 use allod_messages::fields::{self, field_label, kind_label, split_path};
+use allod_text::sender_names::name_key;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 

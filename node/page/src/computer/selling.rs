@@ -9,7 +9,7 @@ use allod_api::{
     ChosenOfferJson, ListOwnOffers, OfferDelivery, OwnOfferJson, PublishOffer, SellingJson,
     ShowOwnOffer, ShowSelling, Text, Url, WithdrawOffer,
 };
-use allod_formats::offer::facts::for_category;
+use allod_finance::offer::facts::for_category;
 use allod_messages::{
     answers,
     customers::{labels, purpose_name, time_element},

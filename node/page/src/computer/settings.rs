@@ -3,7 +3,7 @@
 use std::io;
 
 use allod_api::ZIP_FORMAT;
-use allod_client::files::{Archive, ArchiveChunk};
+use allod_filing::export::{Archive, ArchiveChunk};
 use axum::body::Body;
 use futures::stream;
 use maud::{Markup, Render, html};

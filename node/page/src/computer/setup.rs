@@ -16,11 +16,11 @@ use std::{
 use allod_api::ShowStatus;
 use allod_client::first_visit::START_WITHIN;
 use allod_core::{failure::Failure, own_name::derive_node_name, system::locked};
-use allod_formats::address::Address;
 use allod_home::{InitOptions, RestoreOptions, init};
 use allod_messages::Lang;
 use allod_protocol::step::command::NodeKind;
 use allod_store::EngineName;
+use allod_text::address::Address;
 use axum::{
     extract::{DefaultBodyLimit, Multipart},
     http::StatusCode,
@@ -33,10 +33,9 @@ use zeroize::Zeroizing;
 
 use crate::{
     computer::{daily_backups, importing, restart},
-    framework::address::AddressForm,
     framework::{
-        Field, FormData, Locale, Page, PageContext, PageResult, Routes, document::bare_screen, get,
-        parts::*, redirect,
+        Field, FormData, Locale, Page, PageContext, PageResult, Routes, address::AddressForm,
+        document::bare_screen, get, parts::*, redirect,
     },
     recovery::{self, SheetForm, why_failed},
     relocation,

@@ -5,13 +5,12 @@ use allod_api::{
     AddLogin, AuditJson, CloseStaffPage, ListAudit, ListCustomers, ListStaff, LoginJson,
     OpenStaffPage, RemoveLogin, ShowStaffPage, StaffPageJson, Url, Word,
 };
-use allod_formats::import::document::iban;
-use allod_messages::customers::petname_text;
-use allod_messages::customers::purpose_name;
+use allod_messages::customers::{petname_text, purpose_name};
 use allod_protocol::{
     back_office::staff::Role,
     model::audit::{ActorKind, AuditAction},
 };
+use allod_text::iban;
 use axum::{
     extract::State,
     http::{StatusCode, header::CONTENT_TYPE},

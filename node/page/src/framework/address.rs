@@ -4,12 +4,12 @@
 //! one, so it needs no script.
 
 use allod_api::{AddressesJson, GrantJson, ListAddresses, SavedAddressJson, SetAddress};
-use allod_formats::address::{Address, Country, Line};
 use allod_messages::{
     fields::ME,
     locale::{bdi, marked},
 };
 use allod_protocol::model::postal::{ADDRESS_KIND, LINE_MAX_BYTES};
+use allod_text::address::{Address, Country, Line};
 use maud::{Markup, Render, html};
 use rand_core::Rng;
 

@@ -4,7 +4,6 @@
 //! A screen puts [`questions`] into its own `form`, and passes what was submitted to
 //! [`AskDraft::from_form`].
 
-use allod_formats::import::derive_field_name;
 use allod_messages::{
     answers,
     fields::{ME, field_label, groups_of_selectors},
@@ -17,6 +16,7 @@ use allod_protocol::model::{
     relay::ComputedAnswer,
     time::Timestamp,
 };
+use allod_text::names::derive_field_name;
 use maud::{Markup, html};
 use strum::IntoEnumIterator;
 

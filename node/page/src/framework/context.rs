@@ -159,7 +159,7 @@ impl PageContext {
         timeout: Duration,
         work: impl Future<Output = T>,
     ) -> Option<T> {
-        self.client.environment().timeout(timeout, work).await
+        self.page.environment().timeout(timeout, work).await
     }
 
     /// Stores a status message for the next screen.

@@ -2,7 +2,8 @@
 
 use allod_api::{ErrorBody, RELOCATION_UNDER_WAY};
 use allod_client::ClientError;
-use allod_messages::{Facts, locale::bdi};
+use allod_core::failure::Failure;
+use allod_messages::{Facts, failure::error_json, locale::bdi};
 use allod_protocol::model::refusal::Code;
 use axum::{
     http::{
@@ -269,6 +270,11 @@ impl PageContext {
     /// Redirects to a screen that begins by saying what succeeded.
     pub fn redirect_with_success(&self, path: impl AsRef<str>, message: impl Phrase) -> Response {
         self.redirect_with_message(path, success_text(message))
+    }
+
+    /// The [`Self::error_screen`] of a failure that the page itself has met.
+    pub fn failure_screen(&self, failure: &Failure) -> PageError {
+        self.error_screen(&error_json(failure).into())
     }
 
     /// Renders an error screen that says what went wrong, what is safe, and what to do. If the node

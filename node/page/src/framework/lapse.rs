@@ -4,9 +4,9 @@
 //! It has not ended: it can be read again as soon as the two are in contact.
 
 use allod_api::GrantJson;
-use allod_formats::time_text::now;
 use allod_messages::locale::timestamp_of;
 use allod_protocol::model::{limits::LEASE_MAX, time::Timestamp};
+use allod_text::time_text::now;
 use maud::{Markup, html};
 
 use super::{context::PageContext, parts::*};

@@ -75,7 +75,7 @@ fn refreshes_on_lock(page: &Page) -> impl Stream<Item = Event> + use<> {
 /// Sends empty comments, which keep a proxy from closing a quiet stream.
 fn keep_alives(page: Page) -> impl Stream<Item = Event> {
     stream::unfold(page, |page| async move {
-        page.client().environment().sleep(KEEP_ALIVE_INTERVAL).await;
+        page.environment().sleep(KEEP_ALIVE_INTERVAL).await;
         Some((Event::default().comment(""), page))
     })
 }
@@ -85,7 +85,7 @@ fn keep_alives(page: Page) -> impl Stream<Item = Event> {
 fn shard_polls(page: Page) -> impl Stream<Item = Event> {
     stream::unfold(page, |page| async move {
         while page.host().is_shard() {
-            page.client().environment().sleep(SHARD_POLL_INTERVAL).await;
+            page.environment().sleep(SHARD_POLL_INTERVAL).await;
             if page.host().shard_numbers_if_several().is_some() {
                 return Some((refresh_event(), page));
             }

@@ -77,7 +77,7 @@ pub async fn show_once_sent(context: &PageContext, person: &str) -> PageResult {
         while let Ok(Some(check_in)) = load_check_in(context, person).await
             && delivery_of(&check_in) == Delivery::Queued
         {
-            context.client.environment().sleep(LOOK_EVERY).await;
+            context.page.environment().sleep(LOOK_EVERY).await;
         }
     };
 

@@ -7,9 +7,9 @@ use allod_api::{
     UndeliveredRevocationsJson, Url,
 };
 use allod_client::ClientError;
-use allod_formats::time_text;
 use allod_messages::delivery::Progress;
 use allod_protocol::step::command::DeliveryObstacle;
+use allod_text::time_text;
 use maud::{Markup, html};
 
 use crate::framework::{

@@ -147,6 +147,6 @@ fn arrived(context: &PageContext) -> Response {
 
 async fn download_key(context: PageContext) -> PageResult {
     let key = context.phone().move_key().await;
-    let key = key.map_err(|failure| context.error_screen(&failure.into()))?;
+    let key = key.map_err(|failure| context.failure_screen(&failure))?;
     Ok(arrival::key_download(&key))
 }

@@ -12,12 +12,12 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_finance::days_between;
-use allod_formats::text::plain_lines;
 use allod_messages::{
     bills::group_iban,
     fields::{field_label, split_path},
     insights::figures::parse_number,
 };
+use allod_text::untrusted::plain_lines;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 use rust_decimal::Decimal;

@@ -3,9 +3,9 @@
 
 use allod_api::{GrantJson, PeerJson, RelayBackupState, ShowRelayBackup};
 use allod_core::http_client::host_of;
-use allod_formats::text::registered_domain;
 use allod_messages::delivery::Progress;
 use allod_protocol::step::command::{Delivery, GrantState};
+use allod_text::sender_names::registered_domain;
 use itertools::Itertools;
 use maud::{Markup, html};
 

@@ -128,7 +128,7 @@ async fn choose(context: PageContext, sent: FormData) -> PageResult {
         .phone()
         .set_notifications(is_wanted)
         .await
-        .map_err(|failure| context.error_screen(&failure.into()))?;
+        .map_err(|failure| context.failure_screen(&failure))?;
 
     Ok(match context.phone().notifications() {
         Notifications::Off => context.redirect_with_message(HERE, "install-is-off"),

@@ -37,7 +37,7 @@ impl Sheet {
         let backup = context.call(ShowRelayBackup::new()).await?;
         let words = context.phone().words().await;
         Ok(Self {
-            words: words.map_err(|failure| context.error_screen(&failure.into()))?,
+            words: words.map_err(|failure| context.failure_screen(&failure))?,
             relays: backup.relay.into_iter().chain(backup.also).collect(),
             host: context.phone().browser().host,
         })
@@ -115,7 +115,7 @@ async fn confirm(context: PageContext) -> PageResult {
         .phone()
         .confirm_sheet()
         .await
-        .map_err(|failure| context.error_screen(&failure.into()))?;
+        .map_err(|failure| context.failure_screen(&failure))?;
     Ok(redirect(context.query.return_path()))
 }
 

@@ -184,6 +184,6 @@ async fn start_again(context: PageContext, sent: FormData) -> PageResult {
         .phone()
         .erase_home(next)
         .await
-        .map_err(|failure| context.error_screen(&failure.into()))?;
+        .map_err(|failure| context.failure_screen(&failure))?;
     Ok(redirect(next))
 }

@@ -7,11 +7,11 @@ use allod_api::{
     RequestState, RightCorrectionJson, RightPreviewJson, RightWord, ShowRight, is_annex,
 };
 use allod_client::ClientError;
-use allod_formats::time_text;
 use allod_messages::{
     fields::{self, kind_label},
     rights::{path, state_text},
 };
+use allod_text::time_text;
 use maud::{Markup, Render, html};
 use serde_json::Value;
 

@@ -2,9 +2,9 @@
 //! lines that a loan lacks.
 
 use allod_api::{CompleteAddress, GrantJson, ReplaceAddress, SetAddress, ShowGrant, Url};
-use allod_formats::address::{Address, Line};
 use allod_messages::fields::{self, ME, address_in, field_label, loans_to_complete, split_path};
 use allod_protocol::model::postal::{ADDRESS_KIND, has_addresses};
+use allod_text::address::{Address, Line};
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 

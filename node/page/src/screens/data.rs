@@ -5,7 +5,6 @@ use allod_api::{
     CompanyJson, DOCUMENT_KIND, FieldJson, KindJson, ListKinds, ListOfKind, ReadFields,
     SortedRecordJson, Url, WAITING_DOCUMENT_KIND, YEARLY_KWH,
 };
-use allod_formats::address::{Address, Line};
 use allod_messages::{
     fields::{self, ME, field_label, groups_of_fields, kind_label, split_path},
     insights::figures::day_title,
@@ -15,6 +14,7 @@ use allod_protocol::{
     model::{postal::has_addresses, value::Type},
     record::labels::THEIR_LABELS,
 };
+use allod_text::address::{Address, Line};
 use futures::future::try_join_all;
 use itertools::Itertools;
 use maud::{Markup, Render, html};

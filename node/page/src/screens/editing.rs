@@ -281,7 +281,7 @@ async fn set_corrected_values(context: PageContext, sent: FormData) -> PageResul
 /// Returns the schema's field with this label, or else a field name made from the words.
 fn field_named(kind: &str, words: &str) -> String {
     let wanted = words.to_lowercase();
-    let plain = allod_formats::import::derive_field_name(words);
+    let plain = allod_text::names::derive_field_name(words);
     let known = fields::find_schema(kind).and_then(|schema| {
         let is_it = |name: &str| field_label(&locale(), kind, name).to_lowercase() == wanted;
         let labelled = schema
@@ -368,7 +368,7 @@ async fn add_record(context: PageContext, sent: FormData) -> PageResult {
 
 /// An unused record id, made from this text.
 async fn free_id(context: &PageContext, kind: &str, like: &str) -> Result<String, PageError> {
-    let base = allod_formats::import::derive_record_id(like);
+    let base = allod_text::names::derive_record_id(like);
     for number in 1..1_000 {
         let id = if number == 1 {
             base.clone()

@@ -1,7 +1,7 @@
 //! Counts the companies that hold one of the person's details without a loan.
 
 use allod_api::{CompanyJson, FieldJson, HoldJson, KnownBy, Text, data_categories::matches_query};
-use allod_formats::time_text::parse_rfc3339;
+use allod_text::time_text::parse_rfc3339;
 
 use crate::framework::timestamp_of;
 

@@ -7,12 +7,10 @@ use allod_api::{
     RelayBackupJson, RunDoctor, ShowRelayBackup, ShowStatus, StatusJson, Url,
 };
 use allod_client::ClientError;
-use allod_formats::{
-    export::{ExportFormat, ExportWriter},
-    time_text,
-};
+use allod_formats::export::{ExportFormat, ExportWriter};
 use allod_messages::{Facts, Lang};
 use allod_protocol::model::time::Timestamp;
+use allod_text::time_text;
 use axum::{
     body::Body,
     http::{StatusCode, header::CONTENT_LENGTH},

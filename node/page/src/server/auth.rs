@@ -427,7 +427,7 @@ async fn run_while_leased(page: &Page, request: Request, next: Next) -> Response
     };
 
     let method = request.method().clone();
-    let result = allod_client::lease::run_under_lease(
+    let result = allod_core::lease::responses::run_under_lease(
         lease,
         &method,
         run_until_assistant_connects(page, request, next),
@@ -490,7 +490,7 @@ pub(super) fn not_serving_screen(failure: &Failure, method: &Method) -> Response
         "node-database-awaited" => ("page-database-awaited", "page-database-awaited-lead"),
         _ => ("page-shard-left", "page-shard-left-lead"),
     };
-    let outcome = if allod_client::lease::is_lease_refusal(failure) {
+    let outcome = if allod_core::lease::responses::is_lease_refusal(failure) {
         "page-trouble-safe"
     } else {
         "page-trouble-unsure"

@@ -16,9 +16,9 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_core::event_buffer::EventJson;
-use allod_formats::time_text;
 use allod_platform::desktop::{self, notification::Notification};
 use allod_protocol::step::command::{AskState, GrantState};
+use allod_text::time_text;
 use futures::future::join_all;
 use maud::Markup;
 use tokio::{runtime::Handle, sync::Semaphore, time::sleep};

@@ -272,7 +272,7 @@ impl Authenticator {
             .filter(|lease| lease.is_on_shard());
         let response = self.authenticate(request, next);
         match lease {
-            Some(lease) => allod_client::lease::run_under_lease(lease, &method, response)
+            Some(lease) => allod_core::lease::responses::run_under_lease(lease, &method, response)
                 .await
                 .unwrap_or_else(|failure| not_serving_screen(&failure, &method)),
             None => response.await,
@@ -604,7 +604,7 @@ mod tests {
             login: String::new(),
             name: String::new(),
             role: role.into(),
-            since: allod_api::Time(allod_formats::time_text::now()),
+            since: allod_api::Time(allod_text::time_text::now()),
             off: false,
         };
         let sessions = Sessions::default();

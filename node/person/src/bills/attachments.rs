@@ -10,14 +10,11 @@ use std::{
 };
 
 use allod_api::{
-    AcceptDocuments, AcceptedDocumentsJson, DOCUMENT_KIND, WAITING_DOCUMENT_KIND, safe_name,
+    AcceptDocuments, AcceptedDocumentsJson, DOCUMENT_KIND, Sender, Subtype, WAITING_DOCUMENT_KIND,
+    safe_name,
 };
 use allod_app::{
     files,
-    imports::{
-        mailed,
-        routes::{ImportWriter, parse_import_id, would_disclose},
-    },
     index::with_index,
     records::sender,
     server::{
@@ -28,9 +25,10 @@ use allod_app::{
     },
 };
 use allod_core::{computer::blocking, failure::Failure};
-use allod_formats::import::{
-    document::{self, Category, DocumentContent, DocumentFile, Subtype},
-    mail::Sender,
+use allod_formats::import::document::{self, Category, DocumentContent, DocumentFile};
+use allod_imports::{
+    mailed,
+    routes::{ImportWriter, parse_import_id, would_disclose},
 };
 use allod_protocol::{
     model::{
@@ -39,10 +37,7 @@ use allod_protocol::{
         time::Timestamp,
         value::{Moment, Scalar, Value},
     },
-    step::{
-        command,
-        command::{FieldView, ImportItem},
-    },
+    step::command::{self, FieldView, ImportItem},
 };
 use serde::{Deserialize, Serialize};
 use tokio::sync::Mutex;

@@ -8,12 +8,12 @@ use std::{
 pub use allod_api::PAID_BY_HAND;
 use allod_api::{
     ACCOUNT_SEPARATOR, DOCUMENT_KIND, ID_PREFIX, INVOICE_KIND, Subtype, WAITING_DOCUMENT_KIND,
-    is_shared_sender,
+    file_format::PhotoFormat, is_shared_sender,
 };
 use allod_app::server::rows::SingletonRow;
 use allod_finance::row::{Row as Record, compact_reference, truncate_label};
-use allod_formats::{import::sender_names::name_key, photo::PhotoFormat};
 use allod_protocol::model::codec::Coded;
+use allod_text::sender_names::name_key;
 use itertools::Itertools;
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;

@@ -10,7 +10,7 @@
 use std::collections::{BTreeSet, HashMap};
 
 use allod_api::{BillWarning, DocumentJson, SenderKind, Standing, Subtype};
-use allod_formats::payee::brands;
+use allod_finance::payee::brands;
 use itertools::Itertools;
 use rust_decimal::Decimal;
 
@@ -19,8 +19,7 @@ use super::{
     document::{BILL, Confirmations, Document, DocumentOrigin, OTHER},
     identity::accepted_key,
     payment_history::PaymentHistory,
-    payment_matching,
-    payment_matching::{ClaimPriority, Ledger},
+    payment_matching::{self, ClaimPriority, Ledger},
 };
 use crate::{companies::sender_answers::digest, non_empty};
 

@@ -6,10 +6,10 @@
 use std::{collections::HashMap, sync::Arc};
 
 use allod_api::{ID_PREFIX, SenderKind, is_shared_sender};
-use allod_formats::{
-    import::sender_names::{first_label, is_mailing_service, name_key, short_name_key},
+use allod_finance::payee::brands;
+use allod_text::{
     look_alike::{look_alike_key, to_latin, without_number},
-    payee::brands,
+    sender_names::{first_label, is_mailing_service, name_key, short_name_key},
 };
 use itertools::Itertools;
 use jiff::Timestamp;

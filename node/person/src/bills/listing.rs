@@ -17,13 +17,13 @@ use allod_app::{
     index::with_index,
     server::{Api, Reply},
 };
-use allod_finance::row::Row;
-use allod_formats::{payee, time_text};
+use allod_finance::{payee, row::Row};
 use allod_protocol::{
     model::refusal::Refusal,
     sharing::gift::acceptance::{Decision, ListDecisions},
 };
 use allod_search::Index;
+use allod_text::time_text;
 use itertools::{Itertools, izip};
 use jiff::civil::Date;
 use rust_decimal::Decimal;

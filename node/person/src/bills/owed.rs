@@ -6,9 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use allod_api::{
     BillState, CollectedStatementJson, DocumentJson, OwedAmountJson, OwedJson, OwedSumJson,
+    invoice::format_with_cents,
 };
 use allod_app::server::{Api, Reply};
-use allod_formats::invoice::format_with_cents;
 use itertools::Itertools;
 use rust_decimal::Decimal;
 

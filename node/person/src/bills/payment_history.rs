@@ -8,18 +8,16 @@ use std::{
     sync::Arc,
 };
 
-use allod_api::PAYMENT_PREFIX;
+use allod_api::{Means, PAYMENT_PREFIX};
 use allod_app::server::rows::{SingletonRow, short_digest};
 use allod_finance::{
     Books, Payment, days_between,
+    payee::brands,
     row::{compact_reference, truncate_label},
-};
-use allod_formats::{
-    import::sender_names::name_key,
-    payee::{brands, means::Means},
 };
 use allod_protocol::model::{codec::Coded, time::Timestamp};
 use allod_search::Index;
+use allod_text::sender_names::name_key;
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;

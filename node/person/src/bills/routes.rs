@@ -10,8 +10,8 @@ use allod_app::{
     server::{Api, Reply, Routes, bad_parameter},
 };
 use allod_finance::days_between;
-use allod_formats::import::sender_names::{name_key, short_name_key};
 use allod_protocol::model::refusal::Code;
+use allod_text::sender_names::{name_key, short_name_key};
 
 use super::{
     collected_statements, corrections,
@@ -136,7 +136,7 @@ async fn describe_with_text(api: &Api, id: &str) -> Reply<DocumentJson> {
         )
         .join("\n")
     });
-    let text = crate::non_empty(&allod_formats::text::plain_lines(&text.await?));
+    let text = crate::non_empty(&allod_text::untrusted::plain_lines(&text.await?));
     if named.id == document.id {
         return Ok(DocumentJson { text, ..json });
     }

@@ -8,13 +8,11 @@ use std::{
 use allod_api::{
     ACCOUNT_SEPARATOR, AnswerSender, BillState, BillWarning, DocumentJson, Items, ListSenders,
     OddBillJson, SenderJson, SenderKind, ShowSender, Standing, Subtype, UndoSenderAnswer,
-};
-use allod_app::server::{Api, Reply, Routes, bad_parameter};
-use allod_formats::{
-    import::sender_names::{name_key, short_name_key},
     invoice::format_with_cents,
 };
+use allod_app::server::{Api, Reply, Routes, bad_parameter};
 use allod_protocol::model::refusal::Refusal;
+use allod_text::sender_names::{name_key, short_name_key};
 use itertools::Itertools;
 use rust_decimal::Decimal;
 

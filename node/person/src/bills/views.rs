@@ -1,10 +1,11 @@
 //! Computes the state of a debt, and converts it and its documents to JSON.
 
 use allod_api::{
-    BillChangeJson, BillState, DiscountJson, DocumentJson, DocumentSummaryJson, SettlingPaymentJson,
+    BillChangeJson, BillState, DiscountJson, DocumentJson, DocumentSummaryJson,
+    SettlingPaymentJson, invoice::format_with_cents,
 };
 use allod_finance::days_between;
-use allod_formats::{invoice::format_with_cents, time_text};
+use allod_text::time_text;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 

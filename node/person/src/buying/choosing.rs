@@ -14,7 +14,6 @@ use allod_app::{
     server::{Api, Reply, input::parse_field_path, internal_failure},
 };
 use allod_core::{domain_file, failure::NodeRefusal};
-use allod_formats::{text::registered_domain, time_text::now};
 use allod_messages::fields::is_in_filled_address;
 use allod_protocol::{
     exchanges::quote_requests::{
@@ -39,6 +38,7 @@ use allod_protocol::{
     },
     wire::post::SignedOffer,
 };
+use allod_text::{sender_names::registered_domain, time_text::now};
 use futures::future::try_join_all;
 use itertools::Itertools;
 use tokio::time::{Instant, sleep};

@@ -8,7 +8,6 @@ use allod_app::{
     relays::own_relays::WAIT_MAX,
     server::{Api, Reply},
 };
-use allod_formats::time_text::now;
 use allod_messages::quotable;
 use allod_protocol::{
     exchanges::quote_requests::{
@@ -21,13 +20,13 @@ use allod_protocol::{
     step::command,
     wire::post::SignedOffer,
 };
+use allod_text::time_text::now;
 use futures::future::join_all;
 use tokio::time::Instant;
 
 use super::{
     boards::{BoardCache, ReadExtent},
-    market_sync,
-    market_sync::{JobKind, JobSchedule, problem_code},
+    market_sync::{self, JobKind, JobSchedule, problem_code},
     views::{self, OwnRelay},
 };
 

@@ -22,7 +22,6 @@ use allod_core::{
     },
     system::locked,
 };
-use allod_formats::time_text::now;
 use allod_protocol::{
     exchanges::quote_requests::{
         ChoicePost, ListRelayWork, MailboxState, QuoteRequestMailbox, RelayReport, StoreQuotes,
@@ -34,6 +33,7 @@ use allod_protocol::{
     },
     wire::post::Post,
 };
+use allod_text::time_text::now;
 use data_encoding::HEXLOWER;
 use futures::future::{join_all, select_all};
 use tokio::{

@@ -13,7 +13,6 @@ use allod_app::{
     server::{Api, Reply, bad_parameter},
 };
 use allod_core::failure::NodeRefusal;
-use allod_formats::{json::scalar_to_json, time_text::format_sortable};
 use allod_messages::Lang;
 use allod_protocol::{
     exchanges::quote_requests::{
@@ -32,11 +31,12 @@ use allod_protocol::{
     step::command::WithAnswers,
     wire::post::Need,
 };
+use allod_text::{json::scalar_to_json, time_text::format_sortable};
 use tokio::time::Instant;
 
 use super::{
-    letter, market_sync,
-    market_sync::{JobKind, JobSchedule, is_refusal},
+    letter,
+    market_sync::{self, JobKind, JobSchedule, is_refusal},
     views,
 };
 use crate::{companies::lookup, excerpt, non_empty};

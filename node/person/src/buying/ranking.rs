@@ -15,11 +15,10 @@ use allod_app::{
 };
 use allod_finance::{
     Books,
+    offer::{self, Amount},
     readings::MeterReading,
-    tariff,
-    tariff::{Cost, PricingError, ReadingYear, Verdict},
+    tariff::{self, Cost, PricingError, ReadingYear, Verdict},
 };
-use allod_formats::{json::scalar_to_json, offer, offer::Amount};
 use allod_messages::quotable;
 use allod_protocol::{
     exchanges::quote_requests::{OfferView, Origin, QuoteRequestView},
@@ -31,6 +30,7 @@ use allod_protocol::{
     step::command,
     wire::offer::{Criterion, Hours, Offer, Price, Rate},
 };
+use allod_text::json::scalar_to_json;
 use itertools::Itertools;
 use jiff::ToSpan;
 use rust_decimal::Decimal;

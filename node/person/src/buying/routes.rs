@@ -13,20 +13,11 @@ use allod_app::{
     server::{Api, Reply, Routes, bad_parameter, internal_failure, parse_optional_timestamp},
 };
 use allod_core::{country, failure::NodeRefusal};
-use allod_formats::{
-    offer,
-    offer::{Amount, Defaults},
-    text::registered_domain,
-    time_text::now,
-};
+use allod_finance::offer::{self, Amount, Defaults};
 use allod_protocol::{
-    exchanges::{
-        quote_requests,
-        quote_requests::{
-            AddOffer, BlockedDomains, DealState, Follow, FollowView,
-            ListFollowed as ListFollowedTask, RemoveOffer,
-            ShowQuoteRequest as ShowQuoteRequestTask,
-        },
+    exchanges::quote_requests::{
+        self, AddOffer, BlockedDomains, DealState, Follow, FollowView,
+        ListFollowed as ListFollowedTask, RemoveOffer, ShowQuoteRequest as ShowQuoteRequestTask,
     },
     model::{
         address::parse_domain,
@@ -35,6 +26,7 @@ use allod_protocol::{
     },
     step::command,
 };
+use allod_text::{sender_names::registered_domain, time_text::now};
 use itertools::Itertools;
 use strum::IntoEnumIterator;
 use tokio::time::Instant;
@@ -42,8 +34,8 @@ use tokio::time::Instant;
 use super::{
     choosing,
     fetching::{FetchMode, fetch_offers},
-    market_sync, publishing,
-    publishing::send_quote_request,
+    market_sync,
+    publishing::{self, send_quote_request},
     ranking::Ranker,
     switches::{self, Switches},
     views,

@@ -10,20 +10,17 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
     relay::client::RelayClient,
 };
-use allod_formats::text::registered_domain;
 use allod_messages::quotable;
 use allod_protocol::{
-    exchanges::{
-        quote_requests,
-        quote_requests::{
-            ChoicePost, DealState, DealView, ListRelayWork, MailboxState, QuoteRequestMailbox,
-            QuoteRequestState, QuoteRequestView,
-        },
+    exchanges::quote_requests::{
+        self, ChoicePost, DealState, DealView, ListRelayWork, MailboxState, QuoteRequestMailbox,
+        QuoteRequestState, QuoteRequestView,
     },
     model::{refusal::Code, relay::RelayUrl},
     peer::domain::Standing,
-    step::{command, command::PeerView},
+    step::command::{self, PeerView},
 };
+use allod_text::sender_names::registered_domain;
 use serde::Serialize;
 
 use super::{
@@ -241,8 +238,8 @@ fn deal_failure_code(failure: &quote_requests::DealFailure) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use allod_formats::time_text::now;
     use allod_protocol::peer::domain::State;
+    use allod_text::time_text::now;
 
     use super::*;
 

@@ -1,9 +1,12 @@
 //! Scans a collected folder, and finds which of its files are complete. Nothing here writes.
 
-use std::{fs, fs::File, path::Path};
+use std::{
+    fs::{self, File},
+    path::Path,
+};
 
 use allod_app::server::rows::short_digest;
-use allod_client::imports::files::UnopenedFile;
+use allod_filing::imports::files::UnopenedFile;
 use allod_platform::file::{Positioned, canonical, modified_time};
 
 use super::folders::ReadMark;

@@ -17,25 +17,22 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_api::{CollectWhy, ImportSenders, ImportedJson};
-use allod_app::{
-    imports::{
-        health,
-        routes::{
-            ImportWriter, find_contradiction, is_other_document, parse_import_id, strip_origins,
-            undo_import, would_disclose,
-        },
-    },
-    server::{Api, Reply, rows::short_digest},
-};
-use allod_client::imports::files::{Content, InputFile, InputFiles, Inspected, file_name_of};
+use allod_api::{CollectWhy, ImportSenders, ImportedJson, file_format::Format};
+use allod_app::server::{Api, Reply, rows::short_digest};
 use allod_core::{computer::blocking, limits::IMPORT_MAX_BYTES};
+use allod_filing::imports::files::{Content, InputFile, InputFiles, Inspected, file_name_of};
 use allod_formats::{
     export::is_original,
-    import,
     import::{
-        Budget, EncodedImport, Format, Hints, ImportError, Imported, TableMaps, mail::Survey,
+        self, Budget, EncodedImport, Hints, ImportError, Imported, TableMaps, mail::Survey,
         opening::Opener,
+    },
+};
+use allod_imports::{
+    health,
+    routes::{
+        ImportWriter, find_contradiction, is_other_document, parse_import_id, strip_origins,
+        undo_import, would_disclose,
     },
 };
 use allod_platform::file::being_written;
@@ -51,8 +48,7 @@ use super::{
         give_up_reason,
     },
     given_up::UnfinishedFiles,
-    scan,
-    scan::ScannedFile,
+    scan::{self, ScannedFile},
 };
 use crate::companies::mail_senders::companies_senders;
 

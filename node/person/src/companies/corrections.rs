@@ -14,13 +14,11 @@ use allod_core::failure::NodeRefusal;
 use allod_finance::{
     Books, Payment,
     corrections::{Change, Correction, Corrections, parse_category},
+    payee::category::{ALL, OTHER, TRANSFERS},
     sums::INCOME,
 };
-use allod_formats::{
-    import::derive_record_id,
-    payee::category::{ALL, OTHER, TRANSFERS},
-};
 use allod_protocol::model::time::Timestamp;
+use allod_text::names::derive_record_id;
 
 use super::{
     register::{CompanyEntry, RegisterSources, undo_correction},

@@ -7,7 +7,7 @@ use std::collections::HashMap;
 
 use allod_api::ListedCompanyJson;
 use allod_core::country;
-use allod_formats::import::sender_names::name_key;
+use allod_text::sender_names::name_key;
 use axum::http::Uri;
 use itertools::Itertools;
 use serde::{Deserialize, Serialize};

@@ -2,10 +2,9 @@
 //! nothing about the person.
 
 use std::{
-    array, fs,
-    fs::File,
-    io,
-    io::{Cursor, Read},
+    array,
+    fs::{self, File},
+    io::{self, Cursor, Read},
     path::Path,
     sync::{Arc, Mutex},
     time::{Duration, SystemTime},
@@ -25,17 +24,16 @@ use allod_core::{
     http_client::{Reach, WebError},
     system::locked,
 };
-use allod_formats::{
-    address::{Address, Line},
-    import::sender_names::{first_label, name_key},
-    text::registered_domain,
-};
 use allod_messages::{Lang, letter_format::is_email, plain_lines};
 use allod_platform::{
     home::replace_file,
     sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped},
 };
 use allod_protocol::model::codec::Coded;
+use allod_text::{
+    address::{Address, Line},
+    sender_names::{first_label, name_key, registered_domain},
+};
 use axum::http::Uri;
 use itertools::chain;
 use serde::{Deserialize, Serialize};

@@ -10,7 +10,6 @@ use allod_app::{
     records::sender::load_sender,
     server::{Api, Reply},
 };
-use allod_formats::time_text::format_sortable;
 use allod_protocol::{
     exchanges::rights,
     model::{
@@ -19,6 +18,7 @@ use allod_protocol::{
     },
     step::command::{GrantState, GrantView, NodeKind, PeerState},
 };
+use allod_text::time_text::format_sortable;
 use itertools::Itertools;
 use tokio::sync::Mutex;
 

@@ -4,30 +4,27 @@
 
 use std::collections::HashMap;
 
-use allod_api::{ImportSenders, ImportedJson};
+use allod_api::{ImportSenders, ImportedJson, Sender};
 use allod_app::{
     books::books,
-    imports::routes::{ImportWriter, parse_import_id},
     server::{
         Api, Reply, bad_parameter,
         input::{parse_kind, parse_path},
     },
 };
 use allod_finance::Books;
-use allod_formats::{
-    import::{
-        mail::Sender,
-        sender_names::{first_label, name_key},
-    },
-    json::infer_scalar,
-};
+use allod_imports::routes::{ImportWriter, parse_import_id};
 use allod_messages::letter_format::is_email;
 use allod_protocol::{
     model::{
         path::{FieldName, RecordId, RecordPath},
         value::Value,
     },
-    step::{command, command::ImportItem},
+    step::command::{self, ImportItem},
+};
+use allod_text::{
+    json::infer_scalar,
+    sender_names::{first_label, name_key},
 };
 use serde_json::json;
 

@@ -5,16 +5,12 @@ use std::{
     sync::Arc,
 };
 
-use allod_api::{ContractPriceJson, PaidJson, PayeeGuessJson};
-use allod_finance::{Books, Payment};
-use allod_formats::{
-    import::sender_names::{name_key, short_name_key},
-    payee,
-    payee::{
-        Payee,
-        means::{Means, PaymentSpan},
-    },
+use allod_api::{ContractPriceJson, Means, PaidJson, PayeeGuessJson};
+use allod_finance::{
+    Books, Payment,
+    payee::{self, Payee, means::PaymentSpan},
 };
+use allod_text::sender_names::{name_key, short_name_key};
 use itertools::Itertools;
 use jiff::civil::Date;
 

@@ -13,7 +13,7 @@ use std::{
     sync::{Arc, OnceLock},
 };
 
-use allod_api::{ID_PREFIX, SenderKind};
+use allod_api::{ID_PREFIX, Sender, SenderKind};
 use allod_app::{
     books::books,
     index::with_index,
@@ -23,19 +23,13 @@ use allod_core::{failure::NodeRefusal, system::locked};
 use allod_finance::{
     Books,
     corrections::{CorrectedCompany, Corrections},
-};
-pub use allod_formats::import::sender_names::short_name_key;
-use allod_formats::{
-    import::{
-        mail::Sender,
-        sender_names::{first_label, name_key},
-    },
-    look_alike::look_alike_key,
     payee::brands,
 };
-use allod_protocol::step::{
-    command,
-    command::{NodeKind, PeerState, PeerView},
+use allod_protocol::step::command::{self, NodeKind, PeerState, PeerView};
+pub use allod_text::sender_names::short_name_key;
+use allod_text::{
+    look_alike::look_alike_key,
+    sender_names::{first_label, name_key},
 };
 use itertools::Itertools;
 use tokio::sync::Mutex;

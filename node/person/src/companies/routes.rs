@@ -10,12 +10,12 @@ use allod_app::server::{
     Api, Reply, Routes, parse_optional_timestamp,
     rows::{SingletonRow, short_digest},
 };
-use allod_formats::{import::sender_names::name_key, time_text::format_sortable};
 use allod_messages::{letter_format::is_email, plain_lines};
 use allod_protocol::model::{
     codec::Coded,
     value::{Scalar, Value},
 };
+use allod_text::{sender_names::name_key, time_text::format_sortable};
 use serde::{Deserialize, Serialize};
 
 use super::{

@@ -11,23 +11,19 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use allod_api::addressee_id;
+use allod_api::{Sender, addressee_id};
 use allod_app::server::{
     Api, Reply,
     input::{parse_field_path, parse_kind, parse_path},
 };
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_finance::corrections::MARKER_FIELDS;
-use allod_formats::{
-    import::{mail::Sender, sender_names::name_key},
-    json,
-    text::plain,
-};
 use allod_protocol::{
     model::value::Value,
     operations::view,
     step::command::{self, Input, SetItem},
 };
+use allod_text::{json, sender_names::name_key, untrusted::plain};
 use serde_json::{Map, Value as Json};
 use tokio::sync::{Mutex, OwnedMutexGuard};
 
@@ -156,7 +152,7 @@ pub fn validate_name(text: &str, detail: &str) -> Reply<String> {
 
 /// The present time, in the form in which records store it.
 pub fn now_as_text(api: &Api) -> String {
-    allod_formats::time_text::format_sortable(api.now())
+    allod_text::time_text::format_sortable(api.now())
 }
 
 /// Writes these fields of a record in one step.

@@ -11,10 +11,13 @@ use allod_app::{
     server::{Api, Reply},
 };
 use allod_core::failure::NodeRefusal;
-use allod_finance::{Books, corrections::Change};
-use allod_formats::payee::{
-    Payee,
-    category::{OTHER, TRANSFERS},
+use allod_finance::{
+    Books,
+    corrections::Change,
+    payee::{
+        Payee,
+        category::{OTHER, TRANSFERS},
+    },
 };
 use itertools::Itertools;
 use jiff::civil::Date;

@@ -3,17 +3,17 @@
 use std::{collections::BTreeMap, time::Duration};
 
 use allod_api::{
-    Items, ListUnsubscribed, MailingListJson, RightWord, Time, Unsubscribe, UnsubscribeJson,
-    UnsubscribeState, UnsubscribedJson,
+    Items, ListUnsubscribed, MailingListJson, RightWord, Sender, Time, Unsubscribe,
+    UnsubscribeJson, UnsubscribeState, UnsubscribedJson,
 };
 use allod_app::server::{
     Api, Reply,
     rows::{SingletonRow, short_digest},
 };
 use allod_core::{computer::web::post_one_click, failure::NodeRefusal, http_client::WebError};
-use allod_formats::{import::mail::Sender, time_text::parse_rfc3339};
 use allod_messages::imports::unsubscribe_site;
 use allod_protocol::model::{codec::Coded, time::Timestamp};
+use allod_text::time_text::parse_rfc3339;
 use serde::{Deserialize, Serialize};
 
 use super::{

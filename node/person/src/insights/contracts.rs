@@ -19,9 +19,9 @@ use allod_app::{
 };
 use allod_core::failure::NodeRefusal;
 use allod_finance::Books;
-use allod_formats::import::sender_names::name_key;
 use allod_messages::insights::{decimal_text, figures::payment_label};
 use allod_search::Index;
+use allod_text::sender_names::name_key;
 use itertools::Itertools;
 use jiff::civil::Date;
 

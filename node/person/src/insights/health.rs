@@ -3,7 +3,7 @@
 
 use std::{collections::BTreeMap, ops::RangeInclusive};
 
-use allod_api::IN_BED;
+use allod_api::{HEALTH_KIND, IN_BED};
 use allod_app::{
     index::with_index,
     server::{Api, Reply},
@@ -12,7 +12,7 @@ use allod_finance::{
     row::Row,
     sums::{PeriodLength, Total, Totals},
 };
-use allod_formats::import::health::{Device, KIND};
+use allod_formats::import::health::Device;
 use allod_messages::insights::figures::parse_plausible;
 use allod_search::Index;
 use jiff::civil::Date;
@@ -53,7 +53,7 @@ impl Measure {
     fn record_kind(self) -> &'static str {
         match self {
             Self::Sleep => "sleep",
-            Self::Weight | Self::Pulse => KIND,
+            Self::Weight | Self::Pulse => HEALTH_KIND,
         }
     }
 }

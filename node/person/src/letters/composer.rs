@@ -4,12 +4,18 @@ use std::collections::BTreeMap;
 
 use allod_api::{Day, Letter, LetterStanding, LetterStep, MoveRole, Proceeding, StepKind, Who};
 use allod_app::records::sender::LetterSender;
-use allod_formats::address::{Address, Line};
 use allod_messages::{
     Lang,
     letter_format::long_date,
-    letters::{contracts, law, law::LAWS, refusal::LetterRefusal, standing, wording::path_label},
+    letters::{
+        contracts,
+        law::{self, LAWS},
+        refusal::LetterRefusal,
+        standing,
+        wording::path_label,
+    },
 };
+use allod_text::address::{Address, Line};
 use itertools::{Itertools, chain};
 
 /// The limit for the person's own text in one step or reply, in characters. This is about two

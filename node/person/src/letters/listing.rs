@@ -5,9 +5,9 @@ use allod_api::{
     Proceeding, RequestDirection, RequestJson, RightOutcomeJson, StepKind, Time,
 };
 use allod_app::server::{Api, Reply};
-use allod_formats::time_text::parse_rfc3339;
 use allod_messages::letters::{refusal::LetterRefusal, standing};
 use allod_protocol::{exchanges::rights, model::refusal::Refusal, step::command::Page};
+use allod_text::time_text::parse_rfc3339;
 
 use super::store;
 

@@ -13,7 +13,6 @@ use allod_app::{
     records::sender::{field_name, field_text, load_fields},
     server::{Api, Reply, input::parse_record_path, rows::SingletonRow},
 };
-use allod_formats::address::{Address, Line};
 use allod_messages::{
     Lang,
     fields::{ME, is_of_address},
@@ -28,6 +27,7 @@ use allod_protocol::{
         table::Key,
     },
 };
+use allod_text::address::{Address, Line};
 use serde::{Deserialize, Serialize};
 use tokio::sync::{Mutex, Notify, OwnedMutexGuard};
 

@@ -17,14 +17,15 @@ use allod_app::{
     server::{Api, Reply, input::BufferedBody},
 };
 use allod_core::failure::NodeRefusal;
-use allod_formats::time_text::format_sortable;
+use allod_filing::letter_file::{self, SendingHeaders};
 use allod_mail::Smtp;
 use allod_messages::{
     Lang,
-    letter_format::{self, SendingHeaders, long_date},
+    letter_format::long_date,
     letters::{refusal::LetterRefusal, standing},
 };
 use allod_protocol::model::refusal::Refusal;
+use allod_text::time_text::format_sortable;
 use itertools::{Itertools, chain};
 use tokio::sync::Mutex;
 
@@ -35,7 +36,10 @@ use super::{
     sending::{copy_to_sent_folder, list_sending_addresses, new_message_id},
     store::{self, ListItem},
 };
-use crate::{companies::lookup, mail_accounts, mail_accounts::Service};
+use crate::{
+    companies::lookup,
+    mail_accounts::{self, Service},
+};
 
 /// The uploaded files of replies that are not sent yet, the oldest first. No record refers to them,
 /// so they would be deleted without these handles.
@@ -411,7 +415,7 @@ async fn send_and_record(api: &Api, request: SendReply) -> Reply<MailedRequestJs
         message_id: &message_id,
         at: now,
     };
-    let mail = letter_format::render_reply(&preview, &attachments, Some(headers));
+    let mail = letter_file::render_reply(&preview, &attachments, Some(headers));
 
     let to_failure = |error| mail_accounts::server_failure(&account, Service::Smtp, error);
     let server = Smtp::connect(&account).await.map_err(to_failure)?;

@@ -18,18 +18,16 @@ use allod_app::{
 use allod_core::failure::Failure;
 pub use allod_formats::reply::MAIL_MAX_BYTES;
 use allod_formats::{
-    import::{
-        mail::HeaderSummary,
-        sender_names::{is_mailing_service, is_provider},
-    },
-    reply,
-    reply::{Attachment, Delivery, MailContents},
-    text::registered_domain,
-    time_text::{format_sortable, parse_rfc3339},
+    import::mail::HeaderSummary,
+    reply::{self, Attachment, Delivery, MailContents},
 };
 use allod_messages::letters::refusal::LetterRefusal;
 use allod_platform::sandbox::Stopped;
 use allod_protocol::model::time::Timestamp;
+use allod_text::{
+    sender_names::{is_mailing_service, is_provider, registered_domain},
+    time_text::{format_sortable, parse_rfc3339},
+};
 
 use super::{
     listing::{RequestChannel, describe_request, find_proceeding, today},

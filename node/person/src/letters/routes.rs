@@ -8,10 +8,9 @@ use allod_api::{
     StepKind, Time, Who, WriteLetter,
 };
 use allod_app::{
-    records::{sender, sender::LetterSender},
+    records::sender::{self, LetterSender},
     server::{Api, Reply, Routes, bad_parameter, internal_failure},
 };
-use allod_formats::time_text::format_sortable;
 use allod_messages::{
     Lang,
     letters::{
@@ -20,10 +19,10 @@ use allod_messages::{
     typed,
 };
 use allod_protocol::{exchanges::rights::RequestId, model::value::Type, step::command};
+use allod_text::time_text::format_sortable;
 
 use super::{
-    cancellations,
-    cancellations::letter_contracts,
+    cancellations::{self, letter_contracts},
     composer::{Composer, Correction, check_text_length, recipient_for_letter},
     listing::{RequestChannel, describe_request, find_request, today},
     move_plan::MovePlan,

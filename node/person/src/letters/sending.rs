@@ -9,12 +9,10 @@ use allod_api::{
     OutgoingMail, Proceeding, RequestJson, SendLetter, StepKind,
 };
 use allod_app::server::{Api, Reply, internal_failure};
-use allod_formats::time_text::format_sortable;
+use allod_filing::letter_file::{self, SendingHeaders};
 use allod_mail::{Account, Imap, Smtp};
-use allod_messages::{
-    letter_format::{self, SendingHeaders},
-    letters::{refusal::LetterRefusal, standing},
-};
+use allod_messages::letters::{refusal::LetterRefusal, standing};
+use allod_text::time_text::format_sortable;
 use data_encoding::HEXLOWER;
 use sha2::{Digest, Sha256};
 
@@ -23,7 +21,10 @@ use super::{
     listing::{RequestChannel, describe_request, find_request, today},
     store::{self, ListItem},
 };
-use crate::{companies::lookup, mail_accounts, mail_accounts::Service};
+use crate::{
+    companies::lookup,
+    mail_accounts::{self, Service},
+};
 
 /// Finds a request. If it has an unsent letter that can go by email, the result also describes the
 /// mail that Allod would send.
@@ -190,7 +191,7 @@ async fn submit_newest_letter(
         message_id: &message_id,
         at: now,
     };
-    let mail = letter_format::render_mail(&letter, &proceeding.enclosures(letter_index), headers);
+    let mail = letter_file::render_mail(&letter, &proceeding.enclosures(letter_index), headers);
 
     let to_failure = |error| mail_accounts::server_failure(account, Service::Smtp, error);
     let server = Smtp::connect(account).await.map_err(to_failure)?;

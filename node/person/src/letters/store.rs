@@ -14,10 +14,6 @@ use allod_app::{
     },
 };
 use allod_core::limits::PAGE_MAX;
-use allod_formats::{
-    address::{Address, Line},
-    json,
-};
 use allod_protocol::{
     model::{
         refusal::Refusal,
@@ -25,6 +21,10 @@ use allod_protocol::{
     },
     operations::view,
     step::command::{self, FieldView, Input, Page, SetItem},
+};
+use allod_text::{
+    address::{Address, Line},
+    json,
 };
 use itertools::Itertools;
 use serde_json::{Value as Json, json};

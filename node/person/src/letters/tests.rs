@@ -11,8 +11,9 @@ use allod_api::{
     StepKind, Who,
 };
 use allod_app::records::sender::LetterSender;
+use allod_filing::letter_file;
 use allod_messages::{
-    Lang, letter_format,
+    Lang,
     letters::{
         contracts,
         coverage::covered_questions,
@@ -322,7 +323,7 @@ fn each_right_has_its_own_whole_letters_under_each_law_in_both_languages() {
             );
             assert!(
                 letter.subject.contains("r-12345678")
-                    && letter_format::unprintable_characters(&letter).is_empty(),
+                    && letter_file::unprintable_characters(&letter).is_empty(),
                 "{text}"
             );
         }
@@ -336,7 +337,7 @@ fn a_letter_gives_the_postal_address_only_to_a_company_that_has_it_or_must_answe
     let sender = LetterSender {
         name,
         email,
-        address: allod_formats::address::Address::from_fields([("street", "street")]),
+        address: allod_text::address::Address::from_fields([("street", "street")]),
         ..LetterSender::default()
     };
     let request = sent(Eu, Access, "2027-01-04");

@@ -3,15 +3,12 @@
 
 use std::time::Duration;
 
-use allod_api::MailWhy;
+use allod_api::{MailWhy, Sender, Subtype};
 use allod_app::server::{Api, Reply};
 use allod_core::{computer::blocking, failure::Failure};
-use allod_formats::import::{
-    document::{
-        Category, Subtype, is_about_money,
-        mail::{self, Unwrapped},
-    },
-    mail::Sender,
+use allod_formats::import::document::{
+    Category, is_about_money,
+    mail::{self, Unwrapped},
 };
 use allod_platform::sandbox::Stopped;
 use allod_protocol::model::refusal::Code;

@@ -7,12 +7,11 @@
 
 use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
-use allod_api::{MailNewJson, MailSkippedJson};
+use allod_api::{MailNewJson, MailSkippedJson, Sender};
 use allod_app::server::{
     Api, Reply,
     rows::{SingletonRow, short_digest},
 };
-use allod_formats::import::mail::Sender;
 use allod_protocol::{
     model::codec::Coded,
     step::{

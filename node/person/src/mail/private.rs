@@ -12,7 +12,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use allod_api::{
-    AnswerMailQuestions, ListMailQuestions, MailQuestionJson, MailQuestionsJson, Time,
+    AnswerMailQuestions, ListMailQuestions, MailQuestionJson, MailQuestionsJson, Sender, Time,
     UndoMailAnswer,
 };
 use allod_app::server::{
@@ -20,7 +20,6 @@ use allod_app::server::{
     rows::{SingletonRow, short_digest},
 };
 use allod_core::failure::NodeRefusal;
-use allod_formats::import::mail::Sender;
 use allod_protocol::model::{codec::Coded, time::Timestamp};
 use serde::{Deserialize, Serialize};
 

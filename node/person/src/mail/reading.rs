@@ -12,39 +12,29 @@ use std::{
     time::Duration,
 };
 
-use allod_api::{ImportSenders, MailAccountState, MailSkippedJson, MailWhy};
-use allod_app::{
-    imports::mailed,
-    server::{Api, Reply, rows::short_digest},
-};
+use allod_api::{ImportSenders, MailAccountState, MailSkippedJson, MailWhy, Sender};
+use allod_app::server::{Api, Reply, rows::short_digest};
 use allod_core::{computer::blocking, failure::Failure};
-use allod_formats::{
-    import::{
-        document::{is_named_like_invoice, looks_like_bill, mail::MAIL_MAX_BYTES},
-        mail::{HeaderReader, HeaderSummary, Provider, Sender},
-    },
-    text::plain,
-    time_text::format_sortable,
+use allod_formats::import::{
+    document::{is_named_like_invoice, looks_like_bill, mail::MAIL_MAX_BYTES},
+    mail::{HeaderReader, HeaderSummary, Provider, as_company},
 };
+use allod_imports::mailed;
 use allod_mail::{Account, BATCH_MAX, Error, Folder, FolderStatus, Imap, MailSummary, Role};
 use allod_protocol::model::time::Timestamp;
+use allod_text::{time_text::format_sortable, untrusted::plain};
 use itertools::Itertools;
 
 use super::{
     documents::{self, Wanted},
-    ledger,
-    ledger::{Batch, FolderCursor, Ledger},
+    ledger::{self, Batch, FolderCursor, Ledger},
     private::{self, Decision, Decisions, Question},
 };
 use crate::{
     bills::{attachments::SourceMail, listing::load_listing},
     companies::mail_senders::companies_senders,
-    letters::{
-        replies,
-        replies::{FilingOutcome, OpenRequests},
-    },
-    mail_accounts,
-    mail_accounts::{MailAccount, Service},
+    letters::replies::{self, FilingOutcome, OpenRequests},
+    mail_accounts::{self, MailAccount, Service},
 };
 
 /// The text of a mail without files is read only if the mail is younger than this, since each costs
@@ -618,7 +608,7 @@ impl<'r> MailAccountReader<'r> {
     /// The company at whose domain a private sender has their mail account.
     fn employer_of(&self, person: &Sender) -> Option<Sender> {
         let account = &self.mail_account.account;
-        person.to_company(&Provider::new(&account.address, &account.imap.host))
+        as_company(person, &Provider::new(&account.address, &account.imap.host))
     }
 
     /// Loads [`BatchContext::billers`] from the stored bills and from the batch itself.

@@ -14,12 +14,12 @@ use allod_app::{
     books::books,
     server::{Api, Reply, input::parse_field_path, rows::short_digest},
 };
-use allod_formats::time_text::parse_rfc3339;
 use allod_messages::{Lang, Messages, fields::ME, letters::moving::public_bodies};
 use allod_protocol::{
     model::{path::FieldPath, refusal::Code, time::Timestamp},
     step::command::{GrantState, GrantView, Mode, PeerState},
 };
+use allod_text::time_text::parse_rfc3339;
 use itertools::Itertools;
 
 use super::need::AddressNeed;

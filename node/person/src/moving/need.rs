@@ -119,7 +119,7 @@ fn day_of(time: &str) -> Option<Date> {
 mod tests {
     use std::collections::BTreeSet;
 
-    use allod_formats::payee::means::Means;
+    use allod_api::Means;
     use jiff::civil::date;
 
     use super::*;

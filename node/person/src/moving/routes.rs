@@ -10,9 +10,9 @@ use allod_app::{
     addresses::parse_lines,
     server::{Api, Reply, Routes, bad_parameter, rows::short_digest},
 };
-use allod_formats::address::{Address, Line};
 use allod_messages::{Lang, letters::refusal::LetterRefusal};
 use allod_protocol::model::postal::LINE_MAX_BYTES;
+use allod_text::address::{Address, Line};
 
 use super::checklist::{build_checklist, load_move_letters, may_have_been_sent, written_at};
 use crate::{

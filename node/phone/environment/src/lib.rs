@@ -12,6 +12,7 @@ use allod_core::{
     http_client::{Connection, HttpCall, Reach, Route, WebError, is_public},
     system::{BoxFuture, Environment},
 };
+use allod_platform::scheduler::Scheduler;
 use http::{Request, Uri};
 use js_sys::{Array, Promise, Uint8Array};
 use tokio::sync::oneshot;
@@ -100,7 +101,7 @@ pub const BROWSER: &dyn Environment = &BrowserEnvironment;
 
 struct BrowserEnvironment;
 
-impl Environment for BrowserEnvironment {
+impl Scheduler for BrowserEnvironment {
     fn sleep(&self, time: Duration) -> BoxFuture<'static, ()> {
         let slept = call(
             |signal| web().sleep(time.as_secs_f64() * 1_000.0, signal),
@@ -112,7 +113,9 @@ impl Environment for BrowserEnvironment {
     fn spawn(&self, task: BoxFuture<'static, ()>) {
         spawn_local(task);
     }
+}
 
+impl Environment for BrowserEnvironment {
     fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send>) {
         spawn_local(async { work() });
     }

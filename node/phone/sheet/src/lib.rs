@@ -11,8 +11,8 @@ mod markup;
 mod request;
 mod texts;
 
-use allod_formats::lang::Lang;
 use allod_phone_environment::Web;
+use allod_text::lang::Lang;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 use self::{markup::Sheet, request::Request};

@@ -3,8 +3,11 @@
 //! It has the classes and the fields' names of the app's own sheet. So little moves when that
 //! replaces it, and the shell can carry over what was typed.
 
-use allod_formats::{address::Country, lang::Lang};
-use allod_protocol::model::{path::Selector, postal, postal::Line};
+use allod_protocol::model::{
+    path::Selector,
+    postal::{self, Line},
+};
+use allod_text::{address::Country, lang::Lang};
 use maud::{Markup, html};
 
 use crate::{request::Request, texts};

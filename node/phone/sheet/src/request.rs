@@ -2,7 +2,6 @@
 
 use allod_app::pairing::card_fetch::CardFetch;
 use allod_core::{domain_file::PublishedFile, relay::client::RelayClient};
-use allod_formats::text::plain;
 use allod_phone_environment::BROWSER;
 use allod_protocol::{
     model::{
@@ -21,6 +20,7 @@ use allod_protocol::{
     },
     wire::{body::Asked, card::Card, preview::ShownAsk},
 };
+use allod_text::untrusted::plain;
 
 /// What a company asks of whoever scans its code.
 pub struct Request {

@@ -1,6 +1,6 @@
 //! The sentences and labels that `build.rs` has copied from the catalogues and the schema.
 
-use allod_formats::lang::Lang;
+use allod_text::lang::Lang;
 
 /// An id or a field's name, its English text, and its French one.
 type Text = (&'static str, &'static str, &'static str);

@@ -9,12 +9,12 @@ use std::{
 
 use allod_core::relay::json::Item;
 use allod_crypto::SigningIdentity;
-use allod_formats::text::registered_domain;
 use allod_platform::{disk, file, rng};
 use allod_protocol::model::{
     relay::{MailboxName, RelayUrl},
     time::Timestamp,
 };
+use allod_text::sender_names::registered_domain;
 use rand_core::Rng as _;
 use rusqlite::{Connection, OptionalExtension, Params, Row, params, types::FromSql};
 use tokio::sync::Notify;

@@ -12,7 +12,6 @@
 
 use std::{borrow::Cow, cmp::Ordering, fmt::Write};
 
-use allod_formats::json;
 use allod_protocol::{
     model::{
         id::RelationshipId,
@@ -23,6 +22,7 @@ use allod_protocol::{
     operations::scan::{ScannedField, ScannedRecord},
     sharing::gift::ID_PREFIX,
 };
+use allod_text::json;
 use serde_json::{Value as Json, json};
 use strum::VariantArray;
 

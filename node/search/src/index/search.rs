@@ -2,7 +2,7 @@
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
-use allod_formats::time_text::format_sortable;
+use allod_text::time_text::format_sortable;
 use serde_json::Value as Json;
 
 use super::{

@@ -3,9 +3,9 @@
 use std::{sync::Arc, time::Duration};
 
 use allod_daemon::engine;
-use allod_formats::time_text::{format_sortable, now, parse_rfc3339};
 use allod_platform::signals::ShutdownCause;
 use allod_protocol::step::command::NodeKind;
+use allod_text::time_text::{format_sortable, now, parse_rfc3339};
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep, timeout};
 

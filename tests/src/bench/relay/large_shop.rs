@@ -143,7 +143,7 @@ impl Shop {
 
         let traffic_bytes = Arc::<AtomicUsize>::default();
         let access = access(&start_relay(place.address.clone(), Arc::clone(&traffic_bytes)).await);
-        let day = allod_formats::time_text::now().day();
+        let day = allod_text::time_text::now().day();
         let proof = AllowanceProof {
             day,
             key: key.public().to_bytes(),

@@ -95,7 +95,7 @@ fn clone_all(store: &mut dyn Store, vault: &Vault, count: usize) -> Result<(), S
     let rows = store.scan(&[], None, usize::MAX)?;
     let mut rng = UnwrapErr(SysRng);
     let now = Now {
-        wall: allod_formats::time_text::now(),
+        wall: allod_text::time_text::now(),
         running: Duration::ZERO,
     };
     let originals = originals(&Tx::new(&*store, vault, &mut rng, now), vault, &rows)?;

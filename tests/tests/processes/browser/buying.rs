@@ -2,12 +2,12 @@
 
 use std::{fmt::Write, fs};
 
-use allod_formats::time_text::{parse_rfc3339, rfc3339};
 use allod_harness::{
     BackgroundCommand, Engine, Node, World,
     browser::{Browser, BrowserSetup},
     eventually, pair, require_tools, until,
 };
+use allod_text::time_text::{parse_rfc3339, rfc3339};
 use serde_json::{Value, json};
 
 use crate::insights::{bring_statement, clock_at, enter};

@@ -10,25 +10,28 @@ use std::{
     ops::{Deref, DerefMut},
 };
 
+use allod_api::table::{self, DayOrder, Point, TableMap, Topic};
 use allod_protocol::model::{
     path::{FieldName, ID_FIELD},
     schema::{Field, Schema},
     value::{Date, Type},
 };
-use csv::StringRecord;
-
-use super::map::{self, DayOrder, Point, TableMap, Topic, plain_title};
-use crate::import::{
-    ImportError,
-    cell_parsing::{
-        DateFormat, NumberFormat, is_compact_date, is_date, may_begin_with_year, parse_serial_date,
-        parse_with_pattern, strip_time,
-    },
-    digest::Digest,
-    names::{SOURCE_ID, numbered_name},
+use allod_text::{
+    names::plain_title,
     vocabulary::{
         Direction, WORDS, is_currency, parse_measure, split_measure_suffix, split_title_measure,
     },
+};
+use csv::StringRecord;
+
+use crate::import::{
+    ImportError,
+    cell_parsing::{
+        DateFormat, NumberFormat, is_compact_date, is_date, mapped_day_order, mapped_number_format,
+        may_begin_with_year, parse_serial_date, parse_with_pattern, strip_time,
+    },
+    digest::Digest,
+    names::{SOURCE_ID, numbered_name},
 };
 
 const UNNAMED: &str = "unnamed";
@@ -470,10 +473,10 @@ impl Columns {
     }
 
     /// The index of the column that a map names. Fails if the table has no such column.
-    pub(super) fn resolve(&self, column: &map::Column) -> Result<usize, ImportError> {
+    pub(super) fn resolve(&self, column: &table::Column) -> Result<usize, ImportError> {
         let (found, name) = match column {
-            map::Column::Title(title) => (self.index_of_title(title), title.clone()),
-            map::Column::Position(position) => (
+            table::Column::Title(title) => (self.index_of_title(title), title.clone()),
+            table::Column::Position(position) => (
                 position.checked_sub(1).filter(|index| *index < self.len()),
                 position.to_string(),
             ),
@@ -709,8 +712,8 @@ impl Columns {
         }
 
         for column in &mut self.0 {
-            column.date_order = column.date_order.or_answer(map.day_order());
-            column.number_format = map.number_format().unwrap_or(column.number_format);
+            column.date_order = column.date_order.or_answer(mapped_day_order(map));
+            column.number_format = mapped_number_format(map).unwrap_or(column.number_format);
             column.date_pattern.clone_from(&map.date_format);
         }
     }

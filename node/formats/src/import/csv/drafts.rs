@@ -8,6 +8,7 @@ use allod_protocol::model::{
     path::FieldName,
     value::{Decimal, Scalar, Value},
 };
+use allod_text::vocabulary::Direction;
 use serde::{Deserialize, Serialize};
 
 use super::money::{RawAmount, is_zero};
@@ -15,7 +16,6 @@ use crate::import::{
     cell_parsing::Amount,
     digest::Digest,
     records::{Blocks, Dictionary},
-    vocabulary::Direction,
 };
 
 const ENCODED_HERE: &str = "a draft was encoded here";

@@ -3,6 +3,7 @@
 //! They get ids and identities by the same rules as table rows, so overlapping exports create no
 //! duplicates.
 
+use allod_api::file_format::Format;
 use allod_protocol::model::{
     path::{FieldName, ID_FIELD, Kind},
     value::{Date, Decimal, Moment, Scalar, Value},
@@ -14,7 +15,7 @@ use super::{
     table::{PAYMENT_TEXT_FIELDS, READING_KEY_FIELDS},
 };
 use crate::import::{
-    Collector, EncodedImport, Format, ImportError, Notes, Position, Reason,
+    Collector, EncodedImport, ImportError, Notes, Position, Reason,
     budget::truncate_label,
     drafts::content_digest,
     field_text,

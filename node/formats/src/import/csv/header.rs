@@ -2,12 +2,16 @@
 
 use std::collections::HashMap;
 
+use allod_api::table::TableMap;
 use allod_protocol::model::{path::Kind, schema::Schema, value::Type};
+use allod_text::{
+    names::plain_title,
+    vocabulary::{WORDS, split_measure_suffix, split_title_measure},
+};
 use csv::StringRecord;
 
 use super::{
     columns::is_payment_schema,
-    map::{TableMap, plain_title},
     memory::titles_digest,
     meter,
     rows::{Rows, SEPARATORS, filled_width},
@@ -16,7 +20,6 @@ use crate::import::{
     Hints, ImportError,
     cell_parsing::{DateFormat, NumberFormat, is_date, parse_serial_date, strip_time},
     limits::HEADER_SEARCH_LINES,
-    vocabulary::{WORDS, split_measure_suffix, split_title_measure},
 };
 
 /// How a table is laid out.

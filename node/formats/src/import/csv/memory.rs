@@ -10,9 +10,9 @@ mod file;
 
 use std::collections::BTreeMap;
 
+use allod_api::table::{Sign, TableMap};
 use serde::{Deserialize, Serialize};
 
-use super::map::{Sign, TableMap};
 use crate::import::digest::Digest;
 
 /// The digest of a table's titles, regardless of their order.

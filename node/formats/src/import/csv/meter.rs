@@ -9,17 +9,16 @@ use allod_protocol::model::{
     path::FieldName,
     value::{self, Moment, Scalar, Value},
 };
+use allod_text::{names::plain_title, vocabulary::Flow};
 use csv::StringRecord;
 use jiff::{Timestamp, civil::Date};
 use rust_decimal::Decimal;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 pub(super) use self::{
-    channel::{Channel, Commodity, Flow, HOURS_MIN, Unit, are_meter_titles, is_energy_unit},
+    channel::{Channel, Commodity, HOURS_MIN, Unit, are_meter_titles, is_energy_unit},
     times::{Times, is_clock},
 };
-use super::{columns::Columns, drafts::field_name, map::plain_title};
+use super::{columns::Columns, drafts::field_name};
 use crate::import::Reason;
 
 /// Numbers from this size on are ignored, so that no sum overflows.
@@ -141,26 +140,3 @@ impl Reading {
 /// The readings of each line of the file, or the reason why it is skipped. A line whose numbers
 /// were added to another line's reading has no entry.
 pub(super) type Readings = HashMap<u64, Result<Vec<Reading>, Reason>>;
-
-/// The total of a table's readings of one sort.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[schema(as = TableReadings)]
-pub struct ReadingSum {
-    /// `electricity`, `gas`, `water`, `fed_in`, `generated` or `net`.
-    pub group: String,
-    /// The table does not say that it is electricity, and nobody did.
-    pub assumed: bool,
-    /// A decimal number.
-    pub amount: String,
-    pub unit: String,
-    /// The first and the last day, as `2026-03-14`.
-    pub from: String,
-    pub to: String,
-}
-
-/// The direction that a register's name or OBIS code stands for: `drawn`, `fed in`, `generated`, or
-/// else nothing.
-#[must_use]
-pub fn direction_of(text: &str) -> &'static str {
-    Flow::detect(text).map_or("", Flow::as_str)
-}

@@ -1,14 +1,12 @@
 //! Reads the amount of each row of a table. The module `signs` decides its sign.
 
 use allod_protocol::model::value::{Decimal, Type};
+use allod_text::vocabulary::{Direction, WORDS, is_currency};
 use csv::StringRecord;
 use serde::{Deserialize, Serialize};
 
 use super::columns::{Column, Columns};
-use crate::import::{
-    cell_parsing::Amount,
-    vocabulary::{Direction, WORDS, is_currency},
-};
+use crate::import::cell_parsing::Amount;
 
 /// The columns that make up the amount.
 #[derive(Clone, Copy, PartialEq, Eq)]

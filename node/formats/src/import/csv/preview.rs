@@ -1,15 +1,13 @@
 //! A preview of how a table was interpreted, with its first rows as written and as they would be
 //! imported.
 
+use allod_api::table::{self, ColumnSample, Payment, TableMap, Topic, Understood};
 use allod_protocol::model::value::{Decimal, Type};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use allod_text::names::plain_title;
 
 use super::{
     columns::Column,
     drafts::RowDrafts,
-    map::{self, TableMap, Topic},
-    meter::ReadingSum,
     money::AmountColumns,
     table::{PAYMENT_TEXT_FIELDS, Table},
 };
@@ -20,140 +18,39 @@ const ROWS_SHOWN: usize = 5;
 const COLUMNS_SHOWN: usize = 100;
 const CELL_CHARS_SHOWN: usize = 60;
 
-/// How a table was understood, or would be.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[schema(as = Table)]
-pub struct Understood {
-    /// What is only guessed. Nothing is imported while there is any.
-    pub unsure: Vec<Topic>,
-    /// Whether an earlier answer for tables of this shape was used.
-    pub remembered: bool,
-    /// All of it as a file for `--map`. The lines that are guesses end in `# ?`.
-    pub map: String,
-    /// The first hundred columns.
-    pub columns: Vec<ColumnSample>,
-    /// The first five payments, and the first that goes the other way if these all go one way.
-    pub rows: Vec<Payment>,
-    /// How many payments are money out.
-    pub paid: u64,
-    /// How many are money in, or zero.
-    pub received: u64,
-    /// The totals of a meter's readings.
-    #[serde(default)]
-    pub readings: Vec<ReadingSum>,
-}
-
-/// A column and its first cells.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[schema(as = TableColumn)]
-pub struct ColumnSample {
-    /// Its title, cut to 60 characters. It is empty if the column has none.
-    pub title: String,
-    /// Whether a map can name the column by this title. Otherwise it takes the position.
-    pub is_named: bool,
-    /// `days`, `numbers`, `currencies`, `text` or `nothing`.
-    pub holds: String,
-    /// Its cells in the first five rows, cut likewise.
-    pub cells: Vec<String>,
-    /// All its different values, if they are few and short.
-    pub values: Vec<String>,
-}
-
-/// A row as it comes in.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[schema(as = TablePayment)]
-pub struct Payment {
-    pub line: u64,
-    /// As `2026-03-14`; empty if it cannot be read.
-    pub date: String,
-    /// The counterparty, or else the description.
-    pub payee: String,
-    /// A decimal number, below zero for money out; empty if it cannot be read.
-    pub amount: String,
-    /// Empty if the file names none.
-    pub currency: String,
-}
-
-impl Understood {
-    /// The error that asks the user about an ambiguous date or number in a file that is not a
-    /// table. `cell` is shown as the example, and the topic's first answer is the guess.
-    pub(in crate::import) fn ambiguity_error(
-        topic: Topic,
-        cell: &str,
-        user_map: Option<&TableMap>,
-    ) -> ImportError {
-        let mut map = TableMap {
-            kind: None,
-            ..user_map.cloned().unwrap_or_default()
-        };
-        map.set_answer(topic, topic.answers().first().unwrap_or(&""));
-        let holds = if topic == Topic::Days {
-            "days"
-        } else {
-            "numbers"
-        }
-        .to_owned();
-
-        let column = ColumnSample {
-            title: String::new(),
-            is_named: false,
-            holds,
-            cells: vec![shorten(cell)],
-            values: Vec::new(),
-        };
-        let table = Self {
-            unsure: vec![topic],
-            map: map.to_text(&[topic]),
-            columns: vec![column],
-            ..Self::default()
-        };
-        ImportError::Unsure(Box::new(table))
+/// The error that asks the user about an ambiguous date or number in a file that is not a
+/// table. `cell` is shown as the example, and the topic's first answer is the guess.
+pub(in crate::import) fn ambiguity_error(
+    topic: Topic,
+    cell: &str,
+    user_map: Option<&TableMap>,
+) -> ImportError {
+    let mut map = TableMap {
+        kind: None,
+        ..user_map.cloned().unwrap_or_default()
+    };
+    map.set_answer(topic, topic.answers().first().unwrap_or(&""));
+    let holds = if topic == Topic::Days {
+        "days"
+    } else {
+        "numbers"
     }
+    .to_owned();
 
-    /// Whether it has payments or readings to show.
-    #[must_use]
-    pub const fn has_preview(&self) -> bool {
-        !self.rows.is_empty() || !self.readings.is_empty()
-    }
-
-    /// A copy of this preview that asks the user what the meter measures. Returns `None` unless
-    /// electricity was only assumed.
-    #[must_use]
-    pub fn with_supply_unsure(&self) -> Option<Self> {
-        if !self.readings.iter().any(|sum| sum.assumed) {
-            return None;
-        }
-        let map = TableMap::parse(&self.map).ok()?;
-        Some(Self {
-            unsure: vec![Topic::Supply],
-            map: map.to_text(&[Topic::Supply]),
-            ..self.clone()
-        })
-    }
-
-    /// How a map refers to the column at `index`: by its title if that is usable, or else by its
-    /// position from 1.
-    #[must_use]
-    pub fn column_reference(&self, index: usize) -> map::Column {
-        match self.columns.get(index).filter(|column| column.is_named) {
-            Some(column) => map::Column::Title(column.title.clone()),
-            None => map::Column::Position(index + 1),
-        }
-    }
-
-    /// The index of the column that a map names, if it is among those shown.
-    #[must_use]
-    pub fn column_index(&self, column: &map::Column) -> Option<usize> {
-        match column {
-            map::Column::Title(title) => self
-                .columns
-                .iter()
-                .position(|column| map::plain_title(&column.title) == map::plain_title(title)),
-            map::Column::Position(position) => position
-                .checked_sub(1)
-                .filter(|index| *index < self.columns.len()),
-        }
-    }
+    let column = ColumnSample {
+        title: String::new(),
+        is_named: false,
+        holds,
+        cells: vec![shorten(cell)],
+        values: Vec::new(),
+    };
+    let table = Understood {
+        unsure: vec![topic],
+        map: map.to_text(&[topic]),
+        columns: vec![column],
+        ..Understood::default()
+    };
+    ImportError::Unsure(Box::new(table))
 }
 
 /// Collapses whitespace, and keeps the first [`CELL_CHARS_SHOWN`] characters.
@@ -227,9 +124,7 @@ impl Table<'_> {
             .map(|row| shorten(row.get(index).unwrap_or_default()));
 
         ColumnSample {
-            is_named: is_unique
-                && !title.is_empty()
-                && map::plain_title(&title) == column.plain_title,
+            is_named: is_unique && !title.is_empty() && plain_title(&title) == column.plain_title,
             title,
             holds: holds.to_owned(),
             cells: cells.collect(),
@@ -262,8 +157,9 @@ impl Table<'_> {
                     map.set_column(
                         &topic.key(),
                         Some(
-                            index
-                                .map_or(map::Column::NONE, |index| preview.column_reference(index)),
+                            index.map_or(table::Column::NONE, |index| {
+                                preview.column_reference(index)
+                            }),
                         ),
                     );
                 }
@@ -278,7 +174,7 @@ impl Table<'_> {
             let is_unsure = self.unsure.iter().any(|topic| topic.key() == field);
             let column = index
                 .map(|index| preview.column_reference(index))
-                .or(is_unsure.then_some(map::Column::NONE));
+                .or(is_unsure.then_some(table::Column::NONE));
             if column.is_some() {
                 map.set_column(field, column);
             }

@@ -12,16 +12,20 @@ mod tests;
 
 use std::collections::{BTreeMap, HashMap};
 
+use allod_api::table::{Measure, ReadingSum, Supply, Topic};
+use allod_text::{
+    names::plain_title,
+    vocabulary::{Flow, WORDS},
+};
 use jiff::{SignedDuration, Timestamp};
 use rust_decimal::Decimal;
 
 use super::{
-    map::{Measure, Supply, Topic, plain_title},
-    meter::{Channel, Commodity, Flow, Meter, Reading, ReadingSum, Readings, Times, Unit},
+    meter::{Channel, Commodity, Meter, Reading, Readings, Times, Unit},
     rows::Row,
     table::Table,
 };
-use crate::import::{Reason, vocabulary::WORDS};
+use crate::import::Reason;
 
 impl Table<'_> {
     /// Reads all rows of a meter's table, and adds what had to be guessed to `self.unsure`. Returns

@@ -3,24 +3,21 @@
 //! A column counts as found if the cells leave no choice, or if the running balance proves it.
 //! Otherwise the likeliest one is taken for the preview, and its topic is marked as unsure.
 
+use allod_api::table::Topic;
 use allod_protocol::model::{
     schema::Schema,
     value::{Decimal, Type},
 };
+use allod_text::vocabulary::{Direction, WORDS};
 use csv::StringRecord;
 
 use super::{
     balance,
     columns::{CellStats, Column, Columns, DATE_FIELDS, is_payment_schema},
-    map::Topic,
     money::{AmountColumns, AmountReader, is_zero, magnitude},
     table::{PAYMENT_TEXT_FIELDS, READING_KEY_FIELDS, Table},
 };
-use crate::import::{
-    ImportError,
-    cell_parsing::NumberFormat,
-    vocabulary::{Direction, WORDS},
-};
+use crate::import::{ImportError, cell_parsing::NumberFormat};
 
 /// The most numeric columns and rows that are searched for a running balance. The work is cubic in
 /// the columns.

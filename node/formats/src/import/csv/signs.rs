@@ -3,20 +3,16 @@
 //! Money out is negative, however the table marks it. What the rows do not prove is guessed and
 //! marked as unsure.
 
+use allod_api::table::{Credits, Fee, Sign, Topic, Unit};
+use allod_text::vocabulary::{Direction, WORDS};
+
 use super::{
-    balance,
-    balance::Verdict,
+    balance::{self, Verdict},
     drafts::{AmountRules, RowDrafts, SignConvention},
-    map::{Credits, Fee, Sign, Topic, Unit},
     money::{AmountColumns, is_zero, magnitude},
     table::Table,
 };
-use crate::import::{
-    Collector, Position, Reason,
-    cell_parsing::Amount,
-    field_text,
-    vocabulary::{Direction, WORDS},
-};
+use crate::import::{Collector, Position, Reason, cell_parsing::Amount, field_text};
 
 /// How many amounts have each sign. Zeros are not counted.
 #[derive(Clone, Copy, Default)]

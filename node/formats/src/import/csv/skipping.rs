@@ -1,6 +1,7 @@
 //! Detects lines in a table that are not records: totals, units, repeated headers and comments.
 
 use allod_protocol::model::value::Type;
+use allod_text::vocabulary::WORDS;
 use csv::StringRecord;
 
 use super::{
@@ -9,7 +10,7 @@ use super::{
     rows::filled_width,
     table::Table,
 };
-use crate::import::{Reason, vocabulary::WORDS};
+use crate::import::Reason;
 
 impl Table<'_> {
     /// The reason to skip this row, if any. `day` is its date, and `is_first` marks the row right

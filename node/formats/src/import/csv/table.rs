@@ -2,11 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use allod_api::table::{ReadingSum, TableMap, Topic};
 use allod_protocol::model::{
     limits::FIELDS_PER_RECORD_MAX,
     path::{FieldName, ID_FIELD, Kind},
     schema::Schema,
     value::{Date, Scalar, Type, Value},
+};
+use allod_text::{
+    names::plain_title,
+    vocabulary::{WORDS, is_currency, is_currency_code, parse_measure},
 };
 use csv::StringRecord;
 
@@ -14,8 +19,7 @@ use super::{
     columns::{Column, Columns, is_payment_schema},
     drafts::{RowDraft, RowDrafts, field_name},
     identity::fold_text,
-    map::{TableMap, Topic, plain_title},
-    meter::{Meter, Reading, ReadingSum},
+    meter::{Meter, Reading},
     money::{AmountReader, RawAmount},
     rows::Row,
 };
@@ -24,7 +28,6 @@ use crate::import::{
     cell_parsing::{parse_instant, strip_time},
     digest::{Digest, DigestBuilder},
     too_many_fields,
-    vocabulary::{WORDS, is_currency, is_currency_code, parse_measure},
 };
 
 /// The texts that identify a payment together with its date and amount, best first.

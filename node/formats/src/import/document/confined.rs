@@ -6,11 +6,12 @@
 
 use std::io::{self, Cursor, Read, Seek};
 
+use allod_api::file_format::Format;
 use allod_platform::sandbox::{Job, Parent, Stopped, Stream};
 
 use super::{DocumentContent, DocumentFile, parse, to_import_result};
 use crate::import::{
-    EncodedImport, Format, Hints, ImportError,
+    EncodedImport, Hints, ImportError,
     limits::{DOCUMENT_LIMITS, DOCUMENT_MAX_BYTES, DOCUMENT_TEXT_MAX_BYTES},
 };
 

@@ -13,12 +13,14 @@ mod values;
 
 use std::{cmp::Reverse, ops::Range};
 
+use allod_api::Subtype;
 use allod_protocol::model::value::{Date, Decimal};
+use allod_text::iban;
 use itertools::Itertools;
 
 use self::{labels::Role, values::Money};
 use super::{
-    Category, Details, DocumentContent, Subtype, iban,
+    Category, Details, DocumentContent,
     rows::{self, Cell, Row},
 };
 use crate::import::cell_parsing::parse_plain_number;

@@ -6,27 +6,23 @@
 
 use std::collections::HashSet;
 
+use allod_api::{Subtype, file_format::Format};
 use allod_protocol::model::{
     postal::Line,
     value::{Date, Decimal},
 };
+use allod_text::{address::Address, iban, lang::Lang};
 use itertools::Itertools;
 
 use super::{
-    Category, Details, DocumentContent, Subtype,
+    Category, Details, DocumentContent,
     guess::terms::{due_by_terms, due_by_text},
-    iban,
 };
-use crate::{
-    address::Address,
-    import::{
-        Format,
-        cell_parsing::{parse_compact_date, parse_plain_number},
-        limits::DOCUMENT_TEXT_MAX_BYTES,
-        markup::{Document, Tree},
-        text::decode,
-    },
-    lang::Lang,
+use crate::import::{
+    cell_parsing::{parse_compact_date, parse_plain_number},
+    limits::DOCUMENT_TEXT_MAX_BYTES,
+    markup::{Document, Tree},
+    text::decode,
 };
 
 /// The types of document in UNTDID 1001 that are credit notes.

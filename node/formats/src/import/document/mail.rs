@@ -6,16 +6,18 @@
 
 use std::io::{self, Cursor, Read, Seek};
 
+use allod_api::file_format::is_pdf;
 use allod_platform::sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped, Stream};
 use allod_protocol::model::value::Date;
+use allod_text::untrusted::plain;
 use flate2::read::GzDecoder;
 use mail_parser::{Message, MimeHeaders, PartType};
 use memchr::memmem;
 use serde::{Deserialize, Serialize};
 use zip::ZipArchive;
 
-use super::{DOCUMENT_MAX_BYTES, DocumentContent, guess, is_pdf};
-use crate::{import::budget::truncate_label, mime, text::plain};
+use super::{DOCUMENT_MAX_BYTES, DocumentContent, guess};
+use crate::{import::budget::truncate_label, mime};
 
 /// The largest mail that is read. A file of [`DOCUMENT_MAX_BYTES`] takes 44 MiB in Base64.
 pub const MAIL_MAX_BYTES: usize = 48 << 20;

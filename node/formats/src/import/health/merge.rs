@@ -7,11 +7,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use allod_api::HEALTH_KIND;
 use allod_platform::sandbox::Stopped;
 
-use super::series::{
-    KIND, Measure, Sample, Series, Total, date_of_day, dated_record, integer_value,
-};
+use super::series::{Measure, Sample, Series, Total, date_of_day, dated_record, integer_value};
 use crate::import::{ImportItem, Records, Skipped};
 
 /// All series by measure, day and source.
@@ -92,7 +91,7 @@ pub fn merge(imported: Records, stored: Vec<Series>) -> Result<(Records, Vec<Ski
 
 /// Parses an imported record as a series. Returns `None` unless it is a valid `health` record.
 fn series_of(item: &ImportItem) -> Option<Series> {
-    if item.record.kind.as_str() != KIND {
+    if item.record.kind.as_str() != HEALTH_KIND {
         return None;
     }
     let field = |wanted: &str| {

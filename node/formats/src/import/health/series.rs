@@ -9,6 +9,7 @@
 
 use std::{cmp::Reverse, collections::BTreeMap, ops::Range};
 
+use allod_api::HEALTH_KIND;
 use allod_protocol::model::{
     limits::VALUE_MAX_BYTES,
     path::FieldName,
@@ -22,8 +23,6 @@ use crate::import::{
     ImportItem, Position, Reason, Skipped, digest::Digest, limits::LABEL_MAX_BYTES, value_too_large,
 };
 
-/// The kind of the records that hold samples.
-pub const KIND: &str = "health";
 pub(super) const DAY_SECONDS: i64 = 86_400;
 /// The stage of lying awake, which does not count as sleep.
 pub(super) const AWAKE: u32 = 2;
@@ -268,7 +267,7 @@ impl Series {
         }
 
         let skipped = |reason| Skipped {
-            place: Position::RowOf(format!("{KIND}/{}", self.id())),
+            place: Position::RowOf(format!("{HEALTH_KIND}/{}", self.id())),
             reason,
         };
         if encoder.bytes.len() > VALUE_MAX_BYTES - LABEL_MAX_BYTES {
@@ -318,7 +317,7 @@ impl Series {
 
         fields.push(("samples", Value::Scalar(Scalar::Bytes(encoder.bytes))));
         Ok(dated_record(
-            &format!("{KIND}/{}", self.id()),
+            &format!("{HEALTH_KIND}/{}", self.id()),
             self.day,
             fields,
         ))

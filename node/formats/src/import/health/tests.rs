@@ -1,5 +1,6 @@
 use std::io::{Cursor, Write};
 
+use allod_api::HEALTH_KIND;
 use allod_platform::sandbox::Stopped;
 use allod_protocol::model::value::{Scalar, Value};
 use zip::{ZipWriter, write::SimpleFileOptions};
@@ -180,7 +181,7 @@ fn weights_become_kilograms_and_a_pulse_has_its_range() {
         "HeartRate Watch 4_07:00 4_07:00 120 count/min",
     ])]);
     assert_eq!(
-        figures(&all, KIND, "mean"),
+        figures(&all, HEALTH_KIND, "mean"),
         "1=69.853 2=69.853 3=70.25 4=90.5"
     );
 

@@ -3,10 +3,9 @@
 //! The provider confirms only the service, which forwards anybody's mail. So such a sender is never
 //! confirmed.
 
-use crate::{
-    import::mail_fields::{HeaderFields, Mailbox},
-    text::registered_domain,
-};
+use allod_text::sender_names::registered_domain;
+
+use crate::import::mail_fields::{HeaderFields, Mailbox};
 
 /// The domains of SimpleLogin, Proton Pass, addy.io, Firefox Relay, DuckDuckGo and 33mail, and
 /// those of Apple's "Hide My Email", at which people also have mail accounts.
@@ -106,7 +105,7 @@ mod tests {
     #[test]
     fn companies_behind_an_alias_stay_apart_and_none_is_confirmed() {
         let read = |from: &str, more: &str| {
-            let domain = crate::text::registered_domain(
+            let domain = allod_text::sender_names::registered_domain(
                 from.rsplit('@').next().unwrap().trim_end_matches('>'),
             )
             .unwrap();

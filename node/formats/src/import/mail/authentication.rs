@@ -16,14 +16,12 @@ mod header;
 
 use std::net::{IpAddr, SocketAddr};
 
+use allod_text::sender_names::registered_domain;
 use serde::{Deserialize, Serialize};
 
 use self::header::MethodResult;
 pub use self::header::ResultsHeader;
-use crate::{
-    import::{limits::UNSUBSCRIBE_MAX_BYTES, mail_fields::HeaderFields},
-    text::registered_domain,
-};
+use crate::import::{limits::UNSUBSCRIBE_MAX_BYTES, mail_fields::HeaderFields};
 
 /// The methods whose failure speaks against a mail's sender.
 const SENDER_CHECKS: [&str; 3] = ["dmarc", "dkim", "spf"];

@@ -5,20 +5,20 @@
 
 use std::sync::LazyLock;
 
+use allod_api::Sender;
+use allod_text::{
+    sender_names::{
+        FILLERS, INVOICING_SERVICES, WordSet, first_label, is_filler, is_mailing_service,
+        is_provider, name_key, name_of_domain, registered_domain, word_set,
+    },
+    untrusted::plain,
+};
+
 use super::{
-    Sender, alias,
+    alias,
     authentication::{AuthenticationResults, Provider},
 };
-use crate::{
-    import::{
-        mail_fields::{HeaderFields, Mailbox},
-        sender_names::{
-            FILLERS, INVOICING_SERVICES, WordSet, first_label, is_filler, is_mailing_service,
-            is_provider, name_key, word_set,
-        },
-    },
-    text::{plain, registered_domain},
-};
+use crate::import::mail_fields::{HeaderFields, Mailbox};
 
 /// Role addresses that somebody reads.
 static STAFFED_MAILBOXES: WordSet = LazyLock::new(|| {
@@ -116,30 +116,28 @@ pub(super) fn classify_author(
     )))
 }
 
-impl Sender {
-    /// This private sender as a clerk of the company that has its domain. There is none if the mail
-    /// is unconfirmed, or the domain is a provider's, a service's or the person's own.
-    #[must_use]
-    pub fn to_company(&self, provider: &Provider) -> Option<Self> {
-        let (_, host) = self.sender.rsplit_once('@')?;
-        let domain = registered_domain(host)?;
-        let is_shared =
-            is_provider(domain) || is_mailing_service(domain) || provider.is_own_domain(domain);
-        if is_shared || !self.proven {
-            return None;
-        }
-
-        let mut company = Self {
-            sender: domain.to_owned(),
-            name: name_of_domain(domain),
-            reply: String::new(),
-            ..self.clone()
-        };
-        if host != domain {
-            host.clone_into(&mut company.host);
-        }
-        Some(company)
+/// A private sender as a clerk of the company that has its domain. There is none if the mail
+/// is unconfirmed, or the domain is a provider's, a service's or the person's own.
+#[must_use]
+pub fn as_company(private: &Sender, provider: &Provider) -> Option<Sender> {
+    let (_, host) = private.sender.rsplit_once('@')?;
+    let domain = registered_domain(host)?;
+    let is_shared =
+        is_provider(domain) || is_mailing_service(domain) || provider.is_own_domain(domain);
+    if is_shared || !private.proven {
+        return None;
     }
+
+    let mut company = Sender {
+        sender: domain.to_owned(),
+        name: name_of_domain(domain),
+        reply: String::new(),
+        ..private.clone()
+    };
+    if host != domain {
+        host.clone_into(&mut company.host);
+    }
+    Some(company)
 }
 
 /// What the address, the display name and the subject of a mail say about its author.
@@ -460,20 +458,4 @@ fn find_domain_in_name(display_name: &str, domain: &str) -> Option<String> {
     } else {
         words[run].join(" ")
     })
-}
-
-/// Makes a name from a domain, such as `Colis Hermine` from `colis-hermine.fr`.
-pub(super) fn name_of_domain(domain: &str) -> String {
-    let capitalise = |word: &str| {
-        word.chars()
-            .take(1)
-            .flat_map(char::to_uppercase)
-            .chain(word.chars().skip(1))
-            .collect()
-    };
-    first_label(domain)
-        .split('-')
-        .map(capitalise)
-        .collect::<Vec<String>>()
-        .join(" ")
 }

@@ -6,22 +6,21 @@
 
 use std::io::{self, Cursor, Read, Seek};
 
+use allod_api::Sender;
 use allod_platform::sandbox::{Job, Parent, Sandbox, Stopped, Stream};
+use allod_text::{sender_names::registered_domain, untrusted::plain};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
 use super::{
-    Sender, alias,
+    alias,
     authentication::{AuthenticationResults, Provider, is_https},
     author::{Author, NAME_MAX_CHARS, classify_author},
 };
-use crate::{
-    import::{
-        document,
-        limits::{MAIL_HEAD_MAX_BYTES, MAIL_HEADER_LIMITS},
-        mail_fields::{ADDRESS_MAX_BYTES, HeaderFields},
-    },
-    text::{plain, registered_domain},
+use crate::import::{
+    document,
+    limits::{MAIL_HEAD_MAX_BYTES, MAIL_HEADER_LIMITS},
+    mail_fields::{ADDRESS_MAX_BYTES, HeaderFields},
 };
 
 /// The sandbox job that reads the headers of mails.

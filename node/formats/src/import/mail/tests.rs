@@ -480,7 +480,7 @@ fn only_a_confirmed_address_at_a_domain_of_its_own_can_be_a_clerk() {
             proven,
             ..Sender::default()
         };
-        let company = person.to_company(&provider).map(|company| company.sender);
+        let company = as_company(&person, &provider).map(|company| company.sender);
         assert_eq!(company.as_deref(), expected, "{address}");
     }
 }

@@ -5,7 +5,6 @@
 use std::time::Duration;
 
 use allod_api::{AnswerAsk, AskDetailJson, AskJson, ShowAsk, Text, Url, to_texts};
-use allod_formats::time_text;
 use allod_messages::fields::selector_label;
 use allod_protocol::{
     model::{
@@ -14,6 +13,7 @@ use allod_protocol::{
     },
     step::command::AskState,
 };
+use allod_text::time_text;
 use maud::{Markup, html};
 
 use super::shared_markup::{self, clock_text, goes_to, may_keep, mistake_text, passphrase_field};

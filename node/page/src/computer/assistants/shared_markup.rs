@@ -2,9 +2,9 @@
 
 use allod_api::{FieldJson, RUNS_HERE};
 use allod_client::ClientError;
-use allod_formats::time_text;
 use allod_messages::{assistants::text::value_for_assistant, fields};
 use allod_protocol::model::{answer::SOURCE_COMPUTED, time::Timestamp};
+use allod_text::time_text;
 use maud::{Markup, html};
 
 use crate::{

@@ -6,11 +6,13 @@
 use std::{collections::VecDeque, sync::Mutex};
 
 use allod_api::{
-    AddPaperBill, DocumentJson, ListCompanies, STORED_FILE_MAX_BYTES, Url, paper_bill_file_type,
+    AddPaperBill, DocumentJson, ListCompanies, STORED_FILE_MAX_BYTES, Url,
+    file_format::PhotoFormat, paper_bill_file_type,
 };
-use allod_client::{Body, ClientError, letters::download_original};
+use allod_client::{Body, ClientError};
 use allod_core::country;
-use allod_formats::{import::document::fingerprint, photo::PhotoFormat};
+use allod_filing::letters::download_original;
+use allod_formats::import::document::fingerprint;
 use axum::{
     body::Bytes,
     extract::Multipart,

@@ -4,13 +4,13 @@ use allod_api::{
     ChoicePreviewJson, ChoiceRequest, ChooseOffer, OfferSource, PreviewChoice, Text, Url, to_texts,
 };
 use allod_client::ClientError;
-use allod_formats::address::Address;
 use allod_messages::{
     answers,
     fields::{FieldGroup, groups_of_fields, is_own_address, purpose, selector_label},
     terms,
 };
 use allod_protocol::model::relay::ComputedAnswer;
+use allod_text::address::Address;
 use maud::{Markup, Render, html};
 
 use super::{

@@ -7,7 +7,7 @@ use allod_api::{
     CheckedBy, ComparedJson, OfferAmount, OfferNumber, OfferSource, OptionalWord, QuoteRequestJson,
     RequirementJson, SwitchStage, TariffJson, Url,
 };
-use allod_formats::offer::facts::for_category;
+use allod_finance::offer::facts::for_category;
 use allod_messages::{buying, fields};
 use allod_protocol::model::{relay::ComputedAnswer, value::Type};
 use itertools::{Itertools, chain};

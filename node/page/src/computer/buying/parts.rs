@@ -5,8 +5,8 @@ use allod_api::{
     ChoiceJson, ChoiceState, CompareOffers, ComparedJson, ComparisonJson, OfferSource,
     QuoteRequestJson, RelayUseJson, Text, Url,
 };
-use allod_formats::text::registered_domain;
 use allod_messages::{Message, buying, plain};
+use allod_text::sender_names::registered_domain;
 use maud::{Markup, html};
 
 use crate::{

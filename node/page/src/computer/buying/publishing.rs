@@ -10,6 +10,7 @@ use allod_api::{
     SendQuoteRequest, ShowCompany, TellRequest, Text, company_letter_stem, to_texts,
 };
 use allod_client::ClientError;
+use allod_filing::letter_file;
 use allod_messages::{Message, buying, letter_format, plain};
 use allod_protocol::{model::limits::QUOTE_REQUEST_ANSWERS_MAX, step::command::Delivery};
 use axum::response::Response;
@@ -229,7 +230,7 @@ async fn send(
 
     let sent = context.try_call(SendQuoteRequest::new(id, body)).await?;
     Ok(match (sent.letter, sent.deliveries.first()) {
-        (Some(written), _) => letter_format::download(
+        (Some(written), _) => letter_file::download(
             &written,
             &company_letter_stem("quote-request", who),
             step,

@@ -4,7 +4,7 @@ use allod_api::{
     ChoiceJson, ComparisonJson, ContractJson, NoteSwitch, OldContractJson, QuoteRequestJson,
     ShowInsights, SwitchStage, Text, Url, Word, addressee_id,
 };
-use allod_formats::payee::key;
+use allod_finance::payee::key;
 use allod_messages::{buying, insights::figures::full_name, plain, rights};
 use allod_protocol::model::relay::Category;
 use itertools::{Itertools, chain};

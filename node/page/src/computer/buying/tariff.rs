@@ -1,9 +1,9 @@
 //! The form for what the user pays now, or for an offer that they found elsewhere.
 
 use allod_api::{ComparedJson, OfferNumber, RemoveTypedOffer, ShowQuoteRequest, TypeOffer};
-use allod_formats::time_text;
 use allod_messages::buying;
 use allod_protocol::model::relay::Category;
+use allod_text::time_text;
 use itertools::Itertools;
 use jiff::tz::TimeZone;
 use maud::html;

@@ -5,7 +5,7 @@ use allod_api::{
     ComparisonJson, READING_DAYS_ENOUGH, SetFields, SetItemJson, TariffRateJson, Text,
     YEARLY_KWH_RANGE,
 };
-use allod_formats::offer::HourRange;
+use allod_finance::offer::HourRange;
 use allod_messages::insights::figures::{format_month, format_quantity, parse_day};
 use itertools::Itertools;
 use maud::{Markup, Render, html};

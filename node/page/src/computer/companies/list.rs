@@ -7,7 +7,7 @@ use allod_api::{
     Url,
     data_categories::{category_of, is_path, matches_query},
 };
-use allod_formats::import::sender_names::name_key;
+use allod_text::sender_names::name_key;
 use maud::{Markup, Render, html};
 
 use super::{

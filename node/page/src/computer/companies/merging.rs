@@ -5,8 +5,8 @@ use std::cmp::Reverse;
 use allod_api::{
     CompanyJson, CorrectionKind, ListCompanies, MergeCompany, ShowCompany, UndoCorrection, Url,
 };
-use allod_formats::import::sender_names::name_key;
 use allod_messages::corrections::merge_consequences;
+use allod_text::sender_names::name_key;
 use maud::{Markup, Render, html};
 
 use super::{

@@ -6,7 +6,7 @@ use allod_api::{
     ADDRESS_PATH, CompanyJson, HoldJson, KnownBy, MoveTaskState, ShowMove,
     data_categories::matches_query,
 };
-use allod_formats::time_text::{format_sortable, now};
+use allod_text::time_text::{format_sortable, now};
 
 use crate::framework::{PageContext, PageError};
 

@@ -4,9 +4,9 @@
 use std::{cmp::Reverse, time::Duration};
 
 use allod_api::CompanyJson;
-use allod_formats::time_text::{now, parse_rfc3339};
 use allod_messages::Message;
 use allod_protocol::model::time::Timestamp;
+use allod_text::time_text::{now, parse_rfc3339};
 use itertools::Itertools;
 use maud::{Markup, html};
 

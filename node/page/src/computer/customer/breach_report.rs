@@ -2,9 +2,9 @@
 //! came of it.
 
 use allod_api::{ReportBreach, ReportedBreachJson};
-use allod_formats::time_text::{self, TimeBound};
 use allod_messages::fields::{ME, find_schema, groups_of_selectors};
 use allod_protocol::{model::postal::LINE_NAMES, step::command::Delivery};
+use allod_text::time_text::{self, TimeBound};
 use itertools::Itertools;
 use jiff::tz::TimeZone;
 use maud::{Markup, html};

@@ -1,7 +1,9 @@
 //! The screen on which a company writes an invoice and gives it to a customer.
 
-use allod_api::{GivenJson, INVOICE_KIND, PeerJson, SendInvoice};
-use allod_formats::invoice::{Invoice, InvoiceError, InvoiceLine};
+use allod_api::{
+    GivenJson, INVOICE_KIND, PeerJson, SendInvoice,
+    invoice::{Invoice, InvoiceError, InvoiceLine},
+};
 use allod_messages::{fields::field_label, typed};
 use allod_protocol::{model::value::Type, step::command::Delivery};
 use axum::{

@@ -16,10 +16,6 @@ use allod_api::{
     Url,
 };
 use allod_client::{Client, ClientError};
-use allod_formats::{
-    address::{ADDRESSEE_FIELDS, Address, Country, Line},
-    time_text::now,
-};
 use allod_messages::{
     fields::{self, FieldGroup, ME, split_path},
     plain,
@@ -28,6 +24,10 @@ use allod_protocol::{
     exchanges::threads::MessageState,
     model::time::Timestamp,
     step::command::{AskState, Mode, PeerState},
+};
+use allod_text::{
+    address::{ADDRESSEE_FIELDS, Address, Country, Line},
+    time_text::now,
 };
 use axum::{http::StatusCode, response::IntoResponse};
 use itertools::Itertools;

@@ -6,12 +6,12 @@ use allod_api::{
     FieldJson, GrantDirection, GrantJson, ListGrants, PeerJson, ReadLent, ReadLentJson,
     ShowDealings, Url,
 };
-use allod_formats::time_text::now;
 use allod_messages::{
     fields::{self, split_path},
     purpose_id,
 };
 use allod_protocol::step::command::{GrantState, Mode, PeerState, PurgeState};
+use allod_text::time_text::now;
 use maud::{Markup, Render, html};
 
 use super::{

@@ -8,8 +8,8 @@ use allod_api::{
     ListDownloads, ShowCustomerNews,
 };
 use allod_client::ClientError;
-use allod_formats::time_text;
 use allod_messages::customers::{describe_deed, name, time_element};
+use allod_text::time_text;
 use maud::{Markup, html};
 
 use super::link;

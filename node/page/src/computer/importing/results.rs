@@ -1,7 +1,6 @@
 //! The screen that says what became of each file of the last upload.
 
-use allod_api::{BroughtState, ImportedJson, SkippedJson};
-use allod_formats::import::Format;
+use allod_api::{BroughtState, ImportedJson, SkippedJson, file_format::Format};
 use allod_messages::{Facts, Message, describe_skipped, fields};
 use itertools::Itertools;
 use maud::{Markup, Render, html};

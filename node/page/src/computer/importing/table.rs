@@ -1,8 +1,10 @@
 //! Screens on which the user explains an ambiguous table's columns, previews its payments, and
 //! confirms.
 
-use allod_api::{ImportFile, Text, UndoImport};
-use allod_formats::import::{Topic, Understood};
+use allod_api::{
+    ImportFile, Text, UndoImport,
+    table::{Topic, Understood},
+};
 use allod_messages::imports::{self, Question, is_payments, map_of};
 use axum::body::Bytes;
 use maud::{Markup, Render, html};

@@ -1,7 +1,7 @@
 //! The screen of all contracts, and the cards that a company's page shows of its own.
 
 use allod_api::{ContractJson, ListContracts, PriceSource, Url};
-use allod_formats::payee::category::OTHER;
+use allod_finance::payee::category::OTHER;
 use allod_messages::{
     Message,
     insights::{

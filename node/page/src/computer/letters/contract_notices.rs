@@ -9,12 +9,12 @@ use allod_api::{
     SentRequestJson, ShowCancelling, SuggestionsJson, Text, Url, Who,
 };
 use allod_client::ClientError;
-use allod_formats::address::{Address, Line};
 use allod_messages::{
     insights::figures::{full_name, price},
     letters::{contracts, moving},
     rights::path,
 };
+use allod_text::address::{Address, Line};
 use clap::ValueEnum;
 use itertools::Itertools;
 use maud::{Markup, Render, html};

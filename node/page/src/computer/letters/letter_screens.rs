@@ -3,6 +3,7 @@
 use allod_api::{
     Letter, LetterJson, LetterStep, Medium, NextStep, Proceeding, RequestState, StepKind,
 };
+use allod_filing::letter_file;
 use allod_messages::{
     letter_format,
     letters::{contracts, standing, wording},
@@ -29,7 +30,7 @@ const DOWNLOADS: [(&str, &str); 3] = [
 
 fn download(proceeding: &Proceeding, place: usize, format: &str) -> Response {
     let letter = proceeding.steps[place].letter.clone().unwrap_or_default();
-    letter_format::download(
+    letter_file::download(
         &letter,
         &proceeding.file_stem(place),
         format,
@@ -229,7 +230,7 @@ fn enclosures_card(view: &LetterJson, place: usize) -> Card {
 
 /// Says which characters of a letter its PDF can't show, if there are any.
 pub fn render_font_note(letter: &Letter) -> Markup {
-    let missing = letter_format::unprintable_characters(letter);
+    let missing = letter_file::unprintable_characters(letter);
     html! { @if !missing.is_empty() { (footnote(msg!("letter-font-lacks", letters = missing))) } }
 }
 

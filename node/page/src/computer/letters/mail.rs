@@ -5,8 +5,8 @@ use allod_api::{
     SEND_DEADLINE, SendLetter, SetReplyAside, Url,
 };
 use allod_client::ClientError;
-use allod_formats::text::plain_lines;
 use allod_messages::{letters::wording, rights::path};
+use allod_text::untrusted::plain_lines;
 use maud::{Markup, Render, html};
 
 use super::{path_below, render_file_link};

@@ -9,12 +9,12 @@ use allod_api::{
     RequestJson,
 };
 use allod_client::ClientError;
-use allod_formats::time_text::now;
 use allod_messages::{
     Message,
     letters::wording,
     rights::{path, state_text},
 };
+use allod_text::time_text::now;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 

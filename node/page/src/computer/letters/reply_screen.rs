@@ -7,7 +7,8 @@ use allod_api::{
     ATTACHMENTS_MAX_BYTES, LetterJson, PreviewReply, ReplyDraft, ReplyPreviewJson, SEND_DEADLINE,
     SendReply, UploadAttachment, safe_name, to_texts,
 };
-use allod_client::{Body, ClientError, letters};
+use allod_client::{Body, ClientError};
+use allod_filing::{letter_file, letters};
 use allod_messages::{letter_format, rights::path};
 use axum::extract::{Multipart, Path};
 use maud::{Markup, Render, html};
@@ -131,7 +132,7 @@ pub async fn send(mut context: PageContext, id: String, sent: FormData) -> PageR
 async fn download(context: &PageContext, id: &str, draft: ReplyDraft, format: &str) -> PageResult {
     let shown = context.call(PreviewReply::new(id, draft)).await?;
     if format != "eml" {
-        return Ok(letter_format::download(&shown.letter, id, format, &[]));
+        return Ok(letter_file::download(&shown.letter, id, format, &[]));
     }
 
     let mut attached = Vec::new();
@@ -146,7 +147,7 @@ async fn download(context: &PageContext, id: &str, draft: ReplyDraft, format: &s
     Ok(letter_format::attachment(
         &format!("{id}.eml"),
         "message/rfc822",
-        letter_format::render_reply(&shown, &attached, None),
+        letter_file::render_reply(&shown, &attached, None),
     ))
 }
 

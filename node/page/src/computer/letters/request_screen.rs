@@ -1,7 +1,7 @@
 //! The screen of a request by letter: its facts, its next step, its replies and its history.
 
 use allod_api::{Day, LetterJson, NextStep, RequestState, StepKind};
-use allod_client::letters;
+use allod_filing::letters;
 use allod_messages::{
     letters::{
         standing,

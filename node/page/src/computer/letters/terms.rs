@@ -1,6 +1,7 @@
 //! The letter that proposes the user's terms to a company without Allod.
 
 use allod_api::{Url, WriteTermsLetter, company_letter_stem};
+use allod_filing::letter_file;
 use allod_messages::letter_format;
 use maud::html;
 
@@ -16,7 +17,7 @@ pub async fn by_letter(context: PageContext, wanted: FormData) -> PageResult {
         .call(WriteTermsLetter::new(terms, who).lang(lang().as_str()))
         .await?;
     if let Some(format) = wanted.non_empty("format") {
-        return Ok(letter_format::download(
+        return Ok(letter_file::download(
             &letter,
             &company_letter_stem("terms", who),
             format,

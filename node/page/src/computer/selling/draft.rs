@@ -3,7 +3,7 @@
 //! A file can say more than the form. When such an offer is changed, those parts stay as they are.
 
 use allod_api::{Text, to_texts};
-use allod_formats::offer::facts;
+use allod_finance::offer::facts;
 use allod_messages::{answers, buying, selling};
 use allod_protocol::model::{
     relay::{Category, ComputedAnswer},
@@ -247,11 +247,9 @@ pub fn filled(category: Category, file: OfferFile) -> (FormData, Rest) {
 
 #[cfg(test)]
 mod tests {
-    use allod_formats::{
-        offer::{Defaults, from_value, write},
-        time_text::now,
-    };
+    use allod_finance::offer::{Defaults, from_value, write};
     use allod_messages::{Lang, locale::Locale};
+    use allod_text::time_text::now;
     use serde_json::json;
     use strum::IntoEnumIterator;
 

@@ -5,7 +5,7 @@
 
 use allod_api::SellingJson;
 use allod_client::ClientError;
-use allod_formats::offer::facts::for_category;
+use allod_finance::offer::facts::for_category;
 use allod_messages::{
     answers,
     customers::{labels, purpose_name},

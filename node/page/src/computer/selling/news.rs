@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use allod_api::{ListOwnOffers, OwnChoiceJson, OwnOfferJson, SellingJson, ShowSelling};
 use allod_client::ClientError;
-use allod_formats::time_text::now;
 use allod_messages::customers::name;
+use allod_text::time_text::now;
 use maud::{Markup, Render};
 
 use super::{QUOTE_REQUESTS_PATH, offer_path};

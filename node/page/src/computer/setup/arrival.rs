@@ -38,7 +38,7 @@ async fn screen(context: &PageContext, form: &ArrivalForm) -> Response {
 
 pub async fn download_key(context: PageContext) -> PageResult {
     let key = offer_key(&context).await;
-    let key = key.map_err(|failure| context.error_screen(&failure.into()))?;
+    let key = key.map_err(|failure| context.failure_screen(&failure))?;
     Ok(key_download(&key))
 }
 

@@ -197,7 +197,7 @@ fn value_row(
 
 /// The lines of an address are used together, and count once.
 fn count_uses_this_month(sources: &[String], totals: &UseTotalsJson) -> u64 {
-    let now = Time(allod_formats::time_text::now()).to_string();
+    let now = Time(allod_text::time_text::now()).to_string();
     if !totals
         .months
         .last()

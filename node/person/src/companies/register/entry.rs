@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use allod_api::{ID_PREFIX, PaidJson, PayeeGuessJson};
+use allod_api::{ID_PREFIX, PaidJson, PayeeGuessJson, Sender};
 use allod_app::server::{Api, Reply, rows::short_digest};
 use allod_finance::corrections::{Change, CorrectedCompany, Correction, Corrections};
-use allod_formats::import::{derive_record_id, mail::Sender, sender_names::name_key};
 use allod_protocol::{
     model::value::Value,
     step::command::{PeerState, PeerView},
 };
+use allod_text::{names::derive_record_id, sender_names::name_key};
 use itertools::Itertools;
 
 use crate::companies::{

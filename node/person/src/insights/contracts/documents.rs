@@ -5,13 +5,12 @@
 
 use std::collections::HashMap;
 
-use allod_api::{ID_PREFIX, PriceSource};
+use allod_api::{ID_PREFIX, Means, PriceSource};
 use allod_finance::{
     Books, Payment, add_days,
     contracts::{Contract, Rhythm, is_within_percent},
     days_between,
 };
-use allod_formats::payee::means::Means;
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;

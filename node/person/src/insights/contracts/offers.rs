@@ -3,17 +3,15 @@
 //! The new contract counts once the switch is done or its first payment shows, and the old one
 //! stops counting at that moment. So the total never has both, and never neither.
 
-use allod_api::{PriceSource, SwitchStage, addressee_id};
+use allod_api::{Means, PriceSource, SwitchStage, addressee_id};
 use allod_finance::{
     Books, Payment,
     contracts::{Contract, MISSED_DAYS, Rhythm},
     corrections::parse_category,
     days_between,
+    payee::{self, category::OTHER},
 };
-use allod_formats::{
-    import::sender_names::{first_label, name_key},
-    payee::{self, category::OTHER, means::Means},
-};
+use allod_text::sender_names::{first_label, name_key};
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;

@@ -2,8 +2,8 @@
 
 use allod_api::{AnnouncedPriceJson, ContractJson, PriceSource, addressee_id};
 use allod_finance::{Books, contracts::Contract};
-use allod_formats::import::sender_names::name_key;
 use allod_messages::insights::{contract_json, decimal_text};
+use allod_text::sender_names::name_key;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 

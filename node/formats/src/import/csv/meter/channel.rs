@@ -1,10 +1,13 @@
 //! What a meter's reading measures, and how titles and cells say so.
 
+use allod_text::{
+    names::plain_title,
+    vocabulary::{Flow, WORDS},
+};
 use csv::StringRecord;
 use itertools::Itertools;
 
 use super::times::is_clock;
-use crate::import::{csv::map::plain_title, vocabulary::WORDS};
 
 /// A table with this many columns that are titled like `00:30` has a row for each day.
 pub(in crate::import::csv) const HOURS_MIN: usize = 12;
@@ -138,50 +141,6 @@ impl Commodity {
             Self::Electricity => "electricity",
             Self::Gas => "gas",
             Self::Water => "water",
-        }
-    }
-}
-
-/// The direction in which energy went.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(in crate::import::csv) enum Flow {
-    Drawn,
-    FedIn,
-    Generated,
-    /// Energy drawn less energy fed in.
-    Net,
-}
-
-impl Flow {
-    /// Detects the direction of energy that a title or a cell mentions, by a word or by an OBIS
-    /// code. Those are the standard register numbers: `1.8.x` is drawn, and `2.8.x` is fed in.
-    pub(in crate::import::csv) fn detect(text: &str) -> Option<Self> {
-        let words = &WORDS.meters;
-        let plain = plain_title(text);
-        let has_code = |codes: [&str; 3]| {
-            codes
-                .iter()
-                .any(|code| text.contains(code) || plain.contains(code))
-        };
-
-        if has_code(["2.8.", "2.29.", "to_grid"]) || words.fed_in.occur_in(&plain) {
-            Some(Self::FedIn)
-        } else if words.generated.occur_in(&plain) {
-            Some(Self::Generated)
-        } else if has_code(["1.8.", "1.29.", "from_grid"]) || words.drawn.occur_in(&plain) {
-            Some(Self::Drawn)
-        } else {
-            None
-        }
-    }
-
-    /// The text that is stored.
-    pub(in crate::import::csv) const fn as_str(self) -> &'static str {
-        match self {
-            Self::Drawn => "drawn",
-            Self::FedIn => "fed in",
-            Self::Generated => "generated",
-            Self::Net => "net",
         }
     }
 }

@@ -1,6 +1,8 @@
 //! Finds when each reading begins and ends. A time without an offset is on the person's own clock.
 
+use allod_api::table::TableMap;
 use allod_protocol::model::value::Type;
+use allod_text::{time_text, vocabulary::WORDS};
 use csv::StringRecord;
 use jiff::{
     SignedDuration, Timestamp,
@@ -8,16 +10,9 @@ use jiff::{
     tz::TimeZone,
 };
 
-use crate::{
-    import::{
-        cell_parsing::{parse_instant, strip_time},
-        csv::{
-            columns::{Column, Columns},
-            map::TableMap,
-        },
-        vocabulary::WORDS,
-    },
-    time_text,
+use crate::import::{
+    cell_parsing::{parse_instant, strip_time},
+    csv::columns::{Column, Columns},
 };
 
 const DAY: SignedDuration = SignedDuration::from_hours(24);

@@ -1,19 +1,18 @@
 //! Finds the columns that hold a meter's numbers, and those that say what a row measures.
 
+use allod_api::table::{DayOrder, Point, Topic};
 use allod_protocol::model::{schema::Schema, value::Type};
+use allod_text::vocabulary::{Flow, WORDS, is_currency};
 use itertools::Itertools;
 
 use crate::import::{
     cell_parsing::NumberFormat,
     csv::{
-        map::{DayOrder, Point, Topic},
         meter::{
-            Channel, Commodity, Flow, HOURS_MIN, Meter, Quantity, Times, Unit, is_clock,
-            is_energy_unit,
+            Channel, Commodity, HOURS_MIN, Meter, Quantity, Times, Unit, is_clock, is_energy_unit,
         },
         table::Table,
     },
-    vocabulary::{WORDS, is_currency},
 };
 
 impl Table<'_> {

@@ -3,6 +3,8 @@
 
 use std::collections::HashSet;
 
+use allod_api::table::{Column, Topic, Values};
+use allod_text::vocabulary::Flow;
 use itertools::Itertools;
 use jiff::SignedDuration;
 use rust_decimal::Decimal;
@@ -10,8 +12,7 @@ use rust_decimal::Decimal;
 use crate::import::{
     Reason,
     csv::{
-        map::{Column, Topic, Values},
-        meter::{Channel, Flow, Meter, Reading, Readings, Unit},
+        meter::{Channel, Meter, Reading, Readings, Unit},
         table::Table,
     },
 };

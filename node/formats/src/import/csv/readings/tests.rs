@@ -1,4 +1,6 @@
-use crate::import::{Hints, ImportError, TableMap, read};
+use allod_api::table::TableMap;
+
+use crate::import::{Hints, ImportError, read};
 
 /// The totals of a table, or the topics that it asks about.
 fn said(name: &str, map: &str, table: &str) -> String {
@@ -13,7 +15,7 @@ fn said(name: &str, map: &str, table: &str) -> String {
     match read(table.as_bytes(), hints) {
         Ok(imported) => {
             let sums = imported.notes.table.unwrap().readings.into_iter();
-            let sum = |sum: crate::import::ReadingSum| {
+            let sum = |sum: allod_api::table::ReadingSum| {
                 format!(
                     "{}{} {} {}",
                     sum.group,

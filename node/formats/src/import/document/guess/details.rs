@@ -2,6 +2,7 @@
 //! so a doubtful value is left out.
 
 use allod_protocol::model::value::{Date, Decimal};
+use allod_text::sender_names::{first_label, is_provider, name_key};
 use itertools::Itertools;
 
 use super::{
@@ -9,10 +10,7 @@ use super::{
     labels::{self, Role, has_any_word, is_listed},
     values,
 };
-use crate::import::{
-    document::{Details, rows},
-    sender_names::{first_label, is_provider, name_key},
-};
+use crate::import::document::{Details, rows};
 
 /// The most groups in which a customer number is printed.
 const NUMBER_GROUPS_MAX: usize = 6;

@@ -3,6 +3,7 @@
 //! Advertising is full of amounts, so the subject must name a bill or a price, or a sentence must
 //! say "your bill" with its amount. No link is kept.
 
+use allod_api::Subtype;
 use allod_protocol::model::value::{Date, Decimal};
 use itertools::Itertools;
 
@@ -12,7 +13,7 @@ use super::{
     terms,
     values::{self, Money},
 };
-use crate::import::document::{Category, DocumentContent, Subtype, rows};
+use crate::import::document::{Category, DocumentContent, rows};
 
 // The words are in lower case without accents. One that ends with `*` is the beginning of a word.
 const ADVERTISING: &str = "beat buy shop profit* save saving* cut reduce lower win off discount* \

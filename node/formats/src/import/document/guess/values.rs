@@ -3,9 +3,9 @@
 use std::ops::Range;
 
 use allod_protocol::model::value::{Date, Decimal};
+use allod_text::vocabulary::{WORDS, is_currency, is_date_filler, parse_measure, parse_month};
 
 use super::labels::split_words;
-use crate::import::vocabulary::{WORDS, is_currency, is_date_filler, parse_measure, parse_month};
 
 const MINUSES: [char; 3] = ['-', '−', '–'];
 /// What may stand between the thousands of a number, and before its cents.
