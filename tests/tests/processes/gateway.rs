@@ -4,6 +4,7 @@ mod access_control;
 mod addresses;
 mod age_checks;
 mod idempotency;
+mod idle_connections;
 mod invoices;
 mod message_threads;
 mod recipients;

@@ -1,9 +1,10 @@
 //! Serves the gateway's port, and answers only probes and calls that carry an API key.
 //!
 //! The key is checked before a body is read, so an anonymous caller costs one connection and one
-//! lookup. The company's other nodes authenticate with a credential of their own.
+//! lookup. The company's other nodes authenticate with a credential of their own. Each answer to an
+//! anonymous caller ends its connection, so only one that has shown a key can stay idle for long.
 
-use std::sync::Arc;
+use std::{sync::Arc, time::Duration};
 
 use allod_api::{GatewayMetrics, KeyJson, Operation};
 use allod_app::server::{Api, FromShard};
@@ -26,6 +27,8 @@ use axum::{
 use futures::future::Either;
 use hyper::body::Incoming;
 use tokio::{
+    io::{AsyncRead, AsyncWrite},
+    sync::Notify,
     task::{JoinHandle, JoinSet},
     time::timeout,
 };
@@ -45,6 +48,10 @@ use crate::{
         remote_key_lookup,
     },
 };
+
+/// How long a connection may wait for its next call. A load balancer usually reuses an idle
+/// connection for 60 seconds, and loses a call if the gateway hangs up first.
+const IDLE_MAX: Duration = Duration::from_secs(120);
 
 /// What all connections of the gateway share.
 struct Server {
@@ -144,24 +151,42 @@ fn log_accept_error(error: &std::io::Error, limiter: &mut LogLimiter) {
 impl Server {
     /// Serves one connection, until it ends or loses its slot.
     async fn serve_connection(self: Arc<Self>, accepted: AcceptedConnection, slot: Arc<Slot>) {
-        let limits = self.client_limits;
-        let stopping = self.api.stopping();
-        let own_slot = Arc::clone(&slot);
-        let served = async move {
-            if let Ok(Ok(stream)) = timeout(limits.deadline, accepted.handshake()).await {
-                let answer = move |request| match probes::answer_if_probe(&self.api, &request) {
-                    Some(response) => {
-                        Either::Left(std::future::ready(with_connection_close(response)))
-                    }
-                    None => Either::Right(Arc::clone(&self).answer(request, Arc::clone(&own_slot))),
-                };
-                socket::serve_connection(stream, limits, stopping, answer).await;
+        let served = async {
+            if let Ok(Ok(stream)) = timeout(self.client_limits.deadline, accepted.handshake()).await
+            {
+                self.answer_calls(stream, &slot).await;
             }
         };
 
         tokio::select! {
             () = served => {}
             () = slot.evicted() => {}
+        }
+    }
+
+    /// Answers the calls on a connection. The first must come within the usual deadline, since the
+    /// caller is still anonymous. Each later one has [`IDLE_MAX`].
+    async fn answer_calls(
+        self: &Arc<Self>,
+        stream: impl AsyncRead + AsyncWrite + Unpin,
+        slot: &Arc<Slot>,
+    ) {
+        let called = Notify::new();
+        let answer = |request| {
+            called.notify_one();
+            match probes::answer_if_probe(&self.api, &request) {
+                Some(response) => Either::Left(std::future::ready(with_connection_close(response))),
+                None => Either::Right(Arc::clone(self).answer(request, Arc::clone(slot))),
+            }
+        };
+        let between_calls = ClientLimits {
+            deadline: IDLE_MAX,
+            ..self.client_limits
+        };
+
+        tokio::select! {
+            () = socket::serve_connection(stream, between_calls, self.api.stopping(), answer) => {}
+            Err(_) = timeout(self.client_limits.deadline, called.notified()) => {}
         }
     }
 
@@ -230,6 +255,9 @@ impl Server {
         response
             .headers_mut()
             .insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
+        if needs_no_key {
+            return with_connection_close(response);
+        }
         response
     }
 
@@ -247,7 +275,8 @@ impl Server {
     }
 }
 
-/// Ends the connection after a response, since the request's body was not read.
+/// Ends the connection after a response, since the caller is anonymous or the request's body was not
+/// read.
 fn with_connection_close(mut response: Response) -> Response {
     response
         .headers_mut()
