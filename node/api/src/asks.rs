@@ -43,7 +43,7 @@ operations! {
     /// Asks a peer to lend.
     POST "/v1/asks" SendAsk(
         peer: String,
-        /// What is required.
+        /// What is required. It may be empty if `optional` is not.
         selectors: Vec<String>,
         #[schema(value_type = String)]
         purpose: OrText<Purpose>,
@@ -61,7 +61,7 @@ operations! {
         mode: Option<Word<Mode>>,
         /// The name of the company's own terms.
         terms: Option<String>,
-    } -> AskedJson;
+    } -> AskedJson, is_stable = true;
 
     /// Asks both ways. A company with more than 1,000 customers lists them one after the other.
     GET "/v1/asks" ListAsks {
@@ -72,10 +72,10 @@ operations! {
         open: bool,
         limit: Option<usize>,
         after: Option<String>,
-    } -> Items<AskJson>;
+    } -> Items<AskJson>, is_stable = true;
 
     /// One ask, with the exact values that would leave.
-    GET "/v1/asks/{id}" ShowAsk[id] -> AskDetailJson;
+    GET "/v1/asks/{id}" ShowAsk[id] -> AskDetailJson, is_stable = true;
 
     /// Lends what was asked, or a part of it.
     POST "/v1/asks/{id}/answer" AnswerAsk[id] {
@@ -95,13 +95,14 @@ operations! {
         address: Option<String>,
         /// The ids of older loans that end in the same step, such as those of `POST /v1/older-loans`.
         end: Vec<String>,
-    } -> GrantedJson;
+    } -> GrantedJson, is_stable = true;
 
     /// Does not lend.
-    POST "/v1/asks/{id}/decline" DeclineAsk[id] { reason: Option<String> } -> DoneJson;
+    POST "/v1/asks/{id}/decline" DeclineAsk[id] { reason: Option<String> } -> DoneJson,
+        is_stable = true;
 
     /// Takes our own ask back.
-    POST "/v1/asks/{id}/withdraw" WithdrawAsk[id] -> DoneJson;
+    POST "/v1/asks/{id}/withdraw" WithdrawAsk[id] -> DoneJson, is_stable = true;
 }
 
 states! {

@@ -20,10 +20,11 @@ operations! {
         answer_headers = &[
             (BACKUP_RECORDS_HEADER, "integer", "How many records are in it"),
             (BACKUP_TIME_HEADER, "string", "The moment that it shows, RFC 3339"),
-        ];
+        ],
+        is_stable = true;
 
     /// Where the daily backups go, and those that are there.
-    GET "/v1/backups" ShowBackups -> BackupsJson;
+    GET "/v1/backups" ShowBackups -> BackupsJson, is_stable = true;
 
     /// Saves a backup to this folder now, and one each day from now on. If this one fails, nothing
     /// changes.
@@ -34,10 +35,10 @@ operations! {
         /// The days that a backup is kept, from 1 to 90. The default is 7.
         #[serde(deserialize_with = "allod_text::json::integer")]
         keep: Option<u8>,
-    } -> BackupsJson;
+    } -> BackupsJson, is_stable = true;
 
     /// Makes no more daily backups. Those in the folder stay until the person removes them.
-    POST "/v1/backups/stop" StopBackups -> BackupsJson;
+    POST "/v1/backups/stop" StopBackups -> BackupsJson, is_stable = true;
 
     /// The backup that a relay stores.
     GET "/v1/backups/relay" ShowRelayBackup -> RelayBackupJson;
@@ -49,11 +50,11 @@ operations! {
     POST "/v1/backups/relay" SetRelayBackup(relay: String) {
         /// Up to two further relays that store it too.
         also: Option<Vec<String>>,
-    } -> RelayBackupJson;
+    } -> RelayBackupJson, is_stable = true;
 
     /// Stops that, and deletes the backups as soon as their relays answer. A newer one of another
     /// device stays.
-    POST "/v1/backups/relay/stop" StopRelayBackup -> RelayBackupJson;
+    POST "/v1/backups/relay/stop" StopRelayBackup -> RelayBackupJson, is_stable = true;
 }
 
 states! {

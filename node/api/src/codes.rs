@@ -7,15 +7,15 @@ operations! {
     /// may have 32.
     POST "/v1/codes" AddCode {
         /// What is asked of everybody who connects by it. A phone must be able to answer, so it
-        /// has no computed answer, no column but `only_for/*/…`, and not the mode `reference`.
+        /// has no computed answer, no column but those of `only_for`, and not the mode `reference`.
         ask: Option<PlannedAskJson>,
         /// Up to eight multiaddrs of a name or a load balancer in front of the company, to be named
         /// instead of its own.
         front: Vec<String>,
-    } -> CodeJson;
+    } -> CodeJson, is_stable = true;
 
     /// The counter codes that are not withdrawn, newest first.
-    GET "/v1/codes" ListCodes -> Items<CodeJson>;
+    GET "/v1/codes" ListCodes -> Items<CodeJson>, is_stable = true;
 
     /// Withdraws all counter codes, replaces the company's key and its card key, and moves the
     /// counter to new mailboxes. Each code gets a successor with the same ask and addresses, and
@@ -23,7 +23,7 @@ operations! {
     POST "/v1/codes/replace" ReplaceCodes -> Items<CodeJson>;
 
     /// Withdraws a counter code. Those who came by it stay connected.
-    DELETE "/v1/codes/{id}" RemoveCode[id] -> WithdrawnCodeJson;
+    DELETE "/v1/codes/{id}" RemoveCode[id] -> WithdrawnCodeJson, is_stable = true;
 }
 
 states! {

@@ -43,7 +43,8 @@ pub struct ErrorBody {
     #[serde(default)]
     #[schema(value_type = Object, required = true)]
     pub facts: Map<String, Value>,
-    /// How a table was understood, if it was refused for a guess. It has the schema `Table`.
+    /// How a table was understood, if it was refused for a guess. Only imports have it, and it is
+    /// as unstable as they are.
     #[schema(value_type = Option<Object>)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub table: Option<Box<Value>>,

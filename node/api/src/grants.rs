@@ -41,7 +41,7 @@ operations! {
         /// The ids of older loans that end in the same step, such as those of
         /// `POST /v1/older-loans`.
         end: Vec<String>,
-    } -> GrantedJson;
+    } -> GrantedJson, is_stable = true;
 
     /// The exact values that would leave for a peer under these selectors.
     POST "/v1/preview" PreviewGrant(selectors: Vec<String>) {
@@ -81,24 +81,24 @@ operations! {
         peer: Option<String>,
         limit: Option<usize>,
         after: Option<String>,
-    } -> Items<GrantJson>;
+    } -> Items<GrantJson>, is_stable = true;
 
     /// One grant with its entries and uses. Of the peer's entries, it has those in the last 64 KiB
     /// of its log.
     GET "/v1/grants/{id}" ShowGrant[id] {
         /// Leaves out the entries and the uses.
         brief: bool,
-    } -> GrantDetailJson;
+    } -> GrantDetailJson, is_stable = true;
 
     /// Ends a grant that we hold: gives back what was lent, or refuses what a company gives.
     POST "/v1/grants/{id}/give-back" GiveBack[id] {
         /// Also removes the values that a grant in mode `give` brought. This works after its end
         /// too.
         remove: bool,
-    } -> GaveBackJson;
+    } -> GaveBackJson, is_stable = true;
 
     /// Takes a grant back, durably, before it answers.
-    POST "/v1/grants/{id}/revoke" RevokeGrant[id] -> RevokedJson;
+    POST "/v1/grants/{id}/revoke" RevokeGrant[id] -> RevokedJson, is_stable = true;
 
     /// How what is lent was used. It lists one peer after the other, and each page is in the order
     /// of time.
@@ -108,7 +108,7 @@ operations! {
         peer: Option<String>,
         limit: Option<usize>,
         after: Option<String>,
-    } -> Items<UsedJson>;
+    } -> Items<UsedJson>, is_stable = true;
 
     /// The totals of the uses that one peer has reported. They cost the same however many these
     /// are.

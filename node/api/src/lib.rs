@@ -4,6 +4,9 @@
 //! typed call. The node serves an [`Operation`], and the page and the command line send it as a
 //! [`Request`]. This crate does no I/O.
 //!
+//! Each operation says whether it is stable. Later versions keep the routes and the JSON of the
+//! stable ones, and may change or remove any other.
+//!
 //! A listing answers with [`Items`], and a refusal with [`ErrorJson`]. States are a [`Word`], and
 //! times in answers a [`Time`]. A purpose or a time in a request is an [`OrText`]. The doc comments
 //! of operations and of their types are the text of the OpenAPI document.

@@ -6,8 +6,11 @@ use serde_json::{Map, Value};
 use crate::{Items, OutsideJson, ProblemJson, Raw, Secret, Time, Word};
 
 operations! {
-    /// This document.
+    /// The OpenAPI document of all operations, the unstable ones included.
     GET "/v1/openapi.json" ShowOpenApi -> Value;
+
+    /// The OpenAPI document of the stable operations.
+    GET "/v1/openapi-stable.json" ShowStableOpenApi -> Value, is_stable = true;
 
     /// Events as they happen, from now on, or after the one whose id stands in `Last-Event-ID`.
     GET "/v1/watch" Watch {
@@ -18,7 +21,8 @@ operations! {
         answer = "`id:`, `event:` and `data:`. The data is a JSON object: `event`, `at`, and \
             `peer`, `grant`, `ask`, `id`, `selectors` and `path` where they say something. The \
             event `missed` has a `count` of those that are no longer kept, if that is known",
-        headers = &[("Last-Event-ID", false, "The id of the last event that was seen")];
+        headers = &[("Last-Event-ID", false, "The id of the last event that was seen")],
+        is_stable = true;
 
     /// The limits that others have made this node, or another shard, reach since it started.
     GET "/v1/limits" ListLimits -> Items<LimitJson>;
@@ -31,27 +35,27 @@ operations! {
     GET "/v1/status" ShowStatus {
         /// Leaves out the counts, which read all relationships
         brief: bool,
-    } -> StatusJson;
+    } -> StatusJson, is_stable = true;
 
     /// Lets others reach this node from their machines, at once and from now on. What is lent stays
     /// as it is.
     POST "/v1/reachable" LetOthersReach -> ListeningJson;
 
     /// Stops the node cleanly; answers when its store is closed.
-    POST "/v1/stop" Stop -> StoppedJson;
+    POST "/v1/stop" Stop -> StoppedJson, is_stable = true;
 
     /// Wipes all keys from memory, until `unlock`. Links are closed, and commands are refused.
-    POST "/v1/lock" Lock -> VaultJson;
+    POST "/v1/lock" Lock -> VaultJson, is_stable = true;
 
-    /// Opens the vault again, with the passphrase or the 24 words. A node without a passphrase
-    /// needs neither.
+    /// Opens the vault again, with either the passphrase or the 24 words. A node without a
+    /// passphrase needs neither.
     POST "/v1/unlock" Unlock {
         #[schema(value_type = Option<String>)]
         passphrase: Option<Secret>,
         /// The 24 words.
         #[schema(value_type = Option<String>)]
         phrase: Option<Secret>,
-    } -> VaultJson;
+    } -> VaultJson, is_stable = true;
 
     /// Changes the passphrase, or takes it away.
     POST "/v1/passphrase" ChangePassphrase {

@@ -19,6 +19,8 @@ use crate::{
 /// - The other fields are the query of a `GET` or an upload, and otherwise the JSON body. With
 ///   `#[serde(transparent)]`, a single field called `body` is the whole body.
 /// - The settings are fields of [`Route`].
+/// - An operation is unstable unless it has `is_stable = true`. That setting is a promise to every
+///   later version: see `docs/reference/compatibility.md`.
 macro_rules! operations {
     ($(
         $(#[$about:meta])*
@@ -31,6 +33,7 @@ macro_rules! operations {
         #[derive(serde::Serialize, serde::Deserialize, utoipa::ToSchema)]
         #[serde(deny_unknown_fields)]
         $(#[$about])*
+        #[doc = stability_note!($($setting)*)]
         pub struct $name {
             $($(#[serde(skip)] pub $part: String,)+)?
             $($($(#[$about_required])* pub $required: $required_type,)+)?
@@ -95,6 +98,15 @@ macro_rules! operations {
             }
         }
     )+};
+}
+
+/// The last paragraph in the documentation of an operation that has these settings.
+macro_rules! stability_note {
+    () => { "\n **Unstable.** Any later version may change or remove this operation." };
+    (is_stable $($others:ident)*) => {
+        "\n **Stable.** Later versions keep this operation's route and JSON, and only add to them."
+    };
+    ($first:ident $($others:ident)*) => { stability_note!($($others)*) };
 }
 
 /// A request that a node serves.

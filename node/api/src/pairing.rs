@@ -34,13 +34,13 @@ operations! {
         ask: Option<PlannedAskJson>,
         /// It links another device of the same person, which must accept it with `device` too.
         device: bool,
-    } -> InvitedJson;
+    } -> InvitedJson, is_stable = true;
 
     /// Recent invitations, without their secrets.
-    GET "/v1/invitations" ListInvitations -> Items<InvitationJson>;
+    GET "/v1/invitations" ListInvitations -> Items<InvitationJson>, is_stable = true;
 
     /// Cancels all that are open.
-    DELETE "/v1/invitations" CancelInvitations -> Items<InvitationJson>;
+    DELETE "/v1/invitations" CancelInvitations -> Items<InvitationJson>, is_stable = true;
 
     /// Accepts someone's invitation; answers once there are words to compare. A counter code is
     /// refused with the id `code-needs-check-in`, since it begins with `POST /v1/previews`.
@@ -56,7 +56,7 @@ operations! {
         relays: Vec<String>,
         /// It links another device of the same person, which must have invited with `device` too.
         device: bool,
-    } -> PairingJson;
+    } -> PairingJson, is_stable = true;
 
     /// Looks for a peer at an invitation's addresses. Nothing changes unless it proves itself
     /// there.
@@ -73,11 +73,12 @@ operations! {
         /// `open` unless given, `comparing` or `waiting`
         #[schema(value_type = Option<PairingStageSchema>)]
         seen: Option<PairingState>,
-    } -> PairingJson;
+    } -> PairingJson, is_stable = true;
 
     /// Says whether the words are the same on both screens.
     #[serde(transparent)]
-    POST "/v1/pairings/{id}/confirm" ConfirmPairing[id](body: ConfirmRequest) -> PairingJson;
+    POST "/v1/pairings/{id}/confirm" ConfirmPairing[id](body: ConfirmRequest) -> PairingJson,
+        is_stable = true;
 }
 
 states! {

@@ -18,7 +18,7 @@ use crate::{
 
 operations! {
     /// All peers.
-    GET "/v1/peers" ListPeers -> Items<PeerJson>;
+    GET "/v1/peers" ListPeers -> Items<PeerJson>, is_stable = true;
 
     /// The companies that the node tried and failed to reach.
     GET "/v1/unreachable" ListUnreachable {
@@ -33,10 +33,10 @@ operations! {
     GET "/v1/changes" ListChanges { after: Option<u64> } -> ChangesJson;
 
     /// One peer.
-    GET "/v1/peers/{name}" ShowPeer[name] -> PeerJson;
+    GET "/v1/peers/{name}" ShowPeer[name] -> PeerJson, is_stable = true;
 
     /// Gives a peer another name, which only we see.
-    POST "/v1/peers/{name}/rename" RenamePeer[name](to: String) -> DoneJson;
+    POST "/v1/peers/{name}/rename" RenamePeer[name](to: String) -> DoneJson, is_stable = true;
 
     /// On a company's node: sets or removes the account of a customer. Records stay about whom they
     /// are.
@@ -58,7 +58,7 @@ operations! {
     POST "/v1/sync" SyncPeers {
         /// All peers unless given.
         peer: Option<String>,
-    } -> Items<PeerJson>;
+    } -> Items<PeerJson>, is_stable = true;
 
     /// The asks, requests, terms and records of one peer. No other peer's rows are read.
     GET "/v1/peers/{name}/dealings" ShowDealings[name] -> DealingsJson;
@@ -80,7 +80,7 @@ operations! {
     } -> ReadLentJson;
 
     /// Closes the relationship: revokes everything, both ways.
-    POST "/v1/peers/{name}/forget" ForgetPeer[name] -> ForgottenJson;
+    POST "/v1/peers/{name}/forget" ForgetPeer[name] -> ForgottenJson, is_stable = true;
 
     /// Resumes the grants to a peer that our restore suspended, at once or else as soon as it
     /// believes that restore.
@@ -122,7 +122,7 @@ operations! {
         /// All that is lent to the peer where none is named, also by other copies of this node.
         /// `revoked` lists only the grants that this copy knows, and may then be empty.
         selectors: Vec<String>,
-    } -> RevokedJson;
+    } -> RevokedJson, is_stable = true;
 }
 
 json_structs! {

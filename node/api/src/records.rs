@@ -33,7 +33,8 @@ operations! {
             "Content-Language",
             false,
             "`fr` where dates, numbers and yes are written as French people do",
-        )];
+        )],
+        is_stable = true;
 
     /// Values of our own, or what a peer lends.
     GET "/v1/fields" ReadFields(
@@ -46,7 +47,7 @@ operations! {
         purpose: Option<String>,
         /// With `from`: a few words for the lender, 128 bytes at most
         reason: Option<String>,
-    } -> Items<FieldJson>;
+    } -> Items<FieldJson>, is_stable = true;
 
     /// Records and the names of their fields, no values.
     GET "/v1/records" ListRecords {
@@ -56,11 +57,11 @@ operations! {
         from: Option<String>,
         limit: Option<usize>,
         after: Option<String>,
-    } -> Items<RecordJson>;
+    } -> Items<RecordJson>, is_stable = true;
 
     /// Every version of a field.
     GET "/v1/history" ReadHistory(path: String) { limit: Option<usize>, after: Option<String> }
-        -> Items<FieldJson>;
+        -> Items<FieldJson>, is_stable = true;
 
     /// Removes a field or a record, shreds its keys, tells followers.
     POST "/v1/remove" RemovePath(
@@ -69,7 +70,7 @@ operations! {
     ) {
         /// Removes all lines of the address in the record of `path` at once, and nothing else
         whole_address: bool,
-    } -> RemovedJson;
+    } -> RemovedJson, is_stable = true;
 
     /// Whole records with their values.
     GET "/v1/export" ExportRecords {

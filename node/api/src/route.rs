@@ -19,6 +19,8 @@ pub struct Route {
     /// The answer's headers, each with its JSON type and what it means.
     pub answer_headers: &'static [(&'static str, &'static str, &'static str)],
     pub routing: Routing,
+    /// Whether later versions keep the operation, and only add to it. Any other may change or go.
+    pub is_stable: bool,
 }
 
 /// Which of a company's shards answer an operation. From `Customer` to `FeedDone`, the cases are
@@ -79,6 +81,7 @@ impl Route {
             answer: "Done",
             answer_headers: &[],
             routing: Routing::Own,
+            is_stable: false,
         }
     }
 

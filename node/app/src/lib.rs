@@ -2,8 +2,7 @@
 //!
 //! [`routes`] returns the handlers of this crate as [`server::Routes`]. Each handler takes a
 //! [`server::Api`], through which it runs commands in the engine, and an operation of
-//! [`allod_api`]. A handler's name is the `operationId` in the OpenAPI document, and appears in a
-//! company's audit, so it must not change.
+//! [`allod_api`]. A handler's name appears in a company's audit, so it must not change.
 //!
 //! [`server`] has what all handlers need. Each other module is one feature. A phone runs this crate
 //! too. Features of computers take part in its routes through [`server::Hooks`].

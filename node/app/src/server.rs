@@ -15,6 +15,7 @@ mod hooks;
 pub mod input;
 mod keyword;
 mod logins;
+mod nulls;
 pub mod openapi;
 pub mod rows;
 

@@ -59,6 +59,7 @@ mod review;
 mod rights;
 mod rules;
 mod selling;
+pub mod stable;
 mod staff;
 mod store;
 pub mod terminal;

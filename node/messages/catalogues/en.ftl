@@ -457,7 +457,9 @@ help-value-command = COMMAND
 help-subcommands = Most nouns have subcommands. To see them, type for example: allod backup --help
 help-first-steps = To try Allod, run allod demo. To use it in your browser, run allod open. In a terminal, begin with allod init, allod start and allod pair.
 help-json = With --json: { $keys }
-    A key marked ? may be missing or null. Human-readable text may change between versions. The JSON doesn’t: keys are only ever added.
+    A key marked ? may be missing or null.
+help-stable = This command is stable. Later versions keep its options and only add keys to its JSON. Human-readable text may change.
+help-unstable = This command is unstable. A later version may change its name, its options and its JSON.
 help-exit-codes = Exit codes: 0 done (or waiting for someone who is offline), 1 failed, 2 incorrect usage, 3 Allod isn’t running, 4 not found, 5 refused, 6 locked or wrong passphrase, 7 damaged data or mismatched histories, 8 no response, 130 Ctrl-C. Unknown codes mean failure.
 
 help-any-help = Show this help; --help shows more than -h

@@ -458,7 +458,9 @@ help-value-command = COMMANDE
 help-subcommands = La plupart des noms ont des sous-commandes. Pour les voir, tapez par exemple : allod backup --help
 help-first-steps = Pour essayer Allod : allod demo. Pour l’utiliser dans votre navigateur : allod open. Dans un terminal, commencez par allod init, allod start et allod pair.
 help-json = Avec --json : { $keys }
-    Une clé suivie d’un point d’interrogation peut manquer ou valoir null. Les textes peuvent changer d’une version à l’autre ; le JSON ne fait que gagner des clés.
+    Une clé suivie d’un point d’interrogation peut manquer ou valoir null.
+help-stable = Cette commande est stable. Les versions suivantes garderont ses options et ne feront qu’ajouter des clés à son JSON. Les textes peuvent changer.
+help-unstable = Cette commande n’est pas stable. Une version ultérieure peut changer son nom, ses options et son JSON.
 help-exit-codes = Codes de sortie : 0 fait (ou en attente d’un destinataire hors ligne), 1 échec, 2 mauvais usage, 3 Allod est arrêté, 4 introuvable, 5 refusé, 6 verrouillé ou mauvaise phrase de passe, 7 données endommagées ou historiques divergents, 8 pas de réponse, 130 Ctrl-C. Un code inconnu est un échec.
 
 help-any-help = Afficher cette aide ; --help en dit plus que -h

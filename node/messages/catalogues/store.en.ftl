@@ -145,14 +145,14 @@ doctor-writer-waits = The database hasn’t confirmed anything for several secon
 
 ## Help.
 
-help-admin-store = Keep a company’s store in PostgreSQL, for standbys and shards
+help-admin-store = Keep a company’s store in PostgreSQL, for standbys and for shards, which are experimental
 help-admin-store-move = Move the store and keys from this data folder into PostgreSQL while Allod is stopped; you can interrupt and repeat this
 help-admin-store-move-url-file = The file containing the database’s URL
 help-admin-store-move-secret-file = A file with at least 32 random bytes, which protects the keys in place of a passphrase
-help-admin-store-join = Create a data folder that only holds settings, for a standby or for a new shard
+help-admin-store-join = Create a data folder that only holds settings, for a standby or for a new shard (experimental)
 help-admin-store-join-url-file = The file containing the database’s URL
 help-admin-store-join-secret-file = The file with the store’s current secret
-help-admin-store-join-shard = The number of a shard, or "new" to add one
+help-admin-store-join-shard = The number of a shard, or "new" to add one; having several shards is experimental
 help-admin-store-restored = Accept that the database was rolled back; your website or this shard’s customers then have to confirm it
 help-admin-store-restored-yes = Declare a rollback even though no data folder has detected one
 help-admin-store-secret = Replace the secret that protects the database; stop every Allod first

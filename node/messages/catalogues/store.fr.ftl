@@ -145,14 +145,14 @@ doctor-writer-waits = La base n’a rien confirmé depuis quelques secondes : Al
 
 ## Help.
 
-help-admin-store = Placer le stockage d’une entreprise dans PostgreSQL, pour avoir des Allod en réserve et des partitions
+help-admin-store = Placer le stockage d’une entreprise dans PostgreSQL, pour avoir des Allod en réserve et, à titre expérimental, des partitions
 help-admin-store-move = Transférer dans PostgreSQL le stockage et les clés de ce dossier à l’arrêt ; vous pouvez interrompre et relancer le transfert
 help-admin-store-move-url-file = Le fichier qui contient l’URL de la base
 help-admin-store-move-secret-file = Un fichier d’au moins 32 octets aléatoires, qui protège les clés à la place d’une phrase de passe
-help-admin-store-join = Créer un dossier qui ne contient que des réglages, pour un Allod en réserve ou une nouvelle partition
+help-admin-store-join = Créer un dossier qui ne contient que des réglages, pour un Allod en réserve ou une nouvelle partition (expérimental)
 help-admin-store-join-url-file = Le fichier qui contient l’URL de la base
 help-admin-store-join-secret-file = Le fichier du secret actuel du stockage
-help-admin-store-join-shard = Le numéro d’une partition, ou « new » pour en ajouter une
+help-admin-store-join-shard = Le numéro d’une partition, ou « new » pour en ajouter une ; l’usage de plusieurs partitions est expérimental
 help-admin-store-restored = Accepter que la base soit revenue en arrière ; votre site ou les clients de cette partition devront le confirmer
 help-admin-store-restored-yes = Le déclarer bien qu’aucun dossier ne l’ait remarqué
 help-admin-store-secret = Remplacer le secret qui protège la base ; arrêtez d’abord chaque Allod

@@ -2,8 +2,8 @@
 //!
 //! A command's text is `help-COMMAND`, with hyphens between its words. An option's text is
 //! `help-COMMAND-OPTION`, or `help-any-OPTION` if several commands share it. `--help` adds the JSON
-//! keys for scripts, and says that text may change while JSON may not. The exit codes are listed
-//! below `allod --help` and on each man page.
+//! keys for scripts, and says whether the command is stable. The exit codes are listed below
+//! `allod --help` and on each man page.
 
 use std::{
     fs,
@@ -135,8 +135,9 @@ pub fn detailed_command(lang: Lang) -> Command {
 fn add_details(command: Command, parents: &[&str], messages: &Messages) -> Command {
     let name = command.get_name().to_owned();
     let words = [parents, &[&name]].concat();
+    let after = after_help(&command, &words, messages);
     command
-        .after_long_help(after_help(&words, messages))
+        .after_long_help(after)
         .mut_subcommands(|below| add_details(below, &words, messages))
 }
 
@@ -249,14 +250,20 @@ fn help_id(names: &[&str]) -> String {
     format!("help-{}", names.join("-"))
 }
 
-/// The text below a command's help, with further notes and its JSON keys.
-fn after_help(words: &[&str], messages: &Messages) -> String {
+/// The text below a command's help, with further notes, its JSON keys and whether it is stable.
+fn after_help(command: &Command, words: &[&str], messages: &Messages) -> String {
     let mut parts = Vec::new();
     parts.extend(messages.find(&help_id(&[words, &["more"]].concat())));
 
     let keys = allod_cli::CliCommand::notes(words).json_keys();
     if !keys.is_empty() {
         parts.push(messages.text(msg!("help-json", keys)));
+    }
+
+    if allod_cli::stable::is_stable(words) {
+        parts.push(messages.text("help-stable"));
+    } else if !command.is_subcommand_required_set() {
+        parts.push(messages.text("help-unstable"));
     }
     parts.join("\n\n").trim_end().to_owned()
 }
@@ -491,7 +498,7 @@ mod tests {
         for verb in all.get_subcommands().filter(has_json) {
             let after = verb.get_after_long_help().unwrap().to_string();
             assert!(
-                after.contains("{\"") && after.contains("JSON doesn’t"),
+                after.contains("{\"") && after.contains("This command is"),
                 "{verb}"
             );
         }

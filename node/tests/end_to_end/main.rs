@@ -5,6 +5,8 @@ mod bank_downloads;
 mod demo;
 mod lending;
 mod mixed_versions;
+mod openapi;
 mod output_contract;
 mod records;
 mod revocation;
+mod stable_commands;

@@ -1,5 +1,7 @@
 //! Reads and validates requests, and refuses any unknown member or parameter.
 //!
+//! A member that is `null` counts as absent, at any depth.
+//!
 //! The server reads the whole body, within its size and time limits, before a handler runs. The
 //! body is wiped afterwards, since it may hold a passphrase or a value.
 
@@ -38,6 +40,7 @@ use zeroize::Zeroizing;
 
 use super::{
     Api, ApiError,
+    nulls::without_null_members,
     openapi::{OperationEntry, QueryField},
     path_excerpt,
 };
@@ -69,7 +72,11 @@ pub(super) fn parse_operation<O: Operation>(
     request: &mut Parts,
     entry: &OperationEntry,
 ) -> Result<O, Failure> {
-    let (parts, fields) = split_request(request, entry)?;
+    let (parts, mut fields) = split_request(request, entry)?;
+    if let Some(json) = without_null_members(fields.as_ref()) {
+        fields = BufferedBody(Arc::new(json));
+    }
+
     let mut operation: O = serde_json::from_slice(fields.as_ref()).map_err(bad_body)?;
     for (field, part) in operation.parts_mut().into_iter().zip(parts) {
         *field = part;

@@ -12,7 +12,6 @@ pub enum Keyword {
     Type(&'static str),
     Description(&'static str),
     Format(&'static str),
-    Const(Value),
     Enum(Vec<&'static str>),
     Minimum(u64),
     Maximum(u64),
@@ -22,14 +21,7 @@ pub enum Keyword {
     Items(Value),
     MinItems(usize),
     MaxItems(usize),
-    UniqueItems(bool),
     Required(Vec<&'static str>),
-    Properties(Value),
-    AdditionalProperties(bool),
-    Not(Value),
-    AllOf(Vec<Value>),
-    AnyOf(Vec<Value>),
-    OneOf(Vec<Value>),
 }
 
 /// The schema that has these keywords.

@@ -1,14 +1,19 @@
 //! Makes the OpenAPI document of the operations.
+//!
+//! [`draft_document`] gathers the schemas as the types declare them, and [`simplify`] rewrites them
+//! into the form that is served.
+
+mod simplify;
 
 use std::sync::Arc;
 
 use allod_api::{ErrorJson, Operation, Route, SchemaSource};
 use serde::Serialize;
 use serde_json::{Map, Value, json};
-use utoipa::ToSchema;
 
+pub use self::simplify::simplify;
 use super::{
-    constraints::{add_cross_field_constraints, add_field_constraints},
+    constraints::{add_field_constraints, add_member_constraints},
     keyword::{Keyword::*, schema_of},
 };
 
@@ -17,38 +22,46 @@ pub const REFUSED: &str = "Why it was not done. 400 wrong usage or unusable cont
     403 refused, 404 not found, 409 conflict, 413 too large, 423 locked, \
     500 failed or damaged, 504 no live answer";
 
-/// The members of the object at this JSON pointer. There are none if it is no object.
-fn members_mut<'a>(
-    parent: &'a mut Value,
-    pointer: &str,
-) -> impl Iterator<Item = (&'a String, &'a mut Value)> {
-    parent
-        .pointer_mut(pointer)
-        .and_then(Value::as_object_mut)
-        .into_iter()
-        .flatten()
-}
+/// What the document says about an operation that is not stable.
+const UNSTABLE: &str = "Unstable: any later version may change or remove this operation.";
 
 /// A type's name and schema, and the schemas that it refers to.
 struct TypeSchemas {
     name: String,
     own: Value,
     referenced: Map<String, Value>,
-    /// A generic type has one name for all its uses, and a type such as JSON's value needs none.
+    /// A type such as JSON's value needs no name.
     is_inline: bool,
 }
 
 impl TypeSchemas {
     fn new(described: SchemaSource) -> Self {
-        let (own, named) = described.schemas();
-        let path = described.path;
-        let is_inline = path.contains('<') || !path.starts_with("allod");
-        Self {
+        let (own, referenced) = described.schemas();
+        let mut schemas = Self {
             name: described.name(),
             own,
-            referenced: named,
-            is_inline,
+            referenced,
+            is_inline: !described.path.starts_with("allod"),
+        };
+        if let Some((_, item_path)) = described.path.split_once('<') {
+            schemas.name_listing(item_path.trim_end_matches('>'));
         }
+        schemas
+    }
+
+    /// Names a page of a listing after the type of its items, and gives those a schema of their
+    /// own. A generic type has one name for all its uses, and a generator would make others up.
+    fn name_listing(&mut self, item_path: &str) {
+        let item = self.own.pointer_mut("/properties/items/items");
+        let Some(item) = item.filter(|_| item_path.starts_with("allod")) else {
+            self.is_inline = true;
+            return;
+        };
+
+        let item_name = item_path.rsplit(':').next().unwrap_or_default();
+        let schema = std::mem::replace(item, reference_to(item_name));
+        self.referenced.insert(item_name.to_owned(), schema);
+        self.name.insert_str(0, item_name);
     }
 
     /// Adds these schemas to the document's `schemas`. Returns the schema to use where the type
@@ -61,17 +74,22 @@ impl TypeSchemas {
             return self.own;
         }
         schemas[&self.name] = self.own;
-        schema_of([Ref(format!("#/components/schemas/{}", self.name))])
+        reference_to(&self.name)
     }
+}
+
+fn reference_to(name: &str) -> Value {
+    schema_of([Ref(format!("#/components/schemas/{name}"))])
+}
+
+/// The name of the schema that this one refers to, if it is a reference.
+fn referenced_name(schema: &Value) -> Option<&str> {
+    schema["$ref"].as_str()?.rsplit('/').next()
 }
 
 /// The schema that this one refers to, or else this one.
 fn resolve_ref<'s>(schema: &'s Value, schemas: &'s Value) -> &'s Value {
-    let Some(reference) = schema["$ref"].as_str() else {
-        return schema;
-    };
-    let name = reference.rsplit('/').next().unwrap_or_default();
-    &schemas[name]
+    referenced_name(schema).map_or(schema, |name| &schemas[name])
 }
 
 /// A field of an operation that travels in the query.
@@ -173,12 +191,16 @@ impl OperationEntry {
         let answer = TypeSchemas::new(self.answer);
         let route = self.route;
         let mut operation = json!({
-        "tags": [self.tag],
-        "summary": request.own["description"].as_str().unwrap_or_default(),
-                "operationId": self.handler.rsplit(':').next().map(str::trim),
-                "parameters": self.parameters(&request.name),
-                "responses": { "200": { "description": route.answer } },
-            });
+            "tags": [self.tag],
+            "summary": request.own["description"].as_str().unwrap_or_default(),
+            "operationId": operation_id(&request.name),
+            "x-stability": if route.is_stable { "stable" } else { "unstable" },
+            "parameters": self.parameters(&request.name),
+            "responses": { "200": { "description": route.answer } },
+        });
+        if !route.is_stable {
+            operation["description"] = UNSTABLE.into();
+        }
 
         let response = &mut operation["responses"]["200"];
         response["content"][route.media_type]["schema"] = answer.add_to(schemas);
@@ -229,12 +251,21 @@ impl OperationEntry {
                 schema,
             ));
         }
-
-        if owner == allod_api::ShowAccess::name() {
-            return vec![join_into_object(parameters, owner)];
-        }
         parameters
     }
+}
+
+/// The name of an operation's method in a generated client: that of its type, in snake case. The
+/// gateway has a document of its own, so its operations need no prefix.
+fn operation_id(type_name: &str) -> String {
+    let mut id = String::new();
+    for letter in type_name.trim_start_matches("Gateway").chars() {
+        if letter.is_ascii_uppercase() && !id.is_empty() {
+            id.push('_');
+        }
+        id.push(letter.to_ascii_lowercase());
+    }
+    id
 }
 
 /// The `requestBody` of an operation that takes JSON. The schemas that it names are added to
@@ -251,13 +282,14 @@ fn json_request_body(mut request: TypeSchemas, schemas: &mut Value) -> Value {
     let schema = whole_body.unwrap_or(reference);
 
     let mut body = resolve_ref(&schema, schemas).clone();
-    add_cross_field_constraints(&mut body, &owner);
+    add_member_constraints(&mut body, &owner);
     let is_required = body.get("required").is_some() || body["additionalProperties"] != false;
     json!({ "content": { "application/json": { "schema": schema } }, "required": is_required })
 }
 
-/// The document of these operations. `refused` describes the error response that all of them have.
-pub fn build_document(
+/// The document of these operations, which still needs [`simplify`]. `refused` describes the error
+/// response that all of them have.
+pub fn draft_document(
     entries: &[Arc<OperationEntry>],
     title: &str,
     description: &str,
@@ -274,30 +306,24 @@ pub fn build_document(
         paths[entry.route.path][entry.route.method.to_lowercase()] = operation;
     }
 
-    for (owner, request) in members_mut(&mut schemas, "") {
+    for (owner, schema) in schemas.as_object_mut().into_iter().flatten() {
         // Only the types of requests refuse unknown members.
-        if request["additionalProperties"] != false {
-            continue;
+        if schema["additionalProperties"] == false {
+            add_member_constraints(schema, owner);
         }
-        for (name, schema) in members_mut(request, "/properties") {
-            add_field_constraints(schema, owner, name);
-        }
-        add_cross_field_constraints(request, owner);
     }
 
-    for section in [&mut paths, &mut schemas] {
-        if let Some(section) = section.as_object_mut() {
-            section.sort_keys();
-        }
+    if let Some(paths) = paths.as_object_mut() {
+        paths.sort_keys();
     }
     json!({
-    "openapi": "3.1.0",
-    "info": {
-        "title": title,
-        "description": description,
-        "version": env!("CARGO_PKG_VERSION"),
-    },
-    "paths": paths,
+        "openapi": "3.1.0",
+        "info": {
+            "title": title,
+            "description": description,
+            "version": env!("CARGO_PKG_VERSION"),
+        },
+        "paths": paths,
         "components": { "schemas": schemas },
     })
 }
@@ -313,8 +339,6 @@ struct Parameter<'e> {
     name: &'e str,
     r#in: Location,
     required: bool,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    explode: Option<bool>,
     schema: Value,
     #[serde(skip_serializing_if = "Option::is_none")]
     description: Option<Value>,
@@ -333,49 +357,20 @@ impl<'e> Parameter<'e> {
         let description = schema
             .as_object_mut()
             .and_then(|schema| schema.remove("description"));
-        if location == Location::Query && !required && schema["type"] == "string" {
-            // An empty text counts as none.
-            schema = schema_of([AnyOf(vec![schema, schema_of([Const("".into())])])]);
-        }
-
         Self {
             name,
             r#in: location,
             required,
-            explode: None,
             schema,
             description,
         }
     }
 }
 
-#[derive(PartialEq, Serialize)]
+#[derive(Serialize)]
 #[serde(rename_all = "lowercase")]
 enum Location {
     Path,
     Header,
     Query,
-}
-
-/// Joins the query parameters of the operation `owner` into one exploded object parameter. OpenAPI
-/// can state a rule between query parameters only if they are the members of one object.
-fn join_into_object<'e>(parameters: Vec<Parameter<'e>>, owner: &str) -> Parameter<'e> {
-    let members = parameters
-        .into_iter()
-        .map(|parameter| (parameter.name, parameter.schema))
-        .collect();
-    let mut schema = schema_of([
-        Type("object"),
-        Properties(members),
-        AdditionalProperties(false),
-    ]);
-    add_cross_field_constraints(&mut schema, owner);
-    Parameter {
-        name: "of",
-        r#in: Location::Query,
-        required: true,
-        explode: Some(true),
-        schema,
-        description: None,
-    }
 }

@@ -27,8 +27,7 @@ use super::{
 /// The result of a handler.
 pub type Reply<T> = Result<T, Failure>;
 
-/// The routes of these handlers, under one tag of the document. A handler's name is its
-/// `operationId`.
+/// The routes of these handlers, under one tag of the document.
 ///
 /// An operation that only runs one command needs no handler: `name = |request| Ok(command)` names
 /// that command.
@@ -59,7 +58,7 @@ pub struct Routes {
 }
 
 impl Routes {
-    /// Adds the route of the operation that `handler` takes. `name` becomes its `operationId`.
+    /// Adds the route of the operation that `handler` takes. `name` stands for it in the audit.
     #[must_use]
     pub fn with<O: Operation, X>(
         self,

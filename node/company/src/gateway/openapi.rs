@@ -1,9 +1,8 @@
 //! The gateway's OpenAPI document, with the values of its states, the limits of its requests, and
 //! its headers.
 //!
-//! The operations' types are shared with the control API, whose document leaves states as open
-//! strings. What the gateway promises beyond that is added here, from the constants that enforce
-//! it.
+//! The operations' types are shared with the control API. What the gateway promises beyond them is
+//! added here, from the constants that enforce it.
 
 use std::sync::Arc;
 
@@ -13,7 +12,7 @@ use allod_api::{
 };
 use allod_app::server::{
     ID_PATTERN, NAME_PATTERN,
-    openapi::{OperationEntry, build_document},
+    openapi::{OperationEntry, draft_document, simplify},
 };
 use allod_protocol::{
     exchanges::threads::MessageState,
@@ -39,8 +38,10 @@ use crate::idempotency_key;
 const API_DESCRIPTION: &str = "A company's programs call this with `Authorization: Bearer SECRET`. Each \
     operation's tag is the scope that its key needs, where `read` stands for `read:PURPOSE`. A \
     person is named by the whole `c-` id. Times are RFC 3339, UTC. A body has 1 MiB at most. \
-    Except in an invoice, `maxLength` counts the bytes of UTF-8. If the company has several \
-    shards, any gateway answers for all of them.";
+    Except in an invoice, `maxLength` counts the bytes of UTF-8. A member that is `null` means \
+    the same as an absent one. Later versions may add keys to an answer, and words to a list of \
+    known words. If the company has several shards, which is experimental, any gateway answers for \
+    all of them.";
 const ERROR_DESCRIPTION: &str = "Why it was not done. 400 wrong usage, 401 no valid key, 403 the key lacks \
     the scope or nothing is lent, 404 not found, 409 conflict, 413 too large, 500 failed, 503 try \
     again after `Retry-After`, also if the customer's shard is down. For an `Idempotency-Key`: \
@@ -52,7 +53,7 @@ const PERSON_PATTERN: &str = "c-[0-7][0-9a-hjkmnp-tv-z]{25}";
 
 /// Builds the document of these operations.
 pub fn build_gateway_document(entries: &[Arc<OperationEntry>]) -> Value {
-    let mut document = build_document(
+    let mut document = draft_document(
         entries,
         "Allod's gateway",
         API_DESCRIPTION,
@@ -75,7 +76,7 @@ pub fn build_gateway_document(entries: &[Arc<OperationEntry>]) -> Value {
     }
 
     describe_offer_bodies(&mut document);
-    document
+    simplify(document)
 }
 
 /// Describes the offer file in the bodies that publish an offer and that make a quote.
@@ -83,10 +84,6 @@ fn describe_offer_bodies(document: &mut Value) {
     let quote = &mut document["components"]["schemas"]["QuoteInput"];
     // The quote's own `name` may stand in for the file's, so only the other members are shared.
     quote["properties"]["file"]["properties"] = offer_file_schema()["properties"].take();
-    quote["oneOf"] = json!([
-        { "required": ["price"], "properties": { "price": { "type": "string" } } },
-        { "required": ["file"], "properties": { "file": { "type": "object" } } },
-    ]);
 
     let body = &mut document["paths"]["/v1/offers"]["post"]["requestBody"];
     body["content"]["application/json"]["schema"] =
@@ -120,10 +117,6 @@ fn complete_operation(operation: &mut Value, method: &str, path: &str) {
 
 /// The keywords that limit the parameter with this name, in the route with this path.
 fn parameter_limits(name: &str, path: &str) -> Option<Value> {
-    let one_of_or_empty = |mut values: Vec<&str>| {
-        values.push("");
-        json!({ "enum": values })
-    };
     let is_record = path.contains("/records/");
 
     Some(match name {
@@ -131,8 +124,8 @@ fn parameter_limits(name: &str, path: &str) -> Option<Value> {
         "person" => string_matching(PERSON_PATTERN),
         "kind" if is_record => string_matching(NAME_PATTERN),
         "id" if is_record => string_matching(ID_PATTERN),
-        "category" => one_of_or_empty(Category::iter().map(Category::as_str).collect()),
-        "from" => one_of_or_empty(vec!["customers", "markets"]),
+        "category" => string_enum(Category::iter().map(Category::as_str).collect()),
+        "from" => string_enum(vec!["customers", "markets"]),
         _ => return None,
     })
 }
@@ -156,13 +149,6 @@ fn add_keywords(schema: &mut Value, keywords: Value) {
     for (name, value) in keywords.as_object().into_iter().flatten() {
         schema[name] = value.clone();
     }
-
-    // A list of types means that `null` is one of them.
-    if schema["type"].is_array()
-        && let Some(Value::Array(values)) = schema.get_mut("enum")
-    {
-        values.push(Value::Null);
-    }
 }
 
 /// The schema of a string that matches this regular expression from start to end.
@@ -178,7 +164,7 @@ fn enum_of<T: IntoEnumIterator + Into<&'static str>>() -> Value {
 /// The name of a schema, one of its members, and the keywords to add to that member.
 type MemberKeywords = (&'static str, &'static str, Value);
 
-/// The members that hold one of a closed set of values.
+/// The members that hold one of a set of words.
 fn enum_members() -> Vec<MemberKeywords> {
     vec![
         ("AskedJson", "state", enum_of::<AskDelivery>()),
@@ -203,16 +189,12 @@ fn enum_members() -> Vec<MemberKeywords> {
 
 /// The members of requests whose size or form is limited.
 fn limited_members() -> Vec<MemberKeywords> {
-    let simple = json!({ "type": ["string", "number", "boolean"], "maxLength": VALUE_MAX_BYTES });
-    let list = json!({ "type": "array", "items": simple, "maxItems": ITEMS_PER_VALUE_MAX });
-    let map = json!({
-        "type": "object",
-        "additionalProperties": simple,
-        "maxProperties": ITEMS_PER_VALUE_MAX,
-    });
+    let value = format!(
+        "A string of {VALUE_MAX_BYTES} bytes at most, a number, a flag, or a flat list or map of \
+         up to {ITEMS_PER_VALUE_MAX} of these."
+    );
     let fields = json!({
-        "propertyNames": string_matching(NAME_PATTERN),
-        "additionalProperties": { "anyOf": [simple, list, map] },
+        "additionalProperties": any_value(&value),
         "minProperties": 1,
         "maxProperties": FIELDS_PER_RECORD_MAX,
     });
@@ -223,8 +205,8 @@ fn limited_members() -> Vec<MemberKeywords> {
 
     let mut all = vec![
         ("GatewayGiveRecord", "fields", fields),
-        ("GatewayInvite", "customer", json!({ "pattern": r"\S" })),
-        ("GatewayInvite", "account", json!({ "pattern": r"\S" })),
+        ("GatewayInvite", "customer", json!({ "minLength": 1 })),
+        ("GatewayInvite", "account", json!({ "minLength": 1 })),
         (
             "GatewayUsed",
             "paths",
@@ -234,11 +216,6 @@ fn limited_members() -> Vec<MemberKeywords> {
             "PartRecordJson",
             "record",
             string_matching(&format!("{NAME_PATTERN}/{ID_PATTERN}")),
-        ),
-        (
-            "PartRecordJson",
-            "fields",
-            json!({ "propertyNames": string_matching(NAME_PATTERN) }),
         ),
         ("Invoice", "number", text(NUMBER_MAX_CHARS)),
         ("Invoice", "preceding_invoice", text(NUMBER_MAX_CHARS)),
@@ -266,8 +243,8 @@ fn limited_members() -> Vec<MemberKeywords> {
 
 /// The schema of the file that `allod_finance::offer` reads.
 fn offer_file_schema() -> Value {
-    let bound = json!({ "type": ["string", "number"] });
-    let scalar = json!({ "type": ["string", "number", "boolean"] });
+    let bound = any_value("A number, which may be written as a string.");
+    let scalar = any_value("A string, a number or a flag.");
     let answer = string_enum(ComputedAnswer::iter().map(ComputedAnswer::as_str).collect());
     let criterion = closed_object(
         &["answer"],
@@ -300,12 +277,10 @@ fn offer_file_schema() -> Value {
 
 /// The schema of an offer's price, which has at least one amount.
 fn price_schema() -> Value {
-    let amount = json!({
-        "type": ["string", "number"],
-        "minimum": 0,
-        "exclusiveMaximum": 1_000_000_000,
-        "description": "A decimal number with taxes and up to six places, such as \"15.00\".",
-    });
+    let amount = any_value(
+        "An amount with taxes, as a number or a string such as \"15.00\". It has up to six places, \
+         is not negative, and is less than a billion.",
+    );
     let days = offer_list(
         json!({ "type": "integer", "minimum": 1, "maximum": 7, "description": "1 is Monday." }),
     );
@@ -327,10 +302,7 @@ fn price_schema() -> Value {
         "rates": offer_list(rate),
     });
     let mut price = closed_object(&["currency"], members);
-    price["anyOf"] = ["once", "monthly", "kwh"]
-        .iter()
-        .map(|member| json!({ "required": [member] }))
-        .collect();
+    price["description"] = "It needs at least one of `once`, `monthly` and `kwh`.".into();
     price
 }
 
@@ -344,9 +316,9 @@ fn closed_object(required: &[&str], members: Value) -> Value {
     })
 }
 
-/// The schema of a list in an offer, whose items are distinct and limited in number.
+/// The schema of a list in an offer, whose items are limited in number.
 fn offer_list(item: Value) -> Value {
-    json!({ "type": "array", "items": item, "maxItems": OFFER_ITEMS_MAX, "uniqueItems": true })
+    json!({ "type": "array", "items": item, "maxItems": OFFER_ITEMS_MAX })
 }
 
 fn string_enum(values: Vec<&str>) -> Value {
@@ -355,4 +327,10 @@ fn string_enum(values: Vec<&str>) -> Value {
 
 fn described_string(description: &str) -> Value {
     json!({ "type": "string", "description": description })
+}
+
+/// The schema of a value that may have several types. Generators make no working class of a list
+/// of types, so only the description names them.
+fn any_value(description: &str) -> Value {
+    json!({ "description": description })
 }

@@ -135,7 +135,7 @@ mod tests {
                 .iter()
                 .filter_map(|member| schema["properties"].get(member))
             {
-                assert!(resolved(state)["enum"].is_array(), "{name}");
+                assert!(state["x-extensible-enum"].is_array(), "{name}");
                 states += 1;
             }
         }
@@ -165,6 +165,13 @@ mod tests {
                 .iter()
                 .all(|member| offer.contains_key(*member))
         );
+    }
+
+    #[test]
+    fn each_operation_is_stable() {
+        for route in declared_routes() {
+            assert!(route.is_stable, "{} {}", route.method, route.path);
+        }
     }
 
     #[test]

@@ -5,7 +5,9 @@
 //! may have changed something, so its answer waits until the database is back, and says that the
 //! outcome is unknown if another node has taken over.
 
-use allod_api::{OpenPage, Operation, Route, RunDoctor, ShowOpenApi, ShowStatus, Stop};
+use allod_api::{
+    OpenPage, Operation, Route, RunDoctor, ShowOpenApi, ShowStableOpenApi, ShowStatus, Stop,
+};
 use allod_app::server::ApiError;
 use allod_core::lease::{Lease, responses::run_under_lease};
 use axum::{
@@ -16,12 +18,13 @@ use axum::{
 };
 
 /// The routes that need no lease. They read no row without it.
-const EXEMPT_ROUTES: [Route; 5] = [
+const EXEMPT_ROUTES: [Route; 6] = [
     ShowStatus::ROUTE,
     Stop::ROUTE,
     OpenPage::ROUTE,
     RunDoctor::ROUTE,
     ShowOpenApi::ROUTE,
+    ShowStableOpenApi::ROUTE,
 ];
 
 /// Puts the check in front of all routes, if the store is in PostgreSQL.
