@@ -12,8 +12,9 @@
 //! hints and the times at which grants end, that state does not grow with the number of records,
 //! entries or relationships.
 //!
-//! This module only routes events. Pairing, sessions, grants, holdings, asks and jobs each have a
-//! module of their own.
+//! This module only routes events. Each part of the state has a type that owns it and its rules,
+//! such as `Links`, `Dialler`, `Sessions`, `Pairings` and `DiskSpace`. The submodules that extend
+//! `EngineState` hold what involves several of them.
 
 mod applying_rules;
 mod card_fetches;
@@ -23,6 +24,8 @@ mod checking_in;
 mod command;
 mod delayed_reads;
 mod dialling;
+mod disk_space;
+mod due_times;
 mod event_source;
 #[cfg(test)]
 pub(crate) mod fixtures;
@@ -31,11 +34,13 @@ pub mod host;
 mod hostile_peer_tests;
 mod incoming;
 mod intake;
+mod job_scheduler;
 mod jobs;
 #[cfg(test)]
 mod key_rotation_tests;
 mod limits;
 mod links;
+mod mailbox_review;
 mod mailboxes;
 mod moved_peers;
 mod openings;
@@ -44,6 +49,7 @@ mod pairing_abuse_tests;
 mod pause_ends;
 mod pending_replies;
 mod presence;
+mod reached_limits;
 mod recall_delivery;
 mod relayed_messages;
 mod resuming;
@@ -55,19 +61,19 @@ mod tests;
 mod timers;
 mod visits;
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    time::Duration,
-};
+use std::time::Duration;
 
 use allod_crypto::Vault;
 use census::Census;
 use delayed_reads::DelayedReads;
-use mailboxes::MailboxReview;
-use moved_peers::Search;
+use disk_space::DiskSpace;
+use due_times::DueTimes;
+use job_scheduler::JobScheduler;
+use mailbox_review::MailboxReview;
 use pause_ends::PauseEnds;
 use pending_replies::PendingReplies;
 use rand_core::CryptoRng;
+use reached_limits::ReachedLimits;
 use recall_delivery::RecallSender;
 use sync::WaitEvent;
 
@@ -75,19 +81,19 @@ use self::{card_fetches::CardFetches, card_publishing::CardPublisher, openings::
 use crate::{
     back_office::audit::AuditBuffer,
     engine::event_source::EventSource,
-    exchanges::rekey,
     link::{
         dialler::{DialProblem, Dialler},
         hints::Hints,
         invariants,
+        links::Links,
+        listen_addresses::ListenAddresses,
         post_scheduler::{POST_DELAY, PostOutcome, PostScheduler},
+        quiet_period::QuietPeriod,
+        searches::Searches,
         session::Sessions,
-        shares,
-        shares::Shares,
     },
     model::{
-        id::{Link, OutboundId, RelationshipId},
-        limit::Limit,
+        id::{OutboundId, RelationshipId},
         time::{Now, Timestamp},
     },
     operations::{feed_updates, relocation::Departure, restore::former_keys::FormerKeys, shared},
@@ -98,14 +104,13 @@ use crate::{
     sharing::{reading::ReadCache, reassign, usage, usage::UseCounter},
     step::{
         command::{NodeKind, PeerState},
-        effect::{Channel, Effect, MailboxAudience, Message},
+        effect::{Channel, Effect, Message},
         event::Event,
         job::{Job, ResealStage},
         store::{Batch, StoreResult, View},
         table::Key,
         tx::{RecordChange, StepError, StepResult, Tx},
     },
-    wire::hint::TOPICS,
 };
 
 /// The result of a step. The driver performs the effects once the writes are durable.
@@ -184,91 +189,48 @@ struct EngineState {
     started_at: Timestamp,
     /// Whether the home is moving. After a cancelled move it stays set until the next start.
     is_retired: bool,
-    sessions: Sessions,
+    next_outbound_id: u64,
+
+    // How peers are reached.
+    addresses: ListenAddresses,
     dialler: Dialler,
-    /// When the quiet start ends. `None` if there is none.
-    quiet_until: Option<Timestamp>,
+    quiet_period: QuietPeriod,
+    searches: Searches,
+    links: Links,
+    sessions: Sessions,
+    hints: Hints,
+
+    // What travels outside sessions.
     post_scheduler: PostScheduler,
     recall_sender: RecallSender,
+    mailbox_review: MailboxReview,
+    pause_ends: PauseEnds,
+
+    // How relationships begin.
     pairings: Pairings,
     card_fetches: CardFetches,
     card_publisher: CardPublisher,
     openings: Openings,
+
+    // The commands that wait for a peer.
     replies: PendingReplies,
     delayed_reads: DelayedReads,
-    cache: ReadCache,
     /// The events that the current step has produced for waiting commands. They are cleared after
     /// each step.
     wait_events: Vec<WaitEvent>,
+
+    // The store, and the work on it.
+    disk: DiskSpace,
+    jobs: JobScheduler,
+    due_times: DueTimes,
+    cache: ReadCache,
+
+    // What is counted and reported.
     uses: UseCounter,
     audit: AuditBuffer,
-    hints: Hints,
-    pause_ends: PauseEnds,
-    /// The running searches for peers that have moved. Each is keyed by the outbound id of its
-    /// dial, and later by that of its hello.
-    searches: BTreeMap<OutboundId, Search>,
-    listen_addresses: Vec<String>,
-    /// When to tell peers about a change of our listening addresses.
-    addresses_settle_at: Option<Duration>,
-    /// All open links.
-    links: BTreeSet<Link>,
-    /// The links of peers and of pairings. Only these count when a full company dismisses
-    /// customers, so strangers displace nobody.
-    protected_links: BTreeSet<Link>,
-    /// The links that we opened, and the peers to which we sent a hello over each.
-    outbound_links: BTreeMap<Link, BTreeSet<RelationshipId>>,
-    /// The links that came in through one of our mailboxes at a relay, each with whom that mailbox
-    /// is for.
-    mailbox_links: BTreeMap<Link, MailboxAudience>,
-    /// The running pass that updates the mailboxes of all relationships. `None` once it is done.
-    mailbox_review: Option<MailboxReview>,
-    /// The outbound requests that decline a pairing, and their links.
-    declines: BTreeMap<OutboundId, Link>,
-    next_outbound_id: u64,
-    /// Whether the network has reported our listening addresses.
-    is_network_up: bool,
-    /// Whether the store may hold background jobs.
-    may_have_jobs: bool,
-    /// The job that ran most recently.
-    last_job: Option<Key>,
-    /// Whether the tags by which we recognise gossip hints still have to be computed for this hour.
-    are_hints_stale: bool,
-    /// The cursor of the search for peers that know an outdated address of ours. `None` once the
-    /// search is done.
-    announce_cursor: Option<RelationshipId>,
-    rotation: Rotation,
-    /// The disk is nearly full, so the remaining space is reserved for our own writes.
-    is_disk_low: bool,
-    /// The bytes that all peers' entries have written since the disk became nearly full.
-    quotas_used_bytes: u64,
-    /// The disk is full, and the reserve is kept for revocations.
-    is_disk_full: bool,
-    /// The next stored deadline.
-    next_deadline: Option<Timestamp>,
-    /// When a session next has to renew its head.
-    next_renewal: Option<Duration>,
-    /// When to check for due key changes, and to send delayed use reports.
-    next_rekey: Duration,
-    /// When the round of resealing comes to its next bucket. `None` while no bucket waits for it.
-    next_reseal: Option<Duration>,
-    /// No session is dismissed before this time, because the candidates were busy.
-    dismissals_resume_at: Duration,
-    /// The bytes that each peer has made us send through relays, in sessions and as receipts.
-    /// They are rate-limited.
-    frame_shares: Shares,
-    /// When each of our limits was last reached, and by whom.
-    reached_limits: BTreeMap<Limit, (Timestamp, Option<RelationshipId>)>,
+    reached_limits: ReachedLimits,
     /// `None` until the counts are first needed.
     census: Option<Census>,
-}
-
-/// The state of a bucket key's rotation. The vault file is replaced before any row is sealed under
-/// the new key, and the old key is removed only after the last row has been resealed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Rotation {
-    Idle,
-    /// The vault file is being replaced.
-    Replacing,
 }
 
 impl Engine {
@@ -284,58 +246,41 @@ impl Engine {
         now: Now,
         rng: &mut dyn CryptoRng,
     ) -> StoreResult<(Self, Step)> {
-        let dialler = Dialler::new(settings.kind, now.running);
-        let live = EngineState {
-            sessions: Sessions::new(settings.kind),
+        let kind = settings.kind;
+        let state = EngineState {
             settings,
             started_at: now.wall,
             is_retired: Departure::exists(view)?,
-            dialler,
-            quiet_until: None,
+            next_outbound_id: 1,
+            addresses: ListenAddresses::default(),
+            dialler: Dialler::new(kind, now.running),
+            quiet_period: QuietPeriod::default(),
+            searches: Searches::default(),
+            links: Links::new(),
+            sessions: Sessions::new(kind),
+            hints: Hints::default(),
             post_scheduler: PostScheduler::new(now.running),
             recall_sender: RecallSender::new(now.running),
+            mailbox_review: MailboxReview::new(),
+            pause_ends: PauseEnds::new(now.running),
             pairings: Pairings::default(),
             card_fetches: CardFetches::default(),
             card_publisher: CardPublisher::default(),
             openings: Openings::default(),
             replies: PendingReplies::default(),
             delayed_reads: DelayedReads::default(),
-            cache: ReadCache::default(),
             wait_events: Vec::new(),
+            disk: DiskSpace::default(),
+            jobs: JobScheduler::new(),
+            due_times: DueTimes::new(now.running),
+            cache: ReadCache::default(),
             uses: UseCounter::default(),
             audit: AuditBuffer::default(),
-            hints: Hints::default(),
-            pause_ends: PauseEnds::new(now.running),
-            searches: BTreeMap::new(),
-            listen_addresses: Vec::new(),
-            addresses_settle_at: None,
-            links: BTreeSet::new(),
-            protected_links: BTreeSet::new(),
-            outbound_links: BTreeMap::new(),
-            mailbox_links: BTreeMap::new(),
-            mailbox_review: Some(MailboxReview::FIRST),
-            declines: BTreeMap::new(),
-            next_outbound_id: 1,
-            is_network_up: false,
-            may_have_jobs: true,
-            last_job: None,
-            are_hints_stale: true,
-            announce_cursor: None,
-            rotation: Rotation::Idle,
-            is_disk_low: false,
-            quotas_used_bytes: 0,
-            is_disk_full: false,
-            next_deadline: Some(Timestamp::from_millis(0)),
-            next_renewal: None,
-            next_rekey: now.running + rekey::CHECK_INTERVAL,
-            next_reseal: None,
-            dismissals_resume_at: Duration::ZERO,
-            frame_shares: Shares::new(shares::FRAME_RATES),
-            reached_limits: BTreeMap::new(),
+            reached_limits: ReachedLimits::default(),
             census: None,
         };
 
-        let mut engine = Self { vault, state: live };
+        let mut engine = Self { vault, state };
         let mut tx = Tx::new(view, &engine.vault, rng, now);
         engine
             .state
@@ -375,7 +320,9 @@ impl Engine {
 
         match outcome {
             Ok(()) => {
-                self.state.may_have_jobs |= tx.started_job();
+                if tx.started_job() {
+                    self.state.jobs.on_job_started();
+                }
                 invariants::check_step(&tx)?;
                 let step = Step::from_tx(tx)?;
                 self.state.is_retired |= step.writes.written(Departure::key().as_bytes()).is_some();
@@ -433,12 +380,11 @@ impl Engine {
             .sessions
             .build_message(&mut tx, session, answers, outbound_id)?;
         if let Some(bytes) = bytes.as_ref()
-            && session.link.is_through_relay()
             && let Some(peer) = self.state.sessions.peer_of(session)
         {
             self.state
-                .frame_shares
-                .charge(peer, bytes.len(), now.running);
+                .links
+                .record_sent(session.link, peer, bytes.len(), now.running);
         }
         Ok(bytes)
     }
@@ -447,7 +393,7 @@ impl Engine {
     /// that no tick is needed.
     #[must_use]
     pub fn wake_in(&self, now: Now) -> Option<Duration> {
-        if self.state.rotation == Rotation::Replacing {
+        if self.state.jobs.awaits_vault_file() {
             return None;
         }
         self.state.next_timer(now)
@@ -485,21 +431,17 @@ impl Engine {
         rng: &mut dyn CryptoRng,
         view: &dyn View,
     ) -> StoreResult<Option<Step>> {
-        if self.state.rotation == Rotation::Replacing {
+        if self.state.jobs.awaits_vault_file() {
             if matches!(event, Event::VaultReplaced) {
-                self.state.rotation = Rotation::Idle;
-                self.state.may_have_jobs = true;
+                self.state.jobs.on_vault_replaced();
             }
             return Ok(None);
         }
-        if !self.state.may_have_jobs {
-            return Ok(None);
-        }
 
-        let next = Job::load_next(
-            &Tx::new(view, &self.vault, &mut *rng, now),
-            self.state.last_job.as_ref(),
-        )?;
+        let next = self
+            .state
+            .jobs
+            .peek(&Tx::new(view, &self.vault, &mut *rng, now))?;
         let Some((_, Job::Reseal { bucket, stage, .. })) = next else {
             return Ok(None);
         };
@@ -515,7 +457,7 @@ impl Engine {
             _ => return Ok(None),
         }
 
-        self.state.rotation = Rotation::Replacing;
+        self.state.jobs.await_vault_file();
         Ok(Some(Step {
             effects: vec![Effect::ReplaceVault],
             ..Step::default()
@@ -560,7 +502,7 @@ impl EngineState {
         let is_command = matches!(event, Event::Command { .. });
         self.route_event(event, tx)?;
         self.finish_step(tx, is_command)?;
-        self.audit.collect_step(tx, self.is_disk_full)?;
+        self.audit.collect_step(tx, self.disk.is_full())?;
         Ok(())
     }
 
@@ -578,10 +520,10 @@ impl EngineState {
                 Ok(())
             }
             Event::NetworkChanged => {
-                self.pause_ends.listening_since = tx.now.running;
+                self.pause_ends.on_network_changed(tx.now.running);
                 self.dialler.reset_all_backoffs(tx.now.running, tx.rng);
                 self.post_scheduler.reschedule_all(tx.now.running);
-                self.recall_sender.scheduler.reschedule_all(tx.now.running);
+                self.recall_sender.on_network_changed(tx.now.running);
                 self.publish_cards_soon(tx);
                 Ok(())
             }
@@ -589,15 +531,15 @@ impl EngineState {
             Event::LinkUp {
                 link,
                 outbound_id: Some(outbound_id),
-            } if self.searches.contains_key(&outbound_id) => {
+            } if self.searches.contains(outbound_id) => {
                 self.on_search_connected(tx, link, outbound_id)
             }
             Event::DialFailed { outbound_id } | Event::Failed { outbound_id }
-                if self.searches.contains_key(&outbound_id) =>
+                if self.searches.contains(outbound_id) =>
             {
                 self.on_search_ended(tx, outbound_id, None)
             }
-            Event::Answered { outbound_id, bytes } if self.searches.contains_key(&outbound_id) => {
+            Event::Answered { outbound_id, bytes } if self.searches.contains(outbound_id) => {
                 self.on_search_ended(tx, outbound_id, Some(&bytes))
             }
 
@@ -655,18 +597,19 @@ impl EngineState {
             }
             Event::LinkUp { link, outbound_id } => self.on_link_up(tx, link, outbound_id),
             Event::Located { link, place } => {
-                if self.links.contains(&link) {
-                    self.pairings.places.insert(link, place);
+                if self.links.is_open(link) {
+                    self.pairings.set_place(link, place);
                 }
                 Ok(())
             }
             Event::Called { link, origin } => {
-                self.pairings.counter.origins.insert(link, origin);
-                self.on_link_up(tx, link, None)
+                self.pairings.set_origin(link, origin);
+                self.links.on_inbound(link);
+                Ok(())
             }
             Event::CalledAtMailbox { link, serves } => {
-                self.mailbox_links.insert(link, serves);
-                self.on_link_up(tx, link, None)
+                self.links.on_inbound_at_mailbox(link, serves);
+                Ok(())
             }
             Event::PostStored { outbound_id } => {
                 self.on_post_ended(tx, outbound_id, PostOutcome::Stored)
@@ -704,9 +647,9 @@ impl EngineState {
             Event::Failed { outbound_id } => self.on_request_failed(tx, outbound_id),
             Event::Hint { bytes, .. } => self.on_hint(tx, &bytes),
 
-            Event::DiskLow { is_low: is_short } => self.set_disk_low(tx, is_short),
+            Event::DiskLow { is_low } => self.set_disk_low(tx, is_low),
             Event::DiskFull { is_full } => {
-                self.is_disk_full = is_full;
+                self.disk.set_full(is_full);
                 Ok(())
             }
             Event::VaultReplaced => Ok(()),
@@ -742,19 +685,6 @@ impl EngineState {
         Ok(())
     }
 
-    /// Records that the network is up. The first time, a company or a gossip carrier also
-    /// subscribes to all topics of gossip hints, since any subset would identify the node. A person
-    /// dials every peer anyway and needs no hints.
-    fn subscribe_to_hints(&mut self, tx: &mut Tx<'_>) {
-        let needs_hints = self.settings.carrier || self.settings.kind == NodeKind::Company;
-        let was_network_up = std::mem::replace(&mut self.is_network_up, true);
-        if !was_network_up && needs_hints {
-            tx.push_effect(Effect::Subscribe {
-                topics: (0..TOPICS).collect(),
-            });
-        }
-    }
-
     /// Does the follow-up work that any event may have caused. It drops the in-memory state of
     /// erased relationships, answers waiting commands, closes unused links, notifies each peer for
     /// which there is something new, and updates the feed and the counts. Only the news of a
@@ -768,7 +698,7 @@ impl EngineState {
         }
 
         for (link, request) in self.pairings.take_timeout_declines() {
-            if self.links.contains(&link) {
+            if self.links.is_open(link) {
                 self.decline_pairing(tx, link, &request);
             }
         }
@@ -789,7 +719,7 @@ impl EngineState {
             if is_command {
                 self.end_quiet_for(tx, id)?;
             }
-            if !self.leaves_alone(tx, id)? {
+            if !self.quiet_period.covers(tx, id)? {
                 self.notify_peer(tx, id)?;
             }
         }
@@ -839,7 +769,7 @@ impl EngineState {
             let renews_lease = self
                 .sessions
                 .get_mut(session)
-                .is_some_and(|session| session.renew_every.is_some());
+                .is_some_and(|session| session.renews_leases());
             if renews_lease && let Some(relationship) = Relationship::find(tx, peer)? {
                 // The head that we send now extends the peer's lease, even if a crash keeps us from
                 // learning that it arrived.

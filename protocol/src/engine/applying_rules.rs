@@ -25,7 +25,7 @@ impl EngineState {
         let Some(mut ask) = Ask::find(tx, peer, ask)? else {
             return Ok(());
         };
-        if ask.is_over() || self.is_disk_low {
+        if ask.is_over() || self.disk.is_low() {
             return Ok(());
         }
 

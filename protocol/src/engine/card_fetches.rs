@@ -130,7 +130,7 @@ impl EngineState {
         };
         if let Some(link) = link {
             if outcome.is_ok() {
-                let place = self.pairings.places.get(&link).cloned();
+                let place = self.pairings.place_of(link).cloned();
                 self.card_fetches.last_place = place.map(|place| (card.name, place));
             }
             self.close_link_if_unused(tx, link, None);

@@ -192,9 +192,9 @@ impl EngineState {
     fn card_issuer(&self) -> Issuer {
         Issuer {
             name: self.settings.name.clone(),
-            addresses: self.reachable_addresses(),
+            addresses: self.addresses.dialable(),
             speaks: Body::supported_kinds(),
-            is_full: self.is_disk_low,
+            is_full: self.disk.is_low(),
         }
     }
 

@@ -257,7 +257,7 @@ impl EngineState {
     /// Builds the answer to `status` from a complete count.
     fn status_view(&self, tx: &Tx<'_>, census: &Census) -> StoreResult<StatusView> {
         let counts = record::load_counts(tx)?;
-        let addresses = self.reachable_addresses();
+        let addresses = self.addresses.dialable();
         // Each row is a change to a lent field that has not been sent to its holder yet.
         let due_marks = tx.count_up_to(&Key::table(Table::Due), DUE_COUNTED_MAX)? as u64;
         let mut older_than: Vec<_> = census.older_than.values().cloned().collect();

@@ -104,7 +104,7 @@ impl EngineState {
         ticket: Ticket,
         command: AnyCommand,
     ) -> StepResult<()> {
-        if self.is_disk_full && needs_disk_space(&command) {
+        if self.disk.is_full() && needs_disk_space(&command) {
             return Err(Refusal::DiskFull {}.into());
         }
         if self.settings.kind == NodeKind::Company {
@@ -661,7 +661,7 @@ impl EngineState {
         ticket: Ticket,
         task: Box<dyn AnyTask>,
     ) -> StepResult<()> {
-        let may_write = !self.is_disk_full || task.may_use_reserve();
+        let may_write = !self.disk.is_full() || task.may_use_reserve();
         let is_read_only = !self.may_task_write(&*task);
         let written_before = tx.write_totals();
         let awaits_delivery = task.awaits_delivery();
@@ -757,7 +757,7 @@ impl EngineState {
         let mut peers = Vec::new();
         for relationship in relationships {
             match self.sessions.newest_mut(relationship.id) {
-                Some(session) => session.needs_request = true,
+                Some(session) => session.request_sync(),
                 None if !relationship.can_be_dialled() => {}
                 None => self.dialler.dial_now(relationship.id, tx.now.running),
             }

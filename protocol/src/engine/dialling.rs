@@ -202,13 +202,13 @@ impl EngineState {
     /// Syncs with the peer that sent a gossip hint, dialling it if it is not connected.
     pub(super) fn on_hint(&mut self, tx: &mut Tx<'_>, bytes: &[u8]) -> StepResult<()> {
         // After a system sleep, the hint tags may be hours out of date.
-        self.are_hints_stale = self.hints.refresh(tx)?;
+        self.hints.refresh(tx)?;
         let Some(id) = self.hints.receive(tx, bytes)? else {
             return Ok(());
         };
 
         match self.sessions.newest_mut(id) {
-            Some(session) => session.needs_request = true,
+            Some(session) => session.request_sync(),
             None => {
                 self.dialler.dial_now(id, tx.now.running);
                 self.dial_due_peers(tx)?;

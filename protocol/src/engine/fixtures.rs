@@ -15,7 +15,7 @@ use crate::{
     exchanges::rekey,
     model::{
         codec::Coded,
-        id::{Exchange, Link, LogId, OutboundId, RelationshipId, RouteId},
+        id::{Exchange, Link, LogId, OutboundId, RelationshipId, RouteId, THROUGH_RELAY},
         refusal::Refusal,
         time::{Now, Timestamp},
     },
@@ -340,8 +340,8 @@ impl Ours {
         let running = self.now().running;
         self.engine
             .state
-            .frame_shares
-            .charge(peer.ours, bytes, running);
+            .links
+            .record_sent(Link(THROUGH_RELAY), peer.ours, bytes, running);
     }
 
     /// How long the engine would sleep.

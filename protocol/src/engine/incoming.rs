@@ -340,7 +340,7 @@ impl EngineState {
     fn answers_unknown_hellos(&self, link: Link) -> bool {
         self.settings.kind == NodeKind::Company
             && (!link.is_through_relay()
-                || self.mailbox_links.get(&link) == Some(&MailboxAudience::Counter))
+                || self.links.mailbox_audience(link) == Some(MailboxAudience::Counter))
     }
 
     /// Processes a peer's sealed request, and returns our answer. `None` if the session is unknown,

@@ -9,10 +9,7 @@ use crate::{
     model::{
         id::RelationshipId,
         limit::Limit,
-        limits::{
-            ALL_QUOTAS_BYTES, MESSAGE_HEAVY_BYTES, MESSAGE_WRITES_MAX, QUOTA_BYTES,
-            QUOTA_RESERVED_BYTES,
-        },
+        limits::{MESSAGE_HEAVY_BYTES, MESSAGE_WRITES_MAX},
     },
     operations::restore::claim,
     peer::{
@@ -114,16 +111,16 @@ impl EngineState {
         }
 
         noted.save_if_changed(tx, &relationship, &noted_before);
-        // One small entry can write far more than a quota, and must not use up those of the others.
-        let used_before = noted_before.quota.used_bytes.min(QUOTA_BYTES);
-        let used_now = noted.quota.used_bytes.min(QUOTA_BYTES);
-        self.quotas_used_bytes += used_now.saturating_sub(used_before);
+        self.disk
+            .charge_quota(noted_before.quota.used_bytes, noted.quota.used_bytes);
 
         if let Some(session) = session {
             self.dialler.record_sync(id, tx.now.running);
             let newest = self.sessions.newest(id).unwrap_or(session);
-            if let Some(state) = self.sessions.get_mut(newest) {
-                state.needs_request |= needs_request;
+            if let Some(state) = self.sessions.get_mut(newest)
+                && needs_request
+            {
+                state.request_sync();
             }
         }
         Ok(())
@@ -189,18 +186,12 @@ impl EngineState {
                 break;
             }
 
-            // Once all peers together have used their allowance, each keeps only a small reserve.
             let size = entry.size_bytes() as u64;
-            let quota = if self.quotas_used_bytes < ALL_QUOTAS_BYTES {
-                QUOTA_BYTES
-            } else {
-                QUOTA_RESERVED_BYTES
-            };
-            let fits = noted.quota.used_bytes + size <= quota;
+            let fits = noted.quota.used_bytes + size <= self.disk.peer_quota_bytes();
             if has_quota && (!fits || noted.quota.is_exceeded) {
                 noted.quota.is_exceeded = true;
                 if let Some(state) = session.and_then(|session| self.sessions.get_mut(session)) {
-                    state.has_skipped_entries = true;
+                    state.mark_entries_skipped();
                 }
                 break;
             }
@@ -390,7 +381,7 @@ impl EngineState {
         head_sequence: u64,
     ) -> StepResult<()> {
         let id = match self.sessions.get_mut(session) {
-            Some(state) if head_sequence < state.head_floor => state.relationship,
+            Some(state) if state.is_from_older_copy(head_sequence) => state.relationship,
             _ => return Ok(()),
         };
 

@@ -11,7 +11,7 @@ use crate::{
     peer::{backlog::Backlog, relationship::Relationship},
     sharing::{ask_everybody, cell::HeldCell, delivery, field_keys, purges},
     step::{
-        job::{Job, ResealRound, ResealStage},
+        job::{Job, ResealStage},
         table::{Key, Sealing, Table},
         tx::{StepResult, Tx},
     },
@@ -247,39 +247,26 @@ fn drop_older_cells(
 impl EngineState {
     /// Runs one step of the next background job. The jobs take turns.
     pub(super) fn run_next_job(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        if self.next_reseal.is_none() {
-            self.next_reseal = ResealRound::load_or_default(tx)?
-                .time_until_next(tx.wall())
-                .map(|wait| tx.now.running + wait);
-        }
-
-        match Job::load_next(tx, self.last_job.as_ref())? {
-            None => self.may_have_jobs = false,
-            Some((key, Job::AskEverybody)) if self.is_disk_full => {
+        match self.jobs.begin_turn(tx)? {
+            None => {}
+            Some((key, Job::AskEverybody)) if self.disk.is_full() => {
                 ask_everybody::stop(tx)?;
                 tx.delete(&key);
             }
             // Each follower catches up at the next connection.
-            Some((key, Job::NotifyFollowers { .. })) if self.is_disk_full => tx.delete(&key),
+            Some((key, Job::NotifyFollowers { .. })) if self.disk.is_full() => tx.delete(&key),
             Some((key, Job::ResumeGifts { after })) => {
                 match self.resume_gifts_page(tx, after)? {
                     None => tx.delete(&key),
                     after => tx.put(&key, &Job::ResumeGifts { after }),
                 }
-                self.last_job = Some(key);
+                self.jobs.finish_turn(key);
             }
             Some((key, job)) => {
                 job.run_step(tx, &key)?;
-                self.last_job = Some(key);
+                self.jobs.finish_turn(key);
             }
         }
         Ok(())
-    }
-
-    /// Starts to reseal the next storage bucket that waits for its turn in a large company. The
-    /// timer for the bucket after it is set when the next job runs.
-    pub(super) fn advance_reseal_round(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        self.next_reseal = None;
-        Ok(ResealRound::advance(tx)?)
     }
 }

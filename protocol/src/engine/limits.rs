@@ -1,8 +1,6 @@
-//! Holds peers to their share of a relay, and remembers which limits were reached.
+//! Holds peers to their share of a relay, and reports which limits were reached.
 
-use std::time::Duration;
-
-use super::EngineState;
+use super::{EngineState, reached_limits::ReachedLimit};
 use crate::{
     model::{
         id::{Link, RelationshipId},
@@ -16,9 +14,6 @@ use crate::{
     },
 };
 
-/// How long a limit is reported after it was last reached.
-const REPORTED_FOR: Duration = Duration::from_secs(86_400);
-
 impl EngineState {
     /// Whether this peer may get a session or a receipt over this link. Over a direct link it
     /// always may, and through a relay only while the peer is within its rate limit. Otherwise this
@@ -30,8 +25,7 @@ impl EngineState {
         link: Link,
         peer: RelationshipId,
     ) -> bool {
-        let has_share =
-            !link.is_through_relay() || self.frame_shares.free_at(peer) <= tx.now.running;
+        let has_share = self.links.is_within_share(link, peer, tx.now.running);
         if !has_share {
             tx.note(Note::LimitReached(Limit::RelayShare, Some(peer)));
         }
@@ -41,11 +35,7 @@ impl EngineState {
     /// The limits that were reached within the last day.
     pub(super) fn limits_reached(&self, tx: &Tx<'_>) -> StoreResult<Vec<ReachedLimitView>> {
         let mut views = Vec::new();
-        for (&limit, &(at, peer)) in &self.reached_limits {
-            if tx.wall().since(at) >= REPORTED_FOR {
-                continue;
-            }
-
+        for ReachedLimit { limit, peer, at } in self.reached_limits.recent(tx.wall()) {
             let peer = Relationship::find_optional(tx, peer)?;
             views.push(ReachedLimitView {
                 limit,

@@ -4,8 +4,6 @@
 //! limited. So the engine closes a link when its last session, hello, pairing or final message
 //! ends.
 
-use std::time::Duration;
-
 use super::{EngineState, mailboxes};
 use crate::{
     dispatch::cases::wants_contact,
@@ -30,13 +28,6 @@ use crate::{
     wire::pair::PairRequest,
 };
 
-/// How long a new peer must refuse every hello before we conclude that it forgot us. A locked node,
-/// a full node and an attacker on the path refuse hellos too.
-const FORGOTTEN_AFTER: Duration = Duration::from_secs(7 * 86_400);
-/// The fewest refusals in that time, so that a peer that was mostly offline does not count. A full
-/// week brings about 2,000.
-const FORGOTTEN_REFUSALS_MIN: u32 = 500;
-
 impl EngineState {
     /// Registers a new link. If we dialled it, `outbound_id` names the dial, and its handshake or
     /// pairing begins.
@@ -46,13 +37,11 @@ impl EngineState {
         link: Link,
         outbound_id: Option<OutboundId>,
     ) -> StepResult<()> {
-        let is_new = self.links.insert(link);
         let Some(outbound_id) = outbound_id else {
+            self.links.on_inbound(link);
             return Ok(());
         };
-        if is_new {
-            self.outbound_links.entry(link).or_default();
-        }
+        self.links.on_outbound(link);
 
         if let Some(id) = self.dialler.finish_dial(outbound_id) {
             if !self.check_relay_share(tx, link, id) {
@@ -109,9 +98,7 @@ impl EngineState {
         link: Link,
     ) -> Option<OutboundId> {
         let outbound_id = self.new_outbound_id();
-        if let Some(greeted) = self.outbound_links.get_mut(&link) {
-            greeted.insert(peer.id);
-        }
+        self.links.record_hello(link, peer.id);
 
         let bytes = self
             .sessions
@@ -141,21 +128,14 @@ impl EngineState {
 
         let is_direct_to_company =
             self.settings.kind == NodeKind::Company && !link.is_through_relay();
-        let is_dialled_for_others = self
-            .outbound_links
-            .get(&link)
-            .is_some_and(|greeted| !greeted.contains(&id));
         Ok(is_direct_to_company
-            || !is_dialled_for_others
+            || !self.links.is_dialled_for_others(link, id)
             || self.pairings.was_paired_over(link, id))
     }
 
     /// Forgets a closed link, and ends all that was using it.
     pub(super) fn on_link_down(&mut self, tx: &mut Tx<'_>, link: Link) -> StepResult<()> {
-        self.links.remove(&link);
-        self.protected_links.remove(&link);
-        self.outbound_links.remove(&link);
-        self.mailbox_links.remove(&link);
+        self.links.on_down(link);
         self.pairings.on_link_down(link);
         self.recall_sender.on_link_down(link);
 
@@ -212,9 +192,7 @@ impl EngineState {
         tx: &Tx<'_>,
         id: RelationshipId,
     ) -> StoreResult<Option<Relationship>> {
-        if self.dialler.refused_for(id, tx.now.running) < FORGOTTEN_AFTER
-            || self.dialler.refusals(id) < FORGOTTEN_REFUSALS_MIN
-        {
+        if !self.dialler.is_refused_for_good(id, tx.now.running) {
             return Ok(None);
         }
         let Some(peer) = Relationship::find(tx, id)? else {
@@ -270,7 +248,7 @@ impl EngineState {
         self.close_link_if_unused(tx, link, if newer.is_some() { None } else { Some(id) });
         if let Some(newer) = newer.and_then(|newer| self.sessions.get_mut(newer)) {
             // A request shows whether the connection is dead.
-            newer.needs_request = true;
+            newer.request_sync();
         }
     }
 
@@ -278,7 +256,7 @@ impl EngineState {
     /// ends.
     pub(super) fn decline_pairing(&mut self, tx: &mut Tx<'_>, link: Link, request: &PairRequest) {
         let outbound_id = self.new_outbound_id();
-        self.declines.insert(outbound_id, link);
+        self.links.record_decline(outbound_id, link);
         let message = Message::Bytes(request.encode());
         tx.push_effect(Effect::Send {
             outbound_id,
@@ -291,7 +269,7 @@ impl EngineState {
     /// If this request was our decline of a pairing, forgets it and closes its link unless that is
     /// in use. Returns whether it was such a request.
     pub(super) fn finish_decline(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> bool {
-        let Some(link) = self.declines.remove(&outbound_id) else {
+        let Some(link) = self.links.take_decline(outbound_id) else {
             return false;
         };
         self.close_link_if_unused(tx, link, None);
@@ -372,7 +350,7 @@ impl EngineState {
             return Ok(());
         };
         let id = state.relationship;
-        let is_quiet = !state.needs_request && !state.is_resuming;
+        let is_quiet = !state.needs_request() && !state.is_resuming();
         if is_quiet && self.sessions.newest(id) == Some(session) && is_settled(tx, id)? {
             self.sessions.remove_peer(id);
         }
@@ -382,10 +360,8 @@ impl EngineState {
     /// Remembers the links that a step has asked the network to keep open.
     pub(super) fn track_protected_links(&mut self, effects: &[Effect]) {
         for effect in effects {
-            if let Effect::Protect { link } = effect
-                && self.links.contains(link)
-            {
-                self.protected_links.insert(*link);
+            if let Effect::Protect { link } = effect {
+                self.links.protect(*link);
             }
         }
     }
@@ -401,7 +377,7 @@ impl EngineState {
             || self.pairings.uses_link(link)
             || self.recall_sender.uses_link(link)
             || self.openings.uses_link(link)
-            || self.declines.values().any(|other| *other == link);
+            || self.links.carries_decline(link);
         if !is_used {
             self.close_link(tx, link);
         }
@@ -409,8 +385,7 @@ impl EngineState {
 
     /// Closes a link even if it is in use. Its peers reconnect by themselves.
     pub(super) fn close_link(&mut self, tx: &mut Tx<'_>, link: Link) {
-        self.protected_links.remove(&link);
-        if self.links.remove(&link) {
+        if self.links.close(link) {
             tx.push_effect(Effect::Close { link });
         }
     }

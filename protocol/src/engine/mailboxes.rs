@@ -4,7 +4,7 @@
 //! its mailbox is for, or two peers could find out that they know the same node. And a failure on
 //! it may be the relay's, so it never counts as a refusal by the peer.
 
-use super::EngineState;
+use super::{EngineState, mailbox_review::ReviewCause};
 use crate::{
     dispatch::cases::wants_contact,
     model::{
@@ -19,35 +19,17 @@ use crate::{
         pairing::{invitation::Scanned, invitation_mailboxes},
         platform::Platform,
         postings::{PendingReply, Postings},
-        relationship::{PeerRef, Relationship},
+        relationship::Relationship,
         relays,
     },
     step::{
         effect::{Effect, MailboxAudience, RelayAction, RelayRoute},
         store::StoreResult,
-        table::{Key, Table},
+        table::Table,
         tx::{StepResult, Tx},
     },
     wire::{body::Profile, pair::PairRequest},
 };
-
-/// How many relationships one step of a review looks at.
-const REVIEW_PAGE_SIZE: usize = 100;
-
-/// A pass over all relationships with mailboxes, after a start or a change of our relays.
-#[derive(Clone, Copy)]
-pub(super) struct MailboxReview {
-    after: Option<RelationshipId>,
-    /// Whether this is the pass after a start, when the driver knows none of the mailboxes yet.
-    is_first: bool,
-}
-
-impl MailboxReview {
-    pub(super) const FIRST: Self = Self {
-        after: None,
-        is_first: true,
-    };
-}
 
 /// The effect that dials these addresses and, if there are any, these mailboxes.
 pub(super) fn dial_effect(
@@ -180,42 +162,24 @@ impl EngineState {
     pub(super) fn on_relays_changed(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         invitation_mailboxes::apply_relay_changes(tx)?;
         self.publish_cards_soon(tx);
-        self.mailbox_review = Some(MailboxReview {
-            after: None,
-            is_first: self.mailbox_review.is_some_and(|review| review.is_first),
-        });
+        self.mailbox_review.restart();
         self.review_mailboxes(tx)
     }
 
     /// Updates the mailboxes of the next page of relationships, in the pass that follows a start or
     /// a change of our relays. It does nothing if no pass is running.
     pub(super) fn review_mailboxes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let Some(MailboxReview { after, is_first }) = self.mailbox_review.take() else {
+        let Some((cause, page)) = self.mailbox_review.take_page(tx)? else {
             return Ok(());
         };
 
-        let page = tx.scan::<PeerRef>(
-            &Key::table(Table::PeersWithMailboxes),
-            after.map(Key::peer_with_mailboxes).as_ref(),
-            REVIEW_PAGE_SIZE,
-        )?;
-        if page.len() == REVIEW_PAGE_SIZE {
-            self.mailbox_review = Some(MailboxReview {
-                after: page.last().map(|(_, PeerRef(id))| *id),
-                is_first,
-            });
-        }
-
-        tx.prefetch(
-            [Table::Relationships],
-            page.iter().map(|(_, PeerRef(id))| *id),
-        )?;
-        for (_, PeerRef(id)) in page {
-            if self.leaves_alone(tx, id)? {
+        tx.prefetch([Table::Relationships], page.iter().copied())?;
+        for id in page {
+            if self.quiet_period.covers(tx, id)? {
                 continue;
             }
             let mut relationship = Relationship::load(tx, id)?;
-            if is_first {
+            if cause == ReviewCause::Start {
                 self.resume_mailboxes(tx, &mut relationship)?;
                 continue;
             }
@@ -261,14 +225,14 @@ impl EngineState {
         link: Link,
         peer: RelationshipId,
     ) -> StoreResult<Option<bool>> {
-        Ok(match self.mailbox_links.get(&link) {
+        Ok(match self.links.mailbox_audience(link) {
             None => None,
-            Some(MailboxAudience::Peer(own)) => Some(*own == peer),
+            Some(MailboxAudience::Peer(own)) => Some(own == peer),
             Some(MailboxAudience::Counter) => Some(true),
             Some(MailboxAudience::Openings) => Some(false),
             Some(MailboxAudience::Invitation(id)) => Some(
                 self.pairings.was_paired_over(link, peer)
-                    || invitation_mailboxes::accepts_hellos(tx, *id)?,
+                    || invitation_mailboxes::accepts_hellos(tx, id)?,
             ),
         })
     }
@@ -277,7 +241,7 @@ impl EngineState {
     /// any of a handshake, and a relationship's mailbox none. An invitation's mailbox serves no other
     /// invitation.
     pub(super) fn may_pair(&self, tx: &Tx<'_>, link: Link, request: &PairRequest) -> bool {
-        match (self.mailbox_links.get(&link), request) {
+        match (self.links.mailbox_audience(link), request) {
             (Some(MailboxAudience::Peer(_) | MailboxAudience::Openings), _) => false,
             (Some(_), PairRequest::Card(_) | PairRequest::Opening(_)) => false,
             (Some(MailboxAudience::Counter), _) | (_, PairRequest::Declined { .. }) => true,
@@ -316,13 +280,7 @@ impl EngineState {
 
     /// Closes the mailboxes of finished invitations, except those that still carry a session.
     pub(super) fn close_invitation_mailboxes(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        let mailbox_links = &self.mailbox_links;
-        let protected_links = &self.protected_links;
-        let has_session = |id| {
-            protected_links
-                .iter()
-                .any(|link| mailbox_links.get(link) == Some(&MailboxAudience::Invitation(id)))
-        };
+        let has_session = |id| self.links.uses_invitation_mailbox(id);
         self.pairings.close_spent_mailboxes(tx, has_session)
     }
 }

@@ -5,19 +5,16 @@
 //! one relationship's route and nothing of the others, and only the peer itself can answer. Nothing
 //! is stored unless it does.
 
-use std::time::Duration;
-
 use super::{EngineState, mailboxes, sync::Requester};
 use crate::{
     dispatch::cases::wants_contact,
+    link::searches::Search,
     model::{
-        address::group_by_host_and_port,
         codec::Coded,
         id::{Link, OutboundId, RelationshipId},
         limits::ADDRESSES_MAX,
         local_network::PrivateAddresses,
         refusal::Refusal,
-        relay::RelayUrl,
     },
     operations::{restore, view},
     peer::{domain, log, pairing::invitation::parse_scanned, relationship::Relationship},
@@ -28,27 +25,6 @@ use crate::{
     },
     wire::session::SessionAnswer,
 };
-
-const SEARCHES_MAX: usize = 8;
-/// A hello that fails sooner than this counts as refused, and a later failure as no answer.
-const REFUSED_WITHIN: Duration = Duration::from_secs(10);
-
-/// A `Moved` command that waits for the peer to answer at its new addresses.
-pub(super) struct Search {
-    ticket: Ticket,
-    peer: RelationshipId,
-    addresses: Vec<String>,
-    relays: Vec<RelayUrl>,
-    /// The link of our hello and when it was sent. `None` during the dial.
-    hello: Option<(Link, Duration)>,
-    /// Whether the hello uses the restore keys, because the current ones were refused.
-    uses_restore_keys: bool,
-    /// The hosts and ports that are dialled alone once a hello was refused, since they may lead to
-    /// different shards.
-    untried_endpoints: Vec<Vec<String>>,
-    /// Whether any node has refused a hello of this search.
-    was_refused: bool,
-}
 
 impl EngineState {
     /// Dials an invitation's addresses and mailboxes in search of a known peer. The invitation's
@@ -80,27 +56,14 @@ impl EngineState {
         let mut addresses = scanned.addresses_for(platform);
         let relays = scanned.relays_for(platform);
         addresses.truncate(ADDRESSES_MAX);
-        if self.searches.len() >= SEARCHES_MAX {
+        if !self.searches.has_capacity() {
             return Err(Refusal::Busy {}.into());
         }
 
         let outbound_id = self.new_outbound_id();
         mailboxes::dial_inviter(tx, outbound_id, addresses.clone(), &scanned)?;
 
-        let mut endpoints = group_by_host_and_port(&addresses);
-        if endpoints.len() == 1 {
-            endpoints.clear();
-        }
-        let search = Search {
-            ticket,
-            peer: relationship.id,
-            addresses,
-            relays,
-            hello: None,
-            uses_restore_keys: false,
-            untried_endpoints: endpoints,
-            was_refused: false,
-        };
+        let search = Search::new(ticket, relationship.id, addresses, relays);
         self.searches.insert(outbound_id, search);
         Ok(())
     }
@@ -113,7 +76,7 @@ impl EngineState {
         dial: OutboundId,
     ) -> StepResult<()> {
         self.on_link_up(tx, link, Some(dial))?;
-        match self.searches.remove(&dial) {
+        match self.searches.take(dial) {
             Some(search) => self.send_search_hello(tx, search, link),
             None => Ok(()),
         }
@@ -121,16 +84,18 @@ impl EngineState {
 
     /// Sends a hello to the peer that a search looks for, and registers the search under that
     /// request's id. If no hello can be sent, the search moves on or fails.
-    fn send_search_hello(&mut self, tx: &mut Tx<'_>, search: Search, link: Link) -> StepResult<()> {
+    fn send_search_hello(
+        &mut self,
+        tx: &mut Tx<'_>,
+        mut search: Search,
+        link: Link,
+    ) -> StepResult<()> {
         let Some(relationship) = Relationship::find(tx, search.peer)? else {
             return self.retry_or_fail_search(tx, search);
         };
 
-        let keys = restore::keys_for_hello(tx, &relationship, search.uses_restore_keys)?;
-        let search = Search {
-            hello: Some((link, tx.now.running)),
-            ..search
-        };
+        let keys = restore::keys_for_hello(tx, &relationship, search.uses_restore_keys())?;
+        search.record_hello(link, tx.now.running);
         let Some(outbound_id) = self.send_hello_with_keys(tx, &relationship, &keys, link) else {
             return self.retry_or_fail_search(tx, search);
         };
@@ -147,13 +112,13 @@ impl EngineState {
         outbound_id: OutboundId,
         answer: Option<&[u8]>,
     ) -> StepResult<()> {
-        let Some(mut search) = self.searches.remove(&outbound_id) else {
+        let Some(mut search) = self.searches.take(outbound_id) else {
             return Ok(());
         };
         let Some(hello) = self.sessions.take_hello(outbound_id) else {
             return self.retry_or_fail_search(tx, search);
         };
-        let Some((link, sent_at)) = search.hello else {
+        let Some(link) = search.link() else {
             return self.retry_or_fail_search(tx, search);
         };
 
@@ -165,15 +130,11 @@ impl EngineState {
             return self.on_moved_peer_found(tx, search, session);
         }
 
-        let is_refused = self.links.contains(&link)
-            && (answer.is_some() || tx.now.running < sent_at + REFUSED_WITHIN);
-        if is_refused && !search.uses_restore_keys {
-            // A company that moved may have been restored from a backup.
-            search.uses_restore_keys = true;
+        let is_refused = self.links.is_open(link)
+            && (answer.is_some() || search.is_hello_recent(tx.now.running));
+        if is_refused && search.record_refusal(link) {
             return self.send_search_hello(tx, search, link);
         }
-
-        search.was_refused |= is_refused && !link.is_through_relay();
         self.retry_or_fail_search(tx, search)
     }
 
@@ -186,7 +147,7 @@ impl EngineState {
     ) -> StepResult<()> {
         self.on_session_authenticated(tx, session, Requester::Us)?;
         let mut relationship = Relationship::load(tx, search.peer)?;
-        relationship.fallback_addresses.from_invitation = search.addresses.clone();
+        relationship.fallback_addresses.from_invitation = search.addresses().to_vec();
         relationship.mailboxes.allow_relays(&search.relays);
         relationship.save(tx);
         self.send_profile_if_changed(tx, Relationship::load(tx, search.peer)?)?;
@@ -198,7 +159,8 @@ impl EngineState {
         if own_log.has_unacknowledged() {
             deliveries.push(self.entry_delivery(&relationship, own_log.next_sequence - 1));
         }
-        let output = command::Moved::box_output((relationship.petname, search.addresses));
+        let output =
+            command::Moved::box_output((relationship.petname, search.addresses().to_vec()));
         self.replies
             .reply_when_delivered(tx, search.ticket, output, deliveries);
         Ok(())
@@ -206,12 +168,7 @@ impl EngineState {
 
     /// Handles the searches whose hello was pending on a link that closed.
     pub(super) fn fail_searches_on_link(&mut self, tx: &mut Tx<'_>, link: Link) -> StepResult<()> {
-        let uses_link = |search: &Search| search.hello.is_some_and(|(used, _)| used == link);
-        let failed: Vec<_> = self
-            .searches
-            .extract_if(.., |_, search| uses_link(search))
-            .collect();
-        for (_, search) in failed {
+        for search in self.searches.take_on_link(link) {
             self.retry_or_fail_search(tx, search)?;
         }
         Ok(())
@@ -220,34 +177,26 @@ impl EngineState {
     /// Handles a failed attempt to find a moved peer. If some node has refused a hello, it dials
     /// the next host and port alone, if there is one. Otherwise the command is refused.
     fn retry_or_fail_search(&mut self, tx: &mut Tx<'_>, mut search: Search) -> StepResult<()> {
-        if let Some((link, _)) = search.hello {
+        if let Some(link) = search.link() {
             self.close_link_if_unused(tx, link, None);
             self.dial_again_later(tx, search.peer);
         }
 
-        if let Some(addresses) = search.untried_endpoints.pop()
-            && search.was_refused
-        {
+        if search.begin_next_attempt() {
             let outbound_id = self.new_outbound_id();
             tx.push_effect(Effect::Dial {
                 outbound_id,
-                addresses: addresses.clone(),
+                addresses: search.addresses().to_vec(),
                 private: PrivateAddresses::Any,
             });
-            let next = Search {
-                addresses,
-                hello: None,
-                uses_restore_keys: false,
-                ..search
-            };
-            self.searches.insert(outbound_id, next);
+            self.searches.insert(outbound_id, search);
             return Ok(());
         }
 
         let peer = Relationship::find(tx, search.peer)?
             .map(|relationship| relationship.petname)
             .unwrap_or_default();
-        let refusal = if search.was_refused {
+        let refusal = if search.was_refused() {
             Refusal::NotThatPeer { peer }
         } else {
             Refusal::MovedSilent { peer }

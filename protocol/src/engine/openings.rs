@@ -112,7 +112,7 @@ impl EngineState {
 
     /// Takes the waiting opening whose turn it is, if the disk and the rate limit allow it.
     pub(super) fn take_next_opening(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        if self.is_disk_low {
+        if self.disk.is_low() {
             return Ok(());
         }
         if let Err(next_turn) = self.pairings.counter.admit_through_relay(tx)? {
@@ -133,7 +133,7 @@ impl EngineState {
         post: &[u8],
     ) -> StepResult<PairAnswer> {
         if let Examined::New(_) = examine_post(tx, post)?
-            && (self.is_disk_low || !self.pairings.counter.admit_direct(link, tx.now.running))
+            && (self.disk.is_low() || !self.pairings.counter.admit_direct(link, tx.now.running))
         {
             tx.note(Note::LimitReached(Limit::Counter, None));
             return Ok(PairAnswer::Busy);
@@ -211,7 +211,7 @@ impl EngineState {
             return Ok(());
         };
         match Relationship::find(tx, id)? {
-            Some(peer) if self.links.contains(&link) => Ok(self.greet(tx, &peer, link)?),
+            Some(peer) if self.links.is_open(link) => Ok(self.greet(tx, &peer, link)?),
             _ => self.on_hello_failed(tx, id, link),
         }
     }

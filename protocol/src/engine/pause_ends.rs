@@ -34,7 +34,7 @@ const LISTENING_MIN: Duration = Duration::from_secs(600);
 pub(super) struct PauseEnds {
     rounds: BTreeMap<RelationshipId, Round>,
     /// When the engine started or its network last changed, on the monotonic clock.
-    pub(super) listening_since: Duration,
+    listening_since: Duration,
 }
 
 struct Round {
@@ -55,6 +55,11 @@ impl PauseEnds {
             rounds: BTreeMap::new(),
             listening_since: running,
         }
+    }
+
+    /// Starts to count anew how long we have listened.
+    pub(super) fn on_network_changed(&mut self, running: Duration) {
+        self.listening_since = running;
     }
 
     fn has_read_everything(&self, peer: &Relationship, now: Now) -> bool {

@@ -1,13 +1,9 @@
-//! Tracks this node's listening addresses and announces them to peers.
-
-use std::time::Duration;
+//! Announces this node's addresses and profile to its peers.
 
 use super::EngineState;
 use crate::{
-    model::{
-        address::{dialable_addresses, is_loopback},
-        id::RelationshipId,
-    },
+    link::listen_addresses::Announcement,
+    model::{address::is_loopback, id::RelationshipId},
     peer::{
         arrival::Arrival,
         card_key,
@@ -16,6 +12,7 @@ use crate::{
     },
     step::{
         command::{NodeKind, PeerState},
+        effect::Effect,
         tx::{StepResult, Tx},
     },
     wire::{body::Profile, hint::TOPICS},
@@ -24,25 +21,38 @@ use crate::{
 /// How many relationships one step examines after a move, so that other work is not held up.
 const PEERS_AT_ONCE: usize = 250;
 
-/// How long our addresses must be stable before peers are notified or dialled. Addresses appear and
-/// disappear one at a time.
-const ADDRESSES_SETTLE: Duration = Duration::from_secs(1);
-
 impl EngineState {
     /// Records the addresses that the network listens on. Peers learn of a change once it has
     /// settled.
     pub(super) fn on_listening(&mut self, tx: &mut Tx<'_>, addresses: Vec<String>) {
-        if self.listen_addresses != addresses {
-            self.addresses_settle_at = Some(tx.now.running + ADDRESSES_SETTLE);
+        if !self.addresses.is_network_up() {
+            self.subscribe_to_hints(tx);
         }
 
-        let has_new_address = addresses
-            .iter()
-            .any(|address| !self.listen_addresses.contains(address));
-        self.listen_addresses = addresses;
-        self.subscribe_to_hints(tx);
+        let has_new_address = self.addresses.update(addresses, tx.now.running);
         if has_new_address {
             self.dialler.reset_all_backoffs(tx.now.running, tx.rng);
+        }
+    }
+
+    /// Subscribes a company or a gossip carrier to all topics of gossip hints, since any subset
+    /// would identify the node. A person dials every peer anyway and needs no hints.
+    fn subscribe_to_hints(&self, tx: &mut Tx<'_>) {
+        if self.settings.carrier || self.settings.kind == NodeKind::Company {
+            tx.push_effect(Effect::Subscribe {
+                topics: (0..TOPICS).collect(),
+            });
+        }
+    }
+
+    /// Sends our addresses to peers once they have settled, a page of peers at a time.
+    pub(super) fn announce_addresses(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        match self.addresses.take_due_announcement(tx.now.running) {
+            Some(Announcement::Begin) => self.announce_profile(tx),
+            Some(Announcement::Continue { after }) => {
+                self.dial_peers_with_stale_address(tx, Some(after))
+            }
+            None => Ok(()),
         }
     }
 
@@ -61,21 +71,19 @@ impl EngineState {
     /// Queues a dial to each offline peer that knows an outdated address of ours, and a post to each
     /// that knows an outdated card key, for the page of relationships after `after`. It sets the
     /// cursor from which the next tick continues. A person dials all peers anyway, and skips this.
-    pub(super) fn dial_peers_with_stale_address(
+    fn dial_peers_with_stale_address(
         &mut self,
         tx: &mut Tx<'_>,
         after: Option<RelationshipId>,
     ) -> StepResult<()> {
-        self.announce_cursor = None;
         if self.settings.kind == NodeKind::Person {
             return Ok(());
         }
-        let can_be_dialled = !self.reachable_addresses().is_empty();
+        let can_be_dialled = !self.addresses.dialable().is_empty();
 
         let page = Relationship::load_page(tx, after, PEERS_AT_ONCE)?;
-        if page.len() == PEERS_AT_ONCE {
-            self.announce_cursor = page.last().map(|last| last.id);
-        }
+        let last_of_full_page = page.get(PEERS_AT_ONCE - 1).map(|last| last.id);
+        self.addresses.continue_announcement(last_of_full_page);
 
         for relationship in page {
             if self.sessions.is_connected(relationship.id)
@@ -101,33 +109,9 @@ impl EngineState {
     /// Whether the profile that we last sent to a peer has no address, or one that we no longer
     /// listen on. It is `false` while our network is down.
     fn knows_stale_address(&self, peer: &Relationship) -> bool {
-        let Some(sent) = &peer.announced_profile else {
-            return false;
-        };
-        let has_stale_address = sent
-            .addresses
-            .iter()
-            .any(|address| !self.listen_addresses.contains(address));
-        !self.has_lost_network_since(sent) && (sent.addresses.is_empty() || has_stale_address)
-    }
-
-    /// Whether we now listen on loopback only, after announcing other addresses. The network is
-    /// then down, and announcing that would lose the peer.
-    pub(super) fn has_lost_network_since(&self, announced: &Profile) -> bool {
-        !self.listen_addresses.is_empty()
-            && self
-                .reachable_addresses()
-                .iter()
-                .all(|address| is_loopback(address))
-            && announced
-                .addresses
-                .iter()
-                .any(|address| !is_loopback(address))
-    }
-
-    /// The addresses at which others can dial us.
-    pub(super) fn reachable_addresses(&self) -> Vec<String> {
-        dialable_addresses(&self.listen_addresses)
+        peer.announced_profile
+            .as_ref()
+            .is_some_and(|sent| self.addresses.is_outdated(&sent.addresses))
     }
 
     /// Our profile for this peer. Its hint topic is random for each peer, since a shared one would
@@ -174,7 +158,7 @@ impl EngineState {
         Profile {
             name: self.settings.name.clone(),
             kind: self.settings.kind,
-            addresses: self.reachable_addresses(),
+            addresses: self.addresses.dialable(),
             hint_topic,
         }
     }

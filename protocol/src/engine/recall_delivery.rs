@@ -47,9 +47,9 @@ const REPEATED_WITHIN: Duration = Duration::from_secs(3_600);
 /// stored recalls again at each start.
 pub(super) struct RecallSender {
     /// Plans the attempts, and tracks their posts.
-    pub(super) scheduler: PostScheduler,
+    scheduler: PostScheduler,
     /// The peers whose recalls changed in this step.
-    pub(super) changed: BTreeSet<RelationshipId>,
+    changed: BTreeSet<RelationshipId>,
     /// The peers whose recall has not been posted since the start. A relay may have lost the last
     /// post unnoticed.
     unposted: BTreeSet<RelationshipId>,
@@ -87,6 +87,21 @@ impl RecallSender {
             self.unposted.insert(id);
         }
         Ok(())
+    }
+
+    /// Records that a peer's recall has changed in this step.
+    pub(super) fn mark_changed(&mut self, peer: RelationshipId) {
+        self.changed.insert(peer);
+    }
+
+    /// Brings the planned attempts forward, since they may succeed on the new network.
+    pub(super) fn on_network_changed(&mut self, running: Duration) {
+        self.scheduler.reschedule_all(running);
+    }
+
+    /// When the next attempt is due, on the monotonic clock.
+    pub(super) fn next_at(&self) -> Option<Duration> {
+        self.scheduler.next_at()
     }
 
     /// Records a dial whose link is for this peer's recall alone.
@@ -455,10 +470,8 @@ impl EngineState {
                 let receipt =
                     RecallReceipt::new(outcomes, &recall, &binding, &peer.live_identity());
                 let sealed = receipt.seal(&binding, tx.rng);
-                if link.is_through_relay() {
-                    self.frame_shares
-                        .charge(peer.id, sealed.len(), tx.now.running);
-                }
+                self.links
+                    .record_sent(link, peer.id, sealed.len(), tx.now.running);
                 answer = Some(SessionAnswer::Receipt { sealed });
             }
         }

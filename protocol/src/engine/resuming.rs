@@ -64,14 +64,14 @@ impl EngineState {
 
         let id = state.relationship;
         let generation = state.generation;
-        let resuming = state.is_resuming;
+        let resuming = state.is_resuming();
         let Some(mut relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
 
         // We have objected to this session, so its content is ignored. A message under the keys
         // from before a restore proves that the replaced home still runs.
-        if let Some(ours) = state.objection {
+        if let Some(ours) = state.objection() {
             if ours == Objection::Replaced {
                 claim::freeze_as_contested(tx, &mut relationship)?;
             }

@@ -1,7 +1,7 @@
 //! Takes up a person's relationships when her engine starts: at once, or later if a code has
 //! started it.
 //!
-//! A company that a [`QuietStart`] covers is not dialled, gets no post, and its mailboxes are not
+//! A company that the quiet period covers is not dialled, gets no post, and its mailboxes are not
 //! read. That ends when a command or a revocation concerns it, and for all companies when the time
 //! is up.
 
@@ -11,11 +11,7 @@ use super::EngineState;
 use crate::{
     dispatch::cases::wants_contact,
     model::id::RelationshipId,
-    peer::{
-        pairing::erase_unconfirmed,
-        quiet_start::{QuietStart, StartCause},
-        relationship::Relationship,
-    },
+    peer::{pairing::erase_unconfirmed, quiet_start::StartCause, relationship::Relationship},
     step::{
         command::{NodeKind, PeerState},
         store::StoreResult,
@@ -46,23 +42,14 @@ impl EngineState {
             }
         }
 
-        if left_alone.is_empty() {
-            QuietStart::delete(tx)?;
-        } else {
-            self.quiet_until = QuietStart::new(tx, left_alone).save(tx)?;
-        }
-        Ok(())
+        Ok(self.quiet_period.begin(tx, left_alone)?)
     }
 
     /// Stops leaving this peer alone, and does for it what the start has left out. It does nothing
     /// for any other peer.
     pub(super) fn end_quiet_for(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
-        if !self.leaves_alone(tx, id)? {
+        if !self.quiet_period.release(tx, id)? {
             return Ok(());
-        }
-        if let Some(mut quiet) = QuietStart::find(tx)? {
-            quiet.peers.remove(&id);
-            self.quiet_until = quiet.save(tx)?;
         }
 
         if let Some(mut relationship) = Relationship::find(tx, id)? {
@@ -74,17 +61,10 @@ impl EngineState {
 
     /// Ends the quiet start for all peers.
     pub(super) fn end_quiet(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let peers = QuietStart::find(tx)?.map(|quiet| quiet.peers);
-        for id in peers.unwrap_or_default() {
+        for id in self.quiet_period.remaining_peers(tx)? {
             self.end_quiet_for(tx, id)?;
         }
-        self.quiet_until = None;
         Ok(())
-    }
-
-    /// Whether a quiet start covers this peer.
-    pub(super) fn leaves_alone(&self, tx: &Tx<'_>, id: RelationshipId) -> StoreResult<bool> {
-        Ok(self.quiet_until.is_some() && QuietStart::covers(tx, id)?)
     }
 
     /// Schedules a dial, unless the relationship is closed and nothing is left to exchange.

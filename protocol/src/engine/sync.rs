@@ -88,13 +88,13 @@ impl EngineState {
         let Some(state) = self.sessions.get_mut(session) else {
             return Ok(());
         };
-        if state.is_authenticated || state.objection.is_some() {
+        if !state.awaits_proof() {
             return Ok(());
         }
 
         let id = state.relationship;
         let link = state.link;
-        let resuming = state.is_resuming;
+        let resuming = state.is_resuming();
         let presence = if self.sessions.is_connected(id) {
             Presence::WasOnline
         } else {
@@ -105,14 +105,14 @@ impl EngineState {
         let Some(mut relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
-        if self.outbound_links.contains_key(&link)
-            && let Some(place) = self.pairings.places.get(&link)
+        if self.links.is_outbound(link)
+            && let Some(place) = self.pairings.place_of(link)
         {
             relationship.set_place(tx, place);
         }
 
         // Our ordinary dials send the recall as soon as their link is up.
-        if !self.outbound_links.contains_key(&link) {
+        if !self.links.is_outbound(link) {
             self.send_recall(tx, &relationship, link)?;
         }
 
@@ -218,11 +218,9 @@ impl EngineState {
         let grants = Grant::load_open_with(tx, relationship.id)?;
         let active = grants.iter().filter(|grant| grant.is_lending(tx.wall()));
         let shortest = active.filter_map(Grant::lease).min();
-        if let Some(session) = self.sessions.get_mut(session) {
-            session.renew_every = shortest.map(|lease| lease / 2);
-        }
-
-        self.next_renewal = self.sessions.request_due_renewals(tx.now.running);
+        let interval = shortest.map(|lease| lease / 2);
+        self.sessions
+            .set_renewal_interval(session, interval, tx.now.running);
         Ok(())
     }
 
@@ -240,12 +238,7 @@ impl EngineState {
         let lacks_head = head == HeadReceived::FromTheFuture
             && Grant::load_open_with(tx, id)?.iter().any(is_leased);
 
-        if let Some(session) = self.sessions.newest_mut(id)
-            && session.lacks_head != lacks_head
-        {
-            session.lacks_head = lacks_head;
-            self.next_renewal = self.sessions.request_due_renewals(tx.now.running);
-        }
+        self.sessions.set_lacks_head(id, lacks_head, tx.now.running);
         Ok(())
     }
 
@@ -258,16 +251,14 @@ impl EngineState {
     ) -> StepResult<()> {
         let mut profile = self.profile_for(tx, &relationship)?;
         if let Some(announced) = &relationship.announced_profile
-            && self.has_lost_network_since(announced)
+            && self.addresses.has_lost_network_since(&announced.addresses)
         {
             // The old addresses may work again once the network is back.
             profile.addresses.clone_from(&announced.addresses);
         }
 
-        // Our addresses are not reliable before the network is up, or while they are changing.
-        let are_addresses_settled = self.is_network_up && self.addresses_settle_at.is_none();
         let is_paired = matches!(relationship.state, PeerState::Paired | PeerState::Restored);
-        if !is_paired || !are_addresses_settled {
+        if !is_paired || !self.addresses.are_settled() {
             return Ok(());
         }
 
@@ -354,14 +345,18 @@ impl EngineState {
         let Some(state) = self.sessions.get_mut(session) else {
             return Ok(());
         };
-        if state.objection.is_some() {
+        if state.objection().is_some() {
             return Ok(());
         }
 
         let id = state.relationship;
+        state.replace_request_by_answer();
         // Only an answer to a request of ours shows that the peer got our acknowledgement. After
         // that, the two can disconnect.
-        state.needs_request = std::mem::take(&mut state.is_unconfirmed) || is_settled(tx, id)?;
+        if is_settled(tx, id)? {
+            state.request_sync();
+        }
+
         // The answer carries this peer's news. Those of the other peers are put back for the end of
         // the step.
         for other in tx.take_peers_with_news() {
@@ -377,14 +372,12 @@ impl EngineState {
     /// Records whether the disk is nearly full. Once it has space again, peers resend the entries
     /// that were skipped.
     pub(super) fn set_disk_low(&mut self, tx: &mut Tx<'_>, is_low: bool) -> StepResult<()> {
-        self.is_disk_low = is_low;
-        self.pairings.is_disk_low = is_low;
+        self.disk.set_low(is_low);
         self.publish_cards_soon(tx);
         if is_low {
             return Ok(());
         }
 
-        self.quotas_used_bytes = 0;
         // A new session makes the peer resend the entries that we skipped.
         for link in self.sessions.links_with_skipped_entries() {
             self.close_link(tx, link);
@@ -396,7 +389,7 @@ impl EngineState {
     /// disk is nearly full, so that no peer can fill it and block our revocations. A pending peer
     /// is exempt, since it writes one entry at most.
     pub(super) fn is_held_to_quota(&self, tx: &Tx<'_>, id: RelationshipId) -> StepResult<bool> {
-        if !self.is_disk_low {
+        if !self.disk.is_low() {
             return Ok(false);
         }
         Ok(Relationship::find(tx, id)?
@@ -408,10 +401,7 @@ impl EngineState {
     pub(super) fn apply_notes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for note in tx.take_notes() {
             match note {
-                Note::Deadline(at) => {
-                    self.next_deadline =
-                        Some(self.next_deadline.map_or(at, |earliest| earliest.min(at)));
-                }
+                Note::Deadline(at) => self.due_times.add_deadline(at),
                 Note::AskReceived(peer, ask) => {
                     self.wait_events.push(WaitEvent::AskReceived(peer, ask))
                 }
@@ -430,9 +420,7 @@ impl EngineState {
                 Note::Rekeyed(id) => self
                     .hints
                     .add_relationship(&Relationship::load(tx, id)?, tx),
-                Note::RecallChanged(id) => {
-                    self.recall_sender.changed.insert(id);
-                }
+                Note::RecallChanged(id) => self.recall_sender.mark_changed(id),
                 Note::ProfileReceived(id) => {
                     rekey::start_if_due(tx, &mut Relationship::load(tx, id)?)?
                 }
@@ -444,7 +432,7 @@ impl EngineState {
                     self.apply_notes(tx)?;
                 }
                 Note::LimitReached(limit, peer) => {
-                    self.reached_limits.insert(limit, (tx.wall(), peer));
+                    self.reached_limits.record(limit, peer, tx.wall());
                 }
                 Note::InvitationClaimed(id, person) => self.claim_for_customer(tx, id, person)?,
                 Note::InvitationChanged(id) => self.publish_invitation(tx, id)?,

@@ -46,7 +46,10 @@ const TIMERS: &[Timer] = &[
     Timer {
         runs: Runs::WhenDue,
         due_in: |state, now| {
-            until_monotonic(state.openings.next_at().filter(|_| !state.is_disk_low), now)
+            until_monotonic(
+                state.openings.next_at().filter(|_| !state.disk.is_low()),
+                now,
+            )
         },
         work: EngineState::take_next_opening,
     },
@@ -63,7 +66,7 @@ const TIMERS: &[Timer] = &[
     },
     Timer {
         runs: Runs::EveryTick,
-        due_in: |state, now| until_monotonic(state.next_renewal, now),
+        due_in: |state, now| until_monotonic(state.sessions.next_renewal_at(), now),
         work: EngineState::renew_heads,
     },
     Timer {
@@ -78,28 +81,28 @@ const TIMERS: &[Timer] = &[
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, now| until_wall_time(state.next_deadline, now),
+        due_in: |state, now| until_wall_time(state.due_times.next_deadline(), now),
         work: EngineState::meet_deadlines,
     },
     Timer {
         runs: Runs::EveryTick,
-        due_in: |state, _| immediately_if(state.are_hints_stale),
-        work: EngineState::refresh_hints,
+        due_in: |state, _| immediately_if(state.hints.is_incomplete()),
+        work: |state, tx| Ok(state.hints.refresh(tx)?),
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, now| until_monotonic(Some(state.next_rekey), now),
+        due_in: |state, now| until_monotonic(Some(state.due_times.next_rekey_check()), now),
         work: EngineState::rekey_and_report,
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, _| immediately_if(state.may_have_jobs),
+        due_in: |state, _| immediately_if(state.jobs.has_work()),
         work: EngineState::run_next_job,
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, now| until_monotonic(state.next_reseal, now),
-        work: EngineState::advance_reseal_round,
+        due_in: |state, now| until_monotonic(state.jobs.next_reseal_at(), now),
+        work: |state, tx| Ok(state.jobs.advance_reseal_round(tx)?),
     },
     Timer {
         runs: Runs::WhenDue,
@@ -113,17 +116,17 @@ const TIMERS: &[Timer] = &[
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: EngineState::next_announcement_in,
+        due_in: |state, now| until_monotonic(state.addresses.next_at(), now),
         work: EngineState::announce_addresses,
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, now| until_wall_time(state.quiet_until, now),
+        due_in: |state, now| until_wall_time(state.quiet_period.ends_at(), now),
         work: EngineState::end_quiet,
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, _| immediately_if(state.mailbox_review.is_some()),
+        due_in: |state, _| immediately_if(state.mailbox_review.is_running()),
         work: EngineState::review_mailboxes,
     },
     RECALLS,
@@ -154,7 +157,7 @@ const REPLIES: Timer = Timer {
 };
 const RECALLS: Timer = Timer {
     runs: Runs::WhenDue,
-    due_in: |state, now| until_monotonic(state.recall_sender.scheduler.next_at(), now),
+    due_in: |state, now| until_monotonic(state.recall_sender.next_at(), now),
     work: EngineState::attempt_recall,
 };
 
@@ -221,7 +224,7 @@ impl EngineState {
     /// Requests a sync in each session whose signed head is due for renewal, and sets the timer for
     /// the next.
     fn renew_heads(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        self.next_renewal = self.sessions.request_due_renewals(tx.now.running);
+        self.sessions.request_due_renewals(tx.now.running);
         Ok(())
     }
 
@@ -234,14 +237,8 @@ impl EngineState {
     /// Acts on the stored deadlines that have passed, such as the ends of grants, and sets the
     /// timer for the next.
     fn meet_deadlines(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        self.next_deadline = cases::run_due_deadlines(tx)?;
-        Ok(())
-    }
-
-    /// Computes the next page of the tags by which we recognise gossip hints. They change every
-    /// hour.
-    fn refresh_hints(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        self.are_hints_stale = self.hints.refresh(tx)?;
+        self.due_times
+            .on_deadlines_met(cases::run_due_deadlines(tx)?);
         Ok(())
     }
 
@@ -249,7 +246,7 @@ impl EngineState {
     /// tries again to replace a session through a relay by a direct one. It also deletes the
     /// former keys that have expired.
     fn rekey_and_report(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        self.next_rekey = tx.now.running + rekey::CHECK_INTERVAL;
+        self.due_times.on_rekey_checked(tx.now.running);
         FormerKeys::expire_all(tx)?;
         for id in self.sessions.connected_peers() {
             if let Some(mut relationship) = Relationship::find(tx, id)? {
@@ -261,27 +258,6 @@ impl EngineState {
                 rekey::reply_if_due(tx, &mut relationship)?;
                 self.try_direct_dial(tx, &relationship);
             }
-        }
-        Ok(())
-    }
-
-    /// The time until our addresses are to be announced: zero while pages of peers are left, and
-    /// otherwise the time until a change has settled.
-    fn next_announcement_in(&self, now: Now) -> Option<Duration> {
-        immediately_if(self.announce_cursor.is_some())
-            .or(until_monotonic(self.addresses_settle_at, now))
-    }
-
-    /// Sends our addresses to peers once they have settled, a page of peers at a time.
-    fn announce_addresses(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        if self
-            .addresses_settle_at
-            .is_some_and(|at| at <= tx.now.running)
-        {
-            self.addresses_settle_at = None;
-            self.announce_profile(tx)?;
-        } else if let Some(last) = self.announce_cursor {
-            self.dial_peers_with_stale_address(tx, Some(last))?;
         }
         Ok(())
     }

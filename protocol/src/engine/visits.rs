@@ -25,8 +25,6 @@ use crate::{
     wire::{dismissal::Dismissal, extras::Extras},
 };
 
-/// The wait before sessions that were busy are checked again.
-const RECHECK_AFTER: Duration = Duration::from_millis(500);
 /// The shortest absence, so that no company makes a customer dial without a pause.
 const AWAY_MIN: Duration = Duration::from_secs(1);
 
@@ -34,9 +32,8 @@ impl EngineState {
     /// When to dismiss idle sessions next, on the monotonic clock. `None` unless this is a company
     /// with too many sessions.
     pub(super) fn next_dismissal(&self) -> Option<Duration> {
-        let is_overfull = self.settings.kind == NodeKind::Company
-            && self.sessions.surplus(self.protected_links.len()) > 0;
-        is_overfull.then_some(self.dismissals_resume_at)
+        self.sessions
+            .next_dismissal_at(self.links.protected_count())
     }
 
     /// Ends idle sessions while a company has too many. A peer is told when to return, unless its
@@ -46,14 +43,10 @@ impl EngineState {
         self.sessions.drop_spares();
         self.clean_up_ended_sessions(tx)?;
 
-        let surplus = self.sessions.surplus(self.protected_links.len());
+        let surplus = self.sessions.surplus(self.links.protected_count());
         let leaving = self
             .sessions
             .choose_sessions_to_end(surplus, tx.now.running, |peer| classify_guest(tx, peer))?;
-        self.dismissals_resume_at = tx.now.running;
-        if leaving.len() < surplus {
-            self.dismissals_resume_at += RECHECK_AFTER;
-        }
 
         for (session, peer, guest) in leaving {
             if guest == GuestKind::ReadsNoDismissals {

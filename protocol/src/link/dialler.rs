@@ -45,6 +45,12 @@ const TURN_EVERY: Duration = Duration::from_secs(10);
 const BRIEF_CONNECTION: Duration = Duration::from_secs(10);
 /// Concurrent dials. The network allows 16 with two addresses each, and one is kept for pairing.
 const DIALS_MAX: usize = 15;
+/// How long a peer must refuse every hello before it may have forgotten us. A locked node, a full
+/// node and an attacker on the path refuse hellos too.
+const FORGOTTEN_AFTER: Duration = Duration::from_secs(7 * 86_400);
+/// The fewest refusals in that time, so that a peer that was mostly offline does not count. A full
+/// week brings about 2,000.
+const FORGOTTEN_REFUSALS_MIN: u32 = 500;
 
 /// Why a peer could not be reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -396,12 +402,20 @@ impl Dialler {
 
     /// For how long a peer has refused every hello.
     #[must_use]
-    pub(crate) fn refused_for(&self, peer: RelationshipId, running: Duration) -> Duration {
+    fn refused_for(&self, peer: RelationshipId, running: Duration) -> Duration {
         let since = self
             .contacts
             .get(&peer)
             .and_then(|contact| contact.refused_since);
         since.map_or(Duration::ZERO, |since| running.saturating_sub(since))
+    }
+
+    /// Whether a peer has refused every hello for so long, and so often, that it may have forgotten
+    /// us.
+    #[must_use]
+    pub(crate) fn is_refused_for_good(&self, peer: RelationshipId, running: Duration) -> bool {
+        self.refused_for(peer, running) >= FORGOTTEN_AFTER
+            && self.refusals(peer) >= FORGOTTEN_REFUSALS_MIN
     }
 
     /// The message id and time of the last failure to reach a peer.
@@ -617,6 +631,26 @@ pub(super) mod tests {
     }
 
     impl TryCryptoRng for Counting {}
+
+    #[test]
+    fn only_many_refusals_over_a_whole_week_are_for_good() {
+        let peer = RelationshipId::from_bytes([1; 16]);
+        let now = Now {
+            wall: Timestamp::default(),
+            running: Duration::ZERO,
+        };
+        let mut dialler = Dialler::default();
+        dialler.add(peer, now.running);
+        for _ in 0..FORGOTTEN_REFUSALS_MIN {
+            assert!(!dialler.is_refused_for_good(peer, FORGOTTEN_AFTER));
+            dialler.record_refusal(peer, DialProblem::Refused, now, &mut Counting(0));
+        }
+        assert!(!dialler.is_refused_for_good(peer, FORGOTTEN_AFTER / 2));
+        assert!(dialler.is_refused_for_good(peer, FORGOTTEN_AFTER));
+
+        dialler.record_sync(peer, FORGOTTEN_AFTER);
+        assert!(!dialler.is_refused_for_good(peer, FORGOTTEN_AFTER));
+    }
 
     #[test]
     fn waits_double_from_a_second_to_five_minutes_and_start_over_after_an_answer() {

@@ -47,9 +47,8 @@ pub struct Hints {
 }
 
 impl Hints {
-    /// Computes the next page of tags, and starts over in a new hour. Returns whether there is more
-    /// to do.
-    pub fn refresh(&mut self, tx: &Tx<'_>) -> StoreResult<bool> {
+    /// Computes the next page of tags, and starts over in a new hour.
+    pub fn refresh(&mut self, tx: &Tx<'_>) -> StoreResult<()> {
         let hour = hint::hour(tx.wall());
         if self.hour != Some(hour) {
             self.hour = Some(hour);
@@ -58,7 +57,7 @@ impl Hints {
             self.cursor = Some(None);
         }
         let Some(cursor) = self.cursor else {
-            return Ok(false);
+            return Ok(());
         };
 
         let page = Relationship::scan_hint_keys(tx, cursor, PAGE_SIZE)?;
@@ -71,7 +70,12 @@ impl Hints {
         } else {
             page.last().map(|(last, _)| Some(*last))
         };
-        Ok(self.cursor.is_some())
+        Ok(())
+    }
+
+    /// Whether [`Self::refresh`] has not run yet, or has pages left.
+    pub fn is_incomplete(&self) -> bool {
+        self.hour.is_none() || self.cursor.is_some()
     }
 
     /// Adds the tags of a relationship that is new, or has new keys.
@@ -210,6 +214,13 @@ mod tests {
 
     const DAY: Duration = Duration::from_secs(86_400);
 
+    fn refresh_all(hints: &mut Hints, tx: &Tx<'_>) {
+        hints.refresh(tx).unwrap();
+        while hints.is_incomplete() {
+            hints.refresh(tx).unwrap();
+        }
+    }
+
     fn two() -> (Ours, Vec<Peer>, Hints) {
         let (ours, peers) = Ours::with(Side::Inviter, &["one", "other"], PeerState::Paired);
         (ours, peers, Hints::default())
@@ -233,7 +244,7 @@ mod tests {
         let (mut ours, _, mut hints) = two();
         for _ in 0..20 {
             ours.late += DAY;
-            ours.sees(|tx| while hints.refresh(tx).unwrap() {});
+            ours.sees(|tx| refresh_all(&mut hints, tx));
             assert_eq!((hints.peers.len(), hints.tags.len()), (2, 6));
         }
     }
@@ -242,7 +253,7 @@ mod tests {
     fn a_tag_is_known_in_its_own_hour_and_in_the_two_beside_it() {
         let (mut ours, peers, mut hints) = two();
         ours.sees(|tx| {
-            while hints.refresh(tx).unwrap() {}
+            refresh_all(&mut hints, tx);
             let key = Relationship::load(tx, peers[1].ours).unwrap().hint_key();
             for (hours, is_known) in [(0, false), (1, true), (2, true), (3, true), (4, false)] {
                 let tag = hint::tag(
@@ -270,7 +281,7 @@ mod tests {
                 tx.wall(),
             )
         };
-        ours.sees(|tx| while hints.refresh(tx).unwrap() {});
+        ours.sees(|tx| refresh_all(&mut hints, tx));
         let seen = ours.sees(|tx| honest(tx));
         assert_eq!(ours.sees(|tx| hints.receive(tx, &seen).unwrap()), Some(id));
 
@@ -314,7 +325,7 @@ mod tests {
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
         let (mut ours, peers) = Ours::with(Side::Inviter, &names, PeerState::Paired);
         let mut hints = Hints::default();
-        ours.sees(|tx| while hints.refresh(tx).unwrap() {});
+        ours.sees(|tx| refresh_all(&mut hints, tx));
         assert_eq!(
             (hints.peers.len(), hints.tags.len()),
             (peers.len(), 3 * peers.len())

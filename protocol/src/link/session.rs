@@ -12,14 +12,16 @@
 
 mod dismissal;
 mod handshake;
+mod request_slot;
+mod send_window;
 
 use std::{collections::BTreeMap, time::Duration};
 
 use allod_crypto::{MessageKind, ReplayWindow, SessionKeys};
 
-use self::dismissal::DismissalState;
 pub(crate) use self::dismissal::GuestKind;
 pub use self::handshake::Hello;
+use self::{dismissal::DismissalState, request_slot::RequestSlot, send_window::SendWindow};
 use crate::{
     link::outgoing::{self, EntryBudget},
     model::{
@@ -67,54 +69,65 @@ pub struct Session {
     counter: u64,
     /// The counters of the peer's requests, for refusing replays.
     window: ReplayWindow,
-    /// The other side showed that it holds the session's keys.
-    pub is_authenticated: bool,
-    /// A sync request of ours is in flight.
-    pub has_request_in_flight: bool,
-    /// A sync request should be sent.
-    pub needs_request: bool,
-    /// The sequence of the last entry of our log that the peer has acknowledged.
-    pub have: u64,
-    /// The sequence of the last entry of our log that we sent in this session.
-    sent: u64,
-    /// The value of `have` when our newest request was built.
-    have_at_request: u64,
-    /// The other side has sent its `have` in this session.
-    has_peer_position: bool,
+    trust: Trust,
+    phase: Phase,
+    pairing: Pairing,
+    request: RequestSlot,
+    send_window: SendWindow,
     /// How often a head must be renewed for the shortest lease that we give here; none if no lease
     /// is given.
-    pub renew_every: Option<Duration>,
+    renew_every: Option<Duration>,
     /// The peer lends under a lease, and its last head lay ahead of our clock. We keep asking for
     /// one that we can rely on.
-    pub lacks_head: bool,
+    lacks_head: bool,
     /// When we last built a message in this session, on the monotonic clock. Each message carries a
     /// freshly signed head.
-    pub renewed_at: Duration,
-    /// The peer's pairing is not confirmed yet.
-    is_pending: bool,
+    renewed_at: Duration,
     /// When it began, on the monotonic clock. If the peer was connected already, it inherits the
     /// time of that session.
     since: Duration,
-    /// It uses the restore keys, and carries nothing until a restored side has offered its new log.
-    pub is_resuming: bool,
-    /// Choosing it closed other sessions, and the peer may have chosen one of those. Our next
-    /// request finds out.
-    pub is_unconfirmed: bool,
     /// Some of its entries were skipped because the disk was nearly full.
-    pub has_skipped_entries: bool,
+    has_skipped_entries: bool,
     /// How many use reports were sent or delayed in the current hour.
     reports: u32,
-    /// If set, we send only this objection, ignore what arrives, and never treat it as the peer's
-    /// session.
-    pub objection: Option<Objection>,
     /// How far we had the peer's log when our newest request was built. The real peer never answers
     /// with less.
-    pub head_floor: u64,
-    /// A request is to go out here, even if this is not the peer's newest session.
-    has_forced_request: bool,
+    head_floor: u64,
     /// It has been probed once, because entries came over another session.
     is_probed: bool,
     dismissal: DismissalState,
+}
+
+/// Whether we take the other side of a session for the peer: `Unproved -> Authenticated`, and
+/// either `-> Rejected`, which is final.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Trust {
+    /// Its hello may be a replay.
+    Unproved,
+    /// It has shown that it holds the session's keys.
+    Authenticated,
+    /// We send only this objection, and ignore what arrives.
+    Rejected(Objection),
+}
+
+/// What a session may carry. One under the present keys is always `Syncing`. One under the restore
+/// keys goes `Resuming -> Syncing`, by way of `Unconfirmed` if it has replaced others.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Phase {
+    /// It carries nothing until a restored side has offered its new log.
+    Resuming,
+    /// It carries syncs, but the peer may have chosen one of the sessions that we closed for it. Our
+    /// next request finds out.
+    Unconfirmed,
+    Syncing,
+}
+
+/// Whether a session counts towards the limit for unconfirmed pairings. One that we initiated never
+/// does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Pairing {
+    Pending,
+    Confirmed,
 }
 
 /// All sessions, and the hellos that wait for an answer. It is empty when the engine starts.
@@ -138,6 +151,10 @@ pub struct Sessions {
     /// anybody can become its customer and keep a session busy. It dismisses idle customers, so
     /// honest ones don't evict each other for long.
     admits_all: bool,
+    /// No session is dismissed before this time, because the candidates were busy.
+    dismissals_resume_at: Duration,
+    /// When a session next has to renew its head.
+    next_renewal: Option<Duration>,
 }
 
 impl Sessions {
@@ -150,13 +167,12 @@ impl Sessions {
         };
 
         self.changed.push(id);
-        let is_first_proof = !session.is_authenticated;
-        session.is_authenticated = true;
+        let is_first_proof = session.awaits_proof();
         if is_first_proof {
-            session.have = have;
-            session.sent = have;
+            session.trust = Trust::Authenticated;
+            session.send_window.start_at(have);
             // Every backup has the restore keys, so they don't make the peer count as connected.
-            if !session.is_resuming {
+            if !session.is_resuming() {
                 self.newest.insert(session.relationship, id);
             }
         }
@@ -186,7 +202,7 @@ impl Sessions {
     pub(crate) fn mark_paired(&mut self, peer: RelationshipId) {
         for session in self.live.values_mut() {
             if session.relationship == peer {
-                session.is_pending = false;
+                session.pairing = Pairing::Confirmed;
             }
         }
     }
@@ -194,26 +210,25 @@ impl Sessions {
     /// Asks for a sync request in this session.
     pub fn request_sync(&mut self, id: SessionRef) {
         if let Some(session) = self.get_mut(id) {
-            session.needs_request = true;
+            session.request_sync();
         }
     }
 
     /// Asks for a request in this session, even if it is not the one that we use with its peer.
     pub(crate) fn force_request(&mut self, id: SessionRef) {
         if let Some(session) = self.get_mut(id) {
-            session.has_forced_request = true;
+            session.request.force();
         }
     }
 
-    /// A peer's established sessions: those that are authenticated, and do not still wait for a
-    /// restored side to announce its new log.
+    /// A peer's established sessions.
     fn established(
         &mut self,
         peer: RelationshipId,
     ) -> impl Iterator<Item = (&SessionRef, &mut Session)> {
-        self.live.iter_mut().filter(move |(_, session)| {
-            session.relationship == peer && session.is_authenticated && !session.is_resuming
-        })
+        self.live
+            .iter_mut()
+            .filter(move |(_, session)| session.relationship == peer && session.is_established())
     }
 
     /// Whether a peer is connected without a relay.
@@ -226,14 +241,13 @@ impl Sessions {
     /// one that we use. The caller calls this after an answer, when both sides have authenticated
     /// `id`.
     pub(crate) fn drop_detours(&mut self, id: SessionRef) {
-        let Some(session) = self.live.get(&id).filter(|session| !session.is_resuming) else {
+        let Some(session) = self.live.get(&id).filter(|session| !session.is_resuming()) else {
             return;
         };
         let peer = session.relationship;
         if !id.link.is_through_relay() && self.newest(peer) == Some(id) {
-            let is_detour = |other: &Session| {
-                other.link.is_through_relay() && other.is_authenticated && !other.is_resuming
-            };
+            let is_detour =
+                |other: &Session| other.link.is_through_relay() && other.is_established();
             self.remove_where(|_, other| other.relationship == peer && is_detour(other));
         }
     }
@@ -249,7 +263,7 @@ impl Sessions {
         let mut asked = Vec::new();
         for (id, session) in self.established(peer) {
             if filter(*id, session) {
-                session.has_forced_request = true;
+                session.request.force();
                 asked.push(*id);
             }
         }
@@ -287,8 +301,7 @@ impl Sessions {
             return;
         };
 
-        session.objection = Some(objection);
-        session.is_authenticated = false;
+        session.trust = Trust::Rejected(objection);
     }
 
     /// The authenticated session that we use with a peer, if it is connected.
@@ -303,7 +316,7 @@ impl Sessions {
     pub(crate) fn unanswered_since(&self, relationship: RelationshipId) -> Option<Duration> {
         self.live
             .get(&self.newest(relationship)?)
-            .filter(|session| session.has_request_in_flight)
+            .filter(|session| session.request.is_in_flight())
             .map(|session| session.renewed_at)
     }
 
@@ -368,17 +381,10 @@ impl Sessions {
     /// session of the peer takes over. [`Self::take_ended`] reports the end, so that it is cleaned
     /// up in one place.
     pub fn remove(&mut self, id: SessionRef) {
-        let Some(Session {
-            relationship,
-            link,
-            renew_every,
-            is_authenticated: proved,
-            is_resuming,
-            ..
-        }) = self.live.remove(&id)
-        else {
+        let Some(removed) = self.live.remove(&id) else {
             return;
         };
+        let relationship = removed.relationship;
 
         self.requests.retain(|_, (request, _)| *request != id);
 
@@ -387,7 +393,7 @@ impl Sessions {
             self.newest.remove(&relationship);
             let other = self.established(relationship).next();
             if let Some((other, session)) = other {
-                session.renew_every = renew_every;
+                session.renew_every = removed.renew_every;
                 let other = *other;
                 self.changed.push(other);
                 self.newest.insert(relationship, other);
@@ -396,16 +402,17 @@ impl Sessions {
 
         // Messages in flight in this session may be lost. A request in the remaining one shows what
         // has to be resent.
-        if proved && let Some(remaining) = self.newest(relationship).and_then(|id| self.get_mut(id))
+        if removed.is_authenticated()
+            && let Some(remaining) = self.newest(relationship).and_then(|id| self.get_mut(id))
         {
-            remaining.needs_request = true;
+            remaining.request_sync();
         }
 
         let gone = (was_newest && !self.is_connected(relationship)).then_some(relationship);
         self.ended.push(EndedSession {
-            link,
+            link: removed.link,
             disconnected_peer: gone,
-            unmet_peer: is_resuming.then_some(relationship),
+            unmet_peer: removed.is_resuming().then_some(relationship),
         });
     }
 
@@ -449,8 +456,7 @@ impl Sessions {
     #[must_use]
     pub(crate) fn uses_link(&self, link: Link, except: Option<RelationshipId>) -> bool {
         let has_session = self.live.values().any(|session| {
-            let counts =
-                except.is_none() || session.is_authenticated || session.objection.is_some();
+            let counts = except.is_none() || !session.awaits_proof();
             counts && session.link == link && Some(session.relationship) != except
         });
         let has_hello = self
@@ -488,11 +494,7 @@ impl Sessions {
             };
 
             let is_newest = self.newest.get(&session.relationship) == Some(&id);
-            let needs_request = session.has_forced_request || (session.needs_request && is_newest);
-            if needs_request && !session.has_request_in_flight {
-                session.needs_request = false;
-                session.has_forced_request = false;
-                session.has_request_in_flight = true;
+            if session.request.start_if_due(is_newest) {
                 due.push((id, session.relationship, session.link));
             }
         }
@@ -503,7 +505,7 @@ impl Sessions {
     pub(crate) fn take_request(&mut self, outbound_id: OutboundId) -> Option<(SessionRef, u64)> {
         let (id, counter) = self.requests.remove(&outbound_id)?;
         if let Some(session) = self.live.get_mut(&id) {
-            session.has_request_in_flight = false;
+            session.request.finish();
             self.changed.push(id);
         }
         Some((id, counter))
@@ -512,7 +514,7 @@ impl Sessions {
     /// The relationship of a proved session on this link, if there is one.
     #[must_use]
     pub(crate) fn peer_at_link(&self, link: Link) -> Option<RelationshipId> {
-        let proved = |session: &&Session| session.link == link && session.is_authenticated;
+        let proved = |session: &&Session| session.link == link && session.is_authenticated();
         self.live
             .values()
             .find(proved)
@@ -573,11 +575,9 @@ impl Sessions {
             return;
         };
 
-        session.is_resuming = false;
+        session.phase = Phase::Syncing;
         if own_log_began {
-            session.have = 0;
-            session.sent = 0;
-            session.has_peer_position = false;
+            session.send_window.restart();
         }
 
         let relationship = session.relationship;
@@ -585,8 +585,8 @@ impl Sessions {
             .retain(|_, hello| hello.relationship != relationship);
         let had_others =
             self.remove_where(|other, session| other != id && session.relationship == relationship);
-        if let Some(session) = self.live.get_mut(&id) {
-            session.is_unconfirmed = had_others;
+        if had_others && let Some(session) = self.live.get_mut(&id) {
+            session.phase = Phase::Unconfirmed;
         }
         self.newest.insert(relationship, id);
     }
@@ -648,35 +648,15 @@ impl Sessions {
 
     /// Records that the peer has acknowledged our log up to the sequence `have`. `next` is the
     /// sequence that our next entry will get. Returns whether to send another message with entries.
-    ///
-    /// Entries that the peer received but did not accept are resent only after it has made
-    /// progress.
     pub fn record_acknowledgement(&mut self, id: SessionRef, have: u64, next: u64) -> bool {
         let Some(session) = self.live.get_mut(&id) else {
             return false;
         };
 
-        // The peer may name any number, if it lies or our home is an older copy.
-        let have = have.min(next.saturating_sub(1));
-        let has_progressed = have > session.have || !session.has_peer_position;
-        if !session.has_peer_position {
-            // The first `have` is authoritative: a restored peer has less than it acknowledged
-            // earlier.
-            session.has_peer_position = true;
-            session.have = have;
-            session.sent = have;
-        }
-
-        let mut has_more = session.sent + 1 < next;
-        session.have = session.have.max(have);
-        has_more |= has_progressed && session.have + 1 < next;
-        if !session.has_request_in_flight && session.sent > session.have {
-            // The peer did not accept what we sent. If it advanced meanwhile, the entries arrived
-            // out of order. If not, it accepts none for now, and sending more would never end.
-            has_more = has_progressed || session.have > session.have_at_request;
-            session.sent = session.have;
-        }
-        has_more
+        let is_in_flight = session.request.is_in_flight();
+        session
+            .send_window
+            .record_acknowledgement(have, next, is_in_flight)
     }
 
     /// Records the time `at` of the peer's signed head that we rely on, and when it arrived, for
@@ -720,10 +700,43 @@ impl Sessions {
         Some(signed_at.after(running.saturating_sub(*received)))
     }
 
+    /// Sets how often a session's head is renewed, or `None` if we give its peer no lease.
+    pub(crate) fn set_renewal_interval(
+        &mut self,
+        id: SessionRef,
+        interval: Option<Duration>,
+        running: Duration,
+    ) {
+        if let Some(session) = self.get_mut(id) {
+            session.renew_every = interval;
+        }
+        self.request_due_renewals(running);
+    }
+
+    /// Records whether we have to keep asking a connected lender for a head that we can rely on.
+    pub(crate) fn set_lacks_head(
+        &mut self,
+        peer: RelationshipId,
+        lacks_head: bool,
+        running: Duration,
+    ) {
+        if let Some(session) = self.newest_mut(peer)
+            && session.lacks_head != lacks_head
+        {
+            session.lacks_head = lacks_head;
+            self.request_due_renewals(running);
+        }
+    }
+
+    /// When [`Self::request_due_renewals`] is next due, on the monotonic clock.
+    pub(crate) fn next_renewal_at(&self) -> Option<Duration> {
+        self.next_renewal
+    }
+
     /// Schedules a sync request in each session in use whose heads are due for renewal. A fresh
     /// head of ours extends the leases that we give, and we keep asking a lender whose last head
-    /// was unusable. Returns when the next renewal is due, on the monotonic clock.
-    pub fn request_due_renewals(&mut self, running: Duration) -> Option<Duration> {
+    /// was unusable. It also works out when the next renewal is due.
+    pub fn request_due_renewals(&mut self, running: Duration) {
         let mut next: Option<Duration> = None;
         for id in self.newest.values() {
             let Some(session) = self.live.get_mut(id) else {
@@ -741,13 +754,13 @@ impl Sessions {
 
             let mut due = session.renewed_at + interval;
             if due <= running {
-                session.needs_request = true;
+                session.request_sync();
                 self.changed.push(*id);
                 due = running + interval;
             }
             next = Some(next.map_or(due, |next| next.min(due)));
         }
-        next
+        self.next_renewal = next;
     }
 }
 
@@ -763,9 +776,72 @@ pub struct EndedSession {
 }
 
 impl Session {
+    /// Asks for a sync request, which goes out if this is the session that we use with its peer.
+    pub(crate) fn request_sync(&mut self) {
+        self.request.want();
+    }
+
+    /// Cancels a sync request, because an answer of ours is about to carry the same. A session that
+    /// has replaced others sends one request all the same.
+    pub(crate) fn replace_request_by_answer(&mut self) {
+        if self.phase == Phase::Unconfirmed {
+            self.phase = Phase::Syncing;
+            self.request.want();
+        } else {
+            self.request.cancel_wanted();
+        }
+    }
+
+    /// Records that we skipped entries of the peer because the disk was nearly full.
+    pub(crate) fn mark_entries_skipped(&mut self) {
+        self.has_skipped_entries = true;
+    }
+
+    /// Whether [`Self::request_sync`] has asked for a request that has not gone out.
+    pub(crate) const fn needs_request(&self) -> bool {
+        self.request.is_wanted()
+    }
+
+    /// Whether the other side has neither proved that it holds the keys, nor been rejected.
+    pub(crate) fn awaits_proof(&self) -> bool {
+        self.trust == Trust::Unproved
+    }
+
+    /// Why we have rejected the other side, if we have.
+    pub(crate) const fn objection(&self) -> Option<Objection> {
+        match self.trust {
+            Trust::Rejected(objection) => Some(objection),
+            Trust::Unproved | Trust::Authenticated => None,
+        }
+    }
+
+    /// Whether it uses the restore keys, and still waits for a restored side to offer its new log.
+    pub(crate) fn is_resuming(&self) -> bool {
+        self.phase == Phase::Resuming
+    }
+
+    /// Whether each head that we send here extends a lease of the peer.
+    pub(crate) const fn renews_leases(&self) -> bool {
+        self.renew_every.is_some()
+    }
+
+    /// Whether an answer with this head lacks entries that we had when we asked.
+    pub(crate) const fn is_from_older_copy(&self, head_sequence: u64) -> bool {
+        head_sequence < self.head_floor
+    }
+
     /// Whether a message with entries of our log was built in this session.
     pub(crate) const fn has_sent_entries(&self) -> bool {
-        self.sent > 0
+        self.send_window.has_sent_entries()
+    }
+
+    fn is_authenticated(&self) -> bool {
+        self.trust == Trust::Authenticated
+    }
+
+    /// Whether it is authenticated and carries syncs.
+    fn is_established(&self) -> bool {
+        self.is_authenticated() && !self.is_resuming()
     }
 
     /// Encodes the plaintext of this session's next message, and records the entries in it as sent.
@@ -791,8 +867,8 @@ impl Session {
         // This holds from our restore from a backup until we have received the peer's new log.
         let are_we_restored = incarnation.as_ref().is_some_and(Incarnation::awaits_peer);
 
-        let mut first = self.have.max(self.sent) + 1;
-        let entries = if self.objection.is_some() || (self.is_resuming && !are_we_restored) {
+        let mut first = self.send_window.next_to_send();
+        let entries = if self.objection().is_some() || (self.is_resuming() && !are_we_restored) {
             // The side that was not restored sends no entries until it has taken the other's offer.
             Vec::new()
         } else if are_we_restored {
@@ -803,11 +879,11 @@ impl Session {
             outgoing::load_entries(tx, relationship, first, self.entry_budget(first, answers))?
         };
 
-        self.sent = first - 1 + entries.len() as u64;
+        self.send_window.record_sent(first, entries.len());
         let mut sync = outgoing::build_sync(tx, relationship, entries)?;
         self.renewed_at = tx.now.running;
         if answers.is_none() {
-            self.have_at_request = self.have;
+            self.send_window.record_request();
             self.head_floor = if uses_restore_keys {
                 0
             } else {
@@ -815,7 +891,7 @@ impl Session {
             };
         }
 
-        if let Some(objection) = self.objection {
+        if let Some(objection) = self.objection() {
             return Ok(objection.to_bytes());
         }
         if !uses_restore_keys {
@@ -826,13 +902,13 @@ impl Session {
             // An acknowledgement of an ended log would mean nothing.
             sync.have.clear();
             sync.proof.clear();
-        } else if self.is_resuming {
+        } else if self.is_resuming() {
             sync = SyncMessage::empty();
         }
         // The offer announces our new log. A restored side sends it first, and the other side in
         // reply.
         let offer = match incarnation {
-            Some(incarnation) if are_we_restored || !self.is_resuming => {
+            Some(incarnation) if are_we_restored || !self.is_resuming() => {
                 incarnation.offer(own_log.log)
             }
             _ => None,
@@ -846,7 +922,7 @@ impl Session {
     /// A request before the peer's first acknowledgement has to be small, and only the first entry
     /// of a log may exceed its limit. In other messages, any single entry may.
     fn entry_budget(&self, first: u64, answers: Option<u64>) -> EntryBudget {
-        let is_first_request = answers.is_none() && !self.has_peer_position;
+        let is_first_request = answers.is_none() && !self.send_window.has_peer_position();
         if is_first_request {
             EntryBudget {
                 bytes: FIRST_BUDGET_BYTES,

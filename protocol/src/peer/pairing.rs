@@ -51,7 +51,7 @@ use self::{
 };
 use crate::{
     model::{
-        id::{InvitationId, Link, LogId, OutboundId, RelationshipId, RouteId},
+        id::{InvitationId, Link, LogId, Origin, OutboundId, RelationshipId, RouteId},
         limits::PENDING_LIFETIME,
         local_network::LocalPlace,
         refusal::Refusal,
@@ -93,8 +93,6 @@ pub struct Pairings {
     pairings: PairingTable,
     invitations: InvitationIndex,
     pub(crate) counter: CounterLimiter,
-    /// The disk is nearly full, so no stranger is admitted.
-    pub(crate) is_disk_low: bool,
     choices: by_offer::Choices,
     /// The invitations whose mailboxes are open.
     entrances: OpenInvitationMailboxes,
@@ -110,7 +108,7 @@ pub struct Pairings {
     /// The links of pairings that ended after showing their words, until the engine takes them.
     finished_links: Vec<Link>,
     /// The links that lead to private addresses.
-    pub(crate) places: BTreeMap<Link, LocalPlace>,
+    places: BTreeMap<Link, LocalPlace>,
 }
 
 /// Allows [`FIRSTS_PER_SECOND`] events in each second.
@@ -304,6 +302,21 @@ impl Pairings {
         self.tried_links.remove(&link);
         self.counter.origins.remove(&link);
         self.places.remove(&link);
+    }
+
+    /// Records which caller a link is from, for the counter's rate limit.
+    pub(crate) fn set_origin(&mut self, link: Link, origin: Origin) {
+        self.counter.origins.insert(link, origin);
+    }
+
+    /// Records that a link leads to a private address.
+    pub(crate) fn set_place(&mut self, link: Link, place: LocalPlace) {
+        self.places.insert(link, place);
+    }
+
+    /// The private address that a link leads to, if it does.
+    pub(crate) fn place_of(&self, link: Link) -> Option<&LocalPlace> {
+        self.places.get(&link)
     }
 
     /// Counts a stranger's first message, opening or request for a card, and returns whether it is

@@ -71,7 +71,8 @@ impl EngineState {
             return Ok(ChoiceStatus::Refused);
         };
 
-        let (id, scanned) = match self.pairings.accept_choice(tx, &invitation)? {
+        let is_disk_low = self.disk.is_low();
+        let (id, scanned) = match self.pairings.accept_choice(tx, &invitation, is_disk_low)? {
             Ok(begun) => begun,
             Err(verdict) => return Ok(verdict),
         };
@@ -104,7 +105,7 @@ impl EngineState {
         id: InvitationId,
     ) -> StepResult<()> {
         match self.pairings.decline(tx, id) {
-            Ok(Some((link, request))) if self.links.contains(&link) => {
+            Ok(Some((link, request))) if self.links.is_open(link) => {
                 self.decline_pairing(tx, link, &request)
             }
             Ok(_) | Err(StepError::Refused(_)) => {}

@@ -64,9 +64,9 @@ impl EngineState {
             customer,
             ask,
         };
-        let invitation =
-            self.pairings
-                .invite(tx, &self.reachable_addresses(), lifetime, invitee)?;
+        let invitation = self
+            .pairings
+            .invite(tx, &self.addresses.dialable(), lifetime, invitee)?;
         Ok(Invite::box_output(invitation))
     }
 
@@ -78,7 +78,7 @@ impl EngineState {
         at: CodeAddresses,
     ) -> StepResult<CodeView> {
         let ask = plan_ask(tx, ask, tx.wall())?;
-        let row = CodeRow::add(tx, &self.reachable_addresses(), at, ask)?;
+        let row = CodeRow::add(tx, &self.addresses.dialable(), at, ask)?;
         self.code_view(tx, row)
     }
 
@@ -94,7 +94,8 @@ impl EngineState {
     fn code_view(&self, tx: &mut Tx<'_>, row: CodeRow) -> StepResult<CodeView> {
         let code = row.to_code(tx)?;
         let our_addresses: Vec<_> = self
-            .listen_addresses
+            .addresses
+            .all()
             .iter()
             .filter_map(|address| parse_multiaddr(address))
             .collect();
@@ -188,7 +189,7 @@ impl EngineState {
         self.dispatch_wait_events(tx)?;
 
         if let Some(link) = link
-            && self.links.contains(&link)
+            && self.links.is_open(link)
             && !self.sessions.is_connected_or_connecting(peer)
         {
             self.send_hello(tx, &Relationship::load(tx, peer)?, link)?;

@@ -21,6 +21,9 @@ use crate::{
 /// disconnected well within the ten seconds below which it counts a connection as brief.
 const IDLE_AFTER: Duration = Duration::from_secs(2);
 
+/// The wait before sessions that were busy are checked again.
+const RECHECK_AFTER: Duration = Duration::from_millis(500);
+
 /// What kind of peer a session has. A full company ends sessions in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum GuestKind {
@@ -59,11 +62,18 @@ struct Candidate {
 impl Session {
     /// Whether the session is authenticated, and we have not asked its peer to disconnect.
     fn is_staying(&self) -> bool {
-        self.is_authenticated && !self.dismissal.is_sent
+        self.is_authenticated() && !self.dismissal.is_sent
     }
 }
 
 impl Sessions {
+    /// When to dismiss idle sessions next, on the monotonic clock. `None` unless this is a company
+    /// with a [`Self::surplus`].
+    pub(crate) fn next_dismissal_at(&self, links: usize) -> Option<Duration> {
+        let is_overfull = self.admits_all && self.surplus(links) > 0;
+        is_overfull.then_some(self.dismissals_resume_at)
+    }
+
     /// How many more sessions a company has to end to be within its limits. It is the larger of two
     /// excesses: authenticated sessions beyond [`IDLE_SESSIONS_MAX`], and `links` beyond
     /// [`SESSIONS_MAX`]. Sessions that were dismissed already are left out.
@@ -99,7 +109,7 @@ impl Sessions {
         let mut peers_with_spare = BTreeSet::new();
         let mut excess = Vec::new();
         for (id, session) in &self.live {
-            if session.is_authenticated && self.is_spare(*id) {
+            if session.is_authenticated() && self.is_spare(*id) {
                 let is_first_spare = peers_with_spare.insert(session.relationship);
                 if !is_first_spare {
                     excess.push(*id);
@@ -114,7 +124,7 @@ impl Sessions {
 
     /// Ranks the sessions in use, and returns those among the first `surplus` that can end now,
     /// each with its peer and that peer's kind. A session that is busy or still pairing is left
-    /// out. `classify` looks up a peer's kind.
+    /// out, and the next dismissal then waits a moment. `classify` looks up a peer's kind.
     ///
     /// Sessions rank by [`GuestKind`], and then the longest idle comes first. Among peers whose
     /// program does not read dismissals the newest session comes first, since any other such peer
@@ -130,7 +140,7 @@ impl Sessions {
             let Some(session) = self.live.get_mut(&id) else {
                 continue;
             };
-            if !session.is_staying() || session.is_resuming {
+            if !session.is_staying() || session.is_resuming() {
                 continue;
             }
 
@@ -140,8 +150,8 @@ impl Sessions {
             };
             session.dismissal.guest = Some((session.renewed_at, guest));
 
-            let is_idle = !session.has_request_in_flight
-                && !session.needs_request
+            let is_idle = !session.request.is_in_flight()
+                && !session.needs_request()
                 && running >= session.renewed_at + IDLE_AFTER;
             candidates.push(Candidate {
                 id,
@@ -155,12 +165,18 @@ impl Sessions {
         }
 
         candidates.sort_by_key(|session| (session.guest, session.newest_first, session.renewed_at));
-        Ok(candidates
+        let leaving: Vec<_> = candidates
             .into_iter()
             .take(surplus)
             .filter(|session| session.is_idle && session.guest != GuestKind::Pairing)
             .map(|session| (session.id, session.peer, session.guest))
-            .collect())
+            .collect();
+
+        self.dismissals_resume_at = running;
+        if leaving.len() < surplus {
+            self.dismissals_resume_at += RECHECK_AFTER;
+        }
+        Ok(leaving)
     }
 
     /// Seals a dismissal, which asks the peer to disconnect and return later, as the session's next
@@ -175,7 +191,7 @@ impl Sessions {
         let session = self.live.get_mut(&id)?;
         let counter = session.counter;
         session.counter += 1;
-        session.has_request_in_flight = true;
+        session.request.start();
         session.dismissal.is_sent = true;
         self.requests.insert(outbound_id, (id, counter));
 
@@ -196,6 +212,6 @@ impl Sessions {
     pub(crate) fn take_dismissed(&mut self, id: SessionRef) -> Option<RelationshipId> {
         let session = self.live.get_mut(&id)?;
         let was_dismissed = std::mem::take(&mut session.dismissal.is_sent);
-        (was_dismissed && !session.needs_request).then_some(session.relationship)
+        (was_dismissed && !session.needs_request()).then_some(session.relationship)
     }
 }

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_crypto::{ReplayWindow, Role, SessionInitiator, SessionKeys, session};
 
-use super::{DismissalState, Session, Sessions};
+use super::{DismissalState, Pairing, Phase, RequestSlot, SendWindow, Session, Sessions, Trust};
 use crate::{
     model::{
         codec::Coded,
@@ -34,14 +34,6 @@ const EVICTION_GRACE: Duration = Duration::from_secs(300);
 
 /// How long an initiator has for its first message, before the hello of another can evict it.
 const AUTHENTICATION_GRACE: Duration = Duration::from_secs(5);
-
-/// Whether a new session counts towards the limit for unconfirmed pairings. One that we initiated
-/// never does.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Pairing {
-    Pending,
-    Confirmed,
-}
 
 /// A hello of ours that waits for its answer.
 #[derive(Debug)]
@@ -282,12 +274,12 @@ impl Sessions {
         running: Duration,
     ) -> impl Ord + use<> {
         let is_arriving =
-            !session.is_authenticated && running < session.since + AUTHENTICATION_GRACE;
+            !session.is_authenticated() && running < session.since + AUTHENTICATION_GRACE;
         (
             !self.is_spare(id),
             is_arriving,
             session.is_safe_from_eviction(running),
-            session.is_authenticated,
+            session.is_authenticated(),
             session.renewed_at,
         )
     }
@@ -302,13 +294,11 @@ impl Sessions {
         keys: SessionKeys,
         running: Duration,
     ) {
-        let is_pending = pairing == Pairing::Pending;
-
         // An eavesdropper can replay a hello under any session id, but never prove it. Few unproved
         // sessions are kept, and they are evicted first.
         self.evict_if_at_limit(
             UNAUTHENTICATED_MAX,
-            |session| session.relationship == relationship && !session.is_authenticated,
+            |session| session.relationship == relationship && !session.is_authenticated(),
             running,
         );
         self.evict_if_at_limit(
@@ -316,8 +306,9 @@ impl Sessions {
             |session| session.relationship == relationship,
             running,
         );
-        if is_pending {
-            self.evict_if_at_limit(PENDING_SESSIONS_MAX, |session| session.is_pending, running);
+        if pairing == Pairing::Pending {
+            let is_pending = |session: &Session| session.pairing == Pairing::Pending;
+            self.evict_if_at_limit(PENDING_SESSIONS_MAX, is_pending, running);
         }
         self.evict_if_at_limit(SESSIONS_MAX, |_| true, running);
 
@@ -326,6 +317,11 @@ impl Sessions {
             .newest(relationship)
             .and_then(|used| self.live.get(&used))
             .map_or(running, |used| used.since);
+        let phase = if generation == RESTORE_GENERATION {
+            Phase::Resuming
+        } else {
+            Phase::Syncing
+        };
         let session = Session {
             relationship,
             generation,
@@ -333,25 +329,18 @@ impl Sessions {
             keys,
             counter: 0,
             window: ReplayWindow::default(),
-            is_authenticated: false,
-            has_request_in_flight: false,
-            needs_request: false,
-            have: 0,
-            sent: 0,
-            have_at_request: 0,
-            has_peer_position: false,
+            trust: Trust::Unproved,
+            phase,
+            pairing,
+            request: RequestSlot::default(),
+            send_window: SendWindow::default(),
             renew_every: None,
             lacks_head: false,
             renewed_at: running,
-            is_pending,
             since,
-            is_resuming: generation == RESTORE_GENERATION,
-            is_unconfirmed: false,
             has_skipped_entries: false,
             reports: 0,
-            objection: None,
             head_floor: 0,
-            has_forced_request: false,
             is_probed: false,
             dismissal: DismissalState::default(),
         };
@@ -362,7 +351,7 @@ impl Sessions {
 impl Session {
     /// Whether the session is authenticated, not dismissed, and younger than [`EVICTION_GRACE`].
     fn is_safe_from_eviction(&self, running: Duration) -> bool {
-        self.is_authenticated && !self.dismissal.is_sent && running < self.since + EVICTION_GRACE
+        self.is_authenticated() && !self.dismissal.is_sent && running < self.since + EVICTION_GRACE
     }
 }
 
@@ -371,7 +360,7 @@ mod tests {
     use allod_crypto::{AgreementIdentity, SecretKey};
 
     use super::*;
-    use crate::link::dialler::tests::Counting;
+    use crate::{link::dialler::tests::Counting, wire::doubt::Objection};
 
     fn peer(number: usize) -> RelationshipId {
         RelationshipId::from_bytes((number as u128).to_le_bytes())
@@ -411,6 +400,32 @@ mod tests {
         };
         sessions.insert(id, peer(number), 0, pairing, keys, running);
         sessions.mark_authenticated(id, 0);
+    }
+
+    #[test]
+    fn a_rejected_session_is_never_authenticated_again() {
+        let mut sessions = Sessions::default();
+        greet(&mut sessions, (1, 0), false, Duration::ZERO);
+        let id = sessions.newest(peer(1)).unwrap();
+
+        sessions.set_objection(id, Objection::NeedsYes);
+        assert!(!sessions.mark_authenticated(id, 0));
+        assert_eq!(sessions.peer_at_link(id.link), None);
+    }
+
+    #[test]
+    fn a_resumed_session_that_closed_others_sends_one_request_of_its_own() {
+        let mut sessions = Sessions::default();
+        greet(&mut sessions, (1, 0), false, Duration::ZERO);
+        greet(&mut sessions, (1, 1), false, Duration::ZERO);
+        let id = sessions.newest(peer(1)).unwrap();
+        sessions.finish_resuming(id, false);
+
+        let session = sessions.get_mut(id).unwrap();
+        session.replace_request_by_answer();
+        assert!(session.needs_request());
+        session.replace_request_by_answer();
+        assert!(!session.needs_request());
     }
 
     #[test]

@@ -159,10 +159,12 @@ impl Pairings {
     /// Begins a seller's pairing by the invitation in a person's choice of an offer. Returns the
     /// pairing's id and the invitation to dial. The inner `Err` is the status to report if nothing
     /// is to be dialled now: the pairing is under way or rate-limited, is complete, or has failed.
+    /// No stranger is admitted while the disk is nearly full.
     pub(crate) fn accept_choice(
         &mut self,
         tx: &mut Tx<'_>,
         invitation: &Invitation,
+        is_disk_low: bool,
     ) -> StepResult<Result<(InvitationId, Scanned), ChoiceStatus>> {
         let pairings = &self.pairings;
         self.choices
@@ -187,7 +189,7 @@ impl Pairings {
         };
 
         // Half of the capacity stays free for the invitations that our own person accepts.
-        let is_busy = self.is_disk_low || pairings.count(PairingQuota::Scanning) >= PENDING_MAX / 2;
+        let is_busy = is_disk_low || pairings.count(PairingQuota::Scanning) >= PENDING_MAX / 2;
         if is_busy || !allowance.try_take(rate, tx.now.running) {
             return Ok(Err(ChoiceStatus::Waiting));
         }

@@ -81,7 +81,7 @@ impl Task for MailboxesADay {
 #[derive(Default)]
 pub(crate) struct CounterLimiter {
     /// Where each incoming link came from.
-    pub(crate) origins: BTreeMap<Link, Origin>,
+    pub(super) origins: BTreeMap<Link, Origin>,
     /// Callers whose origin is unknown share one bucket. Only an opening that the overall limit
     /// admits adds an entry.
     per_origin: BTreeMap<Option<Origin>, TokenBucket>,
