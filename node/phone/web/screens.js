@@ -8,6 +8,8 @@ const REDIRECTS_MAX = 10;
 // `request` answers a request with its status, headers and body. Gives the functions that the shell needs.
 export function screens(request) {
   let [shown, pending, posts, look] = [new AbortController(), 0, 0, () => {}];
+  // Counts the news, since a screen that is still being built can't listen yet.
+  let news = 0;
 
   // Like `fetch`, but the app answers.
   async function ask(url, options = {}) {
@@ -63,6 +65,7 @@ export function screens(request) {
   // itself, and then returns true.
   async function go(url, options = {}, step = "pushState", handOver = () => false) {
     const [turn, isPost] = [++pending, options.method === "POST"];
+    const newsBefore = news;
     posts += isPost;
     document.body.ariaBusy = true;
     const answer = await ask(url, options).finally(() => (posts -= isPost));
@@ -90,7 +93,7 @@ export function screens(request) {
       replace: (url) => go(url, {}, "replaceState"),
       listen: (looks) => (look = looks)
     });
-    if (document.querySelector("[data-wait]")) look();
+    if (news !== newsBefore || document.querySelector("[data-wait]")) look();
     // A screen leaves by itself once the passphrase is needed again.
     const idle = setTimeout(look, 1000 * (parseInt(answer.headers.get("refresh")) || 86400));
     shown.signal.onabort = () => clearTimeout(idle);
@@ -122,7 +125,10 @@ export function screens(request) {
 
   return {
     open: (path, handOver) => go(path, {}, "replaceState", handOver),
-    look: () => look(),
+    look() {
+      news++;
+      look();
+    },
     isSending: () => posts > 0,
     // Nothing that was under way is shown afterwards.
     close: () => (pending++, shown.abort(), (look = () => {}))

@@ -232,3 +232,29 @@ fn the_phone_takes_back_a_shut_laptops_loan_until_it_is_blocked() {
         .shop
         .wait_for_value(STREET, &counter.customer(), ADDRESS[0].1);
 }
+
+/// The app's screens get an engine whose state changes after it has built the first screen, and
+/// before that is shown.
+#[test]
+#[ignore = "it needs the app: cargo xtask full phone"]
+fn news_that_comes_while_a_screen_is_built_reaches_that_screen() {
+    let counter = Counter::new();
+    let phone = counter.phone(0);
+    phone.go(&counter.site.url);
+    phone.find("main a[data-to]");
+
+    phone.run_script(
+        "const shell = document.querySelector('script[type=module]').src;
+         import(new URL('screens.js', shell)).then(({ screens }) => {
+           let state = 'Not reached';
+           const page = screens(async () => {
+             const screen = new TextEncoder().encode(`<main>${state}</main>`);
+             if (state != 'Confirmed') page.look();
+             state = 'Confirmed';
+             return [200, [], screen];
+           });
+           page.open('/');
+         });",
+    );
+    phone.wait_for_text("main", "Confirmed");
+}
