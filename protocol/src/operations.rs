@@ -7,6 +7,7 @@ pub mod checks;
 pub mod customer_list;
 pub(crate) mod feed_updates;
 pub mod fulfil;
+pub mod held_values;
 pub mod import;
 pub mod older_grants;
 pub mod peer_overview;

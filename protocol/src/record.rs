@@ -290,6 +290,16 @@ pub(crate) fn value_at_version(
     }
 }
 
+/// Where this version of a field came from. The version must exist.
+pub(crate) fn source_of_version(tx: &Tx<'_>, path: &FieldPath, version: u64) -> StepResult<String> {
+    let page = Page {
+        limit: 1,
+        after: Some((version + 1).to_string()),
+    };
+    let found = history(tx, path, &page)?.items.pop();
+    Ok(found.map(|field| field.source).unwrap_or_default())
+}
+
 fn to_field_view(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> StoreResult<FieldView> {
     Ok(FieldView::new(
         path.to_string(),

@@ -77,6 +77,7 @@ pub(crate) mod reassign;
 pub(crate) mod recalls;
 pub mod recipients;
 pub(crate) mod revocation;
+pub(crate) mod revocation_scope;
 pub(crate) mod status;
 pub mod summary;
 pub(crate) mod suspended;

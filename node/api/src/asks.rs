@@ -75,12 +75,19 @@ operations! {
     } -> Items<AskJson>, is_stable = true;
 
     /// One ask, with the exact values that would leave.
-    GET "/v1/asks/{id}" ShowAsk[id] -> AskDetailJson, is_stable = true;
+    GET "/v1/asks/{id}" ShowAsk[id] {
+        /// The `only` of an answer that is being considered. It decides `chosen`.
+        only: Vec<String>,
+        /// The record whose address that answer would lend, in place of the proposed one.
+        address: Option<String>,
+    } -> AskDetailJson, is_stable = true;
 
     /// Lends what was asked, or a part of it.
     POST "/v1/asks/{id}/answer" AnswerAsk[id] {
-        /// All that was asked unless given, optional selectors too, but nothing sensitive. It must
-        /// name something.
+        /// It must name something. Street, postcode and city together bring the other asked lines
+        /// of their address, and so does `contact/me/address`. Without it, all that was asked is
+        /// lent, optional selectors too, but nothing sensitive; that is refused if the ask has a
+        /// `namesake` or `site_denies`.
         only: Option<Vec<String>>,
         /// RFC 3339; as asked unless given.
         #[schema(value_type = Option<String>)]
@@ -170,6 +177,15 @@ json_structs! {
         #[serde(flatten)]
         ask: AskJson,
         values: Vec<FieldJson>,
+        /// While the ask waits for us: the selectors that an answer with the same `only` lends. The
+        /// preview of a code has none.
+        chosen?: Vec<String>,
+        /// While the ask waits for us: its selectors that have no value. Such a field can't be
+        /// lent, while a column can. An empty line of an address that can be lent is not listed.
+        missing?: Vec<String>,
+        /// When a grant that answers it now would lapse if the asker never heard from us again, if
+        /// that is before its end.
+        lapses?: Option<Time>,
         flags?: Vec<AskFlagJson>,
         /// The terms that they would go under, while the ask waits for us.
         under?: Option<TermsChoiceJson>,
@@ -236,6 +252,24 @@ json_structs! {
 }
 
 impl AskDetailJson {
+    /// An ask, with nothing about its answer.
+    #[must_use]
+    pub const fn new(ask: AskJson) -> Self {
+        Self {
+            ask,
+            values: Vec::new(),
+            chosen: Vec::new(),
+            missing: Vec::new(),
+            lapses: None,
+            flags: Vec::new(),
+            under: None,
+            alike: Vec::new(),
+            agent: None,
+            namesake: None,
+            site_denies: false,
+        }
+    }
+
     /// Whether the asker may be posing as somebody else, so that nothing is chosen for the person.
     #[must_use]
     pub const fn may_be_impostor(&self) -> bool {

@@ -31,8 +31,10 @@ json_structs! {
     /// What an ask has in addition if an assistant made it.
     pub struct AgentAskJson {
         runs_at: String,
-        /// For how long it asked. It gets 60 at most, unless the answer names an end.
+        /// For how long it asked.
         minutes: u64,
+        /// For how long it gets the values, unless the answer names an end. That is 60 at most.
+        default_minutes: u64,
     }
 
     /// A connected assistant.

@@ -37,7 +37,8 @@ operations! {
     /// there, and lends. It answers once that is stored, and `delivery` says how far it has come.
     /// The invitation of an unknown company is refused, since its words must be compared.
     POST "/v1/previews/{id}/check-in" CheckIn[id] {
-        /// The selectors of the request that are lent. Without any, nothing is.
+        /// The selectors of the request that are lent. Without any, nothing is. An address is
+        /// completed as in `POST /v1/asks/{id}/answer`.
         lend: Vec<String>,
         /// RFC 3339; as asked unless given.
         #[schema(value_type = Option<String>)]

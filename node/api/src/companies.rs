@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use allod_protocol::model::time::Timestamp;
 use allod_text::sender_names::name_key;
 
-use crate::{CorrectionJson, ImportedJson, Items, Means, OrText, Sender, Time, Word};
+use crate::{CorrectionJson, FieldJson, ImportedJson, Items, Means, OrText, Sender, Time, Word};
 
 /// The prefix of a company's id, unless the company is only a peer. A petname cannot contain `/`.
 pub const ID_PREFIX: &str = "company/";
@@ -51,6 +51,8 @@ operations! {
     GET "/v1/companies/{who}" ShowCompany[who] {
         /// Also finds what was taken off the list, and those who got no spending
         all: bool,
+        /// Adds `values` and `changed` to each item of `holds`.
+        values: bool,
     } -> CompanyJson;
 
     /// Adds a company, or says where the letters to a known one go, which confirms that recipient.
@@ -476,6 +478,14 @@ impl CompanyJson {
 states! {
     /// The evidence that a company knows the person.
     pub enum KnownBy { Mail = "mail", Bank = "bank", Typed = "typed", Peer = "peer" }
+
+    /// What a company was told of the person's move.
+    pub enum MoveNotice {
+        /// The move is still to come.
+        Announced = "announced",
+        /// The move has taken place, so the company has the present address.
+        Moved = "moved",
+    }
 }
 
 json_structs! {
@@ -490,5 +500,21 @@ json_structs! {
         lent: bool,
         /// `mail`, `bank`, `typed` or `peer`.
         by: Word<KnownBy> as String,
+        /// For the address of a company that was told of a move: `announced` before the move, and
+        /// `moved` after it.
+        move_notice?: Option<Word<MoveNotice>> as Option<String>,
+        /// If asked for: the person's details as they were when the company got them. One that she
+        /// entered only later has its first value.
+        values?: Vec<FieldJson>,
+        /// One of `values` has changed since.
+        changed?: bool,
+    }
+}
+
+impl HoldJson {
+    /// Whether this is the email address at which the company's mail arrives.
+    #[must_use]
+    pub fn is_email_from_mail(&self) -> bool {
+        self.by == KnownBy::Mail && self.what == "email"
     }
 }

@@ -7,6 +7,33 @@ use utoipa::ToSchema;
 
 use crate::Word;
 
+states! {
+    /// The refusals that an interface tells apart from the others with their code. Each compares
+    /// equal to its [`ErrorBody::id`].
+    pub enum ErrorId {
+        AlreadyRunning = "node-already-running",
+        BadOffer = "node-bad-offer",
+        BillKnown = "node-bill-known",
+        ImportCutShort = "node-import-cut-short",
+        InvitationNewer = "invitation-newer",
+        LetterUnconfirmed = "letter-unconfirmed",
+        NoDomain = "domain-none",
+        NothingToSend = "letter-nothing-to-send",
+        OfferAgainstTerms = "trade-offer-against-terms",
+        OwnReplyGuessed = "letter-own-guessed",
+        PeerTooOld = "peer-too-old",
+        SeveralCompanies = "node-several-companies",
+        SocketPathTooLong = "node-socket-path-too-long",
+        WrongPassphrase = "node-wrong-passphrase",
+    }
+}
+
+impl PartialEq<ErrorId> for String {
+    fn eq(&self, id: &ErrorId) -> bool {
+        self == id.as_str()
+    }
+}
+
 json_structs! {
     /// Why a request was not done.
     #[derive(Debug)]

@@ -2,7 +2,7 @@
 
 use allod_protocol::{model::path::Kind, sharing::gift::acceptance::Decision};
 
-use crate::{DeliveryJson, Items};
+use crate::{DeliveryJson, Items, OwedSumJson};
 
 operations! {
     /// Each giver and kind that has records or a decision, by name and kind.
@@ -14,6 +14,9 @@ operations! {
     /// The invoices that connected companies sent and we have not refused. Those to pay come first,
     /// by due date. Of each company, the newest 200 are listed.
     GET "/v1/invoices" ListInvoices -> Items<InvoiceJson>;
+
+    /// What is left to pay of the listed invoices that are due, and whose senders we have accepted.
+    GET "/v1/invoices/owed" SumInvoices -> OwedSumJson;
 
     /// Lets what this giver gave and will give of this kind count as our own. A company takes such
     /// gifts only from then on.

@@ -3,6 +3,7 @@
 pub use allod_protocol::step::command::Direction as GrantDirection;
 use allod_protocol::{
     model::{path::Selector, purpose::Purpose, time::Timestamp},
+    operations::held_values::{self, HeldValue},
     sharing::usage::totals::TotalsView,
     step::command::{
         Answer, Delivery, GrantState, GrantView, GrantedView, Mode, PurgeState, RevokedGrant,
@@ -19,6 +20,9 @@ operations! {
     /// Lends without being asked.
     POST "/v1/grants" Lend(
         peer: String,
+        /// Fields and columns. Street, postcode and city together stand for all seven lines of
+        /// their address, and so does `contact/me/address` unless a field has that path. A gift gets
+        /// no further lines, and for `contact/me/address` only those that have a value.
         selectors: Vec<String>,
         #[schema(value_type = String)]
         purpose: OrText<Purpose>,
@@ -41,9 +45,12 @@ operations! {
         /// The ids of older loans that end in the same step, such as those of
         /// `POST /v1/older-loans`.
         end: Vec<String>,
+        /// Adds no lines to a street, a postcode and a city. The holder then sees that address as
+        /// incomplete.
+        exact: bool,
     } -> GrantedJson, is_stable = true;
 
-    /// The exact values that would leave for a peer under these selectors.
+    /// The values that would leave if `POST /v1/grants` got these selectors.
     POST "/v1/preview" PreviewGrant(selectors: Vec<String>) {
         /// Who would get it. On a company's node it decides what leaves; without it, what anybody
         /// would get is shown.
@@ -51,8 +58,11 @@ operations! {
         /// Leaves out fields that are not there, or not for this peer; they are refused unless it
         /// is true.
         skip_missing: bool,
-        /// Shows a computed answer as `peer` was lent it, which may have been in an earlier month.
-        as_lent: bool,
+        /// The loan's mode. It is refused if the loan would be.
+        #[schema(value_type = Option<String>)]
+        mode: Option<Word<Mode>>,
+        /// As in `POST /v1/grants`.
+        exact: bool,
         /// The loan's purpose, by which an address is proposed.
         purpose: Option<String>,
         /// The record whose address the loan lends, in place of the proposed one.
@@ -99,6 +109,20 @@ operations! {
 
     /// Takes a grant back, durably, before it answers.
     POST "/v1/grants/{id}/revoke" RevokeGrant[id] -> RevokedJson, is_stable = true;
+
+    /// The values that a peer holds under our active and suspended grants, in the order of lending.
+    /// What was lent once has the value of that moment.
+    GET "/v1/peers/{name}/held" ListHeldValues[name] {
+        /// Only under the grants with these ids.
+        grants: Vec<String>,
+    } -> Items<HeldValueJson>;
+
+    /// What a peer would lose and keep if these selectors were taken back. A selector that is not
+    /// lent is skipped, and a field that is lent as a part of a column brings that column.
+    POST "/v1/peers/{name}/revoke/preview" PreviewRevocation[name] {
+        /// All that is lent to the peer where none is named.
+        selectors: Vec<String>,
+    } -> RevocationPreviewJson;
 
     /// How what is lent was used. It lists one peer after the other, and each page is in the order
     /// of time.
@@ -193,6 +217,12 @@ json_structs! {
         /// Grants of one lender with the same number lend the same address. It is absent for the
         /// first address that the holder was lent.
         address_number?: Option<u32> = Some(grant.address_number).filter(|number| *number > 0),
+        /// It is a running grant of ours that keeps a line of `contact/me` up to date, so that
+        /// another address can take its place.
+        can_replace_address?: bool,
+        /// It is a running grant of ours that lacks lines of its address, and no other gives the
+        /// holder that address whole for its purpose. Of several, only the oldest has this.
+        can_complete_address?: bool,
     }
 }
 
@@ -238,6 +268,31 @@ impl GrantJson {
 }
 
 json_structs! {
+    /// What a peer holds under one selector. If it has several of our addresses, each has its own
+    /// lines.
+    pub struct HeldValueJson from held: HeldValue {
+        selector: String,
+        /// For a line of `contact/me`: the record that fills it, if that is another one.
+        address?: Option<String>,
+        /// The open grants that lend it, oldest first.
+        grants: Vec<String>,
+        /// One of them is kept up to date. `field` then has the present value, and the grant's
+        /// `delivery` says whether that has arrived.
+        follows: bool,
+        /// Absent for a column, for an empty field, and for a value that we have removed since.
+        field?: Option<FieldJson>,
+    }
+
+    /// What a revocation would change.
+    pub struct RevocationPreviewJson from preview: held_values::RevocationPreview {
+        /// The selectors with which `POST /v1/peers/{name}/revoke` takes back exactly `ending`.
+        selectors: Vec<String>,
+        /// What the peer would lose.
+        ending: Vec<HeldValueJson>,
+        /// What it would still have.
+        staying: Vec<HeldValueJson>,
+    }
+
     /// How often a field was handed out to a purpose, in a period.
     pub struct UsedJson from used: UsedView {
         at: Time,

@@ -125,6 +125,11 @@ impl ImportedJson {
         self.format == Format::AppleHealth.as_str()
     }
 
+    /// Whether it is that of mail, whose senders were read.
+    pub fn is_mail(&self) -> bool {
+        self.format == "mail"
+    }
+
     /// Adds the answer for one more file.
     pub fn add(&mut self, file: &str, more: Self) {
         let sum =

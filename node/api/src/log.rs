@@ -35,6 +35,16 @@ operations! {
 states! {
     /// Which side wrote an entry: this node, or its peer.
     pub enum EntryDirection { Sent = "sent", Received = "received" }
+
+    /// The kinds of entries that an interface tells apart. Each compares equal to the `kind` of its
+    /// entries.
+    pub enum EntryName { Granted = "Granted", RightRequested = "RightRequested" }
+}
+
+impl PartialEq<EntryName> for String {
+    fn eq(&self, name: &EntryName) -> bool {
+        self == name.as_str()
+    }
 }
 
 json_structs! {

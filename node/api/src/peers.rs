@@ -377,6 +377,8 @@ impl DoubtJson {
     pub const APPROVED: &str = "doubt-claim-approved";
     /// Our loans to the peer have ended, because both sides were restored.
     pub const LOANS_ENDED: &str = "doubt-loans-ended";
+    /// The peer knows a newer state of this node, so this is an older copy.
+    pub const WE_ARE_OLDER: &str = "doubt-we-are-older";
     /// The peer believes our restore after a yes, or at the time `at`.
     pub const WE_ARE_PAUSED: &str = "doubt-we-are-paused";
     /// The peer believes our restore only after a yes, or through our domain.

@@ -7,7 +7,7 @@ use allod_protocol::{
     exchanges::rights::{
         Answered, Explanation, RequestState as EngineRequestState, RequestView, Right, Transfer,
     },
-    model::time::Timestamp,
+    model::{purpose::Purpose, time::Timestamp},
     operations::fulfil::parts::OpenRequest,
     peer::case::Case,
     step::command::Answer,
@@ -16,8 +16,8 @@ use serde_json::Value;
 
 pub use self::outcome::*;
 use crate::{
-    DeliveryJson, FieldJson, Items, LetterJson, LetterReply, Mailing, OrText, Time, Word,
-    deliveries_json, word::AskDirectionSchema,
+    DeliveryJson, FieldJson, GrantedJson, Items, LetterJson, LetterReply, Mailing, OrText, Time,
+    Word, deliveries_json, word::AskDirectionSchema,
 };
 
 operations! {
@@ -31,6 +31,23 @@ operations! {
 
     /// Our fields that the answer to a request brought, as they are now.
     GET "/v1/rights/{id}/values" ReadRightValues[id] -> Items<FieldJson>;
+
+    /// Lends those fields to another peer, once and as they are now. The first company's own ids
+    /// and conclusions are left out. Every 256 fields take a grant of their own.
+    POST "/v1/rights/{id}/lend" LendRightValues[id](
+        peer: String,
+        #[schema(value_type = String)]
+        purpose: OrText<Purpose>,
+    ) {
+        /// Kinds, records, fields or columns; all unless given. A sensitive field is lent only if
+        /// one of them names that field.
+        paths: Vec<String>,
+        /// RFC 3339.
+        #[schema(value_type = Option<String>)]
+        until: Option<OrText<Timestamp>>,
+        /// Shows what would be lent, and lends nothing.
+        dry_run: bool,
+    } -> LentRightValuesJson;
 
     /// The open requests to a company, each with the systems whose part it waits for.
     GET "/v1/parts" ListOpenRights { limit: Option<usize>, after: Option<String> }
@@ -102,6 +119,15 @@ json_enums! {
 }
 
 json_structs! {
+    /// What is lent of the fields that an answer brought.
+    pub struct LentRightValuesJson {
+        values: Vec<FieldJson>,
+        /// The columns that were left out because they are sensitive.
+        left_out?: Vec<String>,
+        /// The new grants. There are none in a dry run, or without values.
+        grants: Vec<GrantedJson>,
+    }
+
     /// One request.
     pub struct RequestJson {
         request: String,

@@ -16,9 +16,8 @@ use allod_protocol::{
         time::Timestamp,
         value::{Scalar, Value},
     },
-    operations::view::ListGrants,
     record::answers::{FixedAnswer, ListFixedAnswers},
-    step::command::{self, Direction, FieldView, GrantState, OnMissingField, Page},
+    step::command::{self, FieldView, OnMissingField},
 };
 use allod_search::Index;
 use jiff::civil::Date;
@@ -183,52 +182,6 @@ pub async fn add_to_preview(
             selector: Some(answer.selector()),
             ..answer_view(answer, value, as_of.start_of(as_of.first_day))
         });
-    }
-    Ok(())
-}
-
-/// Replaces each computed answer in the preview `views` by the value that was lent to `peer`, which
-/// may be that of an earlier month. An answer that the peer never got is left as it is.
-pub async fn replace_with_lent_values(
-    api: &Api,
-    peer: String,
-    selectors: &[Selector],
-    views: &mut Vec<FieldView>,
-) -> Reply<()> {
-    let answers: Vec<_> = ComputedAnswer::iter()
-        .filter(|answer| selectors.contains(&answer.selector()))
-        .collect();
-    if answers.is_empty() {
-        return Ok(());
-    }
-
-    let fixed = api.output(ListFixedAnswers).await?;
-    let list_grants = ListGrants {
-        direction: Some(Direction::Given),
-        peer: Some(peer),
-        page: Page::ALL,
-    };
-    let grants = api.output(list_grants).await?.items;
-
-    for answer in answers {
-        // The peer holds the last value that was stored up to the start of its newest active grant,
-        // or else of its newest grant.
-        let lent_at = grants
-            .iter()
-            .filter(|grant| grant.selectors.contains(&answer.selector()))
-            .max_by_key(|grant| (grant.state == GrantState::Active, grant.from))
-            .map(|grant| grant.from);
-        let lent = fixed
-            .iter()
-            .rfind(|fixed| fixed.answer == answer && Some(fixed.at) <= lent_at);
-
-        if let Some(lent) = lent {
-            views.retain(|view| view.path != answer.as_str());
-            views.push(FieldView {
-                selector: Some(answer.selector()),
-                ..fixed_view(api, lent)
-            });
-        }
     }
     Ok(())
 }

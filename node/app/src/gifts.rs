@@ -11,7 +11,7 @@ use allod_protocol::{
     step::command,
 };
 
-use self::invoices::list_invoices;
+use self::invoices::{list_invoices, sum_invoices};
 use crate::{
     index::with_index,
     server::{Api, Reply, Routes, input::parse_kind},
@@ -28,7 +28,8 @@ pub fn routes() -> Routes {
             one_gift,
             accept_gift,
             refuse_gift,
-            list_invoices
+            list_invoices,
+            sum_invoices
         ]
     )
 }

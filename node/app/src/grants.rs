@@ -4,16 +4,17 @@
 use std::time::Duration;
 
 use allod_api::{
-    FieldJson, GaveBackJson, GiveBack, GrantDetailJson, GrantJson, GrantedJson, Items, Lend,
-    ListGrants, ListOlderLoans, ListUses, PreviewGrant, RevokeGrant, ShowAccess, ShowGrant,
-    ShowUseTotals, UsedJson, convert_all, deliveries_json,
+    FieldJson, GaveBackJson, GiveBack, GrantDetailJson, GrantJson, GrantedJson, HeldValueJson,
+    Items, Lend, ListGrants, ListHeldValues, ListOlderLoans, ListUses, PreviewGrant,
+    PreviewRevocation, RevocationPreviewJson, RevokeGrant, ShowAccess, ShowGrant, ShowUseTotals,
+    UsedJson, convert_all, deliveries_json,
 };
 use allod_protocol::{
     model::{
-        path::FieldPath,
+        path::{FieldPath, Selector},
         postal::{self, Line},
     },
-    operations::{older_grants::ListOlderGrants, view},
+    operations::{held_values, older_grants::ListOlderGrants, view},
     sharing::{terms::choice::PlannedGrant, usage::totals::ReadUseTotals},
     step::command::{self, GrantState, GrantView, Lending, Mode, OnMissingField, Page},
 };
@@ -36,6 +37,8 @@ pub fn routes() -> Routes {
             grants,
             preview,
             older_loans,
+            list_held_values,
+            preview_revocation,
             grant_detail,
             revoke = |RevokeGrant { id }| Ok(command::RevokeGrant { grant: id }),
             give_back,
@@ -47,9 +50,10 @@ pub fn routes() -> Routes {
 }
 
 /// Handles `POST /v1/grants`.
-async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
-    let selectors = parse_selectors(&request.selectors)?;
-    let mode = require_mode_for(request.mode.as_ref(), [&selectors, &[]])?;
+pub async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
+    let named = parse_selectors(&request.selectors)?;
+    let mode = require_mode_for(request.mode.as_ref(), [&named, &[]])?;
+    let selectors = resolve_selectors(&api, named, mode, request.exact).await?;
     let lending = Lending {
         peer: request.peer,
         selectors,
@@ -80,16 +84,61 @@ async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
     Ok(granted.into())
 }
 
+/// The selectors that a grant lends if its request has `named` these.
+///
+/// `contact/me/address` stands for the lines of the home address, unless a field has that path. An
+/// address gets the lines that it lacks, unless the request `is_exact`. A gift can't be taken back,
+/// so it never has a line that was not named or that is filled in later.
+async fn resolve_selectors(
+    api: &Api,
+    mut named: Vec<Selector>,
+    mode: Mode,
+    is_exact: bool,
+) -> Reply<Vec<Selector>> {
+    let is_gift = mode == Mode::Give;
+    if named.iter().any(postal::is_whole) {
+        let filled = load_home_fields(api).await?;
+        if !filled.iter().any(postal::is_whole) {
+            let mut lines = postal::own_selectors();
+            lines.retain(|line| !is_gift || filled.contains(line));
+            named = postal::expand_whole(&named, &lines);
+        }
+    }
+
+    if is_gift || is_exact {
+        return Ok(named);
+    }
+    Ok(postal::widen(&named))
+}
+
+/// The fields of `contact/me` that have a value.
+async fn load_home_fields(api: &Api) -> Reply<Vec<Selector>> {
+    let home = postal::home();
+    let list = command::List {
+        kind: None,
+        record: Some(home.clone()),
+        from: None,
+        page: Page::ALL,
+    };
+    let records = api.find(list).await?.into_iter().flat_map(|all| all.items);
+    let names = records.flat_map(|record| record.fields);
+    Ok(names
+        .filter_map(|name| format!("{home}/{name}").parse().ok())
+        .collect())
+}
+
 /// Handles `POST /v1/older-loans`.
 async fn older_loans(api: Api, request: ListOlderLoans) -> Reply<Items<GrantJson>> {
-    let selectors = parse_selectors(&request.selectors)?;
+    let named = parse_selectors(&request.selectors)?;
     let mode = request.mode.and_then(|mode| mode.known());
+    let mode = mode.unwrap_or(Mode::Follow);
+    let selectors = resolve_selectors(&api, named, mode, false).await?;
     let list = ListOlderGrants {
         peer: request.peer,
         selectors,
         purpose: addresses::parse_loan_purpose(Some(&request.purpose)),
         until: parse_optional_timestamp(&request.until)?,
-        mode: mode.unwrap_or(command::Mode::Follow),
+        mode,
         address: addresses::parse_choice(request.address.as_deref())?,
     };
     let older = api.output(list).await?;
@@ -119,13 +168,14 @@ async fn grants(api: Api, request: ListGrants) -> Reply<Items<GrantJson>> {
 }
 
 /// Handles `POST /v1/preview`, which shows the values that a grant of these selectors would
-/// disclose. With `as_lent`, computed answers have the value that the peer already holds.
+/// disclose.
 async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
     let PreviewGrant {
         peer,
         selectors: texts,
         skip_missing,
-        as_lent,
+        mode,
+        exact,
         purpose,
         address,
     } = request;
@@ -134,7 +184,9 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
     } else {
         OnMissingField::Refuse
     };
-    let requested = parse_selectors(&texts)?;
+    let named = parse_selectors(&texts)?;
+    let mode = require_mode_for(mode.as_ref(), [&named, &[]])?;
+    let requested = resolve_selectors(&api, named, mode, exact).await?;
 
     // The engine knows only stored fields. It also gets an empty request, which it refuses.
     let mut stored = requested.clone();
@@ -143,7 +195,7 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
     if !stored.is_empty() || requested.is_empty() {
         fields = api
             .output(view::Preview {
-                peer: peer.clone(),
+                peer,
                 selectors: stored,
                 missing,
                 purpose: addresses::parse_loan_purpose(purpose.as_deref()),
@@ -155,14 +207,25 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
     if let Some(preview) = api.host.hooks.preview {
         preview(&api, missing, &requested, &mut fields).await?;
     }
-
-    if let Some(peer) = peer
-        && as_lent
-        && let Some(replace) = api.host.hooks.preview_as_lent
-    {
-        replace(&api, peer, &requested, &mut fields).await?;
-    }
     Ok(Items::single_page(fields))
+}
+
+/// Handles `GET /v1/peers/{name}/held`.
+async fn list_held_values(api: Api, request: ListHeldValues) -> Reply<Items<HeldValueJson>> {
+    let list = held_values::ListHeldValues {
+        peer: request.name,
+        grants: request.grants,
+    };
+    Ok(Items::single_page(api.output(list).await?))
+}
+
+/// Handles `POST /v1/peers/{name}/revoke/preview`.
+async fn preview_revocation(api: Api, request: PreviewRevocation) -> Reply<RevocationPreviewJson> {
+    let preview = held_values::PreviewRevocation {
+        peer: request.name,
+        selectors: parse_selectors(&request.selectors)?,
+    };
+    Ok(api.output(preview).await?.into())
 }
 
 /// Handles `GET /v1/grants/{id}`.

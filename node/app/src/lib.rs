@@ -14,6 +14,7 @@ extern crate allod_messages;
 pub mod server;
 
 pub mod addresses;
+mod ask_answers;
 pub mod asks;
 pub mod books;
 mod breaches;

@@ -2,6 +2,7 @@
 
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod answers;
+mod lending;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod parts;
 pub mod routes;

@@ -2,11 +2,11 @@
 //! loan's, or lends the lines that a loan lacks.
 
 use allod_api::{
-    AddressesJson, AskJson, CompleteAddress, FieldJson, GrantDirection, GrantJson, ListAddresses,
-    ListGrants, PreviewGrant, ReplaceAddress, SavedAddressJson,
+    AddressesJson, AskJson, CompleteAddress, GrantDirection, GrantJson, ListAddresses, ListGrants,
+    PreviewGrant, ReplaceAddress, SavedAddressJson,
 };
 use allod_messages::{
-    fields::{ME, is_home_line, loans_following_address, loans_to_complete},
+    fields::{ME, is_home_line},
     plain,
 };
 use allod_protocol::model::refusal::Refusal;
@@ -66,25 +66,6 @@ pub async fn addresses(session: &Session, args: AddressesArgs) -> CliResult {
     }
 }
 
-/// Replaces the lines of the address among the `values` that an ask would get by those of `record`.
-pub async fn put_into_values(
-    session: &Session,
-    ask: &AskJson,
-    record: &str,
-    values: &mut Vec<FieldJson>,
-) -> CliResult {
-    let asked = ask.selectors.iter().map(|asked| asked.selector.as_str());
-    let lines = Vec::from_iter(asked.filter(|selector| is_home_line(selector)));
-    if lines.is_empty() {
-        return Ok(());
-    }
-
-    let request = PreviewGrant::new(&lines).address(record).skip_missing(true);
-    values.retain(|value| !is_home_line(&value.path));
-    values.extend(session.call(request).await?.items);
-    Ok(())
-}
-
 /// Fails if lines of her home are `missing` from a new loan only because it would lend another
 /// address: the `chosen` one, or else the one that is proposed for this ask.
 pub async fn explain_missing_lines(
@@ -113,7 +94,7 @@ pub async fn explain_missing_lines(
     if record != ME {
         // The node's refusal names what is wrong with that address.
         session
-            .call(PreviewGrant::new(&lines).address(record))
+            .call(PreviewGrant::new(&lines).address(record).exact(true))
             .await?;
     }
     Ok(())
@@ -144,17 +125,17 @@ async fn load_loans(session: &Session, peer: &str) -> CliResult<Vec<GrantJson>> 
 /// The loan to this peer whose address is to be replaced. If several keep an address up to date,
 /// `id` must name one.
 async fn choose_loan(session: &Session, peer: &str, id: Option<&str>) -> CliResult<GrantJson> {
-    let given = load_loans(session, peer).await?;
-    let mut loans = loans_following_address(&given);
+    let mut loans = load_loans(session, peer).await?;
+    loans.retain(|loan| loan.can_replace_address);
     if let Some(id) = id {
         loans.retain(|loan| loan.grant.starts_with(id) || id.starts_with(&loan.grant));
     }
 
     match loans.as_slice() {
-        [loan] => Ok((*loan).clone()),
+        [loan] => Ok(loan.clone()),
         [] => Err(CliError::usage(msg!("address-no-loan", peer))),
         _ => {
-            eprint_line(&render_table(tabulate(loans, grants::summary_row)));
+            eprint_line(&render_table(tabulate(&loans, grants::summary_row)));
             Err(CliError::usage(msg!("address-which-loan", peer)))
         }
     }
@@ -168,7 +149,7 @@ async fn complete(
     consent: Consent,
 ) -> CliResult {
     let loans = load_loans(session, peer).await?;
-    let Some(loan) = loans_to_complete(&loans).into_iter().next() else {
+    let Some(loan) = loans.iter().find(|loan| loan.can_complete_address) else {
         return print_message(msg!("address-lacks-nothing", peer));
     };
 

@@ -10,14 +10,13 @@ use allod_api::{
     ShowPeer, TermsChoiceJson, Text, WithdrawAsk, Word, value_text,
 };
 use allod_messages::{
-    fields::{address_around, is_in_filled_address, with_address_lines},
+    fields::{address_around, as_strs},
     for_shell, plain,
     terms::mode_id,
 };
 use allod_protocol::{
     model::{
         limits::{AGENT_GRANT_DURATION, AGENT_GRANT_DURATION_MAX},
-        postal,
         refusal::{Code, Refusal},
     },
     step::command::AskState,
@@ -252,7 +251,8 @@ const fn state_id(state: AskState) -> &'static str {
 
 /// Prints an ask with its terms, the values that it would get, and how to answer it.
 async fn show_ask(session: &Session, id: &str) -> CliResult {
-    let detail = session.call_or_print_json(ShowAsk::new(id)).await?;
+    let request = ShowAsk::new(id);
+    let detail = session.call_or_print_json(&request).await?;
     let ask = &detail.ask;
     print_properties(&detail_row(ask))?;
     print_lines(terms_choice_lines(
@@ -268,9 +268,10 @@ async fn show_ask(session: &Session, id: &str) -> CliResult {
         ask,
         mut values,
         agent,
+        missing,
         ..
-    } = offer_similar_values(session, detail, prompt::has_terminal()).await?;
-    let unset = selectors_without_value(&ask, &values);
+    } = offer_similar_values(session, request, detail, prompt::has_terminal()).await?;
+    let unset = as_strs(&missing);
     values.extend(unset.iter().map(|selector| placeholder_field(selector)));
 
     if !values.is_empty() {
@@ -306,9 +307,11 @@ fn suggest_answer_command(ask: &AskJson, unset: &[&str]) -> CliResult {
     print_paragraph(msg!(id, ask = &ask.ask, lent = options))
 }
 
-/// Offers to copy a similar value into each missing field. Returns the updated ask.
+/// Offers to copy a similar value into each missing field. Returns the updated ask, for which it
+/// sends the `request` again.
 async fn offer_similar_values(
     session: &Session,
+    mut request: ShowAsk,
     detail: AskDetailJson,
     may_ask: bool,
 ) -> CliResult<AskDetailJson> {
@@ -345,7 +348,8 @@ async fn offer_similar_values(
     }
 
     session.call_raw(SetFields::new(items)).await?;
-    session.call(ShowAsk::new(&ask.ask)).await
+    request.id.clone_from(&ask.ask);
+    session.call(request).await
 }
 
 fn is_open_and_incoming(ask: &AskJson) -> bool {
@@ -373,23 +377,6 @@ fn is_preselected(ask: &AskJson, selector: &str) -> bool {
     ask.selectors
         .iter()
         .any(|item| item.selector == selector && item.required && !item.delicate)
-}
-
-/// Returns the selectors of an open incoming ask that have no value here.
-fn selectors_without_value<'a>(ask: &'a AskJson, values: &[FieldJson]) -> Vec<&'a str> {
-    if !is_open_and_incoming(ask) {
-        return Vec::new();
-    }
-
-    let asked = requested_selectors(ask).collect_vec();
-    let has_value = |selector: &str| values.iter().any(|value| selector_of(value) == selector);
-    asked
-        .iter()
-        .copied()
-        .filter(|selector| {
-            !has_value(selector) && !is_in_filled_address(selector, &asked, has_value)
-        })
-        .collect()
 }
 
 /// The selectors of an ask that can be lent now.
@@ -446,7 +433,10 @@ pub struct AnswerArgs {
 pub async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
     let consent = args.consent;
     let until = args.until.parse_future()?;
-    let detail = session.call(ShowAsk::new(&args.ask)).await?;
+    let request = ShowAsk::new(&args.ask)
+        .only(&args.only)
+        .address(args.address.as_deref());
+    let detail = session.call(&request).await?;
 
     // An ask that has ended is refused before any question.
     if detail.ask.state != AskState::Open {
@@ -495,14 +485,15 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
         return Err(CliError::failed(Code::Conflict, message));
     }
 
+    let detail = offer_similar_values(session, request, detail, consent.will_prompt()).await?;
+    let chosen = choose_selectors(&detail, &args).await?;
     let AskDetailJson {
-        ask, mut values, ..
-    } = offer_similar_values(session, detail, consent.will_prompt()).await?;
-    if let Some(record) = &args.address {
-        addresses::put_into_values(session, &ask, record, &mut values).await?;
-    }
-    let unset = selectors_without_value(&ask, &values);
-    let chosen = choose_selectors(&ask, &unset, args.only, consent).await?;
+        ask,
+        mut values,
+        missing,
+        ..
+    } = detail;
+    let unset = as_strs(&missing);
     if chosen.is_empty() {
         return Err(CliError::usage(msg!("cli-nothing-chosen", ask = args.ask)));
     }
@@ -668,27 +659,27 @@ fn eprint_ask_summary(ask: &AskJson) {
     eprint_line("");
 }
 
-/// Returns the selectors to lend: those in `--only`, or else the required ones and those that the
-/// person confirms.
-///
-/// Optional and delicate selectors need a confirmation. An optional field without a value is left
-/// out with a note.
-pub async fn choose_selectors(
-    ask: &AskJson,
-    unset: &[&str],
-    mut only: Vec<String>,
-    consent: Consent,
-) -> CliResult<Vec<String>> {
-    let asked = requested_selectors(ask).collect_vec();
-    if !only.is_empty() {
-        if !asked.contains(&postal::WHOLE) {
-            only = with_address_lines(&only, |line| asked.contains(&line));
-        }
-        let mut whole = allod_messages::fields::with_whole_addresses(&only);
-        whole.retain(|selector| only.contains(selector) || asked.contains(&selector.as_str()));
-        return Ok(whole);
+/// Returns the selectors to lend. With `--only` or `--yes` the node has chosen them, and otherwise
+/// the person is asked.
+async fn choose_selectors(detail: &AskDetailJson, args: &AnswerArgs) -> CliResult<Vec<String>> {
+    if !args.only.is_empty() {
+        return Ok(detail.chosen.clone());
+    }
+    if !args.consent.yes {
+        return ask_for_selectors(detail, args.consent).await;
     }
 
+    for item in detail.ask.selectors.iter().filter(|item| item.delicate) {
+        eprint_unless_json(msg!("answer-delicate-left-out", selector = &item.selector));
+    }
+    Ok(detail.chosen.clone())
+}
+
+/// Returns the required selectors, and the optional and sensitive ones that the person confirms. An
+/// optional field without a value is left out with a note.
+async fn ask_for_selectors(detail: &AskDetailJson, consent: Consent) -> CliResult<Vec<String>> {
+    let ask = &detail.ask;
+    let asked = requested_selectors(ask).collect_vec();
     let mut chosen: Vec<String> = Vec::new();
     for item in &ask.selectors {
         let selector = item.selector.as_str();
@@ -709,21 +700,16 @@ pub async fn choose_selectors(
         } else {
             "address-optional-ask".into()
         };
-        if needs_prompt && is_field(selector) && unset.contains(&selector) {
+        if needs_prompt && is_field(selector) && detail.missing.contains(&item.selector) {
             eprint_message(msg!("answer-left-out", selector));
             continue;
         }
 
-        let is_chosen = match (item.delicate, consent.yes) {
-            (true, true) => {
-                eprint_unless_json(msg!("answer-delicate-left-out", selector));
-                false
-            }
-            (true, false) => ask_yes_no(msg!("answer-delicate-ask", selector)).await?,
-            (false, true) => true,
-            (false, false) => item.required || ask_yes_no(question).await?,
+        let is_chosen = if item.delicate {
+            ask_yes_no(msg!("answer-delicate-ask", selector)).await?
+        } else {
+            item.required || ask_yes_no(question).await?
         };
-
         if is_chosen {
             chosen.push(selector.to_owned());
         }
@@ -758,7 +744,7 @@ async fn answer_assistant(
     let now = time_text::now();
     let consent = args.consent;
 
-    let default_end = now.after(Duration::from_secs(60 * agent.minutes).min(AGENT_GRANT_DURATION));
+    let default_end = now.after(Duration::from_secs(60 * agent.default_minutes));
     let end = until.unwrap_or(default_end);
     if end > now.after(AGENT_GRANT_DURATION_MAX) {
         return Err(Refusal::AgentTerms {
@@ -775,10 +761,8 @@ async fn answer_assistant(
         ));
     }
 
-    let mut only = choose_selectors(ask, &[], args.only.clone(), consent).await?;
-    only.retain(|path| {
-        args.only.contains(path) || detail.values.iter().any(|value| value.path == *path)
-    });
+    let mut only = choose_selectors(detail, &args).await?;
+    only.retain(|path| args.only.contains(path) || !detail.missing.contains(path));
     if only.is_empty() {
         return Err(CliError::usage(msg!("cli-nothing-chosen", ..facts)));
     }

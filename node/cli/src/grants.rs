@@ -9,22 +9,15 @@ pub(crate) mod revoke;
 use std::collections::BTreeMap;
 
 use allod_api::{
-    CopyAccess, DeliveryJson, FieldJson, GrantDetailJson, GrantDirection, GrantJson, GrantedJson,
-    Lend, ListGrants, ListOlderLoans, ListRecords, ListUses, OptionalWord, PreviewGrant,
+    CopyAccess, DeliveryJson, EntryName, FieldJson, GrantDetailJson, GrantDirection, GrantJson,
+    GrantedJson, Lend, ListGrants, ListOlderLoans, ListUses, OptionalWord, PreviewGrant,
     RevokedJson, ShowGrant, ShowPeer, UsedJson, Word, placeholder_id,
 };
-use allod_messages::{
-    Facts,
-    delivery::Progress,
-    fields::{sources_of, with_address_lines},
-    for_shell,
-    terms::mode_id,
-};
+use allod_messages::{Facts, delivery::Progress, fields::sources_of, for_shell, terms::mode_id};
 use allod_protocol::{
     model::{
         answer::SOURCE_COMPUTED,
         limits::{LEASE_MAX, LEASE_MIN, PREVIEW_MAX_VALUES},
-        postal,
         time::Timestamp,
     },
     step::command::{Delivery, GrantState, Mode, PurgeState, UnconfirmedPurge},
@@ -39,8 +32,8 @@ use crate::{
         CliError, CliResult, Consent, PagingArgs, Row, Session, Table,
         arguments::{SinceArg, UntilArg},
         formatting::{
-            self, check_answer_mode, describe_subject, format_end_time, format_value_to_share,
-            parse_duration_option, parse_purpose, print_delivery_statuses, safe_text, short_id,
+            self, describe_subject, format_end_time, format_value_to_share, parse_duration_option,
+            parse_purpose, print_delivery_statuses, safe_text, short_id,
         },
         row::{print_table, tabulate},
         screen::{
@@ -81,15 +74,8 @@ impl GrantArgs {
 }
 
 /// Lends selectors to a peer, after a preview of the values and a confirmation.
-pub async fn grant(session: &Session, mut args: GrantArgs) -> CliResult {
+pub async fn grant(session: &Session, args: GrantArgs) -> CliResult {
     let is_gift = args.is_gift();
-    if args.selectors.iter().any(|text| text == postal::WHOLE) {
-        args.selectors = resolve_whole_address(session, &args).await?;
-    }
-    if !is_gift {
-        args.selectors = allod_messages::fields::with_whole_addresses(&args.selectors);
-    }
-
     let consent = args.consent;
     let mode = args.mode.as_deref();
     let purpose = parse_purpose(&args.purpose)?;
@@ -103,8 +89,6 @@ pub async fn grant(session: &Session, mut args: GrantArgs) -> CliResult {
         )));
     }
 
-    // A wrong mode is refused before the values are shown under it.
-    check_answer_mode(mode, &args.selectors)?;
     if !consent.yes || !is_json() {
         // An unknown peer is refused before the values are shown.
         let peer = session.call(ShowPeer::new(&args.peer)).await?;
@@ -116,6 +100,7 @@ pub async fn grant(session: &Session, mut args: GrantArgs) -> CliResult {
         let request = PreviewGrant::new(&args.selectors)
             .peer(&args.peer)
             .purpose(purpose.as_str())
+            .mode(mode.map(Word::parse))
             .address(args.address.as_deref());
         let preview = session.call(request).await?;
         consent.require_obtainable()?;
@@ -162,23 +147,6 @@ pub async fn grant(session: &Session, mut args: GrantArgs) -> CliResult {
         }
     }
     print_granted(answer)
-}
-
-/// Replaces `contact/me/address` with the lines of the home address, unless a field has that path.
-/// A gift has only the lines that have a value.
-async fn resolve_whole_address(session: &Session, args: &GrantArgs) -> CliResult<Vec<String>> {
-    let home = postal::home().to_string();
-    let records = session.call(ListRecords::new().prefix(&home)).await?.items;
-    let names = records.iter().flat_map(|record| &record.fields);
-    let own: Vec<String> = names.map(|name| format!("{home}/{name}")).collect();
-
-    let has_value = |path: &str| own.iter().any(|field| field == path);
-    if has_value(postal::WHOLE) {
-        return Ok(args.selectors.clone());
-    }
-
-    let is_wanted = |line: &str| !args.is_gift() || has_value(line);
-    Ok(with_address_lines(&args.selectors, is_wanted))
 }
 
 /// The peer that would hold a grant, as its preview names it.
@@ -543,7 +511,7 @@ async fn show_grant(session: &Session, id: &str) -> CliResult {
         .iter()
         .map(|report| report.count)
         .fold(0, u64::saturating_add);
-    if shown_uses < grant.uses || entries.iter().all(|entry| entry.kind != "Granted") {
+    if shown_uses < grant.uses || entries.iter().all(|entry| entry.kind != EntryName::Granted) {
         print_message(msg!("loan-older-entries", peer = for_shell(&grant.peer)))?;
     }
     Ok(())

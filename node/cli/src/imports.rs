@@ -321,7 +321,7 @@ fn print_next_step(args: &ImportArgs, answer: &ImportedJson) -> CliResult {
     if args.dry_run {
         return print_message("import-dry");
     }
-    if answer.format == "mail" {
+    if answer.is_mail() {
         return print_message("companies-next-list");
     }
     if answer.is_health() {

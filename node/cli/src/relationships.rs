@@ -53,6 +53,7 @@ async fn preview_suspended_grants(
         let request = PreviewGrant::new(&grant.selectors)
             .peer(peer)
             .address(grant.address_record())
+            .exact(true)
             .skip_missing(true);
         let values = session.call(request).await?.items;
         let until = grant.until.timestamp();

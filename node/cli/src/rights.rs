@@ -5,9 +5,9 @@ mod outcome;
 use std::path::PathBuf;
 
 use allod_api::{
-    ADDRESS_PATH, AddLetterStep, AnswerRight, ExplanationJson, ListRights, OrText, OutcomeWord,
-    RequestDirection, RequestJson, RequestRight, RequestState, RightWord, SentRequestJson,
-    ShowCompany, ShowPeer, ShowRight, StepKind, WithdrawRight,
+    ADDRESS_PATH, AddLetterStep, AnswerRight, ErrorId, ExplanationJson, ListRights, OrText,
+    OutcomeWord, RequestDirection, RequestJson, RequestRight, RequestState, RightWord,
+    SentRequestJson, ShowCompany, ShowPeer, ShowRight, StepKind, WithdrawRight,
 };
 use allod_messages::{Facts, plain};
 use allod_protocol::step::command::{DeliveryObstacle, PeerState};
@@ -203,7 +203,7 @@ async fn send_request(session: &Session, mut args: RequestArgs) -> CliResult {
         confirm_request(session, &request, is_by_id, args.consent).await?;
         request.who.clone_from(relationship);
         match session.call_raw(&request).await {
-            Err(CliError::Failed(failure)) if failure.id == "peer-too-old" => {}
+            Err(CliError::Failed(failure)) if failure.id == ErrorId::PeerTooOld => {}
             answer => {
                 print_sent(&answer?, "rights-requested")?;
                 return args

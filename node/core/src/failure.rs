@@ -164,6 +164,8 @@ allod_protocol::refusals! {
 
     /// A computed answer lacks its inputs. `missing` names the data that is missing.
     AnswerLacks { path: Text, missing: Text } = "node-answer-lacks", NotFound;
+    /// An answer names no selectors, and its asker may be posing as somebody else.
+    MayBeImpostor { peer: Text, ask: Text } = "node-may-be-impostor", Conflict;
 
     // Assistants and other callers.
     /// The request needs the passphrase, because an assistant is connected.

@@ -11,11 +11,6 @@ pub const HOOKS: Hooks = Hooks {
     preview: Some(|api, missing, selectors, views| {
         Box::pin(computed::add_to_preview(api, selectors, missing, views))
     }),
-    preview_as_lent: Some(|api, peer, selectors, views| {
-        Box::pin(computed::replace_with_lent_values(
-            api, peer, selectors, views,
-        ))
-    }),
     before_lending: Some(|api, selectors| Box::pin(computed::answers_to_lend(api, selectors))),
     describe_ask: Some(|api, ask, detail| {
         Box::pin(assistants::routes::describe_ask(api, ask, detail))

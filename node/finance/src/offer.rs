@@ -18,8 +18,8 @@ use std::time::Duration;
 use allod_protocol::{
     model::{
         limits::{OFFER_LIFETIME_MAX, SHORT_TEXT_MAX_BYTES},
-        path::FieldPath,
-        postal::{self, Line},
+        path::{FieldPath, Selector},
+        postal,
         purpose::Purpose,
         relay::{Area, Category, ComputedAnswer},
         time::Timestamp,
@@ -224,15 +224,16 @@ fn parse_askable_path(text: &str) -> Option<FieldPath> {
     is_askable.then_some(path)
 }
 
-/// Replaces `contact/me/address` with the lines of the home address, as in any other request.
-fn with_address_lines(mut asks: Vec<FieldPath>) -> Vec<FieldPath> {
-    if let Some(index) = asks.iter().position(|path| path.text() == postal::WHOLE) {
-        let home = postal::home();
-        let mut lines = Vec::from(Line::ALL.map(|line| line.path_in(&home)));
-        lines.retain(|line| !asks.contains(line));
-        asks.splice(index..=index, lines);
-    }
-    asks
+/// Makes each address whole, as in any other request. `contact/me/address` stands for the lines of
+/// the home address.
+fn with_address_lines(asks: Vec<FieldPath>) -> Vec<FieldPath> {
+    let named = Vec::from_iter(asks.into_iter().map(Selector::Field));
+    let asked = postal::widen(&postal::expand_whole(&named, &postal::own_selectors()));
+    let fields = asked.into_iter().filter_map(|selector| match selector {
+        Selector::Field(path) => Some(path),
+        Selector::Column { .. } => None,
+    });
+    fields.collect()
 }
 
 /// Reads the code of a predefined set of terms in any case, and returns its standard spelling.

@@ -33,6 +33,8 @@ cli-nothing-asked = Name at least one detail to ask for.
     .try = allod ask NAME contact/me/email --purpose PURPOSE
 cli-nothing-chosen = You didn’t choose anything from request { $ask }.
     .try = allod request decline { $ask }
+node-may-be-impostor = Nothing was lent, because { $peer } may be posing as someone else. If you trust it, name each detail that you lend.
+    .try = allod request show { $ask }
 answer-may-be-impostor = Nothing was lent, because { $peer } may be posing as someone else. If you trust it, name each detail with --only.
     .try = allod request show { $ask }
 

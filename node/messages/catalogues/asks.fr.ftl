@@ -33,6 +33,8 @@ cli-nothing-asked = Indiquez au moins une information à demander.
     .try = allod ask NOM contact/me/email --purpose FINALITÉ
 cli-nothing-chosen = Vous n’avez rien choisi dans la demande { $ask }.
     .try = allod request decline { $ask }
+node-may-be-impostor = Rien n’a été prêté, car { $peer } se fait peut-être passer pour un autre. Si vous avez confiance, nommez chaque information que vous prêtez.
+    .try = allod request show { $ask }
 answer-may-be-impostor = Rien n’a été prêté, car { $peer } se fait peut-être passer pour un autre. Si vous avez confiance, nommez chaque information avec --only.
     .try = allod request show { $ask }
 

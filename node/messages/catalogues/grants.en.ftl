@@ -9,6 +9,8 @@ nothing-lent = { $has-selector ->
    *[no] You aren’t lending anything to { $peer }.
  }
     .try = allod loans access { $peer }
+lent-in-column = You’re lending { $selector } to { $peer } as part of { $column }, which you can only take back as a whole.
+    .try = allod take-back { $peer } { $column }
 taken-back = { $peer } took back { $path } on { $at }.
     .try = allod loans --held { $peer }
 several-purposes = { $peer } lends you { $path } for several purposes: { $purposes }. Choose the one you’re reading it for.

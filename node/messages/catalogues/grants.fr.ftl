@@ -9,6 +9,8 @@ nothing-lent = { $has-selector ->
    *[no] Vous ne prêtez rien à { $peer }.
  }
     .try = allod loans access { $peer }
+lent-in-column = Vous prêtez { $selector } à { $peer } avec tout { $column }, qui ne se reprend qu’en entier.
+    .try = allod take-back { $peer } { $column }
 taken-back = { $peer } a repris { $path } le { $at }.
     .try = allod loans --held { $peer }
 several-purposes = { $peer } vous prête { $path } pour plusieurs finalités : { $purposes }. Précisez celle de votre lecture.

@@ -3,9 +3,7 @@
 //! The page shows "Address" for `contact/me/street` and the other lines, and "17 April 1991" for
 //! `1991-04-17`.
 
-use std::collections::BTreeSet;
-
-use allod_api::{DocumentCategory, FieldJson, GrantJson, LabelJson, Subtype, Text};
+use allod_api::{DocumentCategory, FieldJson, LabelJson, Subtype, Text};
 use allod_protocol::{
     exchanges::rights::{CONCLUDED, FORMER_VALUE, LENT_COPY},
     model::{
@@ -19,7 +17,6 @@ use allod_protocol::{
     operations::customer_list::NUMBER_FIELD,
     record::labels::THEIR_LABELS,
     sharing::{gift::ID_PREFIX, summary::Summary},
-    step::command::{GrantState, Mode},
 };
 use allod_text::{
     address::{Address, Country, Line},
@@ -669,34 +666,6 @@ pub fn is_incomplete_address(selectors: &[impl AsRef<str>]) -> bool {
     postal::is_incomplete(&parse_selectors(selectors))
 }
 
-/// These selectors, followed by the lines that they lack of the addresses that they name.
-#[must_use]
-pub fn with_whole_addresses(selectors: &[impl AsRef<str>]) -> Vec<String> {
-    let missing = postal::missing_lines(&parse_selectors(selectors));
-    let named = selectors.iter().map(|text| text.as_ref().to_owned());
-    named
-        .chain(missing.iter().map(Selector::to_string))
-        .collect()
-}
-
-/// Replaces `contact/me/address` with the lines of the person's own address that `is_wanted`
-/// accepts. It stays if there are none.
-pub fn with_address_lines(selectors: &[String], is_wanted: impl Fn(&str) -> bool) -> Vec<String> {
-    let mut lines = own_address_selectors();
-    lines.retain(|line| is_wanted(line));
-
-    let mut expanded = Vec::new();
-    for selector in selectors {
-        if selector == postal::WHOLE && !lines.is_empty() {
-            let unnamed = lines.iter().filter(|line| !selectors.contains(line));
-            expanded.extend(unnamed.cloned());
-        } else {
-            expanded.push(selector.clone());
-        }
-    }
-    expanded
-}
-
 /// The lines among `selectors` of the address that `line` belongs to. There are none unless they
 /// name that address.
 #[must_use]
@@ -713,44 +682,6 @@ pub fn address_around(line: &str, selectors: &[impl AsRef<str>]) -> Vec<String> 
         .iter()
         .filter(|other| postal::are_of_one_address(&line, other))
         .map(Selector::to_string)
-        .collect()
-}
-
-/// Whether `line` belongs to an address that `selectors` have whole, and that has a street or a PO
-/// box. Such an address is lent with its empty lines.
-pub fn is_in_filled_address(
-    line: &str,
-    selectors: &[impl AsRef<str>],
-    has_value: impl Fn(&str) -> bool,
-) -> bool {
-    let lines = address_around(line, selectors);
-    let is_place = |path: &str| {
-        matches!(
-            Line::parse(split_path(path).2),
-            Some(Line::Street | Line::PostBox)
-        )
-    };
-    lines.len() == Line::ALL.len() && lines.iter().any(|path| is_place(path) && has_value(path))
-}
-
-/// The person's running loans that lack lines of her own address: one for each company and purpose
-/// that no other loan gives it whole.
-pub fn loans_to_complete<'g>(given: impl IntoIterator<Item = &'g GrantJson>) -> Vec<&'g GrantJson> {
-    let (lacking, whole): (Vec<_>, Vec<_>) = given
-        .into_iter()
-        .filter(|loan| loan.state == GrantState::Active && loan.mode != Mode::Give)
-        .filter(|loan| is_own_address(&loan.selectors))
-        .partition(|loan| {
-            let lines = address_around(&format!("{ME}/street"), &loan.selectors);
-            is_incomplete_address(&lines)
-        });
-
-    let key = |loan: &'g GrantJson| (&loan.peer, &loan.purpose, &loan.address);
-    let complete: BTreeSet<_> = whole.into_iter().map(key).collect();
-    lacking
-        .into_iter()
-        .filter(|loan| !complete.contains(&key(loan)))
-        .unique_by(|loan| key(loan))
         .collect()
 }
 
@@ -805,18 +736,6 @@ pub fn describe_saved_address(locale: &Locale, selectors: &[String]) -> Option<S
             name = record_name(locale, kind, id)
         ))
     })
-}
-
-/// The running loans among `given` that keep a line of the person's address up to date.
-pub fn loans_following_address<'g>(
-    given: impl IntoIterator<Item = &'g GrantJson>,
-) -> Vec<&'g GrantJson> {
-    given
-        .into_iter()
-        .filter(|loan| loan.state == GrantState::Active)
-        .filter(|loan| matches!(loan.mode.known(), Some(Mode::Follow | Mode::Reference)))
-        .filter(|loan| loan.selectors.iter().any(|line| is_home_line(line)))
-        .collect()
 }
 
 /// The groups that these fields of the API make up.

@@ -47,6 +47,14 @@ fn all_cases() -> impl Iterator<Item = (&'static str, &'static [&'static str])> 
 }
 
 #[test]
+fn each_error_that_an_interface_tells_apart_is_a_refusal() {
+    for wanted in allod_api::ErrorId::iter() {
+        let is_wanted = |(id, _): (&str, _)| id == wanted.as_str();
+        assert!(all_cases().any(is_wanted), "{wanted:?}");
+    }
+}
+
+#[test]
 fn each_refusal_has_two_lines_in_both_languages_made_of_facts_that_it_has() {
     for lang in Lang::iter() {
         let used = facts_used(lang);

@@ -43,7 +43,7 @@ mod webhooks;
 
 use allod_api::{
     CompanyJson, ListAgents, ListCompanies, ListMailAccounts, OptionalWord, PeerJson, ShowBackups,
-    ZIP_FORMAT,
+    ShowCompany, ZIP_FORMAT,
 };
 use allod_messages::fields::ME;
 use allod_protocol::{
@@ -347,7 +347,9 @@ async fn load_company_sections(
     context: &PageContext,
     peer: &PeerJson,
 ) -> Result<CompanySections, PageError> {
-    let entry = companies::read(context, &peer.id).await?;
+    let entry = context
+        .call(ShowCompany::new(&peer.id).values(true))
+        .await?;
     let mut sections = companies::company_screen::load_connected_sections(context, entry).await?;
 
     if !peer.kind.is(NodeKind::Company) {

@@ -3,25 +3,24 @@
 pub(crate) mod gift;
 
 use allod_api::{
-    FieldJson, GrantJson, PeerJson, ReadHistory, RevokeGrant, RevokePeer, ShowGrant, ShowUseTotals,
-    Text, Url, UseTotalsJson,
+    FieldJson, GrantJson, HeldValueJson, ListHeldValues, PeerJson, PreviewRevocation,
+    RevocationPreviewJson, RevokeGrant, RevokePeer, ShowGrant, ShowUseTotals, Url, UseTotalsJson,
 };
 use allod_messages::{
     delivery::Progress,
     fields::{
-        FieldGroup, ME, address_around, group_fields, is_column, is_of_address, selectors_of,
-        sources_of, text_field,
+        FieldGroup, group_fields, is_column, is_home_line, selectors_of, sources_of, text_field,
     },
 };
-use allod_protocol::step::command::{Delivery, Mode, PurgeState};
+use allod_protocol::step::command::{Delivery, PurgeState};
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 
 use crate::{
     framework::{
-        FormData, LINES_PER_PAGE, OpenGrants, PageContext, PageError, PageResult, Routes, as_strs,
-        bdi, company_path, concerns::describe_unconfirmed_purge, list_held_details,
-        list_own_details, marked, parts::*, redirect, revoke_path, selector_covers, timestamp_of,
+        FormData, OpenGrants, PageContext, PageError, PageResult, Routes, as_strs, bdi,
+        company_path, concerns::describe_unconfirmed_purge, list_held_details, list_own_details,
+        marked, parts::*, redirect, revoke_path, timestamp_of,
     },
     other_devices, recipients, relays,
 };
@@ -85,44 +84,38 @@ fn consequence(icon: Icon, text: impl Phrase) -> Row {
     Row::new(text).badge(icon_badge(Tone::Plain, icon))
 }
 
+/// Asks what ends with these whole `loans`, or else with the selectors `what`.
+async fn load_preview(
+    context: &PageContext,
+    peer: &str,
+    what: &[&str],
+    loans: &[&str],
+) -> Result<RevocationPreviewJson, PageError> {
+    if loans.is_empty() {
+        return context
+            .call(PreviewRevocation::new(peer).selectors(what))
+            .await;
+    }
+
+    let held = context
+        .call(ListHeldValues::new(peer).grants(loans))
+        .await?;
+    Ok(RevocationPreviewJson {
+        selectors: Vec::new(),
+        ending: held.items,
+        staying: Vec::new(),
+    })
+}
+
 async fn confirm(context: PageContext, query: FormData) -> PageResult {
     let peer = query.value("from");
     let what = query.values("what");
     let loans = query.values("loan");
-    let mut lent = OpenGrants::load_for_peer(&context, peer).await?;
-    if !loans.is_empty() {
-        lent.grants
-            .retain(|grant| loans.contains(&grant.grant.as_str()));
-    }
-    let mut values_by_address = Vec::new();
-    for part in lent.split_by_address() {
-        values_by_address.push(values(&context, &part).await?);
-    }
+    let preview = load_preview(&context, peer, &what, &loans).await?;
     let context = context.with_wording_for(peer).await;
 
-    // A line of an address takes the others with it.
-    let mut with_lines = Vec::from_iter(what.iter().map(|path| (*path).to_owned()));
-    for grant in &lent.grants {
-        for path in &what {
-            with_lines.extend(address_around(path, &grant.selectors));
-        }
-    }
-    let is_taken = |selector: &str| {
-        what.is_empty()
-            || with_lines
-                .iter()
-                .any(|path| selector_covers(selector, path))
-    };
-    let mut taken = Vec::new();
-    let mut kept = Vec::new();
-    for values in &values_by_address {
-        let (ending, staying) = values
-            .iter()
-            .map(|(selector, value)| (selector.as_str(), value.as_ref()))
-            .partition(|(selector, _)| is_taken(selector));
-        taken.extend(group_fields(&locale(), ending));
-        kept.extend(group_fields(&locale(), staying));
-    }
+    let taken = group_by_address(&preview.ending);
+    let kept = group_by_address(&preview.staying);
     let has_unlisted = what.is_empty()
         && loans.is_empty()
         && !context.is_company()
@@ -132,15 +125,14 @@ async fn confirm(context: PageContext, query: FormData) -> PageResult {
     }
 
     let selectors = selectors_of(&taken).into_iter().unique().collect_vec();
-    let ending = lent
-        .grants
-        .iter()
-        .filter(|grant| as_strs(&grant.selectors).into_iter().any(is_taken))
-        .map(AsRef::as_ref)
-        .collect_vec();
     let totals = context.call(ShowUseTotals::new(peer)).await?;
     let mut given = context.load_given_grants(Some(peer)).await?;
     given.retain(|grant| loans.is_empty() || loans.contains(&grant.grant.as_str()));
+    let is_ending = |grant: &&GrantJson| {
+        let mut values = preview.ending.iter();
+        values.any(|value| value.grants.contains(&grant.grant))
+    };
+    let ending = given.iter().filter(is_ending).collect_vec();
     let mut consequences = usual_consequences(peer, &ending);
     if has_unlisted {
         consequences.push(consequence(Icon::TakeBack, "page-take-back-unlisted"));
@@ -153,14 +145,10 @@ async fn confirm(context: PageContext, query: FormData) -> PageResult {
 
     let mut hidden = vec![("from", peer)];
     if !loans.is_empty() {
-        hidden.extend(
-            lent.grants
-                .iter()
-                .map(|grant| ("loan", grant.grant.as_str())),
-        );
+        hidden.extend(ending.iter().map(|grant| ("loan", grant.grant.as_str())));
     }
     if !what.is_empty() {
-        hidden.extend(selectors.iter().map(|selector| ("what", *selector)));
+        hidden.extend(preview.selectors.iter().map(|it| ("what", it.as_str())));
     }
     let title = if has_unlisted {
         msg!("page-take-back-all-title", peer)
@@ -363,108 +351,52 @@ async fn show_progress(context: PageContext, query: FormData) -> PageResult {
     })
 }
 
-/// The values that a company has, with the selector under which it has them. `lent` is one part of
-/// [`OpenGrants::split_by_address`].
-pub async fn values(
-    context: &PageContext,
-    lent: &OpenGrants,
-) -> Result<Vec<(String, Option<FieldJson>)>, PageError> {
-    let selectors = lent
-        .by_company()
-        .into_iter()
-        .flat_map(|holding| holding.selectors)
-        .collect_vec();
-    let single = selectors
-        .iter()
-        .map(String::as_str)
-        .filter(|selector| !is_column(selector))
-        .collect_vec();
-    let mut fields = Vec::new();
-    let address = lent.address_records().pop();
-    for some in single.chunks(LINES_PER_PAGE) {
-        let peer = &lent.grants[0].peer;
-        fields.extend(context.preview_with_address(peer, some, address).await?);
+/// The value to show for what a company holds. A column has a text in its place.
+fn shown_value(held: &HeldValueJson) -> Option<FieldJson> {
+    if is_column(&held.selector) {
+        return Some(text_field(say_text("page-column-all")));
+    }
+    held.field.clone()
+}
+
+/// Groups what a company holds. Each address is a group of its own.
+fn group_by_address(held: &[HeldValueJson]) -> Vec<FieldGroup> {
+    let is_line = |value: &HeldValueJson| is_home_line(&value.selector);
+    let lines = held.iter().filter(|value| is_line(value));
+    let mut addresses = lines.map(|line| &line.address).unique().collect_vec();
+    if addresses.is_empty() {
+        addresses.push(&None);
     }
 
-    // A paused loan follows too, once it is resumed.
-    let follows = |path: &str| {
-        let mut following = lent
-            .grants
+    let mut groups = Vec::new();
+    for (place, address) in addresses.into_iter().enumerate() {
+        let belongs = |value: &&HeldValueJson| {
+            if is_line(value) {
+                value.address == *address
+            } else {
+                place == 0
+            }
+        };
+        let values = held.iter().filter(belongs);
+        let shown = Vec::from_iter(values.map(|value| (&value.selector, shown_value(value))));
+        let fields = shown
             .iter()
-            .filter(|grant| matches!(grant.mode.known(), Some(Mode::Follow | Mode::Reference)));
-        following.any(|grant| {
-            grant
-                .selectors
-                .iter()
-                .any(|selector| selector_covers(selector, path))
+            .map(|(path, value)| (path.as_str(), value.as_ref()));
+        groups.extend(group_fields(&locale(), fields.collect()));
+    }
+    groups
+}
+
+/// Those of the `held` values that `part` lends, each with its selector. `part` is one of
+/// [`OpenGrants::split_by_address`].
+pub fn values_under(part: &OpenGrants, held: &[HeldValueJson]) -> Vec<(String, Option<FieldJson>)> {
+    let is_in_part = |value: &&HeldValueJson| {
+        part.grants.iter().any(|grant| {
+            value.grants.contains(&grant.grant) && grant.selectors.contains(&value.selector)
         })
     };
-    let mut values = Vec::new();
-
-    for selector in selectors {
-        let field = fields
-            .iter()
-            .find(|field| field.selector.as_text() == selector);
-        let grants = lent
-            .grants
-            .iter()
-            .filter(|grant| grant.selectors.contains(&selector));
-        let latest = grants.max_by_key(|grant| grant.from);
-        let lent_at = latest.map(|grant| grant.from);
-        let value = match field {
-            _ if is_of_address(&selector) && !is_column(&selector) && !follows(&selector) => {
-                match latest {
-                    Some(grant) => load_line_as_lent(context, grant, &selector).await?,
-                    None => None,
-                }
-            }
-            _ if is_column(&selector) => Some(text_field(say_text("page-column-all"))),
-            // A value that was lent once stays as it was then, even if it has changed here.
-            Some(field) if Some(field.at) > lent_at && !follows(&selector) => {
-                let history = context.list_all(ReadHistory::new(&field.path)).await?;
-                let then = history
-                    .into_iter()
-                    .filter(|version| Some(version.at) <= lent_at);
-                then.max_by_key(|version| version.version)
-                    .or_else(|| Some(field.clone()))
-            }
-            field => field.cloned(),
-        };
-        values.push((selector, value));
-    }
-    Ok(values)
-}
-
-/// The line of an address that a grant lent once, or `None` if it was empty then.
-async fn load_line_as_lent(
-    context: &PageContext,
-    grant: &GrantJson,
-    selector: &str,
-) -> Result<Option<FieldJson>, PageError> {
-    let path = match (&grant.address, selector.strip_prefix(ME)) {
-        (Some(record), Some(line)) => format!("{record}{line}"),
-        _ => selector.to_owned(),
-    };
-    let history = context.call_or_none(ReadHistory::new(path)).await?;
-    let versions = history.into_iter().flat_map(|history| history.items);
-    let line = versions
-        .filter(|version| version.at <= grant.from)
-        .max_by_key(|version| version.version);
-    if line.is_some() && was_left_out(context, grant, selector).await? {
-        return Ok(None);
-    }
-    Ok(line)
-}
-
-/// Whether the log shows that a grant sent its values without this one. A line's history does not
-/// say when it was emptied.
-async fn was_left_out(
-    context: &PageContext,
-    grant: &GrantJson,
-    selector: &str,
-) -> Result<bool, PageError> {
-    let mut deliveries = context.call(ShowGrant::new(&grant.grant)).await?.entries;
-    deliveries.retain(|entry| entry.summary_of.id == "log-cells");
-    let mut sent = deliveries.iter().flat_map(|entry| &entry.selectors);
-    Ok(!deliveries.is_empty() && !sent.any(|other| other == selector))
+    held.iter()
+        .filter(is_in_part)
+        .map(|value| (value.selector.clone(), shown_value(value)))
+        .collect()
 }

@@ -24,6 +24,7 @@ pub mod buying;
 pub mod collect;
 pub mod companies;
 mod contract_notes;
+mod holdings;
 pub mod insights;
 pub mod letters;
 pub mod mail;
@@ -53,6 +54,7 @@ pub fn routes() -> Routes {
         bills::paper_bill::routes(),
         buying::routes::routes(),
         collect::routes::routes(),
+        holdings::routes(),
         companies::routes::routes(),
         routes!(
             "companies",

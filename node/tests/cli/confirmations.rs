@@ -466,6 +466,7 @@ fn what_is_asked_for_and_stands_elsewhere_is_copied_only_to_whoever_says_so() {
         ("GET", "/v1/asks/a-9k"),
         r#"{"ask": "a-9k2m3n4p", "peer": "acme", "direction": "in", "state": "open", "purpose": "DeliveryOfGoods",
             "selectors": [{"selector": "contact/me/phone", "required": true}], "mode": "follow", "values": [],
+            "missing": ["contact/me/phone"],
             "alike": [{"selector": "contact/me/phone", "path": "contact/moi/telephone", "value": "0611", "type": "text"}]}"#,
     );
     let afterwards = answer(

@@ -3,6 +3,7 @@
 mod background_start;
 mod bank_downloads;
 mod demo;
+mod interfaces;
 mod lending;
 mod mixed_versions;
 mod openapi;

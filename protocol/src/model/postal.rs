@@ -248,6 +248,46 @@ pub fn widen(selectors: &[Selector]) -> Vec<Selector> {
     [selectors, &missing_lines(selectors)].concat()
 }
 
+/// Whether this selector is the path [`WHOLE`].
+#[must_use]
+pub fn is_whole(selector: &Selector) -> bool {
+    selector.text() == WHOLE
+}
+
+/// Replaces [`WHOLE`] with those of `lines` that `selectors` don't name yet. It stays if `lines` is
+/// empty.
+#[must_use]
+pub fn expand_whole(selectors: &[Selector], lines: &[Selector]) -> Vec<Selector> {
+    let mut expanded = Vec::new();
+    for selector in selectors {
+        if is_whole(selector) && !lines.is_empty() {
+            let unnamed = lines.iter().filter(|line| !selectors.contains(line));
+            expanded.extend(unnamed.cloned());
+        } else {
+            expanded.push(selector.clone());
+        }
+    }
+    expanded
+}
+
+/// What an answer lends if it has `chosen` these of the `asked` selectors. [`WHOLE`] stands for the
+/// asked lines of the home address, and an address gets its other lines as far as they were asked.
+#[must_use]
+pub fn widen_answer(chosen: &[Selector], asked: &[Selector]) -> Vec<Selector> {
+    let mut lines = own_selectors();
+    lines.retain(|line| asked.contains(line));
+    if asked.iter().any(is_whole) {
+        // Another program has asked for a field with that path.
+        lines.clear();
+    }
+
+    let mut lent = expand_whole(chosen, &lines);
+    let mut missing = missing_lines(&lent);
+    missing.retain(|line| asked.contains(line));
+    lent.extend(missing);
+    lent
+}
+
 /// Makes each address that an ask names whole. It is required if one of its lines is.
 pub(crate) fn widen_ask(required: &mut Vec<Selector>, optional: &mut Vec<Selector>) {
     optional.extend(missing_lines(required.iter().chain(optional.iter())));
@@ -289,6 +329,18 @@ mod tests {
         let mut of_two_records = own("street postcode");
         of_two_records.push("address/office/city".parse().unwrap());
         assert!(!is_incomplete(&of_two_records));
+    }
+
+    #[test]
+    fn an_answer_gets_the_other_lines_of_an_address_only_if_they_were_asked() {
+        let asked = own("name street postcode city country");
+        let address = own("street postcode city country");
+        assert_eq!(widen_answer(&own("street postcode city"), &asked), address);
+        assert_eq!(widen_answer(&own("address"), &asked), address);
+        assert_eq!(widen_answer(&own("name city"), &asked), own("name city"));
+
+        let with_field = own("address city");
+        assert_eq!(widen_answer(&own("address"), &with_field), own("address"));
     }
 
     #[test]

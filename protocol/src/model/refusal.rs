@@ -493,6 +493,8 @@ refusals! {
     NothingOfRecord { peer: Text, record: Text } = "no-grant-of-record", NoGrant;
     /// We lend that peer nothing under the selector, or nothing at all if none is named.
     NothingLent { peer: Text, selector: Text } = "nothing-lent", NotFound;
+    /// The field is lent as a part of a column, which can only be revoked whole.
+    LentInColumn { peer: Text, selector: Text, column: Text } = "lent-in-column", Conflict;
     /// This copy of the home lists no such grant, but another copy may have made one.
     LoansUnlisted { peer: Text } = "loans-unlisted", NotFound;
     /// The peer revoked the grant.

@@ -563,6 +563,9 @@ impl<'a, 'tx> PeerCache<'a, 'tx> {
             view.lease_until = None;
             view.lapses = None;
             view.ended_at = None;
+        } else if grant.is_lending(self.tx.wall()) {
+            view.can_replace_address = lent_address::is_followed(grant);
+            view.can_complete_address = lent_address::needs_completion(self.tx, grant)?;
         }
         Ok(Some(view))
     }

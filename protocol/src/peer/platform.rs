@@ -42,7 +42,8 @@ impl Platform {
     }
 
     /// The lease of a grant that names none.
-    pub(crate) fn default_lease(self) -> Duration {
+    #[must_use]
+    pub const fn default_lease(self) -> Duration {
         match self {
             Self::Computer => LEASE_DEFAULT,
             Self::Phone => LEASE_MAX,

@@ -133,6 +133,12 @@ pub fn requested_duration(at: Timestamp, until: Option<Timestamp>) -> Duration {
     Duration::from_secs(minutes * 60)
 }
 
+/// For how long an assistant gets what it asked for at `at`, unless the person names an end.
+#[must_use]
+pub fn default_duration(at: Timestamp, until: Option<Timestamp>) -> Duration {
+    requested_duration(at, until).min(AGENT_GRANT_DURATION)
+}
+
 /// Returns the end time for a grant that answers `ask`, if the person names none. `None` means no
 /// end.
 ///
@@ -146,8 +152,7 @@ pub(crate) fn default_end(
     if !Agent::is_agent(tx, peer)? {
         return Ok(ask.until);
     }
-    let duration = requested_duration(ask.at, ask.until).min(AGENT_GRANT_DURATION);
-    Ok(Some(tx.wall().after(duration)))
+    Ok(Some(tx.wall().after(default_duration(ask.at, ask.until))))
 }
 
 /// Refuses the terms of a new grant if `peer` is an assistant and they exceed an assistant's

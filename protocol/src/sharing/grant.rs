@@ -548,6 +548,8 @@ impl Grant {
         GrantView {
             address: self.address.as_ref().map(ToString::to_string),
             address_number: self.address_number,
+            can_replace_address: false,
+            can_complete_address: false,
             recipients: self.recipients.clone(),
             grant: self.shown_id.to_string(),
             peer: peer.to_owned(),

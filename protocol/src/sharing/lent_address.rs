@@ -97,6 +97,35 @@ pub(crate) fn number_for(
     Ok(next)
 }
 
+/// Whether a grant keeps a line of the home address up to date.
+pub(crate) fn is_followed(grant: &Grant) -> bool {
+    matches!(grant.mode, Mode::Follow | Mode::Reference)
+        && grant.live_selectors().any(postal::selects_home_line)
+}
+
+/// Whether a running grant of ours lacks lines of the home address, and is the one to complete: no
+/// other grant lends that address whole for its purpose, and no older one lacks lines of it too.
+pub(crate) fn needs_completion(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
+    let street = Selector::Field(Line::Street.path_in(&postal::home()));
+    let names_address = |grant: &Grant| {
+        grant.mode != Mode::Give && postal::is_in_named_address(&street, grant.live_selectors())
+    };
+    let is_whole = |grant: &Grant| postal::is_in_whole_address(&street, grant.live_selectors());
+    if !names_address(grant) || is_whole(grant) {
+        return Ok(false);
+    }
+
+    let mut alike = Grant::load_open_with(tx, grant.relationship)?;
+    alike.retain(|other| {
+        other.is_lending(tx.wall())
+            && other.purpose == grant.purpose
+            && other.address == grant.address
+            && names_address(other)
+    });
+    let is_older = |other: &Grant| (other.not_before, other.id) < (grant.not_before, grant.id);
+    Ok(!alike.iter().any(|other| is_whole(other) || is_older(other)))
+}
+
 /// Parts all grants, ended or not, from those of these saved addresses that have no line left. The
 /// removal of their lines must have been queued already.
 pub(crate) fn detach_removed(tx: &mut Tx<'_>, records: &[RecordPath]) -> StoreResult<()> {

@@ -24,7 +24,8 @@ fn customer(world: &World, shop: &Node, name: &str, fields: &str) -> Node {
     let person = person_with_card(world, name);
     pair(shop, &person);
     let paths = Vec::from_iter(fields.split(' ').map(|field| format!("contact/me/{field}")));
-    let loan = json!({ "peer": "shop", "selectors": paths, "purpose": "DeliveryOfGoods" });
+    let loan =
+        json!({ "peer": "shop", "selectors": paths, "purpose": "DeliveryOfGoods", "exact": true });
     let answer = control::request(&person, "POST", "/v1/grants", &loan.to_string());
     assert_eq!(answer.status, 200, "{answer:?}");
     shop.wait_for_value("contact/me/city", name, "Bristol");

@@ -47,10 +47,12 @@ fn she_completes_an_old_loan_moves_to_doha_and_gives_the_shop_her_office() {
         &format!("{bristol}&postcode=BS1+4ZZ"),
     );
 
-    // An earlier release lent these three lines.
-    let loan = "purpose=DeliveryOfGoods&until=never&follow=yes\
-        &lend=contact/me/street+contact/me/postcode+contact/me/city";
-    page.submit("/address", "/companies/shop/lend", loan);
+    let lines = [STREET, "contact/me/postcode", "contact/me/city"];
+    let loan = json!({ "peer": "shop", "selectors": lines, "purpose": "delivery", "exact": true });
+    assert_eq!(
+        request(&ana, "POST", "/v1/grants", &loan.to_string()).status,
+        200
+    );
     shop.wait_for_value(STREET, "ana", "18 Weaver Street");
     assert!(shop.read_lent("contact/me/address_extra", "ana").is_err());
     has(&page.get("/").body, &["Has only part of your address"]);

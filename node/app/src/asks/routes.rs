@@ -2,17 +2,26 @@
 
 use allod_api::{
     AnswerAsk, AskDetailJson, AskFlagJson, AskJson, AskedJson, DeclineAsk, DomainJson, GrantedJson,
-    Items, ListAsks, PlannedAskJson, SendAsk, ShowAsk, WithdrawAsk, convert_all,
+    Items, ListAsks, PlannedAskJson, SendAsk, ShowAsk, WithdrawAsk, convert_all, to_texts,
 };
+use allod_core::failure::NodeRefusal;
 use allod_protocol::{
     exchanges::rules::GetFlags,
+    model::{
+        path::{RecordPath, Selector},
+        postal,
+    },
     operations::view,
     sharing::terms::choice::PlannedGrant,
-    step::command::{self, AskDirection, AskState, Lending, PairingAsk},
+    step::command::{
+        self, AskDirection, AskState, AskView, FieldView, Lending, OnMissingField, PairingAsk,
+    },
 };
 
 use crate::{
-    addresses, namesakes,
+    addresses,
+    ask_answers::{asked_selectors, chosen_selectors, lapse_time, missing_selectors},
+    namesakes,
     pairing::routes::parse_planned_ask,
     peers::domain_json,
     server::{
@@ -127,36 +136,31 @@ pub async fn send(api: &Api, peer: String, ask: PairingAsk) -> Reply<AskedJson> 
 
 /// Handles `GET /v1/asks/{id}`. For an open ask to us, it adds what the person needs to decide:
 /// computed answers, the terms that would apply, and similar values for the fields that are empty.
-async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
-    let (ask, mut values) = api.output(view::AskDetail { ask: id }).await?;
+async fn ask_detail(api: Api, request: ShowAsk) -> Reply<AskDetailJson> {
+    let only = parse_selectors(&request.only)?;
+    let (ask, mut values) = api.output(view::AskDetail { ask: request.id }).await?;
     let flags = AskFlagJson::from_flags(api.output(GetFlags(ask.ask.clone())).await?);
+    let mut detail = AskDetailJson {
+        flags,
+        ..AskDetailJson::new(ask.clone().into())
+    };
 
-    let mut terms_choice = None;
-    let mut alike = Vec::new();
     let awaits_our_answer = ask.direction == AskDirection::In && ask.state == AskState::Open;
     if awaits_our_answer {
-        if let Some(preview) = api.host.hooks.preview {
-            let asked: Vec<_> = ask
-                .selectors
-                .iter()
-                .map(|(selector, _)| selector.clone())
-                .collect();
-            preview(&api, command::OnMissingField::Skip, &asked, &mut values).await?;
+        if let Some(record) = addresses::parse_choice(request.address.as_deref())? {
+            replace_address(&api, &ask, record, &mut values).await?;
         }
-        terms_choice = terms::find_choice_for_ask(&api, &ask.ask).await;
-        alike = similar_values::find(&api, &ask, &values).await?;
+        if let Some(preview) = api.host.hooks.preview {
+            let asked = asked_selectors(&ask);
+            preview(&api, OnMissingField::Skip, &asked, &mut values).await?;
+        }
+        detail.chosen = to_texts(chosen_selectors(&ask, &only));
+        detail.missing = to_texts(missing_selectors(&ask, &values));
+        detail.lapses = lapse_time(&api, &ask);
+        detail.under = terms::find_choice_for_ask(&api, &ask.ask).await;
+        detail.alike = similar_values::find(&api, &ask, &values).await?;
     }
-
-    let mut detail = AskDetailJson {
-        ask: ask.clone().into(),
-        values: convert_all(values),
-        flags,
-        under: terms_choice,
-        alike,
-        agent: None,
-        namesake: None,
-        site_denies: false,
-    };
+    detail.values = convert_all(values);
 
     if let Some(describe) = api.host.hooks.describe_ask {
         describe(&api, &ask, &mut detail).await?;
@@ -169,12 +173,67 @@ async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
         let site = asker.domain.map(domain_json);
         detail.site_denies = site.as_ref().is_some_and(DomainJson::is_denied);
     }
+
+    // An assistant can only guess at paths, so it gets those that have a value.
+    if detail.agent.is_some() && only.is_empty() {
+        detail.chosen.retain(|path| !detail.missing.contains(path));
+    }
     Ok(detail)
 }
 
-/// Handles `POST /v1/asks/{id}/answer`, which grants an ask. Without `only`, it lends all requested
-/// selectors except the sensitive ones. `proved` is present if the request carried the right
-/// passphrase.
+/// Replaces the lines of the home address among the `values` of an ask by those of `record`.
+async fn replace_address(
+    api: &Api,
+    ask: &AskView,
+    record: RecordPath,
+    values: &mut Vec<FieldView>,
+) -> Reply<()> {
+    let mut lines = asked_selectors(ask);
+    lines.retain(postal::selects_home_line);
+    if lines.is_empty() {
+        return Ok(());
+    }
+
+    values.retain(|value| {
+        !value
+            .selector
+            .as_ref()
+            .is_some_and(postal::selects_home_line)
+    });
+    let preview = view::Preview {
+        peer: None,
+        selectors: lines,
+        missing: OnMissingField::Skip,
+        purpose: None,
+        address: Some(record),
+    };
+    values.extend(api.output(preview).await?);
+    Ok(())
+}
+
+/// The selectors that an answer to the ask `id` lends. `only` is what its request names.
+async fn choose_selectors(api: &Api, id: &str, only: Option<&[String]>) -> Reply<Vec<Selector>> {
+    let (ask, _) = api.output(view::AskDetail { ask: id.to_owned() }).await?;
+    match only {
+        Some([]) => Ok(Vec::new()),
+        Some(only) => Ok(chosen_selectors(&ask, &parse_selectors(only)?)),
+        // The engine says why it can't be answered.
+        None if ask.direction != AskDirection::In || ask.state != AskState::Open => {
+            Ok(asked_selectors(&ask))
+        }
+        None => {
+            let detail = ask_detail(api.clone(), ShowAsk::new(id)).await?;
+            if detail.may_be_impostor() {
+                let AskView { peer, ask, .. } = ask;
+                return Err(NodeRefusal::MayBeImpostor { peer, ask }.into());
+            }
+            parse_selectors(&detail.chosen)
+        }
+    }
+}
+
+/// Handles `POST /v1/asks/{id}/answer`, which grants an ask. `proved` is present if the request
+/// carried the right passphrase.
 async fn answer(
     api: Api,
     proved: Option<axum::Extension<PassphraseVerified>>,
@@ -189,17 +248,7 @@ async fn answer(
 
     let until = parse_optional_timestamp(&request.until)?;
     let mode = request.mode.as_ref().map(require_mode).transpose()?;
-    let only = match request.only {
-        Some(only) => parse_selectors(&only)?,
-        None => {
-            let (ask, _) = api.output(view::AskDetail { ask: id.clone() }).await?;
-            ask.selectors
-                .into_iter()
-                .map(|(selector, _)| selector)
-                .filter(|selector| !selector.is_sensitive())
-                .collect()
-        }
-    };
+    let only = choose_selectors(&api, &id, request.only.as_deref()).await?;
 
     // A form in which nothing was ticked lends nothing.
     if only.is_empty() {

@@ -3,8 +3,11 @@
 //! It needs no bank statement and no file reader, so a phone runs it too. An invoice can replace or
 //! credit only another of the same sender.
 
+use std::collections::BTreeMap;
+
 use allod_api::{
-    INVOICE_KIND, InvoiceJson, InvoiceState, Items, ListInvoices, invoice::format_with_cents,
+    INVOICE_KIND, InvoiceJson, InvoiceState, Items, ListInvoices, OwedAmountJson, OwedSumJson,
+    SumInvoices, invoice::format_with_cents,
 };
 use allod_finance::days_between;
 use allod_messages::{fields::split_path, plain, record_text::text_in};
@@ -78,6 +81,40 @@ pub(super) async fn list_invoices(api: Api, _: ListInvoices) -> Reply<Items<Invo
         _ => (true, true, None),
     });
     Ok(Items::single_page(invoices))
+}
+
+/// Handles `GET /v1/invoices/owed`.
+pub(super) async fn sum_invoices(api: Api, _: SumInvoices) -> Reply<OwedSumJson> {
+    Ok(sum_due(
+        &list_invoices(api, ListInvoices::new()).await?.items,
+    ))
+}
+
+/// Counts the invoices of accepted senders that are due, and adds up what is left of them in each
+/// currency.
+fn sum_due(invoices: &[InvoiceJson]) -> OwedSumJson {
+    let mut count = 0;
+    let mut by_currency = BTreeMap::<&str, Decimal>::new();
+    for invoice in invoices {
+        if let Some(left) = invoice.left.as_deref().and_then(parse_amount)
+            && invoice.accepted
+            && invoice.state == InvoiceState::Due
+        {
+            *by_currency.entry(&invoice.currency).or_default() += left;
+            count += 1;
+        }
+    }
+
+    let amounts = by_currency
+        .into_iter()
+        .map(|(currency, amount)| OwedAmountJson {
+            amount: format_with_cents(amount),
+            currency: currency.to_owned(),
+        });
+    OwedSumJson {
+        count,
+        amounts: amounts.collect(),
+    }
 }
 
 /// One invoice, with the numbers by which it is settled against the others of its sender.

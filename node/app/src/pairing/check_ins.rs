@@ -57,6 +57,7 @@ use super::{
     },
 };
 use crate::{
+    ask_answers::{asked_selectors, chosen_selectors, lapse_time, missing_selectors},
     namesakes,
     server::{
         Api, Reply, Routes, bad_parameter,
@@ -253,7 +254,7 @@ async fn describe_request(
     card: &Card,
     ask: &AskView,
 ) -> Reply<AskDetailJson> {
-    let selectors = Vec::from_iter(ask.selectors.iter().map(|(selector, _)| selector.clone()));
+    let selectors = asked_selectors(ask);
     let values = load_values(api, preview, &selectors).await?;
 
     let mut beyond_purpose = selectors;
@@ -264,14 +265,13 @@ async fn describe_request(
     };
 
     Ok(AskDetailJson {
-        ask: ask.clone().into(),
         alike: similar_values::find(api, ask, &values).await?,
+        missing: to_texts(missing_selectors(ask, &values)),
+        lapses: lapse_time(api, ask),
         values: convert_all(values),
         flags: AskFlagJson::from_flags(flags),
         under: Some(choose_terms(api, preview, card, ask).await?),
-        agent: None,
-        namesake: None,
-        site_denies: false,
+        ..AskDetailJson::new(ask.clone().into())
     })
 }
 
@@ -382,7 +382,14 @@ async fn wait_for_proof(api: &Api, token: &str) -> Reply<()> {
 
 /// Gives the engine the check-in that a request describes.
 async fn tap(api: &Api, token: &str, request: &CheckIn) -> Reply<OwnCheckInView> {
-    let lend = parse_selectors(&request.lend)?;
+    let mut lend = parse_selectors(&request.lend)?;
+    if !lend.is_empty() {
+        let token = token.to_owned();
+        if let Some(ask) = api.output(check_ins::ReadPreview { token }).await?.ask {
+            lend = chosen_selectors(&ask, &lend);
+        }
+    }
+
     let address = request.address.as_deref().map(str::parse).transpose();
     let terms = if request.accept_terms {
         CheckInTerms::Asked

@@ -6,6 +6,7 @@ use allod_api::{
 };
 use allod_protocol::exchanges::rights::{self, Explanation, RequestStep};
 
+use super::lending::lend_right_values;
 use crate::{
     peers::resolve_petname,
     server::{Api, Reply, Routes, parse_page},
@@ -17,6 +18,7 @@ pub fn routes() -> Routes {
         "rights",
         [
             request_right,
+            lend_right_values,
             list_rights,
             show_right,
             withdraw_right = |WithdrawRight { id }| Ok(rights::Reply {

@@ -20,8 +20,8 @@ use super::Api;
 
 type Outcome<'a, T = ()> = BoxFuture<'a, Result<T, Failure>>;
 type Hook<In, Out = ()> = for<'a> fn(&'a Api, &'a In) -> Outcome<'a, Out>;
-type PreviewHook<In> =
-    for<'a> fn(&'a Api, In, &'a [Selector], &'a mut Vec<FieldView>) -> Outcome<'a>;
+type PreviewHook =
+    for<'a> fn(&'a Api, OnMissingField, &'a [Selector], &'a mut Vec<FieldView>) -> Outcome<'a>;
 type ListRightsHook = fn(&Api, rights::ListRequests) -> Outcome<'_, Items<RequestJson>>;
 type BackupHook = fn(&Api) -> BoxFuture<'_, Option<Timestamp>>;
 type DialHook = fn(&Api, Vec<String>) -> BoxFuture<'_, ()>;
@@ -35,9 +35,7 @@ pub struct Hooks {
     /// Lists the versions of a path instead of the engine, if it is a computed answer.
     pub history: Option<Hook<str, Option<Vec<FieldView>>>>,
     /// Adds computed answers, which are not stored as records, to a preview.
-    pub preview: Option<PreviewHook<OnMissingField>>,
-    /// Replaces the computed answers of a preview by the ones that a peer holds.
-    pub preview_as_lent: Option<PreviewHook<String>>,
+    pub preview: Option<PreviewHook>,
     /// Supplies the values of computed answers to a command that lends them.
     pub before_lending: Option<Hook<[Selector], MonthlyAnswers>>,
     /// Completes what is shown of an ask.

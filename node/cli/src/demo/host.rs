@@ -12,6 +12,7 @@ use std::{
     time::Duration,
 };
 
+use allod_api::ErrorId;
 use allod_protocol::model::refusal::Code;
 use serde::{Deserialize, Serialize};
 
@@ -104,7 +105,7 @@ impl Host {
 /// Replaces advice about `--home`, which a demo ignores.
 fn reword_for_demo_folder(error: CliError) -> CliError {
     match error {
-        CliError::Failed(failure) if failure.id == "node-socket-path-too-long" => {
+        CliError::Failed(failure) if failure.id == ErrorId::SocketPathTooLong => {
             CliError::usage(msg!(
                 "demo-folder-too-long",
                 folder = std::env::temp_dir().display()

@@ -4,6 +4,7 @@ use std::{collections::BTreeSet, io, path::Path};
 
 use allod_api::table::{TableMap, Topic, Understood};
 use allod_messages::{
+    imports::CellContent,
     imports::{self, Question, is_payments, is_readings, map_of},
     plain,
 };
@@ -58,7 +59,9 @@ fn render_sample_cells(table: &Understood) -> String {
 
     let mut rows = Vec::new();
     for (index, column) in table.columns.iter().enumerate() {
-        if column.holds == "nothing" && column.values.is_empty() {
+        if CellContent::parse(&column.holds) == Some(CellContent::Nothing)
+            && column.values.is_empty()
+        {
             continue;
         }
 

@@ -1,6 +1,6 @@
 //! Fills in a letter's number and recipient from confirmed bills, and names each bill.
 
-use allod_api::{AddCompany, ShowSuggestions, SuggestionJson, WriteLetter};
+use allod_api::{AddCompany, ErrorId, ShowSuggestions, SuggestionJson, WriteLetter};
 use allod_client::ClientError;
 
 use crate::terminal::{CliResult, Consent, Session, screen::eprint_unless_json};
@@ -22,7 +22,7 @@ pub async fn offer_recipient(
     consent: Consent,
 ) -> CliResult {
     let refusal = match session.try_call_raw(dry_run).await {
-        Err(ClientError::Rejected(error)) if error.id == "letter-unconfirmed" => error,
+        Err(ClientError::Rejected(error)) if error.id == ErrorId::LetterUnconfirmed => error,
         _ => return Ok(()),
     };
 

@@ -9,7 +9,7 @@ use std::{
     time::Duration,
 };
 
-use allod_api::{Request, ShowStatus, StatusJson, Stop, VaultState, Word};
+use allod_api::{ErrorId, Request, ShowStatus, StatusJson, Stop, VaultState, Word};
 use allod_client::ClientError;
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_home::{config::Settings, init};
@@ -144,7 +144,7 @@ async fn start_unless_running(session: &Session, options: &[String]) -> CliResul
 
 /// Whether a start failed because another one was quicker.
 fn is_already_running(error: &CliError) -> bool {
-    matches!(error, CliError::Failed(failure) if failure.id == "node-already-running")
+    matches!(error, CliError::Failed(failure) if failure.id == ErrorId::AlreadyRunning)
 }
 
 /// Waits until the node answers. Returns whether it did in time.

@@ -5,10 +5,10 @@ use std::time::Duration;
 use allod_api::{
     AskDetailJson, CheckIn, CheckInState, ListOlderLoans, ListOwnCheckIns, MaybeTime, NO_PREVIEW,
     OwnCheckInJson, PAIRING_DEADLINE, PreviewCode, PreviewJson, RenamePeer, ShowGrant, ShowPeer,
-    TermsState, Text,
+    TermsState,
 };
 use allod_messages::{
-    fields::{groups_of_selectors, is_home_line, is_own_address},
+    fields::{groups_of_selectors, is_home_line},
     locale::{Locale, timestamp_of},
 };
 use allod_protocol::{
@@ -211,31 +211,15 @@ pub async fn agree_to_account(
 fn lacking_selectors(preview: &PreviewJson) -> Vec<String> {
     let asked = preview.request.iter().flat_map(|it| &it.ask.selectors);
     let required = asked.filter(|asked| asked.required && !asked.delicate);
-    let required = Vec::from_iter(required.map(|asked| &asked.selector));
-
-    // An address that lacks a line is lent again whole.
-    let mut groups = groups_of_selectors(&Locale::new(lang()), &required);
-    groups.retain(|group| group.selectors.iter().any(|it| !preview.lent.contains(it)));
-    groups
-        .into_iter()
-        .flat_map(|group| group.selectors)
-        .collect()
+    let mut lacking = Vec::from_iter(required.map(|asked| asked.selector.clone()));
+    lacking.retain(|selector| !preview.lent.contains(selector));
+    lacking
 }
 
 /// Fails if a detail has no value, or if the company's own terms were not accepted.
 fn require_lendable(detail: &AskDetailJson, lacking: &[String], args: &LendArgs) -> CliResult {
-    let has_value = |selector: &String| {
-        let mut values = detail.values.iter();
-        values.any(|value| value.selector.as_text() == selector || value.path == *selector)
-    };
     for group in groups_of_selectors(&Locale::new(lang()), lacking) {
-        // The lines of an address may be empty, but not all of them.
-        let is_filled_in = if is_own_address(&group.selectors) {
-            group.selectors.iter().any(has_value)
-        } else {
-            group.selectors.iter().all(has_value)
-        };
-        if !is_filled_in {
+        if group.selectors.iter().any(|it| detail.missing.contains(it)) {
             let missing = group.selectors.iter().map(safe_text).join(", ");
             let message = msg!("check-in-no-value", missing);
             return Err(CliError::failed(Code::NotFound, message));

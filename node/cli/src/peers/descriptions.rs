@@ -1,7 +1,7 @@
 //! Sentences about a peer that the commands of other features print.
 
 use allod_api::{
-    CheckDomain, CopyAccess, DomainJson, DomainState, MaybeTime, NamesakeJson, PeerJson,
+    CheckDomain, CopyAccess, DomainJson, DomainState, DoubtJson, MaybeTime, NamesakeJson, PeerJson,
     ProblemJson, ShowPeer, UndeliveredRevocationsJson,
 };
 use allod_messages::{delivery::Progress, plain};
@@ -195,7 +195,7 @@ pub fn print_peer_doubts(name: &str, details: &PeerJson) -> CliResult {
     };
 
     for doubt in &details.doubts {
-        if doubt.id == "doubt-we-are-older" {
+        if doubt.id == DoubtJson::WE_ARE_OLDER {
             print_with_hint(msg!("older-copy", peer = name))?;
         } else {
             print_with_hint(doubts::doubt_message(name, doubt))?;

@@ -18,6 +18,7 @@ use allod_protocol::model::{
     schema::Schema,
     value::Type,
 };
+use allod_protocol::record::SOURCE_TYPED;
 use clap::Args;
 use itertools::Itertools;
 
@@ -202,7 +203,7 @@ fn describe_source(source: &str) -> String {
         Some(("given", name)) => translate(msg!("source-given-by", name)),
         Some(("import" | "collected", name)) => translate(msg!("source-import-of", name)),
         None if source == SOURCE_COMPUTED => translate("source-computed"),
-        None if source == "typed" => translate("source-typed"),
+        None if source == SOURCE_TYPED => translate("source-typed"),
         _ => plain(source),
     }
 }

@@ -1,13 +1,11 @@
 //! Terminal output for what an answer did or would do, and `letter lend`, which lends its records
 //! to somebody else.
 
-use std::collections::BTreeSet;
-
 use allod_api::{
-    AnswerRight, FieldJson, Items, KindKeptJson, Lend, OutcomeWord, PreviewGrant, PreviewRight,
-    ReadFields, ReadRightValues, RequestJson, RequestRight, RightPreviewJson, RightTallyJson,
-    RightWord, SentRequestJson, ShowPeer, ShowRight, SystemPartJson, UnlinkedJson, placeholder_id,
-    retain_lendable, value_text,
+    AnswerRight, FieldJson, GrantedJson, Items, KindKeptJson, LendRightValues, LentRightValuesJson,
+    OutcomeWord, PreviewGrant, PreviewRight, ReadFields, ReadRightValues, RequestJson,
+    RequestRight, RightPreviewJson, RightTallyJson, RightWord, SentRequestJson, ShowPeer,
+    ShowRight, SystemPartJson, UnlinkedJson, placeholder_id, retain_lendable, value_text,
 };
 use allod_messages::{
     Facts,
@@ -16,8 +14,8 @@ use allod_messages::{
     record_text::name_in,
 };
 use allod_protocol::{
-    exchanges::rights::{COMPANY_LOG, CONCLUDED, FORMER_VALUE, LENT_COPY, path_covers},
-    model::{limits::SELECTORS_MAX, path::Selector, refusal::Code},
+    exchanges::rights::{COMPANY_LOG, CONCLUDED, FORMER_VALUE, LENT_COPY},
+    model::refusal::Code,
     step::command::Mode,
 };
 use clap::Args;
@@ -30,11 +28,10 @@ use crate::{
         CliError, CliResult, Consent, Session,
         arguments::UntilArg,
         formatting::{parse_purpose, safe_text},
-        response,
         row::tabulate,
         screen::{
-            end_if_json, eprint_line, eprint_message, eprint_unless_json, format_local_time,
-            is_json, print, print_lines, print_message, render_table, translate,
+            end_if_json, eprint_line, eprint_message, eprint_unless_json, format_local_time, print,
+            print_lines, print_message, render_table, translate,
         },
     },
 };
@@ -389,46 +386,22 @@ pub async fn load_address_for(session: &Session, peer: &str) -> CliResult<Vec<Fi
     Ok(session.call(request).await?.items)
 }
 
-/// Removes the values that `paths` don't select, and the sensitive ones whose field no path names.
-/// No paths select everything. Returns the selectors of the sensitive ones that were left out.
-fn retain_selected(values: &mut Vec<FieldJson>, paths: &[String]) -> BTreeSet<String> {
-    let mut left_out = BTreeSet::new();
-    values.retain(|value| {
-        let (kind, id, field) = split_path(&value.path);
-        let matching = paths
-            .iter()
-            .filter(|path| path_covers(path, kind, id, field))
-            .collect_vec();
-        if !paths.is_empty() && matching.is_empty() {
-            return false;
-        }
-
-        let is_sensitive = value
-            .path
-            .parse::<Selector>()
-            .is_ok_and(|selector| selector.is_sensitive());
-        let is_named = matching.iter().any(|path| {
-            let (_, _, named_field) = split_path(path);
-            named_field == field
-        });
-        if is_sensitive && !is_named {
-            left_out.insert(format!("{kind}/*/{field}"));
-            return false;
-        }
-        true
-    });
-    left_out
-}
-
 /// Lends the records of an answer as they are now. A sensitive field is lent only if it is named.
 pub async fn lend(session: &Session, args: LendArgs) -> CliResult {
     let consent = args.consent;
     let purpose = parse_purpose(&args.purpose)?;
     let until = args.until.parse_future()?;
 
-    let received = session.call(ReadRightValues::new(&args.request)).await?;
-    let mut values = retain_lendable(received.items);
-    let sensitive = retain_selected(&mut values, &args.paths);
+    let request = || {
+        LendRightValues::new(&args.request, &args.peer, purpose.clone())
+            .paths(&args.paths)
+            .until(until)
+    };
+    let LentRightValuesJson {
+        values,
+        left_out: sensitive,
+        ..
+    } = session.call(request().dry_run(true)).await?;
     if !sensitive.is_empty() {
         eprint_unless_json(msg!(
             "rights-lend-delicate",
@@ -464,17 +437,8 @@ pub async fn lend(session: &Session, args: LendArgs) -> CliResult {
         .confirm(msg!("grant-ask", peer = &args.peer))
         .await?;
 
-    let mut grants = Vec::new();
-    for chunk in values.chunks(SELECTORS_MAX) {
-        let selectors = chunk.iter().map(|value| &value.path).collect_vec();
-        let grant = Lend::new(&args.peer, selectors, purpose.clone())
-            .until(until)
-            .mode(Mode::Once);
-        let granted = session.call_raw(grant).await?;
-        if !is_json() {
-            print_granted(response::parse(&granted)?)?;
-        }
-        grants.push(granted);
-    }
-    end_if_json(&Items::from_iter(grants))
+    let grants = session.call(request()).await?.grants;
+    let grants = Items::<GrantedJson>::from_iter(grants);
+    end_if_json(&grants)?;
+    grants.items.into_iter().try_for_each(print_granted)
 }

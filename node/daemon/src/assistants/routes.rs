@@ -107,6 +107,7 @@ async fn find_agent(api: &Api, name: &str) -> Reply<AgentJson> {
 /// Returns the assistant's details if an assistant made this ask.
 async fn find_asking_agent(api: &Api, ask: &AskView) -> Reply<Option<AgentAskJson>> {
     let minutes = agent::requested_duration(ask.at, ask.until).as_secs() / 60;
+    let default_minutes = agent::default_duration(ask.at, ask.until).as_secs() / 60;
     Ok(list_agents(api)
         .await?
         .into_iter()
@@ -114,6 +115,7 @@ async fn find_asking_agent(api: &Api, ask: &AskView) -> Reply<Option<AgentAskJso
         .map(|agent| AgentAskJson {
             runs_at: agent.runs_at,
             minutes,
+            default_minutes,
         }))
 }
 

@@ -14,7 +14,7 @@ use allod_messages::{
     purpose_id,
 };
 use allod_protocol::{
-    model::{limits::PREVIEW_MAX_VALUES, time::Timestamp},
+    model::{limits::PREVIEW_MAX_VALUES, path::Selector, postal::ADDRESS_KIND, time::Timestamp},
     step::command::Mode,
 };
 use maud::{Markup, html};
@@ -277,7 +277,7 @@ impl<'f> LoanForm<'f> {
         let own_address = self
             .own_details
             .iter()
-            .find(|own| kind == "address" && split_path(&own.path).2 == name);
+            .find(|own| kind == ADDRESS_KIND && split_path(&own.path).2 == name);
         let alike = self.detail.alike.iter().find(|like| like.selector == field);
         alike
             .map(|like| &like.value)
@@ -390,8 +390,7 @@ impl<'f> LoanForm<'f> {
 
         let under = self.detail.under.as_ref();
         let basic = under.filter(|under| under.state == TermsState::BuiltIn);
-        let is_followed = ask.mode == Mode::Follow;
-        let lapses = lapse::before_lending(self.context, is_followed, timestamp_of(&ask.until));
+        let lapses = lapse::line_for_lender(self.context, timestamp_of(&self.detail.lapses));
         let risks = html! {
             (footnote("page-ask-only-marked"))
             @if !lapses.0.is_empty() { p { (lapses) } }
@@ -461,7 +460,9 @@ fn is_value_of(selector: &str, value: &FieldJson) -> bool {
 }
 
 fn is_computed_answer(selector: &str) -> bool {
-    split_path(selector).0 == "answer"
+    selector
+        .parse::<Selector>()
+        .is_ok_and(|selector| selector.kind().is_computed())
 }
 
 /// Warns if a newcomer's name is, or resembles, that of a company that the person knows.

@@ -8,7 +8,6 @@ pub(crate) mod disambiguation;
 mod holdings;
 pub(crate) mod list;
 pub(crate) mod merging;
-mod move_status;
 pub(crate) mod newsletters;
 mod offers;
 mod suggestions;
@@ -18,7 +17,6 @@ mod yearly_payments;
 use allod_api::{CompanyJson, ListCompanies, RequestJson, RequestState, ShowCompany, Who};
 use maud::{Markup, Render};
 
-use self::move_status::MoveNotices;
 use crate::framework::{PageContext, PageError, Routes, company_path, parts::*};
 
 pub fn routes() -> Routes {
@@ -60,21 +58,10 @@ pub async fn without_allod(context: &PageContext) -> Result<Vec<CompanyJson>, Pa
     if context.is_company() {
         Ok(Vec::new())
     } else {
-        load_companies(context, ListCompanies::new().brief(true)).await
+        context
+            .list_first_page(ListCompanies::new().brief(true))
+            .await
     }
-}
-
-/// Loads a list of companies, with what the moving checklist knows about them.
-async fn load_companies(
-    context: &PageContext,
-    request: ListCompanies,
-) -> Result<Vec<CompanyJson>, PageError> {
-    let mut companies = context.list_first_page(request).await?;
-    let move_notices = MoveNotices::load(context).await?;
-    for company in &mut companies {
-        move_notices.apply_to(company);
-    }
-    Ok(companies)
 }
 
 /// Loads the company with this name, handle or id.

@@ -2,8 +2,8 @@
 //! backup holds.
 
 use allod_api::{
-    ApproveReview, CustomersBackJson, MissingSecret, MissingSecretJson, RemoveCode, RemoveKey,
-    RemoveLogin, Request, ReviewJson, ShowDomain, ShowReview,
+    ApproveReview, CustomersBackJson, ErrorId, MissingSecret, MissingSecretJson, RemoveCode,
+    RemoveKey, RemoveLogin, Request, ReviewJson, ShowDomain, ShowReview,
 };
 use allod_client::ClientError;
 use allod_messages::Message;
@@ -133,7 +133,7 @@ enum NewKey {
 impl NewKey {
     async fn of(reader: &NewsContext) -> Result<Self, ClientError> {
         let key = match reader.call(ShowDomain::new().unchecked(true)).await {
-            Err(ClientError::Rejected(error)) if error.id == "domain-none" => None,
+            Err(ClientError::Rejected(error)) if error.id == ErrorId::NoDomain => None,
             other => other?.restore,
         };
         Ok(key.map_or(Self::Absent, |key| {

@@ -167,8 +167,7 @@ impl PageContext {
         let request = PreviewGrant::new(selectors)
             .peer(peer)
             .address(address)
-            .skip_missing(true)
-            .as_lent(true);
+            .skip_missing(true);
         self.list_first_page(request).await
     }
 }

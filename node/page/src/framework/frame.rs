@@ -1,6 +1,6 @@
 //! The frame around each screen, error screens, and small pieces of shared markup.
 
-use allod_api::{ErrorBody, RELOCATION_UNDER_WAY};
+use allod_api::{ErrorBody, ErrorId, RELOCATION_UNDER_WAY};
 use allod_client::ClientError;
 use allod_core::failure::Failure;
 use allod_messages::{Facts, failure::error_json, locale::bdi};
@@ -408,7 +408,7 @@ fn rejection_title(error_id: &str, code: Code) -> &'static str {
 /// The id of the sentence that says whether a failed request may have changed something.
 fn outcome_message(error: &ClientError) -> Option<&'static str> {
     match error {
-        ClientError::Rejected(error) if error.id == "node-import-cut-short" => None,
+        ClientError::Rejected(error) if error.id == ErrorId::ImportCutShort => None,
         ClientError::Rejected(error) if may_have_changed(error) => Some("page-trouble-unsure"),
         ClientError::TimedOut(_) | ClientError::Broken(_) => Some("page-trouble-unsure"),
         _ => Some("page-trouble-safe"),

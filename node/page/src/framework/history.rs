@@ -5,7 +5,9 @@ use std::{
     sync::Arc,
 };
 
-use allod_api::{EntryDirection, EntryJson, ReadLatest, ShowUseTotals, Text, Time, to_texts};
+use allod_api::{
+    EntryDirection, EntryJson, EntryName, ReadLatest, ShowUseTotals, Text, Time, to_texts,
+};
 use allod_messages::{
     fields::{self, FieldGroup, as_strs},
     locale::{bdi, marked},
@@ -356,8 +358,8 @@ fn message_id(entry: &EntryJson) -> Option<&'static str> {
         ("log-right-done" | "log-right-partly" | "log-right-refused", Received) => {
             "page-happened-answered"
         }
-        (_, Sent) if entry.kind == "RightRequested" => "page-happened-you-requested",
-        (_, Received) if entry.kind == "RightRequested" => "page-happened-requested",
+        (_, Sent) if entry.kind == EntryName::RightRequested => "page-happened-you-requested",
+        (_, Received) if entry.kind == EntryName::RightRequested => "page-happened-requested",
         _ => return None,
     };
     Some(id)

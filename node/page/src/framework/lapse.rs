@@ -5,7 +5,7 @@
 
 use allod_api::GrantJson;
 use allod_messages::locale::timestamp_of;
-use allod_protocol::model::{limits::LEASE_MAX, time::Timestamp};
+use allod_protocol::model::time::Timestamp;
 use allod_text::time_text::now;
 use maud::{Markup, html};
 
@@ -43,16 +43,4 @@ pub fn line_for_lender(context: &PageContext, lapses: Option<Timestamp>) -> Mark
 /// Renders the tag "Lapsed" once this time has come.
 pub fn state_tag(lapses: Option<Timestamp>) -> Markup {
     html! { @if is_past(lapses) { (tag(Tone::Bad, "lapse-tag")) } }
-}
-
-/// On a phone, says when a loan that is made now would lapse, if that is before its end `until`.
-/// Only a loan that `is_followed`, which means kept up to date, can lapse.
-pub fn before_lending(
-    context: &PageContext,
-    is_followed: bool,
-    until: Option<Timestamp>,
-) -> Markup {
-    let lapses = now().after(LEASE_MAX);
-    let is_cut_short = is_followed && until.is_none_or(|end| lapses < end);
-    html! { @if is_cut_short { (line_for_lender(context, Some(lapses))) } }
 }

@@ -4,8 +4,8 @@
 use std::time::Duration;
 
 use allod_api::{
-    CheckInState, GrantJson, ListOwnCheckIns, OptionalWord, OwnCheckInJson, PeerJson,
-    RecipientJson, Url,
+    CheckInState, GrantJson, ListHeldValues, ListOwnCheckIns, OptionalWord, OwnCheckInJson,
+    PeerJson, RecipientJson, Url,
 };
 use allod_client::ClientError;
 use allod_messages::{
@@ -120,11 +120,12 @@ pub async fn load_loans(context: &PageContext, company: &PeerJson) -> Result<Loa
     let mut grants = context.load_given_grants(Some(&company.id)).await?;
     grants.retain(|grant| grant.state == GrantState::Active && !grant.is_gift());
 
+    let held = context.call(ListHeldValues::new(&company.id)).await?.items;
     let name_path = [format!("{ME}/name")];
     let mut name = None;
     let mut parts = Vec::new();
     for part in lent.split_by_address() {
-        let values = grants::values(context, &part).await?;
+        let values = grants::values_under(&part, &held);
         let values = values
             .iter()
             .map(|(selector, value)| (selector.as_str(), value.as_ref()));

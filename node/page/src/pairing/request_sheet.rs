@@ -10,19 +10,13 @@ use allod_api::{
     AskDetailJson, CheckIn, DomainState, PeerJson, PreviewJson, ShowPreview, SyncPeers, TermsState,
     Url,
 };
-use allod_messages::{
-    Message,
-    fields::{is_of_address, is_own_address},
-};
+use allod_messages::Message;
 use allod_protocol::step::command::PeerState;
 use maud::{Markup, html};
 
 use super::receipt;
 use crate::{
-    asks::{
-        loan_form::{Loan, LoanForm, render_namesake},
-        requested_groups,
-    },
+    asks::loan_form::{Loan, LoanForm, render_namesake},
     domain,
     framework::{
         Choice, FormData, PageContext, PageError, PageResult, Routes, Section, Topic, bdi,
@@ -76,7 +70,8 @@ impl Sheet {
         };
 
         if let Some(request) = &mut preview.request {
-            leave_out_lent(request, &mut preview.lent);
+            let asked = &mut request.ask.selectors;
+            asked.retain(|asked| !preview.lent.contains(&asked.selector));
         }
         let company = if preview.known {
             Some(context.load_peer(&preview.person).await?)
@@ -159,21 +154,6 @@ impl Sheet {
             check_in
         }
     }
-}
-
-/// Removes the selectors that the company has from its request. An address that lacks a line is
-/// asked for whole, and so leaves `lent`.
-fn leave_out_lent(request: &mut AskDetailJson, lent: &mut Vec<String>) {
-    let lacks_line = requested_groups(&request.ask, &[])
-        .iter()
-        .filter(|(group, _)| is_own_address(&group.selectors))
-        .any(|(group, _)| group.selectors.iter().any(|line| !lent.contains(line)));
-    if lacks_line {
-        lent.retain(|selector| !is_of_address(selector));
-    }
-
-    let asked = &mut request.ask.selectors;
-    asked.retain(|asked| !lent.contains(&asked.selector));
 }
 
 /// Renders the site that a company which is not connected has proved, or that it has proved none.

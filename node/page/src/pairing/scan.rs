@@ -5,7 +5,7 @@
 //! person's.
 
 use allod_api::{
-    ErrorBody, NO_PREVIEW, PAIRING_DEADLINE, PreviewCode, PreviewJson, RELAYS_NOT_AGREED,
+    ErrorBody, ErrorId, NO_PREVIEW, PAIRING_DEADLINE, PreviewCode, PreviewJson, RELAYS_NOT_AGREED,
 };
 use allod_client::ClientError;
 use allod_protocol::{model::refusal::Code, peer::pairing::invitation::parse_scanned};
@@ -71,7 +71,7 @@ async fn explain(context: &PageContext, typed: &str, error: &ErrorBody) -> PageR
         return relays_question(context, typed, Aim::Company, &named).await;
     }
 
-    let why = if parse_scanned(typed).is_err() && error.id != "invitation-newer" {
+    let why = if parse_scanned(typed).is_err() && error.id != ErrorId::InvitationNewer {
         say_text("page-connect-not-a-code")
     } else {
         context.error_text(error)

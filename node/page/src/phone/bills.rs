@@ -4,11 +4,9 @@
 //! A phone has no bank statements, so a bill is paid when the person says so. Anybody who is
 //! connected can send one, so it is neither late nor urgent until she has accepted its sender's bills.
 
-use std::collections::BTreeMap;
-
 use allod_api::{
-    DOCUMENT_NEW_DAYS, INVOICE_KIND, InvoiceJson, InvoiceState, ListInvoices, PAID_BY_HAND,
-    RemovePath, SetFields, SetItemJson, Url, value_text,
+    DOCUMENT_NEW_DAYS, INVOICE_KIND, InvoiceJson, InvoiceState, ListInvoices, OwedSumJson,
+    PAID_BY_HAND, RemovePath, SetFields, SetItemJson, SumInvoices, Url, value_text,
 };
 use allod_client::ClientError;
 use allod_finance::days_between;
@@ -20,7 +18,6 @@ use allod_messages::{
 use allod_text::untrusted::plain_lines;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
-use rust_decimal::Decimal;
 
 use crate::{
     domain::identity,
@@ -118,6 +115,7 @@ fn bill_item(reader: &NewsContext, bill: &InvoiceJson) -> NewsItem {
 
 async fn list_screen(context: PageContext) -> PageResult {
     let bills = call_with_index(&context, ListInvoices::new()).await?.items;
+    let owed = call_with_index(&context, SumInvoices::new()).await?;
     let mut list = Card::untitled()
         .part(rows(context.current_page(&bills).iter().map(invoices::row)))
         .footer(context.pager(bills.len()));
@@ -127,32 +125,21 @@ async fn list_screen(context: PageContext) -> PageResult {
 
     context
         .screen(Tab::Bills, "documents-place")
-        .show(html! { (headline("documents-place")) (figures(build_total(&bills))) (list) })
+        .show(html! { (headline("documents-place")) (figures(build_total(&owed))) (list) })
 }
 
 /// The figure of what is left to pay on the bills of accepted senders, if there are any.
-fn build_total(bills: &[InvoiceJson]) -> Option<Figure> {
-    let mut sums = BTreeMap::<&str, Decimal>::new();
-    let mut count = 0_usize;
-    for bill in bills {
-        if let Some(left) = &bill.left
-            && bill.accepted
-            && bill.state == InvoiceState::Due
-        {
-            let sum = sums.entry(&bill.currency).or_default();
-            *sum = sum.saturating_add(parse_number(left));
-            count += 1;
-        }
-    }
-    if count == 0 {
+fn build_total(owed: &OwedSumJson) -> Option<Figure> {
+    if owed.count == 0 {
         return None;
     }
 
-    let amounts = sums
-        .into_iter()
-        .map(|(currency, sum)| locale().money(sum, currency));
+    let amounts = owed
+        .amounts
+        .iter()
+        .map(|part| locale().money(parse_number(&part.amount), &part.currency));
     let figure = Figure::new("documents-total", join_short_list(amounts));
-    Some(figure.hint(msg!("documents-count", count)))
+    Some(figure.hint(msg!("documents-count", count = owed.count)))
 }
 
 async fn bill_screen(context: PageContext, id: String) -> PageResult {

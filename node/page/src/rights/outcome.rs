@@ -4,9 +4,9 @@
 use std::collections::BTreeMap;
 
 use allod_api::{
-    FieldJson, Lend, ListPeers, OptionalWord, ReadFields, ReadRightValues, RequestJson,
-    RequestRight, RightTallyJson, RightWord, ShowRight, SystemPartJson, Text, Url, WriteLetter,
-    is_annex, retain_lendable,
+    ErrorId, FieldJson, LendRightValues, ListPeers, OptionalWord, ReadFields, ReadRightValues,
+    RequestJson, RequestRight, RightTallyJson, RightWord, ShowRight, SystemPartJson, Text, Url,
+    WriteLetter, is_annex, retain_lendable,
 };
 use allod_client::ClientError;
 use allod_messages::{
@@ -15,9 +15,8 @@ use allod_messages::{
 };
 use allod_protocol::{
     exchanges::rights::{CONCLUDED, LENT_COPY},
-    model::{limits::SELECTORS_MAX, path::Selector},
+    model::path::Selector,
     record::labels::THEIR_LABELS,
-    step::command::Mode,
     step::command::PeerState,
     wire::body::NodeKind,
 };
@@ -368,15 +367,9 @@ async fn choose_loan(context: PageContext, id: String) -> PageResult {
 }
 
 async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let all = retain_lendable(load_values(&context, &id).await?);
     let ticked = sent.values("what");
     let peer = sent.value("peer");
-    let paths = all
-        .iter()
-        .filter(|field| ticked.contains(&column_of(field).as_str()))
-        .map(|field| &field.path)
-        .collect_vec();
-    if paths.is_empty() {
+    if ticked.is_empty() {
         context.flash = Some(say("page-answer-tick-one"));
         return choose_loan(context, id).await;
     }
@@ -385,19 +378,13 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
         return choose_loan(context, id).await;
     };
 
-    for selectors in paths.chunks(SELECTORS_MAX) {
-        context
-            .call(
-                Lend::new(peer, selectors, sent.value("purpose"))
-                    .until(until)
-                    .mode(Mode::Once),
-            )
-            .await?;
-    }
-
+    let request = LendRightValues::new(&id, peer, sent.value("purpose"))
+        .paths(ticked)
+        .until(until);
+    let lent = context.call(request).await?;
     Ok(context.redirect_with_message(
         company_path(peer),
-        msg!("page-answer-lend-done", peer, count = paths.len()),
+        msg!("page-answer-lend-done", peer, count = lent.values.len()),
     ))
 }
 
@@ -463,7 +450,7 @@ async fn correct(context: PageContext, sent: FormData) -> PageResult {
         .paths(paths)
         .text(sent.value("text"));
     let answer = match context.try_call(&new).await {
-        Err(ClientError::Rejected(error)) if error.id == "peer-too-old" => {
+        Err(ClientError::Rejected(error)) if error.id == ErrorId::PeerTooOld => {
             context.set_flash(say_about("letter-too-old", sent.value("who")));
             let letter = WriteLetter::new(new.who, new.right)
                 .paths(new.paths)

@@ -2,7 +2,7 @@
 //! lines that a loan lacks.
 
 use allod_api::{CompleteAddress, GrantJson, ReplaceAddress, SetAddress, ShowGrant, Url};
-use allod_messages::fields::{self, ME, address_in, field_label, loans_to_complete, split_path};
+use allod_messages::fields::{self, ME, address_in, field_label, split_path};
 use allod_protocol::model::postal::{ADDRESS_KIND, has_addresses};
 use allod_text::address::{Address, Line};
 use itertools::Itertools;
@@ -176,7 +176,7 @@ impl Replacement {
     async fn load(context: &PageContext) -> Result<Self, PageError> {
         let request = ShowGrant::new(context.query.value("loan")).brief(true);
         let loan = context.call(request).await?.grant;
-        if fields::loans_following_address([&loan]).is_empty() {
+        if !loan.can_replace_address {
             return Err(redirect(company_path(&loan.peer)).into());
         }
 
@@ -234,11 +234,7 @@ impl Completion {
     async fn load(context: &PageContext) -> Result<Self, PageError> {
         let request = ShowGrant::new(context.query.value("loan")).brief(true);
         let loan = context.call(request).await?.grant;
-        let given = context.load_given_grants(Some(&loan.peer)).await?;
-        if loans_to_complete(&given)
-            .iter()
-            .all(|other| other.grant != loan.grant)
-        {
+        if !loan.can_complete_address {
             return Err(redirect(company_path(&loan.peer)).into());
         }
 
@@ -327,6 +323,6 @@ pub fn items_to_complete(lent: &OpenGrants) -> Vec<NewsItem> {
             .action(path, "label-review")
             .cause(&loan.grant)
     };
-    let loans = loans_to_complete(lent.grants.iter().map(AsRef::as_ref));
-    loans.into_iter().take(ITEMS_MAX).map(item).collect()
+    let loans = lent.grants.iter().filter(|loan| loan.can_complete_address);
+    loans.take(ITEMS_MAX).map(|loan| item(loan)).collect()
 }

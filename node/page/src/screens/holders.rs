@@ -1,6 +1,6 @@
 //! Counts the companies that hold one of the person's details without a loan.
 
-use allod_api::{CompanyJson, FieldJson, HoldJson, KnownBy, Text, data_categories::matches_query};
+use allod_api::{CompanyJson, FieldJson, HoldJson, Text, data_categories::matches_query};
 use allod_text::time_text::parse_rfc3339;
 
 use crate::framework::timestamp_of;
@@ -30,7 +30,7 @@ pub fn holders_among(companies: &[CompanyJson], field: &FieldJson) -> Holders {
 
 /// Whether the company is only known to have a value that the field had before.
 fn has_earlier_value(company: &CompanyJson, hold: &HoldJson, field: &FieldJson) -> bool {
-    if hold.by == KnownBy::Mail && hold.what == "email" {
+    if hold.is_email_from_mail() {
         let is_other = |address: &str| {
             !address.is_empty() && !address.eq_ignore_ascii_case(field.value.as_text())
         };

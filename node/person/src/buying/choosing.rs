@@ -14,7 +14,6 @@ use allod_app::{
     server::{Api, Reply, input::parse_field_path, internal_failure},
 };
 use allod_core::{domain_file, failure::NodeRefusal};
-use allod_messages::fields::is_in_filled_address;
 use allod_protocol::{
     exchanges::quote_requests::{
         self, DealState, Origin, Plan, QuoteRequestState, QuoteRequestView, Route, ShowQuoteRequest,
@@ -22,6 +21,7 @@ use allod_protocol::{
     model::{
         id::join_first_ids,
         path::{FieldPath, Selector},
+        postal::{self, Line},
         purpose::Purpose,
         refusal::Refusal,
         relay::{ComputedAnswer, OfferId, QuoteRequestId, RelayUrl},
@@ -422,10 +422,9 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
     avoided_relays.retain(|(url, _)| route.ours.contains(url) || route.theirs.contains(url));
 
     let values = preview_values(api, origin, &found.view.offer.purpose, &lent_paths).await?;
-    let mut missing = Vec::from_iter(lent_paths.iter().map(FieldPath::text));
-    let lent_texts = missing.clone();
-    let has_value = |path: &str| values.iter().any(|field| field.path == path);
-    missing.retain(|path| !has_value(path) && !is_in_filled_address(path, &lent_texts, has_value));
+    let missing = find_missing(&lent_paths, |path| {
+        values.iter().any(|field| field.path == path)
+    });
     let sensitive = lent_paths
         .iter()
         .filter(|&path| Selector::Field(path.clone()).is_sensitive())
@@ -653,4 +652,20 @@ async fn wait_for_outcome(api: &Api, id: QuoteRequestId, deadline: Instant) -> R
 async fn describe_choice_of(api: &Api, quote_request: QuoteRequestView) -> Reply<ChoiceJson> {
     let json = views::describe_quote_request(api, quote_request).await?;
     json.choice.ok_or_else(|| internal_failure("choice"))
+}
+
+/// The `paths` that have no value. An empty line is not missing if its address is lent whole, and
+/// has a street or a PO box.
+fn find_missing(paths: &[FieldPath], has_value: impl Fn(&str) -> bool) -> Vec<String> {
+    let lent = Vec::from_iter(paths.iter().cloned().map(Selector::Field));
+    let is_in_filled_address = |path: &FieldPath| {
+        let mut places = [Line::Street, Line::PostBox].into_iter();
+        postal::is_in_whole_address(&Selector::Field(path.clone()), &lent)
+            && places.any(|line| has_value(&line.path_in(&path.record).text()))
+    };
+    paths
+        .iter()
+        .filter(|path| !has_value(&path.text()) && !is_in_filled_address(path))
+        .map(FieldPath::text)
+        .collect()
 }

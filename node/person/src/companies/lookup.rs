@@ -406,5 +406,8 @@ fn guessed_holding(what: &str, since: &str, source: KnownBy) -> HoldJson {
         sure: false,
         lent: false,
         by: source.into(),
+        move_notice: None,
+        values: Vec::new(),
+        changed: false,
     }
 }

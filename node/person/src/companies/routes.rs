@@ -2,10 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use allod_api::{
-    AddCompany, CompanyJson, DiscoverCompanies, Items, ListCompanies, NoteCompany, ShowCompany,
-    data_categories,
-};
+use allod_api::{AddCompany, CompanyJson, DiscoverCompanies, Items, NoteCompany, data_categories};
 use allod_app::server::{
     Api, Reply, Routes, parse_optional_timestamp,
     rows::{SingletonRow, short_digest},
@@ -39,9 +36,7 @@ pub fn routes() -> Routes {
     routes!(
         "companies",
         [
-            companies_list,
             companies_add,
-            companies_show,
             companies_note,
             companies_discover,
             companies_payee,
@@ -56,26 +51,6 @@ pub fn routes() -> Routes {
             payment_category
         ]
     )
-}
-
-async fn companies_list(api: Api, request: ListCompanies) -> Reply<Items<CompanyJson>> {
-    let companies = match request.has {
-        Some(query) => lookup::list_holders(&api, &query).await?,
-        None if request.brief => lookup::list_unconnected(&api).await?,
-        None => {
-            let register = Register::load(&api).await?;
-            lookup::describe_entries(&api, &register.listed()).await?
-        }
-    };
-    Ok(Items::single_page(companies))
-}
-
-async fn companies_show(api: Api, ShowCompany { who, all }: ShowCompany) -> Reply<CompanyJson> {
-    if all {
-        lookup::describe_entry(&api, &Register::find_including_hidden(&api, &who).await?).await
-    } else {
-        lookup::find_company(&api, &who).await
-    }
 }
 
 /// The kind of a detail that the person types about a company.

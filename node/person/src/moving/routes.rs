@@ -33,7 +33,8 @@ pub fn routes() -> Routes {
     routes!("rights", [show_move, plan_move, tick_move, cancel_move])
 }
 
-async fn show_move(api: Api, request: ShowMove) -> Reply<MoveJson> {
+/// Handles `GET /v1/move`.
+pub async fn show_move(api: Api, request: ShowMove) -> Reply<MoveJson> {
     let _guard = move_plan::lock(&api).await;
     if request.brief {
         let plan = apply_if_due(&api).await?;

@@ -23,6 +23,7 @@ use crate::{
         recalls::Recalls,
         recipients,
         revocation::{find_overlapping, revoke},
+        revocation_scope::{RevocationScope, columns_covering},
         suspended, usage,
     },
     step::{
@@ -167,23 +168,21 @@ impl EngineState {
             .into());
         }
         let relationship = Relationship::resolve(tx, peer)?;
-        let selectors = expand_whole_address(tx, &relationship, selectors)?;
-        let selectors = selectors.as_slice();
+        let scope = RevocationScope::load(tx, &relationship, selectors)?;
+        let selectors = scope.named.as_slice();
 
         // Revoking everything also sends a sweep, which ends grants that this home does not know.
         let is_sweep_queued = selectors.is_empty() && queue_sweep(tx, &relationship)?;
 
-        let with_lines = with_other_lines(tx, &relationship, selectors)?;
         let mut revoked = Vec::new();
         let mut not_lent: Vec<&Selector> = selectors.iter().collect();
         for mut grant in Grant::load_all_with(tx, relationship.id)? {
-            let filled = lines_filled_from(tx, &grant, selectors)?;
+            let filled = scope.lines_ended_in(tx, &grant)?;
             for line in &filled {
                 not_lent.retain(|selector| **selector != grant.source_selector(line));
             }
-            let is_selected = |lent: &Selector| {
-                selectors.is_empty() || with_lines.contains(lent) || filled.contains(lent)
-            };
+            let is_selected =
+                |lent: &Selector| scope.ends_in_all_grants(lent) || filled.contains(lent);
 
             if let Some(revocation) = suspended::revoke_for_good(tx, &grant, is_selected)? {
                 not_lent.retain(|selector| !revocation.selectors.contains(selector));
@@ -216,6 +215,15 @@ impl EngineState {
         });
         let may_lack_grants = recalls::may_lack_grants(tx, &relationship)?;
         if let Some(selector) = not_lent.first() {
+            let columns = columns_covering(tx, &relationship, &[Selector::clone(selector)])?;
+            if let Some(column) = columns.first() {
+                return Err(Refusal::LentInColumn {
+                    peer: peer.to_owned(),
+                    selector: selector.to_string(),
+                    column: column.to_string(),
+                }
+                .into());
+            }
             if may_lack_grants {
                 return Err(Refusal::LoansUnlisted {
                     peer: peer.to_owned(),
@@ -452,83 +460,6 @@ impl EngineState {
         crate::exchanges::devices::handle_closed_by_us(tx, relationship)?;
         Ok(revoked)
     }
-}
-
-/// `selectors`, with the other lines of each address that one of them is a line of, and that a
-/// grant to this peer lends or would lend when resumed.
-fn with_other_lines(
-    tx: &Tx<'_>,
-    peer: &Relationship,
-    selectors: &[Selector],
-) -> StepResult<Vec<Selector>> {
-    let mut all = selectors.to_vec();
-    for grant in Grant::load_all_with(tx, peer.id)? {
-        let lent = revocable_selectors(tx, &grant)?;
-        for line in selectors {
-            if lent.contains(line) && postal::is_in_named_address(line, &lent) {
-                let is_beside = |other: &&Selector| postal::are_of_one_address(line, other);
-                all.extend(lent.iter().filter(is_beside).cloned());
-            }
-        }
-    }
-    Ok(all)
-}
-
-/// The lines of the home address that a grant fills from another record, if `selectors` name them
-/// in that record. One line of an address brings the others.
-fn lines_filled_from(
-    tx: &Tx<'_>,
-    grant: &Grant,
-    selectors: &[Selector],
-) -> StepResult<Vec<Selector>> {
-    let mut lines = revocable_selectors(tx, grant)?;
-    lines.retain(|lent| grant.source_selector(lent) != *lent);
-
-    let is_named = |line: &Selector| selectors.contains(&grant.source_selector(line));
-    let names_address = lines
-        .iter()
-        .any(|line| is_named(line) && postal::is_in_named_address(line, &lines));
-    if !names_address {
-        lines.retain(is_named);
-    }
-    Ok(lines)
-}
-
-/// Replaces [`postal::WHOLE`] with the lines of the home address, unless the peer is lent a field
-/// that has this path.
-fn expand_whole_address(
-    tx: &Tx<'_>,
-    peer: &Relationship,
-    selectors: &[Selector],
-) -> StepResult<Vec<Selector>> {
-    let is_whole = |selector: &Selector| selector.text() == postal::WHOLE;
-    let mut expanded = selectors.to_vec();
-    if !selectors.iter().any(is_whole) {
-        return Ok(expanded);
-    }
-
-    for grant in Grant::load_all_with(tx, peer.id)? {
-        if revocable_selectors(tx, &grant)?.iter().any(is_whole) {
-            return Ok(expanded);
-        }
-    }
-
-    expanded.retain(|selector| !is_whole(selector));
-    expanded.extend(postal::own_selectors());
-    Ok(expanded)
-}
-
-/// The selectors that we can still take back of this grant, whether it runs or is suspended.
-fn revocable_selectors(tx: &Tx<'_>, grant: &Grant) -> StepResult<Vec<Selector>> {
-    if grant.direction != Direction::Given {
-        return Ok(Vec::new());
-    }
-    if grant.is_revocable() {
-        return Ok(grant.live_selectors().cloned().collect());
-    }
-
-    let selectors = suspended::load_selectors(tx, grant)?;
-    Ok(selectors)
 }
 
 /// Revokes all that we lend to a peer, and drops all that we hold of it. Returns the ids of the

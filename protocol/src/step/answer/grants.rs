@@ -272,6 +272,12 @@ pub struct GrantView {
     pub address: Option<String>,
     /// Grants of one lender with the same number fill those lines from the same record.
     pub address_number: u32,
+    /// For a grant of ours: whether it keeps a line of the home address up to date, so that another
+    /// address can take its place.
+    pub can_replace_address: bool,
+    /// For a grant of ours: whether it lacks lines of the home address that no other grant gives
+    /// its holder for that purpose. Of several such grants, only the oldest has this.
+    pub can_complete_address: bool,
     /// Who else may get some of the fields.
     pub recipients: Vec<Recipient>,
     /// Its id.

@@ -105,9 +105,12 @@ fn render_details(detail: &AskDetailJson, sent: Option<&FormData>) -> Markup {
 
 /// Renders the choice between at most an hour and, if there is one, a longer loan.
 fn render_durations(detail: &AskDetailJson) -> Markup {
-    let span = asked_duration(detail).min(AGENT_GRANT_DURATION);
-    let until = locale().time_of_day(time_text::now().after(span));
-    let short = msg!("agent-hour", minutes = span.as_secs() / 60, until);
+    let minutes = detail
+        .agent
+        .as_ref()
+        .map_or(0, |agent| agent.default_minutes);
+    let until = locale().time_of_day(time_text::now().after(Duration::from_secs(60 * minutes)));
+    let short = msg!("agent-hour", minutes, until);
     let longer_id = if asked_duration(detail) > AGENT_GRANT_DURATION {
         "agent-as-asked"
     } else {

@@ -1,6 +1,6 @@
 //! Markup shared by an assistant's screen and the screen of its ask.
 
-use allod_api::{FieldJson, RUNS_HERE};
+use allod_api::{ErrorId, FieldJson, RUNS_HERE};
 use allod_client::ClientError;
 use allod_messages::{assistants::text::value_for_assistant, fields};
 use allod_protocol::model::{answer::SOURCE_COMPUTED, time::Timestamp};
@@ -66,7 +66,7 @@ pub fn passphrase_field(label: impl Phrase, mistake: Option<Markup>) -> Markup {
 /// Returns the error that a form shows when the node refuses it.
 pub fn mistake_text(context: &PageContext, error: &ClientError) -> Result<Markup, PageError> {
     match error {
-        ClientError::Rejected(error) if error.id == "node-wrong-passphrase" => {
+        ClientError::Rejected(error) if error.id == ErrorId::WrongPassphrase => {
             Ok(say("agent-wrong"))
         }
         error => Ok(bdi(&context.refusal_text(error)?)),

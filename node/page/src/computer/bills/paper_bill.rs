@@ -6,7 +6,7 @@
 use std::{collections::VecDeque, sync::Mutex};
 
 use allod_api::{
-    AddPaperBill, DocumentJson, ListCompanies, STORED_FILE_MAX_BYTES, Url,
+    AddPaperBill, DocumentJson, ErrorId, ListCompanies, STORED_FILE_MAX_BYTES, Url,
     file_format::PhotoFormat, paper_bill_file_type,
 };
 use allod_client::{Body, ClientError};
@@ -192,7 +192,7 @@ async fn add(context: PageContext, form: Multipart) -> PageResult {
             bill.id(),
             success_text(say_about("paper-bill-added", bill.name())),
         ),
-        Err(ClientError::Rejected(error)) if error.id == "node-bill-known" => {
+        Err(ClientError::Rejected(error)) if error.id == ErrorId::BillKnown => {
             (error.fact("id"), say("paper-bill-known"))
         }
         Err(error) => {

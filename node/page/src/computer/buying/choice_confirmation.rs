@@ -1,7 +1,8 @@
 //! The question before a choice, with all that the company would learn.
 
 use allod_api::{
-    ChoicePreviewJson, ChoiceRequest, ChooseOffer, OfferSource, PreviewChoice, Text, Url, to_texts,
+    ChoicePreviewJson, ChoiceRequest, ChooseOffer, ErrorId, OfferSource, PreviewChoice, Text, Url,
+    to_texts,
 };
 use allod_client::ClientError;
 use allod_messages::{
@@ -41,7 +42,7 @@ fn read_request(id: &str, sent: &FormData) -> ChoiceRequest {
 /// place of their codes.
 fn redirect_with_reason(context: &PageContext, id: &str, mut error: ClientError) -> PageError {
     if let ClientError::Rejected(error) = &mut error {
-        let is_about_terms = error.id == "trade-offer-against-terms";
+        let is_about_terms = error.id == ErrorId::OfferAgainstTerms;
         for (fact, value) in &mut error.facts {
             let name = match (fact.as_str(), value.as_str()) {
                 ("answer", Some(path)) => {

@@ -7,8 +7,8 @@ use allod_api::{
 use maud::{Markup, Render, html};
 
 use super::{
-    awaits_answer, correction_forms, disambiguation, holdings::load_holdings_card, load_payee,
-    merging, move_status::MoveNotices, newsletters, offers, went_to, yearly_payments,
+    awaits_answer, correction_forms, disambiguation, holdings::holdings_card, load_payee, merging,
+    newsletters, offers, went_to, yearly_payments,
 };
 use crate::{
     computer::{bills, insights::contracts, tabs::back_to_companies},
@@ -71,10 +71,7 @@ pub async fn load_connected_sections(
         return Ok(sections);
     }
 
-    let move_notices = MoveNotices::load(context).await?;
-    move_notices.apply_to(&mut company);
-    let holdings =
-        load_holdings_card(context, "page-register-besides", &company, &move_notices).await?;
+    let holdings = holdings_card(context, "page-register-besides", &company);
     sections.main_cards = html! { (holdings) (sections.main_cards) };
     sections.folds = html! { (newsletters::load_fold(context, &company).await?) (sections.folds) };
     Ok(sections)
@@ -82,7 +79,8 @@ pub async fn load_connected_sections(
 
 /// Shows the page of a company without Allod, or of any other payee.
 pub async fn unconnected_screen(context: &PageContext, name: &str) -> PageResult {
-    let (mut company, is_removed) = match context.try_call_or_none(ShowCompany::new(name)).await {
+    let request = ShowCompany::new(name).values(true);
+    let (company, is_removed) = match context.try_call_or_none(request).await {
         Ok(Some(company)) => (company, false),
         Ok(None) => (load_payee(context, name).await?, true),
         Err(error) => return disambiguation::which(context, &error, company_path).await,
@@ -91,8 +89,6 @@ pub async fn unconnected_screen(context: &PageContext, name: &str) -> PageResult
         return Ok(context.redirect_keeping_message(company_path(peer)));
     }
 
-    let move_notices = MoveNotices::load(context).await?;
-    move_notices.apply_to(&mut company);
     let mut sections = load_sections(context, &company).await?;
     let suspects = bills::SuspectCompanies::load(context).await?;
     let mut header = unconnected_header(&company, suspects.contains(&company));
@@ -105,9 +101,7 @@ pub async fn unconnected_screen(context: &PageContext, name: &str) -> PageResult
         let new_letter = Url::new("/requests/new").with_param("who", &company.who.handle);
         header = header.action(secondary_button_to(new_letter, "page-register-write"));
         menu = menu.item(letter_links(&company, &sections.requests));
-        holdings = load_holdings_card(context, "company-page-has", &company, &move_notices)
-            .await?
-            .render();
+        holdings = holdings_card(context, "company-page-has", &company).render();
         sections.side_cards =
             html! { (sections.side_cards) (disambiguation::recipient_card(context, &company.who)) };
         sections.folds =

@@ -1,6 +1,6 @@
 //! Forms for what Allod must not guess: which company a name means, and where its letters go.
 
-use allod_api::{AddCompany, CompanyJson, KnownBy, ShowDirectoryLists, Text, Url, Who};
+use allod_api::{AddCompany, CompanyJson, ErrorId, KnownBy, ShowDirectoryLists, Text, Url, Who};
 use allod_client::ClientError;
 use allod_protocol::step::command::PeerState;
 use maud::{Markup, html};
@@ -50,7 +50,7 @@ pub async fn which<P: AsRef<str>>(
     path: impl Fn(&str) -> P,
 ) -> PageResult {
     let several = match error {
-        ClientError::Rejected(error) if error.id == "node-several-companies" => error,
+        ClientError::Rejected(error) if error.id == ErrorId::SeveralCompanies => error,
         other => return Err(context.error_screen(other)),
     };
 

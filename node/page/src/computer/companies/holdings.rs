@@ -1,42 +1,28 @@
 //! Shows which of the user's details a company holds, with each value and the evidence for it.
 
-use allod_api::{
-    CompanyJson, FieldJson, HoldJson, KnownBy, NoteCompany, OrText, ReadFields, ReadHistory,
-    data_categories::matches_query,
-};
-use allod_messages::fields::{ME, groups_of_fields, in_schema_order};
+use allod_api::{CompanyJson, HoldJson, KnownBy, MoveNotice, NoteCompany, OptionalWord, OrText};
+use allod_messages::fields::{groups_of_fields, in_schema_order};
 use maud::{Markup, Render, html};
 
-use super::{details::detail_label, move_status::MoveNotices};
+use super::details::detail_label;
 use crate::framework::{
-    Field, FormData, PageContext, PageError, PageResult, bdi, company_path, marked, parts::*,
-    redirect, timestamp_of,
+    Field, FormData, PageContext, PageResult, bdi, company_path, marked, parts::*, redirect,
 };
 
 /// How many of a company's senders are named as evidence.
 const SENDERS_SHOWN: usize = 3;
 
-/// The user's value at the time when a company got it.
-struct HeldValue {
-    /// It is empty if Allod doesn't know the value.
-    text: String,
-    has_changed: bool,
-}
-
-/// Loads the card with each detail that a company holds, and the form that notes another.
-pub(super) async fn load_holdings_card(
+/// The card with each detail that a company holds, and the form that notes another. The company
+/// must have been loaded with its values.
+pub(super) fn holdings_card(
     context: &PageContext,
     title: &'static str,
     company: &CompanyJson,
-    move_notices: &MoveNotices,
-) -> Result<Card, PageError> {
-    let own_fields = in_schema_order(&context.list_optional(ReadFields::new([ME])).await?);
-    let mut held = Vec::new();
-    for hold in &company.holds {
-        let value = load_held_value(context, company, hold, &own_fields).await?;
-        let row = holding_row(company, hold, &value, move_notices);
-        held.push(row.menu(holding_menu(context, company, hold, &value)));
-    }
+) -> Card {
+    let held = company
+        .holds
+        .iter()
+        .map(|hold| holding_row(company, hold).menu(holding_menu(context, company, hold)));
 
     let mut card = Card::new(title).part(rows(held));
     if company.holds.is_empty() {
@@ -48,71 +34,36 @@ pub(super) async fn load_holdings_card(
         card = card.padded(footnote(text));
     }
     let field = Field::text("what", "page-register-add-has", "").render();
-    Ok(card.part(context.folded_form("page-add-line", note_path(company), "page-save", field)))
+    card.part(context.folded_form("page-add-line", note_path(company), "page-save", field))
 }
 
 fn note_path(company: &CompanyJson) -> String {
     format!("{}/note", company_path(&company.who.handle))
 }
 
-async fn load_held_value(
-    context: &PageContext,
-    company: &CompanyJson,
-    hold: &HoldJson,
-    own_fields: &[FieldJson],
-) -> Result<HeldValue, PageError> {
-    if let Some(sender) = company.mail.first()
-        && is_email_from_mail(hold)
-    {
-        return Ok(HeldValue {
-            text: sender.to.clone(),
-            has_changed: false,
-        });
-    }
-
-    let since = timestamp_of(&hold.since);
-    let mut fields_then = Vec::new();
-    let mut has_changed = false;
-    for field in own_fields
-        .iter()
-        .filter(|field| matches_query(&hold.what, &field.path))
-    {
-        if field.version < 2 || timestamp_of(&field.at) <= since {
-            fields_then.push(field.clone());
-            continue;
-        }
-
-        let mut versions = context
-            .list_optional(ReadHistory::new(&field.path).limit(1000))
-            .await?;
-        versions.sort_by_key(|version| version.version);
-
-        // The company may be older than anything that the user typed into Allod.
-        let version = versions
-            .iter()
-            .rfind(|version| timestamp_of(&version.at) <= since)
-            .or(versions.first());
-        has_changed |= version.is_some_and(|version| version.value != field.value);
-        fields_then.extend(version.cloned());
-    }
-
-    let group = groups_of_fields(&locale(), &fields_then).into_iter().next();
-    Ok(HeldValue {
-        text: group.map(|group| group.value).unwrap_or_default(),
-        has_changed,
-    })
+/// The email address at which a company's mail arrives, if this hold stands for it.
+fn mailed_address<'c>(company: &'c CompanyJson, hold: &HoldJson) -> Option<&'c str> {
+    let sender = company.mail.first().filter(|_| hold.is_email_from_mail())?;
+    Some(&sender.to)
 }
 
-fn is_email_from_mail(hold: &HoldJson) -> bool {
-    hold.by == KnownBy::Mail && hold.what == "email"
+/// The value that a company has, as people read it. It is empty if Allod doesn't know it.
+fn value_text(company: &CompanyJson, hold: &HoldJson) -> String {
+    if let Some(address) = mailed_address(company, hold) {
+        return address.to_owned();
+    }
+    let groups = groups_of_fields(&locale(), &in_schema_order(&hold.values));
+    let first = groups.into_iter().next();
+    first.map(|group| group.value).unwrap_or_default()
 }
 
-fn holding_row(
-    company: &CompanyJson,
-    hold: &HoldJson,
-    value: &HeldValue,
-    move_notices: &MoveNotices,
-) -> Row {
+/// Whether the value that is shown is no longer the person's.
+fn is_former(company: &CompanyJson, hold: &HoldJson) -> bool {
+    hold.changed && mailed_address(company, hold).is_none()
+}
+
+fn holding_row(company: &CompanyJson, hold: &HoldJson) -> Row {
+    let value = value_text(company, hold);
     let label = detail_label(&hold.what);
     let highlight = |text: &str| {
         if hold.sure {
@@ -121,24 +72,23 @@ fn holding_row(
             bdi(text)
         }
     };
-    let mut row = if value.text.is_empty() {
+    let mut row = if value.is_empty() {
         Row::plain(highlight(&label))
     } else {
-        Row::labelled(bdi(&label), highlight(&value.text))
+        Row::labelled(bdi(&label), highlight(&value))
     };
     if !hold.sure {
         row = row.tag(Tone::Doubt, "page-having-maybe");
     }
 
-    let was_told = move_notices.covers(&company.who.id, hold);
-    let is_from_move = was_told && move_notices.has_moved();
-    if is_email_from_mail(hold) || (hold.sure && !is_from_move) {
+    let is_from_move = hold.move_notice.is(MoveNotice::Moved);
+    if hold.is_email_from_mail() || (hold.sure && !is_from_move) {
         row = row.below(render_evidence(company, hold));
     }
-    if was_told {
+    if hold.move_notice.is_some() {
         row = row.line(link_to("/move", "moving-was-told"));
     }
-    if value.has_changed {
+    if is_former(company, hold) {
         row = row.tag(Tone::Plain, "page-register-former");
     }
     row
@@ -146,7 +96,7 @@ fn holding_row(
 
 /// Renders the lines that say how Allod knows that a company has a detail.
 fn render_evidence(company: &CompanyJson, hold: &HoldJson) -> Markup {
-    if is_email_from_mail(hold) {
+    if hold.is_email_from_mail() {
         return html! {
             @for sender in company.mail.iter().take(SENDERS_SHOWN) {
                 span.hint {
@@ -166,16 +116,11 @@ fn render_evidence(company: &CompanyJson, hold: &HoldJson) -> Markup {
 }
 
 /// Renders the menu that confirms or denies a guess, or withdraws a note. Evidence has none.
-fn holding_menu(
-    context: &PageContext,
-    company: &CompanyJson,
-    hold: &HoldJson,
-    value: &HeldValue,
-) -> Menu {
+fn holding_menu(context: &PageContext, company: &CompanyJson, hold: &HoldJson) -> Menu {
     let item = |button: Markup| {
         context.post_form(note_path(company), html! {
             (hidden_field("what", &hold.what))
-            @if value.has_changed { input type="hidden" name="since" value=[hold.since.as_deref()]; }
+            @if is_former(company, hold) { input type="hidden" name="since" value=[hold.since.as_deref()]; }
             (button)
         })
     };

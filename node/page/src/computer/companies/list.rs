@@ -13,7 +13,6 @@ use maud::{Markup, Render, html};
 use super::{
     awaits_answer, company_link, describe_sources,
     details::{detail_label, detail_mention},
-    load_companies,
     suggestions::suggestions_card,
     sure_count, went_to, without_allod,
 };
@@ -159,7 +158,9 @@ fn shops_fold(shops: &[CompanyJson], search: &str) -> Markup {
 
 /// Shows who has a detail, such as the address, from loans, notes and evidence together.
 pub async fn holders_screen(context: &PageContext, what: &str) -> PageResult {
-    let mut companies = load_companies(context, ListCompanies::new().has(what)).await?;
+    let mut companies = context
+        .list_first_page(ListCompanies::new().has(what))
+        .await?;
     companies.sort_by_cached_key(|company| sure_count(company) == 0);
     let is_sure = |company: &CompanyJson| sure_count(company) > 0;
     let certain_count = companies.partition_point(is_sure);

@@ -1,7 +1,7 @@
 //! The screen on which a company proves its web site: it names the site, publishes a file there,
 //! and checks.
 
-use allod_api::{DomainState, OwnDomainJson, ProveDomain, RemoveDomain, ShowDomain};
+use allod_api::{DomainState, ErrorId, OwnDomainJson, ProveDomain, RemoveDomain, ShowDomain};
 use allod_client::ClientError;
 use allod_messages::letter_format::attachment;
 use maud::{Markup, Render, html};
@@ -30,7 +30,7 @@ pub fn routes() -> Routes {
 async fn load_own_domain(context: &PageContext) -> Result<Option<OwnDomainJson>, PageError> {
     for_a_company(context, "/")?;
     match context.try_call(ShowDomain::new().unchecked(true)).await {
-        Err(ClientError::Rejected(error)) if error.id == "domain-none" => Ok(None),
+        Err(ClientError::Rejected(error)) if error.id == ErrorId::NoDomain => Ok(None),
         other => other
             .map(Some)
             .map_err(|error| context.error_screen(&error)),

@@ -116,7 +116,9 @@ impl Label {
         ask.direction == AskWay::Out
             && ask.state == AskState::Open
             && self.purpose.as_ref() == Some(&ask.purpose)
-            && selectors.iter().any(|it| split_path(it).2 == "street")
+            && selectors
+                .iter()
+                .any(|it| split_path(it).2 == Line::Street.name())
             && !fields::is_incomplete_address(&selectors)
     }
 
@@ -509,7 +511,11 @@ pub fn separate_addresses<'v>(
             None => addresses.push((loan, vec![line])),
         }
     }
-    addresses.sort_by_key(|(_, lines)| lines.iter().all(|it| split_path(&it.path).2 != "street"));
+    addresses.sort_by_key(|(_, lines)| {
+        lines
+            .iter()
+            .all(|it| split_path(&it.path).2 != Line::Street.name())
+    });
     (details, addresses)
 }
 

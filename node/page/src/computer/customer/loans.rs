@@ -10,6 +10,7 @@ use allod_messages::{
     fields::{self, split_path},
     purpose_id,
 };
+use allod_protocol::model::postal::Line;
 use allod_protocol::step::command::{GrantState, Mode, PeerState, PurgeState};
 use allod_text::time_text::now;
 use maud::{Markup, Render, html};
@@ -64,7 +65,10 @@ pub fn render_running(
 fn running_row(loan: &GrantJson, loans: &[&GrantJson]) -> Row {
     let for_purpose = loans.iter().filter(|other| other.purpose == loan.purpose);
     let all_selectors = Vec::from_iter(for_purpose.flat_map(|other| &other.selectors));
-    let has_street = loan.selectors.iter().any(|it| split_path(it).2 == "street");
+    let has_street = loan
+        .selectors
+        .iter()
+        .any(|it| split_path(it).2 == Line::Street.name());
     let is_incomplete = has_street && fields::is_incomplete_address(&all_selectors);
     let lapses = timestamp_of(&loan.lapses);
     let until = match timestamp_of(&loan.until) {

@@ -233,7 +233,7 @@ fn render_remarks(outcome: &Outcome, answer: &ImportedJson) -> Markup {
         @if let Some(count) = answer.numbered { (paragraph(msg!("customer-list-numbered", count))) }
         @if let Some(count) = answer.mails { (paragraph(msg!("companies-mail-read", count))) }
         @if !locale().for_company {
-            @if answer.format == "mail" { (footnote("companies-mail-no-bills")) }
+            @if answer.is_mail() { (footnote("companies-mail-no-bills")) }
             @if answer.other_documents.is_some() && !outcome.is_packed {
                 (link_line("/import/how/bank", "page-import-pdf"))
             }
@@ -248,7 +248,7 @@ fn render_links(answer: &ImportedJson) -> Markup {
         @if !locale().for_company {
             @if answer.has_payments() { (link_to("/insights", "insights-place")) }
             @if answer.is_health() { (link_to("/insights/health", "page-import-health")) }
-            @if answer.format == "mail" || answer.has_payments() {
+            @if answer.is_mail() || answer.has_payments() {
                 (link_to("/companies/found", "page-import-companies"))
             }
         }

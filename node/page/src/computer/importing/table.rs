@@ -5,6 +5,7 @@ use allod_api::{
     ImportFile, Text, UndoImport,
     table::{Topic, Understood},
 };
+use allod_messages::imports::CellContent;
 use allod_messages::imports::{self, Question, is_payments, map_of};
 use axum::body::Bytes;
 use maud::{Markup, Render, html};
@@ -68,11 +69,10 @@ pub(super) fn render_preview(table: &Understood) -> Markup {
 /// Renders the first rows as they are in the file.
 fn render_cells(table: &Understood) -> Markup {
     let columns = || {
-        table
-            .columns
-            .iter()
-            .enumerate()
-            .filter(|(_, column)| column.holds != "nothing" || !column.values.is_empty())
+        table.columns.iter().enumerate().filter(|(_, column)| {
+            CellContent::parse(&column.holds) != Some(CellContent::Nothing)
+                || !column.values.is_empty()
+        })
     };
     html! {
         div.cells tabindex="0" role="region" aria-label=(say_text("page-table-cells")) {

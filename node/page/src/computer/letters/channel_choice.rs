@@ -1,8 +1,8 @@
 //! Sends a new request over Allod if possible, and otherwise makes it a letter.
 
 use allod_api::{
-    AddCompany, FieldJson, Law, RequestRight, RightWord, SentRequestJson, SuggestionsJson, Text,
-    Url, Who,
+    AddCompany, ErrorId, FieldJson, Law, RequestRight, RightWord, SentRequestJson, SuggestionsJson,
+    Text, Url, Who,
 };
 use allod_client::ClientError;
 use allod_messages::{letters::law, rights::path};
@@ -223,7 +223,7 @@ async fn make_request(
             .try_call(RequestRight::new(addressee, right).text(text))
             .await
         {
-            Err(ClientError::Rejected(error)) if error.id == "peer-too-old" => {
+            Err(ClientError::Rejected(error)) if error.id == ErrorId::PeerTooOld => {
                 context.set_flash(say_about("letter-too-old", name));
             }
             other => return other,

@@ -1,8 +1,8 @@
 //! The parts of a request's screens that send its letter and show its replies.
 
 use allod_api::{
-    LetterJson, LetterReply, MailingOutcome, OutgoingMail, OwnReply, ReplyKind, RequestState,
-    SEND_DEADLINE, SendLetter, SetReplyAside, Url,
+    ErrorId, LetterJson, LetterReply, MailingOutcome, OutgoingMail, OwnReply, ReplyKind,
+    RequestState, SEND_DEADLINE, SendLetter, SetReplyAside, Url,
 };
 use allod_client::ClientError;
 use allod_messages::{letters::wording, rights::path};
@@ -26,7 +26,7 @@ pub async fn send(context: PageContext, id: String, sent: FormData) -> PageResul
         .await
     {
         // This is the second click of two, and the request's screen says what the first one did.
-        Err(ClientError::Rejected(error)) if error.id == "letter-nothing-to-send" => {
+        Err(ClientError::Rejected(error)) if error.id == ErrorId::NothingToSend => {
             return Ok(redirect(&home));
         }
         answer => answer.map_err(|error| context.redirect_with_refusal(&home, &error))?,

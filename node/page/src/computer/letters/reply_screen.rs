@@ -4,8 +4,8 @@
 //! what was shown.
 
 use allod_api::{
-    ATTACHMENTS_MAX_BYTES, LetterJson, PreviewReply, ReplyDraft, ReplyPreviewJson, SEND_DEADLINE,
-    SendReply, UploadAttachment, safe_name, to_texts,
+    ATTACHMENTS_MAX_BYTES, ErrorId, LetterJson, PreviewReply, ReplyDraft, ReplyPreviewJson,
+    SEND_DEADLINE, SendReply, UploadAttachment, safe_name, to_texts,
 };
 use allod_client::{Body, ClientError};
 use allod_filing::{letter_file, letters};
@@ -161,7 +161,7 @@ async fn show(
     let view = load_letter(&context, id).await?;
     let shown = match context.try_call(PreviewReply::new(id, draft.clone())).await {
         Ok(shown) => shown,
-        Err(error) if matches!(&error, ClientError::Rejected(error) if error.id == "letter-own-guessed") =>
+        Err(error) if matches!(&error, ClientError::Rejected(error) if error.id == ErrorId::OwnReplyGuessed) =>
         {
             let confirm = link_to(mail::correction_path(&view), "letter-own-confirm");
             return Ok(context.redirect_with_message(

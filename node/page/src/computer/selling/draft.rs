@@ -232,7 +232,6 @@ pub fn filled(category: Category, file: OfferFile) -> (FormData, Rest) {
         }
     }
 
-    rest.asks = allod_messages::fields::with_whole_addresses(&rest.asks);
     for (name, selectors) in ask_form::askable_details() {
         if selectors
             .iter()

@@ -3,7 +3,7 @@
 //! A control is named after its member of the offer's file, so that a refusal of the route finds
 //! its place.
 
-use allod_api::SellingJson;
+use allod_api::{ErrorId, SellingJson};
 use allod_client::ClientError;
 use allod_finance::offer::facts::for_category;
 use allod_messages::{
@@ -38,7 +38,7 @@ pub fn mistake_of_refusal(
     error: &ClientError,
 ) -> Result<Mistake, PageError> {
     match error {
-        ClientError::Rejected(error) if error.id == "node-bad-offer" => {
+        ClientError::Rejected(error) if error.id == ErrorId::BadOffer => {
             let member = error.fact("member").split('[').next().unwrap_or_default();
             let control = member.replace('.', "-");
             let id = mistake_id(&control).or_else(|| mistake_id(error.fact("fault")));

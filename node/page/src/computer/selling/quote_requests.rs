@@ -8,7 +8,7 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_messages::{customers::name, selling};
-use allod_protocol::model::relay::Category;
+use allod_protocol::{model::refusal::Code, model::relay::Category};
 use axum::response::Response;
 use maud::{Markup, Render, html};
 use serde_json::Value;
@@ -180,7 +180,7 @@ async fn load_open_quote_request(
             Ok((quote_request, category))
         }
         Err(ClientError::Rejected(error))
-            if matches!(error.code.as_str(), "expired" | "not_found") =>
+            if matches!(error.code.known(), Some(Code::Expired | Code::NotFound)) =>
         {
             Err(context
                 .redirect_with_message(

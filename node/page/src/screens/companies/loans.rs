@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use allod_api::{FieldJson, GrantJson, OptionalWord, PeerJson, Time, UseTotalsJson};
+use allod_api::{
+    FieldJson, GrantJson, ListHeldValues, OptionalWord, PeerJson, Time, UseTotalsJson,
+};
 use allod_messages::{
     delivery::Progress,
     fields::{self, FieldGroup, group_fields},
@@ -17,7 +19,7 @@ use crate::{
         lapse, list_own_details, open_grants::is_grant_open, parts::*, revoke_path,
         selector_covers, timestamp_of,
     },
-    grants::values,
+    grants::values_under,
     screens::addresses,
 };
 
@@ -40,9 +42,10 @@ pub(super) async fn load_card(
         _ => None,
     };
 
+    let held = context.call(ListHeldValues::new(&peer.id)).await?.items;
     let mut value_rows = Vec::new();
     for part in &parts {
-        let groups = group_by_loan(part, &values(context, part).await?);
+        let groups = group_by_loan(part, &values_under(part, &held));
         for group in groups.iter().take(VALUES_SHOWN) {
             let has_line = group
                 .selectors
@@ -151,15 +154,20 @@ fn group_by_loan(lent: &OpenGrants, values: &[(String, Option<FieldJson>)]) -> V
 /// Adds to the row of an address the link that completes it, or else for each of its loans the one
 /// that lends another.
 fn with_address_links(mut row: Row, lent: &OpenGrants) -> Row {
-    let loans = fields::loans_to_complete(lent.grants.iter().map(AsRef::as_ref));
-    if let Some(loan) = loans.first() {
+    if let Some(loan) = lent
+        .grants
+        .iter()
+        .find(|loan| loan.can_complete_address && fields::is_own_address(&loan.selectors))
+    {
         let link = link_to(addresses::completion_path(loan), "address-complete");
         return row.line(html! { (incomplete_tag()) " " (link) });
     }
 
-    let mut following = fields::loans_following_address(lent.grants.iter().map(AsRef::as_ref));
+    let mut following = lent.grants.iter().collect_vec();
     following.retain(|loan| {
-        fields::is_own_address(&loan.selectors) && !fields::is_incomplete_address(&loan.selectors)
+        loan.can_replace_address
+            && fields::is_own_address(&loan.selectors)
+            && !fields::is_incomplete_address(&loan.selectors)
     });
     for loan in &following {
         let path = addresses::choice_path(loan);
