@@ -65,7 +65,7 @@ use allod_platform::{
 };
 use allod_protocol::{
     model::refusal::Refusal,
-    step::{command, store::StoreFault},
+    step::{command, command::EventKind, store::StoreFault},
 };
 use axum::Router;
 use futures::future::{Either, OptionFuture};
@@ -579,7 +579,7 @@ async fn warn_when_outdated(node: Arc<Node>, warn: Warn) {
             );
             return warn(&status.older_than);
         }
-        node.event_buffer.wait_for("forked", after).await;
+        node.event_buffer.wait_for(EventKind::Forked, after).await;
     }
 }
 

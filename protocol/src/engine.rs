@@ -728,7 +728,17 @@ impl EngineState {
 
         feed_updates::apply_writes(tx)?;
         shared::mark_changed_items(tx)?;
+        self.emit_record_events(tx)?;
         Ok(self.update_census(tx)?)
+    }
+
+    /// Tells watchers which records the step has changed, both our own and those lent to us.
+    fn emit_record_events(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        crate::record::events::emit_events(tx)?;
+        if let Some(deadline) = crate::sharing::reading::events::emit_events(tx)? {
+            self.due_times.add_deadline(deadline);
+        }
+        Ok(())
     }
 
     /// Gets a step's changes to a peer. A connected peer gets them over its session. For any other,

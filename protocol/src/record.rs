@@ -5,6 +5,7 @@
 //! is removed and created again.
 
 pub mod answers;
+pub(crate) mod events;
 pub mod files;
 pub(crate) mod identities;
 pub(crate) mod import_digests;

@@ -6,6 +6,7 @@
 
 mod documents {
     mod book;
+    mod events;
     mod illustrated_guide;
     mod layers;
     mod platform;

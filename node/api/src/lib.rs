@@ -52,6 +52,7 @@ mod described;
 mod devices;
 mod domain;
 mod error;
+mod events;
 pub mod file_format;
 mod files;
 mod gateway;
@@ -97,9 +98,10 @@ pub use self::{
     addresses::*, answers::*, app_address::*, asks::*, assistants::*, backups::*, bills::*,
     breaches::*, buying::*, call::*, check_ins::*, checks::*, codes::*, collect::*, companies::*,
     corrections::*, counter::*, customer_list::*, customers::*, described::*, devices::*,
-    domain::*, error::*, field::*, files::*, gateway::*, gifts::*, grants::*, imports::*,
-    insights::*, keys::*, letters::*, log::*, mail::*, mirror::*, node::*, operation::*,
-    or_text::*, pairing::*, payments::*, peers::*, reach::*, recipients::*, records::*, relays::*,
-    relocation::*, reply::*, review::*, rights::*, route::*, rules::*, selling::*, senders::*,
-    staff::*, suggestions::*, terms::*, text::*, threads::*, time::*, today::*, url::*, word::*,
+    domain::*, error::*, events::*, field::*, files::*, gateway::*, gifts::*, grants::*,
+    imports::*, insights::*, keys::*, letters::*, log::*, mail::*, mirror::*, node::*,
+    operation::*, or_text::*, pairing::*, payments::*, peers::*, reach::*, recipients::*,
+    records::*, relays::*, relocation::*, reply::*, review::*, rights::*, route::*, rules::*,
+    selling::*, senders::*, staff::*, suggestions::*, terms::*, text::*, threads::*, time::*,
+    today::*, url::*, word::*,
 };

@@ -3,7 +3,7 @@
 use allod_protocol::{model::limit::Limit, step::command::NodeKind};
 use serde_json::{Map, Value};
 
-use crate::{Items, OutsideJson, ProblemJson, Raw, Secret, Time, Word};
+use crate::{Items, OutsideJson, ProblemJson, Secret, Time, Word};
 
 operations! {
     /// The OpenAPI document of all operations, the unstable ones included.
@@ -11,18 +11,6 @@ operations! {
 
     /// The OpenAPI document of the stable operations.
     GET "/v1/openapi-stable.json" ShowStableOpenApi -> Value, is_stable = true;
-
-    /// Events as they happen, from now on, or after the one whose id stands in `Last-Event-ID`.
-    GET "/v1/watch" Watch {
-        /// A large import may send `missed` instead of an event for each field, and is then faster
-        coarse: bool,
-    } -> Raw,
-        media_type = "text/event-stream",
-        answer = "`id:`, `event:` and `data:`. The data is a JSON object: `event`, `at`, and \
-            `peer`, `grant`, `ask`, `id`, `selectors` and `path` where they say something. The \
-            event `missed` has a `count` of those that are no longer kept, if that is known",
-        headers = &[("Last-Event-ID", false, "The id of the last event that was seen")],
-        is_stable = true;
 
     /// The limits that others have made this node, or another shard, reach since it started.
     GET "/v1/limits" ListLimits -> Items<LimitJson>;

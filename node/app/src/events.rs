@@ -2,12 +2,11 @@
 
 use std::{convert::Infallible, sync::Arc};
 
-use allod_api::Watch;
+use allod_api::{EventJson, Watch};
 use allod_core::{
     event_buffer::Watcher,
     failure::NodeRefusal,
     limits::{WATCH_KEEP_ALIVE, WATCHERS_MAX},
-    system::Environment,
 };
 use axum::{
     http::HeaderMap,
@@ -19,10 +18,10 @@ use axum::{
 use futures::stream;
 use tokio::sync::Semaphore;
 
-use crate::server::{Api, Reply, Routes};
+use crate::server::{Api, IntoAnswer, Reply, Routes};
 
 pub fn routes() -> Routes {
-    routes!("watch", [watch_all])
+    routes!("watch", [watch])
 }
 
 /// Each watcher holds one of these permits.
@@ -34,17 +33,17 @@ impl Default for WatcherLimit {
     }
 }
 
-/// Each watcher that wants an event for each field holds a clone of this.
-#[derive(Default)]
-struct FieldWatchers(Arc<()>);
+/// A response that streams events.
+struct EventStream(Response);
 
-/// Whether anybody wants an event for each field of a large import.
-pub fn are_fields_watched(api: &Api) -> bool {
-    Arc::strong_count(&api.state::<FieldWatchers>().0) > 1
+impl IntoAnswer<EventJson> for EventStream {
+    fn respond(self) -> Response {
+        self.0
+    }
 }
 
 /// Handles `GET /v1/watch`.
-async fn watch_all(api: Api, headers: HeaderMap, request: Watch) -> Reply<Response> {
+async fn watch(api: Api, headers: HeaderMap, _: Watch) -> Reply<EventStream> {
     let permit = Arc::clone(&api.state::<WatcherLimit>().0).try_acquire_owned();
     let permit = permit.map_err(|_| NodeRefusal::TooManyWatchers {
         most: WATCHERS_MAX as u64,
@@ -52,30 +51,28 @@ async fn watch_all(api: Api, headers: HeaderMap, request: Watch) -> Reply<Respon
 
     let last_id = headers.get("last-event-id").and_then(|id| id.to_str().ok());
     let watcher = Watcher::new(api.event_buffer(), last_id, api.stopping(), permit);
-    let field_watcher = (!request.coarse).then(|| Arc::clone(&api.state::<FieldWatchers>().0));
-
-    // The stream owns `field_watcher`, so that it counts for as long as the stream lives.
-    let environment = api.system().environment();
-    let events = stream::unfold(
-        (watcher, field_watcher),
-        move |(mut watcher, field_watcher)| async move {
-            let event = next_event(environment, &mut watcher).await?;
-            Some((Ok::<_, Infallible>(event), (watcher, field_watcher)))
-        },
-    );
-    Ok(Sse::new(events).into_response())
+    let events = stream::unfold((api, watcher), |(api, mut watcher)| async move {
+        let event = next_event(&api, &mut watcher).await?;
+        Some((Ok::<_, Infallible>(event), (api, watcher)))
+    });
+    Ok(EventStream(Sse::new(events).into_response()))
 }
 
 /// Waits for the next event, or returns a keep-alive if none comes in time. `None` ends the stream.
-async fn next_event(environment: &'static dyn Environment, watcher: &mut Watcher) -> Option<Event> {
-    let Some(next) = environment.timeout(WATCH_KEEP_ALIVE, watcher.next()).await else {
+async fn next_event(api: &Api, watcher: &mut Watcher) -> Option<Event> {
+    let environment = api.system().environment();
+    let next = watcher.next(|| api.now());
+    let Some(next) = environment.timeout(WATCH_KEEP_ALIVE, next).await else {
         return Some(Event::DEFAULT_KEEP_ALIVE);
     };
     let next = next?;
 
-    let mut event = Event::default();
-    if let Some(id) = next.id {
-        event = event.id(id);
-    }
-    Some(event.event(next.event).data(next.data))
+    let data = EventJson::from(Arc::unwrap_or_clone(next.event));
+    let json = serde_json::to_string(&data).expect("an event is plain data");
+    Some(
+        Event::default()
+            .id(next.id)
+            .event(data.event.as_str())
+            .data(json),
+    )
 }

@@ -259,7 +259,7 @@ commands! {
     LogCommand {
         Watch(events::WatchArgs) => events::watch,
             HelpNotes::keys(concat!(
-                r#"{"event":"field_changed"|"granted"|"revoked"|"asked"|"peer_online"|…,…}, "#,
+                r#"{"event":"record_changed"|"record_removed"|"granted"|"revoked"|…,…}, "#,
                 r#"one a line"#
             ));
     }

@@ -1,7 +1,8 @@
 //! The `log watch` command, which prints one event per line until Ctrl-C or the event that
 //! `--until` names.
 
-use allod_core::event_buffer::EventJson;
+use allod_api::{EventJson, EventKind};
+use allod_client::Event;
 use allod_messages::Facts;
 use allod_protocol::model::refusal::Code;
 use clap::Args;
@@ -26,33 +27,22 @@ pub struct WatchArgs {
 }
 
 pub async fn watch(session: &Session, args: WatchArgs) -> CliResult {
-    let known_events = allod_messages::event_names();
-    if let Some(name) = args
-        .until
-        .as_ref()
-        .filter(|name| !known_events.contains(name))
-    {
-        return Err(CliError::usage(msg!(
-            "cli-unknown-event",
-            event = name,
-            events = known_events.join(", ")
-        )));
-    }
-
-    let mut events = session.client.watch_all().await.explain_error(session)?;
+    let until = args.until.as_deref().map(parse_kind).transpose()?;
+    let mut events = session.client.watch(None).await.explain_error(session)?;
     eprint_unless_json("watch-begins");
     while let Some(event) = events.next().await.explain_error(session)? {
-        let Ok(json) = serde_json::from_str::<Value>(&event.data) else {
-            continue;
-        };
-
-        let event: EventJson = serde_json::from_value(json.clone()).unwrap_or_default();
+        let Event {
+            data: event, json, ..
+        } = event;
         if is_json() {
             print_json(&json)?;
         } else {
             let mut line = describe_event(&event, json);
             // Both events call for a decision, so the line says whether the peer's name is proven.
-            if matches!(event.event.as_str(), "asked" | "paired") {
+            if matches!(
+                event.event.known(),
+                Some(EventKind::Asked | EventKind::Paired)
+            ) {
                 let identity =
                     descriptions::fetch_identity_description(session, &safe_text(&event.peer))
                         .await;
@@ -61,8 +51,8 @@ pub async fn watch(session: &Session, args: WatchArgs) -> CliResult {
             print(&line)?;
         }
 
-        match &args.until {
-            Some(name) if event.event == *name => return Ok(()),
+        match until {
+            Some(kind) if event.event == kind => return Ok(()),
             // Exit code 0 means that the event came, so keep waiting even if nobody reads stdout.
             Some(_) => {}
             None => require_stdout_open()?,
@@ -71,12 +61,21 @@ pub async fn watch(session: &Session, args: WatchArgs) -> CliResult {
     Err(CliError::failed(Code::NotRunning, "cli-node-stopped"))
 }
 
+/// Parses the value of `--until`.
+fn parse_kind(word: &str) -> Result<EventKind, CliError> {
+    word.parse().map_err(|_| {
+        let events = allod_messages::event_names().join(", ");
+        CliError::usage(msg!("cli-unknown-event", event = word, events))
+    })
+}
+
 /// Formats an event as a sentence, which may use any member of the JSON object `members`.
 fn describe_event(event: &EventJson, mut members: Value) -> String {
-    let name = safe_text(&event.event);
+    let name = safe_text(&event.event.to_string());
     let id = allod_messages::event_id(&name);
     let selectors = event.selectors.join(", ");
     members["selectors"] = selectors.as_str().into();
+    members["fields"] = event.fields.join(", ").into();
 
     // What a peer lends or reads is named by its selectors.
     let facts = Facts::from_json(&members)

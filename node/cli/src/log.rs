@@ -10,7 +10,6 @@ use std::collections::{BTreeSet, HashSet};
 use allod_api::{
     EntryDirection, EntryJson, Items, LineJson, ReadLog, Request, VerifiedJson, VerifyLogs,
 };
-use allod_client::Event;
 use allod_messages::{Facts, Lang};
 use allod_protocol::{model::refusal::Code, step::command::VerifiedView};
 use clap::Args;
@@ -105,7 +104,7 @@ fn translate_line(line: &LineJson) -> Option<String> {
 /// Prints the entries, and then new ones as they come, until the node stops.
 async fn follow(session: &Session, request: &ReadLog, page: &PagingArgs) -> CliResult {
     // Subscribe before reading the first page, so that no entry is missed in between.
-    let mut events = session.client.watch_all().await.explain_error(session)?;
+    let mut events = session.client.watch(None).await.explain_error(session)?;
     let mut cursor = page.after.clone();
     let mut shown = HashSet::new();
     loop {
@@ -114,8 +113,9 @@ async fn follow(session: &Session, request: &ReadLog, page: &PagingArgs) -> CliR
         let Some(first) = events.next().await.explain_error(session)? else {
             return Err(CliError::failed(Code::NotRunning, "cli-node-stopped"));
         };
-        let batch = std::iter::once(first).chain(events.take_buffered());
-        let peers: BTreeSet<String> = batch.filter_map(|event| peer_of(&event)).collect();
+        let others = events.take_buffered().explain_error(session)?;
+        let batch = std::iter::once(first).chain(others);
+        let peers: BTreeSet<String> = batch.filter_map(|event| event.data.peer).collect();
 
         // A large company lists customer by customer, with a dot in its cursors. A new entry can
         // then be on any page.
@@ -137,12 +137,6 @@ async fn follow(session: &Session, request: &ReadLog, page: &PagingArgs) -> CliR
             }
         }
     }
-}
-
-/// The name of the peer that an event is about.
-fn peer_of(event: &Event) -> Option<String> {
-    let data: Value = serde_json::from_str(&event.data).ok()?;
-    data["peer"].as_str().map(str::to_owned)
 }
 
 /// Prints the entries from `cursor` on whose log and sequence are not in `shown` yet. It leaves the

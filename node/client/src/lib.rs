@@ -40,8 +40,8 @@ use std::{
 };
 
 use allod_api::{
-    ErrorBody, ErrorJson, LOGIN_HEADER, LONG_POLL, PASSPHRASE_FILE_HEADER, PASSPHRASE_HEADER,
-    PASSPHRASE_NEEDED, Raw, Request as _, Url, Watch,
+    ErrorBody, ErrorJson, EventJson, Items, LOGIN_HEADER, LONG_POLL, PASSPHRASE_FILE_HEADER,
+    PASSPHRASE_HEADER, PASSPHRASE_NEEDED, Raw, Request as _, Url, Watch,
 };
 use allod_platform::scheduler::Scheduler;
 use allod_text::lang::Lang;
@@ -260,6 +260,40 @@ impl Client {
         parse_body(answer, call.parse)
     }
 
+    /// Fetches all pages of a listing.
+    ///
+    /// # Errors
+    /// That of the first page that fails.
+    pub fn list_all<T: DeserializeOwned + Send + 'static>(
+        &self,
+        request: impl allod_api::Request<Answer = Items<T>>,
+    ) -> PendingAnswer<'_, Vec<T>> {
+        self.list_at_least(usize::MAX, request)
+    }
+
+    /// Like [`Client::list_all`], but stops after the page with which it has `count` items.
+    pub fn list_at_least<T: DeserializeOwned + Send + 'static>(
+        &self,
+        count: usize,
+        request: impl allod_api::Request<Answer = Items<T>>,
+    ) -> PendingAnswer<'_, Vec<T>> {
+        let call = request.to_call();
+        Box::pin(async move {
+            let mut items = Vec::new();
+            let mut after = None::<String>;
+            loop {
+                let page = call.to_call().page(1_000, after.as_deref());
+                let page = self.call(page).await?;
+                items.extend(page.items);
+                after = page.next;
+
+                if after.is_none() || items.len() >= count {
+                    return Ok(items);
+                }
+            }
+        })
+    }
+
     /// Like [`Client::call`], for a request whose body is a file. The timeout is
     /// [`IMPORT_DEADLINE`].
     pub fn upload<R: JsonRequest>(&self, request: R, file: Body) -> PendingAnswer<'_, R::Answer> {
@@ -299,28 +333,22 @@ impl Client {
         })
     }
 
-    /// Opens the stream of events. It resumes after the event with the id `last_id`, if the node
-    /// still has that. A large import may send `missed` instead of an event for each field.
+    /// Opens the stream of events, from now on or after the event with the id `last_id`.
+    ///
+    /// If the node no longer has all events after that id, the stream begins with
+    /// [`EventKind::Missed`](allod_api::EventKind::Missed). A program that keeps a copy passes
+    /// [`Event::NONE_YET`] the first time, and so reads everything when it gets that event.
     ///
     /// # Errors
     /// The node does not open the stream within five seconds, or refuses to.
     pub async fn watch(&self, last_id: Option<&str>) -> Result<Events, ClientError> {
-        self.open_events(&Watch::new().coarse(true).to_call().url, last_id)
-            .await
-    }
-
-    /// Like [`Client::watch`], from now on and with an event for each field of any import.
-    pub async fn watch_all(&self) -> Result<Events, ClientError> {
-        self.open_events(&Watch::new().to_call().url, None).await
-    }
-
-    async fn open_events(&self, url: &Url, last_id: Option<&str>) -> Result<Events, ClientError> {
+        let url = Watch::new().to_call().url;
         let mut builder = Request::builder().header(ACCEPT, "text/event-stream");
         if let Some(id) = last_id {
             builder = builder.header("last-event-id", id);
         }
 
-        let body = self.open_stream(builder, url, CONNECT_DEADLINE).await?;
+        let body = self.open_stream(builder, &url, CONNECT_DEADLINE).await?;
         Ok(Events {
             body,
             parser: EventParser::default(),
@@ -481,28 +509,47 @@ impl Download {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
     /// The id after which [`Client::watch`] can resume.
-    pub id: Option<String>,
-    /// A JSON object, as `GET /v1/watch` describes it.
-    pub data: String,
+    pub id: String,
+    /// What happened. The kind of a newer node's event may be [unknown](allod_api::Word::Unknown).
+    pub data: EventJson,
+    /// The same as the node sent it, with any members that this version doesn't know.
+    pub json: Value,
+}
+
+impl Event {
+    /// The id for a watcher that has handled no event yet. Its stream begins with `missed`.
+    pub const NONE_YET: &str = "0";
+
+    fn parse(frame: Frame) -> Result<Self, ClientError> {
+        let json: Value = serde_json::from_str(&frame.data).map_err(broken)?;
+        Ok(Self {
+            id: frame.id.unwrap_or_else(|| Self::NONE_YET.to_owned()),
+            data: parse_answer(json.clone())?,
+            json,
+        })
+    }
 }
 
 /// A stream of events.
 pub struct Events {
     body: Download,
     parser: EventParser,
-    ready: VecDeque<Event>,
+    ready: VecDeque<Frame>,
 }
 
 impl Events {
     /// Removes and returns the events that have already arrived.
-    pub fn take_buffered(&mut self) -> VecDeque<Event> {
-        std::mem::take(&mut self.ready)
+    ///
+    /// # Errors
+    /// One of them is no event.
+    pub fn take_buffered(&mut self) -> Result<Vec<Event>, ClientError> {
+        self.ready.drain(..).map(Event::parse).collect()
     }
 
     /// Returns the next event, or `None` once the stream has ended or broken off.
     ///
     /// # Errors
-    /// Nothing arrives for a minute, or a line is longer than 1 MiB.
+    /// Nothing arrives for a minute, a line is longer than 1 MiB, or what arrives is no event.
     pub async fn next(&mut self) -> Result<Option<Event>, ClientError> {
         while self.ready.is_empty() {
             match self.body.next().await {
@@ -511,8 +558,15 @@ impl Events {
                 Err(error) => return Err(error),
             }
         }
-        Ok(self.ready.pop_front())
+        self.ready.pop_front().map(Event::parse).transpose()
     }
+}
+
+/// A server-sent event whose data is still text.
+#[derive(Debug, PartialEq, Eq)]
+struct Frame {
+    id: Option<String>,
+    data: String,
 }
 
 /// An incremental parser of server-sent events. Each line is a field, and an empty line ends an
@@ -526,7 +580,7 @@ struct EventParser {
 
 impl EventParser {
     /// Parses the next bytes of the stream, and adds the events that they complete to `ready`.
-    fn feed(&mut self, bytes: &[u8], ready: &mut VecDeque<Event>) -> Result<(), ClientError> {
+    fn feed(&mut self, bytes: &[u8], ready: &mut VecDeque<Frame>) -> Result<(), ClientError> {
         for &byte in bytes {
             if byte == b'\n' {
                 let line = std::mem::take(&mut self.line);
@@ -542,10 +596,10 @@ impl EventParser {
     }
 
     /// Parses one line. Returns the event that it ends, if any.
-    fn parse_line(&mut self, line: &str) -> Option<Event> {
+    fn parse_line(&mut self, line: &str) -> Option<Frame> {
         if line.is_empty() {
             let data = self.data.take()?;
-            return Some(Event {
+            return Some(Frame {
                 id: self.id.clone(),
                 data,
             });
@@ -610,11 +664,11 @@ mod tests {
             assert_eq!(
                 ready,
                 [
-                    Event {
+                    Frame {
                         id: Some("7".into()),
                         data: "{\"a\":1}".into()
                     },
-                    Event {
+                    Frame {
                         id: Some("8".into()),
                         data: "one\ntwo".into()
                     }
@@ -622,6 +676,19 @@ mod tests {
                 "cut after {cut}"
             );
         }
+    }
+
+    #[test]
+    fn an_event_of_a_later_version_is_passed_on() {
+        let data = r#"{"event":"of_2031","at":"2031-01-01T00:00:00Z","peer":"acme","moon":1}"#;
+        let frame = Frame {
+            id: Some("a.1".into()),
+            data: data.into(),
+        };
+        let event = Event::parse(frame).unwrap();
+        assert_eq!(event.data.event, allod_api::Word::Unknown("of_2031".into()));
+        assert_eq!(event.data.peer.as_deref(), Some("acme"));
+        assert_eq!(event.json["moon"], 1);
     }
 
     #[test]

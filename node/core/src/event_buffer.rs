@@ -2,17 +2,18 @@
 //!
 //! The last [`EVENTS_RETAINED_MAX`] events are retained, so a watcher can resume after the last id
 //! that it received. If that id is from an earlier process or has left the buffer, the watcher gets
-//! the event `missed` and then all retained events. Events never contain values.
+//! [`EventKind::Missed`] and then the retained events that are not about records. Events never
+//! contain values.
 
 use std::{
     collections::VecDeque,
     sync::{Arc, Mutex},
 };
 
-use allod_protocol::step::command::WatchEvent;
-use allod_text::time_text::format_sortable;
-use serde::{Deserialize, Serialize};
-use serde_json::json;
+use allod_protocol::{
+    model::time::Timestamp,
+    step::command::{EventKind, WatchEvent},
+};
 use tokio::sync::{OwnedSemaphorePermit, watch};
 
 use super::limits::EVENTS_RETAINED_MAX;
@@ -34,52 +35,6 @@ struct RecentEvents {
     /// How many events were evicted. Numbers begin at 1, so this is the number of the last of them.
     dropped: u64,
     events: VecDeque<Arc<WatchEvent>>,
-}
-
-/// The JSON form of an event. Empty members are left out.
-#[derive(Default, Serialize, Deserialize)]
-#[serde(default)]
-pub struct EventJson {
-    pub event: String,
-    pub at: String,
-    pub peer: Option<String>,
-    pub grant: Option<String>,
-    pub ask: Option<String>,
-    pub id: Option<String>,
-    pub path: Option<String>,
-    pub selectors: Vec<String>,
-}
-
-/// Serialises an event. This happens only on demand, since an import causes many events that nobody
-/// reads.
-fn event_to_json(event: &WatchEvent) -> serde_json::Value {
-    let WatchEvent {
-        at,
-        event,
-        peer,
-        id,
-        grant,
-        ask,
-        selectors,
-        path,
-    } = event.clone();
-
-    let event = EventJson {
-        event: event.into(),
-        at: format_sortable(at),
-        peer,
-        grant,
-        ask,
-        id,
-        path,
-        selectors,
-    };
-
-    let mut json = serde_json::to_value(event).expect("it is plain data");
-    json.as_object_mut()
-        .expect("a struct is an object")
-        .retain(|_, value| !value.is_null() && !value.as_array().is_some_and(Vec::is_empty));
-    json
 }
 
 impl EventBuffer {
@@ -124,9 +79,9 @@ impl EventBuffer {
         *self.newest.borrow()
     }
 
-    /// Waits for the first event with this name after number `after`, and returns it with its
+    /// Waits for the first event of this kind after number `after`, and returns it with its
     /// number.
-    pub async fn wait_for(&self, event: &str, mut after: u64) -> (u64, Arc<WatchEvent>) {
+    pub async fn wait_for(&self, event: EventKind, mut after: u64) -> (u64, Arc<WatchEvent>) {
         let mut newest = self.newest.subscribe();
         loop {
             newest.mark_unchanged();
@@ -162,7 +117,6 @@ impl EventBuffer {
         if after < recent.dropped || after > recent.dropped + recent.events.len() as u64 {
             return Err(MissedEvents {
                 resume_after: recent.dropped,
-                count: recent.dropped.checked_sub(after),
             });
         }
 
@@ -172,14 +126,29 @@ impl EventBuffer {
             .get(index)
             .map(|event| (after + 1, Arc::clone(event))))
     }
+
+    /// Whether the event with this number says that a kind has changed, and a later one says the
+    /// same. A large import causes many of them, and each makes a watcher read the whole kind.
+    fn is_superseded(&self, number: u64, event: &WatchEvent) -> bool {
+        if event.event != EventKind::KindChanged {
+            return false;
+        }
+
+        let recent = locked(&self.recent);
+        let mut numbered = (recent.dropped + 1..).zip(&recent.events);
+        numbered.any(|(other_number, other)| {
+            other_number > number
+                && other.event == event.event
+                && other.kind == event.kind
+                && other.peer_id == event.peer_id
+        })
+    }
 }
 
 /// A watcher has missed events that were evicted.
 #[derive(Debug, PartialEq, Eq)]
 struct MissedEvents {
     resume_after: u64,
-    /// How many were missed. It is unknown for an id from an earlier process.
-    count: Option<u64>,
 }
 
 /// A subscriber that receives each event once and in order.
@@ -188,6 +157,9 @@ pub struct Watcher {
     newest: watch::Receiver<u64>,
     stopping: watch::Receiver<bool>,
     last_number: u64,
+    /// The newest event when this watcher last learned that it had missed some. It then read all
+    /// records again, so earlier events about them would only make it fall behind once more.
+    caught_up_through: u64,
     _permit: OwnedSemaphorePermit,
 }
 
@@ -202,38 +174,34 @@ impl Watcher {
         Self {
             newest: event_buffer.newest.subscribe(),
             last_number: event_buffer.resume_position(last_id),
+            caught_up_through: 0,
             event_buffer,
             stopping,
             _permit: permit,
         }
     }
 
-    /// Waits for the next event. Returns `None` once the node stops.
-    pub async fn next(&mut self) -> Option<WatcherEvent> {
+    /// Waits for the next event. Returns `None` once the node stops. `now` dates the event that
+    /// says that others were missed.
+    pub async fn next(&mut self, now: impl Fn() -> Timestamp) -> Option<WatcherEvent> {
         loop {
             self.newest.mark_unchanged();
             match self.event_buffer.event_after(self.last_number) {
                 Ok(Some((number, event))) => {
                     self.last_number = number;
-                    let id = format!("{}.{number}", self.event_buffer.run_id);
-                    return Some(WatcherEvent {
-                        id: Some(id),
-                        event: event.event,
-                        data: event_to_json(&event).to_string(),
-                    });
+                    let is_known =
+                        number <= self.caught_up_through && event.event.is_about_records();
+                    if is_known || self.event_buffer.is_superseded(number, &event) {
+                        continue;
+                    }
+                    return Some(self.with_id(event));
                 }
                 Ok(None) => {}
-                Err(MissedEvents {
-                    resume_after,
-                    count,
-                }) => {
-                    self.last_number = resume_after;
-                    let data = json!({ "event": "missed", "count": count });
-                    return Some(WatcherEvent {
-                        id: None,
-                        event: "missed",
-                        data: data.to_string(),
-                    });
+                Err(missed) => {
+                    self.last_number = missed.resume_after;
+                    self.caught_up_through = self.event_buffer.newest_number();
+                    let event = WatchEvent::new(EventKind::Missed, now());
+                    return Some(self.with_id(Arc::new(event)));
                 }
             }
 
@@ -243,16 +211,20 @@ impl Watcher {
             }
         }
     }
+
+    /// Gives an event the id of this watcher's present position.
+    fn with_id(&self, event: Arc<WatchEvent>) -> WatcherEvent {
+        let id = format!("{}.{}", self.event_buffer.run_id, self.last_number);
+        WatcherEvent { id, event }
+    }
 }
 
 /// An event as a watcher receives it.
 pub struct WatcherEvent {
-    /// The id after which a watcher can resume. The event `missed` has none.
-    pub id: Option<String>,
-    /// The event's name.
-    pub event: &'static str,
-    /// A JSON object.
-    pub data: String,
+    /// The id after which a watcher can resume.
+    pub id: String,
+    /// What happened.
+    pub event: Arc<WatchEvent>,
 }
 
 #[cfg(test)]
@@ -262,40 +234,83 @@ mod tests {
         time::Duration,
     };
 
-    use allod_protocol::model::time::Timestamp;
-
     use super::*;
 
-    fn happening(event: &'static str) -> WatchEvent {
-        WatchEvent {
-            at: Timestamp::from_millis(0),
-            id: None,
-            event,
-            peer: Some("shop".to_owned()),
-            grant: None,
-            ask: None,
-            selectors: Vec::new(),
-            path: None,
+    fn happening(event: EventKind) -> WatchEvent {
+        WatchEvent::new(event, Timestamp::default())
+    }
+
+    /// The ids and kinds of what a watcher that resumes after `last_id` gets without waiting.
+    async fn heard(event_buffer: &Arc<EventBuffer>, last_id: &str) -> Vec<(String, EventKind)> {
+        let (_stops, stopping) = watch::channel(true);
+        let seats = Arc::new(tokio::sync::Semaphore::new(1));
+        let seat = seats.acquire_owned().await.unwrap();
+        let mut watcher = Watcher::new(Arc::clone(event_buffer), Some(last_id), stopping, seat);
+
+        let mut heard = Vec::new();
+        while let Some(next) = watcher.next(Timestamp::default).await {
+            heard.push((next.id, next.event.event));
         }
+        heard
+    }
+
+    #[tokio::test]
+    async fn a_watcher_that_has_caught_up_resumes_after_missed() {
+        let event_buffer = Arc::new(EventBuffer::new("b".to_owned()));
+        let missed = ("b.0".to_owned(), EventKind::Missed);
+        assert_eq!(heard(&event_buffer, "a.7").await, [missed]);
+        assert_eq!(heard(&event_buffer, "b.0").await, []);
+    }
+
+    #[tokio::test]
+    async fn missed_stands_for_the_retained_events_about_records() {
+        let event_buffer = Arc::new(EventBuffer::new("b".to_owned()));
+        let retained = [
+            EventKind::Missed,
+            EventKind::RecordChanged,
+            EventKind::Asked,
+        ];
+        event_buffer.push(retained.map(happening));
+        let expected = [("b.0", EventKind::Missed), ("b.3", EventKind::Asked)];
+        assert_eq!(
+            heard(&event_buffer, "0").await,
+            expected.map(|(id, kind)| (id.to_owned(), kind))
+        );
+    }
+
+    #[tokio::test]
+    async fn only_the_last_change_of_a_whole_kind_is_heard() {
+        let event_buffer = Arc::new(EventBuffer::new("a".to_owned()));
+        event_buffer.push(["note", "contact", "note"].map(|kind| {
+            WatchEvent {
+                kind: allod_protocol::model::path::Kind::parse(kind)
+                    .into_iter()
+                    .next(),
+                ..happening(EventKind::KindChanged)
+            }
+        }));
+        let ids = Vec::from_iter(
+            heard(&event_buffer, "a.0")
+                .await
+                .into_iter()
+                .map(|(id, _)| id),
+        );
+        assert_eq!(ids, ["a.2", "a.3"]);
     }
 
     #[test]
     fn a_watcher_hears_each_once_and_in_order() {
         let event_buffer = EventBuffer::new("a".to_owned());
-        event_buffer.push([happening("granted")]);
+        event_buffer.push([happening(EventKind::Granted)]);
         let after = event_buffer.resume_position(None);
         assert_eq!(
             event_buffer.event_after(after).unwrap().map(|told| told.0),
             None
         );
 
-        event_buffer.push([happening("revoked")]);
+        event_buffer.push([happening(EventKind::Revoked)]);
         let (number, told) = event_buffer.event_after(after).unwrap().unwrap();
-        assert_eq!((number, told.event), (2, "revoked"));
-        assert_eq!(
-            event_to_json(&told).to_string(),
-            r#"{"event":"revoked","at":"1970-01-01T00:00:00.000Z","peer":"shop"}"#
-        );
+        assert_eq!((number, told.event), (2, EventKind::Revoked));
         assert!(event_buffer.event_after(number).unwrap().is_none());
     }
 
@@ -316,6 +331,7 @@ mod tests {
             newest,
             stopping,
             last_number: 0,
+            caught_up_through: 0,
             _permit: seat,
         };
 
@@ -327,12 +343,14 @@ mod tests {
                 while seen.load(Ordering::Acquire) < number {
                     std::thread::yield_now();
                 }
-                event_buffer.push([happening("used")]);
+                event_buffer.push([happening(EventKind::Used)]);
             }
         });
 
         for number in 1..=TIMES {
-            let next = tokio::time::timeout(Duration::from_secs(10), watcher.next()).await;
+            let next =
+                tokio::time::timeout(Duration::from_secs(10), watcher.next(Timestamp::default))
+                    .await;
             assert!(
                 next.is_ok_and(|event| event.is_some()),
                 "it sleeps through number {number}"
@@ -346,7 +364,7 @@ mod tests {
     fn one_that_comes_back_hears_what_it_missed_while_it_is_kept() {
         let event_buffer = EventBuffer::new("a".to_owned());
         for _ in 0..EVENTS_RETAINED_MAX + 10 {
-            event_buffer.push([happening("used")]);
+            event_buffer.push([happening(EventKind::Used)]);
         }
         assert_eq!(
             event_buffer
@@ -360,17 +378,14 @@ mod tests {
             event_buffer
                 .event_after(event_buffer.resume_position(Some("a.3")))
                 .err(),
-            Some(MissedEvents {
-                resume_after: 10,
-                count: Some(7)
-            })
+            Some(MissedEvents { resume_after: 10 })
         );
     }
 
     #[test]
     fn what_was_forgotten_is_missing_and_the_next_is_heard() {
         let event_buffer = EventBuffer::new("a".to_owned());
-        event_buffer.push([happening("granted")]);
+        event_buffer.push([happening(EventKind::Granted)]);
         event_buffer.clear();
         for last_id in ["a.0", "b.1"] {
             let gone = event_buffer
@@ -386,10 +401,10 @@ mod tests {
             );
         }
 
-        event_buffer.push([happening("revoked")]);
+        event_buffer.push([happening(EventKind::Revoked)]);
         assert_eq!(
             event_buffer.event_after(1).unwrap().unwrap().1.event,
-            "revoked"
+            EventKind::Revoked
         );
     }
 
@@ -400,14 +415,7 @@ mod tests {
             let gone = event_buffer
                 .event_after(event_buffer.resume_position(Some(last_id)))
                 .err();
-            assert_eq!(
-                gone,
-                Some(MissedEvents {
-                    resume_after: 0,
-                    count: None
-                }),
-                "{last_id}"
-            );
+            assert_eq!(gone, Some(MissedEvents { resume_after: 0 }), "{last_id}");
         }
     }
 }

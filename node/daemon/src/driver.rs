@@ -51,7 +51,7 @@ use allod_protocol::{
     model::refusal::Refusal,
     operations::relocation::Departure,
     step::{
-        command::{Answer, AnyCommand, AnyOutput, Ticket},
+        command::{Answer, AnyCommand, AnyOutput, EventKind, Ticket, WatchEvent},
         effect::{Effect, Message},
         event::Event,
         store::{CheckProgress, Store, StoreFault, View},
@@ -398,8 +398,7 @@ impl EngineThread {
             self.await_lease()?;
             self.perform(effect)?;
 
-            // An import causes an event for each field. Consecutive events wake the watchers only
-            // once.
+            // Consecutive events wake the watchers only once.
             let mut events = Vec::new();
             while let Some(Effect::Notify(event)) =
                 effects.next_if(|next| matches!(next, Effect::Notify(_)))
@@ -654,6 +653,10 @@ impl EngineThread {
         room.reset();
         self.machine = Some(machine);
         self.driver.gate.is_unlocked.store(true, Ordering::Relaxed);
+
+        // Watchers could read nothing while the node was locked, and the store may be another now.
+        let missed = WatchEvent::new(EventKind::Missed, self.driver.clock.now().wall);
+        self.driver.event_buffer.push([missed]);
 
         let mut steps = Uncommitted::default();
         steps.add(first_step);

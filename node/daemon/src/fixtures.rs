@@ -23,8 +23,8 @@ use allod_protocol::{
     operations::view,
     step::{
         command::{
-            self, AnyCommand, Command, ImportCounts, ImportedView, Listing, NodeKind, PeerState,
-            PeerView, StatusView, Ticket, VerifiedView, WatchEvent, WrittenField,
+            self, AnyCommand, Command, EventKind, ImportCounts, ImportedView, Listing, NodeKind,
+            PeerState, PeerView, StatusView, Ticket, VerifiedView, WatchEvent, WrittenField,
         },
         effect::{Effect, Message},
         event::Event,
@@ -94,14 +94,9 @@ impl Puppet {
                     step.writes
                         .put(LATEST.to_vec(), self.writes.to_be_bytes().to_vec());
                     step.effects.push(Effect::Notify(WatchEvent {
-                        at: now.wall,
-                        id: None,
-                        event: "field_changed",
-                        peer: None,
-                        grant: None,
-                        ask: None,
-                        selectors: Vec::new(),
-                        path: Some(item.path.to_string()),
+                        record: Some(item.path.record.clone()),
+                        fields: vec![item.path.field.clone()],
+                        ..WatchEvent::new(EventKind::RecordChanged, now.wall)
                     }));
 
                     step.changed

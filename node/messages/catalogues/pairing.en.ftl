@@ -110,7 +110,6 @@ invitation-state-cancelled = cancelled
 ## Events and history.
 
 event-paired = you’re connected with { $peer }
-event-pairing = connecting with someone
 log-paired-by-code = connected using a counter code; calls itself { $name } (not checked)
 log-paired = confirmed the words; calls itself { $name } (not checked)
 

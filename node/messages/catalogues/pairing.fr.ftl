@@ -110,7 +110,6 @@ invitation-state-cancelled = annulée
 ## Événements et historique.
 
 event-paired = vous voilà en relation avec { $peer }
-event-pairing = mise en relation en cours
 log-paired-by-code = mise en relation par un code de comptoir ; se nomme { $name } (non vérifié)
 log-paired = a confirmé les mots ; se nomme { $name } (non vérifié)
 

@@ -123,10 +123,22 @@ type-map = map
 
 ## Events and history.
 
-event-field-changed = { $has-peer ->
-    [yes] { $peer } changed { $path }
-   *[no] { $path } changed
+event-record-changed = { $has-peer ->
+    [yes] from { $peer }: { $record } changed ({ $fields })
+   *[no] { $record } changed{ $has-fields ->
+        [yes] {" "}({ $fields })
+       *[no] {""}
+    }
  }
+event-record-removed = { $has-peer ->
+    [yes] from { $peer }: { $record } is no longer available
+   *[no] { $record } was removed
+ }
+event-kind-changed = { $has-peer ->
+    [yes] from { $peer }: many { $kind } records changed
+   *[no] many { $kind } records changed
+ }
+event-missed = some events may have been missed
 
 ## Help.
 

@@ -123,10 +123,22 @@ type-map = table
 
 ## Événements et historique.
 
-event-field-changed = { $has-peer ->
-    [yes] { $peer } a changé { $path }
-   *[no] { $path } a changé
+event-record-changed = { $has-peer ->
+    [yes] de { $peer } : { $record } a changé ({ $fields })
+   *[no] { $record } a changé{ $has-fields ->
+        [yes] {" "}({ $fields })
+       *[no] {""}
+    }
  }
+event-record-removed = { $has-peer ->
+    [yes] de { $peer } : { $record } n’est plus disponible
+   *[no] { $record } a été supprimé
+ }
+event-kind-changed = { $has-peer ->
+    [yes] de { $peer } : de nombreuses fiches { $kind } ont changé
+   *[no] de nombreuses fiches { $kind } ont changé
+ }
+event-missed = des événements ont pu être manqués
 
 ## Aide.
 

@@ -65,6 +65,7 @@ mod uses;
 use std::{borrow::Cow, io, sync::LazyLock};
 
 pub use allod_platform::shell::quoted as for_shell;
+use allod_protocol::step::command::EventKind;
 use allod_text::time_text;
 pub use allod_text::{
     lang::Lang,
@@ -115,24 +116,15 @@ fn source(lang: Lang) -> String {
     .to_owned()
 }
 
-/// The names of the events that a node reports. Each has a message `event-NAME` in its feature's
-/// catalogue.
+/// The names of all events.
 #[must_use]
-pub fn event_names() -> Vec<String> {
-    let mut names = Vec::new();
-    for line in source(Lang::English).lines() {
-        if let Some(rest) = line.strip_prefix("event-")
-            && let Some((name, _)) = rest.split_once(' ')
-        {
-            names.push(name.replace('-', "_"));
-        }
-    }
-    names
+pub fn event_names() -> Vec<&'static str> {
+    EventKind::all().map(EventKind::as_str).collect()
 }
 
 /// The id of the message about an event.
 ///
-/// It is derived from the name, because the catalogues are the list of events: see [`event_names`].
+/// It is derived from the name, which may be a newer node's. The catalogues then lack it.
 #[must_use]
 pub fn event_id(name: &str) -> String {
     format!("event-{}", name.replace('_', "-"))

@@ -222,7 +222,7 @@ fn each_event_finds_its_message_in_both_languages() {
 
     for name in names {
         assert!(
-            Lang::iter().all(|lang| Messages::of(lang).has(&event_id(&name))),
+            Lang::iter().all(|lang| Messages::of(lang).has(&event_id(name))),
             "{name}"
         );
     }

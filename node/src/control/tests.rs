@@ -677,7 +677,7 @@ async fn a_watcher_hears_what_happens_and_what_it_missed() {
         .find_map(|line| line.strip_prefix("id: "))
         .unwrap()
         .to_owned();
-    assert!(lines.contains(&"event: field_changed"), "{text}");
+    assert!(lines.contains(&"event: record_changed"), "{text}");
 
     let data: Value = serde_json::from_str(
         lines
@@ -687,8 +687,12 @@ async fn a_watcher_hears_what_happens_and_what_it_missed() {
     )
     .unwrap();
     assert_eq!(
-        (&data["event"], &data["path"]),
-        (&json!("field_changed"), &json!("contact/me/city"))
+        (&data["event"], &data["record"], &data["fields"]),
+        (
+            &json!("record_changed"),
+            &json!("contact/me"),
+            &json!(["city"])
+        )
     );
 
     drop(watching);
@@ -699,7 +703,7 @@ async fn a_watcher_hears_what_happens_and_what_it_missed() {
         .await;
     let text = next_text(&mut watching).await;
     assert!(
-        text.contains("field_changed") && !text.contains(&format!("id: {id}\n")),
+        text.contains("record_changed") && !text.contains(&format!("id: {id}\n")),
         "{text}"
     );
 
@@ -863,10 +867,15 @@ async fn what_happened_before_a_lock_is_told_to_nobody_after_it() {
     let later = json!({ "items": [{ "path": "note/1/text", "text": "later" }] });
     assert_eq!(node.call("POST", "/v1/set", later).await.0, 200);
     let mut heard = String::new();
-    while !heard.contains("note/1/text") {
+    while !heard.contains("note/1") {
         heard += &next_text(&mut watching).await;
     }
-    assert!(!heard.contains("contact/me/city"), "{heard}");
+    assert!(!heard.contains("contact/me"), "{heard}");
+    assert_eq!(
+        heard.matches("event: missed").count(),
+        2,
+        "the second comes when the node can be read again: {heard}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

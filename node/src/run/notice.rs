@@ -9,6 +9,7 @@ use std::{
 use allod_api::Text;
 use allod_core::event_buffer::EventBuffer;
 use allod_messages::{Messages, plain};
+use allod_protocol::step::command::EventKind;
 
 /// Prints how to unlock the node and keep it running, and then announces each ask.
 pub async fn print_notices(
@@ -25,7 +26,7 @@ pub async fn print_notices(
 
     let _ = print(messages.text("run-stays")).await;
     loop {
-        let (number, asked) = event_buffer.wait_for("asked", after).await;
+        let (number, asked) = event_buffer.wait_for(EventKind::Asked, after).await;
         after = number;
 
         let count = asked.selectors.len();

@@ -258,7 +258,7 @@ fn events_are_watched_as_they_happen() {
         alice.run(&format!("set contact/me/tick={}", ticks.next().unwrap()));
         waits.try_next_line()
     });
-    assert!(first.contains("field_changed"), "{first}");
+    assert!(first.contains("record_changed"), "{first}");
 
     eventually("the shop watches", 20, || {
         shop.run(&format!("set note/tick/count={}", ticks.next().unwrap()));

@@ -17,6 +17,7 @@ use crate::{
     },
     sharing::clauses::sets,
     step::{
+        command::EventKind,
         store::StoreResult,
         tx::{StepResult, Tx},
     },
@@ -131,7 +132,7 @@ impl EntryHandler for Notice {
             }
             .save(tx, peer.id);
         }
-        watch_event::emit_for_peer(tx, peer, "notice");
+        watch_event::emit_for_peer(tx, peer, EventKind::Notice);
         threads::handle_notice(tx, peer.id, entry.body())?;
         Ok(breach::store_notice(tx, peer, entry.body())?)
     }

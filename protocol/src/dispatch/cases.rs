@@ -12,7 +12,7 @@ use crate::{
     sharing::recalls,
     step::{
         command::PeerState,
-        deadline::{Deadline, OFFER, QUOTE_REQUEST},
+        deadline::{Deadline, LOAN_CHECK, OFFER, QUOTE_REQUEST},
         store::StoreResult,
         table::{Key, Table},
         tx::{Note, StepResult, Tx},
@@ -68,6 +68,7 @@ pub(crate) fn run_due_deadlines(tx: &mut Tx<'_>) -> StepResult<Option<Timestamp>
         }
 
         match Relationship::find(tx, row.relationship)? {
+            _ if row.case == LOAN_CHECK => tx.note_loans_changed(row.relationship, None),
             Some(peer) if peer.state == PeerState::Pending => {
                 handle_pairing_deadline(tx, &peer, row)?
             }

@@ -10,6 +10,7 @@ use crate::{
         watch_event,
     },
     step::{
+        command::EventKind,
         store::StoreResult,
         tx::{StepResult, Tx},
     },
@@ -22,6 +23,16 @@ pub enum Greeted {
     Waved,
     /// The new case.
     Bowed,
+}
+
+impl Greeted {
+    /// The event by which a test sees that the entry was applied.
+    pub(crate) fn event(self) -> EventKind {
+        match self {
+            Self::Waved => EventKind::Message,
+            Self::Bowed => EventKind::Offer,
+        }
+    }
 }
 
 impl EntryHandler for Greeted {
@@ -39,11 +50,7 @@ impl EntryHandler for Greeted {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let event = match entry.body() {
-            Self::Waved => "waved",
-            Self::Bowed => "bowed",
-        };
-        watch_event::emit_for_peer(tx, peer, event);
+        watch_event::emit_for_peer(tx, peer, entry.body().event());
         Ok(())
     }
 

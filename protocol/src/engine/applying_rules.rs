@@ -6,7 +6,10 @@ use crate::{
     model::id::{AskId, RelationshipId},
     peer::{arrival::Arrival, case::Case, relationship::Relationship, watch_event},
     sharing::ask::{self, Ask},
-    step::tx::{StepError, StepResult, Tx},
+    step::{
+        command::EventKind,
+        tx::{StepError, StepResult, Tx},
+    },
     wire::body::AskEnd,
 };
 
@@ -43,11 +46,11 @@ impl EngineState {
         let answered = tx.with_savepoint(|tx| match terms {
             Some(terms) => {
                 let (grant, _) = self.lend(tx, &peer, terms)?;
-                Ok(("rule_lent", grant.shown_id.to_string()))
+                Ok((EventKind::RuleLent, grant.shown_id.to_string()))
             }
             None => {
                 ask::end(tx, &peer, &mut ask, AskEnd::Declined, None)?;
-                Ok(("rule_refused", ask.shown_id.to_string()))
+                Ok((EventKind::RuleRefused, ask.shown_id.to_string()))
             }
         });
         match answered {

@@ -42,8 +42,8 @@ use crate::{
     step::{
         command,
         command::{
-            AnyCommand, AnyOutput, Command, DeliveryObstacle, FieldView, GrantView, GrantedView,
-            ImportPage, Lending, Listing, Mode, NodeKind, PeerState, PeerView, Ticket,
+            AnyCommand, AnyOutput, Command, DeliveryObstacle, EventKind, FieldView, GrantView,
+            GrantedView, ImportPage, Lending, Listing, Mode, NodeKind, PeerState, PeerView, Ticket,
         },
         store::StoreResult,
         task::AnyTask,
@@ -913,7 +913,7 @@ impl EngineState {
         }
 
         self.schedule_head_renewal(tx, relationship)?;
-        grant_history::emit_for_grant(tx, relationship, "granted", &grant, tx.wall());
+        grant_history::emit_for_grant(tx, relationship, EventKind::Granted, &grant, tx.wall());
         Ok(grant)
     }
 }

@@ -217,7 +217,7 @@ pub struct Ours {
     /// The outcomes of our user's commands.
     pub replies: Vec<crate::step::command::Outcome>,
     /// The watch events, each with its peer.
-    pub happened: Vec<(&'static str, String)>,
+    pub happened: Vec<(crate::step::command::EventKind, String)>,
     /// The open links, and whether each was marked as protected.
     pub lines: BTreeMap<Link, bool>,
     /// How many hints were gossiped.

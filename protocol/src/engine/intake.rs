@@ -25,7 +25,7 @@ use crate::{
     },
     sharing::{delivery, expiry, grant::Grant},
     step::{
-        command::{Concern, NodeKind, PeerState},
+        command::{Concern, EventKind, NodeKind, PeerState},
         effect::SessionRef,
         table::Key,
         tx::{Note, StepResult, Tx},
@@ -366,7 +366,7 @@ impl EngineState {
                 self.sessions.force_requests(relationship.id);
             }
             relationship.freeze(tx, reason);
-            watch_event::emit_for_peer(tx, relationship, "forked");
+            watch_event::emit_for_peer(tx, relationship, EventKind::Forked);
         }
         Ok(())
     }

@@ -13,7 +13,7 @@ use crate::{
     step::{
         job::{Job, ResealStage},
         table::{Key, Sealing, Table},
-        tx::{StepResult, Tx},
+        tx::{ChangedCell, StepResult, Tx},
     },
     wire::body::Purged,
 };
@@ -125,7 +125,7 @@ impl Job {
                     return Ok(Self::schedule_reseal(tx, grant.as_bytes()[0])?);
                 };
 
-                let after = drop_older_cells(tx, grant, selector, epoch, after)?;
+                let after = drop_older_cells(tx, lender, grant, selector, epoch, after)?;
                 if after.is_none() {
                     below.remove(0);
                 }
@@ -220,6 +220,7 @@ fn finish_purge(
 /// returns `None`.
 fn drop_older_cells(
     tx: &mut Tx<'_>,
+    lender: Option<RelationshipId>,
     grant: Scoped<GrantId>,
     selector: u16,
     epoch: u32,
@@ -234,6 +235,15 @@ fn drop_older_cells(
     for (row, stored) in &rows {
         if HeldCell::decode(stored)?.epoch < epoch {
             tx.delete(row);
+            if let Some(lender) = lender {
+                let is_single = *row == Key::cell(grant, selector, None);
+                let cell = ChangedCell {
+                    grant,
+                    selector,
+                    record: (!is_single).then(|| row.cell_pseudonym()),
+                };
+                tx.note_loans_changed(lender, Some(cell));
+            }
         }
     }
 

@@ -20,7 +20,7 @@ use crate::{
         watch_event,
     },
     step::{
-        command::NodeKind,
+        command::{EventKind, NodeKind},
         effect::{Channel, Effect, Message, SessionRef},
         store::StoreResult,
         tx::{StepResult, Tx},
@@ -335,7 +335,7 @@ impl EngineState {
         }
 
         log::mark_peer_seen(tx, &relationship)?;
-        watch_event::emit_for_peer(tx, &relationship, "peer_offline");
+        watch_event::emit_for_peer(tx, &relationship, EventKind::PeerOffline);
         Ok(())
     }
 

@@ -26,7 +26,7 @@ use crate::{
     },
     sharing::{clauses::sets, delivery, grant::Grant, usage},
     step::{
-        command::{Direction, FieldView, NodeKind, PeerState},
+        command::{Direction, EventKind, FieldView, NodeKind, PeerState},
         effect::{Effect, SessionRef},
         table::Key,
         tx::{Misbehaviour, Note, StepResult, Tx},
@@ -160,7 +160,7 @@ impl EngineState {
             })?;
         }
         if presence == Presence::WasOffline {
-            watch_event::emit_for_peer(tx, &relationship, "peer_online");
+            watch_event::emit_for_peer(tx, &relationship, EventKind::PeerOnline);
         }
 
         if matches!(relationship.state, PeerState::Paired | PeerState::Restored) {
@@ -498,7 +498,7 @@ impl EngineState {
         self.hints.add_relationship(&relationship, tx);
         self.keep_dialling_if_person(tx, &relationship);
         self.try_direct_dial(tx, &relationship);
-        watch_event::emit_for_peer(tx, &relationship, "paired");
+        watch_event::emit_for_peer(tx, &relationship, EventKind::Paired);
         crate::sharing::ask::send_invitation_ask(tx, &relationship)
     }
 

@@ -25,7 +25,7 @@ use crate::{
     },
     sharing::{delivery, grant::Grant},
     step::{
-        command::{self, NodeKind, Page, PeerState, PeerView, PurgeState},
+        command::{self, EventKind, NodeKind, Page, PeerState, PeerView, PurgeState},
         effect::Effect,
         event::Event,
         table::{Key, Table},
@@ -522,7 +522,10 @@ fn whoever_watches_is_told_of_a_fork() {
     let (mut ours, mut peer) = with_one(Side::Inviter);
     let message = peer.knows_more(&mut ours, 1_000);
     peer.says(&mut ours, &message);
-    assert_eq!(ours.happened.last(), Some(&("forked", "one".to_owned())));
+    assert_eq!(
+        ours.happened.last(),
+        Some(&(EventKind::Forked, "one".to_owned()))
+    );
 }
 
 #[test]

@@ -19,7 +19,7 @@ use crate::{
     },
     sharing::grant::{Grant, hex, overlap},
     step::{
-        command::{Direction, Mode, PurgeState},
+        command::{Direction, EventKind, Mode, PurgeState},
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -243,7 +243,7 @@ pub(crate) fn store_notice(
         is_done: false,
     };
     tx.put(&notices_key(peer.id).join(&id), &breach);
-    watch_event::emit_for_case(tx, peer, "breach", short_id(id));
+    watch_event::emit_for_case(tx, peer, EventKind::Breach, short_id(id));
     Ok(())
 }
 

@@ -31,11 +31,11 @@ use crate::{
         entry_handler::{AfterEnd, Authorized, EntryHandler, LogMessages},
         pairing::card_source::CardSource,
         relationship::Relationship,
-        subject,
+        subject, watch_event,
     },
     sharing::{ask, ask::Ask, terms::by_card},
     step::{
-        command::{AskDirection, PeerState, WatchEvent},
+        command::{AskDirection, EventKind, PeerState, WatchEvent},
         store::StoreResult,
         table::Key,
         tx::{Note, StepResult, Tx},
@@ -192,9 +192,8 @@ fn show_visit(
     }
     if !is_repeated || invitation.is_some() {
         tx.notify_watchers(WatchEvent {
-            peer: Some(peer.petname.clone()),
             id: invitation.map(|id| id.to_full_string()),
-            ..WatchEvent::new("checked_in", now)
+            ..watch_event::about_peer(peer, EventKind::CheckedIn, now)
         });
     }
     Ok(())

@@ -32,7 +32,7 @@ use crate::{
     },
     sharing::{grant_history, revocation::revoke},
     step::{
-        command::PeerState,
+        command::{EventKind, PeerState},
         job::Job,
         store::StoreResult,
         table::{Key, Table},
@@ -289,7 +289,7 @@ impl EntryHandler for DeviceEntry {
             }
         }
 
-        watch_event::emit_for_peer(tx, peer, "device");
+        watch_event::emit_for_peer(tx, peer, EventKind::Device);
         Ok(())
     }
 
@@ -315,7 +315,7 @@ fn revoke_for_device(tx: &mut Tx<'_>, id: GrantId) -> StepResult<()> {
     let indexes = grant.live_indexes();
     revoke(tx, &holder, &mut grant, &indexes)?;
     let indexes = indexes.into_iter().map(usize::from).collect();
-    grant_history::emit_for_selectors(tx, &holder, "revoked", &grant, &indexes, tx.wall());
+    grant_history::emit_for_selectors(tx, &holder, EventKind::Revoked, &grant, &indexes, tx.wall());
     tx.note(Note::Ended(holder.id));
     Ok(())
 }

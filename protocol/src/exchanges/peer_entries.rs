@@ -19,7 +19,7 @@ use crate::{
         suspended,
     },
     step::{
-        command::{Direction, PeerState},
+        command::{Direction, EventKind, PeerState},
         store::StoreResult,
         tx::{Note, StepResult, Tx},
     },
@@ -53,7 +53,7 @@ impl EntryHandler for Paired {
             if let Some(admission) = entry.extras().get() {
                 Arrival::take_admission(tx, peer, admission)?;
             }
-            watch_event::emit_for_case(tx, peer, "check_in", peer.id.to_full_string());
+            watch_event::emit_for_case(tx, peer, EventKind::CheckIn, peer.id.to_full_string());
         }
 
         peer.set_their_profile(entry.body().profile.clone(), entry.extras(), tx.wall());
@@ -184,7 +184,7 @@ fn handle_closed_by_peer(
         tx.note(Note::Ended(relationship.id));
     }
     if !was_closed {
-        watch_event::emit_for_peer(tx, relationship, "closed");
+        watch_event::emit_for_peer(tx, relationship, EventKind::Closed);
     }
     Ok(())
 }

@@ -44,6 +44,7 @@ use crate::{
         watch_event,
     },
     step::{
+        command::EventKind,
         deadline::Deadline,
         store::StoreResult,
         table::Key,
@@ -398,7 +399,7 @@ impl Case for Request {
     /// contact with the peer for this request, which remains open.
     fn on_deadline(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.alarm == Alarm::AnswerDue {
-            watch_event::emit_for_case(tx, peer, "right_overdue", self.shown_id);
+            watch_event::emit_for_case(tx, peer, EventKind::RightOverdue, self.shown_id);
             self.alarm = Alarm::StopCalling;
         } else {
             self.alarm = Alarm::None;

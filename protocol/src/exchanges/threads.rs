@@ -41,7 +41,7 @@ use crate::{
         watch_event,
     },
     step::{
-        command::PeerState,
+        command::{EventKind, PeerState},
         store::StoreResult,
         table::Key,
         tx::{StepResult, Tx},
@@ -287,7 +287,7 @@ impl EntryHandler for MessageEntry {
                 sent_in: None,
             };
             thread.add(tx, peer.id, &message)?;
-            watch_event::emit_for_peer(tx, peer, "message");
+            watch_event::emit_for_peer(tx, peer, EventKind::Message);
             return Ok(feed::mark_changed(tx, peer.id)?);
         }
 

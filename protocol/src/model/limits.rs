@@ -185,6 +185,9 @@ pub const LEASE_MIN: Duration = Duration::from_secs(10);
 /// The longest lease. It bounds how long an honest node that is cut off can read after a
 /// revocation.
 pub const LEASE_MAX: Duration = Duration::from_secs(90 * 86_400);
+/// The most records of one kind that a step names in events. It is a sixteenth of the events that a
+/// node retains, and reading more of them one by one is slower than reading them in pages.
+pub const RECORD_EVENTS_MAX: usize = 64;
 /// How far ahead of our clock a signed time may lie.
 pub(crate) const CLOCK_AHEAD_MAX: Duration = Duration::from_secs(120);
 /// How often a lender is asked for a new head while its heads are ahead of our clock. Reads work

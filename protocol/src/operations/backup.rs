@@ -78,6 +78,7 @@ pub fn export_row<'row>(
         | Table::Due
         | Table::Flights
         | Table::Deadlines
+        | Table::LoanChecks
         | Table::Asks
         | Table::EndedAsks
         | Table::AskIds

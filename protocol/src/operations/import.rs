@@ -49,7 +49,7 @@ use crate::{
         command::{
             AboutOtherView, Consent, HeldBackView, ImportItem, ImportPage, ImportProgress,
             ImportedRecordView, ImportedView, PlannedRecord, RecordSubject, RemovedField,
-            WatchEvent, WrittenField,
+            WrittenField,
         },
         store::StoreResult,
         table::{Key, Table},
@@ -116,8 +116,6 @@ pub struct Import {
     own_card_tag: [u8; 16],
     /// Whether the file is the person's own card.
     is_me: bool,
-    /// Whether somebody watches for an event of each field.
-    is_watched: bool,
     tombstones: Tombstones,
     holders: Holders,
     added: Counts,
@@ -145,7 +143,6 @@ impl Import {
             dry_run,
             consent,
             is_me,
-            is_watched,
             progress: so_far,
             ..
         } = page;
@@ -170,7 +167,6 @@ impl Import {
             own_card: own_card_path(),
             own_card_tag: tx.record_tag(&own_card_path()),
             is_me,
-            is_watched,
             tombstones,
             holders: Holders::new(tx)?,
             added: Counts::default(),
@@ -456,7 +452,7 @@ impl Import {
     }
 
     /// Whether an item can take the fast path: its record never existed, its fields need no
-    /// arranging, and nobody has to be notified of it.
+    /// arranging, and no holder follows it.
     fn may_insert_directly(
         &mut self,
         tx: &Tx<'_>,
@@ -468,12 +464,11 @@ impl Import {
             && !field_groups::has_lists(&item.record.kind)
             && !gift::is_given(&item.record);
         Ok(is_plain
-            && !self.is_watched
             && record::is_tag_unused(tx, settled.kind, settled.tag)?
             && !self.holders.would_follow_new(tx, item)?)
     }
 
-    /// The fast path, which inserts a new record without a path or an event for each field.
+    /// The fast path, which inserts a new record without a path for each field.
     fn insert_directly(
         &mut self,
         tx: &mut Tx<'_>,
@@ -645,11 +640,6 @@ impl Import {
                 &self.result.view.counts,
                 &self.undo_log,
             )?;
-            if self.result.view.written_whole > 0 {
-                // Whoever watches later, or wants no event for each field, learns that there is
-                // more to read.
-                tx.notify_watchers(WatchEvent::new("missed", tx.wall()));
-            }
         }
         Ok(self.result)
     }

@@ -13,7 +13,7 @@ use crate::{
     peer::{case::Case, log, relationship::Relationship},
     sharing::grant::Grant,
     step::{
-        command::{Mode, NodeKind, WatchEvent},
+        command::{EventKind, Mode, NodeKind, WatchEvent},
         effect::Urgency,
         store::StoreResult,
         task::Task,
@@ -69,13 +69,13 @@ pub struct IsNews(pub WatchEvent);
 
 impl IsNews {
     /// The events that can be news.
-    pub const EVENTS: [&str; 6] = [
-        "message",
-        "asked",
-        "right_answered",
-        "breach",
-        "granted",
-        "doubt",
+    pub const EVENTS: [EventKind; 6] = [
+        EventKind::Message,
+        EventKind::Asked,
+        EventKind::RightAnswered,
+        EventKind::Breach,
+        EventKind::Granted,
+        EventKind::Doubt,
     ];
 }
 
@@ -93,7 +93,7 @@ impl Task for IsNews {
         }
 
         match &event.grant {
-            Some(id) if event.event == "granted" => {
+            Some(id) if event.event == EventKind::Granted => {
                 Ok(Grant::find_by_prefix(tx, id)?.mode == Mode::Give)
             }
             _ => Ok(true),

@@ -25,7 +25,7 @@ use crate::{
         subject, watch_event,
     },
     step::{
-        command::{NodeKind, PeerState},
+        command::{EventKind, NodeKind, PeerState},
         secret::StoredKey,
         shared::{self, SharedKind},
         store::StoreResult,
@@ -382,7 +382,7 @@ pub(crate) fn schedule_check(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResul
             .min(checks.fetched_at.after(FIRST_RETRY));
     }
     tx.put(&DomainChecks::key(peer.id), &checks);
-    watch_event::emit_for_case(tx, peer, "domain_named", claim.domain);
+    watch_event::emit_for_case(tx, peer, EventKind::DomainNamed, claim.domain);
     Ok(())
 }
 
@@ -415,7 +415,7 @@ pub(crate) fn schedule_address_fetch(
     if checks.fetched_at > now || now.since(checks.fetched_at) >= wait.min(DAY) {
         checks.needs_addresses = true;
         tx.put(&DomainChecks::key(peer.id), &checks);
-        watch_event::emit_for_case(tx, peer, "peer_unreached", claim.domain);
+        watch_event::emit_for_case(tx, peer, EventKind::PeerUnreached, claim.domain);
     }
     Ok(())
 }
@@ -648,7 +648,7 @@ impl Task for RecordCheck {
             && result == CheckResult::NotNamed
             && previous != Some(result)
         {
-            watch_event::emit_for_case(tx, &peer, "domain_gone", &proven.domain);
+            watch_event::emit_for_case(tx, &peer, EventKind::DomainGone, &proven.domain);
         }
 
         checks.last = Some((claim, result));

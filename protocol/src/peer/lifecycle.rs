@@ -11,7 +11,7 @@ use crate::{
         subject,
     },
     step::{
-        command::PeerState,
+        command::{EventKind, PeerState},
         deadline::{Deadline, PAIRING},
         effect::{Effect, MailboxAudience, RelayAction},
         secret::StoredKey,
@@ -112,7 +112,7 @@ impl Relationship {
     /// that is pending, or that may be paired on our side alone.
     pub fn erase(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if self.state == PeerState::Paired {
-            crate::peer::watch_event::emit_for_peer(tx, self, "closed");
+            crate::peer::watch_event::emit_for_peer(tx, self, EventKind::Closed);
         }
 
         tx.delete(&Key::petname(tx.petname_tag(&self.petname)));

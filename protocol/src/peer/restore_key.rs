@@ -24,7 +24,7 @@ use crate::{
         domain, doubts::Contest, quiet_start::QuietStart, relationship::Relationship, watch_event,
     },
     step::{
-        answer::RestoreCheckView,
+        answer::{EventKind, RestoreCheckView},
         command::PeerState,
         shared::{self, SharedKind},
         store::StoreResult,
@@ -223,7 +223,7 @@ pub(crate) fn is_named_or_check(
     if row.watched_until.since(now) < WATCHED_FOR / 2 {
         row.watched_until = now.after(WATCHED_FOR);
         tx.put(&RestoreCheckRow::key(peer.id), &row);
-        watch_event::emit_for_case(tx, peer, "restore_signed", row.domain);
+        watch_event::emit_for_case(tx, peer, EventKind::RestoreSigned, row.domain);
     }
     Ok(false)
 }

@@ -27,6 +27,7 @@ use crate::{
         entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         log,
         relationship::Relationship,
+        watch_event,
     },
     sharing::{
         clauses::sets,
@@ -35,8 +36,8 @@ use crate::{
     },
     step::{
         command::{
-            AskDirection, AskState, AskView, Direction, Lending, Mode, NodeKind, PairingAsk,
-            PeerState, Recipient, WatchEvent,
+            AskDirection, AskState, AskView, Direction, EventKind, Lending, Mode, NodeKind,
+            PairingAsk, PeerState, Recipient, WatchEvent,
         },
         store::StoreResult,
         table::{Key, Table},
@@ -396,14 +397,13 @@ pub(crate) fn send_planned(
     Ok((ask, sequence))
 }
 
-/// Emits a watch event with the name `event` about an ask.
-fn emit_event(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static str) {
+/// Emits a watch event about an ask.
+fn emit_event(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: EventKind) {
     tx.notify_watchers(WatchEvent {
-        peer: Some(relationship.petname.clone()),
         grant: ask.grant.map(|grant| grant.to_string()),
         ask: Some(ask.shown_id.to_string()),
         selectors: ask.selectors().map(ToString::to_string).collect(),
-        ..WatchEvent::new(event, tx.wall())
+        ..watch_event::about_peer(relationship, event, tx.wall())
     });
 }
 
@@ -528,7 +528,7 @@ pub(crate) fn mark_answered(
     ask.save(tx);
     // The second grant of an ask emits no second event.
     if ask.answers_grant.is_none() {
-        emit_event(tx, relationship, &ask, "answered");
+        emit_event(tx, relationship, &ask, EventKind::Answered);
     }
     Ok(())
 }
@@ -679,7 +679,7 @@ impl EntryHandler for Asked {
         }
 
         ask.insert(tx)?;
-        emit_event(tx, peer, &ask, "asked");
+        emit_event(tx, peer, &ask, EventKind::Asked);
         tx.note(Note::AskReceived(peer.id, ask.id));
         Ok(())
     }
@@ -732,9 +732,9 @@ impl EntryHandler for Answered {
         entry.body().reason.clone_into(&mut ask.end_reason);
         ask.save(tx);
         let event = if ask.state == AskState::Declined {
-            "declined"
+            EventKind::Declined
         } else {
-            "withdrawn"
+            EventKind::Withdrawn
         };
         emit_event(tx, peer, &ask, event);
         Ok(())

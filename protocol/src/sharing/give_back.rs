@@ -19,7 +19,7 @@ use crate::{
         suspended,
     },
     step::{
-        command::Direction,
+        command::{Direction, EventKind},
         job::Job,
         store::StoreResult,
         tx::{StepError, StepResult, Tx},
@@ -51,7 +51,7 @@ fn end_locally(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Store
     let at = tx.wall();
     grant.given_back = true;
     holding::drop_all(tx, peer, grant, Ended::Revoked { at })?;
-    grant_history::emit_for_grant(tx, peer, "gave_back", grant, at);
+    grant_history::emit_for_grant(tx, peer, EventKind::GaveBack, grant, at);
     Ok(())
 }
 
@@ -116,7 +116,7 @@ impl EntryHandler for GaveBack {
             let indexes = grant.live_indexes();
             grant.given_back = true;
             stop_lending(tx, peer, &mut grant, &indexes)?;
-            grant_history::emit_for_grant(tx, peer, "gave_back", &grant, tx.wall());
+            grant_history::emit_for_grant(tx, peer, EventKind::GaveBack, &grant, tx.wall());
         }
         Ok(())
     }

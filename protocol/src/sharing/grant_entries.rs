@@ -14,7 +14,7 @@ use crate::{
     },
     sharing::{expiry, give_back, grant::Grant, grant_history, holding, revocation::stop_lending},
     step::{
-        command::{Direction, Mode, PeerState},
+        command::{Direction, EventKind, Mode, PeerState},
         store::StoreResult,
         table::Key,
         tx::{StepResult, Tx},
@@ -244,6 +244,6 @@ fn end_dropped_selectors(
 
     stop_lending(tx, peer, grant, &indexes)?;
     let indexes = indexes.into_iter().map(usize::from).collect();
-    grant_history::emit_for_selectors(tx, peer, "revoked", grant, &indexes, tx.wall());
+    grant_history::emit_for_selectors(tx, peer, EventKind::Revoked, grant, &indexes, tx.wall());
     Ok(())
 }

@@ -9,10 +9,11 @@ use crate::{
     peer::{
         entry_handler::{LogContext, LogLine},
         relationship::Relationship,
+        watch_event,
     },
     sharing::grant::Grant,
     step::{
-        command::{Mode, WatchEvent},
+        command::{EventKind, Mode, WatchEvent},
         store::StoreResult,
         tx::Tx,
     },
@@ -22,7 +23,7 @@ use crate::{
 pub(crate) fn emit_for_grant(
     tx: &mut Tx<'_>,
     peer: &Relationship,
-    event: &'static str,
+    event: EventKind,
     grant: &Grant,
     at: Timestamp,
 ) {
@@ -34,7 +35,7 @@ pub(crate) fn emit_for_grant(
 pub(crate) fn emit_for_selectors(
     tx: &mut Tx<'_>,
     peer: &Relationship,
-    event: &'static str,
+    event: EventKind,
     grant: &Grant,
     indexes: &BTreeSet<usize>,
     at: Timestamp,
@@ -44,13 +45,11 @@ pub(crate) fn emit_for_selectors(
         .filter_map(|index| grant.selectors.get(*index))
         .map(|lent| grant.source_selector(&lent.selector).text())
         .collect();
-    let peer = Some(peer.petname.clone());
     let grant = Some(grant.shown_id.to_string());
     tx.notify_watchers(WatchEvent {
-        peer,
         grant,
         selectors,
-        ..WatchEvent::new(event, at)
+        ..watch_event::about_peer(peer, event, at)
     });
 }
 
@@ -109,9 +108,9 @@ fn source_at(grant: &Grant, index: u16) -> Option<Selector> {
 /// recipients, a second event says that they may still have values.
 pub(crate) fn emit_purge(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant, at: Timestamp) {
     if grant.mode != Mode::Give {
-        emit_for_grant(tx, peer, "purged", grant, at);
+        emit_for_grant(tx, peer, EventKind::Purged, grant, at);
     }
     if !grant.recipients.is_empty() {
-        emit_for_grant(tx, peer, "recipients_remain", grant, at);
+        emit_for_grant(tx, peer, EventKind::RecipientsRemain, grant, at);
     }
 }

@@ -35,12 +35,12 @@ use crate::{
         grant_history, purges, recipients, sweeps,
     },
     step::{
-        command::{Direction, Mode, NodeKind, PurgeState},
+        command::{Direction, EventKind, Mode, NodeKind, PurgeState},
         job::Job,
         secret::StoredKey,
         store::StoreResult,
         table::Key,
-        tx::{Misbehaviour, StepResult, Tx},
+        tx::{ChangedCell, Misbehaviour, StepResult, Tx},
     },
     wire::{
         body::{CellRef, Cells, CellsPayload, Granted, KeysChanged, KeysPayload, Purged, Revoked},
@@ -106,7 +106,7 @@ pub fn apply_granted(
         ask::mark_answered(tx, relationship, ask, &grant)?;
     }
 
-    grant_history::emit_for_grant(tx, relationship, "granted", &grant, entry.at());
+    grant_history::emit_for_grant(tx, relationship, EventKind::Granted, &grant, entry.at());
 
     // A sweep that was made after this grant may have arrived before it.
     if grant.mode != Mode::Give
@@ -244,20 +244,6 @@ pub fn apply_cells(
     if !incoming.removed.is_empty() {
         purge_removed(tx, relationship, grant, incoming.removed)?;
     }
-
-    let cells = &entry.body().cells;
-    let changed = cells
-        .iter()
-        .map(|cell| usize::from(cell.selector))
-        .collect();
-    grant_history::emit_for_selectors(
-        tx,
-        relationship,
-        "field_changed",
-        grant,
-        &changed,
-        entry.at(),
-    );
     Ok(())
 }
 
@@ -408,6 +394,7 @@ impl IncomingCells {
                 sealed: &sealed,
             };
             tx.put_raw(&key, held.encode());
+            note_cell_changed(tx, grant, cell);
         }
 
         if cell.record.is_none() {
@@ -427,6 +414,7 @@ impl IncomingCells {
             self.keys
                 .retain(|(selector, _), _| *selector != cell.selector);
         }
+        note_cell_changed(tx, grant, cell);
         self.removed.push(cell.clone());
         Ok(())
     }
@@ -450,6 +438,16 @@ impl IncomingCells {
         };
         Ok(key.as_ref())
     }
+}
+
+/// Has watchers notified of a cell that was written or deleted.
+fn note_cell_changed(tx: &mut Tx<'_>, grant: &Grant, cell: &CellRef) {
+    let changed = ChangedCell {
+        grant: grant.scoped(),
+        selector: cell.selector,
+        record: cell.record,
+    };
+    tx.note_loans_changed(grant.relationship, Some(changed));
 }
 
 /// Completes the removal of cells that were just deleted: it updates a company's downloads, makes
@@ -530,7 +528,7 @@ pub(crate) fn end_selectors(
     grant_history::emit_for_selectors(
         tx,
         relationship,
-        "revoked",
+        EventKind::Revoked,
         grant,
         &to_index_set(indexes),
         at,
@@ -588,6 +586,7 @@ pub(crate) fn drop_all(
         for index in &indexes {
             grant.selectors[usize::from(*index)].revoked_at = None;
         }
+        grant_history::emit_for_grant(tx, relationship, EventKind::Expired, grant, at);
     }
 
     grant.ended = Some(ended);
@@ -621,7 +620,7 @@ pub(crate) fn resume_after_restore(
         grant_history::emit_for_selectors(
             tx,
             relationship,
-            "revoked",
+            EventKind::Revoked,
             grant,
             &to_index_set(&unlisted),
             at,

@@ -19,7 +19,7 @@ use crate::{
     },
     sharing::{grant::Grant, recalls::Recalls},
     step::{
-        command::{Direction, Mode},
+        command::{Direction, EventKind, Mode},
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -78,7 +78,7 @@ impl Relationship {
                 found_at: tx.wall(),
             };
             tx.put(&Key::lost_mailbox(self.id), &lost);
-            watch_event::emit_for_case(tx, self, "mailbox_lost", relay);
+            watch_event::emit_for_case(tx, self, EventKind::MailboxLost, relay);
         }
         Ok(())
     }

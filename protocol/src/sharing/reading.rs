@@ -6,6 +6,7 @@
 
 mod cache;
 mod choice;
+pub(crate) mod events;
 pub(crate) mod overlap;
 pub(crate) mod whole_grants;
 

@@ -7,10 +7,11 @@ use crate::{
         delivery,
         field_keys::destroy_keys,
         grant::{Ended, Grant, cancel_expiry, overlap},
+        grant_history,
         recalls::Recalls,
     },
     step::{
-        command::{Direction, Mode, PurgeState, RevokedGrant},
+        command::{Direction, EventKind, Mode, PurgeState, RevokedGrant},
         job::Job,
         store::StoreResult,
         table::Key,
@@ -178,5 +179,6 @@ pub(crate) fn close_expired(
     // The holder may have sent its only `Purged` already. With no indexes, this checks for that and
     // saves the grant.
     grant.mark_purged(tx, &[]);
+    grant_history::emit_for_grant(tx, relationship, EventKind::Expired, grant, end);
     Ok(())
 }

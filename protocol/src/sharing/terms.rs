@@ -38,7 +38,7 @@ use crate::{
     },
     sharing::{ask::Ask, clauses::is_within_limits, grant::Grant},
     step::{
-        command::{NodeKind, PeerState},
+        command::{EventKind, NodeKind, PeerState},
         store::StoreResult,
         tx::{StepResult, Tx},
     },
@@ -444,10 +444,10 @@ impl EntryHandler for Negotiation {
         proposal.save_step(tx, peer)?;
         proposal.sign_if_accepted(tx, peer)?;
         let event = match proposal.body.state() {
-            NegotiationState::Proposed => "terms_proposed",
-            NegotiationState::Countered => "terms_countered",
-            NegotiationState::Accepted => "terms_accepted",
-            NegotiationState::Declined => "terms_declined",
+            NegotiationState::Proposed => EventKind::TermsProposed,
+            NegotiationState::Countered => EventKind::TermsCountered,
+            NegotiationState::Accepted => EventKind::TermsAccepted,
+            NegotiationState::Declined => EventKind::TermsDeclined,
         };
         watch_event::emit_for_case(tx, peer, event, proposal.shown_id);
         Ok(())

@@ -39,7 +39,7 @@ use crate::{
         grant_history,
     },
     step::{
-        command::{Direction, PeerState},
+        command::{Direction, EventKind, PeerState},
         store::StoreResult,
         table::Key,
         tx::{StepResult, Tx},
@@ -578,7 +578,7 @@ pub(crate) fn record_live_read(
     store_report(tx, relationship, log, sequence, Direction::Given, at, lines)?;
 
     let indexes = [usize::from(selector)].into();
-    grant_history::emit_for_selectors(tx, relationship, "used", grant, &indexes, at);
+    grant_history::emit_for_selectors(tx, relationship, EventKind::Used, grant, &indexes, at);
     Ok(())
 }
 
@@ -647,14 +647,28 @@ impl EntryHandler for Used {
                 grant.uses = grant.uses.saturating_add(line.count);
                 grant.last_use = Some(line.to.min(tx.wall()));
                 grant.save(tx);
-                grant_history::emit_for_selectors(tx, peer, "used", &grant, &indexes, entry.at());
+                grant_history::emit_for_selectors(
+                    tx,
+                    peer,
+                    EventKind::Used,
+                    &grant,
+                    &indexes,
+                    entry.at(),
+                );
             }
 
             // A line without a count means that a system retains the value, whether or not its note
             // says so too.
             note.kept |= line.count == 0;
             if note.kept {
-                grant_history::emit_for_selectors(tx, peer, "kept", &grant, &indexes, entry.at());
+                grant_history::emit_for_selectors(
+                    tx,
+                    peer,
+                    EventKind::Kept,
+                    &grant,
+                    &indexes,
+                    entry.at(),
+                );
             }
 
             if downloaded.contains(&index) {

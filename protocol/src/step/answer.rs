@@ -4,6 +4,7 @@
 //! transaction. [`crate::step::command`] re-exports them.
 
 mod check_ins;
+mod events;
 mod grants;
 mod peers;
 mod people;
@@ -11,7 +12,7 @@ mod records;
 
 use std::{any::Any, fmt::Debug};
 
-pub use self::{check_ins::*, grants::*, peers::*, people::*, records::*};
+pub use self::{check_ins::*, events::*, grants::*, peers::*, people::*, records::*};
 use crate::model::{refusal::Refusal, time::Timestamp};
 pub use crate::wire::body::{Mode, NodeKind};
 
@@ -107,45 +108,6 @@ impl VerifiedView {
     /// The gap that is no damage: the logs are intact, and the peer has seen a newer copy of this
     /// home.
     pub const OLDER_COPY: &str = "older-copy";
-}
-
-/// Something that happened, for `log watch`.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct WatchEvent {
-    /// When it happened.
-    pub at: Timestamp,
-    /// The event's name, such as `granted` or `right_requested`.
-    pub event: &'static str,
-    /// The petname of the peer that it concerns.
-    pub peer: Option<String>,
-    /// The id of the grant that it concerns.
-    pub grant: Option<String>,
-    /// The id of a case that is neither a grant nor an ask.
-    pub id: Option<String>,
-    /// The id of the ask that it concerns.
-    pub ask: Option<String>,
-    /// The selectors that it concerns.
-    pub selectors: Vec<String>,
-    /// The record or field that it concerns.
-    pub path: Option<String>,
-}
-
-impl WatchEvent {
-    /// An event with only its name and time. The caller fills in the peer, grant or path that it
-    /// concerns.
-    #[must_use]
-    pub fn new(event: &'static str, at: Timestamp) -> Self {
-        Self {
-            at,
-            event,
-            peer: None,
-            grant: None,
-            id: None,
-            ask: None,
-            selectors: Vec::new(),
-            path: None,
-        }
-    }
 }
 
 /// What a command may return.

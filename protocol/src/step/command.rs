@@ -176,8 +176,6 @@ pub struct ImportPage {
     pub items: Vec<ImportItem>,
     /// What the plan has found for the first items, one for each. The others are matched.
     pub planned: Vec<PlannedRecord>,
-    /// Whether a watcher wants an event for each field, also of the new records that are planned.
-    pub is_watched: bool,
     /// Where its values come from, as the history of a field shows it.
     pub source: String,
     /// Says what would happen, and writes nothing.

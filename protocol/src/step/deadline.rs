@@ -18,6 +18,8 @@ pub(crate) const PAIRING: u16 = 0;
 pub(crate) const QUOTE_REQUEST: u16 = u16::MAX;
 /// The type of the deadline of a company's offer, which belongs to no relationship.
 pub(crate) const OFFER: u16 = u16::MAX - 1;
+/// The type of the deadline at which one of a lender's loans may stop being readable.
+pub(crate) const LOAN_CHECK: u16 = u16::MAX - 2;
 
 /// One deadline's row. Its time and the id of its case are in its key.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
@@ -32,7 +34,8 @@ pub(crate) struct Deadline {
 impl Coded for Deadline {}
 
 impl Deadline {
-    /// A deadline in a relationship. `case` is the type of its case, or [`PAIRING`].
+    /// A deadline in a relationship. `case` is the type of its case, [`PAIRING`] or
+    /// [`LOAN_CHECK`].
     pub(crate) fn new(relationship: RelationshipId, case: u16) -> Self {
         Self {
             relationship,
@@ -48,16 +51,24 @@ impl Deadline {
 
     /// Stores the deadline of the case with this id, and has the engine wake up for it.
     pub(crate) fn schedule(self, tx: &mut Tx<'_>, at: Timestamp, id: impl Into<[u8; 16]>) {
+        tx.put(&self.key(at, id), &self);
+        tx.note(Note::Deadline(at));
+    }
+
+    /// Deletes the deadline that [`Self::schedule`] stored with these arguments.
+    pub(crate) fn cancel(self, tx: &mut Tx<'_>, at: Timestamp, id: impl Into<[u8; 16]>) {
+        tx.delete(&self.key(at, id));
+    }
+
+    fn key(self, at: Timestamp, id: impl Into<[u8; 16]>) -> Key {
         let key = Key::deadline(at, self.relationship, id);
         // Peers choose ids, so the key includes the type, or one case's deadline could overwrite
         // another's.
         // The keys of pairings and grants have no type at their end.
-        let key = if self.case > GRANT_CASE {
+        if self.case > GRANT_CASE {
             key.join(&self.case.to_be_bytes())
         } else {
             key
-        };
-        tx.put(&key, &self);
-        tx.note(Note::Deadline(at));
+        }
     }
 }

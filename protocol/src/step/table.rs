@@ -294,6 +294,8 @@ tables! {
     /// The customers who have got a number, until the records that carry it are linked to them. The
     /// rows are empty.
     NumbersToLink = 0xe3, Raw;
+    /// When the first of each lender's loans to us may stop being readable.
+    LoanChecks = 0xe8, Unpadded;
 }
 
 impl Table {
@@ -654,6 +656,7 @@ keys! {
     overdue(relationship: RelationshipId, at: Timestamp, grant: GrantId) =
         Overdue[relationship.as_bytes(), &at.as_millis().to_be_bytes(), grant.as_bytes()];
     overdue_of(relationship: RelationshipId) = Overdue[relationship.as_bytes()];
+    loan_check(lender: RelationshipId) = LoanChecks[lender.as_bytes()];
     asks_of(relationship: RelationshipId) = Asks[relationship.as_bytes()];
     uses(relationship: RelationshipId, grant: GrantId, selector: u16, reason: [u8; 16]) =
         Uses[relationship.as_bytes(), grant.as_bytes(), &selector.to_be_bytes(), &reason];

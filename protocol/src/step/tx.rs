@@ -21,7 +21,7 @@ use crate::{
     model::{
         audit::PendingAudit,
         codec::Coded,
-        id::{AskId, GrantId, InvitationId, RelationshipId},
+        id::{AskId, GrantId, InvitationId, Pseudonym, RelationshipId, Scoped},
         limit::Limit,
         limits::LIGHT_ROWS_BYTES,
         path::{FieldName, Kind, RecordPath, Selector},
@@ -159,6 +159,16 @@ pub enum RecordChange {
     Gift(RelationshipId, Kind),
 }
 
+/// A cell of a grant that we hold, which a step has written or deleted.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ChangedCell {
+    pub(crate) grant: Scoped<GrantId>,
+    /// The index of its selector in the grant.
+    pub(crate) selector: u16,
+    /// The record's pseudonym, if the selector is a column.
+    pub(crate) record: Option<Pseudonym>,
+}
+
 /// The transaction of one step. Reads see its own pending writes. The engine creates one for each
 /// event, and [`Tx::finish`] turns it into the writes and effects for the driver.
 pub struct Tx<'a> {
@@ -186,8 +196,10 @@ pub struct Tx<'a> {
     pub(crate) removed_records: Vec<RecordRemoval>,
     /// The grants for which a task made something due. The engine sends it.
     pub(crate) due_grants: BTreeSet<(RelationshipId, GrantId)>,
-    /// What it changed of our records, for the search index.
+    /// What it changed of our records, for the search index and for watchers.
     pub(crate) changed_records: Vec<RecordChange>,
+    /// The lenders whose loans to us are looked at for watchers, each with its changed cells.
+    pub(crate) changed_loans: BTreeMap<RelationshipId, Vec<ChangedCell>>,
     /// The names of the company's shared items that it changed.
     pub(crate) changed_shared_items: Vec<String>,
     /// The names of the shared items that it took from another shard.
@@ -254,6 +266,7 @@ impl<'a> Tx<'a> {
             removed_records: Vec::new(),
             due_grants: BTreeSet::new(),
             changed_records: Vec::new(),
+            changed_loans: BTreeMap::new(),
             changed_shared_items: Vec::new(),
             adopted_shared_items: Vec::new(),
             changed_names: None,
@@ -317,10 +330,17 @@ impl<'a> Tx<'a> {
         std::mem::take(&mut self.notes)
     }
 
-    /// Records that this step changed one of our records, so that the search index is updated.
+    /// Records that this step changed one of our records, so that the search index is updated and
+    /// watchers are notified.
     pub(crate) fn note_record_changed(&mut self, record: &RecordPath) {
         self.changed_records
             .push(RecordChange::Record(record.clone()));
+    }
+
+    /// Records that what a peer lends us may have changed, so that watchers are notified. `cell` is
+    /// the cell that this step wrote or deleted, if that is the reason.
+    pub(crate) fn note_loans_changed(&mut self, lender: RelationshipId, cell: Option<ChangedCell>) {
+        self.changed_loans.entry(lender).or_default().extend(cell);
     }
 
     /// Records that this step stored a background job, so that the engine runs it.
@@ -379,6 +399,11 @@ impl<'a> Tx<'a> {
     #[must_use]
     pub fn snapshot(&self) -> (&'a dyn View, &'a Vault) {
         (self.view, self.vault)
+    }
+
+    /// A transaction for reading the store as it was before this step.
+    pub(crate) fn before_step(&mut self) -> Tx<'_> {
+        Tx::new(self.view, self.vault, self.rng, self.now)
     }
 
     /// Draws from the step's random source.

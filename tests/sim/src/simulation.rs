@@ -192,7 +192,7 @@ impl Simulation {
     fn events(&self) -> BTreeMap<&'static str, u64> {
         let mut events: BTreeMap<&'static str, u64> = BTreeMap::new();
         for (_, happening) in &self.world.happened {
-            *events.entry(happening.event).or_default() += 1;
+            *events.entry(happening.event.as_str()).or_default() += 1;
         }
 
         let changed = self

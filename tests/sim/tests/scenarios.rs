@@ -18,6 +18,7 @@ mod scenarios {
     mod dialling;
     mod downloads;
     mod duplicate_homes;
+    mod events;
     mod feed;
     mod gift_acceptance;
     mod gifts;

@@ -19,7 +19,7 @@ fn until_online(node: &Node, peer: &str) {
 fn hears_of_a_change(watching: &mut BackgroundCommand, peer: &str) {
     loop {
         let event = watching.next_json();
-        if event["event"] == "field_changed" && event["peer"] == peer {
+        if event["event"] == "record_changed" && event["peer"] == peer {
             return;
         }
     }

@@ -5,9 +5,12 @@
 use std::time::Duration;
 
 use allod_core::domain_file::{PublishedFile, fetch};
-use allod_protocol::peer::{
-    domain::{DomainCheck, NextCheck, RecordCheck},
-    restore_key::{self, KeyCheck, RecordKeyCheck},
+use allod_protocol::{
+    peer::{
+        domain::{DomainCheck, NextCheck, RecordCheck},
+        restore_key::{self, KeyCheck, RecordKeyCheck},
+    },
+    step::command::EventKind,
 };
 
 use crate::server::{Api, Reply};
@@ -43,8 +46,8 @@ async fn check_claims_forever(api: &Api) {
     let mut wait = RETRY_DELAY;
     loop {
         tokio::select! {
-            _ = event_buffer.wait_for("domain_named", last_event) => {}
-            _ = event_buffer.wait_for("peer_unreached", last_event) => {}
+            _ = event_buffer.wait_for(EventKind::DomainNamed, last_event) => {}
+            _ = event_buffer.wait_for(EventKind::PeerUnreached, last_event) => {}
             () = api.system().sleep(wait) => {}
         }
         last_event = event_buffer.newest_number();
@@ -81,7 +84,7 @@ async fn check_restore_keys_forever(api: &Api) {
     let mut wait = FIRST_RESTORE_CHECK_DELAY;
     loop {
         tokio::select! {
-            _ = event_buffer.wait_for("restore_signed", last_event) => {}
+            _ = event_buffer.wait_for(EventKind::RestoreSigned, last_event) => {}
             () = api.system().sleep(wait) => {}
         }
         last_event = event_buffer.newest_number();

@@ -23,9 +23,12 @@ use allod_core::{
     system::locked,
 };
 use allod_daemon::Node;
-use allod_protocol::back_office::{
-    feed::Cursor,
-    systems::{EndWebhook, ListDueWebhooks, ListQuoteRequestWebhooks, Webhook, WebhookTarget},
+use allod_protocol::{
+    back_office::{
+        feed::Cursor,
+        systems::{EndWebhook, ListDueWebhooks, ListQuoteRequestWebhooks, Webhook, WebhookTarget},
+    },
+    step::command::EventKind,
 };
 use allod_text::time_text::{format_sortable, now};
 use data_encoding::{BASE64, HEXLOWER};
@@ -359,7 +362,7 @@ pub async fn deliver_forever(
 
         tokio::select! {
             Ok(()) = feed.changed() => sleep(POLL_PAUSE).await,
-            (number, _) = node.event_buffer.wait_for("quote_request", last_quote_request) => {
+            (number, _) = node.event_buffer.wait_for(EventKind::QuoteRequest, last_quote_request) => {
                 sleep(POLL_PAUSE).await;
                 last_quote_request = node.event_buffer.newest_number().max(number);
             }

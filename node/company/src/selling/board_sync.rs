@@ -15,7 +15,7 @@ use allod_protocol::{
     exchanges::offers::SELLING_SHARD,
     model::relay::{Board, Category, QuoteRequestId, RelayUrl},
     peer::relays::Relay,
-    step::command::WatchEvent,
+    step::command::{EventKind, WatchEvent},
     wire::post::QuoteRequest,
 };
 use allod_text::time_text::now;
@@ -25,8 +25,6 @@ use tokio::time::{Instant, sleep, timeout};
 use super::boards::{Boards, QuoteRequestLocation, decode_quote_requests};
 use crate::shards::HasShards;
 
-/// The event that announces a new quote request.
-pub const QUOTE_REQUEST_EVENT: &str = "quote_request";
 /// A board is read once a round, but within these bounds, since the relay names its own round.
 const PAUSE_MIN: Duration = Duration::from_secs(1);
 const PAUSE_MAX: Duration = Duration::from_secs(60);
@@ -176,7 +174,7 @@ impl BoardSync {
         if !new_quote_requests.is_empty() {
             let event = |id: QuoteRequestId| WatchEvent {
                 id: Some(id.to_full_string()),
-                ..WatchEvent::new(QUOTE_REQUEST_EVENT, now())
+                ..WatchEvent::new(EventKind::QuoteRequest, now())
             };
             api.event_buffer()
                 .push(new_quote_requests.into_iter().map(event));

@@ -33,7 +33,7 @@ use allod_protocol::{
         time::Timestamp,
         value::Value,
     },
-    step::command::Page,
+    step::command::{EventKind, Page},
     wire::post::Need,
 };
 use allod_text::{json::to_json, time_text::now};
@@ -46,7 +46,7 @@ use tokio::{
 use crate::{
     customers::roster::{self, Roster},
     selling::{
-        board_sync::{self, BoardSync, QUOTE_REQUEST_EVENT},
+        board_sync::{self, BoardSync},
         boards::Boards,
     },
 };
@@ -408,7 +408,7 @@ pub async fn list_or_wait(
                 biased;
                 () = sleep_until(deadline) => false,
                 () = wait_for_flag(api.stopping()) => false,
-                _ = events.wait_for(QUOTE_REQUEST_EVENT, last_event) => true,
+                _ = events.wait_for(EventKind::QuoteRequest, last_event) => true,
             };
 
         if !has_news {

@@ -15,7 +15,7 @@ use allod_protocol::{
         refusal::{Code, Refusal},
     },
     peer::{naming::AdoptLabels, relationship::Relationship},
-    step::command::{self, PairingStage},
+    step::command::{self, EventKind, PairingStage},
 };
 use futures::{StreamExt, stream};
 
@@ -62,7 +62,10 @@ pub async fn claim_invitations_forever(api: Api) {
     }
 
     let check_ins = stream::unfold((api.clone(), 0), |(api, after)| async move {
-        let (number, event) = api.event_buffer().wait_for("checked_in", after).await;
+        let (number, event) = api
+            .event_buffer()
+            .wait_for(EventKind::CheckedIn, after)
+            .await;
         Some((event, (api, number)))
     });
     let claiming = check_ins.for_each_concurrent(CLAIMS_AT_ONCE, |event| {

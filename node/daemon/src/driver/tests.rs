@@ -522,10 +522,11 @@ async fn a_failed_commit_of_a_command_is_what_its_caller_is_told() {
     ] {
         let rig = Rig::open().await;
         *rig.store.fault.lock().unwrap() = Some(fault);
+        let before = rig.event_buffer.newest_number();
         assert_eq!(rig.engine.run(set()).await.unwrap_err().id, id);
         assert_eq!(
             rig.event_buffer.newest_number(),
-            0,
+            before,
             "a watcher heard of what was not kept"
         );
         assert!(rig.store.get(&row_key(1)).unwrap().is_none());

@@ -74,7 +74,7 @@ impl fmt::Display for Effect<'_> {
                 ticket,
                 outcome: Err(refusal),
             } => write!(f, "reply {}: {}", ticket.0, refusal.id()),
-            Effect::Notify(happening) => write!(f, "happened {}", happening.event),
+            Effect::Notify(happening) => write!(f, "happened {}", happening.event.as_str()),
             Effect::Dial {
                 outbound_id,
                 addresses,

@@ -4,7 +4,6 @@
 use allod_api::{ImportedJson, SUMMED_RECORDS_MAX, SkippedJson, convert_all};
 use allod_app::{
     books,
-    events::are_fields_watched,
     server::{Api, Reply},
 };
 use allod_core::{
@@ -129,8 +128,7 @@ impl ImportWriter {
     }
 
     /// Imports a page in one step of the engine, and adds its counts to `total`. Returns whether
-    /// all its records took the fast path for new records, on which nobody is notified of single
-    /// fields. Later pages may then be larger.
+    /// all its records took the fast path for new records. Later pages may then be larger.
     async fn write_page(
         &self,
         api: &Api,
@@ -151,7 +149,6 @@ impl ImportWriter {
             } else {
                 Consent::Missing
             },
-            is_watched: are_fields_watched(api),
             progress: std::mem::take(&mut total.progress),
             ..page
         };

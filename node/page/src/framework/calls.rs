@@ -103,7 +103,7 @@ impl PageContext {
     }
 
     /// Fetches the items of all pages of a listing.
-    pub async fn list_all<T: DeserializeOwned + 'static>(
+    pub async fn list_all<T: DeserializeOwned + Send + 'static>(
         &self,
         request: impl Request<Answer = Items<T>>,
     ) -> Result<Vec<T>, PageError> {
@@ -111,12 +111,13 @@ impl PageContext {
     }
 
     /// Fetches pages of a listing until they hold at least `count` items, or the listing ends.
-    pub async fn list_at_least<T: DeserializeOwned + 'static>(
+    pub async fn list_at_least<T: DeserializeOwned + Send + 'static>(
         &self,
         count: usize,
         request: impl Request<Answer = Items<T>>,
     ) -> Result<Vec<T>, PageError> {
-        fetch_pages(&self.client, request.to_call(), count)
+        self.client
+            .list_at_least(count, request)
             .await
             .map_err(|error| self.error_screen(&error))
     }
@@ -169,28 +170,6 @@ impl PageContext {
             .address(address)
             .skip_missing(true);
         self.list_first_page(request).await
-    }
-}
-
-/// Fetches the items of a listing page by page, until it ends or at least `enough` are fetched.
-pub async fn fetch_pages<T: DeserializeOwned + 'static>(
-    client: &Client,
-    call: allod_api::Call<Items<T>>,
-    enough: usize,
-) -> Result<Vec<T>, ClientError> {
-    let mut items = Vec::new();
-    let mut after = None::<String>;
-
-    loop {
-        let page = client
-            .call(call.to_call().page(1_000, after.as_deref()))
-            .await?;
-        items.extend(page.items);
-        after = page.next;
-
-        if after.is_none() || items.len() >= enough {
-            return Ok(items);
-        }
     }
 }
 

@@ -44,7 +44,7 @@ async fn event_stream(
     let changes = stream::unfold(node_events, |mut node_events| async move {
         node_events.next().await.ok()??;
         // One refresh covers all events that arrived together.
-        node_events.take_buffered();
+        node_events.take_buffered().ok()?;
         Some((refresh_event(), node_events))
     });
 

@@ -507,11 +507,11 @@ impl NewsContext {
     }
 
     /// Fetches the items of all pages of a listing.
-    pub async fn list_all<T: DeserializeOwned + 'static>(
+    pub async fn list_all<T: DeserializeOwned + Send + 'static>(
         &self,
         request: impl Request<Answer = Items<T>>,
     ) -> Result<Vec<T>, ClientError> {
-        super::calls::fetch_pages(&self.client, request.to_call(), usize::MAX).await
+        self.client.list_all(request).await
     }
 
     /// Returns a form of one button as an item's action.

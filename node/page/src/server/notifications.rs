@@ -11,11 +11,10 @@ use std::{
 };
 
 use allod_api::{
-    AskDetailJson, AskWay, GrantDirection, ListDownloads, ListGrants, ShowAsk, ShowStatus, Text,
-    Url, VaultState,
+    AskDetailJson, AskWay, EventJson, EventKind, GrantDirection, ListDownloads, ListGrants,
+    ShowAsk, ShowStatus, Text, Url, VaultState,
 };
 use allod_client::ClientError;
-use allod_core::event_buffer::EventJson;
 use allod_platform::desktop::{self, notification::Notification};
 use allod_protocol::step::command::{AskState, GrantState};
 use allod_text::time_text;
@@ -153,7 +152,7 @@ impl Page {
     /// returns.
     async fn notify_of_events(&self) {
         // An id that the node does not know makes it send all events that it still has.
-        let mut last_id = "start".to_owned();
+        let mut last_id = allod_client::Event::NONE_YET.to_owned();
         let mut quiet = QuietPeriods::default();
 
         loop {
@@ -161,10 +160,8 @@ impl Page {
             while let Ok(events) = &mut events
                 && let Ok(Some(event)) = events.next().await
             {
-                last_id = event.id.unwrap_or(last_id);
-                if let Ok(event) = serde_json::from_str::<EventJson>(&event.data) {
-                    self.notify_of_event(&event, &mut quiet).await;
-                }
+                last_id = event.id;
+                self.notify_of_event(&event.data, &mut quiet).await;
             }
             sleep(RETRY_DELAY).await;
         }
@@ -178,11 +175,11 @@ impl Page {
         let sender = if self.is_company() { None } else { Some(peer) };
 
         // The person waits for an assistant's next question, so an answer ends the quiet period.
-        if event.event == "answered" && self.auth().is_assistant_connected() {
+        if event.event == EventKind::Answered && self.auth().is_assistant_connected() {
             quiet.end(Topic::Ask(Some(peer)));
         }
 
-        if event.event == "right_requested"
+        if event.event == EventKind::RightRequested
             && self.is_company()
             && !quiet.covers(Topic::RightsRequest)
         {
@@ -194,13 +191,13 @@ impl Page {
             );
         }
 
-        if event.event == "message" && !quiet.covers(Topic::Message(sender)) {
+        if event.event == EventKind::Message && !quiet.covers(Topic::Message(sender)) {
             quiet.start(Topic::Message(sender));
             let title = msg!("threads-notice", peer = event.peer.as_text());
             self.notify(title, "threads-notice-how", crate::threads::HERE.to_owned());
         }
 
-        if event.event == "asked"
+        if event.event == EventKind::Asked
             && !quiet.covers(Topic::Ask(sender))
             && self.notify_of_ask(event.ask.as_text()).await
         {

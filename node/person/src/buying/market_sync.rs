@@ -31,6 +31,7 @@ use allod_protocol::{
         relay::{QuoteRequestId, RelayAccess, RelayUrl},
         time::Timestamp,
     },
+    step::command::EventKind,
     wire::post::Post,
 };
 use allod_text::time_text::now;
@@ -62,11 +63,11 @@ const BUSY_DELAY: Duration = Duration::from_secs(10);
 /// A mailbox holds one page of quotes. A relay that sends more is not read to its end.
 const READS_MAX: usize = 4;
 /// The events after which the engine may have new jobs.
-const JOB_EVENTS: [&str; 4] = [
-    "quote_request_changed",
-    "choice_due",
-    "choice_lent",
-    "choice_failed",
+const JOB_EVENTS: [EventKind; 4] = [
+    EventKind::QuoteRequestChanged,
+    EventKind::ChoiceDue,
+    EventKind::ChoiceLent,
+    EventKind::ChoiceFailed,
 ];
 
 /// The bounds of a delay that doubles with each failure.

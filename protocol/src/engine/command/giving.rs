@@ -40,7 +40,7 @@ use crate::{
         lending::create_grant,
     },
     step::{
-        command::{Direction, Mode, PeerState, RecordSubject, SetItem, WatchEvent, WrittenField},
+        command::{Direction, Mode, PeerState, RecordSubject, SetItem, WrittenField},
         tx::{StepError, StepResult, Tx},
     },
 };
@@ -316,8 +316,8 @@ fn grants_given_to(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Grant>> {
     Ok(grants)
 }
 
-/// Queues the changed fields of a customer's record for delivery under her open grants in `given`,
-/// and notifies watchers. Returns the grants that now have something to send, each with its peer.
+/// Queues the changed fields of a customer's record for delivery under her open grants in `given`.
+/// Returns the grants that now have something to send, each with its peer.
 fn mark_changes_due(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -337,11 +337,6 @@ fn mark_changes_due(
             let id_field = record.field(FieldName::id());
             marked.extend(followers.mark_due(tx, &id_field, None, subject, |_, _| true)?);
         }
-
-        tx.notify_watchers(WatchEvent {
-            path: Some(field.path.text()),
-            ..WatchEvent::new("field_changed", tx.wall())
-        });
     }
     Ok(marked)
 }

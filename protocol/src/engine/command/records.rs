@@ -21,7 +21,7 @@ use crate::{
         command::{
             self, Command, Consent, DeliveryObstacle, Direction, ImportPage, ImportedView,
             PeerState, RecordRemoval, RecordSubject, RemovedField, SetItem, Ticket, UndoneView,
-            WatchEvent, WrittenField,
+            WrittenField,
         },
         job::{Job, ResealRound},
         tx::{StepResult, Tx},
@@ -193,11 +193,6 @@ impl EngineState {
                 let id_field = field.path.record.field(FieldName::id());
                 marked.extend(followers.mark_due(tx, &id_field, None, audience, is_recipient)?);
             }
-
-            tx.notify_watchers(WatchEvent {
-                path: Some(field.path.text()),
-                ..WatchEvent::new("field_changed", tx.wall())
-            });
         }
         Ok(marked)
     }

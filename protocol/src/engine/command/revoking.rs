@@ -29,8 +29,8 @@ use crate::{
     step::{
         command,
         command::{
-            Command, DeliveryObstacle, Direction, PeerState, PurgeState, RevokedGrant, RevokedView,
-            Ticket,
+            Command, DeliveryObstacle, Direction, EventKind, PeerState, PurgeState, RevokedGrant,
+            RevokedView, Ticket,
         },
         tx::{StepResult, Tx},
     },
@@ -142,7 +142,7 @@ impl EngineState {
         grant_history::emit_for_selectors(
             tx,
             &relationship,
-            "revoked",
+            EventKind::Revoked,
             &grant,
             &indices,
             tx.wall(),
@@ -291,7 +291,7 @@ impl EngineState {
             grant_history::emit_for_selectors(
                 tx,
                 relationship,
-                "revoked",
+                EventKind::Revoked,
                 grant,
                 &indices,
                 tx.wall(),

@@ -53,11 +53,11 @@ fn problem(ours: &mut Ours) -> Option<&'static str> {
     peers[0].concerns.first().map(|concern| concern.message().0)
 }
 
-fn greetings(ours: &Ours) -> Vec<&str> {
+fn greetings(ours: &Ours) -> Vec<Greeted> {
+    let all = [Greeted::Waved, Greeted::Bowed];
     ours.happened
         .iter()
-        .map(|(event, _)| *event)
-        .filter(|event| ["waved", "bowed"].contains(event))
+        .filter_map(|(event, _)| all.into_iter().find(|greeted| greeted.event() == *event))
         .collect()
 }
 
@@ -87,7 +87,7 @@ fn a_new_kind_extra_and_case_are_kept_answered_and_acted_upon_once_after_the_upd
     assert!(greetings(&ours).is_empty());
 
     update(&mut ours, &mut peer, 1);
-    assert_eq!(greetings(&ours), ["waved"]);
+    assert_eq!(greetings(&ours), [Greeted::Waved]);
     assert_eq!(reads(&mut ours, &peer).unwrap(), "version 1");
     assert_eq!(
         written(&mut ours, &peer)[3..],
@@ -97,7 +97,7 @@ fn a_new_kind_extra_and_case_are_kept_answered_and_acted_upon_once_after_the_upd
 
     update(&mut ours, &mut peer, 2);
     update(&mut ours, &mut peer, 2);
-    assert_eq!(greetings(&ours), ["waved", "bowed"]);
+    assert_eq!(greetings(&ours), [Greeted::Waved, Greeted::Bowed]);
     assert_eq!(problem(&mut ours), None);
 }
 
@@ -254,7 +254,7 @@ fn what_turns_out_malformed_or_outdated_after_the_update_is_dropped_alone() {
         }))
     );
     assert_eq!(relationship(&mut ours, &peer).their_profile.name, "now");
-    assert_eq!(greetings(&ours), ["waved"]);
+    assert_eq!(greetings(&ours), [Greeted::Waved]);
 }
 
 #[test]
@@ -313,7 +313,7 @@ fn notices_reach_the_person_also_after_the_end() {
     assert_eq!(
         ours.happened
             .iter()
-            .filter(|(event, _)| *event == "notice")
+            .filter(|(event, _)| *event == command::EventKind::Notice)
             .count(),
         2
     );

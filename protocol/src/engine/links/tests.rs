@@ -11,7 +11,7 @@ use crate::{
     },
     peer::relationship::{PeerRef, Relationship, Side},
     step::{
-        command::{self, Command, PeerState, Ticket},
+        command::{self, Command, EventKind, PeerState, Ticket},
         effect::Effect,
         event::Event,
         table::Key,
@@ -113,7 +113,10 @@ fn a_peer_whose_session_made_room_for_another_counts_as_gone_and_is_called_again
         .for_each(|peer| says_a_word(&mut ours, peer));
     ours.happened.clear();
     ours.greeted_by(&mut peers[1]);
-    assert_eq!(ours.happened, [("peer_offline", "peer 0".to_owned())]);
+    assert_eq!(
+        ours.happened,
+        [(EventKind::PeerOffline, "peer 0".to_owned())]
+    );
     assert_eq!(ours.lines.len(), SESSIONS_MAX, "its link went with it");
     ours.late += Duration::from_secs(10);
     assert_eq!(dials(&mut ours), 1);

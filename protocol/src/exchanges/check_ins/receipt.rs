@@ -22,7 +22,9 @@ use crate::{
         terms,
     },
     step::{
-        command::{AskDirection, CheckIn, CheckInState, Delivery, OwnCheckInView, PeerState},
+        command::{
+            AskDirection, CheckIn, CheckInState, Delivery, EventKind, OwnCheckInView, PeerState,
+        },
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -68,7 +70,7 @@ impl OwnCheckIn {
     /// Writes the row, and tells the watchers.
     pub(super) fn save(&self, tx: &mut Tx<'_>, peer: &Relationship) {
         tx.put(&Key::own_check_in(self.person), self);
-        watch_event::emit_for_case(tx, peer, "check_in", self.person.to_full_string());
+        watch_event::emit_for_case(tx, peer, EventKind::CheckIn, self.person.to_full_string());
     }
 
     /// Whether a tap on this card only repeats this check-in.

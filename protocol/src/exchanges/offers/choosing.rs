@@ -23,7 +23,7 @@ use crate::{
         terms::promised,
     },
     step::{
-        command::{Lending, Mode, PeerState},
+        command::{EventKind, Lending, Mode, PeerState},
         store::StoreResult,
         tx::{StepError, StepResult, Tx},
     },
@@ -152,13 +152,13 @@ impl EntryHandler for Chosen {
         if !entry.body().stands {
             if tx.has(&key)? {
                 tx.delete(&key);
-                watch_event::emit_for_case(tx, peer, "offer_unchosen", own.id);
+                watch_event::emit_for_case(tx, peer, EventKind::OfferUnchosen, own.id);
             }
             return Ok(promised::delete(tx, peer.id)?);
         }
         if !tx.has(&key)? {
             tx.put(&key, &tx.wall());
-            watch_event::emit_for_case(tx, peer, "offer_chosen", own.id);
+            watch_event::emit_for_case(tx, peer, EventKind::OfferChosen, own.id);
         }
         if own.ending(tx.wall()).is_some() {
             return Ok(());

@@ -35,7 +35,7 @@ use crate::{
         subject, watch_event,
     },
     step::{
-        command::PeerState,
+        command::{EventKind, PeerState},
         job::Job,
         store::StoreResult,
         table::{Key, Table},
@@ -487,7 +487,7 @@ impl EntryHandler for Offered {
             ),
         }
 
-        watch_event::emit_for_peer(tx, peer, "offer");
+        watch_event::emit_for_peer(tx, peer, EventKind::Offer);
         Ok(())
     }
 
@@ -539,7 +539,7 @@ impl EntryHandler for Withdrawn {
             }
             None => tx.delete(&received_offers_key(peer.id).join(id.as_bytes())),
         }
-        watch_event::emit_for_peer(tx, peer, "offer_withdrawn");
+        watch_event::emit_for_peer(tx, peer, EventKind::OfferWithdrawn);
         Ok(())
     }
 }

@@ -23,6 +23,7 @@ use crate::{
         subject, watch_event,
     },
     step::{
+        command::EventKind,
         job::Job,
         store::StoreResult,
         tx::{Misbehaviour, StepResult, Tx},
@@ -330,7 +331,7 @@ impl EntryHandler for QuoteRequestSent {
 
         let mut quote_request = PeerQuoteRequest::new(peer, quote_request, tx.wall(), need, terms);
         quote_request.insert(tx)?;
-        watch_event::emit_for_case(tx, peer, "quote_request", quote_request.shown_id);
+        watch_event::emit_for_case(tx, peer, EventKind::QuoteRequest, quote_request.shown_id);
         Ok(())
     }
 }
@@ -351,7 +352,12 @@ impl EntryHandler for QuoteRequestEnded {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        watch_event::emit_for_case(tx, peer, "quote_request_ended", quote_request.shown_id);
+        watch_event::emit_for_case(
+            tx,
+            peer,
+            EventKind::QuoteRequestEnded,
+            quote_request.shown_id,
+        );
         Ok(quote_request.remove(tx)?)
     }
 }

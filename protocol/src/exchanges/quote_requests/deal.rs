@@ -53,7 +53,7 @@ use crate::{
         },
     },
     step::{
-        command::{ChooseOffer, Mode, PeerState},
+        command::{ChooseOffer, EventKind, Mode, PeerState},
         store::StoreResult,
         table::Key,
         task::Task,
@@ -324,7 +324,7 @@ impl Deal {
             post,
             posted: Vec::new(),
         });
-        watch_event::emit(tx, "choice_due", quote_request);
+        watch_event::emit(tx, EventKind::ChoiceDue, quote_request);
         Ok(tx.wall().after(INVITATION_LIFETIME_MAX))
     }
 
@@ -477,7 +477,7 @@ fn advance(
 
     if let Some(grants) = deal.lend(tx, context, &peer)? {
         deal.state = DealState::Lent(grants);
-        watch_event::emit_for_case(tx, &peer, "choice_lent", quote_request.id);
+        watch_event::emit_for_case(tx, &peer, EventKind::ChoiceLent, quote_request.id);
         quote_request.end(tx)?;
     }
     Ok(())
@@ -506,7 +506,7 @@ pub(super) fn fail_choice(
         ignore_peer_too_old(log::append(tx, &peer, &deal.to_entry(), None))?;
     }
     if failure_reason != DealFailure::Cancelled {
-        watch_event::emit(tx, "choice_failed", quote_request.id);
+        watch_event::emit(tx, EventKind::ChoiceFailed, quote_request.id);
     }
     Ok(WaitingChoices::update(tx, quote_request)?)
 }
@@ -557,7 +557,7 @@ pub(crate) fn handle_due(
 
     match quote_request.ended {
         None if quote_request.until <= tx.wall() => {
-            watch_event::emit(tx, "quote_request_changed", id);
+            watch_event::emit(tx, EventKind::QuoteRequestChanged, id);
             quote_request.end(tx)
         }
         Some(at) if at.after(RETENTION) <= tx.wall() && !quote_request.has_waiting_choice() => {

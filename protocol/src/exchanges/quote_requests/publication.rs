@@ -24,6 +24,7 @@ use crate::{
         watch_event,
     },
     step::{
+        command::EventKind,
         secret::StoredKey,
         task::Task,
         tx::{StepResult, Tx},
@@ -394,7 +395,7 @@ impl Task for StoreQuotes {
             }
 
             quote_request.store_offer(tx, &held);
-            watch_event::emit(tx, "offer_quoted", quote_request.id);
+            watch_event::emit(tx, EventKind::OfferQuoted, quote_request.id);
             stored.push(held);
             new_count += 1;
         }

@@ -22,6 +22,7 @@ use crate::{
         subject, watch_event,
     },
     step::{
+        command::EventKind,
         store::StoreResult,
         tx::{StepResult, Tx},
     },
@@ -256,7 +257,7 @@ impl EntryHandler for Requested {
         let mut request = Request::new(peer, Asker::Peer, body);
         request.answer_key = entry.extras().get();
         request.insert(tx)?;
-        watch_event::emit_for_case(tx, peer, "right_requested", request.shown_id);
+        watch_event::emit_for_case(tx, peer, EventKind::RightRequested, request.shown_id);
 
         // A resent request already has its receipt.
         if earlier_receipt.is_none() {
@@ -374,13 +375,13 @@ impl EntryHandler for Answered {
 
         request.record_step(tx, Self { step, at, ..body })?;
         let event = match step {
-            RequestStep::Received => "right_received",
-            RequestStep::Extended => "right_extended",
-            RequestStep::Withdrawn => "right_withdrawn",
+            RequestStep::Received => EventKind::RightReceived,
+            RequestStep::Extended => EventKind::RightExtended,
+            RequestStep::Withdrawn => EventKind::RightWithdrawn,
             RequestStep::Done
             | RequestStep::Partly
             | RequestStep::Refused
-            | RequestStep::Settled => "right_answered",
+            | RequestStep::Settled => EventKind::RightAnswered,
         };
         watch_event::emit_for_case(tx, peer, event, request.shown_id);
         Ok(())

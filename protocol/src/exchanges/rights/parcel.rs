@@ -30,7 +30,7 @@ use crate::{
     },
     sharing::gift,
     step::{
-        command::PeerState,
+        command::{EventKind, PeerState},
         store::StoreResult,
         tx::{StepResult, Tx},
     },
@@ -465,9 +465,9 @@ impl EntryHandler for Part {
         }
 
         let event = if is_read {
-            "right_data_arrived"
+            EventKind::RightDataArrived
         } else {
-            "right_data_lost"
+            EventKind::RightDataLost
         };
         watch_event::emit_for_case(tx, peer, event, request.shown_id);
         Ok(parcel.close(tx)?)

@@ -37,7 +37,7 @@ use crate::{
         restore_key, watch_event,
     },
     step::{
-        command::{ClaimMatch, NodeKind, PeerState},
+        command::{ClaimMatch, EventKind, NodeKind, PeerState},
         store::StoreResult,
         tx::{Note, StepResult, Tx},
     },
@@ -537,7 +537,7 @@ pub(crate) fn is_active(relationship: &Relationship) -> bool {
 }
 
 fn emit_doubt_event(tx: &mut Tx<'_>, relationship: &Relationship) {
-    watch_event::emit_for_peer(tx, relationship, "doubt");
+    watch_event::emit_for_peer(tx, relationship, EventKind::Doubt);
 }
 
 impl EntryHandler for Doubt {

@@ -18,7 +18,7 @@ use crate::{
     },
     sharing::{grant::Grant, grant_case::resend_values, holding, revocation::revoke, sweeps},
     step::{
-        command::{Mode, PeerState},
+        command::{EventKind, Mode, PeerState},
         store::StoreResult,
         tx::{StepResult, Tx},
     },
@@ -67,7 +67,7 @@ pub(crate) fn apply_statement(
     if is_own_log_empty {
         let erased_through = rights::last_erasure(tx, relationship.id)?;
         threads::resend_lost(tx, relationship, erased_through)?;
-        watch_event::emit_for_peer(tx, relationship, "peer_restored");
+        watch_event::emit_for_peer(tx, relationship, EventKind::PeerRestored);
     }
     // A restored peer's first entry acknowledges the last entry of ours in its backup.
     let peer_log = log::load_peer(tx, relationship)?.log;
@@ -111,7 +111,7 @@ pub(crate) fn resume_grants(
         }
     }
 
-    watch_event::emit_for_peer(tx, relationship, "resumed");
+    watch_event::emit_for_peer(tx, relationship, EventKind::Resumed);
     Ok(resumed_grants)
 }
 

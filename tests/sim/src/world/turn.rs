@@ -7,8 +7,9 @@ use std::time::Duration;
 use allod_protocol::{
     engine::Step,
     model::codec::Coded,
+    sharing::reading::parse_pseudonym,
     step::{
-        command::{AnyCommand, WatchEvent},
+        command::{AnyCommand, EventKind, WatchEvent},
         effect::{Effect, Message, RelayAction},
         event::Event,
         store::{Batch, Overlay},
@@ -372,14 +373,12 @@ impl World {
     }
 
     pub(super) fn happens(&mut self, id: NodeId, happening: WatchEvent) {
-        if happening.event == "field_changed"
-            && let Some(peer) = &happening.peer
+        if happening.event == EventKind::RecordChanged
+            && let (Some(peer), Some(record)) = (&happening.peer, &happening.record)
+            && parse_pseudonym(record.id.as_str()).is_none()
         {
-            for path in happening
-                .selectors
-                .iter()
-                .filter(|selector| !selector.contains('*'))
-            {
+            for field in &happening.fields {
+                let path = &record.field(field.clone()).text();
                 let Some(value) = self.peek_named(id, peer, path) else {
                     continue;
                 };
@@ -487,7 +486,8 @@ fn effect_in_words(effect: &Effect) -> String {
         Effect::Reply { ticket, .. } => format!("answers command {}", ticket.0),
         Effect::Notify(happening) => format!(
             "tells its watchers: {} {:?}",
-            happening.event, happening.peer
+            happening.event.as_str(),
+            happening.peer
         ),
         Effect::Dial {
             outbound_id,

@@ -34,7 +34,7 @@ use allod_protocol::{
         command,
         command::{
             AskState, CheckInState, CheckInTerms, CodeAddresses, CodeView, Delivery, Direction,
-            OwnCheckInView, PairingAsk, PairingStage, PeerState, PeerView, PreviewView,
+            EventKind, OwnCheckInView, PairingAsk, PairingStage, PeerState, PeerView, PreviewView,
             WordsComparison,
         },
         effect::Channel,
@@ -135,9 +135,9 @@ fn returns(world: &mut World, shop: NodeId) -> usize {
     recent.iter().filter(is_return).count()
 }
 
-fn events(world: &World, node: NodeId, name: &str) -> usize {
+fn events(world: &World, node: NodeId, kind: EventKind) -> usize {
     let seen = world.happened.iter();
-    seen.filter(|(at, event)| *at == node && event.event == name)
+    seen.filter(|(at, event)| *at == node && event.event == kind)
         .count()
 }
 
@@ -385,11 +385,11 @@ fn another_code_leads_to_the_same_relationship_and_lends_what_is_missing() {
         assert!(asks.iter().all(|ask| ask.state == AskState::Granted));
 
         world.run_for(2 * MINUTE);
-        let shown = events(&world, shop, "checked_in");
+        let shown = events(&world, shop, EventKind::CheckedIn);
         let here = lend_by(&mut world, alice, &code.text);
         assert!(here.lend.is_empty() && here.grants.is_empty());
         assert_eq!(here.delivery, Delivery::Delivered);
-        assert_eq!(events(&world, shop, "checked_in"), shown + 1);
+        assert_eq!(events(&world, shop, EventKind::CheckedIn), shown + 1);
 
         // What she took back is asked again.
         world.revoke_fields(alice, shop, &[]);
@@ -1122,13 +1122,13 @@ fn a_customer_can_neither_flood_the_counter_nor_write_asks_for_the_shop() {
         signature: key.sign(CardProof::SIGNATURE_DOMAIN, &statement).to_vec(),
     };
 
-    let shown = events(&world, shop, "checked_in");
+    let shown = events(&world, shop, EventKind::CheckedIn);
     let mut evil = MaliciousPeer::take_over(&mut world, alice, shop);
     for body in [forged, self_signed] {
         evil.append_and_send(&mut world, &Body::CheckedIn(body), None);
     }
     assert_eq!(world.asks(shop).len(), 1);
-    assert_eq!(events(&world, shop, "checked_in"), shown);
+    assert_eq!(events(&world, shop, EventKind::CheckedIn), shown);
 
     let begun_us = world.now_us;
     for _ in 0..50 {
@@ -1136,7 +1136,7 @@ fn a_customer_can_neither_flood_the_counter_nor_write_asks_for_the_shop() {
     }
     assert_eq!(world.asks(shop).len(), 2, "a replay opens its ask once");
     let minutes = usize::try_from((world.now_us - begun_us) / 60_000_000).unwrap();
-    let visits = events(&world, shop, "checked_in") - shown;
+    let visits = events(&world, shop, EventKind::CheckedIn) - shown;
     assert!(
         minutes < 10 && (1..=minutes + 1).contains(&visits),
         "{visits} in {minutes}"

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::{codec::Coded, id::Link, refusal::Code},
-    step::command::{self, Mode, PairingStage, PurgeState, WordsComparison},
+    step::command::{self, EventKind, Mode, PairingStage, PurgeState, WordsComparison},
     wire::session::SessionRequest,
 };
 use allod_sim::{World, network::NodeId, scenario::GrantOptions};
@@ -30,7 +30,7 @@ fn line(world: &World, one: NodeId, other: NodeId) -> Option<Link> {
 fn losses(world: &World, node: NodeId, since: usize) -> usize {
     world.happened[since..]
         .iter()
-        .filter(|(who, what)| *who == node && what.event == "peer_offline")
+        .filter(|(who, what)| *who == node && what.event == EventKind::PeerOffline)
         .count()
 }
 

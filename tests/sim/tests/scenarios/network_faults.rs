@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use allod_protocol::model::refusal::Code;
+use allod_protocol::{model::refusal::Code, step::command::EventKind};
 use allod_sim::{World, network::LinkQuality};
 
 #[test]
@@ -123,7 +123,7 @@ fn who_lost_power_is_back_before_its_peer_knows_that_it_was_gone() {
 
     let offline = world.happened[since..]
         .iter()
-        .any(|(who, what)| *who == shop && what.event == "peer_offline");
+        .any(|(who, what)| *who == shop && what.event == EventKind::PeerOffline);
     assert!(
         !offline,
         "she was there all the time, as far as the shop could see"

@@ -10,7 +10,7 @@ use allod_protocol::{
         relationship::{Freeze, Relationship},
     },
     step::command::{
-        self, Delivery, DeliveryObstacle, Direction, GrantState, PeerState, PurgeState,
+        self, Delivery, DeliveryObstacle, Direction, EventKind, GrantState, PeerState, PurgeState,
         UnconfirmedPurge,
     },
     wire::{
@@ -224,7 +224,7 @@ fn watchers_are_told_that_a_peer_was_put_back() {
         world
             .happened
             .iter()
-            .filter(|(node, what)| *node == to && what.event == "peer_restored")
+            .filter(|(node, what)| *node == to && what.event == EventKind::PeerRestored)
             .count()
     };
     world.stop_and_restore(alice, home);

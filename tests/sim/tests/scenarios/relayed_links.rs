@@ -11,7 +11,7 @@ use allod_protocol::{
     },
     step::{
         command,
-        command::{NodeKind, PairingStage, PeerState, Via, WordsComparison},
+        command::{EventKind, NodeKind, PairingStage, PeerState, Via, WordsComparison},
         effect::{Channel, MailboxAudience},
     },
 };
@@ -363,7 +363,7 @@ fn a_relationship_that_began_through_a_relay_moves_to_a_public_address() {
         world
             .happened
             .iter()
-            .all(|(_, what)| what.event != "peer_offline")
+            .all(|(_, what)| what.event != EventKind::PeerOffline)
     );
 }
 

@@ -8,7 +8,9 @@ use allod_protocol::{
     model::refusal::{Code, Refusal},
     operations::view,
     step::{
-        command::{self, Command, Delivery, Direction, GrantState, Mode, PeerState, PurgeState},
+        command::{
+            self, Command, Delivery, Direction, EventKind, GrantState, Mode, PeerState, PurgeState,
+        },
         table::Table,
     },
     wire::body::Purged,
@@ -1087,7 +1089,7 @@ fn taking_back_names_what_is_taken_back_and_a_refusal_the_last_time() {
             let told = world
                 .happened
                 .iter()
-                .filter(|(_, happening)| happening.event == "revoked");
+                .filter(|(_, happening)| happening.event == EventKind::Revoked);
             let told: Vec<_> = told
                 .map(|(node, happening)| (*node, happening.selectors.clone()))
                 .collect();

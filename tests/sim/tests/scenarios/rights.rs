@@ -11,7 +11,7 @@ use allod_protocol::{
     },
     model::{refusal::Refusal, time::Timestamp, value::Moment},
     peer::{log, relationship::Relationship},
-    step::command::PeerState,
+    step::command::{EventKind, PeerState},
     wire::header::{Acknowledged, LogHead},
 };
 use allod_sim::{World, malicious_peer::MaliciousPeer, network::NodeId, scenario::full_page};
@@ -227,7 +227,7 @@ fn the_deadline_survives_restarts_and_a_restore_of_each_side() {
     let alarms: Vec<NodeId> = world
         .happened
         .iter()
-        .filter(|(_, one)| one.event == "right_overdue")
+        .filter(|(_, one)| one.event == EventKind::RightOverdue)
         .map(|(node, _)| *node)
         .collect();
     assert!(

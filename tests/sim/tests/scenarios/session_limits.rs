@@ -12,7 +12,7 @@ use allod_protocol::{
     },
     peer::{capabilities::Capabilities, relationship::Relationship},
     step::{
-        command::{self, Delivery, DeliveryObstacle, Mode, PurgeState},
+        command::{self, Delivery, DeliveryObstacle, EventKind, Mode, PurgeState},
         job::ResealRound,
         table::Key,
         tx::Tx,
@@ -53,7 +53,7 @@ fn crowd(world: &mut World, shop: NodeId, count: usize) -> Vec<NodeId> {
 fn calls(world: &World, node: NodeId, since: usize) -> usize {
     world.happened[since..]
         .iter()
-        .filter(|(who, what)| *who == node && what.event == "peer_online")
+        .filter(|(who, what)| *who == node && what.event == EventKind::PeerOnline)
         .count()
 }
 

@@ -39,13 +39,14 @@ use crate::bench::customers::{fill, shop::Shop};
 const AT_ONCE: usize = 100;
 /// The rows of these tables are made anew for a clone, or do not last. All deadlines of pairings
 /// would come at once.
-const NOT_COPIED: [Table; 6] = [
+const NOT_COPIED: [Table; 7] = [
     Table::Petnames,
     Table::Feed,
     Table::Activity,
     Table::Invitations,
     Table::Jobs,
     Table::Deadlines,
+    Table::LoanChecks,
 ];
 
 type Id = [u8; 16];

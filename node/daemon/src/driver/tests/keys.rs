@@ -219,8 +219,9 @@ async fn a_rotation_that_does_not_reach_the_vault_file_ends_the_thread() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_engine_writes_what_it_holds_before_it_goes() {
     let rig = Rig::open().await;
+    let before = rig.event_buffer.newest_number();
     rig.engine.run(set()).await.unwrap();
-    assert_eq!(rig.event_buffer.newest_number(), 1);
+    assert_eq!(rig.event_buffer.newest_number(), before + 1);
     rig.script.seen();
     rig.engine.lock().await.unwrap();
     assert_eq!(rig.script.seen(), ["Closing"]);

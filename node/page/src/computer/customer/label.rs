@@ -36,9 +36,9 @@ use maud::{Markup, html};
 use super::{group_into_details, load_customer, render_purpose, subpath};
 use crate::framework::{
     FormData, PageContext, PageResult, Routes, address::incomplete_tag,
-    ask_form::hidden_address_ask, bdi, calls::fetch_pages, customer_names::petname_text,
-    customer_path, is_refusal, labelled_control, lapse, marked, open_grants::is_grant_open,
-    parts::*, redirect, selector_covers, timestamp_of,
+    ask_form::hidden_address_ask, bdi, customer_names::petname_text, customer_path, is_refusal,
+    labelled_control, lapse, marked, open_grants::is_grant_open, parts::*, redirect,
+    selector_covers, timestamp_of,
 };
 
 /// The most carriers that get buttons, since a customer can name any number in her grants.
@@ -617,7 +617,7 @@ async fn load_loans(client: &Client, peer: &PeerJson) -> Result<Vec<GrantJson>, 
     let request = ListGrants::new()
         .peer(&peer.id)
         .direction(GrantDirection::Held);
-    let mut loans = fetch_pages(client, allod_api::Request::to_call(&request), usize::MAX).await?;
+    let mut loans = client.list_all(request).await?;
     loans.retain(|loan| loan.mode != Mode::Give);
     Ok(loans)
 }

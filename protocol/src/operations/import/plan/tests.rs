@@ -10,8 +10,8 @@ use crate::{
     record::RecordRow,
     step::{
         command::{
-            self, Consent, ImportCounts, ImportPage, ImportedView, Lending, Mode, NodeKind,
-            PeerState, RecordIdentity,
+            self, Consent, EventKind, ImportCounts, ImportPage, ImportedView, Lending, Mode,
+            NodeKind, PeerState, RecordIdentity,
         },
         table::{Key, Table},
     },
@@ -210,13 +210,7 @@ fn new_payments_are_written_whole_found_again_and_undone() {
     let mut ours = home(NodeKind::Person);
     let first = imports(&mut ours, &payments(0..600));
     assert_eq!((first.counts, first.written_whole), (counts(600, 0), 600));
-    assert_eq!(
-        ours.happened
-            .iter()
-            .filter(|(event, _)| ["missed", "field_changed"].contains(event))
-            .count(),
-        1
-    );
+    assert_eq!(ours.happened, [(EventKind::KindChanged, String::new())]);
 
     let stored = ours.memory.0.clone();
     let page = planned(&mut ours, &payments(500..700), true);
@@ -286,18 +280,9 @@ fn a_matched_card_does_not_take_the_path_of_a_settled_one() {
 #[test]
 fn a_watcher_and_the_follower_of_a_column_are_told_of_new_payments() {
     let mut ours = home(NodeKind::Person);
-    let page = ImportPage {
-        is_watched: true,
-        ..planned(&mut ours, &payments(0..3), false)
-    };
-    takes(&mut ours, page);
-    assert_eq!(
-        ours.happened
-            .iter()
-            .filter(|(event, _)| *event == "field_changed")
-            .count(),
-        6
-    );
+    imports(&mut ours, &payments(0..3));
+    let events = Vec::from_iter(ours.happened.iter().map(|(event, _)| *event));
+    assert_eq!(events, [EventKind::RecordChanged; 3]);
 
     for (number, column) in [(3, "transaction/*/amount"), (4, "transaction/*/id")] {
         let mut ours = home(NodeKind::Person);
