@@ -113,10 +113,12 @@ json_structs! {
     #[serde(deny_unknown_fields)]
     pub struct SetItemJson {
         path: String,
-        /// One of the nine types. Without it the kind's schema decides, else the field's present
-        /// type, else text.
+        /// One of the nine types. Without it the kind's schema decides. Otherwise a JSON number,
+        /// flag, list or object keeps its type, and a string gets the field's present type, else
+        /// text.
         r#type?: Option<String>,
-        /// As `/v1/fields` gives it, or its written form as a text.
+        /// As `/v1/fields` gives it, or its written form as a string. Other JSON that does not fit
+        /// the type is refused, and so is a list or an object inside another.
         #[serde(alias = "text", skip_serializing_if = "Option::is_none")]
         value: Option<Value>,
         /// A file's content in Base64. Unless the field holds bytes, UTF-8 is read as text without

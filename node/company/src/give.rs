@@ -6,7 +6,7 @@ use allod_api::{
     invoice::{Invoice, InvoiceError},
 };
 use allod_app::{
-    records::routes::{input_from_text, language_of},
+    records::routes::{input_from_json, language_of},
     server::{
         Api, Reply, Routes, bad_parameter,
         input::{parse_field_path, parse_purpose, parse_record_path},
@@ -24,7 +24,6 @@ use allod_protocol::{
     },
     step::command::{self, DeliveryStatus, Input, SetItem},
 };
-use allod_text::json;
 use axum::http::HeaderMap;
 use serde_json::{Map, Value};
 
@@ -190,8 +189,7 @@ fn parse_field(record: &RecordPath, name: &str, value: Value, lang: Lang) -> Rep
     let path = parse_field_path(&format!("{record}/{name}"))?;
     let schema_type = Schema::for_kind(&record.kind).and_then(|schema| schema.type_of(&path.field));
 
-    // Other kinds read any JSON as the type of their schema. In a check, that would let a whole
-    // proof pass for a text.
+    // A check has only the fields of its schema, and takes no flag in its written form.
     let has_exact_type = match schema_type {
         Some(Type::Boolean) => value.is_boolean(),
         Some(_) => value.is_string(),
@@ -201,27 +199,17 @@ fn parse_field(record: &RecordPath, name: &str, value: Value, lang: Lang) -> Rep
         return Err(Refusal::BadCheck {}.into());
     }
 
-    let (json_type, text, lang) = match value {
-        Value::Null => {
-            return Err(bad_parameter(
-                name,
-                "is null, and what was given can't be removed",
-            ));
-        }
-        Value::String(text) => (None, text, lang),
-        Value::Array(_) => (Some(Type::List), value.to_string(), Lang::English),
-        Value::Object(_) => (Some(Type::Map), value.to_string(), Lang::English),
-        _ => {
-            let scalar_type = json::infer_scalar(&value).map(|scalar| scalar.value_type());
-            (scalar_type, value.to_string(), Lang::English)
-        }
-    };
-    let explicit_type = schema_type.or(json_type);
+    if value.is_null() {
+        return Err(bad_parameter(
+            name,
+            "is null, and what was given can't be removed",
+        ));
+    }
 
     Ok(SetItem {
-        input: input_from_text(&path, explicit_type, text, lang)?,
+        input: input_from_json(&path, schema_type, value, lang)?,
         path,
-        explicit_type,
+        explicit_type: None,
         schema_type,
     })
 }

@@ -11,7 +11,7 @@
 use allod_protocol::model::value::{Decimal, Scalar, Type, Value, ValueError};
 use data_encoding::BASE64;
 use serde::{Deserialize as _, Deserializer, de::DeserializeOwned};
-use serde_json::{Map, Value as Json, json};
+use serde_json::{Map, Number, Value as Json, json};
 
 /// The largest integer that every JSON reader keeps exactly: 2^53.
 const EXACT_INTEGER_MAX: u128 = 1 << 53;
@@ -108,11 +108,50 @@ pub fn infer_scalar(json: &Json) -> Option<Scalar> {
         Json::String(text) => Some(Scalar::Text(text.clone())),
         Json::Bool(boolean) => Some(Scalar::Boolean(*boolean)),
         Json::Number(number) => {
-            let digits = number.to_string();
+            let digits = without_exponent(number);
             let integer = digits.parse().ok().map(Scalar::Integer);
             integer.or_else(|| Decimal::parse(&digits).map(Scalar::Decimal))
         }
         Json::Null | Json::Array(_) | Json::Object(_) => None,
+    }
+}
+
+/// The type of a JSON value that names none. A number that no integer holds is a decimal.
+#[must_use]
+pub fn infer_type(json: &Json) -> Option<Type> {
+    match json {
+        Json::Null => None,
+        Json::Array(_) => Some(Type::List),
+        Json::Object(_) => Some(Type::Map),
+        _ => Some(infer_scalar(json).map_or(Type::Decimal, |scalar| scalar.value_type())),
+    }
+}
+
+/// Writes a number such as `1.5e-7` in plain digits. One whose exponent no value can have stays as
+/// it is.
+fn without_exponent(number: &Number) -> String {
+    let text = number.to_string();
+    let Some((mantissa, exponent)) = text.split_once(['e', 'E']) else {
+        return text;
+    };
+    let Ok(exponent) = exponent.parse::<i8>() else {
+        return text;
+    };
+
+    let unsigned = mantissa.trim_start_matches('-');
+    let sign = &mantissa[..mantissa.len() - unsigned.len()];
+    let (whole, fraction) = unsigned.split_once('.').unwrap_or((unsigned, ""));
+    let places = usize::from(exponent.unsigned_abs());
+    if exponent < 0 {
+        let whole = format!("{whole:0>width$}", width = places + 1);
+        let (left, right) = whole.split_at(whole.len() - places);
+        return format!("{sign}{left}.{right}{fraction}");
+    }
+
+    let fraction = format!("{fraction:0<places$}");
+    match fraction.split_at(places) {
+        (left, "") => format!("{sign}{whole}{left}"),
+        (left, right) => format!("{sign}{whole}{left}.{right}"),
     }
 }
 
@@ -143,7 +182,7 @@ fn scalar_from_json(expected: Type, json: &Json) -> Result<Scalar, ValueError> {
             .map_err(|_| wrong_type_error(expected, json)),
         (Type::Boolean, Json::Bool(boolean)) => Ok(Scalar::Boolean(*boolean)),
         (Type::Integer | Type::Decimal, Json::Number(number)) => {
-            Scalar::parse(expected, &number.to_string())
+            Scalar::parse(expected, &without_exponent(number))
         }
         (Type::List | Type::Map, _) => Err(ValueError::Shape),
         (_, Json::String(text)) => Scalar::parse(expected, text),

@@ -171,10 +171,7 @@ fn parse_set_item(item: SetItemJson, lang: Lang) -> Reply<SetItem> {
     let expected = explicit.or(schema);
 
     let input = match (item.value, item.bytes) {
-        (Some(serde_json::Value::String(text)), None) => {
-            input_from_text(&path, expected, text, lang)?
-        }
-        (Some(value), None) => input_from_text(&path, expected, value.to_string(), Lang::English)?,
+        (Some(value), None) => input_from_json(&path, expected, value, lang)?,
         (None, Some(text)) => {
             let bytes = BASE64
                 .decode(text.as_bytes())
@@ -197,12 +194,38 @@ fn parse_set_item(item: SetItemJson, lang: Lang) -> Reply<SetItem> {
     })
 }
 
+/// Turns a program's JSON into the engine's input. A string is the written form of any type, in the
+/// language `lang`. A number, a flag, a list or an object has the type of its JSON.
+///
+/// # Errors
+/// If the JSON does not fit the type `expected`, so that it never becomes text.
+pub fn input_from_json(
+    path: &FieldPath,
+    expected: Option<Type>,
+    value: serde_json::Value,
+    lang: Lang,
+) -> Reply<Input> {
+    if let serde_json::Value::String(text) = value {
+        return input_from_text(path, expected, text, lang);
+    }
+
+    // A country is text whatever type the caller names.
+    let is_country = Line::at(path) == Some(Line::Country);
+    let value_type = match expected.or_else(|| json::infer_type(&value)) {
+        Some(value_type) if !is_country => value_type,
+        _ => Type::Text,
+    };
+    json::from_json(value_type, &value)
+        .map(Input::Typed)
+        .map_err(|error| Refusal::bad_value(&path.to_string(), &error).into())
+}
+
 /// Turns typed text into the engine's input for a field of the type `expected`. Lists and maps
 /// (JSON) and bytes (Base64) are parsed here. For other types the engine gets the text itself with
 /// its `readings`, which are the values that it could mean in the language `lang`. If `expected` is
 /// `None`, only the engine knows the type, and it gets a reading for each type that fits. A
 /// country becomes its code.
-pub fn input_from_text(
+fn input_from_text(
     path: &FieldPath,
     expected: Option<Type>,
     text: String,
@@ -524,6 +547,47 @@ mod tests {
                 reads_as("thing/1/value", None, given, expected, Lang::English).as_deref(),
                 Some(value)
             );
+        }
+    }
+
+    /// The type and the JSON of what is stored for this JSON, or the id of the refusal.
+    fn stored(path: &str, json: &str) -> Result<(Type, String), &'static str> {
+        let value: serde_json::Value = serde_json::from_str(json).unwrap();
+        let item = parse_set_item(SetItemJson::new(path, value), Lang::French);
+        match item.map_err(|failure| failure.id)?.input {
+            Input::Typed(value) => Ok((value.value_type(), json::to_json(&value).to_string())),
+            Input::Written { .. } => panic!("{json} would get the field's present type, or text"),
+        }
+    }
+
+    #[test]
+    fn json_that_names_no_type_keeps_its_own() {
+        for (given, expected, read) in [
+            ("42", Type::Integer, "42"),
+            ("false", Type::Boolean, "false"),
+            ("-62.5", Type::Decimal, r#""-62.5""#),
+            ("-1.5e-7", Type::Decimal, r#""-0.00000015""#),
+            ("1.25E1", Type::Decimal, r#""12.5""#),
+            ("1e+3", Type::Integer, "1000"),
+            (r#"[1,"a",true]"#, Type::List, r#"[1,"a",true]"#),
+            (r#"{"a":1,"b":"1"}"#, Type::Map, r#"{"a":1,"b":"1"}"#),
+        ] {
+            assert_eq!(stored("plant/1/x", given), Ok((expected, read.to_owned())));
+        }
+    }
+
+    #[test]
+    fn json_that_cannot_be_kept_is_refused_and_never_becomes_text() {
+        for (path, given, refusal) in [
+            ("plant/1/x", "[[1]]", "bad-shape"),
+            ("plant/1/x", "[null]", "bad-shape"),
+            ("plant/1/x", r#"{"a":{"b":1}}"#, "bad-shape"),
+            ("plant/1/x", "1e400", "bad-value"),
+            ("contact/me/postcode", "69001", "bad-value"),
+            ("contact/me/city", r#"["Lyon"]"#, "bad-value"),
+            ("contact/me/country", "33", "bad-value"),
+        ] {
+            assert_eq!(stored(path, given), Err(refusal), "{given}");
         }
     }
 }
