@@ -13,7 +13,11 @@ use allod_company::{
     customers, mirror, selling,
     shards::{self, Shards, router::Port},
 };
-use allod_core::{computer::blocking, failure::NodeRefusal};
+use allod_core::{
+    computer::blocking,
+    failure::NodeRefusal,
+    request_span::{RequestSpan, Server},
+};
 use allod_daemon::{
     HasNode, Node, assistants, assistants::preferences::Preferences, daily_backups,
 };
@@ -22,7 +26,10 @@ use allod_page::framework::Page;
 use allod_person::{buying, collect, letters, mail};
 use axum::{
     Router,
+    extract::{MatchedPath, Request},
     http::{Extensions, Uri},
+    middleware::{Next, from_fn},
+    response::Response,
 };
 use futures::future::BoxFuture;
 use serde_json::{Value, json};
@@ -111,7 +118,14 @@ pub fn build_router(node: Arc<Node>, page: Page) -> (Router, Api) {
         .with_state(api.clone());
     let router = allod_daemon::server::gate::with_passphrase_check(router, Arc::clone(api.node()));
     let router = allod_daemon::server::lease::with_lease_check(router, api.node().lease.clone());
-    (router, api)
+    (router.layer(from_fn(trace_request)), api)
+}
+
+/// Answers a request inside its span.
+async fn trace_request(request: Request, next: Next) -> Response {
+    let route = request.extensions().get().map(MatchedPath::as_str);
+    let span = RequestSpan::new(Server::Control, request.method(), route);
+    span.answer(next.run(request)).await
 }
 
 /// The features' background tasks. They are boxed, since tokio's scheduler is compiled again for

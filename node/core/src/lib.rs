@@ -8,7 +8,7 @@
 //! - **Committing.** [`commit`] makes the engine's steps durable, and [`changes`] and
 //!   [`event_buffer`] notify others of them. [`disk_space`] notifies the engine of a full disk.
 //! - **Access.** [`vault`] and [`passphrase`] open and protect the keys. [`gate`] and [`lease`]
-//!   decide whether a caller may be answered.
+//!   decide whether a caller may be answered. [`request_span`] marks a request's lines in the log.
 //! - **Backups.** [`backup`] reads and writes their format, and [`restore`] fills a store from one.
 //!   [`recovery_sheet`] finds one at a relay. [`relocation`] moves a home to another device.
 //! - **The web.** [`relay`] calls relays and carries links through them, and [`domain_file`]
@@ -43,6 +43,7 @@ pub mod passphrase;
 pub mod recovery_sheet;
 pub mod relay;
 pub mod relocation;
+pub mod request_span;
 pub mod restore;
 pub mod system;
 pub mod vault;

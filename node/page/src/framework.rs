@@ -41,8 +41,11 @@ use std::sync::{
 };
 
 use allod_client::Client;
-use allod_core::system::Environment;
 pub use allod_core::{relocation::Confirmation, system::locked};
+use allod_core::{
+    request_span::{RequestSpan, Server},
+    system::Environment,
+};
 use allod_messages::Lang;
 pub use allod_messages::{
     fields::as_strs,
@@ -51,9 +54,9 @@ pub use allod_messages::{
 };
 use axum::{
     Router,
-    extract::{Request, State},
+    extract::{MatchedPath, Request, State},
     http::Extensions,
-    middleware::{Next, from_fn_with_state},
+    middleware::{Next, from_fn, from_fn_with_state},
     response::Response,
 };
 use rand_core::Rng;
@@ -135,12 +138,15 @@ impl Page {
         self.build_router(self.features().routes().router)
     }
 
-    /// Completes these routes with the "not found" screen, the page's state and the request's
-    /// locale.
+    /// Completes these routes with the "not found" screen, the page's state, and the request's
+    /// span and locale.
     pub(crate) fn build_router(&self, screens: Router<Self>) -> Router {
-        let screens: Router = screens.fallback(not_found_screen).with_state(self.clone());
+        let screens: Router = screens
+            .fallback(not_found_screen)
+            .layer(from_fn(trace_request))
+            .with_state(self.clone());
 
-        // As one service, the screens share a single layer.
+        // As one service, the screens share this layer. The span needs their routes, so it can't.
         Router::new()
             .fallback_service(screens)
             .layer(from_fn_with_state(self.clone(), with_page_locale))
@@ -198,6 +204,13 @@ impl Page {
         locale.in_demo = self.host().is_demo();
         locale
     }
+}
+
+/// Answers a request inside its span.
+async fn trace_request(request: Request, next: Next) -> Response {
+    let route = request.extensions().get().map(MatchedPath::as_str);
+    let span = RequestSpan::new(Server::Page, request.method(), route);
+    span.answer(next.run(request)).await
 }
 
 async fn with_page_locale(State(page): State<Page>, request: Request, next: Next) -> Response {

@@ -4,7 +4,8 @@
 use std::{fs, path::Path};
 
 use allod_harness::{
-    Engine, Node, World, canary, lent_grant_id, on_both_engines, pair, root, until,
+    Engine, Node, World, canary, control, http::Http, lent_grant_id, on_both_engines, pair, root,
+    until,
 };
 
 on_both_engines![
@@ -190,4 +191,39 @@ fn what_was_removed_or_taken_back_is_in_no_file(engine: Engine) {
             .stdout_text()
             .contains("canary")
     );
+}
+
+#[test]
+fn the_span_of_a_request_names_its_route_and_nothing_that_its_caller_chose() {
+    let world = World::new(Engine::Sled);
+    let mut shop = world.home("shop", "company");
+    shop.environment = vec![("ALLOD_LOG".to_owned(), "trace".to_owned())];
+    shop.run_with = vec!["--gateway".to_owned(), "127.0.0.1:0".to_owned()];
+    let ready = shop.start();
+
+    let body = r#"{"items":[{"path":"canarykind/canary/canary","value":"canary"}]}"#;
+    control::request(&shop, "POST", "/v1/set", body);
+    control::request(&shop, "GET", "/v1/peers/canary", "");
+    control::request(&shop, "CANARY", "/canary?canary=canary", "");
+    let mut page = Http::from_login_link(shop.run("open")["url"].as_str().unwrap());
+    page.get("/data/canarykind?canary=canary");
+    page.get("/canary");
+    let address = ready["gateway"].as_str().unwrap();
+    let mut gateway = Http::to(address.trim_start_matches("http://")).unwrap();
+    gateway.get("/v1/people/canary?reason=canary");
+
+    let spans = [
+        "server=Control method=POST route=/v1/set}",
+        "server=Control method=GET route=/v1/peers/{name}}",
+        "server=Control method=other route=other}",
+        "server=Page method=GET route=/data/{kind}}",
+        "server=Page method=GET route=other}",
+        "server=Gateway method=GET route=/v1/people/{person}}",
+    ];
+    for span in spans {
+        until(span, 20, || shop.daemon_stderr().contains(span));
+    }
+    let log = shop.daemon_stderr().to_lowercase();
+    assert!(log.contains("request{number=1 "), "{log}");
+    assert!(!log.contains("canary"), "{log}");
 }

@@ -95,18 +95,21 @@ impl AccessLog {
         }
     }
 
-    /// Starts timing a call, and gives it an id unless the caller sent a UUID.
-    pub fn begin<B>(&self, request: &mut Request<B>) -> LoggedCall<'_> {
+    /// The route that a call matches, if any.
+    pub fn route_of<B>(&self, request: &Request<B>) -> Option<&Route> {
         let method = if request.method() == Method::HEAD {
             "GET"
         } else {
             request.method().as_str()
         };
-        let route = self
-            .routes
+        self.routes
             .iter()
-            .find(|route| route.method == method && matches_path(route, request.uri().path()));
+            .find(|route| route.method == method && matches_path(route, request.uri().path()))
+    }
 
+    /// Starts timing a call, and gives it an id unless the caller sent a UUID.
+    pub fn begin<B>(&self, request: &mut Request<B>) -> LoggedCall<'_> {
+        let route = self.route_of(request);
         let given_id = request
             .headers()
             .get(REQUEST_ID)

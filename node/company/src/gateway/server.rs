@@ -9,7 +9,11 @@ use std::{sync::Arc, time::Duration};
 use allod_api::{GatewayMetrics, KeyJson, Operation};
 use allod_app::server::{Api, FromShard};
 use allod_core::{
-    failure::Failure, limits::SHUTDOWN_TIMEOUT, log_limiter::LogLimiter, system::wait_for_flag,
+    failure::Failure,
+    limits::SHUTDOWN_TIMEOUT,
+    log_limiter::LogLimiter,
+    request_span::{self, RequestSpan},
+    system::wait_for_flag,
 };
 use allod_daemon::{
     HasNode,
@@ -198,7 +202,7 @@ impl Server {
             .zip(request.headers().get(CREDENTIAL_HEADER))
         else {
             let logged_call = self.log.begin(&mut request);
-            return logged_call.finish(self.answer_program(request, Some(&slot)).await);
+            return logged_call.finish(self.answer_in_span(request, Some(&slot)).await);
         };
 
         // A call that was meant for another process must not be forwarded, or it might come back.
@@ -217,13 +221,20 @@ impl Server {
                 Err(failure) => error_response(failure),
             }
         } else {
-            self.answer_program(request, None).await
+            self.answer_in_span(request, None).await
         };
 
         response
             .headers_mut()
             .insert(RECOGNISED_HEADER, HeaderValue::from_static("true"));
         response
+    }
+
+    /// Answers a program's call inside its span.
+    async fn answer_in_span(&self, request: Request<Incoming>, slot: Option<&Slot>) -> Response {
+        let route = self.log.route_of(&request).map(|route| route.path);
+        let span = RequestSpan::new(request_span::Server::Gateway, request.method(), route);
+        span.answer(self.answer_program(request, slot)).await
     }
 
     /// Authenticates a program's call, and routes it. `slot` is the program's own, or `None` if
