@@ -1,4 +1,6 @@
-//! Tests of the two examples in `docs/examples`, as a programmer would run them.
+//! Tests of the examples for a shop, as a programmer would run them.
+
+mod following;
 
 use std::{path::PathBuf, process::Command};
 
