@@ -9,6 +9,7 @@ pub mod id;
 pub mod limit;
 pub mod limits;
 pub mod local_network;
+pub mod lookup;
 pub mod pass;
 pub mod path;
 pub mod postal;

@@ -217,7 +217,7 @@ fn what_is_at_hand_follows_every_change_that_reading_depends_on() {
     pair.command(
         Who::Person,
         command::RevokePeer {
-            peer: petname(0),
+            peer: petname(0).into(),
             selectors: vec![Selector::Field(field.clone())],
         },
     )

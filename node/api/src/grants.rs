@@ -21,8 +21,8 @@ operations! {
     POST "/v1/grants" Lend(
         peer: String,
         /// Fields and columns. Street, postcode and city together stand for all seven lines of
-        /// their address, and so does `contact/me/address` unless a field has that path. A gift gets
-        /// no further lines, and for `contact/me/address` only those that have a value.
+        /// their address, and so does `contact/me/address` unless a field has that path. A gift
+        /// gets no further lines, and for `contact/me/address` only those that have a value.
         selectors: Vec<String>,
         #[schema(value_type = String)]
         purpose: OrText<Purpose>,

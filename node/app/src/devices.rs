@@ -99,7 +99,7 @@ async fn block_device(api: Api, BlockDevice { name }: BlockDevice) -> Reply<Devi
     let device = find_device(&api, &name).await?;
 
     let forget = command::Forget {
-        peer: device.id.to_full_string(),
+        peer: device.id.into(),
     };
     let already_closed = Refusal::PeerClosed {
         peer: String::new(),
@@ -136,11 +136,7 @@ pub async fn sync_devices_forever(api: Api) {
             // A locked node does nothing, and is woken when it is unlocked.
             // Syncing returns the devices whose link a restore or a conflict has ended.
             for ended in api.output(SyncDevices).await.unwrap_or_default() {
-                let _ = api
-                    .output(command::Forget {
-                        peer: ended.to_full_string(),
-                    })
-                    .await;
+                let _ = api.output(command::Forget { peer: ended.into() }).await;
             }
 
             let _ = changes.changed().await;

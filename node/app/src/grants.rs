@@ -55,7 +55,7 @@ pub async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
     let mode = require_mode_for(request.mode.as_ref(), [&named, &[]])?;
     let selectors = resolve_selectors(&api, named, mode, request.exact).await?;
     let lending = Lending {
-        peer: request.peer,
+        peer: request.peer.into(),
         selectors,
         purpose: require_purpose(&request.purpose)?,
         until: parse_optional_timestamp(&request.until)?,
@@ -161,7 +161,7 @@ async fn grants(api: Api, request: ListGrants) -> Reply<Items<GrantJson>> {
 
     api.answer(view::ListGrants {
         direction,
-        peer,
+        peer: peer.map(Into::into),
         page,
     })
     .await
@@ -213,7 +213,7 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
 /// Handles `GET /v1/peers/{name}/held`.
 async fn list_held_values(api: Api, request: ListHeldValues) -> Reply<Items<HeldValueJson>> {
     let list = held_values::ListHeldValues {
-        peer: request.name,
+        peer: request.name.into(),
         grants: request.grants,
     };
     Ok(Items::single_page(api.output(list).await?))
@@ -222,7 +222,7 @@ async fn list_held_values(api: Api, request: ListHeldValues) -> Reply<Items<Held
 /// Handles `POST /v1/peers/{name}/revoke/preview`.
 async fn preview_revocation(api: Api, request: PreviewRevocation) -> Reply<RevocationPreviewJson> {
     let preview = held_values::PreviewRevocation {
-        peer: request.name,
+        peer: request.name.into(),
         selectors: parse_selectors(&request.selectors)?,
     };
     Ok(api.output(preview).await?.into())
@@ -344,7 +344,7 @@ async fn access(api: Api, request: ShowAccess) -> Reply<Items<GrantJson>> {
         (None, peer @ Some(_)) => {
             api.answer(view::ListGrants {
                 direction: None,
-                peer,
+                peer: peer.map(Into::into),
                 page: Page::ALL,
             })
             .await

@@ -85,7 +85,12 @@ async fn log(api: Api, request: ReadLog) -> Reply<Items<EntryJson>> {
         return Ok(entries_json(listing));
     }
     Ok(entries_json(
-        api.output(view::ListEntries { peer, since, page }).await?,
+        api.output(view::ListEntries {
+            peer: peer.map(Into::into),
+            since,
+            page,
+        })
+        .await?,
     ))
 }
 
@@ -126,7 +131,12 @@ async fn verify(api: Api, VerifyLogs { peer }: VerifyLogs) -> Reply<VerifiedJson
     let verified = match peer {
         #[cfg(not(target_arch = "wasm32"))]
         None if api.is_company() => crate::listings::verify(&api).await?,
-        peer => api.output(view::Verify { peer }).await?,
+        peer => {
+            api.output(view::Verify {
+                peer: peer.map(Into::into),
+            })
+            .await?
+        }
     };
 
     let (gaps, gaps_of) = verified.gaps.into_iter().map(render_line).unzip();

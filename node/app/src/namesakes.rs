@@ -29,7 +29,7 @@ pub async fn find_for_asker(api: &Api, asker: &PeerView) -> Reply<Option<Namesak
 
     let first_loan = ListGrants {
         direction: Some(Direction::Given),
-        peer: Some(asker.id.to_full_string()),
+        peer: Some(asker.id.into()),
         page: Page {
             limit: 1,
             after: None,

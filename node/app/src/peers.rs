@@ -8,8 +8,8 @@ use allod_api::{
 use allod_core::{domain_file::format_key, failure::NodeRefusal, relay::client::RelayError};
 use allod_protocol::{
     model::{
-        address::any_is_open_to_all, id::RelationshipId, limits::RELAYS_MAX, refusal::Refusal,
-        relay::RelayUrl, time::Timestamp,
+        address::any_is_open_to_all, id::RelationshipId, limits::RELAYS_MAX, lookup::PeerLookup,
+        refusal::Refusal, relay::RelayUrl, time::Timestamp,
     },
     operations::{
         customer_list::Label,
@@ -236,7 +236,11 @@ async fn changes(api: Api, request: ListChanges) -> Reply<ChangesJson> {
 
 /// Handles `GET /v1/peers/{name}`.
 pub(crate) async fn peer(api: Api, ShowPeer { name }: ShowPeer) -> Reply<PeerJson> {
-    Ok(peer_json(&api, api.output(command::Peer { name }).await?))
+    show_peer(&api, name.into()).await
+}
+
+async fn show_peer(api: &Api, name: PeerLookup) -> Reply<PeerJson> {
+    Ok(peer_json(api, api.output(command::Peer { name }).await?))
 }
 
 /// Handles `POST /v1/peers/{name}/account`.
@@ -244,8 +248,8 @@ async fn peer_account(
     api: Api,
     SetPeerAccount { name, account }: SetPeerAccount,
 ) -> Reply<PeerJson> {
-    let id = renumber(&api, name, Label::Account(account)).await?;
-    peer(api, ShowPeer::new(id.to_full_string())).await
+    let id = renumber(&api, name.into(), Label::Account(account)).await?;
+    show_peer(&api, id.into()).await
 }
 
 /// Handles `POST /v1/peers/{name}/customer`.
@@ -253,8 +257,8 @@ async fn peer_customer(
     api: Api,
     SetPeerCustomer { name, customer }: SetPeerCustomer,
 ) -> Reply<PeerJson> {
-    let id = renumber(&api, name, Label::Customer(customer)).await?;
-    peer(api, ShowPeer::new(id.to_full_string())).await
+    let id = renumber(&api, name.into(), Label::Customer(customer)).await?;
+    show_peer(&api, id.into()).await
 }
 
 /// Handles `POST /v1/peers/{name}/relays`, by which the user agrees to reach one peer through
@@ -263,7 +267,11 @@ async fn follow_relays(api: Api, FollowRelays { name, relays }: FollowRelays) ->
     let relays: Option<Vec<RelayUrl>> = relays.iter().map(|relay| RelayUrl::parse(relay)).collect();
     let relays = relays.ok_or(NodeRefusal::BadRelay {})?;
 
-    let peer_view = api.output(command::Peer { name: name.clone() }).await?;
+    let peer_view = api
+        .output(command::Peer {
+            name: name.clone().into(),
+        })
+        .await?;
     let offered = peer_view.other_relays;
     if let Some(other) = relays.iter().find(|relay| !offered.contains(relay)) {
         return Err(Refusal::NoSuchRelay {
@@ -281,7 +289,7 @@ async fn follow_relays(api: Api, FollowRelays { name, relays }: FollowRelays) ->
 
     // The next call might otherwise be minutes away.
     api.output(command::Sync {
-        peer: Some(name.clone()),
+        peer: Some(name.clone().into()),
     })
     .await?;
     peer(api, ShowPeer::new(name)).await
@@ -324,7 +332,11 @@ async fn sync(api: Api, request: SyncPeers) -> Reply<Items<PeerJson>> {
         return Ok(Items::single_page(sync_customers(&api).await?));
     }
 
-    let peers = api.output(command::Sync { peer: request.peer }).await?;
+    let peers = api
+        .output(command::Sync {
+            peer: request.peer.map(Into::into),
+        })
+        .await?;
     Ok(peers
         .into_iter()
         .map(|peer| peer_json(&api, peer))
@@ -341,7 +353,7 @@ async fn sync_customers(api: &Api) -> Reply<Vec<PeerJson>> {
         for customer in page {
             // The customer may have been removed since the page was read.
             let sync = command::Sync {
-                peer: Some(customer.id.to_full_string()),
+                peer: Some(customer.id.into()),
             };
             let synced = api.find(sync).await?.unwrap_or_default();
             customers.extend(synced.into_iter().map(|peer| peer_json(api, peer)));
@@ -355,7 +367,7 @@ async fn sync_customers(api: &Api) -> Reply<Vec<PeerJson>> {
 }
 
 /// Everything that the person lends or has lent, to one peer or to all.
-pub async fn load_given_grants(api: &Api, peer: Option<String>) -> Reply<Vec<GrantView>> {
+pub async fn load_given_grants(api: &Api, peer: Option<PeerLookup>) -> Reply<Vec<GrantView>> {
     api.list_all(|page| view::ListGrants {
         direction: Some(Direction::Given),
         peer: peer.clone(),

@@ -10,6 +10,7 @@ use allod_protocol::{
         ListThreads as ListThreadsTask, MarkNoAnswerNeeded, Mute, ShowThread as ShowThreadTask,
         WriteMessage,
     },
+    model::lookup::PeerLookup,
     step::command::Page,
 };
 
@@ -63,27 +64,37 @@ impl MergeableItem for ThreadJson {
     }
 }
 
-/// Handles `GET /v1/peers/{name}/messages`. Its pages go back in time, so the cursor `after` is the
-/// number of the message before which a page ends.
-pub async fn show_thread(api: Api, request: ShowThread) -> Reply<MessagesJson> {
-    let Page { limit, after } = parse_page(request.limit, request.after)?;
+/// Handles `GET /v1/peers/{name}/messages`.
+async fn show_thread(api: Api, request: ShowThread) -> Reply<MessagesJson> {
+    let page = parse_page(request.limit, request.after)?;
+    read_messages(&api, request.name.into(), page).await
+}
+
+/// Reads a page of the messages with one peer. Its pages go back in time, so the cursor `after` is
+/// the number of the message before which a page ends.
+pub async fn read_messages(api: &Api, peer: PeerLookup, page: Page) -> Reply<MessagesJson> {
+    let Page { limit, after } = page;
     let before = after.map(|after| after.parse::<u64>()).transpose();
     let before = before.map_err(|_| bad_parameter("after", "is not the `next` of a page"))?;
 
     let show = ShowThreadTask {
-        peer: request.name,
+        peer,
         before,
         limit,
     };
     Ok(api.output(show).await?.into())
 }
 
-/// Handles `POST /v1/peers/{name}/messages`. It sends a message, and reads it back to return it
-/// with its current status.
-pub async fn send_message(api: Api, SendMessage { name, text }: SendMessage) -> Reply<MessageJson> {
+/// Handles `POST /v1/peers/{name}/messages`.
+async fn send_message(api: Api, SendMessage { name, text }: SendMessage) -> Reply<MessageJson> {
+    write_message(&api, name.into(), text).await
+}
+
+/// Sends a message, and reads it back to return it with its current status.
+pub async fn write_message(api: &Api, peer: PeerLookup, text: String) -> Reply<MessageJson> {
     let number = api
         .output(WriteMessage {
-            peer: name.clone(),
+            peer: peer.clone(),
             text,
         })
         .await?;
@@ -91,7 +102,7 @@ pub async fn send_message(api: Api, SendMessage { name, text }: SendMessage) -> 
     // A peer that is online has accepted or rejected it by now.
     let mut page = api
         .output(ShowThreadTask {
-            peer: name,
+            peer,
             before: Some(number + 1),
             limit: 1,
         })

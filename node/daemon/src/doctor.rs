@@ -296,17 +296,20 @@ async fn check_logs(node: &Node, sample: Option<&[PeerView]>) -> Check {
     const NAME: &str = "logs";
     // `None` stands for all peers at once.
     let peer_ids = match sample {
-        Some(sample) => sample
-            .iter()
-            .map(|peer| Some(peer.id.to_full_string()))
-            .collect(),
+        Some(sample) => sample.iter().map(|peer| Some(peer.id)).collect(),
         None => vec![None],
     };
 
     let mut entries = 0;
     let mut gaps = Vec::new();
     for peer in peer_ids {
-        match node.engine.output(view::Verify { peer }).await {
+        match node
+            .engine
+            .output(view::Verify {
+                peer: peer.map(Into::into),
+            })
+            .await
+        {
             Ok(verified) => {
                 entries += verified.entries;
                 gaps.extend(verified.gaps.into_iter().map(|(id, _)| id));

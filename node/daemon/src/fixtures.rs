@@ -164,7 +164,7 @@ impl Puppet {
                 next: None,
             })),
             AnyCommand::Peer { name, .. } => Err(Refusal::NoPeer {
-                name,
+                name: name.to_string(),
                 nearest: String::new(),
             }),
             AnyCommand::Sync { .. } => {

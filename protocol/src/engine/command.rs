@@ -15,6 +15,7 @@ use crate::{
     exchanges::rekey,
     model::{
         audit::Actor,
+        lookup::PeerLookup,
         path::{Path, Selector},
         refusal::Refusal,
         time::Timestamp,
@@ -278,7 +279,7 @@ impl EngineState {
                 command::UnreachableCompanies::box_output(self.unreachable_companies(tx, limit)?)
             }
             AnyCommand::Peer { name } => {
-                let relationship = Relationship::resolve(tx, &name)?;
+                let relationship = Relationship::look_up(tx, &name)?;
                 command::Peer::box_output(self.peer_view(tx, &relationship)?)
             }
             AnyCommand::Rename { old, new } => {
@@ -286,7 +287,7 @@ impl EngineState {
                 command::Rename::box_output(())
             }
             AnyCommand::Sync { peer } => {
-                command::Sync::box_output(self.sync_now(tx, peer.as_deref())?)
+                command::Sync::box_output(self.sync_now(tx, peer.as_ref())?)
             }
             AnyCommand::Forget { peer } => return self.end_relationship(tx, ticket, &peer),
             AnyCommand::Resume { peer } => {
@@ -355,16 +356,14 @@ impl EngineState {
             }
             AnyCommand::ReplaceAddress { grant, record } => {
                 let grant = Grant::find_by_prefix_where(tx, &grant, Grant::is_ours)?;
-                let name = Relationship::load(tx, grant.relationship)?.petname;
-                let relationship = Relationship::resolve_paired(tx, &name)?;
+                let relationship = Relationship::load_paired(tx, grant.relationship)?;
                 let terms = terms_with_address(tx, &grant, record)?;
                 self.end_grant(tx, grant)?;
                 return self.grant_and_reply(tx, ticket, &relationship, terms);
             }
             AnyCommand::CompleteAddress { grant } => {
                 let grant = Grant::find_by_prefix_where(tx, &grant, Grant::is_ours)?;
-                let name = Relationship::load(tx, grant.relationship)?.petname;
-                let relationship = Relationship::resolve_paired(tx, &name)?;
+                let relationship = Relationship::load_paired(tx, grant.relationship)?;
                 let terms = terms_to_complete(tx, &grant)?;
                 return self.grant_and_reply(tx, ticket, &relationship, terms);
             }
@@ -570,7 +569,7 @@ impl EngineState {
         ticket: Ticket,
         request: command::Ask,
     ) -> StepResult<()> {
-        let relationship = Relationship::resolve_paired(tx, &request.lending.peer)?;
+        let relationship = Relationship::look_up_paired(tx, &request.lending.peer)?;
         let (ask, sequence) = ask::create(
             tx,
             &relationship,
@@ -595,8 +594,7 @@ impl EngineState {
         answer: command::AnswerAsk,
     ) -> StepResult<()> {
         let ask = ask::find_open_incoming(tx, &answer.ask)?;
-        let relationship = Relationship::load(tx, ask.relationship)?;
-        let relationship = Relationship::resolve_paired(tx, &relationship.petname)?;
+        let relationship = Relationship::load_paired(tx, ask.relationship)?;
         ask::require_known_purpose(&ask)?;
 
         let selectors = selectors_to_lend(&ask, answer.only)?;
@@ -634,7 +632,7 @@ impl EngineState {
             mode,
             terms,
         } = request.lending;
-        let relationship = Relationship::resolve_paired(tx, &peer)?;
+        let relationship = Relationship::look_up_paired(tx, &peer)?;
         let agreement = agreement_for(tx, &relationship, &purpose, None, terms.as_deref())?;
         let peer = Some(relationship.id);
         let address = lent_address::resolve(tx, peer, Some(&purpose), &selectors, request.address)?;
@@ -752,8 +750,12 @@ impl EngineState {
 
     /// Starts a sync with the named peer or with all, dialling those that are not connected.
     /// Returns their views as they are now, without waiting for the syncs.
-    fn sync_now(&mut self, tx: &mut Tx<'_>, peer: Option<&str>) -> StepResult<Vec<PeerView>> {
-        let relationships = Relationship::resolve_or_all(tx, peer)?;
+    fn sync_now(
+        &mut self,
+        tx: &mut Tx<'_>,
+        peer: Option<&PeerLookup>,
+    ) -> StepResult<Vec<PeerView>> {
+        let relationships = Relationship::look_up_or_all(tx, peer)?;
         let mut peers = Vec::new();
         for relationship in relationships {
             match self.sessions.newest_mut(relationship.id) {

@@ -153,7 +153,7 @@ impl Host {
             let is_restored = host_step.peer_state(agent.relationship)? == PeerState::Restored;
             if is_restored || !is_protected {
                 host_step.command_person(command::Forget {
-                    peer: agent.relationship.to_full_string(),
+                    peer: agent.relationship.into(),
                 })?;
             }
         }
@@ -379,7 +379,7 @@ impl<'a> HostStep<'a> {
         let assistant = self.host.assistant_mut(id);
         match (assistant.link, assistant.relationship) {
             (None, Some(peer)) => self.command_person(command::Sync {
-                peer: Some(peer.to_full_string()),
+                peer: Some(peer.into()),
             }),
             _ => Ok(()),
         }

@@ -199,7 +199,7 @@ pub(super) fn lends(ours: &mut Ours, peer: &Peer, selector: &str) -> GrantId {
 
 fn lends_as(ours: &mut Ours, peer: &Peer, selector: &str, mode: Mode) -> GrantId {
     let lending = Lending {
-        peer: peer.name().to_owned(),
+        peer: peer.name().into(),
         selectors: vec![selector.parse().unwrap()],
         purpose: Purpose::parse("delivery").unwrap(),
         until: None,

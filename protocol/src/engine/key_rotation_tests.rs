@@ -113,7 +113,7 @@ fn hints_are_heard_on_both_sides_while_keys_change() {
     let key = |peer: &mut Peer| peer.step(|_, relationship| relationship.hint_key());
     let old = key(&mut peer);
     let lending = Lending {
-        peer: peer.name().to_owned(),
+        peer: peer.name().into(),
         selectors: vec!["contact/me/city".parse().unwrap()],
         purpose: Purpose::parse("delivery").unwrap(),
         until: None,

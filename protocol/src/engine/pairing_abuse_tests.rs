@@ -423,10 +423,7 @@ fn what_a_stranger_said_of_itself_goes_when_it_is_forgotten() {
     };
     assert_ne!(kept(&ours), 0);
 
-    ours.does(command::Forget {
-        peer: "one".to_owned(),
-    })
-    .unwrap();
+    ours.does(command::Forget { peer: "one".into() }).unwrap();
     assert_eq!(kept(&ours), 0);
 }
 

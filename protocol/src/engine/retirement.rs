@@ -100,7 +100,7 @@ impl EngineState {
 /// turns out to write. Reading a lent value counts as writing, since its use must be reported.
 fn admit_command(tx: &mut Tx<'_>, command: &AnyCommand) -> StepResult<()> {
     let peer = match command {
-        AnyCommand::RevokePeer { peer, .. } => Relationship::resolve(tx, peer)?,
+        AnyCommand::RevokePeer { peer, .. } => Relationship::look_up(tx, peer)?,
         AnyCommand::RevokeGrant { grant } => {
             let grant = Grant::find_by_prefix_where(tx, grant, Grant::is_ours)?;
             Relationship::load(tx, grant.relationship)?

@@ -53,9 +53,7 @@ fn can_be_dialled(ours: &mut Ours, peer: &mut Peer) {
 }
 
 fn view(ours: &mut Ours) -> PeerView {
-    match ours.does(command::Peer {
-        name: "one".to_owned(),
-    }) {
+    match ours.does(command::Peer { name: "one".into() }) {
         Ok(Some(view)) => view,
         other => panic!("a peer: {other:?}"),
     }
@@ -435,7 +433,7 @@ fn a_peer_was_last_seen_when_it_left_and_its_lease_counts_from_then() {
     assert_eq!(view(&mut ours).last_seen, Some(met.after(21 * DAY)));
 
     ours.does(command::RevokePeer {
-        peer: "one".to_owned(),
+        peer: "one".into(),
         selectors: Vec::new(),
     })
     .unwrap();
@@ -571,10 +569,7 @@ fn who_forgets_a_peer_in_the_middle_of_a_change_of_keys_hears_that_it_dropped_wh
     ours.greeted_by(&mut peer);
     let start = begins_a_change(&mut peer);
     peer.says_entry(&mut ours, start);
-    ours.does(command::Forget {
-        peer: "one".to_owned(),
-    })
-    .unwrap();
+    ours.does(command::Forget { peer: "one".into() }).unwrap();
     peer.says_entry(&mut ours, start + 1);
     let purged = Purged::Selectors {
         grant,
@@ -743,7 +738,7 @@ fn a_companys_private_addresses_count_where_it_has_answered_and_a_revocation_tri
     assert_eq!(next_dial(&mut ours), routine);
 
     let everything = command::RevokePeer {
-        peer: peer.name().to_owned(),
+        peer: peer.name().into(),
         selectors: Vec::new(),
     };
     ours.does(everything).unwrap();

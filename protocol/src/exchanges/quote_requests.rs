@@ -39,6 +39,7 @@ use crate::{
     exchanges::offers::PeerQuoteRequest,
     model::{
         limits::{QUOTE_REQUEST_LIFETIME_MAX, TEXT_MAX_BYTES},
+        lookup::Lookup,
         path::FieldPath,
         refusal::Refusal,
         relay::{Area, Category, QuoteRequestId, RelayUrl},
@@ -342,15 +343,15 @@ impl Task for ListQuoteRequests {
     }
 }
 
-/// Shows the quote request whose id begins like this.
+/// Shows a quote request.
 #[derive(Debug)]
-pub struct ShowQuoteRequest(pub String);
+pub struct ShowQuoteRequest(pub Lookup<QuoteRequestId>);
 
 impl Task for ShowQuoteRequest {
     type Output = QuoteRequestView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<QuoteRequestView> {
-        to_view(tx, QuoteRequestRow::find_by_prefix(tx, &self.0)?)
+        to_view(tx, QuoteRequestRow::look_up(tx, &self.0)?)
     }
 }
 
@@ -387,7 +388,7 @@ impl Task for CancelChoice {
 /// Ends a quote request everywhere, and cancels a choice that still waits. Closing it again changes
 /// nothing.
 #[derive(Debug)]
-pub struct CloseQuoteRequest(pub String);
+pub struct CloseQuoteRequest(pub Lookup<QuoteRequestId>);
 
 impl Task for CloseQuoteRequest {
     type Output = QuoteRequestView;
@@ -395,7 +396,7 @@ impl Task for CloseQuoteRequest {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<QuoteRequestView> {
-        let mut quote_request = QuoteRequestRow::find_by_prefix(tx, &self.0)?;
+        let mut quote_request = QuoteRequestRow::look_up(tx, &self.0)?;
         deal::fail_choice(tx, &mut quote_request, DealFailure::Cancelled)?;
         quote_request.end(tx)?;
         to_view(tx, quote_request)

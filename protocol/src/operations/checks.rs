@@ -9,6 +9,7 @@ use crate::{
     exchanges::rights::{Request, Right},
     model::{
         limits::SHORT_TEXT_MAX_BYTES,
+        lookup::PeerLookup,
         path::{Kind, RecordPath},
         refusal::Refusal,
         time::Timestamp,
@@ -140,16 +141,16 @@ fn has_day_begun(day: Date, now: Timestamp) -> bool {
     i128::from(midnight.as_micros() / 1_000) <= i128::from(latest.as_millis())
 }
 
-/// Lists the results that a company has about the customer of this name, or that the company of
-/// this name gave a person. It returns the newest 20, newest first.
+/// Lists the results that a company has about this customer, or that this company gave a person.
+/// It returns the newest 20, newest first.
 #[derive(Debug)]
-pub struct ListChecks(pub String);
+pub struct ListChecks(pub PeerLookup);
 
 impl Task for ListChecks {
     type Output = Vec<Check>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Check>> {
-        let peer = Relationship::resolve(tx, &self.0)?;
+        let peer = Relationship::look_up(tx, &self.0)?;
         let kind = Kind::parse(CHECK_KIND).expect("it is a kind");
         let mut checks = if subject::is_company(tx)? {
             load_own_checks(tx, &peer, &kind)?

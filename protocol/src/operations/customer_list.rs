@@ -9,6 +9,7 @@ use crate::{
     model::{
         audit::AuditAction,
         id::RelationshipId,
+        lookup::PeerLookup,
         path::{FieldName, RecordPath},
         refusal::Refusal,
     },
@@ -122,8 +123,8 @@ pub enum Label {
 /// has left.
 #[derive(Debug)]
 pub struct Renumber {
-    /// The customer's name or id.
-    pub peer: String,
+    /// The customer.
+    pub peer: PeerLookup,
     /// The label to change.
     pub label: Label,
 }
@@ -132,9 +133,9 @@ impl Task for Renumber {
     type Output = RelationshipId;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let Relationship { id, state, .. } = Relationship::resolve(tx, &self.peer)?;
+        let Relationship { id, state, .. } = Relationship::look_up(tx, &self.peer)?;
         let old_number = ChosenLabels::load_or_default(tx, id)?.customer_or_account();
-        let peer = id.to_full_string();
+        let peer = PeerLookup::Id(id);
         let (Label::Account(typed) | Label::Customer(typed)) = &self.label;
         let typed = typed.as_deref().map(normalise_label);
         match self.label {

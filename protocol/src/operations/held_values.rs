@@ -1,15 +1,16 @@
 //! Lists the values that a peer holds under our open grants, and those that a revocation would end.
 //!
 //! A grant that is kept up to date has the present value, although a change may still be on its
-//! way. A grant in mode `once` has the version that it sealed, and nothing for a line that was empty
-//! then. If several grants lend one selector from the same source, the peer reads one that is kept
-//! up to date, or else the latest.
+//! way. A grant in mode `once` has the version that it sealed, and nothing for a line that was
+//! empty then. If several grants lend one selector from the same source, the peer reads one that is
+//! kept up to date, or else the latest.
 
 use std::collections::BTreeMap;
 
 use crate::{
     model::{
         answer::SOURCE_COMPUTED,
+        lookup::PeerLookup,
         path::{FieldPath, RecordPath, Selector},
         postal,
         relay::ComputedAnswer,
@@ -49,8 +50,8 @@ pub struct HeldValue {
 /// Lists what a peer holds under our active and suspended grants, in the order of lending.
 #[derive(Debug)]
 pub struct ListHeldValues {
-    /// The peer's name or id.
-    pub peer: String,
+    /// The peer.
+    pub peer: PeerLookup,
     /// Only under the grants whose ids begin so. None stands for all.
     pub grants: Vec<String>,
 }
@@ -59,7 +60,7 @@ impl Task for ListHeldValues {
     type Output = Vec<HeldValue>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let peer = Relationship::resolve(tx, &self.peer)?;
+        let peer = Relationship::look_up(tx, &self.peer)?;
         let mut chosen = Vec::new();
         for id in &self.grants {
             chosen.push(Grant::find_by_prefix_where(tx, id, Grant::is_ours)?.id);
@@ -86,8 +87,8 @@ pub struct RevocationPreview {
 /// is not lent, and for a field that is lent as a part of a column it adds that column.
 #[derive(Debug)]
 pub struct PreviewRevocation {
-    /// The peer's name or id.
-    pub peer: String,
+    /// The peer.
+    pub peer: PeerLookup,
     /// What to revoke. None stands for everything.
     pub selectors: Vec<Selector>,
 }
@@ -96,7 +97,7 @@ impl Task for PreviewRevocation {
     type Output = RevocationPreview;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let peer = Relationship::resolve(tx, &self.peer)?;
+        let peer = Relationship::look_up(tx, &self.peer)?;
         let columns = columns_covering(tx, &peer, &self.selectors)?;
         let scope = RevocationScope::load(tx, &peer, &[self.selectors, columns].concat())?;
 

@@ -21,6 +21,7 @@ use crate::{
     model::{
         id::{Link, LogId, RelationshipId},
         limits::PREVIEW_MAX_VALUES,
+        lookup::PeerLookup,
         path::{FieldName, FieldPath, Kind, RecordPath, Selector},
         postal,
         postal::Line,
@@ -604,8 +605,8 @@ impl<'a, 'tx> PeerCache<'a, 'tx> {
 pub struct ListGrants {
     /// Only the grants that we gave, or only those that we hold. `None` lists both.
     pub direction: Option<Direction>,
-    /// Only the grants with the peer of this name or id.
-    pub peer: Option<String>,
+    /// Only the grants with this peer.
+    pub peer: Option<PeerLookup>,
     /// The page to list. Its cursor is a grant's full id.
     pub page: Page,
 }
@@ -615,7 +616,7 @@ impl Task for ListGrants {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut grants = match self.peer {
-            Some(peer) => Grant::load_all_with(tx, Relationship::resolve(tx, &peer)?.id)?,
+            Some(peer) => Grant::load_all_with(tx, Relationship::look_up(tx, &peer)?.id)?,
             None => Grant::load_all(tx)?,
         };
         grants.retain(|grant| {
@@ -839,8 +840,8 @@ fn read_columns<'a>(
 /// Lists the entries of the logs, oldest first.
 #[derive(Debug)]
 pub struct ListEntries {
-    /// Only the entries exchanged with the peer of this name or id.
-    pub peer: Option<String>,
+    /// Only the entries exchanged with this peer.
+    pub peer: Option<PeerLookup>,
     /// Only the entries from this time on.
     pub since: Option<Timestamp>,
     /// The page to list.
@@ -860,7 +861,7 @@ pub(crate) fn list_entries(
     tx: &Tx<'_>,
     ListEntries { peer, since, page }: &ListEntries,
 ) -> StepResult<Listing<EntryView>> {
-    let peers = Relationship::resolve_or_all(tx, peer.as_deref())?;
+    let peers = Relationship::look_up_or_all(tx, peer.as_ref())?;
     let views = entries_since(tx, &peers, *since)?;
     Ok(page.select(views, entry_cursor))
 }

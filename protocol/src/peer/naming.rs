@@ -6,7 +6,7 @@
 use crate::{
     model::{
         confusable::has_disguised_word, id::RelationshipId, limits::SHORT_TEXT_MAX_BYTES,
-        refusal::Refusal, value::Value,
+        lookup::PeerLookup, refusal::Refusal, value::Value,
     },
     peer::{
         chosen_labels::{ChosenLabels, normalise_label},
@@ -120,8 +120,8 @@ pub(crate) fn rename(tx: &mut Tx<'_>, old: &str, new: &str) -> StepResult<()> {
 /// Sets or removes the account of a company's customer. Its output is the relationship's id.
 #[derive(Debug)]
 pub struct SetAccount {
-    /// The customer's petname or id.
-    pub peer: String,
+    /// The customer.
+    pub peer: PeerLookup,
     /// The new account, or `None` to remove it.
     pub account: Option<String>,
 }
@@ -142,8 +142,8 @@ impl Task for SetAccount {
 /// id.
 #[derive(Debug)]
 pub struct SetCustomer {
-    /// The customer's petname or id.
-    pub peer: String,
+    /// The customer.
+    pub peer: PeerLookup,
     /// The new number, or `None` to remove it.
     pub customer: Option<String>,
 }
@@ -171,7 +171,7 @@ pub(crate) fn adopt_labels(
     let mut labels = ChosenLabels::load_or_default(tx, peer.id)?;
     if !labels.has_number() {
         for label in account.iter().chain(&customer) {
-            prepare_label(tx, &peer.id.to_full_string(), Some(label))?;
+            prepare_label(tx, &peer.id.into(), Some(label))?;
         }
         labels.account = account;
         labels.customer = customer;
@@ -205,12 +205,16 @@ impl Task for AdoptLabels {
 
 /// Finds the customer who is to get an account or a customer number, validates that label, and
 /// renames any other peer that only called itself so. Returns the customer's id.
-fn prepare_label(tx: &mut Tx<'_>, peer: &str, label: Option<&str>) -> StepResult<RelationshipId> {
+fn prepare_label(
+    tx: &mut Tx<'_>,
+    peer: &PeerLookup,
+    label: Option<&str>,
+) -> StepResult<RelationshipId> {
     if !subject::is_company(tx)? {
         return Err(Refusal::OnlyCompaniesHaveAccounts {}.into());
     }
 
-    let peer = Relationship::resolve(tx, peer)?;
+    let peer = Relationship::look_up(tx, peer)?;
     if let Some(label) = label {
         check_account(label)?;
         if normalise_label(label) != peer.petname {

@@ -18,6 +18,7 @@ use crate::{
         id::{LogId, Pseudonym, RelationshipId, RouteId},
         limits::{CONFIRMED_PENDING_LIFETIME, PENDING_LIFETIME, REKEY_EVERY},
         local_network::Locality,
+        lookup::{Lookup, PeerLookup},
         path::RecordPath,
         refusal::Refusal,
         relay::{MailboxAddress, MailboxName, RelayUrl},
@@ -516,6 +517,26 @@ impl Relationship {
         }
     }
 
+    /// The relationship with this id, or the one that [`Self::resolve`] finds for a text.
+    ///
+    /// # Errors
+    /// If there is none, or a text fits several.
+    pub fn look_up(tx: &Tx<'_>, peer: &PeerLookup) -> StepResult<Self> {
+        match peer {
+            Lookup::Id(id) => Self::find(tx, *id)?.ok_or_else(|| {
+                let name = id.to_string();
+                let nearest = String::new();
+                Refusal::NoPeer { name, nearest }.into()
+            }),
+            Lookup::Text(name) => Self::resolve(tx, name),
+        }
+    }
+
+    /// Like [`Self::look_up`], but refuses unless the relationship allows lending and asking.
+    pub fn look_up_paired(tx: &Tx<'_>, peer: &PeerLookup) -> StepResult<Self> {
+        Self::look_up(tx, peer)?.require_paired(peer.to_string())
+    }
+
     /// The relationships whose ids start with this text.
     pub(crate) fn find_by_id_prefix(tx: &Tx<'_>, beginning: &str) -> StoreResult<Vec<Self>> {
         let Some(bytes) = RelationshipId::parse_prefix(beginning) else {
@@ -574,16 +595,26 @@ impl Relationship {
 
     /// Like [`Self::resolve`], but refuses unless the relationship allows lending and asking.
     pub fn resolve_paired(tx: &Tx<'_>, petname: &str) -> StepResult<Self> {
-        let relationship = Self::resolve(tx, petname)?;
-        let peer = petname.to_owned();
-        match relationship.state {
-            PeerState::Paired if relationship.is_contested_by_peer() => {
+        Self::resolve(tx, petname)?.require_paired(petname.to_owned())
+    }
+
+    /// Like [`Self::load`], but refuses unless the relationship allows lending and asking.
+    pub(crate) fn load_paired(tx: &Tx<'_>, id: RelationshipId) -> StepResult<Self> {
+        let relationship = Self::load(tx, id)?;
+        let peer = relationship.petname.clone();
+        relationship.require_paired(peer)
+    }
+
+    /// Refuses unless it allows lending and asking. The refusal calls it `peer`.
+    fn require_paired(self, peer: String) -> StepResult<Self> {
+        match self.state {
+            PeerState::Paired if self.is_contested_by_peer() => {
                 Err(Refusal::Contested { peer }.into())
             }
-            PeerState::Paired => Ok(relationship),
+            PeerState::Paired => Ok(self),
             PeerState::Pending => Err(Refusal::PeerPending { peer }.into()),
             PeerState::Closed => Err(Refusal::PeerClosed { peer }.into()),
-            PeerState::Frozen => Err(relationship.frozen_refusal().into()),
+            PeerState::Frozen => Err(self.frozen_refusal().into()),
             PeerState::Restored => Err(Refusal::PeerRestored { peer }.into()),
         }
     }
@@ -613,10 +644,10 @@ impl Relationship {
         Self::load_page(tx, None, usize::MAX)
     }
 
-    /// The relationship of a name, or all of them if no name is given.
-    pub(crate) fn resolve_or_all(tx: &Tx<'_>, name: Option<&str>) -> StepResult<Vec<Self>> {
-        Ok(if let Some(name) = name {
-            vec![Self::resolve(tx, name)?]
+    /// The relationship with one peer, or all of them if none is given.
+    pub(crate) fn look_up_or_all(tx: &Tx<'_>, peer: Option<&PeerLookup>) -> StepResult<Vec<Self>> {
+        Ok(if let Some(peer) = peer {
+            vec![Self::look_up(tx, peer)?]
         } else {
             Self::load_all(tx)?
         })

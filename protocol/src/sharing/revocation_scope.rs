@@ -65,7 +65,10 @@ pub(crate) fn columns_covering(
     let mut columns = Vec::new();
     for grant in Grant::load_all_with(tx, peer.id)? {
         for lent in revocable_selectors(tx, &grant)? {
-            let covers = |selector: &Selector| matches!(selector, Selector::Field(path) if lent != *selector && lent.covers(path));
+            let covers = |selector: &Selector| match selector {
+                Selector::Field(path) => lent != *selector && lent.covers(path),
+                Selector::Column { .. } => false,
+            };
             if selectors.iter().any(covers) && !columns.contains(&lent) {
                 columns.push(lent);
             }

@@ -24,6 +24,7 @@ use crate::{
         codec::Coded,
         id::{AskId, RelationshipId, id},
         limits::PROOF_RETENTION,
+        lookup::PeerLookup,
         refusal::Refusal,
         time::Timestamp,
     },
@@ -218,12 +219,12 @@ fn check_parties(tx: &Tx<'_>, peer: &Relationship) -> StepResult<()> {
 /// `until`.
 fn propose(
     tx: &mut Tx<'_>,
-    peer: &str,
+    peer: &PeerLookup,
     clauses: Vec<Clause>,
     ask: Option<AskId>,
     until: Option<Timestamp>,
 ) -> StepResult<Proposal> {
-    let peer = Relationship::resolve_paired(tx, peer)?;
+    let peer = Relationship::look_up_paired(tx, peer)?;
     let proposals = Proposal::load_all_with(tx, peer.id)?;
     let is_same = |Proposal { body, .. }: &&Proposal| {
         !body.next_verbs().is_empty()

@@ -5,9 +5,9 @@
 //! they concern. Callers run both in the same way.
 //!
 //! A command comes with a ticket. Its answer carries the same ticket, and comes after all that it
-//! depends on is durable. Peers are named by petname, and ids by any unambiguous beginning. The
-//! engine resolves them, since it alone knows what exists. An answer holds values only where a
-//! person asked for them.
+//! depends on is durable. A caller that has a peer's id passes it as a [`PeerLookup`]. Otherwise
+//! peers are named by petname, and ids by any unambiguous beginning. The engine resolves those,
+//! since it alone knows what exists. An answer holds values only where a person asked for them.
 
 use std::{fmt::Debug, time::Duration};
 
@@ -16,6 +16,7 @@ use crate::{
         answer::MonthlyAnswers,
         audit::{Actor, AuditLineView},
         id::{AgentId, InvitationId, RelationshipId},
+        lookup::PeerLookup,
         path::{FieldName, FieldPath, Kind, Path, RecordPath, Selector},
         postal::Line,
         purpose::Purpose,
@@ -201,8 +202,8 @@ pub enum Consent {
 /// What `ask` and `grant` share.
 #[derive(Clone, Debug)]
 pub struct Lending {
-    /// The peer's petname.
-    pub peer: String,
+    /// The peer.
+    pub peer: PeerLookup,
     /// What is asked for or lent.
     pub selectors: Vec<Selector>,
     /// What it is for.
@@ -581,8 +582,8 @@ commands! {
     } -> Vec<PeerView>;
     /// Shows one peer.
     Peer {
-        /// Its petname.
-        name: String,
+        /// The peer.
+        name: PeerLookup,
     } -> PeerView;
     /// Changes a peer's petname.
     Rename {
@@ -593,13 +594,13 @@ commands! {
     } -> ();
     /// Syncs with peers now.
     Sync {
-        /// The petname of one peer, or `None` for all.
-        peer: Option<String>,
+        /// One peer, or `None` for all.
+        peer: Option<PeerLookup>,
     } -> Vec<PeerView>;
     /// Ends a relationship. Returns the ids of the grants that this revoked.
     Forget {
-        /// The peer's petname.
-        peer: String,
+        /// The peer.
+        peer: PeerLookup,
     } -> Vec<String>;
     /// Resumes the suspended grants to a peer.
     Resume {
@@ -701,8 +702,8 @@ commands! {
     } -> RevokedView;
     /// Revokes what we lend to a peer, in whichever grants it is.
     RevokePeer {
-        /// The peer's petname.
-        peer: String,
+        /// The peer.
+        peer: PeerLookup,
         /// What to revoke. If it is empty, everything is revoked.
         selectors: Vec<Selector>,
     } -> RevokedView;
@@ -757,7 +758,7 @@ commands! {
     /// for this purpose.
     ReportUse {
         /// The lender.
-        peer: String,
+        peer: PeerLookup,
         /// The fields that were used.
         paths: Vec<FieldPath>,
         /// What they were used for.

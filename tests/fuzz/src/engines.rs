@@ -117,7 +117,7 @@ impl Play {
     fn take_back(&mut self, what: u8) {
         let peer = self.world.name(self.company).to_owned();
         let all = command::RevokePeer {
-            peer,
+            peer: peer.into(),
             selectors: vec![LENT.parse().expect("a selector")],
         };
         let came = match self.grant.take() {

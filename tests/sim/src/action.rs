@@ -612,7 +612,7 @@ impl Actors<'_> {
         });
 
         let lending = Lending {
-            peer: petname,
+            peer: petname.into(),
             selectors,
             purpose: purpose(),
             until,
@@ -701,7 +701,7 @@ impl Actors<'_> {
         let done = self.command(
             owner,
             command::RevokePeer {
-                peer: petname,
+                peer: petname.into(),
                 selectors,
             },
         );
@@ -724,7 +724,7 @@ impl Actors<'_> {
         });
 
         let lending = Lending {
-            peer: petname,
+            peer: petname.into(),
             selectors,
             purpose: purpose(),
             until: None,
@@ -1123,7 +1123,9 @@ impl Actors<'_> {
         let done = self.long_job(
             "forgetting cut off",
             node,
-            command::Forget { peer: petname },
+            command::Forget {
+                peer: petname.into(),
+            },
         );
         self.model.observe_grants(self.world, node, done.span);
     }

@@ -196,13 +196,13 @@ impl World {
     /// What one node knows of another.
     pub fn peer(&mut self, node: NodeId, other: NodeId) -> PeerView {
         let name = self.name_at(node, other);
-        self.run_ok(node, command::Peer { name })
+        self.run_ok(node, command::Peer { name: name.into() })
     }
 
     /// Ends a relationship.
     pub fn forget(&mut self, node: NodeId, other: NodeId) {
         let peer = self.name_at(node, other);
-        self.run_ok(node, command::Forget { peer });
+        self.run_ok(node, command::Forget { peer: peer.into() });
     }
 
     /// Resumes the grants to a peer after a restore, and returns them.
@@ -343,7 +343,7 @@ impl World {
         until: Option<Duration>,
     ) -> Lending {
         Lending {
-            peer: self.name_at(owner, company),
+            peer: self.name_at(owner, company).into(),
             selectors: selectors
                 .iter()
                 .map(|selector| selector.parse().expect("a selector"))
@@ -403,7 +403,13 @@ impl World {
             .map(|selector| selector.parse().expect("a selector"))
             .collect();
         let peer = self.name(company).to_owned();
-        self.run_ok(owner, command::RevokePeer { peer, selectors })
+        self.run_ok(
+            owner,
+            command::RevokePeer {
+                peer: peer.into(),
+                selectors,
+            },
+        )
     }
 
     /// One grant, as a node sees it.

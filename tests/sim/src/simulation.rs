@@ -600,7 +600,7 @@ impl Simulation {
                     self.world.command(
                         id,
                         command::Sync {
-                            peer: Some(known.petname),
+                            peer: Some(known.petname.into()),
                         },
                     );
                 }

@@ -318,7 +318,7 @@ impl Theft {
             Mode::Follow
         };
         let lending = Lending {
-            peer: "shop".to_owned(),
+            peer: "shop".into(),
             selectors,
             purpose: purpose(),
             until: None,
@@ -369,7 +369,7 @@ impl Theft {
             device,
             held,
             command::RevokePeer {
-                peer: "shop".to_owned(),
+                peer: "shop".into(),
                 selectors: Vec::new(),
             },
         );
@@ -382,7 +382,7 @@ impl Theft {
             device,
             held,
             command::Forget {
-                peer: "shop".to_owned(),
+                peer: "shop".into(),
             },
         );
     }

@@ -104,7 +104,7 @@ pub fn purpose() -> Purpose {
 /// `grant`, as a command.
 pub fn grant(peer: &str, selectors: Vec<Selector>, mode: Mode) -> command::Grant {
     let lending = Lending {
-        peer: peer.to_owned(),
+        peer: peer.into(),
         selectors,
         purpose: purpose(),
         until: None,
@@ -204,7 +204,9 @@ impl Pair {
             },
         )
         .expect("confirmed");
-        let peer = self.person.ask(command::Peer { name: petname(n) });
+        let peer = self.person.ask(command::Peer {
+            name: petname(n).into(),
+        });
         assert_eq!(peer.state.as_str(), "paired");
 
         let known_as = self.newest_customer();
@@ -219,7 +221,7 @@ impl Pair {
     /// The company's name for its newest customer, before that one is renamed.
     fn newest_customer(&mut self) -> String {
         let Ok((peer, _)) = self.try_ask_company(command::Peer {
-            name: "alice".to_owned(),
+            name: "alice".into(),
         }) else {
             panic!("the company calls a new customer by the name that it gives itself")
         };

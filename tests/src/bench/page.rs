@@ -74,7 +74,7 @@ pub fn crowd(home: &Path, engine: EngineName, companies: usize, records: usize) 
             .expect("it is lent");
         let selectors = vec![column("contact/me/phone")];
         let lending = Lending {
-            peer: customer(number),
+            peer: customer(number).into(),
             selectors,
             purpose: purpose(),
             until: None,

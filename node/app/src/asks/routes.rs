@@ -8,6 +8,7 @@ use allod_core::failure::NodeRefusal;
 use allod_protocol::{
     exchanges::rules::GetFlags,
     model::{
+        lookup::PeerLookup,
         path::{RecordPath, Selector},
         postal,
     },
@@ -71,7 +72,7 @@ async fn ask(api: Api, request: SendAsk) -> Reply<AskedJson> {
         terms,
         lasts_s: None,
     };
-    send(&api, peer, *parse_planned_ask(planned)?).await
+    send(&api, peer.into(), *parse_planned_ask(planned)?).await
 }
 
 /// Handles `GET /v1/asks`.
@@ -101,7 +102,7 @@ async fn asks(api: Api, request: ListAsks) -> Reply<Items<AskJson>> {
 
 /// Sends an ask to `peer` now, also one that was planned for a pairing. If the ask names both an
 /// end and a duration, the earlier end applies.
-pub async fn send(api: &Api, peer: String, ask: PairingAsk) -> Reply<AskedJson> {
+pub async fn send(api: &Api, peer: PeerLookup, ask: PairingAsk) -> Reply<AskedJson> {
     let PairingAsk {
         required,
         optional,
@@ -168,7 +169,11 @@ async fn ask_detail(api: Api, request: ShowAsk) -> Reply<AskDetailJson> {
 
     // The person has named her own assistants herself.
     if awaits_our_answer && detail.agent.is_none() {
-        let asker = api.output(command::Peer { name: ask.peer }).await?;
+        let asker = api
+            .output(command::Peer {
+                name: ask.peer.into(),
+            })
+            .await?;
         detail.namesake = namesakes::find_for_asker(&api, &asker).await?;
         let site = asker.domain.map(domain_json);
         detail.site_denies = site.as_ref().is_some_and(DomainJson::is_denied);

@@ -226,7 +226,7 @@ impl RecallingHome {
     async fn sweep(&mut self, mut peers: Vec<PeerView>) -> Reply<Vec<PeerView>> {
         for peer in &peers {
             let revoke = command::RevokePeer {
-                peer: peer.id.to_full_string(),
+                peer: peer.id.into(),
                 selectors: Vec::new(),
             };
             self.inbox.push_back(Event::Command {

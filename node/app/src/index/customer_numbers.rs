@@ -8,7 +8,7 @@ use std::collections::HashSet;
 
 use allod_core::system::downcast_answer;
 use allod_protocol::{
-    model::{id::RelationshipId, path::RecordPath},
+    model::{id::RelationshipId, lookup::PeerLookup, path::RecordPath},
     operations::customer_list::{FinishLinking, Label, LinkByNumber, ListNumbersToLink, Renumber},
     step::command::Command,
 };
@@ -21,7 +21,7 @@ const LINKS_PER_STEP: usize = 250;
 
 /// Sets or removes a customer's account or number, and links the records that carry it. Returns the
 /// customer's id.
-pub async fn renumber(api: &Api, peer: String, label: Label) -> Reply<RelationshipId> {
+pub async fn renumber(api: &Api, peer: PeerLookup, label: Label) -> Reply<RelationshipId> {
     let id = api.output(Renumber { peer, label }).await?;
     link_queued(api).await?;
     Ok(id)

@@ -216,7 +216,7 @@ async fn show_preview(api: Api, ShowPreview { id }: ShowPreview) -> Reply<Previe
 
 async fn describe(api: &Api, fetched: Fetched, preview: PreviewView) -> Reply<PreviewJson> {
     let namesake = if let Some(name) = preview.known.clone() {
-        let company = api.output(command::Peer { name }).await?;
+        let company = api.output(command::Peer { name: name.into() }).await?;
         namesakes::find_for_asker(api, &company).await?
     } else {
         namesakes::find_for_stranger(api, &preview.name).await?
@@ -318,7 +318,10 @@ async fn choose_terms(
         && preview.clauses.is_none()
     {
         let choose = ChooseTerms {
-            grant: PlannedGrant::Unasked { peer, purpose },
+            grant: PlannedGrant::Unasked {
+                peer: peer.into(),
+                purpose,
+            },
             named: None,
             propose: false,
         };
@@ -370,7 +373,10 @@ async fn wait_for_proof(api: &Api, token: &str) -> Reply<()> {
         return Ok(());
     };
 
-    api.output(command::Sync { peer: Some(peer) }).await?;
+    api.output(command::Sync {
+        peer: Some(peer.into()),
+    })
+    .await?;
     for _ in 0..PROOF_LOOKS_MAX {
         api.system().sleep(PROOF_LOOK_PAUSE).await;
         if read().await?.unproven.is_none() {

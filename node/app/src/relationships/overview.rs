@@ -10,7 +10,7 @@ use allod_api::{
 use allod_finance::offer;
 use allod_protocol::{
     exchanges::offers,
-    model::{path::Selector, purpose::Purpose, time::Timestamp},
+    model::{id::RelationshipId, path::Selector, purpose::Purpose, time::Timestamp},
     operations::{checks::ListChecks, peer_overview::ReadPeerOverview},
     step::command::{self, Mode, Page, Usage},
 };
@@ -36,7 +36,7 @@ pub fn routes() -> Routes {
             dealings,
             read_lent,
             pass_on,
-            age_checks = |ListAgeChecks { name }| Ok(ListChecks(name))
+            age_checks = |ListAgeChecks { name }| Ok(ListChecks(name.into()))
         ]
     )
 }
@@ -58,7 +58,7 @@ async fn dealings(api: Api, ShowDealings { name }: ShowDealings) -> Reply<Dealin
 
 /// Returns the company's offers that the customer `name` has chosen, the latest choice first.
 async fn load_chosen_offers(api: &Api, name: String) -> Reply<Vec<ChosenOfferJson>> {
-    let person = api.output(command::Peer { name }).await?.id;
+    let person = api.output(command::Peer { name: name.into() }).await?.id;
     let page = Page {
         limit: OFFERS_READ,
         after: None,
@@ -100,7 +100,9 @@ async fn read_lent(api: Api, request: ReadLent) -> Reply<ReadLentJson> {
     } else {
         Usage::Counted { reason }
     };
-    read_lent_values(&api, request.name, purposes, request.grant, usage).await
+    let name = request.name.into();
+    let person = api.output(command::Peer { name }).await?.id;
+    read_lent_values(&api, person, purposes, request.grant, usage).await
 }
 
 /// The use of values that a screen shows, on the current day of this computer's time zone. With
@@ -126,7 +128,9 @@ async fn pass_on(api: Api, request: PassOn) -> Reply<ReadLentJson> {
         to: request.to,
         reason: request.reason,
     };
-    read_lent_values(&api, request.name, purposes, request.grant, usage).await
+    let name = request.name.into();
+    let person = api.output(command::Peer { name }).await?.id;
+    read_lent_values(&api, person, purposes, request.grant, usage).await
 }
 
 /// Reads what the customer `name` lends for these purposes, or for any if there are none. With
@@ -135,12 +139,11 @@ async fn pass_on(api: Api, request: PassOn) -> Reply<ReadLentJson> {
 /// values were left out.
 pub async fn read_lent_values(
     api: &Api,
-    name: String,
+    person: RelationshipId,
     purposes: Option<Vec<Purpose>>,
     grant: Option<String>,
     usage: Usage,
 ) -> Reply<ReadLentJson> {
-    let person = api.output(command::Peer { name }).await?.id;
     let read = api
         .output(command::ReadPerson {
             person,

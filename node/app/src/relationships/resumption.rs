@@ -26,7 +26,11 @@ async fn resume_loans(api: Api, request: ResumeLoans) -> Reply<ResumptionJson> {
             continue;
         }
 
-        let view = api.output(command::Peer { name: peer.clone() }).await?;
+        let view = api
+            .output(command::Peer {
+                name: peer.clone().into(),
+            })
+            .await?;
         if view.state == PeerState::Restored {
             api.output(command::Resume { peer }).await?;
         }

@@ -17,7 +17,7 @@ pub fn routes() -> Routes {
             accept_backup,
             decline_backup,
             revoke_peer = |request: RevokePeer| Ok(command::RevokePeer {
-                peer: request.name,
+                peer: request.name.into(),
                 selectors: parse_selectors(&request.selectors)?
             })
         ]
@@ -30,11 +30,15 @@ pub fn routes() -> Routes {
 /// answer also names the third parties that these grants listed as recipients.
 async fn forget(api: Api, ForgetPeer { name }: ForgetPeer) -> Reply<ForgottenJson> {
     // Nothing may prevent the relationship from ending, so a failure to list its grants is ignored.
-    let grants = crate::peers::load_given_grants(&api, Some(name.clone())).await;
+    let grants = crate::peers::load_given_grants(&api, Some(name.as_str().into())).await;
     let grants: Vec<GrantJson> = convert_all(grants.unwrap_or_default());
     let recipients = RecipientJson::merge_all(grants.iter().flat_map(|grant| &grant.recipients));
 
-    let (revoked, deliveries) = api.run(command::Forget { peer: name.clone() }).await?;
+    let (revoked, deliveries) = api
+        .run(command::Forget {
+            peer: name.clone().into(),
+        })
+        .await?;
     Ok(ForgottenJson {
         peer: name,
         revoked,

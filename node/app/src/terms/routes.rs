@@ -120,7 +120,7 @@ async fn propose_terms(api: Api, request: ProposeTerms) -> Reply<ProposalJson> {
     let until = parse_optional_timestamp(&request.until)?;
     let peer = resolve_petname(&api, request.who).await?;
     let propose = terms::Propose {
-        peer,
+        peer: peer.into(),
         terms: request.terms,
         until,
     };
@@ -189,7 +189,7 @@ async fn answer_proposal(api: Api, request: AnswerProposal) -> Reply<ProposalJso
 /// if the peer did not ask for it. Nothing is proposed.
 async fn terms_for_loan(api: Api, request: ShowLoanTerms) -> Reply<TermsChoiceJson> {
     let loan = PlannedGrant::Unasked {
-        peer: request.name,
+        peer: request.name.into(),
         purpose: require_purpose(&request.purpose)?,
     };
     let choose = ChooseTerms {

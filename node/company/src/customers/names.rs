@@ -79,7 +79,7 @@ fn choose_purpose(view: &PersonView, wanted: &[Selector]) -> Option<Purpose> {
 }
 
 async fn show_label(api: Api, ShowLabel { name, grant }: ShowLabel) -> Reply<AddressLabelJson> {
-    let person = api.output(command::Peer { name }).await?.id;
+    let person = api.output(command::Peer { name: name.into() }).await?.id;
     let loans = command::ReadPerson {
         person,
         purposes: None,
@@ -99,7 +99,7 @@ async fn show_label(api: Api, ShowLabel { name, grant }: ShowLabel) -> Reply<Add
     let purposes = Some(vec![purpose.clone()]);
     Ok(AddressLabelJson {
         purpose: Some(purpose.to_string()),
-        lent: read_lent_values(&api, person.to_full_string(), purposes, grant, usage).await?,
+        lent: read_lent_values(&api, person, purposes, grant, usage).await?,
     })
 }
 

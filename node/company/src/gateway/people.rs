@@ -96,9 +96,7 @@ pub async fn read_person(
 
     let age_scope = Scope::Read(parse_purpose("AgeVerification")?);
     let checked = if caller.key.scopes.contains(&age_scope) {
-        Some(convert_all(
-            api.output(ListChecks(view.id.to_full_string())).await?,
-        ))
+        Some(convert_all(api.output(ListChecks(view.id.into())).await?))
     } else {
         None
     };
@@ -162,8 +160,8 @@ pub async fn passed(
 
 /// Sets a customer's number.
 pub async fn set_customer(api: Api, request: GatewaySetCustomer) -> Reply<ChangedPersonJson> {
-    let peer = find_customer(&api, request.person).await?.to_full_string();
-    let id = renumber(&api, peer, Label::Customer(request.customer)).await?;
+    let customer = find_customer(&api, request.person).await?;
+    let id = renumber(&api, customer.into(), Label::Customer(request.customer)).await?;
 
     let view = read_one_customer(&api, id, Vec::new(), None, Usage::NoValues).await?;
     Ok(ChangedPersonJson {
@@ -191,7 +189,7 @@ pub async fn used(api: Api, caller: Caller, request: GatewayUsed) -> Reply<Given
     let id = find_customer(&api, request.person).await?;
     let ((), deliveries) = api
         .run(command::ReportUse {
-            peer: id.to_full_string(),
+            peer: id.into(),
             paths,
             purpose,
             grant: request.grant,

@@ -1,10 +1,8 @@
 //! The gateway's calls that read and write the messages of one customer.
 
-use allod_api::{
-    GatewayListMessages, GatewaySendMessage, MessageJson, MessagesJson, SendMessage, ShowThread,
-};
+use allod_api::{GatewayListMessages, GatewaySendMessage, MessageJson, MessagesJson};
 use allod_app::{
-    server::{Api, Reply},
+    server::{Api, Reply, parse_page},
     threads,
 };
 
@@ -12,18 +10,13 @@ use super::caller::find_customer;
 
 /// Lists a page of the messages with one customer.
 pub async fn list_messages(api: Api, request: GatewayListMessages) -> Reply<MessagesJson> {
-    let name = find_customer(&api, request.person).await?.to_full_string();
-    let thread = ShowThread {
-        name,
-        limit: request.limit,
-        after: request.after,
-    };
-    threads::show_thread(api, thread).await
+    let customer = find_customer(&api, request.person).await?;
+    let page = parse_page(request.limit, request.after)?;
+    threads::read_messages(&api, customer.into(), page).await
 }
 
 /// Sends a message to one customer.
 pub async fn send_message(api: Api, request: GatewaySendMessage) -> Reply<MessageJson> {
-    let name = find_customer(&api, request.person).await?.to_full_string();
-    let text = request.text;
-    threads::send_message(api, SendMessage { name, text }).await
+    let customer = find_customer(&api, request.person).await?;
+    threads::write_message(&api, customer.into(), request.text).await
 }

@@ -87,7 +87,7 @@ async fn claim(api: &Api, id: InvitationId, name: String) -> Reply<()> {
         return Ok(());
     }
 
-    let peer = api.output(command::Peer { name }).await?;
+    let peer = api.output(command::Peer { name: name.into() }).await?;
     let claim = ClaimPairing {
         id: id.to_full_string(),
         person: peer.id.to_full_string(),

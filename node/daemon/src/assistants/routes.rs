@@ -199,7 +199,10 @@ async fn agent_add(
 /// Disconnects an assistant, and removes its socket and the summaries that nobody else needs.
 async fn agent_remove(api: Api, RemoveAgent { name }: RemoveAgent) -> Reply<DoneJson> {
     let agent = find_agent(&api, &name).await?;
-    api.run(command::Forget { peer: agent.id }).await?;
+    api.run(command::Forget {
+        peer: agent.id.into(),
+    })
+    .await?;
 
     sockets::update(&api)?;
     super::summary::remove_unused(api).await;

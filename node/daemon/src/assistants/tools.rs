@@ -175,7 +175,7 @@ impl Caller {
 
         let paths = parse_field_paths(&ask.fields)?;
         let lending = Lending {
-            peer: PERSON.to_owned(),
+            peer: PERSON.into(),
             selectors: paths.iter().cloned().map(Selector::Field).collect(),
             purpose: Purpose::parse(ask.purpose.as_deref().unwrap_or("service"))
                 .map_err(|_| BAD_ARGUMENTS)?,

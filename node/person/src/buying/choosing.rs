@@ -91,7 +91,7 @@ async fn find_offer(
     };
     OfferId::parse_prefix(id_prefix).ok_or_else(not_found)?;
     let quote_requests = match quote_request_id {
-        Some(id) => vec![api.output(ShowQuoteRequest(id)).await?],
+        Some(id) => vec![api.output(ShowQuoteRequest(id.into())).await?],
         None => api.output(quote_requests::ListQuoteRequests).await?,
     };
 
@@ -625,7 +625,7 @@ async fn wait_for_outcome(api: &Api, id: QuoteRequestId, deadline: Instant) -> R
     market_sync::run_quote_request_jobs(api, id, deadline).await?;
 
     let quote_request = loop {
-        let quote_request = api.output(ShowQuoteRequest(id.to_full_string())).await?;
+        let quote_request = api.output(ShowQuoteRequest(id.into())).await?;
         let is_waiting = quote_request
             .deal
             .as_ref()

@@ -124,7 +124,7 @@ pub async fn fetch_offers(
     }
 
     let stored_offers = api
-        .output(ListQuoteRequestOffers(quote_request.id.to_full_string()))
+        .output(ListQuoteRequestOffers(quote_request.id.into()))
         .await?;
     let mut offers: Vec<_> = stored_offers
         .into_iter()

@@ -75,7 +75,7 @@ async fn compute_disclosed_answers(api: &Api, paths: &[String]) -> Reply<Monthly
 /// Runs all local checks for sending the quote request `id`, and describes what would be sent.
 /// Nothing is sent or stored.
 pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<QuoteRequestPreview> {
-    let quote_request = api.output(ShowQuoteRequest(id)).await?;
+    let quote_request = api.output(ShowQuoteRequest(id.into())).await?;
     let answers = compute_disclosed_answers(api, &request.tell).await?;
     let company = match &request.who {
         Some(name) => Some(lookup::find_company(api, name).await?.who),
@@ -83,7 +83,7 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<Quot
     };
 
     let draft_for = |peer| DraftNeed {
-        quote_request: quote_request.id.to_full_string(),
+        quote_request: quote_request.id.into(),
         peer,
         tells: answers.values.clone(),
         says: request.say.clone().unwrap_or_default(),
@@ -257,7 +257,7 @@ pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<Quot
         .filter_map(|relay| RelayUrl::parse(&relay.relay))
         .collect();
     let command = PublishQuoteRequest {
-        quote_request: quote_request.id.to_full_string(),
+        quote_request: quote_request.id.into(),
         tells: need.tells,
         says: need.says,
         relays,
@@ -268,7 +268,7 @@ pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<Quot
     market_sync::run_quote_request_jobs(api, quote_request.id, deadline).await?;
 
     let quote_request = api
-        .output(ShowQuoteRequest(quote_request.id.to_full_string()))
+        .output(ShowQuoteRequest(quote_request.id.into()))
         .await?;
     if let Some(refusal) = refusal_if_all_relays_refused(api, &quote_request) {
         market_sync::unpublish(api, quote_request.id, deadline).await?;
@@ -317,7 +317,7 @@ pub async fn send_quote_request(
     } = require_unchanged_preview(&api, id, &request).await?;
     let deliveries = if let Some(peer) = peer {
         let command = SendQuoteRequestTask {
-            quote_request: quote_request.id.to_full_string(),
+            quote_request: quote_request.id.into(),
             peer,
             tells: need.tells,
             says: need.says,

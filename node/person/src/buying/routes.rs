@@ -143,7 +143,7 @@ async fn show_quote_request(
     api: Api,
     ShowQuoteRequest { id }: ShowQuoteRequest,
 ) -> Reply<QuoteRequestJson> {
-    let quote_request = api.output(ShowQuoteRequestTask(id)).await?;
+    let quote_request = api.output(ShowQuoteRequestTask(id.into())).await?;
     views::describe_quote_request(&api, quote_request).await
 }
 
@@ -151,7 +151,9 @@ async fn close_quote_request(
     api: Api,
     CloseQuoteRequest { id }: CloseQuoteRequest,
 ) -> Reply<QuoteRequestJson> {
-    let quote_request = api.output(quote_requests::CloseQuoteRequest(id)).await?;
+    let quote_request = api
+        .output(quote_requests::CloseQuoteRequest(id.into()))
+        .await?;
     market_sync::run_quote_request_jobs(&api, quote_request.id, Instant::now() + WAIT_MAX).await?;
     views::describe_quote_request(&api, quote_request).await
 }
@@ -190,7 +192,7 @@ async fn compare_offers(
     } else {
         FetchMode::ContactRelays
     };
-    let quote_request = api.output(ShowQuoteRequestTask(id)).await?;
+    let quote_request = api.output(ShowQuoteRequestTask(id.into())).await?;
     let (fetched, ranker) = tokio::try_join!(
         fetch_offers(&api, &quote_request, mode),
         Ranker::load(&api, &quote_request)
@@ -217,7 +219,7 @@ async fn compare_offers(
 
     // Contacting the relays may have changed the quote request.
     let quote_request = api
-        .output(ShowQuoteRequestTask(quote_request.id.to_full_string()))
+        .output(ShowQuoteRequestTask(quote_request.id.into()))
         .await?;
     Ok(ComparisonJson {
         items: ranking.items,
@@ -233,7 +235,7 @@ async fn compare_offers(
 
 /// Adds an offer that the user typed in, either as one price or as an offer file.
 async fn type_offer(api: Api, request: TypeOffer) -> Reply<OfferIdJson> {
-    let quote_request = api.output(ShowQuoteRequestTask(request.id)).await?;
+    let quote_request = api.output(ShowQuoteRequestTask(request.id.into())).await?;
     let from = request.from.trim().to_owned();
     if from.is_empty() {
         let failure = bad_parameter("from", "is missing");
@@ -259,7 +261,7 @@ async fn type_offer(api: Api, request: TypeOffer) -> Reply<OfferIdJson> {
     };
 
     let command = AddOffer {
-        quote_request: quote_request.id.to_full_string(),
+        quote_request: quote_request.id.into(),
         from,
         offer,
         is_current: request.current,
@@ -338,7 +340,7 @@ async fn set_followed_categories(
     categories: Vec<Category>,
 ) -> Reply<FollowedJson> {
     let name = lookup::resolve_petname(api, name).await?;
-    let peer = api.output(command::Peer { name }).await?.peer;
+    let peer = api.output(command::Peer { name: name.into() }).await?.peer;
 
     let command = Follow {
         peer: peer.clone(),

@@ -132,7 +132,7 @@ impl Switches {
         };
 
         for view in api
-            .output(ListQuoteRequestOffers(quote_request.id.to_full_string()))
+            .output(ListQuoteRequestOffers(quote_request.id.into()))
             .await?
         {
             if view.id == id
@@ -213,7 +213,7 @@ async fn find_current_company(
     quote_request: &QuoteRequestView,
 ) -> Reply<Option<CurrentCompany>> {
     for view in api
-        .output(ListQuoteRequestOffers(quote_request.id.to_full_string()))
+        .output(ListQuoteRequestOffers(quote_request.id.into()))
         .await?
     {
         if let Origin::Typed {
@@ -367,7 +367,7 @@ pub async fn begin_switch(
         }
 
         if typed_offer.is_some() {
-            quote_requests::CloseQuoteRequest(id.to_full_string()).run(tx)?;
+            quote_requests::CloseQuoteRequest(id.into()).run(tx)?;
         }
 
         // The switches of quote requests that the engine has dropped are removed on the way.
@@ -393,7 +393,7 @@ pub async fn update_switch(api: &Api, request: NoteSwitch) -> Reply<QuoteRequest
         stage,
         replaces,
     } = request;
-    let quote_request = api.output(ShowQuoteRequest(id)).await?;
+    let quote_request = api.output(ShowQuoteRequest(id.into())).await?;
     if api
         .load_row::<Switches>()
         .await?
@@ -526,7 +526,7 @@ async fn find_chosen_offer(
 ) -> Reply<Option<OfferView>> {
     if let Some(id) = switch.typed {
         let offers = api
-            .output(ListQuoteRequestOffers(quote_request.id.to_full_string()))
+            .output(ListQuoteRequestOffers(quote_request.id.into()))
             .await?;
         return Ok(offers.into_iter().find(|view| view.id == id));
     }
@@ -540,7 +540,7 @@ async fn find_chosen_offer(
 /// The `c-` id of the seller that was chosen for a quote request, if it is connected.
 async fn find_seller_id(api: &Api, quote_request: &QuoteRequestView) -> Option<String> {
     let name = quote_request.deal.as_ref()?.peer.clone()?;
-    let peer = api.output(command::Peer { name }).await.ok()?;
+    let peer = api.output(command::Peer { name: name.into() }).await.ok()?;
     Some(peer.id.to_full_string())
 }
 

@@ -199,7 +199,7 @@ async fn load_grants(api: &Api, entries: &[&CompanyEntry]) -> Reply<Vec<GrantVie
     let peers = entries.iter().flat_map(|entry| &entry.peers).collect_vec();
     match peers[..] {
         [] => Ok(Vec::new()),
-        [peer] => load_given_grants(api, Some(peer.peer.clone())).await,
+        [peer] => load_given_grants(api, Some(peer.id.into())).await,
         _ => peer_cache::load_grants(api, &*books(api).await?).await,
     }
 }

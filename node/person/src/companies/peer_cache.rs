@@ -90,12 +90,7 @@ impl PeerCache {
     /// Reloads one relationship with its grants, or drops it if it no longer exists.
     async fn reload_peer(&mut self, api: &Api, id: RelationshipId) -> Reply<()> {
         self.sorted = None;
-        let Some(peer) = api
-            .find(command::Peer {
-                name: id.to_full_string(),
-            })
-            .await?
-        else {
+        let Some(peer) = api.find(command::Peer { name: id.into() }).await? else {
             if let Some(grants) = &mut self.grants {
                 grants.remove(&id);
             }
@@ -104,7 +99,7 @@ impl PeerCache {
         };
 
         if let Some(grants) = &mut self.grants {
-            grants.insert(id, load_given_grants(api, Some(id.to_full_string())).await?);
+            grants.insert(id, load_given_grants(api, Some(id.into())).await?);
         }
         self.peers.insert(id, peer);
         Ok(())

@@ -293,9 +293,7 @@ impl Register {
         let mut sources = RegisterSources::load_without_peers(api).await?;
 
         // If there are only peers, the engine finds the one that is meant without reading all.
-        let get_peer = command::Peer {
-            name: who.to_owned(),
-        };
+        let get_peer = command::Peer { name: who.into() };
         if sources.is_empty()
             && let Ok(peer) = api.output(get_peer).await
         {

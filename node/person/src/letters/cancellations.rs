@@ -286,7 +286,7 @@ impl Cancellation {
 
         // A peer chooses its own name, so only a merge in the register ties it to payments.
         let name = request.who.clone();
-        let peer = api.output(command::Peer { name }).await.ok()?;
+        let peer = api.output(command::Peer { name: name.into() }).await.ok()?;
         let (who, company_ids) = lookup::find_name_and_ids(api, &peer.id.to_full_string())
             .await
             .ok()?;

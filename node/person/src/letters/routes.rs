@@ -549,7 +549,7 @@ async fn proceeding_from_allod_request(
     lang: Lang,
 ) -> Reply<Proceeding> {
     let name = request.who.clone();
-    let peer = api.output(command::Peer { name }).await?;
+    let peer = api.output(command::Peer { name: name.into() }).await?;
     let Parties {
         sender, company, ..
     } = Parties::load(api, &peer.id.to_full_string()).await?;

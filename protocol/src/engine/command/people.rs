@@ -10,6 +10,7 @@ use crate::{
         audit::{ActorKind, AuditAction, AuditLine},
         id::{GrantId, RelationshipId},
         limits::{NAME_MAX_BYTES, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES},
+        lookup::PeerLookup,
         path::{FieldPath, Selector},
         postal,
         purpose::Purpose,
@@ -111,7 +112,7 @@ impl EngineState {
     pub(super) fn report_use(
         &mut self,
         tx: &mut Tx<'_>,
-        peer: &str,
+        peer: &PeerLookup,
         paths: &[FieldPath],
         purpose: &Purpose,
         grant: Option<&str>,
@@ -125,7 +126,7 @@ impl EngineState {
             .into());
         }
 
-        let peer = Relationship::resolve(tx, peer)?;
+        let peer = Relationship::look_up(tx, peer)?;
         let mut uses = UseCounter::default();
         let peer_time = self.sessions.peer_time(peer.id, tx.now.running);
         let mut only = None;

@@ -12,7 +12,10 @@ use crate::{
         pending_replies::{PendingDelivery, PostStage, RecallProgress},
     },
     exchanges::check_ins::receipt::OwnCheckIn,
-    model::{limits::SELECTORS_MAX, path::Selector, postal, refusal::Refusal, time::Timestamp},
+    model::{
+        limits::SELECTORS_MAX, lookup::PeerLookup, path::Selector, postal, refusal::Refusal,
+        time::Timestamp,
+    },
     peer::{backlog::Backlog, case::Case, log, relationship::Relationship, subject},
     sharing::{
         delivery, give_back,
@@ -158,7 +161,7 @@ impl EngineState {
         &mut self,
         tx: &mut Tx<'_>,
         ticket: Ticket,
-        peer: &str,
+        peer: &PeerLookup,
         selectors: &[Selector],
     ) -> StepResult<()> {
         if selectors.len() > SELECTORS_MAX {
@@ -167,7 +170,7 @@ impl EngineState {
             }
             .into());
         }
-        let relationship = Relationship::resolve(tx, peer)?;
+        let relationship = Relationship::look_up(tx, peer)?;
         let scope = RevocationScope::load(tx, &relationship, selectors)?;
         let selectors = scope.named.as_slice();
 
@@ -218,7 +221,7 @@ impl EngineState {
             let columns = columns_covering(tx, &relationship, &[Selector::clone(selector)])?;
             if let Some(column) = columns.first() {
                 return Err(Refusal::LentInColumn {
-                    peer: peer.to_owned(),
+                    peer: peer.to_string(),
                     selector: selector.to_string(),
                     column: column.to_string(),
                 }
@@ -226,12 +229,12 @@ impl EngineState {
             }
             if may_lack_grants {
                 return Err(Refusal::LoansUnlisted {
-                    peer: peer.to_owned(),
+                    peer: peer.to_string(),
                 }
                 .into());
             }
             return Err(Refusal::NothingLent {
-                peer: peer.to_owned(),
+                peer: peer.to_string(),
                 selector: selector.to_string(),
             }
             .into());
@@ -242,7 +245,7 @@ impl EngineState {
         let knows_all_grants = !may_lack_grants && self.sessions.is_connected(relationship.id);
         if revoked.is_empty() && (knows_all_grants || !is_sweep_queued) {
             return Err(Refusal::NothingLent {
-                peer: peer.to_owned(),
+                peer: peer.to_string(),
                 selector: String::new(),
             }
             .into());
@@ -394,9 +397,9 @@ impl EngineState {
         &mut self,
         tx: &mut Tx<'_>,
         ticket: Ticket,
-        peer: &str,
+        peer: &PeerLookup,
     ) -> StepResult<()> {
-        let mut relationship = Relationship::resolve(tx, peer)?;
+        let mut relationship = Relationship::look_up(tx, peer)?;
 
         if relationship.state == PeerState::Pending {
             if let Some((link, request)) =
@@ -416,7 +419,7 @@ impl EngineState {
 
         if relationship.state == PeerState::Closed {
             return Err(Refusal::PeerClosed {
-                peer: peer.to_owned(),
+                peer: peer.to_string(),
             }
             .into());
         }

@@ -441,7 +441,7 @@ fn a_head_goes_on_being_renewed_when_the_newer_of_two_lines_breaks() {
     ));
 
     let lending = Lending {
-        peer: peer.name().to_owned(),
+        peer: peer.name().into(),
         selectors: vec![CITY.parse().unwrap()],
         purpose: Purpose::parse("delivery").unwrap(),
         until: None,
@@ -604,7 +604,7 @@ fn use_that_was_held_back_is_told_before_its_lender_is_forgotten() {
     assert!(told(&mut ours) < times);
 
     ours.does(command::Forget {
-        peer: peer.name().to_owned(),
+        peer: peer.name().into(),
     })
     .unwrap();
     assert_eq!(told(&mut ours), times);
@@ -615,7 +615,7 @@ fn a_value_that_is_not_fetched_in_time_does_not_leave_although_nobody_looked_at_
     let (mut ours, mut peer) = one(PeerState::Paired);
     sets(&mut ours, CITY, "Paris");
     let lending = Lending {
-        peer: peer.name().to_owned(),
+        peer: peer.name().into(),
         selectors: vec![CITY.parse().unwrap()],
         purpose: Purpose::parse("delivery").unwrap(),
         until: Some(ours.sees(|tx| tx.wall().after(Duration::from_secs(3_600)))),
@@ -656,7 +656,7 @@ fn rests(ours: &mut Ours) -> Duration {
 
 fn lends_for_a_minute(ours: &mut Ours, peer: &Peer) -> GrantId {
     let lending = Lending {
-        peer: peer.name().to_owned(),
+        peer: peer.name().into(),
         selectors: vec![CITY.parse().unwrap()],
         purpose: Purpose::parse("delivery").unwrap(),
         until: Some(ours.sees(|tx| tx.wall().after(Duration::from_secs(60)))),

@@ -200,12 +200,7 @@ fn what_ended_while_it_was_unreadable_leaves_no_keys_and_does_not_come_back() {
         lends_on_condition(&mut ours, &mut peer);
         match &end {
             Some(end) => drop(peer.claims(&mut ours, end, None).unwrap()),
-            None => drop(
-                ours.does(command::Forget {
-                    peer: "one".to_owned(),
-                })
-                .unwrap(),
-            ),
+            None => drop(ours.does(command::Forget { peer: "one".into() }).unwrap()),
         }
         assert!(ours.sees(|tx| {
             tx.scan_raw(&Key::table(Table::BacklogPayloads), None, 1)
@@ -291,10 +286,7 @@ fn a_flood_of_unreadable_entries_fills_neither_the_backlog_nor_our_log() {
 #[test]
 fn notices_reach_the_person_also_after_the_end() {
     let (mut ours, mut peer) = one(PeerState::Paired);
-    ours.does(command::Forget {
-        peer: "one".to_owned(),
-    })
-    .unwrap();
+    ours.does(command::Forget { peer: "one".into() }).unwrap();
     let breach = Notice::Breach {
         touched: Vec::new(),
         since: None,

@@ -185,10 +185,7 @@ fn what_nobody_confirmed_leaves_no_link_behind() {
     let (mut ours, mut peers) = Ours::with(Side::Inviter, &["one"], PeerState::Pending);
     says_a_word(&mut ours, &mut peers[0]);
     assert_eq!(ours.lines.len(), 1);
-    ours.does(command::Forget {
-        peer: "one".to_owned(),
-    })
-    .unwrap();
+    ours.does(command::Forget { peer: "one".into() }).unwrap();
     assert!(ours.lines.is_empty());
 }
 

@@ -101,7 +101,7 @@ fn ask_for_recipients(tx: &mut Tx<'_>, peer: &Relationship, offer: &Offer) -> St
     let mode = Mode::default_for(&selectors);
     let purpose = offer.purpose.clone();
     let lending = Lending {
-        peer: peer.petname.clone(),
+        peer: peer.id.into(),
         selectors,
         purpose,
         until,

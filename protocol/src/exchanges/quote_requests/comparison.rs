@@ -12,6 +12,7 @@ use crate::{
         codec::Coded,
         id::RelationshipId,
         limits::LABEL_MAX_BYTES,
+        lookup::Lookup,
         purpose::Purpose,
         refusal::Refusal,
         relay::{OfferId, QuoteRequestId, RelayUrl, truncate_hash},
@@ -383,16 +384,16 @@ pub(super) fn offer_views(
     Ok(views)
 }
 
-/// Lists the offers for the quote request whose id begins like this, in no order. Expired quotes
-/// are among them, and the standing offers of boards are not.
+/// Lists the offers for a quote request, in no order. Expired quotes are among them, and the
+/// standing offers of boards are not.
 #[derive(Debug)]
-pub struct ListQuoteRequestOffers(pub String);
+pub struct ListQuoteRequestOffers(pub Lookup<QuoteRequestId>);
 
 impl Task for ListQuoteRequestOffers {
     type Output = Vec<OfferView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<OfferView>> {
-        let quote_request = QuoteRequestRow::find_by_prefix(tx, &self.0)?;
+        let quote_request = QuoteRequestRow::look_up(tx, &self.0)?;
         offer_views(tx, Some(&quote_request), gather_offers(tx, &quote_request)?)
     }
 }
@@ -400,8 +401,8 @@ impl Task for ListQuoteRequestOffers {
 /// Types an offer in. It gets the quote request's category.
 #[derive(Debug)]
 pub struct AddOffer {
-    /// A prefix of the quote request's id.
-    pub quote_request: String,
+    /// The quote request.
+    pub quote_request: Lookup<QuoteRequestId>,
     /// The seller's name.
     pub from: String,
     /// What is offered.

@@ -364,7 +364,7 @@ impl Deal {
     ) -> StepResult<Option<Proposal>> {
         let choose = ChooseTerms {
             grant: PlannedGrant::Unasked {
-                peer: peer.id.to_full_string(),
+                peer: peer.id.into(),
                 purpose: self.offer.offer.purpose.clone(),
             },
             named: Some(self.terms.clone()),
@@ -383,7 +383,7 @@ impl Deal {
             }
             TermsStatus::Proposed(_) | TermsStatus::Unsent { .. } => {
                 let propose = Propose {
-                    peer: peer.id.to_full_string(),
+                    peer: peer.id.into(),
                     terms: choice.preferred.name,
                     until: None,
                 };

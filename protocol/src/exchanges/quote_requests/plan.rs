@@ -59,7 +59,7 @@ pub(super) fn plan_choice(
         terms,
         avoided_relays: shunned,
     } = choice;
-    let quote_request = QuoteRequestRow::find_open(tx, &quote_request.to_full_string())?;
+    let quote_request = QuoteRequestRow::find_open(tx, &quote_request.into())?;
     let held = find_picked_offer(tx, &quote_request, offer)?;
     let id = held.id.to_string();
     let offer = &held.offer;
@@ -106,7 +106,7 @@ pub(super) fn plan_choice(
         // As for any grant, what the two have signed comes before the built-in terms.
         let choose = ChooseTerms {
             grant: PlannedGrant::Unasked {
-                peer: peer.id.to_full_string(),
+                peer: peer.id.into(),
                 purpose: offer.purpose.clone(),
             },
             named: None,

@@ -11,6 +11,7 @@ use super::{
 use crate::{
     model::{
         limits::{LABEL_MAX_BYTES, QUOTES_PER_SELLER_MAX},
+        lookup::Lookup,
         refusal::Refusal,
         relay::{
             Board, BoardKind, ComputedAnswer, MailboxAddress, MailboxName, MailboxSecret, NamedBy,
@@ -40,8 +41,8 @@ const QUOTES_MAX: usize = 100;
 /// nothing.
 #[derive(Debug)]
 pub struct PublishQuoteRequest {
-    /// A prefix of the quote request's id.
-    pub quote_request: String,
+    /// The quote request.
+    pub quote_request: Lookup<QuoteRequestId>,
     /// The computed answers to reveal, with their values.
     pub tells: Vec<(ComputedAnswer, Scalar)>,
     /// The user's public description of the quote request.

@@ -13,6 +13,7 @@ use crate::{
         limits::{
             QUOTE_REQUEST_ANSWERS_MAX, QUOTE_REQUEST_LIFETIME_MAX, QUOTE_REQUEST_SENTENCE_MAX_BYTES,
         },
+        lookup::Lookup,
         path::{FieldPath, RecordPath},
         refusal::Refusal,
         relay::{Area, Category, ComputedAnswer, OfferId, Proxy, QuoteRequestId, RelayUrl},
@@ -251,10 +252,22 @@ impl QuoteRequestRow {
         Ok(quote_request)
     }
 
-    /// Like [`Self::find_by_prefix`], but refuses a quote request that has ended or whose choice
+    /// Finds a quote request by its id or by a prefix of it, and refuses if there is none.
+    pub(super) fn look_up(tx: &Tx<'_>, wanted: &Lookup<QuoteRequestId>) -> StepResult<Self> {
+        match wanted {
+            Lookup::Id(id) => Self::find(tx, *id)?.ok_or_else(|| {
+                let id = id.to_string();
+                let verb = LIST_COMMAND.to_owned();
+                Refusal::NoSuchCase { id, verb }.into()
+            }),
+            Lookup::Text(id_prefix) => Self::find_by_prefix(tx, id_prefix),
+        }
+    }
+
+    /// Like [`Self::look_up`], but refuses a quote request that has ended or whose choice
     /// waits.
-    pub(super) fn find_open(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {
-        let quote_request = Self::find_by_prefix(tx, id_prefix)?;
+    pub(super) fn find_open(tx: &Tx<'_>, wanted: &Lookup<QuoteRequestId>) -> StepResult<Self> {
+        let quote_request = Self::look_up(tx, wanted)?;
         let id = quote_request.id.to_string();
         if quote_request.has_waiting_choice() {
             return Err(Refusal::ChoiceWaits { id }.into());

@@ -9,9 +9,10 @@ use super::{
 use crate::{
     exchanges::offers::{Following, PeerQuoteRequest, QuoteRequestSent},
     model::{
+        lookup::Lookup,
         purpose::Purpose,
         refusal::Refusal,
-        relay::{Category, ComputedAnswer},
+        relay::{Category, ComputedAnswer, QuoteRequestId},
         value::Scalar,
     },
     peer::{capabilities::peer_reads, case::Case, relationship::Relationship, subject},
@@ -40,8 +41,8 @@ fn find_company(tx: &Tx<'_>, name: &str) -> StepResult<Relationship> {
 /// nothing.
 #[derive(Debug)]
 pub struct DraftNeed {
-    /// A prefix of the quote request's id.
-    pub quote_request: String,
+    /// The quote request.
+    pub quote_request: Lookup<QuoteRequestId>,
     /// The company's petname. `None` for markets.
     pub peer: Option<String>,
     /// The computed answers to reveal, with their values.
@@ -70,8 +71,8 @@ impl Task for DraftNeed {
 /// status says whether it has arrived.
 #[derive(Debug)]
 pub struct SendQuoteRequest {
-    /// A prefix of the quote request's id.
-    pub quote_request: String,
+    /// The quote request.
+    pub quote_request: Lookup<QuoteRequestId>,
     /// The company's petname.
     pub peer: String,
     /// The computed answers to reveal, with their values.

@@ -9,6 +9,7 @@ use crate::{
         audit::AuditAction,
         id::{LogId, RelationshipId},
         limits::{MESSAGES_SENT_A_DAY, MESSAGES_WAITING_MAX, TEXT_MAX_BYTES},
+        lookup::PeerLookup,
         refusal::Refusal,
         time::Timestamp,
     },
@@ -33,8 +34,8 @@ const UNNOTICED_SEARCHED_MAX: usize = 1_000;
 /// Writes to one peer, which also answers what it wrote. The output is the message's number.
 #[derive(Debug)]
 pub struct WriteMessage {
-    /// The peer's petname.
-    pub peer: String,
+    /// The peer.
+    pub peer: PeerLookup,
     /// Plain text of at most [`TEXT_MAX_BYTES`], which must not be blank.
     pub text: String,
 }
@@ -43,11 +44,11 @@ impl Task for WriteMessage {
     type Output = u64;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<u64> {
-        if self.peer == EVERYBODY {
+        if self.peer.is_text(EVERYBODY) {
             return Err(Refusal::MessageToEverybody {}.into());
         }
 
-        let peer = Relationship::resolve_paired(tx, &self.peer)?;
+        let peer = Relationship::look_up_paired(tx, &self.peer)?;
         let text = self.text.trim().to_owned();
         audit::note_action(tx, peer.id, AuditAction::Wrote);
         if text.is_empty() {
@@ -139,8 +140,8 @@ pub struct ThreadPage {
 /// Reads the messages that are older than the number `before`, or else the newest.
 #[derive(Debug)]
 pub struct ShowThread {
-    /// The peer's petname.
-    pub peer: String,
+    /// The peer.
+    pub peer: PeerLookup,
     /// The number of the oldest message of the previous page.
     pub before: Option<u64>,
     /// The most messages to return.
@@ -151,7 +152,7 @@ impl Task for ShowThread {
     type Output = ThreadPage;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<ThreadPage> {
-        let peer = Relationship::resolve(tx, &self.peer)?;
+        let peer = Relationship::look_up(tx, &self.peer)?;
         let thread = Thread::load_or_default(tx, peer.id)?;
         let evidence = DeliveryEvidence::load(tx, &peer)?;
         let own_log = log::load_own(tx, &peer)?.log;

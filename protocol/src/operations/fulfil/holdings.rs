@@ -296,7 +296,7 @@ pub(super) fn load_log(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<HeldR
     }];
 
     let query = view::ListEntries {
-        peer: Some(peer.id.to_full_string()),
+        peer: Some(peer.id.into()),
         since: None,
         page: Page::ALL,
     };

@@ -152,7 +152,7 @@ fn lends(ours: &mut Ours, selector: &str, mode: Mode) {
     let selectors = vec![selector.parse().unwrap()];
     let purpose = Purpose::parse("delivery").unwrap();
     let lending = Lending {
-        peer: "shop".to_owned(),
+        peer: "shop".into(),
         selectors,
         purpose,
         until: None,

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BinaryHeap};
 
 use crate::{
     dispatch::kinds,
-    model::{id::LogId, time::Timestamp},
+    model::{id::LogId, lookup::PeerLookup, time::Timestamp},
     peer::{incarnation, log, relationship::Relationship},
     step::{
         command::{EntryView, Listing},
@@ -50,7 +50,8 @@ impl Task for ListLatestEntries {
     type Output = Listing<EntryView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let relationships = Relationship::resolve_or_all(tx, self.peer.as_deref())?;
+        let peer = self.peer.as_deref().map(PeerLookup::from);
+        let relationships = Relationship::look_up_or_all(tx, peer.as_ref())?;
         Ok(Listing {
             items: list_latest(tx, &relationships, self.skip, self.limit, usize::MAX)?,
             next: None,
@@ -72,7 +73,8 @@ impl Task for ListRecentEntries {
     type Output = Listing<EntryView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let relationships = Relationship::resolve_or_all(tx, self.peer.as_deref())?;
+        let peer = self.peer.as_deref().map(PeerLookup::from);
+        let relationships = Relationship::look_up_or_all(tx, peer.as_ref())?;
         Ok(Listing {
             items: list_latest(tx, &relationships, 0, self.limit, TAIL_BYTES)?,
             next: None,

@@ -4,7 +4,7 @@ use allod_crypto::{VerifyKey, sha256};
 
 use crate::{
     dispatch::kinds,
-    model::id::LogId,
+    model::{id::LogId, lookup::PeerLookup},
     peer::{
         incarnation, log,
         relationship::{Freeze, Relationship},
@@ -25,15 +25,15 @@ use crate::{
 /// Without `peer`, it checks all logs and the record counts.
 #[derive(Debug)]
 pub struct Verify {
-    /// The name or id of the peer whose logs to check.
-    pub peer: Option<String>,
+    /// The peer whose logs to check.
+    pub peer: Option<PeerLookup>,
 }
 
 impl Task for Verify {
     type Output = VerifiedView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let mut view = verify_logs(tx, &Relationship::resolve_or_all(tx, self.peer.as_deref())?)?;
+        let mut view = verify_logs(tx, &Relationship::look_up_or_all(tx, self.peer.as_ref())?)?;
         if self.peer.is_none() {
             verify_counts(tx, &mut view)?;
         }

@@ -44,6 +44,22 @@ fn who_calls_himself_like_a_known_peer_gets_another_name_also_with_letters_that_
 }
 
 #[test]
+fn a_typed_id_finds_its_peer_and_no_other() {
+    let (mut ours, peers) = Ours::with(Side::Inviter, &["shop"], PeerState::Paired);
+    let mut look_up =
+        |id| ours.sees(|tx| Relationship::look_up(tx, &Lookup::Id(id)).map(|found| found.petname));
+    assert_eq!(look_up(peers[0].ours).unwrap(), "shop");
+
+    let mut neighbour = *peers[0].ours.as_bytes();
+    neighbour[15] ^= 1;
+    let refused = look_up(RelationshipId::from_bytes(neighbour));
+    assert!(
+        matches!(refused, Err(StepError::Refused(Refusal::NoPeer { .. }))),
+        "{refused:?}"
+    );
+}
+
+#[test]
 fn a_peer_is_found_by_its_name_and_by_an_id_that_no_other_name_changes() {
     let (mut ours, peers) = Ours::with(Side::Inviter, &["A", "shop"], PeerState::Paired);
     let named = |ours: &mut Ours, name: &str| {

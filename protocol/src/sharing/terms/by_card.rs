@@ -87,7 +87,7 @@ pub(crate) fn propose(
     card: &Card,
 ) -> StepResult<Proposal> {
     let Some(acceptance) = find_acceptance(card, &clauses) else {
-        return super::propose(tx, &peer.petname, clauses, ask, None);
+        return super::propose(tx, &peer.petname.as_str().into(), clauses, ask, None);
     };
 
     let parties = Parties::new(peer, true);
@@ -97,7 +97,7 @@ pub(crate) fn propose(
     });
     body.steps.push(acceptance);
     if !body.is_valid(&parties) {
-        return super::propose(tx, &peer.petname, clauses, ask, None);
+        return super::propose(tx, &peer.petname.as_str().into(), clauses, ask, None);
     }
 
     // Both steps go in one entry. The company would answer the first alone with another signature.

@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 
 use super::{AgreementId, Negotiation, NegotiationState, Proposal, check_parties, propose};
 use crate::{
-    model::{id::AskId, purpose::Purpose, refusal::Refusal},
+    model::{id::AskId, lookup::PeerLookup, purpose::Purpose, refusal::Refusal},
     peer::{capabilities::peer_reads, case::Case, relationship::Relationship, subject},
     sharing::{
         agent::Agent,
@@ -265,8 +265,8 @@ pub enum PlannedGrant {
     Asked(String),
     /// The person lends without being asked.
     Unasked {
-        /// The holder's petname.
-        peer: String,
+        /// The holder.
+        peer: PeerLookup,
         /// What the grant is for.
         purpose: Purpose,
     },
@@ -298,7 +298,7 @@ impl Task for ChooseTerms {
                 (peer, ask.purpose.clone(), Some(ask))
             }
             PlannedGrant::Unasked { peer, purpose } => {
-                (Relationship::resolve(tx, &peer)?, purpose, None)
+                (Relationship::look_up(tx, &peer)?, purpose, None)
             }
         };
 
@@ -307,7 +307,7 @@ impl Task for ChooseTerms {
             let ask = ask.filter(|ask| ask.terms.is_some()).map(|ask| ask.id);
             let proposal = propose(
                 tx,
-                &peer.petname,
+                &peer.petname.as_str().into(),
                 choice.preferred.clauses.clone(),
                 ask,
                 None,

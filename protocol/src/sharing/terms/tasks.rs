@@ -4,7 +4,7 @@ use super::{
     AgreementId, LIST_COMMAND, NegotiationState, Proposal, Verb, choice, pending_index, propose,
 };
 use crate::{
-    model::{id::AskId, refusal::Refusal, time::Timestamp},
+    model::{id::AskId, lookup::PeerLookup, refusal::Refusal, time::Timestamp},
     peer::{case::Case, relationship::Relationship},
     sharing::{
         ask,
@@ -78,8 +78,8 @@ impl Proposal {
 /// Signs a set of terms and sends it to a company.
 #[derive(Debug)]
 pub struct Propose {
-    /// The company's petname.
-    pub peer: String,
+    /// The peer.
+    pub peer: PeerLookup,
     /// The name of a set of clauses.
     pub terms: String,
     /// After this time no grant begins under the agreement.
@@ -136,7 +136,13 @@ impl Reply {
             }
             Response::Counter(name) => sets::load(tx, &name)?.clauses,
         };
-        propose(tx, &peer.petname, clauses, Some(ask.id), None)
+        propose(
+            tx,
+            &peer.petname.as_str().into(),
+            clauses,
+            Some(ask.id),
+            None,
+        )
     }
 
     /// Signs and sends our answer to a proposal or a counter-offer. Refuses if the negotiation is
@@ -152,10 +158,7 @@ impl Reply {
             return Err(Refusal::OtherSidesStep { id, verb }.into());
         }
 
-        let peer = Relationship::resolve_paired(
-            tx,
-            &Relationship::load(tx, proposal.relationship)?.petname,
-        )?;
+        let peer = Relationship::load_paired(tx, proposal.relationship)?;
         let step = match self.response {
             Response::Accept => Verb::Accept,
             Response::Decline => Verb::Decline,

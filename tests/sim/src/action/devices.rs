@@ -21,12 +21,7 @@ pub fn act(actors: &mut Actors<'_>) {
     };
 
     for id in ended {
-        let done = actors.command(
-            node,
-            command::Forget {
-                peer: id.to_full_string(),
-            },
-        );
+        let done = actors.command(node, command::Forget { peer: id.into() });
         actors.model.observe_grants(actors.world, node, done.span);
     }
     let Some(Ok((devices, _))) = actors.command(node, ListDevices).answer else {

@@ -78,7 +78,7 @@ impl Actors<'_> {
         });
         let selectors = vec![selector.parse().expect("a selector")];
         let lending = Lending {
-            peer: petname,
+            peer: petname.into(),
             selectors,
             purpose: purpose(),
             until: None,

@@ -21,7 +21,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
         .into_any(),
         2 => MarkNoAnswerNeeded(peer).into_any(),
         _ => WriteMessage {
-            peer,
+            peer: peer.into(),
             text: "Your order is ready.".to_owned(),
         }
         .into_any(),

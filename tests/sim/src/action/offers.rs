@@ -74,7 +74,7 @@ fn buy(actors: &mut Actors<'_>, person: NodeId) -> Option<AnyCommand> {
     let found = output(
         actors,
         person,
-        quote_requests::ListQuoteRequestOffers(quote_request.to_full_string()),
+        quote_requests::ListQuoteRequestOffers(quote_request.into()),
     )?;
     let (_, peer) = actors.peer(person)?;
 
@@ -94,7 +94,7 @@ fn buy(actors: &mut Actors<'_>, person: NodeId) -> Option<AnyCommand> {
             }
             .into_any()
         }
-        (_, 5) => quote_requests::CloseQuoteRequest(quote_request.to_full_string()).into_any(),
+        (_, 5) => quote_requests::CloseQuoteRequest(quote_request.into()).into_any(),
         (_, 6) => quote_requests::Follow {
             peer,
             categories: Vec::new(),
@@ -106,7 +106,7 @@ fn buy(actors: &mut Actors<'_>, person: NodeId) -> Option<AnyCommand> {
         }
         .into_any(),
         _ => quote_requests::SendQuoteRequest {
-            quote_request: quote_request.to_full_string(),
+            quote_request: quote_request.into(),
             peer,
             tells: Vec::new(),
             says: "green power".to_owned(),

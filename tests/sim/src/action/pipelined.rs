@@ -62,7 +62,7 @@ impl Actors<'_> {
             [
                 set(&before.to_string(), &first).into_any(),
                 command::RevokePeer {
-                    peer: petname.clone(),
+                    peer: petname.clone().into(),
                     selectors: Vec::new(),
                 }
                 .into_any(),
@@ -157,7 +157,7 @@ impl Actors<'_> {
         });
         let selectors = vec![Selector::Field(path.clone())];
         let lending = Lending {
-            peer: petname,
+            peer: petname.into(),
             selectors,
             purpose: purpose(),
             until: None,

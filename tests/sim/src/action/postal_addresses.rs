@@ -102,7 +102,7 @@ fn lend(actors: &mut Actors<'_>, person: NodeId, record: &RecordPath) {
     actors.say(|world| format!("{} lends {peer} the address {record}", world.name(person)));
     let lines = LINES.map(|line| Selector::Field(line.path_in(&postal::home())));
     let lending = Lending {
-        peer,
+        peer: peer.into(),
         selectors: lines.to_vec(),
         purpose: purpose(),
         until: None,

@@ -249,7 +249,7 @@ impl Actors<'_> {
         });
 
         let lending = Lending {
-            peer: petname,
+            peer: petname.into(),
             selectors,
             purpose: purpose(),
             until: None,
@@ -284,7 +284,7 @@ impl Actors<'_> {
         let done = self.command(
             owner,
             command::RevokePeer {
-                peer: petname.clone(),
+                peer: petname.clone().into(),
                 selectors: Vec::new(),
             },
         );
@@ -328,7 +328,7 @@ impl Actors<'_> {
         });
 
         let lending = Lending {
-            peer: petname,
+            peer: petname.into(),
             selectors: required,
             purpose: purpose(),
             until: Some(until),
@@ -435,7 +435,9 @@ impl Actors<'_> {
         );
 
         if matches!(done.answer, Some(Ok(_))) {
-            let found = self.command(node, command::Peer { name: old }).answer;
+            let found = self
+                .command(node, command::Peer { name: old.into() })
+                .answer;
             assert!(
                 !matches!(found, Some(Ok(_))),
                 "a peer is still there under its old name"

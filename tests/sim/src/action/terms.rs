@@ -46,7 +46,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
                 return;
             };
             Propose {
-                peer,
+                peer: peer.into(),
                 terms,
                 until: None,
             }

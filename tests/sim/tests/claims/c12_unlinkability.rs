@@ -172,7 +172,7 @@ fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
             .try_run(
                 person,
                 Propose {
-                    peer,
+                    peer: peer.into(),
                     terms: TERMS.to_owned(),
                     until: None,
                 },

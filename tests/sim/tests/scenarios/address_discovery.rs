@@ -379,7 +379,7 @@ fn a_replayed_hello_does_not_hide_from_a_person_that_the_company_gave_up_her_ses
     world.run_ok(
         shop,
         command::Sync {
-            peer: Some("alice".to_owned()),
+            peer: Some("alice".into()),
         },
     );
     world.run_for(Duration::from_secs(1));

@@ -198,7 +198,7 @@ fn a_peer_can_have_so_many_open_asks_and_no_more() {
         .map(|_| world.ask(shop, alice, &["contact/me/city"], &[]))
         .collect();
     let lending = Lending {
-        peer: "alice".to_owned(),
+        peer: "alice".into(),
         selectors: vec!["contact/me/city".parse().unwrap()],
         purpose: Purpose::parse("DeliveryOfGoods").unwrap(),
         until: None,
@@ -346,7 +346,7 @@ fn an_answer_lends_on_the_terms_that_were_asked_for_and_no_others() {
                 .after(Duration::from_secs(30 * 86_400)),
         );
         let lending = Lending {
-            peer: "alice".to_owned(),
+            peer: "alice".into(),
             selectors: vec!["contact/me/city".parse().unwrap()],
             purpose: Purpose::parse("DeliveryOfGoods").unwrap(),
             until,
@@ -387,7 +387,7 @@ fn what_is_asked_for_twice_is_refused_and_never_written() {
     let (mut world, alice, shop) = with_contact(69);
     let city = || vec!["contact/me/city".parse().unwrap()];
     let lending = Lending {
-        peer: "alice".to_owned(),
+        peer: "alice".into(),
         selectors: city(),
         purpose: Purpose::parse("DeliveryOfGoods").unwrap(),
         until: None,
@@ -445,7 +445,7 @@ fn a_no_that_is_longer_than_the_other_side_reads_is_refused_and_never_written() 
 fn whoever_answers_says_until_when_whatever_was_asked_for() {
     let (mut world, alice, shop) = with_contact(70);
     let lending = Lending {
-        peer: "alice".to_owned(),
+        peer: "alice".into(),
         selectors: vec!["contact/me/city".parse().unwrap()],
         purpose: Purpose::parse("DeliveryOfGoods").unwrap(),
         until: Some(

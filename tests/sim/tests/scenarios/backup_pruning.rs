@@ -85,7 +85,7 @@ fn write(world: &mut World, node: NodeId, peer: &str, text: &str) {
     world.run_ok(
         node,
         WriteMessage {
-            peer: peer.to_owned(),
+            peer: peer.into(),
             text: text.to_owned(),
         },
     );
@@ -97,7 +97,7 @@ fn messages(world: &mut World, node: NodeId, peer: &str) -> usize {
         .run_ok(
             node,
             ShowThread {
-                peer: peer.to_owned(),
+                peer: peer.into(),
                 before: None,
                 limit: 1_000,
             },

@@ -230,12 +230,7 @@ fn pairing_survives_a_crash_at_every_boundary_or_ends_on_both_sides() {
 
             let stands = |world: &mut World, node, name: &str| {
                 world
-                    .try_run(
-                        node,
-                        command::Peer {
-                            name: name.to_owned(),
-                        },
-                    )
+                    .try_run(node, command::Peer { name: name.into() })
                     .map(|answer| format!("{answer:?}"))
                     .ok()
             };

@@ -58,12 +58,7 @@ fn tend(world: &mut World, nodes: &[NodeId]) {
     for node in nodes.repeat(2) {
         world.run_for(MINUTE);
         for ended in world.run_ok(node, SyncDevices) {
-            world.run_ok(
-                node,
-                command::Forget {
-                    peer: ended.to_full_string(),
-                },
-            );
+            world.run_ok(node, command::Forget { peer: ended.into() });
         }
     }
     world.run_for(MINUTE);

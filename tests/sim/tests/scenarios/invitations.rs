@@ -142,12 +142,7 @@ fn an_invitation_keeps_its_customer_and_its_ask_over_every_restart() {
         (Some("SD-BASE-DP"), true)
     );
     let shown = world.pairing(shop, id, PairingStage::Waiting);
-    let numbered = world.run_ok(
-        shop,
-        command::Peer {
-            name: "K-7".to_owned(),
-        },
-    );
+    let numbered = world.run_ok(shop, command::Peer { name: "K-7".into() });
     assert_eq!(
         (shown.stage, shown.person),
         (PairingStage::Paired, Some(numbered.id))
@@ -280,11 +275,11 @@ fn no_account_or_customer_number_has_look_alike_letters() {
         ..invite("K-7", None)
     };
     let set_account = SetAccount {
-        peer: peer.clone(),
+        peer: peer.clone().into(),
         account: disguised(),
     };
     let set_number = SetCustomer {
-        peer,
+        peer: peer.into(),
         customer: disguised(),
     };
 

@@ -101,7 +101,7 @@ fn she_connects_again_only_after_disconnecting_on_a_computer_and_on_a_phone() {
         world.forget(alice, shop);
         connects(&mut world, alice, &code);
         let name = "shop".to_owned();
-        let new = world.run_ok(alice, command::Peer { name });
+        let new = world.run_ok(alice, command::Peer { name: name.into() });
         assert!(new.state == PeerState::Paired && new.online, "{new:?}");
         assert_eq!(
             world.peek(shop, alice, CITY),

@@ -44,7 +44,7 @@ fn write(world: &mut World, node: NodeId, peer: &str, text: &str) -> Result<u64,
     world.try_run(
         node,
         WriteMessage {
-            peer: peer.to_owned(),
+            peer: peer.into(),
             text: text.to_owned(),
         },
     )
@@ -55,7 +55,7 @@ fn thread(world: &mut World, node: NodeId, peer: &str) -> Vec<(String, MessageSt
     let page = world.run_ok(
         node,
         ShowThread {
-            peer: peer.to_owned(),
+            peer: peer.into(),
             before: None,
             limit: 1_000,
         },

@@ -184,12 +184,7 @@ fn a_pairing_that_nobody_confirms_is_erased_after_ten_minutes() {
     world.run_for(Duration::from_secs(620));
     for (node, name) in [(alice, "shop"), (shop, "alice")] {
         let refused = world
-            .try_run(
-                node,
-                command::Peer {
-                    name: name.to_owned(),
-                },
-            )
+            .try_run(node, command::Peer { name: name.into() })
             .unwrap_err();
         assert_eq!(refused.code(), Code::NotFound);
     }
@@ -219,7 +214,7 @@ fn a_pairing_that_only_one_side_confirms_grants_nothing_and_is_erased() {
         .try_run(
             alice,
             command::Peer {
-                name: "shop".to_owned(),
+                name: "shop".into(),
             },
         )
         .unwrap_err();

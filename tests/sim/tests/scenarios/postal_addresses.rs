@@ -517,7 +517,13 @@ fn taking_back_and_counting_uses_go_by_the_address_that_a_loan_lends() {
     }
 
     let selectors = vec!["address/office/street".parse().unwrap()];
-    let ended = world.run_ok(alice, RevokePeer { peer, selectors });
+    let ended = world.run_ok(
+        alice,
+        RevokePeer {
+            peer: peer.into(),
+            selectors,
+        },
+    );
     assert_eq!(ended.revoked.len(), 1);
     assert_eq!(ended.revoked[0].selectors.len(), Line::ALL.len());
     assert!(ended.still_lent.is_empty());
@@ -628,7 +634,7 @@ fn each_order_is_read_and_counted_under_its_own_loan() {
     let ids = Vec::from_iter(orders.iter().map(|it| world.grant_of(shop, it).grant));
 
     let report = ReportUse {
-        peer: "alice".to_owned(),
+        peer: "alice".into(),
         paths: vec!["contact/me/city".parse().unwrap()],
         purpose: Purpose::parse("DeliveryOfGoods").unwrap(),
         grant: Some(ids[0].clone()),
@@ -871,7 +877,7 @@ fn a_withdrawn_entry_does_not_take_the_postcode_from_the_old_address() {
     // The move is on its way when the revocation drops its payload.
     world.submit(alice, set_address(HOME, DOHA));
     let revocation = RevokePeer {
-        peer: "shop".to_owned(),
+        peer: "shop".into(),
         selectors: vec![PHONE.parse().unwrap()],
     };
     world.submit(alice, revocation);

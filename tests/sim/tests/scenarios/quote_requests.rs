@@ -52,7 +52,7 @@ pub fn found(world: &mut World, person: NodeId, quote_request: QuoteRequestId) -
     world.settle();
     world.run_ok(
         person,
-        quote_requests::ListQuoteRequestOffers(quote_request.to_full_string()),
+        quote_requests::ListQuoteRequestOffers(quote_request.into()),
     )
 }
 
@@ -70,7 +70,7 @@ pub fn deal(world: &mut World, person: NodeId, quote_request: QuoteRequestId) ->
     world
         .run_ok(
             person,
-            quote_requests::ShowQuoteRequest(quote_request.to_full_string()),
+            quote_requests::ShowQuoteRequest(quote_request.into()),
         )
         .deal
         .expect("she chose")
@@ -98,7 +98,7 @@ fn customer(seed: u64, terms: Option<&str>) -> (World, NodeId, NodeId, QuoteRequ
 fn sending(quote_request: QuoteRequestId, peer: &str) -> quote_requests::SendQuoteRequest {
     let tells = vec![(ComputedAnswer::EnergyYearly, Scalar::Integer(3_000))];
     quote_requests::SendQuoteRequest {
-        quote_request: quote_request.to_full_string(),
+        quote_request: quote_request.into(),
         peer: peer.to_owned(),
         tells,
         says: SAYS.to_owned(),
@@ -184,7 +184,10 @@ fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_e
     }
     assert_eq!(
         world
-            .run_ok(ana, quote_requests::ShowQuoteRequest(quote_request.short()))
+            .run_ok(
+                ana,
+                quote_requests::ShowQuoteRequest(quote_request.short().into())
+            )
             .state,
         QuoteRequestState::Published
     );
@@ -217,10 +220,7 @@ fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_e
         "the terms are not signed yet"
     );
     let at = world
-        .run_ok(
-            ana,
-            quote_requests::ShowQuoteRequest(quote_request.to_full_string()),
-        )
+        .run_ok(ana, quote_requests::ShowQuoteRequest(quote_request.into()))
         .deal
         .unwrap()
         .at;
@@ -247,7 +247,10 @@ fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_e
     assert_eq!(chosen_by(&mut world, watt, best), ["ana"]);
     assert_eq!(
         world
-            .run_ok(ana, quote_requests::ShowQuoteRequest(quote_request.short()))
+            .run_ok(
+                ana,
+                quote_requests::ShowQuoteRequest(quote_request.short().into())
+            )
             .state,
         QuoteRequestState::Chosen
     );
@@ -299,10 +302,7 @@ fn a_quote_request_that_is_closed_before_it_has_left_tells_nothing() {
     );
     assert_eq!(
         world
-            .run_ok(
-                ana,
-                quote_requests::CloseQuoteRequest(quote_request.to_full_string())
-            )
+            .run_ok(ana, quote_requests::CloseQuoteRequest(quote_request.into()))
             .state,
         QuoteRequestState::Closed
     );
@@ -415,10 +415,9 @@ fn a_waiting_choice_ends_with_the_quote_request_the_offer_or_the_relationship() 
         ));
 
         match why {
-            DealFailure::Cancelled => drop(world.run_ok(
-                ana,
-                quote_requests::CloseQuoteRequest(quote_request.to_full_string()),
-            )),
+            DealFailure::Cancelled => {
+                drop(world.run_ok(ana, quote_requests::CloseQuoteRequest(quote_request.into())))
+            }
             DealFailure::SellerGone => world.forget(ana, volt),
             DealFailure::CannotLend => world.remove(ana, NAME),
             _ => world.run_for(Duration::from_secs(601)),
@@ -453,10 +452,7 @@ fn a_late_loan_has_the_end_and_the_terms_that_she_saw() {
         world.run_for(Duration::from_secs(600));
         world.run_ok(ana, choice(quote_request, seen));
         let at = world
-            .run_ok(
-                ana,
-                quote_requests::ShowQuoteRequest(quote_request.to_full_string()),
-            )
+            .run_ok(ana, quote_requests::ShowQuoteRequest(quote_request.into()))
             .deal
             .unwrap()
             .at;
@@ -766,10 +762,7 @@ fn a_restored_company_gets_the_following_and_the_choice_again_and_what_it_lost_e
     assert!(
         open_at(&mut world, volt).is_empty()
             && world
-                .run_ok(
-                    ana,
-                    quote_requests::ShowQuoteRequest(quote_request.to_full_string())
-                )
+                .run_ok(ana, quote_requests::ShowQuoteRequest(quote_request.into()))
                 .sent
                 .is_empty()
     );
@@ -785,10 +778,7 @@ fn a_restored_person_revives_nothing_that_she_ended_and_gets_her_quotes_again() 
     follow(&mut world, ana, &[Category::Energy]);
     world.settle();
     let copy = backup(&world, ana);
-    world.run_ok(
-        ana,
-        quote_requests::CloseQuoteRequest(closed.to_full_string()),
-    );
+    world.run_ok(ana, quote_requests::CloseQuoteRequest(closed.into()));
     follow(&mut world, ana, &[]);
     quoted(&mut world, volt, "Quote");
     let later = world.run_ok(ana, offer_fixtures::quote_request(None)).id;
@@ -799,10 +789,7 @@ fn a_restored_person_revives_nothing_that_she_ended_and_gets_her_quotes_again() 
     assert_eq!(names(&mut world, ana, kept), ["Quote"]);
     assert_eq!(
         world
-            .run_ok(
-                ana,
-                quote_requests::ShowQuoteRequest(closed.to_full_string())
-            )
+            .run_ok(ana, quote_requests::ShowQuoteRequest(closed.into()))
             .state,
         QuoteRequestState::Private
     );
@@ -819,10 +806,7 @@ fn a_choice_that_she_cancelled_after_her_backup_lends_nothing() {
     world.stop(volt);
     world.run_ok(ana, choice(quote_request, seen));
     let copy = backup(&world, ana);
-    world.run_ok(
-        ana,
-        quote_requests::CloseQuoteRequest(quote_request.to_full_string()),
-    );
+    world.run_ok(ana, quote_requests::CloseQuoteRequest(quote_request.into()));
     world.stop_and_restore(ana, copy);
     world.start(volt);
     world.run_for(Duration::from_secs(600));
@@ -1017,10 +1001,7 @@ fn nothing_is_written_to_a_company_whose_program_is_too_old() {
     assert!(world.run_ok(ana, quote_requests::ListFollowed).is_empty());
     assert_eq!(
         world
-            .run_ok(
-                ana,
-                quote_requests::ShowQuoteRequest(quote_request.to_full_string())
-            )
+            .run_ok(ana, quote_requests::ShowQuoteRequest(quote_request.into()))
             .state,
         QuoteRequestState::Private
     );
@@ -1083,18 +1064,12 @@ fn a_company_keeps_a_quote_request_for_33_days_at_most_even_if_the_customers_clo
     // The end of a quote request that the company no longer knows does no harm.
     assert!(
         world
-            .run_ok(
-                ana,
-                quote_requests::ShowQuoteRequest(quote_request.to_full_string())
-            )
+            .run_ok(ana, quote_requests::ShowQuoteRequest(quote_request.into()))
             .ended
             .is_none()
     );
 
-    world.run_ok(
-        ana,
-        quote_requests::CloseQuoteRequest(quote_request.to_full_string()),
-    );
+    world.run_ok(ana, quote_requests::CloseQuoteRequest(quote_request.into()));
     world.settle();
     assert_eq!(world.peer(ana, volt).queued, 0);
     world.verify(volt);

@@ -77,7 +77,7 @@ fn status(world: &mut World, node: NodeId, grant: &str) -> Delivery {
 
 fn take_back_everything(world: &mut World, node: NodeId) -> Delivery {
     let everything = command::RevokePeer {
-        peer: "shop".to_owned(),
+        peer: "shop".into(),
         selectors: Vec::new(),
     };
     world.run_with_delivery(node, everything).unwrap().1[0].state
@@ -87,7 +87,7 @@ fn states(world: &mut World, node: NodeId, peer: &str) -> Vec<(String, MessageSt
     let page = world.run_ok(
         node,
         threads::ShowThread {
-            peer: peer.to_owned(),
+            peer: peer.into(),
             before: None,
             limit: 100,
         },
@@ -104,7 +104,7 @@ fn write(world: &mut World, node: NodeId, peer: &str, text: &str) {
     world.run_ok(
         node,
         threads::WriteMessage {
-            peer: peer.to_owned(),
+            peer: peer.into(),
             text: text.to_owned(),
         },
     );
@@ -707,7 +707,7 @@ fn a_restored_copy_that_is_not_taken_yet_never_says_that_a_field_is_not_lent() {
         .try_run(
             alice,
             command::RevokePeer {
-                peer: "shop".to_owned(),
+                peer: "shop".into(),
                 selectors,
             },
         )

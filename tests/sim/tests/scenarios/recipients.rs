@@ -243,7 +243,7 @@ fn a_handover_that_crosses_her_disconnecting_is_shown_to_her() {
     wine.world.run_ok(
         wine.ana,
         command::Forget {
-            peer: "shop".to_owned(),
+            peer: "shop".into(),
         },
     );
     wine.world.start(wine.shop);
@@ -269,7 +269,7 @@ fn a_read_in_the_moment_before_she_disconnects_is_reported() {
     wine.world.run_ok(
         wine.ana,
         command::Forget {
-            peer: "shop".to_owned(),
+            peer: "shop".into(),
         },
     );
     wine.world.run_for(10 * MINUTE);

@@ -281,7 +281,7 @@ fn an_account_outlives_its_relationship_and_means_nobody_while_two_have_it() {
     shop.0.run_ok(
         shop.1,
         command::Forget {
-            peer: former.clone(),
+            peer: former.clone().into(),
         },
     );
     assert_eq!(
@@ -300,7 +300,7 @@ fn an_account_outlives_its_relationship_and_means_nobody_while_two_have_it() {
         .try_run(
             shop.1,
             SetAccount {
-                peer: former.clone(),
+                peer: former.clone().into(),
                 account: None,
             },
         )
@@ -318,7 +318,13 @@ fn a_new_number_waits_for_its_records_through_a_crash_and_a_change_of_number() {
     let renumber = |world: &mut World, number: &str| {
         let label = Label::Account(Some(number.to_owned()));
         let peer = ben.clone();
-        world.run_ok(shop, Renumber { peer, label })
+        world.run_ok(
+            shop,
+            Renumber {
+                peer: peer.into(),
+                label,
+            },
+        )
     };
 
     world.crash(shop);

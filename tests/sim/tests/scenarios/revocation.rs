@@ -382,7 +382,7 @@ fn of_what_was_taken_back_before_it_was_handed_over_nothing_leaves() {
         // Not even to a shop that would look at it: no entry of Alice's after the first of that
         // step speaks of them.
         let query = view::ListEntries {
-            peer: Some("shop".to_owned()),
+            peer: Some("shop".into()),
             since: None,
             page: full_page(),
         };
@@ -719,7 +719,7 @@ fn what_a_crash_cut_off_while_the_session_lived_is_told_after_the_next_start() {
         let command = match way {
             "whole" => command::RevokeGrant { grant }.into_any(),
             "field" => command::RevokePeer {
-                peer: "bank".to_owned(),
+                peer: "bank".into(),
                 selectors: vec![path.parse().unwrap()],
             }
             .into_any(),
@@ -728,7 +728,7 @@ fn what_a_crash_cut_off_while_the_session_lived_is_told_after_the_next_start() {
             }
             .into_any(),
             _ => command::Forget {
-                peer: "bank".to_owned(),
+                peer: "bank".into(),
             }
             .into_any(),
         };
@@ -956,7 +956,7 @@ fn a_revocation_is_of_what_one_lends_oneself_and_of_all_that_it_names_or_nothing
         .try_run(
             alice,
             command::RevokePeer {
-                peer: "shop".to_owned(),
+                peer: "shop".into(),
                 selectors,
             },
         )

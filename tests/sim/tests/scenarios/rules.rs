@@ -149,7 +149,7 @@ fn a_rule_does_not_lend_under_other_terms_than_the_person_did() {
         .try_run(
             night.alice,
             Propose {
-                peer: "shop".to_owned(),
+                peer: "shop".into(),
                 terms,
                 until,
             },

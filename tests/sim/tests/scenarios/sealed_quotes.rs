@@ -70,7 +70,7 @@ fn buyer(world: &mut World, name: &str) -> (NodeId, QuoteRequestId, QuoteRequest
         .run_ok(person, offer_fixtures::quote_request(Some("SD-BASE-DP")))
         .id;
     let publish = quote_requests::PublishQuoteRequest {
-        quote_request: quote_request.to_full_string(),
+        quote_request: quote_request.into(),
         tells: Vec::new(),
         says: String::new(),
         relays: vec![url("one")],
@@ -234,7 +234,7 @@ fn a_chosen_stranger_connects_unattended_and_a_loser_learns_nothing() {
     let hers = world.run_ok(
         ana,
         command::Peer {
-            name: "watt.example".to_owned(),
+            name: "watt.example".into(),
         },
     );
     let theirs = world.peer(watt, ana);
@@ -406,10 +406,7 @@ fn a_cancelled_choice_and_a_withdrawn_offer_connect_nobody() {
     let (ana, quote_request, _) = buyer(&mut world, "ana");
     choose_standing(&mut world, ana, quote_request, &signed);
     let post = choice_post(&mut world, ana).unwrap();
-    world.run_ok(
-        ana,
-        quote_requests::CloseQuoteRequest(quote_request.to_full_string()),
-    );
+    world.run_ok(ana, quote_requests::CloseQuoteRequest(quote_request.into()));
     deliver(&mut world, volt, &post);
     assert_eq!(
         deal(&mut world, ana, quote_request),
@@ -505,10 +502,7 @@ fn a_choice_ends_after_three_days_on_her_word_or_on_a_block_and_leaves_the_quote
         );
         assert_eq!(
             world
-                .run_ok(
-                    ana,
-                    quote_requests::ShowQuoteRequest(quote_request.to_full_string())
-                )
+                .run_ok(ana, quote_requests::ShowQuoteRequest(quote_request.into()))
                 .state,
             QuoteRequestState::Published
         );

@@ -195,7 +195,7 @@ fn a_shops_thief_is_not_believed_after_a_year_and_gets_nothing_of_her_log() {
     let known = world.peer(thief, alice).their_sequence;
     world.set(alice, CITY, "Lyon");
     let message = WriteMessage {
-        peer: "shop".to_owned(),
+        peer: "shop".into(),
         text: "I fled to Lyon".to_owned(),
     };
     world.run_ok(alice, message);

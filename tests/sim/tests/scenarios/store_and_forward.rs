@@ -386,13 +386,7 @@ fn a_restored_home_takes_no_post_and_old_posts_mean_nothing_afterwards() {
 fn the_end_of_a_relationship_arrives_and_then_the_mailboxes_close() {
     let (mut world, ana, bo, _) = lending(11);
     assert_eq!(
-        state_of(
-            &mut world,
-            ana,
-            command::Forget {
-                peer: "bo".to_owned()
-            }
-        ),
+        state_of(&mut world, ana, command::Forget { peer: "bo".into() }),
         Delivery::Relayed
     );
 

@@ -46,7 +46,7 @@ fn paired(seed: u64) -> (World, NodeId, NodeId) {
 
 fn propose(world: &mut World, alice: NodeId, terms: &str) -> String {
     let task = Propose {
-        peer: "shop".to_owned(),
+        peer: "shop".into(),
         terms: terms.to_owned(),
         until: None,
     };

@@ -182,7 +182,7 @@ impl Shop {
             self.crowd.give(
                 customer,
                 threads::WriteMessage {
-                    peer: SHOP.to_owned(),
+                    peer: SHOP.into(),
                     text: "Is it on its way?".to_owned(),
                 },
             );
@@ -267,12 +267,8 @@ impl Shop {
 
     /// How a customer sees the shop.
     pub fn seen_by(&mut self, customer: usize) -> PeerView {
-        self.crowd.ask(
-            customer,
-            command::Peer {
-                name: SHOP.to_owned(),
-            },
-        )
+        self.crowd
+            .ask(customer, command::Peer { name: SHOP.into() })
     }
 
     /// The daemon's `status`.
@@ -323,14 +319,7 @@ impl Shop {
         what: &str,
         holds: fn(&PeerView) -> bool,
     ) -> Result<(), String> {
-        let shop = |crowd: &mut Crowd| {
-            crowd.ask(
-                customer,
-                command::Peer {
-                    name: SHOP.to_owned(),
-                },
-            )
-        };
+        let shop = |crowd: &mut Crowd| crowd.ask(customer, command::Peer { name: SHOP.into() });
         let waited = self.crowd.until(|crowd| holds(&shop(crowd)).then_some(()));
 
         waited.map_err(|why| {

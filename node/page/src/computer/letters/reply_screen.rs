@@ -161,8 +161,7 @@ async fn show(
     let view = load_letter(&context, id).await?;
     let shown = match context.try_call(PreviewReply::new(id, draft.clone())).await {
         Ok(shown) => shown,
-        Err(error) if matches!(&error, ClientError::Rejected(error) if error.id == ErrorId::OwnReplyGuessed) =>
-        {
+        Err(error) if is_guessed(&error) => {
             let confirm = link_to(mail::correction_path(&view), "letter-own-confirm");
             return Ok(context.redirect_with_message(
                 path(id),
@@ -320,4 +319,9 @@ fn render_sending_form(
         }
     };
     context.part_form(path_below(view, "reply/send"), fields)
+}
+
+/// Whether a reply was refused because its recipient is only a guess.
+fn is_guessed(error: &ClientError) -> bool {
+    matches!(error, ClientError::Rejected(error) if error.id == ErrorId::OwnReplyGuessed)
 }

@@ -291,7 +291,7 @@ fn a_watcher_and_the_follower_of_a_column_are_told_of_new_payments() {
         let peer = "shop".to_owned();
         let mode = Mode::Follow;
         let lending = Lending {
-            peer,
+            peer: peer.into(),
             selectors,
             purpose,
             until: None,
