@@ -1,7 +1,7 @@
 //! Tests what an offer's file may say, and what its writer is told.
 
 use allod_protocol::{
-    model::value::Decimal,
+    model::{postal::Line, value::Decimal},
     wire::offer::{Hours, Rate},
 };
 use allod_text::lang::Lang;
@@ -72,6 +72,14 @@ fn the_whole_address_stands_for_its_lines() {
     let offer = from_value(&file, NOW, &Defaults::default()).unwrap();
     let lines = Line::ALL.map(|line| line.path_in(&postal::home()));
     assert_eq!(offer.asks, lines);
+
+    file["asks"] = json!([
+        "contact/me/street",
+        "contact/me/postcode",
+        "contact/me/city"
+    ]);
+    let offer = from_value(&file, NOW, &Defaults::default()).unwrap();
+    assert!(lines.iter().all(|line| offer.asks.contains(line)));
 }
 
 #[test]
