@@ -199,6 +199,7 @@ json_structs! {
         purged_at: Option<Time>,
         /// While the purge is awaited: `undelivered` if the end has not arrived, `heard` if it has,
         /// `lost` if the holder has no record of the grant since a restore.
+        /// It is `unanswered` if the end is at the relay of a company that has never answered.
         unconfirmed?: Option<Word<UnconfirmedPurge>> as Option<String>,
         /// For a grant of ours: how far it has come, or its end once any of it was taken back.
         /// `queued` (not sent yet), `relayed` (waiting at a relay), `delivered`, or `confirmed`

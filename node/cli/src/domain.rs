@@ -2,7 +2,8 @@
 //! company's.
 
 use allod_api::{
-    CheckDomain, DomainState, OwnDomainJson, ProveDomain, RemoveDomain, ShowDomain, placeholder_id,
+    CheckDomain, DomainState, ListCodes, OwnDomainJson, ProveDomain, RemoveDomain, ShowDomain,
+    placeholder_id,
 };
 use clap::{Args, Subcommand};
 
@@ -51,6 +52,9 @@ pub async fn domain(session: &Session, args: ActionArgs<Action>) -> CliResult {
             print_own_domain(&own)?;
             if stops_codes(&own) {
                 eprint_message(msg!("domain-own-stops-codes", site = &own.domain));
+            }
+            if !new_key && !session.call(ListCodes::new()).await?.items.is_empty() {
+                eprint_message("domain-own-print-again");
             }
             Ok(())
         }

@@ -375,6 +375,7 @@ const fn unconfirmed_purge_id(reason: UnconfirmedPurge) -> &'static str {
         UnconfirmedPurge::Undelivered => "purge-undelivered",
         UnconfirmedPurge::Heard => "purge-heard",
         UnconfirmedPurge::Lost => "purge-lost",
+        UnconfirmedPurge::Unanswered => "purge-unanswered",
     }
 }
 
@@ -412,6 +413,7 @@ fn describe_purge(grant: &GrantJson) -> String {
         (Some(PurgeState::Confirmed), _) => "purge-said",
         (_, Some(UnconfirmedPurge::Heard)) => "purge-unconfirmed-heard",
         (_, Some(UnconfirmedPurge::Lost)) => "purge-unconfirmed-lost",
+        (_, Some(UnconfirmedPurge::Unanswered)) => "purge-unconfirmed-unanswered",
         (_, Some(UnconfirmedPurge::Undelivered)) => "purge-unconfirmed-undelivered",
         (Some(PurgeState::Awaited), _) => "purge-not-said",
         _ => return String::new(),

@@ -18,12 +18,14 @@ opening-unanswered = { $peer } hasn’t responded to your first scan yet, so thi
     .try = the same invitation once you have a number from the company
 card-key-unproven = { $peer } hasn’t confirmed to you that this code is theirs. Nothing was lent.
     .try = again in a moment; if it still fails, tell the staff
+opening-may-be-lost = { $peer } never answered your first scan, and hasn’t confirmed that this code is theirs. Nothing more was lent.
+    .try = ask the staff; if they have printed new codes: allod peer forget { $peer }, then the same command again
 card-expired = { $peer } hasn’t renewed this code for too long. Nothing was sent.
     .try = again once the company’s Allod has been online
 code-outdated = { $peer } no longer uses this code. Nothing was sent.
     .try = ask the company for its current code
 code-not-of-site = { $site } doesn’t confirm that this code is theirs. Nothing was sent.
-    .try = tell the company; it may need to update its website
+    .try = ask the company for its current code; if this is it, the company needs to update its website
 code-silent = There was no response from the address in this code.
     .try = check that this computer is online; if it is, tell the company
 code-busy = The company can’t take new customers right now.
@@ -50,7 +52,7 @@ code-dead-listed = Phones can no longer use { $codes }, because you’ve removed
     [one] that code
    *[other] those codes
 }. Add a relay, then print new codes: allod code add
-code-replace-ask = Every code you’ve printed will stop working, and so will open invitations that go through a relay. Replace all counter codes?
+code-replace-ask = Your printed codes and open invitations through a relay will stop working. New customers whose loans haven’t reached you must scan again. Replace all counter codes?
 code-replaces = { $new } replaces { $old }.
 code-replaced = Take down the old codes, and print the new ones: allod code show ID --png code.png
 code-replaced-none = The counter has new keys. You have no codes to print.
@@ -115,7 +117,7 @@ page-code-risk-one-group = This code leads to one customer group only, and may n
 page-code-replace = Replace all codes
 page-code-replace-title = Replace all codes?
 page-code-replace-why = If someone has copied Allod’s files on this computer, they could pose as you with an old code.
-page-code-replace-how = Each code gets a replacement that asks for the same details. Printed codes stop working, and so do open invitations through a relay. Customers stay connected.
+page-code-replace-how = Printed codes and open invitations through a relay stop working. Customers stay connected, but new ones whose loans haven’t reached you must scan again.
 page-code-replaced = Your codes have been replaced. Take down the old ones, and print these.
 page-code-replaced-publish = Then download allod.json again in Settings, and upload it to your website.
 page-code-dead-now = Phones can no longer use the counter code you created on { $day }. Print a new one.

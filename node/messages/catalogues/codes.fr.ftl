@@ -18,12 +18,14 @@ opening-unanswered = { $peer } n’a pas encore répondu à votre premier scan. 
     .try = la même invitation, une fois que l’entreprise vous aura donné un numéro
 card-key-unproven = { $peer } ne vous a pas confirmé que ce code est le sien. Rien n’a été prêté.
     .try = réessayer dans un instant ; si cela persiste, prévenir le personnel
+opening-may-be-lost = { $peer } n’a jamais répondu à votre premier scan, et n’a pas confirmé que ce code est le sien. Rien de plus n’a été prêté.
+    .try = demander au personnel ; si les codes ont été réimprimés : allod peer forget { $peer }, puis la même commande
 card-expired = { $peer } n’a pas renouvelé ce code depuis trop longtemps. Rien n’a été envoyé.
     .try = réessayer quand l’Allod de l’entreprise aura été en ligne
 code-outdated = { $peer } n’utilise plus ce code. Rien n’a été envoyé.
     .try = demander à l’entreprise son code actuel
 code-not-of-site = { $site } ne confirme pas que ce code est le sien. Rien n’a été envoyé.
-    .try = prévenir l’entreprise, qui doit peut-être mettre son site à jour
+    .try = demander son code actuel à l’entreprise ; si c’est celui-ci, elle doit mettre son site à jour
 code-silent = Personne n’a répondu à l’adresse de ce code.
     .try = vérifier que cet ordinateur est en ligne ; s’il l’est, prévenir l’entreprise
 code-busy = L’entreprise ne peut pas accueillir de nouveaux clients pour le moment.
@@ -50,7 +52,7 @@ code-dead-listed = Les téléphones ne peuvent plus utiliser { $codes } : vous a
     [one] ses
    *[other] leurs
 } relais. Ajoutez un relais, puis imprimez de nouveaux codes : allod code add
-code-replace-ask = Tous vos codes imprimés cesseront de fonctionner, comme les invitations en cours qui passent par un relais. Remplacer tous les codes de comptoir ?
+code-replace-ask = Vos codes imprimés et les invitations en cours par un relais cesseront de fonctionner. Les nouveaux clients dont le prêt ne vous est pas parvenu devront scanner de nouveau. Remplacer tous les codes de comptoir ?
 code-replaces = { $new } remplace { $old }.
 code-replaced = Retirez les anciens codes, et imprimez les nouveaux : allod code show ID --png code.png
 code-replaced-none = Le comptoir a de nouvelles clés. Vous n’avez aucun code à imprimer.
@@ -115,7 +117,7 @@ page-code-risk-one-group = Ce code ne mène qu’à un groupe de clients, et peu
 page-code-replace = Remplacer tous les codes
 page-code-replace-title = Remplacer tous les codes ?
 page-code-replace-why = Avec une copie des fichiers d’Allod sur cet ordinateur, quelqu’un pourrait se faire passer pour vous grâce à un ancien code.
-page-code-replace-how = Chaque nouveau code demande les mêmes informations. Les codes imprimés cessent de fonctionner, comme les invitations en cours par un relais. Vos clients restent reliés.
+page-code-replace-how = Les codes imprimés et les invitations en cours par un relais cessent de fonctionner. Vos clients restent reliés, mais les nouveaux dont le prêt ne vous est pas parvenu devront scanner de nouveau.
 page-code-replaced = Vos codes sont remplacés. Retirez les anciens, et imprimez ceux-ci.
 page-code-replaced-publish = Téléchargez ensuite allod.json dans les réglages, et déposez-le sur votre site.
 page-code-dead-now = Les téléphones ne peuvent plus utiliser le code de comptoir créé le { $day }. Imprimez-en un nouveau.

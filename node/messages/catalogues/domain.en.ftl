@@ -23,6 +23,7 @@ domain-own-proven = Your customers see “{ $site }, checked today”. Keep this
 domain-own-denied = { $site } doesn’t confirm your identity yet. Publish this file at { $url }
 domain-own-unchecked = { $site } didn’t respond over HTTPS at a public address. Publish this file at { $url }
 domain-own-next = Until then, your customers may see a warning, and your counter codes may be refused. Once the file is in place, check it: allod admin domain
+domain-own-print-again = If you printed a counter code before you added this website, print it again. Only a code that names your website keeps working after a restore.
 domain-new-key = Your website has a new key. Publish the new file in place of the old one now: customers see a warning until you do.
 domain-own-outdated = The file on your website doesn’t list your current addresses. Publish this one so customers can find you after a move.
 domain-own-stops-codes = Customers can’t use your counter codes, because the file on { $site } is missing or doesn’t have their current key.

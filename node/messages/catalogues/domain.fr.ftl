@@ -23,6 +23,7 @@ domain-own-proven = Vos clients voient « { $site }, vérifié aujourd’hui �
 domain-own-denied = { $site } ne confirme pas encore votre identité. Publiez ce fichier à l’adresse { $url }
 domain-own-unchecked = { $site } n’a pas répondu en HTTPS à une adresse publique. Publiez ce fichier à l’adresse { $url }
 domain-own-next = D’ici là, vos clients peuvent voir un avertissement, et vos codes de comptoir peuvent être refusés. Une fois le fichier en place, vérifiez : allod admin domain
+domain-own-print-again = Si vous avez imprimé un code de comptoir avant d’ajouter ce site, réimprimez-le. Seul un code qui nomme votre site reste valable après une restauration.
 domain-new-key = Votre site a une nouvelle clé. Publiez sans attendre le nouveau fichier à la place de l’ancien : d’ici là, vos clients voient un avertissement.
 domain-own-outdated = Le fichier de votre site ne donne pas vos adresses actuelles. Publiez celui-ci, pour que vos clients vous retrouvent après un déménagement.
 domain-own-stops-codes = Vos clients ne peuvent pas utiliser vos codes de comptoir, car le fichier de { $site } est absent ou ne contient pas leur clé actuelle.

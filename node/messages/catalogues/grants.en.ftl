@@ -199,6 +199,8 @@ purge-heard = told, not confirmed in writing
 purge-lost = lost in a restore, not confirmed
 purge-unconfirmed-heard = { $peer } has been told, but hasn’t confirmed in writing that it has removed its copy.
 purge-unconfirmed-lost = { $peer } has had no record of this since its data or yours was restored. It hasn’t confirmed that it has removed its copy, and may still have one elsewhere.
+purge-unanswered = never answered, not confirmed
+purge-unconfirmed-unanswered = This loan has ended, and its end is at the relay. { $peer } never answered your scan, so Allod can’t confirm that it has no copy.
 purge-by-us = you removed it
 purge-awaited = removal not confirmed
 purge-none = {""}
@@ -247,6 +249,7 @@ log-cells = { $count } { $count ->
    *[other] {" "}({ $gone } removed)
  }
 log-revoked = took back { log-things }
+log-revoked-on-close = stopped lending { log-things }, since the connection had ended
 log-expired = said the loan of { log-things } has ended
 log-gave-back = gave back { log-things }
 log-gift = gave { log-things } to keep

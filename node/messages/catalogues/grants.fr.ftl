@@ -193,6 +193,8 @@ purge-heard = demande reçue, sans confirmation écrite
 purge-lost = perdue à la restauration, sans confirmation
 purge-unconfirmed-heard = { $peer } a reçu la demande, mais n’a pas encore dit par écrit avoir supprimé sa copie.
 purge-unconfirmed-lost = Depuis la restauration de ses données ou des vôtres, { $peer } n’a plus trace de ce prêt. La suppression n’est pas confirmée : une copie peut subsister ailleurs.
+purge-unanswered = sans réponse ni confirmation
+purge-unconfirmed-unanswered = Ce prêt est terminé, et le relais en a l’avis. { $peer } n’a jamais répondu à votre scan : Allod ne peut pas confirmer qu’il n’en reste aucune copie.
 purge-by-us = vous ne l’avez plus
 purge-awaited = suppression non confirmée
 purge-none = {""}
@@ -239,6 +241,7 @@ log-cells = { $count } { $count ->
    *[other] {" "}({ $gone } retirées)
  }
 log-revoked = a repris { log-things }
+log-revoked-on-close = a cessé de prêter { log-things }, car la liaison avait pris fin
 log-expired = a dit que le prêt de { log-things } est fini
 log-gave-back = a rendu { log-things }
 log-gift = a donné { log-things } pour de bon

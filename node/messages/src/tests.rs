@@ -505,6 +505,7 @@ fn a_line_of_the_log_about_an_unknown_loan_has_no_hole() {
             "log-kept",
             "log-read",
             "log-revoked",
+            "log-revoked-on-close",
             "log-expired",
             "log-gave-back",
             "log-cells",

@@ -42,7 +42,11 @@ impl EngineState {
                 Relationship::resolve_paired(tx, &peer.petname)?
             }
             Acquaintance::Unproven(peer) => {
+                let may_be_lost = peer.opening.is_some() && peer.their_domain.is_none();
                 let peer = Relationship::resolve_paired(tx, &peer.petname)?.petname;
+                if may_be_lost {
+                    return Err(Refusal::OpeningMayBeLost { peer }.into());
+                }
                 return Err(Refusal::CardKeyUnproven { peer }.into());
             }
             Acquaintance::Lost(mut former) => {

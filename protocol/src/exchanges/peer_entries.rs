@@ -19,7 +19,7 @@ use crate::{
         suspended,
     },
     step::{
-        command::{Direction, EventKind, PeerState},
+        command::{Direction, EventKind, Mode, PeerState},
         store::StoreResult,
         tx::{Note, StepResult, Tx},
     },
@@ -159,6 +159,8 @@ fn handle_closed_by_peer(
             Direction::Given => {
                 let indexes = grant.live_indexes();
                 if grant.is_revocable() {
+                    // A gift that the peer keeps is not refused by leaving.
+                    grant.given_back = grant.mode != Mode::Give;
                     revoke(tx, relationship, &mut grant, &indexes)?;
                 }
                 // `Closed` does not confirm a purge. But if the holder's `Purged` came before it,

@@ -676,6 +676,9 @@ refusals! {
     /// The card is signed by the lasting key of a company that we know, but our relationship with
     /// that company has not proven its card key.
     CardKeyUnproven { peer: Text } = "card-key-unproven", Conflict;
+    /// The same, while a company without a domain has not answered our opening. It may have lost
+    /// that together with its former card key, and then never proves the new one.
+    OpeningMayBeLost { peer: Text } = "opening-may-be-lost", Conflict;
     /// The company has yet to answer our opening, so there are no six words to compare.
     OpeningUnanswered { peer: Text } = "opening-unanswered", Conflict;
     /// A counter code was given where an invitation is accepted.

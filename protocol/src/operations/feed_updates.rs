@@ -177,6 +177,8 @@ fn apply_relationship_change(
     }
 
     match (old, new) {
+        // One step took a whole relationship from its opening to its end, so nobody has come.
+        (None, Some(new)) if new.state == PeerState::Closed => feed::mark_changed(tx, person)?,
         (None, _) => {
             feed::record_activity(tx, person, ActivityKind::Joined, Vec::new())?;
             ChosenLabels::queue_linking(tx, person)?;

@@ -302,6 +302,7 @@ pub fn undelivered_ends(
     };
     if may_be_older_copy
         && let Some((delivery, at)) = evidence.recalls.sweep_delivery(tx, relationship)?
+        && !evidence.stays_unanswered(delivery)
     {
         let since = last_contact(tx, relationship)?;
         let summary =
@@ -588,6 +589,8 @@ impl<'a, 'tx> PeerCache<'a, 'tx> {
                 matches!(grant.ended, Some(Ended::Expired { .. })) && !view.ended_early;
             if evidence.is_end_undelivered(grant, self.tx.wall()) {
                 view.unconfirmed = Some(UnconfirmedPurge::Undelivered);
+            } else if evidence.stays_unanswered(delivery) {
+                view.unconfirmed = Some(UnconfirmedPurge::Unanswered);
             } else if !grant.is_purge_lost()
                 && delivery == Delivery::Delivered
                 && !is_expired

@@ -135,9 +135,26 @@ impl EntryHandler for Cells {
     }
 }
 
+impl Revoked {
+    /// Whether our node wrote this because the holder had ended the relationship, and not because
+    /// its owner took anything back.
+    fn follows_close_by_holder(&self, grant: &Grant) -> bool {
+        let ends_with_grant = |index: &u16| {
+            let lent = grant.selectors.get(usize::from(*index));
+            lent.is_some_and(|lent| lent.revoked_at == grant.ended_at())
+        };
+        grant.direction == Direction::Given
+            && grant.given_back
+            && self.selectors.iter().all(ends_with_grant)
+    }
+}
+
 impl EntryHandler for Revoked {
     type Row = Option<Grant>;
-    const LINES: LogMessages = &[("log-revoked", &["selectors"])];
+    const LINES: LogMessages = &[
+        ("log-revoked", &["selectors"]),
+        ("log-revoked-on-close", &["selectors"]),
+    ];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     /// Accepts a revocation of a grant that we hold, as `Some(Some(grant))`. In a closed
@@ -165,7 +182,13 @@ impl EntryHandler for Revoked {
     }
 
     fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
-        names.grant_line("log-revoked", self.grant, self.selectors.iter().copied())
+        let grant = names.find_case::<Grant>(self.grant)?;
+        let id = if grant.is_some_and(|grant| self.follows_close_by_holder(&grant)) {
+            "log-revoked-on-close"
+        } else {
+            "log-revoked"
+        };
+        names.grant_line(id, self.grant, self.selectors.iter().copied())
     }
 
     fn concerns_grant(&self, grant: GrantId) -> bool {

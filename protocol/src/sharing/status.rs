@@ -14,7 +14,7 @@ use crate::{
         recalls::{self, Recalls},
     },
     step::{
-        command::{Delivery, Direction, Mode, PurgeState},
+        command::{Delivery, Direction, Mode, PeerState, PurgeState},
         store::StoreResult,
         tx::Tx,
     },
@@ -29,6 +29,9 @@ pub(crate) struct DeliveryEvidence {
     pub(crate) recalls: Recalls,
     /// Whether another copy of our home may have sent values that this one knows nothing of.
     pub(crate) may_lack_grants: bool,
+    /// Whether we have given the relationship up before the company answered its opening. It may
+    /// not know us at all, so we expect no acknowledgement.
+    is_abandoned: bool,
 }
 
 impl DeliveryEvidence {
@@ -50,12 +53,17 @@ impl DeliveryEvidence {
             0
         };
         let recalls = Recalls::load_or_default(tx, peer.id)?;
+        let may_lack_grants = recalls::may_lack_grants(tx, peer)?;
+        let is_abandoned = peer.state == PeerState::Closed
+            && peer.opening.is_some()
+            && (may_lack_grants || peer.is_opening_overdue(tx.wall()));
         Ok(Self {
             own_log,
             stored_through,
             is_contested: peer.is_contested(),
             recalls,
-            may_lack_grants: recalls::may_lack_grants(tx, peer)?,
+            may_lack_grants,
+            is_abandoned,
         })
     }
 
@@ -109,6 +117,12 @@ impl DeliveryEvidence {
         by_log.max(by_recall)
     }
 
+    /// Whether an end has come as far as we can ever learn: it is at the relay of a company that
+    /// has never answered.
+    pub(crate) fn stays_unanswered(&self, end: Delivery) -> bool {
+        self.is_abandoned && end == Delivery::Relayed
+    }
+
     /// Whether we ended all or part of a grant early, and the holder may have a copy and has not
     /// received the end.
     pub(crate) fn is_end_undelivered(&self, grant: &Grant, now: Timestamp) -> bool {
@@ -124,5 +138,6 @@ impl DeliveryEvidence {
             && !has_expired_anyway
             && !is_unknown_to_holder
             && self.end_delivery(grant) < Delivery::Delivered
+            && !self.stays_unanswered(self.end_delivery(grant))
     }
 }

@@ -358,8 +358,9 @@ async fn check_in(api: Api, request: CheckIn) -> Reply<OwnCheckInJson> {
 }
 
 fn is_unproven(failure: &Failure) -> bool {
-    let peer = String::new();
-    failure.id == Refusal::CardKeyUnproven { peer }.id()
+    let peer = String::new;
+    failure.id == Refusal::CardKeyUnproven { peer: peer() }.id()
+        || failure.id == Refusal::OpeningMayBeLost { peer: peer() }.id()
 }
 
 /// Syncs with the company that a card claims to be, and waits briefly for its proof of the card's

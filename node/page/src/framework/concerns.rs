@@ -29,6 +29,7 @@ pub fn describe_unconfirmed_purge(grants: &[GrantJson]) -> Option<Markup> {
         let id = match grant.unconfirmed.as_ref().and_then(|reason| reason.known()) {
             Some(UnconfirmedPurge::Heard) => "purge-unconfirmed-heard",
             Some(UnconfirmedPurge::Lost) => "purge-unconfirmed-lost",
+            Some(UnconfirmedPurge::Unanswered) => "purge-unconfirmed-unanswered",
             Some(UnconfirmedPurge::Undelivered) | None => continue,
         };
         let sentence = locale().terminal_line(msg!(id, peer = &grant.peer))?;

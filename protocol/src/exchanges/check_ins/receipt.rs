@@ -10,6 +10,7 @@ use crate::{
     model::{
         codec::Coded,
         id::{AskId, LogId, RelationshipId},
+        limits::OPENING_PATIENCE,
         path::{RecordPath, Selector},
         postal,
         time::Timestamp,
@@ -140,7 +141,8 @@ impl OwnCheckIn {
         if !grants.is_empty() && grants.iter().all(is_revoked) {
             return Ok(CheckInState::TakenBack);
         }
-        if peer.is_opening_overdue(tx.wall()) {
+        // A later tap that kept this relationship has found the company still asleep.
+        if peer.opening.is_some() && tx.wall().since(self.at) > OPENING_PATIENCE {
             return Ok(CheckInState::Unanswered);
         }
 

@@ -255,6 +255,9 @@ pub enum UnconfirmedPurge {
     Heard,
     /// Since a restore the holder's node does not know the grant. Another copy of its data may.
     Lost,
+    /// The holder never answered the opening that lent it, and may never have read that. The end is
+    /// at its relay.
+    Unanswered,
 }
 
 impl UnconfirmedPurge {

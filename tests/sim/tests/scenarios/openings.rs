@@ -17,6 +17,7 @@ use allod_protocol::{
     operations::{
         shared,
         shared::{Item, Join, ListUnpublished, MarkPublished},
+        view::{ListEntries, ListUndeliveredEnds},
     },
     peer::{
         card_key::ShowCardKey,
@@ -37,7 +38,7 @@ use allod_protocol::{
         command,
         command::{
             CheckInState, CheckInTerms, CodeView, Delivery, Direction, GrantState, NodeKind,
-            OwnCheckInView, PeerState, PeerView, PreviewView, PurgeState,
+            OwnCheckInView, PeerState, PeerView, PreviewView, PurgeState, UnconfirmedPurge,
         },
         effect::{Channel, MailboxAudience},
         table::Table,
@@ -52,7 +53,7 @@ use allod_protocol::{
 };
 use allod_sim::{
     World, disk::SimDisk, network::NodeId, node::Reach, relay::MailboxLocation, rng::TestRng,
-    scanning::tap, world::CommandResult,
+    scanning::tap, scenario::full_page, world::CommandResult,
 };
 
 use super::{
@@ -460,6 +461,9 @@ fn a_restored_phone_ends_a_loan_that_the_shop_has_not_read_or_has() {
             (GrantState::Revoked, PurgeState::Awaited)
         );
         street.world.run_for(MINUTE);
+        let posted = street.world.grant_of(alice, &lent.grants[0]);
+        assert_eq!(posted.unconfirmed, Some(UnconfirmedPurge::Unanswered));
+        assert!(street.world.run_ok(alice, ListUndeliveredEnds).is_empty());
         street.world.stop(alice);
 
         street.wake_shop();
@@ -518,6 +522,8 @@ fn a_shop_that_is_restored_before_it_reads_gets_the_loan_only_by_a_new_tap() {
         let mut site = street.site_of(shop);
         if domain.is_none() {
             site = SiteKey::Unknown;
+            let refusal = street.world.try_run(alice, tap(&unconfirmed)).err();
+            assert!(matches!(refusal, Some(Refusal::OpeningMayBeLost { .. })));
             street.world.run_for(3 * DAY + MINUTE);
             let hers = receipt(&mut street.world, alice, lent.person);
             assert_eq!(hers.state, CheckInState::Unanswered);
@@ -530,6 +536,9 @@ fn a_shop_that_is_restored_before_it_reads_gets_the_loan_only_by_a_new_tap() {
         assert_eq!(street.city_of(alice).as_deref(), Some("Lyon"));
         let former = street.world.grant_of(alice, &lent.grants[0]);
         assert_eq!(former.state, GrantState::Revoked);
+
+        street.world.run_for(3 * DAY);
+        assert!(street.world.run_ok(alice, ListUndeliveredEnds).is_empty());
     }
 }
 
@@ -538,7 +547,12 @@ fn a_second_tap_at_a_shop_that_sleeps_on_goes_to_the_same_relationship() {
     let mut street = Street::new(96_041);
     let (alice, first) = street.waiting_loan();
     street.world.run_for(5 * DAY);
-    assert_eq!(street.lend(alice).person, first.person);
+    let overdue = receipt(&mut street.world, alice, first.person);
+    assert_eq!(overdue.state, CheckInState::Unanswered);
+
+    let second = street.lend(alice);
+    assert_eq!(second.person, first.person);
+    assert_eq!(second.state, CheckInState::Sent, "she need not scan again");
 
     street.wake_shop();
     assert_eq!(street.customers().len(), 1);
@@ -559,6 +573,16 @@ fn a_code_that_is_withdrawn_before_her_opening_is_read_gives_it_back_unread() {
     assert_eq!(hers.state, CheckInState::GivenBack);
     let ended = street.world.grant_of(alice, &hers.grants[0]);
     assert_eq!(ended.purge, PurgeState::Confirmed);
+    assert!(ended.given_back, "she has taken nothing back");
+    let history = ListEntries {
+        peer: None,
+        since: None,
+        page: full_page(),
+    };
+    let entries = street.world.run_ok(alice, history).items;
+    let says = |id| entries.iter().any(|entry| entry.summary.0 == id);
+    assert!(says("log-revoked-on-close") && !says("log-revoked"));
+    assert!(street.world.run_ok(street.shop, RecentActivity).is_empty());
 
     let again = street.world.scan(alice, &street.code.text);
     assert_eq!(again.err(), Some(Refusal::CodeWithdrawn {}));

@@ -1,7 +1,9 @@
 //! The screen on which a company proves its web site: it names the site, publishes a file there,
 //! and checks.
 
-use allod_api::{DomainState, ErrorId, OwnDomainJson, ProveDomain, RemoveDomain, ShowDomain};
+use allod_api::{
+    DomainState, ErrorId, ListCodes, OwnDomainJson, ProveDomain, RemoveDomain, ShowDomain,
+};
 use allod_client::ClientError;
 use allod_messages::letter_format::attachment;
 use maud::{Markup, Render, html};
@@ -138,7 +140,14 @@ fn render_check_result(own: &OwnDomainJson) -> Markup {
 
 async fn set_site(mut context: PageContext, sent: FormData) -> PageResult {
     match context.try_call(ProveDomain::new(sent.value("site"))).await {
-        Ok(own) => Ok(context.redirect_with_message(HERE, render_check_result(&own))),
+        Ok(own) => {
+            let has_codes = !context.call(ListCodes::new()).await?.items.is_empty();
+            let result = html! {
+                (render_check_result(&own))
+                @if has_codes { " " (say("domain-own-print-again")) }
+            };
+            Ok(context.redirect_with_message(HERE, result))
+        }
         Err(error) => {
             context.flash = Some(warning_span(context.refusal_text(&error)?));
             show_screen(&context, sent.value("site")).await
