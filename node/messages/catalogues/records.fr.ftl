@@ -132,7 +132,7 @@ event-record-changed = { $has-peer ->
  }
 event-record-removed = { $has-peer ->
     [yes] de { $peer } : { $record } n’est plus disponible
-   *[no] { $record } a été supprimé
+   *[no] { $record } a été retiré
  }
 event-kind-changed = { $has-peer ->
     [yes] de { $peer } : de nombreuses fiches { $kind } ont changé

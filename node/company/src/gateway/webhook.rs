@@ -344,8 +344,9 @@ pub async fn deliver_forever(
     attempts: Arc<AttemptStats>,
     changed: Arc<WebhookChanged>,
 ) {
-    let mut feed = node.event_buffer.changes.subscribe_feed();
-    let mut shared_items = node.event_buffer.changes.subscribe_shared_items();
+    let events = Arc::clone(&node.event_buffer);
+    let mut feed = events.changes.subscribe_feed();
+    let mut shared_items = events.changes.subscribe_shared_items();
     let mut dispatcher = Dispatcher {
         reach: allowed_reach(&node),
         deliveries: BTreeMap::new(),
@@ -362,9 +363,9 @@ pub async fn deliver_forever(
 
         tokio::select! {
             Ok(()) = feed.changed() => sleep(POLL_PAUSE).await,
-            (number, _) = node.event_buffer.wait_for(EventKind::QuoteRequest, last_quote_request) => {
+            (number, _) = events.wait_for(EventKind::QuoteRequest, last_quote_request) => {
                 sleep(POLL_PAUSE).await;
-                last_quote_request = node.event_buffer.newest_number().max(number);
+                last_quote_request = events.newest_number().max(number);
             }
             () = sleep_until(wake_at) => {}
             () = changed.0.notified() => {}

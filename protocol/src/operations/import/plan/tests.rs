@@ -208,6 +208,7 @@ proptest! {
 #[test]
 fn new_payments_are_written_whole_found_again_and_undone() {
     let mut ours = home(NodeKind::Person);
+    ours.happened.clear();
     let first = imports(&mut ours, &payments(0..600));
     assert_eq!((first.counts, first.written_whole), (counts(600, 0), 600));
     assert_eq!(ours.happened, [(EventKind::KindChanged, String::new())]);
@@ -280,6 +281,7 @@ fn a_matched_card_does_not_take_the_path_of_a_settled_one() {
 #[test]
 fn a_watcher_and_the_follower_of_a_column_are_told_of_new_payments() {
     let mut ours = home(NodeKind::Person);
+    ours.happened.clear();
     imports(&mut ours, &payments(0..3));
     let events = Vec::from_iter(ours.happened.iter().map(|(event, _)| *event));
     assert_eq!(events, [EventKind::RecordChanged; 3]);
