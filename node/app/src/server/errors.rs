@@ -46,9 +46,15 @@ pub fn internal_failure(part: &'static str) -> Failure {
     .into()
 }
 
-/// Reads a time in RFC 3339.
+/// Reads a time in RFC 3339. Its offset may lack the colon, as in the queries of a generated Python
+/// client.
 pub fn parse_timestamp(text: &str) -> Result<Timestamp, Failure> {
-    let moment = Moment::parse(text).ok_or_else(|| NodeRefusal::BadTime {
+    let with_colon = || {
+        let (start, minutes) = text.split_at_checked(text.len().checked_sub(2)?)?;
+        Moment::parse(&format!("{start}:{minutes}"))
+    };
+    let moment = Moment::parse(text).or_else(with_colon);
+    let moment = moment.ok_or_else(|| NodeRefusal::BadTime {
         text: text.chars().take(64).collect(),
     })?;
     // A time before 1970 is earlier than anything that a node knows.
@@ -65,5 +71,21 @@ pub fn parse_optional_timestamp(
         None => Ok(None),
         Some(OrText::Value(time)) => Ok(Some(*time)),
         Some(OrText::Text(text)) => parse_timestamp(text).map(Some),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_offset_may_lack_its_colon_but_not_be_missing() {
+        let read = |text| parse_timestamp(text).ok();
+        let noon = Some(Timestamp::from_millis(43_200_000));
+        assert_eq!(read("1970-01-01T13:30:00+01:30"), noon);
+        assert_eq!(read("1970-01-01T13:30:00.000000+0130"), noon);
+        for text in ["1970-01-01T12:00:00", "1970-01-01T12:00:00+01", "é", ""] {
+            assert_eq!(read(text), None, "{text}");
+        }
     }
 }
