@@ -29,6 +29,7 @@ mod faults;
 mod form_input;
 mod full_disk;
 mod gateway;
+mod generated_clients;
 mod gifts;
 mod health;
 mod home;

@@ -189,6 +189,12 @@ pub static FULL: &[Group] = &[
         run: run_tests,
     },
     Group {
+        name: "clients",
+        about: "Python and TypeScript clients, generated from the stable OpenAPI documents.",
+        tests: &["test(/^generated_clients::/)"],
+        run: run_tests,
+    },
+    Group {
         name: "processes",
         about: "All other end-to-end tests between real processes.",
         tests: &["all()"],
