@@ -34,6 +34,12 @@ def refusal_of(call):
         return refusal.data.error.code
 
 
+def lines_of(stream):
+    """The lines of the event stream, which sends each event as one chunk."""
+    for chunk in stream.read_chunked():
+        yield from chunk.decode().splitlines()
+
+
 def pair():
     """The shop's site invites Ana, with a request. Returns her id."""
     site = gateway.ConnectApi(programs)
@@ -100,7 +106,7 @@ def give_and_sell(person):
 
 
 def lend_and_revoke(person):
-    height = control.SetItemJson(path="plant/fern/height", value=30, type="integer")
+    height = control.SetItemJson(path="plant/fern/height", value=30)
     control.RecordsApi(ana).set_fields(control.SetFields(items=[height]))
     now = datetime.datetime.now(datetime.timezone.utc).replace(microsecond=0)
     until = now + datetime.timedelta(days=2)
@@ -113,7 +119,10 @@ def lend_and_revoke(person):
     assert read().items[0].value == 30
     eventually("the use", lambda: grants.list_uses(since=now - datetime.timedelta(days=1)).items)
 
+    stream = control.WatchApi(shop).watch_without_preload_content()
+    events = (control.EventJson.from_json(line[5:]) for line in lines_of(stream) if line.startswith("data:"))
     assert grants.revoke_grant(lent.grant).revoked[0].grant == lent.grant
+    assert next(event for event in events if event.event == "revoked").grant == lent.grant
     eventually("the end", lambda: refusal_of(read) == "revoked")
     assert grants.show_grant(lent.grant).state == "revoked"
 

@@ -88,7 +88,7 @@ async function readAndGive(person: string) {
 
 async function lendAndRevoke(person: string) {
   const path = "plant/fern/height";
-  await new control.RecordsApi(ana).setFields({ setFields: { items: [{ path, value: 30, type: "integer" }] } });
+  await new control.RecordsApi(ana).setFields({ setFields: { items: [{ path, value: 30 }] } });
   const until = new Date(Math.floor(Date.now() / 1000 + 86_400) * 1000);
   const grants = new control.GrantsApi(ana);
   const lent = await grants.lend({ lend: { peer: "shop", selectors: [path], purpose: "CustomerCare", until } });
