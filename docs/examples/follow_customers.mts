@@ -26,7 +26,7 @@ async function call<Answer>(path: string, body?: object): Promise<Answer> {
   return (await response.json()) as Answer;
 }
 
-/** Drops what may no longer be read, since the feed reports no lapse, and writes the rest to the disk. */
+/** Drops what may no longer be read, even while Allod is away, and writes the rest to the disk. */
 function save() {
   const now = new Date().toISOString();
   for (const [person, lent] of Object.entries(copy.people)) {

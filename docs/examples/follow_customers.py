@@ -20,7 +20,7 @@ def call(path, body=None):
 
 
 def save():
-    """Drops what may no longer be read, since the feed reports no lapse, and writes the rest to the disk."""
+    """Drops what may no longer be read, even while Allod is away, and writes the rest to the disk."""
     now = datetime.datetime.now(datetime.timezone.utc).strftime("%Y-%m-%dT%H:%M:%S.%f")
     readable = lambda lent: [record for record in lent if (record["readable_until"] or "9999") > now]
     copy["people"] = {person: kept for person, lent in copy["people"].items() if (kept := readable(lent))}

@@ -726,9 +726,9 @@ impl EngineState {
         self.skip_delayed_posts(tx);
         self.send_sync_requests(tx)?;
 
+        self.emit_record_events(tx)?;
         feed_updates::apply_writes(tx)?;
         shared::mark_changed_items(tx)?;
-        self.emit_record_events(tx)?;
         Ok(self.update_census(tx)?)
     }
 

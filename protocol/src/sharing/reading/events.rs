@@ -16,6 +16,7 @@ use super::{
     is_listable, is_readable, parse_pseudonym, relationship_now,
 };
 use crate::{
+    back_office::feed,
     model::{
         codec::Coded,
         id::{GrantId, Pseudonym, RelationshipId},
@@ -111,6 +112,8 @@ fn emit_for_lender(
         for grant in &after.lapsed {
             if before.readable.iter().any(|other| other.id == grant.id) {
                 grant_history::emit_for_grant(tx, peer, EventKind::Lapsed, grant, tx.wall());
+                // Her address may now be read from another of her loans.
+                feed::mark_changed(tx, lender)?;
             }
         }
         changed.emit(tx, Some(peer), |tx, record, fields| {

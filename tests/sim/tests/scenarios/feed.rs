@@ -12,7 +12,7 @@ use allod_protocol::{
     peer::relationship::Relationship,
     sharing::purges::ListPendingPurges,
     step::{
-        command::{PurgeState, ReadPeople, Usage},
+        command::{Mode, PurgeState, ReadPeople, Usage},
         table::Table,
     },
 };
@@ -246,6 +246,32 @@ fn a_renewed_lease_reaches_the_system_before_its_copy_runs_out() {
         );
     }
     assert!((8..=13).contains(&moves), "{moves} moves in four leases");
+}
+
+#[test]
+fn a_lapse_reaches_the_system_which_then_reads_her_address_from_her_other_loan() {
+    let mut world = World::seeded(3_020);
+    let (alice, shop) = world.paired("alice", "shop");
+    let mut crm = Connector::register(&mut world, shop, "crm");
+    world.set(alice, CITY, "Paris");
+    let once = GrantOptions {
+        mode: Mode::Once,
+        ..GrantOptions::default()
+    };
+    world.grant_on(alice, shop, [CITY], once);
+    let leased = GrantOptions {
+        lease: Some(4 * A_WHILE),
+        ..GrantOptions::default()
+    };
+    world.grant_on(alice, shop, [CITY], leased);
+    world.settle();
+    world.stop(alice);
+    crm.follow(&mut world);
+
+    world.run_for(5 * A_WHILE);
+    assert_eq!(crm.read(&mut world, 10), Some(1));
+    assert!(holds(&crm, "Paris"));
+    crm.check(&mut world);
 }
 
 #[test]

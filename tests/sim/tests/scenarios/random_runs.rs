@@ -39,6 +39,7 @@ fn runs_that_failed_once_do_not_fail_again() {
         1_911,
         2_623,
         94_056,
+        96_267,
         101_175,
         960_010,
         31_000_514,
