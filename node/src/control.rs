@@ -1,37 +1,11 @@
-//! Assembles the control API from the routes of all features, with the OpenAPI documents that
-//! describe them.
+//! The routes that the program adds to the control API, and the OpenAPI documents of all routes.
 
-use std::sync::{Arc, OnceLock, Weak};
+use std::sync::OnceLock;
 
-use allod_api::{ShowOpenApi, ShowStableOpenApi};
-use allod_app::{
-    books, domain, files, relays,
-    relocation::{self, Device},
-    server::{Api, Reply, Routes, openapi, path_excerpt},
-};
-use allod_company::{
-    customers, mirror, selling,
-    shards::{self, Shards, router::Port},
-};
-use allod_core::{
-    computer::blocking,
-    failure::NodeRefusal,
-    request_span::{RequestSpan, Server},
-};
-use allod_daemon::{
-    HasNode, Node, assistants, assistants::preferences::Preferences, daily_backups,
-};
-use allod_messages::locale::Locale;
+use allod_api::{OpenPage, OpenedJson, ShowOpenApi, ShowStableOpenApi};
+use allod_app::server::{Api, Reply, Routes, openapi};
+use allod_core::computer::blocking;
 use allod_page::framework::Page;
-use allod_person::{buying, collect, letters, mail};
-use axum::{
-    Router,
-    extract::{MatchedPath, Request},
-    http::{Extensions, Uri},
-    middleware::{Next, from_fn},
-    response::Response,
-};
-use futures::future::BoxFuture;
 use serde_json::{Value, json};
 
 /// What both documents say about all operations.
@@ -50,18 +24,19 @@ const ABOUT_UNSTABLE: &str = "\
     downloads, rights, proposals, breaches and asking everybody cover all shards, and an answer \
     names those that it leaves out in its member `missing`.";
 
-fn all_routes() -> Routes {
+/// The routes that a node inside another program lacks.
+pub(crate) fn routes() -> Routes {
     Routes::from([
-        allod_app::routes(),
-        allod_daemon::routes(),
+        allod_daemon::assistants::routes::routes(),
         allod_imports::routes::routes(),
         allod_person::routes(),
-        allod_company::routes(),
-        crate::lifecycle::routes(),
-        crate::limits::routes(),
-        crate::relocation::routes(),
-        routes!("node", [document, stable_document]),
+        allod_company::staff::port::routes(),
+        routes!("node", [open, document, stable_document]),
     ])
+}
+
+fn all_routes() -> Routes {
+    allod::runtime::control::routes().merge(routes())
 }
 
 /// The OpenAPI document of all routes.
@@ -85,79 +60,15 @@ fn describe(routes: &Routes, title: &str, description: &str) -> Value {
     openapi::simplify(draft)
 }
 
-/// Builds the router for this node, and starts the features' background tasks. Returns it with its
-/// state.
-pub fn build_router(node: Arc<Node>, page: Page) -> (Router, Api) {
-    let mut extensions = Extensions::new();
-    if let Some(shards) = node.shard.clone().map(Shards::new) {
-        page.set_shards(WeakShards(Arc::downgrade(&shards)));
-        extensions.insert(shards);
-    }
-
-    extensions.insert::<Arc<dyn Preferences>>(Arc::new(PagePreferences(page.clone())));
-    extensions.insert::<&'static dyn Device>(&crate::relocation::Computer);
-    let hooks = allod_person::with_hooks(allod_daemon::hooks::HOOKS);
-    let hooks = shards::returning::with_hooks(hooks);
-    let api = allod_daemon::build_api(node, hooks, extensions);
-
-    let Routes { router, entries } =
-        shards::router::add_shard_routing(all_routes(), &api, Port::Control);
-    let router = allod_app::server::input::reject_unknown_parameters(router, &entries);
-
-    let for_staff = page.clone();
-    allod_company::staff::port::start(api.clone(), Box::new(move || for_staff.staff_router()));
-    api.state::<OnceLock<Page>>().get_or_init(|| page);
-    for task in background_tasks(&api) {
-        tokio::spawn(task);
-    }
-    assistants::sockets::start(api.clone());
-
-    let router = router
-        .fallback(no_route)
-        .method_not_allowed_fallback(no_method)
-        .with_state(api.clone());
-    let router = allod_daemon::server::gate::with_passphrase_check(router, Arc::clone(api.node()));
-    let router = allod_daemon::server::lease::with_lease_check(router, api.node().lease.clone());
-    (router.layer(from_fn(trace_request)), api)
-}
-
-/// Answers a request inside its span.
-async fn trace_request(request: Request, next: Next) -> Response {
-    let route = request.extensions().get().map(MatchedPath::as_str);
-    let span = RequestSpan::new(Server::Control, request.method(), route);
-    span.answer(next.run(request)).await
-}
-
-/// The features' background tasks. They are boxed, since tokio's scheduler is compiled again for
-/// each type of task.
-fn background_tasks(api: &Api) -> Vec<BoxFuture<'static, ()>> {
-    vec![
-        Box::pin(api.company().run_sync(Arc::clone(api.node()))),
-        Box::pin(domain::check::check_domains_forever(api.clone())),
-        Box::pin(allod_app::devices::sync_devices_forever(api.clone())),
-        Box::pin(allod_app::relay_backup::renew_forever(api.clone())),
-        Box::pin(relocation::follow_forever(api.clone())),
-        Box::pin(daily_backups::schedule::run_daily_backups(api.clone())),
-        Box::pin(collect::watcher::watch_folders(api.clone())),
-        Box::pin(files::clean_up_forever(api.clone())),
-        Box::pin(mail::polling::poll_forever(api.clone())),
-        Box::pin(letters::move_plan::run_watcher(api.clone())),
-        Box::pin(books::warm_up(api.clone())),
-        Box::pin(buying::market_sync::run_scheduler(api.clone())),
-        Box::pin(mirror::start(api.clone())),
-        Box::pin(customers::roster::follow_feed(api.clone())),
-        Box::pin(shards::returning::claim_invitations_forever(api.clone())),
-        Box::pin(selling::background::sell_forever(api.clone())),
-        Box::pin(relays::own_relays::follow_shared_relays(api.clone())),
-        Box::pin(allod_company::codes::follow_relay_limits(api.clone())),
-        Box::pin(allod_daemon::shard_addresses::announce_addresses(
-            Arc::clone(api.node()),
-        )),
-        Box::pin(allod_daemon::outside::maintain_reachability(Arc::clone(
-            api.node(),
-        ))),
-        Box::pin(assistants::summary::remove_unused(api.clone())),
-    ]
+/// Creates a link that opens the node's page in a browser.
+async fn open(api: Api, _: OpenPage) -> Reply<OpenedJson> {
+    let page = api.state::<OnceLock<Page>>();
+    let page = page
+        .get()
+        .expect("the extension sets it before any route runs");
+    Ok(OpenedJson {
+        url: page.create_link().await?,
+    })
 }
 
 /// Handles `ShowOpenApi`: returns the OpenAPI document.
@@ -169,49 +80,19 @@ async fn stable_document(_: Api, _: ShowStableOpenApi) -> Reply<Value> {
     blocking(|| Ok(stable_openapi())).await
 }
 
-async fn no_route(uri: Uri) -> allod_app::server::ApiError {
-    NodeRefusal::NoRoute {
-        path: path_excerpt(&uri),
-    }
-    .into()
-}
-
-async fn no_method(uri: Uri) -> allod_app::server::ApiError {
-    NodeRefusal::NoMethod {
-        path: path_excerpt(&uri),
-    }
-    .into()
-}
-
-/// The shards as the page sees them. It must not keep this node's shard alive.
-struct WeakShards(Weak<Shards>);
-
-impl allod_page::server::Shards for WeakShards {
-    /// The number of this node's shard, and the numbers of all shards of the company.
-    fn numbers(&self) -> Option<(u8, Vec<u8>)> {
-        let shards = self.0.upgrade()?;
-        let members = shards.members();
-        let numbers = members.iter().map(|member| member.row.shard).collect();
-        Some((shards.own_shard(), numbers))
-    }
-}
-
-/// The preferences that a page keeps.
-struct PagePreferences(Page);
-
-impl Preferences for PagePreferences {
-    fn locale(&self) -> Locale {
-        self.0.locale()
-    }
-
-    fn uses_keyring(&self) -> bool {
-        self.0.uses_keyring()
-    }
-}
-
 #[cfg(test)]
 mod contract {
     use super::*;
+
+    #[test]
+    fn a_node_inside_another_program_has_each_stable_operation_but_their_document() {
+        let entries = routes().entries;
+        let stable = entries.iter().filter(|entry| entry.route.is_stable);
+        assert_eq!(
+            Vec::from_iter(stable.map(|entry| entry.route.path)),
+            ["/v1/openapi-stable.json"]
+        );
+    }
 
     #[test]
     fn every_operation_has_a_name_of_its_own_and_every_response_a_description() {

@@ -8,14 +8,16 @@ use std::{
     env, fs,
     io::{self, BufRead},
     path::Path,
+    sync::Arc,
 };
 
+use allod::runtime::daemon::{Daemon, DaemonConfig};
 use allod_cli::{
     demo::{Actor, HostJson, KEEP_LINE, PagesJson},
     terminal::screen::{lang, print_json},
 };
 use allod_core::failure::{Failure, NodeRefusal};
-use allod_home::{InitOptions, logging, passphrase::PassphraseSources};
+use allod_home::{InitOptions, logging};
 use allod_page::{Computer, framework::Page};
 use allod_platform::{
     file::make_directory_private,
@@ -26,10 +28,7 @@ use futures::future::join_all;
 use strum::IntoEnumIterator;
 use tokio::sync::watch;
 
-use crate::{
-    fence::Fence,
-    run::{Daemon, DaemonConfig},
-};
+use crate::{extension::ProgramExtension, fence::Fence};
 
 /// What the name of a demo's temporary folder begins with.
 const FOLDER_PREFIX: &str = "allod-demo-";
@@ -54,12 +53,15 @@ pub async fn run_host() -> Result<(), Failure> {
 
     let fence = Fence::default();
     let mut daemons = Vec::new();
+    let mut pages = Vec::new();
     for actor in Actor::iter() {
-        daemons.push((actor, start_node(actor, folder.path(), &fence).await?));
+        let (daemon, page) = start_node(actor, folder.path(), &fence).await?;
+        daemons.push(daemon);
+        pages.push((actor, page));
     }
     let pages = PagesJson {
-        ana: page_link(Actor::Ana, &daemons).await?,
-        shop: page_link(Actor::Shop, &daemons).await?,
+        ana: page_link(Actor::Ana, &pages).await?,
+        shop: page_link(Actor::Shop, &pages).await?,
     };
 
     let ending = watch::Sender::new(false);
@@ -75,7 +77,7 @@ pub async fn run_host() -> Result<(), Failure> {
 
     let nodes = daemons
         .into_iter()
-        .map(|(_, daemon)| run_until_ending(daemon, &ending));
+        .map(|daemon| run_until_ending(daemon, &ending));
     join_all(nodes).await.into_iter().collect()
 }
 
@@ -105,8 +107,8 @@ fn remove_abandoned_folders() {
     }
 }
 
-/// Makes a home without a passphrase, and starts its node on loopback.
-async fn start_node(actor: Actor, folder: &Path, fence: &Fence) -> Result<Daemon, Failure> {
+/// Makes a home without a passphrase, and starts its node on loopback. Returns it with its page.
+async fn start_node(actor: Actor, folder: &Path, fence: &Fence) -> Result<(Daemon, Page), Failure> {
     let home = actor.home_in(folder);
     let options = InitOptions {
         home: home.clone(),
@@ -116,34 +118,27 @@ async fn start_node(actor: Actor, folder: &Path, fence: &Fence) -> Result<Daemon
     };
     allod_home::init(options, |_| Ok::<(), Failure>(()))?;
 
+    let page = Page::for_demo(&home, lang(), &Computer);
     let daemon = Daemon::start(DaemonConfig {
-        page: Some(Page::for_demo(&home, lang(), &Computer)),
-        fence: Some(fence.clone()),
-        home,
         listen: vec!["/ip4/127.0.0.1/tcp/0".to_owned()],
-        announce: Vec::new(),
-        gateway: Default::default(),
-        passphrase: PassphraseSources {
-            file: None,
-            prompt: None,
-        },
-        locked: false,
-        standby: false,
-        on_wait: None,
-        make_opener: Box::new(allod_daemon::engine::make_opener),
+        extension: Arc::new(ProgramExtension {
+            page: page.clone(),
+            fence: Some(fence.clone()),
+        }),
+        ..DaemonConfig::new(home)
     })
     .await?;
     fence.admit(daemon.node().bound_addresses());
-    Ok(daemon)
+    Ok((daemon, page))
 }
 
 /// The link that opens the page of one actor's node in the demo.
-async fn page_link(wanted: Actor, daemons: &[(Actor, Daemon)]) -> Result<String, Failure> {
-    let (_, daemon) = daemons
+async fn page_link(wanted: Actor, pages: &[(Actor, Page)]) -> Result<String, Failure> {
+    let (_, page) = pages
         .iter()
         .find(|(actor, _)| *actor == wanted)
         .expect("each actor has a node");
-    daemon.page.demo_link().await
+    page.demo_link().await
 }
 
 /// Ends the demo when stdin closes before the line [`KEEP_LINE`].

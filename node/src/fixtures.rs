@@ -8,7 +8,12 @@ mod scripted;
 
 use std::{os::unix::net::UnixStream as Plain, path::Path, sync::Arc};
 
+use allod::runtime::{
+    daemon::{Daemon, DaemonConfig, Passphrase},
+    extension::Extension,
+};
 use allod_home::passphrase::PassphraseSources;
+use allod_page::{Computer, framework::Page};
 use axum::body::Body;
 use http_body_util::{BodyExt, Full};
 use hyper::{Request, body::Bytes, client::conn::http1};
@@ -17,14 +22,17 @@ use serde_json::Value;
 use tokio::net::UnixStream;
 
 pub use self::{homes::TestHome, scripted::*};
-use crate::{
-    program::JOBS,
-    run::{Daemon, DaemonConfig},
-};
+use crate::{extension::ProgramExtension, program::JOBS};
 
 impl TestHome {
     pub fn socket(&self) -> std::path::PathBuf {
         self.dir().join(allod_platform::home::SOCKET)
+    }
+
+    /// The program's extension, with a new page of this home.
+    pub fn extension(&self) -> Arc<dyn Extension> {
+        let page = Page::for_home(&self.dir(), Default::default(), &Computer);
+        Arc::new(ProgramExtension { page, fence: None })
     }
 
     /// The inputs for starting a daemon in this home, on loopback ports.
@@ -36,20 +44,14 @@ impl TestHome {
             path
         });
         DaemonConfig {
-            page: None,
-            fence: None,
-            home: self.dir(),
             listen: vec!["/ip4/127.0.0.1/tcp/0".to_owned()],
-            announce: Vec::new(),
-            gateway: Default::default(),
-            passphrase: PassphraseSources { file, prompt: None },
-            locked: false,
-            standby: false,
-            on_wait: None,
+            passphrase: Passphrase::Sources(PassphraseSources { file, prompt: None }),
+            extension: self.extension(),
             make_opener: {
                 let script = Arc::clone(script);
                 Box::new(move |_| make_opener(&script))
             },
+            ..DaemonConfig::new(self.dir())
         }
     }
 

@@ -1,7 +1,7 @@
 //! The `allod` program, which joins the logic, the page and the command line.
 //!
-//! [`program`] parses the command line and runs a command. [`run`] starts a node, and [`control`]
-//! assembles its API.
+//! [`program`] parses the command line and runs a command. [`run`] starts a node through the
+//! crate [`allod`], and [`control`] has the routes that the program adds to it.
 
 #[macro_use]
 extern crate allod_app;
@@ -10,11 +10,9 @@ extern crate allod_messages;
 
 pub mod control;
 mod demo;
+mod extension;
 mod fence;
 #[cfg(test)]
 mod fixtures;
-mod lifecycle;
-mod limits;
 pub mod program;
-mod relocation;
 pub mod run;

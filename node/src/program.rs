@@ -6,6 +6,7 @@ mod usage;
 
 use std::{cell::RefCell, ffi::OsString, path::PathBuf, process::ExitCode, time::Duration};
 
+use allod::runtime::daemon::{DaemonConfig, Passphrase};
 use allod_cli::{
     CliCommand as Feature, asks, assistants, demo,
     node::{DemoAction, DemoArgs, RunArgs},
@@ -39,7 +40,7 @@ use allod_text::untrusted::plain_json;
 use clap::{ArgMatches, Command, FromArgMatches, Parser, Subcommand, ValueEnum};
 use tokio::runtime;
 
-use crate::run::{DaemonConfig, RunOptions};
+use crate::run::RunOptions;
 
 /// The sandbox jobs, which are all that parses untrusted files.
 pub(crate) static JOBS: [&Job; 9] = [
@@ -383,19 +384,15 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
             announce: args.gateway_announce,
             private_webhooks: false,
         },
-        home: session.home.clone(),
         listen: args.listen,
         announce: args.announce,
-        passphrase: PassphraseSources {
+        passphrase: Passphrase::Sources(PassphraseSources {
             file: args.passphrase_file,
             prompt: prompt::passphrase_prompt(passphrase_question(session)),
-        },
+        }),
         locked: args.locked,
         standby: args.standby,
-        on_wait: None,
-        page: None,
-        fence: None,
-        make_opener: Box::new(allod_daemon::engine::make_opener),
+        ..DaemonConfig::new(session.home.clone())
     };
 
     let mut options = RunOptions {

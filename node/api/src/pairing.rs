@@ -183,6 +183,10 @@ pub fn invitation_relays(scanned: &Scanned, platform: Platform) -> Vec<String> {
     to_texts(scanned.relays_for(platform))
 }
 
+into_field! {
+    [] |same: bool| -> ConfirmRequest { ConfirmRequest { same, account: None } }
+}
+
 impl ConfirmRequest {
     /// The answer that the words differ.
     pub const DIFFERENT: Self = Self {

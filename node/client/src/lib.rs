@@ -44,6 +44,7 @@ use allod_api::{
     PASSPHRASE_HEADER, PASSPHRASE_NEEDED, Raw, Request as _, Url, Watch,
 };
 use allod_platform::scheduler::Scheduler;
+use allod_protocol::model::refusal::Code;
 use allod_text::lang::Lang;
 use axum_core::{extract::Request, response::Response};
 use bytes::Bytes;
@@ -102,6 +103,16 @@ pub enum ClientError {
 }
 
 impl ClientError {
+    /// The code of the node's refusal, such as [`Code::Revoked`]. It is `None` if no refusal came,
+    /// or if a newer node sent a code that this version does not know.
+    #[must_use]
+    pub fn code(&self) -> Option<Code> {
+        match self {
+            Self::Rejected(error) => error.code.known(),
+            _ => None,
+        }
+    }
+
     /// Whether the node refused only because an assistant is connected.
     #[must_use]
     pub fn needs_passphrase(&self) -> bool {

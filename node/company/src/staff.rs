@@ -32,7 +32,7 @@ use crate::shards::HasShards;
 #[derive(Default)]
 struct HashingLock(Arc<tokio::sync::Mutex<()>>);
 
-/// The routes of this module, and those of [`port`].
+/// The routes of this module. Whoever has a page to serve adds those of [`port`].
 pub(crate) fn routes() -> Routes {
     routes!(
         "staff",
@@ -45,7 +45,6 @@ pub(crate) fn routes() -> Routes {
             audit_attempt
         ]
     )
-    .merge(port::routes())
 }
 
 /// Hashes a password on a blocking thread, one at a time.

@@ -70,6 +70,10 @@ allod_protocol::refusals! {
     BadPhrase { fault: Text, number: Number } = "node-bad-phrase", Invalid;
     /// There is neither a terminal for a prompt nor a passphrase file.
     NoPassphrase { } = "node-no-passphrase", Locked;
+    /// The program in which the node runs has given no passphrase for a vault that has one.
+    PassphraseNotGiven { home: Text } = "node-passphrase-not-given", Locked;
+    /// That program could not keep the recovery phrase of a new home.
+    PhraseNotKept { detail: Text } = "node-phrase-not-kept", Failed;
     PassphraseFile { path: Text, detail: Text } = "node-passphrase-file", Locked;
     WeakPassphrase { suggestion: Text } = "node-weak-passphrase", Usage;
     /// `fault` names a [`PassphraseFault`].

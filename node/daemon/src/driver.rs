@@ -61,7 +61,7 @@ use allod_protocol::{
 use futures::FutureExt;
 use rand_core::CryptoRng;
 use tokio::{
-    runtime::Handle,
+    runtime::{self, Runtime},
     sync::{mpsc, oneshot},
 };
 use zeroize::Zeroizing;
@@ -95,10 +95,7 @@ pub struct Driver {
 impl Driver {
     /// Starts the thread without an engine. The returned receiver reports why it ended.
     #[must_use]
-    pub fn start(
-        self,
-        runtime: Handle,
-    ) -> (EngineHandle, oneshot::Receiver<ThreadExit>, JoinHandle<()>) {
+    pub fn start(self) -> (EngineHandle, oneshot::Receiver<ThreadExit>, JoinHandle<()>) {
         let (order_sender, orders) = mpsc::channel(ORDERS_MAX);
         let (exit_sender, exit_receiver) = oneshot::channel();
         let handle = EngineHandle {
@@ -108,19 +105,18 @@ impl Driver {
 
         let thread = thread::Builder::new()
             .name("engine".to_owned())
-            .spawn(move || self.run_thread(orders, runtime, exit_sender))
+            .spawn(move || self.run_thread(orders, exit_sender))
             .expect("the system can start one more thread at start");
         (handle, exit_receiver, thread)
     }
 
     /// The body of the thread. However the loop ends, all callers are answered and the store is
     /// closed.
-    fn run_thread(
-        self,
-        orders: mpsc::Receiver<Order>,
-        runtime: Handle,
-        exit_sender: oneshot::Sender<ThreadExit>,
-    ) {
+    fn run_thread(self, orders: mpsc::Receiver<Order>, exit_sender: oneshot::Sender<ThreadExit>) {
+        let runtime = runtime::Builder::new_current_thread()
+            .enable_time()
+            .build()
+            .expect("a runtime without threads and I/O needs nothing from the system");
         let mut running = EngineThread {
             machine: None,
             driver: self,
@@ -171,7 +167,8 @@ struct EngineThread {
     machine: Option<Box<dyn Machine>>,
     driver: Driver,
     orders: mpsc::Receiver<Order>,
-    runtime: Handle,
+    /// It only serves to wait. The caller's runtime may end first, and its timers would then panic.
+    runtime: Runtime,
     /// The callers that wait for the engine's answer, by the ticket of their command.
     tickets: HashMap<Ticket, Reply<Answer<AnyOutput>>>,
     next_ticket: u64,

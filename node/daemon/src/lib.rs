@@ -1,7 +1,7 @@
 //! A running node on a computer.
 //!
 //! This crate connects the engine of `allod-protocol`, which does no I/O, to the store, the network
-//! and the clock. The program's `run` module puts its parts together into a [`Node`].
+//! and the clock. The crate `allod` puts its parts together into a [`Node`].
 //!
 //! - [`driver`] runs the engine on its own thread, which callers reach through a [`handle`].
 //! - [`bridge`] connects that thread to the network, and to the [`courier`] for all that goes
@@ -9,8 +9,8 @@
 //! - [`company`] keeps the shards of a company in agreement.
 //! - [`build_api`] offers the node to the handlers as their `System`. Those that need more of it
 //!   use [`HasNode`].
-//! - [`server`] serves the control socket, and [`routes`] has the handlers for backups and
-//!   [`assistants`].
+//! - [`server`] serves the control socket, and [`routes`] has the handlers for backups.
+//! - [`assistants`] borrow through sockets of their own, which only the program `allod` opens.
 
 #[macro_use]
 extern crate allod_app;
@@ -57,7 +57,6 @@ pub use self::{
 #[must_use]
 pub fn routes() -> Routes {
     Routes::from([
-        assistants::routes::routes(),
         backup::routes(),
         outside::routes(),
         daily_backups::routes::routes(),

@@ -278,8 +278,9 @@ fn ids_named(crates: &[&str], is_left_out: impl Fn(&std::path::Path) -> bool) ->
 #[test]
 fn each_id_that_the_program_names_stands_in_the_catalogues() {
     let crates = [
-        "", "api", "app", "cli", "client", "company", "core", "daemon", "formats", "home", "relay",
-        "messages", "network", "page", "person", "phone", "platform", "store",
+        "", "api", "app", "cli", "client", "company", "core", "daemon", "filing", "formats",
+        "home", "imports", "library", "relay", "text", "messages", "network", "page", "person",
+        "phone", "platform", "store",
     ];
     let named = ids_named(&crates, |path| path.ends_with("messages/src/tests.rs"));
     for lang in Lang::iter() {

@@ -27,7 +27,8 @@ type Use<'c> = (&'c str, Vec<&'c str>);
 #[test]
 fn each_message_that_is_written_out_exists_and_gets_its_arguments() {
     let code = [
-        "app", "client", "company", "daemon", "filing", "imports", "messages", "page", "person",
+        "app", "client", "company", "daemon", "filing", "imports", "library", "messages", "page",
+        "person",
     ]
     .map(code_of)
     .concat();

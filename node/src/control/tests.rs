@@ -9,6 +9,7 @@ use std::{
     time::Duration,
 };
 
+use allod::runtime::{control::build_router, daemon::Daemon};
 use allod_core::limits::{BODY_MAX_BYTES, IMPORT_MAX_BYTES, REQUEST_HEAD_MAX_BYTES, WATCHERS_MAX};
 use allod_daemon::server::socket::{ClientLimits, Socket, serve};
 use allod_platform::{
@@ -23,10 +24,7 @@ use http_body_util::BodyExt;
 use serde_json::{Value, json};
 use tokio::{task::JoinHandle, time::timeout};
 
-use crate::{
-    fixtures::{Caller, Script, TestHome, call, peer, silent},
-    run::Daemon,
-};
+use crate::fixtures::{Caller, Script, TestHome, call, peer, silent};
 
 /// Far longer than anything here takes.
 const PATIENCE: Duration = Duration::from_secs(20);
@@ -56,7 +54,7 @@ impl Running {
     /// Serves the same node on a second socket, for another user or with lower limits.
     fn serve(&self, path: &Path, owner: User, pace: ClientLimits) -> JoinHandle<()> {
         let node = self.daemon.node();
-        let (router, _) = super::build_router(Arc::clone(node), self.daemon.page.clone());
+        let (router, _) = build_router(Arc::clone(node), &self.home.extension());
         tokio::spawn(serve(
             Socket::bind(path).unwrap(),
             owner,

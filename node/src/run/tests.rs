@@ -2,21 +2,35 @@
 
 use std::{collections::BTreeMap, fs, path::Path, sync::Arc, time::Duration};
 
+use allod::runtime::daemon::network::network_config;
+use allod_app::pairing::routes::LastViews;
 use allod_core::kind::ConfiguredKind;
 use allod_crypto::ProtectionKind;
 use allod_home::{
     RestoreOptions,
-    config::FORMAT,
+    config::{FORMAT, Settings},
     restore,
     vault_file::{self, VaultSecret},
 };
+use allod_network::NetworkCommand;
 use allod_protocol::{
-    model::refusal::{Code, Fact},
-    step::{command, store::StoreFault},
+    model::{
+        id::InvitationId,
+        refusal::{Code, Fact},
+        relay::RelayUrl,
+    },
+    operations::relocation::{MoveCode, Relocate, Way},
+    step::{
+        command::{self, PairingStage, Status},
+        store::StoreFault,
+    },
 };
 use serde_json::Value;
 use strum::IntoEnumIterator;
-use tokio::time::timeout;
+use tokio::{
+    sync::mpsc,
+    time::{sleep, timeout},
+};
 
 use super::*;
 use crate::fixtures::{Script, TestHome, call};
@@ -225,10 +239,10 @@ async fn a_node_that_nobody_opens_waits_locked_and_goes_on_when_somebody_does() 
     let home = TestHome::new(Some("open sesame"));
     let locked = || DaemonConfig {
         locked: true,
-        passphrase: PassphraseSources {
+        passphrase: Passphrase::Sources(PassphraseSources {
             file: None,
             prompt: None,
-        },
+        }),
         ..home.parts(&script(), None)
     };
     let key = || VaultSecret::Passphrase("open sesame".to_owned().into());
@@ -655,4 +669,41 @@ async fn doctor_names_a_log_in_which_something_is_missing() {
         check["ok"] == false && check["id"] == "doctor-logs-gaps",
         "{check}"
     );
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_locked_node_forgets_the_words_that_it_showed() {
+    let home = TestHome::new(None);
+    let daemon = home.start(&script(), None).await;
+    let shown = daemon.api().state::<LastViews>();
+    let id = InvitationId::from_bytes([1; 16]);
+    let mut view = shown.last(id, PairingStage::Comparing);
+    view.words = vec!["abaca".to_owned()];
+    shown.remember(id, &view);
+
+    daemon.client().call(allod_api::Lock::new()).await.unwrap();
+    assert!(shown.last(id, PairingStage::Comparing).words.is_empty());
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_retired_home_looks_locked_to_background_work_and_not_to_its_owner() {
+    let home = TestHome::new(None);
+    let config = DaemonConfig {
+        make_opener: Box::new(allod_daemon::engine::make_opener),
+        ..home.parts(&Default::default(), None)
+    };
+    let daemon = Daemon::start(config).await.unwrap();
+    let node = Arc::clone(daemon.node());
+    let api = allod_daemon::build_api(node, allod_daemon::hooks::HOOKS, Default::default());
+
+    let relay = RelayUrl::parse("http://127.0.0.1:1").unwrap();
+    let begin = Relocate::Begin {
+        way: Way::Relay(MoveCode::random(relay, &mut allod_platform::rng())),
+        has_words: true,
+    };
+    api.run(begin).await.unwrap();
+    daemon.node().restart_engine().await.unwrap();
+
+    assert_eq!(api.run(Status {}).await.unwrap_err().code, Code::Locked);
+    assert!(api.attended().run(Status {}).await.is_ok());
 }

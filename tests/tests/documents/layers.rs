@@ -35,7 +35,7 @@ const FOLDERS: [&str; 12] = [
     "engine",
 ];
 
-pub const CRATES: [&str; 26] = [
+pub const CRATES: [&str; 27] = [
     "crypto",
     "protocol",
     "node",
@@ -51,6 +51,7 @@ pub const CRATES: [&str; 26] = [
     "node/formats",
     "node/home",
     "node/imports",
+    "node/library",
     "node/mail",
     "node/relay",
     "node/messages",
@@ -166,10 +167,25 @@ fn no_interface_depends_on_logic_and_a_person_and_a_company_not_on_each_other() 
 #[test]
 fn the_core_needs_no_file_reader_mail_or_pdf_library() {
     assert_eq!(compiled_for("allod-node", &FILES_AND_MAIL), FILES_AND_MAIL);
-    for package in ["allod-api", "allod-client", "allod-core", "allod-store"] {
+    for package in [
+        "allod",
+        "allod-api",
+        "allod-client",
+        "allod-core",
+        "allod-store",
+    ] {
         let wrong = compiled_for(package, &FILES_AND_MAIL);
         assert!(wrong.is_empty(), "{package} depends on {wrong:?}");
     }
+}
+
+#[test]
+fn a_node_inside_another_program_needs_no_page_commands_or_household_features() {
+    let extras = ["allod-cli", "allod-page", "allod-person"];
+    assert_eq!(compiled_for("allod-node", &extras), extras);
+
+    let wrong = compiled_for("allod", &extras);
+    assert!(wrong.is_empty(), "the library depends on {wrong:?}");
 }
 
 #[test]

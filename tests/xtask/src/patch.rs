@@ -11,7 +11,7 @@ use std::{
 };
 
 /// The directories that mutants change.
-const SOURCES: [&str; 24] = [
+const SOURCES: [&str; 25] = [
     "crypto/src",
     "protocol/src",
     "node/api/src",
@@ -26,6 +26,7 @@ const SOURCES: [&str; 24] = [
     "node/formats/src",
     "node/home/src",
     "node/imports/src",
+    "node/library/src",
     "node/relay/src",
     "node/messages/src",
     "node/network/src",

@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// What `cargo test` runs.
-const DEFAULT_MEMBERS: &str = "package(/^allod-(crypto|protocol|node|api|app|cli|client|company|core|daemon|finance|formats|imports|relay|page|person|search|text)$/)";
+const DEFAULT_MEMBERS: &str = "package(/^allod$|^allod-(crypto|protocol|node|api|app|cli|client|company|core|daemon|finance|formats|imports|relay|page|person|search|text)$/)";
 
 /// The tests of the default members that `cargo test` ignores, since they need more than cargo.
 const IGNORED: [&str; 3] = [TRACED_EXPORT, SAMPLES, SWAP];
@@ -376,10 +376,12 @@ mod tests {
         let names: Vec<_> = members
             .iter()
             .map(|folder| folder.file_name().unwrap().to_str().unwrap())
+            // Its package is called `allod`.
+            .filter(|name| *name != "library")
             .collect();
         assert_eq!(
             DEFAULT_MEMBERS,
-            format!("package(/^allod-({})$/)", names.join("|"))
+            format!("package(/^allod$|^allod-({})$/)", names.join("|"))
         );
     }
 

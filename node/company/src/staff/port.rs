@@ -295,7 +295,7 @@ pub fn start(api: Api, screens: ScreensFactory) {
 }
 
 /// The routes that show, open and close the port.
-pub(super) fn routes() -> Routes {
+pub fn routes() -> Routes {
     routes!(
         "staff",
         [show_staff_page, open_staff_page, close_staff_page]

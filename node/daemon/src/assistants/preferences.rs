@@ -17,5 +17,5 @@ pub trait Preferences: Send + Sync {
 /// The preferences that the program has put among the API's extensions.
 pub fn from_api(api: &Api) -> &Arc<dyn Preferences> {
     api.extension()
-        .expect("`control::router` makes the API with them")
+        .expect("`control::build_router` makes the API with them")
 }

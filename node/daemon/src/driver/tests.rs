@@ -173,7 +173,7 @@ impl Rig {
             disk_watch: DiskWatch::new(look),
             reserve: DiskReserve::for_home(outside.path()),
         };
-        let (engine, end, _) = driver.start(Handle::current());
+        let (engine, end, _) = driver.start();
 
         Self {
             store,

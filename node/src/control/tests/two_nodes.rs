@@ -2,6 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
+use allod::runtime::daemon::{Daemon, DaemonConfig};
 use allod_daemon::engine;
 use allod_platform::signals::ShutdownCause;
 use allod_protocol::step::command::NodeKind;
@@ -9,10 +10,7 @@ use allod_text::time_text::{format_sortable, now, parse_rfc3339};
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep, timeout};
 
-use crate::{
-    fixtures::{TestHome, call},
-    run::{Daemon, DaemonConfig},
-};
+use crate::fixtures::{TestHome, call};
 
 const PATIENCE: Duration = Duration::from_secs(60);
 

@@ -22,7 +22,7 @@ use axum::{
 use futures::stream;
 use tokio::{fs::File, io::AsyncReadExt};
 
-use crate::lifecycle;
+use super::{extension::extension_of, lifecycle};
 
 /// How much of the file is read and sent at once.
 const PIECE_BYTES: usize = 64 * 1024;
@@ -60,9 +60,9 @@ impl Device for Computer {
 
     fn erase<'a>(&self, api: &'a Api) -> BoxFuture<'a, Reply<()>> {
         Box::pin(async {
-            let page = lifecycle::page_of(api);
-            if page.uses_keyring() {
-                page.set_keyring(None).await;
+            let extension = extension_of(api);
+            if extension.uses_keyring() {
+                extension.set_keyring(None).await;
             }
 
             let shutdown = &api.node().shutdown;
@@ -102,43 +102,4 @@ async fn download_relocation(api: Api, _: DownloadRelocation) -> Reply<Response>
         std::io::Result::Ok((read_bytes > 0).then_some((piece, file)))
     });
     Ok((headers, Body::from_stream(pieces)).into_response())
-}
-
-#[cfg(test)]
-mod tests {
-    use std::sync::Arc;
-
-    use allod_protocol::{
-        model::{refusal::Code, relay::RelayUrl},
-        operations::relocation::{MoveCode, Relocate, Way},
-        step::command::Status,
-    };
-
-    use crate::{
-        fixtures::TestHome,
-        run::{Daemon, DaemonConfig},
-    };
-
-    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    async fn a_retired_home_looks_locked_to_background_work_and_not_to_its_owner() {
-        let home = TestHome::new(None);
-        let config = DaemonConfig {
-            make_opener: Box::new(allod_daemon::engine::make_opener),
-            ..home.parts(&Default::default(), None)
-        };
-        let daemon = Daemon::start(config).await.unwrap();
-        let node = Arc::clone(daemon.node());
-        let api = allod_daemon::build_api(node, allod_daemon::hooks::HOOKS, Default::default());
-
-        let relay = RelayUrl::parse("http://127.0.0.1:1").unwrap();
-        let begin = Relocate::Begin {
-            way: Way::Relay(MoveCode::random(relay, &mut allod_platform::rng())),
-            has_words: true,
-        };
-        api.run(begin).await.unwrap();
-        daemon.node().restart_engine().await.unwrap();
-
-        assert_eq!(api.run(Status {}).await.unwrap_err().code, Code::Locked);
-        assert!(api.attended().run(Status {}).await.is_ok());
-    }
 }

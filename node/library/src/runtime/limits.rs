@@ -1,8 +1,6 @@
 //! The route `/v1/limits`, which collects the limits that were reached from the engine, relays,
 //! mail and the index.
 
-use std::time::Duration;
-
 use allod_api::{Items, LimitJson, LimitKind, ListLimits};
 use allod_app::{
     index,
@@ -11,12 +9,10 @@ use allod_app::{
 };
 use allod_core::{doctor::Check, failure::Failure};
 use allod_daemon::HasNode;
-use allod_person::bills::attachments;
 use allod_protocol::step::command;
 use allod_search::Index;
 
-/// How long it is reported that a mail's file did not fit.
-const REFUSED_FILE_SHOWN_FOR: Duration = Duration::from_secs(7 * 86_400);
+use super::extension::extension_of;
 
 /// The route that lists the limits that were reached.
 pub fn routes() -> Routes {
@@ -40,11 +36,8 @@ async fn collect_reached_limits(api: &Api) -> Result<Vec<LimitJson>, Failure> {
         add(LimitKind::Relay, relay.to_string());
     }
 
-    let now = api.now();
-    let is_mail_refused = attachments::last_quota_rejection(api)
-        .is_some_and(|at| now.since(at) < REFUSED_FILE_SHOWN_FOR);
-    if is_mail_refused {
-        add(LimitKind::Mail, String::new());
+    for limit in extension_of(api).reached_limits(api) {
+        add(limit, String::new());
     }
     if index::peek(api, Index::is_over_budget) == Some(true) {
         add(LimitKind::Search, String::new());

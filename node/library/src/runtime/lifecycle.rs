@@ -1,12 +1,11 @@
 //! Routes that show, stop, lock, unlock and check the node.
 
-use std::{sync::OnceLock, time::Duration};
+use std::{sync::Arc, time::Duration};
 
 use allod_api::{
     ChangePassphrase, DoctorJson, GrantCounts, LetOthersReach, ListeningJson, Lock, NodeReach,
-    OpenPage, OpenedJson, PeerCounts, ProblemJson, ProtectionJson, RunDoctor, Secret, ShowStatus,
-    StatusJson, Stop, StoppedJson, StoreJson, Time, Unlock, VaultJson, VaultProtection, VaultState,
-    Word,
+    PeerCounts, ProblemJson, ProtectionJson, RunDoctor, Secret, ShowStatus, StatusJson, Stop,
+    StoppedJson, StoreJson, Time, Unlock, VaultJson, VaultProtection, VaultState, Word,
 };
 use allod_app::{
     pairing::{check_ins::Previews, routes::LastViews},
@@ -26,7 +25,6 @@ use allod_daemon::{
 };
 use allod_home::vault_file::VaultSecret;
 use allod_messages::doctor::report;
-use allod_page::framework::Page;
 use allod_platform::process;
 use allod_protocol::{
     model::refusal::Code,
@@ -34,6 +32,8 @@ use allod_protocol::{
 };
 use allod_store::postgres::PostgresStore;
 use axum::Extension;
+
+use super::extension::extension_of;
 
 /// `status` looks for peer problems only up to this many peers. It is called often, and a company
 /// may have 100,000.
@@ -50,8 +50,7 @@ pub fn routes() -> Routes {
             lock,
             unlock,
             passphrase,
-            examine,
-            open
+            examine
         ]
     )
 }
@@ -131,7 +130,7 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
         shard: node.shard.as_ref().map_or(0, |shard| shard.number()),
         database_awaited_since: awaited.and_then(Time::unless_never),
         gateway: api.state::<GatewayUrl>().0.get().cloned(),
-        demo: page_of(&api).host().is_demo(),
+        demo: extension_of(&api).is_demo(),
         last_problem,
     })
 }
@@ -243,17 +242,15 @@ async fn stop(api: Api, _: Stop) -> Reply<StoppedJson> {
 }
 
 /// Locks the node, and drops what the features cache of the person's data.
-pub async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
+async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
     let node = api.node().clone();
     let locking = node.run_to_completion(|node| async move {
         node.lock().await?;
         api.state::<LastViews>().clear();
         api.state::<Previews>().clear();
-        allod_person::mail_accounts::notify_change(&api);
-        allod_person::letters::own_reply::release_pending_attachments(&api).await;
         allod_app::books::wipe(&api).await;
         allod_company::customers::roster::clear(&api).await;
-        page_of(&api).clear_personal_data().await;
+        extension_of(&api).clear_personal_data(&api).await;
         Ok(())
     });
     locking.await?;
@@ -301,16 +298,11 @@ async fn unlock(
 }
 
 /// Wakes the features that rest while the node is locked or retired.
-pub(crate) fn wake_features(api: &Api) {
-    allod_person::collect::watcher::wake(api);
-    allod_person::letters::move_plan::wake_watcher(api);
-    allod_person::mail_accounts::notify_change(api);
+pub(super) fn wake_features(api: &Api) {
+    extension_of(api).wake(api);
     allod_daemon::daily_backups::schedule::wake(api);
     allod_app::files::wake_cleanup(api);
     tokio::spawn(allod_company::customers::roster::update(api.clone()));
-    tokio::spawn(allod_daemon::assistants::summary::remove_unused(
-        api.clone(),
-    ));
     tokio::spawn(allod_app::books::warm_up(api.clone()));
 }
 
@@ -325,15 +317,15 @@ async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson
         VaultProtection::None
     };
 
-    let page = page_of(&api);
+    let extension = Arc::clone(extension_of(&api));
     api.node()
         .run_to_completion(|node| async move {
             node.change_passphrase(old, new.clone()).await?;
-            if page.uses_keyring() {
+            if extension.uses_keyring() {
                 // While an assistant is connected, the passphrase is not stored: an assistant could
                 // have turned the keyring on in `page.toml` itself.
                 let stored = if node.gate.is_closed() { None } else { new };
-                page.set_keyring(stored).await;
+                extension.set_keyring(stored).await;
             }
             Ok(())
         })
@@ -341,12 +333,6 @@ async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson
     Ok(ProtectionJson {
         protection: protection.into(),
     })
-}
-
-/// Creates a link that opens the node's page in a browser.
-async fn open(api: Api, _: OpenPage) -> Reply<OpenedJson> {
-    let url = page_of(&api).create_link().await?;
-    Ok(OpenedJson { url })
 }
 
 /// Runs the doctor's checks. Those of the features are skipped while the node does not hold its
@@ -367,7 +353,7 @@ async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
             checks.extend(allod_daemon::daily_backups::routes::check_backups(&api).await);
         }
 
-        checks.extend(crate::limits::check_limits(&api).await);
+        checks.extend(super::limits::check_limits(&api).await);
         checks.extend(allod_company::review::check_review(&api).await);
         checks.extend(check_shared_rows(&api).await);
     }
@@ -388,42 +374,4 @@ async fn check_shared_rows(api: &Api) -> Option<Check> {
     });
     let failure = tokio::time::timeout(TIMEOUT, asking).await.ok()?.err()?;
     (failure.id == "node-database-damaged").then_some(Check::from_failure("shard", failure))
-}
-
-/// The page of the node that serves this API.
-pub(crate) fn page_of(api: &Api) -> Page {
-    api.state::<OnceLock<Page>>()
-        .get()
-        .cloned()
-        .expect("`control::build_router` sets it before any route runs")
-}
-
-#[cfg(test)]
-mod tests {
-    use std::sync::Arc;
-
-    use allod_protocol::{model::id::InvitationId, step::command::PairingStage};
-
-    use super::*;
-    use crate::fixtures::TestHome;
-
-    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    async fn a_locked_node_forgets_the_words_that_it_showed() {
-        let home = TestHome::new(None);
-        let daemon = home.start(&Default::default(), None).await;
-        let api = allod_daemon::build_api(
-            Arc::clone(daemon.node()),
-            allod_daemon::hooks::HOOKS,
-            Default::default(),
-        );
-        api.state::<OnceLock<Page>>()
-            .get_or_init(|| Page::for_home(&home.dir(), Default::default(), &allod_page::Computer));
-        let shown = api.state::<LastViews>();
-        let id = InvitationId::from_bytes([1; 16]);
-        let mut view = shown.last(id, PairingStage::Comparing);
-        view.words = vec!["abaca".to_owned()];
-        shown.remember(id, &view);
-        drop(lock(api.clone(), Lock::new()).await.unwrap());
-        assert!(shown.last(id, PairingStage::Comparing).words.is_empty());
-    }
 }

@@ -17,14 +17,46 @@ use allod_home::{
     vault_file::{VaultFile, VaultSecret},
 };
 use allod_platform::{
+    file::display_path,
     home::{Pinned, WithPath},
     rng,
 };
 use allod_protocol::step::store::{Store, StoreFault};
 use allod_store::postgres::{PostgresStore, Shard};
+use zeroize::Zeroizing;
 
 /// A start writes sled's snapshot, which is smaller than the store's size divided by this.
 const SNAPSHOT_SHARE: u64 = 64;
+
+/// Where the passphrase for a start comes from.
+pub enum Passphrase {
+    /// The program `allod` looks for it in a file, in its service's credentials and at a prompt.
+    Sources(PassphraseSources),
+    /// Another program hands it over, or has none. That program's credentials are never read.
+    Given(Option<Zeroizing<String>>),
+}
+
+impl Passphrase {
+    fn is_from_file(&self) -> bool {
+        matches!(self, Self::Sources(sources) if sources.has_file())
+    }
+
+    /// The key for a vault with this protection. A given passphrase that protects nothing is
+    /// refused, since its caller believes that the keys are encrypted.
+    fn obtain_key(self, protection: ProtectionKind, dir: &Path) -> Result<VaultSecret, Failure> {
+        let is_protected = protection != ProtectionKind::None;
+        match self {
+            Self::Sources(sources) => sources.obtain_key(protection),
+            Self::Given(Some(text)) if is_protected => Ok(VaultSecret::Passphrase(text)),
+            Self::Given(Some(_)) => Err(NodeRefusal::NoPassphraseSet {}.into()),
+            Self::Given(None) if is_protected => {
+                let home = display_path(dir);
+                Err(NodeRefusal::PassphraseNotGiven { home }.into())
+            }
+            Self::Given(None) => Ok(VaultSecret::None),
+        }
+    }
+}
 
 /// An open store, with all that depends on where it is.
 pub struct Storage {
@@ -46,18 +78,18 @@ impl Storage {
     pub async fn open_in_home(
         dir: &Path,
         settings: &Settings,
-        passphrase: PassphraseSources,
+        passphrase: Passphrase,
         locked: bool,
     ) -> Result<Self, Failure> {
         let vault_file = Arc::new(VaultFile::for_home(dir));
         let protection = vault_file.read()?.protection();
         // A vault without a passphrase is always opened.
         let locked = locked && protection != ProtectionKind::None;
-        let from_file = protection == ProtectionKind::Passphrase && passphrase.has_file();
+        let from_file = protection == ProtectionKind::Passphrase && passphrase.is_from_file();
         let key = if locked {
             None
         } else {
-            Some(passphrase.obtain_key(protection)?)
+            Some(passphrase.obtain_key(protection, dir)?)
         };
 
         let OpenedStore {
