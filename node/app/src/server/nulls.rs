@@ -1,7 +1,7 @@
 //! Removes the members that are `null` from a request, so that no type has to know them.
 //!
-//! Many JSON libraries write an unset member as `null`, and others leave it out. The body may hold a
-//! passphrase or a value, so its parts are only borrowed, and its one copy is wiped.
+//! Many JSON libraries write an unset member as `null`, and others leave it out. The body may hold
+//! a passphrase or a value, so its parts are only borrowed, and its one copy is wiped.
 
 use std::fmt;
 

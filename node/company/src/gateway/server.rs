@@ -286,8 +286,8 @@ impl Server {
     }
 }
 
-/// Ends the connection after a response, since the caller is anonymous or the request's body was not
-/// read.
+/// Ends the connection after a response, since the caller is anonymous or the request's body was
+/// not read.
 fn with_connection_close(mut response: Response) -> Response {
     response
         .headers_mut()
