@@ -220,7 +220,6 @@ async fn replace_address(
 async fn choose_selectors(api: &Api, id: &str, only: Option<&[String]>) -> Reply<Vec<Selector>> {
     let (ask, _) = api.output(view::AskDetail { ask: id.to_owned() }).await?;
     match only {
-        Some([]) => Ok(Vec::new()),
         Some(only) => Ok(chosen_selectors(&ask, &parse_selectors(only)?)),
         // The engine says why it can't be answered.
         None if ask.direction != AskDirection::In || ask.state != AskState::Open => {
@@ -253,7 +252,10 @@ async fn answer(
 
     let until = parse_optional_timestamp(&request.until)?;
     let mode = request.mode.as_ref().map(require_mode).transpose()?;
-    let only = choose_selectors(&api, &id, request.only.as_deref()).await?;
+    let only = match request.only.as_deref() {
+        Some([]) => Vec::new(),
+        only => choose_selectors(&api, &id, only).await?,
+    };
 
     // A form in which nothing was ticked lends nothing.
     if only.is_empty() {

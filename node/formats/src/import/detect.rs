@@ -5,14 +5,18 @@ use std::{io::Cursor, path::Path};
 use allod_api::file_format::{Format, is_pdf};
 use zip::ZipArchive;
 
-use super::{LooksLike, limits::SNIFF_MAX_BYTES, signature::detect_signature, text, vcard};
+use super::{
+    LooksLike, amazon, calendar, camt, csv, document, edf, enedis, google_contacts, green_button,
+    health, json, limits::SNIFF_MAX_BYTES, mt940, ofx, qif, signature::detect_signature, text,
+    vcard,
+};
 
 /// The part that makes a ZIP archive a workbook.
 pub(super) const WORKBOOK: &str = "xl/workbook.xml";
 
 /// Returns a file's format, or its apparent type if no reader supports it.
 pub(super) fn detect_format(bytes: &[u8], name: &str) -> Result<Format, LooksLike> {
-    if super::health::is_condensed(bytes) {
+    if health::is_condensed(bytes) {
         return Ok(Format::AppleHealth);
     }
     if is_pdf(bytes) {
@@ -35,7 +39,7 @@ pub(super) fn detect_format(bytes: &[u8], name: &str) -> Result<Format, LooksLik
     match (
         Format::ALL
             .iter()
-            .find(|format| super::formats::recognises(**format, first)),
+            .find(|format| recognises(**format, first)),
         detect_by_prefix(first),
     ) {
         // A web page may hold a table.
@@ -56,6 +60,30 @@ pub(super) fn detect_format(bytes: &[u8], name: &str) -> Result<Format, LooksLik
         "json" | "jsonl" | "ndjson" => Ok(Format::Json),
         "csv" | "tsv" | "tab" => Ok(Format::Csv),
         _ => Err(LooksLike::PlainText),
+    }
+}
+
+/// Whether a text that begins in this way has this format.
+fn recognises(format: Format, beginning: &str) -> bool {
+    match format {
+        Format::VCard => vcard::recognises(beginning),
+        Format::Calendar => calendar::recognises(beginning),
+        Format::Mt940 => mt940::recognises(beginning),
+        Format::Json => json::recognises(beginning),
+        Format::Ofx => ofx::recognises(beginning),
+        Format::Qif => qif::recognises(beginning),
+        Format::Camt => camt::recognises(beginning),
+        Format::GreenButton => green_button::recognises(beginning),
+        Format::AppleHealth => health::recognises(beginning),
+        Format::Enedis => enedis::recognises(beginning),
+        Format::Edf => edf::recognises(beginning),
+        Format::GoogleContacts => google_contacts::recognises(beginning),
+        Format::Amazon => amazon::recognises(beginning),
+        Format::Cii => document::is_cii(beginning),
+        Format::Ubl => document::is_ubl(beginning),
+        Format::Csv => csv::recognises(beginning),
+        // These are not recognised by the beginning of their text.
+        Format::Allod | Format::Pdf | Format::Xlsx => false,
     }
 }
 
@@ -129,7 +157,7 @@ pub(super) fn is_workbook(bytes: &[u8]) -> bool {
 /// Whether a file that begins like this is the XML of an export of Apple Health.
 pub(super) fn is_health_export(beginning: &[u8], name: &str) -> bool {
     let beginning = &beginning[..beginning.len().min(SNIFF_MAX_BYTES)];
-    super::health::may_be_export(beginning, name)
+    health::may_be_export(beginning, name)
         && detect_format(beginning, "") == Ok(Format::AppleHealth)
 }
 

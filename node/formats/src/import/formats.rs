@@ -1,6 +1,6 @@
-//! The detector and the reader of each file format.
+//! The reader of each file format.
 //!
-//! A new format needs one module in `import`, and a line in [`Format`] and in each function here.
+//! A new format needs one module in `import`, and a line in [`Format`], here and in `detect`.
 
 use allod_api::file_format::Format;
 
@@ -8,30 +8,6 @@ use super::{
     EncodedImport, Hints, ImportError, amazon, calendar, camt, csv, document, edf, enedis,
     google_contacts, green_button, health, json, mt940, ofx, qif, vcard, xlsx,
 };
-
-/// Whether a text that begins in this way has this format.
-pub(super) fn recognises(format: Format, beginning: &str) -> bool {
-    match format {
-        Format::VCard => vcard::recognises(beginning),
-        Format::Calendar => calendar::recognises(beginning),
-        Format::Mt940 => mt940::recognises(beginning),
-        Format::Json => json::recognises(beginning),
-        Format::Ofx => ofx::recognises(beginning),
-        Format::Qif => qif::recognises(beginning),
-        Format::Camt => camt::recognises(beginning),
-        Format::GreenButton => green_button::recognises(beginning),
-        Format::AppleHealth => health::recognises(beginning),
-        Format::Enedis => enedis::recognises(beginning),
-        Format::Edf => edf::recognises(beginning),
-        Format::GoogleContacts => google_contacts::recognises(beginning),
-        Format::Amazon => amazon::recognises(beginning),
-        Format::Cii => document::is_cii(beginning),
-        Format::Ubl => document::is_ubl(beginning),
-        Format::Csv => csv::recognises(beginning),
-        // These are not recognised by the beginning of their text.
-        Format::Allod | Format::Pdf | Format::Xlsx => false,
-    }
-}
 
 /// Runs the reader of this format.
 pub(super) fn read(
