@@ -283,7 +283,7 @@ json_structs! {
     }
 
     /// One relay, and what kept it from being used.
-    #[derive(Clone, Debug, PartialEq, Eq)]
+    #[derive(Clone, PartialEq, Eq)]
     pub struct RelayUseJson {
         relay: String,
         /// `of_peer`, `unreachable`, `refused`, `limit` or `partly`. In this order: a company that

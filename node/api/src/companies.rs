@@ -212,7 +212,7 @@ json_structs! {
     }
 
     /// A company, and how to reach it.
-    #[derive(Clone, Debug, Default)]
+    #[derive(Clone, Default)]
     pub struct Who {
         company: String,
         /// It names this company alone: `company/…`, or the `c-` id of a peer that was merged with
@@ -347,7 +347,7 @@ pub fn addressee_id(id: &str, name: &str) -> String {
 
 json_structs! {
     /// One of several domains that write under a company's name.
-    #[derive(Clone, Debug)]
+    #[derive(Clone)]
     pub struct SenderClaimJson {
         sender: String,
         /// The address that seems to take replies.

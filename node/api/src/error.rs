@@ -36,7 +36,6 @@ impl PartialEq<ErrorId> for String {
 
 json_structs! {
     /// Why a request was not done.
-    #[derive(Debug)]
     #[schema(as = Error)]
     pub struct ErrorJson {
         error: ErrorBody,

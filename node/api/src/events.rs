@@ -23,7 +23,7 @@ operations! {
 json_structs! {
     /// Something that happened. It names things, and never holds a value. The book's page on events
     /// says which members each kind has.
-    #[derive(Clone, Debug, PartialEq, Eq)]
+    #[derive(Clone, PartialEq, Eq)]
     pub struct EventJson from event: WatchEvent {
         /// What happened, such as `record_changed`, `record_removed`, `kind_changed` or `missed`.
         /// Later versions add words, so ignore one that you don't know.

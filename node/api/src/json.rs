@@ -17,7 +17,7 @@ macro_rules! json_structs {
             $field:ident $(? $($empty:lifetime)?)?: $type:ty $(as $schema:ty)? $(= $value:expr)?,
         )+}
     )+) => {$(
-        #[derive(serde::Serialize, serde::Deserialize, utoipa::ToSchema)]
+        #[derive(Debug, serde::Serialize, serde::Deserialize, utoipa::ToSchema)]
         $(#[$about])*
         pub struct $name {$(
             $(#[$about_field])*

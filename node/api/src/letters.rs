@@ -134,7 +134,7 @@ states! {
 
 json_structs! {
     /// Where a request stands today.
-    #[derive(Clone, Debug, Default)]
+    #[derive(Clone, Default)]
     pub struct LetterStanding {
         today: Day,
         state: Word<RequestState> as String,
@@ -205,7 +205,7 @@ json_structs! {
     }
 
     /// The whole text of a letter, and its recipient.
-    #[derive(Clone, Debug, Default, PartialEq, Eq)]
+    #[derive(Clone, Default, PartialEq, Eq)]
     #[serde(default)]
     pub struct Letter {
         /// `en` or `fr`.

@@ -128,7 +128,7 @@ json_structs! {
     }
 
     /// How far a pairing is.
-    #[derive(Clone, Debug, Default)]
+    #[derive(Clone, Default)]
     pub struct PairingJson from pairing: PairingView {
         id: String,
         /// `open`, `comparing`, `waiting` (for the other side's person), `paired` or `ended`.
@@ -159,7 +159,7 @@ json_structs! {
     }
 
     /// One emoji and its name.
-    #[derive(Clone, Debug)]
+    #[derive(Clone)]
     pub struct EmojiJson from emoji: Emoji {
         emoji: String = emoji.symbol.into(),
         /// In English.

@@ -349,7 +349,7 @@ json_structs! {
     }
 
     /// One doubt.
-    #[derive(Clone, Debug)]
+    #[derive(Clone)]
     pub struct DoubtJson from doubt: DoubtView {
         /// Ours about the peer: `doubt-paused`, `doubt-backup-waits`, `doubt-claim-home-runs`,
         /// `doubt-claim-twice`, `doubt-claim-declined`, `doubt-claim-approved`, `doubt-rival`,

@@ -67,7 +67,6 @@ impl<T, U: Into<T>> From<Answer<Vec<U>>> for Items<T> {
 
 json_structs! {
     /// Whether a peer has been told, or will be.
-    #[derive(Debug)]
     pub struct DeliveryJson from status: DeliveryStatus {
         peer: String,
         /// `queued` (not sent yet), `relayed` (waiting at a relay) or `delivered`.

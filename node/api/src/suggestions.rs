@@ -10,7 +10,7 @@ operations! {
 
 json_structs! {
     /// A value, and the bill that it is from.
-    #[derive(Clone, Debug, PartialEq, Eq)]
+    #[derive(Clone, PartialEq, Eq)]
     pub struct SuggestionJson {
         /// Its document is no bill, but a schedule or a notice.
         not_a_bill?: bool,
@@ -24,7 +24,7 @@ json_structs! {
     }
 
     /// What a letter to a company needs, each from the newest confirmed bill that has it.
-    #[derive(Clone, Debug, Default, PartialEq, Eq)]
+    #[derive(Clone, Default, PartialEq, Eq)]
     pub struct SuggestionsJson {
         /// The person's customer number.
         number?: Option<SuggestionJson>,

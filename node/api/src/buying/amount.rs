@@ -8,7 +8,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error};
 use utoipa::ToSchema;
 
 /// An amount of money, such as `620.00 EUR`.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OfferAmount {
     pub number: Decimal,
     pub currency: String,
@@ -32,7 +32,7 @@ impl<'de> Deserialize<'de> for OfferAmount {
 }
 
 /// A decimal number, such as `0.2016`.
-#[derive(Clone, Copy, PartialEq, Eq, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ToSchema)]
 #[schema(value_type = String)]
 pub struct OfferNumber(pub Decimal);
 

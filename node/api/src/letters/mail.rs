@@ -57,7 +57,7 @@ json_enums! {
 
 json_structs! {
     /// One attempt to send a letter through the person's mail account.
-    #[derive(Clone, Debug, Default)]
+    #[derive(Clone, Default)]
     #[serde(default)]
     pub struct Mailing {
         /// With its angle brackets.
@@ -99,7 +99,7 @@ json_enums! {
 
 json_structs! {
     /// A mail about a request. Its sender chose `from`, `subject`, `text` and `files`.
-    #[derive(Clone, Debug, Default)]
+    #[derive(Clone, Default)]
     #[serde(default)]
     pub struct LetterReply {
         reply: String,

@@ -26,7 +26,7 @@ json_structs! {
     }
 
     /// What the person says about the contract that they cancel.
-    #[derive(Clone, Debug, Default)]
+    #[derive(Clone, Default)]
     #[serde(default, deny_unknown_fields)]
     pub struct NoticeRequest {
         kind: ContractKind,
@@ -39,7 +39,7 @@ json_structs! {
     }
 
     /// The contract that a cancellation ends. Members that are not known are empty.
-    #[derive(Clone, Debug, Default)]
+    #[derive(Clone, Default)]
     #[serde(default)]
     pub struct ContractNotice {
         kind: ContractKind,
@@ -131,7 +131,7 @@ impl Medium {
 
 json_structs! {
     /// The move that a letter tells of.
-    #[derive(Clone, Debug, Default)]
+    #[derive(Clone, Default)]
     #[serde(default)]
     pub struct LetterMove {
         day: Day,

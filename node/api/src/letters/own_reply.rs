@@ -63,7 +63,7 @@ json_structs! {
     }
 
     /// A reply that the person sent, or tried to.
-    #[derive(Clone, Debug, Default)]
+    #[derive(Clone, Default)]
     #[serde(default)]
     pub struct OwnReply {
         /// It has no Message-ID if the person sent the reply by hand.

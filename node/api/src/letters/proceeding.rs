@@ -9,7 +9,7 @@ use crate::{
 
 json_structs! {
     /// A request by letter, as it is stored.
-    #[derive(Clone, Debug)]
+    #[derive(Clone)]
     pub struct Proceeding {
         request: String,
         who: String,
@@ -248,7 +248,7 @@ impl StepKind {
 
 json_structs! {
     /// One step. Members that do not apply to it are empty.
-    #[derive(Clone, Debug, Default)]
+    #[derive(Clone, Default)]
     #[serde(default)]
     pub struct LetterStep {
         what: StepKind,
@@ -275,7 +275,7 @@ json_structs! {
     }
 
     /// What an answer brought.
-    #[derive(Clone, Debug, Default, PartialEq, Eq)]
+    #[derive(Clone, Default, PartialEq, Eq)]
     #[serde(default)]
     pub struct AnswerContents {
         files: Vec<AnswerFile>,
@@ -296,7 +296,7 @@ impl Optional for AnswerContents {
 
 json_structs! {
     /// A file that came as an answer.
-    #[derive(Clone, Debug, Default, PartialEq, Eq)]
+    #[derive(Clone, Default, PartialEq, Eq)]
     #[serde(default)]
     pub struct AnswerFile {
         name: String,
