@@ -161,7 +161,7 @@ impl Rig {
                 commands_in,
                 NodeAddresses::default(),
                 Couriers::new(
-                    Handle::current(),
+                    runtime::Handle::current(),
                     ClientPool::new(allod_core::computer::COMPUTER, Default::default()),
                 ),
             ),
