@@ -121,7 +121,7 @@ async fn decide_and_give_back(api: Api, command: Decide) -> Reply<GiftJson> {
     for grant in unwanted_grants {
         let (_, deliveries) = api
             .run(command::GiveBack {
-                grant: grant.to_full_string(),
+                grant: grant.into(),
             })
             .await?;
         gift.deliveries = deliveries_json(deliveries);

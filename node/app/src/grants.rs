@@ -256,7 +256,11 @@ async fn give_back(api: Api, GiveBack { id, remove }: GiveBack) -> Reply<GaveBac
     // The values of a gift can also be removed after it has ended.
     let mut deliveries = Vec::new();
     if !removes_values || grant.state == GrantState::Active {
-        (_, deliveries) = api.run(command::GiveBack { grant: id.clone() }).await?;
+        (_, deliveries) = api
+            .run(command::GiveBack {
+                grant: id.clone().into(),
+            })
+            .await?;
     }
 
     let removed = if removes_values {

@@ -17,6 +17,7 @@ use allod_finance::row::compact_reference;
 use allod_messages::Lang;
 use allod_protocol::{
     model::{
+        lookup::PeerLookup,
         path::{Path, RecordPath},
         refusal::Refusal,
         schema::Schema,
@@ -36,7 +37,7 @@ pub fn routes() -> Routes {
 }
 
 async fn send_invoice(api: Api, request: SendInvoice) -> Reply<GivenJson> {
-    let deliveries = give_invoice(&api, request.name, &request.body).await?;
+    let deliveries = give_invoice(&api, request.name.into(), &request.body).await?;
     Ok(GivenJson {
         deliveries: deliveries_json(deliveries),
     })
@@ -49,7 +50,7 @@ async fn send_invoice(api: Api, request: SendInvoice) -> Reply<GivenJson> {
 /// change an invoice that a customer has.
 pub async fn give_invoice(
     api: &Api,
-    peer: String,
+    peer: PeerLookup,
     invoice: &Invoice,
 ) -> Reply<Vec<DeliveryStatus>> {
     let fields = invoice
@@ -108,7 +109,7 @@ pub async fn give_invoice(
 }
 
 /// Stores these fields and gives them to a customer. Returns how far their delivery has come.
-async fn send_gift(api: &Api, peer: String, items: Vec<SetItem>) -> Reply<Vec<DeliveryStatus>> {
+async fn send_gift(api: &Api, peer: PeerLookup, items: Vec<SetItem>) -> Reply<Vec<DeliveryStatus>> {
     let purpose = parse_purpose(GIFT_PURPOSE)?;
     let (_, deliveries) = api
         .run(command::Give {
@@ -160,7 +161,7 @@ async fn give_to_peer(api: Api, headers: HeaderMap, request: GiveToPeer) -> Repl
         record,
         fields,
     } = request;
-    let deliveries = give_fields(&api, name, &record, fields, language_of(&headers)).await?;
+    let deliveries = give_fields(&api, name.into(), &record, fields, language_of(&headers)).await?;
     Ok(GivenJson {
         deliveries: deliveries_json(deliveries),
     })
@@ -169,7 +170,7 @@ async fn give_to_peer(api: Api, headers: HeaderMap, request: GiveToPeer) -> Repl
 /// Gives the fields of a record to a customer. Texts are parsed as `lang` writes them.
 pub async fn give_fields(
     api: &Api,
-    peer: String,
+    peer: PeerLookup,
     record: &str,
     fields: Map<String, Value>,
     lang: Lang,

@@ -91,7 +91,7 @@ impl Company {
         };
 
         let is_price =
-            matches!(command.innermost(), AnyCommand::Give { peer, .. } if peer == EVERYBODY);
+            matches!(command.innermost(), AnyCommand::Give { peer, .. } if peer.is_text(EVERYBODY));
         let is_bulk = is_price
             || matches!(
                 command.innermost(),

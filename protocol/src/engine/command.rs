@@ -390,7 +390,7 @@ impl EngineState {
             }
             AnyCommand::GiveBack { grant } => return self.give_back(tx, ticket, &grant),
             AnyCommand::RemoveGift { grant, after } => {
-                let held = give_back::find_held(tx, &grant)?;
+                let held = give_back::find_held(tx, &grant.into())?;
                 let (removed, next) = gift::remove_page(tx, &held, after.as_ref())?;
                 let field_count = removed
                     .iter()

@@ -39,6 +39,7 @@ pub(crate) use standing::SHARED;
 use crate::{
     model::{
         id::RelationshipId,
+        lookup::Lookup,
         refusal::Refusal,
         relay::{OfferId, QuoteRequestId, RelayUrl},
         time::Timestamp,
@@ -245,15 +246,15 @@ impl Task for WithdrawOffer {
     }
 }
 
-/// Shows the offer or quote whose id begins like this.
+/// Shows one of our offers or quotes.
 #[derive(Debug)]
-pub struct ShowOffer(pub String);
+pub struct ShowOffer(pub Lookup<OfferId>);
 
 impl Task for ShowOffer {
     type Output = OwnOfferView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnOfferView> {
-        Ok(to_view(tx, OwnOffer::find_by_prefix(tx, &self.0)?)?)
+        Ok(to_view(tx, OwnOffer::look_up(tx, &self.0)?)?)
     }
 }
 

@@ -8,6 +8,7 @@ use crate::{
     model::{
         codec::Coded,
         id::{self, RelationshipId, ShortId},
+        lookup::Lookup,
         refusal::Refusal,
         time::Timestamp,
     },
@@ -190,6 +191,39 @@ pub trait Case: Coded + Registered {
         match candidates.pop() {
             Some((_, case)) => Ok(case),
             None => Err(Self::not_found(beginning).into()),
+        }
+    }
+
+    /// The case that is shown under this id, or the one that [`Case::find_by_prefix`] finds for a
+    /// text.
+    fn look_up(tx: &Tx<'_>, wanted: &Lookup<Self::Id>) -> StepResult<Self> {
+        Self::look_up_where(tx, wanted, |_| true)
+    }
+
+    /// Like [`Case::look_up`], among the cases that `accept` accepts.
+    fn look_up_where(
+        tx: &Tx<'_>,
+        wanted: &Lookup<Self::Id>,
+        accept: impl Fn(&Self) -> bool,
+    ) -> StepResult<Self> {
+        let shown = match wanted {
+            Lookup::Id(id) => *id,
+            Lookup::Text(beginning) => return Self::find_by_prefix_where(tx, beginning, accept),
+        };
+
+        let bytes: [u8; 16] = shown.into();
+        let shown = id::format_id(Self::Id::PREFIX, &bytes);
+        let key = Self::key_prefix(CaseTable::Ids).join(&bytes);
+        let Some(row) = tx.get::<ShownIdRow>(&key)? else {
+            return Err(Self::not_found(&shown).into());
+        };
+        match Self::find(tx, row.relationship, row.id.into())? {
+            Some(case) if accept(&case) => Ok(case),
+            Some(_) => Err(Self::not_found(&shown).into()),
+            None => {
+                let detail = format!("{shown} is missing");
+                Err(StoreFault::Damaged { detail }.into())
+            }
         }
     }
 

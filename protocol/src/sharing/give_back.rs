@@ -4,7 +4,7 @@
 //! gone, as after a revocation.
 
 use crate::{
-    model::{id::GrantId, limits::SELECTORS_MAX, refusal::Refusal},
+    model::{id::GrantId, limits::SELECTORS_MAX, lookup::Lookup, refusal::Refusal},
     peer::{
         case::Case,
         entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
@@ -27,9 +27,9 @@ use crate::{
     wire::body::GaveBack,
 };
 
-/// Finds a grant by a prefix of its id, and refuses unless we are its holder.
-pub(crate) fn find_held(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Grant> {
-    let grant = Grant::find_by_prefix(tx, id_prefix)?;
+/// Finds a grant, and refuses unless we are its holder.
+pub(crate) fn find_held(tx: &Tx<'_>, wanted: &Lookup<GrantId>) -> StepResult<Grant> {
+    let grant = Grant::look_up(tx, wanted)?;
     match grant.direction {
         Direction::Held => Ok(grant),
         Direction::Given => Err(Refusal::OwnGrant {

@@ -15,8 +15,8 @@ use crate::{
     model::{
         answer::MonthlyAnswers,
         audit::{Actor, AuditLineView},
-        id::{AgentId, InvitationId, RelationshipId},
-        lookup::PeerLookup,
+        id::{AgentId, GrantId, InvitationId, RelationshipId},
+        lookup::{Lookup, PeerLookup},
         path::{FieldName, FieldPath, Kind, Path, RecordPath, Selector},
         postal::Line,
         purpose::Purpose,
@@ -689,7 +689,7 @@ commands! {
     /// Repeating it changes nothing.
     Give {
         /// The customer. With `everybody`, it writes a record about everybody and makes no gift.
-        peer: String,
+        peer: PeerLookup,
         /// The fields of the record.
         items: Vec<SetItem>,
         /// What they are given for.
@@ -709,8 +709,8 @@ commands! {
     } -> RevokedView;
     /// Ends a grant that we hold.
     GiveBack {
-        /// The grant's id, or its beginning.
-        grant: String,
+        /// The grant.
+        grant: Lookup<GrantId>,
     } -> ();
     /// Removes one page of what a grant in mode give brought. Returns how many fields were removed,
     /// and the next cursor.

@@ -386,7 +386,7 @@ impl World {
         self.run_ok(
             holder,
             command::GiveBack {
-                grant: grant.to_owned(),
+                grant: grant.into(),
             },
         );
     }

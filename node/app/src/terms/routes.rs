@@ -107,7 +107,7 @@ async fn reload_proposal(
     (view, deliveries): Answer<ProposalView>,
 ) -> Reply<ProposalJson> {
     let current = api
-        .output(terms::ShowProposal(view.proposal.shown_id.to_full_string()))
+        .output(terms::ShowProposal(view.proposal.shown_id.into()))
         .await?;
     Ok(ProposalJson {
         deliveries: deliveries_json(deliveries),
@@ -161,7 +161,7 @@ async fn list_proposals(
 
 /// Handles `GET /v1/proposals/{id}`.
 async fn show_proposal(api: Api, ShowProposal { id }: ShowProposal) -> Reply<ProposalJson> {
-    Ok(api.output(terms::ShowProposal(id)).await?.into())
+    Ok(api.output(terms::ShowProposal(id.into())).await?.into())
 }
 
 /// Handles `POST /v1/proposals/{id}/answer`.

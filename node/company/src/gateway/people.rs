@@ -17,7 +17,7 @@ use allod_core::failure::NodeRefusal;
 use allod_messages::Lang;
 use allod_protocol::{
     back_office::{api_keys::Scope, idempotency::HasChanged},
-    model::{id::RelationshipId, purpose::Purpose},
+    model::{id::RelationshipId, lookup::PeerLookup, purpose::Purpose},
     operations::{checks::ListChecks, customer_list::Label},
     peer::petname::EVERYBODY,
     step::command::{self, HeldGrantView, PersonView, Usage},
@@ -213,11 +213,12 @@ pub async fn give_record(api: Api, request: GatewayGiveRecord) -> Reply<GivenJso
     let customer = if receiver == EVERYBODY {
         None
     } else {
-        Some(find_customer(&api, receiver.clone()).await?)
+        Some(find_customer(&api, receiver).await?)
     };
 
+    let peer = customer.map_or_else(|| EVERYBODY.into(), PeerLookup::Id);
     let record = format!("{kind}/{id}");
-    let deliveries = give::give_fields(&api, receiver, &record, fields, Lang::English).await?;
+    let deliveries = give::give_fields(&api, peer, &record, fields, Lang::English).await?;
     let deliveries = match customer {
         Some(customer) => deliveries_by_id(customer, deliveries),
         None => Vec::new(),
@@ -228,7 +229,7 @@ pub async fn give_record(api: Api, request: GatewayGiveRecord) -> Reply<GivenJso
 /// Gives an invoice to a customer.
 pub async fn send_invoice(api: Api, request: GatewaySendInvoice) -> Reply<GivenJson> {
     let customer = find_customer(&api, request.person).await?;
-    let deliveries = give::give_invoice(&api, customer.to_full_string(), &request.body).await?;
+    let deliveries = give::give_invoice(&api, customer.into(), &request.body).await?;
     Ok(GivenJson {
         deliveries: deliveries_by_id(customer, deliveries),
     })

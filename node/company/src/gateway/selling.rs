@@ -90,7 +90,7 @@ pub async fn show_offer(
     GatewayShowOffer { id }: GatewayShowOffer,
 ) -> Reply<OwnOfferJson> {
     OfferId::parse(&id).ok_or_else(|| no_such_case(&id, "offer sent"))?;
-    offers::show(&api, &id, Audience::Program).await
+    offers::show(&api, id.into(), Audience::Program).await
 }
 
 /// Withdraws the offer or quote that has this whole id.

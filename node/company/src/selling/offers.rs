@@ -14,7 +14,11 @@ use allod_protocol::{
         CountFollowers, Ending, FollowerCounts, ListOffers, ListStandingOffers, OwnOfferView,
         PublishOffer, QuoteBoard, QuotePeer, ShowOffer, WithdrawOffer,
     },
-    model::{id::RelationshipId, relay::RelayUrl},
+    model::{
+        id::RelationshipId,
+        lookup::Lookup,
+        relay::{OfferId, RelayUrl},
+    },
     peer::{domain::ManageDomain, relays::ManageRelays},
     step::command::Page,
 };
@@ -54,13 +58,13 @@ pub async fn publish(api: &Api, file: &Value, audience: Audience) -> Result<OwnO
     let view = api.output(PublishOffer(offer)).await?;
     outbox::post_now(api, view.id).await;
 
-    let mut json = show(api, &view.id.to_full_string(), audience).await?;
+    let mut json = show(api, view.id.into(), audience).await?;
     for _ in 0..FOLLOWER_POLLS {
         if json.state == OfferDelivery::Sent || json.followers == Some(0) {
             break;
         }
         sleep(FOLLOWER_PAUSE).await;
-        json = show(api, &json.offer, audience).await?;
+        json = show(api, view.id.into(), audience).await?;
     }
     Ok(json)
 }
@@ -74,7 +78,7 @@ pub async fn withdraw(
     require_company(api)?;
     let view = api.output(WithdrawOffer(prefix)).await?;
     outbox::post_now(api, view.id).await;
-    show(api, &view.id.to_full_string(), audience).await
+    show(api, view.id.into(), audience).await
 }
 
 /// Answers the quote request whose id begins with `prefix` with a quote.
@@ -107,7 +111,7 @@ pub async fn make_quote(
     }
 
     if of_customer.is_some() {
-        let quote_request = quote_request_id.to_full_string();
+        let quote_request = quote_request_id.into();
         let view = api
             .output(QuotePeer {
                 quote_request,
@@ -115,7 +119,7 @@ pub async fn make_quote(
                 takes_terms,
             })
             .await?;
-        return show(api, &view.id.to_full_string(), audience).await;
+        return show(api, view.id.into(), audience).await;
     }
 
     let not_open = || {
@@ -135,7 +139,7 @@ pub async fn make_quote(
         .id;
     let refusal = outbox::post_now(api, id).await;
 
-    let json = show(api, &id.to_full_string(), audience).await?;
+    let json = show(api, id.into(), audience).await?;
     if json.state == OfferDelivery::Unsent {
         return Err(refusal.unwrap_or_else(not_open));
     }
@@ -173,10 +177,14 @@ fn to_offer_file(quote: QuoteInput) -> Result<Value, Failure> {
     Ok(file)
 }
 
-/// Shows the offer or quote whose id begins with `prefix`.
-pub async fn show(api: &Api, prefix: &str, audience: Audience) -> Result<OwnOfferJson, Failure> {
+/// Shows an offer or a quote.
+pub async fn show(
+    api: &Api,
+    offer: Lookup<OfferId>,
+    audience: Audience,
+) -> Result<OwnOfferJson, Failure> {
     require_company(api)?;
-    let view = api.output(ShowOffer(prefix.to_owned())).await?;
+    let view = api.output(ShowOffer(offer)).await?;
     let followers = if view.quote_request.is_none() {
         api.output(CountFollowers).await?
     } else {

@@ -66,7 +66,7 @@ async fn publish_offer(api: Api, PublishOffer { body: file }: PublishOffer) -> R
 }
 
 async fn show_own_offer(api: Api, ShowOwnOffer { id }: ShowOwnOffer) -> Reply<OwnOfferJson> {
-    offers::show(&api, &id, Audience::Owner).await
+    offers::show(&api, id.into(), Audience::Owner).await
 }
 
 async fn withdraw_offer(api: Api, WithdrawOffer { id }: WithdrawOffer) -> Reply<OwnOfferJson> {

@@ -51,7 +51,7 @@ fn require_known_id(tx: &mut Tx<'_>, id: String) -> Result<(), StepError> {
         RequestId::PREFIX => Request::find_by_prefix(tx, &id).map(drop),
         AskId::PREFIX => Ask::find_by_prefix(tx, &id).map(drop),
         GrantId::PREFIX => Grant::find_by_prefix(tx, &id).map(drop),
-        _ => Task::run(terms::ShowProposal(id), tx).map(drop),
+        _ => Task::run(terms::ShowProposal(id.into()), tx).map(drop),
     }
 }
 

@@ -318,7 +318,12 @@ impl Caller {
                     .map(|loan| loan.field.clone()),
             );
             match ask.grant {
-                Some(grant) => self.run(command::GiveBack { grant }).await?,
+                Some(grant) => {
+                    self.run(command::GiveBack {
+                        grant: grant.into(),
+                    })
+                    .await?
+                }
                 None => self.run(command::WithdrawAsk { ask: ask.ask }).await?,
             }
         }

@@ -20,6 +20,7 @@ use crate::{
         audit::AuditAction,
         id::{GrantId, RelationshipId},
         limits::SELECTORS_MAX,
+        lookup::PeerLookup,
         path::{FieldName, FieldPath, Kind, RecordPath, Selector},
         postal,
         purpose::Purpose,
@@ -60,7 +61,7 @@ impl EngineState {
     pub(super) fn give_record(
         &mut self,
         tx: &mut Tx<'_>,
-        peer: &str,
+        peer: &PeerLookup,
         items: &[SetItem],
         purpose: Purpose,
     ) -> StepResult<Vec<PendingDelivery>> {
@@ -70,7 +71,7 @@ impl EngineState {
 
         let record = givable_record(items)?;
         let is_check = record.kind.as_str() == CHECK_KIND;
-        if peer == EVERYBODY {
+        if peer.is_text(EVERYBODY) {
             if is_check {
                 return Err(Refusal::BadCheck {}.into());
             }
@@ -147,13 +148,17 @@ impl EngineState {
 
     /// Finds the customer who is to get a gift. She must be paired. After a restore that the
     /// company has reviewed, she may also be one who has not reconnected yet.
-    fn find_gift_recipient(&mut self, tx: &mut Tx<'_>, name: &str) -> StepResult<Relationship> {
-        match Relationship::resolve_paired(tx, name) {
+    fn find_gift_recipient(
+        &mut self,
+        tx: &mut Tx<'_>,
+        wanted: &PeerLookup,
+    ) -> StepResult<Relationship> {
+        match Relationship::look_up_paired(tx, wanted) {
             Err(StepError::Refused(Refusal::PeerRestored { .. })) => {}
             other => return other,
         }
 
-        let mut peer = Relationship::resolve(tx, name)?;
+        let mut peer = Relationship::look_up(tx, wanted)?;
         match ResumeStatus::load(tx, &peer)? {
             ResumeStatus::Unreviewed => return Err(Refusal::GiftsUnreviewed {}.into()),
             ResumeStatus::AwaitingCustomer => return Ok(peer),
@@ -161,7 +166,7 @@ impl EngineState {
             ResumeStatus::Ready => self.resume_gifts(tx, &mut peer)?,
             ResumeStatus::Manual => {}
         }
-        Relationship::resolve_paired(tx, name)
+        Relationship::look_up_paired(tx, wanted)
     }
 
     /// Makes a grant in mode `give` of these selectors, whose values the peer keeps, and starts to

@@ -13,7 +13,12 @@ use crate::{
     },
     exchanges::check_ins::receipt::OwnCheckIn,
     model::{
-        limits::SELECTORS_MAX, lookup::PeerLookup, path::Selector, postal, refusal::Refusal,
+        id::GrantId,
+        limits::SELECTORS_MAX,
+        lookup::{Lookup, PeerLookup},
+        path::Selector,
+        postal,
+        refusal::Refusal,
         time::Timestamp,
     },
     peer::{backlog::Backlog, case::Case, log, relationship::Relationship, subject},
@@ -46,7 +51,7 @@ impl EngineState {
         &mut self,
         tx: &mut Tx<'_>,
         ticket: Ticket,
-        id: &str,
+        id: &Lookup<GrantId>,
     ) -> StepResult<()> {
         let grant = give_back::find_held(tx, id)?;
         if grant.ended.is_some() {

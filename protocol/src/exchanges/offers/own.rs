@@ -9,6 +9,7 @@ use crate::{
         codec::Coded,
         id::RelationshipId,
         limits::{CLOCK_AHEAD_MAX, STEP_WRITES_MAX},
+        lookup::Lookup,
         refusal::Refusal,
         relay::{Area, Category, MailboxName, OfferId, QuoteRequestId, RelayUrl},
         time::Timestamp,
@@ -312,12 +313,24 @@ impl OwnOffer {
         }
     }
 
+    /// Finds an offer by its id or by a prefix of it, and refuses if there is none.
+    pub(super) fn look_up(tx: &Tx<'_>, wanted: &Lookup<OfferId>) -> StepResult<Self> {
+        match wanted {
+            Lookup::Id(id) => {
+                Self::find(tx, *id)?.ok_or_else(|| Self::not_found(id.to_string()).into())
+            }
+            Lookup::Text(id_prefix) => Self::find_by_prefix(tx, id_prefix),
+        }
+    }
+
+    fn not_found(id: String) -> Refusal {
+        let verb = "offer sent".to_owned();
+        Refusal::NoSuchCase { id, verb }
+    }
+
     /// Finds the one offer whose id has this prefix, and refuses if there is none or several.
     pub(super) fn find_by_prefix(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {
-        let missing = || Refusal::NoSuchCase {
-            id: id_prefix.to_owned(),
-            verb: "offer sent".to_owned(),
-        };
+        let missing = || Self::not_found(id_prefix.to_owned());
         let prefix =
             Key::table(Table::Offers).join(&OfferId::parse_prefix(id_prefix).ok_or_else(missing)?);
         let rows = tx.scan_raw(&prefix, None, STEP_WRITES_MAX)?;

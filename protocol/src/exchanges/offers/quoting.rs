@@ -9,6 +9,7 @@ use crate::{
     model::{
         id::RelationshipId,
         limits::QUOTES_PER_SELLER_MAX,
+        lookup::Lookup,
         refusal::Refusal,
         relay::{MailboxAddress, OfferId, QuoteRequestId},
         time::Timestamp,
@@ -162,8 +163,8 @@ fn too_many_quotes() -> StepError {
 /// Answers a customer's quote request. The offer gets the request's category.
 #[derive(Debug)]
 pub struct QuotePeer {
-    /// A prefix of the quote request's id.
-    pub quote_request: String,
+    /// The quote request.
+    pub quote_request: Lookup<QuoteRequestId>,
     /// What is offered.
     pub offer: Offer,
     /// Promises to sign the customer's terms if they choose it, even if the company does not accept
@@ -176,13 +177,10 @@ impl Task for QuotePeer {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnOfferView> {
         let mut quote_request =
-            PeerQuoteRequest::find_by_prefix_where(tx, &self.quote_request, |quote_request| {
+            PeerQuoteRequest::look_up_where(tx, &self.quote_request, |quote_request| {
                 is_open_incoming(tx, quote_request)
             })?;
-        let peer = Relationship::resolve_paired(
-            tx,
-            &Relationship::load(tx, quote_request.relationship)?.petname,
-        )?;
+        let peer = Relationship::load_paired(tx, quote_request.relationship)?;
         if usize::from(quote_request.quote_count) >= QUOTES_PER_SELLER_MAX {
             return Err(too_many_quotes());
         }

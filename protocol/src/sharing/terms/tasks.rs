@@ -1,10 +1,16 @@
 //! Tasks that make, answer, show and list proposals of terms.
 
 use super::{
-    AgreementId, LIST_COMMAND, NegotiationState, Proposal, Verb, choice, pending_index, propose,
+    AgreementId, LIST_COMMAND, NegotiationState, Proposal, ProposalId, Verb, choice, pending_index,
+    propose,
 };
 use crate::{
-    model::{id::AskId, lookup::PeerLookup, refusal::Refusal, time::Timestamp},
+    model::{
+        id::AskId,
+        lookup::{Lookup, PeerLookup},
+        refusal::Refusal,
+        time::Timestamp,
+    },
     peer::{case::Case, relationship::Relationship},
     sharing::{
         ask,
@@ -187,18 +193,19 @@ impl Task for Reply {
     }
 }
 
-/// Shows the proposal or agreement with this id prefix.
+/// Shows a proposal. A text may also be the beginning of its agreement's id.
 #[derive(Debug)]
-pub struct ShowProposal(pub String);
+pub struct ShowProposal(pub Lookup<ProposalId>);
 
 impl Task for ShowProposal {
     type Output = ProposalView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<ProposalView> {
-        let proposal = if self.0.starts_with(AgreementId::PREFIX) {
-            Proposal::pick_by_agreement_id(Proposal::load_all(tx)?, &self.0)?
-        } else {
-            Proposal::find_by_prefix(tx, &self.0)?
+        let proposal = match &self.0 {
+            Lookup::Text(text) if text.starts_with(AgreementId::PREFIX) => {
+                Proposal::pick_by_agreement_id(Proposal::load_all(tx)?, text)?
+            }
+            wanted => Proposal::look_up(tx, wanted)?,
         };
         to_view(tx, &sets::load_all(tx)?, proposal)
     }

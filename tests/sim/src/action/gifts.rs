@@ -110,7 +110,7 @@ impl Actors<'_> {
             "giving back cut off",
             holder,
             command::GiveBack {
-                grant: grant.shown_id.to_full_string(),
+                grant: grant.shown_id.into(),
             },
         );
 

@@ -47,7 +47,7 @@ fn sell(actors: &mut Actors<'_>, shop: NodeId) -> Option<AnyCommand> {
     Some(
         match (actors.rng.pick(&quote_requests), actors.rng.below(6)) {
             (Some(quote_request), 0..5) => offers::QuotePeer {
-                quote_request: quote_request.id.to_full_string(),
+                quote_request: quote_request.id.into(),
                 offer,
                 takes_terms: actors.rng.below(4) > 0,
             }

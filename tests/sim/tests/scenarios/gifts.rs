@@ -410,7 +410,7 @@ fn give(world: &mut World, shop: NodeId, path: &str, text: &str) -> Result<(), R
     world.try_run(
         shop,
         command::Give {
-            peer: "alice".to_owned(),
+            peer: "alice".into(),
             items,
             purpose,
         },
@@ -454,7 +454,7 @@ fn giving_one_invoice_gives_no_draft_that_is_written_before_or_after_it() {
     world.run_ok(
         shop,
         command::Give {
-            peer: "everybody".to_owned(),
+            peer: "everybody".into(),
             items,
             purpose,
         },

@@ -54,7 +54,12 @@ fn a_holder_drops_what_it_gives_back_and_the_lender_sends_no_more() {
     world.set(alice, CITY, "Lyon");
     assert_eq!(world.peer(alice, shop).our_sequence, written);
     assert!(matches!(
-        world.try_run(shop, command::GiveBack { grant }),
+        world.try_run(
+            shop,
+            command::GiveBack {
+                grant: grant.into()
+            }
+        ),
         Err(Refusal::GrantIsOver { .. })
     ));
 }
@@ -80,7 +85,7 @@ fn only_its_holder_gives_a_grant_back() {
         world.try_run(
             alice,
             command::GiveBack {
-                grant: grant.clone()
+                grant: grant.clone().into()
             }
         ),
         Err(Refusal::OwnGrant { .. })

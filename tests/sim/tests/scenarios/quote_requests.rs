@@ -113,7 +113,7 @@ fn open_at(world: &mut World, shop: NodeId) -> Vec<offers::PeerQuoteRequestView>
 }
 
 fn quote(world: &mut World, shop: NodeId, offer: Offer) -> Result<OfferId, Refusal> {
-    let quote_request = open_at(world, shop)[0].id.short();
+    let quote_request = open_at(world, shop)[0].id.short().into();
     Ok(world
         .try_run(
             shop,
@@ -162,7 +162,7 @@ fn names(world: &mut World, person: NodeId, quote_request: QuoteRequestId) -> Ve
 
 fn chosen_by(world: &mut World, shop: NodeId, offer: OfferId) -> Vec<String> {
     world
-        .run_ok(shop, offers::ShowOffer(offer.to_full_string()))
+        .run_ok(shop, offers::ShowOffer(offer.into()))
         .chosen_by
         .into_iter()
         .map(|one| one.peer)

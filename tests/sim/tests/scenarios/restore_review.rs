@@ -33,7 +33,7 @@ const A_WHILE: Duration = Duration::from_secs(3_600);
 const PAST_THE_PAUSE: Duration = Duration::from_secs(4 * 86_400);
 
 fn invoice(world: &mut World, shop: NodeId, to: NodeId, number: u8) -> Result<(), Refusal> {
-    let peer = world.name(to).to_owned();
+    let peer = world.name(to).into();
     let purpose = Purpose::parse("DeliveryOfGoods").unwrap();
     let items = set(&format!("invoice/{number}/total"), &number.to_string()).items;
     world.try_run(

@@ -72,7 +72,7 @@ fn reply(world: &mut World, node: NodeId, id: &str, response: Response) -> Resul
 
 fn show(world: &mut World, node: NodeId, id: &str) -> Proposal {
     world
-        .try_run(node, ShowProposal(id.to_owned()))
+        .try_run(node, ShowProposal(id.into()))
         .unwrap()
         .proposal
 }
