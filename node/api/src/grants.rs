@@ -61,6 +61,9 @@ operations! {
         /// The loan's mode. It is refused if the loan would be.
         #[schema(value_type = Option<String>)]
         mode: Option<Word<Mode>>,
+        /// The loan's lease, in seconds. It is refused if the loan would be.
+        #[serde(deserialize_with = "allod_text::json::integer")]
+        lease_s: Option<u64>,
         /// As in `POST /v1/grants`.
         exact: bool,
         /// The loan's purpose, by which an address is proposed.
@@ -205,6 +208,9 @@ json_structs! {
         /// `queued` (not sent yet), `relayed` (waiting at a relay), `delivered`, or `confirmed`
         /// (the holder says that it removed its copy).
         delivery?: Option<Word<Delivery>> as Option<String>,
+        /// For a grant of ours that has ended, in whole or in part: how far that end has come, in
+        /// the words of `delivery`. It is `delivered` at once if the holder has no copy to remove.
+        end_delivery?: Option<Word<Delivery>> as Option<String>,
         /// Hex of the agreement's hash.
         agreement: String,
         last_delivery: Option<Time>,

@@ -38,7 +38,12 @@ states! {
 
     /// The kinds of entries that an interface tells apart. Each compares equal to the `kind` of its
     /// entries.
-    pub enum EntryName { Granted = "Granted", RightRequested = "RightRequested" }
+    pub enum EntryName {
+        Granted = "Granted",
+        Read = "Read",
+        RightRequested = "RightRequested",
+        Used = "Used",
+    }
 }
 
 impl PartialEq<EntryName> for String {

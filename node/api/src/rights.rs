@@ -66,6 +66,15 @@ operations! {
         text: String,
     } -> SentRequestJson;
 
+    /// The values that a request to rectify these paths would send to a company. The lines of
+    /// `contact/me` are those of the address that this company gets.
+    POST "/v1/peers/{name}/rectify/preview" PreviewRectification[name] {
+        /// Records and fields. `address` alone stands for the lines of that address that have a
+        /// value.
+        #[schema(max_items = 256)]
+        paths: Vec<String>,
+    } -> Items<FieldJson>;
+
     /// Requests both ways, oldest first, of all shards.
     GET "/v1/rights" ListRights {
         /// `in` or `out`

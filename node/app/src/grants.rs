@@ -15,7 +15,7 @@ use allod_protocol::{
         postal::{self, Line},
     },
     operations::{held_values, older_grants::ListOlderGrants, view},
-    sharing::{terms::choice::PlannedGrant, usage::totals::ReadUseTotals},
+    sharing::{grant::check_lease, terms::choice::PlannedGrant, usage::totals::ReadUseTotals},
     step::command::{self, GrantState, GrantView, Lending, Mode, OnMissingField, Page},
 };
 
@@ -51,6 +51,9 @@ pub fn routes() -> Routes {
 
 /// Handles `POST /v1/grants`.
 pub async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
+    let lease = request.lease_s.map(Duration::from_secs);
+    check_lease(lease)?;
+
     let named = parse_selectors(&request.selectors)?;
     let mode = require_mode_for(request.mode.as_ref(), [&named, &[]])?;
     let selectors = resolve_selectors(&api, named, mode, request.exact).await?;
@@ -67,7 +70,6 @@ pub async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
         peer: lending.peer.clone(),
         purpose: lending.purpose.clone(),
     };
-    let lease = request.lease_s.map(Duration::from_secs);
     let address = addresses::parse_choice(request.address.as_deref())?;
     let make_command = || {
         let grant = command::Grant {
@@ -175,10 +177,13 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
         selectors: texts,
         skip_missing,
         mode,
+        lease_s,
         exact,
         purpose,
         address,
     } = request;
+    check_lease(lease_s.map(Duration::from_secs))?;
+
     let missing = if skip_missing {
         OnMissingField::Skip
     } else {

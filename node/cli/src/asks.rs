@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use allod_api::{
     AgentAskJson, AnswerAsk, AskDelivery, AskDetailJson, AskJson, AskWay, DeclineAsk, FieldJson,
-    ListAsks, ListOlderLoans, MaybeTime, ReadFields, SendAsk, SetFields, SetItemJson, ShowAsk,
-    ShowPeer, TermsChoiceJson, Text, WithdrawAsk, Word, value_text,
+    ListAsks, ListOlderLoans, MaybeTime, PreviewGrant, ReadFields, SendAsk, SetFields, SetItemJson,
+    ShowAsk, ShowPeer, TermsChoiceJson, Text, WithdrawAsk, Word, value_text,
 };
 use allod_messages::{
     fields::{address_around, as_strs},
@@ -35,8 +35,8 @@ use crate::{
         CliError, CliResult, Consent, PagingArgs, Row, Session, Table,
         arguments::UntilArg,
         formatting::{
-            self, check_answer_mode, format_end_time, format_value_to_share, is_computed_answer,
-            parse_purpose, safe_text, short_id,
+            self, format_end_time, format_value_to_share, is_computed_answer, parse_purpose,
+            safe_text, short_id,
         },
         prompt::{self, ask_yes_no},
         row::tabulate,
@@ -498,7 +498,15 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
         return Err(CliError::usage(msg!("cli-nothing-chosen", ask = args.ask)));
     }
 
-    check_answer_mode(args.mode.as_deref(), &chosen)?;
+    if let Some(mode) = &args.mode {
+        // The preview refuses a mode that the loan can't have, before she is asked to confirm it.
+        let preview = PreviewGrant::new(&chosen)
+            .peer(&peer)
+            .mode(Word::parse(mode))
+            .skip_missing(true);
+        session.call(preview).await?;
+    }
+
     let missing = unset
         .iter()
         .filter(|it| chosen.iter().any(|chosen| chosen == *it))

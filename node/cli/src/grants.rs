@@ -15,11 +15,7 @@ use allod_api::{
 };
 use allod_messages::{Facts, delivery::Progress, fields::sources_of, for_shell, terms::mode_id};
 use allod_protocol::{
-    model::{
-        answer::SOURCE_COMPUTED,
-        limits::{LEASE_MAX, LEASE_MIN, PREVIEW_MAX_VALUES},
-        time::Timestamp,
-    },
+    model::{answer::SOURCE_COMPUTED, limits::PREVIEW_MAX_VALUES, time::Timestamp},
     step::command::{Delivery, GrantState, Mode, PurgeState, UnconfirmedPurge},
 };
 use allod_text::time_text;
@@ -29,7 +25,7 @@ use crate::{
     log,
     peers::descriptions,
     terminal::{
-        CliError, CliResult, Consent, PagingArgs, Row, Session, Table,
+        CliResult, Consent, PagingArgs, Row, Session, Table,
         arguments::{SinceArg, UntilArg},
         formatting::{
             self, describe_subject, format_end_time, format_value_to_share, parse_duration_option,
@@ -81,15 +77,17 @@ pub async fn grant(session: &Session, args: GrantArgs) -> CliResult {
     let purpose = parse_purpose(&args.purpose)?;
     let until = args.until.parse_future()?;
     let lease = parse_duration_option("--lease", args.lease.as_deref())?;
-    if lease.is_some_and(|lease| !(LEASE_MIN..=LEASE_MAX).contains(&lease)) {
-        return Err(CliError::usage(msg!(
-            "bad-lease",
-            least_s = LEASE_MIN.as_secs(),
-            most_s = LEASE_MAX.as_secs()
-        )));
-    }
+    let lease_s = lease.map(|lease| lease.as_secs());
 
     if !consent.yes || !is_json() {
+        if lease_s.is_some() {
+            // As with the loan itself, a bad lease is refused before an unknown peer.
+            let request = PreviewGrant::new(&args.selectors)
+                .lease_s(lease_s)
+                .skip_missing(true);
+            session.call(request).await?;
+        }
+
         // An unknown peer is refused before the values are shown.
         let peer = session.call(ShowPeer::new(&args.peer)).await?;
         descriptions::require_can_receive_grant(&peer)?;
@@ -133,9 +131,7 @@ pub async fn grant(session: &Session, args: GrantArgs) -> CliResult {
         .terms(args.terms)
         .address(args.address)
         .end(ending);
-    let answer = session
-        .call_or_print_json(request.lease_s(lease.map(|lease| lease.as_secs())))
-        .await?;
+    let answer = session.call_or_print_json(request.lease_s(lease_s)).await?;
 
     // A refusal arrives together with the confirmation that the gift was delivered.
     if is_gift {

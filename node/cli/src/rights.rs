@@ -6,8 +6,8 @@ use std::path::PathBuf;
 
 use allod_api::{
     ADDRESS_PATH, AddLetterStep, AnswerRight, ErrorId, ExplanationJson, ListRights, OrText,
-    OutcomeWord, RequestDirection, RequestJson, RequestRight, RequestState, RightWord,
-    SentRequestJson, ShowCompany, ShowPeer, ShowRight, StepKind, WithdrawRight,
+    OutcomeWord, PreviewRectification, RequestDirection, RequestJson, RequestRight, RequestState,
+    RightWord, SentRequestJson, ShowCompany, ShowPeer, ShowRight, StepKind, WithdrawRight,
 };
 use allod_messages::{Facts, plain};
 use allod_protocol::step::command::{DeliveryObstacle, PeerState};
@@ -196,7 +196,8 @@ async fn send_request(session: &Session, mut args: RequestArgs) -> CliResult {
         request.who = peer.to_owned();
         if request.right == RightWord::Rectify && request.paths == [ADDRESS_PATH] {
             // A correction carries values, so it can't name an empty line.
-            let lines = outcome::load_address_for(session, relationship).await?;
+            let preview = PreviewRectification::new(relationship).paths(&request.paths);
+            let lines = session.call(preview).await?.items;
             request.paths = lines.into_iter().map(|line| line.path).collect();
         }
 

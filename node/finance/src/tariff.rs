@@ -15,7 +15,7 @@ use allod_protocol::{
     wire::offer::{Hours, Price},
 };
 use itertools::Itertools;
-use strum::IntoStaticStr;
+use strum::{EnumString, IntoStaticStr};
 
 use self::year::{Band, DAY_MINUTES, YEAR_SECONDS};
 pub use self::{
@@ -59,7 +59,7 @@ impl Cost {
 }
 
 /// Why no price can be computed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
 pub enum PricingError {
     /// There is less than a day of readings.

@@ -6,12 +6,10 @@
 //! does not know counts as not sent.
 
 use allod_api::{
-    DeliveryJson, DeviceLoanJson, GrantJson, OptionalWord, PeerJson, SweptCompanyJson,
+    DeliveryJson, DeviceLoanJson, GrantJson, PeerJson, SweptCompanyJson,
     UndeliveredRevocationsJson, Word,
 };
-use allod_protocol::step::command::{
-    Delivery, DeliveryObstacle, GrantState, PurgeState, UnconfirmedPurge,
-};
+use allod_protocol::step::command::{Delivery, DeliveryObstacle, GrantState, PurgeState};
 
 use crate::Message;
 
@@ -260,18 +258,12 @@ pub fn failing_relays_message(company: &SweptCompanyJson) -> Option<Message> {
         .then(|| message_about_peer("delivery-failing-relays", &company.peer, relays))
 }
 
-/// The delivery status of this grant's revocation. It is `Delivered` if the holder has no copy to
-/// delete.
+/// The delivery status of this grant's revocation. Nothing is on its way for a grant that still
+/// runs whole.
 fn revocation_delivery(grant: &GrantJson) -> Delivery {
-    let has_no_copy = grant.unconfirmed.is(UnconfirmedPurge::Lost)
-        || (grant.purge == PurgeState::None && !grant.is_gift());
-    if grant.purge == PurgeState::Confirmed {
-        Delivery::Confirmed
-    } else if has_no_copy {
-        // There is nothing to notify the holder of.
-        Delivery::Delivered
-    } else {
-        known_or_queued(grant.delivery.as_ref())
+    match &grant.end_delivery {
+        None if grant.is_open() => Delivery::Delivered,
+        delivery => known_or_queued(delivery.as_ref()),
     }
 }
 

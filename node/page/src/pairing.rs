@@ -12,7 +12,7 @@ pub mod scan;
 use std::time::Duration;
 
 use allod_api::{
-    AcceptInvitation, ConfirmPairing, ConfirmRequest, Invite, InvitedJson, LetOthersReach,
+    AcceptInvitation, ConfirmPairing, ConfirmRequest, ErrorId, Invite, InvitedJson, LetOthersReach,
     ListDevices, ListRelays, ListUnreachable, NodeReach, PAIRING_DEADLINE, PairingJson,
     PairingState, PeerJson, RELAYS_NOT_AGREED, RenamePeer, ReportMove, ShowPairing, ShowStatus,
     Text, Url,
@@ -370,8 +370,8 @@ async fn accept(context: &PageContext, typed: &str, aim: Aim<'_>, relays: &[&str
         other => return other.map_err(|error| context.error_screen(&error)),
     };
     let is_new = !matches!(aim, Aim::Moved(_));
-    let why = match (error.id.as_str(), error.code.known()) {
-        (RELAYS_NOT_AGREED, _) => {
+    let why = match (ErrorId::parse(&error.id), error.code.known()) {
+        _ if error.id == RELAYS_NOT_AGREED => {
             return relays_question(
                 context,
                 typed,
@@ -380,15 +380,19 @@ async fn accept(context: &PageContext, typed: &str, aim: Aim<'_>, relays: &[&str
             )
             .await;
         }
-        ("connected-already", _) if is_new => {
+        (Some(ErrorId::ConnectedAlready), _) if is_new => {
             return Ok(context.redirect_with_message(
                 company_path(error.fact("peer")),
                 bdi(&context.error_text(&error)),
             ));
         }
-        ("invitation-newer" | "not-a-device", _) if is_new => context.error_text(&error),
+        (Some(ErrorId::InvitationNewer | ErrorId::NotADevice), _) if is_new => {
+            context.error_text(&error)
+        }
         (_, Some(Code::Usage | Code::Invalid)) => say_text("page-connect-not-a-code"),
-        (id, Some(Code::Unreachable)) if aim == Aim::Company && !id.starts_with("node-relays-") => {
+        (_, Some(Code::Unreachable))
+            if aim == Aim::Company && !error.id.starts_with("node-relays-") =>
+        {
             say_text("page-connect-no-answer")
         }
         _ => context.error_text(&error),

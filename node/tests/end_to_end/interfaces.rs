@@ -9,6 +9,7 @@ const POSTCODE: &str = "contact/me/postcode";
 const CITY: &str = "contact/me/city";
 const PHONE: &str = "contact/me/phone";
 const ADDRESS: &str = "contact/me/address";
+const COMPUTED_ANSWER: &str = "answer/energy/yearly";
 const PURPOSE: &str = "DeliveryOfGoods";
 
 #[derive(Clone, Copy, Debug)]
@@ -280,6 +281,77 @@ fn the_command_the_page_and_the_api_lend_change_and_revoke_the_same() {
             customer.answer(ask["ask"].as_str().unwrap(), &[STREET, POSTCODE, CITY]);
         },
     );
+}
+
+#[test]
+fn the_node_refuses_a_bad_lease_or_mode_in_the_preview_as_in_the_loan() {
+    let world = World::new(Engine::Sled);
+    let shop = world.company("shop");
+    let ana = Customer::new(&world, &shop, "ana", Interface::Api);
+
+    for (mut body, id) in [
+        (json!({ "selectors": [CITY], "lease_s": 1 }), "bad-lease"),
+        (
+            json!({ "selectors": [COMPUTED_ANSWER], "mode": "follow" }),
+            "answers-once",
+        ),
+    ] {
+        body["peer"] = json!("shop");
+        body["purpose"] = json!(PURPOSE);
+        for path in ["/v1/preview", "/v1/grants"] {
+            let answer = control::request(&ana.node, "POST", path, &body.to_string());
+            assert_eq!(answer.json()["error"]["id"], id, "{path}: {answer:?}");
+        }
+    }
+}
+
+#[test]
+fn a_correction_shows_the_address_that_the_company_gets() {
+    let world = World::new(Engine::Sled);
+    let shop = world.company("shop");
+    let mut ana = Customer::new(&world, &shop, "ana", Interface::Api);
+    ana.node
+        .run("set address/work/street=Cours address/work/postcode=75001 address/work/city=Paris");
+    ana.node.run(&format!(
+        "lend shop {ADDRESS} --purpose {PURPOSE} --address address/work --yes"
+    ));
+
+    let preview = |path: &str| {
+        let body = json!({ "paths": [path] });
+        let answer = ana.call("POST", "/v1/peers/shop/rectify/preview", &body);
+        answer["items"].as_array().unwrap().clone()
+    };
+    let lines = preview("address");
+    let paths = Vec::from_iter(lines.iter().map(|line| &line["path"]));
+    assert_eq!(paths, [STREET, POSTCODE, CITY]);
+    assert_eq!(sorted_values(lines.iter()), ["75001", "Cours", "Paris"]);
+    assert_eq!(sorted_values(preview(CITY).iter()), ["Paris"]);
+
+    let screen = ana.page.get("/requests/correct?who=shop").body;
+    assert!(
+        screen.contains("Paris") && screen.contains("0611"),
+        "{screen}"
+    );
+    assert!(!screen.contains("Lyon"), "{screen}");
+
+    let sent = ana.node.run("letter write shop rectify address --yes");
+    assert_eq!(sent["paths"], json!([STREET, POSTCODE, CITY]));
+}
+
+#[test]
+fn the_node_says_how_far_the_end_of_a_grant_has_come() {
+    let world = World::new(Engine::Sled);
+    let shop = world.company("shop");
+    let mut ana = Customer::new(&world, &shop, "ana", Interface::Api);
+    let end_delivery = |ana: &Customer| ana.node.items("loans")[0]["end_delivery"].clone();
+
+    ana.lend(&[CITY, PHONE], "follow");
+    assert_eq!(end_delivery(&ana), Value::Null);
+
+    ana.take_back(Some(PHONE));
+    eventually("the shop confirms", 60, || {
+        (end_delivery(&ana) == "confirmed").then_some(())
+    });
 }
 
 #[test]

@@ -21,7 +21,8 @@ pub use parcel::{Fetch, Parcel, Part, Transfer};
 use rows::AuxiliaryRows;
 use serde::{Deserialize, Serialize};
 pub use tasks::{
-    ListArrivedFields, ListRequests, ListWaiting, Reply, RequestView, SendRequest, ShowRequest,
+    ListArrivedFields, ListRequests, ListWaiting, PreviewCorrections, Reply, RequestView,
+    SendRequest, ShowRequest,
 };
 pub(crate) use tasks::{needs_letters, to_view};
 

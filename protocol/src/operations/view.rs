@@ -52,8 +52,8 @@ use crate::{
     step::{
         command::{
             AskDirection, AskView, Delivery, Direction, DoubtView, EntryView, FieldView,
-            GrantState, GrantView, Listing, OnMissingField, Page, PeerState, PeerView, PurgeState,
-            RecordSubject, UnconfirmedPurge, UndeliveredRevocations, Via,
+            GrantState, GrantView, Listing, Mode, OnMissingField, Page, PeerState, PeerView,
+            PurgeState, RecordSubject, UnconfirmedPurge, UndeliveredRevocations, Via,
         },
         store::StoreResult,
         table::{Key, Table},
@@ -599,7 +599,29 @@ impl<'a, 'tx> PeerCache<'a, 'tx> {
                 view.unconfirmed = Some(UnconfirmedPurge::Heard);
             }
         }
+
+        view.end_delivery = end_delivery(view, delivery);
         Ok(())
+    }
+}
+
+/// How far the end of a grant of ours has come, if any of it has ended. `delivery` is the status
+/// of the grant's last message.
+fn end_delivery(view: &GrantView, delivery: Delivery) -> Option<Delivery> {
+    let is_whole = view.revoked_selectors.is_empty() && view.purge == PurgeState::None;
+    if view.state == GrantState::Active && is_whole {
+        return None;
+    }
+
+    let has_no_copy = view.unconfirmed == Some(UnconfirmedPurge::Lost)
+        || (view.purge == PurgeState::None && view.mode != Mode::Give);
+    if view.purge == PurgeState::Confirmed {
+        Some(Delivery::Confirmed)
+    } else if has_no_copy {
+        // There is nothing to notify the holder of.
+        Some(Delivery::Delivered)
+    } else {
+        Some(delivery)
     }
 }
 

@@ -577,6 +577,7 @@ impl Grant {
             purged_at: if shows_purge { self.purged_at } else { None },
             unconfirmed: (shows_purge && self.is_purge_lost()).then_some(UnconfirmedPurge::Lost),
             delivery: None,
+            end_delivery: None,
             agreement: hex(&self.agreement),
             last_delivery: self.last_delivery,
             last_use: self.last_use,
@@ -739,6 +740,14 @@ pub(crate) fn check_terms(
         return Err(Refusal::BadEnd {});
     }
 
+    check_lease(lease)
+}
+
+/// Checks the lease that a grant is to have in place of the default.
+///
+/// # Errors
+/// If it is shorter than [`LEASE_MIN`] or longer than [`LEASE_MAX`].
+pub fn check_lease(lease: Option<Duration>) -> Result<(), Refusal> {
     if lease.is_some_and(|lease| lease < LEASE_MIN || lease > LEASE_MAX) {
         return Err(Refusal::BadLease {
             least_s: LEASE_MIN.as_secs(),

@@ -1,8 +1,8 @@
 //! Routes under `/v1/rights`, which make, list and withdraw rights requests.
 
 use allod_api::{
-    Items, ListRights, ReadRightValues, RequestDirection, RequestJson, RequestRight,
-    SentRequestJson, ShowRight, WithdrawRight,
+    ADDRESS_PATH, FieldJson, Items, ListRights, PreviewRectification, ReadRightValues,
+    RequestDirection, RequestJson, RequestRight, SentRequestJson, ShowRight, WithdrawRight,
 };
 use allod_protocol::exchanges::rights::{self, Explanation, RequestStep};
 
@@ -18,6 +18,7 @@ pub fn routes() -> Routes {
         "rights",
         [
             request_right,
+            preview_rectification,
             lend_right_values,
             list_rights,
             show_right,
@@ -41,6 +42,15 @@ async fn request_right(api: Api, request: RequestRight) -> Reply<SentRequestJson
         text: request.text,
     })
     .await
+}
+
+/// Handles `POST /v1/peers/{name}/rectify/preview`.
+async fn preview_rectification(api: Api, request: PreviewRectification) -> Reply<Items<FieldJson>> {
+    let preview = rights::PreviewCorrections {
+        peer: request.name.into(),
+        paths: Some(request.paths).filter(|paths| *paths != [ADDRESS_PATH]),
+    };
+    Ok(Items::single_page(api.output(preview).await?))
 }
 
 /// Handles `GET /v1/rights`, which lists rights requests, merged over all shards of a company.

@@ -4,7 +4,10 @@ use allod_api::{
     CheckedBy, ComparedJson, OfferAmount, OfferNumber, OptionalWord, RequirementJson, TariffJson,
     TariffRateJson, Text, value_text,
 };
-use allod_finance::offer::facts;
+use allod_finance::{
+    offer::facts,
+    tariff::{PricingError, Verdict},
+};
 use allod_messages::{
     Facts,
     buying::{describe_answer, estimate_reasons, format_number, with_zone},
@@ -86,13 +89,12 @@ pub fn price_notes(offers: &[ComparedJson]) -> Vec<String> {
 }
 
 fn unpriced_reason_id(offer: &ComparedJson) -> Option<&'static str> {
-    Some(match offer.unpriced_because.as_deref()? {
-        "no_readings" => "quote-requests-unpriced-no-readings",
-        "no_off_peak" => "quote-requests-unpriced-no-off-peak",
-        "unknown_zone" => "quote-requests-unpriced-unknown-zone",
-        "two_clocks" => "quote-requests-unpriced-two-clocks",
-        "out_of_range" => "quote-requests-unpriced-out-of-range",
-        _ => return None,
+    Some(match offer.unpriced_because.as_deref()?.parse().ok()? {
+        PricingError::NoReadings => "quote-requests-unpriced-no-readings",
+        PricingError::NoOffPeak => "quote-requests-unpriced-no-off-peak",
+        PricingError::UnknownZone => "quote-requests-unpriced-unknown-zone",
+        PricingError::TwoClocks => "quote-requests-unpriced-two-clocks",
+        PricingError::OutOfRange => "quote-requests-unpriced-out-of-range",
     })
 }
 
@@ -109,8 +111,10 @@ fn caveats(offer: &ComparedJson) -> Vec<String> {
     let mut caveats = translate_applicable(&flags, &Facts::none());
 
     for criterion in offer.requires.iter().filter(|criterion| !criterion.met) {
-        let id = match criterion.because.as_deref() {
-            Some("missing" | "unknown" | "other_currency") => "quote-requests-cell-unchecked",
+        let id = match criterion.because.as_deref().map(str::parse) {
+            Some(Ok(Verdict::Missing | Verdict::Unknown | Verdict::OtherCurrency)) => {
+                "quote-requests-cell-unchecked"
+            }
             _ => "quote-requests-cell-unmet",
         };
         caveats.push(translate(msg!(

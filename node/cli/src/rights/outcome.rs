@@ -2,17 +2,12 @@
 //! to somebody else.
 
 use allod_api::{
-    AnswerRight, FieldJson, GrantedJson, Items, KindKeptJson, LendRightValues, LentRightValuesJson,
-    OutcomeWord, PreviewGrant, PreviewRight, ReadFields, ReadRightValues, RequestJson,
-    RequestRight, RightPreviewJson, RightTallyJson, RightWord, SentRequestJson, ShowPeer,
-    ShowRight, SystemPartJson, UnlinkedJson, placeholder_id, retain_lendable, value_text,
+    AnswerRight, GrantedJson, Items, KindKeptJson, LendRightValues, LentRightValuesJson,
+    OutcomeWord, PreviewRectification, PreviewRight, ReadRightValues, RequestJson, RequestRight,
+    RightPreviewJson, RightTallyJson, RightWord, SentRequestJson, ShowPeer, ShowRight,
+    SystemPartJson, UnlinkedJson, placeholder_id, retain_lendable, value_text,
 };
-use allod_messages::{
-    Facts,
-    fields::{ME, own_address_selectors, split_path},
-    plain,
-    record_text::name_in,
-};
+use allod_messages::{Facts, fields::split_path, plain, record_text::name_in};
 use allod_protocol::{
     exchanges::rights::{COMPANY_LOG, CONCLUDED, FORMER_VALUE, LENT_COPY},
     model::refusal::Code,
@@ -354,21 +349,8 @@ pub async fn eprint_corrections(
         return Ok(());
     }
 
-    let mut fields = load_address_for(session, peer).await?;
-    fields.retain(|line| {
-        let mut paths = request.paths.iter();
-        paths.any(|path| path == ME || *path == line.path)
-    });
-    let home_lines = own_address_selectors();
-    let mut others = request.paths.clone();
-    others.retain(|path| !home_lines.contains(path));
-    if !others.is_empty() {
-        let mut stored = session.call(ReadFields::new(&others)).await?.items;
-        stored.retain(|field| !home_lines.contains(&field.path));
-        fields.extend(stored);
-    }
-
-    for field in fields {
+    let preview = PreviewRectification::new(peer).paths(&request.paths);
+    for field in session.call(preview).await?.items {
         eprint_line(&format!(
             "  {} = {}",
             safe_text(&field.path),
@@ -376,14 +358,6 @@ pub async fn eprint_corrections(
         ));
     }
     Ok(())
-}
-
-/// Loads the lines of the address that `peer` gets, under their paths in `contact/me`.
-pub async fn load_address_for(session: &Session, peer: &str) -> CliResult<Vec<FieldJson>> {
-    let request = PreviewGrant::new(own_address_selectors())
-        .peer(peer)
-        .skip_missing(true);
-    Ok(session.call(request).await?.items)
 }
 
 /// Lends the records of an answer as they are now. A sensitive field is lent only if it is named.

@@ -23,7 +23,6 @@ use allod_protocol::{
         time::Timestamp,
     },
     peer::petname::EVERYBODY,
-    step::command::Mode,
 };
 use allod_text::time_text;
 use itertools::Itertools;
@@ -114,19 +113,6 @@ pub fn is_computed_answer(selector: &str) -> bool {
     selector
         .parse::<Selector>()
         .is_ok_and(|selector| selector.kind().is_computed())
-}
-
-/// Refuses a mode other than `once` if the selectors are computed answers alone.
-pub fn check_answer_mode(mode: Option<&str>, selectors: &[String]) -> CliResult {
-    let are_all_computed = !selectors.is_empty()
-        && selectors
-            .iter()
-            .all(|selector| is_computed_answer(selector));
-    let is_other_mode = mode.is_some_and(|mode| mode != Mode::Once.as_str());
-    if are_all_computed && is_other_mode {
-        return Err(Refusal::AnswersOnce {}.into());
-    }
-    Ok(())
 }
 
 /// Names whom a company's record is about. The text is empty if it is about nobody.

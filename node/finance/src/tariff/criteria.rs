@@ -7,10 +7,10 @@ use allod_protocol::{
     },
     wire::offer::Criterion,
 };
-use strum::IntoStaticStr;
+use strum::{EnumString, IntoStaticStr};
 
 /// Whether a criterion is met, or why not. All but the first make the offer fail.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
 pub enum Verdict {
     Met,

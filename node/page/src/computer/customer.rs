@@ -39,7 +39,6 @@ use crate::{
         concerns,
         customer_names::{CustomerNames, petname_text},
         customer_path,
-        open_grants::is_grant_open,
         parts::*,
     },
     peers::{Place, doubt_notice},
@@ -166,7 +165,7 @@ async fn show_customer(context: PageContext, id: String) -> PageResult {
     let running = held
         .iter()
         .copied()
-        .filter(|grant| is_grant_open(grant))
+        .filter(|grant| grant.is_open())
         .collect_vec();
     let lent = running
         .iter()

@@ -184,7 +184,7 @@ fn describe_merging_reports(entries: &[Arc<EntryJson>], limit: usize) -> Vec<His
     let mut report_counts = BTreeMap::<&str, usize>::new();
 
     for entry in entries {
-        let is_report = matches!(entry.kind.as_str(), "Used" | "Read");
+        let is_report = entry.kind == EntryName::Used || entry.kind == EntryName::Read;
         let report_count = report_counts.get(entry.peer.as_str()).copied().unwrap_or(0);
         if is_report && report_count == MERGED_REPORTS_MAX {
             continue;

@@ -59,7 +59,7 @@ impl OpenGrants {
             .companies
             .values()
             .flat_map(|company| &company.grants)
-            .filter(|grant| is_grant_open(grant))
+            .filter(|grant| grant.is_open())
             .cloned()
             .collect();
         Ok(Self {
@@ -73,7 +73,7 @@ impl OpenGrants {
         if context.is_company() {
             let grants = context.load_given_grants(Some(peer)).await?.into_iter();
             return Ok(Self {
-                grants: grants.filter(is_grant_open).map(Arc::new).collect(),
+                grants: grants.filter(GrantJson::is_open).map(Arc::new).collect(),
                 overview: None,
             });
         }
@@ -348,14 +348,6 @@ fn last_end<'g>(grants: impl IntoIterator<Item = &'g Arc<GrantJson>>) -> Option<
         latest = latest.max(Some(end));
     }
     latest
-}
-
-/// Whether a grant has not ended.
-pub fn is_grant_open(grant: &GrantJson) -> bool {
-    matches!(
-        grant.state.known(),
-        Some(GrantState::Active | GrantState::Suspended)
-    )
 }
 
 /// Whether a selector names the field at `path`, by itself or as part of a column.

@@ -64,7 +64,8 @@ pub fn choose_right(
     peer: Option<&PeerJson>,
     letter_fields: &Markup,
 ) -> Response {
-    let is_move = chosen.value("right") == "rectify" && chosen.value("path") == ADDRESS_PATH;
+    let is_move =
+        chosen.value("right") == RightWord::Rectify.word() && chosen.value("path") == ADDRESS_PATH;
     let (title, way_back) = if is_move {
         ("letter-move-tell", "/move")
     } else {

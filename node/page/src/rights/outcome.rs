@@ -4,9 +4,9 @@
 use std::collections::BTreeMap;
 
 use allod_api::{
-    ErrorId, FieldJson, LendRightValues, ListPeers, OptionalWord, ReadFields, ReadRightValues,
-    RequestJson, RequestRight, RightTallyJson, RightWord, ShowRight, SystemPartJson, Text, Url,
-    WriteLetter, is_annex, retain_lendable,
+    ErrorId, FieldJson, LendRightValues, ListPeers, OptionalWord, PreviewRectification,
+    ReadRightValues, RequestJson, RequestRight, RightTallyJson, RightWord, ShowRight,
+    SystemPartJson, Text, Url, WriteLetter, is_annex, retain_lendable,
 };
 use allod_client::ClientError;
 use allod_messages::{
@@ -392,14 +392,8 @@ async fn choose_corrections(context: PageContext, sent: FormData) -> PageResult 
     let who = sent.value("who");
     let record = sent.value_or("record", ME);
     let peer = context.load_peer(who).await?;
-    let mut stored = context.list_first_page(ReadFields::new([record])).await?;
-    if record == ME {
-        // The company may get another address than the person's home.
-        let lines = fields::own_address_selectors();
-        let lines = fields::as_strs(&lines);
-        stored.retain(|field| !fields::is_of_address(&field.path));
-        stored.extend(context.preview_grant(&peer.id, &lines).await?);
-    }
+    let preview = PreviewRectification::new(&peer.id).paths([record]);
+    let stored = context.call(preview).await?.items;
     let mut fields = fields::in_schema_order(&stored);
     fields::use_company_labels(&fields);
     fields.retain(|field| {

@@ -3,7 +3,10 @@
 use allod_api::{FieldJson, ReadFields, RemovePath, SetAddress, Text};
 use allod_messages::fields::{self, ME, field_label, split_path};
 use allod_messages::letter_format::long_date;
-use allod_protocol::model::{postal::ADDRESS_KIND, value::Type};
+use allod_protocol::{
+    model::{postal::ADDRESS_KIND, value::Type},
+    record::SOURCE_TYPED,
+};
 use maud::{Markup, Render, html};
 
 use super::{
@@ -211,7 +214,7 @@ fn editable_text(field: &FieldJson) -> String {
 /// Names a value's source, such as "typed by you", "from contacts.vcf" or "from Clairval".
 fn render_source(field: &FieldJson) -> Markup {
     match field.source.as_str() {
-        "typed" => say("page-source-typed"),
+        SOURCE_TYPED => say("page-source-typed"),
         source => say(msg!(
             "page-source-file",
             file = source.split_once(':').map_or(source, |(_, name)| name)

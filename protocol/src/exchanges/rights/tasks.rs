@@ -14,6 +14,7 @@ use crate::{
     back_office::systems::System,
     model::{
         codec::Coded,
+        lookup::PeerLookup,
         path::{FieldName, Path, RecordId, RecordPath, Selector},
         postal::{self, Line},
         refusal::Refusal,
@@ -266,22 +267,79 @@ fn read_fields_for(
     Ok(fields)
 }
 
+/// Reads the values that a rectification sends for one of its paths, and names their record. The
+/// lines of another address have their paths in the home address.
+fn read_correction(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    text: &str,
+) -> StepResult<(RecordPath, Vec<FieldView>)> {
+    let path = text
+        .parse()
+        .map_err(|error| Refusal::bad_path(text, &error))?;
+    let (record, mut fields) = match path {
+        Path::Record(record) => (record.clone(), read_fields_for(tx, peer, &record)?),
+        Path::Field(path) => {
+            let address = lent_address::proposed(tx, Some(peer.id), None)?;
+            let source = postal::source_of(&address, &path);
+            (path.record, vec![record::read_field(tx, &source)?])
+        }
+    };
+
+    for field in &mut fields {
+        let name = field.path.rsplit('/').next().unwrap_or_default();
+        field.path = format!("{record}/{name}");
+    }
+    Ok((record, fields))
+}
+
+/// The paths in the home address of those lines that have a value in the address that `peer` gets.
+fn filled_lines_for(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<String>> {
+    let address = lent_address::proposed(tx, Some(peer.id), None)?;
+    let mut paths = Vec::new();
+    for line in Line::ALL {
+        if record::current_value(tx, &line.path_in(&address))?.is_some() {
+            paths.push(line.path_in(&postal::home()).to_string());
+        }
+    }
+    Ok(paths)
+}
+
+/// Reads the values that a rectification would send to a company.
+#[derive(Debug)]
+pub struct PreviewCorrections {
+    /// The company.
+    pub peer: PeerLookup,
+    /// The records and fields to correct. With `None`, it is the address that the company gets,
+    /// without its empty lines.
+    pub paths: Option<Vec<String>>,
+}
+
+impl Task for PreviewCorrections {
+    type Output = Vec<FieldView>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<FieldView>> {
+        let peer = Relationship::look_up(tx, &self.peer)?;
+        let paths = match self.paths {
+            Some(paths) => paths,
+            None => filled_lines_for(tx, &peer)?,
+        };
+
+        let mut values = Vec::new();
+        for path in &paths {
+            let (_, fields) = read_correction(tx, &peer, path)?;
+            values.extend(fields);
+        }
+        Ok(values)
+    }
+}
+
 /// Encodes our current values of these records and fields as the single parcel part of a
 /// rectification. Refuses if they don't fit in one part.
 fn encode_corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> StepResult<Vec<u8>> {
     let mut items = Vec::new();
     for text in paths {
-        let (record, fields) = match text
-            .parse()
-            .map_err(|error| Refusal::bad_path(text, &error))?
-        {
-            Path::Record(record) => (record.clone(), read_fields_for(tx, peer, &record)?),
-            Path::Field(path) => {
-                let address = lent_address::proposed(tx, Some(peer.id), None)?;
-                let source = postal::source_of(&address, &path);
-                (path.record, vec![record::read_field(tx, &source)?])
-            }
-        };
+        let (record, fields) = read_correction(tx, peer, text)?;
         let their_record = their_record_path(tx, peer, &record)?;
         for FieldView { path, value, .. } in fields {
             let field = FieldName::from_literal(path.rsplit('/').next().unwrap_or_default());

@@ -323,6 +323,9 @@ pub struct GrantView {
     /// For a grant of ours: how far it has come with its values, or how far its end has if `purge`
     /// is awaited or the grant is over.
     pub delivery: Option<Delivery>,
+    /// For a grant of ours that has ended, in whole or in part: how far that end has come. It is
+    /// delivered at once if the holder has no copy to remove.
+    pub end_delivery: Option<Delivery>,
     /// Hex of the agreement's hash.
     pub agreement: String,
     /// When a value was last delivered under it.

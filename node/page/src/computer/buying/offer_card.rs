@@ -7,7 +7,10 @@ use allod_api::{
     CheckedBy, ComparedJson, OfferAmount, OfferNumber, OfferSource, OptionalWord, QuoteRequestJson,
     RequirementJson, SwitchStage, TariffJson, Url,
 };
-use allod_finance::offer::facts::for_category;
+use allod_finance::{
+    offer::facts::for_category,
+    tariff::{PricingError, Verdict},
+};
 use allod_messages::{buying, fields};
 use allod_protocol::model::{relay::ComputedAnswer, value::Type};
 use itertools::{Itertools, chain};
@@ -121,10 +124,10 @@ fn render_role_tag(quote_request: &QuoteRequestJson, offer: &ComparedJson) -> Ma
 
 /// Why the offer has no price, unless a form above the offers asks for what is missing.
 fn unpriced_reason_id(offer: &ComparedJson) -> Option<&'static str> {
-    match offer.unpriced_because.as_deref()? {
-        "unknown_zone" => Some("quote-requests-unpriced-unknown-zone"),
-        "two_clocks" => Some("quote-requests-unpriced-two-clocks"),
-        "out_of_range" => Some("quote-requests-unpriced-out-of-range"),
+    match offer.unpriced_because.as_deref()?.parse().ok()? {
+        PricingError::UnknownZone => Some("quote-requests-unpriced-unknown-zone"),
+        PricingError::TwoClocks => Some("quote-requests-unpriced-two-clocks"),
+        PricingError::OutOfRange => Some("quote-requests-unpriced-out-of-range"),
         _ => None,
     }
 }
@@ -270,10 +273,10 @@ fn render_criteria(offer: &ComparedJson) -> Markup {
 
 /// Whether the user meets a criterion, and why not.
 fn render_verdict(requirement: &RequirementJson) -> Markup {
-    match requirement.because.as_deref() {
+    match requirement.because.as_deref().map(str::parse) {
         None => say("quote-requests-page-met"),
-        Some("missing") => link_to("/answers", "quote-requests-page-answer-missing"),
-        Some("unknown") => failure_text("quote-requests-page-answer-unknown"),
+        Some(Ok(Verdict::Missing)) => link_to("/answers", "quote-requests-page-answer-missing"),
+        Some(Ok(Verdict::Unknown)) => failure_text("quote-requests-page-answer-unknown"),
         Some(_) => {
             let own = requirement.value.as_ref().unwrap_or(&Value::Null);
             let (_, value) = buying::describe_answer(lang(), &requirement.answer, own);

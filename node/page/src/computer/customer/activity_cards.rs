@@ -17,8 +17,8 @@ use super::{group_into_details, render_purpose, subpath};
 use crate::{
     asks::needs,
     framework::{
-        LINES_PER_PAGE, PageContext, bdi, list_peer_details, open_grants::is_grant_open, parts::*,
-        record_path, revoke_path, selector_covers,
+        LINES_PER_PAGE, PageContext, bdi, list_peer_details, parts::*, record_path, revoke_path,
+        selector_covers,
     },
     invoices::day_of,
     rights::summary::{StateLabel, deadline_text},
@@ -180,7 +180,7 @@ fn describe_invoice(record: &[FieldJson]) -> (Markup, String) {
 /// Whether a running gift to the customer covers one of these fields.
 fn is_given(grants: &[GrantJson], fields: &[FieldJson]) -> bool {
     let gifts = grants.iter().filter(|grant| {
-        grant.direction == GrantDirection::Given && grant.mode == Mode::Give && is_grant_open(grant)
+        grant.direction == GrantDirection::Given && grant.mode == Mode::Give && grant.is_open()
     });
     gifts.flat_map(|gift| &gift.selectors).any(|selector| {
         fields
@@ -195,7 +195,7 @@ pub fn render_given(peer: &PeerJson, grants: &[GrantJson]) -> Markup {
     let shown = grants
         .iter()
         .filter(|grant| grant.direction == GrantDirection::Given)
-        .filter(|grant| is_grant_open(grant) || grant.given_back)
+        .filter(|grant| grant.is_open() || grant.given_back)
         .take(LINES_PER_PAGE);
 
     Card::new("page-serve-gives")
@@ -222,7 +222,7 @@ fn given_row(peer: &PeerJson, grant: &GrantJson) -> Row {
         Some(Mode::Give) => row.line("page-serve-gift"),
         _ => row.tag(Tone::Plain, "label-lent"),
     };
-    if is_grant_open(grant) {
+    if grant.is_open() {
         row.action(row_link(
             revoke_path(&peer.peer, &grant.selectors),
             "page-stop",

@@ -37,8 +37,7 @@ use super::{group_into_details, load_customer, render_purpose, subpath};
 use crate::framework::{
     FormData, PageContext, PageResult, Routes, address::incomplete_tag,
     ask_form::hidden_address_ask, bdi, customer_names::petname_text, customer_path, is_refusal,
-    labelled_control, lapse, marked, open_grants::is_grant_open, parts::*, redirect,
-    selector_covers, timestamp_of,
+    labelled_control, lapse, marked, parts::*, redirect, selector_covers, timestamp_of,
 };
 
 /// The most carriers that get buttons, since a customer can name any number in her grants.
@@ -82,7 +81,7 @@ impl Label {
         let (loans, ended): (Vec<_>, Vec<_>) = load_loans(client, peer)
             .await?
             .into_iter()
-            .partition(is_grant_open);
+            .partition(GrantJson::is_open);
         let mut label = Self {
             loans,
             has_ended_loan: !ended.is_empty(),
@@ -609,7 +608,7 @@ pub async fn load_running_loans(
     peer: &PeerJson,
 ) -> Result<Vec<GrantJson>, ClientError> {
     let mut loans = load_loans(client, peer).await?;
-    loans.retain(is_grant_open);
+    loans.retain(GrantJson::is_open);
     Ok(loans)
 }
 

@@ -23,8 +23,8 @@ use super::{
 use crate::framework::{
     Choice, FormData, LINES_PER_PAGE, PageContext, PageResult, Routes, Tab,
     address::incomplete_tag, bdi, customer_names::petname_text, customer_path,
-    history::render_marks, labelled_control, lapse, list_peer_details, open_grants::is_grant_open,
-    parts::*, redirect, timestamp_of,
+    history::render_marks, labelled_control, lapse, list_peer_details, parts::*, redirect,
+    timestamp_of,
 };
 
 /// How many lent values are shown at once.
@@ -128,7 +128,7 @@ fn render_values_form(context: &PageContext, peer: &PeerJson, loans: &[&GrantJso
 pub fn render_ended(peer: &PeerJson, held: &[&GrantJson], waits_for: &[String]) -> Markup {
     let ended = held
         .iter()
-        .filter(|grant| !is_grant_open(grant) || !grant.taken_back.is_empty())
+        .filter(|grant| !grant.is_open() || !grant.taken_back.is_empty())
         .take(LINES_PER_PAGE);
     let waiting = html! {
         @if !waits_for.is_empty() {
@@ -144,7 +144,7 @@ pub fn render_ended(peer: &PeerJson, held: &[&GrantJson], waits_for: &[String]) 
 }
 
 fn ended_row(grant: &GrantJson) -> Row {
-    let selectors = if is_grant_open(grant) {
+    let selectors = if grant.is_open() {
         &grant.taken_back
     } else {
         &grant.selectors
@@ -187,7 +187,7 @@ async fn refresh_values(context: PageContext, id: String, shown: FormData) -> Pa
 
     let request = ListGrants::new().peer(&id).direction(GrantDirection::Held);
     let loans = context.list_all(request).await?;
-    let is_shown = |loan: &GrantJson| loan.purpose == shown.value("purpose") && is_grant_open(loan);
+    let is_shown = |loan: &GrantJson| loan.purpose == shown.value("purpose") && loan.is_open();
     if loans.iter().any(is_shown) {
         show_values(context, id, shown).await
     } else {

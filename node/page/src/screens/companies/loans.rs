@@ -16,8 +16,7 @@ use maud::{Markup, html};
 use crate::{
     framework::{
         Holding, OpenGrants, PageContext, PageError, address::incomplete_tag, bdi, company_path,
-        lapse, list_own_details, open_grants::is_grant_open, parts::*, revoke_path,
-        selector_covers, timestamp_of,
+        lapse, list_own_details, parts::*, revoke_path, selector_covers, timestamp_of,
     },
     grants::values_under,
     screens::addresses,
@@ -280,7 +279,7 @@ fn unconfirmed_line(peer: &str, given: &[GrantJson]) -> Markup {
     let mut taken_back = Vec::new();
     for grant in given {
         if grant.purge == PurgeState::Awaited && grant.unconfirmed.is(UnconfirmedPurge::Heard) {
-            if !is_grant_open(grant) {
+            if !grant.is_open() {
                 taken_back.extend(fields::sources_of(
                     &grant.selectors,
                     grant.address.as_deref(),
