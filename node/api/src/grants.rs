@@ -50,7 +50,8 @@ operations! {
         exact: bool,
     } -> GrantedJson, is_stable = true;
 
-    /// The values that would leave if `POST /v1/grants` got these selectors.
+    /// The values that would leave if `POST /v1/grants` got these selectors. The peer and the
+    /// purpose decide which address that is.
     POST "/v1/preview" PreviewGrant(selectors: Vec<String>) {
         /// Who would get it. On a company's node it decides what leaves; without it, what anybody
         /// would get is shown.

@@ -163,8 +163,8 @@ json_structs! {
     #[derive(Clone, Default)]
     pub struct FieldJson from field: FieldView {
         path: String,
-        /// Decimals and integers beyond 2^53 are strings as written, bytes are Base64, the other
-        /// types are JSON's own.
+        /// Integers beyond 2^53 are strings, and so are decimals, without zeros at the end of the
+        /// fraction. Bytes are Base64, and the other types are JSON's own.
         value: Value = json::to_json(&field.value),
         r#type: Word<Type> as String = field.value.value_type().into(),
         version: u64,

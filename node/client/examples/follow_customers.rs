@@ -3,7 +3,7 @@
 //!
 //!     cargo run -p allod-client --example follow_customers -- DATA_FOLDER
 
-use std::{collections::BTreeMap, path::PathBuf, time::Duration};
+use std::{collections::BTreeMap, time::Duration};
 
 use allod_api::{EventKind, ListPeers, ListRecords, ReadFields, ShowGrant};
 use allod_client::{Client, ClientError, Event};
@@ -15,7 +15,7 @@ type Done = Result<(), ClientError>;
 #[tokio::main(flavor = "current_thread")]
 async fn main() {
     let home = std::env::args_os().nth(1).expect("name the data folder");
-    let client = Client::new(&PathBuf::from(home));
+    let client = Client::new(home);
     loop {
         let ended = follow(&client).await;
         println!("The copy is dropped, since the stream has ended: {ended:?}");

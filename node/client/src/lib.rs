@@ -193,6 +193,7 @@ pub struct Client {
 
 impl Client {
     /// A client that sends its requests through this transport.
+    #[doc(hidden)]
     #[must_use]
     pub fn with_transport(
         scheduler: &'static dyn Scheduler,
@@ -205,6 +206,7 @@ impl Client {
 
     /// A client in the node's own process. Its requests fail as not running until
     /// [`Client::attach`] is called.
+    #[doc(hidden)]
     #[must_use]
     pub fn detached(scheduler: &'static dyn Scheduler) -> Self {
         Self {
@@ -219,6 +221,7 @@ impl Client {
     }
 
     /// Connects a client that has no transport yet, and all its clones.
+    #[doc(hidden)]
     pub fn attach(&self, transport: impl Transport + 'static) {
         self.transport.get_or_init(|| Box::new(transport));
     }
@@ -231,6 +234,7 @@ impl Client {
 
     /// The same client, which tells the node whether the passphrase in its request was read from a
     /// file.
+    #[doc(hidden)]
     #[must_use]
     pub fn with_passphrase_from_file(&self, from_file: bool) -> Self {
         Self {
@@ -254,7 +258,7 @@ impl Client {
     /// Sends a request, and parses its answer.
     ///
     /// # Errors
-    /// See [`ClientError`]. The timeout is [`ANSWER_DEADLINE`].
+    /// See [`ClientError`]. The timeout is 90 seconds.
     pub fn call<R: JsonRequest>(&self, request: R) -> PendingAnswer<'_, R::Answer> {
         self.call_within(request, ANSWER_DEADLINE)
     }
@@ -306,7 +310,7 @@ impl Client {
     }
 
     /// Like [`Client::call`], for a request whose body is a file. The timeout is
-    /// [`IMPORT_DEADLINE`].
+    /// one hour.
     pub fn upload<R: JsonRequest>(&self, request: R, file: Body) -> PendingAnswer<'_, R::Answer> {
         let call = request.to_call();
         let answer = self.fetch_body(call.method, call.url, file, IMPORT_DEADLINE);

@@ -23,8 +23,8 @@ const BACKLOG_PAUSE: Duration = Duration::from_millis(20);
 impl Client {
     /// The client of the node in that home.
     #[must_use]
-    pub fn new(home: &Path) -> Self {
-        Self::for_socket(home.join(SOCKET))
+    pub fn new(home: impl AsRef<Path>) -> Self {
+        Self::for_socket(home.as_ref().join(SOCKET))
     }
 
     /// The client of this socket.

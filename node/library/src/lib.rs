@@ -29,8 +29,12 @@
 //!
 //! A field has the path `KIND/ID/FIELD`, such as `bike/red/frame_cm`. A kind needs no setup: the
 //! first write creates it. A loan names its fields by their paths, and `bike/*/frame_cm` is that
-//! field of every bike. Each loan has a purpose from a fixed list, such as `service`, `delivery`,
-//! `payment` or `support`. [`Purpose::all`](api::Purpose::all) has them all.
+//! field of every bike. The holder of such a column sees other ids than yours. A number with a
+//! fraction is read back as a string, so that no digit is lost.
+//!
+//! Each loan has a purpose from a fixed list, such as `service`, `delivery`, `payment`, `support`,
+//! `order`, `identity`, `advertising` or `research`. [`Purpose::all`](api::Purpose::all) has them
+//! all, and the refusal of another word names the nearest.
 //!
 //! # Operations
 //!

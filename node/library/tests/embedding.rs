@@ -180,7 +180,7 @@ async fn the_program_learns_that_a_caller_of_the_socket_stopped_its_node() {
     let starting = tokio::spawn(person(folder.path()).start());
     let node = starting.await.unwrap().unwrap();
 
-    let caller = Client::new(&folder.path().join("ana"));
+    let caller = Client::new(folder.path().join("ana"));
     caller.call(Stop::new()).await.unwrap();
     timeout(PATIENCE, node.stopped()).await.unwrap().unwrap();
     node.stop().await.unwrap();

@@ -30,7 +30,7 @@ use crate::{
         relationship::Relationship,
         watch_event,
     },
-    sharing::{grant_history, revocation::revoke},
+    sharing::revocation::revoke,
     step::{
         command::{EventKind, PeerState},
         job::Job,
@@ -314,8 +314,6 @@ fn revoke_for_device(tx: &mut Tx<'_>, id: GrantId) -> StepResult<()> {
 
     let indexes = grant.live_indexes();
     revoke(tx, &holder, &mut grant, &indexes)?;
-    let indexes = indexes.into_iter().map(usize::from).collect();
-    grant_history::emit_for_selectors(tx, &holder, EventKind::Revoked, &grant, &indexes, tx.wall());
     tx.note(Note::Ended(holder.id));
     Ok(())
 }

@@ -14,12 +14,12 @@ use crate::{
     sharing::{
         gift::acceptance,
         grant::{Ended, Grant},
-        grant_history, holding,
+        holding,
         revocation::stop_lending,
         suspended,
     },
     step::{
-        command::{Direction, EventKind},
+        command::Direction,
         job::Job,
         store::StoreResult,
         tx::{StepError, StepResult, Tx},
@@ -50,9 +50,7 @@ pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> St
 fn end_locally(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StoreResult<()> {
     let at = tx.wall();
     grant.given_back = true;
-    holding::drop_all(tx, peer, grant, Ended::Revoked { at })?;
-    grant_history::emit_for_grant(tx, peer, EventKind::GaveBack, grant, at);
-    Ok(())
+    holding::drop_all(tx, peer, grant, Ended::Revoked { at })
 }
 
 /// Refuses a newly received grant if it is an unwanted gift. None of its values is ever opened.
@@ -116,7 +114,6 @@ impl EntryHandler for GaveBack {
             let indexes = grant.live_indexes();
             grant.given_back = true;
             stop_lending(tx, peer, &mut grant, &indexes)?;
-            grant_history::emit_for_grant(tx, peer, EventKind::GaveBack, &grant, tx.wall());
         }
         Ok(())
     }

@@ -14,7 +14,7 @@ use crate::{
     },
     sharing::{expiry, give_back, grant::Grant, grant_history, holding, revocation::stop_lending},
     step::{
-        command::{Direction, EventKind, Mode, PeerState},
+        command::{Direction, Mode, PeerState},
         store::StoreResult,
         table::Key,
         tx::{StepResult, Tx},
@@ -218,12 +218,16 @@ impl EntryHandler for Purged {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        if let Self::Selectors { selectors, .. } = entry.body() {
-            expiry::end_if_expired_at_holder(tx, peer, &mut grant, (selectors, entry.at()))?;
-            end_dropped_selectors(tx, peer, &mut grant, selectors)?;
-            grant.mark_purged(tx, selectors);
-        }
-        grant_history::emit_purge(tx, peer, &grant, entry.at());
+        let indexes = match entry.body() {
+            Self::Selectors { selectors, .. } => {
+                expiry::end_if_expired_at_holder(tx, peer, &mut grant, (selectors, entry.at()))?;
+                end_dropped_selectors(tx, peer, &mut grant, selectors)?;
+                grant.mark_purged(tx, selectors);
+                selectors.clone()
+            }
+            Self::Cells { cells, .. } => cells.iter().map(|cell| cell.selector).collect(),
+        };
+        grant_history::emit_purge(tx, peer, &grant, &indexes, entry.at());
         Ok(())
     }
 
@@ -266,7 +270,5 @@ fn end_dropped_selectors(
     }
 
     stop_lending(tx, peer, grant, &indexes)?;
-    let indexes = indexes.into_iter().map(usize::from).collect();
-    grant_history::emit_for_selectors(tx, peer, EventKind::Revoked, grant, &indexes, tx.wall());
     Ok(())
 }

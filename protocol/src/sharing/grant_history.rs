@@ -19,7 +19,7 @@ use crate::{
     },
 };
 
-/// Emits a watch event about all selectors of a grant.
+/// Emits a watch event about the selectors of a grant that have not been revoked.
 pub(crate) fn emit_for_grant(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -27,8 +27,25 @@ pub(crate) fn emit_for_grant(
     grant: &Grant,
     at: Timestamp,
 ) {
-    let indexes = (0..grant.selectors.len()).collect();
+    let indexes = to_index_set(&grant.live_indexes());
     emit_for_selectors(tx, peer, event, grant, &indexes, at);
+}
+
+/// Emits the watch event about selectors that have ended before their time: the holder gave the
+/// grant back, or else the lender revoked them.
+pub(crate) fn emit_early_end(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    grant: &Grant,
+    indexes: &[u16],
+    at: Timestamp,
+) {
+    let event = if grant.given_back {
+        EventKind::GaveBack
+    } else {
+        EventKind::Revoked
+    };
+    emit_for_selectors(tx, peer, event, grant, &to_index_set(indexes), at);
 }
 
 /// Emits a watch event about some selectors of a grant.
@@ -104,13 +121,26 @@ fn source_at(grant: &Grant, index: u16) -> Option<Selector> {
     Some(grant.source_selector(&grant.lent_at(index)?.selector))
 }
 
-/// Notifies watchers that the holder of a grant of ours has confirmed a purge. If the grant names
-/// recipients, a second event says that they may still have values.
-pub(crate) fn emit_purge(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant, at: Timestamp) {
+/// Notifies watchers that the holder of a grant of ours has confirmed a purge under the selectors
+/// at `indexes`. If the grant names recipients, a second event says that they may still have
+/// values.
+pub(crate) fn emit_purge(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    grant: &Grant,
+    indexes: &[u16],
+    at: Timestamp,
+) {
+    let indexes = to_index_set(indexes);
     if grant.mode != Mode::Give {
-        emit_for_grant(tx, peer, EventKind::Purged, grant, at);
+        emit_for_selectors(tx, peer, EventKind::Purged, grant, &indexes, at);
     }
     if !grant.recipients.is_empty() {
-        emit_for_grant(tx, peer, EventKind::RecipientsRemain, grant, at);
+        emit_for_selectors(tx, peer, EventKind::RecipientsRemain, grant, &indexes, at);
     }
+}
+
+/// The indexes of selectors, in order and without duplicates.
+pub(crate) fn to_index_set(indexes: &[u16]) -> BTreeSet<usize> {
+    indexes.iter().copied().map(usize::from).collect()
 }

@@ -1,7 +1,7 @@
 //! The holder's side of a grant: stores incoming keys and cells, and drops them when the grant is
 //! revoked or its expiry is confirmed.
 
-use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
+use std::collections::{BTreeMap, btree_map::Entry};
 
 use allod_crypto::SecretKey;
 use serde_bytes::ByteBuf;
@@ -143,7 +143,7 @@ fn record_in_feed(
     if indexes.is_empty() || grant.mode == Mode::Give {
         return Ok(());
     }
-    let lent = to_index_set(indexes)
+    let lent = grant_history::to_index_set(indexes)
         .into_iter()
         .map(|index| grant.selectors[index].selector.clone());
     feed::record_activity(tx, grant.relationship, kind, lent.collect())
@@ -525,19 +525,8 @@ pub(crate) fn end_selectors(
     }
 
     grant.save(tx);
-    grant_history::emit_for_selectors(
-        tx,
-        relationship,
-        EventKind::Revoked,
-        grant,
-        &to_index_set(indexes),
-        at,
-    );
+    grant_history::emit_early_end(tx, relationship, grant, indexes, at);
     Ok(())
-}
-
-fn to_index_set(indexes: &[u16]) -> BTreeSet<usize> {
-    indexes.iter().copied().map(usize::from).collect()
 }
 
 /// Marks selectors as revoked, destroys their keys, and starts the job that purges their cells.
@@ -567,8 +556,8 @@ fn drop_selectors(
     Ok(())
 }
 
-/// Ends a grant that we hold in the way that `ended` says. It destroys all its keys, and starts the
-/// job that purges its cells.
+/// Ends a grant that we hold in the way that `ended` says. It destroys all its keys, starts the job
+/// that purges its cells, and notifies watchers.
 pub(crate) fn drop_all(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -587,6 +576,8 @@ pub(crate) fn drop_all(
             grant.selectors[usize::from(*index)].revoked_at = None;
         }
         grant_history::emit_for_grant(tx, relationship, EventKind::Expired, grant, at);
+    } else if !indexes.is_empty() {
+        grant_history::emit_early_end(tx, relationship, grant, &indexes, at);
     }
 
     grant.ended = Some(ended);
@@ -614,18 +605,9 @@ pub(crate) fn resume_after_restore(
     } else if !unlisted.is_empty() {
         drop_selectors(tx, relationship, grant, &unlisted, at)?;
         grant.save(tx);
+        grant_history::emit_early_end(tx, relationship, grant, &unlisted, at);
     }
 
-    if !unlisted.is_empty() {
-        grant_history::emit_for_selectors(
-            tx,
-            relationship,
-            EventKind::Revoked,
-            grant,
-            &to_index_set(&unlisted),
-            at,
-        );
-    }
     if continuing.is_empty() || grant.mode == Mode::Reference {
         return Ok(());
     }

@@ -371,7 +371,7 @@ pub(crate) fn record_receipt(
             RecallOutcome::Ended => ended.push(grant.id),
             RecallOutcome::Purged if selectors.iter().any(is_unpurged) => {
                 grant.mark_purged(tx, selectors);
-                grant_history::emit_purge(tx, peer, &grant, tx.wall());
+                grant_history::emit_purge(tx, peer, &grant, selectors, tx.wall());
             }
             // The holder accepts nothing more from our log, so it will never learn of this grant
             // from us.

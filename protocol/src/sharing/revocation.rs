@@ -46,8 +46,8 @@ pub(crate) fn revoke(
 }
 
 /// Ends the selectors at `indexes` of a grant of ours, without notifying the peer. It destroys
-/// their keys, stops their delivery, and begins to await the holder's purge. The grant ends with
-/// its last selector. Returns a description of what was revoked.
+/// their keys, stops their delivery, notifies watchers, and begins to await the holder's purge. The
+/// grant ends with its last selector. Returns a description of what was revoked.
 pub(crate) fn stop_lending(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -71,6 +71,7 @@ pub(crate) fn stop_lending(
     }
 
     grant.save(tx);
+    grant_history::emit_early_end(tx, relationship, grant, indexes, at);
     Ok(RevokedGrant {
         mode: grant.mode,
         grant: grant.id.to_string(),

@@ -3,8 +3,6 @@
 //! A restored or copied home may not know all its grants. Revoking everything therefore also sends
 //! a sweep, which ends whatever the peer holds.
 
-use std::collections::BTreeSet;
-
 use crate::{
     back_office::downloads,
     engine::{
@@ -21,11 +19,10 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{backlog::Backlog, case::Case, log, relationship::Relationship, subject},
+    peer::{backlog::Backlog, case::Case, log, relationship::Relationship, subject, watch_event},
     sharing::{
         delivery, give_back,
         grant::{Ended, Grant},
-        grant_history,
         holding::drop_all,
         recalls,
         recalls::Recalls,
@@ -37,8 +34,8 @@ use crate::{
     step::{
         command,
         command::{
-            Command, DeliveryObstacle, Direction, EventKind, PeerState, PurgeState, RevokedGrant,
-            RevokedView, Ticket,
+            Command, DeliveryObstacle, Direction, EventKind, Mode, PeerState, PurgeState,
+            RevokedGrant, RevokedView, Ticket,
         },
         tx::{StepResult, Tx},
     },
@@ -146,15 +143,6 @@ impl EngineState {
         let indices = grant.live_indexes();
         revoke(tx, &relationship, &mut grant, &indices)?;
 
-        let indices = indices.into_iter().map(usize::from).collect();
-        grant_history::emit_for_selectors(
-            tx,
-            &relationship,
-            EventKind::Revoked,
-            &grant,
-            &indices,
-            tx.wall(),
-        );
         self.schedule_head_renewal(tx, &relationship)?;
         self.expedite_delivery(tx, &relationship)?;
         Ok(())
@@ -258,8 +246,8 @@ impl EngineState {
         self.finish_revocation(tx, ticket, &relationship, revoked)
     }
 
-    /// Follows up on revocations that are already in the log: notifies watchers, speeds up their
-    /// delivery, and replies with what the peer can still read.
+    /// Follows up on revocations that are already in the log: speeds up their delivery, and replies
+    /// with what the peer can still read.
     fn finish_revocation(
         &mut self,
         tx: &mut Tx<'_>,
@@ -288,22 +276,12 @@ impl EngineState {
 
         let mut downloaded = false;
         for (grant, revocation) in &revoked {
-            let mut indices = BTreeSet::new();
             for (index, lent) in (0..).zip(&grant.selectors) {
                 // A grant names each selector once.
                 if revocation.selectors.contains(&lent.selector) {
                     downloaded |= downloads::was_reported(tx, grant.relationship, grant.id, index)?;
-                    indices.insert(usize::from(index));
                 }
             }
-            grant_history::emit_for_selectors(
-                tx,
-                relationship,
-                EventKind::Revoked,
-                grant,
-                &indices,
-                tx.wall(),
-            );
         }
 
         // Cells of other selectors that shared a withdrawn payload are resent.
@@ -466,6 +444,7 @@ impl EngineState {
         crate::exchanges::rights::parcel::send_withheld_parts(tx, relationship)?;
         crate::exchanges::quote_requests::handle_closed(tx, relationship)?;
         crate::exchanges::devices::handle_closed_by_us(tx, relationship)?;
+        watch_event::emit_for_peer(tx, relationship, EventKind::Closed);
         Ok(revoked)
     }
 }
@@ -486,6 +465,8 @@ fn end_all_grants(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<Vec<String
                 revoked.push(grant.shown_id.to_string());
             }
             Direction::Held => {
+                // The lender sees it the same way. A gift that we keep is not refused by leaving.
+                grant.given_back = grant.mode != Mode::Give;
                 let ended = Ended::Revoked { at: tx.wall() };
                 drop_all(tx, peer, &mut grant, ended)?;
             }

@@ -156,6 +156,72 @@ fn shop_that_follows(seed: u64) -> (World, NodeId, NodeId, Follower) {
     (world, alice, shop, follower)
 }
 
+/// Takes a node's events about the ends of loans and relationships, each with its selectors.
+fn take_ends(world: &mut World, of: NodeId) -> Vec<String> {
+    let kinds = [
+        EventKind::Revoked,
+        EventKind::GaveBack,
+        EventKind::Purged,
+        EventKind::Closed,
+    ];
+    let ends = world.happened.extract_if(.., |(node, event)| {
+        *node == of && kinds.contains(&event.event)
+    });
+    ends.map(|(_, event)| {
+        let selectors: Vec<_> = event.selectors.iter().map(ToString::to_string).collect();
+        format!("{:?} {}", event.event, selectors.join(" "))
+    })
+    .collect()
+}
+
+#[test]
+fn the_end_of_a_loan_names_only_the_selectors_that_it_concerns() {
+    let (mut world, alice, shop, _) = shop_that_follows(9_710);
+    let grant = world.grant(alice, shop, [CITY, EMAIL]);
+    world.settle();
+
+    world.remove(alice, CITY);
+    world.settle();
+    assert_eq!(take_ends(&mut world, alice), ["Purged contact/me/city"]);
+
+    world.revoke_fields(alice, shop, &[EMAIL]);
+    world.settle();
+    assert_eq!(
+        take_ends(&mut world, alice),
+        ["Revoked contact/me/email", "Purged contact/me/email"]
+    );
+    assert_eq!(take_ends(&mut world, shop), ["Revoked contact/me/email"]);
+
+    world.give_back(shop, &grant);
+    world.settle();
+    assert_eq!(take_ends(&mut world, shop), ["GaveBack contact/me/city"]);
+    assert_eq!(take_ends(&mut world, alice)[0], "GaveBack contact/me/city");
+}
+
+#[test]
+fn both_sides_report_the_loans_that_end_with_their_relationship() {
+    for (is_lender_leaving, end) in [
+        (true, "Revoked contact/me/city"),
+        (false, "GaveBack contact/me/city"),
+    ] {
+        let (mut world, alice, shop, _) = shop_that_follows(9_711);
+        world.grant(alice, shop, [CITY]);
+        world.settle();
+
+        if is_lender_leaving {
+            world.forget(alice, shop);
+        } else {
+            world.forget(shop, alice);
+        }
+        world.settle();
+        for node in [alice, shop] {
+            let mut ends = take_ends(&mut world, node);
+            ends.retain(|end| !end.starts_with("Purged"));
+            assert_eq!(ends, [end, "Closed "]);
+        }
+    }
+}
+
 #[test]
 fn own_records_stay_in_step_through_writes_removals_imports_and_undoing() {
     let mut world = World::seeded(9_700);
