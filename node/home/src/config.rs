@@ -616,7 +616,9 @@ mod tests {
     #[test]
     fn settings_that_are_no_text_are_bad_settings() {
         let home = tempfile::tempdir().unwrap();
-        fs::write(home.path().join(FILE), b"format = 5\nnode = \"\xff\"\n").unwrap();
+        let format = format!("format = {FORMAT}\n");
+        let bytes = [format.as_bytes(), b"node = \"\xff\"\n"].concat();
+        fs::write(home.path().join(FILE), bytes).unwrap();
         let failure = Settings::load(home.path()).unwrap_err();
         assert_eq!(
             (failure.id, failure.code),
@@ -626,7 +628,9 @@ mod tests {
 
     #[test]
     fn settings_left_out_have_defaults() {
-        let read = read("format = 5\nnode = \"n\"\nname = \"alice\"\nkind = \"person\"\n").unwrap();
+        let text =
+            format!("format = {FORMAT}\nnode = \"n\"\nname = \"alice\"\nkind = \"person\"\n");
+        let read = read(&text).unwrap();
         assert_eq!(
             (read.listen.len(), read.store.engine, read.forwards_hints()),
             (4, EngineName::Sled, false)
@@ -673,7 +677,9 @@ mod tests {
         for (before, also) in [
             (person + "# mine\n", "# mine\n"),
             (
-                "format = 5\nnode = \"n\"\nname = \"a\"\nkind = \"person\"\n[store]\n".to_owned(),
+                format!(
+                    "format = {FORMAT}\nnode = \"n\"\nname = \"a\"\nkind = \"person\"\n[store]\n"
+                ),
                 "[store]\n",
             ),
         ] {

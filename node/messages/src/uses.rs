@@ -110,9 +110,11 @@ fn each_text_that_is_named_like_a_message_of_the_page_is_one() {
 
 #[test]
 fn each_operation_that_the_audit_has_words_for_is_a_handler() {
-    let code = ["", "app", "company", "daemon", "page", "person"]
-        .map(code_of)
-        .concat();
+    let code = [
+        "", "app", "company", "daemon", "imports", "library", "page", "person",
+    ]
+    .map(code_of)
+    .concat();
     let ids = facts_used(Lang::English);
     let operations = ids
         .keys()
