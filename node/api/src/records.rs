@@ -47,6 +47,8 @@ operations! {
         purpose: Option<String>,
         /// With `from`: a few words for the lender, 128 bytes at most
         reason: Option<String>,
+        /// With `from`: leaves out what is lent in the mode `reference`, which may not be kept
+        copies_only: bool,
     } -> Items<FieldJson>, is_stable = true;
 
     /// Records and the names of their fields, no values.

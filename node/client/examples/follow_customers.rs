@@ -5,7 +5,7 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use allod_api::{EventKind, ListPeers, ListRecords, ReadFields, ShowGrant};
+use allod_api::{EventKind, ListPeers, ListRecords, ReadFields};
 use allod_client::{Client, ClientError, Event};
 
 /// The fields of each record, by its customer's id and its own.
@@ -59,22 +59,19 @@ async fn read_customer(client: &Client, copy: &mut Lent, peer: &str) -> Done {
 }
 
 async fn read_record(client: &Client, copy: &mut Lent, peer: String, record: String) -> Done {
-    let read = ReadFields::new([&record]).from(&peer).purpose("delivery");
+    // What is lent by reference may be read, but not kept.
+    let read = ReadFields::new([&record]).from(&peer).copies_only(true);
     let key = (peer, record);
     copy.remove(&key);
-    let fields = match client.call(read).await {
+    let fields = match client.call(read.purpose("delivery")).await {
         // It was taken back meanwhile, or is lent for another purpose.
         Err(ClientError::Rejected(_)) => return Ok(()),
         answer => answer?.items,
     };
 
     for field in fields {
-        let show = ShowGrant::new(field.grant.unwrap_or_default()).brief(true);
-        // What is lent by reference may be read, but not kept.
-        if client.call(show).await?.grant.mode.as_str() != "reference" {
-            let kept = copy.entry(key.clone()).or_default();
-            kept.push((field.path, field.value));
-        }
+        let kept = copy.entry(key.clone()).or_default();
+        kept.push((field.path, field.value));
     }
     Ok(())
 }

@@ -216,7 +216,7 @@ pub struct Lending {
     pub terms: Option<String>,
 }
 
-/// Why a lent value is read.
+/// Why and how a lent value is read.
 #[derive(Clone, Debug, Default)]
 pub struct ReadContext {
     /// Only grants for this purpose count. It may be left out where a field is lent for one
@@ -224,6 +224,9 @@ pub struct ReadContext {
     pub purpose: Option<Purpose>,
     /// A few words that the lender sees with the count; empty if there are none.
     pub reason: String,
+    /// Whether to leave out the fields of which no copy may be kept, so that the lender is not
+    /// asked for them.
+    pub copies_only: bool,
 }
 
 /// A request from our own side to the engine.

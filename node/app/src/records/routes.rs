@@ -314,6 +314,7 @@ async fn fields(api: Api, request: ReadFields) -> Reply<Items<FieldJson>> {
     let why = ReadContext {
         purpose: request.purpose.as_deref().map(parse_purpose).transpose()?,
         reason: request.reason.unwrap_or_default(),
+        copies_only: request.copies_only,
     };
     if paths.is_empty() {
         return Err(bad_parameter("path", "is missing"));

@@ -101,7 +101,7 @@ impl LentSearch {
             .collect();
         let why = ReadContext {
             purpose: self.purpose,
-            reason: String::new(),
+            ..ReadContext::default()
         };
 
         let fields = api

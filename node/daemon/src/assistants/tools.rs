@@ -345,6 +345,7 @@ fn justify_read(loan: &ReadableField, asks: &[AskView]) -> ReadContext {
     ReadContext {
         purpose: Some(loan.purpose.clone()),
         reason: reason[..end].to_owned(),
+        ..ReadContext::default()
     }
 }
 

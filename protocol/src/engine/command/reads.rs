@@ -219,6 +219,7 @@ impl EngineState {
                     empty_line = Some(refusal);
                     continue;
                 }
+                Ok(ReadOutcome::Live { .. }) if why.copies_only => continue,
                 outcome => outcome?,
             };
             all_sources.push((path, outcome.grant()));

@@ -56,8 +56,9 @@ pub(super) enum Choice {
 
 impl ReadRequest<'_> {
     /// Chooses the grant under which the field is read. It prefers the most recently received cell
-    /// of a grant that follows changes, then the cell of the latest `once` grant, and then a live
-    /// read. A line of an address comes only from the grant that lends it whole, if there is one.
+    /// of a grant that follows changes. Only if no grant follows the field does it take the cell of
+    /// the latest `once` grant, since the lender may have deleted the value. A live read comes
+    /// last. A line of an address comes only from the grant that lends it whole, if there is one.
     /// Where grants lend different addresses, it comes from the latest address.
     ///
     /// It refuses if readable grants have different purposes, if the value has not arrived, or if
@@ -70,6 +71,7 @@ impl ReadRequest<'_> {
         let mut purpose = None;
         let mut best = None;
         let mut live = None;
+        let mut is_followed = false;
         let number = self.find_latest_address(candidates.clone());
         let is_of_latest_address = |candidate: &Candidate<'_>| {
             !overlap::is_of_other_address(candidate.grant, candidate.index, number)
@@ -109,13 +111,14 @@ impl ReadRequest<'_> {
                 live = Some(Choice::Live(position));
                 continue;
             }
+            let follows = grant.mode == Mode::Follow;
+            is_followed |= follows;
             let Some(stored) = tx.get_raw(&Key::cell(scoped, index, record))? else {
                 continue;
             };
 
             // Versions of different grants are not comparable. A followed value is current, while a
             // value lent once is as old as its grant.
-            let follows = grant.mode == Mode::Follow;
             let received = if follows {
                 Some(HeldCell::decode(&stored)?.received)
             } else {
@@ -125,6 +128,10 @@ impl ReadRequest<'_> {
             if best.as_ref().is_none_or(|(best_rank, _)| *best_rank < rank) {
                 best = Some((rank, Choice::Stored(position, stored)));
             }
+        }
+
+        if is_followed {
+            best = best.filter(|((received, ..), _)| received.is_some());
         }
 
         if best.is_none()

@@ -7,13 +7,13 @@
 //! Time passes without a step. A lender's [`LoanCheck`] therefore wakes the engine when its first
 //! loan may stop being readable.
 
-use std::{collections::BTreeSet, time::Duration};
+use std::{collections::BTreeMap, time::Duration};
 
 use serde::{Deserialize, Serialize};
 
 use super::{
     choice::{Denial, find_denial},
-    is_listable, is_readable, parse_pseudonym, relationship_now,
+    is_listable, is_readable, overlap, parse_pseudonym, relationship_now,
 };
 use crate::{
     back_office::feed,
@@ -184,21 +184,35 @@ impl Loans {
         })
     }
 
-    /// Adds the records under each selector that is readable here and not in `other`. `tx` must
-    /// show the store from which these loans were loaded.
+    /// Each readable selector as its grant's id and its index, and whether it supplies the value
+    /// where grants overlap.
+    fn standings(&self) -> BTreeMap<(GrantId, u16), bool> {
+        let current = overlap::current_selectors(&Vec::from_iter(&self.readable));
+
+        let mut standings = BTreeMap::new();
+        for (grant, supplying) in self.readable.iter().zip(current) {
+            for index in grant.live_indexes() {
+                standings.insert((grant.id, index), supplying.contains(&index));
+            }
+        }
+        standings
+    }
+
+    /// Adds the records under each selector that is readable here and not in `other`, or that
+    /// supplies its value in only one of the two. `tx` must show the store from which these loans
+    /// were loaded.
     fn add_absent_from(
         &self,
         other: &Self,
         tx: &Tx<'_>,
         changed: &mut ChangedRecords,
     ) -> StoreResult<()> {
-        let in_other: BTreeSet<(GrantId, u16)> = other
-            .selectors()
-            .map(|(grant, index)| (grant.id, index))
-            .collect();
+        let here = self.standings();
+        let in_other = other.standings();
 
         for (grant, index) in self.selectors() {
-            if in_other.contains(&(grant.id, index)) {
+            let key = (grant.id, index);
+            if here.get(&key) == in_other.get(&key) {
                 continue;
             }
 

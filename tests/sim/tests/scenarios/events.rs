@@ -96,7 +96,8 @@ impl Follower {
     }
 
     fn read(&self, world: &mut World, record: &RecordPath) -> Option<BTreeMap<String, Value>> {
-        let get = command::Get::new(vec![Path::Record(record.clone())], self.from.clone());
+        let mut get = command::Get::new(vec![Path::Record(record.clone())], self.from.clone());
+        get.why.copies_only = true;
         let fields = world.try_run(self.node, get).ok()?.into_iter();
         Some(fields.map(|field| (field.path, field.value)).collect())
     }
@@ -380,6 +381,45 @@ fn a_loan_that_ends_is_removed_whether_or_not_its_lender_is_there() {
         let heard = follower.expect(&mut world, 0);
         assert_eq!(heard.contains(&EventKind::Expired), !is_lender_away);
     }
+}
+
+#[test]
+fn a_value_lent_once_is_hidden_for_as_long_as_a_loan_follows_its_deletion() {
+    let (mut world, alice, shop, mut follower) = shop_that_follows(9_711);
+    let once = GrantOptions {
+        mode: Mode::Once,
+        ..GrantOptions::default()
+    };
+    world.grant_on(alice, shop, [EMAIL], once);
+    let following = world.grant(alice, shop, [EMAIL]);
+    world.settle();
+    follower.expect(&mut world, 1);
+
+    world.remove(alice, EMAIL);
+    world.settle();
+    follower.expect(&mut world, 0);
+    assert!(world.read(shop, alice, EMAIL).is_err());
+
+    world.revoke(alice, &following);
+    world.settle();
+    follower.expect(&mut world, 1);
+}
+
+#[test]
+fn a_copy_has_the_rest_of_a_record_of_which_a_field_is_lent_by_reference() {
+    let (mut world, alice, shop, mut follower) = shop_that_follows(9_712);
+    let by_reference = GrantOptions {
+        mode: Mode::Reference,
+        ..GrantOptions::default()
+    };
+    world.grant_on(alice, shop, [EMAIL], by_reference);
+    world.grant(alice, shop, [CITY]);
+    world.settle();
+    follower.expect(&mut world, 1);
+
+    world.stop(alice);
+    world.settle();
+    follower.expect(&mut world, 1);
 }
 
 #[test]
