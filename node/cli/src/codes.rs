@@ -91,7 +91,7 @@ async fn show_code(session: &Session, answer: &Value, args: &CodeArgs) -> CliRes
     // A code that a restore has disabled gets no instructions.
     let review = review::fetch_pending(session).await;
     if review.codes.iter().any(|disabled| disabled.code == code.id) {
-        return pictures.print(format!("{text}\n"), "code-too-small");
+        return pictures.print(format!("{text}\n"), "code-not-drawn");
     }
 
     let mut lines = vec![
@@ -110,7 +110,7 @@ async fn show_code(session: &Session, answer: &Value, args: &CodeArgs) -> CliRes
     }
 
     let caption = format!("{text}\n\n{}\n", lines.join("\n"));
-    pictures.print(caption, "code-too-small")
+    pictures.print(caption, "code-not-drawn")
 }
 
 fn reach_sentence_id(reach: &Word<CodeReach>) -> String {

@@ -17,8 +17,12 @@ use allod_api::{
 use allod_crypto::limits::INVITATION_SEARCHED_MAX_BYTES;
 use allod_formats::qr;
 use allod_messages::Lang;
+use allod_platform::{file::display_path, shell::quoted};
 use allod_protocol::{
-    model::refusal::{Code, Refusal},
+    model::{
+        limits::INVITATION_LIFETIME_MAX,
+        refusal::{Code, Refusal},
+    },
     peer::{
         pairing::invitation::{Scanned, parse_scanned},
         platform::Platform,
@@ -104,6 +108,35 @@ pub struct InviteArgs {
     is_device: bool,
 }
 
+impl InviteArgs {
+    /// The command that makes a counter code with the same ask and the same files.
+    fn to_code_command(&self) -> String {
+        let ask = &self.request;
+        let png = self.png.as_deref().map(display_path);
+        let svg = self.svg.as_deref().map(display_path);
+        let options = [
+            ("--ask", ask.needed.as_slice()),
+            ("--optional", ask.welcome.as_slice()),
+            ("--purpose", ask.purpose.as_slice()),
+            ("--reason", ask.reason.as_slice()),
+            ("--benefit", ask.in_return.as_slice()),
+            ("--for", ask.lasts.as_slice()),
+            ("--mode", ask.mode.as_slice()),
+            ("--terms", ask.own_terms.as_slice()),
+            ("--png", png.as_slice()),
+            ("--svg", svg.as_slice()),
+        ];
+
+        let mut words = vec!["allod code add".to_owned()];
+        for (option, values) in options {
+            for value in values {
+                words.push(format!("{option} {}", quoted(value)));
+            }
+        }
+        words.join(" ")
+    }
+}
+
 /// The ask that goes to whoever pairs.
 #[derive(Args, Default)]
 pub struct PlannedAskArgs {
@@ -154,6 +187,17 @@ impl PlannedAskArgs {
 pub async fn invite(session: &Session, args: InviteArgs) -> CliResult {
     let expires_s = parse_duration_option("--expires", args.expires.as_deref())?
         .map(|lifetime| lifetime.as_secs());
+    // The node would refuse this too, but only here are the options known for the advice.
+    if expires_s.is_some_and(|seconds| seconds > INVITATION_LIFETIME_MAX.as_secs())
+        && session.call(ShowStatus::new()).await?.kind == NodeKind::Company
+    {
+        return Err(CliError::usage(msg!(
+            "invite-needs-code",
+            example = args.to_code_command(),
+            account = u64::from(args.account.is_some())
+        )));
+    }
+
     let request = Invite {
         expires_s,
         account: args.account.clone(),
@@ -286,10 +330,10 @@ fn show_invitation(
         });
     }
 
-    let how = if args.is_device {
-        "devices-invite-how"
+    let (how, not_drawn) = if args.is_device {
+        ("devices-invite-how", "devices-invite-not-drawn")
     } else {
-        "invite-how"
+        ("invite-how", "invite-not-drawn")
     };
     let mut lines = vec![translate(msg!(how, expires = answer.expires))];
     if is_local_only {
@@ -313,7 +357,7 @@ fn show_invitation(
     }
 
     let caption = format!("{text}\n\n{}\n", lines.join("\n"));
-    pictures.print(caption, "invite-too-small")
+    pictures.print(caption, not_drawn)
 }
 
 #[derive(Args, Default)]

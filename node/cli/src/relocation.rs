@@ -231,7 +231,7 @@ fn print_state(relocation: &RelocationJson) -> CliResult {
 
     if let Some(code) = &relocation.code {
         let caption = format!("\n{code}\n\n{}\n", translate("relocation-code-how"));
-        QrOutput::create(code, None, None)?.print(caption, "relocation-code-no-room")?;
+        QrOutput::create(code, None, None)?.print(caption, "relocation-code-not-drawn")?;
     }
     if let Some(repeats) = describe_repeats(relocation) {
         crate::terminal::screen::print(&repeats)?;

@@ -65,7 +65,10 @@ code-only-unfiled = a relay isn’t accepting it
 code-only-down = its shards are down
 code-only-one-shard = one shard only
 code-only-one-computer = missing an address
-code-too-small = This window is too small for the QR code: add --png FILE
+code-not-drawn = { $why ->
+        [locale] The QR code needs a UTF-8 terminal
+       *[size] This window is too small for the QR code
+    }: add --png FILE
 code-removed = The code has been withdrawn. Anyone who scans it will be told, and customers who already used it stay connected.
 code-none = You don’t have a counter code. To create one: allod code add --ask contact/me/email --purpose delivery
 code-column-id = Code

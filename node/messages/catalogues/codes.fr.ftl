@@ -65,7 +65,10 @@ code-only-unfiled = un relais ne l’accepte pas
 code-only-down = ses partitions sont arrêtées
 code-only-one-shard = une seule partition
 code-only-one-computer = il lui manque une adresse
-code-too-small = Cette fenêtre est trop petite pour le code QR : ajoutez --png FICHIER
+code-not-drawn = { $why ->
+        [locale] Le code QR demande un terminal en UTF-8
+       *[size] Cette fenêtre est trop petite pour le code QR
+    } : ajoutez --png FICHIER
 code-removed = Le code est retiré. Toute personne qui le scanne en sera informée, et les clients qui l’ont déjà utilisé restent reliés.
 code-none = Vous n’avez pas de code de comptoir. Pour en créer un : allod code add --ask contact/me/email --purpose livraison
 code-column-id = Code

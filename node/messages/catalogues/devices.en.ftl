@@ -18,6 +18,10 @@ node-devices-of-company = Only a person can link devices.
 devices-none = You haven’t linked another device. To link your phone, type: allod device add
 devices-invite-how = On your other device, open Settings, then Devices, and scan this. Or run there: allod device add CODE
     It works until { $expires }.
+devices-invite-not-drawn = { $why ->
+        [locale] The QR code needs a UTF-8 terminal
+       *[size] This window is too small for the QR code
+    }. To show one in your browser, type allod open, and open Settings, then Devices.
 devices-warning = Only continue if both devices are yours and in front of you. The other one will see your contact details and who you lend to, and can take your loans back. No company will ever ask you to do this.
 devices-paired = You’ve confirmed { $peer }. It’s linked once it has confirmed this device too.
 devices-state-linked = { $peer } is linked. Last contact: { $when }.

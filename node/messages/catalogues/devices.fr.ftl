@@ -18,6 +18,10 @@ node-devices-of-company = Seule une personne peut associer des appareils.
 devices-none = Vous n’avez associé aucun autre appareil. Pour associer votre téléphone, tapez : allod device add
 devices-invite-how = Sur votre autre appareil, ouvrez Réglages, puis Appareils, et scannez ce code. Ou tapez-y : allod device add CODE
     Il est valable jusqu’au { $expires }.
+devices-invite-not-drawn = { $why ->
+        [locale] Le code QR demande un terminal en UTF-8
+       *[size] Cette fenêtre est trop petite pour le code QR
+    }. Pour en afficher un dans votre navigateur, tapez allod open, puis ouvrez Réglages et Appareils.
 devices-warning = Ne continuez que si les deux appareils sont à vous et devant vous. L’autre verra vos coordonnées et à qui vous prêtez, et pourra reprendre vos prêts. Aucune entreprise ne vous demandera jamais de le faire.
 devices-paired = Vous avez confirmé { $peer }. L’association sera faite dès qu’il aura aussi confirmé cet appareil.
 devices-state-linked = { $peer } est associé. Dernier contact : { $when }.

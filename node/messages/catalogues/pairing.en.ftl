@@ -1,7 +1,12 @@
 ## Errors.
 
 bad-expiry = An invitation can last from 1 to { $most_s } seconds.
-    .try = --expires 10m
+    .try = --expires 1h
+invite-needs-code = An invitation lasts an hour at most. For an email, use a counter code, which works until you withdraw it.{ $account ->
+        [0] {""}
+       *[other] {" "}Once the customer has connected, set their account with allod peer account.
+    }
+    .try = { $example }
 connected-already = You’re already connected with { $peer }.
     .try = allod peer show { $peer }; if this is someone else, or they no longer know you, the same command with --name and a different name
 broken-off = The other side stopped before the six words were shown. You may already be connected.
@@ -69,7 +74,10 @@ invite-how = Show this to the other person, or send it to them. They should run:
     It works until { $expires }, as long as this command is running.
 invite-unseen = The invitation couldn’t be shown because the output is closed. It has been withdrawn.
     .try = allod peer invite, with its output on the screen or in a file
-invite-too-small = This window is too small for the QR code: allod peer invite --png FILE
+invite-not-drawn = { $why ->
+        [locale] The QR code needs a UTF-8 terminal
+       *[size] This window is too small for the QR code
+    }: allod peer invite --png FILE
 invite-here = This code only works on this computer.
 invite-reach-none = To invite someone in another home, you need a relay that’s online: allod relay add URL
 invite-reach-relay = Your code includes your relay, so it works from any network.
@@ -122,7 +130,7 @@ help-pair-more = One side shows an invitation, and the other accepts it. For mor
 help-peer-invite = Show an invitation, so a company or person can connect with you
 help-peer-invite-png = Write the QR code to this PNG file
 help-peer-invite-svg = Write the QR code to this SVG file
-help-peer-invite-expires = How long the invitation works [default: 2m]
+help-peer-invite-expires = How long the invitation works, up to 1h [default: 2m]
 help-peer-invite-account = The customer’s account: they see it before they confirm, and you can use it with --about
 help-peer-invite-customer = Your own number for the customer, which they never see. It needs --account
 help-any-needed = A detail to ask for once you’re connected, such as contact/me/email; can be repeated

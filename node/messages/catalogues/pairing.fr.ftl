@@ -1,7 +1,12 @@
 ## Erreurs.
 
 bad-expiry = Une invitation est valable de 1 à { $most_s } secondes.
-    .try = --expires 10m
+    .try = --expires 1h
+invite-needs-code = Une invitation est valable une heure au plus. Pour un e-mail, utilisez un code de comptoir, valable jusqu’à ce que vous le retiriez.{ $account ->
+        [0] {""}
+       *[other] {" "}Une fois le client relié, attribuez-lui son compte avec allod peer account.
+    }
+    .try = { $example }
 connected-already = Vous et { $peer } êtes déjà en relation.
     .try = allod peer show { $peer } ; si c’est quelqu’un d’autre, ou qu’on ne vous y connaît plus, la même commande avec --name et un autre nom
 broken-off = L’échange s’est interrompu avant l’affichage des six mots. Vous êtes peut-être déjà en relation.
@@ -69,7 +74,10 @@ invite-how = Montrez ceci à l’autre personne, ou envoyez-le-lui. Elle tapera 
     Valable jusqu’au { $expires }, tant que cette commande tourne.
 invite-unseen = L’invitation n’a pas pu s’afficher : la sortie est fermée. Elle a été retirée.
     .try = allod peer invite, avec sa sortie à l’écran ou dans un fichier
-invite-too-small = Cette fenêtre est trop petite pour le code QR : allod peer invite --png FICHIER
+invite-not-drawn = { $why ->
+        [locale] Le code QR demande un terminal en UTF-8
+       *[size] Cette fenêtre est trop petite pour le code QR
+    } : allod peer invite --png FICHIER
 invite-here = Personne ne peut utiliser ce code depuis un autre ordinateur.
 invite-reach-none = Pour quelqu’un dans un autre domicile, il faut un relais qui répond : allod relay add URL
 invite-reach-relay = Votre code indique votre relais : il fonctionne donc depuis n’importe quel réseau.
@@ -122,7 +130,7 @@ help-pair-more = D’un côté on affiche une invitation, de l’autre on l’ac
 help-peer-invite = Afficher une invitation pour vous relier à une entreprise ou à une personne
 help-peer-invite-png = Écrire le code QR dans ce fichier PNG
 help-peer-invite-svg = Écrire le code QR dans ce fichier SVG
-help-peer-invite-expires = Durée de validité de l’invitation [par défaut : 2m]
+help-peer-invite-expires = Durée de validité de l’invitation, 1h au plus [par défaut : 2m]
 help-peer-invite-account = Le compte du client : il le voit avant de confirmer, et --about l’accepte
 help-peer-invite-customer = Votre propre numéro pour ce client, qu’il ne voit jamais. Il faut aussi --account
 help-any-needed = À demander une fois en relation, comme contact/me/email ; peut être répété

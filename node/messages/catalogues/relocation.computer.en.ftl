@@ -23,7 +23,10 @@ relocation-state-arrived = Your new device has taken over.
     .try = when you’ve done the following: allod device move erase
 relocation-state-erasing = Allod has moved to your new device. It will now stop and erase your data here.
 relocation-code-how = On the new computer, type allod device move in and enter this code. On a phone, choose “Move from another device”. Don’t share it: anyone with this code can take all your data.
-relocation-code-no-room = Make this window larger and type allod device move to see a QR code too.
+relocation-code-not-drawn = { $why ->
+        [locale] To see a QR code too, type allod device move in a UTF-8 terminal.
+       *[size] Make this window larger and type allod device move to see a QR code too.
+    }
 relocation-file-written = Allod has stopped working here. Take { $file } to your new device, and open it there with allod device move in FILE. Once Allod is running there, erase it here with: allod device move erase
 relocation-key-written = This device’s key is { $key }. Take { $file } to your old device, and type there: allod device move out FILE --key KEYFILE
 relocation-revoked = Allod is moving, and your new device may not learn of this. Once it runs, take this back there too.

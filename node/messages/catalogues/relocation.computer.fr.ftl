@@ -23,7 +23,10 @@ relocation-state-arrived = Votre nouvel appareil a pris le relais.
     .try = quand vous aurez fait ce qui suit : allod device move erase
 relocation-state-erasing = Allod a été transféré sur votre nouvel appareil. Il va s’arrêter et effacer vos données ici.
 relocation-code-how = Sur le nouvel ordinateur, tapez allod device move in et saisissez ce code. Sur un téléphone, choisissez « Transférer depuis un autre appareil ». Ne le donnez à personne : ce code permet de prendre toutes vos données.
-relocation-code-no-room = Agrandissez cette fenêtre et tapez allod device move pour voir aussi un code QR.
+relocation-code-not-drawn = { $why ->
+        [locale] Pour voir aussi un code QR, tapez allod device move dans un terminal en UTF-8.
+       *[size] Agrandissez cette fenêtre et tapez allod device move pour voir aussi un code QR.
+    }
 relocation-file-written = Allod ne fonctionne plus ici. Apportez { $file } à votre nouvel appareil, et ouvrez-le avec allod device move in FICHIER. Une fois Allod lancé là-bas, effacez-le ici avec : allod device move erase
 relocation-key-written = La clé de cet appareil est { $key }. Apportez { $file } à votre ancien appareil, et tapez-y : allod device move out FICHIER --key CLÉ
 relocation-revoked = Allod est en cours de transfert, et votre nouvel appareil risque de l’ignorer. Dès qu’il tourne, reprenez aussi ce prêt là-bas.

@@ -27,6 +27,18 @@ pub fn is_present() -> bool {
     system::open().is_ok()
 }
 
+/// Whether the terminal shows UTF-8. Windows' console always does, and so does any terminal whose
+/// environment names no locale, as over SSH or in a container.
+#[must_use]
+pub fn shows_utf8() -> bool {
+    let locale = ["LC_ALL", "LC_CTYPE", "LANG"]
+        .into_iter()
+        .filter_map(|name| std::env::var(name).ok())
+        .find(|locale| !locale.is_empty());
+    cfg!(windows)
+        || locale.is_none_or(|locale| locale.to_lowercase().replace('-', "").contains("utf8"))
+}
+
 /// The terminal, and its settings from before a hidden prompt.
 static TERMINAL: OnceLock<(File, system::Settings)> = OnceLock::new();
 /// Whether a hidden prompt is open.

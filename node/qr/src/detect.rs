@@ -16,7 +16,7 @@ use rxing::{
     common::{BitMatrix, DetectorRXingResult, HybridBinarizer, cpp_essentials::ConcentricPattern},
     qrcode::cpp_port::{
         decoder::Decode,
-        detector::{FindFinderPatterns, GenerateFinderPatternSets, SampleQR},
+        detector::{FindFinderPatterns, FinderPatternSet, GenerateFinderPatternSets, SampleQR},
     },
 };
 use zeroize::Zeroizing;
@@ -34,11 +34,18 @@ const PATTERNS_MAX: usize = 1_000;
 /// Triples of finder patterns that are tried for one file. Each costs about 50 microseconds.
 const CANDIDATES_MAX: usize = 20_000;
 
+/// After another program's code, the search goes on only among this many finder patterns, since
+/// each round arranges them anew. That is fifty codes.
+const REGROUPED_PATTERNS_MAX: usize = 150;
+/// Each of Allod's codes has more letters than this after its prefix, and no word has as many.
+const ENCODED_LETTERS_MIN: usize = 32;
+
 /// Side of a finder pattern, by the standard.
 const FINDER_PATTERN_MODULES: f32 = 7.0;
 
 /// What the search of one picture found.
 pub(super) enum Detection {
+    /// The text of one of Allod's codes.
     Text(Zeroizing<String>),
     /// Three finder patterns are arranged like a code, but it could not be decoded.
     Undecoded {
@@ -47,10 +54,12 @@ pub(super) enum Detection {
     Nothing,
 }
 
-/// The remaining budget for one picture file.
+/// The remaining budget for one picture file, and what its search has passed over.
 pub(super) struct SearchBudget {
     pixels_left: u64,
     candidates_left: usize,
+    /// The text of the first code that is not Allod's.
+    pub(super) other_text: Option<Zeroizing<String>>,
 }
 
 impl SearchBudget {
@@ -58,6 +67,7 @@ impl SearchBudget {
         Self {
             pixels_left,
             candidates_left: CANDIDATES_MAX,
+            other_text: None,
         }
     }
 
@@ -75,36 +85,70 @@ impl SearchBudget {
     }
 
     /// Converts the picture to black and white, and tries to decode each triple of finder patterns,
-    /// as far as the budget allows. Returns `None` if there is no triple, or there are too many
+    /// as far as the budget allows. The patterns of another program's code are set aside, so that
+    /// they hide no other triple. Returns `None` if there is no triple left, or there are too many
     /// patterns.
     fn try_candidates(&mut self, grey: &GrayImage) -> Option<Detection> {
         let source =
             Luma8Source::new_with_slice(grey.as_raw(), grey.width(), grey.height()).ok()?;
         let binarizer = HybridBinarizer::new(source);
         let modules = binarizer.get_black_matrix().ok()?;
-        let candidates = GenerateFinderPatternSets(&mut find_finder_patterns(modules)?);
+        let mut patterns = find_finder_patterns(modules)?;
 
-        let tried = candidates.len().min(self.candidates_left);
-        self.candidates_left -= tried;
-        let text = candidates[..tried].iter().find_map(|candidate| {
+        loop {
+            let candidates = GenerateFinderPatternSets(&mut patterns);
+            let Some((corners, text)) = self.decode_first(modules, &candidates) else {
+                let likeliest = candidates.first()?;
+                let sides = likeliest.bl.size + likeliest.tl.size + likeliest.tr.size;
+                return Some(Detection::Undecoded {
+                    module_pixels: sides as f32 / (3.0 * FINDER_PATTERN_MODULES),
+                });
+            };
+            if is_allod_code(&text) {
+                return Some(Detection::Text(text));
+            }
+
+            self.other_text.get_or_insert(text);
+            if patterns.len() > REGROUPED_PATTERNS_MAX {
+                return None;
+            }
+            patterns.retain(|pattern| ![corners.bl, corners.tl, corners.tr].contains(pattern));
+        }
+    }
+
+    /// Returns the first candidate that decodes, with its text.
+    fn decode_first(
+        &mut self,
+        modules: &BitMatrix,
+        candidates: &[FinderPatternSet],
+    ) -> Option<(FinderPatternSet, Zeroizing<String>)> {
+        for candidate in candidates {
+            self.candidates_left = self.candidates_left.checked_sub(1)?;
             let decode = || {
                 let sampled = SampleQR(modules, candidate).ok()?;
                 let decoded = Decode(sampled.getBits()).ok()?;
                 decoded.isValid().then(|| Zeroizing::new(decoded.text()))
             };
-            catch_panic_silently(decode).flatten()
-        });
-
-        if let Some(text) = text {
-            return Some(Detection::Text(text));
+            if let Some(text) = catch_panic_silently(decode).flatten() {
+                return Some((*candidate, text));
+            }
         }
-
-        let likeliest = candidates.first()?;
-        let sides = likeliest.bl.size + likeliest.tl.size + likeliest.tr.size;
-        Some(Detection::Undecoded {
-            module_pixels: sides as f32 / (3.0 * FINDER_PATTERN_MODULES),
-        })
+        None
     }
+}
+
+/// Whether a text looks like an invitation or a counter code, alone or in a link, or like the code
+/// of a move.
+fn is_allod_code(text: &str) -> bool {
+    let text = Zeroizing::new(text.to_ascii_uppercase());
+    let is_encoded = |rest: &str| {
+        let letters = rest.bytes().take_while(u8::is_ascii_alphanumeric);
+        letters.count() >= ENCODED_LETTERS_MIN
+    };
+    text.starts_with("MOVE:")
+        || ["ALLOD:", "ALLOD%3A"]
+            .into_iter()
+            .any(|prefix| text.split(prefix).skip(1).any(is_encoded))
 }
 
 /// Finds the finder patterns (the squares in three corners of a QR code) of a picture, in

@@ -66,8 +66,8 @@ pub enum ReadError {
     NoCode { width: u32, height: u32 },
 }
 
-/// Returns the text of the QR code in a PNG or JPEG file. The text is wiped when it is dropped,
-/// since it may be a secret.
+/// Returns the text of the QR code in a PNG or JPEG file. Among several codes it prefers Allod's.
+/// The text is wiped when it is dropped, since it may be a secret.
 ///
 /// # Errors
 /// A [`ReadError`] if the file is no picture, exceeds a limit, or shows no code.
@@ -86,6 +86,7 @@ pub fn read(file: &[u8]) -> Result<Zeroizing<String>, ReadError> {
     greys
         .iter()
         .find_map(|grey| Search::new(grey, &mut budget).try_all_variants())
+        .or(budget.other_text)
         .ok_or(ReadError::NoCode { width, height })
 }
 

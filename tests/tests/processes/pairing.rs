@@ -4,7 +4,8 @@
 use std::{fs, os::unix::fs::PermissionsExt as _};
 
 use allod_harness::{
-    BackgroundCommand, Engine, Node, World, on_both_engines, pair, root, terminal::at_terminal,
+    BackgroundCommand, Engine, Node, World, on_both_engines, pair, root,
+    terminal::{at_terminal, in_shell, shell},
     until,
 };
 
@@ -280,6 +281,36 @@ fn an_invitation_is_read_from_stdin() {
 }
 
 #[test]
+fn a_shops_invitation_for_an_email_leads_to_a_counter_code() {
+    let world = World::new(Engine::Sled);
+    let shop = world.company("shop");
+    let ask = "--ask contact/me/name --purpose delivery --reason 'For your parcel'";
+    let refused = shop.expect_refusal(&format!("peer invite --account 7 --expires 1d {ask}"));
+    assert_eq!(refused.exit, 2);
+    assert_eq!(refused.attempt, format!("allod code add {ask}"));
+
+    shop.run(refused.attempt.trim_start_matches("allod "));
+    assert_eq!(shop.items("code list").len(), 1);
+}
+
+#[test]
+fn a_terminal_without_utf8_is_offered_a_picture_in_place_of_a_drawn_code() {
+    let world = World::new(Engine::Sled);
+    let shop = world.company("shop");
+    let shown = |locale: &str| {
+        let add = in_shell(&shop, "code add");
+        let line = format!("stty cols 200 rows 100; LC_ALL= LC_CTYPE= LANG={locale} {add}");
+        shell(&line).wait_for_exit().1.join("\n")
+    };
+
+    assert!(shown("en_GB.utf8").contains('▀'));
+    for locale in ["C", "en_GB.ISO-8859-1"] {
+        let shown = shown(locale);
+        assert!(shown.contains("--png") && !shown.contains('▀'), "{shown}");
+    }
+}
+
+#[test]
 fn an_open_invitation_is_listed_and_cancelled() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
@@ -288,7 +319,7 @@ fn an_open_invitation_is_listed_and_cancelled() {
         alice
             .expect_refusal("peer invite --yes --expires 2h")
             .attempt,
-        "--expires 10m"
+        "--expires 1h"
     );
 
     let (mut waiting, text) = invitation(&alice, "--expires 10m");

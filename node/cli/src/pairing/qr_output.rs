@@ -5,7 +5,7 @@ use std::{
     path::Path,
 };
 
-use allod_platform::file;
+use allod_platform::{file, terminal::shows_utf8};
 use allod_protocol::model::refusal::Code;
 use allod_qr::{Margin, Paint};
 use unicode_width::UnicodeWidthStr;
@@ -39,8 +39,9 @@ impl<'a> QrOutput<'a> {
     }
 
     /// Prints `caption`, which ends with a line break, and then names the files. Without files it
-    /// draws the code beside the caption, or prints the message `too_small` if that does not fit.
-    pub fn print(&self, mut caption: String, too_small: &str) -> CliResult {
+    /// draws the code beside the caption, or prints the message `not_drawn` if the terminal can't
+    /// show it. That message gets the fact `why`, which is `size` or `locale`.
+    pub fn print(&self, mut caption: String, not_drawn: &str) -> CliResult {
         let code = &self.code;
         for file in [self.png, self.svg].into_iter().flatten() {
             caption += &translate(msg!("invite-picture", file = file.display()));
@@ -53,6 +54,12 @@ impl<'a> QrOutput<'a> {
         let Some((columns, rows)) = terminal_size::terminal_size_of(io::stdout()) else {
             return print_bytes(caption.as_bytes());
         };
+
+        // In ASCII a code needs twice the columns and rows, which few windows have.
+        if !shows_utf8() {
+            print_bytes(caption.as_bytes())?;
+            return print_message(msg!(not_drawn, why = "locale"));
+        }
 
         let columns = usize::from(columns.0.max(1));
         let rows = usize::from(rows.0);
@@ -83,7 +90,7 @@ impl<'a> QrOutput<'a> {
             print_bytes(format!("{caption}{}", code.to_terminal_text(margin, paint)).as_bytes())
         } else {
             print_bytes(caption.as_bytes())?;
-            print_message(too_small)
+            print_message(msg!(not_drawn, why = "size"))
         }
     }
 }
@@ -92,10 +99,16 @@ impl<'a> QrOutput<'a> {
 /// lasts.
 fn write_picture(path: &Path, bytes: &[u8]) -> CliResult {
     reject_home_file(path)?;
+    let is_new = !path.exists();
     let write = || {
         let mut file = file::private().truncate(true).open(path)?;
-        // An existing file may be readable by all, and so may a new one on Windows.
-        file::make_private(&file, path)?;
+        // An existing file may be readable by all, and so may a new one on Windows. A disk without
+        // permissions, such as a memory stick, may refuse the change even for a new file.
+        if let Err(error) = file::make_private(&file, path)
+            && !is_new
+        {
+            return Err(error);
+        }
         file.write_all(bytes)
     };
     write().at_path(path)

@@ -93,6 +93,35 @@ fn a_code_that_is_no_invitation_gives_its_text() {
 }
 
 #[test]
+fn allods_code_is_found_wherever_it_stands_among_others() {
+    let drawn = |text: &str| {
+        let file = Code::new(text).unwrap().to_png();
+        image::load_from_memory(&file).unwrap().into_luma8()
+    };
+    let wifi = drawn("WIFI:T:WPA;S:Allod:guests;P:welcome;;");
+    let ours = [
+        "ALLOD:MFRGGZDFMZTWQ2LKNNWG23TPOBYXE43U",
+        "https://app.example/#ALLOD%3AMFRGGZDFMZTWQ2LKNNWG23TPOBYXE43U",
+        "move:mfrg-gzdf@relay.example",
+    ];
+
+    for (place, text) in (0..9).zip(ours.into_iter().cycle()) {
+        let mut code = drawn(text);
+        // A light code on a dark ground shows only in a later variant than its neighbours.
+        if place % 2 == 1 {
+            imageops::invert(&mut code);
+        }
+
+        let mut poster = GrayImage::from_pixel(1_200, 1_200, Luma([255]));
+        for cell in 0..9 {
+            let shown = if cell == place { &code } else { &wifi };
+            imageops::replace(&mut poster, shown, cell % 3 * 400, cell / 3 * 400);
+        }
+        assert_eq!(*read(&png(&poster)).unwrap(), text, "at {place}");
+    }
+}
+
+#[test]
 fn a_picture_without_a_code_gives_its_size() {
     let sizes: Vec<_> = pictures_named(|name| name.starts_with("none-"))
         .iter()
