@@ -26,8 +26,8 @@ operations! {
     /// Where the daily backups go, and those that are there.
     GET "/v1/backups" ShowBackups -> BackupsJson, is_stable = true;
 
-    /// Saves a backup to this folder now, and one each day from now on. If this one fails, nothing
-    /// changes.
+    /// Saves a backup to this folder now, and from now on soon after each change and at least
+    /// daily. If this one fails, nothing changes.
     POST "/v1/backups" ScheduleBackups(
         /// The absolute path of a folder that exists.
         folder: String,

@@ -8,6 +8,7 @@
 mod plan;
 mod renewal;
 pub mod snapshot;
+pub mod throttle;
 
 use std::time::Duration;
 
@@ -341,6 +342,17 @@ pub async fn renew_forever(api: Api) {
         }
     };
     api.until_stopped(renewing).await;
+}
+
+/// Uploads at once what has changed since the last renewal, before the node locks or stops. A
+/// relay that was failing, or has not answered yet, gets it at the next start.
+pub async fn catch_up(api: &Api) {
+    let shown = relay_backup(api.clone(), ShowRelayBackup::new()).await;
+    if shown.is_ok_and(|shown| shown.state == RelayBackupState::Behind) {
+        let work = api.state::<RenewalState>();
+        let _guard = work.lock.lock().await;
+        let _ = renew_all(api).await;
+    }
 }
 
 /// Renews the backup at each relay where that is due, and deletes the backups that are no longer

@@ -51,8 +51,8 @@ pub const PASSPHRASE_MAX_BYTES: usize = 1_024;
 pub const BACKUP_PAGE_ROWS: usize = 64;
 /// The number of rows that share a commit during a restore.
 pub const RESTORE_WRITES_MAX: usize = 1_000;
-/// Simultaneous backups. Each takes as much disk space as the store until its caller has fetched
-/// it.
+/// Simultaneous downloads of backups. Each takes as much disk space as the store until its caller
+/// has fetched it.
 pub const BACKUPS_MAX: usize = 1;
 /// The lowest acceptable limit of open files. The node needs about twenty, and the rest is for
 /// callers and peers.

@@ -2,8 +2,11 @@
 //!
 //! The file is complete before its first byte is sent, so a slow client blocks nobody.
 
+use std::sync::Arc;
+
 use allod_api::{BACKUP_RECORDS_HEADER, BACKUP_TIME_HEADER, DownloadBackup};
 use allod_app::server::{Api, Reply, Routes};
+use allod_core::{failure::NodeRefusal, limits::BACKUPS_MAX};
 use allod_text::time_text::format_sortable;
 use axum::{
     body::Body,
@@ -11,12 +14,33 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use futures::stream;
-use tokio::{fs::File, io::AsyncReadExt};
+use tokio::{
+    fs::File,
+    io::AsyncReadExt,
+    sync::{OwnedSemaphorePermit, Semaphore},
+};
 
 use crate::{HasNode, daily_backups::schedule};
 
 /// How much of the file is read and sent at once.
 const PIECE_BYTES: usize = 64 * 1024;
+
+/// Limits how many backups are downloaded at once. One that goes to the folder needs no permit, so
+/// that it never turns a caller away.
+struct Permits(Arc<Semaphore>);
+
+impl Default for Permits {
+    fn default() -> Self {
+        Self(Arc::new(Semaphore::new(BACKUPS_MAX)))
+    }
+}
+
+/// Allows one more download, which counts as under way until the permit is dropped.
+fn acquire_permit(api: &Api) -> Result<OwnedSemaphorePermit, NodeRefusal> {
+    Arc::clone(&api.state::<Permits>().0)
+        .try_acquire_owned()
+        .map_err(|_| NodeRefusal::BackupUnderWay {})
+}
 
 /// The route that downloads a backup.
 pub fn routes() -> Routes {
@@ -26,7 +50,7 @@ pub fn routes() -> Routes {
 /// Makes a backup and streams it to the caller. A company records the export in its audit log. The
 /// time of the backup is saved as that of the last one when its final piece has been read.
 async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
-    let permit = schedule::acquire_permit(&api)?;
+    let permit = acquire_permit(&api)?;
     if api.is_company() {
         api.run(allod_protocol::back_office::audit::RecordExport)
             .await?;

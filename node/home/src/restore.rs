@@ -13,6 +13,7 @@ pub use allod_core::restore::read_backup;
 use allod_core::{
     backup::{BackupMetadata, ClosedBackup},
     failure::Failure,
+    kind::ConfiguredKind,
     restore::UnlockedBackup,
 };
 use allod_crypto::Vault;
@@ -21,7 +22,10 @@ use allod_platform::{
     home::{WithPath, replace_file},
     rng,
 };
-use allod_protocol::{operations::review::PendingReview, step::store::Store};
+use allod_protocol::{
+    operations::{restore::has_paused_grants, review::PendingReview},
+    step::{store::Store, tx::Tx},
+};
 use allod_store::{EngineName, IfMissing};
 use zeroize::Zeroizing;
 
@@ -45,8 +49,16 @@ pub struct RestoreOptions {
     pub passphrase: Option<Zeroizing<String>>,
 }
 
-/// Restores a home. Returns the backup's metadata, and what a company has to review afterwards. It
-/// blocks, and leaves nothing behind if it fails.
+/// What a restore has brought back, and what now waits for the owner.
+#[derive(Debug)]
+pub struct Restored {
+    pub about: BackupMetadata,
+    pub review: PendingReview,
+    /// Whether a person has loans to resume. A company's are part of its review.
+    pub has_paused_loans: bool,
+}
+
+/// Restores a home. It blocks, and leaves nothing behind if it fails.
 ///
 /// # Errors
 /// If the passphrase is rejected, the phrase is wrong, the backup is damaged or of an unsupported
@@ -54,7 +66,7 @@ pub struct RestoreOptions {
 pub fn restore(
     backup: ClosedBackup<impl Read>,
     options: RestoreOptions,
-) -> Result<(BackupMetadata, PendingReview), Failure> {
+) -> Result<Restored, Failure> {
     clock::require_after_1970()?;
     let RestoreOptions {
         home: dir,
@@ -68,9 +80,9 @@ pub fn restore(
     let unfinished = Unfinished::begin(&dir)?;
 
     match write_home(&dir, engine, &mut opened, passphrase.as_ref()) {
-        Ok(waiting) => {
+        Ok(restored) => {
             unfinished.finish()?;
-            Ok((opened.about, waiting))
+            Ok(restored)
         }
         Err(failure) => {
             unfinished.discard();
@@ -79,19 +91,27 @@ pub fn restore(
     }
 }
 
-/// Writes the settings, the store and the vault. Returns what a company has to review.
+/// Writes the settings, the store and the vault.
 fn write_home(
     dir: &Path,
     engine: EngineName,
     backup: &mut UnlockedBackup<impl Read>,
     passphrase: Option<&Zeroizing<String>>,
-) -> Result<PendingReview, Failure> {
+) -> Result<Restored, Failure> {
     let mut store = create_store(dir, &backup.about, engine)?;
-    let waiting = backup.restore_into(&mut *store, || Clock::start().now(), &mut rng())?;
+    let now = || Clock::start().now();
+    let rng = &mut rng();
+    let review = backup.restore_into(&mut *store, now, rng)?;
+    let has_paused_loans = backup.about.kind != ConfiguredKind::Company
+        && has_paused_grants(&Tx::new(&*store, &backup.vault, rng, now()))?;
     drop(store);
 
     write_vault(dir, &mut backup.vault, passphrase)?;
-    Ok(waiting)
+    Ok(Restored {
+        about: backup.about.clone(),
+        review,
+        has_paused_loans,
+    })
 }
 
 /// Writes the settings that a backup or a move brings, and creates an empty store.

@@ -37,6 +37,7 @@ restore-done = { $name } est de retour dans { $home } : { $records } { $records 
  }, en date du { $at }.
 restore-removed = Les changements faits depuis sont perdus, et ce que vous aviez retiré depuis est revenu.
 restore-suspended = Vos prêts sont en pause. Pour chaque entreprise qui doit les retrouver, tapez : allod peer resume ENTREPRISE
+restore-no-loans = Cette sauvegarde ne contient aucun prêt à relancer. Avant de prêter de nouveau à une entreprise, tapez : allod peer resume ENTREPRISE
 restore-old-node = Ne lancez plus Allod sur l’ancien ordinateur : le partage pourrait s’arrêter pour les deux ordinateurs. Ce qu’on vous prête revient en général au bout de trois jours.
 passphrase-changed = Votre phrase de passe a été modifiée.
 passphrase-removed = Vous n’avez plus de phrase de passe. Toute personne ayant accès au dossier d’Allod peut lire vos données.

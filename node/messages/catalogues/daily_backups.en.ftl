@@ -1,18 +1,21 @@
 ## Errors.
 
 node-backup-folder = { $why ->
-        [missing] Backups can’t be saved: the folder { $folder } can’t be found.
+        [missing] Backups can’t be saved: the folder { $folder } can’t be found. Is its disk connected?
         [full] Backups can’t be saved: there isn’t enough space in { $folder }.
         [forbidden] Backups can’t be saved: Allod doesn’t have permission to write to { $folder }.
         [inside] { $folder } is inside Allod’s own folder, and would be lost with it.
        *[failed] The last backup couldn’t be saved in { $folder }.
     }
-    .try = an existing folder, ideally on another disk
+    .try = { $why ->
+        [missing] connect its disk, or choose a folder that exists: allod backup schedule FOLDER
+       *[other] an existing folder, ideally on another disk
+    }
 
 ## Output.
 
 backups-none = Automatic backups are off. To turn them on, type: allod backup schedule FOLDER
-backups-daily = Allod saves a backup to { $folder } every day it’s unlocked, and keeps each one for up to { $days ->
+backups-daily = Allod saves a backup to { $folder } soon after each change, and keeps each day’s last one for up to { $days ->
         [one] one day
        *[other] { $days } days
     }. The latest is always kept.
@@ -36,22 +39,22 @@ doctor-backup-recent = the last one is from { $at }
 backups-first-why = Without a backup, your 24 words can’t restore your data.
 backups-today-none = No backup has been made on this computer. Your 24 words alone can’t restore your data.
 backups-today-old = Your last backup was { $day }.
-backups-page-offer = Allod saves a backup here every day it’s unlocked, and keeps each for up to { $days } days.
+backups-page-offer = Allod saves a backup here soon after each change, and keeps each day’s last one for up to { $days } days.
 backups-page-choose = Choose folder
 backups-page-which = Where should backups go?
 backups-page-do = Back up here
 backups-today-restored = Off since your data was restored or moved
 backups-page-earlier = Backups in the previous folder stay there.
 backups-page-where = A USB stick or another disk is best.
-backups-page-title = Daily backups
-backups-page-stop = Stop daily backups
+backups-page-title = Automatic backups
+backups-page-stop = Stop automatic backups
 backups-page-saved = Your first backup has been saved.
 backups-page-failing = Not saved
 
 ## Help.
 
 help-backup-list = Show your daily backups and your backup at a relay
-help-backup-schedule = Back up to this folder now, then every day while Allod is unlocked; backups in a previous folder stay there
+help-backup-schedule = Back up to this folder now, then soon after each change and at least daily; backups in a previous folder stay there
 help-backup-schedule-folder = An existing folder, ideally on another disk
 help-backup-schedule-keep = How many days to keep each backup, from 1 to 90 [default: 7]
 help-backup-stop = Stop daily backups; existing ones stay in the folder

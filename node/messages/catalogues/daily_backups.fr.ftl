@@ -1,18 +1,21 @@
 ## Errors.
 
 node-backup-folder = { $why ->
-        [missing] Aucune sauvegarde ne peut être enregistrée : le dossier { $folder } est introuvable.
+        [missing] Aucune sauvegarde ne peut être enregistrée : le dossier { $folder } est introuvable. Son disque est-il branché ?
         [full] Aucune sauvegarde ne peut être enregistrée : la place manque dans { $folder }.
         [forbidden] Aucune sauvegarde ne peut être enregistrée : Allod n’a pas le droit d’écrire dans { $folder }.
         [inside] { $folder } est dans le dossier d’Allod, et serait perdu avec lui.
        *[failed] La dernière sauvegarde n’a pas pu être enregistrée dans { $folder }.
     }
-    .try = un dossier qui existe, de préférence sur un autre disque
+    .try = { $why ->
+        [missing] branchez son disque, ou choisissez un dossier qui existe : allod backup schedule DOSSIER
+       *[other] un dossier qui existe, de préférence sur un autre disque
+    }
 
 ## Output.
 
 backups-none = Les sauvegardes automatiques sont désactivées. Pour les activer, tapez : allod backup schedule DOSSIER
-backups-daily = Allod enregistre une sauvegarde dans { $folder } chaque jour où il est déverrouillé, et la garde jusqu’à { $days ->
+backups-daily = Allod enregistre une sauvegarde dans { $folder } peu après chaque modification, et garde la dernière de chaque jour jusqu’à { $days ->
         [one] un jour
        *[other] { $days } jours
     }. La plus récente reste toujours.
@@ -36,14 +39,14 @@ doctor-backup-recent = la dernière : { $at }
 backups-first-why = Sans sauvegarde, vos 24 mots ne peuvent pas restaurer vos données.
 backups-today-none = Aucune sauvegarde n’a été faite sur cet ordinateur. Vos 24 mots seuls ne restaurent pas vos données.
 backups-today-old = Dernière sauvegarde : { $day }.
-backups-page-offer = Allod enregistre ici une sauvegarde chaque jour où il est déverrouillé, et garde chacune jusqu’à { $days } jours.
+backups-page-offer = Allod enregistre ici une sauvegarde peu après chaque modification, et garde la dernière de chaque jour jusqu’à { $days } jours.
 backups-page-choose = Choisir le dossier
 backups-page-which = Où enregistrer les sauvegardes ?
 backups-page-do = Sauvegarder ici
 backups-today-restored = Arrêtées depuis la restauration ou le transfert de vos données
 backups-page-earlier = Celles de l’ancien dossier y restent.
 backups-page-where = Une clé USB ou un autre disque, de préférence.
-backups-page-title = Sauvegardes quotidiennes
+backups-page-title = Sauvegardes automatiques
 backups-page-stop = Arrêter les sauvegardes
 backups-page-saved = La première sauvegarde est enregistrée.
 backups-page-failing = Non enregistrées
@@ -51,7 +54,7 @@ backups-page-failing = Non enregistrées
 ## Help.
 
 help-backup-list = Afficher vos sauvegardes quotidiennes et celle déposée sur un relais
-help-backup-schedule = Enregistrer une sauvegarde dans ce dossier maintenant, puis chaque jour où Allod est déverrouillé ; celles d’un ancien dossier y restent
+help-backup-schedule = Enregistrer une sauvegarde dans ce dossier maintenant, puis peu après chaque modification et au moins une fois par jour ; celles d’un ancien dossier y restent
 help-backup-schedule-folder = Un dossier qui existe, de préférence sur un autre disque
 help-backup-schedule-keep = Combien de jours une sauvegarde est gardée, de 1 à 90 [par défaut : 7]
 help-backup-stop = Arrêter les sauvegardes quotidiennes ; celles du dossier restent

@@ -1,6 +1,6 @@
 ## The recovery sheet, restoring with it, resuming loans, and starting again.
 
-node-sheet-without-relay = Enter the address of the relay that keeps the backup. It’s on your recovery sheet.
+node-sheet-without-relay = Enter the address of the relay that keeps the backup. A phone’s recovery sheet names it.
     .try = the same command with --relay URL
 node-not-another-device = That isn’t the sheet of another of your devices, so nothing was taken back.
     .try = the lost phone’s own recovery sheet

@@ -1,6 +1,6 @@
 ## The recovery sheet, restoring with it, resuming loans, and starting again.
 
-node-sheet-without-relay = Saisissez l’adresse du relais qui garde la sauvegarde. Elle figure sur votre fiche de secours.
+node-sheet-without-relay = Saisissez l’adresse du relais qui garde la sauvegarde. La fiche de secours d’un téléphone l’indique.
     .try = la même commande avec --relay URL
 node-not-another-device = Ce n’est pas la fiche d’un autre de vos appareils : rien n’a été repris.
     .try = la fiche de secours du téléphone perdu

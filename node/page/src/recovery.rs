@@ -101,21 +101,23 @@ impl SheetForm {
 
     /// Renders the fields for the sheet's text, its relay and its file.
     pub fn render_fields(&self) -> Markup {
+        html! {
+            div.fields {
+                (sheet_file_field())
+                (self.render_text("restore-text"))
+                (Field::text("relay", "restore-relay", self.fields.value("relay")))
+            }
+        }
+    }
+
+    /// Renders the field for the sheet's text, or for its words alone.
+    pub fn render_text(&self, label: &'static str) -> Markup {
         let text = html! {
             textarea #words name="words" rows="4" autocomplete="off" autocapitalize="none" spellcheck="false" {
                 (*self.text)
             }
         };
-        let relay = Field::text("relay", "restore-relay", self.fields.value("relay"));
-        let file = html! { input #sheet type="file" name="sheet" accept=".txt,text/plain"; };
-
-        html! {
-            div.fields {
-                (labelled_control("sheet", &say("restore-choose"), file))
-                (labelled_control("words", &say("restore-text"), text))
-                (relay)
-            }
-        }
+        labelled_control("words", &say(label), text)
     }
 
     /// What the sheet says. A relay that was typed beside it replaces the sheet's own.
@@ -159,8 +161,14 @@ impl SheetForm {
     }
 }
 
-/// Asks for a recovery sheet, for a backup file unless a relay has the backup, and for whatever
-/// `more_fields` has.
+/// Renders the field for a sheet that was saved as a file.
+pub fn sheet_file_field() -> Markup {
+    let file = html! { input #sheet type="file" name="sheet" accept=".txt,text/plain"; };
+    labelled_control("sheet", &say("restore-choose"), file)
+}
+
+/// Asks on a phone for a recovery sheet, for a backup file unless a relay has the backup, and for
+/// whatever `more_fields` has.
 pub fn restore_screen(context: &PageContext, form: &SheetForm, more_fields: Markup) -> Response {
     let file = html! { input #file type="file" name="file"; };
     let file = html! {
@@ -168,18 +176,15 @@ pub fn restore_screen(context: &PageContext, form: &SheetForm, more_fields: Mark
         // A page can't fill in a file's field.
         @if form.backup_file.is_some() { (footnote("restore-file-again")) }
     };
-    let is_file_likely = !context.is_phone() || form.backup_file.is_some();
 
     let content = html! {
         @if let Some(phone) = context.page.host().phone() {
             (heading("page-restore-title", msg!("restore-check-host", host = phone.browser().host)))
-        } @else {
-            (headline("page-restore-title"))
         }
         (context.said_first())
         form.stack method="post" enctype="multipart/form-data" action=(context.form_action(RESTORE)) data-still {
             (form.render_fields())
-            (card(fold_open_if("restore-from-file", is_file_likely, file)))
+            (card(fold_open_if("restore-from-file", form.backup_file.is_some(), file)))
             (more_fields)
             (submit_or("page-restore-do", "/first", "page-first-back"))
         }

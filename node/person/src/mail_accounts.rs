@@ -196,7 +196,7 @@ pub async fn record_check(
         stored.state = state;
         stored.mail_count = mails;
     };
-    api.change_row(change).await.map(drop)
+    api.note_in_row(change).await
 }
 
 #[derive(Default)]

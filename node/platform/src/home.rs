@@ -14,7 +14,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use tempfile::NamedTempFile;
+use tempfile::{NamedTempFile, PersistError};
 use zeroize::Zeroizing;
 
 /// Makes the names in `dir` durable.
@@ -344,7 +344,7 @@ pub fn persist(file: NamedTempFile, to: &Path, replaces: bool) -> io::Result<()>
         let renamed = if replaces {
             file.persist(to)
         } else {
-            file.persist_noclobber(to)
+            persist_as_new(file, to)
         };
         match renamed {
             Ok(_) => Ok(()),
@@ -355,6 +355,31 @@ pub fn persist(file: NamedTempFile, to: &Path, replaces: bool) -> io::Result<()>
         }
     })?;
     sync_directory(&dir)
+}
+
+/// Gives a file a name that must be free.
+///
+/// That needs an exclusive rename or a hard link, and some disks have neither, such as exFAT
+/// through FUSE. Each says so with another error, so any error leads to the second way. If the disk
+/// really fails, that way fails too.
+fn persist_as_new(file: NamedTempFile, to: &Path) -> Result<File, PersistError> {
+    file.persist_noclobber(to).or_else(|failure| {
+        if failure.error.kind() == io::ErrorKind::AlreadyExists {
+            Err(failure)
+        } else {
+            reserve_and_replace(failure.file, to)
+        }
+    })
+}
+
+/// Takes a free name with an empty file, and then replaces that file.
+fn reserve_and_replace(file: NamedTempFile, to: &Path) -> Result<File, PersistError> {
+    if let Err(error) = File::create_new(to).map(drop) {
+        return Err(PersistError { error, file });
+    }
+    file.persist(to).inspect_err(|_| {
+        let _ = fs::remove_file(to);
+    })
 }
 
 fn read_process_id(lock: &Path) -> Option<u32> {
@@ -383,6 +408,22 @@ mod tests {
         );
         home.remove_lock().unwrap();
         assert_eq!(fs::read_dir(&dir).unwrap().count(), 0);
+    }
+
+    #[test]
+    fn without_hard_links_a_file_still_takes_only_a_free_name() {
+        let dir = tempfile::tempdir().unwrap();
+        let to = dir.path().join("export");
+        let save = |content: &str| {
+            let mut file = NamedTempFile::new_in(&dir).unwrap();
+            file.write_all(content.as_bytes()).unwrap();
+            reserve_and_replace(file, &to).map_err(|failure| failure.error.kind())
+        };
+
+        save("first").unwrap();
+        assert_eq!(save("second").unwrap_err(), io::ErrorKind::AlreadyExists);
+        assert_eq!(fs::read(&to).unwrap(), b"first");
+        assert_eq!(fs::read_dir(&dir).unwrap().count(), 1);
     }
 
     #[test]

@@ -611,8 +611,9 @@ async fn a_restored_home_is_the_one_that_was_backed_up_and_misses_its_store() {
         phrase: home.phrase.clone().into(),
         passphrase: None,
     };
-    let (restored, _) =
-        restore(restore::read_backup(made.file, "backup").unwrap(), options).unwrap();
+    let restored = restore(restore::read_backup(made.file, "backup").unwrap(), options)
+        .unwrap()
+        .about;
     assert_eq!(restored.name, "alice");
     assert!(
         Settings::load(&other).unwrap().forwards_hints(),

@@ -370,6 +370,7 @@ impl Task for UseKey {
             .is_some_and(|last| (last..last.after(LAST_USE_WRITE_INTERVAL)).contains(&now));
         if !was_noted_recently {
             key.last_use = Some(now);
+            tx.mark_routine();
             tx.put(&row_key, &key);
         }
         Ok(key)

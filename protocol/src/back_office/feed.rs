@@ -133,6 +133,14 @@ pub(crate) struct FeedEntry {
 
 impl Coded for FeedEntry {}
 
+/// The position of the feed's end, which grows whenever a customer or one of their loans changes.
+///
+/// # Errors
+/// `StoreFault` if the store fails or is damaged.
+pub fn end_position(tx: &Tx<'_>) -> StoreResult<u64> {
+    Ok(FeedHead::find(tx)?.unwrap_or_default().last.position)
+}
+
 /// Moves a customer to the end of the feed. In a person's home it does nothing.
 pub(crate) fn mark_changed(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
     if subject::is_company(tx)? {

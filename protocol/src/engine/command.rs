@@ -81,8 +81,7 @@ fn needs_disk_space(command: &AnyCommand) -> bool {
 }
 
 impl EngineState {
-    /// Runs a command. In a person's home, it then advances the revision counter if the command
-    /// changed the home.
+    /// Runs a command, and then advances the revision counter if the command changed the home.
     pub(super) fn run_command_and_count_revision(
         &mut self,
         tx: &mut Tx<'_>,
@@ -91,10 +90,7 @@ impl EngineState {
     ) -> StepResult<()> {
         let is_removal = revision::is_removal(&command);
         self.run_command(tx, ticket, command)?;
-        if self.settings.kind == NodeKind::Person {
-            revision::Revision::count_command(tx, is_removal)?;
-        }
-        Ok(())
+        Ok(revision::Revision::count_command(tx, is_removal)?)
     }
 
     /// Runs a command. An arm either yields the output, which is sent as the reply in this step, or

@@ -220,6 +220,21 @@ pub fn prepare_page(
     Ok((writes, next.map(|after| Cursor { after, signer })))
 }
 
+/// Whether the restore has paused a grant that would otherwise be running.
+///
+/// # Errors
+/// `StoreFault` if the store fails or is damaged.
+pub fn has_paused_grants(tx: &Tx<'_>) -> StoreResult<bool> {
+    for grant in Grant::load_all_open(tx)? {
+        if grant.is_lending(tx.wall())
+            && Relationship::load(tx, grant.relationship)?.state == PeerState::Restored
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
 /// Does what a restore needs once for the whole home. For a company, it returns the key that signs
 /// this restore.
 fn prepare_home(tx: &mut Tx<'_>, kind: NodeKind) -> StoreResult<Option<SigningIdentity>> {

@@ -1,8 +1,9 @@
-//! Counts the commands that change a person's home, so that she can tell whether a backup still
-//! holds all that she did.
+//! Counts the commands that change a home, so that its owner can tell whether a backup still holds
+//! all that she did.
 //!
-//! The engine counts each command that writes, so no feature can be forgotten. Of what peers send,
-//! only a restore that we believe counts.
+//! The engine counts each command that writes, so no feature can be forgotten. Work that repeats by
+//! itself opts out with [`Tx::mark_routine`]. Of what peers send, only a restore that we believe
+//! counts.
 
 use serde::{Deserialize, Serialize};
 
@@ -48,8 +49,7 @@ impl Revision {
         Key::meta("relay-backup/revision")
     }
 
-    /// Starts counting, unless that has begun. A home that has no backup at a relay pays for no
-    /// row.
+    /// Starts counting, unless that has begun. A home without automatic backups pays for no row.
     ///
     /// # Errors
     /// `StoreFault` if the store fails or is damaged.
@@ -79,6 +79,10 @@ impl Revision {
 
     /// Counts the command that this step has run, if it wrote anything.
     pub(crate) fn count_command(tx: &mut Tx<'_>, is_removal: bool) -> StoreResult<()> {
+        if tx.is_routine {
+            return Ok(());
+        }
+
         let bookkeeping = Key::meta(BOOKKEEPING_PREFIX);
         let bookkeeping_rows = tx
             .written_keys()

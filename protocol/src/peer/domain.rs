@@ -602,6 +602,7 @@ impl Task for RecordCheck {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        tx.mark_routine();
         let Self(DomainCheck { peer, claim, .. }, mut result, listed) = self;
         let Some(mut peer) = Relationship::find(tx, peer)? else {
             return Ok(());

@@ -198,6 +198,8 @@ pub struct Tx<'a> {
     pub(crate) due_grants: BTreeSet<(RelationshipId, GrantId)>,
     /// What it changed of our records, for the search index and for watchers.
     pub(crate) changed_records: Vec<RecordChange>,
+    /// Whether its command only notes routine work, and so calls for no new backup.
+    pub(crate) is_routine: bool,
     /// The lenders whose loans to us are looked at for watchers, each with its changed cells.
     pub(crate) changed_loans: BTreeMap<RelationshipId, Vec<ChangedCell>>,
     /// The names of the company's shared items that it changed.
@@ -266,6 +268,7 @@ impl<'a> Tx<'a> {
             removed_records: Vec::new(),
             due_grants: BTreeSet::new(),
             changed_records: Vec::new(),
+            is_routine: false,
             changed_loans: BTreeMap::new(),
             changed_shared_items: Vec::new(),
             adopted_shared_items: Vec::new(),
@@ -359,6 +362,12 @@ impl<'a> Tx<'a> {
     #[must_use]
     pub fn write_totals(&self) -> (usize, usize) {
         (self.written_key_count(), self.written_bytes())
+    }
+
+    /// Says that this step's command calls for no new backup. It is for notes that an idle node
+    /// writes again and again, such as the time of a check.
+    pub const fn mark_routine(&mut self) {
+        self.is_routine = true;
     }
 
     /// The number of keys written so far. A row that is stored in a pack counts as one, and the

@@ -888,15 +888,11 @@ fn daily_backups_open_and_hold_a_removed_value_no_longer_than_was_said() {
     };
     let first = ana.run(&format!("backup schedule {} --keep 2", folder.display()));
     let first_file = files(&first)[0].clone();
-    let said = ana.run("data remove contact/me/city")["backup_until"]
-        .as_str()
-        .unwrap()[..19]
-        .to_owned();
-    assert!(
-        first["files"][0]["until"]
-            .as_str()
-            .unwrap()
-            .starts_with(&said)
+    // A file's name has no milliseconds.
+    let to_second = |time: &Value| time.as_str().unwrap()[..19].to_owned();
+    assert_eq!(
+        to_second(&first["holds_until"]),
+        to_second(&first["files"][0]["until"])
     );
 
     // A copy of the home must leave the files of the real one alone.
@@ -918,20 +914,107 @@ fn daily_backups_open_and_hold_a_removed_value_no_longer_than_was_said() {
         ("Paris".into(), &Value::Null)
     );
 
-    let mut later = |shift: &str, is_done: &dyn Fn(&Value) -> bool| {
+    let later = |ana: &mut Node, shift: &str, is_done: &dyn Fn(&Value) -> bool| {
         ana.stop();
         clock.set(shift);
         ana.start();
         until(shift, 60, || is_done(&ana.run("backup list")));
     };
-    later("+25h", &|shown| files(shown).len() == 2);
-    later("+50h", &|shown| {
+    later(&mut ana, "+25h", &|shown| files(shown).len() == 2);
+    let newest_until = ana.run("backup list")["files"][0]["until"].clone();
+    let said = ana.run("data remove contact/me/city")["backup_until"].clone();
+    assert!(to_second(&said) >= to_second(&newest_until));
+    later(&mut ana, "+50h", &|shown| {
         files(shown).len() == 2 && !files(shown).contains(&first_file)
     });
     fs::rename(&folder, world.directory().join("unplugged")).unwrap();
-    later("+75h", &|shown| shown["problem"] == "missing");
+    later(&mut ana, "+75h", &|shown| shown["problem"] == "missing");
     assert!(
         !folder.exists(),
         "a disk that is not there is not replaced by a folder"
     );
+}
+
+/// Makes an empty folder, and has the node back up to it.
+fn schedule_backups(world: &World, node: &Node) -> PathBuf {
+    let folder = world.directory().join("stick");
+    fs::create_dir(&folder).unwrap();
+    node.run(&format!("backup schedule {}", folder.display()));
+    folder
+}
+
+/// Restores the newest backup in a folder. Returns the home, and what the command said.
+fn restore_newest(world: &World, folder: &Path, words: &str) -> (Node, String) {
+    let files = fs::read_dir(folder).unwrap();
+    let newest = files.map(|file| file.unwrap().path()).max().unwrap();
+    let trial = world.uninitialised_node("trial");
+    let _ = fs::remove_dir_all(&trial.home);
+
+    let line = format!("backup restore {} --no-passphrase", newest.display());
+    let said = trial.run_with_stdin(&line, words).stdout_text();
+    (trial, said)
+}
+
+/// Waits until a restore of the newest backup in a folder says `part`.
+fn await_backup(world: &World, folder: &Path, words: &str, part: &str) {
+    until(part, 90, || {
+        restore_newest(world, folder, words).1.contains(part)
+    });
+}
+
+#[test]
+fn a_backup_follows_each_import_pairing_and_loan_and_its_restore_says_what_is_paused() {
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    let folder = schedule_backups(&world, &ana);
+    let backed_up = |part| await_backup(&world, &folder, &ana.phrase, part);
+
+    let card = world.directory().join("me.vcf");
+    let text = "BEGIN:VCARD\nVERSION:3.0\nFN:Ana Martin\nEND:VCARD\n";
+    fs::write(&card, text).unwrap();
+    ana.run(&format!("import --me {}", card.display()));
+    backed_up(": 1 record");
+
+    let shop = world.company("shop");
+    pair(&ana, &shop);
+    backed_up("no loans to resume");
+    let loan = lent_grant_id(&ana.run("grant shop contact/me/name --purpose care --yes"));
+    backed_up("Your loans are paused");
+    ana.run(&format!("revoke {loan} --yes"));
+    backed_up("no loans to resume");
+}
+
+#[test]
+fn a_backup_follows_a_shops_new_customer() {
+    let world = World::new(Engine::Sled);
+    let shop = world.company("shop");
+    let folder = schedule_backups(&world, &shop);
+
+    pair(&shop, &world.person("ana"));
+    await_backup(&world, &folder, &shop.phrase, "1 connection");
+}
+
+#[test]
+fn nothing_is_written_to_the_mount_point_of_an_absent_disk_and_a_stop_catches_up() {
+    let world = World::new(Engine::Sled);
+    let mut ana = world.person("ana");
+    let folder = schedule_backups(&world, &ana);
+    let doctor = |ana: &Node| ana.run_text("doctor").stdout_text();
+    let unplugged = world.directory().join("unplugged");
+    fs::rename(&folder, &unplugged).unwrap();
+    fs::create_dir(&folder).unwrap();
+
+    ana.run("set contact/me/city=Paris");
+    assert_eq!(ana.run("backup list")["problem"], "missing");
+    assert!(doctor(&ana).contains("Is its disk connected?"));
+    ana.stop();
+    assert_eq!(fs::read_dir(&folder).unwrap().count(), 0);
+
+    ana.start();
+    fs::rename(&unplugged, &folder).unwrap();
+    assert!(!doctor(&ana).contains("Is its disk connected?"));
+    ana.run("set contact/me/city=Lyon");
+    ana.stop();
+    let (trial, _) = restore_newest(&world, &folder, &ana.phrase);
+    assert_eq!(trial.started().get("contact/me/city"), "Lyon");
 }

@@ -23,6 +23,7 @@ use allod_protocol::{
 use super::{
     plan::{BackupPlan, ConfirmedUpload, Replica, Version},
     snapshot::{self, ChangeMarks},
+    throttle::Throttle,
 };
 use crate::server::{Api, Reply};
 
@@ -35,11 +36,6 @@ const CHECKED_EVERY: Duration = Duration::from_secs(6 * 3_600);
 /// up the 128 MiB that a relay allows her address, nor keep her engine busy with reading what it
 /// has sent.
 const PACE_MS_PER_BYTE: u64 = 3;
-/// The longest delay that one throttled renewal causes, so that a very large home is still renewed
-/// daily.
-const PACE_COST_MAX: Duration = Duration::from_secs(86_400);
-/// How much unused time the throttle allows as a burst, which is about two of the largest backups.
-const PACE_SAVED_UP: Duration = Duration::from_secs(8 * 3_600);
 /// How often a backup for which a relay has no room is shortened further.
 const SHORTENINGS_MAX: usize = 4;
 
@@ -64,7 +60,7 @@ pub(super) struct RenewalState {
     /// Held during each change of the plan and each call to a relay.
     pub(super) lock: tokio::sync::Mutex<()>,
     remote_states: Mutex<HashMap<RelayUrl, (RemoteState, Timestamp)>>,
-    paced_until: Mutex<Timestamp>,
+    pace: Throttle,
 }
 
 impl RenewalState {
@@ -85,7 +81,7 @@ impl RenewalState {
     /// How long a renewal must still wait if its only reason is a change that the person did not
     /// make herself. It is zero if one may start now.
     pub(super) fn throttled_for(&self, now: Timestamp) -> Duration {
-        locked(&self.paced_until).since(now)
+        self.pace.remaining(now)
     }
 
     /// Returns what a relay last answered about the backup. Returns `None` if it must be asked
@@ -100,12 +96,10 @@ impl RenewalState {
     }
 
     /// Charges an upload of `size_bytes` to the throttle, which delays the next renewal for changes
-    /// that the person did not make herself. Unused time of up to [`PACE_SAVED_UP`] is spent first.
+    /// that the person did not make herself.
     fn throttle(&self, size_bytes: usize, now: Timestamp) {
-        let mut until = locked(&self.paced_until);
-        let from = (*until).clamp(now.before(PACE_SAVED_UP), now);
-        *until = from
-            .after(Duration::from_millis(size_bytes as u64 * PACE_MS_PER_BYTE).min(PACE_COST_MAX));
+        let cost = Duration::from_millis(size_bytes as u64 * PACE_MS_PER_BYTE);
+        self.pace.charge(cost, now);
     }
 }
 
@@ -402,6 +396,7 @@ async fn delete_replica(api: &Api, replica: &Replica) -> Reply<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::relay_backup::throttle::{COST_MAX, SAVED_UP};
 
     #[test]
     fn changes_that_are_not_hers_use_a_third_of_what_a_relay_allows_in_a_day() {
@@ -423,6 +418,6 @@ mod tests {
         let work = RenewalState::default();
         let now = Timestamp::from_millis(1_795_507_200_820);
         work.throttle(1 << 30, now);
-        assert_eq!(work.throttled_for(now), PACE_COST_MAX - PACE_SAVED_UP);
+        assert_eq!(work.throttled_for(now), COST_MAX - SAVED_UP);
     }
 }

@@ -5,6 +5,7 @@ use allod_core::{
     memory_store::MemoryStore,
 };
 use allod_protocol::{
+    back_office::feed,
     operations::{
         pruning,
         revision::{self, Revision},
@@ -30,9 +31,9 @@ const FRAMING_BYTES: usize = 16 << 10;
 /// A summary of a home that differs after each change that its backup should hold. Reports of uses
 /// change nothing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct ChangeMarks {
+pub struct ChangeMarks {
     /// A digest of her relationships and loans, which also a rule or another device of hers can
-    /// change.
+    /// change. For a company, the end of its feed stands for them.
     grants_digest: [u8; 32],
     edits: u64,
     /// Her own removals and revocations. Nothing that a peer sends changes it.
@@ -42,8 +43,10 @@ pub(super) struct ChangeMarks {
 }
 
 impl ChangeMarks {
-    pub(super) async fn load(api: &Api) -> Reply<Self> {
-        api.step(|tx| Ok(Self::read(tx)?)).await
+    /// Summarises the home as it is now. Commands count only from [`Revision::begin`] on.
+    pub async fn load(api: &Api) -> Reply<Self> {
+        let is_company = api.is_company();
+        api.step(move |tx| Ok(Self::read(tx, is_company)?)).await
     }
 
     /// Whether the two summaries differ in the person's own records, grants or relationships, and
@@ -54,30 +57,13 @@ impl ChangeMarks {
             || self.removals != other.removals
     }
 
-    /// Summarises the home as it is now: a digest of the confirmed relationships and of our grants
-    /// with their revoked selectors, and the engine's counters of changes.
-    fn read(tx: &Tx<'_>) -> StoreResult<Self> {
-        let mut digest = Sha256::new();
-        for peer in &Relationship::load_all(tx)? {
-            if peer.state == PeerState::Pending {
-                continue;
-            }
-
-            let state = peer.state.as_str();
-            digest.update(format!("{} {state} {}\n", peer.id, peer.petname));
-            // The number comes with a company's first answer. A backup from before that can only
-            // end the loan.
-            digest.update([u8::from(peer.number.is_some())]);
-            for grant in Grant::load_all_with(tx, peer.id)?
-                .iter()
-                .filter(|grant| grant.is_ours())
-            {
-                digest.update(grant.id.as_bytes());
-                for lent in &grant.selectors {
-                    digest.update([u8::from(lent.revoked_at.is_some())]);
-                }
-            }
-        }
+    fn read(tx: &Tx<'_>, is_company: bool) -> StoreResult<Self> {
+        // A company has too many customers to read them all in one step.
+        let grants_digest = if is_company {
+            Sha256::digest(feed::end_position(tx)?.to_be_bytes()).into()
+        } else {
+            digest_grants(tx)?
+        };
 
         let Revision {
             removals,
@@ -85,12 +71,38 @@ impl ChangeMarks {
             others,
         } = Revision::load_or_default(tx)?;
         Ok(Self {
-            grants_digest: digest.finalize().into(),
+            grants_digest,
             edits,
             removals,
             rest: others + revision::received_count(tx)?,
         })
     }
+}
+
+/// A digest of the confirmed relationships, and of our grants with their revoked selectors.
+fn digest_grants(tx: &Tx<'_>) -> StoreResult<[u8; 32]> {
+    let mut digest = Sha256::new();
+    for peer in &Relationship::load_all(tx)? {
+        if peer.state == PeerState::Pending {
+            continue;
+        }
+
+        let state = peer.state.as_str();
+        digest.update(format!("{} {state} {}\n", peer.id, peer.petname));
+        // The number comes with a company's first answer. A backup from before that can only end
+        // the loan.
+        digest.update([u8::from(peer.number.is_some())]);
+        for grant in Grant::load_all_with(tx, peer.id)?
+            .iter()
+            .filter(|grant| grant.is_ours())
+        {
+            digest.update(grant.id.as_bytes());
+            for lent in &grant.selectors {
+                digest.update([u8::from(lent.revoked_at.is_some())]);
+            }
+        }
+    }
+    Ok(digest.finalize().into())
 }
 
 /// A backup within a size limit.

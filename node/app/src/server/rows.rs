@@ -46,12 +46,14 @@ pub trait SingletonRow: Coded + Default + Clone + PartialEq + Send + Sync + 'sta
     const NAME: &'static str;
 }
 
-/// What becomes of the bytes of a row's former value.
+/// What else the write of a row brings about.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum OldBytes {
-    /// They may stay in the store's files.
-    Leave,
-    /// The row's bucket is sealed again, so that they can't be read.
+enum WriteKind {
+    /// The next backup follows soon. The former value's bytes may stay in the store's files.
+    Change,
+    /// It calls for no backup.
+    Note,
+    /// It is a change, and the row's bucket is sealed again, so that the old bytes can't be read.
     Shred,
 }
 
@@ -66,7 +68,15 @@ impl Api {
         &self,
         change: impl FnOnce(&mut R) + Send + Sync + 'static,
     ) -> Result<R, Failure> {
-        self.write_row(change, OldBytes::Leave).await
+        self.write_row(change, WriteKind::Change).await
+    }
+
+    /// Like [`Self::change_row`], for what an idle node notes again and again. No backup follows.
+    pub async fn note_in_row<R: SingletonRow>(
+        &self,
+        change: impl FnOnce(&mut R) + Send + Sync + 'static,
+    ) -> Result<(), Failure> {
+        self.write_row(change, WriteKind::Note).await.map(drop)
     }
 
     /// Changes a row to remove something private. The row's bucket is then sealed again in the
@@ -75,7 +85,7 @@ impl Api {
         &self,
         change: impl FnOnce(&mut R) + Send + Sync + 'static,
     ) -> Result<(), Failure> {
-        self.write_row(change, OldBytes::Shred).await.map(drop)
+        self.write_row(change, WriteKind::Shred).await.map(drop)
     }
 
     /// Applies `change` to a row in one durable step, and returns the row as it was before. Nothing
@@ -83,7 +93,7 @@ impl Api {
     async fn write_row<R: SingletonRow>(
         &self,
         change: impl FnOnce(&mut R) + Send + Sync + 'static,
-        old_bytes: OldBytes,
+        kind: WriteKind,
     ) -> Result<R, Failure> {
         self.step(move |tx| {
             let key = Key::meta(R::NAME);
@@ -92,8 +102,10 @@ impl Api {
             change(&mut row);
             if row != before {
                 tx.put(&key, &row);
-                if old_bytes == OldBytes::Shred {
-                    Job::schedule_reseal(tx, key.bucket())?;
+                match kind {
+                    WriteKind::Change => {}
+                    WriteKind::Note => tx.mark_routine(),
+                    WriteKind::Shred => Job::schedule_reseal(tx, key.bucket())?,
                 }
             }
             Ok(before)

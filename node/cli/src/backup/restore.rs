@@ -17,7 +17,7 @@ use allod_filing::imports::files::CountingFile;
 use allod_home::{
     RestoreOptions,
     config::{self, Settings},
-    restore::read_backup,
+    restore::{Restored, read_backup},
 };
 use allod_store::EngineName;
 use allod_text::time_text::format_sortable;
@@ -107,7 +107,11 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> CliResult {
         passphrase,
     };
     let work = run_blocking(move || Ok(allod_home::restore(input.backup, options)?));
-    let (restored, review) = with_progress(work, &read_bytes, input.size_bytes).await?;
+    let Restored {
+        about: restored,
+        review,
+        has_paused_loans,
+    } = with_progress(work, &read_bytes, input.size_bytes).await?;
 
     let site = review.site.clone();
     let is_company = restored.kind == ConfiguredKind::Company;
@@ -142,8 +146,10 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> CliResult {
     if is_company {
         return print_company_advice(session, &review, site);
     }
-    if restored.peers > 0 {
-        print_message(msg!("restore-suspended", ..facts))?;
+    if has_paused_loans {
+        print_message("restore-suspended")?;
+    } else if restored.peers > 0 {
+        print_message("restore-no-loans")?;
     }
 
     print_message(msg!("restore-old-node", ..facts))?;

@@ -2,7 +2,7 @@
 //!
 //! A file is ours only if its name has this home's random mark, so no other file there is ever
 //! touched. The name also holds the backup's time, so there is no list that could disagree with the
-//! folder.
+//! folder. An empty marker file tells the folder from a mount point whose disk is absent.
 
 use std::{
     fs, io,
@@ -12,6 +12,7 @@ use std::{
 
 use allod_core::disk_space::DiskSpace;
 use allod_home::backup::BackupFile;
+use allod_platform::disk;
 use allod_protocol::model::time::Timestamp;
 use allod_text::time_text::{from_jiff, to_jiff};
 use serde::{Deserialize, Serialize};
@@ -24,7 +25,7 @@ const TIME_FORMAT: &str = "%Y-%m-%d-%H%M%S";
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub struct Folder {
     pub path: PathBuf,
-    /// A backup is removed after this many days, and there are never more backups than this.
+    /// A backup is removed after this many days, and at most this many days have one.
     pub keep_days: u8,
     /// Tells this home's files from those of another home in the same folder.
     pub mark: u32,
@@ -37,6 +38,29 @@ pub struct SavedBackup {
 }
 
 impl Folder {
+    /// Marks the folder as the one that the person chose.
+    pub fn write_marker(&self) -> io::Result<()> {
+        fs::File::create(self.marker_path())?;
+        allod_platform::home::sync_directory(&self.path)
+    }
+
+    /// Fails with `NotFound` unless this is the folder that the person chose. It has the marker
+    /// then, or one of our backups, since a copy to a new disk may leave out hidden files.
+    ///
+    /// `other_disk` is a directory on a disk that the folder was not on when she chose it. That
+    /// exposes a marker from an earlier day on which she chose the bare mount point.
+    pub fn require_present(&self, other_disk: Option<&Path>) -> io::Result<()> {
+        let is_ours = self.marker_path().try_exists()? || !self.list_backups()?.is_empty();
+        if !is_ours || other_disk.is_some_and(|other| disk::is_same_disk(&self.path, other)) {
+            return Err(io::ErrorKind::NotFound.into());
+        }
+        Ok(())
+    }
+
+    fn marker_path(&self) -> PathBuf {
+        self.path.join(format!(".allod-{:08x}", self.mark))
+    }
+
     /// Our backups, newest first.
     pub fn list_backups(&self) -> io::Result<Vec<SavedBackup>> {
         let mut backups = Vec::new();
@@ -105,19 +129,25 @@ impl Folder {
             .join(format!("allod-{time}-{:08x}.backup", self.mark)))
     }
 
-    /// Removes the backups that are too old or too many. The newest always stays, and so does the
-    /// newest that is not dated in the future.
+    /// Keeps the last backup of each day in UTC, until it is too old or there are too many days. So
+    /// a busy day crowds out no other. The newest always stays, and so does the newest that is not
+    /// dated in the future.
     pub fn prune(&self, now: Timestamp) -> io::Result<()> {
         let backups = self.list_backups()?;
         let newest = backups
             .iter()
-            .position(|backup| backup.at <= now)
-            .unwrap_or(0);
-        for (index, backup) in backups.iter().enumerate() {
-            let is_surplus = index >= usize::from(self.keep_days);
-            let is_expired = self.expires_at(backup) <= now;
-            if index != newest && (is_surplus || is_expired) {
-                remove_if_present(&backup.file)?;
+            .find(|backup| backup.at <= now)
+            .or(backups.first())
+            .map(|backup| backup.at);
+
+        let days = backups.chunk_by(|one, other| one.at.day() == other.at.day());
+        for (later_days, day) in days.enumerate() {
+            for (later_that_day, backup) in day.iter().enumerate() {
+                let is_surplus = later_that_day > 0 || later_days >= usize::from(self.keep_days);
+                let is_expired = self.expires_at(backup) <= now;
+                if Some(backup.at) != newest && (is_surplus || is_expired) {
+                    remove_if_present(&backup.file)?;
+                }
             }
         }
         Ok(())
@@ -174,6 +204,37 @@ mod tests {
         assert!(!folder.is_due(day(5)).unwrap() && folder.is_due(day(6)).unwrap());
         assert_eq!(days_after_pruning(&folder, 7), [5]);
         assert_eq!(days_after_pruning(&folder, 90), [5]);
+    }
+
+    #[test]
+    fn a_busy_day_keeps_its_last_backup_and_crowds_out_no_other_day() {
+        let place = tempfile::tempdir().unwrap();
+        let folder = with_backups(place.path(), 1, 0..=2);
+        let minute = |number: u64| day(2).after(Duration::from_secs(60 * number));
+        for number in 1..=20 {
+            fs::write(folder.backup_path(minute(number)).unwrap(), "").unwrap();
+        }
+
+        folder.prune(minute(20)).unwrap();
+        let kept = Vec::from_iter(folder.list_backups().unwrap().iter().map(|saved| saved.at));
+        assert_eq!(kept, [minute(20), day(1), day(0)]);
+    }
+
+    #[test]
+    fn a_folder_with_nothing_of_ours_or_on_the_wrong_disk_is_missing() {
+        let place = tempfile::tempdir().unwrap();
+        let folder = with_backups(place.path(), 1, []);
+        let check = |other_disk| folder.require_present(other_disk).map_err(|why| why.kind());
+        assert_eq!(check(None), Err(io::ErrorKind::NotFound));
+
+        folder.write_marker().unwrap();
+        assert_eq!(check(None), Ok(()));
+        assert_eq!(check(Some(place.path())), Err(io::ErrorKind::NotFound));
+
+        let copy = tempfile::tempdir().unwrap();
+        let copied = with_backups(copy.path(), 1, [0]);
+        assert!(copied.require_present(None).is_ok());
+        assert!(Folder { mark: 2, ..copied }.require_present(None).is_err());
     }
 
     #[test]

@@ -18,12 +18,15 @@ use allod_core::{
     system::locked,
 };
 use allod_platform::{disk, file::canonical, home::replace_file};
-use allod_protocol::model::refusal::{Code, Fact};
+use allod_protocol::model::{
+    refusal::{Code, Fact},
+    time::Timestamp,
+};
 use rand_core::Rng;
 
 use super::{
     folder::{DAY, Folder, SavedBackup},
-    schedule::{self, BackupState, Schedule},
+    schedule::{self, BackupState, MISSING, Newest, Schedule},
 };
 use crate::HasNode;
 
@@ -62,26 +65,48 @@ async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
     };
 
     shown.holds_until = schedule::holds_until(&api).await.map(Time);
-    shown.problem = locked(&api.state::<BackupState>().failure).clone();
+    // Whether the folder is missing is checked anew, since its disk comes and goes.
+    shown.problem = locked(&api.state::<BackupState>().failure)
+        .clone()
+        .filter(|why| why != MISSING);
+    let other_disk = api.load_row::<Newest>().await?.other_disk(&api);
     let home = api.home().to_owned();
-    blocking(move || Ok(with_folder_contents(shown, &folder, &home))).await
+    blocking(move || {
+        Ok(with_folder_contents(
+            shown,
+            &folder,
+            &home,
+            other_disk.as_deref(),
+        ))
+    })
+    .await
 }
 
 /// Adds a folder's settings and files to the answer. It blocks on the disk.
-fn with_folder_contents(mut shown: BackupsJson, folder: &Folder, home: &Path) -> BackupsJson {
+fn with_folder_contents(
+    mut shown: BackupsJson,
+    folder: &Folder,
+    home: &Path,
+    other_disk: Option<&Path>,
+) -> BackupsJson {
     let to_json = |backup: SavedBackup| BackupFileJson {
         file: backup.file.display().to_string(),
         at: Time(backup.at),
         until: Time(folder.expires_at(&backup)),
     };
-    match folder.list_backups() {
-        Ok(backups) => shown.files = backups.into_iter().map(to_json).collect(),
-        Err(_) => shown.problem = shown.problem.or_else(|| Some("missing".to_owned())),
+    let listed = folder
+        .require_present(other_disk)
+        .and_then(|()| folder.list_backups());
+    match listed {
+        Ok(backups) => {
+            shown.files = backups.into_iter().map(to_json).collect();
+            shown.same_disk = disk::is_same_disk(&folder.path, home);
+        }
+        Err(error) => shown.problem = Some(schedule::classify_error(&error).to_owned()),
     }
 
     shown.folder = Some(folder.path.display().to_string());
     shown.keep = Some(folder.keep_days);
-    shown.same_disk = disk::is_same_disk(&folder.path, home);
     shown
 }
 
@@ -156,9 +181,9 @@ async fn backups_set(api: Api, request: ScheduleBackups) -> Reply<BackupsJson> {
     };
     let path = Path::new(&request.folder);
     if !path.is_absolute() || !path.is_dir() {
-        return Err(refused("missing"));
+        return Err(refused(MISSING));
     }
-    let path = canonical(path).map_err(|_| refused("missing"))?;
+    let path = canonical(path).map_err(|_| refused(MISSING))?;
     if canonical(api.home()).is_ok_and(|home| path.starts_with(home)) {
         return Err(refused("inside"));
     }
@@ -182,9 +207,9 @@ async fn choose_folder(api: &Api, path: PathBuf, keep_days: u8) -> Result<(), Fa
         keep_days,
         mark: mark.unwrap_or_else(|| allod_platform::rng().next_u32()),
     };
-    let at = schedule::save(api, &folder)
-        .await
-        .inspect_err(|_| schedule::record_problem(api, None))?;
+    let saved = save_first(api, &folder).await;
+    schedule::record_problem(api, None);
+    let (at, newest) = saved?;
 
     let file = schedule::mark_file(api);
     let mark = folder.mark.to_be_bytes();
@@ -196,9 +221,28 @@ async fn choose_folder(api: &Api, path: PathBuf, keep_days: u8) -> Result<(), Fa
         last: Some(at),
         last_saved: Some(at),
     };
-    api.change_row(move |row| *row = chosen).await?;
+    api.note_in_row(move |row| *row = newest).await?;
+    api.note_in_row(move |row| *row = chosen).await?;
     schedule::wake(api);
-    schedule::with_folder(api, &folder, move |folder| folder.prune(at)).await
+    schedule::prune(api, &folder).await
+}
+
+/// Saves a backup in a folder that is being chosen, and marks the folder. Returns the backup's
+/// time, and what to remember about it.
+async fn save_first(api: &Api, folder: &Folder) -> Result<(Timestamp, Newest), Failure> {
+    let (backup, marks) = schedule::make_backup(api).await?;
+    let at = backup.metadata.created_at;
+    let home = api.home().to_owned();
+    schedule::with_folder(api, folder, move |folder| {
+        folder.save(backup, &home)?;
+        folder.write_marker()?;
+        let newest = Newest {
+            marks,
+            is_on_other_disk: !disk::is_same_disk(&folder.path, &home),
+        };
+        Ok((at, newest))
+    })
+    .await
 }
 
 /// Stops daily backups by clearing `last_saved`. The files stay in the folder.
@@ -206,7 +250,7 @@ async fn backups_stop(api: Api, _: StopBackups) -> Reply<BackupsJson> {
     let work = api.state::<BackupState>();
     let _guard = work.folder_lock.lock().await;
     // The folder's mark is kept, or its backups would never be pruned if it were chosen again.
-    api.change_row(|row: &mut Schedule| row.last_saved = None)
+    api.note_in_row(|row: &mut Schedule| row.last_saved = None)
         .await?;
     backups_show(api, ShowBackups::new()).await
 }

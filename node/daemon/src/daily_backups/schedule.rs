@@ -1,29 +1,43 @@
-//! Makes the daily backup, and remembers where it goes.
+//! Saves a backup soon after each change and at least daily, and remembers where it goes.
 
-use std::{
-    fs, io,
-    path::PathBuf,
-    sync::{Arc, Mutex},
-    time::Duration,
+use std::{fs, io, path::PathBuf, sync::Mutex, time::Duration};
+
+use allod_app::{
+    relay_backup::{snapshot::ChangeMarks, throttle::Throttle},
+    server::{Api, rows::SingletonRow},
 };
-
-use allod_app::server::{Api, rows::SingletonRow};
 use allod_core::{
     computer::blocking,
     failure::{Failure, NodeRefusal},
-    limits::BACKUPS_MAX,
     system::locked,
 };
-use allod_home::backup::{MARK_FILE, SCHEDULE_ROW};
-use allod_protocol::model::{codec::Coded, time::Timestamp};
+use allod_home::backup::{BackupFile, MARK_FILE, SCHEDULE_ROW};
+use allod_protocol::{
+    model::{codec::Coded, time::Timestamp},
+    operations::revision::Revision,
+};
 use serde::{Deserialize, Serialize};
-use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
+use tokio::{
+    sync::{Notify, watch},
+    time::{sleep, timeout},
+};
 
 use super::folder::Folder;
 use crate::HasNode;
 
-/// The pause between two checks of the folder, which may be on a disk that is not always connected.
+/// The problem of a folder that is gone, or whose disk is not connected.
+pub const MISSING: &str = "missing";
+/// The pause between two checks of the folder.
 const CHECK_INTERVAL: Duration = Duration::from_secs(600);
+/// The pause while the folder is missing, since its disk may be connected only briefly.
+const MISSING_INTERVAL: Duration = Duration::from_secs(30);
+/// A backup follows once nothing has changed for this long, so that an import causes only one.
+const SETTLED_AFTER: Duration = Duration::from_secs(5);
+/// The longest wait for that, since a busy shop never settles.
+const SETTLING_MAX: Duration = Duration::from_secs(60);
+/// Backups write one byte in this many microseconds on average, which is 1 GiB a day. A shop with
+/// 100 MiB then has one every two hours, and a memory stick lasts for years.
+const PACE_MICROS_PER_BYTE: u64 = 80;
 
 /// Where daily backups go, and when the last was made. It is a sealed row, so a program that can
 /// only write files cannot send the backups elsewhere.
@@ -41,6 +55,32 @@ impl Coded for Schedule {}
 
 impl SingletonRow for Schedule {
     const NAME: &'static str = SCHEDULE_ROW;
+}
+
+/// What is known about the newest backup in the chosen folder.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Newest {
+    /// The state of the home that it holds.
+    pub marks: ChangeMarks,
+    /// Whether it is on another disk than the home.
+    pub is_on_other_disk: bool,
+}
+
+impl Coded for Newest {}
+
+impl SingletonRow for Newest {
+    const NAME: &'static str = "backups/newest";
+}
+
+impl Newest {
+    /// The home, if the folder must not be on its disk. Each node of a shard has disks of its own.
+    pub fn other_disk(&self, api: &Api) -> Option<PathBuf> {
+        if self.is_on_other_disk && api.node().shard.is_none() {
+            Some(api.home().to_owned())
+        } else {
+            None
+        }
+    }
 }
 
 impl Schedule {
@@ -80,22 +120,7 @@ pub struct BackupState {
     pub folder_lock: tokio::sync::Mutex<()>,
     /// Why the last attempt failed.
     pub failure: Mutex<Option<String>>,
-}
-
-/// Limits how many backups are made or downloaded at once.
-struct Permits(Arc<Semaphore>);
-
-impl Default for Permits {
-    fn default() -> Self {
-        Self(Arc::new(Semaphore::new(BACKUPS_MAX)))
-    }
-}
-
-/// Allows one more backup, which counts as under way until the permit is dropped.
-pub(crate) fn acquire_permit(api: &Api) -> Result<OwnedSemaphorePermit, NodeRefusal> {
-    Arc::clone(&api.state::<Permits>().0)
-        .try_acquire_owned()
-        .map_err(|_| NodeRefusal::BackupUnderWay {})
+    throttle: Throttle,
 }
 
 /// Records that the person has downloaded a complete backup, which was made at `at`.
@@ -103,9 +128,8 @@ pub(crate) fn acquire_permit(api: &Api) -> Result<OwnedSemaphorePermit, NodeRefu
 /// # Errors
 /// If the engine can't store the time, for example because the node is locked.
 pub async fn record_download(api: &Api, at: Timestamp) -> Result<(), Failure> {
-    api.change_row(move |schedule: &mut Schedule| schedule.last = Some(at))
+    api.note_in_row(move |schedule: &mut Schedule| schedule.last = Some(at))
         .await
-        .map(drop)
 }
 
 /// The time until which data that is deleted now may survive in a daily backup. `None` if daily
@@ -117,11 +141,13 @@ pub async fn holds_until(api: &Api) -> Option<Timestamp> {
     Some(expires_at.max(api.now()))
 }
 
-/// Makes a backup each day, until the node stops.
+/// Saves a backup after each change and each day, until the node stops.
 pub async fn run_daily_backups(api: Api) {
     let state = api.state::<BackupState>();
+    let mut changes = api.event_buffer().changes.subscribe_own_data();
     let saving = async {
         loop {
+            changes.mark_unchanged();
             let guard = state.folder_lock.lock().await;
             // A locked node can't read its row, and looks again later.
             let schedule = api.load_row::<Schedule>().await.ok();
@@ -131,16 +157,45 @@ pub async fn run_daily_backups(api: Api) {
             if let Some(folder) = folder {
                 let _ = save_and_prune(&api, folder).await;
             }
-
             drop(guard);
+
             // While daily backups are off, only `wake` ends this wait.
+            let follows_changes = folder.is_some() && may_follow_changes(&api);
             tokio::select! {
                 () = state.wakeup.notified() => {}
-                () = tokio::time::sleep(CHECK_INTERVAL), if schedule.is_none() || folder.is_some() => {}
+                () = sleep(pause(&api)), if schedule.is_none() || folder.is_some() => {}
+                _ = changes.changed(), if follows_changes => settle(&mut changes).await,
             }
         }
     };
     api.until_stopped(saving).await;
+}
+
+/// Whether a change may cause a backup now. A shard saves only daily, since its database outlives
+/// the machine.
+fn may_follow_changes(api: &Api) -> bool {
+    let throttled_for = api.state::<BackupState>().throttle.remaining(api.now());
+    api.node().shard.is_none() && throttled_for.is_zero()
+}
+
+/// The time until the next check, unless a change comes first.
+fn pause(api: &Api) -> Duration {
+    let state = api.state::<BackupState>();
+    if locked(&state.failure).as_deref() == Some(MISSING) {
+        return MISSING_INTERVAL;
+    }
+
+    match state.throttle.remaining(api.now()) {
+        Duration::ZERO => CHECK_INTERVAL,
+        throttled_for => throttled_for.min(CHECK_INTERVAL),
+    }
+}
+
+/// Waits until the changes have paused, or have gone on for [`SETTLING_MAX`].
+async fn settle(changes: &mut watch::Receiver<()>) {
+    let paused =
+        async { while let Ok(Ok(())) = timeout(SETTLED_AFTER, changes.changed()).await {} };
+    let _ = timeout(SETTLING_MAX, paused).await;
 }
 
 /// Wakes the task of daily backups, so that it checks at once whether one is due.
@@ -148,48 +203,116 @@ pub fn wake(api: &Api) {
     api.state::<BackupState>().wakeup.notify_one();
 }
 
-/// Saves a backup if one is due, and removes the expired ones.
-async fn save_and_prune(api: &Api, folder: &Folder) -> Result<(), Failure> {
-    let at = api.now();
-    if with_folder(api, folder, move |folder| folder.is_due(at)).await? {
-        // Expired backups go even if no new one can be saved, and they may be what fills the disk.
-        let _ = with_folder(api, folder, move |folder| folder.prune(at)).await;
-        // The time is recorded first, so that `holds_until` includes this backup while it is being
-        // saved, and after a kill in the middle.
-        let _ = api
-            .change_row(move |row: &mut Schedule| row.last_saved = Some(at))
-            .await;
-        let saved = save(api, folder).await?;
-        api.change_row(move |row: &mut Schedule| {
-            row.last = Some(saved);
-            row.last_saved = Some(saved);
-        })
-        .await?;
-    }
-
-    let at = api.now();
-    with_folder(api, folder, move |folder| folder.prune(at)).await
-}
-
-/// Saves a backup of this moment, and returns its time.
+/// Saves at once what has changed since the newest backup, before the node locks or stops.
 ///
 /// # Errors
-/// `NodeRefusal::BackupUnderWay` if too many backups are being made, and
-/// `NodeRefusal::BackupFolder` if the folder can't be written. It also fails if no backup can be
-/// made.
-pub async fn save(api: &Api, folder: &Folder) -> Result<Timestamp, Failure> {
-    let _permit = acquire_permit(api)?;
-    let backup = api.node().backup().await;
-    let home = api.home().to_owned();
-    let backup = backup.inspect_err(|_| record_problem(api, Some("failed")))?;
-    let at = backup.metadata.created_at;
-    with_folder(api, folder, move |folder| {
-        folder.save(backup, &home).map(|()| at)
-    })
-    .await
+/// If the node is locked, or the backup can't be made or saved.
+pub async fn catch_up(api: &Api) -> Result<(), Failure> {
+    let state = api.state::<BackupState>();
+    let _guard = state.folder_lock.lock().await;
+    let schedule: Schedule = api.load_row().await?;
+    let Some(folder) = schedule.active_folder(api) else {
+        return Ok(());
+    };
+
+    let newest: Newest = api.load_row().await?;
+    if ChangeMarks::load(api).await? != newest.marks {
+        save_next(api, folder, &newest).await?;
+        prune(api, folder).await?;
+    }
+    Ok(())
 }
 
-/// Runs work on the folder's files, and remembers how it ended.
+/// Saves a backup if one is due, and removes those that are replaced or expired.
+async fn save_and_prune(api: &Api, folder: &Folder) -> Result<(), Failure> {
+    let newest: Newest = api.load_row().await?;
+    let other_disk = newest.other_disk(api);
+    let now = api.now();
+    let is_day_over = with_folder(api, folder, move |folder| {
+        folder.require_present(other_disk.as_deref())?;
+        folder.is_due(now)
+    })
+    .await?;
+
+    let is_behind = api.node().shard.is_none() && ChangeMarks::load(api).await? != newest.marks;
+    // A failure is shown until a backup succeeds, or none is needed.
+    if !is_day_over && !is_behind {
+        record_problem(api, None);
+    }
+
+    if is_day_over || (is_behind && may_follow_changes(api)) {
+        // Expired backups go even if no new one can be saved, and they may be what fills the disk.
+        let _ = prune(api, folder).await;
+        save_next(api, folder, &newest).await?;
+    }
+    prune(api, folder).await
+}
+
+/// Saves the backup that follows `newest`, and records it.
+async fn save_next(api: &Api, folder: &Folder, newest: &Newest) -> Result<(), Failure> {
+    let other_disk = newest.other_disk(api);
+    let require_present = move |folder: &Folder| folder.require_present(other_disk.as_deref());
+    with_folder(api, folder, require_present.clone()).await?;
+
+    // The time is recorded first, so that `holds_until` includes this backup while it is being
+    // saved, and after a kill in the middle.
+    let began = api.now();
+    let _ = api
+        .note_in_row(move |row: &mut Schedule| row.last_saved = Some(began))
+        .await;
+
+    let (backup, marks) = make_backup(api).await?;
+    let at = backup.metadata.created_at;
+    let home = api.home().to_owned();
+    with_folder(api, folder, move |folder| {
+        // The disk may have gone while the backup was made.
+        require_present(folder)?;
+        folder.save(backup, &home)
+    })
+    .await?;
+    record_problem(api, None);
+
+    api.note_in_row(move |row: &mut Schedule| {
+        row.last = Some(at);
+        row.last_saved = Some(at);
+    })
+    .await?;
+    api.note_in_row(move |row: &mut Newest| row.marks = marks)
+        .await
+}
+
+/// Makes a backup of this moment, and charges it to the throttle. It also returns the state of the
+/// home that the backup holds. A change in between only causes one backup too many.
+///
+/// # Errors
+/// If no backup can be made.
+pub async fn make_backup(api: &Api) -> Result<(BackupFile, ChangeMarks), Failure> {
+    if api.node().shard.is_none() {
+        api.step(|tx| Ok(Revision::begin(tx)?)).await?;
+    }
+
+    let marks = ChangeMarks::load(api).await?;
+    let backup = api.node().backup().await;
+    let cost = match &backup {
+        Ok(backup) => Duration::from_micros(backup.size_bytes * PACE_MICROS_PER_BYTE),
+        Err(_) => CHECK_INTERVAL,
+    };
+    api.state::<BackupState>().throttle.charge(cost, api.now());
+
+    let backup = backup.inspect_err(|_| record_problem(api, Some("failed")))?;
+    Ok((backup, marks))
+}
+
+/// Removes the backups that are replaced or expired.
+///
+/// # Errors
+/// `NodeRefusal::BackupFolder` if the folder can't be read or changed.
+pub async fn prune(api: &Api, folder: &Folder) -> Result<(), Failure> {
+    let now = api.now();
+    with_folder(api, folder, move |folder| folder.prune(now)).await
+}
+
+/// Runs work on the folder's files, and remembers why it failed.
 ///
 /// # Errors
 /// `NodeRefusal::BackupFolder`, with the kind of problem, if `work` fails.
@@ -201,20 +324,20 @@ pub async fn with_folder<T: Send + 'static>(
     let owned_folder = folder.clone();
     let result = blocking(move || Ok(work(&owned_folder))).await?;
 
-    let problem = result.as_ref().err().map(classify_error);
-    record_problem(api, problem);
-    result.map_err(|_| {
+    result.map_err(|error| {
+        let why = classify_error(&error);
+        record_problem(api, Some(why));
         let folder = folder.path.display().to_string();
-        let why = problem.unwrap_or_default().to_owned();
+        let why = why.to_owned();
         NodeRefusal::BackupFolder { folder, why }.into()
     })
 }
 
 /// The word by which the API and the messages name a problem with the folder.
-fn classify_error(error: &io::Error) -> &'static str {
+pub fn classify_error(error: &io::Error) -> &'static str {
     use io::ErrorKind;
     match error.kind() {
-        ErrorKind::NotFound | ErrorKind::NotADirectory => "missing",
+        ErrorKind::NotFound | ErrorKind::NotADirectory => MISSING,
         ErrorKind::StorageFull | ErrorKind::QuotaExceeded | ErrorKind::FileTooLarge => "full",
         ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem => "forbidden",
         _ => "failed",

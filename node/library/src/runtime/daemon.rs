@@ -374,6 +374,9 @@ impl Daemon {
 
         // The failure is logged at once, in case the shutdown fails too.
         let mut outcome = outcome.inspect_err(log_fatal);
+        if outcome.is_ok() {
+            allod_daemon::daily_backups::catch_up(&self.api).await;
+        }
         self.extension.close(outcome.is_err()).await;
 
         let has_stopped = stop_engine(&self.node, self.takeover.as_ref()).await;

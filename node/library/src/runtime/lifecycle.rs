@@ -245,6 +245,7 @@ async fn stop(api: Api, _: Stop) -> Reply<StoppedJson> {
 async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
     let node = api.node().clone();
     let locking = node.run_to_completion(|node| async move {
+        allod_daemon::daily_backups::catch_up(&api).await;
         node.lock().await?;
         api.state::<LastViews>().clear();
         api.state::<Previews>().clear();

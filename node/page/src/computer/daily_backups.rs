@@ -20,8 +20,6 @@ use crate::framework::{
 const IN_SETTINGS: &str = "/settings#copies";
 const FOLDER_PATH: &str = "/settings/copies";
 const STOP_PATH: &str = "/settings/copies/stop";
-/// A disk that is only sometimes plugged in is no news for this many days.
-const QUIET_DAYS: u32 = 3;
 
 pub fn routes() -> Routes {
     Routes::new()
@@ -170,14 +168,13 @@ pub async fn holding(context: &PageContext) -> Option<Markup> {
     Some(paragraph(msg!("backups-hold", day)))
 }
 
-/// Returns a news item if the daily backups have failed for some days, or were ended by a restore.
+/// Returns a news item if the daily backups can't be saved, or were ended by a restore.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let backups = reader.call(ShowBackups::new()).await?;
-    let is_old = timestamp_of(&backups.last).is_none_or(|at| is_older(at, QUIET_DAYS));
     let line = match folder_problem(&backups) {
-        Some(problem) if is_old => say(problem),
-        _ if backups.before_restore.is_some() => say("backups-today-restored"),
-        _ => return Ok(Vec::new()),
+        Some(problem) => say(problem),
+        None if backups.before_restore.is_some() => say("backups-today-restored"),
+        None => return Ok(Vec::new()),
     };
 
     let item = NewsItem::new(Rank::Waits, "backups-page-title", IN_SETTINGS, line)

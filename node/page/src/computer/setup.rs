@@ -5,6 +5,7 @@
 //! only until then. The node then starts in the same process, with the chosen passphrase.
 
 mod arrival;
+mod restore;
 mod statement_preview;
 mod word_check;
 
@@ -16,16 +17,11 @@ use std::{
 use allod_api::ShowStatus;
 use allod_client::first_visit::START_WITHIN;
 use allod_core::{failure::Failure, own_name::derive_node_name, system::locked};
-use allod_home::{InitOptions, RestoreOptions, init};
+use allod_home::{InitOptions, init};
 use allod_messages::Lang;
 use allod_protocol::step::command::NodeKind;
-use allod_store::EngineName;
 use allod_text::address::Address;
-use axum::{
-    extract::{DefaultBodyLimit, Multipart},
-    http::StatusCode,
-    response::Response,
-};
+use axum::{extract::DefaultBodyLimit, http::StatusCode, response::Response};
 use maud::{Markup, Render, html};
 use strum::IntoEnumIterator;
 use tokio::{sync::oneshot, task::spawn_blocking, time::sleep};
@@ -37,7 +33,7 @@ use crate::{
         Field, FormData, Locale, Page, PageContext, PageResult, Routes, address::AddressForm,
         document::bare_screen, get, parts::*, redirect,
     },
-    recovery::{self, SheetForm, why_failed},
+    recovery::{RESTORE, why_failed},
     relocation,
     server::first_visit::Stage,
 };
@@ -73,10 +69,15 @@ pub fn routes() -> Routes {
         )
         .get(relocation::arrival::KEY, arrival::download_key)
         .route(
-            "/first/restore",
-            get(ask_to_restore)
-                .post(restore)
+            RESTORE,
+            get(restore::ask_file)
+                .post(restore::take_file)
                 .layer(DefaultBodyLimit::max(BACKUP_MAX_BYTES)),
+        )
+        .get_post(restore::WORDS, restore::ask_words, restore::from_file)
+        .route(
+            restore::RELAY,
+            get(restore::ask_relay).post(restore::from_relay),
         )
 }
 
@@ -131,7 +132,7 @@ fn render_welcome(language: Lang) -> Markup {
 async fn save_language(context: PageContext, sent: FormData) -> Response {
     context.page.host().set_lang(sent.lang());
     redirect(if sent.has("restore") {
-        "/first/restore"
+        RESTORE
     } else if sent.has("move") {
         relocation::arrival::HERE
     } else {
@@ -428,61 +429,4 @@ async fn ask_details(context: PageContext) -> PageResult {
         }))
     };
     Ok(screen("page-first-details", &content))
-}
-
-async fn ask_to_restore(context: PageContext) -> Response {
-    if !context.page.first_visit().is_in_progress() {
-        return redirect("/");
-    }
-    restore_screen(&context, &SheetForm::default())
-}
-
-fn restore_screen(context: &PageContext, form: &SheetForm) -> Response {
-    let passphrase = Field::new_passphrase_from(&form.fields, "page-restore-passphrase", false);
-    recovery::restore_screen(context, form, passphrase)
-}
-
-/// Shows the restore's form again, with all that was typed and with what is wrong.
-fn refuse_restore(mut context: PageContext, form: &SheetForm, why: Markup) -> Response {
-    context.flash = Some(why);
-    restore_screen(&context, form)
-}
-
-async fn restore(context: PageContext, form: Multipart) -> Response {
-    let form = SheetForm::read(form).await;
-    let typed = match form.fields.new_passphrase() {
-        Ok(typed) => Zeroizing::new(typed.to_owned()),
-        Err(wrong) => return refuse_restore(context, &form, failure_text(wrong)),
-    };
-    let found = match form.find_backup(&context).await {
-        Ok(found) => found,
-        Err(why) => return refuse_restore(context, &form, why),
-    };
-    let home = context.page.home().to_owned();
-    let passphrase = Some(typed.clone());
-
-    let work = move || {
-        allod_home::restore(
-            found.backup,
-            RestoreOptions {
-                home,
-                engine: EngineName::default(),
-                path: found.origin,
-                phrase: found.sheet.words,
-                passphrase,
-            },
-        )
-    };
-
-    match spawn_blocking(work).await {
-        Ok(Ok((about, _))) => {
-            let stage = mem::take(&mut *context.page.first_visit().stage());
-            if let Stage::NoHome { on_created, .. } = stage {
-                start_node(&context, on_created, typed).await;
-            }
-            context.redirect_with_message("/", recovery::restored(about.created_at))
-        }
-        Ok(Err(failure)) => refuse_restore(context, &form, why_failed(failure)),
-        Err(_) => redirect("/first/restore"),
-    }
 }

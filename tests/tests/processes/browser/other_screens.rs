@@ -268,6 +268,18 @@ impl Visit {
         browser.follow(BUTTON);
         browser.wait_for_text("#copies", "Allod copies");
         assert_ne!(fs::read_dir(stick.join("Allod copies")).unwrap().count(), 0);
+
+        // An absent disk leaves its mount point behind.
+        let unplugged = self.world.directory().join("unplugged");
+        fs::rename(stick.join("Allod copies"), &unplugged).unwrap();
+        fs::create_dir(stick.join("Allod copies")).unwrap();
+        browser.go("/");
+        browser.wait_for_text(
+            "#todo",
+            self.says("disk connected?", "disque est-il branché"),
+        );
+        browser.audit_screen("today-no-disk");
+        fs::rename(&unplugged, stick.join("Allod copies")).unwrap();
     }
 
     fn lock_and_open(&self) {
@@ -330,7 +342,25 @@ impl Visit {
         browser.go(&other.launch(&[]));
         browser.follow(self.says("[form=before][value=en]", "[form=before][value=fr]"));
         browser.audit_screen("restore");
+        browser.follow("a[href='/first/restore/relay']");
+        browser.audit_screen("restore-relay");
+        browser.go("/first/restore");
+
+        // A file that is no backup is refused before she types any word.
+        let letter = self.world.directory().join("letter.txt");
+        fs::write(&letter, "Dear Ana").unwrap();
+        browser.choose_file(&letter);
+        browser.follow(BUTTON);
+        browser.wait_for_text("#said", "letter.txt");
         browser.choose_file(&copy);
+        browser.follow(BUTTON);
+        browser.audit_screen("restore-words");
+
+        // A wrong word does not make her choose the file again.
+        self.words_and_a_new_passphrase();
+        browser.fill("#words", &self.words[1..].join(" "));
+        browser.follow(BUTTON);
+        browser.find("#said");
         self.words_and_a_new_passphrase();
         browser.follow(BUTTON);
         assert_eq!(other.node.get("contact/me/city"), "Lyon");
