@@ -254,7 +254,7 @@ impl Node {
             .await?
             .map_err(|error| listen_failure(error, self.settings.kind))?;
 
-        // An invitation names one address of each transport.
+        // An invitation names addresses of each transport.
         let is_ready = |addresses: &[String]| {
             has_remote_address(addresses, "/tcp/")
                 && (!has_quic || has_remote_address(addresses, "/quic-v1"))

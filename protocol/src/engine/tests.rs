@@ -94,13 +94,13 @@ fn a_node_that_listens_everywhere_names_addresses_that_others_can_dial() {
         ["ip6/2001:db8::7", "dns/shop.example"].map(|host| format!("/{host}/tcp/4001"));
     assert_eq!(
         named(&[&first, &second, &six, &name, &quic]),
-        [quic.clone(), first.clone(), six, name]
+        [quic.clone(), first.clone(), second.clone(), six, name]
     );
     assert_eq!(named(&[&first, &second]), [first.clone(), second.clone()]);
     assert_eq!(
         named(&[&first, &second, &quic]),
-        [quic, first],
-        "one of each kind: either may be blocked"
+        [quic, first, second],
+        "the first host may be a VPN, and either transport may be blocked"
     );
 }
 

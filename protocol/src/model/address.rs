@@ -1,6 +1,6 @@
 //! Conversion between the addresses in an invitation and the multiaddrs that the network dials.
 
-use std::net::IpAddr;
+use std::net::{IpAddr, Ipv6Addr};
 
 use allod_crypto::pairing::{DialAddress, Host, Transport};
 
@@ -75,7 +75,47 @@ pub fn dialable_addresses(own: &[String]) -> Vec<String> {
     } else {
         external
     };
-    chosen.into_iter().take(ADDRESSES_MAX).cloned().collect()
+    cover_all_networks(&chosen)
+}
+
+/// Keeps up to [`ADDRESSES_MAX`] multiaddrs, in their order. If there are more, the first host keeps
+/// its addresses, and each other network gets one before any gets a second. So a VPN, or the many
+/// IPv6 addresses of one interface, never crowd out the local network.
+fn cover_all_networks(addresses: &[&String]) -> Vec<String> {
+    let hosts: Vec<Option<Host>> = addresses
+        .iter()
+        .map(|address| parse_multiaddr(address).map(|address| address.host))
+        .collect();
+    let networks: Vec<Option<Host>> = hosts
+        .iter()
+        .map(|host| host.as_ref().map(network_of))
+        .collect();
+    let rank = |index: usize| {
+        if hosts[index] == hosts[0] {
+            return 0;
+        }
+        let earlier = networks[..index].iter();
+        earlier
+            .filter(|network| **network == networks[index])
+            .count()
+    };
+
+    let mut kept: Vec<usize> = (0..addresses.len()).collect();
+    kept.sort_by_key(|index| rank(*index));
+    kept.truncate(ADDRESSES_MAX);
+    kept.sort_unstable();
+    kept.into_iter()
+        .map(|index| addresses[index].clone())
+        .collect()
+}
+
+/// What a host has in common with those that are reached in the same way: the first 64 bits of an
+/// IPv6 address, and all of any other host.
+pub(crate) fn network_of(host: &Host) -> Host {
+    match host {
+        Host::Ip6(ip) => Host::Ip6(Ipv6Addr::from_bits(ip.to_bits() & (u128::MAX << 64))),
+        other => other.clone(),
+    }
 }
 
 /// Groups multiaddrs by host and port, in the order in which these first occur. Each group leads to
@@ -142,6 +182,21 @@ pub fn any_is_open_to_all(multiaddrs: &[String]) -> bool {
     hosts.any(|host| is_public_host(&host) && !matches!(host, Host::Ip6(_)))
 }
 
+/// Whether one of these multiaddrs may be in a local network, where addresses change. Every IPv6
+/// address may, since such a network has public ones too.
+#[must_use]
+pub fn any_may_be_local(multiaddrs: &[String]) -> bool {
+    multiaddrs
+        .iter()
+        .filter(|text| !is_loopback(text))
+        .filter_map(|text| parse_multiaddr(text))
+        .any(|address| match address.host {
+            Host::Ip4(ip) => !is_public(ip.into()),
+            Host::Ip6(_) => true,
+            Host::Dns(_) => false,
+        })
+}
+
 /// Whether a host is a public IP address, or a name with a dot whose last label is not one for
 /// local networks.
 fn is_public_host(host: &Host) -> bool {
@@ -180,4 +235,25 @@ pub fn is_domain(name: &str) -> bool {
         && name
             .rsplit_once('.')
             .is_some_and(|(_, last)| last.starts_with(char::is_alphabetic))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn neither_a_vpn_nor_many_ipv6_addresses_crowd_out_the_local_network() {
+        let hosts = [
+            "/ip4/10.8.0.2",
+            "/ip6/fd00:8::2",
+            "/ip6/2001:db8::5",
+            "/ip6/2001:db8::6",
+            "/ip6/2001:db8::7",
+            "/ip4/192.168.1.20",
+        ];
+        let both = |host: &str| [format!("{host}/tcp/1"), format!("{host}/udp/1/quic-v1")];
+        let own: Vec<String> = hosts.into_iter().flat_map(both).collect();
+        let kept = [0, 1, 2, 5].map(|index| both(hosts[index]));
+        assert_eq!(dialable_addresses(&own), kept.concat());
+    }
 }

@@ -1,15 +1,13 @@
 //! Storage and parsing of invitations (`docs/protocol/core.md` §5).
 
-use std::mem::discriminant;
-
 use allod_crypto::pairing::{
-    CounterCode, DialAddress, Invitation, InvitationError, RelayMailbox, Transport,
+    CounterCode, DialAddress, Host, Invitation, InvitationError, RelayMailbox, Transport,
 };
 use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{
-        address::{any_is_open_to_all, parse_multiaddr, to_multiaddr},
+        address::{any_is_open_to_all, network_of, parse_multiaddr, to_multiaddr},
         codec::Coded,
         id::RelationshipId,
         limits::RELAYS_MAX,
@@ -210,11 +208,14 @@ pub fn parse_scanned(text: &str) -> Result<Scanned, Refusal> {
     })
 }
 
-/// Picks the addresses that an invitation or a code lists: the first host name, IPv4 and IPv6
-/// address of each transport, since the scanner may be able to use only one of them. If that gives
-/// only one, the next address is added.
+/// Picks the addresses that an invitation or a code lists: for each transport, the first host
+/// name, every IPv4 address, and the first address in each IPv6 network. The scanner may be able to
+/// use only one of them. If that gives only one, the next address is added.
 pub(super) fn pick_addresses(addresses: &[String]) -> Vec<DialAddress> {
-    let class = |address: &DialAddress| (discriminant(&address.host), address.transport);
+    let class = |address: &DialAddress| match &address.host {
+        Host::Dns(_) => (None, address.transport),
+        ip => (Some(network_of(ip)), address.transport),
+    };
     let mut chosen = Vec::new();
     let mut others = Vec::new();
     for address in addresses.iter().filter_map(|text| parse_multiaddr(text)) {
