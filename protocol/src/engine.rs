@@ -24,6 +24,7 @@ mod checking_in;
 mod command;
 mod delayed_reads;
 mod dialling;
+mod discovery;
 mod disk_space;
 mod due_times;
 mod event_source;
@@ -83,6 +84,7 @@ use crate::{
     engine::event_source::EventSource,
     link::{
         dialler::{DialProblem, Dialler},
+        discovery::Discovery,
         hints::Hints,
         invariants,
         links::Links,
@@ -194,6 +196,7 @@ struct EngineState {
     // How peers are reached.
     addresses: ListenAddresses,
     dialler: Dialler,
+    discovery: Discovery,
     quiet_period: QuietPeriod,
     searches: Searches,
     links: Links,
@@ -254,6 +257,7 @@ impl Engine {
             next_outbound_id: 1,
             addresses: ListenAddresses::default(),
             dialler: Dialler::new(kind, now.running),
+            discovery: Discovery::default(),
             quiet_period: QuietPeriod::default(),
             searches: Searches::default(),
             links: Links::new(),
@@ -524,7 +528,13 @@ impl EngineState {
                 self.dialler.reset_all_backoffs(tx.now.running, tx.rng);
                 self.post_scheduler.reschedule_all(tx.now.running);
                 self.recall_sender.on_network_changed(tx.now.running);
+                self.discovery.on_network_changed();
                 self.publish_cards_soon(tx);
+                Ok(())
+            }
+            Event::Browsed { listener } => self.announce_listener(tx, &listener),
+            Event::Announced(announcement) => {
+                self.on_announcement(tx, &announcement);
                 Ok(())
             }
 
@@ -694,6 +704,7 @@ impl EngineState {
         for id in tx.take_erased() {
             self.sessions.remove_peer(id);
             self.dialler.remove(id);
+            self.discovery.remove(id);
             self.pairings.on_relationship_erased(tx, id);
         }
 

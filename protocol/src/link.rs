@@ -1,7 +1,8 @@
-//! Reaching a peer: our own addresses, dialling, links, encrypted sessions, relayed messages, and
-//! the gossip hints that ask a peer to connect.
+//! Reaching a peer: our own addresses, dialling, discovery on the local network, links, encrypted
+//! sessions, relayed messages, and the gossip hints that ask a peer to connect.
 
 pub mod dialler;
+pub(crate) mod discovery;
 pub(crate) mod hints;
 pub mod invariants;
 pub(crate) mod links;

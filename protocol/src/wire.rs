@@ -1,5 +1,6 @@
 //! The wire formats of `docs/protocol/`, without the logic that acts on them.
 
+pub mod announcement;
 pub mod body;
 pub mod card;
 pub mod dismissal;

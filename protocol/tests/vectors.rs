@@ -8,6 +8,8 @@
 //!
 //! `tests/vectors/check.py` computes all of it again from `docs/protocol/` alone.
 
+#[path = "vectors/announcements.rs"]
+mod announcements;
 #[path = "vectors/bodies.rs"]
 mod bodies;
 #[path = "vectors/broken.rs"]
@@ -242,8 +244,8 @@ fn stored(name: &str) -> Option<String> {
         };
     }
     let all = all!(
-        "bodies" "cards" "cells" "codec" "extras" "frames" "heads" "hints" "log" "opening" "pairing" "posts"
-        "reach" "rekey" "rights" "session" "terms"
+        "announcements" "bodies" "cards" "cells" "codec" "extras" "frames" "heads" "hints" "log" "opening"
+        "pairing" "posts" "reach" "rekey" "rights" "session" "terms"
     );
     all.iter()
         .find(|(known, _)| *known == name)

@@ -358,6 +358,8 @@ impl Bridge {
                 }
             }
             NetworkEvent::Hint { topic, bytes } => Event::Hint { topic, bytes },
+            NetworkEvent::Browsed { listener } => Event::Browsed { listener },
+            NetworkEvent::Announced(announcement) => Event::Announced(announcement),
         };
         engine_runs.then_some(event)
     }

@@ -465,6 +465,7 @@ impl EngineThread {
                 .driver
                 .bridge
                 .send(NetworkCommand::Subscribe { topics }),
+            Effect::Discovery(action) => self.driver.bridge.send(NetworkCommand::Discovery(action)),
             Effect::Relay(errand) => self.driver.bridge.dispatch_errand(errand),
             Effect::ReplaceVault => {
                 self.replace_vault()?;

@@ -433,6 +433,14 @@ impl DialScheduler {
         self.by_connection.get(&connection).copied()
     }
 
+    /// The key hash of the one listener to which this dial may lead, if it follows an announcement.
+    pub(super) fn expected_listener(&self, connection: ConnectionId) -> Option<[u8; 16]> {
+        match self.attempts.get(&self.outbound_id(connection)?)?.private {
+            PrivateAddresses::Announced(key_hash) => Some(key_hash),
+            PrivateAddresses::Any | PrivateAddresses::Only { .. } => None,
+        }
+    }
+
     /// Records a new connection, and returns what it means for its attempt.
     pub(super) fn on_established(&mut self, connection: ConnectionId) -> Established {
         let Some(outbound_id) = self.by_connection.remove(&connection) else {

@@ -1,7 +1,7 @@
 //! The event loop that owns the swarm.
 //!
-//! It waits only for the swarm, a command, a DNS lookup, space in the event channel, and the clock.
-//! No branch blocks, so pings continue whatever the engine does.
+//! It waits only for the swarm, a command, a DNS lookup, mDNS, space in the event channel, and the
+//! clock. No branch blocks, so pings continue whatever the engine does.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -22,12 +22,13 @@ use tokio::sync::{mpsc, oneshot};
 use tracing::{debug, info};
 
 use crate::{
-    Channel, DialFailure, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent,
-    NetworkTiming, OutboundId, PrivateAddresses, RequestFailure, StartError,
+    Channel, DialFailure, DiscoveryAction, Exchange, Link, NetworkCommand, NetworkConfig,
+    NetworkEvent, NetworkTiming, OutboundId, PrivateAddresses, RequestFailure, StartError,
     admission::ConnectionLimits,
     behaviour::{self, Behaviour},
     codec::{Frame, Reservation},
     dialling::DialScheduler,
+    discovery::Discovery,
     frame_max_bytes,
     gossip::{self, EverSubscribed},
     limits,
@@ -59,6 +60,7 @@ pub(super) struct SwarmLoop {
     links: Links,
     dials: DialScheduler,
     resolver: Resolver,
+    discovery: Discovery,
     pacing: NetworkTiming,
     forwards_hints: bool,
     subscribed: EverSubscribed,
@@ -145,6 +147,7 @@ impl SwarmLoop {
             links: Links::default(),
             dials: DialScheduler::default(),
             resolver: Resolver::default(),
+            discovery: Discovery::new(),
             pacing: config.pacing,
             forwards_hints: config.forwards_hints,
             subscribed,
@@ -187,6 +190,9 @@ impl SwarmLoop {
                 (name, addresses) = self.resolver.next() => {
                     self.dials.on_resolved(&name, &addresses, Instant::now());
                     self.advance_dials(Instant::now());
+                }
+                event = self.discovery.next() => {
+                    self.outbox.try_send_unsolicited(event);
                 }
                 () = self.outbox.ready() => self.outbox.flush(),
                 () = sleep_until(wake_at) => self.on_clock(),
@@ -275,6 +281,10 @@ impl SwarmLoop {
             NetworkCommand::Close { link } => self.close_link(link),
             NetworkCommand::Publish { topic, bytes } => self.publish_hint(topic, bytes),
             NetworkCommand::Subscribe { topics } => self.subscribe(&topics),
+            NetworkCommand::Discovery(DiscoveryAction::Browse) => self.discovery.browse(),
+            NetworkCommand::Discovery(DiscoveryAction::Announce(announcement)) => {
+                self.discovery.announce(&announcement);
+            }
             NetworkCommand::Protect { link } => self.protect(link),
             NetworkCommand::Expect { addresses } => {
                 self.expected = addresses;
@@ -388,6 +398,7 @@ impl SwarmLoop {
     /// Closes all listeners and connections.
     fn hide(&mut self) {
         self.is_hidden = true;
+        self.discovery = Discovery::new();
         for (listener, _) in std::mem::take(&mut self.listening) {
             self.swarm.remove_listener(listener);
         }

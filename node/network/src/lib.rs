@@ -38,6 +38,7 @@ mod admission;
 mod behaviour;
 mod codec;
 mod dialling;
+mod discovery;
 mod driver;
 mod exchanges;
 mod fresh_keys;
@@ -58,9 +59,10 @@ mod watch;
 pub use allod_protocol::{
     model::{
         id::{Exchange, Link, Origin, OutboundId},
-        local_network::{LocalPlace, PrivateAddresses},
+        local_network::{LocalListener, LocalPlace, PrivateAddresses},
     },
-    step::effect::Channel,
+    step::effect::{Channel, DiscoveryAction},
+    wire::announcement::Announcement,
 };
 pub use codec::Received;
 pub use reach::{any_public, is_neighbour, is_unreachable_from_outside};
@@ -118,6 +120,11 @@ pub enum NetworkEvent {
     Listening { addresses: Vec<String> },
     /// This machine's addresses or routes changed, so dials that failed may work now.
     Changed,
+    /// Somebody asks for the announcements in this listener's network. The event may be dropped
+    /// under load.
+    Browsed { listener: LocalListener },
+    /// A browse has found this on a local network. The event may be dropped under load.
+    Announced(Announcement),
     /// A peer is connected. `dialled` is set if a dial of ours made the link, and `origin` if the
     /// peer called us.
     LinkUp {
@@ -192,6 +199,8 @@ pub enum NetworkCommand {
     Publish { topic: u8, bytes: Vec<u8> },
     /// Replaces the subscribed hint topics. A node that forwards hints stays subscribed to all.
     Subscribe { topics: Vec<u8> },
+    /// Browses the local networks, or announces this node there.
+    Discovery(DiscoveryAction),
     /// The peer proved that it is paired with us, so the limits for strangers stop applying to it.
     Protect { link: Link },
     /// Allows dialling these addresses even if they are on this machine, because a person typed

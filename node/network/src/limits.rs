@@ -153,6 +153,16 @@ pub(crate) const DIAL_ADDRESSES: usize = 8;
 /// The delay before the next address is dialled in parallel.
 pub(crate) const DIAL_STAGGER: Duration = Duration::from_millis(300);
 
+/// The local networks in which we browse and answer. It is as many as a profile has addresses.
+pub(crate) const MDNS_NETWORKS: usize = 8;
+/// The least time between two of our answers in one network, as RFC 6762 demands.
+pub(crate) const MDNS_ANSWER_PAUSE: Duration = Duration::from_secs(1);
+/// The machines whose announcements one browse reads in one network.
+pub(crate) const BROWSE_SENDERS: usize = 128;
+/// The announcements that it reads of each. One node answers three times, and a machine may run
+/// several.
+pub(crate) const BROWSE_PER_SENDER: usize = 8;
+
 /// How often the machine's addresses and routes are polled. With the engine's wait of up to a
 /// second, a dial follows a change within two.
 pub(crate) const WATCH_INTERVAL: Duration = Duration::from_secs(1);
@@ -320,6 +330,10 @@ mod tests {
         HINTS_ALL_PER_SECOND ["hints/s"] "strangers with many are silenced": "when_too_many_hints_come_strangers_with_many_are_silenced_and_those_with_few_are_heard";
         HINTS_HEAVY ["hints"] "silenced while too many come": "when_too_many_hints_come_strangers_with_many_are_silenced_and_those_with_few_are_heard";
         FLOOD_SILENCE ["ms"] "heard again": "a_silenced_peer_is_heard_again_when_its_time_is_over";
+        MDNS_ANSWER_PAUSE ["ms"] "not answered": "a_flood_of_questions_gets_one_answer_a_second";
+        BROWSE_SENDERS ["addresses"] "not read": "a_browse_reads_only_so_much_and_one_sender_crowds_out_no_other";
+        BROWSE_PER_SENDER ["announcements"] "not read":
+            "a_browse_reads_only_so_much_and_one_sender_crowds_out_no_other";
         WATCH_INTERVAL ["ms"] "a look": "a_change_is_seen_at_the_next_look_and_not_before";
         WATCH_AFTER_FAILURE ["ms"] "no more looks": "the_network_is_watched_only_while_something_waits_for_it";
         WATCHED_DESTINATIONS ["addresses"] "the oldest is forgotten":
@@ -342,6 +356,7 @@ mod tests {
         include_str!("behaviour.rs"),
         include_str!("codec.rs"),
         include_str!("dialling.rs"),
+        include_str!("discovery.rs"),
         include_str!("driver/change.rs"),
         include_str!("gossip.rs"),
         include_str!("links.rs"),

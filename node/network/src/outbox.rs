@@ -38,8 +38,13 @@ impl Outbox {
 
     /// Sends a hint unless the channel is half full, and returns whether it was sent.
     pub(super) fn try_send_hint(&mut self, topic: u8, bytes: Vec<u8>) -> bool {
-        self.events.capacity() * 2 > self.events.max_capacity()
-            && self.try_send(NetworkEvent::Hint { topic, bytes })
+        self.try_send_unsolicited(NetworkEvent::Hint { topic, bytes })
+    }
+
+    /// Sends an event that any stranger can cause, unless the channel is half full. Returns whether
+    /// it was sent.
+    pub(super) fn try_send_unsolicited(&mut self, event: NetworkEvent) -> bool {
+        self.events.capacity() * 2 > self.events.max_capacity() && self.try_send(event)
     }
 
     /// Whether the engine is so far behind that nothing new may begin.

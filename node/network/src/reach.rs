@@ -1,9 +1,9 @@
 //! Classifies IP addresses by scope, to decide which of ours come first and which of a peer's may
 //! be dialled.
 //!
-//! Container bridges and VPN tunnels look like any private network, and an invitation holds only
-//! one address for each transport. So the source address of the default route is preferred, since
-//! that is the one which the neighbours can reach.
+//! Container bridges and VPN tunnels look like any private network, and a profile holds only a few
+//! addresses. So the source address of the default route is preferred, since that is usually the
+//! one which the neighbours can reach.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, UdpSocket};
 
@@ -102,7 +102,7 @@ pub fn is_neighbour(address: IpAddr) -> bool {
 
 /// Whether `other` is in the same network as one of our interface addresses: by the netmask for
 /// IPv4, and by the first 56 bits for IPv6.
-fn is_in_network(own: &IfAddr, other: IpAddr) -> bool {
+pub(super) fn is_in_network(own: &IfAddr, other: IpAddr) -> bool {
     match (own, other) {
         (IfAddr::V4(own), IpAddr::V4(other)) => own.ip & own.netmask == other & own.netmask,
         // An address from DHCPv6 has no mask of its own, and a guest network often lies in the same

@@ -40,6 +40,8 @@ impl std::fmt::Debug for NetworkEvent {
             Self::Listening { addresses } => write!(f, "Listening({} addresses)", addresses.len()),
             Self::Changed => f.write_str("Changed"),
             Self::LinkUp { link, dialled, .. } => write!(f, "LinkUp({link:?}, {dialled:?})"),
+            Self::Browsed { .. } => f.write_str("Browsed"),
+            Self::Announced(_) => f.write_str("Announced"),
             Self::Reached { .. } => f.write_str("Reached"),
             Self::LinkDown { link } => write!(f, "LinkDown({link:?})"),
             Self::DialFailed {
@@ -204,10 +206,19 @@ impl Node {
     }
 
     async fn dial(&mut self, addresses: &[String]) -> Result<Link, DialFailure> {
+        self.dial_with(addresses, crate::PrivateAddresses::Any)
+            .await
+    }
+
+    async fn dial_with(
+        &mut self,
+        addresses: &[String],
+        private: crate::PrivateAddresses,
+    ) -> Result<Link, DialFailure> {
         let ours = self.outbound_id();
         self.send(NetworkCommand::Dial {
             outbound_id: ours,
-            private: crate::PrivateAddresses::Any,
+            private,
             addresses: addresses.to_vec(),
         })
         .await;

@@ -361,7 +361,7 @@ impl RunningEngine<'_> {
                 }));
             }
             Effect::Relay(errand) => self.send_to_courier(courier::Order::Errand(errand)),
-            Effect::Publish { .. } | Effect::Subscribe { .. } => {}
+            Effect::Publish { .. } | Effect::Subscribe { .. } | Effect::Discovery(_) => {}
             Effect::ReplaceVault => {
                 home.replace_vault(self.engine.person().vault_mut()).await?;
                 self.inbox.push_front(Event::VaultReplaced);

@@ -56,6 +56,8 @@ pub mod local_socket;
 #[cfg(any(target_os = "macos", all(test, unix)))]
 mod lsof;
 #[cfg(not(target_arch = "wasm32"))]
+pub mod multicast;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod process;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod routers;

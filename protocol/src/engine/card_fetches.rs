@@ -3,7 +3,7 @@
 //! A fetch reads none of our relationships, and has a link of its own. So what it sends is the same
 //! whether we know the company or not.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, time::Duration};
 
 use super::EngineState;
 use crate::{
@@ -14,23 +14,29 @@ use crate::{
         local_network::{LocalPlace, PrivateAddresses},
         refusal::Refusal,
     },
-    peer::pairing::card_source::CardSource,
+    peer::{pairing::card_source::CardSource, relays},
     step::{
         command::{Command, FetchCard, Ticket},
-        effect::{Channel, Effect, Message},
+        effect::{Channel, DiscoveryAction, Effect, Message},
         tx::{StepResult, Tx},
     },
     wire::{
+        announcement::{Announcement, AnnouncementKey},
         card::{Card, CardAddress},
         pair::{PairAnswer, PairRequest},
     },
 };
+
+/// How long a fetch waits for its company's announcement. A browse is over by then.
+const ANNOUNCEMENT_WAIT: Duration = Duration::from_secs(4);
 
 /// The fetches that are under way.
 #[derive(Default)]
 pub(super) struct CardFetches {
     /// Each is keyed by the id of its dial, and later by that of its request.
     running: BTreeMap<OutboundId, Fetch>,
+    /// Those that have no address to dial yet.
+    seeking: Vec<SeekingFetch>,
     /// The name of the card that came last from a private address, and that address.
     last_place: Option<([u8; 16], LocalPlace)>,
 }
@@ -41,7 +47,21 @@ struct Fetch {
     link: Option<Link>,
 }
 
+/// A fetch that waits for its company's announcement on the local network.
+struct SeekingFetch {
+    ticket: Ticket,
+    card: CardAddress,
+    key: AnnouncementKey,
+    /// When it gives up, on the monotonic clock.
+    until: Duration,
+}
+
 impl CardFetches {
+    /// When the next fetch gives up waiting for an announcement.
+    pub(super) fn next_at(&self) -> Option<Duration> {
+        self.seeking.iter().map(|fetch| fetch.until).min()
+    }
+
     /// Whether this is the dial or the request of a fetch.
     pub(super) fn contains(&self, outbound_id: OutboundId) -> bool {
         self.running.contains_key(&outbound_id)
@@ -63,14 +83,77 @@ impl EngineState {
         card: CardAddress,
         addresses: Vec<String>,
     ) -> StepResult<()> {
+        self.admit_card_fetch(tx, &card)?;
+        self.dial_for_card(tx, ticket, card, addresses, PrivateAddresses::Any);
+        Ok(())
+    }
+
+    /// Browses the local network for the company whose key has this fingerprint. The reply waits for
+    /// its card.
+    pub(super) fn fetch_card_nearby(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        card: CardAddress,
+        company: [u8; 16],
+    ) -> StepResult<()> {
+        self.admit_card_fetch(tx, &card)?;
+        if relays::uses_proxy(tx)? {
+            return Err(Refusal::CounterSilent {}.into());
+        }
+
+        self.card_fetches.seeking.push(SeekingFetch {
+            ticket,
+            card,
+            key: AnnouncementKey::of_company(company),
+            until: tx.now.running + ANNOUNCEMENT_WAIT,
+        });
+        tx.push_effect(Effect::Discovery(DiscoveryAction::Browse));
+        Ok(())
+    }
+
+    /// Dials for each fetch that has waited for this announcement.
+    pub(super) fn fetch_announced_cards(&mut self, tx: &mut Tx<'_>, announcement: &Announcement) {
+        for fetch in std::mem::take(&mut self.card_fetches.seeking) {
+            if let Some(listener) = announcement.open(&fetch.key, tx.wall()) {
+                let private = PrivateAddresses::Announced(listener.key_hash);
+                self.dial_for_card(tx, fetch.ticket, fetch.card, listener.addresses(), private);
+            } else {
+                self.card_fetches.seeking.push(fetch);
+            }
+        }
+    }
+
+    /// Refuses the fetches whose company has not announced itself in time.
+    pub(super) fn give_up_nearby_cards(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        let running = tx.now.running;
+        let seeking = &mut self.card_fetches.seeking;
+        for fetch in seeking.extract_if(.., |fetch| fetch.until <= running) {
+            tx.reply(fetch.ticket, Err(Refusal::CounterSilent {}));
+        }
+        Ok(())
+    }
+
+    /// Refuses a fetch of our own card, and one too many.
+    fn admit_card_fetch(&self, tx: &mut Tx<'_>, card: &CardAddress) -> StepResult<()> {
         if CardSource::find(tx, &card.name)?.is_some() {
             return Err(Refusal::InvitationOwn {}.into());
         }
-        if self.card_fetches.running.len() >= PENDING_MAX {
+        if self.card_fetches.running.len() + self.card_fetches.seeking.len() >= PENDING_MAX {
             let most = PENDING_MAX as u64;
             return Err(Refusal::TooManyOpen { most }.into());
         }
+        Ok(())
+    }
 
+    fn dial_for_card(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        card: CardAddress,
+        addresses: Vec<String>,
+        private: PrivateAddresses,
+    ) {
         let outbound_id = self.new_outbound_id();
         let fetch = Fetch {
             ticket,
@@ -81,9 +164,8 @@ impl EngineState {
         tx.push_effect(Effect::Dial {
             outbound_id,
             addresses,
-            private: PrivateAddresses::Any,
+            private,
         });
-        Ok(())
     }
 
     /// Asks for the card over the link that a fetch has dialled.

@@ -206,6 +206,9 @@ impl EngineState {
             AnyCommand::FetchCard { card, addresses } => {
                 return self.fetch_card(tx, ticket, card, addresses);
             }
+            AnyCommand::FetchCardNearby { card, company } => {
+                return self.fetch_card_nearby(tx, ticket, card, company);
+            }
             AnyCommand::CheckIn {
                 token,
                 lend,

@@ -71,10 +71,13 @@ impl EngineState {
             let Some(relationship) = relationship.filter(|peer| !is_over && peer.can_be_dialled())
             else {
                 self.dialler.remove(id);
+                self.discovery.remove(id);
                 self.release_delayed_reads(tx, id)?;
                 continue;
             };
-            self.dial_peer(tx, &relationship)?;
+            if !self.dial_announced_listener(tx, &relationship)? {
+                self.dial_peer(tx, &relationship)?;
+            }
         }
         Ok(())
     }

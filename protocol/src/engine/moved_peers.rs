@@ -8,7 +8,7 @@
 use super::{EngineState, mailboxes, sync::Requester};
 use crate::{
     dispatch::cases::wants_contact,
-    link::searches::Search,
+    link::{discovery::Urgency, searches::Search},
     model::{
         codec::Coded,
         id::{Link, OutboundId, RelationshipId},
@@ -206,8 +206,8 @@ impl EngineState {
     }
 
     /// Handles a failed attempt to reach a peer, or the loss of its link. Replies stop waiting for
-    /// it, and a fetch of its domain's file is scheduled, which may list a new address. The dial
-    /// and the fetch are repeated sooner while a revocation or a removal is undelivered.
+    /// it, and a new address is sought on the local network and in its domain's file. The dial and
+    /// both searches are repeated sooner while a revocation or a removal is undelivered.
     pub(super) fn on_peer_unreached(
         &mut self,
         tx: &mut Tx<'_>,
@@ -222,9 +222,13 @@ impl EngineState {
         };
 
         let undelivered = view::undelivered_ends(tx, &relationship)?;
-        if undelivered.is_some() {
+        let urgency = if undelivered.is_some() {
             self.dialler.shorten_backoff(id, tx.now.running);
-        }
+            Urgency::Revocation
+        } else {
+            Urgency::Routine
+        };
+        self.seek_nearby(tx, &relationship, urgency)?;
 
         let ended_at = undelivered.map(|undelivered| undelivered.ended);
         Ok(domain::schedule_address_fetch(tx, &relationship, ended_at)?)

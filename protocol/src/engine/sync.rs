@@ -105,6 +105,7 @@ impl EngineState {
         let Some(mut relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
+        self.discovery.remove(id);
         if self.links.is_outbound(link)
             && let Some(place) = self.pairings.place_of(link)
         {

@@ -58,6 +58,11 @@ const TIMERS: &[Timer] = &[
         due_in: |state, now| until_monotonic(state.card_publisher.next_at(), now),
         work: EngineState::publish_cards,
     },
+    Timer {
+        runs: Runs::WhenDue,
+        due_in: |state, now| until_monotonic(state.card_fetches.next_at(), now),
+        work: EngineState::give_up_nearby_cards,
+    },
     REPLIES,
     Timer {
         runs: Runs::EveryTick,

@@ -3,7 +3,10 @@
 
 use std::net::IpAddr;
 
+use allod_crypto::pairing::{DialAddress, Host, Transport};
 use serde::{Deserialize, Serialize};
+
+use crate::model::address::to_multiaddr;
 
 /// The network through which this machine reaches a private address.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -38,6 +41,45 @@ pub struct LocalPlace {
     pub network: LocalNetwork,
 }
 
+/// Where a node listens in one local network.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LocalListener {
+    /// Its address there.
+    pub host: IpAddr,
+    /// Its TCP port, or 0 if it has none.
+    pub tcp_port: u16,
+    /// Its QUIC port, or 0 if it has none.
+    pub quic_port: u16,
+    /// The hash of the libp2p key under which it listens until its next start.
+    pub key_hash: [u8; 16],
+}
+
+impl LocalListener {
+    /// Its multiaddrs.
+    pub(crate) fn addresses(&self) -> Vec<String> {
+        let host = match self.host {
+            IpAddr::V4(ip) => Host::Ip4(ip),
+            IpAddr::V6(ip) => Host::Ip6(ip),
+        };
+        let ports = [
+            (Transport::Quic, self.quic_port),
+            (Transport::Tcp, self.tcp_port),
+        ];
+
+        let mut addresses = Vec::new();
+        for (transport, port) in ports {
+            if port != 0 {
+                addresses.push(to_multiaddr(&DialAddress {
+                    host: host.clone(),
+                    transport,
+                    port,
+                }));
+            }
+        }
+        addresses
+    }
+}
+
 /// What limits the dialling of one peer's private addresses. It is part of the relationship's row.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Locality {
@@ -54,6 +96,9 @@ pub(crate) enum Locality {
 pub enum PrivateAddresses {
     /// All of them.
     Any,
+    /// All of them, since they come from an announcement. But a connection counts only if it leads
+    /// to the listener with this [`LocalListener::key_hash`].
+    Announced([u8; 16]),
     /// Only these.
     Only {
         /// Those that are reached through this network.

@@ -7,7 +7,7 @@
 
 use std::cmp::Reverse;
 
-use allod_crypto::{Role, SigningIdentity};
+use allod_crypto::{Role, SigningIdentity, pairing::fingerprint};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -161,6 +161,15 @@ pub(crate) fn sign(
     ))
 }
 
+/// Our present key, and those that we have lately replaced. It draws none.
+pub(crate) fn signers(tx: &Tx<'_>) -> StoreResult<Vec<SigningIdentity>> {
+    let OwnKeys(pairs) = OwnKeys::load(tx)?.unwrap_or_default();
+    Ok(pairs
+        .iter()
+        .map(|pair| SigningIdentity::from_bytes(pair.seed.bytes()))
+        .collect())
+}
+
 /// Whether this is our present key, or one that we have lately replaced.
 pub(crate) fn is_own(tx: &Tx<'_>, key: &[u8; 32]) -> StoreResult<bool> {
     let OwnKeys(pairs) = OwnKeys::load(tx)?.unwrap_or_default();
@@ -262,6 +271,14 @@ pub(crate) fn remember(tx: &mut Tx<'_>, peer: RelationshipId, key: [u8; 32]) -> 
         tx.put(&row_key(PROVEN_KEYS, peer), &ProvenKey { key, at });
     }
     Ok(())
+}
+
+/// The fingerprint of the newest key that this peer has proven, as its counter codes have it.
+pub(crate) fn proven_fingerprint(
+    tx: &Tx<'_>,
+    peer: RelationshipId,
+) -> StoreResult<Option<[u8; 16]>> {
+    Ok(ProvenKey::load(tx, peer)?.map(|proven| fingerprint(&proven.key)))
 }
 
 /// Whether the newest key that this peer has proven is `key`.

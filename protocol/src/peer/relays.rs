@@ -161,6 +161,11 @@ pub(crate) fn load_ours(tx: &Tx<'_>) -> StoreResult<Vec<Relay>> {
     Ok(relays)
 }
 
+/// Whether our person has chosen a proxy for one of our relays, to hide where this node is.
+pub(crate) fn uses_proxy(tx: &Tx<'_>) -> StoreResult<bool> {
+    Ok(load_ours(tx)?.iter().any(|relay| relay.proxy.is_some()))
+}
+
 /// Like [`load_ours`], for a task whose caller contacts the relays.
 pub(crate) fn load_with_logins(tx: &Tx<'_>) -> StoreResult<Vec<Relay>> {
     let mut relays = load_ours(tx)?;

@@ -497,6 +497,13 @@ commands! {
         /// The multiaddrs to dial. The first that connects is asked.
         addresses: Vec<String>,
     } -> Vec<u8>;
+    /// Like [`FetchCard`], from wherever the company announces itself on the local network.
+    FetchCardNearby {
+        /// Where the card is filed.
+        card: CardAddress,
+        /// The fingerprint of the company's key, from its counter code.
+        company: [u8; 16],
+    } -> Vec<u8>;
     /// Acts on a preview: connects if need be, tells the company that our person is here, and
     /// lends. All that is in our log when it answers, whether the company is online or not.
     /// Repeating it changes nothing.

@@ -11,7 +11,7 @@ use crate::{
         relay::{MailboxAddress, MailboxName, MailboxSecret, RelayAccess, RelayUrl, truncate_hash},
     },
     step::answer::{Outcome, Ticket, WatchEvent},
-    wire::{post::Post, session::SessionId},
+    wire::{announcement::Announcement, post::Post, session::SessionId},
 };
 
 /// One of the two request-response protocols.
@@ -52,6 +52,15 @@ pub struct SessionRef {
     pub id: SessionId,
     /// The link that the session runs on.
     pub link: Link,
+}
+
+/// Something to do on the local networks.
+#[derive(Debug)]
+pub enum DiscoveryAction {
+    /// Ask for all announcements once, and report each as [`crate::step::event::Event::Announced`].
+    Browse,
+    /// Answer an [`crate::step::event::Event::Browsed`], in the network of this announcement's host.
+    Announce(Announcement),
 }
 
 /// Something to do after the commit.
@@ -120,6 +129,8 @@ pub enum Effect {
         /// The topics' numbers.
         topics: Vec<u8>,
     },
+    /// Do something on the local networks.
+    Discovery(DiscoveryAction),
     /// Replace the vault file durably, then report [`crate::step::event::Event::VaultReplaced`].
     ReplaceVault,
     /// Do something at a relay.

@@ -3,13 +3,14 @@
 use crate::{
     model::{
         id::{Exchange, Link, Origin, OutboundId, RelationshipId},
-        local_network::LocalPlace,
+        local_network::{LocalListener, LocalPlace},
         relay::{MailboxAddress, RelayUrl},
     },
     step::{
         command::{AnyCommand, Ticket},
         effect::{Channel, MailboxAudience},
     },
+    wire::announcement::Announcement,
 };
 
 /// One thing that happened to the node.
@@ -31,6 +32,13 @@ pub enum Event {
     },
     /// This machine's addresses or routes changed, so peers that were not reached may be now.
     NetworkChanged,
+    /// Somebody asks for the announcements in one of our local networks.
+    Browsed {
+        /// Where we listen in that network.
+        listener: LocalListener,
+    },
+    /// Somebody has announced a host in one of our local networks.
+    Announced(Announcement),
     /// A node is connected.
     LinkUp {
         /// The new link.

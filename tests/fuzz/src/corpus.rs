@@ -20,6 +20,7 @@ const TARGETS: &[(&str, Target)] = &[
     ("head", wire::head),
     ("mailbox_frame", wire::mailbox_frame),
     ("hint", wire::hint),
+    ("announcement", wire::announcement),
     ("post", wire::post),
     ("relayed", wire::relayed),
     ("gossip", gossip::gossip),

@@ -3,9 +3,10 @@
 use std::sync::LazyLock;
 
 use allod_crypto::{
-    Bundle, Invitation, SecretKey, Vault, VerifyKey,
+    Aad, Bundle, Domain, Invitation, Padding, SecretKey, Vault, VerifyKey,
     limits::INVITATION_SEARCHED_MAX_BYTES,
     pairing::{CounterCode, Prekey, PrekeySecrets, opening::Header as OpeningHeader},
+    seal, sha256,
 };
 use allod_protocol::{
     dispatch::kinds::Body,
@@ -28,6 +29,7 @@ use allod_protocol::{
     sharing::{ask::Ask, grant::Grant},
     step::job::Job,
     wire::{
+        announcement::{Announcement, AnnouncementKey},
         body::{CellContent, CellsPayload, KeysPayload, ServedPayload, WireBody},
         card::{Card, CardSecret, FiledCard},
         extras::WithinLimits,
@@ -257,6 +259,28 @@ pub fn hint(bytes: &[u8]) {
             "every hint ends"
         );
     }
+}
+
+/// An entry of a company's announcement: as it is, and sealed by somebody who has seen the code.
+pub fn announcement(bytes: &[u8]) {
+    let company = [5; 16];
+    let host = [192, 168, 1, 9];
+    let sealed = seal(
+        &SecretKey::from_bytes(sha256(&[b"allod/announcement/company/1", &company])),
+        Domain::PairingMessage,
+        &Aad::new(b"announcement").bytes(&host).finish(),
+        bytes,
+        Padding::None,
+        &mut TestRng::stream(0, "announcement"),
+    );
+    let announcement = Announcement {
+        host: host.into(),
+        entries: vec![bytes.to_vec(), sealed],
+    };
+
+    let now = Timestamp::from_millis(1_795_507_200_000);
+    let found = announcement.open(&AnnouncementKey::of_company(company), now);
+    assert!(found.is_none(), "a forged announcement opens");
 }
 
 /// A relayed message, a recall or its receipt: its plaintext, and a post that anybody may have put

@@ -89,6 +89,17 @@ impl Network {
         self.firewall(host, &rules);
     }
 
+    /// Keeps a host's announcements from reaching the others.
+    ///
+    /// # Panics
+    /// When the firewall takes no rule.
+    pub fn drop_mdns_of(&self, host: usize) {
+        let rules = "add table inet quiet
+            add chain inet quiet out { type filter hook output priority 0; }
+            add rule inet quiet out udp sport 5353 drop\n";
+        self.firewall(host, rules);
+    }
+
     /// Adds rules to a host's firewall.
     ///
     /// # Panics

@@ -9,6 +9,7 @@ mod domain_files;
 mod downloads;
 mod early_resume;
 mod gifts;
+mod local_network;
 mod messages;
 mod offers;
 mod pipelined;
@@ -151,6 +152,7 @@ pub const SIDE_ACTIONS: &[SideAction] = &[
     ("addressing", 8, postal_addresses::act),
     ("resuming", 2, early_resume::act),
     ("relocating", 30, relocation::act),
+    ("nearby", 12, local_network::act),
 ];
 
 /// The context in which actions run.

@@ -60,6 +60,8 @@ pub struct SimNode {
     pub inbox: VecDeque<Event>,
     /// Topics that it listens to.
     pub topics: Vec<u8>,
+    /// How often it has browsed the local network.
+    pub browse_count: u64,
     /// The places in the world's queue of its next run and its next tick.
     pub run_at: Option<(u64, u64)>,
     pub tick_at: Option<(u64, u64)>,
@@ -125,6 +127,7 @@ impl SimNode {
             clock_ahead_ms: 0,
             inbox: VecDeque::new(),
             topics: Vec::new(),
+            browse_count: 0,
             run_at: None,
             tick_at: None,
             crashes_after: None,
@@ -146,6 +149,7 @@ impl SimNode {
             rng: self.rng.clone(),
             inbox: VecDeque::new(),
             topics: Vec::new(),
+            browse_count: 0,
             run_at: None,
             tick_at: None,
             crashes_after: None,

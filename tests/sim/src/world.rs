@@ -32,6 +32,7 @@ use allod_protocol::{
         task::Task,
         tx::Tx,
     },
+    wire::announcement::Announcement,
 };
 use turn::Together;
 
@@ -170,6 +171,8 @@ pub struct World {
     pub seen: Option<Vec<(u64, NodeId, ObservedChange)>>,
     /// All hints that were gossiped: by whom.
     pub published: Vec<(NodeId, Vec<u8>)>,
+    /// All that was announced on the local network.
+    pub announcements: Vec<Announcement>,
     pub steps: u64,
     /// The two nodes that are kept apart never run at the same time either.
     pub takes_shifts: bool,
@@ -210,6 +213,7 @@ impl World {
             wiretap: None,
             seen: None,
             published: Vec::new(),
+            announcements: Vec::new(),
             steps: 0,
             takes_shifts: false,
             queue: BTreeMap::new(),

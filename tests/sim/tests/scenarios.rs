@@ -26,6 +26,7 @@ mod scenarios {
     mod grants;
     mod imports;
     mod invitations;
+    mod local_discovery;
     mod lost_customer;
     mod malicious_peers;
     mod message_threads;

@@ -365,6 +365,7 @@ impl Pair {
             Effect::Notify(_)
             | Effect::Relay(_)
             | Effect::Protect { .. }
+            | Effect::Discovery(_)
             | Effect::Publish { .. }
             | Effect::Subscribe { .. } => {}
         }

@@ -327,6 +327,7 @@ impl End {
                 Effect::Notify(_)
                 | Effect::Relay(_)
                 | Effect::Protect { .. }
+                | Effect::Discovery(_)
                 | Effect::Publish { .. }
                 | Effect::Subscribe { .. } => {}
             }

@@ -38,6 +38,7 @@ mod ids;
 mod insights;
 mod large_shard;
 mod letters;
+mod local_discovery;
 mod lost_customer;
 mod mail_accounts;
 mod mail_reading;

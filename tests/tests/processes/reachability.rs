@@ -10,10 +10,10 @@ use allod_harness::{
 };
 use serde_json::{Value, json};
 
-const CITY: &str = "contact/me/city";
+pub const CITY: &str = "contact/me/city";
 
 /// A person on a host of her own. She listens on loopback, as every new home does.
-fn person(world: &World, network: &Network, host: usize) -> Node {
+pub fn person(world: &World, network: &Network, host: usize) -> Node {
     let mut alice = world.home("alice", "person");
     alice.listen = Vec::new();
     alice.inside = network.command_prefix(host);
@@ -21,14 +21,14 @@ fn person(world: &World, network: &Network, host: usize) -> Node {
 }
 
 /// A shop that listens at port 4001 of all IPv4 addresses of its host.
-fn company(world: &World, network: &Network, host: usize) -> Node {
+pub fn company(world: &World, network: &Network, host: usize) -> Node {
     let mut shop = world.home("shop", "company");
     shop.listen = both("/ip4/0.0.0.0", 4001);
     shop.inside = network.command_prefix(host);
     shop
 }
 
-fn both(host: &str, port: u16) -> Vec<String> {
+pub fn both(host: &str, port: u16) -> Vec<String> {
     vec![
         format!("{host}/udp/{port}/quic-v1"),
         format!("{host}/tcp/{port}"),
@@ -42,13 +42,13 @@ fn announcing(addresses: &[String]) -> Vec<String> {
         .collect()
 }
 
-fn lend(alice: &Node, shop: &Node, names: &Paired) {
+pub fn lend(alice: &Node, shop: &Node, names: &Paired) {
     alice.run(&format!("set {CITY}=Paris"));
     alice.run(&format!("grant shop {CITY} --purpose care --yes"));
     shop.wait_for_value(CITY, &names.scanner, "Paris");
 }
 
-fn take_back(alice: &Node, shop: &Node, names: &Paired) {
+pub fn take_back(alice: &Node, shop: &Node, names: &Paired) {
     alice.run("revoke shop --yes");
     shop.wait_for_refusal(CITY, &names.scanner, "revoked");
 }
@@ -244,7 +244,9 @@ fn a_shops_private_address_is_dialled_only_where_she_scanned_and_by_a_revocation
     let mut alice = person(&world, &network, 0);
     let shop = company(&world, &network, 1).started();
 
-    // All her networks have the same subnet, and the shop could be reached in each.
+    // All her networks have the same subnet, and the shop could be reached in each. It is announced
+    // in none.
+    network.drop_mdns_of(1);
     let router = network.address(9);
     let joins = |alice: &mut Node, number: u8| {
         let neighbour = format!("{router} lladdr 02:00:00:00:00:0{number} dev eth0");

@@ -157,7 +157,7 @@ pub static FULL: &[Group] = &[
         about: "Addresses, routers, domains, relays and offers.",
         tests: &[
             "test(/^(buying|domain|relay|relay_backup|network_paths|reachability)::/)",
-            "test(/^(neighbours|revocation_delivery|routers|session_limits)::/)",
+            "test(/^(local_discovery|neighbours|revocation_delivery|routers|session_limits)::/)",
         ],
         run: run_tests,
     },

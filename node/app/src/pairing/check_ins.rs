@@ -27,7 +27,7 @@ use allod_protocol::{
         rules::{Flags, is_beyond_purpose},
     },
     model::{
-        address::group_by_host_and_port,
+        address::{any_may_be_local, group_by_host_and_port},
         path::{ONLY_FOR, Selector},
         refusal::Refusal,
         relay::RelayUrl,
@@ -73,6 +73,9 @@ const PREVIEWS_MAX: usize = 8;
 /// before each look. Together they allow a few round trips to a relay on a slow phone.
 const PROOF_LOOKS_MAX: usize = 20;
 const PROOF_LOOK_PAUSE: Duration = Duration::from_millis(200);
+/// How long a code's own addresses have to answer, before the local network is asked. They usually
+/// do, and then nobody else there learns of the scan.
+const PRINTED_HEAD_START: Duration = Duration::from_secs(1);
 
 pub fn routes() -> Routes {
     routes!(
@@ -149,11 +152,19 @@ async fn fetch_card(
     scanned: &Scanned,
     relays: &CardRelays,
 ) -> Reply<(ValidCard, PublishedFile)> {
-    let mut hosts = group_by_host_and_port(&scanned.addresses_for(api.platform()));
+    let addresses = scanned.addresses_for(api.platform());
+    let mut hosts = group_by_host_and_port(&addresses);
     if !hosts.is_empty() {
         // The shard that answers gets the customer.
         let first = rng().next_u32() as usize % hosts.len();
         hosts.rotate_left(first);
+    }
+
+    let mut hosts: Vec<Dial<'_>> = hosts.into_iter().map(|host| dial(api, host)).collect();
+    if let Scanned::Code(code) = scanned
+        && any_may_be_local(&addresses)
+    {
+        hosts.push(dial_nearby(api, code.identity().company));
     }
 
     let ours = api.output(ManageRelays::List).await?;
@@ -162,7 +173,7 @@ async fn fetch_card(
         environment: api.system().environment(),
         scanned,
         relays: relays.allowed.iter().map(client).collect(),
-        hosts: hosts.into_iter().map(|host| dial(api, host)).collect(),
+        hosts,
     };
 
     fetch.run().await.map_err(|refusal| match refusal {
@@ -178,14 +189,32 @@ fn dial(api: &Api, addresses: Vec<String>) -> Dial<'_> {
     Box::new(move |card| {
         let addresses = addresses.clone();
         Box::pin(async move {
-            let unknown = Refusal::CodeUnknownThere {};
-            match api.output(command::FetchCard { card, addresses }).await {
-                Ok(filed) => Ok(filed),
-                Err(failure) if failure.id == unknown.id() => Err(unknown),
-                Err(_) => Err(Refusal::CounterSilent {}),
-            }
+            let fetch = command::FetchCard { card, addresses };
+            api.output(fetch).await.map_err(source_refusal)
         })
     })
+}
+
+/// Has the engine dial a company where it announces itself on the local network, since its address
+/// may have changed after the code was printed.
+fn dial_nearby(api: &Api, company: [u8; 16]) -> Dial<'_> {
+    Box::new(move |card| {
+        Box::pin(async move {
+            api.system().environment().sleep(PRINTED_HEAD_START).await;
+            let fetch = command::FetchCardNearby { card, company };
+            api.output(fetch).await.map_err(source_refusal)
+        })
+    })
+}
+
+/// Why a host has sent no card.
+fn source_refusal(failure: Failure) -> Refusal {
+    let unknown = Refusal::CodeUnknownThere {};
+    if failure.id == unknown.id() {
+        unknown
+    } else {
+        Refusal::CounterSilent {}
+    }
 }
 
 /// The site that a card claims. A backup holds the domain's key, so that alone proves nothing.

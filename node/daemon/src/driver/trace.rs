@@ -40,6 +40,8 @@ impl fmt::Display for Event<'_> {
                 write!(f, "outbound {outbound_id}: answer of {} bytes", bytes.len())
             }
             Event::Failed { outbound_id } => write!(f, "outbound {outbound_id}: failed"),
+            Event::Browsed { .. } => f.write_str("a browse"),
+            Event::Announced(_) => f.write_str("an announcement"),
             Event::Hint { topic, .. } => write!(f, "hint in topic {topic}"),
             Event::DiskLow { is_low: is_short } => write!(f, "room: short {is_short}"),
             Event::DiskFull { is_full } => write!(f, "room: full {is_full}"),
@@ -101,6 +103,7 @@ impl fmt::Display for Effect<'_> {
             Effect::Publish { topic, .. } => write!(f, "publish in topic {topic}"),
             Effect::Subscribe { topics } => write!(f, "subscribe to {} topics", topics.len()),
             Effect::Relay(_) => f.write_str("go to a relay"),
+            Effect::Discovery(_) => f.write_str("discovery on the local network"),
             Effect::ReplaceVault => f.write_str("replace the vault"),
         }
     }

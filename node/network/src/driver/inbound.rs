@@ -8,7 +8,7 @@ use libp2p::{
     request_response::{
         self as rr, InboundRequestId, OutboundFailure, OutboundRequestId, ResponseChannel,
     },
-    swarm::{ConnectionId, SwarmEvent},
+    swarm::{ConnectionId, DialError, SwarmEvent},
 };
 use tracing::debug;
 
@@ -19,6 +19,7 @@ use crate::{
     codec::Frame,
     dialling::Established,
     exchanges::ExchangesEvent,
+    fresh_keys,
     gossip::{FLOOD_SCORE, topic_number},
     limits,
     reach::Routes,
@@ -118,13 +119,17 @@ impl SwarmLoop {
     }
 
     /// Sends the engine our listen addresses, the most widely reachable first by the current
-    /// routes.
+    /// routes. Browses are answered in their networks from now on.
     fn report_listen_addresses(&mut self) {
         self.routes = Routes::query();
-        let own = self
+        let own: Vec<_> = self
             .listening
             .iter()
-            .map(|(_, address)| without_peer_id(address));
+            .map(|(_, address)| without_peer_id(address))
+            .collect();
+        let key_hash = fresh_keys::key_hash(self.swarm.local_peer_id());
+        self.discovery.respond_for(&own, key_hash);
+
         let addresses = self.routes.sort_by_reachability(own);
         self.outbox.send(NetworkEvent::Listening { addresses });
     }
@@ -141,7 +146,8 @@ impl SwarmLoop {
 
     /// Creates the link for a peer's first connection, and announces it to the engine. While the
     /// engine is far behind, a peer that called us is disconnected instead. A dial that connects
-    /// after another of its attempt is closed.
+    /// after another of its attempt is closed, and so is one that reaches another listener than was
+    /// announced.
     fn on_established(
         &mut self,
         peer: PeerId,
@@ -149,6 +155,14 @@ impl SwarmLoop {
         origin: Option<Origin>,
         remote: &libp2p::Multiaddr,
     ) {
+        if let Some(key_hash) = self.dials.expected_listener(connection)
+            && !fresh_keys::is_alias_of(&peer, &key_hash)
+        {
+            self.swarm.close_connection(connection);
+            self.on_dial_error(connection, &DialError::Aborted, Instant::now());
+            return;
+        }
+
         let dialled = match self.dials.on_established(connection) {
             Established::Won(outbound_id) => Some(outbound_id),
             Established::Foreign => None,

@@ -154,6 +154,23 @@ async fn only_the_first_dial_of_typed_addresses_is_repeated_and_only_if_it_stall
 }
 
 #[tokio::test]
+async fn a_dial_of_an_announced_address_counts_only_if_the_announced_listener_answers() {
+    for transport in [TCP, QUIC] {
+        let shop = Node::listening(&[transport]).await;
+        let stranger = Node::listening(&[transport]).await;
+        let listener = Raw::connected(&shop.addresses[0]).await.node;
+        let announced = crate::PrivateAddresses::Announced(crate::fresh_keys::key_hash(&listener));
+
+        let mut alice = Node::listening(&[]).await;
+        let misled = alice
+            .dial_with(&stranger.addresses, announced.clone())
+            .await;
+        assert_eq!(misled, Err(DialFailure::Unreachable));
+        assert!(alice.dial_with(&shop.addresses, announced).await.is_ok());
+    }
+}
+
+#[tokio::test]
 async fn a_dead_address_before_a_live_one_is_no_obstacle() {
     let mute = std::net::UdpSocket::bind("127.0.0.1:0").unwrap();
     let dead = format!(

@@ -3,13 +3,13 @@
 //! It gives the secrets of our mailboxes, and the live key. A signature with that key shows that
 //! its signer is the running home, and not somebody who has a backup of it.
 
-use allod_crypto::{CryptoRng, SecretKey, SigningIdentity, VerifyKey};
+use allod_crypto::{CryptoRng, Role, SecretKey, SigningIdentity, VerifyKey};
 
 use super::Relationship;
 use crate::{
     peer::mailboxes,
     step::{command::Direction, secret::StoredKey},
-    wire::recall::RecallBinding,
+    wire::{announcement::AnnouncementKey, recall::RecallBinding},
 };
 
 impl Relationship {
@@ -67,5 +67,11 @@ impl Relationship {
             lender,
             restore_psk: self.restore_psk.key(),
         }
+    }
+
+    /// The key under which the person with the pairing role `writer` announces herself to the
+    /// other on a local network.
+    pub(crate) fn announcement_key(&self, writer: Role) -> AnnouncementKey {
+        AnnouncementKey::of_person(&self.restore_psk.key(), writer)
     }
 }

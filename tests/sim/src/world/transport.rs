@@ -3,8 +3,13 @@
 
 use std::collections::BTreeSet;
 
+use allod_crypto::pairing::Host;
 use allod_protocol::{
-    model::id::{Exchange, Link, Origin, OutboundId},
+    model::{
+        address::parse_multiaddr,
+        id::{Exchange, Link, Origin, OutboundId},
+        local_network::LocalListener,
+    },
     step::{effect::Channel, event::Event},
 };
 
@@ -16,6 +21,8 @@ use crate::{
 
 /// As in the network driver: a request without an answer fails after this.
 const REQUEST_TIMEOUT_US: u64 = 30_000_000;
+/// How many of the latest announcements a stranger repeats.
+const REPEATED_ANNOUNCEMENTS: usize = 4;
 
 impl World {
     pub(super) fn send(
@@ -328,6 +335,35 @@ impl World {
     /// A node gives out these addresses instead of its own, until its next start.
     pub fn announce(&mut self, id: NodeId, addresses: Vec<String>) {
         self.receive(id, Event::Listening { addresses });
+    }
+
+    /// Lets a node announce itself on a local network that all nodes share for a moment.
+    pub fn announce_nearby(&mut self, id: NodeId) {
+        let addresses = self.nodes[id.0].addresses();
+        if let Some(address) = addresses.first().and_then(|text| parse_multiaddr(text))
+            && let Host::Ip4(host) = address.host
+        {
+            let listener = LocalListener {
+                host: host.into(),
+                tcp_port: address.port,
+                quic_port: 0,
+                key_hash: [0; 16],
+            };
+            self.receive(id, Event::Browsed { listener });
+        }
+    }
+
+    /// Lets every node hear the latest announcements, however old they are.
+    pub fn repeat_announcements(&mut self) {
+        let latest = self.announcements.iter().rev().take(REPEATED_ANNOUNCEMENTS);
+        let latest: Vec<_> = latest.cloned().collect();
+        let processes: Vec<_> = self.nodes.iter().map(SimNode::process).collect();
+        for to in processes {
+            for announcement in &latest {
+                let event = Event::Announced(announcement.clone());
+                self.plan(0, Coming::Notice { to, event });
+            }
+        }
     }
 
     /// Reports a node's addresses one by one, each time with all earlier ones.

@@ -10,7 +10,7 @@ use allod_protocol::{
     sharing::reading::parse_pseudonym,
     step::{
         command::{AnyCommand, EventKind, WatchEvent},
-        effect::{Effect, Message, RelayAction},
+        effect::{DiscoveryAction, Effect, Message, RelayAction},
         event::Event,
         store::{Batch, Overlay},
     },
@@ -346,6 +346,11 @@ impl World {
                 );
             }
             Effect::Close { link } => self.break_link(link),
+            Effect::Discovery(DiscoveryAction::Announce(announcement)) => {
+                self.announcements.push(announcement);
+                self.repeat_announcements();
+            }
+            Effect::Discovery(DiscoveryAction::Browse) => self.nodes[id.0].browse_count += 1,
             Effect::Protect { .. } => {}
             Effect::Publish { topic, bytes } => self.publish(id, topic, &bytes),
             Effect::Subscribe { topics } => self.nodes[id.0].topics = topics,
@@ -472,6 +477,8 @@ fn in_words(event: &Event) -> String {
             format!("has a mailbox opened at {}", address.relay)
         }
         Event::MailboxMissing { address, .. } => format!("finds no mailbox at {}", address.relay),
+        Event::Browsed { .. } => "a browse".to_owned(),
+        Event::Announced(_) => "an announcement".to_owned(),
         Event::CardsLost => "the loss of its cards".to_owned(),
         Event::Closing => "closing".to_owned(),
     }
@@ -551,6 +558,7 @@ fn effect_in_words(effect: &Effect) -> String {
         Effect::Relay(RelayAction::DeleteOpening { mailbox, .. }) => {
             format!("deletes an opening at {}", mailbox.relay.url)
         }
+        Effect::Discovery(_) => "turns to the local network".to_owned(),
         Effect::ReplaceVault => "replaces its vault".to_owned(),
     }
 }

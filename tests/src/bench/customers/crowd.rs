@@ -320,6 +320,7 @@ impl Crowd {
             }
             Effect::Notify(_)
             | Effect::Relay(_)
+            | Effect::Discovery(_)
             | Effect::Publish { .. }
             | Effect::Subscribe { .. } => return None,
         })

@@ -1,0 +1,274 @@
+//! Tests that nodes find each other on their local network, and what a stranger hears there.
+
+use std::process::Command;
+
+use allod_harness::{
+    BackgroundCommand, Engine, Node, World, eventually, namespace::Network, pair, until,
+};
+use allod_tests::real::clock::Clock;
+use data_encoding::HEXLOWER;
+
+use crate::reachability::{CITY, both, company, lend, person, take_back};
+
+/// The question of a browse.
+const QUESTION: &[u8] = b"\0\0\0\0\0\x01\0\0\0\0\0\0\x06_allod\x04_udp\x05local\0\0\x0c\0\x01";
+
+/// How a stranger's program begins. Its arguments are its own address and [`QUESTION`].
+const JOINING: &str = r#"
+import os, socket, struct, sys
+own, question, group = socket.inet_aton(sys.argv[1]), bytes.fromhex(sys.argv[2]), ("224.0.0.251", 5353)
+mdns = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+mdns.bind(("", 5353))
+mdns.setsockopt(socket.IPPROTO_IP, socket.IP_MULTICAST_IF, own)
+mdns.setsockopt(socket.IPPROTO_IP, socket.IP_ADD_MEMBERSHIP, socket.inet_aton(group[0]) + own)
+print("joined", flush=True)
+"#;
+
+/// Prints each packet after its sender, and asks whenever the network is quiet.
+const EAVESDROPPING: &str = r#"
+mdns.settimeout(0.3)
+while True:
+    try:
+        packet, (sender, _) = mdns.recvfrom(9000)
+        print(sender, packet.hex(), flush=True)
+    except socket.timeout:
+        mdns.sendto(question, group)
+"#;
+
+/// Asks, and announces ever new services, a few thousand times a second.
+const FLOODING: &str = r#"
+import time
+def name(*labels):
+    return b"".join(bytes([len(label)]) + label for label in labels) + b"\0"
+def record(owner, kind, data):
+    return owner + struct.pack(">HHIH", kind, 1, 4500, len(data)) + data
+while True:
+    label = os.urandom(8).hex().encode()
+    entries = b"".join(b"\xc9%d=" % key + os.urandom(199) for key in range(4))
+    records = record(name(label, b"_allod", b"_udp", b"local"), 16, entries) + record(name(label, b"local"), 1, own)
+    mdns.sendto(struct.pack(">6H", 0, 0x8400, 0, 2, 0, 0) + records, group)
+    mdns.sendto(question, group)
+    time.sleep(0.0005)
+"#;
+
+/// Gives a host an address in another subnet, as a new router does.
+fn renumber(network: &Network, host: usize) {
+    let address = format!("192.168.77.{}/24", host + 20);
+    let line = format!("ip -4 addr flush dev eth0; ip addr add {address} dev eth0");
+    network.run_on(host, &line);
+}
+
+fn start_stranger(network: &Network, host: usize, script: &str) -> BackgroundCommand {
+    let prefix = network.command_prefix(host);
+    let mut command = Command::new(&prefix[0]);
+    command.args(&prefix[1..]);
+    command.args(["python3", "-c", &format!("{JOINING}{script}")]);
+    command.args([network.address(host), HEXLOWER.encode(QUESTION)]);
+
+    let mut stranger = BackgroundCommand::start(&mut command);
+    stranger.wait_for_line("joined");
+    stranger
+}
+
+/// The next packet that the eavesdropper hears from this address.
+fn next_packet(stranger: &mut BackgroundCommand, sender: &str) -> Vec<u8> {
+    let line = eventually("it sends a packet", 90, || {
+        let mut lines = std::iter::from_fn(|| stranger.try_next_line());
+        lines.find(|line| line.starts_with(&format!("{sender} ")))
+    });
+    let (_, packet) = line.trim().split_once(' ').unwrap();
+    HEXLOWER.decode(packet.as_bytes()).unwrap()
+}
+
+/// What a stranger who comes now gets from the node on a host.
+fn ask(network: &Network, stranger_host: usize, host: usize) -> Vec<u8> {
+    let mut stranger = start_stranger(network, stranger_host, EAVESDROPPING);
+    loop {
+        let packet = next_packet(&mut stranger, &network.address(host));
+        if packet != QUESTION {
+            return packet;
+        }
+    }
+}
+
+fn print_code(shop: &Node) -> String {
+    let code = shop.run(&format!("code add --ask {CITY} --purpose delivery"));
+    code["code"].as_str().unwrap().to_owned()
+}
+
+fn lend_by_code(alice: &Node, shop: &Node, code: &str) {
+    alice.run(&format!("set {CITY}=Paris"));
+    alice.run(&format!("peer accept {code} --lend --yes"));
+    let customer = eventually("the shop has a customer", 60, || {
+        shop.items("peer list").pop()
+    });
+    shop.wait_for_value(CITY, customer["id"].as_str().unwrap(), "Paris");
+}
+
+#[test]
+fn a_revocation_arrives_after_both_have_restarted_with_new_addresses() {
+    let network = Network::new(2);
+    let world = World::new(Engine::Sled);
+    let mut alice = person(&world, &network, 0).started();
+    let mut shop = company(&world, &network, 1).started();
+    let names = pair(&shop, &alice);
+    lend(&alice, &shop, &names);
+
+    alice.stop();
+    shop.stop();
+    for (host, node) in [(1, &mut shop), (0, &mut alice)] {
+        renumber(&network, host);
+        node.start();
+    }
+    take_back(&alice, &shop, &names);
+}
+
+#[test]
+fn a_printed_code_finds_its_shop_at_a_new_address() {
+    let network = Network::new(2);
+    let world = World::new(Engine::Sled);
+    let mut shop = company(&world, &network, 1).started();
+    let code = print_code(&shop);
+
+    shop.stop();
+    renumber(&network, 0);
+    renumber(&network, 1);
+    shop.start();
+    let alice = person(&world, &network, 0).started();
+    lend_by_code(&alice, &shop, &code);
+}
+
+#[test]
+fn a_customer_on_its_own_network_reaches_a_shop_whose_default_route_is_a_vpn() {
+    let network = Network::new(3);
+    network.run_on(
+        1,
+        "ip link add vpn type veth peer name far; ip link set far up; ip link set vpn up
+         ip addr add 10.8.0.2/24 dev vpn; ip route add default dev vpn",
+    );
+    // Only the addresses in the invitation and the code can lead to it.
+    network.drop_mdns_of(1);
+    let world = World::new(Engine::Sled);
+    let shop = company(&world, &network, 1).started();
+    until("it listens in both networks", 20, || {
+        let listen = shop.run("status")["listen"].to_string();
+        [network.address(1).as_str(), "10.8.0.2"]
+            .iter()
+            .all(|host| listen.matches(host).count() == 2)
+    });
+
+    let mut bob = world.home("bob", "person");
+    bob.inside = network.command_prefix(2);
+    lend_by_code(&bob.started(), &shop, &print_code(&shop));
+
+    let alice = person(&world, &network, 0).started();
+    let names = pair(&shop, &alice);
+    lend(&alice, &shop, &names);
+    take_back(&alice, &shop, &names);
+}
+
+#[test]
+fn a_customer_only_asks_and_her_question_is_everybodys() {
+    let network = Network::new(3);
+    let world = World::new(Engine::Sled);
+    let mut alice = person(&world, &network, 0);
+    alice.listen = both("/ip4/0.0.0.0", 4001);
+    let mut stranger = start_stranger(&network, 2, EAVESDROPPING);
+    alice.start();
+    let mut shop = company(&world, &network, 1).started();
+    pair(&shop, &alice);
+    shop.stop();
+
+    alice.kill_and_restart();
+    for _ in 0..6 {
+        assert_eq!(next_packet(&mut stranger, &network.address(0)), QUESTION);
+    }
+}
+
+#[test]
+fn a_person_is_found_by_her_friend_and_nothing_links_her_two_days() {
+    let network = Network::new(4);
+    let world = World::new(Engine::Sled);
+    let mut bob = world.home("bob", "person");
+    bob.inside = network.command_prefix(1);
+    bob.start();
+    let [mut alice, carol] = [("alice", 0), ("carol", 2)].map(|(name, host)| {
+        let mut node = world.home(name, "person");
+        node.listen = both("/ip4/0.0.0.0", 4001);
+        node.inside = network.command_prefix(host);
+        node.started()
+    });
+    let names = pair(&alice, &bob);
+    pair(&alice, &carol);
+
+    // Only her announcement tells Bob of her new port.
+    alice.stop();
+    let (clock, environment) = Clock::beside(&alice.home);
+    alice.environment = environment;
+    alice.listen = both("/ip4/0.0.0.0", 5001);
+    bob.kill_and_restart();
+    alice.start();
+    until("he has found her", 90, || {
+        bob.run(&format!("peer show {}", names.inviter))["online"] == true
+    });
+
+    // She does not restart, like a laptop that has slept.
+    let of_carol = ask(&network, 3, 2);
+    let first_day = ask(&network, 3, 0);
+    clock.set("+1d");
+    let second_day = ask(&network, 3, 0);
+
+    // She has two friends, and Carol has one.
+    assert_eq!([first_day.len(), second_day.len()], [of_carol.len(); 2]);
+    let in_service_record = [0, 0, 0, 0, 0, 9];
+    assert!(second_day.windows(6).any(|part| part == in_service_record));
+
+    // Chance makes single bytes agree, and the last byte of her address does.
+    let is_only_hers = |at: usize| first_day[at] == second_day[at] && first_day[at] != of_carol[at];
+    let marks: Vec<bool> = (0..first_day.len()).map(is_only_hers).collect();
+    assert!(
+        !marks.windows(6).any(|run| run == [true; 6]),
+        "{first_day:?} {second_day:?}"
+    );
+}
+
+#[test]
+fn a_revocation_finds_its_shop_during_a_flood() {
+    let network = Network::new(3);
+    let world = World::new(Engine::Sled);
+    let alice = person(&world, &network, 0).started();
+    let mut shop = company(&world, &network, 1).started();
+    let names = pair(&shop, &alice);
+    lend(&alice, &shop, &names);
+
+    shop.stop();
+    let mut flooder = start_stranger(&network, 2, FLOODING);
+    shop.listen = both("/ip4/0.0.0.0", 5001);
+    shop.start();
+    take_back(&alice, &shop, &names);
+    assert!(flooder.is_alive());
+}
+
+#[test]
+fn a_revocation_finds_its_shop_in_a_network_without_ipv4() {
+    let network = Network::new(2);
+    let readdress = |host: usize, number: u8| {
+        let address = format!("fd00::{number}/64");
+        let line =
+            format!("ip addr flush dev eth0 scope global; ip addr add {address} dev eth0 nodad");
+        network.run_on(host, &line);
+    };
+    readdress(0, 10);
+    readdress(1, 11);
+    let world = World::new(Engine::Sled);
+    let alice = person(&world, &network, 0).started();
+    let mut shop = company(&world, &network, 1);
+    shop.listen = both("/ip6/::", 4001);
+    shop.start();
+    let names = pair(&shop, &alice);
+    lend(&alice, &shop, &names);
+
+    // It keeps running.
+    readdress(1, 12);
+    take_back(&alice, &shop, &names);
+}
