@@ -20,7 +20,7 @@ use allod_core::{
 };
 use axum::{
     body::{Body, Bytes},
-    http::{HeaderValue, Method, Request, Response, StatusCode, header},
+    http::{HeaderName, HeaderValue, Method, Request, Response, StatusCode, header},
 };
 use futures::StreamExt;
 use hyper::{
@@ -53,6 +53,19 @@ use crate::{
 const ACCEPT_PAUSE: Duration = Duration::from_millis(10);
 /// The longest that one request may take in all: its body, its wait, and the taking of its answer.
 const REQUEST_DEADLINE: Duration = Duration::from_secs(2 * CLIENT_DEADLINE.as_secs() + WAIT_MAX_S);
+/// A browser reads these only in the answer to a preflight. In every answer they would cost an idle
+/// node half a megabyte a day.
+const PREFLIGHT_HEADERS: [(HeaderName, &str); 3] = [
+    (
+        header::ACCESS_CONTROL_ALLOW_METHODS,
+        "GET, PUT, POST, DELETE",
+    ),
+    (
+        header::ACCESS_CONTROL_ALLOW_HEADERS,
+        "authorization, content-type, allod-pass",
+    ),
+    (header::ACCESS_CONTROL_MAX_AGE, "86400"),
+];
 
 /// What all requests share.
 pub(crate) struct Server {
@@ -65,6 +78,7 @@ pub(crate) struct Server {
     requests: Seats,
     waiting_reads: Pool,
     watched_mailboxes: Pool,
+    tracked_mailboxes: Pool,
     bodies: Pool,
     backup_bodies: Pool,
     read_slots: ReadSlots,
@@ -118,6 +132,7 @@ impl Server {
         about: RelayInfo,
         watchers: Watchers,
         watched_mailboxes: Pool,
+        tracked_mailboxes: Pool,
         connections: Limit,
     ) -> Self {
         // However few connections the system allows, waiting reads leave a third of them to other
@@ -131,6 +146,7 @@ impl Server {
             connections: Seats::new(connections),
             waiting_reads: Pool::new(waiting),
             watched_mailboxes,
+            tracked_mailboxes,
             context,
             about,
             watchers,
@@ -143,12 +159,13 @@ impl Server {
     }
 
     /// The pools of capacity that all callers share, for the metrics.
-    fn pools(&self) -> [&Pool; 6] {
+    fn pools(&self) -> [&Pool; 7] {
         [
             &self.connections.pool,
             &self.requests.pool,
             &self.waiting_reads,
             &self.watched_mailboxes,
+            &self.tracked_mailboxes,
             &self.bodies,
             &self.backup_bodies,
         ]
@@ -258,10 +275,15 @@ impl Server {
         };
         let from = ClientAddress::from(caller);
 
+        let is_preflight = request.method() == Method::OPTIONS;
         match self.route_with_seat(request, from).await {
             Ok(body) => {
                 self.counters.count_served();
-                build_response(200, body)
+                let mut response = build_response(200, body);
+                if is_preflight {
+                    add_headers(&mut response, PREFLIGHT_HEADERS);
+                }
+                response
             }
             Err(refusal) => {
                 self.counters.count_refused(&refusal);
@@ -360,25 +382,23 @@ fn build_response(status: u16, body: MeteredBody) -> Response<Body> {
         (header::CACHE_CONTROL, "no-store"),
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
         (header::ACCESS_CONTROL_ALLOW_ORIGIN, "*"),
-        (
-            header::ACCESS_CONTROL_ALLOW_METHODS,
-            "GET, PUT, POST, DELETE",
-        ),
-        (
-            header::ACCESS_CONTROL_ALLOW_HEADERS,
-            "authorization, content-type, allod-pass",
-        ),
-        (header::ACCESS_CONTROL_MAX_AGE, "86400"),
     ];
 
     let mut response = Response::new(Body::from(Bytes::from_owner(body)));
     *response.status_mut() = StatusCode::from_u16(status).unwrap_or_default();
+    add_headers(&mut response, headers);
+    response
+}
+
+fn add_headers(
+    response: &mut Response<Body>,
+    headers: impl IntoIterator<Item = (HeaderName, &'static str)>,
+) {
     for (name, value) in headers {
         response
             .headers_mut()
             .insert(name, HeaderValue::from_static(value));
     }
-    response
 }
 
 /// The empty response to `/health` or `/ready`, which closes the connection.

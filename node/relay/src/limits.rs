@@ -84,7 +84,7 @@ listed! {
     FRAME_BYTES_A_DAY: "frame_bytes_a_day" = 192 << 20;
     /// The short frames of one address to one mailbox, in one minute and in one UTC day. Each costs
     /// the mailbox's owner an answer, and only the relay can tell callers apart. A link that is
-    /// idle all day needs about 4,000.
+    /// pinged all day needs about 4,000.
     SHORT_FRAMES_A_MINUTE: "short_frames_a_minute" = 120;
     SHORT_FRAMES_A_DAY: "short_frames_a_day" = 8_000;
     /// The pairing requests among the frames of one address to one mailbox in one UTC day. A
@@ -169,6 +169,9 @@ listed! {
     /// The mailboxes that readers and waiting reads watch, at about 200 bytes each. A company with
     /// an allowance has room of its own.
     WATCHED_MAILBOXES: "watched_mailboxes" = 262_144;
+    /// The mailboxes whose presence readers track, at about 200 bytes each. A node that finds no
+    /// room pings and dials its peers instead.
+    TRACKED_MAILBOXES: "tracked_mailboxes" = 262_144;
     /// The large bodies that are on their way in or out.
     BODY_BYTES: "body_bytes" = 64 << 20;
     /// One backup. Backups count against none of the limits above but the requests, so they crowd
@@ -242,7 +245,10 @@ pub const ITEMS_A_TURN: usize = 32;
 pub const TURN_BYTES: usize = 128 << 10;
 /// A reader counts as this many mailboxes beside its own, for the memory that it takes itself.
 pub const READER_WEIGHT_MAILBOXES: usize = 4;
-/// A reader that is silent for this long is forgotten. A running node reads every 25 s.
+/// A reader that is silent for this long counts as absent. A running node reads every 25 s, and
+/// gives up a dead connection after 40 s.
+pub const ABSENT_AFTER: Duration = Duration::from_secs(45);
+/// A reader that is silent for this long is forgotten.
 pub const READER_LIFE: Duration = Duration::from_secs(120);
 /// A reader's mailboxes count as read for this many days ahead, so that they need no daily write.
 pub const READER_RENEWAL_DAYS: i64 = 30;

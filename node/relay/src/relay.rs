@@ -81,6 +81,7 @@ impl Relay {
         };
         let watchers = ledger.watchers.clone();
         let watched_mailboxes = ledger.readers.common_room.clone();
+        let tracked_mailboxes = ledger.readers.tracking_room();
         let about = describe_relay(&config, gossip.as_ref(), &push_signer);
 
         let (store, thread) =
@@ -101,6 +102,7 @@ impl Relay {
             about,
             watchers,
             watched_mailboxes,
+            tracked_mailboxes,
             connection_limit(),
         ));
         if let Some(listener) = metrics_listener {

@@ -20,6 +20,7 @@ mod mailboxes;
 mod openings;
 mod origins;
 mod passes;
+mod presence;
 mod pushes;
 mod quote_requests;
 mod reader_table;

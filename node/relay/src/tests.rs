@@ -9,6 +9,7 @@ mod linked_markets;
 mod mailboxes;
 mod passes;
 pub(crate) mod posts;
+mod presence;
 mod pushes;
 mod readers;
 mod restores;

@@ -85,6 +85,17 @@ impl RelayError {
         }
     }
 
+    /// Whether the relay has said that it has no such mailbox, card or route.
+    pub(super) fn is_not_found(&self) -> bool {
+        matches!(
+            self,
+            Self::Refused {
+                code: ProblemCode::NotFound,
+                ..
+            }
+        )
+    }
+
     /// The failure that a person reads. It repeats none of the relay's own text.
     #[must_use]
     pub fn to_failure(&self, relay: &RelayUrl) -> Failure {
@@ -118,6 +129,10 @@ pub struct Reader {
     pub after: Option<String>,
     /// The mailboxes that are no longer to be read.
     pub forget: Vec<MailboxName>,
+    /// The peers' mailboxes whose presence is to be reported from now on.
+    pub track: Vec<MailboxName>,
+    /// Those whose presence is no longer to be reported.
+    pub untrack: Vec<MailboxName>,
 }
 
 /// A client for one relay. Its clones share their connections.
@@ -459,20 +474,7 @@ impl RelayClient {
         mailboxes: &[(MailboxSecret, Option<String>)],
         wait: Duration,
     ) -> Result<ReadResponse, RelayError> {
-        let reader = reader.map(|reader| ReaderRequest {
-            secret: encode_secret(&reader.secret),
-            forget: Vec::from_iter(reader.forget.iter().map(|name| HEXLOWER.encode(&name.0))),
-            after: reader.after,
-        });
-        let to_request = |(secret, after): &(MailboxSecret, Option<String>)| ReadMailbox {
-            secret: encode_secret(secret),
-            after: after.clone(),
-        };
-        let read = ReadRequest {
-            mailboxes: mailboxes.iter().map(to_request).collect(),
-            wait_s: wait.as_secs().min(WAIT_MAX_S),
-            reader,
-        };
+        let read = read_request(reader.as_ref(), mailboxes, wait);
         let body = serde_json::to_vec(&read).map_err(|_| RelayError::NotAllowed)?;
         self.call(Method::POST, "read".to_owned(), None, body, read.wait_s)
             .await
@@ -666,6 +668,30 @@ impl RelayClient {
     }
 }
 
+/// The body of a read.
+pub(super) fn read_request(
+    reader: Option<&Reader>,
+    mailboxes: &[(MailboxSecret, Option<String>)],
+    wait: Duration,
+) -> ReadRequest {
+    let reader = reader.map(|reader| ReaderRequest {
+        secret: encode_secret(&reader.secret),
+        forget: encode_names(&reader.forget),
+        track: encode_names(&reader.track),
+        untrack: encode_names(&reader.untrack),
+        after: reader.after.clone(),
+    });
+    let to_request = |(secret, after): &(MailboxSecret, Option<String>)| ReadMailbox {
+        secret: encode_secret(secret),
+        after: after.clone(),
+    };
+    ReadRequest {
+        mailboxes: mailboxes.iter().map(to_request).collect(),
+        wait_s: wait.as_secs().min(WAIT_MAX_S),
+        reader,
+    }
+}
+
 /// How long a slow line takes for this many bytes.
 pub(super) fn transfer_time(bytes: usize) -> Duration {
     Duration::from_millis(bytes as u64 / BYTES_PER_MILLISECOND)
@@ -716,6 +742,10 @@ impl Item {
 
 fn encode_secret(secret: &MailboxSecret) -> String {
     HEXLOWER.encode(secret.expose())
+}
+
+fn encode_names(names: &[MailboxName]) -> Vec<String> {
+    names.iter().map(|name| HEXLOWER.encode(&name.0)).collect()
 }
 
 fn backup_path(secret: &MailboxSecret) -> String {

@@ -22,6 +22,7 @@ mod reservations;
 mod task;
 #[cfg(test)]
 mod tests;
+mod tracking;
 
 pub use self::{
     limits::{PENDING_EVENTS_MAX, SHUTDOWN_TIMEOUT},

@@ -8,6 +8,8 @@ use serde::{Deserialize, Serialize};
 
 /// The most mailboxes that one call names, opens or forgets.
 pub const MAILBOXES_PER_CALL_MAX: usize = 1_000;
+/// The most mailboxes that one read tracks, that it untracks, and that its answer reports.
+pub const TRACKED_PER_CALL_MAX: usize = 256;
 /// The longest wait of a read, in seconds. Proxies commonly give up after 30.
 pub const WAIT_MAX_S: u64 = 25;
 /// The most items on one page of a board.
@@ -157,8 +159,8 @@ pub struct Posted {
     pub id: String,
 }
 
-/// The body of `POST /v1/read`. It is answered when a mailbox has items or is missing, or after
-/// `wait_s`.
+/// The body of `POST /v1/read`. It is answered when a mailbox has items or is missing, when there
+/// is a report of presence, or after `wait_s`.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct ReadRequest {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -180,6 +182,12 @@ pub struct ReaderRequest {
     /// The names of mailboxes that are no longer to be read.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub forget: Vec<String>,
+    /// The names of others' mailboxes whose [`Presence`] is to be reported from now on.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub track: Vec<String>,
+    /// The names of those that are no longer to be reported.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub untrack: Vec<String>,
 }
 
 /// What became of a read's reader.
@@ -190,6 +198,29 @@ pub struct ReaderState {
     pub remembered: bool,
     /// The cursor was unknown, so the mailboxes of earlier reads have to be named again.
     pub restarted: bool,
+    /// The tracked mailboxes that are new to the reader, or whose readers have changed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub tracked: Vec<PresenceReport>,
+}
+
+/// The presence at a tracked mailbox. It may be the same as before, as after its owner's restart.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PresenceReport {
+    pub mailbox: String,
+    pub presence: Presence,
+}
+
+/// Whether a node reads a mailbox.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Presence {
+    /// A reader has it, and the relay reports when that ends.
+    Present,
+    /// Nobody would read a frame, and the relay reports when that ends.
+    Absent,
+    /// The relay can't tell, or has used a word of a later version.
+    #[serde(other)]
+    Unknown,
 }
 
 /// One mailbox to read.

@@ -7,7 +7,8 @@ use std::{
 };
 
 use allod_core::relay::json::{
-    MAILBOXES_PER_CALL_MAX, ReadRequest, ReadResponse, ReaderRequest, WAIT_MAX_S,
+    MAILBOXES_PER_CALL_MAX, ReadRequest, ReadResponse, ReaderRequest, TRACKED_PER_CALL_MAX,
+    WAIT_MAX_S,
 };
 use allod_protocol::model::relay::MailboxName;
 use tokio::time::{Instant, timeout_at};
@@ -38,10 +39,13 @@ struct Answer {
 
 impl Answer {
     fn new(mail: &ReadResponse, bodies: &Pool, to: ClientAddress) -> RequestResult<Self> {
-        let is_restarted = mail.reader.as_ref().is_some_and(|reader| reader.restarted);
+        let has_reader_news = mail
+            .reader
+            .as_ref()
+            .is_some_and(|reader| reader.restarted || !reader.tracked.is_empty());
         Ok(Self {
             body: MeteredBody::json(mail, bodies, to)?,
-            has_news: is_restarted || !mail.mailboxes.is_empty() || !mail.missing.is_empty(),
+            has_news: has_reader_news || !mail.mailboxes.is_empty() || !mail.missing.is_empty(),
         })
     }
 }
@@ -186,16 +190,20 @@ fn parse_mailboxes(read: &ReadRequest) -> RequestResult<NamedMailboxes> {
 }
 
 fn parse_reader(reader: &ReaderRequest) -> RequestResult<ReaderOrder> {
-    if reader.forget.len() > MAILBOXES_PER_CALL_MAX {
-        return Err(Refusal::TooLarge);
-    }
-
-    let forget = reader.forget.iter().map(|name| parse_mailbox_name(name));
     Ok(ReaderOrder {
         name: parse_secret(&reader.secret)?,
         after: reader.after.as_deref().map(cut_cursor),
-        forget: forget.collect::<Result<_, _>>()?,
+        forget: parse_names(&reader.forget, MAILBOXES_PER_CALL_MAX)?,
+        track: parse_names(&reader.track, TRACKED_PER_CALL_MAX)?,
+        untrack: parse_names(&reader.untrack, TRACKED_PER_CALL_MAX)?,
     })
+}
+
+fn parse_names(names: &[String], max: usize) -> RequestResult<Vec<MailboxName>> {
+    if names.len() > max {
+        return Err(Refusal::TooLarge);
+    }
+    names.iter().map(|name| parse_mailbox_name(name)).collect()
 }
 
 fn cut_cursor(cursor: &str) -> String {

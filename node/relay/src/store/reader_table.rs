@@ -6,10 +6,14 @@ use allod_protocol::model::{relay::MailboxName, time::Timestamp};
 
 use super::{
     mailbox_read::{MailboxRead, Position, Precedence, Progress},
+    presence::{Tracker, Trackers},
     watchers::{MailboxQueue, Watch},
 };
 use crate::{
-    limits::{Allowance, ITEMS_AN_ANSWER, READER_LIFE, READER_WEIGHT_MAILBOXES, WATCHED_MAILBOXES},
+    limits::{
+        ABSENT_AFTER, Allowance, ITEMS_AN_ANSWER, READER_LIFE, READER_WEIGHT_MAILBOXES,
+        WATCHED_MAILBOXES,
+    },
     quota::{ClientAddress, Pool, Share},
 };
 
@@ -20,6 +24,7 @@ pub(crate) struct Readers {
     pub(crate) common_room: Pool,
     /// The room of each company that has one, by its key and its allowance.
     own_rooms: HashMap<([u8; 32], Allowance), Pool>,
+    pub(super) trackers: Trackers,
     /// How many restores the operator had declared when the readers were last checked.
     pub(super) restores: u64,
 }
@@ -30,6 +35,7 @@ pub(super) struct Reader {
     pub(super) caller: ClientAddress,
     pub(super) room: Share,
     pub(super) watch: Watch,
+    pub(super) tracker: Tracker,
     /// How far the caller has confirmed each mailbox that it has got anything from.
     pub(super) positions: HashMap<MailboxName, Position>,
     /// The mailboxes that had more than an answer took, in the order of their turns.
@@ -51,12 +57,18 @@ impl Default for Readers {
             by_name: HashMap::new(),
             common_room: Pool::new(WATCHED_MAILBOXES),
             own_rooms: HashMap::new(),
+            trackers: Trackers::default(),
             restores: 0,
         }
     }
 }
 
 impl Readers {
+    /// The room for the mailboxes that readers track.
+    pub(crate) fn tracking_room(&self) -> Pool {
+        self.trackers.room()
+    }
+
     /// Takes room for this many mailboxes, if the caller has that much left.
     pub(super) fn reserve(&mut self, caller: ClientAddress, mailboxes: usize) -> Option<Share> {
         let Some(company) = caller.company() else {
@@ -78,13 +90,20 @@ impl Readers {
             let mailboxes = reader.weight();
             reader.room.shrink_to(0);
             reader.room = self.reserve(caller, mailboxes)?;
+            self.trackers.transfer(&mut reader.tracker, caller)?;
             reader.caller = caller;
         }
         Some(reader)
     }
 
-    /// Forgets the readers that have been silent for too long.
+    /// Counts the silent readers as absent, and forgets those that have been silent for too long.
     pub(super) fn remove_expired(&mut self, now: Timestamp) {
+        self.trackers.remove_expired(now);
+        for reader in self.by_name.values() {
+            if now.since(reader.read_at) >= ABSENT_AFTER {
+                reader.set_present(false);
+            }
+        }
         self.by_name
             .retain(|_, reader| now.since(reader.read_at) < READER_LIFE);
     }
@@ -112,8 +131,21 @@ impl Reader {
         READER_WEIGHT_MAILBOXES + self.watch.names().len()
     }
 
+    /// Sets whether it has read lately. A change is reported to all who track its mailboxes.
+    pub(super) fn set_present(&self, is_present: bool) {
+        if self.watch.set_present(is_present) {
+            for name in self.watch.names() {
+                self.tracker.announce(*name);
+            }
+        }
+    }
+
     pub(super) fn forget(&mut self, names: &[MailboxName]) {
         for name in names {
+            // A name proves nothing, so a stranger's mailbox must not be announced.
+            if self.watch.names().contains(name) {
+                self.tracker.announce(*name);
+            }
             self.watch.remove(*name);
             self.positions.remove(name);
         }
@@ -183,5 +215,11 @@ impl Reader {
         if !self.unconfirmed.is_empty() {
             self.last_answer += 1;
         }
+    }
+}
+
+impl Drop for Reader {
+    fn drop(&mut self) {
+        self.set_present(false);
     }
 }

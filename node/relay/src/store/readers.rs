@@ -10,7 +10,7 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use allod_core::relay::json::{ReadResponse, ReaderState};
+use allod_core::relay::json::{PresenceReport, ReadResponse, ReaderState};
 use allod_platform::rng;
 use allod_protocol::model::relay::MailboxName;
 use rand_core::Rng as _;
@@ -21,7 +21,7 @@ use super::{
     watchers::MailboxQueue,
 };
 use crate::{
-    limits::{READER_RENEWAL_DAYS, READER_WEIGHT_MAILBOXES},
+    limits::{FRAME_LIFE, READER_RENEWAL_DAYS, READER_WEIGHT_MAILBOXES},
     quota::ClientAddress,
     refusal::RequestResult,
 };
@@ -32,6 +32,8 @@ pub(crate) struct ReaderOrder {
     pub(crate) name: MailboxName,
     pub(crate) after: Option<String>,
     pub(crate) forget: Vec<MailboxName>,
+    pub(crate) track: Vec<MailboxName>,
+    pub(crate) untrack: Vec<MailboxName>,
 }
 
 impl Ledger {
@@ -47,6 +49,7 @@ impl Ledger {
         self.drop_readers_if_restored()?;
         let known = self.readers.take(order.name, by);
         let Some(mut reader) = known.or_else(|| self.new_reader(by)) else {
+            self.record_polls(mailboxes);
             return Ok((self.read_mailboxes(mailboxes, by)?, None));
         };
 
@@ -54,7 +57,11 @@ impl Ledger {
         let woken = reader.watch.replace_waiter();
         let after = order.after.as_deref();
         let restarted = after.is_some_and(|cursor| !reader.has_issued(cursor));
-        self.settle_last_answer(&mut reader, after);
+        let has_arrived = after == Some(reader.cursor().as_str());
+        self.settle_last_answer(&mut reader, has_arrived);
+        reader.set_present(true);
+        reader.tracker.set_waiter(&woken);
+        self.update_tracker(&mut reader, order, has_arrived);
         // A cancelled read can arrive late, and must not drop a mailbox that was named again since.
         if after.is_some_and(|cursor| reader.follows_last_naming(cursor)) {
             reader.forget(&order.forget);
@@ -66,15 +73,20 @@ impl Ledger {
             reader.last_naming = reader.last_answer;
         }
         let remembered = self.remember(&mut reader, &named);
+        if !remembered {
+            self.record_polls(mailboxes);
+        }
         self.renew_mailboxes(&mut reader);
 
         // After a fault the reader is gone, so its caller names all mailboxes again and misses
         // nothing.
         let mut mail = self.read_for(&mut reader, named)?;
+        let tracked = self.take_reports(&mut reader);
         mail.reader = Some(ReaderState {
             next: reader.cursor(),
             remembered,
             restarted,
+            tracked,
         });
         self.readers.by_name.insert(order.name, reader);
         Ok((mail, Some(woken)))
@@ -96,10 +108,12 @@ impl Ledger {
         };
 
         let mut mail = self.read_for(&mut reader, Vec::new())?;
+        let tracked = self.take_reports(&mut reader);
         mail.reader = Some(ReaderState {
             next: reader.cursor(),
             remembered: true,
             restarted: false,
+            tracked,
         });
         self.readers.by_name.insert(name, reader);
         Ok(Some(mail))
@@ -121,6 +135,7 @@ impl Ledger {
             id: rng().next_u64(),
             caller,
             watch: self.watchers.watch([]),
+            tracker: self.readers.trackers.new_tracker(caller)?,
             positions: HashMap::new(),
             backlog: MailboxQueue::default(),
             last_answer: 0,
@@ -131,10 +146,10 @@ impl Ledger {
         })
     }
 
-    /// Moves on past the last answer if `after` is its cursor. Otherwise that answer was lost, and
-    /// its mailboxes are read again.
-    fn settle_last_answer(&mut self, reader: &mut Reader, after: Option<&str>) {
-        let has_arrived = after == Some(reader.cursor().as_str());
+    /// Moves on past the last answer if the read has brought its cursor. Otherwise that answer was
+    /// lost, and its mailboxes are read again.
+    fn settle_last_answer(&mut self, reader: &mut Reader, has_arrived: bool) {
+        reader.tracker.settle_last_answer(has_arrived);
         for (name, position) in std::mem::take(&mut reader.unconfirmed) {
             if has_arrived {
                 reader.set_position(name, position);
@@ -142,6 +157,43 @@ impl Ledger {
             } else {
                 reader.watch.mark_changed(name);
             }
+        }
+    }
+
+    /// Changes which mailboxes a reader tracks. `is_latest` says that the read has brought the last
+    /// answer's cursor. Any other may be late, and must not drop what was tracked again since.
+    fn update_tracker(&self, reader: &mut Reader, order: &ReaderOrder, is_latest: bool) {
+        if is_latest {
+            reader.tracker.untrack(&order.untrack);
+        }
+        let trackers = &self.readers.trackers;
+        trackers.track(&mut reader.tracker, &order.track, reader.caller);
+
+        // A `Close` may have expired unread, so the caller has to check its links.
+        let has_unread = reader.watch.has_changed() || !reader.backlog.is_empty();
+        if has_unread && self.now().since(reader.read_at) >= FRAME_LIFE {
+            reader.tracker.report_all();
+        }
+    }
+
+    /// Takes the reports of presence for one answer.
+    fn take_reports(&self, reader: &mut Reader) -> Vec<PresenceReport> {
+        let trackers = &self.readers.trackers;
+        let reports = trackers.take_reports(&mut reader.tracker, &self.watchers);
+        if !reports.is_empty() {
+            reader.last_answer += 1;
+        }
+        if reader.tracker.has_reports() {
+            reader.watch.woken().notify_one();
+        }
+        reports
+    }
+
+    /// Notes that a reader has read mailboxes that it has no room to remember.
+    fn record_polls(&mut self, mailboxes: &[(MailboxName, String)]) {
+        let now = self.now();
+        for (name, _) in mailboxes {
+            self.readers.trackers.record_poll(*name, now);
         }
     }
 
@@ -157,6 +209,7 @@ impl Ledger {
         reader.room.merge(room);
         for read in named {
             reader.watch.add(read.name);
+            reader.tracker.announce(read.name);
             reader.set_position(read.name, read.position);
         }
         true

@@ -428,6 +428,8 @@ fn read_on(
         name: MailboxName([0xaa; 16]),
         after,
         forget: Vec::new(),
+        track: Vec::new(),
+        untrack: Vec::new(),
     };
     let mailboxes = Vec::from_iter(mailboxes.iter().map(|name| (*name, String::new())));
     let (mail, _) = ledger.begin_read(&order, &mailboxes, ONE).unwrap();

@@ -31,6 +31,8 @@ struct Signal {
     changed: MailboxQueue,
     /// That of the company whose reader this is.
     allowance: Option<Allowance>,
+    /// Whether this is a reader that has read lately.
+    is_present: bool,
 }
 
 /// Mailboxes in the order of their arrival, each once.
@@ -107,6 +109,17 @@ impl Watchers {
         signals.find_map(|signal| locked(signal).allowance)
     }
 
+    pub(super) fn is_watched(&self, name: MailboxName) -> bool {
+        locked(&self.0).contains_key(&name)
+    }
+
+    /// Whether a reader that has read lately has this mailbox.
+    pub(super) fn has_present_reader(&self, name: MailboxName) -> bool {
+        let by_mailbox = locked(&self.0);
+        let mut signals = by_mailbox.get(&name).into_iter().flatten();
+        signals.any(|signal| locked(signal).is_present)
+    }
+
     fn remove(&self, name: MailboxName, signal: &Arc<Mutex<Signal>>) {
         let mut by_mailbox = locked(&self.0);
         if let Some(signals) = by_mailbox.get_mut(&name) {
@@ -139,7 +152,22 @@ impl Watch {
     /// can't make these grow.
     pub(super) fn trim(&self, queue: &mut MailboxQueue) {
         queue.trim_to(&self.names);
+        self.trim_changed();
+    }
+
+    /// Like [`Watch::trim`], for its own queue alone.
+    pub(super) fn trim_changed(&self) {
         locked(&self.signal).changed.trim_to(&self.names);
+    }
+
+    /// Sets whether its reader has read lately, and returns whether that is a change.
+    pub(super) fn set_present(&self, is_present: bool) -> bool {
+        std::mem::replace(&mut locked(&self.signal).is_present, is_present) != is_present
+    }
+
+    /// Sets what is notified when one of its mailboxes changes.
+    pub(super) fn set_waiter(&self, woken: Arc<Notify>) {
+        locked(&self.signal).woken = woken;
     }
 
     pub(super) fn set_allowance(&self, allowance: Option<Allowance>) {

@@ -588,6 +588,7 @@ async fn the_port_answers_browsers_and_refuses_what_is_too_large_unread() {
     );
     let huge = relay.raw(huge.as_bytes()).await;
     assert!(huge.starts_with("HTTP/1.1 413") && huge.contains("access-control-allow-origin: *"));
+    assert!(!huge.contains("allow-headers"), "only a preflight needs it");
 
     let chunks = format!(
         "transfer-encoding: chunked\r\n\r\n2000\r\n{}\r\n0\r\n\r\n",

@@ -25,7 +25,7 @@ impl Shop {
     }
 
     /// Sends a read, and drops the cursor of its answer as if that were lost.
-    async fn send(&self, relay: &Stall, mut read: Value) -> ReadResponse {
+    pub(super) async fn send(&self, relay: &Stall, mut read: Value) -> ReadResponse {
         read["reader"]["secret"] = json!(HEXLOWER.encode(self.secret.expose()));
         read["reader"]["after"] = json!(self.after);
         let body = read.to_string();
@@ -33,7 +33,7 @@ impl Shop {
         serde_json::from_value(answer.await.unwrap()).unwrap()
     }
 
-    async fn read(&mut self, relay: &Stall, read: Value) -> ReadResponse {
+    pub(super) async fn read(&mut self, relay: &Stall, read: Value) -> ReadResponse {
         let mail = self.send(relay, read).await;
         self.after = mail.reader.as_ref().map(|reader| reader.next.clone());
         mail
@@ -44,7 +44,7 @@ impl Shop {
         self.read(relay, json!({ "mailboxes": mailboxes })).await
     }
 
-    async fn next(&mut self, relay: &Stall) -> ReadResponse {
+    pub(super) async fn next(&mut self, relay: &Stall) -> ReadResponse {
         self.read(relay, json!({})).await
     }
 
@@ -70,7 +70,7 @@ fn is_restarted(mail: &ReadResponse) -> bool {
 }
 
 /// A relay, and a shop that has opened these mailboxes and watches them.
-async fn watched(mailboxes: Range<usize>) -> (Stall, Shop) {
+pub(super) async fn watched(mailboxes: Range<usize>) -> (Stall, Shop) {
     let relay = Arc::<World>::default().relay("one").await;
     let mut shop = Shop::new(1);
     shop.open(&relay, mailboxes.clone()).await.unwrap();

@@ -16,10 +16,7 @@ use super::{
     limits::{DIAL_TIMEOUT, HEAD_START, RETRY_DELAYS},
     messages::{MailboxPair, Output},
 };
-use crate::{
-    relay::{client::RelayError, json::ProblemCode},
-    system::Instant,
-};
+use crate::{relay::client::RelayError, system::Instant};
 
 /// One try to reach the peer through one of its mailboxes, by posting an `Open` frame there.
 struct Attempt {
@@ -77,15 +74,8 @@ impl Attempt {
     /// exist yet and retries remain, it schedules the next post and returns `true`. Returns `false`
     /// if the attempt is to be given up.
     fn schedule_retry(&mut self, error: &RelayError, now: Instant) -> bool {
-        let is_missing = matches!(
-            error,
-            RelayError::Refused {
-                code: ProblemCode::NotFound,
-                ..
-            }
-        );
         self.post_at = match RETRY_DELAYS.get(self.retries) {
-            Some(wait) if is_missing => Some(now + *wait),
+            Some(wait) if error.is_not_found() => Some(now + *wait),
             _ => None,
         };
         self.retries += 1;
@@ -195,13 +185,13 @@ impl Dials {
     }
 
     /// Posts the `Open` frames that are due, and gives up the attempts of dials that have timed
-    /// out. `provide_reply_mailbox` sets up our own mailbox for an attempt's answer, and returns
-    /// whether that mailbox is open yet. Until it is, the frame waits.
+    /// out. `prepare` sets up our own mailbox for an attempt's answer, and returns whether that
+    /// mailbox is open and the callee may be there. Until then, the frame waits.
     pub fn advance(
         &mut self,
         now: Instant,
         out: &mut Output,
-        mut provide_reply_mailbox: impl FnMut(&RelayRoute, &mut MailboxPair, &mut Output) -> bool,
+        mut prepare: impl FnMut(&RelayRoute, &mut MailboxPair, &mut Output) -> bool,
     ) {
         for dial in self.0.values_mut().filter(|dial| !dial.attempts.is_empty()) {
             if !out.is_due(dial.mailboxes_from, now) {
@@ -215,7 +205,7 @@ impl Dials {
                 let is_due = attempt
                     .post_at
                     .is_some_and(|post_at| out.is_due(post_at, now));
-                if is_due && provide_reply_mailbox(&attempt.route, &mut attempt.mailboxes, out) {
+                if is_due && prepare(&attempt.route, &mut attempt.mailboxes, out) {
                     attempt.post_at = None;
                     let passes = attempt.route.passes.clone();
                     out.post_open(&attempt.mailboxes, attempt.own_end, passes);

@@ -61,8 +61,8 @@ pub const QUEUED_MAX: usize = 4 * WINDOW;
 pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 /// A link without a proven peer and without a request is closed after this.
 pub const STRANGER_IDLE: Duration = Duration::from_secs(60);
-/// A link that carried nothing for this long is pinged by its caller. That costs less than 200 KiB
-/// of posts a day.
+/// A link that carried nothing for this long is pinged by its caller, unless the relay has reported
+/// the peer present all the while.
 pub const PING_AFTER: Duration = Duration::from_secs(45);
 /// The other side waits this much longer, so that usually only one of them pings.
 pub const PING_LATER: Duration = Duration::from_secs(10);
@@ -73,6 +73,10 @@ pub const PING_TIMEOUT: Duration = Duration::from_secs(12);
 /// How long links may still use a mailbox that the engine has closed, so that their last answers
 /// arrive.
 pub const MAILBOX_CLOSE_DELAY: Duration = Duration::from_secs(5);
+
+/// The peers' mailboxes that are tracked at one relay: those of all links, and of the 1,024 peers
+/// that the engine dials.
+pub const TRACKED_MAX: usize = 4 * LINKS_MAX;
 
 /// The burst of reads at one relay, and how many a second after it. A relay that always answers
 /// at once gets no more.

@@ -2,6 +2,9 @@
 //!
 //! Frames are posted one at a time, so that a `Close` never overtakes the last answer. Nothing is
 //! posted twice. Any failure ends the link, and the engine dials again.
+//!
+//! A link whose peer is present at the relay carries nothing while it is idle. Whatever may have
+//! ended the peer's side makes the relay report the peer's mailbox, and one ping then finds out.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -22,7 +25,10 @@ use super::{
     },
     messages::{MailboxPair, Output, PostOrigin},
 };
-use crate::{relay::client::transfer_time, system::Instant};
+use crate::{
+    relay::{client::transfer_time, json::Presence},
+    system::Instant,
+};
 
 /// How far a link has come.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -63,9 +69,15 @@ pub struct MailboxLink {
     incoming: BTreeMap<Exchange, IncomingRequest>,
     replay_window: ReplayWindow,
     rate_limit: Bucket,
-    /// When it is pinged, or given up if it has been.
-    silence_deadline: Instant,
+    /// When it was made, or last brought a frame.
+    heard_at: Instant,
+    /// When it is pinged, or given up if it has been. `None` while the relay watches for us.
+    silence_deadline: Option<Instant>,
     is_pinged: bool,
+    /// Whether the relay has reported the peer since our last ping. A frame does not settle that,
+    /// since it may be older than the report.
+    is_in_doubt: bool,
+    is_down_after_proof: bool,
 }
 
 impl MailboxLink {
@@ -93,8 +105,11 @@ impl MailboxLink {
             incoming: BTreeMap::new(),
             replay_window: ReplayWindow::default(),
             rate_limit: Bucket::full(REQUESTS_RATE, now),
-            silence_deadline: now + PING_AFTER,
+            heard_at: now,
+            silence_deadline: Some(now + PING_AFTER),
             is_pinged: false,
+            is_in_doubt: false,
+            is_down_after_proof: false,
         }
     }
 
@@ -152,10 +167,12 @@ impl MailboxLink {
 
     /// Handles a frame of the peer that belongs to this link, and passes requests and answers on to
     /// the engine. The first such frame confirms a link that we offered, and each one postpones the
-    /// next ping. If the peer is a stranger, a request over `budget_bytes` is refused.
+    /// next ping, for good if a proven peer is present. If the peer is a stranger, a request over
+    /// `budget_bytes` is refused.
     pub fn receive(
         &mut self,
         Frame { part, body, .. }: Frame,
+        presence: Presence,
         budget_bytes: usize,
         now: Instant,
         out: &mut Output,
@@ -173,10 +190,12 @@ impl MailboxLink {
             _ => {}
         }
 
-        self.silence_deadline = if self.is_caller {
-            now + PING_AFTER
+        let is_watched = self.stage == LinkStage::Proven && presence == Presence::Present;
+        self.heard_at = now;
+        self.silence_deadline = if is_watched && !self.is_in_doubt {
+            None
         } else {
-            now + PING_AFTER + PING_LATER
+            Some(self.idle_ping_at())
         };
         self.is_pinged = false;
         match part {
@@ -255,8 +274,29 @@ impl MailboxLink {
     /// that arrives before then postpones it.
     pub fn schedule_ping(&mut self, at: Instant) {
         if !self.is_pinged {
-            self.silence_deadline = self.silence_deadline.min(at);
+            let earliest = self.silence_deadline.map_or(at, |due| due.min(at));
+            self.silence_deadline = Some(earliest);
         }
+    }
+
+    /// Schedules a ping, since the peer's side may have ended. However many reports come, an idle
+    /// link is pinged no more often than one whose peer is not tracked.
+    pub fn on_presence_changed(&mut self) {
+        self.is_in_doubt = true;
+        self.schedule_ping(self.idle_ping_at());
+    }
+
+    fn idle_ping_at(&self) -> Instant {
+        if self.is_caller {
+            self.heard_at + PING_AFTER
+        } else {
+            self.heard_at + PING_AFTER + PING_LATER
+        }
+    }
+
+    /// Whether its peer has proved a relationship, and so may have stopped pinging.
+    pub fn was_proven(&self) -> bool {
+        self.stage == LinkStage::Proven || self.is_down_after_proof
     }
 
     /// Handles the outcome of posting a frame. A frame that was not stored ends the link.
@@ -287,6 +327,7 @@ impl MailboxLink {
         if matches!(self.stage, LinkStage::Stranger | LinkStage::Proven) {
             out.events.push_back(Event::LinkDown { link: self.id });
         }
+        self.is_down_after_proof = self.was_proven();
         self.stage = LinkStage::Down;
 
         self.incoming.clear();
@@ -334,14 +375,17 @@ impl MailboxLink {
             .outgoing
             .values()
             .any(|(_, deadline)| out.is_due(*deadline, now));
-        let is_silent = out.is_due(self.silence_deadline, now);
+        let is_silent = self
+            .silence_deadline
+            .is_some_and(|deadline| out.is_due(deadline, now));
 
         if is_overdue || (is_silent && self.is_pinged) {
             self.close(out);
         } else if is_silent {
-            self.silence_deadline = now + PING_TIMEOUT;
+            self.silence_deadline = Some(now + PING_TIMEOUT);
             self.is_pinged = true;
-            out.wake_at(self.silence_deadline);
+            self.is_in_doubt = false;
+            out.wake_at(now + PING_TIMEOUT);
             self.post_unqueued(Part::Ping, out);
         }
     }

@@ -17,9 +17,11 @@ use super::{
         STRANGERS_PER_MAILBOX, STRANGERS_PER_RELAY,
     },
     link::{LinkStage, MailboxLink},
+    mailboxes::RelayState,
     messages::{LinkCommand, MailboxPair, Output},
+    tracking::Tracking,
 };
-use crate::system::Instant;
+use crate::{relay::json::Presence, system::Instant};
 
 /// All links through relays, by their ids.
 #[derive(Default)]
@@ -73,6 +75,7 @@ impl Links {
         &mut self,
         way: &MailboxPair,
         frame: Frame,
+        presence: Presence,
         now: Instant,
         out: &mut Output,
     ) -> Option<Frame> {
@@ -91,7 +94,7 @@ impl Links {
         let budget_bytes = STRANGER_BUDGET_BYTES.saturating_sub(strangers_bytes);
         self.0
             .get_mut(&number)?
-            .receive(frame, budget_bytes, now, out);
+            .receive(frame, presence, budget_bytes, now, out);
         None
     }
 
@@ -187,9 +190,28 @@ impl Links {
             .filter(move |link| predicate(&link.mailboxes))
     }
 
-    /// Ends the links through a relay without another frame.
-    pub fn abort_at(&mut self, relay: &RelayUrl, out: &mut Output) {
+    /// Tracks the peers of the proven links through a relay, and checks those that it has reported.
+    pub fn track_peers(&mut self, relay: &RelayUrl, tracking: &mut Tracking, now: Instant) {
         for link in self.matching_mut(|way| way.relay.url == *relay) {
+            if link.stage == LinkStage::Proven {
+                tracking.track(&link.mailboxes, now);
+            }
+        }
+
+        let changed = tracking.take_changed();
+        for link in self.matching_mut(|way| changed.contains(&way.peer) && way.relay.url == *relay)
+        {
+            link.on_presence_changed();
+        }
+    }
+
+    /// Ends the links through a relay without another frame. The relay will tell their peers.
+    pub fn abort_at(&mut self, state: &mut RelayState, out: &mut Output) {
+        let relay = state.access.url.clone();
+        for link in self.matching_mut(|way| way.relay.url == relay) {
+            if link.was_proven() {
+                state.announce(link.mailboxes.own);
+            }
             link.abort(out);
         }
     }

@@ -40,7 +40,7 @@ use crate::{
     relay::{
         client::RelayError,
         client_pool::Collection,
-        json::{Item, ReadResponse},
+        json::{Item, Presence, ReadResponse},
     },
     system::Instant,
 };
@@ -188,7 +188,7 @@ impl Courier {
         let state = relay_state(&mut self.relays, &relay, &mut *self.rng, now);
         if state.access != relay {
             // Nothing more may take the old route, which may be the one without a proxy.
-            self.links.abort_at(&relay.url, &mut self.out);
+            self.links.abort_at(state, &mut self.out);
             self.dials.on_relay_lost(&relay.url, now);
             self.filings.reroute(&relay);
             state.access = relay;
@@ -359,7 +359,7 @@ impl Courier {
             Ok(pages) => pages,
             Err(RelayLost) => {
                 tracing::debug!("a relay does not answer");
-                self.links.abort_at(relay, &mut self.out);
+                self.links.abort_at(state, &mut self.out);
                 self.dials.on_relay_lost(relay, now);
                 return;
             }
@@ -383,8 +383,17 @@ impl Courier {
     ) {
         match sender {
             PostOrigin::Link(link) => {
-                if let Some(link) = self.links.0.get_mut(&link) {
-                    link.on_posted(result.is_ok(), &mut self.out);
+                let Some(link) = self.links.0.get_mut(&link) else {
+                    return;
+                };
+
+                link.on_posted(result.is_ok(), &mut self.out);
+                // The peer gets no `Close`. If its mailbox is gone, it has no link left to close.
+                if result.as_ref().is_err_and(|error| !error.is_not_found())
+                    && link.was_proven()
+                    && let Some(state) = self.relays.get_mut(relay)
+                {
+                    state.announce(link.mailboxes.own);
                 }
             }
             PostOrigin::Dial(end) => {
@@ -454,7 +463,11 @@ impl Courier {
                     own,
                     peer: frame.reply,
                 };
-                if let Some(frame) = self.links.receive(&way, frame, now, &mut self.out) {
+                let presence = state.tracking.presence(way.peer);
+                if let Some(frame) = self
+                    .links
+                    .receive(&way, frame, presence, now, &mut self.out)
+                {
                     self.on_frame_without_link(&way, &frame, serves, now);
                 }
             }
@@ -537,6 +550,7 @@ impl Courier {
             let state = relay_state(places, &route.relay, &mut **rng, now);
             way.relay = state.access.clone();
             state.provide_reply_mailbox(route, now, out)
+                && state.track_callee(way, now) != Presence::Absent
         });
 
         // A link that ends frees its mailbox, and a mailbox that goes ends its links.
@@ -555,6 +569,7 @@ impl Courier {
                 link.close(out);
             }
 
+            links.track_peers(&state.access.url, &mut state.tracking, now);
             state.open_missing(now, out);
             state.reserve_due(now, out);
             state.openings.advance(&state.access, now, out);

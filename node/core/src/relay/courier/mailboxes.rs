@@ -27,17 +27,18 @@ use super::{
         CALLS_RATE, FIRST_READ_TIMEOUT, INTERRUPT_INTERVAL, MAILBOX_CLOSE_DELAY,
         PAUSE_AFTER_REFUSED_OPEN, PAUSE_MAX, PAUSE_MIN, READS_RATE, REOPEN_AFTER, STRAYS_RATE,
     },
-    messages::{Call, Output},
+    messages::{Call, MailboxPair, Output},
     openings::OpeningChores,
     reservations::Reservations,
+    tracking::{Tracking, TrackingChanges},
 };
 use crate::{
     relay::{
         client::{Reader, RelayError},
         client_pool::Collection,
         json::{
-            Item, MAILBOXES_PER_CALL_MAX, MailboxPage, ReadResponse, WAIT_MAX_S, from_hex,
-            is_cursor,
+            Item, MAILBOXES_PER_CALL_MAX, MailboxPage, Presence, ReadResponse, WAIT_MAX_S,
+            from_hex, is_cursor,
         },
     },
     system::Instant,
@@ -115,6 +116,7 @@ struct PendingRead {
     mode: ReadMode,
     named: BTreeSet<MailboxName>,
     forgotten: Vec<MailboxName>,
+    tracking: TrackingChanges,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -135,6 +137,7 @@ pub struct RelayState {
     pub mailboxes: BTreeMap<MailboxName, Mailbox>,
     pub reservations: Reservations,
     pub openings: OpeningChores,
+    pub tracking: Tracking,
     /// Those of `mailboxes` that serve a company's counter.
     counters: BTreeSet<MailboxName>,
     reader_secret: MailboxSecret,
@@ -176,6 +179,7 @@ impl RelayState {
             mailboxes: BTreeMap::new(),
             reservations: Reservations::new(now),
             openings: OpeningChores::new(now),
+            tracking: Tracking::default(),
             counters: BTreeSet::new(),
             reader_secret,
             cursor: None,
@@ -315,6 +319,30 @@ impl RelayState {
         false
     }
 
+    /// Tracks the mailbox that a dial calls, and returns what is known of it. A dial for a pairing
+    /// is not repeated, so its callee is not tracked.
+    pub fn track_callee(&mut self, way: &MailboxPair, now: Instant) -> Presence {
+        let serves = self.mailboxes.get(&way.own).and_then(|own| own.serves);
+        match serves {
+            Some(MailboxAudience::Peer(_)) => self.tracking.track(way, now),
+            _ => Presence::Unknown,
+        }
+    }
+
+    /// Names a mailbox again, which makes the relay report it to the peers that track it. They then
+    /// ping, and so learn of a link that has ended without a `Close`.
+    pub fn announce(&mut self, name: MailboxName) {
+        let Some(mailbox) = self.mailboxes.get_mut(&name) else {
+            return;
+        };
+
+        mailbox.is_remembered = false;
+        if let Some(read) = &mut self.read {
+            read.named.remove(&name);
+        }
+        self.enqueue(name);
+    }
+
     /// Cancels the read at this relay, so that it is asked again at once, over a new connection.
     pub fn restart_reads(&mut self, now: Instant, out: &mut Output) {
         self.cancel_read(out);
@@ -375,6 +403,7 @@ impl RelayState {
             }
             self.unread.remove(name);
             self.reservations.remove(*name);
+            self.tracking.on_mailbox_dropped(*name);
             self.to_forget.insert(*name);
         }
 
@@ -542,11 +571,19 @@ impl RelayState {
             ReadMode::LongPoll => PAUSE_MIN,
         };
 
+        let tracking = if self.cursor.is_some() {
+            self.tracking.take_due()
+        } else {
+            TrackingChanges::default()
+        };
+
         let number = out.next_number();
         let reader = Reader {
             secret: self.reader_secret.clone(),
             after: self.cursor.clone(),
             forget: forgotten.clone(),
+            track: tracking.track.clone(),
+            untrack: tracking.untrack.clone(),
         };
         let call = Call::Read {
             number,
@@ -561,6 +598,7 @@ impl RelayState {
             mode,
             named,
             forgotten,
+            tracking,
         });
     }
 
@@ -593,12 +631,19 @@ impl RelayState {
         let is_forgotten =
             self.cursor.is_some() && reader.as_ref().is_none_or(|reader| reader.restarted);
         let are_remembered = reader.as_ref().is_some_and(|reader| reader.remembered);
-        self.cursor = reader.map(|reader| reader.next);
+        let (cursor, reports) = reader.map(|reader| (reader.next, reader.tracked)).unzip();
+        let reports = reports.unwrap_or_default();
+        self.cursor = cursor;
         if is_forgotten {
             self.name_all_again();
+            self.tracking.on_reader_forgotten();
         }
+        self.tracking.on_reports(&reports);
 
-        let has_news = is_forgotten || !mail.missing.is_empty() || !mail.mailboxes.is_empty();
+        let has_news = is_forgotten
+            || !reports.is_empty()
+            || !mail.missing.is_empty()
+            || !mail.mailboxes.is_empty();
         if read.mode == ReadMode::LongPoll && !has_news {
             self.read_at = read.started_at + PAUSE_MIN;
         }
@@ -785,6 +830,7 @@ impl RelayState {
 
     /// Queues again what a read carried, since the relay may not have got it.
     fn requeue(&mut self, read: PendingRead) {
+        self.tracking.requeue(read.tracking);
         for name in read.named {
             self.enqueue(name);
         }

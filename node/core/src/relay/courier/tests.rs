@@ -1,5 +1,6 @@
 //! Two couriers and a relay in memory, with a clock that the tests move.
 
+mod idle;
 mod openings;
 mod world;
 

@@ -21,12 +21,14 @@ use data_encoding::{BASE64, HEXLOWER};
 
 use super::{DIAL, PEER};
 use crate::relay::{
-    client::{Reader, RelayError},
+    client::{Reader, RelayError, read_request},
     courier::{
         machine::Courier,
         messages::{Call, LinkCommand, Order, Outcome},
     },
-    json::{Item, MailboxPage, Opened, ProblemCode, ReadResponse, ReaderState},
+    json::{
+        Item, MailboxPage, Opened, Presence, PresenceReport, ProblemCode, ReadResponse, ReaderState,
+    },
 };
 
 pub const ANA: usize = 0;
@@ -77,10 +79,18 @@ pub struct World {
     pub now: Instant,
     pub offices: [Courier; 2],
     pub mailboxes: BTreeMap<(RelayUrl, MailboxName), Vec<Vec<u8>>>,
-    /// The reads that wait, each with its caller. They never time out.
+    /// The reads that wait, each with its caller. Only [`World::end_waits`] lets them time out.
     pub waiting: Vec<(usize, RelayUrl, Call)>,
     dead: BTreeSet<RelayUrl>,
     pub readers: BTreeMap<MailboxName, Positions>,
+    /// The mailboxes that each reader tracks, with what it was last told of them.
+    pub tracked: BTreeMap<MailboxName, BTreeMap<MailboxName, Option<(Presence, usize)>>>,
+    /// How often each mailbox was named, which a relay reports each time.
+    namings: BTreeMap<MailboxName, usize>,
+    /// Whether the relays have room for tracking.
+    pub tracks: bool,
+    /// Whether posts fail, although reads work.
+    pub fails_posts: bool,
     /// Whether the relays have room for readers.
     pub has_room: bool,
     /// How often a call has named a mailbox, to read or to open it.
@@ -95,6 +105,8 @@ pub struct World {
     pub reserved: Vec<(MailboxName, usize)>,
     pub calls: [usize; 2],
     pub posted_bytes: usize,
+    /// The JSON of all reads that were answered, in both directions.
+    pub read_bytes: usize,
     /// What the couriers have said of their mailboxes. It is kept apart from the events of links
     /// and posts.
     pub mailbox_news: Vec<Event>,
@@ -117,6 +129,10 @@ impl World {
             waiting: Vec::new(),
             dead,
             readers: BTreeMap::new(),
+            tracked: BTreeMap::new(),
+            namings: BTreeMap::new(),
+            tracks: true,
+            fails_posts: false,
             has_room: true,
             named: 0,
             repeats: false,
@@ -125,6 +141,7 @@ impl World {
             reserved: Vec::new(),
             calls: [0; 2],
             posted_bytes: 0,
+            read_bytes: 0,
             mailbox_news: Vec::new(),
         }
     }
@@ -132,16 +149,24 @@ impl World {
     /// Ana calls Bo, who answers one request. Returns her link and his, both protected.
     pub fn connect(&mut self) -> (Link, Link) {
         self.errand(BO, RelayAction::Open(own_mailbox("one", BO, PEER)));
+        self.connect_by(route("one"))
+    }
+
+    pub fn dial(&mut self, outbound_id: OutboundId, route: RelayRoute) {
         self.errand(
             ANA,
             RelayAction::Dial {
-                outbound_id: DIAL,
+                outbound_id,
                 private: PrivateAddresses::Any,
                 addresses: Vec::new(),
-                mailboxes: vec![route("one")],
+                mailboxes: vec![route],
             },
         );
+    }
 
+    /// Like [`World::connect`], to a mailbox that Bo has opened.
+    pub fn connect_by(&mut self, route: RelayRoute) -> (Link, Link) {
+        self.dial(DIAL, route);
         let [
             Event::LinkUp {
                 link: hers,
@@ -206,6 +231,33 @@ impl World {
     pub fn restart(&mut self, who: usize) {
         self.offices[who] = office();
         self.waiting.retain(|(caller, ..)| *caller != who);
+    }
+
+    /// Stops an office without a word, and lets the relay notice that its reader is silent.
+    pub fn vanish(&mut self, who: usize) {
+        for (caller, _, call) in &self.waiting {
+            if let Call::Read { reader, .. } = call
+                && *caller == who
+            {
+                self.readers.remove(&reader.secret.name());
+            }
+        }
+        self.restart(who);
+        self.settle();
+    }
+
+    /// Answers the reads that wait, as a relay does when their time is up.
+    pub fn end_waits(&mut self) {
+        for (_, _, call) in &mut self.waiting {
+            if let Call::Read { wait, .. } = call {
+                *wait = Duration::ZERO;
+            }
+        }
+        self.settle();
+    }
+
+    pub fn revive(&mut self, relay: &str) {
+        self.dead.remove(&access(relay).url);
     }
 
     pub fn kill(&mut self, relay: &str) {
@@ -317,12 +369,19 @@ impl World {
             } => {
                 let mail = alive.map(|()| self.mail(relay, reader, mailboxes));
                 let is_empty = mail.as_ref().is_ok_and(|mail| {
-                    let goes_on = mail.reader.as_ref().is_some_and(|reader| !reader.restarted);
+                    let goes_on = mail
+                        .reader
+                        .as_ref()
+                        .is_some_and(|reader| !reader.restarted && reader.tracked.is_empty());
                     goes_on && mail.mailboxes.is_empty() && mail.missing.is_empty()
                 });
                 if is_empty && !wait.is_zero() && !self.is_crowded {
                     return None;
                 }
+
+                let request = read_request(Some(reader), mailboxes, *wait);
+                self.read_bytes += serde_json::to_vec(&request).unwrap().len();
+                self.read_bytes += serde_json::to_vec(&mail.as_ref().ok()).unwrap().len();
                 Outcome::Read {
                     number: *number,
                     mail,
@@ -396,6 +455,10 @@ impl World {
                 self.mailboxes.remove(&(relay.clone(), secret.name()));
                 Outcome::Closed
             }
+            Call::Post { sender, .. } if self.fails_posts => Outcome::Posted {
+                sender: *sender,
+                posted: Err(RelayError::Unreachable),
+            },
             Call::Post {
                 to, post, sender, ..
             } => {
@@ -423,6 +486,9 @@ impl World {
     ) -> ReadResponse {
         let known = self.readers.remove(&reader.secret.name());
         let restarted = known.is_none() && reader.after.is_some();
+        if known.is_none() {
+            self.tracked.remove(&reader.secret.name());
+        }
         let mut positions = known.unwrap_or_default();
         for name in &reader.forget {
             positions.remove(name);
@@ -431,6 +497,7 @@ impl World {
         for (secret, after) in mailboxes {
             let after = after.as_ref().map_or(0, |at| at.parse().unwrap());
             positions.insert(secret.name(), Some(after));
+            *self.namings.entry(secret.name()).or_default() += 1;
         }
 
         let mut mail = ReadResponse::default();
@@ -462,8 +529,34 @@ impl World {
                 next: "next".to_owned(),
                 remembered: true,
                 restarted,
+                tracked: self.reports(reader),
             });
         }
         mail
+    }
+
+    fn reports(&mut self, reader: &Reader) -> Vec<PresenceReport> {
+        let tracked = self.tracked.entry(reader.secret.name()).or_default();
+        tracked.retain(|name, _| !reader.untrack.contains(name));
+        if self.tracks {
+            for name in &reader.track {
+                tracked.entry(*name).or_default();
+            }
+        }
+
+        let mut reports = Vec::new();
+        for (name, told) in tracked {
+            let presence = if self.readers.values().any(|read| read.contains_key(name)) {
+                Presence::Present
+            } else {
+                Presence::Absent
+            };
+            let state = (presence, self.namings.get(name).copied().unwrap_or(0));
+            if told.replace(state) != Some(state) {
+                let mailbox = HEXLOWER.encode(&name.0);
+                reports.push(PresenceReport { mailbox, presence });
+            }
+        }
+        reports
     }
 }
