@@ -637,6 +637,15 @@ pub(crate) fn recount(tx: &Tx<'_>) -> StoreResult<Counts> {
     }
 }
 
+/// The record that holds what we fill in for this peer alone.
+pub(crate) fn record_only_for(peer: RelationshipId) -> RecordPath {
+    RecordPath {
+        kind: Kind::parse(ONLY_FOR).expect("it is a kind's name"),
+        id: RecordId::parse(&peer.to_full_string())
+            .expect("an id has only letters, digits and a hyphen"),
+    }
+}
+
 /// Reads up to `limit` records of a kind that a column (`*`) covers for `peer`, continuing after
 /// the record `after`.
 ///
@@ -659,13 +668,7 @@ pub(crate) fn scan_covered(
             return Ok(Vec::new());
         }
 
-        let id = RecordId::parse(&peer.to_full_string())
-            .expect("an id has only letters, digits and a hyphen");
-        let record = RecordPath {
-            kind: kind.clone(),
-            id,
-        };
-        return Ok(find_row(tx, &record)?.into_iter().collect());
+        return Ok(find_row(tx, &record_only_for(peer))?.into_iter().collect());
     }
 
     if is_company(tx)? {

@@ -68,9 +68,9 @@ def connect(customer, shop):
     """She scans a new counter code and lends her city. Returns what each calls the other."""
     code = shop.do("code", "add", "--ask", CITY, "--purpose", "CustomerCare")["code"]
     customer.do("set", f"{CITY}=Villeurbanne")
-    s = customer.do("peer", "accept", code, "--yes")["peer"]
-    customer.do("request", "answer", eventually(lambda: customer.do("request", "list")[0]["ask"], what="the ask"), "--yes")
-    name = f"customer-{customer.do('peer', 'show', s)['number']}"
+    s = customer.do("peer", "accept", code, "--lend", "--yes")["name"]
+    number = eventually(lambda: customer.do("peer", "show", s)["number"], what="her number")
+    name = f"customer-{number}"
     reads(shop, name, "Villeurbanne")
     return s, name
 

@@ -103,9 +103,8 @@ def counter_code(lab):
     refusal = post(ana, "/v1/accept", {"text": code["code"]})["error"]
     assert refusal["facts"] == {"relays": m.url} and not lab.visited(ana), refusal
     ana.do("set", f"{CITY}=Villeurbanne")
-    s = ana.do("peer", "accept", code["code"], "--yes")["peer"]
-    ana.do("request", "answer", eventually(lambda: ana.do("request", "list")[0]["ask"], what="the ask"), "--yes")
-    a = shop.do("peer", "list")[0]["id"]
+    s = ana.do("peer", "accept", code["code"], "--lend", "--yes")["name"]
+    a = eventually(lambda: shop.do("peer", "list")[0]["id"], what="her opening")
     reads(shop, a, "Villeurbanne")
     shop.stop()
     shop.start()

@@ -287,7 +287,8 @@ json_structs! {
         /// One of them is kept up to date. `field` then has the present value, and the grant's
         /// `delivery` says whether that has arrived.
         follows: bool,
-        /// Absent for a column, for an empty field, and for a value that we have removed since.
+        /// Absent for a column other than of `only_for`, for an empty field, and for a value that
+        /// we have removed since.
         field?: Option<FieldJson>,
     }
 

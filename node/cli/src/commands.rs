@@ -337,7 +337,8 @@ commands! {
             HelpNotes::keys(concat!(
                 r#"{"peer","words":[6],"emoji":[7],"confirmed"}; "#,
                 r#"--moved: {"peer","addresses"}; "#,
-                r#"--lend, or a known company: {"name","number","words","state","delivery","grants"}"#
+                "a company’s code or invitation: ",
+                r#"{"person","name","number"?,"words"?,"state","delivery","grants"}"#
             ));
         #[command(subcommand)]
         Invitation(pairing::InvitationsAction) => pairing::invitations,

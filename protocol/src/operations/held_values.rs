@@ -11,7 +11,7 @@ use crate::{
     model::{
         answer::SOURCE_COMPUTED,
         lookup::PeerLookup,
-        path::{FieldPath, RecordPath, Selector},
+        path::{FieldPath, ONLY_FOR, RecordPath, Selector},
         postal,
         relay::ComputedAnswer,
     },
@@ -42,8 +42,8 @@ pub struct HeldValue {
     pub grants: Vec<String>,
     /// Whether one of them is kept up to date.
     pub follows: bool,
-    /// The value. There is none for a column, for an empty field, and for a version that we have
-    /// removed since.
+    /// The value. There is none for a column other than of [`ONLY_FOR`], for an empty field, and
+    /// for a version that we have removed since.
     pub field: Option<FieldView>,
 }
 
@@ -189,22 +189,34 @@ fn list(tx: &Tx<'_>, open: &[OpenGrant]) -> StepResult<Vec<HeldValue>> {
                 continue;
             }
             held.follows = grant.mode != Mode::Once && !selector.kind().is_computed();
-            if let Selector::Field(path) = selector {
-                held.field = load_value(tx, grant, path, &versions)?;
+            if let Some(path) = single_field(grant, selector) {
+                held.field = load_value(tx, grant, selector, &path, &versions)?;
             }
         }
     }
     Ok(values)
 }
 
-/// The value that a grant lends as `path`. `versions` are those that it has lent once.
+/// The field that a selector of this grant lends, unless it may lend several.
+fn single_field(grant: &Grant, selector: &Selector) -> Option<FieldPath> {
+    match selector {
+        Selector::Field(path) => Some(path.clone()),
+        Selector::Column { kind, field } if kind.as_str() == ONLY_FOR => {
+            Some(record::record_only_for(grant.relationship).field(field.clone()))
+        }
+        Selector::Column { .. } => None,
+    }
+}
+
+/// The value that a grant's selector lends as `path`. `versions` are those that it has lent once.
 fn load_value(
     tx: &Tx<'_>,
     grant: &Grant,
+    selector: &Selector,
     path: &FieldPath,
     versions: &BTreeMap<u16, u64>,
 ) -> StepResult<Option<FieldView>> {
-    let selector = Selector::Field(path.clone());
+    let selector = selector.clone();
     let answer = ComputedAnswer::from_path(path);
     let lent = if grant.mode == Mode::Once {
         let mut indexed = (0..).zip(&grant.selectors);

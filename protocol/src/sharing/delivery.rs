@@ -324,12 +324,11 @@ fn load_once_versions(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Versions> {
     Ok(recorded.into_iter().flat_map(|(_, row)| row.0).collect())
 }
 
-/// The version that a `once` grant lent of each single field, by its selector's index. A field that
-/// was empty then has none.
+/// The version that a `once` grant lent under each selector, by its index. A field that was empty
+/// then has none. For a column it is the version of one of its records.
 pub(crate) fn versions_lent_once(tx: &Tx<'_>, grant: &Grant) -> StoreResult<BTreeMap<u16, u64>> {
     Ok(load_once_versions(tx, grant)?
         .into_iter()
-        .filter(|((_, record), _)| record.is_none())
         .map(|((index, _), version)| (index, version))
         .collect())
 }
