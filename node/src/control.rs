@@ -31,6 +31,7 @@ pub(crate) fn routes() -> Routes {
         allod_imports::routes::routes(),
         allod_person::routes(),
         allod_company::staff::port::routes(),
+        crate::restart::routes(),
         routes!("node", [open, document, stable_document]),
     ])
 }

@@ -124,6 +124,7 @@ async fn start_node(actor: Actor, folder: &Path, fence: &Fence) -> Result<(Daemo
         extension: Arc::new(ProgramExtension {
             page: page.clone(),
             fence: Some(fence.clone()),
+            restarter: None,
         }),
         ..DaemonConfig::new(home)
     })

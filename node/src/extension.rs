@@ -24,7 +24,7 @@ use futures::future::BoxFuture;
 use tokio::time::timeout;
 use zeroize::Zeroizing;
 
-use crate::fence::Fence;
+use crate::{fence::Fence, restart::Restarter};
 
 /// How long it is reported that a mail's file did not fit.
 const REFUSED_FILE_SHOWN_FOR: Duration = Duration::from_secs(7 * 86_400);
@@ -34,6 +34,8 @@ pub struct ProgramExtension {
     pub page: Page,
     /// What confines the node, if it is a demo's.
     pub fence: Option<Fence>,
+    /// What restarts the node, if it has its process to itself.
+    pub restarter: Option<Arc<Restarter>>,
 }
 
 impl Extension for ProgramExtension {
@@ -45,7 +47,10 @@ impl Extension for ProgramExtension {
         allod_person::with_hooks(hooks)
     }
 
-    fn wrap(&self, router: Router) -> Router {
+    fn wrap(&self, mut router: Router) -> Router {
+        if let Some(restarter) = &self.restarter {
+            router = restarter.track_changes(router);
+        }
         match &self.fence {
             Some(fence) => fence.clone().wrap(router),
             None => router,
@@ -58,6 +63,12 @@ impl Extension for ProgramExtension {
 
     fn is_demo(&self) -> bool {
         self.page.host().is_demo()
+    }
+
+    fn is_replaced(&self) -> bool {
+        self.restarter
+            .as_deref()
+            .is_some_and(Restarter::is_replaced)
     }
 
     fn reached_limits(&self, api: &Api) -> Vec<LimitKind> {
@@ -73,6 +84,11 @@ impl Extension for ProgramExtension {
         }
         api.state::<OnceLock<Page>>()
             .get_or_init(|| self.page.clone());
+
+        if let Some(restarter) = &self.restarter {
+            api.state::<OnceLock<Arc<Restarter>>>()
+                .get_or_init(|| Arc::clone(restarter));
+        }
 
         let for_staff = self.page.clone();
         allod_company::staff::port::start(api.clone(), Box::new(move || for_staff.staff_router()));
@@ -121,7 +137,10 @@ impl Extension for ProgramExtension {
 
     fn close(&self, has_node_failed: bool) -> BoxFuture<'_, ()> {
         Box::pin(async move {
-            service::report_stopping();
+            // A service manager would end a process that has said so and then goes on.
+            if !self.restarter.as_deref().is_some_and(Restarter::is_decided) {
+                service::report_stopping();
+            }
             if has_node_failed {
                 // Let the page's pending requests get their answers.
                 let _ = timeout(SHUTDOWN_TIMEOUT, self.page.wait_for_requests()).await;

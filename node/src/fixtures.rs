@@ -32,7 +32,11 @@ impl TestHome {
     /// The program's extension, with a new page of this home.
     pub fn extension(&self) -> Arc<dyn Extension> {
         let page = Page::for_home(&self.dir(), Default::default(), &Computer);
-        Arc::new(ProgramExtension { page, fence: None })
+        Arc::new(ProgramExtension {
+            page,
+            fence: None,
+            restarter: None,
+        })
     }
 
     /// The inputs for starting a daemon in this home, on loopback ports.

@@ -15,4 +15,6 @@ mod fence;
 #[cfg(test)]
 mod fixtures;
 pub mod program;
+mod rescue;
+pub mod restart;
 pub mod run;

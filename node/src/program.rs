@@ -4,7 +4,9 @@ mod help;
 mod shards;
 mod usage;
 
-use std::{cell::RefCell, ffi::OsString, path::PathBuf, process::ExitCode, time::Duration};
+use std::{
+    cell::RefCell, ffi::OsString, path::PathBuf, process::ExitCode, sync::Arc, time::Duration,
+};
 
 use allod::runtime::daemon::{DaemonConfig, Passphrase};
 use allod_cli::{
@@ -40,7 +42,11 @@ use allod_text::untrusted::plain_json;
 use clap::{ArgMatches, Command, FromArgMatches, Parser, Subcommand, ValueEnum};
 use tokio::runtime;
 
-use crate::run::RunOptions;
+use crate::{
+    rescue,
+    restart::Restarter,
+    run::{Ending, RunOptions},
+};
 
 /// The sandbox jobs, which are all that parses untrusted files.
 pub(crate) static JOBS: [&Job; 9] = [
@@ -211,6 +217,7 @@ fn handles_secrets(command: &str) -> bool {
     let commands = [
         "init",
         "start",
+        "restart",
         "unlock",
         "passphrase",
         "backup restore",
@@ -222,12 +229,19 @@ fn handles_secrets(command: &str) -> bool {
 
 /// Runs a node in this process until it stops. It watches for signals itself.
 fn run_daemon(session: &Session, args: RunArgs) -> CliResult {
+    if args.check {
+        Settings::load(&session.home)?;
+        return Ok(());
+    }
+
     let runtime = multi_thread_runtime()?;
     let is_shard =
         Settings::load(&session.home).is_ok_and(|settings| settings.store.postgres.is_some());
     let has_parent = args.first_visit && is_json();
 
-    let outcome = runtime.block_on(crate::run::run(run_options(session, args)));
+    let options = run_options(session, args);
+    process::leave_working_folder();
+    let outcome = runtime.block_on(crate::run::run(options));
     let outcome = outcome.map_err(|failure| match failure.id {
         // The usual advice is a new home from a backup, which would stand outside the company.
         "damaged" | "node-store-damaged" if is_shard => {
@@ -245,8 +259,11 @@ fn run_daemon(session: &Session, args: RunArgs) -> CliResult {
     }
 
     match outcome {
-        Ok(ShutdownCause::Interrupted) => Err(CliError::Interrupted),
-        Ok(ShutdownCause::Requested | ShutdownCause::Terminated) => Ok(()),
+        Ok(Ending::Restart(mut command)) => {
+            process::replace_with(&mut command).map_err(CliError::internal)
+        }
+        Ok(Ending::Stop(ShutdownCause::Interrupted)) => Err(CliError::Interrupted),
+        Ok(Ending::Stop(ShutdownCause::Requested | ShutdownCause::Terminated)) => Ok(()),
         Err(failure) if has_parent => Err(report_to_parent(&failure)),
         Err(failure) => Err(failure.into()),
     }
@@ -278,6 +295,10 @@ fn run_client_command(session: &Session, verb: Feature, matches: &ArgMatches) ->
 /// makes that necessary, and selects the shard. Afterwards, it prints notes about shards and
 /// reminds of open asks.
 async fn run_with_hooks(session: &Session, verb: Feature, matches: &ArgMatches) -> CliResult {
+    if rescue::is_needed(session, &verb) {
+        return rescue::run(session, verb).await;
+    }
+
     let words = usage::command_words(matches);
     let name = words.join(" ");
     assistants::prompt_for_passphrase_if_needed(session, &name).await?;
@@ -359,28 +380,46 @@ fn multi_thread_runtime() -> CliResult<runtime::Runtime> {
 fn resolve_home(typed: Option<PathBuf>) -> CliResult<PathBuf> {
     let named = typed.or_else(|| std::env::var_os("ALLOD_HOME").map(PathBuf::from));
     if let Some(home) = named.filter(|home| !home.as_os_str().is_empty()) {
-        return Ok(std::path::absolute(&home).unwrap_or(home));
+        return Ok(independent_path(home));
     }
     allod_platform::home::default_path().ok_or_else(|| CliError::usage("cli-no-home-directory"))
 }
 
+/// Makes a path absolute, so that it still leads there when the working folder's disk is gone.
+fn independent_path(path: PathBuf) -> PathBuf {
+    let path = std::path::absolute(&path).unwrap_or(path);
+    // Only the part up to the last `..` is resolved, since the rest may not exist yet.
+    let detour = path.ancestors().find(|part| part.ends_with(".."));
+    let direct = detour.and_then(|detour| {
+        let rest = path.strip_prefix(detour).ok()?;
+        Some(allod_platform::file::canonical(detour).ok()?.join(rest))
+    });
+    direct.unwrap_or(path)
+}
+
 /// Turns the arguments of `run` into the options of a node.
-fn run_options(session: &Session, args: RunArgs) -> RunOptions {
+fn run_options(session: &Session, mut args: RunArgs) -> RunOptions {
     // From here on a panic goes to the log, with its location.
     drop(std::panic::take_hook());
     if let Some(file) = &args.passphrase_file {
         prompt::warn_if_others_can_read(file);
     }
 
-    let absolute =
-        |path: Option<PathBuf>| path.map(|path| std::path::absolute(&path).unwrap_or(path));
-    let tls_cert = absolute(args.tls_cert);
-    let tls_key = absolute(args.tls_key);
+    // The node leaves the working folder.
+    for path in [
+        &mut args.passphrase_file,
+        &mut args.tls_cert,
+        &mut args.tls_key,
+    ] {
+        *path = path.take().map(independent_path);
+    }
+    let restarter = Restarter::new(&session.home, &args, lang(), is_json());
+
     let parts = DaemonConfig {
         gateway: GatewaySettings {
             address: args.gateway,
-            tls_cert,
-            tls_key,
+            tls_cert: args.tls_cert,
+            tls_key: args.tls_key,
             announce: args.gateway_announce,
             private_webhooks: false,
         },
@@ -401,6 +440,7 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
         json: is_json(),
         lang: lang(),
         first_visit: args.first_visit,
+        restarter: restarter.map(Arc::new),
     };
     if !is_json() {
         options.warn = Some(Box::new(warn_of_older_copy));

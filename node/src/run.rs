@@ -1,13 +1,14 @@
 //! Runs a node as the whole of this process.
 //!
 //! [`run`] hardens the process, starts the log and the [`Daemon`], and reports readiness on stdout
-//! and to systemd. It then waits for a signal.
+//! and to systemd. It then waits for a signal, or for a restart.
 
 mod notice;
 
 use std::{
     io::{self, IsTerminal, Write},
     path::Path,
+    process::Command,
     sync::Arc,
     time::Duration,
 };
@@ -28,11 +29,14 @@ use allod_platform::{
     signals::{ShutdownCause, Signals},
 };
 use allod_protocol::step::command::{self, EventKind};
-use futures::future::Either;
+use futures::{
+    FutureExt,
+    future::{Either, OptionFuture},
+};
 use serde_json::json;
 use tokio::time::timeout;
 
-use crate::extension::ProgramExtension;
+use crate::{extension::ProgramExtension, restart::Restarter};
 
 /// How long an unfinished first visit stays open.
 const FIRST_VISIT_MAX: Duration = Duration::from_secs(6 * 3_600);
@@ -46,13 +50,21 @@ pub struct RunOptions {
     pub lang: Lang,
     /// Whether a home is made on the page if there is none.
     pub first_visit: bool,
+    pub restarter: Option<Arc<Restarter>>,
+}
+
+/// What follows a node's clean shutdown.
+pub enum Ending {
+    Stop(ShutdownCause),
+    /// The process goes on as this command.
+    Restart(Box<Command>),
 }
 
 /// A callback that receives the names of peers.
 pub type Warn = Box<dyn FnOnce(&[String]) + Send>;
 
 /// Runs a node until it is told to stop.
-pub async fn run(options: RunOptions) -> Result<ShutdownCause, Failure> {
+pub async fn run(options: RunOptions) -> Result<Ending, Failure> {
     logging::start();
     allod_daemon::hardening::harden()?;
     let RunOptions {
@@ -61,6 +73,7 @@ pub async fn run(options: RunOptions) -> Result<ShutdownCause, Failure> {
         json,
         lang,
         first_visit: may_visit,
+        restarter,
     } = options;
     let locked = parts.locked;
     let warn = warn.unwrap_or_else(|| Box::new(|_| {}));
@@ -83,11 +96,13 @@ pub async fn run(options: RunOptions) -> Result<ShutdownCause, Failure> {
     parts.extension = Arc::new(ProgramExtension {
         page: page.clone(),
         fence: None,
+        restarter: restarter.clone(),
     });
 
     // Until the node is ready, a signal kills it at once. That is safe, since nothing has been
     // acknowledged.
     let daemon = Daemon::start(parts).await?;
+    daemon.home().allow_killing();
     let shutdown = listen_for_shutdown(&daemon).map_err(|error| NodeRefusal::Internal {
         what: format!("no signals can be listened to: {error}"),
     })?;
@@ -113,7 +128,9 @@ pub async fn run(options: RunOptions) -> Result<ShutdownCause, Failure> {
     let is_unattended = locked || (!json && !in_terminal);
     if is_unattended && allod_platform::desktop::has_services() {
         let nobody_sees_page = !may_visit && !in_terminal;
-        notifiers.push(tokio::spawn(page.run_notifications(nobody_sees_page)));
+        notifiers.push(tokio::spawn(
+            page.clone().run_notifications(nobody_sees_page),
+        ));
     }
     notifiers.push(tokio::spawn(warn_when_outdated(
         Arc::clone(daemon.node()),
@@ -122,11 +139,48 @@ pub async fn run(options: RunOptions) -> Result<ShutdownCause, Failure> {
 
     service::report_ready();
     tracing::info!("ready");
-    let outcome = daemon.run_until(shutdown).await;
+    let outcome = serve(daemon, shutdown, restarter.as_deref(), &page).await;
     for task in notifiers {
         task.abort();
     }
     outcome
+}
+
+/// Runs the node until it is to stop or to restart. An order to stop wins, even if it comes while
+/// the node shuts down for a restart.
+async fn serve(
+    daemon: Daemon,
+    shutdown: impl Future<Output = ShutdownCause>,
+    restarter: Option<&Restarter>,
+    page: &Page,
+) -> Result<Ending, Failure> {
+    let node = Arc::clone(daemon.node());
+    let restart_due = restarter.map(|restarter| restarter.wait_until_due(&node, page));
+    let mut shutdown = std::pin::pin!(shutdown);
+    let mut is_restarting = false;
+    let ending = async {
+        tokio::select! {
+            cause = &mut shutdown => cause,
+            Some(()) = OptionFuture::from(restart_due) => {
+                is_restarting = true;
+                ShutdownCause::Requested
+            }
+        }
+    };
+    let cause = daemon.run_until(ending).await?;
+
+    if !is_restarting || *node.shutdown.requested.borrow() {
+        return Ok(Ending::Stop(cause));
+    }
+    if let Some(cause) = shutdown.now_or_never() {
+        return Ok(Ending::Stop(cause));
+    }
+
+    tracing::info!("the node restarts");
+    Ok(match restarter.and_then(Restarter::command) {
+        Some(command) => Ending::Restart(Box::new(command)),
+        None => Ending::Stop(cause),
+    })
 }
 
 /// Listens for the signal that stops the node. A person's node has nothing to reload, so every

@@ -32,6 +32,13 @@ operations! {
     /// Stops the node cleanly; answers when its store is closed.
     POST "/v1/stop" Stop -> StoppedJson, is_stable = true;
 
+    /// Restarts the node with the program that is installed now. It comes back locked, unless it
+    /// can unlock itself. It goes on running if that program does not start.
+    POST "/v1/restart" Restart {
+        /// Answers when the store is closed, and not at once
+        wait: bool,
+    } -> StoppedJson;
+
     /// Wipes all keys from memory, until `unlock`. Links are closed, and commands are refused.
     POST "/v1/lock" Lock -> VaultJson, is_stable = true;
 
@@ -164,6 +171,10 @@ json_structs! {
         moving?: bool,
         /// `open`: the keys are in memory. `sealed`: the node is locked, or is a standby.
         vault: Word<VaultState> as String,
+        /// The node is locked, and a revocation is not sent until it is unlocked. Absent otherwise.
+        revocation_waits?: bool,
+        /// Another program was installed in place of the one that runs. Absent otherwise.
+        replaced?: bool,
         store: StoreJson,
         rss_bytes: u64,
         /// The part of that memory which the search index takes; absent while it is being filled or

@@ -19,6 +19,7 @@ use crate::{
     files,
     terminal::{
         CliError, CliResult, ExplainError, Session,
+        arguments::PassphraseFileArgs,
         new_file::{IfExists, NewFile, directory_of},
         screen::{end_if_json, print_message},
     },
@@ -29,6 +30,8 @@ pub struct BackupArgs {
     file: PathBuf,
     #[arg(long)]
     force: bool,
+    #[command(flatten)]
+    pub(crate) rescue: PassphraseFileArgs,
 }
 
 #[derive(Serialize)]

@@ -28,7 +28,9 @@ use crate::{
     records, relationships, relays, relocation, review, rights, rules, selling, staff, store,
     terminal::{
         CliResult, Session,
-        arguments::{ActionArgs, NoArgs, OpenArgs, PagingArgs, ServiceAction, VerbOr},
+        arguments::{
+            ActionArgs, NoArgs, OpenArgs, PagingArgs, PassphraseFileArgs, ServiceAction, VerbOr,
+        },
         help_notes::HelpNotes,
         service,
     },
@@ -81,6 +83,19 @@ macro_rules! commands {
     };
 }
 
+impl CliCommand {
+    /// The passphrase option of a command that saves her data, which must also work from a
+    /// read-only disk. Other commands have none.
+    #[must_use]
+    pub fn rescue_options(&self) -> Option<&PassphraseFileArgs> {
+        match self {
+            Self::Export(args) => Some(&args.rescue),
+            Self::Backup(BackupCommand::Create(args)) => Some(&args.rescue),
+            _ => None,
+        }
+    }
+}
+
 commands! {
     /// A command at the top: a verb of the main job, or a noun. The manual lists them in this
     /// order.
@@ -97,7 +112,8 @@ commands! {
             HelpNotes::keys(r#"{"ready":true,"listen":[…],"socket","started","vault"}"#);
         Run(node::RunArgs) => node::run_by_program,
             HelpNotes::keys(r#"{"ready":true,"listen":[…],"announce"?:[…],"socket","gateway"?,"role"}"#);
-        Stop(NoArgs) => node::stop, HelpNotes::json::<StoppedJson>();
+        Stop(NoArgs) => node::stop::stop, HelpNotes::json::<StoppedJson>();
+        Restart(PassphraseFileArgs) => node::start::restart, HelpNotes::json::<StatusJson>();
         Status(NoArgs) => node::status, HelpNotes::json::<StatusJson>().with_ask_reminder();
         Lock(NoArgs) => node::lock, HelpNotes::json::<VaultJson>();
         Unlock(node::UnlockArgs) => node::unlock,

@@ -2,6 +2,7 @@
 
 pub mod open;
 pub(crate) mod start;
+pub(crate) mod stop;
 
 use std::{
     path::{Path, PathBuf},
@@ -10,15 +11,16 @@ use std::{
 
 use allod_api::{
     CheckJson, DoctorJson, ListPeers, Lock, NodeReach, NodeRole, Request, RunDoctor, Secret,
-    ShowStatus, StatusJson, Stop, Unlock, VaultState,
+    ShowStatus, StatusJson, Unlock, VaultState,
 };
 use allod_client::ClientError;
 use allod_core::{computer::blocking, own_name::derive_node_name};
 use allod_home::{
     InitOptions,
     doctor::{examine_defences, examine_offline},
+    revocation_mark,
 };
-use allod_messages::{Facts, doctor::report};
+use allod_messages::{Facts, Message, doctor::report};
 use allod_platform::process;
 use allod_protocol::{model::refusal::Code, step::command::NodeKind};
 use allod_store::postgres::PostgresStore;
@@ -184,6 +186,10 @@ pub struct RunArgs {
     /// What `open` and `start` pass. Where there is no home yet, the page makes one.
     #[arg(long, hide = true)]
     pub first_visit: bool,
+    /// Only checks that the options and the home's format are understood. A node asks this of the
+    /// program that has replaced it, so every later version must keep the option.
+    #[arg(long, hide = true)]
+    pub check: bool,
 }
 
 #[derive(Args)]
@@ -236,6 +242,10 @@ fn print_status_summary(status: &StatusJson) -> CliResult {
         print_message("status-sealed")?;
     }
 
+    if status.revocation_waits {
+        print_message("status-revocation-waits")?;
+    }
+    print_if_outdated(status)?;
     if status.moving {
         print_with_hint("relocation-under-way")?;
     }
@@ -252,6 +262,35 @@ fn print_status_summary(status: &StatusJson) -> CliResult {
     }
 
     crate::reach::print_outside_status(status.outside.as_ref(), status.reach != NodeReach::None)
+}
+
+/// What to say if the node is not the program that is installed, or not the one of this command.
+fn outdated_notice(status: &StatusJson) -> Option<Message> {
+    const OWN_VERSION: &str = env!("CARGO_PKG_VERSION");
+    if status.replaced {
+        Some("status-replaced".into())
+    } else if status.version != OWN_VERSION {
+        Some(msg!(
+            "status-other-version",
+            version = &status.version,
+            own = OWN_VERSION
+        ))
+    } else {
+        None
+    }
+}
+
+/// Offers a restart if the node is outdated.
+pub(crate) fn print_if_outdated(status: &StatusJson) -> CliResult {
+    outdated_notice(status).map_or(Ok(()), print_with_hint)
+}
+
+/// Warns that a revocation waits, after a command that keeps it from being sent.
+fn print_if_revocation_waits(session: &Session) -> CliResult {
+    if !is_json() && revocation_mark::is_set(&session.home) {
+        print_message("status-revocation-waits")?;
+    }
+    Ok(())
 }
 
 /// The node's addresses, counts and sizes. A locked node cannot count, and those stay empty.
@@ -319,12 +358,9 @@ async fn print_first_peers(session: &Session) -> CliResult {
     print_table(peers.iter().take(PEERS_SHOWN), crate::peers::peer_row)
 }
 
-pub async fn stop(session: &Session, _: NoArgs) -> CliResult {
-    session.call_and_report(Stop::new(), "stop-done").await
-}
-
 pub async fn lock(session: &Session, _: NoArgs) -> CliResult {
-    session.call_and_report(Lock::new(), "lock-done").await
+    session.call_and_report(Lock::new(), "lock-done").await?;
+    print_if_revocation_waits(session)
 }
 
 #[derive(Args)]

@@ -4,7 +4,8 @@
 //! It reaches the node through the session's `Client`, and the person through the functions of
 //! [`screen`]. Every error goes through one printer, including usage errors and panics. All
 //! commands talk to the running node, except `init`, `backup restore`, `run`, `demo`, `admin store`
-//! and the offline parts of `passphrase` and `doctor`.
+//! and the offline parts of `passphrase` and `doctor`. On a read-only disk, the program gives
+//! `backup create` and `export` a node of their own.
 
 pub(crate) mod arguments;
 pub(crate) mod background;
@@ -26,7 +27,9 @@ use std::{cell::RefCell, path::PathBuf, time::Duration};
 
 use allod_api::{Call, Request};
 use allod_client::{ANSWER_DEADLINE, Client, ClientError, PendingAnswer, shards::format_shards};
+use allod_home::revocation_mark;
 use allod_messages::{Facts, Message};
+use allod_platform::home::require_writable_disk;
 use allod_protocol::model::refusal::Code;
 use futures::future::LocalBoxFuture;
 use serde_json::Value;
@@ -146,6 +149,11 @@ impl Session {
             .any(|part| self.home.join(part).exists())
     }
 
+    /// Whether the home's disk has turned read-only.
+    pub fn is_read_only(&self) -> bool {
+        require_writable_disk(&self.home).is_err()
+    }
+
     /// Converts a client error into the error that the user sees.
     pub fn to_cli_error(&self, error: ClientError) -> CliError {
         let home = self.home.display();
@@ -154,6 +162,13 @@ impl Session {
             ClientError::NotRunning if allod_home::init::has_moved_away(&self.home) => {
                 (Code::NotRunning, msg!("node-relocation-home-gone", home))
             }
+            ClientError::NotRunning if self.has_home() && self.is_read_only() => {
+                (Code::NotRunning, msg!("node-home-read-only", home))
+            }
+            ClientError::NotRunning if revocation_mark::is_set(&self.home) => (
+                Code::NotRunning,
+                msg!("cli-not-running-revocation-waits", home),
+            ),
             ClientError::NotRunning if self.has_home() => {
                 (Code::NotRunning, msg!("cli-not-running", home))
             }

@@ -3,7 +3,8 @@
 use allod_api::{
     AskJson, AskWay, BreachJson, ContractJson, DocumentJson, ListAsks, ListBreaches, ListContracts,
     ListDocuments, ListPeers, ListRights, ListThreads, ListUndeliveredRevocations, PeerJson,
-    RequestJson, ShowCustomerNews, ShowPeer, ShowStatus, ThreadJson, UndeliveredPeerJson,
+    RequestJson, ShowCustomerNews, ShowPeer, ShowStatus, StatusJson, ThreadJson,
+    UndeliveredPeerJson,
 };
 use allod_messages::insights::figures::{CONTRACT_NEAR_DAYS, days_until};
 use allod_protocol::step::command::NodeKind;
@@ -11,7 +12,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::{
-    asks, bills, breaches, insights,
+    asks, bills, breaches, insights, node,
     peers::{descriptions::print_undelivered_revocation, doubts::print_doubts},
     rights,
     terminal::{
@@ -38,8 +39,10 @@ pub struct TodayJson {
 }
 
 pub async fn today(session: &Session, _: NoArgs) -> CliResult {
-    let today = fetch(session).await?;
+    let status = session.call(ShowStatus::new().brief(true)).await?;
+    let today = fetch(session, &status).await?;
     end_if_json(&today)?;
+    node::print_if_outdated(&status)?;
 
     for peer in &today.doubted {
         print_doubts(&peer.peer, &peer.doubts)?;
@@ -84,7 +87,7 @@ fn rows<T>(items: &[T], to_row: fn(&T) -> Row) -> Vec<Row> {
     items.iter().map(to_row).collect()
 }
 
-async fn fetch(session: &Session) -> CliResult<TodayJson> {
+async fn fetch(session: &Session, status: &StatusJson) -> CliResult<TodayJson> {
     let all = PagingArgs::default();
     let open_asks = ListAsks::new().direction(AskWay::In).open(true);
     let mut today = TodayJson {
@@ -93,7 +96,6 @@ async fn fetch(session: &Session) -> CliResult<TodayJson> {
         ..TodayJson::default()
     };
 
-    let status = session.call(ShowStatus::new().brief(true)).await?;
     if status.kind == NodeKind::Company {
         let letters = ListRights::new().waiting(true);
         today.letters = session.paged_listing(letters, &all).fetch_all().await?;

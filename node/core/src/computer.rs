@@ -90,6 +90,9 @@ impl From<HomeError> for Failure {
                 home: display_path(&dir),
                 owner: owner.0,
             },
+            HomeError::ReadOnly { dir } => NodeRefusal::HomeReadOnly {
+                home: display_path(&dir),
+            },
             HomeError::NotADirectory { dir } => return Self::io(&dir, &"it is not a directory"),
             HomeError::Io { path, detail } => return Self::io(&path, &detail),
         }

@@ -33,6 +33,11 @@ allod_protocol::refusals! {
     HomeNewer { version: Number } = "node-home-newer", Failed;
     HomeOlder { } = "node-home-older", Failed;
     HomeIo { path: Text, detail: Text } = "node-home-io", Failed;
+    HomeReadOnly { home: Text } = "node-home-read-only", Failed;
+    /// A read-only home could not be copied to a place where it can be opened.
+    RescueFailed { detail: Text } = "node-rescue-failed", Failed;
+    /// The program that a restart would run does not start with this home.
+    ProgramUnfit { program: Text } = "node-program-unfit", Failed;
     /// The home or its store was moved while the node ran.
     HomeMoved { home: Text } = "node-home-moved", Failed;
     /// The limit on open files is too low.

@@ -8,7 +8,7 @@ use allod_protocol::{
     engine::{self, Step, host::Host},
     model::time::Now,
     step::{
-        effect::Message,
+        effect::{Effect, Message},
         event::Event,
         store::{StoreFault, View},
     },
@@ -104,4 +104,60 @@ pub fn make_opener(settings: &Settings) -> MakeOpener {
             Ok((machine, step))
         })
     })
+}
+
+/// Wraps a [`MakeOpener`], so that its machines answer callers and contact nobody.
+#[must_use]
+pub fn isolate(make_opener: MakeOpener) -> MakeOpener {
+    Arc::new(move |vault| {
+        let open = make_opener(vault);
+        Box::new(move |view, now, rng| {
+            let (machine, step) = open(view, now, rng)?;
+            let machine: Box<dyn Machine> = Box::new(Isolated(machine));
+            Ok((machine, keep_local_effects(step)))
+        })
+    })
+}
+
+/// A machine whose effects on the outside are dropped.
+struct Isolated(Box<dyn Machine>);
+
+impl Machine for Isolated {
+    fn handle(
+        &mut self,
+        event: Event,
+        now: Now,
+        rng: &mut dyn CryptoRng,
+        view: &dyn View,
+    ) -> Result<Step, StoreFault> {
+        self.0.handle(event, now, rng, view).map(keep_local_effects)
+    }
+
+    fn message_bytes(
+        &mut self,
+        _: Message,
+        _: Now,
+        _: &mut dyn CryptoRng,
+        _: &dyn View,
+    ) -> Result<Option<Vec<u8>>, StoreFault> {
+        Ok(None)
+    }
+
+    fn wake_in(&self, now: Now) -> Option<Duration> {
+        self.0.wake_in(now)
+    }
+
+    fn vault(&mut self) -> &mut Vault {
+        self.0.vault()
+    }
+}
+
+fn keep_local_effects(mut step: Step) -> Step {
+    step.effects.retain(|effect| {
+        matches!(
+            effect,
+            Effect::Reply { .. } | Effect::Notify(_) | Effect::ReplaceVault
+        )
+    });
+    step
 }

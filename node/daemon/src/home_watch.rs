@@ -2,7 +2,8 @@
 //! runs.
 //!
 //! Acknowledged writes must be where the owner expects them. A missing vault file or socket is
-//! recreated, and a missing home or store stops the node.
+//! recreated, and a missing home or store stops the node. So does a disk that has turned
+//! read-only, on which the node could not even record what it sends.
 
 use std::{path::PathBuf, sync::Arc};
 
@@ -12,7 +13,7 @@ use allod_core::{
     limits::HOME_CHECK_INTERVAL,
 };
 use allod_home::{clock, vault_file::VaultFile};
-use allod_platform::home::{Home, Pinned};
+use allod_platform::home::{Home, Pinned, require_writable_disk};
 use tokio::{sync::Notify, time::sleep};
 
 /// The files of a running node. The home stays locked as long as this value lives.
@@ -29,8 +30,8 @@ pub struct HomeWatch {
 
 impl HomeWatch {
     /// Watches the node's files, and returns the reason to stop once the home or the store has been
-    /// moved, or the clock is before 1970. Meanwhile it has a deleted socket or vault file
-    /// recreated.
+    /// moved, the store's disk is read-only, or the clock is before 1970. Meanwhile it has a
+    /// deleted socket or vault file recreated.
     pub async fn wait_until_lost(&self) -> Failure {
         loop {
             let mut pinned = [self.home.directory()].into_iter().chain(&self.store);
@@ -41,6 +42,11 @@ impl HomeWatch {
                 .into();
             }
 
+            if self.store.is_some()
+                && let Err(error) = require_writable_disk(self.home.dir())
+            {
+                return error.into();
+            }
             if let Err(failure) = clock::require_after_1970() {
                 return failure;
             }

@@ -43,6 +43,7 @@ pub mod reach;
 pub mod server;
 pub mod shard_addresses;
 mod system;
+pub mod unsent_revocations;
 
 use allod_app::server::Routes;
 

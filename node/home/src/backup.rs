@@ -77,6 +77,10 @@ pub fn backup_file_failure(home: &Path, error: &io::Error) -> Failure {
             }
             .into()
         }
+        io::ErrorKind::ReadOnlyFilesystem => NodeRefusal::HomeReadOnly {
+            home: display_path(home),
+        }
+        .into(),
         _ => Failure::io(home, error),
     }
 }

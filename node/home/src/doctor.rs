@@ -3,6 +3,7 @@
 pub mod shard;
 
 use std::{
+    fs, io,
     path::Path,
     time::{Duration, SystemTime},
 };
@@ -12,7 +13,7 @@ use allod_platform::{
     defences::{self, Gap},
     file,
     file::display_path,
-    home::{HomeError, require_private},
+    home::{HomeError, LOCK_FILE, require_private, require_writable_disk, try_open_for_writing},
 };
 use allod_protocol::model::refusal::Code;
 
@@ -32,6 +33,11 @@ const OTHER_FORMAT: [&str; 2] = ["node-home-newer", "node-home-older"];
 /// Runs the checks that need no running node. It blocks.
 #[must_use]
 pub fn examine_offline(dir: &Path) -> Vec<Check> {
+    // Nothing else matters until this is mended, and starting would fail.
+    if let Some(obstacle) = check_read_only(dir).or_else(|| check_files_writable(dir)) {
+        return vec![obstacle];
+    }
+
     let mut checks = vec![check_home(dir)];
     let not_running = match Settings::load(dir) {
         Ok(settings) if settings.store.postgres.is_some() => {
@@ -77,13 +83,41 @@ pub fn check_home(home: &Path) -> Check {
             return open_to_others(NAME, &path, access);
         }
     }
-    check_writable(home).unwrap_or_else(|| Check::passed(NAME, "doctor-home-ok"))
+    check_read_only(home)
+        .or_else(|| check_writable(home))
+        .unwrap_or_else(|| Check::passed(NAME, "doctor-home-ok"))
 }
 
-/// Reports a home in which no file can be created, as on a disk that is read-only or has no inode
-/// left.
+fn check_read_only(home: &Path) -> Option<Check> {
+    let error = require_writable_disk(home).err()?;
+    Some(Check::from_failure("disk", error.into()))
+}
+
+/// Reports a file that a start must write and may not, as after a copy from a CD.
+fn check_files_writable(home: &Path) -> Option<Check> {
+    let store = fs::read_dir(home.join(config::STORE)).into_iter().flatten();
+    let is_forbidden = |path: &Path| {
+        try_open_for_writing(path)
+            .is_err_and(|error| error.kind() == io::ErrorKind::PermissionDenied)
+    };
+    let path = store
+        .flatten()
+        .map(|entry| entry.path())
+        .chain([home.join(LOCK_FILE)])
+        .find(|path| path.is_file() && is_forbidden(path))?;
+    Some(forbidden(&path))
+}
+
+fn forbidden(path: &Path) -> Check {
+    Check::problem("home", "doctor-file-forbidden").with_text("path", display_path(path))
+}
+
+/// Reports a home in which no file can be created, as on a disk that has no inode left.
 fn check_writable(home: &Path) -> Option<Check> {
     let error = tempfile::tempfile_in(home).err()?;
+    if error.kind() == io::ErrorKind::PermissionDenied {
+        return Some(forbidden(home));
+    }
     Some(Check::problem("home", "doctor-home-closed").with_text("detail", error.to_string()))
 }
 

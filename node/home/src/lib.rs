@@ -5,7 +5,9 @@
 //! - [`config`] reads and writes its settings.
 //! - [`vault_file`] holds its keys, under a [`passphrase`] that the system's [`keyring`] may
 //!   remember.
-//! - [`disk_reserve`] keeps it usable on a full disk.
+//! - [`disk_reserve`] keeps it usable on a full disk, and [`rescue`] copies it from a read-only
+//!   one.
+//! - [`revocation_mark`] says that a revocation waits, also while it is locked.
 //! - [`doctor`] examines it.
 //! - [`database`] moves a company's store into PostgreSQL, and adds and restores shards.
 //!
@@ -42,7 +44,9 @@ pub mod language;
 pub mod logging;
 pub mod passphrase;
 pub mod relocation;
+pub mod rescue;
 pub mod restore;
+pub mod revocation_mark;
 pub mod vault_file;
 
 pub use self::{

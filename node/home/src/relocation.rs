@@ -42,10 +42,11 @@ use crate::{
 };
 
 /// What a node keeps in its home beside the files of a new one. The owner's own files stay.
-const FILES_OF_A_RUNNING_NODE: [&str; 11] = [
+const FILES_OF_A_RUNNING_NODE: [&str; 12] = [
     backup::MARK_FILE,
     disk_reserve::FILE,
     disk_reserve::SPARE_FOLDER,
+    crate::revocation_mark::FILE,
     "outside.toml",
     "page.toml",
     "ports.toml",

@@ -73,7 +73,7 @@ node-home-moved = { $home } was moved, replaced or removed while Allod was runni
 node-too-few-files = This process can only have { $allowed } files open at once. Allod needs { $least }.
     .try = raise the limit (ulimit -n), then try again
 node-already-running = Allod is already running with this data (process { $process }).
-    .try = allod status
+    .try = allod status, or allod stop to end it
 node-bad-settings = { $path } can’t be read: { $why }.
     .try = correct the file; allod --home OTHER init writes an example
 node-settings-gone = { $path } is missing. Your keys are still there.
@@ -204,7 +204,7 @@ cli-node-silent = Allod in { $home } didn’t respond within { $seconds } { $sec
     [one] second
    *[other] seconds
  }.
-    .try = allod doctor
+    .try = wait if it’s doing something long; otherwise allod stop, which also ends a frozen Allod, then allod start
 cli-node-broke-off = The connection to Allod in { $home } was lost: { $why }.
     .try = allod doctor
 cli-node-stopped = Allod has stopped.

@@ -74,7 +74,7 @@ node-home-moved = { $home } a été déplacé, remplacé ou retiré en cours d�
 node-too-few-files = Ce processus ne peut avoir que { $allowed } fichiers ouverts à la fois ; il en faut { $least } à Allod.
     .try = une limite plus haute (ulimit -n), puis recommencer
 node-already-running = Allod est déjà en marche avec ces données (processus { $process }).
-    .try = allod status
+    .try = allod status, ou allod stop pour l’arrêter
 node-bad-settings = { $path } est illisible : { $why }.
     .try = corriger le fichier ; allod --home AUTRE init en écrit un exemple
 node-settings-gone = { $path } a disparu. Vos clés sont toujours là.
@@ -205,7 +205,7 @@ cli-node-silent = Allod ({ $home }) n’a pas répondu en { $seconds } { $second
     [one] seconde
    *[other] secondes
  }.
-    .try = allod doctor
+    .try = patienter s’il fait un long travail ; sinon allod stop, qui arrête aussi un Allod figé, puis allod start
 cli-node-broke-off = La connexion à Allod ({ $home }) a été coupée : { $why }.
     .try = allod doctor
 cli-node-stopped = Allod s’est arrêté.

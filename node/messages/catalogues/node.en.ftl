@@ -271,6 +271,7 @@ help-run = Run Allod in this window until you press Ctrl-C
 help-run-listen = Listen on this multiaddr; can be repeated [default: as in config.toml]
 help-run-announce = Tell others to connect to this multiaddr instead, such as /dns/NAME/tcp/PORT; can be repeated [default: as in config.toml]
 help-run-first-visit = If Allod isn’t set up yet, start with the setup page
+help-run-check = Only check that this version understands the options and your data
 help-run-standby = With a store in PostgreSQL: wait, and take over if the Allod serving this shard stops or fails
 help-run-locked = Start locked and wait for allod unlock
 help-service = Install, check or remove the service that starts Allod when you log in

@@ -268,6 +268,7 @@ help-run = Lancer Allod dans cette fenêtre, jusqu’à Ctrl-C
 help-run-listen = Écouter à cette multiaddr ; peut être répété [par défaut : selon config.toml]
 help-run-announce = Dire aux autres d’appeler plutôt cette multiaddr, comme /dns/NOM/tcp/PORT ; peut être répété [par défaut : selon config.toml]
 help-run-first-visit = Commencer par la page d’accueil si Allod n’est pas encore prêt
+help-run-check = Vérifier seulement que cette version comprend les options et vos données
 help-run-standby = Avec un stockage dans PostgreSQL : attendre, et prendre le relais quand l’Allod qui sert cette partition s’arrête ou tombe en panne
 help-run-locked = Démarrer verrouillé, et attendre allod unlock
 help-service = Installer, vérifier ou retirer le service qui démarre Allod avec votre session

@@ -39,6 +39,7 @@ mod staff;
 mod suggestions;
 mod tabs;
 mod unlocking;
+mod upgrade;
 mod webhooks;
 
 use allod_api::{
@@ -99,6 +100,7 @@ impl Features for Computer {
             reachability::routes,
             restart::routes,
             unlocking::routes,
+            upgrade::routes,
             restore_review::routes,
             search::routes,
             selling::routes,
@@ -137,6 +139,7 @@ impl Features for Computer {
                 daily_backups::news(reader).boxed(),
                 selling::news::news(reader).boxed(),
                 limits::news(reader).boxed(),
+                upgrade::news(reader).boxed(),
                 restore_review::news(reader).boxed(),
             ];
         }
@@ -155,6 +158,7 @@ impl Features for Computer {
             collected_folders::news(reader).boxed(),
             daily_backups::news(reader).boxed(),
             limits::news(reader).boxed(),
+            upgrade::news(reader).boxed(),
             companies::newsletters::news(reader).boxed(),
             corrections::news(reader).boxed(),
             companies::disambiguation::news(reader).boxed(),

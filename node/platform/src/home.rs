@@ -8,15 +8,18 @@
 #[cfg_attr(windows, path = "home/windows.rs")]
 mod system;
 
+mod holder;
+
 use std::{
     fs::{self, File},
-    io::{self, Read, Seek, Write},
+    io::{self, Seek, Write},
     path::{Path, PathBuf},
 };
 
 use tempfile::{NamedTempFile, PersistError};
 use zeroize::Zeroizing;
 
+pub use self::holder::Holder;
 /// Makes the names in `dir` durable.
 pub use self::system::sync_directory;
 use crate::file;
@@ -27,7 +30,7 @@ pub const SOCKET: &str = "control.sock";
 /// The name of the settings file. A folder is a home once it has this file.
 pub const SETTINGS_FILE: &str = "config.toml";
 /// The file whose lock says that a process owns the home.
-const LOCK_FILE: &str = "lock";
+pub const LOCK_FILE: &str = "lock";
 const NEW_SUFFIX: &str = ".new";
 
 /// Why a home can't be used.
@@ -52,6 +55,9 @@ pub enum HomeError {
         process.map(|id| format!(": {id}")).unwrap_or_default()
     )]
     InUse { process: Option<u32> },
+    /// Its disk takes no writes.
+    #[error("{} is on a read-only disk", dir.display())]
+    ReadOnly { dir: PathBuf },
     /// A system call failed.
     #[error("{}: {detail}", path.display())]
     Io { path: PathBuf, detail: String },
@@ -131,13 +137,18 @@ impl Home {
     /// Checks an existing home and locks it.
     ///
     /// # Errors
-    /// Those of [`require_private`], and [`HomeError::InUse`] if another process holds the lock.
+    /// Those of [`require_private`] and [`require_writable_disk`], and [`HomeError::InUse`] if
+    /// another process holds the lock.
     pub fn open(dir: &Path) -> Result<Self, HomeError> {
         require_private(dir)?;
+        // A folder that is no home yet has no data to save, and gets the system's error.
+        if dir.join(SETTINGS_FILE).exists() {
+            require_writable_disk(dir)?;
+        }
         let path = dir.join(LOCK_FILE);
         let Some(mut lock) = system::lock(&path).with_path(&path)? else {
             return Err(HomeError::InUse {
-                process: read_process_id(&path),
+                process: Holder::read(dir).process,
             });
         };
 
@@ -152,6 +163,12 @@ impl Home {
             .and_then(|()| lock.rewind())
             .and_then(|()| writeln!(lock, "{}", std::process::id()));
         Ok(Self { directory, lock })
+    }
+
+    /// Records that this process does nothing but run the node, so that `stop` may kill it.
+    pub fn allow_killing(&self) {
+        // After a failure, `stop` only names the process.
+        let _ = writeln!(&self.lock, "{}", holder::KILLABLE);
     }
 
     /// Releases the lock and removes its file, as the last trace of a home that was given up.
@@ -194,6 +211,48 @@ pub fn require_private(dir: &Path) -> Result<(), HomeError> {
         }),
         None => Ok(()),
     }
+}
+
+/// Checks that the disk under a home has not turned read-only. It changes nothing.
+///
+/// # Errors
+/// [`HomeError::ReadOnly`].
+pub fn require_writable_disk(dir: &Path) -> Result<(), HomeError> {
+    // After an error, a file system may refuse writes although its flags still allow them.
+    let mut outcome = try_open_for_writing(&dir.join(LOCK_FILE));
+    if outcome
+        .as_ref()
+        .is_err_and(|error| error.kind() == io::ErrorKind::NotFound)
+    {
+        outcome = tempfile::tempfile_in(dir).map(drop);
+    }
+
+    match outcome {
+        Err(error) if error.kind() == io::ErrorKind::ReadOnlyFilesystem => {
+            Err(HomeError::ReadOnly {
+                dir: dir.to_owned(),
+            })
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Opens an existing file for writing, and closes it unchanged.
+pub fn try_open_for_writing(path: &Path) -> io::Result<()> {
+    // A pipe that is opened only for writing would wait for a reader.
+    File::options().read(true).write(true).open(path).map(drop)
+}
+
+/// Folders for a short-lived copy of a home. Those in memory come first, since they leave no trace
+/// and still work when the system's disk does not.
+#[must_use]
+pub fn scratch_folders() -> Vec<PathBuf> {
+    let mut folders = Vec::new();
+    if cfg!(target_os = "linux") {
+        folders.push(PathBuf::from("/dev/shm"));
+    }
+    folders.push(std::env::temp_dir());
+    folders
 }
 
 /// Checks that `dir` is a directory of this user's.
@@ -380,13 +439,6 @@ fn reserve_and_replace(file: NamedTempFile, to: &Path) -> Result<File, PersistEr
     file.persist(to).inspect_err(|_| {
         let _ = fs::remove_file(to);
     })
-}
-
-fn read_process_id(lock: &Path) -> Option<u32> {
-    let file = open_file(lock).ok()?;
-    let mut text = String::new();
-    file.take(16).read_to_string(&mut text).ok()?;
-    text.trim().parse().ok()
 }
 
 #[cfg(test)]

@@ -3,6 +3,8 @@
 //! - [`home`] locks the home directory, checks its permissions, and replaces files atomically.
 //! - [`process`] hardens the process and manages its memory and terminal, and [`signals`] receives
 //!   stop signals.
+//! - [`program`] finds this program's file, and notices when an upgrade replaces it.
+//! - [`proven_node`] ends a node that does not respond.
 //! - [`sandbox`] parses untrusted files in a confined child process.
 //! - [`desktop`] opens the browser, starts the node at login, and uses the keyring and
 //!   notifications.
@@ -59,6 +61,10 @@ mod lsof;
 pub mod multicast;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod process;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod program;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod proven_node;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod routers;
 #[cfg_attr(target_arch = "wasm32", path = "sandbox/allowance.rs")]

@@ -21,6 +21,8 @@ pub use self::system::connect;
 pub use self::system::is_listening;
 /// The user at the other end, to be compared with [`crate::home::own_user`].
 pub use self::system::peer_user;
+/// The process that listens at the other end, unless it is hidden from this one.
+pub(crate) use self::system::server_process;
 #[cfg(windows)]
 pub(crate) use self::system::unused_name;
 pub use self::system::{PATH_MAX_BYTES, Stream};

@@ -4,6 +4,8 @@
 #[cfg_attr(windows, path = "process/windows.rs")]
 mod system;
 
+mod environment;
+
 use std::{
     io,
     path::{Path, PathBuf},
@@ -29,6 +31,10 @@ pub use self::system::niceness;
 /// On Unix a limit on the size of files or of the address space no longer kills it. On Windows the
 /// console learns colours, and children no longer inherit the standard streams unasked.
 pub use self::system::prepare;
+/// Goes on as the program of this command. On Unix that is the same process, so a service manager
+/// notices nothing, and the call returns only if it fails. On Windows it is a new process, and the
+/// caller must end.
+pub use self::system::replace_with;
 /// The resident memory of this process, or 0 if it is unknown.
 pub use self::system::resident_bytes;
 #[cfg(windows)]
@@ -37,6 +43,7 @@ pub(crate) use self::system::resident_bytes_of;
 pub(crate) use self::system::usage_of;
 #[cfg(target_os = "linux")]
 pub(crate) use self::system::{check, emulator, status_kib};
+pub(crate) use self::system::{kill, resume};
 
 /// Keeps the user's other programs from reading this process's memory, and disables core dumps. On
 /// Unix it also makes new files private to their owner.
@@ -107,13 +114,32 @@ pub fn command_for(program: PathBuf) -> Command {
     Command::new(program)
 }
 
-/// A command for this program or its launcher that outlives the terminal's Ctrl-C, and opens no
-/// window.
+/// A command for this program or its launcher that has no terminal, opens no window, and inherits
+/// no open file but its three standard streams.
 #[must_use]
 pub fn detached_command(program: impl AsRef<Path>) -> Command {
     let mut command = command_for(program.as_ref().to_owned());
     system::detach(&mut command);
     command
+}
+
+/// A [`detached_command`] that also keeps neither the working folder nor the variables that a node
+/// does not need. Paths in its arguments must be absolute.
+#[must_use]
+pub fn daemon_command(program: impl AsRef<Path>) -> Command {
+    let needed = std::env::vars_os().filter(|(name, _)| environment::is_needed(name));
+    let mut command = detached_command(program);
+    command
+        .current_dir(system::neutral_folder())
+        .env_clear()
+        .envs(needed);
+    command
+}
+
+/// Leaves the working folder, so that its disk can be ejected.
+pub fn leave_working_folder() {
+    // A node works in any folder.
+    let _ = std::env::set_current_dir(system::neutral_folder());
 }
 
 /// The login name of the person who started the process.

@@ -29,7 +29,7 @@ type Group = (&'static str, &'static str);
 const HEADINGS: [Group; 7] = [
     (
         "help-group-start",
-        "demo open init start run stop status lock unlock doctor service",
+        "demo open init start run stop restart status lock unlock doctor service",
     ),
     (
         "help-group-lend",

@@ -2,6 +2,7 @@
 
 mod background_start;
 mod bank_downloads;
+mod daemon_life;
 mod demo;
 mod interfaces;
 mod lending;

@@ -1,5 +1,5 @@
 //! Tests that on a full disk nothing new is saved, but the person can still start Allod, revoke and
-//! forget.
+//! forget, and that she can save her data from a disk that has turned read-only.
 
 use std::{
     fs::{self, File},
@@ -17,6 +17,7 @@ on_both_engines![
     on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets,
     with_no_free_inode_she_removes_starts_and_takes_back,
     without_its_reserve_a_node_says_what_it_does_not_know,
+    from_a_read_only_disk_she_saves_her_data_and_nothing_is_sent,
 ];
 
 /// A small file system that is unmounted on drop.
@@ -73,6 +74,13 @@ impl SmallDisk {
                 .stdout;
             free == b"0\n" || reserve_bytes(node) == 8 << 20
         });
+    }
+
+    /// No node may run, since the system refuses this while a file is open for writing.
+    fn remount(&self, mode: &str) {
+        let mut mount = Command::new("mount");
+        mount.args(["-o", &format!("remount,{mode}")]).arg(&self.0);
+        assert!(mount.status().unwrap().success());
     }
 
     fn free(&self) {
@@ -291,4 +299,62 @@ fn without_its_reserve_a_node_says_what_it_does_not_know(engine: Engine) {
     disk.free();
     alice.start();
     assert_eq!(alice.run("log --verify")["ok"], true);
+}
+
+fn from_a_read_only_disk_she_saves_her_data_and_nothing_is_sent(engine: Engine) {
+    let world = World::new(engine);
+    let (disk, mut alice) = SmallDisk::with_alice(&world);
+    let mut shop = world.company("shop");
+    alice.run("set contact/me/city=Paris");
+    let names = pair(&shop, &alice);
+    alice.run("lend shop contact/me/city --purpose care --yes");
+    shop.wait_for_value("contact/me/city", &names.scanner, "Paris");
+    shop.stop();
+    alice.run("set contact/me/city=Lyon");
+    alice.kill();
+    shop.start();
+    disk.remount("ro");
+
+    for line in ["start", "run", "open --print", "doctor", "status"] {
+        let outcome = alice.run_text(line);
+        let said = outcome.stdout_text() + &outcome.stderr;
+        assert!(said.contains("is read-only"), "{line}: {said}");
+        assert!(said.contains("allod backup create"), "{line}: {said}");
+        assert!(!said.contains("allod start"), "{line}: {said}");
+    }
+
+    let backup = world.directory().join("saved.backup");
+    let archive = world.directory().join("saved.zip");
+    alice.run(&format!("backup create {}", backup.display()));
+    assert_eq!(
+        alice.run(&format!("export --to {}", archive.display()))["records"],
+        1
+    );
+    assert!(alice.run_text("export").stdout_text().contains("Lyon"));
+    shop.wait_for_value("contact/me/city", &names.scanner, "Paris");
+
+    let restored = world.uninitialised_node("restored");
+    let restore = format!("backup restore {} --no-passphrase", backup.display());
+    let outcome = restored.run_with_stdin(&format!("{restore} --json"), &alice.phrase);
+    let restored = outcome.json().unwrap();
+    assert_eq!([&restored["records"], &restored["peers"]], [1, 1]);
+
+    // The repaired home is no older copy in the shop's eyes.
+    disk.remount("rw");
+    alice.start();
+    shop.wait_for_value("contact/me/city", &names.scanner, "Lyon");
+}
+
+#[test]
+fn a_node_whose_disk_turns_read_only_stops_and_says_so() {
+    let world = World::new(Engine::Sled);
+    let (disk, mut alice) = SmallDisk::with_alice(&world);
+    let mut mount = Command::new("mount");
+    mount.args(["--bind", "-o", "ro"]).args([&disk.0, &disk.0]);
+    assert!(mount.status().unwrap().success());
+    let _read_only = SmallDisk(disk.0.clone());
+
+    let (exit, said) = alice.wait_for_exit();
+    assert_eq!(exit, 1);
+    assert!(said.contains("is read-only"), "{said}");
 }

@@ -22,6 +22,7 @@ mod curl;
 mod customer_isolation;
 mod customer_linking;
 mod desktop;
+mod detachment;
 mod devices;
 mod domain;
 mod examples;

@@ -148,7 +148,7 @@ pub static FULL: &[Group] = &[
         about: "Bad disks, clocks and networks, and hostile peers and files.",
         tests: &[
             "binary(faults)",
-            "test(/^(bill_parsing|faults|full_disk|reader_process|resource_limits)::/)",
+            "test(/^(bill_parsing|detachment|faults|full_disk|reader_process|resource_limits)::/)",
         ],
         run: run_tests,
     },

@@ -16,6 +16,7 @@ use serde::Serialize;
 
 use crate::terminal::{
     CliError, CliResult, ExplainError, Pages, PagingArgs, Session,
+    arguments::PassphraseFileArgs,
     error::AtPath,
     formatting::safe_text,
     new_file::{IfExists, NewFile},
@@ -31,6 +32,8 @@ pub struct ExportArgs {
     to: Option<PathBuf>,
     #[arg(long)]
     kind: Option<String>,
+    #[command(flatten)]
+    pub(crate) rescue: PassphraseFileArgs,
 }
 
 /// Exports in the format that `--format` names, or else the extension of `--to`.

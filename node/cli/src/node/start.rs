@@ -1,4 +1,5 @@
-//! The `start` command, which starts a node in the background and returns when it is ready.
+//! The `start` command, which starts a node in the background and returns when it is ready, and
+//! `restart`.
 //!
 //! The node starts locked, and gets its passphrase through the control socket, since it has no
 //! terminal to ask on. If that fails, a node that this command started is stopped again.
@@ -9,20 +10,26 @@ use std::{
     time::Duration,
 };
 
-use allod_api::{ErrorId, Request, ShowStatus, StatusJson, Stop, VaultState, Word};
+use allod_api::{ErrorId, Request, Restart, ShowStatus, StatusJson, Stop, VaultState, Word};
 use allod_client::ClientError;
 use allod_core::failure::{Failure, NodeRefusal};
-use allod_home::{config::Settings, init};
+use allod_home::{config::Settings, init, passphrase};
 use allod_messages::for_shell;
-use allod_platform::{file::display_path, home::SOCKET};
+use allod_platform::{
+    file::display_path,
+    home::{SOCKET, require_writable_disk},
+};
 use allod_protocol::model::refusal::Code;
 use clap::Args;
 use serde::Serialize;
 use tokio::time::{sleep, timeout};
 
-use super::unlock_with_passphrase;
+use super::{print_if_outdated, unlock_with_passphrase};
 use crate::terminal::{
-    CliError, CliResult, Session, background,
+    CliError, CliResult, Session,
+    arguments::PassphraseFileArgs,
+    background,
+    prompt::PassphraseSource,
     screen::{end_if_json, print_message},
 };
 
@@ -88,16 +95,15 @@ pub async fn start(session: &Session, args: StartArgs) -> CliResult {
         // The reason why it stayed locked matters more than a failure to stop.
         let _ = session.call_raw(Stop::new()).await;
     }
-    let StatusJson { listen, vault, .. } = unlocked?;
+    let status = unlocked?;
 
-    let is_locked = vault == VaultState::Sealed;
     let socket = display_path(&session.home.join(SOCKET));
     end_if_json(&StartedJson {
         ready: true,
-        listen,
+        listen: status.listen.clone(),
         socket,
         started,
-        vault,
+        vault: status.vault.clone(),
     })?;
 
     print_message(if started {
@@ -105,8 +111,42 @@ pub async fn start(session: &Session, args: StartArgs) -> CliResult {
     } else {
         msg!("start-already", stop)
     })?;
-    if is_locked {
+    print_if_locked(&status)?;
+    print_if_outdated(&status)
+}
+
+/// Restarts the node with the installed program, and asks for the passphrase if it can.
+pub async fn restart(session: &Session, args: PassphraseFileArgs) -> CliResult {
+    let file = args.passphrase_file.as_deref();
+    // A file that can't be read is reported while the node still serves. A pipe is read only once.
+    if let Some(file) = file.filter(|file| file.is_file() || !file.exists()) {
+        passphrase::read_file(file)?;
+    }
+
+    session.call_raw(Restart::new().wait(true)).await?;
+    if !wait_until_responding(session).await {
+        return Err(CliError::failed(Code::Failed, "cli-open-failed"));
+    }
+
+    let status = session.call(ShowStatus::new().brief(true)).await?;
+    let is_locked = status.vault == VaultState::Sealed;
+    if is_locked && PassphraseSource::find(file).is_ok() {
+        unlock_with_passphrase(session, file).await?;
+    }
+
+    let status = session
+        .call_or_print_json(ShowStatus::new().brief(true))
+        .await?;
+    print_message(msg!("restart-done", version = &status.version))?;
+    print_if_locked(&status)
+}
+
+fn print_if_locked(status: &StatusJson) -> CliResult {
+    if status.vault == VaultState::Sealed {
         print_message("run-locked")?;
+    }
+    if status.revocation_waits {
+        print_message("status-revocation-waits")?;
     }
     Ok(())
 }
@@ -131,6 +171,8 @@ async fn start_unless_running(session: &Session, options: &[String]) -> CliResul
 
     // Wrong settings are reported here, where the user sees it, and not in the daemon's log.
     Settings::load(&session.home)?;
+
+    require_writable_disk(&session.home).map_err(Failure::from)?;
 
     let log = open_log(&session.home)?;
     match background::start_locked_node(&session.home, options, log).await {

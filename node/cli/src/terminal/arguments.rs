@@ -138,6 +138,13 @@ pub struct VerbOr<V: Args, S: Subcommand> {
 #[derive(Args)]
 pub struct NoArgs {}
 
+/// The option of a command that may need the passphrase.
+#[derive(Args)]
+pub struct PassphraseFileArgs {
+    #[arg(long, value_name = "FILE")]
+    pub passphrase_file: Option<PathBuf>,
+}
+
 #[derive(Args)]
 pub struct OpenArgs {
     pub link: Option<String>,

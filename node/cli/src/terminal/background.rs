@@ -8,7 +8,7 @@ use std::{
 };
 
 use allod_api::ErrorJson;
-use allod_platform::process;
+use allod_platform::{process, program};
 use allod_protocol::model::refusal::Code;
 use serde_json::Value;
 use tokio::task::spawn_blocking;
@@ -19,10 +19,10 @@ use super::{CliError, CliResult, error::Failure, screen::lang};
 /// lines by then.
 const LOG_READ_MAX_BYTES: u64 = 64 * 1024;
 
-/// A command for this program that answers in JSON, and that the terminal's Ctrl-C does not reach.
+/// A command for this program that answers in JSON, and keeps nothing of its caller's.
 pub fn detached_command() -> CliResult<Command> {
-    let program = std::env::current_exe().map_err(CliError::internal)?;
-    let mut command = process::detached_command(program);
+    let program = program::path().map_err(CliError::internal)?;
+    let mut command = process::daemon_command(program);
     command
         .args(["--json", "--lang", lang().as_str()])
         .stdin(Stdio::null());

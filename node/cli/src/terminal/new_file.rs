@@ -50,6 +50,7 @@ impl NewFile {
                 Code::NotFound,
                 msg!("cli-no-such-directory", path = directory.display()),
             ),
+            io::ErrorKind::ReadOnlyFilesystem => file_error(error.kind().into()),
             _ => file_error(error),
         })?;
 

@@ -15,7 +15,9 @@ use allod_core::{
     failure::NodeRefusal,
     request_span::{RequestSpan, Server},
 };
-use allod_daemon::{HasNode, Node, assistants::preferences::Preferences, daily_backups};
+use allod_daemon::{
+    HasNode, Node, assistants::preferences::Preferences, daily_backups, unsent_revocations,
+};
 use axum::{
     Router,
     extract::{MatchedPath, Request},
@@ -65,14 +67,17 @@ pub fn build_router(node: Arc<Node>, extension: &Arc<dyn Extension>) -> (Router,
     let router = allod_app::server::input::reject_unknown_parameters(router, &entries);
 
     extension.start(&api);
-    for task in background_tasks(&api) {
-        tokio::spawn(task);
+    if !extension.is_isolated() {
+        for task in background_tasks(&api) {
+            tokio::spawn(task);
+        }
     }
 
     let router = router
         .fallback(no_route)
         .method_not_allowed_fallback(no_method)
         .with_state(api.clone());
+    let router = unsent_revocations::with_mark_update(router, &api);
     let router = allod_daemon::server::gate::with_passphrase_check(router, Arc::clone(api.node()));
     let router = allod_daemon::server::lease::with_lease_check(router, api.node().lease.clone());
     (extension.wrap(router.layer(from_fn(trace_request))), api)
@@ -95,6 +100,7 @@ fn background_tasks(api: &Api) -> Vec<BoxFuture<'static, ()>> {
         Box::pin(allod_app::relay_backup::renew_forever(api.clone())),
         Box::pin(relocation::follow_forever(api.clone())),
         Box::pin(daily_backups::schedule::run_daily_backups(api.clone())),
+        Box::pin(unsent_revocations::follow_deliveries(api.clone())),
         Box::pin(files::clean_up_forever(api.clone())),
         Box::pin(books::warm_up(api.clone())),
         Box::pin(mirror::start(api.clone())),

@@ -51,7 +51,7 @@ use allod_home::{
 use allod_network::NetworkCommand;
 use allod_platform::{
     file::display_path,
-    home::{Home, HomeError, SOCKET, own_user},
+    home::{Home, HomeError, SOCKET, own_user, require_writable_disk},
     local_socket, rng,
     signals::ShutdownCause,
 };
@@ -157,11 +157,19 @@ impl Daemon {
         if parts.standby && settings.store.postgres.is_none() {
             return Err(NodeRefusal::StandbyWithoutShard {}.into());
         }
-        let make_opener = (parts.make_opener)(&settings);
+        let is_isolated = parts.extension.is_isolated();
+        let mut make_opener = (parts.make_opener)(&settings);
+        if is_isolated {
+            make_opener = allod_daemon::engine::isolate(make_opener);
+        }
 
         let home = lock_home(&dir).await?;
         relocation::finish_arrival(&home).await?;
-        let gateway = bind_gateway(&dir, &settings, parts.gateway).await?;
+        let gateway = if is_isolated {
+            None
+        } else {
+            bind_gateway(&dir, &settings, parts.gateway).await?
+        };
         let Storage {
             store,
             store_is_new,
@@ -182,7 +190,9 @@ impl Daemon {
         };
 
         // Start the network.
-        let listen = if parts.listen.is_empty() {
+        let listen = if is_isolated {
+            Vec::new()
+        } else if parts.listen.is_empty() {
             settings.listen_addresses()
         } else {
             parts.listen
@@ -351,6 +361,12 @@ impl Daemon {
         self.api.state::<GatewayUrl>().0.get().cloned()
     }
 
+    /// The locked home.
+    #[must_use]
+    pub fn home(&self) -> &Home {
+        &self.home_watch.home
+    }
+
     /// The control socket.
     #[must_use]
     pub fn socket(&self) -> &Path {
@@ -372,6 +388,10 @@ impl Daemon {
             Some(failure) = shard_lost => Err(failure),
         };
 
+        // The store's own error does not say that its disk has turned read-only.
+        let outcome = outcome.map_err(|failure| {
+            require_writable_disk(&self.node.home).map_or_else(Failure::from, |()| failure)
+        });
         // The failure is logged at once, in case the shutdown fails too.
         let mut outcome = outcome.inspect_err(log_fatal);
         if outcome.is_ok() {

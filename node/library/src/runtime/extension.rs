@@ -39,6 +39,17 @@ pub trait Extension: Preferences {
         false
     }
 
+    /// Whether the node only answers its callers. It then listens nowhere, contacts nobody and runs
+    /// no background task.
+    fn is_isolated(&self) -> bool {
+        false
+    }
+
+    /// Whether another program was installed in place of the one that runs.
+    fn is_replaced(&self) -> bool {
+        false
+    }
+
     /// The limits that these features have reached.
     fn reached_limits(&self, _api: &Api) -> Vec<LimitKind> {
         Vec::new()

@@ -1,6 +1,9 @@
 //! Routes that show, stop, lock, unlock and check the node.
 
-use std::{sync::Arc, time::Duration};
+use std::{
+    sync::{Arc, atomic::Ordering},
+    time::Duration,
+};
 
 use allod_api::{
     ChangePassphrase, DoctorJson, GrantCounts, LetOthersReach, ListeningJson, Lock, NodeReach,
@@ -23,7 +26,7 @@ use allod_daemon::{
     handle::StoreState,
     server::{gate::InternalRequest, socket::GatewayUrl},
 };
-use allod_home::vault_file::VaultSecret;
+use allod_home::{revocation_mark, vault_file::VaultSecret};
 use allod_messages::doctor::report;
 use allod_platform::process;
 use allod_protocol::{
@@ -119,6 +122,8 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
             .map(|counts| counts.older_than.clone())
             .unwrap_or_default(),
         vault: vault.into(),
+        revocation_waits: vault == VaultState::Sealed && revocation_mark::is_set(&node.home),
+        replaced: extension_of(&api).is_replaced(),
         store: StoreJson {
             engine: store.engine.into(),
             bytes: store.size_bytes,
@@ -342,6 +347,13 @@ async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     let mut checks = doctor::examine(api.node()).await;
     let defences = allod_core::computer::blocking(|| Ok(allod_home::doctor::examine_defences()));
     checks.extend(defences.await?);
+    if extension_of(&api).is_replaced() {
+        checks.push(Check::problem("node", "status-replaced"));
+    }
+    let is_locked = !api.node().gate.is_unlocked.load(Ordering::Relaxed);
+    if is_locked && revocation_mark::is_set(&api.node().home) {
+        checks.push(Check::problem("peers", "status-revocation-waits"));
+    }
 
     if api.node().lease.confirm().is_ok() {
         checks.extend(allod_company::mirror::routes::check_mirror(&api).await);

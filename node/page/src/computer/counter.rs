@@ -53,6 +53,9 @@ pub async fn show(context: &PageContext) -> PageResult {
     let (check_items, backup_notice) = checks::on_today(context).await?;
 
     items.extend(check_items);
+    if status.replaced && context.is_owner() {
+        items.push(super::upgrade::item());
+    }
     items.extend(load_asks_and_doubts(context, &customers).await?);
     items.extend(selling_items);
     let agenda = Agenda::build(&reader, items).await;

@@ -74,6 +74,7 @@ async fn ask_to_unlock(MaybeLockedContext(context): MaybeLockedContext) -> PageR
 /// session.
 async fn unlock_screen(context: &PageContext, words: &str, wrong: Option<&str>) -> Response {
     let status = context.try_call(ShowStatus::new().brief(true)).await;
+    let revocation_waits = status.as_ref().is_ok_and(|status| status.revocation_waits);
     let sealed = !status.is_ok_and(|status| status.vault == VaultState::Open);
     let (title, lead) = match (sealed, context.page.host().is_assistant_connected()) {
         (true, _) => ("page-locked-title", "page-locked-lead"),
@@ -93,7 +94,11 @@ async fn unlock_screen(context: &PageContext, words: &str, wrong: Option<&str>) 
 
     let content = html! {
         (PageHeader::new(title).badge(icon_badge(Tone::Plain, Icon::Lock)).line(lead))
-        @if let Some(wrong) = wrong { div.note #said { span.late { (say(wrong)) } } }
+        @if let Some(wrong) = wrong {
+            div.note #said { span.late { (say(wrong)) } }
+        } @else if revocation_waits {
+            (Notice::warning("page-locked-revocation-waits"))
+        }
         form.stack method="post" action=(action) {
             @if has_passphrase { (labelled_control("pass", &say("page-passphrase"), passphrase)) }
             (submit("page-open"))

@@ -75,10 +75,14 @@ impl Page {
     pub async fn run_notifications(self, unattended: bool) {
         let unlock_then_notify = async {
             let status = self.client().call(ShowStatus::new().brief(true)).await;
+            let line = match &status {
+                Ok(status) if status.revocation_waits => "page-locked-revocation-waits",
+                _ => "page-notice-locked",
+            };
             let is_locked = status.is_ok_and(|status| status.vault == VaultState::Sealed);
             let stays_locked = is_locked && !self.unlock_with_keyring().await;
             if stays_locked && unattended {
-                self.notify("page-locked-title", "page-notice-locked", "/".to_owned());
+                self.notify("page-locked-title", line, "/".to_owned());
             }
             self.notify_of_news().await;
         };

@@ -101,7 +101,7 @@ impl Autostart {
         }
 
         let arguments = self.command_line(passphrase_file)?;
-        let mut command = crate::process::detached_command(&arguments[0]);
+        let mut command = crate::process::daemon_command(&arguments[0]);
         command
             .args(&arguments[1..])
             .stdin(Stdio::null())
@@ -118,7 +118,7 @@ impl Autostart {
     /// The command line that starts the node, beginning with the program.
     fn command_line(&self, passphrase_file: Option<&Path>) -> io::Result<Vec<String>> {
         let mut arguments = vec![
-            display_path(&std::env::current_exe()?),
+            display_path(&crate::program::path()?),
             "--home".into(),
             display_path(&self.home),
             "run".into(),

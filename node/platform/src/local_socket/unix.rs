@@ -58,6 +58,10 @@ pub fn peer_user(stream: &Stream) -> Option<User> {
     Some(User(peer.uid().to_string()))
 }
 
+pub fn server_process(stream: &Stream) -> Option<u32> {
+    stream.peer_cred().ok()?.pid()?.try_into().ok()
+}
+
 /// An address in Linux's abstract namespace. macOS has none, but a folder for each user's temporary
 /// files, whose path takes half of [`PATH_MAX_BYTES`].
 pub fn path_for_name(name: &str) -> PathBuf {

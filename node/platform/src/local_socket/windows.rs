@@ -19,7 +19,7 @@ use tokio::{
 };
 use windows_sys::Win32::{
     Foundation::{ERROR_PIPE_BUSY, ERROR_SEM_TIMEOUT},
-    System::Pipes::WaitNamedPipeW,
+    System::Pipes::{GetNamedPipeServerProcessId, WaitNamedPipeW},
 };
 
 use crate::{
@@ -155,6 +155,14 @@ pub fn is_listening(path: &Path) -> bool {
 pub fn peer_user(stream: &Stream) -> Option<User> {
     let descriptor = Descriptor::from_object(&**stream).ok()?;
     descriptor.owner().ok().map(User)
+}
+
+#[expect(unsafe_code, reason = "tokio does not tell who serves a pipe")]
+pub fn server_process(stream: &Stream) -> Option<u32> {
+    let mut process = 0;
+    // SAFETY: the handle is open, and `process` outlives the call.
+    let returned = unsafe { GetNamedPipeServerProcessId(stream.as_raw_handle(), &raw mut process) };
+    win32::check(returned).ok().map(|()| process)
 }
 
 pub fn path_for_name(name: &str) -> PathBuf {

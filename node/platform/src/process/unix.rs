@@ -9,7 +9,10 @@
 #[cfg_attr(target_os = "macos", path = "macos.rs")]
 mod kernel;
 
-use std::{io, os::unix::process::CommandExt, process::Command};
+use std::{
+    fs, io, mem::MaybeUninit, os::unix::process::CommandExt, path::PathBuf, process::Command,
+    ptr::null_mut,
+};
 
 pub use self::kernel::*;
 
@@ -92,7 +95,65 @@ pub fn allow_files(wanted: u64) -> Option<u64> {
     Some(hard)
 }
 
-/// Puts the child in a process group of its own, which the terminal's Ctrl-C does not reach.
+/// Gives the child a session of its own, and so no terminal. It gets neither the files nor the
+/// blocked signals that this process has inherited.
 pub fn detach(command: &mut Command) {
-    command.process_group(0);
+    let descriptors = descriptors_beyond_streams();
+    let let_go = move || {
+        let mut no_signals = MaybeUninit::uninit();
+        // SAFETY: the set is filled before it is read. A descriptor that is not open makes its call
+        // fail, and the others stay open until the program starts.
+        unsafe {
+            libc::sigemptyset(no_signals.as_mut_ptr());
+            libc::sigprocmask(libc::SIG_SETMASK, no_signals.as_ptr(), null_mut());
+            for descriptor in &descriptors {
+                libc::fcntl(*descriptor, libc::F_SETFD, libc::FD_CLOEXEC);
+            }
+            libc::setsid();
+        }
+        Ok(())
+    };
+    // SAFETY: the closure allocates nothing, and makes only calls that are allowed after a fork.
+    unsafe { command.pre_exec(let_go) };
+}
+
+/// The descriptors after the standard streams that may be open.
+fn descriptors_beyond_streams() -> Vec<libc::c_int> {
+    const FIRST: libc::c_int = 3;
+    /// The usual limit of open files, for a system that does not list them.
+    const USUAL_LIMIT: libc::c_int = 1_024;
+    let Ok(entries) = fs::read_dir("/dev/fd") else {
+        return (FIRST..USUAL_LIMIT).collect();
+    };
+    entries
+        .filter_map(|entry| entry.ok()?.file_name().to_str()?.parse().ok())
+        .filter(|descriptor| *descriptor >= FIRST)
+        .collect()
+}
+
+/// A folder on a disk that nobody ejects.
+pub fn neutral_folder() -> PathBuf {
+    PathBuf::from("/")
+}
+
+pub fn replace_with(command: &mut Command) -> io::Result<()> {
+    Err(command.exec())
+}
+
+/// Lets a process go on that a signal has suspended.
+pub fn resume(process: u32) -> io::Result<()> {
+    send(process, libc::SIGCONT)
+}
+
+pub fn kill(process: u32) -> io::Result<()> {
+    send(process, libc::SIGKILL)
+}
+
+fn send(process: u32, signal: libc::c_int) -> io::Result<()> {
+    // Zero and negative numbers stand for whole groups of processes.
+    match libc::pid_t::try_from(process) {
+        // SAFETY: it takes two numbers, and changes nothing that Rust sees.
+        Ok(process @ 1..) => check(unsafe { libc::kill(process, signal) }),
+        _ => Err(io::ErrorKind::InvalidInput.into()),
+    }
 }

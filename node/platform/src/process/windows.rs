@@ -8,6 +8,7 @@
 use std::{
     io,
     os::windows::{io::AsRawHandle, process::CommandExt},
+    path::PathBuf,
     process::Command,
 };
 
@@ -21,9 +22,9 @@ use windows_sys::Win32::{
         ErrorReporting::{WER_FAULT_REPORTING_FLAG_NOHEAP, WerSetFlags},
         ProcessStatus::{GetProcessMemoryInfo, PROCESS_MEMORY_COUNTERS},
         Threading::{
-            CREATE_NEW_PROCESS_GROUP, CREATE_NO_WINDOW, GetCurrentThread,
+            CREATE_NEW_PROCESS_GROUP, CREATE_NO_WINDOW, GetCurrentThread, OpenProcess,
             PROCESS_QUERY_LIMITED_INFORMATION, PROCESS_TERMINATE, SetThreadPriority,
-            THREAD_PRIORITY_BELOW_NORMAL,
+            THREAD_PRIORITY_BELOW_NORMAL, TerminateProcess,
         },
     },
 };
@@ -82,6 +83,27 @@ pub fn allow_files(_wanted: u64) -> Option<u64> {
 
 pub fn detach(command: &mut Command) {
     command.creation_flags(CREATE_NO_WINDOW | CREATE_NEW_PROCESS_GROUP);
+}
+
+/// A folder on a disk that nobody ejects.
+pub fn neutral_folder() -> PathBuf {
+    std::env::var_os("SystemRoot").map_or_else(std::env::temp_dir, PathBuf::from)
+}
+
+pub fn replace_with(command: &mut Command) -> io::Result<()> {
+    command.spawn().map(drop)
+}
+
+/// Only a debugger suspends a process here, and only that one resumes it.
+pub fn resume(_process: u32) -> io::Result<()> {
+    Ok(())
+}
+
+pub fn kill(process: u32) -> io::Result<()> {
+    // SAFETY: the call takes no pointer, and the new handle is ours.
+    let process = unsafe { win32::own_handle(OpenProcess(PROCESS_TERMINATE, 0, process)) }?;
+    // SAFETY: the handle is open.
+    win32::check(unsafe { TerminateProcess(process.as_raw_handle(), 1) })
 }
 
 pub fn resident_bytes() -> u64 {
