@@ -24,6 +24,7 @@ use allod_cli::{
     },
 };
 use allod_client::Client;
+use allod_connect::system_proxy::Variables;
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_filing::letters;
 use allod_formats::import;
@@ -184,7 +185,9 @@ fn parse_and_run(typed: Vec<OsString>) -> CliResult {
 
     let home = resolve_home(arguments.home)?;
     let session = Session {
-        client: Client::new(&home).with_lang(lang),
+        client: Client::new(&home)
+            .with_lang(lang)
+            .with_system_proxy(proxy_variables()),
         home,
         on_interrupt: RefCell::new(None),
     };
@@ -454,4 +457,13 @@ fn warn_of_older_copy(peers: &[String]) {
     eprint_line(&join_with_hint(
         Messages::of(lang()).two_lines(msg!("doctor-peers-older", peers = peers.join(", "))),
     ));
+}
+
+/// This process's proxy variables, as the daemon reads them.
+fn proxy_variables() -> String {
+    let variables = Variables::from_environment();
+    variables
+        .as_ref()
+        .map(Variables::encode)
+        .unwrap_or_default()
 }

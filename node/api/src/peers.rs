@@ -210,6 +210,8 @@ json_structs! {
         addresses: Vec<String>,
         /// Why it was not reached last.
         last_problem: Option<ProblemJson> = None,
+        /// Why its relays and addresses were not reached, the most telling first.
+        failed_paths?: Vec<FailedPathJson> = Vec::new(),
         /// Problems that do not stop the relationship.
         concerns?: Vec<ConcernJson>,
         /// What was taken back, if it has not heard of that.
@@ -451,6 +453,25 @@ json_structs! {
     pub struct UndeliveredPeerJson {
         peer: String,
         undelivered: UndeliveredRevocationsJson,
+        /// On a person's node: why its relays and addresses were not reached.
+        failed_paths?: Vec<FailedPathJson>,
+    }
+
+    /// A relay or an address, and why the last connection to it failed.
+    pub struct FailedPathJson {
+        host: String,
+        /// `relay`, `proxied_relay` (it has a proxy of its own) or `other`.
+        kind: String,
+        /// `offline`, `bad_proxy`, `proxy_login`, `proxy_unreachable`, `unchecked` (only the proxy
+        /// could look the name up), `proxy_refused`, `lookup`, `certificate`, `not_public`,
+        /// `server_error`, `beyond_proxy`, `broken`, `refused`, `no_answer` or `no_route`.
+        cause: String,
+        /// The proxy without its login, or the IP families that were tried. It may be empty.
+        via: String,
+        /// Why a direct connection failed after the proxy, or `none`.
+        direct: String,
+        /// The attempt ended on this computer, its network or its proxy.
+        our_side: bool,
     }
 
     /// What goes on with one peer besides grants. Each list has at most 50 items: the open ones,

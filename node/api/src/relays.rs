@@ -32,6 +32,9 @@ operations! {
     GET "/v1/checks/lost-mailboxes" ListLostMailboxes -> Items<LostMailboxJson>;
 }
 
+/// The header in which a command passes its proxy variables on. It is empty if it has none.
+pub const SYSTEM_PROXY_HEADER: &str = "allod-system-proxy";
+
 json_structs! {
     /// One of our relays.
     pub struct RelayJson {

@@ -1,11 +1,14 @@
 //! Routes that list, rename and sync paired peers: `/v1/peers` and `/v1/sync`.
 
 use allod_api::{
-    ChangesJson, DomainJson, FollowRelays, Items, ListChanges, ListPeers,
+    ChangesJson, DomainJson, FailedPathJson, FollowRelays, Items, ListChanges, ListPeers,
     ListUndeliveredRevocations, ListUnreachable, PeerJson, ProblemJson, RenamePeer, SetPeerAccount,
     SetPeerCustomer, ShowPeer, SyncPeers, Time, UndeliveredPeerJson, to_texts,
 };
-use allod_core::{domain_file::format_key, failure::NodeRefusal, relay::client::RelayError};
+use allod_core::{
+    domain_file::format_key, failed_path::FailedPath, failure::NodeRefusal,
+    relay::client::RelayError,
+};
 use allod_protocol::{
     model::{
         address::any_is_open_to_all, id::RelationshipId, limits::RELAYS_MAX, lookup::PeerLookup,
@@ -110,6 +113,43 @@ pub fn offers_relays(peer: &PeerView, dials: DialAbility) -> bool {
     is_needed && !is_direct && peer.kind == Some(NodeKind::Company) && !peer.other_relays.is_empty()
 }
 
+/// The relays through which something should leave for this peer now.
+#[must_use]
+pub fn relays_in_use(peer: &PeerView) -> &[RelayUrl] {
+    match &peer.undelivered_revocations {
+        Some(waiting) if !waiting.failing_relays.is_empty() => &waiting.failing_relays,
+        _ => &peer.relays,
+    }
+}
+
+/// Whether we try to reach this peer, so far in vain.
+#[must_use]
+pub fn is_sought(peer: &PeerView) -> bool {
+    let is_failing = peer.last_problem.is_some() && peer.state != PeerState::Closed;
+    !peer.online && (is_failing || peer.undelivered_revocations.is_some())
+}
+
+/// Why the relays and addresses of a peer were not reached, the most telling first.
+#[must_use]
+pub fn failed_paths(peer: &PeerView) -> Vec<FailedPath> {
+    if !is_sought(peer) {
+        return Vec::new();
+    }
+    FailedPath::to_peer(relays_in_use(peer), &peer.addresses)
+}
+
+fn failed_paths_json(peer: &PeerView) -> Vec<FailedPathJson> {
+    let to_json = |path: FailedPath| FailedPathJson {
+        kind: path.kind().to_owned(),
+        cause: path.error.cause.as_str().to_owned(),
+        direct: path.direct_cause().to_owned(),
+        our_side: path.is_on_our_side(),
+        via: path.error.via,
+        host: path.host,
+    };
+    failed_paths(peer).into_iter().map(to_json).collect()
+}
+
 /// The domain that a peer names, and how its check went.
 pub fn domain_json(standing: Standing) -> DomainJson {
     DomainJson {
@@ -121,7 +161,7 @@ pub fn domain_json(standing: Standing) -> DomainJson {
 }
 
 /// Converts a peer to JSON, and adds what the plain `From` conversion leaves empty: its domain, its
-/// last problem, whether it needs a relay, and the relays to offer for it.
+/// last problem, its failed paths, whether it needs a relay, and the relays to offer for it.
 pub fn peer_json(api: &Api, mut peer: PeerView) -> PeerJson {
     let only_here = api.host.hooks.are_addresses_local;
     let is_local = only_here.is_some_and(|only_here| only_here(&peer.addresses));
@@ -145,6 +185,7 @@ pub fn peer_json(api: &Api, mut peer: PeerView) -> PeerJson {
         needs_relay,
         offered_relays,
         last_problem,
+        failed_paths: failed_paths_json(&peer),
         ..peer.into()
     }
 }
@@ -214,13 +255,23 @@ async fn undelivered(api: Api, _: ListUndeliveredRevocations) -> Reply<Items<Und
         }
         _ => api.output(ListUndeliveredEnds).await?,
     };
-    Ok(peers
-        .into_iter()
-        .map(|(peer, undelivered)| UndeliveredPeerJson {
+
+    let mut items = Vec::new();
+    for (peer, undelivered) in peers {
+        let mut failed_paths = Vec::new();
+        // A company may have too many to look each one up.
+        if !api.is_company() {
+            let name = peer.clone().into();
+            let view = api.output(command::Peer { name }).await;
+            failed_paths.extend(view.iter().flat_map(failed_paths_json));
+        }
+        items.push(UndeliveredPeerJson {
             peer,
             undelivered: undelivered.into(),
-        })
-        .collect())
+            failed_paths,
+        });
+    }
+    Ok(Items::single_page(items))
 }
 
 /// Handles `GET /v1/changes`. It returns the current revision, and the ids of the peers that

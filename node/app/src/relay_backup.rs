@@ -13,15 +13,12 @@ pub mod throttle;
 use std::time::Duration;
 
 use allod_api::{
-    RelayBackupJson, RelayBackupState, SetRelayBackup, ShowRelayBackup, StopRelayBackup, Time,
-    to_texts,
+    ErrorId, RelayBackupJson, RelayBackupState, SetRelayBackup, ShowRelayBackup, StopRelayBackup,
+    Time, to_texts,
 };
 use allod_core::{
     failure::NodeRefusal,
-    relay::{
-        client::RelayError,
-        json::{BACKUP_LIMIT, BACKUP_MAX_BYTES},
-    },
+    relay::json::{BACKUP_LIMIT, BACKUP_MAX_BYTES},
     restore::RENEWS_RELAY_BACKUP,
 };
 use allod_protocol::{
@@ -211,7 +208,8 @@ async fn choose_relays(api: &Api, chosen: Vec<RelayUrl>) -> Reply<()> {
     if let Err(failure) = &outcome {
         let mut restored = former;
         // Without an answer, the backup may have arrived all the same.
-        if *failure == RelayError::Unreachable.to_failure(first) {
+        let silences = [ErrorId::RelayUnreachable, ErrorId::NotConnected];
+        if silences.map(ErrorId::as_str).contains(&failure.id) {
             let is_new = restored.find(first).is_none();
             let replica = restored.replica_or_insert(first);
             replica.version = plan.replica_or_insert(first).version;

@@ -16,7 +16,7 @@ use allod_api::{
 };
 use allod_crypto::limits::INVITATION_SEARCHED_MAX_BYTES;
 use allod_formats::qr;
-use allod_messages::Lang;
+use allod_messages::{Lang, connect::unchecked_relay};
 use allod_platform::{file::display_path, shell::quoted};
 use allod_protocol::{
     model::{
@@ -400,13 +400,31 @@ pub async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
     let consent = consent.require_node_and_obtainable(session).await?;
     let relays = confirm_relays(&text, consent).await?;
 
-    if !args.is_device && matches!(parse_scanned(&text), Ok(Scanned::Code(_))) {
-        return accept_code(session, &text, &relays, &args, consent).await;
+    let outcome = connect_to(session, &text, &relays, &args, consent).await;
+    if let Err(CliError::Failed(failure)) = &outcome {
+        let relay = unchecked_relay(failure.text_fact("cause"), failure.text_fact("host"));
+        if descriptions::offer_unchecked(session, consent, relay).await? {
+            return connect_to(session, &text, &relays, &args, consent).await;
+        }
+    }
+    outcome
+}
+
+/// Does the work of [`accept`], once she has agreed to the `relays`.
+async fn connect_to(
+    session: &Session,
+    text: &str,
+    relays: &[String],
+    args: &AcceptArgs,
+    consent: Consent,
+) -> CliResult {
+    if !args.is_device && matches!(parse_scanned(text), Ok(Scanned::Code(_))) {
+        return accept_code(session, text, relays, args, consent).await;
     }
 
     // With another name, the person asks for a second connection.
     if !args.is_device && args.name.is_none() {
-        let preview = check_in::preview_invitation(session, &text, &relays).await?;
+        let preview = check_in::preview_invitation(session, text, relays).await?;
         if let Some(preview) = &preview
             && consent.has_human_reader()
         {
@@ -423,8 +441,8 @@ pub async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
     }
 
     let request = AcceptInvitation::new(text.trim())
-        .name(args.name)
-        .relays(relays)
+        .name(args.name.clone())
+        .relays(relays.to_vec())
         .device(args.is_device);
     let pairing = session.call_within(request, PAIRING_DEADLINE).await?;
     eprint_unless_json("accept-calling");

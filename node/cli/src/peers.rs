@@ -7,7 +7,7 @@ use allod_api::{
     ListPeers, ListUndeliveredRevocations, OptionalWord, PeerJson, RenamePeer, SetPeerAccount,
     SetPeerCustomer, ShowPeer, SyncPeers, Text,
 };
-use allod_messages::plain;
+use allod_messages::{connect::is_our_fault, plain};
 use allod_protocol::step::command::{NodeKind, PeerState, Via};
 use clap::{Args, Subcommand};
 
@@ -198,7 +198,12 @@ async fn list(session: &Session, page: &PagingArgs) -> CliResult {
     }
 
     for item in session.call(ListUndeliveredRevocations::new()).await?.items {
-        descriptions::print_undelivered_revocation(&item.peer, Some(&item.undelivered), None)?;
+        descriptions::print_undelivered_revocation(
+            &item.peer,
+            Some(&item.undelivered),
+            None,
+            &item.failed_paths,
+        )?;
     }
     Ok(())
 }
@@ -234,7 +239,12 @@ async fn show_peer(session: &Session, name: &str) -> CliResult {
     }
 
     descriptions::print_reconnect_advice(&peer)?;
-    descriptions::print_undelivered_revocation(&peer.peer, peer.undelivered.as_ref(), Some(&peer))?;
+    descriptions::print_undelivered_revocation(
+        &peer.peer,
+        peer.undelivered.as_ref(),
+        Some(&peer),
+        &peer.failed_paths,
+    )?;
     descriptions::print_peer_doubts(name, &peer)?;
     doubts::print_restore_check(name, peer.restore_check.as_ref())?;
     for concern in &peer.concerns {
@@ -249,7 +259,7 @@ async fn show_peer(session: &Session, name: &str) -> CliResult {
 
 /// Says if a relay is needed or offered to reach the peer, or if its mailbox there is lost.
 fn print_relay_advice(peer: &PeerJson) -> CliResult {
-    if peer.needs_relay {
+    if peer.needs_relay && !is_our_fault(&peer.failed_paths) {
         let (id, relay) = match peer.other_relays.first() {
             Some(relay) => ("doctor-relay-theirs", relay.as_str()),
             None => ("doctor-relay-needed", ""),

@@ -16,6 +16,7 @@ use crate::{
         self,
         revoke::{fetch_open_grants, preview_ending_grants},
     },
+    peers::descriptions::print_why_unsent,
     peers::{descriptions, doubts},
     terminal::{
         CliResult, Consent, Session,
@@ -164,6 +165,7 @@ pub async fn forget(session: &Session, args: ForgetArgs) -> CliResult {
         return print_message(msg!("forget-told", peer));
     }
     grants::print_revocation_status(&answer.deliveries, None)?;
+    print_why_unsent(session, consent, &answer.deliveries).await?;
     if revoked == 0 {
         return Ok(());
     }

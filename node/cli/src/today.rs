@@ -48,7 +48,12 @@ pub async fn today(session: &Session, _: NoArgs) -> CliResult {
         print_doubts(&peer.peer, &peer.doubts)?;
     }
     for item in &today.undelivered_revocations {
-        print_undelivered_revocation(&item.peer, Some(&item.undelivered), None)?;
+        print_undelivered_revocation(
+            &item.peer,
+            Some(&item.undelivered),
+            None,
+            &item.failed_paths,
+        )?;
     }
     today.breaches.iter().try_for_each(breaches::print_breach)?;
     let mut is_first = today.doubted.is_empty()

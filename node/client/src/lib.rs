@@ -41,7 +41,7 @@ use std::{
 
 use allod_api::{
     ErrorBody, ErrorJson, EventJson, Items, LOGIN_HEADER, LONG_POLL, PASSPHRASE_FILE_HEADER,
-    PASSPHRASE_HEADER, PASSPHRASE_NEEDED, Raw, Request as _, Url, Watch,
+    PASSPHRASE_HEADER, PASSPHRASE_NEEDED, Raw, Request as _, SYSTEM_PROXY_HEADER, Url, Watch,
 };
 use allod_platform::scheduler::Scheduler;
 use allod_protocol::model::refusal::Code;
@@ -189,6 +189,8 @@ pub struct Client {
     scope: shards::ShardScope,
     /// The id of the login for which it calls.
     login: Option<String>,
+    /// The caller's proxy variables, encoded.
+    system_proxy: Option<Zeroizing<String>>,
 }
 
 impl Client {
@@ -217,6 +219,7 @@ impl Client {
             lang: Lang::English,
             scope: shards::ShardScope::default(),
             login: None,
+            system_proxy: None,
         }
     }
 
@@ -253,6 +256,16 @@ impl Client {
     #[must_use]
     pub fn with_login(self, login: Option<String>) -> Self {
         Self { login, ..self }
+    }
+
+    /// The same client, which passes these encoded proxy variables on to the node.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_system_proxy(self, variables: String) -> Self {
+        Self {
+            system_proxy: Some(Zeroizing::new(variables)),
+            ..self
+        }
     }
 
     /// Sends a request, and parses its answer.
@@ -416,6 +429,9 @@ impl Client {
         }
         if let Some(login) = &self.login {
             builder = builder.header(LOGIN_HEADER, login);
+        }
+        if let Some(variables) = &self.system_proxy {
+            builder = builder.header(SYSTEM_PROXY_HEADER, variables.as_str());
         }
         if self.is_passphrase_from_file {
             builder = builder.header(PASSPHRASE_FILE_HEADER, "true");

@@ -15,7 +15,7 @@ use allod_app::{
     server::{Api, Reply, Routes},
     shards::OtherShards,
 };
-use allod_core::{computer::tls::Certificate, doctor::Check};
+use allod_core::{computer::tls::Certificate, doctor::Check, failed_path::check_silent_relay};
 use allod_daemon::daily_backups;
 use allod_messages::doctor::report;
 use allod_protocol::{
@@ -73,10 +73,7 @@ pub async fn run_checks(api: &Api) -> Reply<Vec<Check>> {
             .as_ref()
             .is_some_and(|proxy| proxy.url().is_none());
         if !needs_login && client.answered_within(LAST_CALL_AGE_MAX) == Some(false) {
-            checks.push(
-                Check::problem("relays", "doctor-relay-silent")
-                    .with_text("relay", relay.url.as_str()),
-            );
+            checks.push(check_silent_relay(&relay.url));
         }
     }
 

@@ -1,4 +1,4 @@
-//! The [`Environment`] of a computer, which is tokio and ureq. The daemon and a relay's server
+//! The [`Environment`] of a computer, which is tokio and hyper. The daemon and a relay's server
 //! share it.
 
 mod connection;
@@ -8,13 +8,14 @@ pub mod web;
 
 use std::time::Duration;
 
+use allod_connect::Proxy;
 use allod_platform::{
     file::display_path,
     home::HomeError,
     scheduler::{Scheduler, Tokio},
 };
 
-use self::connection::AgentPool;
+pub use self::connection::HttpClient;
 use crate::{
     failure::{Failure, NodeRefusal},
     http_client::{Connection, Reach, Route, WebError},
@@ -59,7 +60,10 @@ impl Environment for NativeEnvironment {
     }
 
     fn connect(&self, route: Route) -> Option<Box<dyn Connection>> {
-        Some(Box::new(AgentPool::new(route)?))
+        if let Route::Proxy(url) = &route {
+            Proxy::parse(url)?;
+        }
+        Some(Box::new(HttpClient::new(route)))
     }
 }
 

@@ -258,7 +258,9 @@ allod_protocol::refusals! {
     CodeNeedsRelay { } = "node-relays-code-needs", Unreachable;
     RelayNotAllowed { relay: Text } = "node-relays-not-allowed", Declined;
     RelayUnreachable { relay: Text } = "node-relays-unreachable", Unreachable;
-    RelayOrProxySilent { relay: Text } = "node-relays-proxy-silent", Unreachable;
+    /// Its facts are those of a [`crate::failed_path::FailedPath`].
+    NotConnected { host: Text, kind: Text, cause: Text, via: Text, direct: Text }
+        = "node-not-connected", Unreachable;
     NotARelay { relay: Text } = "node-relays-not-one", Unreachable;
     RelayLimit { relay: Text } = "node-relays-limit", Declined;
     RelayUnproven { relay: Text } = "node-relays-unproven", Declined;

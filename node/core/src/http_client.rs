@@ -1,23 +1,15 @@
 //! What the node's HTTP requests may reach, and how they fail. The system sends them.
 //!
 //! A request has a limit on size and time. It carries no cookies and nothing about the user, and it
-//! never follows a redirect to another host that the caller did not name.
+//! never follows a redirect to another host that the caller did not name. It uses HTTPS, or with
+//! [`Reach::Any`] also HTTP to this machine.
 
 use std::time::Duration;
 
+pub use allod_connect::{Reach, Route};
 pub use allod_protocol::model::address::is_public;
 use futures::future::BoxFuture;
 use http::{Request, Uri};
-
-/// Where a request may go.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reach {
-    /// HTTPS to any host, or HTTP to this machine. Use it for an address that the person chose.
-    Any,
-    /// HTTPS only, and never to this machine or its local network. Use it for an address that
-    /// somebody else chose.
-    PublicOnly,
-}
 
 /// Why nothing was fetched.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,34 +38,34 @@ impl WebError {
     }
 }
 
-/// How a [`Connection`] gets to its server.
-pub enum Route {
-    /// Without any proxy.
-    Direct(Reach),
-    /// To any host, through the system's proxy if there is one.
-    Default,
-    /// Through the proxy at this URL, which also resolves the names.
-    Proxy(String),
-}
-
 /// One request of a [`Connection`].
 pub struct HttpCall {
     pub request: Request<Option<Vec<u8>>>,
     pub timeout: Duration,
     /// A longer answer is cut off.
     pub answer_max_bytes: u64,
-    /// Whether the server holds its answer back. Dropping the call must then end the wait at the
-    /// server too.
-    pub is_long_poll: bool,
 }
 
 /// Calls to one server, which reuse their sockets and follow no redirect.
 pub trait Connection: Send + Sync {
-    /// Returns the answer's status, whatever it is, and its body.
+    /// Returns the answer's status, whatever it is, and its body. Dropping the call ends the wait
+    /// at the server too.
     fn send(&self, call: HttpCall) -> BoxFuture<'_, Result<(u16, Vec<u8>), WebError>>;
 
     /// Closes the sockets.
     fn shut_down(&self);
+}
+
+/// The host and the port that an HTTP or HTTPS request goes to.
+#[must_use]
+pub fn host_and_port(uri: &Uri) -> Option<(String, u16)> {
+    let default_port = match uri.scheme_str()? {
+        "http" => 80,
+        "https" => 443,
+        _ => return None,
+    };
+    let port = uri.port_u16().unwrap_or(default_port);
+    Some((uri.host()?.to_owned(), port))
 }
 
 /// The host that a request for `url` goes to.

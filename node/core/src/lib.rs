@@ -28,6 +28,7 @@ pub mod disk_space;
 pub mod doctor;
 pub mod domain_file;
 pub mod event_buffer;
+pub mod failed_path;
 pub mod failure;
 pub mod gate;
 pub mod http_client;

@@ -1,8 +1,17 @@
 //! The checks of `doctor` on a running node. Each covers a common problem and says how to fix it.
 
+mod paths;
+
 use allod_api::DoubtJson;
 use allod_api::{NodeReach, OutsideJson};
-use allod_core::{computer::blocking, disk_space::DiskSpace, doctor::Check, kind::ConfiguredKind};
+use allod_app::peers::failed_paths;
+use allod_core::{
+    computer::blocking,
+    disk_space::DiskSpace,
+    doctor::Check,
+    failed_path::{FailedPath, check_silent_relay},
+    kind::ConfiguredKind,
+};
 use allod_home::{
     config::preferred_port,
     disk_reserve::DiskReserve,
@@ -105,6 +114,7 @@ async fn examine_serving(
     };
     let known_peers = peers.as_deref().unwrap_or_default();
     let bound = node.bound_addresses();
+    paths::probe(node, known_peers).await;
     let (reach, mut silent_relays) = node.reach().await;
     let reachability = check_reachability(node, known_peers, bound, reach, &silent_relays);
 
@@ -131,6 +141,7 @@ async fn examine_serving(
     checks.push(check_clock(&node.home));
     checks.extend(reachability);
     checks.extend(check_relays(&silent_relays, known_peers, reach));
+    checks.extend(paths::check(known_peers, &silent_relays));
     checks.push(check_peers(peers.as_deref()));
     checks.push(check_memory());
 
@@ -401,10 +412,7 @@ fn check_relays(silent: &[RelayUrl], peers: &[PeerView], reach: NodeReach) -> Ve
     const NAME: &str = "relays";
     const PEERS_MAX: usize = 10;
 
-    let mut checks: Vec<Check> = silent
-        .iter()
-        .map(|relay| Check::problem(NAME, "doctor-relay-silent").with_text("relay", relay.as_str()))
-        .collect();
+    let mut checks: Vec<Check> = silent.iter().map(check_silent_relay).collect();
 
     // With a public address of ours, the peer calls us.
     if reach == NodeReach::Direct {
@@ -415,6 +423,11 @@ fn check_relays(silent: &[RelayUrl], peers: &[PeerView], reach: NodeReach) -> Ve
         .iter()
         .filter(|peer| {
             allod_app::peers::needs_relay(peer, is_unreachable_from_outside(&peer.addresses))
+        })
+        .filter(|peer| {
+            !failed_paths(peer)
+                .first()
+                .is_some_and(FailedPath::is_on_our_side)
         })
         .enumerate()
         .filter(|(index, peer)| *index == 0 || !peer.other_relays.is_empty());

@@ -3,3 +3,4 @@
 pub mod gate;
 pub mod lease;
 pub mod socket;
+pub mod system_proxy;

@@ -20,7 +20,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use data_encoding::BASE64;
 use tokio::{
     io::{AsyncRead, AsyncWrite},
-    net::TcpStream,
     time::timeout,
 };
 use zeroize::Zeroizing;
@@ -100,8 +99,7 @@ impl Imap {
         let Account {
             imap: server, ca, ..
         } = account;
-        let mut stream = TcpStream::connect((&*server.host, server.port)).await?;
-        stream.set_nodelay(true)?;
+        let mut stream = tls::connect(server).await?;
         if server.security == Security::StartTls {
             stream = Connection::new(stream).start_tls().await?;
         }

@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+/// For all paths to a server. It leaves ten seconds of [`LOGIN_TIMEOUT`].
+pub const CONNECT_TIMEOUT: Duration = Duration::from_secs(15);
 /// For connecting and logging in. Providers delay a refused login by several seconds.
 pub const LOGIN_TIMEOUT: Duration = Duration::from_secs(25);
 /// How long a server may stay silent in the middle of a command.

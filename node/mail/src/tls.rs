@@ -1,7 +1,9 @@
-//! TLS to a provider. The certificate and its name are always verified, and nothing turns that off.
+//! The connection to a provider, and its TLS. The certificate and its name are always verified, and
+//! nothing turns that off.
 
 use std::sync::Arc;
 
+use allod_connect::{Connector, Reach, Route, Stream};
 use rustls::{
     ClientConfig, DigitallySignedStruct, RootCertStore, SignatureScheme,
     client::{
@@ -14,10 +16,16 @@ use rustls::{
     server::ParsedCertificate,
 };
 use rustls_platform_verifier::BuilderVerifierExt;
-use tokio::net::TcpStream;
 use tokio_rustls::{TlsConnector, client::TlsStream};
 
-use crate::Error;
+use crate::{Error, Server, limits::CONNECT_TIMEOUT};
+
+/// Opens a connection that is not encrypted yet.
+pub async fn connect(server: &Server) -> Result<Stream, Error> {
+    let connector = Connector::new(Route::System(Reach::Any));
+    let connecting = connector.connect(&server.host, server.port, CONNECT_TIMEOUT);
+    connecting.await.map_err(|_| Error::Unreachable)
+}
 
 /// Whether this text holds certificates in PEM, and no key.
 #[must_use]
@@ -37,10 +45,10 @@ fn parse_roots(pem: &str) -> Option<RootCertStore> {
 /// Makes the client's side of the handshake. `ca` holds certificates in PEM that are trusted in
 /// place of the system's.
 pub async fn handshake(
-    stream: TcpStream,
+    stream: Stream,
     host: &str,
     ca: Option<&str>,
-) -> Result<TlsStream<TcpStream>, Error> {
+) -> Result<TlsStream<Stream>, Error> {
     let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
     let builder = ClientConfig::builder_with_provider(Arc::clone(&provider));
     let builder = builder
@@ -144,7 +152,7 @@ impl ServerCertVerifier for AccountVerifier {
 #[cfg(all(test, unix))]
 mod tests {
     use rustls::{ServerConfig, pki_types::PrivateKeyDer};
-    use tokio::net::TcpListener;
+    use tokio::net::{TcpListener, TcpStream};
     use tokio_rustls::TlsAcceptor;
 
     use super::*;
@@ -194,7 +202,7 @@ mod tests {
                 .unwrap();
             let serving = acceptor.accept(listener.accept().await.unwrap().0);
             assert_eq!(
-                tokio::join!(handshake(stream, host, Some(ca)), serving)
+                tokio::join!(handshake(stream.into(), host, Some(ca)), serving)
                     .0
                     .err(),
                 expected,

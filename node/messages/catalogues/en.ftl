@@ -338,8 +338,8 @@ delivery-kept = { delivery-word-relayed }. { $peers } { $count ->
  } received it yet.
 delivery-offline = { delivery-keep-open } { $peers } will get it as soon as they can be reached.
 delivery-unanswered = { delivery-keep-open } { $peers } { $count ->
-    [one] is online but hasn’t answered.
-   *[other] are online but haven’t answered.
+    [one] was online just now, but no answer has arrived.
+   *[other] were online just now, but no answer has arrived.
  }
 delivery-suspended = { $peer } won’t get this: your data was restored, so your loans to them are paused.
     .try = allod peer resume { $peer }

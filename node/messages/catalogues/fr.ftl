@@ -339,8 +339,8 @@ delivery-kept = { delivery-word-relayed }. { $peers } { $count ->
  } pas encore reçu.
 delivery-offline = { delivery-keep-open } L’envoi à { $peers } se fera dès que la liaison reprendra.
 delivery-unanswered = { delivery-keep-open } { $peers } { $count ->
-    [one] est en ligne, mais n’a pas répondu.
-   *[other] sont en ligne, mais n’ont pas répondu.
+    [one] était en ligne à l’instant, mais aucune réponse n’est arrivée.
+   *[other] étaient en ligne à l’instant, mais aucune réponse n’est arrivée.
  }
 delivery-suspended = { $peer } ne le recevra pas : ce que vous lui prêtez est en pause depuis que vos données ont été restaurées.
     .try = allod peer resume { $peer }

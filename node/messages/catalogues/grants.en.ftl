@@ -133,10 +133,7 @@ revoke-heard = { delivery-word-delivered }. { $peer } hasn’t yet said it has r
 revoke-purge-confirmed = { delivery-word-confirmed }. { $peer } says it has removed its copy.
 revoke-away = { delivery-keep-open } { $peer } will be told as soon as they can be reached.
 revoke-relayed = { delivery-word-relayed }. A relay can lose a message, so open Allod and look again until { $peer } has confirmed.
-revoke-relayed-failing = { delivery-word-relayed }, but { $relay } { $relay_count ->
-    [1] isn’t
-   *[other] aren’t
- } working now. { $peer } may not get it from there.
+revoke-relayed-failing = { delivery-word-relayed }, but Allod can’t use { $relay } right now. { $peer } may not get it from there.
 revoke-relayed-copy = { delivery-word-relayed }. { $peer } may already have it: while another copy of your data is running, that one may get the confirmation.
 revoke-doubted = { delivery-keep-open } { $peer } says it restored a backup, so its answer only counts once that’s confirmed.
 revoke-readable = { $peer } can read its copy until { $until } at the latest.

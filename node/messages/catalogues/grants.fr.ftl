@@ -133,10 +133,7 @@ revoke-heard = { delivery-word-delivered }. { $peer } n’a pas encore dit avoir
 revoke-purge-confirmed = { delivery-word-confirmed }. { $peer } dit avoir supprimé sa copie.
 revoke-away = { delivery-keep-open } { $peer } l’apprendra dès que la liaison reprendra.
 revoke-relayed = { delivery-word-relayed }. Un relais peut perdre un message : rouvrez Allod et vérifiez, jusqu’à ce que ce soit confirmé par { $peer }.
-revoke-relayed-failing = { delivery-word-relayed }, mais { $relay } { $relay_count ->
-    [1] ne fonctionne
-   *[other] ne fonctionnent
- } plus. { $peer } risque de ne pas le recevoir par là.
+revoke-relayed-failing = { delivery-word-relayed }, mais Allod ne peut pas utiliser { $relay } pour le moment. { $peer } risque de ne pas le recevoir par là.
 revoke-relayed-copy = { delivery-word-relayed }. { $peer } l’a peut-être déjà reçu : tant qu’une autre copie de vos données tourne, la confirmation peut arriver là-bas.
 revoke-doubted = { delivery-keep-open } { $peer } dit avoir restauré une sauvegarde : sa réponse ne comptera qu’une fois cela confirmé.
 revoke-readable = { $peer } peut lire sa copie jusqu’au { $until } au plus tard.

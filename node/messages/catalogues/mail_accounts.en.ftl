@@ -74,7 +74,7 @@ node-mail-no-password = Backups hold no passwords, so Allod can’t use { $mail_
     .try = allod mail add { $mail_account }
 mail-account-untrusted-why = The server for { $mail_account } couldn’t prove its identity, so Allod didn’t send it your password. This often happens on hotel or train Wi-Fi.
     .try = allod mail sync, on another network
-mail-account-unreachable-why = The server for { $mail_account } isn’t responding properly. Allod will try again automatically.
+mail-account-unreachable-why = Allod can’t reach the server for { $mail_account }, and will try again automatically.
     .try = allod mail sync
 
 ## The page.

@@ -74,7 +74,7 @@ node-mail-no-password = Les sauvegardes ne contiennent aucun mot de passe. Allod
     .try = allod mail add { $mail_account }
 mail-account-untrusted-why = Le serveur de la boîte { $mail_account } n’a pas pu prouver son identité. Allod ne lui a donc pas envoyé votre mot de passe. Cela arrive souvent sur le Wi-Fi d’un hôtel ou d’un train.
     .try = allod mail sync, sur un autre réseau
-mail-account-unreachable-why = Le serveur de la boîte { $mail_account } ne répond pas correctement. Allod réessaie automatiquement.
+mail-account-unreachable-why = Allod ne parvient pas à joindre le serveur de la boîte { $mail_account }, et réessaie automatiquement.
     .try = allod mail sync
 
 ## The page.

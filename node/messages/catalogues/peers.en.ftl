@@ -52,9 +52,9 @@ delivery-contested = { $peer } won’t get this because its data or yours is in 
 delivery-paused-there = { delivery-word-queued }. { $peer } will accept this once it has confirmed your restore.
     .try = allod peer show { $peer }
 delivery-relay = { delivery-keep-open } { $relay_count ->
-    [0] No relay through which you reach { $peer } is working.
-    [1] You reach { $peer } through { $relay }, which isn’t working.
-   *[other] You reach { $peer } through { $relay }, which aren’t working.
+    [0] No relay through which you reach { $peer } has it yet.
+    [1] You reach { $peer } through { $relay }, which doesn’t have it yet.
+   *[other] You reach { $peer } through { $relay }, which don’t have it yet.
  }
     .try = allod peer show { $peer }
 delivery-login = { delivery-word-queued }. You reach { $peer } through { $relay }, whose proxy needs its password again.
@@ -156,7 +156,7 @@ peer-undelivered-login = { peer-undelivered }
 peer-undelivered-paused = { peer-undelivered }
     .try = ask { $peer } whether it restored a backup, then: allod peer resume { $peer } --backup
 peer-undelivered-online = { peer-undelivered }
-    .try = leave Allod running, and look again in a few minutes: allod peer show { $peer }
+    .try = leave Allod running for a few minutes; allod doctor checks whether this network lets it through
 peer-undelivered-copy = { $peer } hasn’t confirmed to this copy of your data that it no longer gets { $things }. { $status }
     .try = look on the other copy, or run allod stop there and leave this one running
 peer-undelivered-away = { delivery-word-queued }: Allod hasn’t reached it since { $since }.

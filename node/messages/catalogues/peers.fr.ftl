@@ -52,9 +52,9 @@ delivery-contested = { $peer } ne reçoit pas ceci : ses données ou les vôtres
 delivery-paused-there = { delivery-word-queued }. { $peer } le recevra après avoir confirmé votre restauration.
     .try = allod peer show { $peer }
 delivery-relay = { delivery-keep-open } { $relay_count ->
-    [0] Aucun relais par lequel vous joignez { $peer } ne fonctionne.
-    [1] Vous joignez { $peer } par { $relay }, qui ne fonctionne pas.
-   *[other] Vous joignez { $peer } par { $relay }, qui ne fonctionnent pas.
+    [0] Aucun relais par lequel vous joignez { $peer } ne l’a reçu.
+    [1] Vous joignez { $peer } par { $relay }, qui ne l’a pas encore reçu.
+   *[other] Vous joignez { $peer } par { $relay }, qui ne l’ont pas encore reçu.
  }
     .try = allod peer show { $peer }
 delivery-login = { delivery-word-queued }. Vous joignez { $peer } par { $relay }, dont le proxy a de nouveau besoin de son mot de passe.
@@ -156,7 +156,7 @@ peer-undelivered-login = { peer-undelivered }
 peer-undelivered-paused = { peer-undelivered }
     .try = vérifiez la restauration auprès de { $peer }, puis : allod peer resume { $peer } --backup
 peer-undelivered-online = { peer-undelivered }
-    .try = laissez Allod tourner, et regardez de nouveau dans quelques minutes : allod peer show { $peer }
+    .try = laisser Allod tourner quelques minutes ; allod doctor vérifie si ce réseau le laisse passer
 peer-undelivered-copy = { $peer } n’a pas confirmé à cette copie de vos données ne plus recevoir { $things }. { $status }
     .try = regardez sur l’autre copie, ou tapez-y allod stop et laissez tourner celle-ci
 peer-undelivered-away = { delivery-word-queued } : aucun contact depuis le { $since }.

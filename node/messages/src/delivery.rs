@@ -331,7 +331,7 @@ mod tests {
         );
         let said = Messages::of(Lang::English).text(progress.revocation_message("shop"));
         assert!(
-            said.contains("https://one.example, which isn’t working"),
+            said.contains("https://one.example, which doesn’t have it yet"),
             "{said}"
         );
     }
@@ -345,7 +345,7 @@ mod tests {
         );
         let said = Messages::of(Lang::English).text(progress.revocation_message("shop"));
         assert!(
-            said.contains("but https://one.example isn’t working now"),
+            said.contains("but Allod can’t use https://one.example"),
             "{said}"
         );
     }
@@ -358,7 +358,7 @@ mod tests {
         for because in DeliveryObstacle::iter().filter(|it| *it != DeliveryObstacle::Unanswered) {
             let mut progress = progress(Delivery::Queued, Some(because), &["one"]);
             assert!(
-                say(&progress).contains("one, which isn’t working"),
+                say(&progress).contains("one, which doesn’t have it yet"),
                 "{because:?}"
             );
 
@@ -380,8 +380,8 @@ mod tests {
             &["one", "two"],
         );
         for (lang, words) in [
-            (Lang::English, "one, two, which aren’t"),
-            (Lang::French, "ne fonctionnent pas"),
+            (Lang::English, "one, two, which don’t"),
+            (Lang::French, "ne l’ont pas"),
         ] {
             let said = Messages::of(lang).text(progress.revocation_message("shop"));
             assert!(said.contains(words), "{said}");

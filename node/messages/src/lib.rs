@@ -34,6 +34,7 @@ pub mod assistants;
 pub mod audit;
 pub mod bills;
 pub mod buying;
+pub mod connect;
 pub mod corrections;
 mod currency;
 pub mod customers;

@@ -10,12 +10,7 @@ use std::{
 
 use libp2p::{
     PeerId, Swarm, SwarmBuilder,
-    core::{
-        Transport,
-        muxing::StreamMuxerBox,
-        transport::{Boxed, timeout::TransportTimeout},
-        upgrade::Version,
-    },
+    core::{Transport, muxing::StreamMuxerBox, transport::Boxed, upgrade::Version},
     identity::Keypair,
     noise, ping, quic,
     swarm::NetworkBehaviour,
@@ -31,6 +26,7 @@ use crate::{
     gossip::{self, EverSubscribed, Gossip},
     limits,
     streams::RateLimits,
+    tcp_dialler::TcpDialler,
     throttle::Throttle,
 };
 
@@ -116,12 +112,16 @@ fn tcp_transport(
         let mut yamux = yamux::Config::default();
         yamux.set_max_num_streams(limits::YAMUX_STREAMS);
         let noise = noise::Config::new(key).expect("signing with an Ed25519 key can't fail");
-        let tcp = Throttle::new(
+        let listener = Throttle::new(
             tcp::tokio::Transport::new(tcp::Config::default()),
             throttle_rates.clone(),
         );
+        let dialler = TcpDialler {
+            timeout: accept_timeout,
+        };
 
-        TransportTimeout::with_outgoing_timeout(tcp, accept_timeout)
+        dialler
+            .or_transport(listener)
             .upgrade(Version::V1Lazy)
             .authenticate(noise.with_prologue(prologue.to_vec()))
             .multiplex(yamux)

@@ -18,6 +18,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_connect::system_proxy;
 use allod_crypto::pairing::{DialAddress, Host};
 use allod_protocol::model::address::{parse_multiaddr, to_multiaddr};
 use itertools::Itertools;
@@ -515,6 +516,10 @@ fn rank_address(address: &Multiaddr, allows_loopback: bool) -> Option<(u8, Multi
     };
 
     if !reach::may_be_dialled(ip, port, allows_loopback) {
+        return None;
+    }
+    // No proxy carries QUIC.
+    if rank == 0 && !system_proxy::allows_direct(&ip.to_string()) {
         return None;
     }
 

@@ -290,6 +290,10 @@ impl SwarmLoop {
                 self.expected = addresses;
                 self.is_expected_new = true;
             }
+            NetworkCommand::ProxyChanged => {
+                self.on_change(Instant::now());
+                self.advance_dials(Instant::now());
+            }
             NetworkCommand::Admit { is_open } => {
                 self.swarm.behaviour_mut().admission.is_open = is_open;
             }

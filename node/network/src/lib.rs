@@ -51,6 +51,7 @@ mod reach;
 mod resolver;
 pub mod router;
 mod streams;
+mod tcp_dialler;
 #[cfg(test)]
 mod tests;
 mod throttle;
@@ -207,6 +208,9 @@ pub enum NetworkCommand {
     /// them. Their next dial is repeated if the other side accepts the connection and is too busy
     /// for the handshake.
     Expect { addresses: Vec<String> },
+    /// The system's proxy is another one. That counts as a change of the network, so
+    /// [`NetworkEvent::Changed`] follows.
+    ProxyChanged,
     /// Whether new incoming connections are accepted. A rejected one fails its dial, which goes on
     /// to the next address.
     Admit { is_open: bool },

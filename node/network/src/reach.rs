@@ -5,8 +5,9 @@
 //! addresses. So the source address of the default route is preferred, since that is usually the
 //! one which the neighbours can reach.
 
-use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, UdpSocket};
+use std::net::IpAddr;
 
+pub(super) use allod_connect::network::{default_route_sources, source_for};
 use allod_platform::routers;
 use allod_protocol::model::local_network::{LocalNetwork, LocalPlace, PrivateAddresses};
 use if_addrs::{IfAddr, Interface};
@@ -224,30 +225,6 @@ fn network_towards(destination: IpAddr) -> Option<LocalNetwork> {
     })
 }
 
-/// The source addresses of the default routes.
-pub(super) fn default_route_sources() -> Vec<IpAddr> {
-    // These are documentation addresses, for which no machine has a route of their own.
-    let far = [
-        IpAddr::from([198, 51, 100, 1]),
-        IpAddr::from([0x2001, 0xdb8, 0, 0, 0, 0, 0, 1]),
-    ];
-    far.into_iter().filter_map(source_for).collect()
-}
-
-/// The source address of the route to `destination`, if there is one. Connecting a UDP socket
-/// selects a route and sends nothing.
-pub(super) fn source_for(destination: IpAddr) -> Option<IpAddr> {
-    let any = if destination.is_ipv4() {
-        IpAddr::from(Ipv4Addr::UNSPECIFIED)
-    } else {
-        Ipv6Addr::UNSPECIFIED.into()
-    };
-    let socket = UdpSocket::bind((any, 0)).ok()?;
-    // Any port will do, and 9 is that of the discard service.
-    socket.connect((destination, 9)).ok()?;
-    Some(socket.local_addr().ok()?.ip())
-}
-
 /// The routes by which our own addresses are ranked.
 #[derive(Default, PartialEq)]
 pub(super) struct Routes {
@@ -324,6 +301,8 @@ fn interface_addresses(predicate: fn(&Interface) -> bool) -> Vec<IpAddr> {
 
 #[cfg(test)]
 mod tests {
+    use std::net::{Ipv6Addr, UdpSocket};
+
     use super::*;
 
     #[test]

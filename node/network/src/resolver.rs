@@ -36,10 +36,7 @@ impl Resolver {
 
         let generation = self.generation;
         self.lookups.push(Box::pin(async move {
-            let addresses = match tokio::net::lookup_host((name.as_str(), 0)).await {
-                Ok(found) => shuffle_and_limit(found.map(|address| address.ip())),
-                Err(_) => Vec::new(),
-            };
+            let addresses = shuffle_and_limit(allod_connect::look_up(&name).await.into_iter());
             (generation, name, addresses)
         }));
     }

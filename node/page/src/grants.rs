@@ -22,7 +22,9 @@ use crate::{
         company_path, concerns::describe_unconfirmed_purge, list_held_details, list_own_details,
         marked, parts::*, redirect, revoke_path, timestamp_of,
     },
-    other_devices, recipients, relays,
+    other_devices,
+    peers::undelivered_revocations::describe_failed_paths,
+    recipients, relays,
 };
 
 /// How many values the question shows. Its title counts the others.
@@ -261,7 +263,9 @@ impl Revocation<'_> {
             return finished_step(say_about("page-taken-heard", peer));
         }
 
-        let reason = say(self.progress.revocation_message(peer));
+        let reason = html! {
+            (say(self.progress.revocation_message(peer))) (describe_failed_paths(self.company))
+        };
         let tone = if self.progress.delivery == Delivery::Queued {
             Tone::Bad
         } else {

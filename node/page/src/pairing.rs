@@ -389,6 +389,7 @@ async fn accept(context: &PageContext, typed: &str, aim: Aim<'_>, relays: &[&str
         (Some(ErrorId::InvitationNewer | ErrorId::NotADevice), _) if is_new => {
             context.error_text(&error)
         }
+        (Some(ErrorId::NotConnected), _) => context.error_text(&error),
         (_, Some(Code::Usage | Code::Invalid)) => say_text("page-connect-not-a-code"),
         (_, Some(Code::Unreachable))
             if aim == Aim::Company && !error.id.starts_with("node-relays-") =>

@@ -10,7 +10,10 @@ use std::time::Duration;
 
 use allod_api::MailAccountState;
 use allod_app::server::{Api, Reply, rows::SingletonRow};
-use allod_core::failure::{Failure, NodeRefusal};
+use allod_core::{
+    failed_path::FailedPath,
+    failure::{Failure, NodeRefusal},
+};
 pub use allod_mail::Service;
 use allod_mail::{Account, Error, Password};
 use allod_protocol::{
@@ -221,6 +224,11 @@ pub fn server_failure(account: &Account, service: Service, error: Error) -> Fail
     };
     let mail_account = account.address.clone();
     let host = server.host.clone();
+    if error == Error::Unreachable
+        && let Some(path) = FailedPath::to_server(&server.url(service), &host, server.port)
+    {
+        return path.into();
+    }
 
     Failure::from(match error {
         Error::NoPassword => NodeRefusal::MailNoPassword { mail_account },

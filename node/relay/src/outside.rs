@@ -87,7 +87,6 @@ impl Outside for Internet {
                 request: request.ok()?,
                 timeout: PUSH_TIMEOUT,
                 answer_max_bytes: 1_024,
-                is_long_poll: false,
             };
 
             let (status, _) = connection.send(call).await.ok()?;

@@ -35,7 +35,7 @@ const FOLDERS: [&str; 12] = [
     "engine",
 ];
 
-pub const CRATES: [&str; 27] = [
+pub const CRATES: [&str; 28] = [
     "crypto",
     "protocol",
     "node",
@@ -44,6 +44,7 @@ pub const CRATES: [&str; 27] = [
     "node/cli",
     "node/client",
     "node/company",
+    "node/connect",
     "node/core",
     "node/daemon",
     "node/filing",

@@ -101,7 +101,7 @@ fn all_that_reports_a_revocation_as_waiting_names_the_relay_that_is_down() {
         ana.run("peer show shop")["last_problem"].is_object()
     });
 
-    let sentence = format!("{url}, which isn’t working");
+    let sentence = format!("{url}, which doesn’t have it yet");
     let says = |line: &str, wanted: &str| {
         let said = ana.run_text(line).stdout_text();
         assert!(said.contains(wanted), "{line}: {said}");

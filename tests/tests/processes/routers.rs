@@ -79,6 +79,31 @@ fn status_says_how_a_node_is_reached_and_a_public_company_is_dialled_directly() 
     holds("says_how");
 }
 
+#[test]
+fn a_network_that_drops_one_ip_family_stops_neither_a_pairing_nor_a_revocation() {
+    holds_in("paths.py", "one_family");
+}
+
+#[test]
+fn a_daemon_that_was_started_at_home_takes_the_offices_proxy_from_a_command() {
+    holds_in("paths.py", "home_and_office");
+}
+
+#[test]
+fn the_systems_proxy_gets_a_name_that_nobody_checked_only_after_her_yes() {
+    holds_in("paths.py", "office_without_names");
+}
+
+#[test]
+fn a_shop_without_a_relay_is_dialled_through_the_systems_proxy() {
+    holds_in("paths.py", "shop_through_proxy");
+}
+
+#[test]
+fn a_pairing_without_an_open_path_names_the_true_cause() {
+    holds_in("paths.py", "true_causes");
+}
+
 fn holds_with_miniupnpd(scenario: &str) {
     assert!(
         std::path::Path::new("/usr/sbin/miniupnpd").exists(),

@@ -17,9 +17,10 @@ const ARM: &str = "aarch64-unknown-linux-gnu";
 const MACOS: &str = "aarch64-apple-darwin";
 pub const WASM: &str = "wasm32-unknown-unknown";
 /// The crates that a phone runs, which need no operating system.
-const PORTABLE: [&str; 16] = [
+const PORTABLE: [&str; 17] = [
     "crypto",
     "protocol",
+    "connect",
     "text",
     "formats",
     "api",
@@ -36,7 +37,7 @@ const PORTABLE: [&str; 16] = [
     "phone-sheet",
 ];
 /// The portable crates must not depend on these, although some of them compile for WebAssembly.
-const FOR_COMPUTERS: [&str; 6] = ["clap", "hyper", "libp2p", "rusqlite", "sled", "ureq"];
+const FOR_COMPUTERS: [&str; 6] = ["clap", "hyper", "libp2p", "rusqlite", "rustls", "sled"];
 
 /// The variables by which the tools are found.
 pub struct Tools(Vec<(String, String)>);

@@ -2,7 +2,10 @@
 //! reached.
 
 use allod_api::{AcceptedRelayJson, DoneJson, Items, ListAcceptedRelays, RemoveAcceptedRelay};
-use allod_core::failure::{Failure, NodeRefusal};
+use allod_core::{
+    failed_path::FailedPath,
+    failure::{Failure, NodeRefusal},
+};
 use allod_protocol::{
     model::{address::any_is_open_to_all, codec::Coded, refusal::Refusal, relay::RelayUrl},
     peer::{pairing::invitation::Scanned, platform::Platform, relays::ManageRelays},
@@ -158,12 +161,29 @@ pub async fn allow_card_fetch(
     Ok(CardRelays { allowed, withheld })
 }
 
-/// Makes the failure "the inviter did not answer" more specific. It names the `relays` that were
-/// tried too, or says that a relay is needed because the inviter has no public address. Any other
-/// failure is returned unchanged.
+/// Makes the failure "the inviter did not answer" more specific. It names the path that failed, or
+/// else the `relays` that were tried too, or says that a relay is needed because the inviter has no
+/// public address. Any other failure is returned unchanged.
 pub fn explain_silence(failure: Failure, scanned: &Scanned, relays: &[RelayUrl]) -> Failure {
     let is_code = failure.id == (Refusal::CounterSilent {}).id();
-    if !is_code && failure.id != (Refusal::InviterSilent {}).id() {
+    let is_moved = failure.id
+        == (Refusal::MovedSilent {
+            peer: String::new(),
+        })
+        .id();
+    if !is_code && !is_moved && failure.id != (Refusal::InviterSilent {}).id() {
+        return failure;
+    }
+
+    let addresses = scanned.addresses();
+    let is_public = any_is_open_to_all(&addresses);
+    // Silence at a private address says only that a relay is needed.
+    if let Some(path) = FailedPath::to_peer(relays, &addresses).into_iter().next()
+        && (path.is_on_our_side() || path.is_relay || is_public)
+    {
+        return path.into();
+    }
+    if is_moved {
         return failure;
     }
 
@@ -176,7 +196,7 @@ pub fn explain_silence(failure: Failure, scanned: &Scanned, relays: &[RelayUrl])
         };
     }
 
-    if any_is_open_to_all(&scanned.addresses()) {
+    if is_public {
         failure
     } else if is_code {
         NodeRefusal::CodeNeedsRelay {}.into()

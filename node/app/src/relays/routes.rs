@@ -4,10 +4,7 @@ use std::collections::BTreeSet;
 
 use allod_api::{AddRelay, Items, ListRelays, RelayJson, RemoveRelay, to_texts};
 use allod_core::{
-    domain_file,
-    failure::NodeRefusal,
-    http_client::Route,
-    relay::client::{RelayClient, RelayError},
+    domain_file, failure::NodeRefusal, http_client::Route, relay::client::RelayClient,
     system::Environment,
 };
 use allod_protocol::{
@@ -78,7 +75,7 @@ async fn add_relay(api: Api, request: AddRelay) -> Reply<Items<RelayJson>> {
         .any(|known| known.url == relay.url && proxy_url(known) == proxy_url(&relay));
     if !is_known {
         let client = RelayClient::new(environment, &relay.access());
-        verify_relay(&client, relay.proxy.is_some()).await?;
+        verify_relay(&client).await?;
     }
     change_and_list(api, ManageRelays::Add(relay)).await
 }
@@ -122,18 +119,10 @@ async fn change_and_list(api: Api, task: ManageRelays) -> Reply<Items<RelayJson>
 }
 
 /// Checks that a relay answers at the client's URL, and gives that same URL as its own.
-/// `has_proxy` only changes the refusal for silence, which the proxy may have caused.
-async fn verify_relay(client: &RelayClient, has_proxy: bool) -> Reply<()> {
+async fn verify_relay(client: &RelayClient) -> Reply<()> {
     let relay = client.url();
-    let about = match client.fetch_info().await {
-        Err(RelayError::Unreachable) if has_proxy => {
-            return Err(NodeRefusal::RelayOrProxySilent {
-                relay: relay.to_string(),
-            }
-            .into());
-        }
-        answer => answer.map_err(|error| error.to_failure(relay))?,
-    };
+    let about = client.fetch_info().await;
+    let about = about.map_err(|error| error.to_failure(relay))?;
 
     match RelayUrl::parse(&about.url) {
         Some(own) if own == *relay => Ok(()),

@@ -177,6 +177,7 @@ async fn show_peer_access(session: &Session, args: AccessArgs) -> CliResult {
             &peer.peer,
             peer.undelivered.as_ref(),
             Some(&peer),
+            &peer.failed_paths,
         )?;
     }
 

@@ -17,6 +17,7 @@ use itertools::Itertools;
 
 use crate::{
     peers::descriptions,
+    peers::descriptions::print_why_unsent,
     terminal::{
         CliError, CliResult, Consent, PagingArgs, Session,
         formatting::{describe_selector, describe_selectors, print_with_hint},
@@ -70,6 +71,7 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> CliResult {
             .await?
     };
     print_revoked(&answer)?;
+    print_why_unsent(session, args.consent, &answer.deliveries).await?;
     if answer.moving {
         return print_with_hint("relocation-revoked");
     }

@@ -1,19 +1,23 @@
 //! Sentences about a peer that the commands of other features print.
 
 use allod_api::{
-    CheckDomain, CopyAccess, DomainJson, DomainState, DoubtJson, MaybeTime, NamesakeJson, PeerJson,
-    ProblemJson, ShowPeer, UndeliveredRevocationsJson,
+    AddRelay, CheckDomain, CopyAccess, DeliveryJson, DomainJson, DomainState, DoubtJson,
+    FailedPathJson, MaybeTime, NamesakeJson, PeerJson, ProblemJson, ShowPeer,
+    UndeliveredRevocationsJson,
 };
-use allod_messages::{delivery::Progress, plain};
+use allod_messages::{connect, delivery::Progress, plain};
 use allod_protocol::{
-    model::refusal::Refusal, peer::petname::strip_badges, step::command::PeerState,
+    model::{refusal::Refusal, relay::RelayUrl},
+    peer::petname::strip_badges,
+    step::command::{Delivery, PeerState},
 };
 use allod_text::time_text;
 
 use super::doubts;
 use crate::terminal::{
-    CliResult, Session,
+    CliResult, Consent, Session,
     formatting::{describe_selectors, format_day_in, print_with_hint, safe_text},
+    prompt::ask_yes_no,
     screen::{
         eprint_message, format_local_time, has_message, labelled, print_message, translate, zone,
     },
@@ -153,14 +157,15 @@ pub fn describe_problem(problem: Option<&ProblemJson>) -> String {
 }
 
 /// Prints a revocation that has not reached the peer, if there is one, and what to do about it.
-/// With `details` it can say more about the cause.
+/// With `details` it can say more about the cause. The `paths` that failed follow in any case.
 pub fn print_undelivered_revocation(
     peer: &str,
     undelivered: Option<&UndeliveredRevocationsJson>,
     details: Option<&PeerJson>,
+    paths: &[FailedPathJson],
 ) -> CliResult {
     let Some(undelivered) = undelivered else {
-        return Ok(());
+        return print_failed_paths(paths);
     };
 
     let mut progress = Progress::from_undelivered(undelivered);
@@ -178,14 +183,71 @@ pub fn print_undelivered_revocation(
     } else {
         describe_selectors(&undelivered.selectors)
     };
-    print_with_hint(msg!(
+    let message = msg!(
         progress.undelivered_id(),
         peer,
         things,
         status = translate(status),
         reading = CopyAccess::at(time_text::now(), undelivered.readable_until).as_str(),
         until = format_local_time(&undelivered.readable_until)
-    ))
+    );
+    if connect::is_our_fault(paths) {
+        print_message(message)?;
+    } else {
+        print_with_hint(message)?;
+    }
+    print_failed_paths(paths)
+}
+
+/// Prints why a peer was not reached, with the advice for the path that tells most.
+pub fn print_failed_paths(paths: &[FailedPathJson]) -> CliResult {
+    let mut messages = connect::worth_naming(paths).map(connect::failed_path_message);
+    if let Some(first) = messages.next() {
+        print_with_hint(first)?;
+    }
+    messages.try_for_each(print_message)
+}
+
+/// Prints why a revocation has not left, if it has not, and offers a way that only needs her yes.
+pub async fn print_why_unsent(
+    session: &Session,
+    consent: Consent,
+    statuses: &[DeliveryJson],
+) -> CliResult {
+    let Some(status) = statuses.first().filter(|it| it.state == Delivery::Queued) else {
+        return Ok(());
+    };
+    // The revocation is made, so a failure to learn more must not fail the command.
+    let Ok(peer) = session.call(ShowPeer::new(&status.peer)).await else {
+        return Ok(());
+    };
+
+    print_failed_paths(&peer.failed_paths)?;
+    let relay = connect::find_unchecked_relay(&peer.failed_paths);
+    if offer_unchecked(session, consent, relay).await? {
+        print_with_hint(msg!("connect-sending-now", peer = &status.peer))?;
+    }
+    Ok(())
+}
+
+/// Asks whether to add a relay that only the system's proxy could reach, and returns whether it was
+/// added. `--yes` is no answer here, since a stranger chose the name.
+pub async fn offer_unchecked(
+    session: &Session,
+    consent: Consent,
+    relay: Option<RelayUrl>,
+) -> CliResult<bool> {
+    let Some(relay) = relay.filter(|_| consent.will_prompt()) else {
+        return Ok(false);
+    };
+    let relay = relay.as_str();
+    if !ask_yes_no(msg!("connect-unchecked-ask", relay)).await? {
+        return Ok(false);
+    }
+
+    session.call(AddRelay::new(relay)).await?;
+    eprint_message(msg!("relays-added", relay));
+    Ok(true)
 }
 
 /// Prints the doubts about a peer. Once the peer has received a sweep, another is not advised.

@@ -9,7 +9,7 @@ use std::{io, path::Path};
 
 use allod_api::ErrorBody;
 use allod_core::failure::{Failure as NodeFailure, NodeRefusal};
-use allod_messages::{Facts, Lang, Message, Messages};
+use allod_messages::{Argument, Facts, Lang, Message, Messages};
 use allod_protocol::model::{
     id::abbreviate_ids,
     refusal::{Code, Refusal},
@@ -74,6 +74,15 @@ impl Failure {
                 english.clone()
             }
             _ => Messages::of(lang).two_lines(msg!(self.id, ..self.facts)),
+        }
+    }
+
+    /// A fact that is a text. It is empty if the failure has no such fact.
+    #[must_use]
+    pub fn text_fact(&self, name: &str) -> &str {
+        match self.facts.0.iter().rfind(|(known, _)| known == name) {
+            Some((_, Argument::Text(text) | Argument::Name(text))) => text,
+            _ => "",
         }
     }
 

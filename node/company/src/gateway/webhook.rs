@@ -17,9 +17,9 @@ use std::{
 };
 
 use allod_core::{
-    computer::web::{SystemProxy, build_agent},
+    computer::HttpClient,
     failure::{Failure, NodeRefusal},
-    http_client::{self, Reach},
+    http_client::{self, HttpCall, Reach, Route, WebError},
     system::locked,
 };
 use allod_daemon::Node;
@@ -31,6 +31,7 @@ use allod_protocol::{
     step::command::EventKind,
 };
 use allod_text::time_text::{format_sortable, now};
+use axum::http::{Request, Uri};
 use data_encoding::{BASE64, HEXLOWER};
 use rand_core::Rng;
 use serde_json::json;
@@ -40,7 +41,6 @@ use tokio::{
     task::JoinSet,
     time::{Instant, sleep, sleep_until},
 };
-use ureq::http::Uri;
 
 const URL_MAX_BYTES: usize = 2_048;
 /// How long a system may take to answer. The standard advises 15 to 30 seconds.
@@ -402,7 +402,7 @@ fn is_in_future(at: Instant) -> bool {
     at > Instant::now()
 }
 
-/// Sends a notification once, on a thread of its own.
+/// Sends a notification once.
 async fn attempt_delivery(
     target: WebhookTarget,
     news: News,
@@ -412,15 +412,8 @@ async fn attempt_delivery(
     let webhook_id = target.webhook.id();
     let system = target.system.clone();
 
-    // A stopping runtime waits for its blocking pool, and must not wait for a silent system.
-    let (sender, receiver) = tokio::sync::oneshot::channel();
-    let _ = std::thread::Builder::new()
-        .name("webhook".into())
-        .spawn(move || sender.send(post_notification(&target, &notification, reach)));
-    let result = match receiver.await {
-        Ok(Some(result)) => result,
-        Ok(None) | Err(_) => AttemptResult::unanswered(AttemptOutcome::Failed),
-    };
+    let result = post_notification(&target, &notification, reach).await;
+    let result = result.unwrap_or_else(|| AttemptResult::unanswered(AttemptOutcome::Failed));
 
     FinishedAttempt {
         webhook_id,
@@ -430,9 +423,9 @@ async fn attempt_delivery(
     }
 }
 
-/// Signs and posts a notification, and blocks until the answer comes. Returns `None` if it can't be
-/// signed, or if no answer comes.
-fn post_notification(
+/// Signs and posts a notification, without any proxy. Returns `None` if it can't be signed, or if
+/// no answer comes.
+async fn post_notification(
     target: &WebhookTarget,
     notification: &Notification,
     reach: Reach,
@@ -440,24 +433,28 @@ fn post_notification(
     let timestamp_s = i64::try_from(now().as_millis() / 1_000).ok()?;
     let signatures = sign_notification(target, notification, timestamp_s)?;
 
-    let agent = build_agent(ANSWER_TIMEOUT, reach, SystemProxy::Ignore);
-    let request = agent
-        .post(&target.webhook.url)
-        .config()
-        .http_status_as_error(false)
-        .https_only(reach == Reach::PublicOnly)
-        .build();
-    let sent = request
+    let refused = || Some(AttemptResult::unanswered(AttemptOutcome::Refused));
+    let request = Request::post(target.webhook.url.as_str())
         .header("content-type", "application/json")
         .header(HEADER_WEBHOOK_ID, notification.id.as_str())
         .header(HEADER_WEBHOOK_TIMESTAMP, timestamp_s.to_string())
         .header(HEADER_WEBHOOK_SIGNATURE, signatures)
-        .send(notification.body.as_str());
-    let answer = match sent {
+        .body(Some(notification.body.clone().into_bytes()));
+    let Ok(request) = request else {
+        return refused();
+    };
+    if reach == Reach::PublicOnly && request.uri().scheme_str() != Some("https") {
+        return refused();
+    }
+
+    let call = HttpCall {
+        request,
+        timeout: ANSWER_TIMEOUT,
+        answer_max_bytes: 0,
+    };
+    let answer = match HttpClient::new(Route::Direct(reach)).call(call).await {
         Ok(answer) => answer,
-        Err(ureq::Error::BadUri(_) | ureq::Error::RequireHttpsOnly(_)) => {
-            return Some(AttemptResult::unanswered(AttemptOutcome::Refused));
-        }
+        Err(WebError::NotAllowed) => return refused(),
         Err(_) => return None,
     };
 

@@ -1,39 +1,13 @@
-//! Sends HTTP requests with ureq, which uses the system's root certificates and resolver.
+//! Fetches files from websites, and unsubscribes at them.
 
-use std::{io::Read, sync::Arc, time::Duration};
+use std::time::Duration;
 
-use ureq::{
-    Agent,
-    config::{Config, ConfigBuilder},
-    http::Uri,
-    tls::{RootCerts, TlsConfig},
-    typestate::AgentScope,
-    unversioned::{
-        resolver::{DefaultResolver, ResolvedSocketAddrs, Resolver},
-        transport::{DefaultConnector, NextTimeout},
-    },
-};
+use http::{Request, Uri, header};
 
-use crate::http_client::{Reach, WebError, is_public};
+use super::connection::HttpClient;
+use crate::http_client::{HttpCall, Reach, Route, WebError};
 
 const REDIRECTS_MAX: usize = 3;
-
-/// Whether a client uses the proxy that the system's settings name.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SystemProxy {
-    Use,
-    Ignore,
-}
-
-impl From<ureq::Error> for WebError {
-    fn from(error: ureq::Error) -> Self {
-        match error {
-            ureq::Error::StatusCode(status) => Self::Status(status),
-            ureq::Error::BadUri(_) => Self::NotAllowed,
-            _ => Self::Unreachable,
-        }
-    }
-}
 
 /// Fetches the body at `url`. `max_bytes` counts the bytes after decompression.
 ///
@@ -58,33 +32,17 @@ pub(super) async fn get_with_redirect_origins(
     timeout: Duration,
     reach: Reach,
 ) -> Result<Vec<u8>, WebError> {
-    let origins: Vec<String> = redirect_origins
-        .iter()
-        .map(|origin| (*origin).to_owned())
-        .collect();
     let uri: Uri = url.parse().map_err(|_| WebError::NotAllowed)?;
-    run_blocking(timeout, move || {
-        fetch(uri, &origins, max_bytes, timeout, reach)
-    })
-    .await
-}
-
-/// Runs a request on the blocking thread pool. A timeout or a panic counts as unreachable.
-async fn run_blocking<T: Send + 'static>(
-    timeout: Duration,
-    request: impl FnOnce() -> Result<T, WebError> + Send + 'static,
-) -> Result<T, WebError> {
-    match tokio::time::timeout(timeout, tokio::task::spawn_blocking(request)).await {
-        Ok(Ok(result)) => result,
-        _ => Err(WebError::Unreachable),
-    }
+    let fetching = fetch(uri, redirect_origins, max_bytes, timeout, reach);
+    let fetched = tokio::time::timeout(timeout, fetching).await;
+    fetched.unwrap_or(Err(WebError::Unreachable))
 }
 
 /// Fetches a body, and follows redirects within its origin or to one of `redirect_origins`. Plain
 /// HTTP is allowed only on this machine.
-fn fetch(
+async fn fetch(
     mut uri: Uri,
-    redirect_origins: &[String],
+    redirect_origins: &[&str],
     max_bytes: u64,
     timeout: Duration,
     reach: Reach,
@@ -95,17 +53,26 @@ fn fetch(
         (Some("http"), Some(host)) if is_local && reach == Reach::Any => format!("http://{host}"),
         _ => return Err(WebError::NotAllowed),
     };
-    let proxy = if is_local {
-        SystemProxy::Ignore
-    } else {
-        SystemProxy::Use
-    };
-    let agent = build_agent(timeout, reach, proxy);
+    let client = HttpClient::new(Route::System(reach));
 
     for _ in 0..=REDIRECTS_MAX {
-        let response = agent.get(&uri).call()?;
-        if !response.status().is_redirection() {
-            return read_limited(response.into_body().into_reader(), max_bytes);
+        let request = Request::get(&uri).body(None);
+        let call = HttpCall {
+            request: request.map_err(|_| WebError::NotAllowed)?,
+            timeout,
+            answer_max_bytes: max_bytes + 1,
+        };
+        let response = client.call(call).await?;
+        let status = response.status();
+        if status.is_success() {
+            let body = response.into_body();
+            if body.len() as u64 > max_bytes {
+                return Err(WebError::TooLarge);
+            }
+            return Ok(body);
+        }
+        if !status.is_redirection() {
+            return Err(WebError::Status(status.as_u16()));
         }
 
         let location = response
@@ -117,7 +84,7 @@ fn fetch(
             .iter()
             .find(|other| location.starts_with(&format!("{other}/")))
         {
-            origin.clone_from(other);
+            origin = (*other).to_owned();
         }
 
         let path = location.strip_prefix(&origin).unwrap_or(location);
@@ -130,17 +97,6 @@ fn fetch(
             .map_err(|_| WebError::Redirected)?;
     }
     Err(WebError::Redirected)
-}
-
-fn read_limited(body: impl Read, max_bytes: u64) -> Result<Vec<u8>, WebError> {
-    let mut bytes = Vec::new();
-    body.take(max_bytes + 1)
-        .read_to_end(&mut bytes)
-        .map_err(|_| WebError::Unreachable)?;
-    if bytes.len() as u64 > max_bytes {
-        return Err(WebError::TooLarge);
-    }
-    Ok(bytes)
 }
 
 /// Unsubscribes at `url` as RFC 8058 says: one POST with a fixed body, and no redirect. A stranger
@@ -156,68 +112,20 @@ pub async fn post_one_click(url: &str, timeout: Duration) -> Result<(), WebError
         .filter(|uri: &Uri| uri.scheme_str() == Some("https"))
         .ok_or(WebError::NotAllowed)?;
 
-    run_blocking(timeout, move || {
-        let request = build_agent(timeout, Reach::PublicOnly, SystemProxy::Ignore).post(uri);
-        let response = request.send_form([("List-Unsubscribe", "One-Click")])?;
-        if response.status().is_redirection() {
-            return Err(WebError::Redirected);
-        }
-        Ok(())
-    })
-    .await
-}
+    let request = Request::post(uri)
+        .header(header::CONTENT_TYPE, "application/x-www-form-urlencoded")
+        .body(Some(b"List-Unsubscribe=One-Click".to_vec()));
+    let call = HttpCall {
+        request: request.map_err(|_| WebError::NotAllowed)?,
+        timeout,
+        answer_max_bytes: 0,
+    };
 
-/// Builds a blocking client that follows no redirect. With [`Reach::PublicOnly`] it rejects private
-/// addresses as a bad URI, and never uses a proxy.
-#[must_use]
-pub fn build_agent(timeout: Duration, reach: Reach, proxy: SystemProxy) -> Agent {
-    let mut config = base_config(timeout);
-    if proxy == SystemProxy::Ignore || reach == Reach::PublicOnly {
-        // A proxy would resolve the name itself, where its addresses cannot be checked.
-        config = config.proxy(None);
-    }
-    Agent::with_parts(config.build(), DefaultConnector::default(), reach)
-}
-
-/// Like [`build_agent`], but every request goes through this proxy, which also resolves the names.
-/// `None` if its URL is unusable.
-pub(super) fn build_proxied_agent(timeout: Duration, proxy: &str) -> Option<Agent> {
-    // With plain `socks5`, our own name server would learn which host is asked.
-    let proxy = ureq::Proxy::new(&proxy.replacen("socks5://", "socks5h://", 1)).ok()?;
-    Some(Agent::with_parts(
-        base_config(timeout).proxy(Some(proxy)).build(),
-        DefaultConnector::default(),
-        Reach::Any,
-    ))
-}
-
-fn base_config(timeout: Duration) -> ConfigBuilder<AgentScope> {
-    let tls = TlsConfig::builder()
-        .root_certs(RootCerts::PlatformVerifier)
-        .unversioned_rustls_crypto_provider(
-            Arc::new(rustls::crypto::aws_lc_rs::default_provider()),
-        );
-    Config::builder()
-        .tls_config(tls.build())
-        .timeout_global(Some(timeout))
-        .max_redirects(0)
-        .user_agent("allod")
-}
-
-/// The addresses that are checked are the ones that are dialled, so a second DNS answer changes
-/// nothing.
-impl Resolver for Reach {
-    fn resolve(
-        &self,
-        uri: &Uri,
-        config: &Config,
-        timeout: NextTimeout,
-    ) -> Result<ResolvedSocketAddrs, ureq::Error> {
-        let addresses = DefaultResolver::default().resolve(uri, config, timeout)?;
-        if *self == Self::PublicOnly && !addresses.iter().all(|address| is_public(address.ip())) {
-            return Err(ureq::Error::BadUri("the address is not public".to_owned()));
-        }
-        Ok(addresses)
+    let client = HttpClient::new(Route::System(Reach::PublicOnly));
+    match client.call(call).await?.status().as_u16() {
+        200..300 => Ok(()),
+        300..400 => Err(WebError::Redirected),
+        status => Err(WebError::Status(status)),
     }
 }
 
@@ -229,6 +137,7 @@ mod tests {
     };
 
     use super::*;
+    use crate::http_client::is_public;
 
     const PATIENCE: Duration = Duration::from_secs(60);
 

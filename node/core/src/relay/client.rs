@@ -6,6 +6,7 @@ use std::{
     time::Duration,
 };
 
+use allod_connect::{Cause, ConnectError, failures};
 use allod_protocol::{
     model::{
         pass::PassId,
@@ -32,8 +33,9 @@ use super::json::{
     from_hex, is_cursor,
 };
 use crate::{
+    failed_path::FailedPath,
     failure::{Failure, NodeRefusal},
-    http_client::{Connection, HttpCall, Reach, Route, WebError},
+    http_client::{Connection, HttpCall, Reach, Route, WebError, host_and_port},
     lease::Lease,
     system::{Environment, Instant, locked},
 };
@@ -43,7 +45,7 @@ use crate::{
 const CALL_TIMEOUT: Duration = Duration::from_secs(15);
 /// Twice what an honest relay sends at most.
 const ANSWER_MAX_BYTES: u64 = 8 << 20;
-/// Posts to mailboxes that are under way, each on a thread. Further ones wait for their turn.
+/// Posts to mailboxes that are under way, each on a connection. Further ones wait for their turn.
 const CONCURRENT_POSTS_MAX: usize = 32;
 /// The further time for fetching a backup, which is how long a relay goes on sending.
 const BACKUP_WAIT_S: u64 = 70;
@@ -99,6 +101,12 @@ impl RelayError {
     /// The failure that a person reads. It repeats none of the relay's own text.
     #[must_use]
     pub fn to_failure(&self, relay: &RelayUrl) -> Failure {
+        if *self == Self::Unreachable
+            && let Some(path) = FailedPath::to_relay(relay)
+        {
+            return path.into();
+        }
+
         let relay = relay.to_string();
         match self {
             Self::NotAllowed => NodeRefusal::RelayNotAllowed { relay },
@@ -608,20 +616,31 @@ impl RelayClient {
 
         let body_bytes = request.body().as_ref().map_or(0, Vec::len);
         let timeout = CALL_TIMEOUT + Duration::from_secs(wait_s) + transfer_time(body_bytes);
+        let server = host_and_port(request.uri());
         let call = HttpCall {
             request,
             timeout,
             answer_max_bytes: ANSWER_MAX_BYTES,
-            is_long_poll: wait_s > 0,
         };
         let answer = connection.send(call).await.map_err(|error| match error {
             WebError::NotAllowed => RelayError::NotAllowed,
             _ => RelayError::Unreachable,
         });
-        self.record_outcome(answer.and_then(|(status, bytes)| match status {
+        let (status, bytes) = match answer {
+            Ok(answer) => answer,
+            Err(error) => return self.record_outcome(Err(error)),
+        };
+
+        let outcome = match status {
             200..300 => parse(bytes),
             _ => Err(parse_refusal(status, &bytes)),
-        }))
+        };
+        if let Some((host, port)) = server {
+            let is_down = matches!(outcome, Err(RelayError::Unreachable));
+            let failure = is_down.then(|| ConnectError::new(Cause::ServerError, ""));
+            failures::record(&host, port, failure);
+        }
+        self.record_outcome(outcome)
     }
 
     fn build_request(
@@ -704,9 +723,8 @@ fn choose_route(access: &RelayAccess, environment: &dyn Environment) -> Option<R
         NamedBy::Others if is_plain_http => environment
             .is_served_locally()
             .then_some(Route::Direct(Reach::Any)),
-        NamedBy::Others => Some(Route::Direct(Reach::PublicOnly)),
-        NamedBy::Us { proxy: None } if is_plain_http => Some(Route::Direct(Reach::Any)),
-        NamedBy::Us { proxy: None } => Some(Route::Default),
+        NamedBy::Others => Some(Route::System(Reach::PublicOnly)),
+        NamedBy::Us { proxy: None } => Some(Route::System(Reach::Any)),
         NamedBy::Us { proxy: Some(proxy) } => proxy.url().map(|url| Route::Proxy(url.to_owned())),
     }
 }

@@ -78,6 +78,7 @@ pub fn build_router(node: Arc<Node>, extension: &Arc<dyn Extension>) -> (Router,
         .method_not_allowed_fallback(no_method)
         .with_state(api.clone());
     let router = unsent_revocations::with_mark_update(router, &api);
+    let router = allod_daemon::server::system_proxy::with_adoption(router, Arc::clone(api.node()));
     let router = allod_daemon::server::gate::with_passphrase_check(router, Arc::clone(api.node()));
     let router = allod_daemon::server::lease::with_lease_check(router, api.node().lease.clone());
     (extension.wrap(router.layer(from_fn(trace_request))), api)

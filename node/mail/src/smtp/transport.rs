@@ -8,13 +8,11 @@ use std::{
     task::{Context, Poll},
 };
 
+use allod_connect::Stream;
 use lettre::transport::smtp::client::AsyncTokioStream;
-use tokio::{
-    io::{
-        AsyncBufRead, AsyncBufReadExt, AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt,
-        BufReader, Chain, ReadBuf, Split,
-    },
-    net::TcpStream,
+use tokio::io::{
+    AsyncBufRead, AsyncBufReadExt, AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader,
+    Chain, ReadBuf, Split,
 };
 use tokio_rustls::client::TlsStream;
 
@@ -24,11 +22,11 @@ use crate::{Error, Security, Server, limits::RESPONSE_MAX_BYTES, tls};
 /// An encrypted connection. It begins with a greeting even after STARTTLS, since lettre waits for
 /// one.
 #[derive(Debug)]
-pub struct Transport(Chain<&'static [u8], TlsStream<TcpStream>>);
+pub struct Transport(Chain<&'static [u8], TlsStream<Stream>>);
 
 /// Connects to a server, and makes the TLS handshake.
 pub async fn open(server: &Server, ca: Option<&str>) -> Result<Transport, Error> {
-    let mut stream = TcpStream::connect((&*server.host, server.port)).await?;
+    let mut stream = tls::connect(server).await?;
     let mut greeting = &b""[..];
     if server.security == Security::StartTls {
         start_tls(&mut stream).await?;
@@ -40,8 +38,8 @@ pub async fn open(server: &Server, ca: Option<&str>) -> Result<Transport, Error>
 }
 
 /// Asks for TLS (RFC 3207). Whatever else came in the clear is dropped with the buffer.
-async fn start_tls(stream: &mut TcpStream) -> Result<(), Error> {
-    let (reading, mut writing) = stream.split();
+async fn start_tls(stream: &mut Stream) -> Result<(), Error> {
+    let (reading, mut writing) = tokio::io::split(stream);
     let mut lines = BufReader::new(reading.take(RESPONSE_MAX_BYTES as u64)).split(b'\n');
 
     read_reply(&mut lines, Error::Unreachable).await?;
@@ -82,7 +80,7 @@ async fn read_reply(
 }
 
 impl Transport {
-    fn stream(self: Pin<&mut Self>) -> Pin<&mut TlsStream<TcpStream>> {
+    fn stream(self: Pin<&mut Self>) -> Pin<&mut TlsStream<Stream>> {
         Pin::new(self.get_mut().0.get_mut().1)
     }
 }

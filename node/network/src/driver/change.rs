@@ -19,15 +19,18 @@ impl SwarmLoop {
             .next_poll_at(!self.requests.is_empty() || self.dials.is_busy())
     }
 
-    /// Polls this machine's addresses and routes. If they changed, it tells the engine, restarts
-    /// the open dials, and marks all links as possibly dead. Call [`Self::advance_dials`]
-    /// afterwards.
+    /// Polls this machine's addresses and routes, and reacts if they changed. Call
+    /// [`Self::advance_dials`] afterwards.
     pub(super) fn check_for_change(&mut self, now: Instant) {
-        if !self.watch.poll_for_change(now) {
-            return;
+        if self.watch.poll_for_change(now) {
+            self.on_change(now);
         }
+    }
 
+    /// Tells the engine, restarts the open dials, and marks all links as possibly dead.
+    pub(super) fn on_change(&mut self, now: Instant) {
         debug!("the network changed");
+        allod_connect::network::note_change();
         self.outbox.send(NetworkEvent::Changed);
         self.poll_routes();
         self.resolver.invalidate();

@@ -7,7 +7,7 @@ use allod_api::{
     UndeliveredRevocationsJson, Url,
 };
 use allod_client::ClientError;
-use allod_messages::delivery::Progress;
+use allod_messages::{connect, delivery::Progress};
 use allod_protocol::step::command::DeliveryObstacle;
 use allod_text::time_text;
 use maud::{Markup, html};
@@ -19,7 +19,7 @@ use crate::framework::{
 
 /// How long Today keeps showing it after the peer's time to read has run out.
 const SHOWN_AFTER: Duration = Duration::from_secs(30 * 86_400);
-/// The screen that asks for the login of a proxy.
+/// The screen that adds a relay, and asks for the login of a proxy.
 const RELAYS_PATH: &str = "/settings/relays";
 
 /// The screen that looks for a peer at the addresses of a new code.
@@ -45,9 +45,10 @@ pub fn notice(peer: &PeerJson) -> Option<Notice> {
         "page-undelivered-title"
     };
 
+    let is_our_fault = connect::is_our_fault(&peer.failed_paths);
     let text = html! {
-        (describe_delivery(peer, undelivered)) " " (describe_access(undelivered))
-        " " (say_about("page-undelivered-do", name))
+        (describe_delivery(peer, undelivered)) (describe_failed_paths(peer))
+        " " (describe_access(undelivered)) " " (say_about("page-undelivered-do", name))
     };
     let mut notice = Notice::new(Icon::Clock, text).title(msg!(
         title_id,
@@ -55,14 +56,27 @@ pub fn notice(peer: &PeerJson) -> Option<Notice> {
         things = list_revoked_details(undelivered)
     ));
 
-    let can_only_wait =
-        progress.may_go_to_copy() || progress.because == Some(DeliveryObstacle::Paused);
+    let can_only_wait = is_our_fault
+        || progress.may_go_to_copy()
+        || progress.because == Some(DeliveryObstacle::Paused);
     if progress.waits_for_login() {
         notice = notice.link(RELAYS_PATH, "page-undelivered-login");
+    } else if let Some(relay) = connect::find_unchecked_relay(&peer.failed_paths) {
+        let path = Url::new(RELAYS_PATH).with_param("relay", relay.as_str());
+        notice = notice.link(path, "page-connect-add-relay");
     } else if !can_only_wait {
         notice = notice.link(moved_path(name), "page-undelivered-new-code");
     }
     Some(notice)
+}
+
+/// Says why the peer's relays and addresses were not reached. Each sentence begins with a space.
+pub fn describe_failed_paths(peer: &PeerJson) -> Markup {
+    html! {
+        @for path in connect::worth_naming(&peer.failed_paths) {
+            " " (say(connect::failed_path_message(path)))
+        }
+    }
 }
 
 /// Returns a news item for each peer that a revocation has not reached.
@@ -78,8 +92,9 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     };
 
     let mut items = Vec::new();
-    for UndeliveredPeerJson { peer, undelivered } in
-        all.into_iter().filter(is_recent).take(LINES_PER_PAGE)
+    for UndeliveredPeerJson {
+        peer, undelivered, ..
+    } in all.into_iter().filter(is_recent).take(LINES_PER_PAGE)
     {
         items.push(undelivered_item(
             &reader.call(ShowPeer::new(&peer)).await?,
@@ -99,10 +114,11 @@ fn undelivered_item(peer: &PeerJson, undelivered: &UndeliveredRevocationsJson) -
     let progress = Progress::from_undelivered(undelivered).with_peer_state(peer);
     let line = html! {
         @if progress.is_unreached() {
-            (say("delivery-keep-open")) " " (describe_access(undelivered))
+            (say("delivery-keep-open"))
         } @else {
-            (describe_delivery(peer, undelivered)) " " (describe_access(undelivered))
+            (describe_delivery(peer, undelivered))
         }
+        (describe_failed_paths(peer)) " " (describe_access(undelivered))
     };
 
     let path = company_path(name);

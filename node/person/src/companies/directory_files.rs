@@ -20,6 +20,7 @@ use allod_app::{
 };
 use allod_core::{
     computer::blocking,
+    failed_path::FailedPath,
     failure::{Failure, NodeRefusal},
     http_client::{Reach, WebError},
     system::locked,
@@ -245,6 +246,9 @@ async fn download(api: &Api, url: &str, redirects: &[&str]) -> Reply<Vec<u8>> {
         .await;
     outcome.map_err(|error| match error {
         WebError::NotAllowed => invalid_detail("web"),
+        WebError::Unreachable if let Some(path) = FailedPath::to_site(url) => {
+            Failure::from(path).into()
+        }
         _ => NodeRefusal::ListNotFetched {
             from: url.to_owned(),
             fault: error.as_str().to_owned(),

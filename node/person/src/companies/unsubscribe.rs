@@ -10,7 +10,12 @@ use allod_app::server::{
     Api, Reply,
     rows::{SingletonRow, short_digest},
 };
-use allod_core::{computer::web::post_one_click, failure::NodeRefusal, http_client::WebError};
+use allod_core::{
+    computer::web::post_one_click,
+    failed_path::FailedPath,
+    failure::{Failure, NodeRefusal},
+    http_client::WebError,
+};
 use allod_messages::imports::unsubscribe_site;
 use allod_protocol::model::{codec::Coded, time::Timestamp};
 use allod_text::time_text::parse_rfc3339;
@@ -93,10 +98,13 @@ async fn unsubscribe_from(
     sender: &Sender,
     host: &str,
 ) -> Reply<()> {
-    let refusal = |error: WebError| NodeRefusal::NotUnsubscribed {
-        name: entry.handle(),
-        host: host.to_owned(),
-        fault: error.as_str().to_owned(),
+    let refusal = |error: WebError| match FailedPath::to_site(&sender.unsubscribe) {
+        Some(path) if path.is_on_our_side() => Failure::from(path),
+        _ => Failure::from(NodeRefusal::NotUnsubscribed {
+            name: entry.handle(),
+            host: host.to_owned(),
+            fault: error.as_str().to_owned(),
+        }),
     };
     post_one_click(&sender.unsubscribe, ANSWER_TIMEOUT)
         .await

@@ -138,7 +138,6 @@ impl Environment for BrowserEnvironment {
                 request,
                 timeout,
                 answer_max_bytes: max_bytes + 1,
-                is_long_poll: false,
             };
 
             match Fetcher(reach).send(call).await? {
@@ -153,8 +152,7 @@ impl Environment for BrowserEnvironment {
     /// A page can't choose a proxy, and must not go round one that the person asked for.
     fn connect(&self, route: Route) -> Option<Box<dyn Connection>> {
         match route {
-            Route::Direct(reach) => Some(Box::new(Fetcher(reach))),
-            Route::Default => Some(Box::new(Fetcher(Reach::Any))),
+            Route::Direct(reach) | Route::System(reach) => Some(Box::new(Fetcher(reach))),
             Route::Proxy(_) => None,
         }
     }
@@ -206,7 +204,6 @@ impl Connection for Fetcher {
             request,
             timeout: within,
             answer_max_bytes,
-            ..
         } = http_call;
         if !self.may_call(request.uri()) {
             return Box::pin(async { Err(WebError::NotAllowed) });

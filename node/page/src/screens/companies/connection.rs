@@ -52,7 +52,8 @@ fn state_notice(context: &PageContext, peer: &PeerJson) -> Option<Notice> {
         concerns::describe_concerns(peer)
     } else {
         let since = locale().since(peer.last_seen.unwrap_or(peer.since).0);
-        Some(say(msg!("page-company-away", since)))
+        let paths = undelivered_revocations::describe_failed_paths(peer);
+        Some(html! { (say(msg!("page-company-away", since))) (paths) })
     };
     let text = concerns::describe_state(peer, ordinary_state)?;
 

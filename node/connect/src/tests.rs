@@ -1,0 +1,200 @@
+//! Tests the paths on this machine. `tests/lab/paths.py` has the networks that drop packets.
+
+use std::{future::pending, net::IpAddr, time::Duration};
+
+use data_encoding::BASE64;
+use futures::{FutureExt, future::ready};
+use tokio::{
+    io::{AsyncReadExt, AsyncWriteExt},
+    net::TcpListener,
+    task::JoinHandle,
+};
+
+use crate::{
+    Cause, ConnectError, Connector, Proxy, Reach, Route, direct, failures,
+    race::race,
+    system_proxy::{Choice, Variables},
+};
+
+const PATIENCE: Duration = Duration::from_secs(60);
+
+#[tokio::test]
+async fn an_attempt_that_never_ends_holds_up_no_other() {
+    let attempts = vec![
+        pending().boxed(),
+        ready(None).boxed(),
+        ready(Some(3)).boxed(),
+    ];
+    assert_eq!(race(attempts, Duration::from_millis(1)).await, Some(3));
+
+    let attempts = vec![ready(None::<()>), ready(None)];
+    assert_eq!(race(attempts, PATIENCE).await, None);
+}
+
+#[test]
+fn many_addresses_of_one_family_leave_room_for_the_other() {
+    let mut addresses =
+        Vec::from_iter((1..40).map(|n| IpAddr::from([0x2001, 0, 0, 0, 0, 0, 0, n])));
+    addresses.push([192, 0, 2, 1].into());
+
+    let ordered = direct::interleave_families(&addresses);
+    assert_eq!(ordered[..3], [addresses[0], addresses[39], addresses[1]]);
+    assert_eq!(ordered.len(), 16);
+}
+
+#[tokio::test]
+async fn a_tunnel_carries_its_login_and_keeps_a_greeting_that_comes_with_the_proxys_answer() {
+    let (address, request) = proxy_that_says("HTTP/1.1 200 OK\r\n\r\n220 hello").await;
+    let connector = Connector::new(Route::Proxy(format!("http://ana:p@ss@{address}")));
+    let stream = connector.connect("mail.invalid", 587, PATIENCE).await;
+
+    let mut greeting = String::new();
+    stream.unwrap().read_to_string(&mut greeting).await.unwrap();
+    assert_eq!(greeting, "220 hello");
+
+    let request = request.await.unwrap();
+    assert!(request.starts_with("CONNECT mail.invalid:587 HTTP/1.1\r\n"));
+    assert!(request.contains(&BASE64.encode(b"ana:p@ss")));
+}
+
+#[tokio::test]
+async fn a_chosen_proxy_is_never_bypassed_and_its_failure_is_named_without_its_login() {
+    let host = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let port = host.local_addr().unwrap().port();
+
+    for (answer, cause) in [
+        ("HTTP/1.1 407 Who\r\n\r\n", Cause::ProxyLogin),
+        ("HTTP/1.1 403 No\r\n\r\n", Cause::ProxyRefused),
+        ("HTTP/1.1 503 Down\r\n\r\n", Cause::BeyondProxy),
+        ("SSH-2.0\r\n\r\n", Cause::ProxyUnreachable),
+        ("", Cause::ProxyUnreachable),
+    ] {
+        let (address, _request) = proxy_that_says(answer).await;
+        let connector = Connector::new(Route::Proxy(format!("http://ana:secret@{address}")));
+        let error = connector.connect("127.0.0.1", port, PATIENCE).await.err();
+        let expected = ConnectError {
+            is_proxy_chosen: true,
+            ..ConnectError::new(cause, format!("http://{address}"))
+        };
+        assert_eq!(error, Some(expected), "{answer}");
+        assert_eq!(failures::last("127.0.0.1", port), error);
+    }
+    assert!(host.accept().now_or_never().is_none());
+
+    let direct = Connector::new(Route::Direct(Reach::Any));
+    direct.connect("127.0.0.1", port, PATIENCE).await.unwrap();
+    assert_eq!(failures::last("127.0.0.1", port), None);
+}
+
+#[tokio::test]
+async fn a_strangers_host_must_be_public_on_every_route() {
+    for route in [Route::Direct, Route::System] {
+        for host in ["localhost", "10.0.0.1", "[::1]"] {
+            let connector = Connector::new(route(Reach::PublicOnly));
+            let error = connector.connect(host, 443, PATIENCE).await.unwrap_err();
+            assert_eq!(error.cause, Cause::NotPublic, "{host}");
+        }
+    }
+}
+
+#[test]
+fn the_systems_proxy_keeps_its_exceptions_and_is_never_asked_for_the_local_network() {
+    let office = variables("proxy.example:3128", ".inside.example");
+    let passed_on = Variables::decode(office.encode().as_bytes()).unwrap();
+    let paths = |host| describe(Some(&passed_on), None, host);
+
+    for host in ["relay.example", "93.184.216.34", "2a01:e0c::1"] {
+        assert_eq!(paths(host), "http://proxy.example:3128 direct", "{host}");
+    }
+    for host in ["a.inside.example", "localhost", "nas.local", "10.0.0.1"] {
+        assert_eq!(paths(host), "direct", "{host}");
+    }
+
+    let unused = variables("proxy.example:3128", "*");
+    assert_eq!(describe(Some(&unused), None, "93.184.216.34"), "direct");
+}
+
+#[test]
+fn a_commands_proxy_comes_first_but_nothing_leads_around_socks() {
+    let [office, hotel, tor, mistyped] = [
+        "http://office.example:1",
+        "http://hotel.example:1",
+        "socks5h://127.0.0.1:9050",
+        "socks6://127.0.0.1:9050",
+    ]
+    .map(|url| variables(url, ""));
+
+    for (adopted, own, expected) in [
+        (
+            &hotel,
+            &office,
+            "http://hotel.example:1 http://office.example:1 direct",
+        ),
+        (&hotel, &tor, "socks5h://127.0.0.1:9050"),
+        (&tor, &office, "socks5h://127.0.0.1:9050"),
+        (&office, &mistyped, "unusable"),
+    ] {
+        let paths = describe(Some(adopted), Some(own), "relay.example");
+        assert_eq!(paths, expected);
+    }
+}
+
+#[test]
+fn only_the_latest_failures_are_remembered() {
+    let error = ConnectError::new(Cause::NoAnswer, "IPv4");
+    let mut remembered = failures::Failures::default();
+    for port in 1..=257 {
+        remembered.record("flood.example", port, Some(error.clone()));
+    }
+    assert_eq!(remembered.last("flood.example", 1), None);
+    assert_eq!(remembered.last("flood.example", 2), Some(error));
+}
+
+#[test]
+fn a_missing_route_for_one_family_hides_nothing_about_the_other() {
+    let addresses = ["2001:db8::1", "192.0.2.1"].map(|text| text.parse().unwrap());
+    let refused = ConnectError::new(Cause::Refused, "IPv4");
+    let no_route = ConnectError::new(Cause::NoRoute, "IPv6");
+
+    let mut remembered = failures::Failures::default();
+    remembered.record_lookup("shop.example", Ok(&addresses));
+    remembered.record("2001:db8::1", 1, Some(no_route));
+    assert_eq!(remembered.last_by_lookup("shop.example", 1), None);
+
+    remembered.record("192.0.2.1", 1, Some(refused.clone()));
+    assert_eq!(remembered.last_by_lookup("shop.example", 1), Some(refused));
+}
+
+fn variables(proxy: &str, no_proxy: &str) -> Variables {
+    Variables {
+        proxy: proxy.to_owned(),
+        no_proxy: no_proxy.to_owned(),
+    }
+}
+
+/// Names the paths to a host, in their order.
+fn describe(adopted: Option<&Variables>, own: Option<&Variables>, host: &str) -> String {
+    let choice = Choice::among(adopted, own, host);
+    let name = |proxy: &Option<Proxy>| proxy.as_ref().map_or("unusable".to_owned(), Proxy::address);
+    let mut paths = Vec::from_iter(choice.proxies.iter().map(name));
+    if choice.allows_direct {
+        paths.push("direct".to_owned());
+    }
+    paths.join(" ")
+}
+
+/// Starts a proxy for one caller. Returns its address, and the request that it gets.
+async fn proxy_that_says(answer: &'static str) -> (String, JoinHandle<String>) {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let address = listener.local_addr().unwrap().to_string();
+    let request = tokio::spawn(async move {
+        let (mut caller, _) = listener.accept().await.unwrap();
+        let mut request = Vec::new();
+        while !request.ends_with(b"\r\n\r\n") {
+            request.push(caller.read_u8().await.unwrap());
+        }
+        caller.write_all(answer.as_bytes()).await.unwrap();
+        String::from_utf8(request).unwrap()
+    });
+    (address, request)
+}

@@ -1,0 +1,90 @@
+//! Tries the paths to our relays and to the peers that we miss, as a revocation would take them.
+
+use std::time::Duration;
+
+use allod_app::peers::{is_sought, relays_in_use};
+use allod_connect::{Connector, Reach, Route, look_up};
+use allod_core::{
+    doctor::Check,
+    failed_path::{FailedPath, tcp_addresses},
+};
+use allod_protocol::{
+    model::{address::is_public, relay::RelayUrl},
+    peer::relays::{ManageRelays, access_for},
+    step::command::{NodeKind, PeerView},
+};
+use futures::future::join_all;
+use itertools::Itertools;
+use tokio::time::timeout;
+
+use crate::Node;
+
+/// Long enough to try a proxy, and then both IP families.
+const PROBE_TIMEOUT: Duration = Duration::from_secs(6);
+/// The relays that are tried, the hosts of peers, and the addresses of each host.
+const PROBED_MAX: usize = 16;
+/// The paths that are reported.
+const REPORTED_MAX: usize = 5;
+
+/// Tries the paths now, so that what is known about them is fresh.
+pub(super) async fn probe(node: &Node, peers: &[PeerView]) {
+    let Ok(ours) = node.engine.output(ManageRelays::List).await else {
+        return;
+    };
+    let mut relays = ours.iter().map(|relay| &relay.url).collect_vec();
+    let mut hosts = Vec::new();
+    for peer in peers.iter().filter(|peer| is_missed(peer)) {
+        relays.extend(relays_in_use(peer));
+        hosts.extend(tcp_addresses(&peer.addresses));
+    }
+
+    let mut calls = Vec::new();
+    for url in relays.into_iter().unique().take(PROBED_MAX) {
+        let client = node.relays.get(&access_for(&ours, url));
+        calls.push(async move { client.fetch_info_within(PROBE_TIMEOUT).await });
+    }
+    let mut dials = Vec::new();
+    for (host, port) in hosts.into_iter().unique().take(PROBED_MAX) {
+        dials.push(timeout(PROBE_TIMEOUT, probe_host(host, port)));
+    }
+    tokio::join!(join_all(calls), join_all(dials));
+}
+
+/// Connects to the public addresses of a peer's host, and sends nothing. Only the engine knows
+/// which private ones may be dialled.
+async fn probe_host(host: String, port: u16) {
+    let mut addresses = look_up(&host).await;
+    addresses.retain(|address| is_public(*address));
+
+    let connector = &Connector::new(Route::System(Reach::Any));
+    let mut dials = Vec::new();
+    for address in addresses.into_iter().take(PROBED_MAX) {
+        dials.push(async move {
+            let address = address.to_string();
+            connector.connect(&address, port, PROBE_TIMEOUT).await
+        });
+    }
+    join_all(dials).await;
+}
+
+/// Reports the path that tells most for each peer that we miss. Our `silent` relays have a check of
+/// their own.
+pub(super) fn check(peers: &[PeerView], silent: &[RelayUrl]) -> Vec<Check> {
+    let paths = |peer: &PeerView| FailedPath::to_peer(relays_in_use(peer), &peer.addresses);
+    peers
+        .iter()
+        .filter(|peer| is_missed(peer))
+        .filter_map(|peer| paths(peer).into_iter().next())
+        .filter(|path| silent.iter().all(|relay| relay.as_str() != path.host))
+        .unique_by(|path| path.host.clone())
+        .take(REPORTED_MAX)
+        .map(|path| Check::from_failure("peers", path.into()))
+        .collect()
+}
+
+/// Whether it is a company that we don't reach, or a revocation waits for it. It may then still
+/// count as online, since a dead link is noticed only after a while.
+fn is_missed(peer: &PeerView) -> bool {
+    let is_company = peer.kind == Some(NodeKind::Company);
+    (is_company && is_sought(peer)) || peer.undelivered_revocations.is_some()
+}
