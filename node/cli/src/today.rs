@@ -3,7 +3,7 @@
 use allod_api::{
     AskJson, AskWay, BreachJson, ContractJson, DocumentJson, ListAsks, ListBreaches, ListContracts,
     ListDocuments, ListPeers, ListRights, ListThreads, ListUndeliveredRevocations, PeerJson,
-    RequestJson, ShowCustomerNews, ShowPeer, ShowStatus, StatusJson, ThreadJson,
+    RequestJson, ShowBackups, ShowCustomerNews, ShowPeer, ShowStatus, StatusJson, ThreadJson,
     UndeliveredPeerJson,
 };
 use allod_messages::insights::figures::{CONTRACT_NEAR_DAYS, days_until};
@@ -56,7 +56,9 @@ pub async fn today(session: &Session, _: NoArgs) -> CliResult {
         )?;
     }
     today.breaches.iter().try_for_each(breaches::print_breach)?;
-    let mut is_first = today.doubted.is_empty()
+    let has_backup_problem = print_backup_problem(session).await?;
+    let mut is_first = !has_backup_problem
+        && today.doubted.is_empty()
         && today.undelivered_revocations.is_empty()
         && today.breaches.is_empty();
 
@@ -124,6 +126,16 @@ async fn fetch(session: &Session, status: &StatusJson) -> CliResult<TodayJson> {
     today.contracts = session.call(ListContracts::new()).await?.items;
     today.contracts.retain(needs_decision_soon);
     Ok(today)
+}
+
+/// Says why automatic backups fail. Returns whether they do.
+async fn print_backup_problem(session: &Session) -> CliResult<bool> {
+    let backups = session.call(ShowBackups::new()).await?;
+    let (Some(why), Some(folder)) = (&backups.problem, &backups.folder) else {
+        return Ok(false);
+    };
+    print_message(msg!("node-backup-folder", why, folder))?;
+    Ok(true)
 }
 
 /// Whether the last day for notice is near, or the renewal if that day is unknown.

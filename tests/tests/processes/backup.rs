@@ -1007,6 +1007,8 @@ fn nothing_is_written_to_the_mount_point_of_an_absent_disk_and_a_stop_catches_up
     ana.run("set contact/me/city=Paris");
     assert_eq!(ana.run("backup list")["problem"], "missing");
     assert!(doctor(&ana).contains("Is its disk connected?"));
+    let today = ana.run_text("today").stdout_text();
+    assert!(today.contains("Is its disk connected?"), "{today}");
     ana.stop();
     assert_eq!(fs::read_dir(&folder).unwrap().count(), 0);
 
@@ -1017,4 +1019,28 @@ fn nothing_is_written_to_the_mount_point_of_an_absent_disk_and_a_stop_catches_up
     ana.stop();
     let (trial, _) = restore_newest(&world, &folder, &ana.phrase);
     assert_eq!(trial.started().get("contact/me/city"), "Lyon");
+}
+
+#[test]
+fn a_mount_point_that_was_chosen_bare_counts_as_absent_once_its_disk_has_had_a_backup() {
+    let world = World::new(Engine::Sled);
+    let mut ana = world.person("ana");
+    let folder = schedule_backups(&world, &ana);
+
+    // A link to another file system stands for the disk that is mounted there.
+    let disk = tempfile::tempdir_in("/dev/shm").unwrap();
+    for entry in fs::read_dir(&folder).unwrap() {
+        let entry = entry.unwrap();
+        fs::copy(entry.path(), disk.path().join(entry.file_name())).unwrap();
+    }
+    let bare = world.directory().join("bare");
+    fs::rename(&folder, &bare).unwrap();
+    std::os::unix::fs::symlink(disk.path(), &folder).unwrap();
+    ana.run("set contact/me/city=Paris");
+    ana.stop();
+
+    fs::remove_file(&folder).unwrap();
+    fs::rename(&bare, &folder).unwrap();
+    ana.start();
+    assert_eq!(ana.run("backup list")["problem"], "missing");
 }

@@ -47,7 +47,7 @@ impl Folder {
     /// Fails with `NotFound` unless this is the folder that the person chose. It has the marker
     /// then, or one of our backups, since a copy to a new disk may leave out hidden files.
     ///
-    /// `other_disk` is a directory on a disk that the folder was not on when she chose it. That
+    /// `other_disk` is a directory on a disk that the newest backup did not go to. That
     /// exposes a marker from an earlier day on which she chose the bare mount point.
     pub fn require_present(&self, other_disk: Option<&Path>) -> io::Result<()> {
         let is_ours = self.marker_path().try_exists()? || !self.list_backups()?.is_empty();

@@ -12,6 +12,7 @@ use allod_core::{
     system::locked,
 };
 use allod_home::backup::{BackupFile, MARK_FILE, SCHEDULE_ROW};
+use allod_platform::disk;
 use allod_protocol::{
     model::{codec::Coded, time::Timestamp},
     operations::revision::Revision,
@@ -264,10 +265,11 @@ async fn save_next(api: &Api, folder: &Folder, newest: &Newest) -> Result<(), Fa
     let (backup, marks) = make_backup(api).await?;
     let at = backup.metadata.created_at;
     let home = api.home().to_owned();
-    with_folder(api, folder, move |folder| {
+    let is_on_other_disk = with_folder(api, folder, move |folder| {
         // The disk may have gone while the backup was made.
         require_present(folder)?;
-        folder.save(backup, &home)
+        folder.save(backup, &home)?;
+        Ok(!disk::is_same_disk(&folder.path, &home))
     })
     .await?;
     record_problem(api, None);
@@ -277,8 +279,11 @@ async fn save_next(api: &Api, folder: &Folder, newest: &Newest) -> Result<(), Fa
         row.last_saved = Some(at);
     })
     .await?;
-    api.note_in_row(move |row: &mut Newest| row.marks = marks)
-        .await
+    let saved = Newest {
+        marks,
+        is_on_other_disk,
+    };
+    api.note_in_row(move |row| *row = saved).await
 }
 
 /// Makes a backup of this moment, and charges it to the throttle. It also returns the state of the
