@@ -163,7 +163,14 @@ impl Session {
                 (Code::NotRunning, msg!("node-relocation-home-gone", home))
             }
             ClientError::NotRunning if self.has_home() && self.is_read_only() => {
-                (Code::NotRunning, msg!("node-home-read-only", home))
+                if revocation_mark::is_set(&self.home) {
+                    (
+                        Code::NotRunning,
+                        msg!("cli-read-only-revocation-waits", home),
+                    )
+                } else {
+                    (Code::NotRunning, msg!("node-home-read-only", home))
+                }
             }
             ClientError::NotRunning if revocation_mark::is_set(&self.home) => (
                 Code::NotRunning,

@@ -57,4 +57,6 @@ status-revocation-waits = You took something back, and the company hasn’t been
     .try = allod unlock
 cli-not-running-revocation-waits = Allod isn’t running for { $home }. You took something back, and the company hasn’t been told yet.
     .try = allod start
+cli-read-only-revocation-waits = The disk that holds { $home } is read-only, so Allod can’t run. You took something back, and the company hasn’t been told yet.
+    .try = save your data to another disk with allod backup create FILE; then use allod backup restore FILE on a disk that works, and start Allod there
 page-locked-revocation-waits = You took something back, and the company hasn’t been told yet. Unlock Allod to send it.

@@ -57,4 +57,6 @@ status-revocation-waits = Vous avez repris quelque chose, et l’entreprise ne l
     .try = allod unlock
 cli-not-running-revocation-waits = Allod n’est pas en marche pour { $home }. Vous avez repris quelque chose, et l’entreprise ne le sait pas encore.
     .try = allod start
+cli-read-only-revocation-waits = Le disque qui contient { $home } est en lecture seule, et Allod ne peut pas y fonctionner. Vous avez repris quelque chose, et l’entreprise ne le sait pas encore.
+    .try = sauvegarder vos données sur un autre disque avec allod backup create FICHIER ; puis utiliser allod backup restore FICHIER sur un disque en bon état, et y démarrer Allod
 page-locked-revocation-waits = Vous avez repris quelque chose, et l’entreprise ne le sait pas encore. Déverrouillez Allod pour la prévenir.

@@ -771,7 +771,7 @@ pub fn refused_rows() -> Vec<Row> {
             ),
             4,
             "not_found",
-            "No value for contact/me/email has arrived from ana yet.",
+            "There’s no value for contact/me/email from ana. It’s empty, or hasn’t arrived yet.",
             "allod peer sync ana",
         ),
         row(
