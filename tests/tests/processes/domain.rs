@@ -72,6 +72,19 @@ pub fn home(world: &World, web: &BackgroundCommand, name: &str, kind: &str) -> N
     node
 }
 
+/// Fetches the first screen of a node's page, which only its own network can reach.
+fn first_screen(node: &Node) -> String {
+    let opened = node.run("open --print");
+    let link = opened["url"].as_str().unwrap();
+    let host = link.split('/').nth(2).unwrap();
+
+    let mut curl = Command::new(&node.inside[0]);
+    curl.args(&node.inside[1..])
+        .args(["curl", "--silent", "--noproxy", "*", "--cookie", ""])
+        .args([link, &format!("http://{host}/")]);
+    Outcome::from_command(&mut curl, b"").stdout_text()
+}
+
 #[test]
 fn a_company_that_moved_is_found_by_the_file_of_its_domain() {
     let world = World::new(Engine::Sled);
@@ -284,7 +297,7 @@ fn a_printed_code_follows_the_card_key_that_its_site_names_and_no_other() {
     let replaced = shop.items("code replace --yes").remove(0);
     let own = request(&shop, "GET", "/v1/domain?unchecked=true", "").json();
     assert_eq!(own["lacks_card_key"], true, "{own}");
-    let today = crate::page::screen(&shop, "/");
+    let today = first_screen(&shop);
     assert!(today.contains("Publish your new key"), "{today}");
 
     // While the site is down, only the printed key counts.

@@ -189,10 +189,11 @@ fn a_company_at_a_terminal_outlives_a_sighup_and_stops_when_the_terminal_is_clos
     let mut terminal = shell(&format!("exec env --default-signal=HUP {run}"));
     terminal.wait_for_line("/ip4/127.0.0.1/tcp/");
     let lock = shop.home.join("lock");
-    let process = eventually("its number", 30, || fs::read_to_string(&lock).ok());
+    let holder = eventually("its number", 30, || fs::read_to_string(&lock).ok());
+    let process = holder.lines().next().unwrap();
     assert!(
         Command::new("kill")
-            .args(["-HUP", process.trim()])
+            .args(["-HUP", process])
             .status()
             .unwrap()
             .success()
