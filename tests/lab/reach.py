@@ -100,7 +100,7 @@ def counter_code(lab):
     shop.do("relay", "add", m.url, "--yes")
     code = shop.do("code", "add", "--ask", CITY, "--purpose", "CustomerCare")
     assert code["reach"] == "relay" and "doctor-listen-relay" in findings(shop)
-    refusal = post(ana, "/v1/accept", {"text": code["code"]})["error"]
+    refusal = post(ana, "/v1/previews", {"text": code["code"]})["error"]
     assert refusal["facts"] == {"relays": m.url} and not lab.visited(ana), refusal
     ana.do("set", f"{CITY}=Villeurbanne")
     s = ana.do("peer", "accept", code["code"], "--lend", "--yes")["name"]

@@ -8,8 +8,8 @@ mod queue;
 mod serving;
 
 use allod_api::{
-    CustomerDeedJson, CustomerNewsJson, ListCodes, ShowAsk, ShowCustomerNews, ShowPeer, ShowQueue,
-    ShowStatus,
+    CustomerDeed, CustomerDeedJson, CustomerNewsJson, ListCodes, ShowAsk, ShowCustomerNews,
+    ShowPeer, ShowQueue, ShowStatus,
 };
 use allod_client::{ClientError, JsonRequest};
 use allod_messages::customers::describe_deed;
@@ -111,14 +111,23 @@ pub async fn show(context: &PageContext) -> PageResult {
     })
 }
 
-/// Renders the last thing that each customer did today, unless they are `waiting`.
+/// Renders the last thing that each customer did today. It leaves out the arrivals and loans of
+/// those who are `waiting`, since their cards show those.
 fn render_earlier(deeds: &[CustomerDeedJson], waiting: &[CustomerDeedJson]) -> Markup {
+    let is_on_a_card = |deed: &CustomerDeedJson| {
+        let is_arrival = matches!(
+            deed.did.deed.known(),
+            Some(CustomerDeed::Joined | CustomerDeed::Returned | CustomerDeed::Lent)
+        );
+        is_arrival && waiting.iter().any(|it| it.who.person == deed.who.person)
+    };
+
     let today = Some(locale().day_ahead(0));
     let shown = deeds
         .iter()
         .filter(|deed| locale().local_date(deed.did.at.0) == today)
-        .filter(|deed| waiting.iter().all(|it| it.who.person != deed.who.person))
         .unique_by(|deed| &deed.who.person)
+        .filter(|deed| !is_on_a_card(deed))
         .take(EARLIER_SHOWN);
 
     // Showing a lent name would be a use of it.

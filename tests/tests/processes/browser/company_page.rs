@@ -74,9 +74,6 @@ fn scenario(habits: u8) {
     let ana = customer(&world, shop, "Ana Martin", ["12 rue Oberkampf", "Paris"]);
     let ben = customer(&world, shop, "Ben", ["3 quai des Tanneurs", "Lyon"]);
     shop.run("peer account Ben 10042");
-    // A customer who still waits is not listed under "Earlier today".
-    browser.wait_for_text("#waiting", "Ben");
-    browser.follow("form[action^='/counter/served'] button");
     ana.run("set contact/me/city=Lyon");
     browser.wait_for_text(
         "#activity",
