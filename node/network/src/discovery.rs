@@ -7,18 +7,14 @@
 
 use std::{
     collections::HashMap,
-    net::IpAddr,
+    net::{IpAddr, Ipv6Addr},
     sync::Arc,
     time::{Duration, Instant},
 };
 
 use allod_platform::rng;
-use allod_protocol::{
-    model::{address::is_public, local_network::LocalListener},
-    wire::announcement::Announcement,
-};
+use allod_protocol::{model::local_network::LocalListener, wire::announcement::Announcement};
 use if_addrs::Interface;
-use itertools::Itertools;
 use libp2p::{Multiaddr, multiaddr::Protocol};
 use rand_core::Rng;
 use tokio::{
@@ -228,27 +224,66 @@ fn listener_at(host: IpAddr, listening: &[Multiaddr], key_hash: [u8; 16]) -> Opt
     (listener.tcp_port != 0 || listener.quic_port != 0).then_some(listener)
 }
 
-/// Our addresses in local networks, those of the default routes first.
+/// Our addresses in local networks, the most useful first.
 fn local_interfaces() -> Vec<Interface> {
-    let mut interfaces = if_addrs::get_if_addrs().unwrap_or_default();
-    interfaces.retain(|own| !own.is_p2p() && !own.is_loopback());
+    let interfaces = if_addrs::get_if_addrs().unwrap_or_default();
+    choose_addresses(
+        interfaces,
+        &reach::default_route_sources(),
+        reach::source_for,
+    )
+}
 
-    // A default route's IPv6 address is a temporary one, if the system has those.
-    let preferred = reach::default_route_sources();
-    interfaces.sort_by_key(|own| !preferred.contains(&own.ip()));
+/// All IPv4 addresses outside tunnels and loopback, and one IPv6 address of each interface. They
+/// take turns by interface and family, so that many addresses of one crowd out no other.
+fn choose_addresses(
+    mut interfaces: Vec<Interface>,
+    default_sources: &[IpAddr],
+    source_for: impl Fn(IpAddr) -> Option<IpAddr>,
+) -> Vec<Interface> {
+    // The system sends from a temporary IPv6 address if it has one. The others may last for years,
+    // and would identify this machine.
+    let is_shown_anyway = |own: &Interface| match own.ip() {
+        IpAddr::V4(_) => true,
+        IpAddr::V6(ip) if ip.is_unicast_link_local() => false,
+        IpAddr::V6(ip) => {
+            let neighbour = Ipv6Addr::from_bits(ip.to_bits() ^ u128::from(u32::MAX));
+            default_sources.contains(&own.ip()) || source_for(neighbour.into()) == Some(own.ip())
+        }
+    };
+    interfaces.retain(|own| !own.is_p2p() && !own.is_loopback() && is_shown_anyway(own));
 
-    // Other IPv6 addresses may last for years, and would identify this machine.
-    let (ipv4, ipv6): (Vec<_>, Vec<_>) = interfaces.iter().partition(|own| own.ip().is_ipv4());
-    let private = ipv4.iter().filter(|own| !is_public(own.ip()));
-    let ipv6_only = ipv6
+    // Sorting by address makes two neighbours with the same prefixes choose the same one.
+    let is_default = |own: &Interface| default_sources.contains(&own.ip());
+    interfaces.sort_by_key(|own| (!is_default(own), own.ip()));
+    let main_interfaces: Vec<_> = interfaces
         .iter()
-        .filter(|own| !own.is_link_local() && ipv4.iter().all(|other| other.name != own.name))
-        .unique_by(|own| own.name.clone());
-    private.chain(ipv6_only).map(|own| (*own).clone()).collect()
+        .filter(|own| is_default(own))
+        .map(|own| own.index)
+        .collect();
+
+    let mut counts = HashMap::new();
+    let mut ranked = Vec::new();
+    for own in interfaces {
+        let turn = counts
+            .entry((own.index, own.ip().is_ipv4()))
+            .or_insert(0_usize);
+        if own.ip().is_ipv4() || *turn == 0 {
+            ranked.push((
+                (*turn, !main_interfaces.contains(&own.index), own.index),
+                own,
+            ));
+        }
+        *turn += 1;
+    }
+    ranked.sort_by_key(|(rank, _)| *rank);
+    ranked.into_iter().map(|(_, own)| own).collect()
 }
 
 #[cfg(test)]
 mod tests {
+    use if_addrs::{IfAddr, IfOperStatus, Ifv4Addr, Ifv6Addr};
+
     use super::*;
 
     #[test]
@@ -257,6 +292,45 @@ mod tests {
         let mut discovery = Discovery::new();
         discovery.respond_for(&listening.map(|text| text.parse().unwrap()), [0; 16]);
         assert!(discovery.listeners.is_empty() && discovery.sockets.is_empty());
+    }
+
+    #[test]
+    fn both_families_and_public_subnets_are_used_but_no_address_that_packets_hide() {
+        let [stable, temporary] = ["2001:db8::5", "2001:db8::77"];
+        let addresses = ["134.157.0.5", "192.168.1.5", stable, temporary, "fe80::5"];
+        let mut interfaces = Vec::from(addresses.map(|address| interface(2, address)));
+        interfaces.push(interface(1, "127.0.0.1"));
+        interfaces.push(Interface {
+            is_p2p: true,
+            ..interface(3, "10.8.0.2")
+        });
+
+        let source = temporary.parse().unwrap();
+        for default_sources in [&[][..], &[source]] {
+            let chosen = choose_addresses(interfaces.clone(), default_sources, |_| Some(source));
+            let mut chosen = texts(&chosen);
+            chosen.sort();
+            assert_eq!(chosen, ["134.157.0.5", "192.168.1.5", temporary]);
+        }
+    }
+
+    #[test]
+    fn neither_aliases_nor_bridges_crowd_out_a_network() {
+        let aliases = (1..20).map(|number| interface(1, &format!("203.0.113.{number}")));
+        let bridges = (3..20).map(|number| interface(number, &format!("172.17.{number}.1")));
+        let main = ["192.168.1.5", "fd00::5"];
+        let interfaces = aliases
+            .chain(bridges)
+            .chain(main.map(|address| interface(30, address)));
+
+        let default_sources = [main[0].parse().unwrap()];
+        let chosen = choose_addresses(interfaces.collect(), &default_sources, |_| {
+            main[1].parse().ok()
+        });
+        assert_eq!(
+            texts(&chosen[..4]),
+            [main[0], main[1], "203.0.113.1", "172.17.3.1"]
+        );
     }
 
     #[test]
@@ -289,5 +363,35 @@ mod tests {
         let (read, unread) = counts.split_at(limits::BROWSE_SENDERS);
         assert!(read.iter().all(|count| *count == limits::BROWSE_PER_SENDER));
         assert!(unread.iter().all(|count| *count == 0));
+    }
+
+    fn interface(index: u32, address: &str) -> Interface {
+        let addr = match address.parse().unwrap() {
+            IpAddr::V4(ip) => IfAddr::V4(Ifv4Addr {
+                ip,
+                netmask: [255, 255, 255, 0].into(),
+                prefixlen: 24,
+                broadcast: None,
+            }),
+            IpAddr::V6(ip) => IfAddr::V6(Ifv6Addr {
+                ip,
+                netmask: Ipv6Addr::from_bits(u128::MAX << 64),
+                prefixlen: 64,
+                broadcast: None,
+            }),
+        };
+        Interface {
+            name: format!("eth{index}"),
+            addr,
+            index: Some(index),
+            oper_status: IfOperStatus::Up,
+            is_p2p: false,
+            #[cfg(windows)]
+            adapter_name: String::new(),
+        }
+    }
+
+    fn texts(interfaces: &[Interface]) -> Vec<String> {
+        interfaces.iter().map(|own| own.ip().to_string()).collect()
     }
 }

@@ -183,20 +183,30 @@ pub(super) fn is_permitted(address: &Multiaddr, private: &PrivateAddresses) -> b
         return true;
     };
 
-    let is_in = |known: &LocalNetwork| {
-        network_towards(ip).is_some_and(|present| known.is_same_as(&present))
+    let Some((known, route)) = network.as_ref().zip(Route::towards(ip)) else {
+        return false;
     };
-    *excepted == Some(address.to_string()) || network.as_ref().is_some_and(is_in)
+
+    let is_for_revocation = *excepted == Some(address.to_string());
+    known.is_same_as(&route.network) || (is_for_revocation && route.may_carry_revocation(known))
 }
 
-/// A private address with the network through which it is reached now. `None` for any other.
+/// A private address, or a public IPv4 one in our own subnet, with the network through which it is
+/// reached now. `None` for any other.
 pub(super) fn locate(address: &Multiaddr) -> Option<LocalPlace> {
-    let network = network_towards(private_ip(address)?)?;
+    let ip = ip_of(address)?.to_canonical();
+    let route = Route::towards(ip)?;
+    let is_public_neighbour =
+        ip.is_ipv4() && Scope::of_ip(ip) == Scope::Public && route.hop == Hop::Direct;
+    if private_ip(address).is_none() && !is_public_neighbour {
+        return None;
+    }
+
     let is_peer_id = |part: &Protocol<'_>| matches!(part, Protocol::P2p(_));
     let bare: Multiaddr = address.iter().filter(|part| !is_peer_id(part)).collect();
     Some(LocalPlace {
         address: bare.to_string(),
-        network,
+        network: route.network,
     })
 }
 
@@ -206,23 +216,62 @@ fn private_ip(address: &Multiaddr) -> Option<IpAddr> {
     matches!(Scope::of_ip(ip), Scope::Private | Scope::LinkLocal).then_some(ip)
 }
 
-/// The network of the interface through which the route to `destination` leaves.
-fn network_towards(destination: IpAddr) -> Option<LocalNetwork> {
-    let own_address = source_for(destination)?;
-    let interfaces = if_addrs::get_if_addrs().ok()?;
-    let own = interfaces.iter().find(|own| own.ip() == own_address)?;
-    let subnet = match &own.addr {
-        IfAddr::V4(own) => IpAddr::from(own.ip & own.netmask),
-        IfAddr::V6(own) => IpAddr::from(own.ip & own.netmask),
-    };
-    let router = routers::list()
-        .into_iter()
-        .find(|(router, _)| is_in_network(&own.addr, (*router).into()));
-    Some(LocalNetwork {
-        own_address,
-        subnet,
-        router: router.map(|(_, hardware_address)| hardware_address),
-    })
+/// How packets to one address leave this machine.
+struct Route {
+    /// The network of the interface through which they leave.
+    network: LocalNetwork,
+    hop: Hop,
+}
+
+impl Route {
+    /// Asks the system for the present route, if there is one.
+    fn towards(destination: IpAddr) -> Option<Self> {
+        let own_address = source_for(destination)?;
+        let interfaces = if_addrs::get_if_addrs().ok()?;
+        let own = interfaces.iter().find(|own| own.ip() == own_address)?;
+        let subnet = match &own.addr {
+            IfAddr::V4(own) => IpAddr::from(own.ip & own.netmask),
+            IfAddr::V6(own) => IpAddr::from(own.ip & own.netmask),
+        };
+        let router = routers::list()
+            .into_iter()
+            .find(|(router, _)| is_in_network(&own.addr, (*router).into()));
+        let network = LocalNetwork {
+            own_address,
+            subnet,
+            router: router.map(|(_, hardware_address)| hardware_address),
+        };
+
+        // Windows does not mark every VPN as point-to-point, but their addresses have no subnet.
+        let has_no_subnet = matches!(&own.addr, IfAddr::V4(own) if own.netmask.is_broadcast());
+        let hop = if own.is_p2p() || has_no_subnet {
+            Hop::Tunnel
+        } else if is_in_network(&own.addr, destination) {
+            Hop::Direct
+        } else {
+            Hop::Router
+        };
+        Some(Self { network, hop })
+    }
+
+    /// Whether a revocation may go this way to the address at which a company has answered in the
+    /// `known` network. A stranger's router would see that address and its port, and recognise us
+    /// by them. So a router gets them only if it or its subnet is that of the known network.
+    fn may_carry_revocation(&self, known: &LocalNetwork) -> bool {
+        let has_same_router = known.router.is_some() && known.router == self.network.router;
+        self.hop != Hop::Router || has_same_router || known.subnet == self.network.subnet
+    }
+}
+
+/// Who gets a packet first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Hop {
+    /// Its destination, which is in our subnet. It is not sent unless a machine has that address.
+    Direct,
+    /// The far end of a tunnel, so the local network does not see it.
+    Tunnel,
+    /// A router of the local network.
+    Router,
 }
 
 /// The routes by which our own addresses are ranked.
@@ -410,6 +459,36 @@ mod tests {
             [true, true, false, false]
         );
         assert!(is_neighbour([127, 9, 9, 9].into()));
+    }
+
+    #[test]
+    fn a_revocation_shows_a_private_address_to_no_strangers_router() {
+        let network = |subnet: u8, router: Option<u8>| LocalNetwork {
+            own_address: [192, 168, subnet, 20].into(),
+            subnet: [192, 168, subnet, 0].into(),
+            router: router.map(|number| [number; 6]),
+        };
+        let known = [network(50, Some(1)), network(50, None)];
+        let cases = [
+            ("a café", Hop::Router, 60, Some(2), [false, false]),
+            ("an unknown router", Hop::Router, 60, None, [false, false]),
+            ("a new router", Hop::Router, 50, Some(2), [true, true]),
+            ("another subnet", Hop::Router, 51, Some(1), [true, false]),
+            ("the shop's subnet", Hop::Direct, 52, Some(2), [true, true]),
+            ("a VPN", Hop::Tunnel, 8, None, [true, true]),
+        ];
+
+        for (place, hop, subnet, router, want) in cases {
+            let network = network(subnet, router);
+            let route = Route { network, hop };
+            assert_eq!(
+                known
+                    .each_ref()
+                    .map(|known| route.may_carry_revocation(known)),
+                want,
+                "{place}"
+            );
+        }
     }
 
     #[test]

@@ -272,3 +272,134 @@ fn a_revocation_finds_its_shop_in_a_network_without_ipv4() {
     readdress(1, 12);
     take_back(&alice, &shop, &names);
 }
+
+/// Pairs and lends, then restarts both at other addresses, and takes back. `place` gives a host an
+/// address with this last number.
+fn a_revocation_follows_a_move(network: &Network, place: impl Fn(usize, usize)) {
+    place(0, 5);
+    place(1, 6);
+    let world = World::new(Engine::Sled);
+    let mut alice = person(&world, network, 0).started();
+    let mut shop = company(&world, network, 1);
+    shop.listen.extend(both("/ip6/::", 4001));
+    shop.start();
+    let names = pair(&shop, &alice);
+    lend(&alice, &shop, &names);
+
+    alice.stop();
+    shop.stop();
+    for (host, node) in [(1, &mut shop), (0, &mut alice)] {
+        place(host, host + 15);
+        node.start();
+    }
+    take_back(&alice, &shop, &names);
+}
+
+#[test]
+fn a_revocation_finds_its_shop_in_a_network_that_drops_ipv4() {
+    let network = Network::new(2);
+    network.firewall(
+        0,
+        "add table ip broken
+         add chain ip broken in { type filter hook input priority 0; }
+         add rule ip broken in iifname eth0 drop\n",
+    );
+    a_revocation_follows_a_move(&network, |host, number| {
+        let line = format!(
+            "ip addr flush dev eth0 scope global; ip addr add 192.168.77.{number}/24 dev eth0
+             ip addr add fd00::{number}/64 dev eth0 nodad"
+        );
+        network.run_on(host, &line);
+    });
+}
+
+fn give_public_address(network: &Network, host: usize, number: usize) {
+    let line = format!("ip -4 addr flush dev eth0; ip addr add 203.0.113.{number}/24 dev eth0");
+    network.run_on(host, &line);
+}
+
+#[test]
+fn a_revocation_finds_its_shop_in_a_network_with_public_addresses() {
+    let network = Network::new(2);
+    a_revocation_follows_a_move(&network, |host, number| {
+        give_public_address(&network, host, number);
+    });
+}
+
+#[test]
+fn a_printed_code_finds_its_shop_in_a_network_with_public_addresses() {
+    let network = Network::new(2);
+    give_public_address(&network, 0, 5);
+    give_public_address(&network, 1, 6);
+    let world = World::new(Engine::Sled);
+    let mut shop = company(&world, &network, 1).started();
+    let code = print_code(&shop);
+
+    shop.stop();
+    give_public_address(&network, 1, 16);
+    shop.start();
+    let alice = person(&world, &network, 0).started();
+    lend_by_code(&alice, &shop, &code);
+}
+
+#[test]
+fn a_waiting_revocation_sends_nothing_through_a_cafes_router_but_passes_the_companys_new_one() {
+    let network = Network::new(3);
+    let (router, server) = (1, network.address(2));
+    network.run_on(
+        router,
+        "ip addr add 192.168.50.1/24 dev eth0; ip addr add 192.168.60.1/24 dev eth0
+         echo 1 > /proc/sys/net/ipv4/ip_forward",
+    );
+    network.run_on(
+        2,
+        &format!("ip route add default via {}", network.address(router)),
+    );
+    network.drop_mdns_of(2);
+
+    // Each of her networks has another router, and the shop could be reached through each.
+    let join = |subnet: u8, number: u8| {
+        let (gateway, hardware) = (
+            format!("192.168.{subnet}.1"),
+            format!("02:00:00:00:00:0{number}"),
+        );
+        network.run_on(router, &format!("ip link set eth0 address {hardware}"));
+        network.run_on(2, "ip neigh flush all");
+        let line = format!(
+            "ip -4 addr flush dev eth0; ip addr add 192.168.{subnet}.2{number}/24 dev eth0
+             ip neigh replace {gateway} lladdr {hardware} dev eth0
+             ip route add default via {gateway}"
+        );
+        network.run_on(0, &line);
+    };
+    join(50, 1);
+    let world = World::new(Engine::Sled);
+    let mut alice = person(&world, &network, 0).started();
+    let mut shop = company(&world, &network, 2).started();
+    let names = pair(&shop, &alice);
+    lend(&alice, &shop, &names);
+    shop.stop();
+    alice.run("revoke shop --yes");
+    alice.stop();
+
+    join(60, 2);
+    let counting = format!(
+        "add table ip seen
+         add chain ip seen out {{ type filter hook output priority 0; }}
+         add rule ip seen out ip daddr {server} counter\n"
+    );
+    network.firewall(0, &counting);
+    shop.start();
+    alice.start();
+    until("her dial has ended", 60, || {
+        let peer = alice.run("peer show shop");
+        peer["online"] == true || peer["last_problem"].is_object()
+    });
+    network.run_on(0, "nft list table ip seen | grep 'packets 0 '");
+    assert_eq!(shop.read_lent(CITY, &names.scanner).unwrap(), "Paris");
+
+    alice.stop();
+    join(50, 3);
+    alice.start();
+    shop.wait_for_refusal(CITY, &names.scanner, "revoked");
+}

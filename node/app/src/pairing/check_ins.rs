@@ -27,7 +27,7 @@ use allod_protocol::{
         rules::{Flags, is_beyond_purpose},
     },
     model::{
-        address::{any_may_be_local, group_by_host_and_port},
+        address::{group_by_host_and_port, is_loopback},
         path::{ONLY_FOR, Selector},
         refusal::Refusal,
         relay::RelayUrl,
@@ -162,7 +162,7 @@ async fn fetch_card(
 
     let mut hosts: Vec<Dial<'_>> = hosts.into_iter().map(|host| dial(api, host)).collect();
     if let Scanned::Code(code) = scanned
-        && any_may_be_local(&addresses)
+        && addresses.iter().any(|address| may_be_nearby(address))
     {
         hosts.push(dial_nearby(api, code.identity().company));
     }
@@ -193,6 +193,11 @@ fn dial(api: &Api, addresses: Vec<String>) -> Dial<'_> {
             api.output(fetch).await.map_err(source_refusal)
         })
     })
+}
+
+/// Whether a multiaddr may be in our own network. A public IP address may, as in a university.
+fn may_be_nearby(address: &str) -> bool {
+    address.starts_with("/ip") && !is_loopback(address)
 }
 
 /// Has the engine dial a company where it announces itself on the local network, since its address
