@@ -17,6 +17,7 @@ use std::{
 use allod_api::{Restart, StoppedJson};
 use allod_app::server::{Api, Reply, Routes};
 use allod_cli::node::RunArgs;
+use allod_connect::system_proxy;
 use allod_core::{
     computer::blocking,
     failure::{Failure, NodeRefusal},
@@ -250,6 +251,7 @@ impl Restarter {
     fn command_with(&self, further: &[OsString]) -> Command {
         let mut command = process::command_for(self.program.path().to_owned());
         command.args(&self.arguments).args(further);
+        system_proxy::hand_over(&mut command);
         command
     }
 }

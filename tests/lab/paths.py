@@ -10,7 +10,7 @@ import socket
 import socketserver
 import threading
 
-from lab import EXE, HOSTS, WEB, Home, Server, run, sh
+from lab import EXE, HOSTS, WEB, Home, Server, run, sh, socks_proxy
 from nodes import eventually
 from reach import CITY, lost, post, reads
 
@@ -129,7 +129,7 @@ def waits_for(ana, s, cause):
 
 
 def one_family(lab):
-    "Her network drops IPv6, or IPv4, and the relay's name has both addresses."
+    "Her network drops IPv6, IPv4, or only large IPv6 packets, and the relay's name has both addresses."
 
     class Forward(socketserver.BaseRequestHandler):
         def handle(self):
@@ -142,10 +142,10 @@ def one_family(lab):
     sh(f"ip addr add {WEB6}/64 dev br0 nodad")
     serve(Server6((WEB6, 443), Forward))
     shop, code = bakery(lab)
-    for family in ("ipv6", "ipv4"):
-        ana = Laptop(lab, f"without-{family}")
+    for number, dropped in enumerate(("ipv6", "ipv4", "ipv6 meta length > 400")):
+        ana = Laptop(lab, f"ana{number}")
         ana.gets_ipv6()
-        ana.firewall(f"meta nfproto {family} drop")
+        ana.firewall(f"meta nfproto {dropped} drop")
         pairs_and_takes_back(ana.start(), shop, code)
 
 
@@ -205,6 +205,29 @@ def shop_through_proxy(lab):
     assert ana.finds() == {"proxy_unreachable"}
 
 
+def socks_stays(lab):
+    "The last SOCKS proxy that she named outlasts plain commands and a restart, until she removes it."
+    (shop, code), ana = bakery(lab), Laptop(lab, "ana")
+    ana.variables = {"ALL_PROXY": f"socks://{WEB}:9"}
+    ana.start()
+    ana.variables = {"ALL_PROXY": socks_proxy("ana", "sesame"), "https_proxy": f"http://{WEB}:9"}
+    ana.do("status")
+    ana.variables = {}
+    ana.do("restart")
+    s, a = lend(ana, shop, code)
+
+    ana.variables = {"ALL_PROXY": f"socks5h://{WEB}:9"}
+    ana.do("restart")
+    ana.variables = {}
+    ana.do("revoke", s, "--yes")
+    waits_for(ana, s, "proxy_unreachable")
+    assert not lab.visited(ana)
+
+    ana.variables = {"ALL_PROXY": "none"}
+    ana.raw("doctor")
+    lost(shop, a)
+
+
 def true_causes(lab):
     "Where no path is open, a pairing fails with the true cause."
     (_, code), ana = bakery(lab), Laptop(lab, "ana")
@@ -244,4 +267,4 @@ def true_causes(lab):
 
 
 if __name__ == "__main__":
-    run([one_family, home_and_office, office_without_names, shop_through_proxy, true_causes])
+    run([one_family, home_and_office, office_without_names, shop_through_proxy, socks_stays, true_causes])

@@ -298,13 +298,15 @@ impl PeerJson {
     }
 
     /// Whether it is a company that does not answer, and no doubt explains why. It may have been
-    /// restored from a backup that is older than this relationship.
+    /// restored from a backup that is older than this relationship. Nobody is told so while a
+    /// revocation waits, since connecting again would not deliver it.
     #[must_use]
     pub fn may_have_lost_us(&self) -> bool {
         let is_open = self.state == PeerState::Paired || self.state == PeerState::Restored;
         // One that has yet to answer an opening has never known us.
         let has_known_us = self.number.is_some();
-        is_open && has_known_us && self.is_unreachable_company() && self.doubts.is_empty()
+        let is_settled = self.doubts.is_empty() && self.undelivered.is_none();
+        is_open && has_known_us && self.is_unreachable_company() && is_settled
     }
 
     /// Whether it is a company that the node tried and failed to reach.
@@ -460,7 +462,7 @@ json_structs! {
     /// A relay or an address, and why the last connection to it failed.
     pub struct FailedPathJson {
         host: String,
-        /// `relay`, `proxied_relay` (it has a proxy of its own) or `other`.
+        /// `relay`, `proxied_relay` (with its own proxy), `local` (a private address) or `other`.
         kind: String,
         /// `offline`, `bad_proxy`, `proxy_login`, `proxy_unreachable`, `unchecked` (only the proxy
         /// could look the name up), `proxy_refused`, `lookup`, `certificate`, `not_public`,

@@ -245,7 +245,8 @@ async fn add(session: &Session, args: AddArgs) -> CliResult {
     }
 
     let consent = consent.require_node_and_obtainable(session).await?;
-    eprint_unless_json(if proxy.is_some() {
+    let keeps_proxy = proxy.is_none() && !no_proxy && has_proxy(session, &relay).await?;
+    eprint_unless_json(if proxy.is_some() || keeps_proxy {
         "relays-sees-proxy"
     } else {
         "relays-sees"
@@ -259,7 +260,6 @@ async fn add(session: &Session, args: AddArgs) -> CliResult {
     } else {
         "relays-added-selling"
     };
-    let names_proxy = proxy.is_some();
     let request = AddRelay {
         relay: relay.clone(),
         sells: sell,
@@ -273,13 +273,20 @@ async fn add(session: &Session, args: AddArgs) -> CliResult {
     let Some(added) = ours.iter().find(|added| added.relay == relay) else {
         return Ok(());
     };
-    if !names_proxy && let Some(proxy) = &added.proxy {
+    if keeps_proxy && let Some(proxy) = &added.proxy {
         print_message(msg!("relays-proxy-kept", proxy))?;
     }
     if added.needs_login {
         print_with_hint(msg!("secret-missing-proxy", name = relay))?;
     }
     Ok(())
+}
+
+async fn has_proxy(session: &Session, relay: &str) -> CliResult<bool> {
+    let ours = session.call(ListRelays::new()).await?.items;
+    Ok(ours
+        .iter()
+        .any(|known| known.relay == relay && known.proxy.is_some()))
 }
 
 async fn list(session: &Session, page: PagingArgs) -> CliResult {

@@ -9,6 +9,7 @@ use std::{net::IpAddr, sync::Mutex, time::Duration};
 use allod_platform::locked;
 use allod_protocol::model::address::is_public;
 use futures::FutureExt;
+use tokio::net::TcpStream;
 
 use crate::{
     Cause, ConnectError, Proxy, Reach, Route, Stream, direct,
@@ -175,8 +176,8 @@ impl<'a> Attempt<'a> {
         };
         let via = direct::families(&addresses);
         let report = |cause| self.direct.set(cause, &via);
-        let stream = direct::connect(&addresses, self.port, report).await?;
-        self.secure(stream.into(), &self.direct, &via).await
+        let secure = |stream: TcpStream| self.secure(stream.into(), &self.direct, &via);
+        direct::connect(&addresses, self.port, report, secure).await
     }
 
     async fn through_proxy(&self, path: &ProxyPath) -> Option<Stream> {
@@ -208,10 +209,13 @@ impl<'a> Attempt<'a> {
             return None;
         }
 
-        let mut stream = Stream::from(direct::connect(&addresses, proxy.port(), report).await?);
-        if proxy.uses_tls() {
-            stream = self.tls.handshake(stream, proxy.host()).await.ok()?;
-        }
+        let secure = |stream: TcpStream| async move {
+            if !proxy.uses_tls() {
+                return Some(stream.into());
+            }
+            self.tls.handshake(stream.into(), proxy.host()).await.ok()
+        };
+        let stream = direct::connect(&addresses, proxy.port(), report, secure).await?;
         Some((proxy, stream))
     }
 

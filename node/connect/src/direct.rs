@@ -8,6 +8,7 @@ use std::{
 };
 
 use allod_platform::locked;
+use futures::FutureExt;
 use itertools::Itertools;
 use tokio::{
     net::TcpStream,
@@ -18,6 +19,8 @@ use crate::{Cause, network, race::race};
 
 /// The Connection Attempt Delay that RFC 8305 recommends.
 const ATTEMPT_DELAY: Duration = Duration::from_millis(250);
+/// How long a handshake goes on alone. It takes one or two round trips.
+const HANDSHAKE_DELAY: Duration = Duration::from_secs(1);
 /// The addresses of one name that are tried. The last one then begins after four seconds.
 const ADDRESSES_MAX: usize = 16;
 /// Lookups under way, each on a thread. That is four times what the dials of peers may take.
@@ -60,13 +63,37 @@ pub fn unless_offline(cause: Cause) -> Cause {
     }
 }
 
-/// Connects to whichever of these addresses accepts first. `report` gets the cause that holds if
-/// nothing more happens, each time that it may have changed.
-pub async fn connect(
+/// Connects to one of these addresses, and makes a `handshake` there. `report` gets the cause that
+/// holds if no address accepts, each time that it may have changed.
+///
+/// A network may let one IP family connect, and then drop its large packets. So the other family is
+/// tried too if the handshake fails or is slow.
+pub async fn connect<T, F: Future<Output = Option<T>>>(
     addresses: &[IpAddr],
     port: u16,
     report: impl Fn(Cause) + Sync,
-) -> Option<TcpStream> {
+    handshake: impl Fn(TcpStream) -> F + Sync,
+) -> Option<T> {
+    let (address, stream) = connect_to_any(addresses, port, report).await?;
+    let mut others = addresses.to_vec();
+    others.retain(|other| other.is_ipv4() != address.is_ipv4());
+
+    let first = handshake(stream);
+    let second = async {
+        // How the first handshake went tells more.
+        let (_, stream) = connect_to_any(&others, port, |_| ()).await?;
+        handshake(stream).await
+    };
+    let attempts = vec![first.left_future(), second.right_future()];
+    race(attempts, HANDSHAKE_DELAY).await
+}
+
+/// Connects to whichever of these addresses accepts first.
+async fn connect_to_any(
+    addresses: &[IpAddr],
+    port: u16,
+    report: impl Fn(Cause) + Sync,
+) -> Option<(IpAddr, TcpStream)> {
     let ordered = interleave_families(addresses);
     let causes = Mutex::new(vec![Cause::NoAnswer; ordered.len()]);
     let fail = |index: usize, cause: Cause| {
@@ -83,15 +110,16 @@ pub async fn connect(
         attempts.push(async move {
             let connected = TcpStream::connect((address, port)).await;
             connected
+                .map(|stream| (address, stream))
                 .map_err(|error| fail(index, cause_of(error.kind())))
                 .ok()
         });
     }
 
-    let stream = race(attempts, ATTEMPT_DELAY).await?;
+    let (address, stream) = race(attempts, ATTEMPT_DELAY).await?;
     // Without it a connection is only slower.
     let _ = stream.set_nodelay(true);
-    Some(stream)
+    Some((address, stream))
 }
 
 const fn cause_of(error: ErrorKind) -> Cause {

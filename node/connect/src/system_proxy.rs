@@ -6,9 +6,13 @@
 //! them, in memory only.
 //!
 //! An HTTP proxy is a way out of a network, so a direct connection may take its place. A SOCKS
-//! proxy may be Tor, so nothing may.
+//! proxy may be Tor, so nothing may. The last one that was named stays, also across a restart in
+//! place, until a command names another one or `none`.
 
-use std::sync::Mutex;
+use std::{
+    process::Command,
+    sync::{LazyLock, Mutex},
+};
 
 use allod_platform::locked;
 use allod_protocol::model::address::is_public;
@@ -19,10 +23,13 @@ use itertools::Itertools;
 
 use crate::{Proxy, proxy::authority};
 
-/// The variables that name a proxy, the first of which counts. Each may be in lower case.
+/// The variables that name a proxy. Each may be in lower case.
 const PROXY_VARIABLES: [&str; 3] = ["HTTPS_PROXY", "ALL_PROXY", "HTTP_PROXY"];
+/// What a variable says in place of a URL, to remove the daemon's proxies.
+const REMOVAL: &str = "none";
 
-static ADOPTED: Mutex<Option<Variables>> = Mutex::new(None);
+static GIVEN: LazyLock<Mutex<Given>> =
+    LazyLock::new(|| Mutex::new(Given::at_start(Variables::from_environment())));
 
 /// The proxy that a process's environment names.
 #[derive(Clone, PartialEq, Eq)]
@@ -35,9 +42,28 @@ impl Variables {
     /// Those of this process, if they name a proxy.
     #[must_use]
     pub fn from_environment() -> Option<Self> {
+        Self::read(|name| std::env::var(name).ok())
+    }
+
+    /// Picks a SOCKS proxy if any variable names one, then a removal, and else the first proxy.
+    pub(crate) fn read(variable: impl Fn(&str) -> Option<String>) -> Option<Self> {
+        let values = |name: &str| {
+            spellings(name)
+                .into_iter()
+                .filter_map(|name| variable(&name))
+                .map(|value| value.trim().to_owned())
+                .filter(|value| !value.is_empty())
+                .collect_vec()
+        };
+        let named = PROXY_VARIABLES.into_iter().flat_map(values).collect_vec();
+
+        // Among several SOCKS proxies, the one that people are told to correct counts.
+        let usual = values("ALL_PROXY");
+        let socks = usual.iter().chain(&named).find(|url| is_socks(url));
+        let removal = named.iter().find(|url| *url == REMOVAL);
         Some(Self {
-            proxy: PROXY_VARIABLES.into_iter().find_map(variable)?,
-            no_proxy: variable("NO_PROXY").unwrap_or_default(),
+            proxy: socks.or(removal).or(named.first())?.clone(),
+            no_proxy: values("NO_PROXY").into_iter().next().unwrap_or_default(),
         })
     }
 
@@ -59,7 +85,7 @@ impl Variables {
     }
 
     fn is_socks(&self) -> bool {
-        self.proxy.to_ascii_lowercase().starts_with("socks")
+        is_socks(&self.proxy)
     }
 
     /// Whether `NO_PROXY` leaves this target to the proxy.
@@ -68,6 +94,58 @@ impl Variables {
         let excepts_all = self.no_proxy.split(',').any(|entry| entry.trim() == "*");
         let matcher = Matcher::builder().all("any.invalid").no(&self.no_proxy);
         !excepts_all && matcher.build().intercept(target).is_some()
+    }
+}
+
+/// The proxies that the daemon was given.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub(crate) struct Given {
+    /// The last SOCKS proxy, or else the proxy of the daemon's start.
+    lasting: Option<Variables>,
+    /// The HTTP proxy of a command, which is tried first. There is none beside a SOCKS proxy.
+    adopted: Option<Variables>,
+}
+
+impl Given {
+    pub(crate) fn at_start(variables: Option<Variables>) -> Self {
+        Self {
+            lasting: variables.filter(|variables| variables.proxy != REMOVAL),
+            adopted: None,
+        }
+    }
+
+    pub(crate) fn adopt(&mut self, variables: Variables) {
+        if variables.is_socks() || variables.proxy == REMOVAL {
+            *self = Self::at_start(Some(variables));
+        } else if !self.lasting.as_ref().is_some_and(Variables::is_socks) {
+            self.adopted = Some(variables).filter(|named| self.lasting.as_ref() != Some(named));
+        }
+    }
+
+    /// The paths that these proxies allow.
+    pub(crate) fn paths_to(&self, host: &str) -> Choice {
+        let Some(target) = proxied_target(host) else {
+            return Choice::DIRECT;
+        };
+        let named = self.adopted.iter().chain(&self.lasting);
+        let covering = named.filter(|named| named.covers(&target)).collect_vec();
+        let proxies = covering.iter().map(|named| Proxy::parse(&named.proxy));
+        Choice {
+            proxies: proxies.collect(),
+            allows_direct: !covering.iter().any(|named| named.is_socks()),
+        }
+    }
+
+    /// Replaces a command's proxy variables by the proxy that lasts.
+    pub(crate) fn write_to(&self, command: &mut Command) {
+        let names = PROXY_VARIABLES.into_iter().chain(["NO_PROXY"]);
+        for name in names.flat_map(spellings) {
+            command.env_remove(name);
+        }
+        if let Some(lasting) = &self.lasting {
+            command.env("ALL_PROXY", &lasting.proxy);
+            command.env("NO_PROXY", &lasting.no_proxy);
+        }
     }
 }
 
@@ -91,42 +169,23 @@ impl Choice {
             allows_direct: false,
         }
     }
-
-    /// The paths that a command's variables and this process's own allow.
-    pub(crate) fn among(adopted: Option<&Variables>, own: Option<&Variables>, host: &str) -> Self {
-        let Some(target) = proxied_target(host) else {
-            return Self::DIRECT;
-        };
-        let named = adopted.into_iter().chain(own).dedup();
-        let covering = named.filter(|named| named.covers(&target)).collect_vec();
-        // No command takes the daemon away from the SOCKS proxy with which it was started.
-        if let Some(socks) = covering.iter().rfind(|named| named.is_socks()) {
-            return Self::only(&socks.proxy);
-        }
-
-        let proxies = covering.iter().map(|named| Proxy::parse(&named.proxy));
-        Self {
-            proxies: proxies.collect(),
-            allows_direct: true,
-        }
-    }
 }
 
-/// Takes over the variables of a command, which are tried before this process's own. Returns
-/// whether the paths have changed, so that whatever waits should be tried again.
-///
-/// A command without any may come from a menu or a timer, so an HTTP proxy stays. A SOCKS proxy
-/// goes, since it would block everything once it is gone.
-pub fn adopt(variables: Option<Variables>) -> bool {
-    let mut adopted = locked(&ADOPTED);
-    let next = match variables {
-        Some(variables) if Variables::from_environment().as_ref() == Some(&variables) => None,
-        Some(variables) => Some(variables),
-        None => adopted.clone().filter(|adopted| !adopted.is_socks()),
-    };
-    let has_changed = *adopted != next;
-    *adopted = next;
-    has_changed
+/// Takes over the variables of a command. Returns whether the paths have changed, so that whatever
+/// waits should be tried again.
+pub fn adopt(variables: Variables) -> bool {
+    let mut given = locked(&GIVEN);
+    let before = given.clone();
+    given.adopt(variables);
+    *given != before
+}
+
+/// Lets the program that takes this one's place begin with the proxy that lasts.
+pub fn hand_over(successor: &mut Command) {
+    let given = locked(&GIVEN).clone();
+    if given.lasting != Variables::from_environment() {
+        given.write_to(successor);
+    }
 }
 
 /// Whether packets may go to this host without the system's proxy.
@@ -135,21 +194,20 @@ pub fn allows_direct(host: &str) -> bool {
     choose(host).allows_direct
 }
 
-/// Forgets the adopted variables if they name this proxy, which is out of reach while another path
+/// Forgets a command's HTTP proxy if it is this one, which is out of reach while another path
 /// works. The computer has left its network, and a stranger at that address must not get its login.
 pub(crate) fn forget(proxy: &Proxy) {
-    locked(&ADOPTED).take_if(|adopted| {
+    locked(&GIVEN).adopted.take_if(|adopted| {
         Proxy::parse(&adopted.proxy).is_some_and(|named| named.is_same_as(proxy))
     });
 }
 
 /// The paths to this host right now.
 pub(crate) fn choose(host: &str) -> Choice {
-    let adopted = locked(&ADOPTED).clone();
-    let own = Variables::from_environment();
-    let mut choice = Choice::among(adopted.as_ref(), own.as_ref(), host);
+    let mut choice = locked(&GIVEN).paths_to(host);
 
-    if own.is_none()
+    // The library would read this process's variables again, whose proxy may have been removed.
+    if Variables::from_environment().is_none()
         && choice.allows_direct
         && let Some(target) = proxied_target(host)
         && let Some(proxy) = Matcher::from_system().intercept(&target)
@@ -159,12 +217,12 @@ pub(crate) fn choose(host: &str) -> Choice {
     choice
 }
 
-fn variable(name: &str) -> Option<String> {
-    let names = [name.to_owned(), name.to_ascii_lowercase()];
-    let values = names.into_iter().flat_map(std::env::var);
-    values
-        .map(|value| value.trim().to_owned())
-        .find(|value| !value.is_empty())
+fn spellings(name: &str) -> [String; 2] {
+    [name.to_owned(), name.to_ascii_lowercase()]
+}
+
+fn is_socks(url: &str) -> bool {
+    url.to_ascii_lowercase().starts_with("socks")
 }
 
 /// A host as the library matches it. `None` for this machine and its local network, since at a

@@ -1,22 +1,27 @@
 //! Tests the paths on this machine. `tests/lab/paths.py` has the networks that drop packets.
 
-use std::{future::pending, net::IpAddr, time::Duration};
+use std::{future::pending, net::IpAddr, process::Command, time::Duration};
 
 use data_encoding::BASE64;
 use futures::{FutureExt, future::ready};
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
-    net::TcpListener,
+    net::{TcpListener, TcpStream},
     task::JoinHandle,
 };
 
 use crate::{
     Cause, ConnectError, Connector, Proxy, Reach, Route, direct, failures,
     race::race,
-    system_proxy::{Choice, Variables},
+    system_proxy::{Given, Variables},
 };
 
 const PATIENCE: Duration = Duration::from_secs(60);
+const OFFICE: &str = "http://office.example:1";
+const HOTEL: &str = "http://hotel.example:1";
+const TOR: &str = "socks5h://127.0.0.1:9050";
+const TOR_BROWSER: &str = "socks5h://127.0.0.1:9150";
+const MISTYPED: &str = "socks://127.0.0.1:9050";
 
 #[tokio::test]
 async fn an_attempt_that_never_ends_holds_up_no_other() {
@@ -40,6 +45,26 @@ fn many_addresses_of_one_family_leave_room_for_the_other() {
     let ordered = direct::interleave_families(&addresses);
     assert_eq!(ordered[..3], [addresses[0], addresses[39], addresses[1]]);
     assert_eq!(ordered.len(), 16);
+}
+
+#[tokio::test]
+async fn a_family_that_connects_and_then_stalls_makes_way_for_the_other() {
+    let host = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let port = host.local_addr().unwrap().port();
+    let _same_host = TcpListener::bind(("::1", port)).await.unwrap();
+    let addresses: [IpAddr; 2] = ["::1", "127.0.0.1"].map(|text| text.parse().unwrap());
+
+    for working in addresses {
+        let handshake = |stream: TcpStream| async move {
+            let address = stream.peer_addr().unwrap().ip();
+            if address != working {
+                pending::<()>().await;
+            }
+            Some(address)
+        };
+        let reached = direct::connect(&addresses, port, |_| (), handshake).await;
+        assert_eq!(reached, Some(working));
+    }
 }
 
 #[tokio::test]
@@ -101,7 +126,8 @@ async fn a_strangers_host_must_be_public_on_every_route() {
 fn the_systems_proxy_keeps_its_exceptions_and_is_never_asked_for_the_local_network() {
     let office = variables("proxy.example:3128", ".inside.example");
     let passed_on = Variables::decode(office.encode().as_bytes()).unwrap();
-    let paths = |host| describe(Some(&passed_on), None, host);
+    let given = Given::at_start(Some(passed_on));
+    let paths = |host| describe(&given, host);
 
     for host in ["relay.example", "93.184.216.34", "2a01:e0c::1"] {
         assert_eq!(paths(host), "http://proxy.example:3128 direct", "{host}");
@@ -110,32 +136,65 @@ fn the_systems_proxy_keeps_its_exceptions_and_is_never_asked_for_the_local_netwo
         assert_eq!(paths(host), "direct", "{host}");
     }
 
-    let unused = variables("proxy.example:3128", "*");
-    assert_eq!(describe(Some(&unused), None, "93.184.216.34"), "direct");
+    let unused = Given::at_start(Some(variables("proxy.example:3128", "*")));
+    assert_eq!(describe(&unused, "93.184.216.34"), "direct");
 }
 
 #[test]
-fn a_commands_proxy_comes_first_but_nothing_leads_around_socks() {
-    let [office, hotel, tor, mistyped] = [
-        "http://office.example:1",
-        "http://hotel.example:1",
-        "socks5h://127.0.0.1:9050",
-        "socks6://127.0.0.1:9050",
-    ]
-    .map(|url| variables(url, ""));
-
-    for (adopted, own, expected) in [
-        (
-            &hotel,
-            &office,
-            "http://hotel.example:1 http://office.example:1 direct",
-        ),
-        (&hotel, &tor, "socks5h://127.0.0.1:9050"),
-        (&tor, &office, "socks5h://127.0.0.1:9050"),
-        (&office, &mistyped, "unusable"),
+fn a_socks_proxy_in_any_variable_wins() {
+    for (environment, expected) in [
+        ([("https_proxy", OFFICE), ("ALL_PROXY", TOR)], TOR),
+        ([("ALL_PROXY", OFFICE), ("all_proxy", TOR)], TOR),
+        ([("ALL_PROXY", "none"), ("http_proxy", TOR)], TOR),
+        ([("HTTPS_PROXY", MISTYPED), ("ALL_PROXY", TOR)], TOR),
+        ([("HTTPS_PROXY", OFFICE), ("ALL_PROXY", "none")], "none"),
+        ([("HTTPS_PROXY", OFFICE), ("ALL_PROXY", HOTEL)], OFFICE),
     ] {
-        let paths = describe(Some(adopted), Some(own), "relay.example");
-        assert_eq!(paths, expected);
+        let read = Variables::read(|name| {
+            let (_, value) = environment.iter().find(|(known, _)| *known == name)?;
+            Some((*value).to_owned())
+        });
+        assert_eq!(read.unwrap().proxy, expected, "{environment:?}");
+    }
+}
+
+#[test]
+fn a_commands_proxy_comes_first_but_the_last_socks_proxy_stays_until_it_is_removed() {
+    for (start, commands, expected) in [
+        (OFFICE, vec![HOTEL], format!("{HOTEL} {OFFICE} direct")),
+        (OFFICE, vec![HOTEL, OFFICE], format!("{OFFICE} direct")),
+        (TOR, vec![HOTEL], TOR.to_owned()),
+        (OFFICE, vec![HOTEL, TOR, OFFICE], TOR.to_owned()),
+        (MISTYPED, vec![OFFICE], "unusable".to_owned()),
+        (MISTYPED, vec![TOR], TOR.to_owned()),
+        (TOR, vec![TOR_BROWSER], TOR_BROWSER.to_owned()),
+        (TOR, vec!["none"], "direct".to_owned()),
+        (TOR, vec!["none", HOTEL], format!("{HOTEL} direct")),
+        ("none", vec![], "direct".to_owned()),
+    ] {
+        let mut given = Given::at_start(Some(variables(start, "")));
+        for url in &commands {
+            given.adopt(variables(url, ""));
+        }
+        let paths = describe(&given, "relay.example");
+        assert_eq!(paths, expected, "{start} {commands:?}");
+    }
+}
+
+#[test]
+fn a_restart_keeps_the_last_socks_proxy_and_brings_no_removed_one_back() {
+    for named in [variables(TOR, "inside.example"), variables("none", "")] {
+        let mut given = Given::at_start(Some(variables(MISTYPED, "*")));
+        given.adopt(named);
+        let mut successor = Command::new("allod");
+        successor.env("https_proxy", MISTYPED).env("NO_PROXY", "*");
+        given.write_to(&mut successor);
+
+        let read = Variables::read(|name| {
+            let (_, value) = successor.get_envs().find(|(known, _)| *known == name)?;
+            Some(value?.to_str()?.to_owned())
+        });
+        assert!(Given::at_start(read) == given);
     }
 }
 
@@ -173,8 +232,8 @@ fn variables(proxy: &str, no_proxy: &str) -> Variables {
 }
 
 /// Names the paths to a host, in their order.
-fn describe(adopted: Option<&Variables>, own: Option<&Variables>, host: &str) -> String {
-    let choice = Choice::among(adopted, own, host);
+fn describe(given: &Given, host: &str) -> String {
+    let choice = given.paths_to(host);
     let name = |proxy: &Option<Proxy>| proxy.as_ref().map_or("unusable".to_owned(), Proxy::address);
     let mut paths = Vec::from_iter(choice.proxies.iter().map(name));
     if choice.allows_direct {

@@ -3,10 +3,13 @@
 
 use std::net::IpAddr;
 
-pub use allod_connect::Cause;
-use allod_connect::{ConnectError, failures};
+use allod_connect::failures;
+pub use allod_connect::{Cause, ConnectError};
 use allod_crypto::pairing::{Host, Transport};
-use allod_protocol::model::{address::parse_multiaddr, relay::RelayUrl};
+use allod_protocol::model::{
+    address::{is_public, parse_multiaddr},
+    relay::RelayUrl,
+};
 use itertools::Itertools;
 
 use crate::{
@@ -99,9 +102,11 @@ impl FailedPath {
 
     /// The word by which the advice is chosen.
     #[must_use]
-    pub const fn kind(&self) -> &'static str {
+    pub fn kind(&self) -> &'static str {
         if self.error.is_proxy_chosen {
             "proxied_relay"
+        } else if self.error.cause != Cause::NotPublic && self.is_local() {
+            "local"
         } else if self.is_relay {
             "relay"
         } else {
@@ -113,6 +118,17 @@ impl FailedPath {
     #[must_use]
     pub fn direct_cause(&self) -> &'static str {
         self.error.direct.map_or("none", Cause::as_str)
+    }
+
+    /// Whether the host is a private address, for which the system's proxy is never used.
+    fn is_local(&self) -> bool {
+        let site = self.host.parse().ok().filter(|_| self.is_relay);
+        let host = match site.and_then(|url| host_and_port(&url)) {
+            Some((host, _)) => host,
+            None => self.host.clone(),
+        };
+        let address = host.trim_matches(['[', ']']).parse();
+        address.is_ok_and(|address| !is_public(address))
     }
 }
 

@@ -253,6 +253,9 @@ allod_protocol::refusals! {
     /// With this and `CodeNeedsRelay`, nobody answered, and the invitation or code names neither a
     /// public address nor a relay.
     InviterNeedsRelay { } = "node-relays-inviter-needs", Unreachable;
+    /// With this and `CodeOnlyLoopback`, it names no address but its maker's loopback.
+    InviterOnlyLoopback { } = "node-relays-inviter-closed", Unreachable;
+    CodeOnlyLoopback { } = "node-relays-code-closed", Unreachable;
     /// A phone was given a code that names no relay.
     CodeNotForPhones { } = "node-relays-code-not-for-phones", Unreachable;
     CodeNeedsRelay { } = "node-relays-code-needs", Unreachable;

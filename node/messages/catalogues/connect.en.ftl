@@ -26,15 +26,18 @@ node-not-connected = { $cause ->
    *[other] {" "}A direct connection didn’t work either.
  }
     .try = { $cause ->
-        [offline] connect to a network; if this one needs a proxy, { connect-set-proxy }
-        [bad_proxy] correct HTTPS_PROXY or ALL_PROXY, as in http://proxy.example:3128, then run allod doctor to pass it on
+        [offline] { $kind ->
+            [local] { connect-join-network }
+           *[other] connect to a network; if this one needs a proxy, { connect-set-proxy }
+        }
+        [bad_proxy] correct HTTPS_PROXY or ALL_PROXY, as in http://proxy.example:3128 or socks5h://127.0.0.1:9050, then run allod doctor to pass it on; { connect-drop-socks }
         [proxy_login] { $kind ->
             [proxied_relay] put USER:PASSWORD@ before the proxy’s name: allod relay add { $host } --proxy URL
-           *[other] put them in the proxy’s address, as in HTTPS_PROXY=http://USER:PASSWORD@HOST:PORT, then run allod doctor to pass it on
+           *[other] put USER:PASSWORD@ before the proxy’s name in HTTPS_PROXY or ALL_PROXY, then run allod doctor to pass it on
         }
         [proxy_unreachable] { $kind ->
             [proxied_relay] start the proxy, or choose another: allod relay add { $host } --proxy URL
-           *[other] start the proxy, or correct HTTPS_PROXY or ALL_PROXY and restart Allod
+           *[other] start the proxy, or correct HTTPS_PROXY or ALL_PROXY and run allod doctor to pass it on; { connect-drop-socks }
         }
         [unchecked] { $kind ->
             [relay] if you trust it: allod relay add { $host }
@@ -50,9 +53,17 @@ node-not-connected = { $cause ->
         [server_error] wait, or tell whoever runs { $host }
         [beyond_proxy] check the address, then wait, or tell whoever runs { $host }
         [broken] wait a moment, or use another network
-        [no_route] use another network; if this one needs a proxy, { connect-set-proxy }
-       *[other] check the address, then wait or use another network; if this one needs a proxy, { connect-set-proxy }
+        [no_route] { $kind ->
+            [local] { connect-join-network }
+           *[other] use another network; if this one needs a proxy, { connect-set-proxy }
+        }
+       *[other] { $kind ->
+            [local] wait, or { connect-join-network }
+           *[other] check the address, then wait or use another network; if this one needs a proxy, { connect-set-proxy }
+        }
     }
+connect-join-network = join the same network as { $host }; if you use a VPN, allow your local network in its settings
+connect-drop-socks = to stop using a SOCKS proxy, pass on ALL_PROXY=none instead
 connect-set-proxy = set HTTPS_PROXY and run allod doctor to pass it on
 connect-unchecked-ask = Only your proxy can look up { $relay }, so Allod can’t check that it’s a public address. Add it as one of your own relays, and contact it through the proxy?
 connect-sending-now = Allod is now sending this to { $peer }.

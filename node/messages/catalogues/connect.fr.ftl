@@ -26,15 +26,18 @@ node-not-connected = { $cause ->
    *[other] {" "}Une connexion directe a échoué aussi.
  }
     .try = { $cause ->
-        [offline] connectez-vous à un réseau ; si celui-ci exige un proxy, { connect-set-proxy }
-        [bad_proxy] corrigez HTTPS_PROXY ou ALL_PROXY, par exemple http://proxy.example:3128, puis lancez allod doctor pour le transmettre
+        [offline] { $kind ->
+            [local] { connect-join-network }
+           *[other] connectez-vous à un réseau ; si celui-ci exige un proxy, { connect-set-proxy }
+        }
+        [bad_proxy] corrigez HTTPS_PROXY ou ALL_PROXY, par exemple http://proxy.example:3128 ou socks5h://127.0.0.1:9050, puis lancez allod doctor pour le transmettre ; { connect-drop-socks }
         [proxy_login] { $kind ->
             [proxied_relay] mettez IDENTIFIANT:MOTDEPASSE@ devant le nom du proxy : allod relay add { $host } --proxy URL
-           *[other] mettez-les dans l’adresse du proxy, par exemple HTTPS_PROXY=http://IDENTIFIANT:MOTDEPASSE@HÔTE:PORT, puis lancez allod doctor pour la transmettre
+           *[other] mettez IDENTIFIANT:MOTDEPASSE@ devant le nom du proxy dans HTTPS_PROXY ou ALL_PROXY, puis lancez allod doctor pour le transmettre
         }
         [proxy_unreachable] { $kind ->
             [proxied_relay] démarrez le proxy, ou choisissez-en un autre : allod relay add { $host } --proxy URL
-           *[other] démarrez le proxy, ou corrigez HTTPS_PROXY ou ALL_PROXY et redémarrez Allod
+           *[other] démarrez le proxy, ou corrigez HTTPS_PROXY ou ALL_PROXY et lancez allod doctor pour le transmettre ; { connect-drop-socks }
         }
         [unchecked] { $kind ->
             [relay] si vous lui faites confiance : allod relay add { $host }
@@ -50,9 +53,17 @@ node-not-connected = { $cause ->
         [server_error] patientez, ou prévenez la personne qui gère { $host }
         [beyond_proxy] vérifiez l’adresse, puis patientez, ou prévenez la personne qui gère { $host }
         [broken] patientez un instant, ou utilisez un autre réseau
-        [no_route] utilisez un autre réseau ; si celui-ci exige un proxy, { connect-set-proxy }
-       *[other] vérifiez l’adresse, puis patientez ou utilisez un autre réseau ; si celui-ci exige un proxy, { connect-set-proxy }
+        [no_route] { $kind ->
+            [local] { connect-join-network }
+           *[other] utilisez un autre réseau ; si celui-ci exige un proxy, { connect-set-proxy }
+        }
+       *[other] { $kind ->
+            [local] patientez, ou { connect-join-network }
+           *[other] vérifiez l’adresse, puis patientez ou utilisez un autre réseau ; si celui-ci exige un proxy, { connect-set-proxy }
+        }
     }
+connect-join-network = rejoignez le même réseau que { $host } ; si vous utilisez un VPN, autorisez le réseau local dans ses réglages
+connect-drop-socks = pour ne plus utiliser un proxy SOCKS, transmettez plutôt ALL_PROXY=none
 connect-set-proxy = définissez HTTPS_PROXY et lancez allod doctor pour le transmettre
 connect-unchecked-ask = Seul votre proxy peut trouver l’adresse de { $relay }, et Allod ne peut donc pas vérifier qu’elle est publique. Ajouter ce relais aux vôtres, et le contacter par le proxy ?
 connect-sending-now = Allod l’envoie maintenant à { $peer }.

@@ -48,6 +48,7 @@ pub fn worth_naming(paths: &[FailedPathJson]) -> impl Iterator<Item = &FailedPat
 
 #[cfg(test)]
 mod tests {
+    use allod_core::failed_path::{ConnectError, FailedPath};
     use itertools::Itertools;
     use strum::IntoEnumIterator;
 
@@ -70,6 +71,42 @@ mod tests {
             let sentences = Cause::iter().map(sentence).collect_vec();
             assert!(sentences.iter().all_unique(), "{sentences:?}");
             assert!(sentences.iter().all(|it| it.contains("relay.example")));
+        }
+    }
+
+    #[test]
+    fn no_proxy_is_advised_for_a_private_address() {
+        let hosts = [
+            ("192.168.1.5", false, true),
+            ("https://[fd00::1]:8443", true, true),
+            ("93.184.216.34", false, false),
+            ("https://relay.example", true, false),
+        ];
+        let causes = [
+            Cause::Offline,
+            Cause::Refused,
+            Cause::NoAnswer,
+            Cause::NoRoute,
+        ];
+        for ((host, is_relay, is_private), cause) in hosts.into_iter().cartesian_product(causes) {
+            let path = FailedPath {
+                host: host.to_owned(),
+                is_relay,
+                error: ConnectError::new(cause, "IPv4"),
+            };
+            let path = FailedPathJson {
+                host: host.to_owned(),
+                kind: path.kind().to_owned(),
+                cause: cause.as_str().to_owned(),
+                via: "IPv4".to_owned(),
+                direct: "none".to_owned(),
+                our_side: cause.is_on_our_side(),
+            };
+            for messages in Lang::iter().map(Messages::of) {
+                let said = format!("{:?}", messages.two_lines(failed_path_message(&path)));
+                assert_eq!(said.contains("VPN"), is_private, "{said}");
+                assert_eq!(said.contains("HTTPS_PROXY"), !is_private, "{said}");
+            }
         }
     }
 }

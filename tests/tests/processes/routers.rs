@@ -100,6 +100,11 @@ fn a_shop_without_a_relay_is_dialled_through_the_systems_proxy() {
 }
 
 #[test]
+fn a_socks_proxy_outlasts_commands_and_restarts_until_she_replaces_or_removes_it() {
+    holds_in("paths.py", "socks_stays");
+}
+
+#[test]
 fn a_pairing_without_an_open_path_names_the_true_cause() {
     holds_in("paths.py", "true_causes");
 }

@@ -7,7 +7,12 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
 };
 use allod_protocol::{
-    model::{address::any_is_open_to_all, codec::Coded, refusal::Refusal, relay::RelayUrl},
+    model::{
+        address::{any_is_open_to_all, is_loopback},
+        codec::Coded,
+        refusal::Refusal,
+        relay::RelayUrl,
+    },
     peer::{pairing::invitation::Scanned, platform::Platform, relays::ManageRelays},
     step::table::Key,
 };
@@ -197,10 +202,40 @@ pub fn explain_silence(failure: Failure, scanned: &Scanned, relays: &[RelayUrl])
     }
 
     if is_public {
-        failure
-    } else if is_code {
-        NodeRefusal::CodeNeedsRelay {}.into()
-    } else {
-        NodeRefusal::InviterNeedsRelay {}.into()
+        return failure;
+    }
+    explain_private_addresses(&addresses, is_code).into()
+}
+
+/// Says from where an invitation or a code works that names neither a public address nor a relay.
+fn explain_private_addresses(addresses: &[String], is_code: bool) -> NodeRefusal {
+    let is_only_loopback = addresses.iter().all(|address| is_loopback(address));
+    match (is_only_loopback, is_code) {
+        (true, true) => NodeRefusal::CodeOnlyLoopback {},
+        (true, false) => NodeRefusal::InviterOnlyLoopback {},
+        (false, true) => NodeRefusal::CodeNeedsRelay {},
+        (false, false) => NodeRefusal::InviterNeedsRelay {},
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn loopback_addresses_are_not_said_to_work_on_the_same_network() {
+        let addresses = [
+            "/ip4/127.0.0.1/tcp/1",
+            "/ip6/::1/tcp/1",
+            "/ip4/192.168.1.5/tcp/1",
+        ]
+        .map(str::to_owned);
+        let id =
+            |addresses, is_code| Failure::from(explain_private_addresses(addresses, is_code)).id;
+
+        assert_eq!(id(&addresses[..2], false), "node-relays-inviter-closed");
+        assert_eq!(id(&addresses[..2], true), "node-relays-code-closed");
+        assert_eq!(id(&addresses[..], false), "node-relays-inviter-needs");
+        assert_eq!(id(&addresses[..], true), "node-relays-code-needs");
     }
 }

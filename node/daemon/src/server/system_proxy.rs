@@ -31,7 +31,8 @@ async fn adopt_variables(
         !node.gate.is_closed() || request.extensions().get::<PassphraseVerified>().is_some();
     if let Some(header) = request.headers_mut().remove(SYSTEM_PROXY_HEADER)
         && is_trusted
-        && adopt(Variables::decode(header.as_bytes()))
+        && let Some(variables) = Variables::decode(header.as_bytes())
+        && adopt(variables)
     {
         // This fails only while the node stops.
         let _ = node.network.send(NetworkCommand::ProxyChanged).await;
