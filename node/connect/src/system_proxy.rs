@@ -27,9 +27,11 @@ use crate::{Proxy, proxy::authority};
 const PROXY_VARIABLES: [&str; 3] = ["HTTPS_PROXY", "ALL_PROXY", "HTTP_PROXY"];
 /// What a variable says in place of a URL, to remove the daemon's proxies.
 const REMOVAL: &str = "none";
+/// The variable in which a daemon that restarts in place passes on a command's HTTP proxy.
+const ADOPTED_VARIABLE: &str = "ALLOD_ADOPTED_PROXY";
 
 static GIVEN: LazyLock<Mutex<Given>> =
-    LazyLock::new(|| Mutex::new(Given::at_start(Variables::from_environment())));
+    LazyLock::new(|| Mutex::new(Given::read(|name| std::env::var(name).ok())));
 
 /// The proxy that a process's environment names.
 #[derive(Clone, PartialEq, Eq)]
@@ -107,6 +109,16 @@ pub(crate) struct Given {
 }
 
 impl Given {
+    /// Reads the variables of a daemon's start, with what [`Self::write_to`] has put there.
+    pub(crate) fn read(variable: impl Fn(&str) -> Option<String>) -> Self {
+        let mut given = Self::at_start(Variables::read(&variable));
+        let adopted = variable(ADOPTED_VARIABLE);
+        if let Some(adopted) = adopted.and_then(|text| Variables::decode(text.as_bytes())) {
+            given.adopt(adopted);
+        }
+        given
+    }
+
     pub(crate) fn at_start(variables: Option<Variables>) -> Self {
         Self {
             lasting: variables.filter(|variables| variables.proxy != REMOVAL),
@@ -136,7 +148,7 @@ impl Given {
         }
     }
 
-    /// Replaces a command's proxy variables by the proxy that lasts.
+    /// Replaces a command's proxy variables by these proxies.
     pub(crate) fn write_to(&self, command: &mut Command) {
         let names = PROXY_VARIABLES.into_iter().chain(["NO_PROXY"]);
         for name in names.flat_map(spellings) {
@@ -146,6 +158,11 @@ impl Given {
             command.env("ALL_PROXY", &lasting.proxy);
             command.env("NO_PROXY", &lasting.no_proxy);
         }
+
+        match &self.adopted {
+            Some(adopted) => command.env(ADOPTED_VARIABLE, adopted.encode()),
+            None => command.env_remove(ADOPTED_VARIABLE),
+        };
     }
 }
 
@@ -180,10 +197,10 @@ pub fn adopt(variables: Variables) -> bool {
     *given != before
 }
 
-/// Lets the program that takes this one's place begin with the proxy that lasts.
+/// Lets the program that takes this one's place begin with the same proxies.
 pub fn hand_over(successor: &mut Command) {
     let given = locked(&GIVEN).clone();
-    if given.lasting != Variables::from_environment() {
+    if given != Given::read(|name| std::env::var(name).ok()) {
         given.write_to(successor);
     }
 }

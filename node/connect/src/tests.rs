@@ -182,19 +182,23 @@ fn a_commands_proxy_comes_first_but_the_last_socks_proxy_stays_until_it_is_remov
 }
 
 #[test]
-fn a_restart_keeps_the_last_socks_proxy_and_brings_no_removed_one_back() {
-    for named in [variables(TOR, "inside.example"), variables("none", "")] {
-        let mut given = Given::at_start(Some(variables(MISTYPED, "*")));
+fn a_restart_keeps_the_last_proxy_and_brings_no_removed_one_back() {
+    for (start, named) in [
+        (MISTYPED, variables(TOR, "inside.example")),
+        (MISTYPED, variables("none", "")),
+        ("none", variables(HOTEL, "")),
+    ] {
+        let mut given = Given::at_start(Some(variables(start, "*")));
         given.adopt(named);
         let mut successor = Command::new("allod");
         successor.env("https_proxy", MISTYPED).env("NO_PROXY", "*");
         given.write_to(&mut successor);
 
-        let read = Variables::read(|name| {
+        let read = Given::read(|name| {
             let (_, value) = successor.get_envs().find(|(known, _)| *known == name)?;
             Some(value?.to_str()?.to_owned())
         });
-        assert!(Given::at_start(read) == given);
+        assert!(read == given);
     }
 }
 
