@@ -135,9 +135,9 @@ impl FailedPath {
 impl From<FailedPath> for Failure {
     fn from(path: FailedPath) -> Self {
         NodeRefusal::NotConnected {
-            kind: path.kind().to_owned(),
-            direct: path.direct_cause().to_owned(),
-            cause: path.error.cause.as_str().to_owned(),
+            kind: path.kind(),
+            direct: path.direct_cause(),
+            cause: path.error.cause.as_str(),
             via: path.error.via,
             host: path.host,
         }

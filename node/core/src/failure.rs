@@ -262,7 +262,7 @@ allod_protocol::refusals! {
     RelayNotAllowed { relay: Text } = "node-relays-not-allowed", Declined;
     RelayUnreachable { relay: Text } = "node-relays-unreachable", Unreachable;
     /// Its facts are those of a [`crate::failed_path::FailedPath`].
-    NotConnected { host: Text, kind: Text, cause: Text, via: Text, direct: Text }
+    NotConnected { host: Text, kind: Word, cause: Word, via: Text, direct: Word }
         = "node-not-connected", Unreachable;
     NotARelay { relay: Text } = "node-relays-not-one", Unreachable;
     RelayLimit { relay: Text } = "node-relays-limit", Declined;

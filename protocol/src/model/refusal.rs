@@ -138,10 +138,10 @@ macro_rules! refusals {
             /// Its facts by name.
             #[must_use]
             pub fn facts(&self) -> Vec<(&'static str, $crate::model::refusal::Fact)> {
-                use $crate::model::refusal::Fact;
                 match self {
-                    $( Self::$name { $($field),* } =>
-                        vec![ $( (stringify!($field), Fact::$kind($field.clone())) ),* ], )*
+                    $( Self::$name { $($field),* } => vec![
+                        $( (stringify!($field), $crate::refusals!(@fact $kind $field)) ),*
+                    ], )*
                 }
             }
         }
@@ -162,6 +162,9 @@ macro_rules! refusals {
             }
         }
     };
+    (@fact Word $value:ident) => { $crate::model::refusal::Fact::Text((*$value).to_owned()) };
+    (@fact $kind:ident $value:ident) => { $crate::model::refusal::Fact::$kind($value.clone()) };
+    (@type Word) => { &'static str };
     (@type Text) => { String };
     (@type Number) => { u64 };
     (@type Time) => { $crate::model::time::Timestamp };
