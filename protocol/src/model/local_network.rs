@@ -32,7 +32,8 @@ impl LocalNetwork {
     }
 }
 
-/// The private address at the other end of a link, with the network in which it lies.
+/// The private address at the other end of a link, or a public IPv4 one in our own subnet, with
+/// the network in which it lies.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LocalPlace {
     /// The multiaddr, with an IP address.
@@ -103,7 +104,7 @@ pub enum PrivateAddresses {
     Only {
         /// Those that are reached through this network.
         network: Option<LocalNetwork>,
-        /// This multiaddr, in whichever network we are.
+        /// This multiaddr, wherever no stranger's router would see it.
         address: Option<String>,
     },
 }

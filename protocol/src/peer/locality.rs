@@ -60,7 +60,7 @@ impl Relationship {
     }
 
     /// The private addresses that a dial of this peer may try. A revocation may try the last one
-    /// anywhere, since we may have failed to recognise its network.
+    /// in more networks, since we may have failed to recognise its own.
     pub(crate) fn private_addresses(&self, purpose: DialPurpose) -> PrivateAddresses {
         let network = match &self.locality {
             Locality::Unrestricted => return PrivateAddresses::Any,
