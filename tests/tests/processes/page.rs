@@ -106,13 +106,6 @@ pub fn token(page: &str) -> &str {
         .unwrap()
 }
 
-/// The HTML of a screen, as its owner gets it.
-pub fn screen(node: &Node, path: &str) -> String {
-    let door = Door::of(node);
-    let (cookie, _) = door.enter();
-    door.get(&door.host, path, &cookie)
-}
-
 /// Sends the form with this address that a screen offers.
 pub fn presses(node: &Node, screen: &str, action: &str) {
     let door = Door::of(node);

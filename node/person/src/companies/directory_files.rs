@@ -246,9 +246,7 @@ async fn download(api: &Api, url: &str, redirects: &[&str]) -> Reply<Vec<u8>> {
         .await;
     outcome.map_err(|error| match error {
         WebError::NotAllowed => invalid_detail("web"),
-        WebError::Unreachable if let Some(path) = FailedPath::to_site(url) => {
-            Failure::from(path).into()
-        }
+        WebError::Unreachable if let Some(path) = FailedPath::to_site(url) => Failure::from(path),
         _ => NodeRefusal::ListNotFetched {
             from: url.to_owned(),
             fault: error.as_str().to_owned(),
