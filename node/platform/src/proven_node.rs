@@ -43,7 +43,7 @@ impl ProvenNode {
 mod tests {
     use super::*;
     use crate::{
-        home::{Home, LOCK_FILE, create_directory},
+        home::{Home, create_directory},
         local_socket::Listener,
     };
 
@@ -76,7 +76,7 @@ mod tests {
         let _home = Home::open(&dir).unwrap();
         let _listener = Listener::bind(&dir.join(SOCKET)).unwrap();
 
-        std::fs::write(dir.join(LOCK_FILE), "1\nallod\n").unwrap();
+        std::fs::write(dir.join(crate::home::LOCK_FILE), "1\nallod\n").unwrap();
         assert_eq!(ProvenNode::find(&dir).await, None);
     }
 }
