@@ -62,6 +62,7 @@ delivery-login = { delivery-word-queued }. You reach { $peer } through { $relay 
 delivery-failing-relays = Allod can’t reach { $peer } through { $relay }.
 peer-state-paused = says it restored a backup
 peer-state-contested = stopped: two computers using one name
+event-restore-waits = there is news about a restore that concerns { $peer }; for details, see allod peer show NAME
 event-doubt = a second computer says it is { $peer }, or you; for details, see allod peer show NAME
 log-doubt-rival = heard from a second computer using the other side’s name
 log-doubt-contested = stopped sharing, because two computers used the other side’s name

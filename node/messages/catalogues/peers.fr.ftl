@@ -62,6 +62,7 @@ delivery-login = { delivery-word-queued }. Vous joignez { $peer } par { $relay }
 delivery-failing-relays = Allod ne peut pas joindre { $peer } par { $relay }.
 peer-state-paused = dit avoir restauré une sauvegarde
 peer-state-contested = arrêté : deux ordinateurs sous un même nom
+event-restore-waits = il y a du nouveau sur une restauration qui concerne { $peer } ; allod peer show NOM en dit plus
 event-doubt = un deuxième ordinateur dit être { $peer }, ou vous ; allod peer show NOM en dit plus
 log-doubt-rival = a rencontré un deuxième ordinateur qui utilisait le nom de l’autre partie
 log-doubt-contested = a cessé de partager, car deux ordinateurs se présentaient au nom de l’autre partie

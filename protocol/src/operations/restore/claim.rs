@@ -352,7 +352,7 @@ pub(crate) fn on_acknowledged(tx: &mut Tx<'_>, peer: &mut Relationship) -> Store
     let acknowledged = log::load_own(tx, peer)?.acknowledged;
     contest(tx, peer, SignOfLife::Acknowledged(acknowledged));
     if acknowledged > 0 && peer.doubts.objection.take().is_some() {
-        peer.save(tx);
+        save_changed_wait(tx, peer);
     }
     Ok(())
 }
@@ -368,7 +368,7 @@ pub(crate) fn begin_pauses(tx: &mut Tx<'_>, peer: &mut Relationship, through: u6
         }
     }
     if has_begun {
-        peer.save(tx);
+        save_changed_wait(tx, peer);
     }
 }
 
@@ -516,7 +516,7 @@ pub(crate) fn on_objection(
         && incarnation::open_offer(tx, relationship)?.is_some()
     {
         relationship.doubts.objection = Some(objection);
-        relationship.save(tx);
+        save_changed_wait(tx, relationship);
     }
     Ok(())
 }
@@ -534,6 +534,13 @@ pub(crate) fn send_doubt(
 /// Whether the relationship is confirmed, and neither frozen nor closed.
 pub(crate) fn is_active(relationship: &Relationship) -> bool {
     matches!(relationship.state, PeerState::Paired | PeerState::Restored)
+}
+
+/// Saves a change of what a restore waits for. An open screen is drawn again only after an event,
+/// and a session that ends in an objection causes no other.
+fn save_changed_wait(tx: &mut Tx<'_>, relationship: &Relationship) {
+    relationship.save(tx);
+    watch_event::emit_for_peer(tx, relationship, EventKind::RestoreWaits);
 }
 
 fn emit_doubt_event(tx: &mut Tx<'_>, relationship: &Relationship) {

@@ -88,6 +88,8 @@ pub enum EventKind {
     Resumed,
     /// A second node claims to be the peer, or to be this node. It has `peer`.
     Doubt,
+    /// What a restore waits for has changed, be it ours or the peer's. It has `peer`.
+    RestoreWaits,
     /// Two versions of a log exist, so nothing is shared with this peer any more. It has `peer`.
     Forked,
     /// A peer has named its website, which is yet to be checked. It has `peer`, the domain as `id`.

@@ -14,7 +14,7 @@ use allod_protocol::{
     operations::restore::early_resume::ResumeWhenHeard,
     peer::{log, relationship::Relationship},
     step::{
-        command::{self, ClaimMatch, GrantState, PeerState, PurgeState},
+        command::{self, ClaimMatch, EventKind, GrantState, PeerState, PurgeState},
         effect::Urgency,
         table::{Key, Table},
     },
@@ -714,4 +714,32 @@ fn a_replayed_hello_is_no_contest_and_former_keys_go_after_30_days() {
         ),
         (PeerState::Paired, 0)
     );
+}
+
+#[test]
+fn an_open_screen_hears_that_the_shop_doubts_her_restore() {
+    let (mut world, lost, shop, _) = phone_and_shop(9_810);
+    let saved = backup(&world, lost);
+    world.stop(lost);
+    world.stop(shop);
+    let new = claiming_phone(&mut world, "new phone", saved);
+    let changes_at = |world: &World, node: NodeId| {
+        let events = world.happened.iter();
+        events
+            .filter(|(at, event)| *at == node && event.event == EventKind::RestoreWaits)
+            .count()
+    };
+    assert_eq!(changes_at(&world, new), 0);
+
+    world.start(shop);
+    world.start(new);
+    world.run_for(A_WHILE);
+    assert_eq!(doubts(&mut world, new, shop).len(), 1);
+    let told = changes_at(&world, new);
+    assert!(told > 0);
+    assert_eq!(changes_at(&world, shop), 1, "the pause has begun");
+
+    // The same objection is no news.
+    world.run_for(A_WHILE);
+    assert_eq!(changes_at(&world, new), told);
 }

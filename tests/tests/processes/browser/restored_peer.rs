@@ -108,3 +108,22 @@ fn all_three_are_told_of_a_copy_whose_home_still_runs() {
     browser.audit_screen("claim-customer-sheet");
     shop.wait_for_value(CITY, "ana", "Arles");
 }
+
+#[test]
+fn an_open_today_shows_that_the_shop_has_answered_her_restore() {
+    let world = World::new(Engine::Sled);
+    let browser = Browser::start(world.directory(), BrowserSetup::from_bits(0));
+    let (mut ana, mut shop) = ana_and_shop(&world);
+    let file = world.directory().join("ana.backup");
+    ana.run(&format!("backup create {}", file.display()));
+    ana.stop();
+    shop.stop();
+    let back = start_copy(&world, &ana, &file, "back");
+
+    open(&browser, &back);
+    browser.go("/resume");
+    browser.follow("form[action^='/resume'] button:not(.second)");
+    browser.wait_for_text("main", "hasn’t been reached");
+    shop.start();
+    browser.wait_for_text("main", "Loans newer than your backup");
+}
