@@ -82,7 +82,8 @@ invite-here = This code only works on this computer.
 invite-reach-none = To invite someone in another home, you need a relay that’s online: allod relay add URL
 invite-reach-relay = Your code includes your relay, so it works from any network.
 invite-ways = Do you want to
-      1  let other computers reach this one from now on, and show them the code
+      1  let other computers reach this one from now on, and show the code
+         (public Wi-Fi could recognise it)
       2  enter the company’s code instead
 ask-way = 1 or 2?{" "}
 invite-picture = The QR code is in { $file }.

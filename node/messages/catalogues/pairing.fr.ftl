@@ -83,6 +83,7 @@ invite-reach-none = Pour quelqu’un dans un autre domicile, il faut un relais q
 invite-reach-relay = Votre code indique votre relais : il fonctionne donc depuis n’importe quel réseau.
 invite-ways = Voulez-vous
       1  laisser désormais les autres ordinateurs joindre celui-ci, et leur montrer le code
+         (un Wi-Fi public pourrait alors le reconnaître)
       2  taper plutôt le code de l’entreprise
 ask-way = 1 ou 2 ?{" "}
 invite-picture = Le code QR est dans { $file }.
