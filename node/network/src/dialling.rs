@@ -991,6 +991,7 @@ mod tests {
         };
         let only = |address: Option<&str>| PrivateAddresses::Only {
             network: Some(elsewhere.clone()),
+            allows_tunnels: false,
             address: address.map(str::to_owned),
         };
 

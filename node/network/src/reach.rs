@@ -174,6 +174,7 @@ pub(super) fn may_be_dialled(address: IpAddr, port: u16, allows_loopback: bool) 
 pub(super) fn is_permitted(address: &Multiaddr, private: &PrivateAddresses) -> bool {
     let PrivateAddresses::Only {
         network,
+        allows_tunnels,
         address: excepted,
     } = private
     else {
@@ -182,11 +183,16 @@ pub(super) fn is_permitted(address: &Multiaddr, private: &PrivateAddresses) -> b
     let Some(ip) = private_ip(address) else {
         return true;
     };
-
-    let Some((known, route)) = network.as_ref().zip(Route::towards(ip)) else {
+    let Some(route) = Route::towards(ip) else {
         return false;
     };
+    if *allows_tunnels && route.hop == Hop::Tunnel {
+        return true;
+    }
 
+    let Some(known) = network else {
+        return false;
+    };
     let is_for_revocation = *excepted == Some(address.to_string());
     known.is_same_as(&route.network) || (is_for_revocation && route.may_carry_revocation(known))
 }
@@ -254,19 +260,24 @@ impl Route {
         Some(Self { network, hop })
     }
 
-    /// Whether a revocation may go this way to the address at which a company has answered in the
-    /// `known` network. A stranger's router would see that address and its port, and recognise us
-    /// by them. So a router gets them only if it or its subnet is that of the known network.
+    /// Whether a revocation may go this way to the address at which a peer has answered in the
+    /// `known` network. A stranger's network would recognise us by that address and its port.
     fn may_carry_revocation(&self, known: &LocalNetwork) -> bool {
         let has_same_router = known.router.is_some() && known.router == self.network.router;
-        self.hop != Hop::Router || has_same_router || known.subnet == self.network.subnet
+        match self.hop {
+            Hop::Tunnel => true,
+            // A peer in our subnet announces itself, so no guess is needed.
+            Hop::Direct => has_same_router,
+            // No announcement passes a router, and the known one may have been replaced.
+            Hop::Router => has_same_router || known.subnet == self.network.subnet,
+        }
     }
 }
 
 /// Who gets a packet first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Hop {
-    /// Its destination, which is in our subnet. It is not sent unless a machine has that address.
+    /// Its destination, which is in our subnet. Anybody there can claim to have that address.
     Direct,
     /// The far end of a tunnel, so the local network does not see it.
     Tunnel,
@@ -462,7 +473,7 @@ mod tests {
     }
 
     #[test]
-    fn a_revocation_shows_a_private_address_to_no_strangers_router() {
+    fn a_revocation_shows_a_private_address_to_no_strangers_subnet_or_router() {
         let network = |subnet: u8, router: Option<u8>| LocalNetwork {
             own_address: [192, 168, subnet, 20].into(),
             subnet: [192, 168, subnet, 0].into(),
@@ -474,7 +485,9 @@ mod tests {
             ("an unknown router", Hop::Router, 60, None, [false, false]),
             ("a new router", Hop::Router, 50, Some(2), [true, true]),
             ("another subnet", Hop::Router, 51, Some(1), [true, false]),
-            ("the shop's subnet", Hop::Direct, 52, Some(2), [true, true]),
+            ("a café's subnet", Hop::Direct, 50, Some(2), [false, false]),
+            ("no known router", Hop::Direct, 50, None, [false, false]),
+            ("the shop's subnet", Hop::Direct, 52, Some(1), [true, false]),
             ("a VPN", Hop::Tunnel, 8, None, [true, true]),
         ];
 

@@ -31,7 +31,7 @@ const COUNTER_EVERY: usize = 32;
 /// The same while only the counter can lead to the company: both sides were restored, or our
 /// opening is unanswered.
 const COUNTER_EVERY_UNFINISHED: usize = 4;
-/// Once a stranger has answered, one turn in this many tries a private address that a company no
+/// Once a stranger has answered, one turn in this many tries a private address that a peer no
 /// longer names. The number is a prime above the three lists that take turns.
 const LAST_PLACE_EVERY: usize = 5;
 
@@ -223,7 +223,7 @@ impl EngineState {
 
 /// Chooses a peer's addresses for the dial with the number `turn`. Some turns may go to the other
 /// shards of a company. `met_stranger` says that another node may have answered at one of the
-/// peer's addresses. A revocation also goes where the company has last answered, whatever it has
+/// peer's addresses. A revocation also goes where the peer has last answered, whatever it has
 /// announced since.
 fn choose_addresses(
     tx: &Tx<'_>,

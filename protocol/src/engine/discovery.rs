@@ -174,7 +174,7 @@ mod tests {
         },
         model::{
             codec::Coded,
-            local_network::{LocalNetwork, LocalPlace, Locality},
+            local_network::{LocalNetwork, LocalPlace},
             relay::{Proxy, RelayUrl},
         },
         peer::{locality::DialPurpose, relationship::Side},
@@ -262,7 +262,7 @@ mod tests {
                 router: None,
             },
         };
-        for (locality, is_sought) in [(Locality::Local(place), true), (Locality::Remote, false)] {
+        for (place, is_sought) in [(Some(place), true), (None, false)] {
             let (mut ours, mut peer) = person_with(NodeKind::Company, OLD);
             // `sets` says whom a record is about, which only a company may.
             ours.starts_again_as(NodeKind::Company);
@@ -272,7 +272,7 @@ mod tests {
             lends(&mut ours, &peer, "contact/me/city");
             ours.begins_again_with(|tx| {
                 let mut company = Relationship::load(tx, peer.ours).unwrap();
-                company.locality = locality.clone();
+                company.set_first_place(place.as_ref());
                 company.save(tx);
             });
             choose_proxy(&mut ours);

@@ -699,7 +699,10 @@ fn a_companys_private_addresses_count_where_it_has_answered_and_a_revocation_tri
     lends(&mut ours, &peer, CITY);
     ours.begins_again_with(|tx| {
         let mut relationship = Relationship::load(tx, id).unwrap();
-        relationship.locality = Locality::Remote;
+        relationship.locality = Locality::Restricted {
+            place: None,
+            allows_tunnels: false,
+        };
         relationship.save(tx);
     });
     ours.starts_again_as(NodeKind::Person);
@@ -721,6 +724,7 @@ fn a_companys_private_addresses_count_where_it_has_answered_and_a_revocation_tri
     };
     let only = |network: Option<&LocalNetwork>, address: Option<&String>| PrivateAddresses::Only {
         network: network.cloned(),
+        allows_tunnels: false,
         address: address.cloned(),
     };
     assert_eq!(next_dial(&mut ours).1, only(None, None));
@@ -745,4 +749,25 @@ fn a_companys_private_addresses_count_where_it_has_answered_and_a_revocation_tri
     ours.starts_again_as(NodeKind::Person);
     let revoking = only(Some(&network), Some(&paired));
     assert_eq!(next_dial(&mut ours), (vec![named, paired], revoking));
+}
+
+#[test]
+fn only_a_peer_that_paired_as_a_person_is_dialled_through_any_tunnel() {
+    for (kind, allows_tunnels) in [(NodeKind::Person, true), (NodeKind::Company, false)] {
+        let (mut ours, peer) = with_one(Side::Scanner);
+        ours.begins_again_with(|tx| {
+            let mut relationship = Relationship::load(tx, peer.ours).unwrap();
+            relationship.their_profile.kind = kind;
+            relationship.set_first_place(None);
+            relationship.their_profile.kind = NodeKind::Person;
+
+            let only = PrivateAddresses::Only {
+                network: None,
+                allows_tunnels,
+                address: None,
+            };
+            let purpose = crate::peer::locality::DialPurpose::Routine;
+            assert_eq!(relationship.private_addresses(purpose), only);
+        });
+    }
 }

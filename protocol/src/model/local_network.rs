@@ -84,12 +84,16 @@ impl LocalListener {
 /// What limits the dialling of one peer's private addresses. It is part of the relationship's row.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Locality {
-    /// Nothing does, since this is not a person's relationship with a company.
+    /// Nothing does, since we are a company, whose identity is public.
     Unrestricted,
-    /// The company has answered at no private address, so none is dialled.
-    Remote,
-    /// The company has last answered here.
-    Local(LocalPlace),
+    /// We are a person.
+    Restricted {
+        /// Where the peer has last answered at a private address, if it ever has.
+        place: Option<LocalPlace>,
+        /// Whether the peer may name addresses behind our tunnels, as a company may not. This is
+        /// fixed at the pairing, since a later profile can claim another kind.
+        allows_tunnels: bool,
+    },
 }
 
 /// Which private addresses a dial may try, including those to which a host name resolves.
@@ -104,7 +108,9 @@ pub enum PrivateAddresses {
     Only {
         /// Those that are reached through this network.
         network: Option<LocalNetwork>,
-        /// This multiaddr, wherever no stranger's router would see it.
+        /// Whether those that are reached through a tunnel count too.
+        allows_tunnels: bool,
+        /// This multiaddr, in the further networks that §7.4 allows a revocation.
         address: Option<String>,
     },
 }

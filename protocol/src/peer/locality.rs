@@ -1,8 +1,9 @@
-//! Where a person dials the private addresses that a company names
+//! Where a person dials the private addresses that a peer names
 //! (`docs/protocol/connections.md` §7.4).
 //!
-//! A shop on its own Wi-Fi has only such addresses. In any other network they would let it probe
-//! her machines, so they count only where it has answered at one.
+//! A shop on its own Wi-Fi or a friend at home has only such addresses. In any other network they
+//! would let that network recognise her, and let the peer probe her machines. So they count only
+//! where the peer has answered at one.
 
 use crate::{
     model::{
@@ -10,32 +11,8 @@ use crate::{
         local_network::{LocalPlace, Locality, PrivateAddresses},
     },
     peer::relationship::{Relationship, Side},
-    step::tx::Tx,
+    step::{command::NodeKind, tx::Tx},
 };
-
-impl Locality {
-    /// That of a company that has just paired with a person, over a link that leads to `place`.
-    pub(crate) fn after_pairing(company: &Relationship, place: Option<&LocalPlace>) -> Self {
-        let Some(place) = place else {
-            return Self::Remote;
-        };
-        if company.side == Side::Scanner {
-            return Self::Local(place.clone());
-        }
-
-        // It has called us from a port at which it does not listen. A host that it does not name
-        // is probably our own router, which has forwarded a call from outside.
-        let host = |address: &str| parse_multiaddr(address).map(|address| address.host);
-        let mut named = company.their_profile.addresses.iter();
-        match named.find(|address| host(address) == host(&place.address)) {
-            Some(address) => Self::Local(LocalPlace {
-                address: address.clone(),
-                network: place.network.clone(),
-            }),
-            None => Self::Remote,
-        }
-    }
-}
 
 /// Whether a dial carries a revocation.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -45,40 +22,68 @@ pub(crate) enum DialPurpose {
 }
 
 impl Relationship {
-    /// Sets where a company that we have just connected with may be dialled. `place` is the private
-    /// address from which its card came.
+    /// Sets where a peer that a person has just connected with may be dialled. `place` is the
+    /// private address at the other end of the pairing's link, or that from which a card came.
     pub(crate) fn set_first_place(&mut self, place: Option<&LocalPlace>) {
-        self.locality = Locality::after_pairing(self, place);
+        self.locality = Locality::Restricted {
+            place: place.and_then(|place| self.listener_at(place)),
+            allows_tunnels: self.their_profile.kind != NodeKind::Company,
+        };
     }
 
-    /// The private address at which a company has last answered.
+    /// Where the peer listens, if a pairing's link to `place` shows that.
+    fn listener_at(&self, place: &LocalPlace) -> Option<LocalPlace> {
+        if self.side == Side::Scanner {
+            return Some(place.clone());
+        }
+
+        // It has called us from a port at which it does not listen. A host that it does not name
+        // is probably our own router, which has forwarded a call from outside.
+        let host = |address: &str| parse_multiaddr(address).map(|address| address.host);
+        let mut named = self.their_profile.addresses.iter();
+        let address = named.find(|address| host(address) == host(&place.address))?;
+        Some(LocalPlace {
+            address: address.clone(),
+            network: place.network.clone(),
+        })
+    }
+
+    /// The private address at which the peer has last answered.
     pub(crate) fn local_address(&self) -> Option<&String> {
         match &self.locality {
-            Locality::Local(place) => Some(&place.address),
-            Locality::Unrestricted | Locality::Remote => None,
+            Locality::Restricted { place, .. } => Some(&place.as_ref()?.address),
+            Locality::Unrestricted => None,
         }
     }
 
     /// The private addresses that a dial of this peer may try. A revocation may try the last one
-    /// in more networks, since we may have failed to recognise its own.
+    /// in more networks, since no announcement passes a router or a tunnel.
     pub(crate) fn private_addresses(&self, purpose: DialPurpose) -> PrivateAddresses {
-        let network = match &self.locality {
-            Locality::Unrestricted => return PrivateAddresses::Any,
-            Locality::Remote => None,
-            Locality::Local(place) => Some(place.network.clone()),
+        let Locality::Restricted {
+            place,
+            allows_tunnels,
+        } = &self.locality
+        else {
+            return PrivateAddresses::Any;
         };
-        let address = self
-            .local_address()
-            .filter(|_| purpose == DialPurpose::Revocation)
-            .cloned();
-        PrivateAddresses::Only { network, address }
+
+        let address = match purpose {
+            DialPurpose::Routine => None,
+            DialPurpose::Revocation => self.local_address().cloned(),
+        };
+        PrivateAddresses::Only {
+            network: place.as_ref().map(|place| place.network.clone()),
+            allows_tunnels: *allows_tunnels,
+            address,
+        }
     }
 
-    /// Stores that a company has answered at this place.
-    pub(crate) fn set_place(&mut self, tx: &mut Tx<'_>, place: &LocalPlace) {
-        let locality = Locality::Local(place.clone());
-        if self.locality != Locality::Unrestricted && self.locality != locality {
-            self.locality = locality;
+    /// Stores that the peer has answered at this place.
+    pub(crate) fn set_place(&mut self, tx: &mut Tx<'_>, new_place: &LocalPlace) {
+        if let Locality::Restricted { place, .. } = &mut self.locality
+            && place.as_ref() != Some(new_place)
+        {
+            *place = Some(new_place.clone());
             self.save(tx);
         }
     }

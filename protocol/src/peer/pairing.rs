@@ -220,7 +220,7 @@ fn create_relationship(
     relationship.set_mailboxes(tx, std::mem::take(&mut pairing.mailboxes));
     relationship.is_public_only = pairing.by_offer && pairing.role == Role::Scanner;
     relationship.set_their_profile(their_profile, extras, tx.wall());
-    if relationship.their_profile.kind == NodeKind::Company && !subject::is_company(tx)? {
+    if !subject::is_company(tx)? {
         relationship.set_first_place(place);
     }
     company_key::learn(tx, &relationship, extras)?;

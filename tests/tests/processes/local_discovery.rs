@@ -403,3 +403,103 @@ fn a_waiting_revocation_sends_nothing_through_a_cafes_router_but_passes_the_comp
     alice.start();
     shop.wait_for_refusal(CITY, &names.scanner, "revoked");
 }
+
+/// Puts a host behind the router with this number. All routers have the same subnet and address.
+fn join_router(network: &Network, host: usize, number: u8) {
+    let router = network.address(9);
+    let neighbour = format!("{router} lladdr 02:00:00:00:00:0{number} dev eth0");
+    let line = format!("ip neigh replace {neighbour}; ip route replace default via {router}");
+    network.run_on(host, &line);
+}
+
+/// Alice on host 0 lends to `peer` on host 1. Her revocation then waits in a café with the same
+/// subnet, and later arrives where the peer announces itself behind a new router.
+fn a_cafe_learns_no_address_of(network: &Network, world: &World, mut peer: Node) {
+    join_router(network, 0, 1);
+    let mut alice = person(world, network, 0).started();
+    peer.start();
+    let names = pair(&peer, &alice);
+    alice.run(&format!("set {CITY}=Paris"));
+    alice.run(&format!(
+        "grant {} {CITY} --purpose care --yes",
+        names.inviter
+    ));
+    peer.wait_for_value(CITY, &names.scanner, "Paris");
+    peer.stop();
+    alice.run(&format!("revoke {} --yes", names.inviter));
+    alice.stop();
+
+    join_router(network, 0, 2);
+    let counting = format!(
+        "add table ip seen
+         add chain ip seen out {{ type filter hook output priority 0; }}
+         add rule ip seen out ip daddr {} meta l4proto tcp counter
+         add rule ip seen out ip daddr {0} udp dport 4001 counter\n",
+        network.address(1)
+    );
+    network.firewall(0, &counting);
+    alice.start();
+    until("her dial has ended", 60, || {
+        alice.run(&format!("peer show {}", names.inviter))["last_problem"].is_object()
+    });
+    let unused_counters = "nft list table ip seen | grep -c 'packets 0 '";
+    network.run_on(0, &format!("test $({unused_counters}) = 2"));
+
+    alice.stop();
+    join_router(network, 0, 3);
+    peer.start();
+    alice.start();
+    peer.wait_for_refusal(CITY, &names.scanner, "revoked");
+}
+
+#[test]
+fn a_cafe_with_the_same_subnet_learns_no_address_of_her_shop() {
+    let network = Network::new(2);
+    let world = World::new(Engine::Sled);
+    a_cafe_learns_no_address_of(&network, &world, company(&world, &network, 1));
+}
+
+fn friend(world: &World, network: &Network, host: usize) -> Node {
+    let mut bob = world.home("bob", "person");
+    bob.listen = both("/ip4/0.0.0.0", 4001);
+    bob.inside = network.command_prefix(host);
+    bob
+}
+
+#[test]
+fn a_cafe_with_the_same_subnet_learns_no_address_of_her_friend() {
+    let network = Network::new(2);
+    let world = World::new(Engine::Sled);
+    a_cafe_learns_no_address_of(&network, &world, friend(&world, &network, 1));
+}
+
+#[test]
+fn a_friend_whom_she_met_at_home_is_reached_through_their_vpn() {
+    let network = Network::new(2);
+    let join_vpn = |host: usize, other: usize| {
+        let line = format!(
+            "ip addr add 100.64.0.1{host}/32 dev eth0
+             ip route add 100.64.0.1{other} dev eth0 src 100.64.0.1{host}"
+        );
+        network.run_on(host, &line);
+    };
+    network.drop_mdns_of(1);
+    join_vpn(1, 0);
+    let world = World::new(Engine::Sled);
+    let mut alice = person(&world, &network, 0).started();
+    let bob = friend(&world, &network, 1).started();
+    let names = pair(&bob, &alice);
+    let show = format!("peer show {}", names.inviter);
+    until("she knows his address in the VPN", 60, || {
+        let addresses = alice.run(&show)["addresses"].to_string();
+        addresses.contains("100.64.0.11")
+    });
+
+    alice.stop();
+    renumber(&network, 0);
+    join_vpn(0, 1);
+    alice.start();
+    until("she has reached him", 60, || {
+        alice.run(&show)["online"] == true
+    });
+}
