@@ -1,6 +1,7 @@
 //! Bills and other documents, and what the person says about them.
 
 mod paper_bill;
+mod transfer;
 
 use std::collections::BTreeMap;
 
@@ -9,7 +10,7 @@ use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
 
-pub use self::paper_bill::*;
+pub use self::{paper_bill::*, transfer::*};
 use crate::{Items, Standing};
 
 /// The kind of the records of bills and other documents.
@@ -38,7 +39,7 @@ pub const DOCUMENT_FIELDS: [(&str, Type); 11] = [
 /// What a document can be: a bill, a credit note, or something else, in this order.
 pub const DOCUMENT_CATEGORIES: [&str; 3] = ["bill", "credit_note", "other"];
 /// What stands between two accounts of one document.
-pub const ACCOUNT_SEPARATOR: &str = ", ";
+pub const ACCOUNT_SEPARATOR: &str = allod_text::account::SEPARATOR;
 /// A document is new for this many days after it came.
 pub const DOCUMENT_NEW_DAYS: i64 = 7;
 
@@ -168,6 +169,8 @@ json_structs! {
         standing: Standing,
         /// The id of its sender under `/v1/bill-senders`. What the person typed has none.
         sender_id?: Option<String>,
+        /// The person's payments fit its sender's bills, in a way that a stranger can't arrange.
+        sender_fits_payments?: bool,
         /// The known company whose name it uses, while its sender is not confirmed.
         claims?: Option<String>,
         /// Where that company writes from, if this is an imitation.
@@ -208,8 +211,12 @@ json_structs! {
         /// Show these wherever the amount is shown.
         warnings: Vec<BillWarning>,
         reference?: Option<String>,
-        /// The account to pay.
+        /// The accounts that it names, with `, ` between them. Each is an IBAN or in its country's
+        /// form, such as `Sort code 20-45-77 / 41928365`.
         iban?: Option<String>,
+        /// How to pay what is left. A bill has none while anything about it is in doubt, or if its
+        /// company collects the money.
+        transfer?: Option<TransferJson>,
         /// Those of its accounts that cause the warning `account_changed`.
         changed_accounts?: Vec<String>,
         /// The seller says that it collects the money itself.
@@ -270,15 +277,10 @@ impl DocumentJson {
             .unwrap_or(&self.title)
     }
 
-    /// Whether it is a scam, imitates a company, or names a changed bank account.
+    /// Whether it is a scam, imitates a company, names a changed bank account, or suddenly
+    /// demands a transfer.
     pub fn is_suspect(&self) -> bool {
-        let is_grave = |warning: &BillWarning| {
-            matches!(
-                warning,
-                BillWarning::Imitation | BillWarning::AccountChanged
-            )
-        };
-        self.standing == Standing::Scam || self.warnings.iter().any(is_grave)
+        self.standing == Standing::Scam || self.warnings.iter().any(BillWarning::is_grave)
     }
 
     /// Whether it is from a confirmed sender, and not suspect. Only then does it count.
@@ -471,11 +473,24 @@ json_enums! {
         Imitation,
         /// A bank account differs from those that its sender or its company had.
         AccountChanged,
+        /// It asks for a transfer, in the name of a company that the person pays by direct debit.
+        TransferDemand,
         /// Its sender gave a bank account before, and none can be read on this bill.
         AccountMissing,
         /// It asks for money to an account that the person never paid or confirmed. No sender
         /// vouches for an account, since many relay what their users write.
         UnknownAccount,
+    }
+}
+
+impl BillWarning {
+    /// Whether it marks a possible scam.
+    #[must_use]
+    pub const fn is_grave(&self) -> bool {
+        matches!(
+            self,
+            Self::Imitation | Self::AccountChanged | Self::TransferDemand
+        )
     }
 }
 

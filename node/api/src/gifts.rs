@@ -79,6 +79,10 @@ json_structs! {
         left?: Option<String>,
         currency: String,
         iban?: String,
+        /// How to pay it, if it is due, its sender is accepted, and its account has not changed.
+        transfer?: Option<crate::TransferJson>,
+        /// It names another account than its sender's first invoice, and than any that was paid.
+        account_changed?: bool,
         /// The number of the invoice that it replaces or credits.
         refers_to?: String,
         /// Whether `/v1/files/{invoice}` has its original, and then its name.

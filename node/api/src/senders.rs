@@ -32,6 +32,13 @@ operations! {
         version: Option<String>,
     } -> SenderJson;
 
+    /// Says yes to several senders that are `harmless`. It answers with those that it confirmed,
+    /// and leaves out any that is not harmless or whose question has changed.
+    POST "/v1/harmless-senders/confirm" ConfirmHarmlessSenders(
+        /// The `version` of each sender that the person saw.
+        versions: Vec<String>,
+    ) -> Items<SenderJson>;
+
     /// Takes back all that the person said about a sender and its accounts. It answers with the
     /// sender as it was until then.
     POST "/v1/bill-senders/{id}/undo" UndoSenderAnswer[id] -> SenderJson;
@@ -76,13 +83,14 @@ impl SenderKind {
 }
 
 json_structs! {
-    /// A bill that names another bank account than its sender's first bill.
+    /// A bill that asks to be paid in another way than its sender's first bill.
     #[derive(Default)]
     pub struct OddBillJson {
         id: String,
         reference?: Option<String>,
         amount?: Option<String>,
         currency?: Option<String>,
+        /// Empty if it demands a transfer and names no account.
         iban: String,
     }
 
@@ -113,11 +121,17 @@ json_structs! {
         direct_debit: bool,
         /// They differ from those that the company had.
         account_changed: bool,
+        /// All its unpaid bills demand a transfer, although the company collects its money.
+        demands_transfer: bool,
         /// Where the company whose name it uses writes from, if this sender imitates it.
         usual_sender?: Option<String>,
         /// One of its unpaid documents is a possible scam.
         suspect: bool,
-        /// Its unpaid bills that name other accounts than `iban`. At most five are listed.
+        /// It is unanswered, nobody else can write as it, the person's payments bear its bills out,
+        /// and nothing speaks against it. A yes to it confirms none of its `odd_bills`.
+        harmless: bool,
+        /// Its unpaid bills that name other accounts than `iban`, or suddenly demand a transfer. At
+        /// most five are listed.
         odd_bills: Vec<OddBillJson>,
         /// How many bills and other documents it sent.
         documents: u64,
@@ -135,6 +149,7 @@ impl SenderJson {
     pub const fn is_suspect_itself(&self) -> bool {
         self.usual_sender.is_some()
             || self.account_changed
+            || self.demands_transfer
             || self.suspect && self.odd_bills.is_empty()
     }
 }

@@ -3,6 +3,7 @@
 mod owed;
 mod paper_bill;
 mod senders;
+mod transfer;
 
 use std::path::{Path, PathBuf};
 
@@ -60,6 +61,7 @@ pub enum Action {
         #[arg(long, value_name = "FILE")]
         to: PathBuf,
     },
+    Transfer(transfer::TransferArgs),
     Correct {
         document: String,
         #[command(flatten)]
@@ -139,6 +141,7 @@ pub async fn documents(session: &Session, action: Action) -> CliResult {
         Action::Add(args) => paper_bill::add(session, args).await,
         Action::Show { document } => show(session, &document).await,
         Action::Save { document, to } => save(session, &document, &to).await,
+        Action::Transfer(args) => transfer::show(session, &args).await,
         Action::Correct { document, values } => correct(session, &document, *values).await,
         Action::Paid { document, by, undo } => {
             let request = PayDocument::new(id_of(&document)).payment(by).undo(undo);
@@ -279,6 +282,7 @@ fn print_warnings(bill: &DocumentJson) -> CliResult {
     let notes = [
         ("documents-warning-advice", bill.is_alarming()),
         ("documents-confirm-next", bill.is_alarming()),
+        ("documents-transfer-next", bill.transfer.is_some()),
         ("documents-join-next", duplicate_id.is_some()),
     ];
     let other = short_id(duplicate_id.map_or("", String::as_str));

@@ -180,6 +180,7 @@ commands! {
                 .with_option::<OwedJson>("owed, earlier, statement")
                 .with_option::<AcceptedDocumentsJson>("accept")
                 .with_option::<SenderJson>("sender")
+                .with_option::<allod_api::TransferJson>("transfer")
                 .example("allod bill list --due");
         #[command(subcommand)]
         Contract(insights::contract::Action) => insights::contract::contract,

@@ -2,6 +2,7 @@
 
 help-bill-questions = List the senders of bills that Allod asks you about
 help-bill-questions-all = Also list those that are confirmed or marked as a scam
+help-bill-questions-confirm-harmless = Say yes to all senders whose bills match your payments and raise no doubt
 help-bill-sender = Show what is known about a sender, or say who it is
 help-bill-sender-sender = Its id, or its domain or address
 help-bill-sender-confirm = Yes, it is the suggested company
@@ -75,11 +76,11 @@ senders-ask-through = { $count ->
     }
 senders-is-through = { $name }, through { $service }
 senders-odd-count = { $count ->
-        [one] One bill names another bank account
-       *[other] Several bills name another bank account
+        [one] One bill asks to be paid differently
+       *[other] Several bills ask to be paid differently
     }
 senders-odd-account = Names another bank account: { $accounts }
-senders-odd-stays = Saying yes doesn’t confirm the other bank account.
+senders-odd-stays = Saying yes doesn’t confirm a bill that asks to be paid differently.
 senders-odd-scam = This bill is a scam
 senders-all-scam = Everything from this sender is a scam
 senders-all-scam-why = All its bills then leave your totals, even those with its usual bank account.
@@ -88,3 +89,20 @@ senders-and-more = and { $count } more
 senders-account-debited = Account named (may be yours)
 senders-yes-why = Its bills will count as bills from { $name }, and Allod may suggest its address for your letters.
 senders-usual-account = Its first bill named another one: { $accounts }
+senders-odd-demand = Asks for a transfer instead of the direct debit
+senders-harmless = { $count ->
+        [one] 1 sender matches your payments
+       *[other] { $count } senders match your payments
+    }
+senders-harmless-which = Untick any that you’re not sure about
+senders-harmless-undo = You can undo each answer under All senders.
+senders-harmless-later = Not now
+senders-harmless-yes = Yes to all ticked
+senders-harmless-ask = Are they all these companies?
+senders-harmless-next = Say yes to all that match your payments: allod bill questions --confirm-harmless
+senders-harmless-done = { $count ->
+        [0] No sender was confirmed.
+        [one] You confirmed one sender.
+       *[other] You confirmed { $count } senders.
+    }
+senders-harmless-changed = Allod left out those that have changed since you saw the list.

@@ -2,6 +2,7 @@
 
 help-bill-questions = Lister les expéditeurs de factures sur lesquels Allod vous interroge
 help-bill-questions-all = Lister aussi ceux qui sont confirmés ou signalés comme arnaque
+help-bill-questions-confirm-harmless = Répondre oui pour tous les expéditeurs dont les factures correspondent à vos paiements et ne laissent aucun doute
 help-bill-sender = Afficher ce qu’Allod sait d’un expéditeur, ou indiquer de qui il s’agit
 help-bill-sender-sender = Son identifiant, son domaine ou son adresse
 help-bill-sender-confirm = Oui, c’est l’entreprise proposée
@@ -75,11 +76,11 @@ senders-ask-through = { $count ->
     }
 senders-is-through = { $name }, par { $service }
 senders-odd-count = { $count ->
-        [one] Une facture indique un autre compte bancaire
-       *[other] Plusieurs factures indiquent un autre compte bancaire
+        [one] Une facture demande à être réglée autrement
+       *[other] Plusieurs factures demandent à être réglées autrement
     }
 senders-odd-account = Indique un autre compte bancaire : { $accounts }
-senders-odd-stays = Répondre oui ne confirme pas l’autre compte bancaire.
+senders-odd-stays = Répondre oui ne confirme pas une facture qui demande à être réglée autrement.
 senders-odd-scam = Cette facture est une arnaque
 senders-all-scam = Tout ce qu’il envoie est une arnaque
 senders-all-scam-why = Toutes ses factures sortiront de vos totaux, même celles qui indiquent son compte habituel.
@@ -91,3 +92,20 @@ senders-and-more = { $count ->
 senders-account-debited = Compte cité (peut-être le vôtre)
 senders-yes-why = Ses factures compteront comme celles de l’entreprise { $name }, et Allod pourra proposer son adresse pour vos lettres.
 senders-usual-account = Sa première facture en indiquait un autre : { $accounts }
+senders-odd-demand = Demande un virement au lieu du prélèvement
+senders-harmless = { $count ->
+        [one] 1 expéditeur correspond à vos paiements
+       *[other] { $count } expéditeurs correspondent à vos paiements
+    }
+senders-harmless-which = Décochez ceux dont vous doutez
+senders-harmless-undo = Vous pourrez annuler chaque réponse sous Tous les expéditeurs.
+senders-harmless-later = Plus tard
+senders-harmless-yes = Oui pour ceux cochés
+senders-harmless-ask = S’agit-il bien de ces entreprises ?
+senders-harmless-next = Pour confirmer tous ceux qui correspondent à vos paiements : allod bill questions --confirm-harmless
+senders-harmless-done = { $count ->
+        [0] Aucun expéditeur n’a été confirmé.
+        [one] Vous avez confirmé un expéditeur.
+       *[other] Vous avez confirmé { $count } expéditeurs.
+    }
+senders-harmless-changed = Allod a laissé de côté ceux qui ont changé depuis l’affichage de la liste.

@@ -42,10 +42,10 @@ topic-phone-text =
 topic-bills = How bills are read
 topic-bills-text =
     Allod reads bills from your email account and your files. It never pays one.
-    “Unchecked” means that the details were read from plain text, and may be wrong.
+    “Unchecked” means that Allod guessed how a reminder or a credit note changes a bill.
     A bill is paid once a payment in your statements fits it, or you mark it. So an overdue bill may only need a newer statement. Bills from before your statements wait under “Older” for one answer.
     Anyone can send a bill. One from a new sender, or with a new bank account, is in no total until you confirm it.
-    “Possible scam” means a known name from another address, or a changed bank account. Allod doesn’t catch every scam.
+    “Possible scam” means a known name from another address, a changed bank account, or a sudden demand for a transfer. Allod doesn’t catch every scam.
     While you lend all your documents, new emailed ones wait until you add them.
 
 topic-figures = Where figures come from

@@ -42,10 +42,10 @@ topic-phone-text =
 topic-bills = La lecture des factures
 topic-bills-text =
     Allod lit les factures de votre boîte mail et de vos fichiers. Il n’en paie jamais.
-    « À vérifier » signale des détails lus dans un simple texte, qui peuvent être faux.
+    « À vérifier » signale qu’Allod a deviné ce qu’une relance ou un avoir change à une facture.
     Une facture est payée dès qu’un paiement de vos relevés lui correspond, ou que vous l’indiquez. Un retard peut donc venir d’un relevé manquant. « Anciennes » réunit les factures antérieures à vos relevés, jusqu’à votre réponse.
     N’importe qui peut envoyer une facture. Avec un nouvel expéditeur ou un nouveau compte bancaire, elle reste hors total avant votre confirmation.
-    « Arnaque possible » signale un nom connu venu d’une autre adresse, ou un compte bancaire modifié. Allod ne repère pas toutes les arnaques.
+    « Arnaque possible » signale un nom connu venu d’une autre adresse, un compte modifié ou une demande de virement inhabituelle. Allod ne repère pas toutes les arnaques.
     Tant que vous prêtez tous vos documents, ceux qui arrivent par e-mail attendent que vous les ajoutiez.
 
 topic-figures = D’où viennent les chiffres

@@ -5,11 +5,14 @@ use std::ops::Deref;
 use allod_api::{
     ACCOUNT_SEPARATOR, BillChangeJson, BillState, BillWarning, DOCUMENT_CATEGORIES,
     DOCUMENT_FIELDS, DocumentCategory, DocumentJson, DocumentSummaryJson, SettlingPaymentJson,
-    Standing, Subtype, Url,
+    Standing, Subtype, TransferJson, Url,
 };
 use allod_finance::days_between;
 use allod_protocol::model::value::Type;
-use allod_text::sender_names::{name_key, short_name_key};
+use allod_text::{
+    account::{self, Account},
+    sender_names::{name_key, short_name_key},
+};
 use itertools::{Itertools, chain};
 use jiff::civil::Date;
 use maud::Markup;
@@ -100,10 +103,7 @@ impl<'w> Worded<'w> {
                 self.money(value, self.currency.as_deref())
             }
             "date" | "due" => self.locale.date_text(value.parse().ok()?),
-            "iban" => value
-                .split(ACCOUNT_SEPARATOR)
-                .map(group_iban)
-                .join(ACCOUNT_SEPARATOR),
+            "iban" => print_accounts(value),
             "category" if DOCUMENT_CATEGORIES.contains(&value) => self.sort(value, self.subtype),
             _ => value.to_owned(),
         };
@@ -293,6 +293,7 @@ impl<'w> Worded<'w> {
             ),
             BillWarning::Imitation => ("documents-short-imitation", "documents-warning-imitation"),
             BillWarning::AccountChanged => ("documents-short-account", "documents-warning-account"),
+            BillWarning::TransferDemand => ("documents-short-demand", "documents-warning-demand"),
             BillWarning::AccountMissing => {
                 ("documents-short-no-account", "documents-warning-no-account")
             }
@@ -337,6 +338,8 @@ impl<'w> Worded<'w> {
     pub fn suspicion(&self) -> Option<Message> {
         if self.warnings.contains(&BillWarning::Imitation) {
             Some(self.message("documents-imitates"))
+        } else if self.warnings.contains(&BillWarning::TransferDemand) {
+            Some(self.message("documents-demands-transfer"))
         } else if self.warnings.contains(&BillWarning::AccountChanged) {
             Some(self.message("documents-other-account"))
         } else {
@@ -470,11 +473,51 @@ pub(crate) const fn subtype_id(subtype: Subtype) -> &'static str {
     }
 }
 
-/// Writes a bank account in groups of four, as it is printed.
+/// Writes a list of bank accounts as a bill prints them.
 #[must_use]
-pub fn group_iban(iban: &str) -> String {
-    let groups = iban.as_bytes().chunks(4);
-    groups.map(String::from_utf8_lossy).join(" ")
+pub fn print_accounts(list: &str) -> String {
+    let accounts = account::split(list).map(|account| account.printed());
+    accounts.collect_vec().join(ACCOUNT_SEPARATOR)
+}
+
+/// A value that a bank's form for a transfer asks for.
+pub struct TransferField {
+    pub label: String,
+    pub printed: String,
+    /// As the form takes it.
+    pub value: String,
+}
+
+/// The bank's code, the account and the reference of a transfer, as far as it has them.
+#[must_use]
+pub fn transfer_fields(transfer: &TransferJson, locale: &Locale) -> Vec<TransferField> {
+    let field = |label: String, value: &str| TransferField {
+        label,
+        printed: value.to_owned(),
+        value: value.to_owned(),
+    };
+
+    let mut fields = Vec::new();
+    if let Some(account) = Account::parse_or_keep(&transfer.account) {
+        if let Some((name, code)) = account.bank_code() {
+            fields.push(field(name.to_owned(), code));
+        }
+        let label = match account.number_name() {
+            Some(name) => name.to_owned(),
+            None => locale.text("documents-transfer-account"),
+        };
+        fields.push(TransferField {
+            printed: account.printed_number(),
+            ..field(label, account.number())
+        });
+    }
+    if let Some(reference) = &transfer.reference {
+        fields.push(field(
+            locale.text("documents-transfer-reference"),
+            reference,
+        ));
+    }
+    fields
 }
 
 #[cfg(test)]

@@ -1,9 +1,8 @@
 //! Puts the question about a sender and its evidence into words, for the page and the command line.
 
-use allod_api::{ACCOUNT_SEPARATOR, OddBillJson, SenderJson, SenderKind, Standing};
-use itertools::Itertools;
+use allod_api::{OddBillJson, SenderJson, SenderKind, Standing};
 
-use crate::{Message, bills::group_iban};
+use crate::{Message, bills::print_accounts};
 
 /// Asks whether a sender is the suggested company, or states the answer.
 #[must_use]
@@ -53,6 +52,9 @@ pub fn warnings(sender: &SenderJson) -> Vec<Message> {
     if sender.account_changed {
         warnings.push(msg!("documents-warning-account", name));
     }
+    if sender.demands_transfer {
+        warnings.push(msg!("documents-warning-demand", name));
+    }
     warnings
 }
 
@@ -80,21 +82,19 @@ pub fn evidence(sender: &SenderJson) -> Vec<Message> {
     evidence
 }
 
-/// Says which other account a bill names.
+/// Says which other account a bill names, or else that it demands a transfer.
 #[must_use]
 pub fn odd_account(bill: &OddBillJson) -> Message {
-    msg!("senders-odd-account", accounts = group_accounts(&bill.iban))
+    if bill.iban.is_empty() {
+        return "senders-odd-demand".into();
+    }
+    msg!("senders-odd-account", accounts = print_accounts(&bill.iban))
 }
 
 /// The accounts on its first bill, as they are printed.
 #[must_use]
 pub fn accounts(sender: &SenderJson) -> Option<String> {
-    sender.iban.as_deref().map(group_accounts)
-}
-
-fn group_accounts(list: &str) -> String {
-    let accounts = list.split(ACCOUNT_SEPARATOR);
-    accounts.map(group_iban).join(ACCOUNT_SEPARATOR)
+    sender.iban.as_deref().map(print_accounts)
 }
 
 #[cfg(test)]

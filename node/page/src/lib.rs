@@ -46,6 +46,7 @@ mod screens;
 pub mod server;
 mod terms;
 mod threads;
+mod transfer;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use self::computer::Computer;

@@ -447,9 +447,13 @@ struct Codes(std::sync::Mutex<Vec<InvitedJson>>);
 
 /// Draws a text as a QR code.
 pub fn drawn(text: &str) -> Markup {
-    let code = allod_qr::Code::new(text)
-        .map(|code| code.to_svg())
-        .unwrap_or_default();
+    let code = allod_qr::Code::new(text);
+    code.as_ref().map(render_svg).unwrap_or_default()
+}
+
+/// Renders a QR code as a picture inside the page.
+pub fn render_svg(code: &allod_qr::Code) -> Markup {
+    let code = code.to_svg();
     // We drew this SVG ourselves, so it is not escaped. Its XML declaration does not belong in
     // HTML.
     PreEscaped(

@@ -21,7 +21,9 @@ mod payment_matching;
 mod quota;
 pub mod routes;
 pub mod senders;
+mod track_record;
 mod transaction;
+mod transfer;
 mod views;
 
 #[cfg(test)]

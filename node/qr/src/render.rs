@@ -72,6 +72,17 @@ impl Code {
         Ok(Self(stronger.unwrap_or(smallest)))
     }
 
+    /// Draws a text with the error correction level M, which the code of a SEPA transfer requires.
+    ///
+    /// # Errors
+    /// [`TooLong`] beyond 2,331 bytes.
+    pub fn with_medium_correction(text: &str) -> Result<Self, TooLong> {
+        let size_bytes = text.len();
+        QrCode::with_error_correction_level(text, EcLevel::M)
+            .map(Self)
+            .map_err(|_| TooLong { size_bytes })
+    }
+
     /// Whether a terminal of this size shows the whole code at once, with its quiet zone.
     pub fn fits(&self, margin: Margin, columns: usize, rows: usize) -> bool {
         let side = self.side_modules(margin);

@@ -10,21 +10,39 @@ const LENGTHS: RangeInclusive<usize> = 15..=34;
 const COUNTRIES: &str = "AD24 AL28 AT20 BE16 BG22 CH21 CY28 CZ24 DE22 DK18 EE20 ES24 FI18 FR27 \
     GB22 GI23 GR27 HR21 HU28 IE22 IS26 IT27 LI21 LT20 LU20 LV21 MC27 MD24 ME22 MK19 MT31 NL18 \
     NO15 PL28 PT25 RO24 RS22 SE24 SI19 SK24 SM27 VA22";
-/// The most accounts that are kept of one bill.
-const LISTED_MAX: usize = 16;
+/// The lengths of a creditor reference.
+const REFERENCE_LENGTHS: RangeInclusive<usize> = 5..=25;
 
 /// The IBAN in capitals and without blanks, if the text is one.
 #[must_use]
 pub fn parse(text: &str) -> Option<String> {
-    let iban = text
+    parse_with_check_digits(text)
+        .filter(|iban| LENGTHS.contains(&iban.len()) && !iban.starts_with("RF"))
+}
+
+/// The text in capitals and without blanks, if it is a creditor reference (ISO 11649), such as
+/// `RF18 5390 0754 7034`. It has the check digits of an IBAN.
+#[must_use]
+pub fn parse_creditor_reference(text: &str) -> Option<String> {
+    parse_with_check_digits(text)
+        .filter(|code| code.starts_with("RF") && REFERENCE_LENGTHS.contains(&code.len()))
+}
+
+/// Whether an IBAN is of a country of SEPA.
+pub(crate) fn is_in_sepa(iban: &str) -> bool {
+    iban.get(..2).and_then(length_for_country) == Some(iban.len())
+}
+
+fn parse_with_check_digits(text: &str) -> Option<String> {
+    let code = text
         .split_whitespace()
         .collect::<String>()
         .to_ascii_uppercase();
-    let [b'A'..=b'Z', b'A'..=b'Z', b'0'..=b'9', b'0'..=b'9', ..] = iban.as_bytes() else {
+    let [b'A'..=b'Z', b'A'..=b'Z', b'0'..=b'9', b'0'..=b'9', ..] = code.as_bytes() else {
         return None;
     };
-    let rest = modulo_97(iban[4..].chars().chain(iban[..4].chars()));
-    (rest == Some(1) && LENGTHS.contains(&iban.len())).then_some(iban)
+    let rest = modulo_97(code[4..].chars().chain(code[..4].chars()));
+    (rest == Some(1)).then_some(code)
 }
 
 /// The remainder of a number in which each letter stands for two digits, from 10 for A.
@@ -33,16 +51,6 @@ fn modulo_97(mut letters: impl Iterator<Item = char>) -> Option<u32> {
         let value = letter.to_digit(36)?;
         Some((rest * if value < 10 { 10 } else { 100 } + value) % 97)
     })
-}
-
-/// Joins the texts that are valid IBANs with commas, without duplicates. Returns `None` if there is
-/// none. More than the first is kept, since a fraudster may print an account after the real one.
-pub fn join_valid(texts: impl Iterator<Item = impl AsRef<str>>) -> Option<String> {
-    let mut seen = HashSet::new();
-    let ibans = texts
-        .filter_map(|text| parse(text.as_ref()))
-        .filter(|iban| seen.insert(iban.clone()));
-    Some(ibans.take(LISTED_MAX).collect::<Vec<_>>().join(", ")).filter(|list| !list.is_empty())
 }
 
 /// The accounts in a text whose writer may want to hide one, each once and as an IBAN.

@@ -123,6 +123,7 @@ pub fn document(bytes: &[u8]) {
     // The node itself runs these on a stored text and on a subject.
     let text = String::from_utf8_lossy(bytes);
     let details = import::document::Details::guess(&text, text.split_whitespace().next());
+    import::document::guess("Invoice\nTotal 1.00").add_covering_letter(&text);
     assert!(details.author_email.is_none_or(|email| email.contains('@')));
     assert!(
         !import::document::looks_like_bill(&text, false)

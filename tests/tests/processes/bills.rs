@@ -2,6 +2,7 @@
 //! Today says of them.
 
 mod debts;
+mod forgeries;
 mod owed;
 mod paper_bill;
 mod senders;
@@ -479,7 +480,8 @@ fn a_direct_debit_that_is_only_guessed_keeps_its_reminder_and_can_be_corrected()
     ana.run(&format!("bill confirm {id} --yes"));
     let news = today(&ana).concat();
     assert!(
-        news.starts_with("Belvoir Ltd €64.20, probably by direct debit · unchecked"),
+        news.starts_with("Belvoir Ltd €64.20, probably by direct debit")
+            && !news.contains("unchecked"),
         "{news}"
     );
 

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use allod_api::{
     INVOICE_KIND, InvoiceJson, InvoiceState, Items, ListInvoices, OwedAmountJson, OwedSumJson,
-    SumInvoices, invoice::format_with_cents,
+    SumInvoices, TransferJson, invoice::format_with_cents,
 };
 use allod_finance::days_between;
 use allod_messages::{fields::split_path, plain, record_text::text_in};
@@ -15,6 +15,7 @@ use allod_protocol::{
     model::{time::Timestamp, value::Date},
     sharing::gift::acceptance::{Decision, ListDecisions},
 };
+use allod_text::account::{self, Account};
 use rust_decimal::Decimal;
 use serde_json::Value as Json;
 
@@ -249,7 +250,42 @@ fn describe_all(mut documents: Vec<Document>) -> Vec<InvoiceJson> {
             documents[index].left = Some(credit + used);
         }
     }
-    documents.into_iter().map(Document::into_json).collect()
+
+    let known = known_accounts(&documents);
+    let invoices = documents.into_iter().map(Document::into_json);
+    invoices.map(|json| with_transfer(json, &known)).collect()
+}
+
+/// The accounts on a sender's first invoice, and on those that the person has paid.
+fn known_accounts(documents: &[Document]) -> Vec<Account> {
+    let first = documents
+        .iter()
+        .filter(|document| !document.is_credit)
+        .min_by_key(|document| document.arrived);
+    let paid = documents.iter().filter(|document| document.is_marked_paid);
+    paid.chain(first)
+        .flat_map(|document| account::split(&document.json.iban))
+        .collect()
+}
+
+/// Adds how to pay an invoice, unless anything about it is in doubt.
+fn with_transfer(mut invoice: InvoiceJson, known: &[Account]) -> InvoiceJson {
+    if invoice.state != InvoiceState::Due {
+        return invoice;
+    }
+
+    invoice.account_changed = account::split(&invoice.iban).any(|it| !known.contains(&it));
+    let is_in_doubt = invoice.account_changed || !invoice.added_later.is_empty();
+    if invoice.accepted
+        && !is_in_doubt
+        && let Some(account) = Account::parse(&invoice.iban)
+        && let Some(left) = &invoice.left
+    {
+        let currency = &invoice.currency;
+        invoice.transfer =
+            TransferJson::new(&invoice.peer, &account, &invoice.number, left, currency);
+    }
+    invoice
 }
 
 /// The index of the invoice that the one at `index` replaces or credits.
@@ -350,6 +386,26 @@ mod tests {
 
         let after_paying = [["1", "80", "", ""], ["1", "500", "", "me"]];
         assert_eq!(standing(&after_paying), ["Repeated 80.00", "Paid 500.00"]);
+    }
+
+    #[test]
+    fn only_an_accepted_invoice_with_the_usual_account_offers_a_transfer() {
+        let usual = Account::parse("DE89370400440532013000").unwrap();
+        let offer = |accepted, iban: &str| {
+            let invoice = InvoiceJson {
+                accepted,
+                state: InvoiceState::Due,
+                left: Some("20.00".to_owned()),
+                iban: iban.to_owned(),
+                ..InvoiceJson::default()
+            };
+            let invoice = with_transfer(invoice, std::slice::from_ref(&usual));
+            (invoice.transfer.is_some(), invoice.account_changed)
+        };
+
+        assert_eq!(offer(true, "DE89370400440532013000"), (true, false));
+        assert_eq!(offer(false, "DE89370400440532013000"), (false, false));
+        assert_eq!(offer(true, "DE02120300000000202051"), (false, true));
     }
 
     #[test]

@@ -1,6 +1,9 @@
 //! The commands that list the senders of bills, and answer the question about one.
 
-use allod_api::{AnswerSender, ListSenders, SenderJson, ShowSender, Standing, UndoSenderAnswer};
+use allod_api::{
+    AnswerSender, ConfirmHarmlessSenders, ListSenders, SenderJson, ShowSender, Standing,
+    UndoSenderAnswer,
+};
 use allod_messages::senders::{accounts, evidence, odd_account, question, warnings};
 use clap::Args;
 use itertools::Itertools;
@@ -9,10 +12,10 @@ use super::short_id;
 use crate::terminal::{
     CliResult, Consent, PagingArgs, Row, Session,
     formatting::format_money,
-    row::print_table,
+    row::{print_table, tabulate},
     screen::{
         eprint_line, locale, print, print_message, print_next_page_hint, print_notes,
-        print_properties, translate,
+        print_properties, render_table, translate,
     },
 };
 
@@ -20,6 +23,10 @@ use crate::terminal::{
 pub struct SendersArgs {
     #[arg(long)]
     all: bool,
+    #[arg(long, conflicts_with = "all")]
+    confirm_harmless: bool,
+    #[command(flatten)]
+    consent: Consent,
     #[command(flatten)]
     page: PagingArgs,
 }
@@ -40,6 +47,10 @@ pub struct SenderArgs {
 }
 
 pub async fn list(session: &Session, args: &SendersArgs) -> CliResult {
+    if args.confirm_harmless {
+        return confirm_harmless(session, args.consent).await;
+    }
+
     let empty_id = if args.all {
         "senders-none"
     } else {
@@ -54,7 +65,33 @@ pub async fn list(session: &Session, args: &SendersArgs) -> CliResult {
         .iter()
         .find(|sender| sender.standing == Standing::Unanswered);
     let id = asked.map_or("", |sender| short_id(&sender.id));
-    print_notes(&[("senders-next", asked.is_some())], &facts!(id))
+    let has_harmless = senders.iter().any(|sender| sender.harmless);
+    let notes = [
+        ("senders-next", asked.is_some()),
+        ("senders-harmless-next", has_harmless),
+    ];
+    print_notes(&notes, &facts!(id))
+}
+
+/// Shows the senders whose bills fit the person's payments, asks, and confirms exactly those.
+async fn confirm_harmless(session: &Session, consent: Consent) -> CliResult {
+    let mut senders = session.call(ListSenders::new()).await?.items;
+    senders.retain(|sender| sender.harmless);
+    if !senders.is_empty() {
+        if consent.will_prompt() {
+            eprint_line(&render_table(tabulate(&senders, summary_row)));
+        }
+        consent.confirm("senders-harmless-ask").await?;
+    }
+
+    let versions = senders.iter().map(|sender| &sender.version).collect_vec();
+    let request = ConfirmHarmlessSenders::new(versions);
+    let count = session.call_or_print_json(request).await?.items.len();
+    print_message(msg!("senders-harmless-done", count))?;
+    if count < senders.len() {
+        print_message("senders-harmless-changed")?;
+    }
+    Ok(())
 }
 
 /// Shows a sender with the evidence on it, or gives or undoes the answer about it.

@@ -1,4 +1,4 @@
-//! Shows an invitation or a counter code as a QR code, in the terminal or in a file.
+//! Shows an invitation, a counter code or a transfer as a QR code, in the terminal or in a file.
 
 use std::{
     io::{self, Write},
@@ -7,7 +7,7 @@ use std::{
 
 use allod_platform::{file, terminal::shows_utf8};
 use allod_protocol::model::refusal::Code;
-use allod_qr::{Margin, Paint};
+use allod_qr::{Margin, Paint, TooLong};
 use unicode_width::UnicodeWidthStr;
 
 use crate::terminal::{
@@ -27,8 +27,20 @@ pub struct QrOutput<'a> {
 impl<'a> QrOutput<'a> {
     /// Draws the QR code of a text, and writes it to the files that are named.
     pub fn create(text: &str, png: Option<&'a Path>, svg: Option<&'a Path>) -> CliResult<Self> {
-        let code = allod_qr::Code::new(text)
-            .map_err(|_| CliError::failed(Code::Failed, "cli-code-too-long"))?;
+        Self::write(allod_qr::Code::new(text), png, svg)
+    }
+
+    /// Works like [`Self::create`] for the code of a SEPA transfer.
+    pub fn for_transfer(text: &str, png: Option<&'a Path>) -> CliResult<Self> {
+        Self::write(allod_qr::Code::with_medium_correction(text), png, None)
+    }
+
+    fn write(
+        code: Result<allod_qr::Code, TooLong>,
+        png: Option<&'a Path>,
+        svg: Option<&'a Path>,
+    ) -> CliResult<Self> {
+        let code = code.map_err(|_| CliError::failed(Code::Failed, "cli-code-too-long"))?;
         if let Some(file) = png {
             write_picture(file, &code.to_png())?;
         }

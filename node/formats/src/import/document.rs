@@ -25,7 +25,7 @@ use allod_protocol::model::{
     value::{Date, Decimal, Scalar, Value},
 };
 use allod_text::{
-    iban,
+    account::{self, Account},
     untrusted::{plain, plain_lines},
     vocabulary::is_currency_code,
 };
@@ -70,6 +70,8 @@ pub struct DocumentContent {
     pub heading: Option<String>,
     /// Who issued it, as printed. That is the seller, unless the invoice is self-billed.
     pub author: Option<String>,
+    /// The name in the `From` header, if the document is the text of a mail.
+    pub display_name: Option<String>,
     pub reference: Option<String>,
     /// The number of the invoice that it corrects or credits.
     pub refers_to: Option<String>,
@@ -86,9 +88,13 @@ pub struct DocumentContent {
     /// The price before a notice.
     pub former_amount: Option<Decimal>,
     pub currency: Option<String>,
-    /// The accounts that it names, in capitals and with commas between them. One may be the
-    /// customer's own.
+    /// The accounts that it names in any country's form, as [`account::join`] lists them. One may
+    /// be the customer's own.
     pub iban: Option<String>,
+    /// What it asks to be quoted with a transfer.
+    pub payment_reference: Option<String>,
+    /// Whether it asks the reader for a transfer. An account in its footer alone does not.
+    pub asks_transfer: bool,
     /// Whether the seller collects the money.
     pub direct_debit: bool,
     /// Whether the values come from XML. Otherwise each of them is a guess.
@@ -302,6 +308,7 @@ impl DocumentContent {
             ("former_amount", money(self.former_amount)),
             ("currency", optional_text(&self.currency)),
             ("iban", optional_text(&self.iban)),
+            ("payment_reference", optional_text(&self.payment_reference)),
             ("direct_debit", direct_debit),
             ("customer_number", optional_text(&details.customer_number)),
             ("author_address", optional_text(&details.author_address)),
@@ -324,7 +331,12 @@ impl DocumentContent {
         }
         let guessed = (!guessed.is_empty()).then_some(Value::List(guessed));
 
+        let asks_transfer = self
+            .asks_transfer
+            .then_some(Value::Scalar(Scalar::Boolean(true)));
         let others = [
+            ("asks_transfer", asks_transfer),
+            ("display_name", optional_text(&self.display_name)),
             (
                 "subtype",
                 self.subtype.map(Subtype::as_str).and_then(text_value),
@@ -349,6 +361,25 @@ impl DocumentContent {
                 .is_some_and(|subtype| subtype.is_other() && subtype != Subtype::Unread)
     }
 
+    /// Adds what the mail that brought this bill says about paying it. A fraudster may attach a
+    /// bill without an account, and name his own in the mail.
+    pub fn add_covering_letter(&mut self, text: &str) {
+        if self.category != Category::Bill {
+            return;
+        }
+
+        let (named, _) = guess::transfer::find_accounts(text);
+        if guess::transfer::demands_transfer(text, !named.is_empty()) {
+            self.asks_transfer = true;
+        }
+        self.iban = account::join(self.accounts().chain(named));
+    }
+
+    fn accounts(&self) -> impl Iterator<Item = Account> {
+        let listed = self.iban.as_deref().unwrap_or_default();
+        listed.split(',').filter_map(Account::parse)
+    }
+
     /// Whether it is a bill that asks for money and names no due day.
     fn lacks_due_day(&self) -> bool {
         let balance = self.payable.or(self.amount);
@@ -362,6 +393,7 @@ impl DocumentContent {
     fn mark_self_billed(&mut self) {
         self.subtype = Some(Subtype::SelfBilled);
         self.iban = None;
+        self.asks_transfer = false;
         self.direct_debit = false;
         self.discounts.clear();
     }
@@ -404,9 +436,11 @@ impl DocumentContent {
         sanitise_amounts_by_day(&mut self.discounts, DISCOUNTS_MAX);
         sanitise_amounts_by_day(&mut self.instalments, INSTALMENTS_MAX);
 
+        let accounts = account::join(self.accounts());
         Self {
             heading: self.heading.as_deref().map(plain).and_then(shorten),
             author: self.author.and_then(shorten),
+            display_name: self.display_name.as_deref().map(plain).and_then(shorten),
             details: self.details.sanitised(),
             refers_to: self.refers_to.as_deref().map(plain).and_then(shorten),
             former_amount: self.former_amount.filter(is_valid_amount),
@@ -416,10 +450,12 @@ impl DocumentContent {
             amount: self.amount.filter(is_valid_amount),
             payable: self.payable.filter(is_valid_amount),
             currency: self.currency.filter(|currency| is_currency_code(currency)),
-            iban: self
-                .iban
+            iban: accounts,
+            payment_reference: self
+                .payment_reference
                 .as_deref()
-                .and_then(|ibans| iban::join_valid(ibans.split(','))),
+                .map(plain)
+                .and_then(shorten),
             text,
             ..self
         }

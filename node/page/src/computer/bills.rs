@@ -4,6 +4,7 @@ mod bill;
 mod bill_screen;
 mod correction;
 mod debt;
+mod harmless_senders;
 pub(crate) mod news;
 pub(crate) mod paper_bill;
 mod questions;
@@ -45,7 +46,12 @@ pub fn routes() -> Routes {
         .post("/documents/{id}/paid", bill_screen::mark_paid)
         .post("/documents/{id}/due", bill_screen::set_due_day)
         .post("/documents/{id}/join", debt::join)
-        .merge([paper_bill::routes, questions::routes, senders::routes])
+        .merge([
+            harmless_senders::routes,
+            paper_bill::routes,
+            questions::routes,
+            senders::routes,
+        ])
 }
 
 /// The tabs of the list.

@@ -177,6 +177,14 @@ function enhance(browser) {
     });
   }
 
+  // A short value to paste into a form elsewhere.
+  on(main, "click", async ({ target }) => {
+    const button = target.closest("[data-copy-value]");
+    if (!button) return;
+    await navigator.clipboard.writeText(button.dataset.copyValue);
+    button.textContent = button.dataset.copied;
+  });
+
   // A screen to print. Without a script, the browser's own menu does it.
   for (const place of document.querySelectorAll("[data-print]")) {
     const button = Object.assign(document.createElement("button"), {

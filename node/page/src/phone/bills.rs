@@ -11,7 +11,7 @@ use allod_api::{
 use allod_client::ClientError;
 use allod_finance::days_between;
 use allod_messages::{
-    bills::group_iban,
+    bills::print_accounts,
     fields::{field_label, split_path},
     insights::figures::parse_number,
 };
@@ -29,6 +29,7 @@ use crate::{
     },
     gifts::{self, ITEMS_PER_GIVER},
     invoices::{self, day_of, days_late, deadline, format_amount, record_of},
+    transfer,
 };
 
 pub const HERE: &str = "/documents";
@@ -169,6 +170,7 @@ async fn bill_screen(context: PageContext, id: String) -> PageResult {
         (header)
         (render_notices(bill))
         (render_figures(bill))
+        @if let Some(transfer) = &bill.transfer { (transfer::render(transfer)) }
         (details)
         @if bill.accepted { (render_paid_form(&context, bill)) } @else { (render_question(&context, bill)) }
     })
@@ -196,7 +198,8 @@ pub async fn screen_of(context: &PageContext, record: &str) -> Result<Option<Url
         .then(|| path(id)))
 }
 
-/// Says that a bill repeats a number, and what its sender added after delivering it.
+/// Says that a bill repeats a number or names another account, and what its sender added after
+/// delivering it.
 fn render_notices(bill: &InvoiceJson) -> Markup {
     let locale = locale();
     let labels = bill.added_later.iter();
@@ -205,7 +208,12 @@ fn render_notices(bill: &InvoiceJson) -> Markup {
         .join(", ");
     html! {
         @if bill.state == InvoiceState::Repeated { (Notice::new(Icon::Warning, "invoices-repeated-why")) }
-        @if !added.is_empty() { (Notice::new(Icon::Warning, msg!("invoices-added-later", added))) }
+        @if !added.is_empty() {
+            (Notice::new(Icon::Warning, msg!("invoices-added-later", added)))
+        } @else if bill.account_changed {
+            @let reason = say(msg!("documents-warning-account", name = &bill.peer));
+            (Notice::warning(html! { (reason) " " (say("documents-advice")) }).title("documents-scam-title"))
+        }
     }
 }
 
@@ -235,13 +243,17 @@ fn render_facts(bill: &InvoiceJson) -> Markup {
         total = format_amount(bill, bill.total.as_deref()).unwrap_or_default();
     }
     let date = day_of(bill.date.as_deref()).map(|day| locale().date_text(day));
+    let mut accounts = String::new();
+    if bill.transfer.is_none() {
+        accounts = print_accounts(&bill.iban);
+    }
 
     let values = [
         ("total", &total),
         ("number", &bill.number),
         ("date", &date.unwrap_or_default()),
         ("refers_to", &bill.refers_to),
-        ("iban", &group_iban(&bill.iban)),
+        ("iban", &accounts),
     ];
     facts(html! {
         @for (name, value) in values.into_iter().filter(|(_, value)| !value.is_empty()) {

@@ -11,6 +11,7 @@ use allod_protocol::model::{
     refusal::Refusal,
     value::{Scalar, Value},
 };
+use allod_text::account::{self, Account};
 
 use super::{
     debts::Joins,
@@ -33,10 +34,10 @@ pub async fn correct_values(
         let known = DOCUMENT_FIELDS.into_iter().find(|(known, _)| known == name);
         let (name, value_type) = known
             .ok_or_else(|| bad_parameter("values", "names something that can't be corrected"))?;
-        let text = if name == "currency" {
-            text.trim().to_uppercase()
-        } else {
-            text.trim().to_owned()
+        let text = match name {
+            "currency" => text.trim().to_uppercase(),
+            "iban" => read_typed_accounts(text),
+            _ => text.trim().to_owned(),
         };
         if name == "category" && !DOCUMENT_CATEGORIES.contains(&text.as_str()) {
             return Err(bad_parameter(name, "must be bill, credit_note or other"));
@@ -74,6 +75,19 @@ pub async fn correct_values(
         remove_field(api, &record, name).await?;
     }
     Ok(())
+}
+
+/// Writes the accounts that the person typed as a list. A comma may also stand inside one, as in
+/// "Sort code 20-45-77, account 41928365".
+fn read_typed_accounts(text: &str) -> String {
+    let is_list = text.split(',').all(|part| Account::parse(part).is_some());
+    let found = account::find(text);
+    let list = if is_list || found.is_empty() {
+        account::join(account::split(text))
+    } else {
+        account::join(found)
+    };
+    list.unwrap_or_default()
 }
 
 /// Marks a bill as paid, by the `transaction` record `payment` if one is named.

@@ -7,14 +7,16 @@ use std::{
 
 pub use allod_api::PAID_BY_HAND;
 use allod_api::{
-    ACCOUNT_SEPARATOR, DOCUMENT_KIND, ID_PREFIX, INVOICE_KIND, Subtype, WAITING_DOCUMENT_KIND,
+    DOCUMENT_KIND, ID_PREFIX, INVOICE_KIND, Subtype, WAITING_DOCUMENT_KIND,
     file_format::PhotoFormat, is_shared_sender,
 };
 use allod_app::server::rows::SingletonRow;
-use allod_finance::row::{Row as Record, compact_reference, truncate_label};
+use allod_finance::row::Row as Record;
 use allod_protocol::model::codec::Coded;
-use allod_text::sender_names::name_key;
-use itertools::Itertools;
+use allod_text::{
+    account::{self, Account},
+    sender_names::name_key,
+};
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
@@ -30,8 +32,6 @@ pub const BILL: &str = "bill";
 pub const CREDIT_NOTE: &str = "credit_note";
 /// The category of any other document.
 pub const OTHER: &str = "other";
-/// The most bank accounts that are read from one document.
-const ACCOUNTS_MAX: usize = 16;
 /// A company's name is looked for in this many words.
 const NAME_WORDS_MAX: usize = 6;
 
@@ -121,6 +121,8 @@ pub struct Document {
     pub is_company_listed: bool,
     pub identity: Identity,
     pub author: String,
+    /// The name that its mail shows as the sender's, if it is the text of that mail.
+    pub display_name: String,
     pub date: Option<Date>,
     pub due: Option<Date>,
     pub is_due_typed: bool,
@@ -137,8 +139,12 @@ pub struct Document {
     pub reference: String,
     /// The number of the invoice that it corrects or credits.
     pub refers_to: String,
-    /// The accounts that it names, with [`ACCOUNT_SEPARATOR`] between them.
+    /// The accounts that it names, as they are stored. Compare them by [`Self::accounts`].
     pub account_list: String,
+    /// What it asks to be quoted with a transfer.
+    pub payment_reference: String,
+    /// Whether it asks for a transfer. An account in its footer alone does not.
+    pub asks_transfer: bool,
     /// Whether it is paid by direct debit.
     pub is_direct_debit: bool,
     /// The names of the fields whose values were guessed from its text.
@@ -200,11 +206,6 @@ impl Document {
         let text_or = |name: &str, default: &str| {
             non_empty(record.short_text(name)).unwrap_or(default.to_owned())
         };
-        let accounts = record
-            .text("iban")
-            .split(',')
-            .take(ACCOUNTS_MAX)
-            .map(|account| compact_reference(truncate_label(account)));
         Self {
             id: record.id.clone(),
             is_waiting,
@@ -220,6 +221,7 @@ impl Document {
             company: text("company"),
             is_company_typed: record.is_typed("company"),
             author: text("author"),
+            display_name: text("display_name"),
             date: record.parse("date"),
             due: record.parse("due"),
             is_due_typed: record.is_typed("due"),
@@ -230,9 +232,9 @@ impl Document {
             refers_to: text("refers_to"),
             currency: text("currency"),
             reference: text("reference"),
-            account_list: accounts
-                .filter(|account| !account.is_empty())
-                .join(ACCOUNT_SEPARATOR),
+            account_list: account::join(account::split(record.text("iban"))).unwrap_or_default(),
+            payment_reference: text("payment_reference"),
+            asks_transfer: record.text("asks_transfer") == "true",
             is_direct_debit: record.text("direct_debit") == "true",
             guessed,
             paid_by: trusted_text("paid_by"),
@@ -294,10 +296,14 @@ impl Document {
                 petname.to_owned()
             },
             author: String::new(),
+            display_name: String::new(),
             amount,
             payable,
             discounts: Vec::new(),
             is_direct_debit: base.is_direct_debit && record.is_typed("direct_debit"),
+            // Its shop could add these after the person has checked it.
+            payment_reference: String::new(),
+            asks_transfer: !base.account_list.is_empty(),
             vat: parse_amount(record.short_text("vat")),
             reference,
             guessed: Vec::new(),
@@ -359,10 +365,8 @@ impl Document {
     }
 
     /// The bank accounts that it names.
-    pub fn accounts(&self) -> impl Iterator<Item = &str> {
-        self.account_list
-            .split(ACCOUNT_SEPARATOR)
-            .filter(|account| !account.is_empty())
+    pub fn accounts(&self) -> impl Iterator<Item = Account> {
+        account::split(&self.account_list)
     }
 
     /// The ids of the companies that it could be taken for: its own, and one for each leading run
@@ -426,8 +430,7 @@ impl Document {
         self.date.or_else(|| self.received_on())
     }
 
-    /// A key for the bills that seem to have one author. An older Allod stored its confirmations
-    /// under it.
+    /// A key for the bills that seem to have one author.
     pub fn issuer(&self) -> String {
         match &self.origin {
             DocumentOrigin::Mail(sender) if !is_shared_sender(sender) => format!("mail {sender}"),
@@ -453,9 +456,8 @@ pub fn parse_amount(text: &str) -> Option<Decimal> {
 /// What the person confirmed and denied. It is not a record, so no file and no gift can add to it.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Confirmations {
-    /// Each accepted sender, or each [`Document::issuer`] that an older Allod confirmed, with the
-    /// accounts of a document. They are empty where the document named none. It also has each
-    /// [`Self::part_payment`].
+    /// The key of each accepted sender, with the accounts of a document that the person checked.
+    /// They are empty where the document named none. It also has each [`Self::part_payment`].
     pub confirmed: BTreeSet<(String, String)>,
     /// Ids of documents, each with a `transaction` record that did not pay it.
     pub not_paid_by: BTreeSet<(String, String)>,
@@ -473,17 +475,16 @@ impl Confirmations {
         (format!("part of {id}"), record.to_owned())
     }
 
-    /// Whether the person confirmed this issuer.
-    pub fn is_confirmed(&self, issuer: &str) -> bool {
-        self.confirmed_accounts(issuer).next().is_some()
+    /// Whether the person confirmed anything under this key.
+    pub fn is_confirmed(&self, key: &str) -> bool {
+        self.confirmed_lists(key).next().is_some()
     }
 
-    /// The bank accounts that the person confirmed for this issuer. An empty one stands for a
-    /// document that named none.
-    pub fn confirmed_accounts<'s>(&'s self, issuer: &'s str) -> impl Iterator<Item = &'s str> {
-        let entries = self.confirmed.range((issuer.to_owned(), String::new())..);
+    /// The list of accounts on each document that the person confirmed under this key.
+    pub fn confirmed_lists<'s>(&'s self, key: &'s str) -> impl Iterator<Item = &'s str> {
+        let entries = self.confirmed.range((key.to_owned(), String::new())..);
         entries
-            .take_while(move |(known, _)| known == issuer)
-            .flat_map(|(_, accounts)| accounts.split(ACCOUNT_SEPARATOR))
+            .take_while(move |(known, _)| known == key)
+            .map(|(_, accounts)| accounts.as_str())
     }
 }

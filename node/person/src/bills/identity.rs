@@ -151,13 +151,10 @@ pub fn identify(
             document.identity.is_vouched_for = document
                 .vouching_key()
                 .is_some_and(|key| answers.find(&key).is_some());
-        } else if confirmations.is_confirmed(&document.issuer()) {
-            document.identity.is_joined_peer = document.is_company_listed;
+            known.add(document);
         } else {
             unanswered.push(document);
-            continue;
         }
-        known.add(document);
     }
 
     // A kept address is known to all that wrote after it, so keeping a forger confirms nothing.
@@ -390,7 +387,7 @@ impl KnownNames<'_> {
             None
         };
 
-        let mut names = vec![document.author.as_str()];
+        let mut names = vec![document.author.as_str(), &document.display_name];
         if document
             .confirmed_sender()
             .is_none_or(|sender| !is_mailing_service(sender))

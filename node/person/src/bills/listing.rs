@@ -10,8 +10,7 @@ use std::{
 };
 
 use allod_api::{
-    ACCOUNT_SEPARATOR, BillWarning, DOCUMENT_KIND, Day, DocumentJson, INVOICE_KIND,
-    WAITING_DOCUMENT_KIND,
+    BillWarning, DOCUMENT_KIND, Day, DocumentJson, INVOICE_KIND, WAITING_DOCUMENT_KIND,
 };
 use allod_app::{
     index::with_index,
@@ -23,7 +22,7 @@ use allod_protocol::{
     sharing::gift::acceptance::{Decision, ListDecisions},
 };
 use allod_search::Index;
-use allod_text::time_text;
+use allod_text::{account, time_text};
 use itertools::{Itertools, izip};
 use jiff::civil::Date;
 use rust_decimal::Decimal;
@@ -35,6 +34,7 @@ use super::{
     earlier_answers::EarlierAnswers,
     fraud_warnings, identity,
     payment_history::{self, AcceptedStatements, Statements},
+    transfer,
     views::{self, StateContext},
 };
 use crate::{companies::register::RegisterSources, excerpt};
@@ -232,9 +232,8 @@ async fn build_listing(
         for document in &mut documents {
             let other_accounts = document
                 .accounts()
-                .filter(|account| !own_accounts.contains(*account))
-                .join(ACCOUNT_SEPARATOR);
-            document.account_list = other_accounts;
+                .filter(|account| !own_accounts.iter().any(|own| account.is_named_by(own)));
+            document.account_list = account::join(other_accounts).unwrap_or_default();
             if document.paid_by.is_empty() && earlier_answers.is_paid(document) {
                 document.paid_by = PAID_BY_HAND.to_owned();
             }
@@ -246,7 +245,7 @@ async fn build_listing(
         let history = payment_history::build_history(&debts, &statements, &register, index);
         let verdicts = fraud_warnings::assess_debts(&debts, &history, &confirmations);
         let is_doubtful = verdicts.iter().map(|verdict| {
-            !verdict.is_trusted || verdict.warnings.contains(&BillWarning::AccountChanged)
+            !verdict.is_trusted || verdict.warnings.iter().any(BillWarning::is_grave)
         });
         let suggestions = debts::suggest_joins(&debts, &is_doubtful.collect_vec(), &joins);
         let suggestions = suggestions
@@ -262,6 +261,9 @@ async fn build_listing(
             let mut json = views::describe_debt(&debt, &verdict, &context);
             json.maybe_part_of = whole.as_ref().map(views::summarize_document);
             json.in_doubt = views::is_in_doubt(&debt.bill, whole.as_ref(), &json);
+            if let Some(account) = &verdict.sender.account_to_pay {
+                json.transfer = transfer::offer(&debt.bill, account, &json);
+            }
             ListedDocument {
                 json,
                 is_trusted: verdict.is_trusted,

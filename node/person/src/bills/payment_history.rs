@@ -17,7 +17,7 @@ use allod_finance::{
 };
 use allod_protocol::model::{codec::Coded, time::Timestamp};
 use allod_search::Index;
-use allod_text::sender_names::name_key;
+use allod_text::{account::Account, sender_names::name_key};
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
@@ -32,6 +32,8 @@ use crate::companies::register::Register;
 
 /// A prepayment lies at most this long before its bill.
 const PREPAID_DAYS: i64 = 365;
+/// A company collects its money once it has made this many direct debits. One may be an e-check.
+const DEBITS_MIN: usize = 2;
 /// The fewest characters of a bill's number that a payment's text can quote.
 const QUOTED_MIN: usize = 3;
 /// The most runs of letters or of digits that a quoted number consists of.
@@ -41,9 +43,11 @@ const PARTS_MAX: usize = 6;
 #[derive(Default)]
 pub struct PaymentHistory {
     /// The id of each company that was paid, with the accounts that the money went to.
-    pub companies: HashMap<String, BTreeSet<String>>,
-    /// Each account that was paid, with the first day.
-    pub accounts: HashMap<String, Date>,
+    pub companies: HashMap<String, BTreeSet<Account>>,
+    /// The ids of the companies that collect their money by direct debit.
+    pub debiting_companies: HashSet<String>,
+    /// Each account that was paid.
+    pub accounts: HashSet<Account>,
     /// The senders that are the listed domain of a brand that was paid.
     pub brands: HashSet<String>,
     /// The payments and refunds that may belong to a bill.
@@ -79,6 +83,13 @@ fn compact_text(index: &Index, record: &str, field: &str) -> String {
     compact_reference(&index.field_text(record, field).unwrap_or_default())
 }
 
+/// The account that a payment went to, if its statement names one in a known form.
+fn payee_account(index: &Index, record: &str) -> Option<Account> {
+    let number = index.field_text(record, "counterparty_account")?;
+    let bank = index.field_text(record, "counterparty_bank");
+    Account::from_parts(&bank.unwrap_or_default(), &number)
+}
+
 /// The payments that come from the person's own statements, and not from a company.
 fn own_payments(books: &Books) -> impl Iterator<Item = &Payment> {
     books
@@ -90,11 +101,17 @@ fn own_payments(books: &Books) -> impl Iterator<Item = &Payment> {
 /// What some of the person's payments show.
 #[derive(Default)]
 struct Summary {
-    /// Each payee's name with the accounts at which it was paid, and the first day of each.
-    payees: HashMap<String, HashMap<String, Date>>,
+    /// How each payee was paid, by its name.
+    payees: HashMap<String, PayeeSummary>,
     /// The accounts from which they were paid.
     paid_from: HashSet<String>,
     first_day: Option<Date>,
+}
+
+#[derive(Default)]
+struct PayeeSummary {
+    accounts: HashSet<Account>,
+    direct_debits: usize,
 }
 
 /// A summary for each collected file and time of writing, and one under `None` for all that the
@@ -116,11 +133,9 @@ impl Summaries {
                 .extend(index.field_text(&record, "account"));
 
             let payee = payment.payee_name().to_owned();
-            let accounts = summary.payees.entry(payee).or_default();
-            let account = compact_text(index, &record, "counterparty_account");
-            if !account.is_empty() {
-                accounts.entry(account).or_insert(payment.day);
-            }
+            let paid = summary.payees.entry(payee).or_default();
+            paid.accounts.extend(payee_account(index, &record));
+            paid.direct_debits += usize::from(payment.means == Some(Means::DirectDebit));
         }
         Self(summaries)
     }
@@ -206,26 +221,17 @@ pub fn build_history(
         register.find_payee(&name_key(name)).map(|entry| entry.id())
     };
     let mut history = PaymentHistory::default();
-    for (name, accounts) in statements.believed().flat_map(|summary| &summary.payees) {
+    let mut debits = HashMap::<String, usize>::new();
+    for (name, paid) in statements.believed().flat_map(|summary| &summary.payees) {
+        history.accounts.extend(paid.accounts.iter().cloned());
         if let Some(id) = company_id_of(name) {
-            // A number that is not an IBAN can't be compared with the one on a bill.
-            let ibans = accounts
-                .keys()
-                .filter(|account| account.starts_with(char::is_alphabetic));
-            history
-                .companies
-                .entry(id)
-                .or_default()
-                .extend(ibans.cloned());
-        }
-        for (account, day) in accounts {
-            history
-                .accounts
-                .entry(account.clone())
-                .and_modify(|first| *first = *day.min(first))
-                .or_insert(*day);
+            *debits.entry(id.clone()).or_default() += paid.direct_debits;
+            let accounts = history.companies.entry(id).or_default();
+            accounts.extend(paid.accounts.iter().cloned());
         }
     }
+    debits.retain(|_, count| *count >= DEBITS_MIN);
+    history.debiting_companies = debits.into_keys().collect();
 
     for document in debts.iter().map(|debt| &debt.bill) {
         if let DocumentOrigin::Mail(sender) = &document.origin
@@ -312,19 +318,16 @@ fn to_transaction(payment: &Payment, sign: Decimal, index: &Index) -> Transactio
         "description",
         "reference",
     ];
-    let account = compact_text(index, &record, "counterparty_account");
-    let is_comparable =
-        account.starts_with(char::is_alphabetic) && payment.means != Some(Means::DirectDebit);
+    let account = match payee_account(index, &record) {
+        Some(account) if payment.means != Some(Means::DirectDebit) => account.to_string(),
+        _ => String::new(),
+    };
     let local = index
         .field_text(&record, "local_amount")
         .and_then(|amount| amount.parse::<Decimal>().ok());
 
     Transaction {
-        account: if is_comparable {
-            account
-        } else {
-            String::new()
-        },
+        account,
         is_card_payment: payment.means == Some(Means::Card),
         label: texts
             .map(|name| compact_text(index, &record, name))

@@ -6,9 +6,9 @@ use std::{
 };
 
 use allod_api::{
-    ACCOUNT_SEPARATOR, AnswerSender, BillState, BillWarning, DocumentJson, Items, ListSenders,
-    OddBillJson, SenderJson, SenderKind, ShowSender, Standing, Subtype, UndoSenderAnswer,
-    invoice::format_with_cents,
+    ACCOUNT_SEPARATOR, AnswerSender, BillState, BillWarning, ConfirmHarmlessSenders, DocumentJson,
+    Items, ListSenders, OddBillJson, SenderJson, SenderKind, ShowSender, Standing, Subtype,
+    UndoSenderAnswer, invoice::format_with_cents,
 };
 use allod_app::server::{Api, Reply, Routes, bad_parameter};
 use allod_protocol::model::refusal::Refusal;
@@ -19,7 +19,7 @@ use rust_decimal::Decimal;
 use super::{
     debts::asked_by,
     document::{Confirmations, Document, DocumentOrigin, parse_amount},
-    fraud_warnings::precedence,
+    fraud_warnings::find_first,
     identity::{accepted_key, words_of},
     listing::{self, ListedDocument, Listing},
     owed,
@@ -46,7 +46,13 @@ const SHARED_WORD_MIN: usize = 4;
 pub fn routes() -> Routes {
     routes!(
         "documents",
-        [list_senders, one_sender, answer_sender, undo_sender_answer]
+        [
+            list_senders,
+            one_sender,
+            answer_sender,
+            confirm_harmless_senders,
+            undo_sender_answer
+        ]
     )
 }
 
@@ -115,7 +121,12 @@ impl<'d> Sender<'d> {
         if bills.iter().any(is_unanswered) {
             bills.retain(is_unanswered);
         }
-        bills.sort_by_key(|bill| own_documents(bill).map(precedence).min());
+        let first_document = find_first(bills.iter().copied().flat_map(own_documents));
+        let first_id = first_document.map(|document| &document.id);
+        bills.sort_by_key(|bill| {
+            let is_first = own_documents(bill).any(|document| Some(&document.id) == first_id);
+            (!is_first, bill.document.received)
+        });
 
         let first = bills[0];
         let kind = first.document.sender_kind();
@@ -137,7 +148,6 @@ impl<'d> Sender<'d> {
 
         // A later document of a proven sender, such as a forged reminder, may have added an
         // account.
-        let first_document = own_documents(first).min_by_key(|document| precedence(document));
         let accounts = match first_document {
             Some(document) if kind.is_proven() => &document.account_list,
             _ => &first.document.account_list,
@@ -171,14 +181,26 @@ impl<'d> Sender<'d> {
             direct_debit: first.json.direct_debit,
             account_changed: first.json.warnings.contains(&BillWarning::AccountChanged)
                 && *accounts == first.document.account_list,
+            demands_transfer: first.json.warnings.contains(&BillWarning::TransferDemand)
+                && first_document.is_some_and(|document| document.asks_transfer),
             usual_sender: first.json.usual_sender.clone(),
             suspect: described().any(|bill| bill.is_suspect() && bill.state != BillState::Paid),
-            odd_bills: find_odd_bills(&bills, accounts),
+            harmless: false,
+            odd_bills: Vec::new(),
             documents: bills.len() as u64,
             unpaid: owed::sum_to_pay(unpaid.iter()),
             first_due: unpaid.iter().filter_map(|bill| bill.due.clone()).min(),
             payments: payments.count() as u64,
         };
+        if !json.demands_transfer {
+            json.odd_bills = find_odd_bills(&bills, accounts);
+        }
+        json.harmless = standing == Standing::Unanswered
+            && kind == SenderKind::Mail
+            && json.payments > 0
+            && first.json.sender_fits_payments
+            && !described().any(DocumentJson::is_suspect);
+
         let mut covers = covered_digests(&bills, Document::sender_key).concat();
         covers.extend(vouched_digests(&bills));
         json.version = digest(&format!(
@@ -272,7 +294,7 @@ impl<'d> Sender<'d> {
             && !is_direct_debit
             && target.id == self.suggestion.id;
         let mut accounts = Vec::new();
-        if !is_unexplained {
+        if !is_unexplained && !self.json.demands_transfer {
             let list = self.json.iban.as_deref().unwrap_or_default();
             accounts.extend(list.split_terminator(ACCOUNT_SEPARATOR).map(str::to_owned));
         }
@@ -318,17 +340,17 @@ impl<'d> Sender<'d> {
         }
     }
 
-    /// Builds the answer that one of its bills is a scam. If a later document changed the bill's
-    /// account, only that document is.
+    /// Builds the answer that one of its bills is a scam. If a later document changed how the
+    /// bill is paid, only that document is.
     fn scam_of_one(&self, id: &str) -> Option<SenderAnswer> {
         let has_id =
             |bill: &&&ListedDocument| bill.documents.iter().any(|document| document.id == id);
         let bill = self.bills.iter().find(has_id)?;
-        let first = own_documents(bill).min_by_key(|document| precedence(document))?;
+        let first = find_first(own_documents(bill))?;
         let is_redirected = |document: &&Document| {
-            document
-                .accounts()
-                .any(|account| !first.accounts().contains(&account))
+            let mut accounts = document.accounts();
+            document.asks_transfer && !first.asks_transfer
+                || accounts.any(|account| !first.accounts().contains(&account))
         };
 
         let mut forged = bill.documents.iter().filter(is_redirected).collect_vec();
@@ -359,7 +381,8 @@ impl<'d> Sender<'d> {
         let mut keys = HashSet::new();
         for bill in &self.bills {
             for document in own_documents(bill).chain([&bill.document]) {
-                keys.extend([document.issuer(), accepted_key(&document.sender_key())]);
+                keys.insert(accepted_key(&document.sender_key()));
+                keys.insert(accepted_key(&document.document_key()));
             }
         }
         keys
@@ -400,12 +423,15 @@ fn own_documents(bill: &ListedDocument) -> impl Iterator<Item = &Document> {
     documents.filter(|document| document.origin == bill.document.origin)
 }
 
-/// The unpaid bills that name other accounts than their sender's `usual_accounts`.
+/// The unpaid bills that name other accounts than their sender's `usual_accounts`, or that suddenly
+/// demand a transfer.
 fn find_odd_bills(bills: &[&ListedDocument], usual_accounts: &str) -> Vec<OddBillJson> {
     let odd = bills.iter().filter(|bill| {
-        bill.json.warnings.contains(&BillWarning::AccountChanged)
-            && bill.json.state != BillState::Paid
-            && bill.document.account_list != usual_accounts
+        let warnings = &bill.json.warnings;
+        let has_other_account = warnings.contains(&BillWarning::AccountChanged)
+            && bill.document.account_list != usual_accounts;
+        bill.json.state != BillState::Paid
+            && (has_other_account || warnings.contains(&BillWarning::TransferDemand))
     });
     odd.take(ODD_BILLS_MAX)
         .map(|bill| OddBillJson {
@@ -452,7 +478,7 @@ pub(super) fn unpaid_after_yes(
             bill.json.standing == Standing::Unanswered && bill.document.vouching_key().is_some();
         // Saying who a sender is confirms no other account, so such a bill stays out of the total.
         let is_redirected =
-            bill.document.has_proven_sender() && is_only_account_suspect(&bill.json.warnings);
+            bill.document.has_proven_sender() && is_only_payment_suspect(&bill.json.warnings);
         match &bill.json.maybe_part_of {
             _ if is_redirected => {}
             Some(whole) if is_joined_by_yes && paths.contains(&whole.document) => {
@@ -488,8 +514,8 @@ pub(super) fn unpaid_after_yes(
     wholes.into_iter().filter_map(describe).collect()
 }
 
-fn is_only_account_suspect(warnings: &[BillWarning]) -> bool {
-    warnings.contains(&BillWarning::AccountChanged) && !warnings.contains(&BillWarning::Imitation)
+fn is_only_payment_suspect(warnings: &[BillWarning]) -> bool {
+    warnings.iter().any(BillWarning::is_grave) && !warnings.contains(&BillWarning::Imitation)
 }
 
 /// The payee of the payment that settled a bill, or that may have.
@@ -688,6 +714,27 @@ async fn answer_sender(api: Api, request: AnswerSender) -> Reply<SenderJson> {
     describe(&api, &answer.id).await
 }
 
+async fn confirm_harmless_senders(
+    api: Api,
+    request: ConfirmHarmlessSenders,
+) -> Reply<Items<SenderJson>> {
+    let _lock = lock_register(&api).await;
+    let seen: HashSet<String> = request.versions.into_iter().collect();
+    let before = Senders::load(&api).await?;
+    let mut ids = HashSet::new();
+    for sender in before.all() {
+        if sender.json.harmless && seen.contains(&sender.json.version) {
+            let answer = sender.yes(&sender.suggestion, &sender.bills);
+            answer.store(&api).await?;
+            ids.insert(answer.id);
+        }
+    }
+
+    let after = Senders::load(&api).await?;
+    let described = after.all().into_iter().map(|sender| sender.json);
+    Ok(described.filter(|json| ids.contains(&json.id)).collect())
+}
+
 async fn undo_sender_answer(api: Api, request: UndoSenderAnswer) -> Reply<SenderJson> {
     undo_answer(&api, &request.id).await
 }
@@ -717,6 +764,12 @@ pub(super) async fn confirm_bill(
         let sender = senders.find(id)?;
         sender.require_answerable()?;
         sender.yes(&sender.suggestion, &[bill]).store(api).await?;
+    }
+
+    // A demand that names no account is confirmed for this bill alone.
+    let is_demand = bill.json.warnings.contains(&BillWarning::TransferDemand);
+    if is_demand && bill.document.account_list.is_empty() {
+        return accept(api, &bill.document.document_key(), String::new()).await;
     }
     accept(
         api,

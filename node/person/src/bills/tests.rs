@@ -1,22 +1,26 @@
 //! The rules for payments and warnings, against the moves of a fraudster.
 
+mod accounts;
 mod debts;
 mod owed;
 mod senders;
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, sync::Arc};
 
 use allod_api::BillWarning::{self, *};
+use allod_text::account::Account;
 use jiff::civil::{Date, date};
 
 use super::{
     debts::{Joins, group_into_debts},
     document::{BILL, Confirmations, Document, DocumentOrigin, PAID_BY_HAND},
     fraud_warnings::assess_debts,
+    identity::accepted_key,
     payment_history::PaymentHistory,
     quota::Quota,
     transaction::Transaction,
 };
+use crate::companies::sender_answers::SenderAnswer;
 
 const OURS: &str = "FR7630006000011234567890189";
 const HIS: &str = "DE89370400440532013000";
@@ -66,11 +70,33 @@ fn paying(debits: Vec<Transaction>) -> PaymentHistory {
     }
 }
 
+fn account(text: &str) -> Account {
+    Account::parse(text).unwrap()
+}
+
+/// The entry which says that the person checked this bill.
+fn checked(bill: &Document) -> (String, String) {
+    (accepted_key(&bill.sender_key()), bill.account_list.clone())
+}
+
 fn confirming(bill: &Document) -> Confirmations {
     Confirmations {
-        confirmed: [(bill.issuer(), bill.account_list.clone())].into(),
+        confirmed: [checked(bill)].into(),
         ..Confirmations::default()
     }
+}
+
+/// A document whose sender the person said yes to, when they saw these accounts.
+fn answered(document: &Document, accounts: &str) -> Document {
+    let mut document = document.clone();
+    document
+        .identity
+        .answer
+        .get_or_insert(Arc::new(SenderAnswer {
+            accounts: vec![accounts.to_owned()],
+            ..SenderAnswer::default()
+        }));
+    document
 }
 
 fn warnings(
@@ -156,7 +182,7 @@ fn a_look_alike_inherits_nothing_from_a_name_a_copied_bill_or_a_foreseen_amount(
         debit(35, COMPANY, &format!("KUNDE123456 {OURS}")),
         debit(65, COMPANY, "KUNDE123456"),
     ]);
-    paid.accounts.insert(OURS.to_owned(), day(5));
+    paid.accounts.insert(account(OURS));
     let alone = Document {
         reference: "Kunde 123456".to_owned(),
         ..bill("ondelle.xyz", 30, OURS)
@@ -213,9 +239,7 @@ fn a_new_account_stays_marked_however_often_it_is_repeated_or_backdated() {
         warnings(&bills, &paid, &confirmations),
         [vec![AccountChanged], vec![AccountChanged], vec![], vec![]]
     );
-    confirmations
-        .confirmed
-        .insert((bills[0].issuer(), HIS.to_owned()));
+    confirmations.confirmed.insert(checked(&bills[0]));
     assert!(warnings(&bills, &paid, &confirmations).concat().is_empty());
 
     let debited = [bill("ondelle.fr", 0, ""), bill("ondelle.fr", 30, HIS)];
@@ -226,7 +250,7 @@ fn a_new_account_stays_marked_however_often_it_is_repeated_or_backdated() {
     let mut paid = paying(Vec::new());
     paid.brands.insert("ondelle.fr".to_owned());
     paid.companies
-        .insert(COMPANY.to_owned(), [OURS.to_owned()].into());
+        .insert(COMPANY.to_owned(), [account(OURS)].into());
     assert_eq!(
         warnings(&debited[1..], &paid, &Confirmations::default()),
         [[AccountChanged]]
@@ -243,33 +267,9 @@ fn a_new_account_stays_marked_however_often_it_is_repeated_or_backdated() {
 }
 
 #[test]
-fn confirming_a_bill_vouches_for_nobody_who_can_borrow_its_sender() {
-    let unconfirmed = |on| Document {
-        origin: DocumentOrigin::Unconfirmed,
-        ..bill("", on, OURS)
-    };
-    let bills = [unconfirmed(0), unconfirmed(1)];
-    let paid = PaymentHistory::default();
-    assert_eq!(
-        warnings(&bills, &paid, &confirming(&bills[0])),
-        [vec![], vec![UnconfirmedSender]]
-    );
-
-    let bills = [(0, OURS), (30, OURS), (31, ""), (32, HIS)]
-        .map(|(on, to)| bill("ondelle via @sendgrid.net", on, to));
-    let expected = [
-        vec![],
-        vec![],
-        vec![UnconfirmedSender],
-        vec![UnconfirmedSender, AccountChanged],
-    ];
-    assert_eq!(warnings(&bills, &paid, &confirming(&bills[0])), expected);
-}
-
-#[test]
 fn paying_a_bill_does_not_say_who_its_sender_is() {
     let mut paid = paying(vec![debit(5, COMPANY, OURS)]);
-    paid.accounts.insert(OURS.to_owned(), day(5));
+    paid.accounts.insert(account(OURS));
     let bills = [
         bill("ondelle.fr", 0, OURS),
         bill("ondelle.fr", 30, OURS),
@@ -408,10 +408,9 @@ fn a_second_account_a_missing_one_and_that_of_a_file_are_marked() {
         warnings(&bills, &paid, &confirmations),
         [vec![], marked.clone(), marked, vec![AccountMissing], vec![]]
     );
-    confirmations.confirmed.extend([
-        (bills[0].issuer(), both),
-        (bills[0].issuer(), String::new()),
-    ]);
+    confirmations
+        .confirmed
+        .extend([checked(&bills[1]), checked(&bills[3])]);
     assert!(warnings(&bills, &paid, &confirmations).concat().is_empty());
 
     let file = [Document {

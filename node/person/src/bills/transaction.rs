@@ -1,5 +1,6 @@
 //! One payment or refund, and what it has in common with a bill.
 
+use allod_text::account::Account;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
@@ -24,8 +25,8 @@ pub struct Transaction {
     pub label: String,
     /// The person ordered it, and so chose its text and its account.
     pub is_transfer: bool,
-    /// The IBAN that it went to, if the statement says so. That of a direct debit is left out, as
-    /// no bill names it.
+    /// The account that it went to, if the statement says so. That of a direct debit is left out,
+    /// as no bill names it.
     pub account: String,
     /// Whether it was paid by card.
     pub is_card_payment: bool,
@@ -34,9 +35,11 @@ pub struct Transaction {
 }
 
 impl Transaction {
-    /// Whether its label contains one of the bill's bank accounts.
+    /// Whether its account or its label is one of the bill's bank accounts.
     pub fn went_to_account_of(&self, bill: &Document) -> bool {
-        bill.accounts().any(|account| self.label.contains(account))
+        bill.accounts().any(|account| {
+            account.appears_in(&self.label) || Account::parse(&self.account) == Some(account)
+        })
     }
 
     /// Its amount in a bill's currency, if the statement has that.

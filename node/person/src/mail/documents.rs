@@ -78,6 +78,11 @@ pub async fn import_mail(
         }
     }
 
+    for document in &mut documents {
+        let content = document.content.content_mut();
+        content.add_covering_letter(&body.text);
+    }
+
     if wanted == Wanted::AttachedBills {
         documents.retain(|document| document.content.is_bill());
         return store_documents(api, documents, envelope).await;

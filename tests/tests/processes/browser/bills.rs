@@ -54,10 +54,8 @@ fn a_bill_is_checked_corrected_paid_and_found() {
         "Is the bank account right?",
     );
     browser.wait_for_text("#document b", "64.20");
-    assert_eq!(
-        browser.texts("main").concat().matches("Unchecked").count(),
-        1
-    );
+    browser.wait_for_text("main", "Read from the text");
+    assert!(!browser.texts("main").concat().contains("Pay by transfer"));
     browser.audit_screen("bill-guessed");
     browser.click("#warnings summary");
     step("#warnings details button", "You confirmed this bill");
@@ -66,7 +64,12 @@ fn a_bill_is_checked_corrected_paid_and_found() {
     step("#correct button", "Enter an amount like 34.95");
     browser.fill("#amount", "46,20 €");
     step("#correct button", "may have settled it");
-    assert!(!browser.texts("main").concat().contains("Unchecked"));
+    assert!(
+        !browser
+            .texts("main")
+            .concat()
+            .contains("Read from the text")
+    );
     browser.find("header.top form[action*='/paid']");
     browser.audit_screen("bill-maybe-paid");
     step("#paid button[name=payment]", "is marked as paid");

@@ -9,13 +9,14 @@ pub(super) mod mail;
 pub(super) mod terms;
 #[cfg(test)]
 mod tests;
+pub(super) mod transfer;
 mod values;
 
 use std::{cmp::Reverse, ops::Range};
 
 use allod_api::Subtype;
 use allod_protocol::model::value::{Date, Decimal};
-use allod_text::iban;
+use allod_text::account;
 use itertools::Itertools;
 
 use self::{labels::Role, values::Money};
@@ -320,6 +321,7 @@ impl<'r> LabelledRows<'r> {
             .labelled_due_dates(is_month_first)
             .find(|due| Some(*due) >= date);
         let former = self.largest_amount(&[Role::Former]);
+        let (accounts, asks_transfer) = transfer::find_accounts(&text);
 
         let mut reading = DocumentContent {
             category,
@@ -332,7 +334,9 @@ impl<'r> LabelledRows<'r> {
             payable,
             former_amount: former.map(|former| former.amount),
             currency: currency.map(str::to_owned),
-            iban: iban::join_valid(text.lines().flat_map(iban::find)),
+            asks_transfer: asks_transfer && !is_credit,
+            iban: account::join(accounts),
+            payment_reference: self.payment_reference(),
             direct_debit: self.labels_with_role(Role::Collected).next().is_some(),
             text,
             ..DocumentContent::default()

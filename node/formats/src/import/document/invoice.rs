@@ -11,7 +11,11 @@ use allod_protocol::model::{
     postal::Line,
     value::{Date, Decimal},
 };
-use allod_text::{address::Address, iban, lang::Lang};
+use allod_text::{
+    account::{self, Account},
+    address::Address,
+    lang::Lang,
+};
 use itertools::Itertools;
 
 use super::{
@@ -272,6 +276,27 @@ fn searchable_text(root: Tree<'_>) -> String {
     text
 }
 
+/// The account that a CII means of payment names, as an IBAN or in its country's form.
+fn read_cii_account(means: Tree<'_>) -> Option<Account> {
+    let account = means.child("PayeePartyCreditorFinancialAccount");
+    if let Some(iban) = Account::parse(account.child("IBANID").own_text()) {
+        return Some(iban);
+    }
+
+    // Each country's code has an element of its own.
+    let number = account.child("ProprietaryID").own_text();
+    let bank = means.child("PayeeSpecifiedCreditorFinancialInstitution");
+    let mut codes = bank.children().map(|code| code.own_text()).chain([""]);
+    codes.find_map(|code| Account::from_parts(code, number))
+}
+
+/// The account that a UBL means of payment names, as an IBAN or in its country's form.
+fn read_ubl_account(means: Tree<'_>) -> Option<Account> {
+    let account = means.child("PayeeFinancialAccount");
+    let branch = account.child("FinancialInstitutionBranch").child("ID");
+    Account::from_parts(branch.own_text(), account.child("ID").own_text())
+}
+
 /// Extracts the values of a Cross Industry Invoice, or of one in ZUGFeRD 1, from its root element.
 /// The amounts have the signs that the file gives them.
 fn read_cii(root: Tree<'_>) -> DocumentContent {
@@ -326,16 +351,14 @@ fn read_cii(root: Tree<'_>) -> DocumentContent {
         amount,
         payable: payable.or_else(|| amount?.checked_add(prepaid?.negated())),
         currency: total_currency,
-        iban: iban::join_valid(
-            means
-                .iter()
-                .map(|means| means.text_at("PayeePartyCreditorFinancialAccount/IBANID")),
-        ),
+        iban: account::join(means.iter().copied().filter_map(read_cii_account)),
+        payment_reference: non_empty_text(settlement.child("PaymentReference")),
         direct_debit: means
             .iter()
             .any(|means| DIRECT_DEBITS.contains(&means.child("TypeCode").own_text())),
         ..DocumentContent::default()
     };
+    reading.asks_transfer = reading.iban.is_some() && !reading.direct_debit;
 
     for terms in &terms {
         let discount = terms.child("ApplicableTradePaymentDiscountTerms");
@@ -408,16 +431,16 @@ fn read_ubl(root: Tree<'_>) -> DocumentContent {
         amount: total.or_else(|| payable?.checked_add(prepaid)),
         payable,
         currency: total_currency.or(payable_currency),
-        iban: iban::join_valid(
-            means
-                .iter()
-                .map(|means| means.child("PayeeFinancialAccount").child("ID").own_text()),
-        ),
+        iban: account::join(means.iter().copied().filter_map(read_ubl_account)),
+        payment_reference: means
+            .iter()
+            .find_map(|means| non_empty_text(means.child("PaymentID"))),
         direct_debit: means
             .iter()
             .any(|means| DIRECT_DEBITS.contains(&means.child("PaymentMeansCode").own_text())),
         ..DocumentContent::default()
     };
+    reading.asks_transfer = reading.iban.is_some() && !reading.direct_debit;
 
     for terms in root.find_all(&["PaymentTerms"]) {
         let until = parse_date(terms.child("SettlementPeriod").child("EndDate").own_text());

@@ -159,9 +159,12 @@ impl Unwrapped {
         let sent = mail
             .date()
             .and_then(|sent| Date::new(sent.year.try_into().ok()?, sent.month, sent.day));
+        let display_name = mail.from().and_then(|from| from.first()?.name());
         let guess_content = |text: &str| {
             let text = &text[..text.floor_char_boundary(TEXT_MAX_BYTES)];
-            guess::mail::guess_content(&subject, text, sent).sanitised()
+            let mut reading = guess::mail::guess_content(&subject, text, sent);
+            reading.display_name = display_name.map(str::to_owned);
+            reading.sanitised()
         };
         let [plain, html] = mime::plain_and_html_text(&mail);
         let plain = guess_content(&plain);

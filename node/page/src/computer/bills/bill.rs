@@ -19,7 +19,7 @@ pub const WAITING_PATH: &str = "/documents?waiting=true";
 /// Where a document stands, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Status {
-    /// It uses a known company's name from elsewhere, or names another bank account.
+    /// It uses a known company's name from elsewhere, or asks to be paid in another way.
     Suspect,
     Overdue,
     ToPay,
@@ -135,12 +135,10 @@ impl<'b> Bill<'b> {
             .any(|name| !["paid_by", "left"].contains(&name.as_str()))
     }
 
-    /// Whether a guess stands behind what a list shows of it.
+    /// Whether what is left to pay rests on a guess about a further document. A bill that was only
+    /// read from its text is in no doubt, since nearly all are.
     pub fn is_unchecked(&self) -> bool {
-        match self.status {
-            Status::Paid | Status::Earlier | Status::NoBill => self.is_guessed("amount"),
-            _ => self.has_guessed_details() || self.is_guessed("left"),
-        }
+        self.is_guessed("left") && !self.changes.is_empty()
     }
 
     /// The day on which its mail arrived.

@@ -5,7 +5,7 @@ use allod_api::{
     PayDocument, ShowDocument, Standing, Subtype, Url,
 };
 use allod_messages::{
-    bills::{Worded, as_taken, group_iban, id_of},
+    bills::{Worded, as_taken, id_of, print_accounts},
     fields::split_path,
     plain,
 };
@@ -18,9 +18,13 @@ use super::{
     questions::EARLIER_PATH,
     senders,
 };
-use crate::framework::{
-    Field, FormData, OpenGrants, PageContext, PageResult, Tab, bdi, call_with_index,
-    company_page_link, company_path, parts::*, record_path,
+use crate::{
+    file_downloads,
+    framework::{
+        Field, FormData, OpenGrants, PageContext, PageResult, Tab, bdi, call_with_index,
+        company_page_link, company_path, parts::*, record_path,
+    },
+    transfer,
 };
 
 pub async fn show(context: PageContext, id: String) -> PageResult {
@@ -52,6 +56,7 @@ async fn show_document(
             (confirmation)
             (debt::render_pending_documents(context, &bill, &Bill::all(&all, &locale)))
             (render_payment_question(context, &bill))
+            @if let Some(transfer) = &bill.transfer { (transfer::render(transfer)) }
             (render_due_question(context, &bill))
             (details)
         }
@@ -90,6 +95,10 @@ fn build_header(context: &PageContext, bill: &Bill<'_>) -> PageHeader {
         .badge(bill.render_badge())
         .line(line);
     let mut menu = Menu::new(bdi(&bill.listed_name()));
+    if let Some(original) = &bill.original {
+        let path = file_downloads::link(original);
+        header = header.action(secondary_button_to(path, "label-download"));
+    }
     match bill.state {
         BillState::None | BillState::Scam => {}
         _ if bill.state == BillState::Credit || bill.reminded.is_some() => {
@@ -230,7 +239,9 @@ fn build_details(context: &PageContext, bill: &Bill<'_>, grants: &OpenGrants) ->
         return card;
     }
 
-    card = card.hint(tag(Tone::Doubt, "label-unchecked"));
+    if bill.is_unchecked() {
+        card = card.hint(tag(Tone::Doubt, "label-unchecked"));
+    }
     if bill.has_guessed_details() {
         let button = html! { button.quiet { (say("documents-correct-do")) } };
         let form = context.post_form(bill.path() + "/correct", button);
@@ -257,18 +268,24 @@ fn render_amount_facts(bill: &Bill<'_>) -> Markup {
         (field("vat", "documents-label-vat"))
         @if bill.is_distrusted() || bill.state == BillState::Paid { (field("due", "documents-label-due")) }
         (field("reference", "documents-label-reference"))
-        @if let Some(accounts) = &bill.iban { (fact("documents-label-iban", render_accounts(bill, accounts))) }
+        @if let Some(accounts) = &bill.iban {
+            @if bill.transfer.as_ref().is_none_or(|transfer| transfer.account != *accounts) {
+                (fact("documents-label-iban", render_accounts(bill, accounts)))
+            }
+        }
     }
 }
 
 /// Renders a bill's accounts. Only those that make it suspect are red.
 fn render_accounts(bill: &Bill<'_>, accounts: &str) -> Markup {
     let is_suspect = has_suspect_warning(bill, BillWarning::AccountChanged);
+    let is_demanded = has_suspect_warning(bill, BillWarning::TransferDemand);
     html! {
         @for (index, account) in accounts.split(ACCOUNT_SEPARATOR).enumerate() {
-            @let is_wrong = is_suspect && bill.changed_accounts.iter().any(|it| it == account);
-            @if index > 0 { (ACCOUNT_SEPARATOR) }
-            span.late[is_wrong] { (bdi(&group_iban(account))) }
+            @let is_changed = bill.changed_accounts.iter().any(|it| it == account);
+            @let is_wrong = is_demanded || is_suspect && is_changed;
+            @if index > 0 { br; }
+            span.late[is_wrong] { (bdi(&print_accounts(account))) }
         }
     }
 }

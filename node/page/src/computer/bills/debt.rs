@@ -7,10 +7,7 @@ use itertools::Itertools;
 use maud::{Markup, Render, html};
 
 use super::bill::{Bill, LIST_PATH, Status, join_with_dots, render_optional};
-use crate::{
-    file_downloads,
-    framework::{FormData, PageContext, PageResult, bdi, parts::*, record_path},
-};
+use crate::framework::{FormData, PageContext, PageResult, bdi, parts::*, record_path};
 
 /// How many lines of a document are shown. A bill has its values on its first pages.
 const LINES_SHOWN: usize = 150;
@@ -186,8 +183,7 @@ pub fn render_text(bill: &Bill<'_>) -> Markup {
         ));
     }
 
-    if let Some(original) = &bill.original {
-        card = card.link(file_downloads::link(original), "label-download");
+    if bill.original.is_some() {
         if lines.is_empty() {
             card = card.part(empty_state(
                 Icon::Bill,

@@ -25,7 +25,6 @@ use maud::{Markup, Render, html};
 
 use crate::{
     computer::offer_form::{FilledForm, Input, Mistake, typed_price},
-    file_downloads,
     framework::{
         FormData, PageContext, PageResult, Routes, bdi, labelled_control, load_own_details, locked,
         own_detail, parts::*,
@@ -233,7 +232,6 @@ fn read_request(sent: &FormData) -> Result<AddPaperBill, Mistake> {
 pub fn render_picture(document: &DocumentJson) -> Markup {
     match &document.original {
         Some(original) if document.picture => Card::new("paper-bill-picture")
-            .link(file_downloads::link(original), "label-download")
             .padded(render_image(original))
             .render(),
         _ => Markup::default(),

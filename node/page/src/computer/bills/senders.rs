@@ -13,10 +13,12 @@ use allod_messages::{
     insights::figures::parse_number,
     senders::{accounts, evidence, odd_account, warnings},
 };
-use itertools::Itertools;
 use maud::{Markup, Render, html};
 
-use super::bill::{LIST_PATH, render_optional};
+use super::{
+    bill::{LIST_PATH, render_optional},
+    harmless_senders,
+};
 use crate::framework::{
     FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, call_with_index, company_path,
     labelled_control, parts::*,
@@ -82,15 +84,21 @@ pub fn question_row(sender: &SenderJson) -> Row {
 }
 
 fn build_questions(senders: &[SenderJson]) -> Card {
+    let (harmless, mut others): (Vec<_>, Vec<_>) = senders.iter().partition(|it| it.harmless);
+    let mut questions = Vec::new();
+    if harmless.len() > 1 {
+        questions.push(harmless_senders::build_row(&harmless));
+    } else {
+        others = senders.iter().collect();
+    }
+
     // A suspect sender's bills have their own red rows, so it displaces no other question.
-    let sorted = senders
-        .iter()
-        .sorted_by_key(|sender| sender.is_suspect_itself());
-    let shown = sorted.take(QUESTIONS_MAX);
+    others.sort_by_key(|sender| sender.is_suspect_itself());
+    questions.extend(others.into_iter().take(QUESTIONS_MAX).map(question_row));
     Card::with_count("senders-new", senders.len())
         .id("senders")
         .hint("senders-new-hint")
-        .part(rows(shown.map(question_row)))
+        .part(rows(questions))
 }
 
 /// Renders the open questions, and the way to all senders.
@@ -315,6 +323,7 @@ pub fn render_scam_notice(bill: &Worded<'_>) -> Notice {
     scam_notice(html! {
         @if bill.warnings.contains(&BillWarning::Imitation) { (bill.say("documents-warning-imitation")) " " }
         @if bill.warnings.contains(&BillWarning::AccountChanged) { (bill.say("documents-warning-account")) " " }
+        @if bill.warnings.contains(&BillWarning::TransferDemand) { (bill.say("documents-warning-demand")) " " }
     })
 }
 
@@ -364,7 +373,12 @@ pub async fn render_confirmation(
         "documents-confirm-do",
         paragraph(bill.say("documents-confirm-bill")),
     );
-    let card = Card::new("documents-ask-account").id("warnings");
+    let title = if bill.warnings.contains(&BillWarning::TransferDemand) {
+        "documents-ask-demand"
+    } else {
+        "documents-ask-account"
+    };
+    let card = Card::new(title).id("warnings");
     Ok(card.padded(content).part(confirmation).render())
 }
 

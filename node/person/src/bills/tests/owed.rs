@@ -32,14 +32,11 @@ struct Household {
 
 impl Household {
     fn list(&self, documents: &[Document]) -> Listing {
-        let debts = group_into_debts(documents.to_vec(), &Joins::default());
+        let documents = documents.iter().map(|it| super::answered(it, OURS));
+        let debts = group_into_debts(documents.collect(), &Joins::default());
         let history = paying(self.payments.clone());
         let confirmations = Confirmations {
-            confirmed: documents
-                .iter()
-                .map(|document| (document.issuer(), OURS.to_owned()))
-                .chain(self.part_payments.clone())
-                .collect(),
+            confirmed: self.part_payments.iter().cloned().collect(),
             ..Confirmations::default()
         };
         let assessments = assess_debts(&debts, &history, &confirmations);

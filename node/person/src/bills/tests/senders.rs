@@ -5,7 +5,7 @@ use allod_api::{
     DocumentJson, Standing, Subtype,
 };
 
-use super::{HIS, OURS, bill, confirming};
+use super::{HIS, OURS, account, bill};
 use crate::{
     bills::{
         debts::{Joins, group_into_debts},
@@ -32,12 +32,11 @@ struct Home {
 }
 
 impl Home {
-    /// A home in which an older Allod confirmed [`genuine`].
+    /// A home in which the person said yes to the sender of [`genuine`].
     fn with_genuine_confirmed() -> Self {
-        Self {
-            confirmations: confirming(&genuine()),
-            ..Self::default()
-        }
+        let mut home = Self::default();
+        home.answer(&genuine().sender_key(), false, &[OURS]);
+        home
     }
 
     fn answer(&mut self, key: &str, is_scam: bool, accounts: &[&str]) {
@@ -111,6 +110,12 @@ fn a_known_name_from_elsewhere_is_an_imitation_in_any_spelling() {
         assert_eq!((forged.company, forged.company_id), (None, None));
     }
 
+    let by_mail = Document {
+        display_name: "Aqua Loire".to_owned(),
+        ..printing("", "service.example", 1, "")
+    };
+    assert_eq!(home.describe_second(by_mail).warnings, [Imitation]);
+
     let stranger = home.describe_second(printing("Roux", "roux.example", 1, HIS));
     assert_eq!(stranger.warnings, [UnconfirmedSender]);
 }
@@ -138,6 +143,34 @@ fn a_bill_through_a_service_is_red_only_with_another_account_and_until_it_is_ans
     home.answer(&through(1, HIS).sender_key(), false, &[HIS]);
     assert!(home.describe_second(through(30, HIS)).is_trusted());
     assert!(!home.describe_second(through(30, "")).is_trusted());
+}
+
+#[test]
+fn confirming_a_bill_vouches_for_nobody_who_can_borrow_its_sender() {
+    let warnings_after_yes = |bills: &[Document]| {
+        let mut home = Home::default();
+        home.answer(&bills[0].sender_key(), false, &[OURS]);
+        Vec::from_iter(home.describe(bills).into_iter().map(|bill| bill.warnings))
+    };
+
+    let unconfirmed = [0, 1].map(|on| Document {
+        origin: DocumentOrigin::Unconfirmed,
+        ..printing("Roux", "", on, OURS)
+    });
+    assert_eq!(
+        warnings_after_yes(&unconfirmed),
+        [vec![], vec![UnconfirmedSender]]
+    );
+
+    let through = [(0, OURS), (30, OURS), (31, ""), (32, HIS)]
+        .map(|(on, to)| printing("Roux", "roux via @sendgrid.net", on, to));
+    let expected = [
+        vec![],
+        vec![],
+        vec![UnconfirmedSender],
+        vec![UnconfirmedSender, AccountChanged],
+    ];
+    assert_eq!(warnings_after_yes(&through), expected);
 }
 
 #[test]
@@ -205,7 +238,7 @@ fn saying_who_a_sender_is_explains_no_change_of_account() {
     assert_eq!(later.warnings, [AccountChanged]);
     assert!(home.describe(&[genuine()])[0].warnings.is_empty());
 
-    let paid = [HIS.to_owned()].into();
+    let paid = [account(HIS)].into();
     home.payments.companies.insert(AQUA.to_owned(), paid);
     assert_eq!(home.describe(&[genuine()])[0].warnings, [AccountChanged]);
 }
@@ -332,10 +365,8 @@ fn an_account_from_elsewhere_is_a_change_for_a_company_that_only_debits() {
         is_direct_debit: true,
         ..printing("Aqua Loire", "eaux.example", 0, "")
     };
-    let mut home = Home {
-        confirmations: confirming(&debited),
-        ..Home::default()
-    };
+    let mut home = Home::default();
+    home.answer(&debited.sender_key(), false, &[]);
     let mailed = printing("Aqua Loire", "other.example", 1, HIS);
     home.answer(&mailed.sender_key(), false, &[]);
     let dropped = Document {

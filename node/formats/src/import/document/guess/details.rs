@@ -59,6 +59,13 @@ impl LabelledRows<'_> {
         })
     }
 
+    /// What the bill asks to be quoted with a transfer.
+    pub(super) fn payment_reference(&self) -> Option<String> {
+        self.labels_with_role(Role::PaymentReference)
+            .find_map(|label| self.texts_near(label).find(|text| !is_blank(text)))
+            .and_then(parse_payment_reference)
+    }
+
     /// The number of the customer, or else that of the contract.
     fn customer_number(&self) -> Option<String> {
         [Role::CustomerNumber, Role::ContractNumber]
@@ -115,6 +122,28 @@ fn parse_customer_number(text: &str) -> Option<String> {
 
     let is_other = !values::find_dates(number).is_empty() || number.contains(',');
     (count_digits(number) >= 3 && !is_other).then(|| number.to_owned())
+}
+
+fn is_blank(text: &str) -> bool {
+    !text.contains(char::is_alphanumeric)
+}
+
+/// The first words of a text up to the end of their first run of numbers, as in `Rechnung 2027-14`.
+/// Returns `None` for a sentence such as "please use your invoice number".
+fn parse_payment_reference(text: &str) -> Option<String> {
+    const LEADING_WORDS_MAX: usize = 2;
+
+    let text = text.trim_start_matches([' ', ':', '#', '.']);
+    let words = text.split([',', ';', '(']).next()?.split(' ').collect_vec();
+    let first = words.iter().position(|word| count_digits(word) > 0)?;
+    let numbers = words[first..]
+        .iter()
+        .take_while(|word| count_digits(word) > 0)
+        .take(NUMBER_GROUPS_MAX);
+    let reference = words[..first].iter().chain(numbers).join(" ");
+
+    let is_sentence = first > LEADING_WORDS_MAX || text.starts_with(char::is_lowercase);
+    (!is_sentence).then(|| reference.trim_end_matches('.').to_owned())
 }
 
 /// The parts of a line between separators such as `|` and commas.
@@ -303,6 +332,18 @@ fn find_start_of_year(text: &str, is_month_first: bool) -> Option<Date> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_payment_reference_is_a_number_and_never_a_sentence() {
+        for (text, expected) in [
+            (": RF18 5390 0754 7034", Some("RF18 5390 0754 7034")),
+            (" Rechnung 2027-14 angeben.", Some("Rechnung 2027-14")),
+            (": please use invoice 14", None),
+            (": Your name", None),
+        ] {
+            assert_eq!(parse_payment_reference(text).as_deref(), expected);
+        }
+    }
 
     #[test]
     fn only_a_period_of_a_year_gives_a_day_of_renewal() {

@@ -50,6 +50,7 @@ pub(super) enum Role {
     OtherSum,
     Collected,
     Paid,
+    PaymentReference,
     Buyer,
     CustomerNumber,
     ContractNumber,

@@ -5,12 +5,13 @@
 
 use allod_api::Subtype;
 use allod_protocol::model::value::{Date, Decimal};
+use allod_text::account;
 use itertools::Itertools;
 
 use super::{
     LabelledRows, VAGUE_REMINDERS, first_date,
     labels::{self, Role, has_any_word, has_role, split_sentences, split_words},
-    terms,
+    terms, transfer,
     values::{self, Money},
 };
 use crate::import::document::{Category, DocumentContent, rows};
@@ -34,6 +35,7 @@ const CHANGES: &str = "chang* updat* adjust* evolu* modifi* jour revis* revalori
     nouveau* anpass* preisanpass* beitragsanpass* ander* preisander* wijzig* prijswijzig* cambi* \
     actualiz* aggiorn*";
 const MONTHLY: &str = "monthly month instalment* mensu* mois monat* abschlag* maand* termijn*";
+const DONATIONS: &str = "donat* spende* dons";
 /// How many words may stand between "bill" and its amount.
 const WORDS_BETWEEN_MAX: usize = 14;
 
@@ -112,9 +114,10 @@ pub(in crate::import::document) fn guess_content(
     sent: Option<Date>,
 ) -> DocumentContent {
     let text = format!("{}\n\n{}", without_links(subject), without_links(text));
+    let demanded = find_demanded_amount(&text);
     if let Some(notice) = find_price_notice(subject, &text) {
         let names_both_prices = notice.former_amount.is_some() && has_any_word(&text, PRICES);
-        if is_about_a_price(subject) || names_both_prices {
+        if demanded.is_none() && (is_about_a_price(subject) || names_both_prices) {
             return DocumentContent { text, ..notice };
         }
     }
@@ -143,16 +146,17 @@ pub(in crate::import::document) fn guess_content(
     };
     let category = match category_of_subject(subject) {
         Some(category) => category,
-        None if bill_sentence.is_some() => Category::Bill,
+        None if bill_sentence.is_some() || demanded.is_some() => Category::Bill,
         None => return DocumentContent::default(),
     };
 
-    let is_paid = is_receipt(subject);
+    let is_paid = is_receipt(subject) && demanded.is_none();
     let total = bill_sentence
         .as_deref()
         .and_then(find_billed_amount)
         .or_else(|| find_billed_amount(&text))
-        .or_else(|| sheet.total());
+        .or_else(|| sheet.total())
+        .or(demanded);
     let Some(total) = total else {
         return DocumentContent {
             subtype: (!is_paid).then_some(Subtype::Unread),
@@ -187,6 +191,18 @@ pub(in crate::import::document) fn guess_content(
     }
     reading.subtype.get_or_insert(Subtype::Announcement);
     reading
+}
+
+/// The first amount of a mail that demands a transfer to an account which it names. Such a mail is
+/// a bill whatever it calls itself, unless it asks for a gift.
+fn find_demanded_amount(text: &str) -> Option<Money> {
+    if has_any_word(text, DONATIONS)
+        || !transfer::demands_transfer(text, true)
+        || account::find(text).is_empty()
+    {
+        return None;
+    }
+    sentences(text).find_map(|sentence| find_prices(&sentence).into_iter().next())
 }
 
 /// Whether a sentence says "your bill" or the like, with an amount.
@@ -536,6 +552,11 @@ mod tests {
                 "Votre facture sera de 316,00 €, en mensualités. Ceci n’est pas une facture.\n\n\
                  05/04/2027 79,00 €\n05/05/2027 79,00 €",
                 "schedule 79 EUR 2027-04-05",
+            ),
+            (
+                "Action needed",
+                "Please wire $212.40 to routing 021000021, account 483920175.",
+                "announcement 212.4 USD",
             ),
             ("Payment received for your invoice", "Thank you.", ""),
             ("Cut your bill by £100", "Your bill could be £10.00.", ""),

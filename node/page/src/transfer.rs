@@ -1,0 +1,46 @@
+//! The card that says how to pay a bill.
+
+use allod_api::TransferJson;
+use allod_messages::{bills::transfer_fields, insights::figures::parse_number};
+use maud::{Markup, Render, html};
+
+use crate::{
+    framework::{bdi, parts::*},
+    pairing::render_svg,
+};
+
+/// Renders each value that a bank's form asks for, and the code that a banking app scans.
+pub fn render(transfer: &TransferJson) -> Markup {
+    let locale = locale();
+    let amount = locale.money(parse_number(&transfer.amount), &transfer.currency);
+    let list = html! {
+        (fact("documents-transfer-payee", bdi(&transfer.payee)))
+        @for field in transfer_fields(transfer, &locale) {
+            (fact(bdi(&field.label), render_copyable(&field.label, &field.printed, &field.value)))
+        }
+        (fact("documents-label-amount", bdi(&amount)))
+    };
+
+    let mut card = Card::new("documents-transfer").id("pay").part(facts(list));
+    if let Some(text) = &transfer.epc_code
+        && let Ok(code) = allod_qr::Code::with_medium_correction(text)
+    {
+        card = card.padded(html! {
+            div.qr.narrow role="img" aria-label=(say_text("documents-transfer-code")) { (render_svg(&code)) }
+            (footnote("documents-transfer-scan"))
+        });
+    }
+    card.render()
+}
+
+/// Renders a value with a button that copies it. Without a script, the value can be selected.
+fn render_copyable(label: &str, printed: &str, value: &str) -> Markup {
+    html! {
+        span.copyable {
+            (bdi(printed))
+            button.quiet type="button" data-copy-value=(value) data-copied=(say_text("documents-copied")) aria-live="polite" {
+                (with_screen_reader_text("documents-copy", bdi(label)))
+            }
+        }
+    }
+}
