@@ -151,7 +151,7 @@ async function main() {
   const home = await open().catch(() => end("no-storage"));
   if (!home) return;
   early?.draw(codeInAddress(), region, home.keys.length === 0);
-  await loaded;
+  await Promise.all([loaded, home.reserve()]);
   if (ended.signal.aborted) return;
   isLasting = await navigator.storage?.persisted?.().catch(() => false);
   // Some browsers ask the person, so this waits for a tap.

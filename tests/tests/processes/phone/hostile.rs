@@ -118,13 +118,23 @@ fn a_loan_that_cannot_be_stored_never_leaves() {
 fn gifts_do_not_fill_a_phone_that_has_little_room_and_she_still_takes_back() {
     let counter = Counter::new();
     let phone = counter.phone(0);
-    counter.lend(&phone);
+    phone.go(&counter.site.url);
     let used = phone
-        .run_script("return navigator.storage.estimate().then(it => it.usage)")
+        .run_script(
+            "return navigator.serviceWorker.ready
+               .then(() => navigator.storage.estimate()).then(it => it.usage)",
+        )
         .as_u64()
         .unwrap();
+    phone.go("about:blank");
+
+    // Chromium still reports 10 GiB, so only a refused write shows this quota. It would go by the
+    // old one for half a minute, unless its database is closed.
     let quota = json!({ "origin": counter.site.url, "quotaSize": used + (3 << 20) });
     phone.devtools("Storage.overrideQuotaForOrigin", quota);
+    let database = json!({ "origin": counter.site.url, "storageTypes": "indexeddb" });
+    phone.devtools("Storage.clearDataForOrigin", database);
+    counter.lend(&phone);
     counter.open(&phone);
 
     let customer = counter
