@@ -161,6 +161,9 @@ def home_and_office(lab):
     waits_for(ana, s, "proxy_login")
     ana.variables = {"https_proxy": proxy.url.replace("//", "//ana:sesame@")}
     said = ana.raw("doctor", "--json")
+    # The run that passes the proxy on already reports what it has changed.
+    failed = [check for check in json.loads(said.stdout)["checks"] if not check["ok"]]
+    assert not [check for check in failed if check["id"].startswith(("doctor-peers", "doctor-relay", "node-"))], failed
     lost(shop, a)
     assert "sesame" not in said.stdout + said.stderr + (ana.home / "outside.log").read_text()
 

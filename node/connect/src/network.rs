@@ -2,14 +2,28 @@
 
 use std::{
     net::{IpAddr, Ipv4Addr, Ipv6Addr, UdpSocket},
-    sync::atomic::{AtomicU64, Ordering},
+    sync::{
+        Mutex,
+        atomic::{AtomicU64, Ordering},
+    },
+    time::Instant,
 };
 
+use allod_platform::locked;
+
 static CHANGES: AtomicU64 = AtomicU64::new(0);
+static CHANGED_AT: Mutex<Option<Instant>> = Mutex::new(None);
 
 /// Notes that the addresses, the routes or the system's proxy have changed.
 pub fn note_change() {
     CHANGES.fetch_add(1, Ordering::Relaxed);
+    *locked(&CHANGED_AT) = Some(Instant::now());
+}
+
+/// When the last change was noted.
+#[must_use]
+pub fn changed_at() -> Option<Instant> {
+    *locked(&CHANGED_AT)
 }
 
 /// How many changes were noted. A connection from before the last one may be dead, or lead around a

@@ -28,6 +28,12 @@ impl Proxy {
         // The library ends a login at its first `@`, but a password may hold one.
         let in_login = url.matches('@').count().saturating_sub(1);
         let url = url.replacen('@', "%40", in_login);
+        // It knows the schemes of SOCKS only in lower case.
+        let url = match url.split_once("://") {
+            Some((scheme, rest)) => format!("{}://{rest}", scheme.to_ascii_lowercase()),
+            None => url,
+        };
+
         let any_host = Uri::from_static("https://any.invalid");
         let proxy = Matcher::builder().all(url).build().intercept(&any_host);
         proxy.map(Self).filter(|proxy| !proxy.host().is_empty())

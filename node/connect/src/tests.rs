@@ -261,3 +261,15 @@ async fn proxy_that_says(answer: &'static str) -> (String, JoinHandle<String>) {
     });
     (address, request)
 }
+
+#[test]
+fn a_proxys_scheme_may_be_in_capitals_and_its_password_keeps_them() {
+    for scheme in ["SOCKS5", "Socks5h", "HTTP"] {
+        let parse = |scheme: &str| crate::Proxy::parse(&format!("{scheme}://ana:SeSame@proxy:9"));
+        let proxy = parse(scheme).unwrap();
+        assert!(proxy.is_same_as(&parse(&scheme.to_lowercase()).unwrap()));
+    }
+
+    let proxy = crate::Proxy::parse("SOCKS5://ana:SeSame@proxy:9").unwrap();
+    assert_eq!(proxy.0.raw_auth(), Some(("ana", "SeSame")));
+}

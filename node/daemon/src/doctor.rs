@@ -110,7 +110,7 @@ async fn examine_serving(
 ) -> Vec<Check> {
     let peers = match sample {
         Some(sample) => Some(sample.to_vec()),
-        None => node.engine.output(command::Peers {}).await.ok(),
+        None => paths::load_settled_peers(node).await,
     };
     let known_peers = peers.as_deref().unwrap_or_default();
     let bound = node.bound_addresses();

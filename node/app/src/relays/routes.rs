@@ -178,8 +178,9 @@ fn parse_relay(environment: &dyn Environment, request: AddRelay) -> Result<Relay
 /// server would learn the relay's name.
 fn is_usable_proxy(environment: &dyn Environment, url: &str) -> bool {
     let (scheme, rest) = url.split_once("://").unwrap_or_default();
+    let scheme = scheme.to_ascii_lowercase();
     url.len() <= PROXY_MAX_BYTES
-        && matches!(scheme, "http" | "https" | "socks5" | "socks5h")
+        && matches!(scheme.as_str(), "http" | "https" | "socks5" | "socks5h")
         && !rest.trim_end_matches('/').contains(['/', '?', '#'])
         && environment.connect(Route::Proxy(url.to_owned())).is_some()
 }
@@ -203,11 +204,13 @@ mod tests {
         let is_proxy = |url| is_usable_proxy(allod_core::computer::COMPUTER, url);
         assert!(
             is_proxy("socks5://ana:secret@127.0.0.1:9050")
+                && is_proxy("SOCKS5://127.0.0.1:9050")
                 && is_proxy("http://proxy.example:3128/")
         );
 
         for bad in [
             "socks4://127.0.0.1:9050",
+            "SOCKS4://127.0.0.1:9050",
             "127.0.0.1:9050",
             "http://ana:1/x@proxy.example",
             "http://",

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use allod_app::peers::{is_sought, relays_in_use};
-use allod_connect::{Connector, Reach, Route, look_up};
+use allod_connect::{Connector, Reach, Route, look_up, network};
 use allod_core::{
     doctor::Check,
     failed_path::{FailedPath, tcp_addresses},
@@ -11,11 +11,11 @@ use allod_core::{
 use allod_protocol::{
     model::{address::is_public, relay::RelayUrl},
     peer::relays::{ManageRelays, access_for},
-    step::command::{NodeKind, PeerView},
+    step::command::{self, NodeKind, PeerView},
 };
 use futures::future::join_all;
 use itertools::Itertools;
-use tokio::time::timeout;
+use tokio::time::{sleep, timeout};
 
 use crate::Node;
 
@@ -25,6 +25,24 @@ const PROBE_TIMEOUT: Duration = Duration::from_secs(6);
 const PROBED_MAX: usize = 16;
 /// The paths that are reported.
 const REPORTED_MAX: usize = 5;
+
+/// How long after a change of the network or the proxy the node may take to reach its peers again.
+const SETTLING_TIME: Duration = Duration::from_secs(5);
+const POLL_EVERY: Duration = Duration::from_millis(250);
+
+/// Lists the peers. Right after a change, such as the proxy that this `doctor` has passed on, it
+/// waits until none is missed or the node has had its time to try.
+pub(super) async fn load_settled_peers(node: &Node) -> Option<Vec<PeerView>> {
+    let changed_at = network::changed_at();
+    loop {
+        let peers = node.engine.output(command::Peers {}).await.ok()?;
+        let is_settling = changed_at.is_some_and(|at| at.elapsed() < SETTLING_TIME);
+        if !is_settling || !peers.iter().any(is_missed) {
+            return Some(peers);
+        }
+        sleep(POLL_EVERY).await;
+    }
+}
 
 /// Tries the paths now, so that what is known about them is fresh.
 pub(super) async fn probe(node: &Node, peers: &[PeerView]) {

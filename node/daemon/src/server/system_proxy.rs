@@ -5,7 +5,10 @@ use std::sync::Arc;
 
 use allod_api::SYSTEM_PROXY_HEADER;
 use allod_app::server::PassphraseVerified;
-use allod_connect::system_proxy::{Variables, adopt};
+use allod_connect::{
+    network,
+    system_proxy::{Variables, adopt},
+};
 use allod_network::NetworkCommand;
 use axum::{
     Router,
@@ -34,6 +37,8 @@ async fn adopt_variables(
         && let Some(variables) = Variables::decode(header.as_bytes())
         && adopt(variables)
     {
+        // This very request must reuse no connection from before.
+        network::note_change();
         // This fails only while the node stops.
         let _ = node.network.send(NetworkCommand::ProxyChanged).await;
     }
