@@ -98,11 +98,16 @@ impl Restarter {
 
         let credential =
             service::credentials_directory().map(|folder| folder.join(passphrase::CREDENTIAL));
-        let passphrase_file = args.passphrase_file.clone().or(credential);
+        let passphrase_file = if args.locked {
+            None
+        } else {
+            args.passphrase_file.clone().or(credential)
+        };
+
         Some(Self {
             program: Program::running().ok()?,
             arguments,
-            passphrase_file: passphrase_file.filter(|_| !args.locked),
+            passphrase_file,
             started_locked: args.locked,
             is_json,
             decision: watch::Sender::default(),

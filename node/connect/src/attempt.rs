@@ -125,8 +125,13 @@ impl<'a> Attempt<'a> {
         };
 
         let has_dialled = self.allows_direct && error.cause != Cause::Unchecked;
+        let direct_cause = if has_dialled {
+            direct.map(|direct| direct.cause)
+        } else {
+            None
+        };
         ConnectError {
-            direct: direct.map(|direct| direct.cause).filter(|_| has_dialled),
+            direct: direct_cause,
             is_proxy_chosen: matches!(self.route, Route::Proxy(_)),
             ..error
         }

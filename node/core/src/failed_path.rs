@@ -122,11 +122,14 @@ impl FailedPath {
 
     /// Whether the host is a private address, for which the system's proxy is never used.
     fn is_local(&self) -> bool {
-        let site = self.host.parse().ok().filter(|_| self.is_relay);
-        let host = match site.and_then(|url| host_and_port(&url)) {
-            Some((host, _)) => host,
-            None => self.host.clone(),
-        };
+        let mut host = self.host.clone();
+        if self.is_relay
+            && let Ok(url) = self.host.parse()
+            && let Some((relay_host, _)) = host_and_port(&url)
+        {
+            host = relay_host;
+        }
+
         let address = host.trim_matches(['[', ']']).parse();
         address.is_ok_and(|address| !is_public(address))
     }

@@ -65,7 +65,7 @@ node-not-connected = { $cause ->
 connect-join-network = join the same network as { $host }; if you use a VPN, allow your local network in its settings
 connect-drop-socks = to stop using a SOCKS proxy, pass on ALL_PROXY=none instead
 connect-set-proxy = set HTTPS_PROXY and run allod doctor to pass it on
-connect-unchecked-ask = Only your proxy can look up { $relay }, so Allod can’t check that it’s a public address. Add it as one of your own relays, and contact it through the proxy?
+connect-unchecked-ask = Only your proxy can look up { $relay }, so Allod can’t check that it’s public. Add it to your own relays, and contact it through the proxy?
 connect-sending-now = Allod is now sending this to { $peer }.
     .try = see whether it has arrived: allod peer show { $peer }
 doctor-relay-failed = { doctor-relay-silent } { node-not-connected }

@@ -65,7 +65,7 @@ node-not-connected = { $cause ->
 connect-join-network = rejoignez le même réseau que { $host } ; si vous utilisez un VPN, autorisez le réseau local dans ses réglages
 connect-drop-socks = pour ne plus utiliser un proxy SOCKS, transmettez plutôt ALL_PROXY=none
 connect-set-proxy = définissez HTTPS_PROXY et lancez allod doctor pour le transmettre
-connect-unchecked-ask = Seul votre proxy peut trouver l’adresse de { $relay }, et Allod ne peut donc pas vérifier qu’elle est publique. Ajouter ce relais aux vôtres, et le contacter par le proxy ?
+connect-unchecked-ask = Seul votre proxy trouve { $relay } : Allod ne peut pas vérifier que ce relais est public. L’ajouter aux vôtres, et le contacter par le proxy ?
 connect-sending-now = Allod l’envoie maintenant à { $peer }.
     .try = voyez si c’est arrivé : allod peer show { $peer }
 doctor-relay-failed = { doctor-relay-silent } { node-not-connected }

@@ -107,6 +107,13 @@ pub enum Fact {
 
 /// Declares an enum whose cases are messages: each has an id in the catalogues, typed facts and, if
 /// it ends a command, a [`Code`].
+///
+/// | a fact's kind | its field | what it is |
+/// |---|---|---|
+/// | `Text` | `String` | a name, an id or a path |
+/// | `Word` | `&'static str` | one of a few fixed words, by which the message chooses its wording. It becomes a [`Fact::Text`]. |
+/// | `Number` | `u64` | a count or a limit |
+/// | `Time` | [`Timestamp`] | a point in time |
 #[macro_export]
 macro_rules! refusals {
     ($(#[$of:meta])* $type:ident:

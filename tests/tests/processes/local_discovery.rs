@@ -345,7 +345,8 @@ fn a_printed_code_finds_its_shop_in_a_network_with_public_addresses() {
 #[test]
 fn a_waiting_revocation_sends_nothing_through_a_cafes_router_but_passes_the_companys_new_one() {
     let network = Network::new(3);
-    let (router, server) = (1, network.address(2));
+    let router = 1;
+    let server = network.address(2);
     network.run_on(
         router,
         "ip addr add 192.168.50.1/24 dev eth0; ip addr add 192.168.60.1/24 dev eth0
@@ -359,10 +360,8 @@ fn a_waiting_revocation_sends_nothing_through_a_cafes_router_but_passes_the_comp
 
     // Each of her networks has another router, and the shop could be reached through each.
     let join = |subnet: u8, number: u8| {
-        let (gateway, hardware) = (
-            format!("192.168.{subnet}.1"),
-            format!("02:00:00:00:00:0{number}"),
-        );
+        let gateway = format!("192.168.{subnet}.1");
+        let hardware = format!("02:00:00:00:00:0{number}");
         network.run_on(router, &format!("ip link set eth0 address {hardware}"));
         network.run_on(2, "ip neigh flush all");
         let line = format!(

@@ -237,9 +237,13 @@ pub async fn offer_unchecked(
     consent: Consent,
     relay: Option<RelayUrl>,
 ) -> CliResult<bool> {
-    let Some(relay) = relay.filter(|_| consent.will_prompt()) else {
+    let Some(relay) = relay else {
         return Ok(false);
     };
+    if !consent.will_prompt() {
+        return Ok(false);
+    }
+
     let relay = relay.as_str();
     if !ask_yes_no(msg!("connect-unchecked-ask", relay)).await? {
         return Ok(false);
