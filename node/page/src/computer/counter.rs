@@ -87,11 +87,13 @@ pub async fn show(context: &PageContext) -> PageResult {
     let (reach_notice, last_reached) = reachability::on_today(context, &status);
     let notices = [reach_notice, backup_notice].into_iter().flatten();
     let notice = Notice::render_joined(notices);
+    let earlier = render_earlier(&customers.deeds, &queue.scans);
     let aside = html! {
         // While Allod is still reading, the screen's one notice says that.
         @if !customers.partial { (notice) }
-        @if !customers.deeds.is_empty() { (render_earlier(&customers.deeds, &queue.scans)) }
+        @if let Some(card) = &earlier { (card) }
         @if let Some(code) = codes.first() { (codes::counter_card(code)) }
+        @if earlier.is_none() && !customers.deeds.is_empty() { (footnote(link_to("/activity", "customers-deeds"))) }
         (last_reached)
         @if let Some(card) = selling_card { (card) }
     };
@@ -112,8 +114,8 @@ pub async fn show(context: &PageContext) -> PageResult {
 }
 
 /// Renders the last thing that each customer did today. It leaves out the arrivals and loans of
-/// those who are `waiting`, since their cards show those.
-fn render_earlier(deeds: &[CustomerDeedJson], waiting: &[CustomerDeedJson]) -> Markup {
+/// those who are `waiting`, since their cards show those. Returns `None` if that leaves nobody.
+fn render_earlier(deeds: &[CustomerDeedJson], waiting: &[CustomerDeedJson]) -> Option<Card> {
     let is_on_a_card = |deed: &CustomerDeedJson| {
         let is_arrival = matches!(
             deed.did.deed.known(),
@@ -128,21 +130,25 @@ fn render_earlier(deeds: &[CustomerDeedJson], waiting: &[CustomerDeedJson]) -> M
         .filter(|deed| locale().local_date(deed.did.at.0) == today)
         .unique_by(|deed| &deed.who.person)
         .filter(|deed| !is_on_a_card(deed))
-        .take(EARLIER_SHOWN);
+        .take(EARLIER_SHOWN)
+        .collect_vec();
+    if shown.is_empty() {
+        return None;
+    }
 
     // Showing a lent name would be a use of it.
     let names = CustomerNames::default();
-    let earlier = shown.map(|CustomerDeedJson { who, did }| {
+    let earlier = shown.into_iter().map(|CustomerDeedJson { who, did }| {
         Row::new(html! { (link_to(customer_path(&who.person), names.render_who(who))) (shared_number_tag(who)) })
             .badge(names.badge(who))
             .line(html! { (describe_deed(&locale(), did)) " · " (locale().time_of_day(did.at.0)) })
     });
 
-    Card::new("counter-earlier")
+    let card = Card::new("counter-earlier")
         .id("activity")
         .part(rows(earlier))
-        .footer(link_to("/activity", "customers-deeds"))
-        .render()
+        .footer(link_to("/activity", "customers-deeds"));
+    Some(card)
 }
 
 async fn load_news(
