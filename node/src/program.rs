@@ -185,7 +185,7 @@ fn parse_and_run(typed: Vec<OsString>) -> CliResult {
 
     let home = resolve_home(arguments.home)?;
     let session = Session {
-        client: Client::new(&home)
+        client: Client::for_command(&home)
             .with_lang(lang)
             .with_system_proxy(proxy_variables()),
         home,
@@ -298,7 +298,7 @@ fn run_client_command(session: &Session, verb: Feature, matches: &ArgMatches) ->
 /// makes that necessary, and selects the shard. Afterwards, it prints notes about shards and
 /// reminds of open asks.
 async fn run_with_hooks(session: &Session, verb: Feature, matches: &ArgMatches) -> CliResult {
-    if rescue::is_needed(session, &verb) {
+    if rescue::is_needed(session, &verb).await {
         return rescue::run(session, verb).await;
     }
 

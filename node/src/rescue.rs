@@ -3,7 +3,7 @@
 //! No node can run there. So the command gets one of its own in this process, on a [`RescueCopy`].
 //! That node is isolated, and ends with the command.
 
-use std::{cell::RefCell, future::ready, path::Path, sync::Arc};
+use std::{cell::RefCell, future::ready, path::Path, sync::Arc, time::Duration};
 
 use allod::runtime::{
     daemon::{Daemon, DaemonConfig, Passphrase},
@@ -24,17 +24,33 @@ use allod_daemon::assistants::preferences::Preferences;
 use allod_home::{config::Settings, rescue::RescueCopy, vault_file::VaultFile};
 use allod_messages::{Lang, locale::Locale};
 use allod_platform::{home::SOCKET, local_socket, process, signals::ShutdownCause};
+use tokio::time::{sleep, timeout};
 use zeroize::Zeroizing;
 
+/// A node notices within two seconds that its disk has turned read-only, and then stops.
+const NODE_STOPS_WITHIN: Duration = Duration::from_secs(15);
+const POLL_EVERY: Duration = Duration::from_millis(100);
+
 /// Whether this command saves data that no running node can give it.
-pub fn is_needed(session: &Session, command: &CliCommand) -> bool {
+pub async fn is_needed(session: &Session, command: &CliCommand) -> bool {
     // A shard's rows are in its database.
     let has_own_store =
         || Settings::load(&session.home).is_ok_and(|settings| settings.store.postgres.is_none());
     command.rescue_options().is_some()
         && has_own_store()
         && session.is_read_only()
-        && !local_socket::is_listening(&session.home.join(SOCKET))
+        && wait_until_stopped(&session.home).await
+}
+
+/// Waits until no node listens, and returns whether that has happened. One that goes on can still
+/// write, as when only this command's container has the disk read-only.
+async fn wait_until_stopped(home: &Path) -> bool {
+    let stopped = async {
+        while local_socket::is_listening(&home.join(SOCKET)) {
+            sleep(POLL_EVERY).await;
+        }
+    };
+    timeout(NODE_STOPS_WITHIN, stopped).await.is_ok()
 }
 
 /// Runs the command on a copy of the session's home.

@@ -1,7 +1,8 @@
 //! Sends requests over a Unix socket.
 //!
 //! Each request gets its own connection, so that none waits on one that the node has closed
-//! meanwhile.
+//! meanwhile. While an answer takes long, a command's client checks on further connections that the
+//! node still responds at all.
 
 use std::{
     io,
@@ -9,22 +10,41 @@ use std::{
     time::Duration,
 };
 
+use allod_api::{Operation, Stop};
 use allod_platform::{home::SOCKET, local_socket, scheduler::Tokio};
 use axum_core::{body::Body, extract::Request, response::Response};
 use hyper::client::conn::http1;
 use hyper_util::rt::TokioIo;
-use tokio::time::{sleep, timeout};
+use tokio::{
+    io::{AsyncReadExt, AsyncWriteExt},
+    time::{sleep, timeout},
+};
 
 use crate::{CONNECT_DEADLINE, Client, ClientError, PendingAnswer, Transport, broken};
 
 /// The pause before another attempt when the socket's backlog is full.
 const BACKLOG_PAUSE: Duration = Duration::from_millis(20);
+/// How long an answer may take before the node is probed, and the pause between two probes.
+const PROBE_EVERY: Duration = Duration::from_secs(3);
+/// A node answers a probe within milliseconds, however busy its engine is. The rest is for a
+/// computer that swaps.
+const PROBE_DEADLINE: Duration = Duration::from_secs(7);
+/// This is no request, so the HTTP server refuses it before any handler could make it wait.
+const PROBE: &[u8] = b"\0\r\n\r\n";
 
 impl Client {
     /// The client of the node in that home.
     #[must_use]
     pub fn new(home: impl AsRef<Path>) -> Self {
         Self::for_socket(home.as_ref().join(SOCKET))
+    }
+
+    /// Like [`Client::new`], for a person who waits. A request times out after ten seconds if the
+    /// node is frozen, whatever its own timeout is.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn for_command(home: &Path) -> Self {
+        Self::with_transport(&Tokio, ProbingTransport(SocketTransport(home.join(SOCKET))))
     }
 
     /// The client of this socket.
@@ -47,6 +67,47 @@ impl Transport for SocketTransport {
             Ok(response.map(Body::new))
         })
     }
+}
+
+/// Gives a request up once the node is frozen.
+struct ProbingTransport(SocketTransport);
+
+impl Transport for ProbingTransport {
+    fn send(&self, request: Request) -> PendingAnswer<'_, Response> {
+        let Self(transport) = self;
+        // A node that stops accepts no probe, and `stop` has its own way with a frozen one.
+        if Stop::ROUTE.matches(request.method().as_str(), request.uri().path()) {
+            return transport.send(request);
+        }
+
+        Box::pin(async {
+            tokio::select! {
+                biased;
+                response = transport.send(request) => response,
+                () = wait_until_frozen(&transport.0) => {
+                    Err(ClientError::TimedOut(PROBE_EVERY + PROBE_DEADLINE))
+                }
+            }
+        })
+    }
+}
+
+/// Returns once the node has left a probe unanswered. A probe that fails does not count, since the
+/// request itself shows that a node has gone.
+async fn wait_until_frozen(socket: &Path) {
+    loop {
+        sleep(PROBE_EVERY).await;
+        if timeout(PROBE_DEADLINE, probe(socket)).await.is_err() {
+            return;
+        }
+    }
+}
+
+/// Waits for any reaction of the node's HTTP server.
+async fn probe(socket: &Path) -> io::Result<()> {
+    let mut stream = connect_with_retry(socket).await?;
+    stream.write_all(PROBE).await?;
+    stream.read_u8().await.map(drop)
 }
 
 /// Connects before the deadline, and tells a node that does not run from other errors.
@@ -76,7 +137,6 @@ async fn connect_with_retry(socket: &Path) -> io::Result<local_socket::Stream> {
 #[cfg(test)]
 mod tests {
     use allod_api::{DownloadBackup, Request as _, ShowStatus};
-    use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
     use super::*;
 
@@ -112,6 +172,30 @@ mod tests {
             }
         };
         tokio::join!(node, client);
+    }
+
+    #[tokio::test]
+    async fn a_slow_node_that_answers_probes_is_waited_for() {
+        let home = tempfile::tempdir().unwrap();
+        let listener = tokio::net::UnixListener::bind(home.path().join(SOCKET)).unwrap();
+        let node = async {
+            let (mut caller, _) = listener.accept().await.unwrap();
+            // A second probe shows that the client has accepted the answer to the first.
+            for _ in 0..2 {
+                let (mut prober, _) = listener.accept().await.unwrap();
+                prober.write_all(b"HTTP/1.1 400 ").await.unwrap();
+            }
+            caller
+                .write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\n{}")
+                .await
+                .unwrap();
+            caller
+        };
+
+        let client = Client::for_command(home.path());
+        let status = ShowStatus::new().to_call().untyped();
+        let (_caller, answer) = tokio::join!(node, client.call(&status));
+        assert!(answer.unwrap().is_object());
     }
 
     #[tokio::test]

@@ -117,6 +117,22 @@ fn stop_ends_a_suspended_node_cleanly() {
 }
 
 #[test]
+fn commands_notice_a_suspended_node_and_advise_stop() {
+    let world = World::new(Engine::Sled);
+    let mut ana = world.person("ana");
+    let backup = world.directory().join("ana.backup");
+    ana.daemon().signal("STOP");
+
+    for line in ["status", &format!("backup create {}", backup.display())] {
+        let said = ana.run_text(line).stderr;
+        assert!(said.contains("within 10 seconds"), "{line}: {said}");
+        assert!(said.contains("allod stop"), "{line}: {said}");
+    }
+    assert!(!backup.exists());
+    ana.run("stop");
+}
+
+#[test]
 fn a_locked_node_says_that_a_revocation_waits_until_it_is_sent() {
     let world = World::new(Engine::Sled);
     let (mut ana, file) = with_passphrase(&world);

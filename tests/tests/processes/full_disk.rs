@@ -354,6 +354,10 @@ fn a_node_whose_disk_turns_read_only_stops_and_says_so() {
     assert!(mount.status().unwrap().success());
     let _read_only = SmallDisk(disk.0.clone());
 
+    // The node has hardly noticed yet.
+    let backup = world.directory().join("saved.backup");
+    alice.run(&format!("backup create {}", backup.display()));
+
     let (exit, said) = alice.wait_for_exit();
     assert_eq!(exit, 1);
     assert!(said.contains("is read-only"), "{said}");
