@@ -3,7 +3,8 @@
 //! A sheet is plain text in any language, as it was saved, copied from a printout or typed:
 //!
 //! - If most of the numbers 1 to 24 stand before a word, those are the words, in whatever order
-//!   they come. Each URL is a relay, and the rest is ignored.
+//!   they come. Each URL is a relay, and the rest is ignored. A number in a sentence, as in "these
+//!   24 words", yields to the same number in a list. So the output of `allod init` is a sheet too.
 //! - Otherwise everything is a word, except numbers and the addresses of relays, which then need
 //!   no scheme.
 
@@ -45,8 +46,7 @@ impl RecoverySheet {
     /// Finds the words and the relays in a text.
     #[must_use]
     pub fn parse(text: &str) -> Self {
-        let mut numbered = BTreeMap::new();
-        let mut all_words = Vec::new();
+        let mut found = Vec::new();
         let mut addresses = Vec::new();
         let mut number = None;
 
@@ -66,12 +66,12 @@ impl RecoverySheet {
                 addresses.push(token.trim_end_matches('.'));
                 continue;
             }
-            if let Some(position @ 1..=WORD_COUNT) = position {
-                numbered.entry(position).or_insert(word);
-            }
-            all_words.push(word);
+            let position = position.filter(|position| (1..=WORD_COUNT).contains(position));
+            found.push((position, word));
         }
 
+        let numbered = by_position(&found);
+        let mut all_words = found.iter().map(|(_, word)| *word).collect_vec();
         if numbered.len() > WORD_COUNT / 2 {
             all_words = numbered.into_values().collect();
             addresses.retain(|address| address.contains("://"));
@@ -131,6 +131,23 @@ impl RecoverySheet {
             None => Err(first_failure.unwrap_or_else(|| NodeRefusal::SheetWithoutRelay {}.into())),
         }
     }
+}
+
+/// Picks a word for each position: the first that stands beside another numbered word, or else the
+/// first at all.
+fn by_position<'t>(found: &[(Option<usize>, &'t str)]) -> BTreeMap<usize, &'t str> {
+    let in_lists = found
+        .windows(2)
+        .filter(|pair| pair.iter().all(|(position, _)| position.is_some()))
+        .flatten();
+
+    let mut numbered = BTreeMap::new();
+    for &(position, word) in in_lists.chain(found) {
+        if let Some(position) = position {
+            numbered.entry(position).or_insert(word);
+        }
+    }
+    numbered
 }
 
 #[cfg(test)]
@@ -196,5 +213,15 @@ mod tests {
     fn a_sheet_makes_only_a_few_relays_be_called() {
         let many = (0..100).map(|n| format!("https://m{n}.example")).join(" ");
         assert_eq!(RecoverySheet::parse(&many).relays.len(), SHEET_RELAYS_MAX);
+    }
+
+    #[test]
+    fn a_number_in_a_sentence_yields_to_the_list() {
+        let list = (1..).zip(words()).map(|(at, word)| format!("{at} {word}"));
+        let text = format!(
+            "Ready, Studio 5. Your data is in /home/a. You need these 24 words to open it.\n{}\nThe end",
+            list.format(" ")
+        );
+        assert_reads(&text, &[]);
     }
 }

@@ -11,7 +11,8 @@ use std::{
 
 use allod_api::ReviewJson;
 use allod_core::{
-    backup::ClosedBackup, computer::COMPUTER, kind::ConfiguredKind, restore::fetch_backup,
+    backup::ClosedBackup, computer::COMPUTER, kind::ConfiguredKind, recovery_sheet::RecoverySheet,
+    restore::fetch_backup,
 };
 use allod_filing::imports::files::CountingFile;
 use allod_home::{
@@ -84,7 +85,8 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> CliResult {
         .map(crate::relay_server::parse_relay_url)
         .transpose()?;
     let new_passphrase = args.passphrase.source()?;
-    let phrase = prompt::read_recovery_phrase(args.phrase_file.as_deref()).await?;
+    let text = prompt::read_recovery_phrase(args.phrase_file.as_deref()).await?;
+    let phrase = RecoverySheet::parse(&text).words;
 
     let input = match from_file {
         Some(input) => input,
