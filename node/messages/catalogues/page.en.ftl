@@ -69,7 +69,7 @@ page-trouble-unsure = If you were making a change, it may not have been saved. O
 page-kind-contact = Contacts
 page-kind-address = Addresses
 page-kind-identity = ID documents
-page-kind-transaction = Money
+page-kind-transaction = Payments
 page-kind-consumption = Energy
 page-kind-event = Calendar
 page-kind-order = Orders
@@ -190,7 +190,7 @@ page-happened-too-new = { $peer } sent something that needs a newer version of A
 page-happened-ignored = { $peer } received something you sent, but won’t act on it.
 page-happened-breach = { $peer } reported a data leak: “{ $text }”
 
-page-data-records = Overview
+page-data-records = Records
 page-data-search = Search the company’s data
 page-data-reading = Allod is still reading your data
 page-data-reading-how = There’s a lot of it, so this may take a minute. You can use everything else in the meantime.

@@ -69,7 +69,7 @@ page-trouble-unsure = Si vous faisiez un changement, il a peut-être été enreg
 page-kind-contact = Contacts
 page-kind-address = Adresses
 page-kind-identity = Papiers d’identité
-page-kind-transaction = Argent
+page-kind-transaction = Paiements
 page-kind-consumption = Énergie
 page-kind-event = Agenda
 page-kind-order = Commandes
@@ -190,7 +190,7 @@ page-happened-breach = { $peer } signale une fuite de données : « { $text }�
 page-happened-ended = Vous avez mis fin à la relation avec { $peer }.
 page-happened-ended-there = { $peer } a mis fin à votre relation.
 
-page-data-records = Aperçu
+page-data-records = Fiches
 page-data-search = Chercher dans les données de l’entreprise
 page-data-reading = Allod lit encore vos données
 page-data-reading-how = Il y en a beaucoup : cela peut prendre une minute. Tout le reste fonctionne en attendant.

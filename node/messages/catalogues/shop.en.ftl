@@ -3,7 +3,6 @@
 
 page-place-customers = Customers
 page-place-data-shop = Records
-page-data-records-shop = Records
 page-place-companies-shop = Customers
 page-place-code = Counter code
 page-place-ask-all = Ask all

@@ -3,7 +3,6 @@
 
 page-place-customers = Clients
 page-place-data-shop = Fiches
-page-data-records-shop = Fiches
 page-place-companies-shop = Clients
 page-place-code = Code du comptoir
 page-place-ask-all = Demander à tous

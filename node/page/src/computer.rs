@@ -242,12 +242,13 @@ async fn render_section(context: &PageContext, section: Section<'_>) -> Result<M
             }
         },
         Section::BelowNews => daily_backups::reminder(context).await,
+        Section::FoundHolders(found) => companies::list::render_holder_rows(found),
         Section::Uncomputed(selectors) => answers::not_computed(selectors),
         Section::BeforeAccepting(peer) if !context.is_company() => {
             companies::render_namesake_warning(context, &peer.id).await?
         }
         Section::FollowUps(id) => letters::render_follow_ups(id),
-        Section::DataNavigation => context.data_tabs("/data").await?,
+        Section::DataNavigation if context.is_company() => context.companies_tabs("/data").await?,
         Section::AboveRecords if context.is_company() => search::render_records_filter(""),
         Section::AboveFields {
             path,
@@ -267,7 +268,8 @@ async fn render_section(context: &PageContext, section: Section<'_>) -> Result<M
         Section::Unlocking if context.page.host().is_demo() => Markup::default(),
         Section::Unlocking => restart::setting(context),
         Section::Exports => settings::render_export_row(),
-        Section::AboveRecords
+        Section::DataNavigation
+        | Section::AboveRecords
         | Section::BelowFields(_)
         | Section::RelayConsent(_)
         | Section::BeforeLending(_)
@@ -302,10 +304,10 @@ async fn find_replacement(
         ReplaceableScreen::Record(path) if !context.is_company() => {
             return bills::instead_of_record(context, path).await;
         }
-        ReplaceableScreen::Kind("transaction", records) if !context.is_company() => {
-            search::show_transactions(context, records).await?
+        ReplaceableScreen::Kind("transaction") if !context.is_company() => {
+            context.redirect_keeping_message("/payments")
         }
-        ReplaceableScreen::Kind(kind, _) if !context.is_company() => {
+        ReplaceableScreen::Kind(kind) if !context.is_company() => {
             // For meter and health readings, this returns the replacement as its error.
             insights::readings::instead_of_list(context, kind)?;
             return Ok(None);

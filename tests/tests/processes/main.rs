@@ -49,6 +49,7 @@ mod moving_house;
 mod neighbours;
 mod network_paths;
 mod notices;
+mod offered;
 mod older_home;
 mod operations;
 mod originals;

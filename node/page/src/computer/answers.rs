@@ -23,9 +23,9 @@ async fn answers_screen(context: PageContext) -> PageResult {
     let lent = OpenGrants::load_all(&context).await?;
     let lines = items.iter().filter_map(|item| answer_row(item, &lent));
 
-    context.screen(Tab::Data, "answers-place").show(html! {
+    context.screen(Tab::Companies, "answers-place").show(html! {
+        (super::tabs::back_to_companies())
         (heading("answers-place", "answers-page-lead"))
-        (context.data_tabs("/answers").await?)
         (Card::untitled().part(rows(lines)).footer(help_link(Topic::Assistants)))
     })
 }

@@ -84,7 +84,7 @@ async fn show_list(context: PageContext) -> PageResult {
         .screen(Tab::Contracts, "page-place-buy")
         .show(html! {
             (header)
-            (contracts_tabs("/buy"))
+            (contracts_tabs(&context, "/buy").await?)
             (card(content))
             (context.pager(quote_requests.len()))
         })

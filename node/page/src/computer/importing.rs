@@ -27,8 +27,8 @@ use maud::{Markup, Render, html};
 use crate::{
     computer::{bills::paper_bill, collected_folders, mail_accounts},
     framework::{
-        FormData, PageContext, PageError, PageResult, Routes, Select, Tab, Topic, bdi, get,
-        is_refusal, labelled_control, locked, parts::*, redirect,
+        FormData, PageContext, PageError, PageResult, Routes, Select, Topic, bdi, get, is_refusal,
+        labelled_control, locked, parts::*, redirect,
     },
     server::Upload,
 };
@@ -165,12 +165,15 @@ async fn show_import(context: PageContext) -> PageResult {
         Card::new("page-import-brought").part(rows(imports.iter().map(render_past_import)));
     let folders = collected_folders::render_card(&context).await?;
 
-    context.screen(Tab::Data, "label-import").show(html! {
-        (headline("label-import"))
-        (context.data_tabs("/import").await?)
-        (context.one_shard_note("page-shards-import"))
-        (even_sides(html! { (files) (history) }, html! { (mail_accounts) (folders) }))
-    })
+    context
+        .screen(context.import_tab(), "label-import")
+        .show(html! {
+            @if !context.is_company() { (back_link("/", "page-place-today")) }
+            (headline("label-import"))
+            @if context.is_company() { (context.companies_tabs("/import").await?) }
+            (context.one_shard_note("page-shards-import"))
+            (even_sides(html! { (files) (history) }, html! { (mail_accounts) (folders) }))
+        })
 }
 
 fn render_past_import(import: &ImportJson) -> Row {

@@ -79,7 +79,7 @@ async fn render_mail_accounts(
         },
     );
 
-    context.screen(Tab::Data, "page-mail-account-title").show(html! {
+    context.screen(Tab::Today, "page-mail-account-title").show(html! {
         (back_link("/import", "label-import-a-file"))
         (heading("page-mail-account-title", "page-mail-account-lead"))
         (card(rows(mail_accounts.iter().map(|mail_account| mail_account_row(context, mail_account)))))

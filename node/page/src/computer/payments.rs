@@ -1,22 +1,13 @@
-//! The screen of the payments behind a figure, and the list of all transactions.
+//! The screen of the payments behind a figure.
 
-pub(crate) mod table;
+mod table;
 
 use std::time::Duration;
 
-use allod_api::{
-    ListPayments, PaymentJson, PaymentsJson, PaymentsTotalJson, SortedRecordJson, Url,
-};
+use allod_api::{ListPayments, PaymentsJson, PaymentsTotalJson, Url};
 use allod_finance::sums::{Flow, INCOME, categories};
-use allod_messages::{
-    insights::{
-        figures::{group_name, payment_label},
-        period::Period,
-    },
-    record_text::text_in,
-};
+use allod_messages::insights::{figures::group_name, period::Period};
 use itertools::Itertools;
-use jiff::civil::Date;
 use maud::{Markup, Render, html};
 
 use self::table::{ROWS, render_table};
@@ -26,8 +17,8 @@ use crate::{
         tabs::{payee_link, payee_path},
     },
     framework::{
-        Field, FormData, PageContext, PageError, PageResult, Routes, Select, Tab, Topic,
-        call_with_index, parts::*,
+        Field, FormData, PageContext, PageResult, Routes, Select, Tab, Topic, call_with_index,
+        parts::*,
     },
 };
 
@@ -191,50 +182,6 @@ fn render_filters(query: &FormData, is_open: bool) -> Markup {
             }
         }
     }
-}
-
-/// Renders a table of these `transaction` records with their payees and categories. Amounts have the bank's
-/// own sign.
-pub async fn of_records(
-    context: &PageContext,
-    records: &[SortedRecordJson],
-) -> Result<Markup, PageError> {
-    let days: Vec<Date> = records
-        .iter()
-        .map(|record| text_in(&record.fields, "date").parse())
-        .try_collect()
-        .unwrap_or_default();
-
-    // A time may fall on another day here than where it was written.
-    let since = days.iter().min().and_then(|day| day.yesterday().ok());
-    let period = Period {
-        since,
-        until: days.iter().max().and_then(|day| day.tomorrow().ok()),
-    };
-    let paths: Vec<_> = records.iter().map(|record| &record.record).collect();
-    let known = call_with_index(context, period.list_payments().record(paths)).await?;
-    let to_payment = |SortedRecordJson { record, fields }: &SortedRecordJson| {
-        let known = known.items.iter().find(|known| known.record == *record);
-        let text = |name| text_in(fields, name);
-        PaymentJson {
-            record: record.clone(),
-            date: known.map_or_else(|| text("date"), |known| known.date.clone()),
-            amount: text("amount"),
-            currency: allod_finance::row::truncate_label(&text("currency")).to_owned(),
-            payee: known.and_then(|known| known.payee.clone()),
-            category: known
-                .map(|known| known.category.clone())
-                .unwrap_or_default(),
-            guessed: known.is_some_and(|known| known.guessed),
-            credit: known.is_some_and(|known| known.credit),
-            label: payment_label(["counterparty", "description"].map(text)),
-        }
-    };
-
-    Ok(render_table(
-        &records.iter().map(to_payment).collect_vec(),
-        &[],
-    ))
 }
 
 /// Renders a link to the payments to those whom a search names, if there are any.

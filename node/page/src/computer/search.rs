@@ -1,19 +1,15 @@
-//! The one search of a person's page, the search in a company's records, and the table of all
-//! transactions.
+//! The one search of a person's page, and the search in a company's records.
 
 use std::collections::BTreeMap;
 
-use allod_api::{CompanyJson, FoundJson, ListDocuments, Search, SortedRecordJson, Url};
+use allod_api::{CompanyJson, FoundJson, ListDocuments, Search, Url};
 use allod_messages::fields::{self, field_label, kind_label, split_path};
 use allod_text::sender_names::name_key;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 
 use crate::{
-    computer::{
-        bills, companies,
-        payments::{self, table::ROWS},
-    },
+    computer::{bills, companies, payments},
     domain::load_unverified,
     framework::{
         Field, LINES_PER_PAGE, OpenGrants, PageContext, PageError, PageResult, Routes, Tab, bdi,
@@ -307,17 +303,4 @@ pub fn hits(value: &str, words: &str) -> Markup {
         }
         _ => html! { (shown) },
     }
-}
-
-/// Shows a page of a person's transactions.
-pub async fn show_transactions(context: &PageContext, records: &[SortedRecordJson]) -> PageResult {
-    let title = kind_label(&locale(), "transaction");
-    let table = payments::of_records(context, &records[..records.len().min(ROWS)]).await?;
-    let pager = context.pager_with_size(context.page_offset() + records.len(), ROWS);
-
-    context.screen(Tab::Data, &title).show(html! {
-        (back_link("/data", "page-place-data"))
-        (PageHeader::new(title.render()).action(secondary_button_to("/insights", "insights-place")))
-        (Card::untitled().part(table).footer(pager))
-    })
 }

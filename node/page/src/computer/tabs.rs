@@ -1,35 +1,42 @@
 //! The tabs of a computer's page, and the links that several of its screens share.
 
-use allod_api::Url;
+use allod_api::{ListQuoteRequests, Url};
 use maud::Markup;
 
-use crate::framework::{PageContext, PageError, parts::*, payee_company_path, redirect};
+use crate::framework::{PageContext, PageError, Tab, parts::*, payee_company_path, redirect};
 
 impl PageContext {
-    /// Renders the tabs within My data. A company's records stand under Customers.
-    pub async fn data_tabs(&self, current_path: &str) -> Result<Markup, PageError> {
+    /// The tab under which importing stands.
+    pub fn import_tab(&self) -> Tab {
         if self.is_company() {
-            return self.companies_tabs(current_path).await;
+            Tab::Customers
+        } else {
+            Tab::Today
         }
-
-        let mut links = vec![
-            ("/data", "page-data-records"),
-            ("/import", "label-import-a-file"),
-        ];
-        if current_path == "/answers" || self.has_connected_company().await? {
-            links.push(("/answers", "answers-place"));
-        }
-        Ok(tabs("page-place-data", current_path, links))
     }
 }
 
-/// Renders the tabs within Contracts.
-pub fn contracts_tabs(current_path: &str) -> Markup {
+/// Renders the tabs within Contracts. There are none until offers can come, or the person has a
+/// quote request.
+pub async fn contracts_tabs(
+    context: &PageContext,
+    current_path: &str,
+) -> Result<Markup, PageError> {
+    let has_quotes = current_path == "/buy"
+        || context.has_relay_or_company().await?
+        || !context
+            .list_first_page(ListQuoteRequests::new())
+            .await?
+            .is_empty();
+    if !has_quotes {
+        return Ok(Markup::default());
+    }
+
     let links = [
         ("/contracts", "contracts-place"),
         ("/buy", "page-place-buy"),
     ];
-    tabs("contracts-place", current_path, links)
+    Ok(tabs("contracts-place", current_path, links))
 }
 
 /// Sends a person to `instead` from a screen that is only for a company.

@@ -1,7 +1,7 @@
 //! The extension points at which a device adds its own features to the screens that all devices
 //! share.
 
-use allod_api::{AskDetailJson, CompanyJson, LetterJson, PeerJson, RequestJson, SortedRecordJson};
+use allod_api::{AskDetailJson, CompanyJson, LetterJson, PeerJson, RequestJson};
 use allod_protocol::model::time::Timestamp;
 use futures::future::BoxFuture;
 use maud::Markup;
@@ -80,6 +80,8 @@ pub enum Section<'c> {
     GettingStarted,
     /// On Today, below the list of items.
     BelowNews,
+    /// On Today, the rows of "Who has what" for these companies, which have no loan.
+    FoundHolders(&'c [CompanyJson]),
     /// On an ask, about the selectors that have no value and can't be typed in.
     Uncomputed(&'c [&'c str]),
     /// Before the person agrees to the relays of a code that names these hosts.
@@ -92,7 +94,7 @@ pub enum Section<'c> {
     BeforeAccepting(&'c PeerJson),
     /// On the request with this id, if it was refused or is late.
     FollowUps(&'c str),
-    /// The navigation within My data.
+    /// The tabs above a company's records.
     DataNavigation,
     /// In My data, above the kinds of records.
     AboveRecords,
@@ -129,7 +131,7 @@ pub enum ReplaceableScreen<'c> {
     /// The records that contain these words.
     SearchResults(&'c str),
     /// The list of the records of this kind.
-    Kind(&'c str, &'c [SortedRecordJson]),
+    Kind(&'c str),
     /// The record at this path.
     Record(&'c str),
     /// A screen that relies on the 24 words, such as that of a backup. The address leads back to

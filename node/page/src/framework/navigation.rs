@@ -1,6 +1,6 @@
 //! The addresses of screens that many others link to, and the navigation within a tab.
 
-use allod_api::{Url, addressee_id};
+use allod_api::{ListRelays, Url, addressee_id};
 use allod_messages::fields::split_path;
 use maud::Markup;
 
@@ -60,6 +60,13 @@ impl PageContext {
             .companies
             .values()
             .any(|company| !company.is_device))
+    }
+
+    /// Whether the person has a relay or a connected company. Until then, no screen offers what
+    /// needs one of them.
+    pub async fn has_relay_or_company(&self) -> Result<bool, PageError> {
+        Ok(self.has_connected_company().await?
+            || !self.list_first_page(ListRelays::new()).await?.is_empty())
     }
 }
 

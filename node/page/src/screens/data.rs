@@ -2,8 +2,8 @@
 //! its values.
 
 use allod_api::{
-    CompanyJson, DOCUMENT_KIND, FieldJson, KindJson, ListKinds, ListOfKind, ReadFields,
-    SortedRecordJson, Url, WAITING_DOCUMENT_KIND, YEARLY_KWH,
+    CompanyJson, DOCUMENT_KIND, FieldJson, KindJson, ListKinds, ListOfKind, ListRecords,
+    ReadFields, SortedRecordJson, Url, WAITING_DOCUMENT_KIND, YEARLY_KWH,
 };
 use allod_messages::{
     fields::{self, ME, field_label, groups_of_fields, kind_label, split_path},
@@ -36,6 +36,7 @@ use crate::{
 const HOLDERS_SHOWN: usize = 5;
 /// How many of the user's own details the list of kinds shows.
 const OWN_DETAILS_SHOWN: usize = 4;
+const PREFERENCE_KIND: &str = "preference";
 /// Kinds that Allod keeps itself, each with the screen that shows them and that screen's name.
 const OWN_SCREENS: [(&str, &str, &str); 4] = [
     ("company", "/companies", "page-place-companies"),
@@ -66,6 +67,16 @@ fn is_under_bills(context: &PageContext, path: &str) -> bool {
     has_bills && matches!(split_path(path).0, DOCUMENT_KIND | WAITING_DOCUMENT_KIND)
 }
 
+/// Whether this kind has a row in My data. A person's payments are under Spending, and her
+/// preferences are reached from her own details.
+fn is_listed(context: &PageContext, kind: &str) -> bool {
+    match kind {
+        "transaction" => context.is_phone() || context.is_company(),
+        PREFERENCE_KIND => context.is_company(),
+        _ => own_screen(kind).is_none() && !is_under_bills(context, kind),
+    }
+}
+
 async fn show_kinds(context: PageContext) -> PageResult {
     if let Some(words) = context.query.non_empty("q") {
         context
@@ -79,7 +90,7 @@ async fn show_kinds(context: PageContext) -> PageResult {
     let register = context.page.features().other_holders(&context).await?;
     let others = kinds
         .iter()
-        .filter(|kind| own_screen(&kind.kind).is_none() && !is_under_bills(&context, &kind.kind))
+        .filter(|kind| is_listed(&context, &kind.kind))
         .filter_map(|kind| render_kind(kind, !details.is_empty(), &grants));
     let list = rows(
         [render_own_details(&details, &grants, &register)]
@@ -177,7 +188,7 @@ async fn show_kind(context: PageContext, kind: String) -> PageResult {
         return Ok(context.redirect_keeping_message("/data"));
     }
     context
-        .allow_replacement(ReplaceableScreen::Kind(&kind, &records))
+        .allow_replacement(ReplaceableScreen::Kind(&kind))
         .await?;
 
     let grants = OpenGrants::load_all(&context).await?;
@@ -328,6 +339,8 @@ fn render_back_link(context: &PageContext, record: &str, fields: &[FieldJson]) -
         back_link("/data", "page-place-data")
     } else if is_under_bills(context, record) {
         back_link("/documents", "documents-place")
+    } else if kind == "transaction" && !is_listed(context, kind) {
+        back_link("/payments", "label-payments")
     } else {
         back_link(kind_path(kind), kind_label(&locale(), kind).render())
     }
@@ -387,7 +400,16 @@ async fn render_values(
     } else if record == ME && context.is_phone() {
         card = card.padded(link_line("/move", "address-moving"));
     }
+    if record == ME && has_preferences(context).await? {
+        let label = kind_label(&locale(), PREFERENCE_KIND);
+        card = card.padded(link_line(kind_path(PREFERENCE_KIND), label.render()));
+    }
     Ok(card.footer(context.pager(listed.len())))
+}
+
+async fn has_preferences(context: &PageContext) -> Result<bool, PageError> {
+    let request = ListRecords::new().prefix(PREFERENCE_KIND).limit(1);
+    Ok(!context.list_first_page(request).await?.is_empty())
 }
 
 /// Whether a record's lines make an address. A city or a country alone is an ordinary value.

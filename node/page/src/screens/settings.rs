@@ -116,7 +116,7 @@ async fn render_backups(
         last = last.tag(Tone::Bad, "page-copy-needed");
     }
     let mut list = vec![last.action(download).render(), daily_backups];
-    if !context.is_company() {
+    if offers_relay_backup(context, at_relay).await? {
         let title = || say("page-settings-at-relay");
         let row = Row::new(title())
             .line(relay_backup::live_state(at_relay))
@@ -130,6 +130,20 @@ async fn render_backups(
         .padded(context.one_shard_note("page-shards-copy"))
         .part(rows(list))
         .part(render_exports(context).await?))
+}
+
+/// Whether the backup at a relay has a row. A phone has no other automatic backup, and a backup
+/// that a relay still holds is always shown.
+async fn offers_relay_backup(
+    context: &PageContext,
+    at_relay: &RelayBackupJson,
+) -> Result<bool, PageError> {
+    if context.is_company() {
+        return Ok(false);
+    }
+
+    let is_in_use = at_relay.relay.is_some() || !at_relay.deleting.is_empty();
+    Ok(context.is_phone() || is_in_use || context.has_relay_or_company().await?)
 }
 
 async fn render_exports(context: &PageContext) -> Result<Markup, PageError> {

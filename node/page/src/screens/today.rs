@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use allod_api::{ShowStatus, SyncPeers};
+use allod_api::{CompanyJson, ShowStatus, SyncPeers};
 use allod_core::relay::client_pool::Collection;
 
 use allod_messages::fields::ME;
@@ -56,7 +56,8 @@ async fn today_screen(context: PageContext) -> PageResult {
     let holdings = lent.by_company();
     let events = history::load_recent_events(&context, None, EVENTS_SHOWN).await?;
 
-    let (mut items, is_complete) = load_news(&context).await;
+    let ((mut items, is_complete), found) =
+        futures::join!(load_news(&context), load_found_companies(&context));
     items.extend(crate::peers::load_doubt_items(&context).await?);
     items.extend(crate::resume::load_items(&context).await?);
     items.extend(ask_items(&asks));
@@ -71,11 +72,11 @@ async fn today_screen(context: PageContext) -> PageResult {
     let has_no_company = holdings.is_empty() && events.is_empty();
     let is_new = has_no_company && agenda.is_empty() && is_complete;
     let first_steps = if has_no_company {
-        render_first_steps(&context).await?
+        render_first_steps(&context, found.as_ref().is_some_and(Vec::is_empty)).await?
     } else {
         Markup::default()
     };
-    let holders = render_holders(&context, &holdings).await?;
+    let holders = render_holders(&context, &holdings, &found.unwrap_or_default()).await?;
 
     let main = if !is_new {
         let footer = html! {
@@ -128,6 +129,14 @@ async fn load_news(context: &PageContext) -> (Vec<NewsItem>, bool) {
     (items, is_complete)
 }
 
+/// Loads the companies that know the person without a loan. Returns `None` if that takes too long.
+async fn load_found_companies(context: &PageContext) -> Option<Vec<CompanyJson>> {
+    let register = context.page.features().other_holders(context);
+    let mut companies = context.with_timeout(NEWS_TIMEOUT, register).await?.ok()?;
+    companies.retain(|company| !company.shop);
+    Some(companies)
+}
+
 async fn mark_unverified_senders(
     context: &PageContext,
     items: &mut [NewsItem],
@@ -143,14 +152,12 @@ async fn mark_unverified_senders(
 }
 
 fn render_header(context: &PageContext) -> Markup {
-    let mut header = PageHeader::new("page-place-today");
-    if context.is_phone() {
-        header = header.action(button_to(
-            "/connect",
-            html! { (Icon::Scan) (say("page-today-scan")) },
-        ));
-    }
-    header.render()
+    let action = if context.is_phone() {
+        button_to("/connect", html! { (Icon::Scan) (say("page-today-scan")) })
+    } else {
+        secondary_button_to("/import", "label-import-a-file")
+    };
+    PageHeader::new("page-place-today").action(action).render()
 }
 
 /// Whether a phone has fetched the messages that came while it was closed. A computer fetches them
@@ -190,27 +197,37 @@ fn render_incomplete() -> Markup {
     html! { (footnote("page-today-incomplete")) (link_to("/", "page-look-again")) }
 }
 
-/// Renders the card "Who has what".
-async fn render_holders(context: &PageContext, holdings: &[Holding]) -> Result<Markup, PageError> {
+/// Renders the card "Who has what". The companies with a loan come first, and those that Allod has
+/// `found` fill it up.
+async fn render_holders(
+    context: &PageContext,
+    holdings: &[Holding],
+    found: &[CompanyJson],
+) -> Result<Markup, PageError> {
     let shown = &holdings[..holdings.len().min(HOLDERS_SHOWN)];
     let names = shown.iter().map(|holding| holding.peer.as_str()).collect();
     let unverified = load_unverified(context, names).await?;
 
-    let row = |holding: &Holding| holder_row(context, holding, unverified.contains(&holding.peer));
+    let found_shown = &found[..found.len().min(HOLDERS_SHOWN - shown.len())];
+    let list = html! {
+        @for holding in shown { (holder_row(context, holding, unverified.contains(&holding.peer))) }
+        (context.section(Section::FoundHolders(found_shown)).await?)
+    };
     let mut card = Card::new("page-who-has-what")
         .id("holders")
         .link("/companies", "page-see-all")
-        .part(rows(shown.iter().map(row)));
+        .part(rows([list]));
 
-    if holdings.len() > HOLDERS_SHOWN {
-        let text = msg!("page-today-more", count = holdings.len() - HOLDERS_SHOWN);
+    let total = holdings.len() + found.len();
+    if total > HOLDERS_SHOWN {
+        let text = msg!("page-today-more", count = total - HOLDERS_SHOWN);
         card = card.footer(link_to("/companies", text));
     }
     if context.load_overview().await?.may_lack_grants() {
         card = card.padded(footnote("page-companies-unlisted"));
     } else if holdings.is_empty() && crate::devices::is_lending_elsewhere(context).await? {
         card = card.padded(footnote("devices-page-none-here"));
-    } else if holdings.is_empty() {
+    } else if total == 0 {
         card = card.padded(footnote("page-companies-none"));
     }
     Ok(card.render())
@@ -244,10 +261,15 @@ fn render_address_card(context: &PageContext) -> Markup {
         .render()
 }
 
-async fn render_first_steps(context: &PageContext) -> Result<Markup, PageError> {
+/// Renders the ways to begin that are still open. Most companies have no Allod, so connecting one
+/// is a step only while Allod `knows_no_company`.
+async fn render_first_steps(
+    context: &PageContext,
+    knows_no_company: bool,
+) -> Result<Markup, PageError> {
     let ways = html! {
         (context.section(Section::GettingStarted).await?)
-        (way("/connect", "page-now-connect", "page-now-connect-how"))
+        @if knows_no_company { (way("/connect", "page-now-connect", "page-now-connect-how")) }
     };
     Ok(first_steps_card(ways).render())
 }

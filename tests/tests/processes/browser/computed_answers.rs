@@ -56,7 +56,8 @@ fn a_shop_asks_for_over_18_and_never_sees_the_birthday() {
         browser.wait_for_text(".asked .hint", unproven);
         browser.audit_screen("computed-ask");
         browser.follow("#lend");
-        browser.go(&format!("{home}/data"));
+        browser.go(&format!("{home}/companies"));
+        browser.click(".top details.more summary");
         browser.follow("a[href='/answers']");
         assert_eq!(browser.texts(".rows mark"), [adult]);
         browser.wait_for_text(".rows", "Cave");

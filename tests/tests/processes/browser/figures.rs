@@ -172,9 +172,9 @@ fn tried_and_opened(habits: u8, [monthly, dearer]: [&str; 2]) {
     assert_eq!(is_guess, false, "it is no guess any more");
     browser.go("/companies/Darty");
     assert_eq!(browser.run_script(EACH_FIGURE)[1], serde_json::json!([]));
-    browser.go("/data/transaction");
+    browser.go("/payments");
     assert!(browser.texts("tbody th a").contains(&"Ondelle".to_owned()));
-    browser.audit_screen("money");
+    browser.audit_screen("all-payments");
     browser.go("/import");
     fs::write(
         &file,

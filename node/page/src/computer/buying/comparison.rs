@@ -68,6 +68,7 @@ async fn render_screen(context: PageContext, id: String, wrong_kwh: Option<&str>
     let usage = usage::load_forms(&context, &comparison, wrong_kwh).await?;
     let companies_to_follow = sources::load_follow_form(&context, quote_request).await?;
     let next_steps = switching::load_card(&context, &comparison).await?;
+    let can_publish = context.has_relay_or_company().await?;
     let details = details_card(&comparison, shown, &last_asked, usage.corrections);
 
     context.screen(Tab::Contracts, &quote_request.text).show(html! {
@@ -88,7 +89,7 @@ async fn render_screen(context: PageContext, id: String, wrong_kwh: Option<&str>
         (context.pager_with_size(items.len(), OFFERS_PER_PAGE))
         (monthly_chart::render(&context, &comparison, shown).unwrap_or_default())
         @if quote_request.is_open() {
-            (even_sides(more_offers_card(&comparison).part(companies_to_follow).render(), details.render()))
+            (even_sides(more_offers_card(&comparison, can_publish).part(companies_to_follow).render(), details.render()))
         } @else {
             (details)
         }
@@ -253,6 +254,7 @@ fn more_offers_card(
         quote_request,
         ..
     }: &ComparisonJson,
+    can_publish: bool,
 ) -> Card {
     let path = |action| quote_request_path(&quote_request.quote_request).literal_segment(action);
     let mut ways = Vec::new();
@@ -275,7 +277,7 @@ fn more_offers_card(
             .line("quote-requests-page-in-your-name"),
     );
 
-    if quote_request.relays.is_empty() && quote_request.waits_for.is_empty() {
+    if can_publish && quote_request.relays.is_empty() && quote_request.waits_for.is_empty() {
         let link = link_to(
             path("tell").with_param("public", "yes"),
             "quote-requests-page-publish-title",

@@ -71,6 +71,7 @@ pub async fn load_unconnected(
             (menu_link("/companies/find", "page-find-do"))
             (menu_link("/companies/add", "page-register-add-do"))
             (menu_link("/companies?has=address", "page-who-has-what"))
+            @if context.has_connected_company().await? { (menu_link("/answers", "answers-place")) }
             (menu_link("/corrections", "corrections-title"))
         },
         empty_action,
@@ -109,6 +110,20 @@ pub fn company_table(companies: &[CompanyJson], requests: &[RequestJson]) -> Tab
 }
 
 /// Renders the labels of the first few details, and counts the rest.
+/// Renders a row for each company, with what it has for certain, or else with how Allod knows it.
+pub fn render_holder_rows(companies: &[CompanyJson]) -> Markup {
+    let row = |company: &CompanyJson| {
+        let certain = detail_labels(company.holds.iter().filter(|hold| hold.sure));
+        let row = Row::new(company_link(company));
+        if certain.is_empty() {
+            row.line(describe_sources(company))
+        } else {
+            row.below(marks(certain))
+        }
+    };
+    html! { @for company in companies { (row(company)) } }
+}
+
 fn detail_labels<'h>(mut holds: impl Iterator<Item = &'h HoldJson>) -> Vec<Markup> {
     let shown = holds.by_ref().take(DETAILS_SHOWN);
     let mut labels: Vec<Markup> = shown.map(|hold| bdi(&detail_label(&hold.what))).collect();

@@ -9,7 +9,7 @@ use super::{
     Outcome, contracts, held_values, import_of, last_outcomes, number_column, render_file_form,
     table, undo,
 };
-use crate::framework::{PageContext, PageResult, Tab, bdi, parts::*, redirect};
+use crate::framework::{PageContext, PageResult, bdi, parts::*, redirect};
 
 /// How many left-out parts of a file are shown.
 const SKIPPED_SHOWN: usize = 20;
@@ -55,7 +55,7 @@ pub(super) async fn show(context: PageContext) -> PageResult {
     let has_payments = answers.iter().any(|answer| answer.has_payments()) && !context.is_company();
     let held_count = held_values::waiting_values(&outcomes).len();
 
-    context.screen(Tab::Data, "label-import").show(html! {
+    context.screen(context.import_tab(), "label-import").show(html! {
         (back_link("/import", "label-import"))
         (render_header(&context, &outcomes, &answers))
         @if held_count > 0 {

@@ -12,8 +12,8 @@ use maud::{Markup, Render, html};
 
 use super::{LastUpload, Outcome, Table, import_file, import_of, last_outcomes, next_of};
 use crate::framework::{
-    Choice, FormData, PageContext, PageResult, Tab, bdi, labelled_control, locked, parts::*,
-    redirect, warning_span,
+    Choice, FormData, PageContext, PageResult, bdi, labelled_control, locked, parts::*, redirect,
+    warning_span,
 };
 
 pub(super) fn path(place: usize) -> String {
@@ -158,7 +158,7 @@ pub(super) async fn ask(context: PageContext, place: String) -> PageResult {
         preview = preview.part(render_preview(&table));
     }
 
-    context.screen(Tab::Data, "label-import").show(html! {
+    context.screen(context.import_tab(), "label-import").show(html! {
         (back_link("/import/done", "label-import"))
         (heading(msg!("page-table-title", file = &outcome.name), "page-table-lead"))
         (Card::new("page-table-cells").part(render_cells(&table)))

@@ -46,7 +46,7 @@ pub(super) async fn show_all(context: PageContext) -> PageResult {
 
     context.screen(Tab::Contracts, "contracts-place").show(html! {
         (headline("contracts-place"))
-        (contracts_tabs(HERE))
+        (contracts_tabs(&context, HERE).await?)
         @if let Some(summary) = &summary {
             (figures(build_figures(summary)))
             (card(build_running_table(&context, running, summary)))

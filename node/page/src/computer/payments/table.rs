@@ -55,8 +55,10 @@ fn build_line(payment: &PaymentJson) -> TableLine {
         menu = menu.link(payee_path(payee), msg!("payments-to", name = payee));
     }
 
+    // The bank's own label is on the payment's screen, and here only if nothing else names it.
+    let is_unnamed = payment.payee.is_none() && payment.category != "cash";
     TableLine::new(name)
-        .line(html! { @if !payment.label.is_empty() { (bdi(&payment.label)) } })
+        .line(html! { @if is_unnamed && !payment.label.is_empty() { (bdi(&payment.label)) } })
         .cell(day)
         .cell(category)
         .number(amount)
