@@ -31,6 +31,7 @@ page-serve-mode-once = No updates
 page-serve-mode-reference = No copy
 page-serve-unheard = You can read it again once they’ve been online.
 page-serve-show-why = Note they’ll see (optional)
+page-serve-compare = Add a note, or compare with your record
 page-serve-values-only = Use only for: <b>{ $purpose }</b>
 page-serve-values-none = Nothing to show right now. No use was counted.
 page-serve-values-counted = { $peer } will be told of this use. Delete any copy you make when the loan ends.

@@ -31,6 +31,7 @@ page-serve-mode-once = Sans mise à jour
 page-serve-mode-reference = Sans copie
 page-serve-unheard = De nouveau lisible dès sa prochaine connexion.
 page-serve-show-why = Note à son intention (facultatif)
+page-serve-compare = Ajouter une note, ou comparer avec votre fiche
 page-serve-values-only = À utiliser uniquement pour : <b>{ $purpose }</b>
 page-serve-values-none = Rien à afficher pour l’instant. Aucune utilisation n’a été comptée.
 page-serve-values-counted = { $peer } verra cette utilisation. Supprimez vos copies à la fin du prêt.

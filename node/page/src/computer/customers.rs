@@ -297,7 +297,7 @@ fn render_loan(loan: &ListedLoanJson) -> Markup {
             (bdi(&purpose_name(&locale(), &loan.purpose)))
             @if let Some(ends) = timestamp_of(&loan.ends) { ", " (locale().until(Some(ends))) }
         }
-        (lapse::line(timestamp_of(&loan.lapses)))
+        (lapse::line_for_company(timestamp_of(&loan.lapses)))
     }
 }
 

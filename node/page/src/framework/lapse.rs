@@ -3,6 +3,8 @@
 //! A loan that is kept up to date lapses if the company hears nothing from the lender for too long.
 //! It has not ended: it can be read again as soon as the two are in contact.
 
+use std::time::Duration;
+
 use allod_api::GrantJson;
 use allod_messages::locale::timestamp_of;
 use allod_protocol::model::time::Timestamp;
@@ -10,6 +12,10 @@ use allod_text::time_text::now;
 use maud::{Markup, html};
 
 use super::{context::PageContext, parts::*};
+
+/// How long before a lapse the company is warned. A computer that runs renews its seven days at
+/// least twice a day, so only a silent customer comes this close.
+const COMPANY_WARNED_FOR: Duration = Duration::from_secs(3 * 86_400);
 
 /// When the first of these grants lapses or lapsed, if one does before its end.
 pub fn first<'g>(grants: impl IntoIterator<Item = &'g GrantJson>) -> Option<Timestamp> {
@@ -40,7 +46,31 @@ pub fn line_for_lender(context: &PageContext, lapses: Option<Timestamp>) -> Mark
     html! { @if context.is_phone() || is_past(lapses) { (line(lapses)) } }
 }
 
+/// Whether a company should know of this lapse, because it is near or has happened.
+pub fn is_near(lapses: Option<Timestamp>) -> bool {
+    lapses.is_some_and(|at| at < now().after(COMPANY_WARNED_FOR))
+}
+
+/// Works like [`line`] for a customer's loan, whose lapse is only named once it [is near](is_near).
+pub fn line_for_company(lapses: Option<Timestamp>) -> Markup {
+    html! { @if is_near(lapses) { (line(lapses)) } }
+}
+
 /// Renders the tag "Lapsed" once this time has come.
 pub fn state_tag(lapses: Option<Timestamp>) -> Markup {
     html! { @if is_past(lapses) { (tag(Tone::Bad, "lapse-tag")) } }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_company_is_warned_only_of_a_customer_who_has_been_silent() {
+        let day = Duration::from_secs(86_400);
+        assert!(!is_near(None));
+        assert!(!is_near(Some(now().after(6 * day))));
+        assert!(is_near(Some(now().after(2 * day))));
+        assert!(is_near(Some(now().before(day))));
+    }
 }

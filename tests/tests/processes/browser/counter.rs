@@ -83,6 +83,7 @@ fn each_address_that_she_lends_has_its_own_label_for_the_carrier() {
 
     browser.follow("#serving a[href^='/customers/']");
     browser.audit_screen("customer-two-addresses");
+    browser.click("#lent summary");
     browser.follow("form[action*='/values'] button");
     browser.wait_for_text("#values", "Siam");
     browser.wait_for_text("main", "18 quai Perrache");

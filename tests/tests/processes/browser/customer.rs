@@ -124,14 +124,16 @@ impl Scenario {
         );
         browser.follow("#lend");
         browser.go(&self.customer);
-        self.awaits("#lent .marks", "Address", "Adresse");
-        assert_eq!(browser.texts("#lent .marks mark").len(), 2);
+        browser.wait_for_text("#label", "Ana Martin");
+        let repeated = browser.run_script("return document.querySelector('#lent .marks') !== null");
+        assert_eq!(repeated, false, "the label shows the whole loan");
     }
 
     fn look_once(&self) {
         let browser = &self.browser;
         browser.wait_for_text("#label", "8 rue des Glycines");
         self.awaits("#lent", "Customers are told", "sont informés");
+        browser.click("#lent summary");
         browser.fill("#reason", "parcel 7");
         browser.follow("#lent form.part button");
         browser.wait_for_text("#values mark", "8 rue des Glycines, 69003 Lyon");

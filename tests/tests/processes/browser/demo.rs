@@ -100,6 +100,7 @@ impl Tour {
         shop.follow("#serving a[href^='/customers/']");
         shop.wait_for_text("h1", ANA);
         look(shop, "customer");
+        shop.click("#lent summary");
         shop.follow("#lent form.part button");
         shop.wait_for_text("main", "12 rue des Lilas");
         look(shop, "lent");

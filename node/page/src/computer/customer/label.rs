@@ -146,6 +146,20 @@ impl Label {
         self.find_loan_for(carrier, is_shown).is_some()
     }
 
+    /// Whether it shows all that this loan lends.
+    pub fn shows(&self, loan: &GrantJson) -> bool {
+        let is_shown = |selector: &String| {
+            self.parts.iter().any(|part| {
+                if fields::is_home_line(selector) {
+                    part.is_lent_by(loan) && !part.values.address().is_empty()
+                } else {
+                    part.values.fields.iter().any(|it| it.path == *selector)
+                }
+            })
+        };
+        self.purpose.as_ref() == Some(&loan.purpose) && loan.selectors.iter().all(is_shown)
+    }
+
     /// Whether it shows any lent value.
     fn has_values(&self) -> bool {
         self.parts.iter().any(|part| !part.values.fields.is_empty())

@@ -34,7 +34,8 @@ pub fn routes() -> Routes {
     Routes::new().get_post("/customers/{id}/values", refresh_values, show_values)
 }
 
-/// Renders the customer's label, the running loans, and the form that shows all their values.
+/// Renders the customer's label, the running loans that it doesn't say all about, and the form that
+/// shows all their values.
 pub fn render_running(
     context: &PageContext,
     peer: &PeerJson,
@@ -54,22 +55,41 @@ pub fn render_running(
             .render();
     }
 
-    let shown = loans.iter().take(LINES_PER_PAGE);
+    let listed = loans
+        .iter()
+        .filter(|loan| !label.shows(loan) || is_unusual(loan, loans));
+    let is_all_shown = loans.iter().all(|loan| label.shows(loan));
     card.padded(label.render_values(context, peer, &customer_path(&peer.id)))
         .padded(label.render_actions(context, peer, &customer_path(&peer.id)))
-        .part(rows(shown.map(|loan| running_row(loan, loans))))
-        .part(render_values_form(context, peer, loans))
+        .part(rows(
+            listed
+                .take(LINES_PER_PAGE)
+                .map(|loan| running_row(loan, loans)),
+        ))
+        .part(render_values_form(context, peer, loans, is_all_shown))
+        .footer(footnote("counter-told"))
         .render()
 }
 
-fn running_row(loan: &GrantJson, loans: &[&GrantJson]) -> Row {
+/// Whether a loan's row says something that its values don't.
+fn is_unusual(loan: &GrantJson, loans: &[&GrantJson]) -> bool {
+    loan.mode != Mode::Follow
+        || is_incomplete(loan, loans)
+        || lapse::is_near(timestamp_of(&loan.lapses))
+}
+
+/// Whether a loan has a street, and the loans for its purpose lack another line of the address.
+fn is_incomplete(loan: &GrantJson, loans: &[&GrantJson]) -> bool {
     let for_purpose = loans.iter().filter(|other| other.purpose == loan.purpose);
     let all_selectors = Vec::from_iter(for_purpose.flat_map(|other| &other.selectors));
     let has_street = loan
         .selectors
         .iter()
         .any(|it| split_path(it).2 == Line::Street.name());
-    let is_incomplete = has_street && fields::is_incomplete_address(&all_selectors);
+    has_street && fields::is_incomplete_address(&all_selectors)
+}
+
+fn running_row(loan: &GrantJson, loans: &[&GrantJson]) -> Row {
     let lapses = timestamp_of(&loan.lapses);
     let until = match timestamp_of(&loan.until) {
         None => say("page-serve-no-end"),
@@ -77,8 +97,8 @@ fn running_row(loan: &GrantJson, loans: &[&GrantJson]) -> Row {
     };
     let row = Row::plain(render_marks(&loan.selectors))
         .line(html! { (render_purpose(&loan.purpose)) ", " (until) })
-        .below(lapse::line(lapses))
-        .end(html! { @if is_incomplete { (incomplete_tag()) } });
+        .below(lapse::line_for_company(lapses))
+        .end(html! { @if is_incomplete(loan, loans) { (incomplete_tag()) } });
 
     if lapse::is_past(lapses) {
         return row.end(lapse::state_tag(lapses));
@@ -96,8 +116,14 @@ fn running_row(loan: &GrantJson, loans: &[&GrantJson]) -> Row {
     }
 }
 
-/// Renders the form that names a purpose. It offers a choice only if the loans have several.
-fn render_values_form(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup {
+/// Renders the form that names a purpose. It offers a choice only if the loans have several. It is
+/// folded away if the label shows all values already.
+fn render_values_form(
+    context: &PageContext,
+    peer: &PeerJson,
+    loans: &[&GrantJson],
+    is_all_shown: bool,
+) -> Markup {
     let readable = loans.iter().filter(|loan| !loan.has_lapsed(now()));
     let mut purposes: BTreeSet<&str> = readable.map(|loan| loan.purpose.as_str()).collect();
     purposes.retain(|purpose| locale().has(&purpose_id(purpose)));
@@ -106,7 +132,7 @@ fn render_values_form(context: &PageContext, peer: &PeerJson, loans: &[&GrantJso
     };
 
     let note = html! { input #reason type="text" name="reason" autocomplete="off" maxlength="60"; };
-    context.part_form(subpath(peer, "values"), html! {
+    let form = context.part_form(subpath(peer, "values"), html! {
         @if purposes.len() == 1 {
             (hidden_field("purpose", first))
         } @else {
@@ -116,12 +142,16 @@ fn render_values_form(context: &PageContext, peer: &PeerJson, loans: &[&GrantJso
                 }
             }))
         }
-        (footnote("counter-told"))
         div.inline {
             (labelled_control("reason", &say("page-serve-show-why"), note))
-            (secondary_button("label-show"))
+            (secondary_button(if is_all_shown { "page-go-on" } else { "label-show" }))
         }
-    })
+    });
+    if is_all_shown {
+        fold("page-serve-compare", form)
+    } else {
+        form
+    }
 }
 
 /// Renders what was taken back or has run out, and which systems have yet to delete their copies.
