@@ -24,11 +24,12 @@ use allod_platform::{
     home::Home,
     signals::{ShutdownCause, Signals},
 };
+use allod_protocol::peer::domain::ManageDomain;
 use futures::future::join_all;
 use strum::IntoEnumIterator;
 use tokio::sync::watch;
 
-use crate::{extension::ProgramExtension, fence::Fence};
+use crate::{demo_web::DEMO_WEB, extension::ProgramExtension, fence::Fence};
 
 /// What the name of a demo's temporary folder begins with.
 const FOLDER_PREFIX: &str = "allod-demo-";
@@ -130,6 +131,12 @@ async fn start_node(actor: Actor, folder: &Path, fence: &Fence) -> Result<(Daemo
     })
     .await?;
     fence.admit(daemon.node().bound_addresses());
+
+    if let Some(site) = actor.site() {
+        let claim = ManageDomain::Prove(site.to_owned());
+        daemon.api().system().run(claim).await?;
+        DEMO_WEB.add_site(site, daemon.client().clone());
+    }
     Ok((daemon, page))
 }
 

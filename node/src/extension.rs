@@ -10,7 +10,7 @@ use allod_api::LimitKind;
 use allod_app::server::{Api, Hooks, Routes};
 use allod_client::Direct;
 use allod_company::shards::Shards;
-use allod_core::limits::SHUTDOWN_TIMEOUT;
+use allod_core::{computer::COMPUTER, limits::SHUTDOWN_TIMEOUT, system::Environment};
 use allod_daemon::{
     HasNode,
     assistants::{self, preferences::Preferences},
@@ -24,7 +24,7 @@ use futures::future::BoxFuture;
 use tokio::time::timeout;
 use zeroize::Zeroizing;
 
-use crate::{fence::Fence, restart::Restarter};
+use crate::{demo_web::DEMO_WEB, fence::Fence, restart::Restarter};
 
 /// How long it is reported that a mail's file did not fit.
 const REFUSED_FILE_SHOWN_FOR: Duration = Duration::from_secs(7 * 86_400);
@@ -59,6 +59,14 @@ impl Extension for ProgramExtension {
 
     fn noise_prologue(&self) -> Option<&'static [u8]> {
         self.fence.as_ref().map(|_| Fence::NOISE_PROLOGUE)
+    }
+
+    fn environment(&self) -> &'static dyn Environment {
+        if self.fence.is_some() {
+            &DEMO_WEB
+        } else {
+            COMPUTER
+        }
     }
 
     fn is_demo(&self) -> bool {

@@ -8,9 +8,9 @@ use std::sync::{Arc, Mutex};
 
 use allod_api::{
     AcceptInvitation, AddKey, AddMailAccount, AddRelay, AddSystem, BeginRelocation, ChangeWebhook,
-    CheckDomain, FindMailServers, LetOthersReach, OpenStaffPage, Operation, PreviewCode,
-    ProveDomain, ReportMove, RevokeWithSheet, Route, ScheduleBackups, SetMirror, SetReach,
-    SetRelayBackup, Unsubscribe, UpdateDirectory,
+    FindMailServers, LetOthersReach, OpenStaffPage, Operation, PreviewCode, ProveDomain,
+    ReportMove, RevokeWithSheet, Route, ScheduleBackups, SetMirror, SetReach, SetRelayBackup,
+    Unsubscribe, UpdateDirectory,
 };
 use allod_app::server::{ApiError, input::BufferedBody};
 use allod_core::{failure::NodeRefusal, system::locked};
@@ -22,15 +22,16 @@ use axum::{
     response::Response,
 };
 
+use crate::demo_web::DEMO_WEB;
+
 /// The operations that reach beyond the demo, open a port or need one, or write outside the home.
-const REFUSED: [Route; 19] = [
+const REFUSED: [Route; 18] = [
     AddKey::ROUTE,
     AddMailAccount::ROUTE,
     AddRelay::ROUTE,
     AddSystem::ROUTE,
     BeginRelocation::ROUTE,
     ChangeWebhook::ROUTE,
-    CheckDomain::ROUTE,
     FindMailServers::ROUTE,
     LetOthersReach::ROUTE,
     OpenStaffPage::ROUTE,
@@ -93,7 +94,10 @@ impl Fence {
             .addresses()
             .iter()
             .any(|address| !members.contains(address));
-        names_relay || names_stranger || invitation.domain().is_some()
+        let names_real_site = invitation
+            .domain()
+            .is_some_and(|site| !DEMO_WEB.has_site(site));
+        names_relay || names_stranger || names_real_site
     }
 }
 

@@ -10,6 +10,7 @@ extern crate allod_messages;
 
 pub mod control;
 mod demo;
+mod demo_web;
 mod extension;
 mod fence;
 #[cfg(test)]

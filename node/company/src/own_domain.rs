@@ -6,7 +6,6 @@ use allod_api::{
 };
 use allod_app::server::{Api, Reply, Routes};
 use allod_core::{
-    computer::COMPUTER,
     doctor::Check,
     domain_file,
     domain_file::{FileKeys, PublishedFile, format_key},
@@ -86,7 +85,7 @@ async fn run_domain_task(api: &Api, task: ManageDomain, check: FileCheck) -> Rep
     let restore_keys: Vec<_> = restores.iter().map(|restore| restore.key).collect();
 
     let published_file = match check {
-        FileCheck::Fetch => PublishedFile::fetch(COMPUTER, &claim.domain).await,
+        FileCheck::Fetch => PublishedFile::fetch(api.system().environment(), &claim.domain).await,
         FileCheck::Skip => PublishedFile::UNANSWERED,
     };
     let result = published_file.find_key(&claim.key);

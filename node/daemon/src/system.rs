@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use allod_app::server::{Api, Hooks, Host};
 use allod_core::{
-    computer::COMPUTER,
     failure::Failure,
     system::{BoxFuture, Environment, System},
 };
@@ -20,7 +19,12 @@ use crate::{company::Company, node::Node};
 /// Makes the state that a node's handlers share. `extensions` holds what the crates above this one
 /// add to it.
 #[must_use]
-pub fn build_api(node: Arc<Node>, hooks: Hooks, mut extensions: Extensions) -> Api {
+pub fn build_api(
+    node: Arc<Node>,
+    environment: &'static dyn Environment,
+    hooks: Hooks,
+    mut extensions: Extensions,
+) -> Api {
     let company = Arc::<Company>::default();
     extensions.insert(Arc::clone(&node));
     extensions.insert(Arc::clone(&company));
@@ -36,13 +40,18 @@ pub fn build_api(node: Arc<Node>, hooks: Hooks, mut extensions: Extensions) -> A
         stopping: node.stopping(),
         hooks,
         extensions,
-        system: Arc::new(NodeSystem { node, company }),
+        system: Arc::new(NodeSystem {
+            node,
+            company,
+            environment,
+        }),
     })
 }
 
 struct NodeSystem {
     node: Arc<Node>,
     company: Arc<Company>,
+    environment: &'static dyn Environment,
 }
 
 impl System for NodeSystem {
@@ -62,6 +71,6 @@ impl System for NodeSystem {
     }
 
     fn environment(&self) -> &'static dyn Environment {
-        COMPUTER
+        self.environment
     }
 }

@@ -103,6 +103,7 @@ page-code-another = New code
 page-code-reach-internet = Test it from another network before you print it.
 page-code-reach-network = It only works on your own network. Elsewhere, customers can’t connect or take details back. <a href="/settings/reach">Set up access</a>, then create a new code.
 page-code-reach-computer = It only works on this computer. <a href="/settings/reach">Set up access</a>, then create a new code.
+page-code-reach-demo = This code only works inside the demo, so your phone can’t use it.
 page-code-reach-nowhere = Its address is no longer in use, so it may not work. Create and print a new code.
 page-code-lasts = Lasts
 page-code-days = { $count ->

@@ -103,6 +103,7 @@ page-code-another = Nouveau code
 page-code-reach-internet = Testez-le depuis un autre réseau avant de l’imprimer.
 page-code-reach-network = Il ne marche que sur votre réseau. Ailleurs, vos clients ne peuvent ni se relier ni rien reprendre. <a href="/settings/reach">Réglez l’accès</a>, puis créez un nouveau code.
 page-code-reach-computer = Il ne marche que sur cet ordinateur. <a href="/settings/reach">Réglez l’accès</a>, puis créez un nouveau code.
+page-code-reach-demo = Ce code ne marche que dans la démonstration : votre téléphone ne peut pas l’utiliser.
 page-code-reach-nowhere = Son adresse n’est plus utilisée : il risque de ne plus marcher. Créez et imprimez un nouveau code.
 page-code-lasts = Durée
 page-code-days = { $count ->

@@ -695,7 +695,12 @@ async fn a_retired_home_looks_locked_to_background_work_and_not_to_its_owner() {
     };
     let daemon = Daemon::start(config).await.unwrap();
     let node = Arc::clone(daemon.node());
-    let api = allod_daemon::build_api(node, allod_daemon::hooks::HOOKS, Default::default());
+    let api = allod_daemon::build_api(
+        node,
+        allod_core::computer::COMPUTER,
+        allod_daemon::hooks::HOOKS,
+        Default::default(),
+    );
 
     let relay = RelayUrl::parse("http://127.0.0.1:1").unwrap();
     let begin = Relocate::Begin {

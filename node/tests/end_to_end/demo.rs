@@ -51,6 +51,31 @@ fn the_kept_world_has_a_household_and_a_shop_whose_request_waits() {
 }
 
 #[test]
+fn nothing_in_the_kept_world_is_marked_as_doubtful() {
+    let world = World::new(Engine::Sled);
+    let demo = Demo::start(&world, "en");
+    let mut ana = Http::from_login_link(&demo.ana_link);
+    let mut shop = Http::from_login_link(&demo.shop_link);
+
+    until("the three sites are verified", 60, || {
+        !ana.get("/companies").body.contains("Not verified")
+    });
+    let request = demo.ana.items("quote list")[0]["quote_request"].take();
+    let offers = demo
+        .ana
+        .items(&format!("offer list {}", request.as_str().unwrap()));
+    let offer = offers[0]["offer"].as_str().unwrap();
+    demo.ana.run(&format!("offer accept {offer} --yes"));
+    let today = ana.get("/").body;
+    assert!(today.contains("Lumen") && !today.contains("part of your address"));
+
+    let customers = shop.get("/customers").body;
+    assert!(customers.contains("until") && !customers.contains("Lapses on"));
+    let code = shop.get("/code").body;
+    assert!(code.contains("only works inside the demo") && !code.contains("hint late"));
+}
+
+#[test]
 fn a_demo_reaches_nobody_and_no_real_node_reaches_it() {
     let world = World::new(Engine::Sled);
     let demo = Demo::start(&world, "en");

@@ -50,6 +50,17 @@ impl Actor {
         }
     }
 
+    /// A company's made-up site, under a name that is reserved for examples.
+    #[must_use]
+    pub fn site(self) -> Option<&'static str> {
+        match self {
+            Self::Ana | Self::Ben | Self::Chloe | Self::Driss => None,
+            Self::Shop => Some("corner-shop.example"),
+            Self::Lumen => Some("lumen.example"),
+            Self::Brise => Some("brise.example"),
+        }
+    }
+
     /// The node's home in the demo's folder.
     #[must_use]
     pub fn home_in(self, folder: &Path) -> PathBuf {

@@ -2,11 +2,12 @@
 
 use std::path::Path;
 
-use allod_api::{ComparisonJson, Items, QuoteRequestJson};
+use allod_api::{ComparisonJson, Items, QuoteRequestJson, to_texts};
+use allod_protocol::model::postal;
 use serde_json::{Value, json};
 
 use super::{
-    actors::{Actor, Address},
+    actors::Actor,
     household::ELECTRICITY,
     node::{DemoNode, DemoResult, ensure},
     progress::{DemoProgress, Step},
@@ -119,7 +120,7 @@ pub fn collect_offers(progress: &mut DemoProgress, folder: &Path) -> DemoResult 
     )?;
     let (cheaper_supplier, _) = &OFFERS[0];
     ensure(
-        offers[0].from == cheaper_supplier.name(),
+        offers[0].peer == Some(cheaper_supplier.name()),
         "the cheaper offer is not the first",
     )
 }
@@ -135,9 +136,10 @@ fn make_offer(supplier: &DemoNode, tariff: &Tariff, private_title: &str) -> Demo
         "a company got the title of the quote request",
     )?;
 
-    let [street, postcode, city] = Address::PATHS;
+    let mut asks = vec!["contact/me/name".to_owned()];
+    asks.extend(to_texts(postal::own_selectors()));
     let mut offer = tariff.to_json();
-    offer["asks"] = json!(["contact/me/name", street, postcode, city]);
+    offer["asks"] = json!(asks);
     let file = supplier.write_file("offer.json", &offer.to_string())?;
     let id = request["quote_request"]
         .as_str()

@@ -59,7 +59,8 @@ pub fn build_router(node: Arc<Node>, extension: &Arc<dyn Extension>) -> (Router,
         }),
         ..allod_daemon::hooks::HOOKS
     });
-    let api = allod_daemon::build_api(node, shards::returning::with_hooks(hooks), extensions);
+    let hooks = shards::returning::with_hooks(hooks);
+    let api = allod_daemon::build_api(node, extension.environment(), hooks, extensions);
 
     let all_routes = routes().merge(extension.routes());
     let Routes { router, entries } =

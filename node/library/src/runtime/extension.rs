@@ -5,6 +5,7 @@ use std::sync::Arc;
 use allod_api::LimitKind;
 use allod_app::server::{Api, Hooks, Routes};
 use allod_client::Direct;
+use allod_core::{computer::COMPUTER, system::Environment};
 use allod_daemon::assistants::preferences::Preferences;
 use allod_messages::{Lang, locale::Locale};
 use axum::Router;
@@ -32,6 +33,11 @@ pub trait Extension: Preferences {
     /// The prologue of the Noise handshakes, if the node is kept apart from ordinary ones.
     fn noise_prologue(&self) -> Option<&'static [u8]> {
         None
+    }
+
+    /// The timers, tasks and websites that the node's handlers use.
+    fn environment(&self) -> &'static dyn Environment {
+        COMPUTER
     }
 
     /// Whether the node belongs to `allod demo`.

@@ -115,6 +115,7 @@ fn render_reach_tag(code: &CodeJson) -> Markup {
         Some(CodeReach::Relay) if code.link.is_none() => tag(Tone::Doubt, "page-code-no-camera"),
         Some(CodeReach::Relay) => tag(Tone::Good, "page-code-reach-relay"),
         Some(CodeReach::Network) => tag(Tone::Plain, "page-code-local"),
+        Some(CodeReach::Computer) if locale().in_demo => tag(Tone::Plain, "page-code-local"),
         Some(CodeReach::Computer) => tag(Tone::Bad, "page-code-local"),
         Some(CodeReach::Nowhere) | None => tag(Tone::Bad, "page-code-outdated"),
     }
@@ -123,14 +124,20 @@ fn render_reach_tag(code: &CodeJson) -> Markup {
 /// Renders what could keep customers from using the code, which matters before it is printed.
 fn render_problems(code: &CodeJson) -> Markup {
     let line = |id: &'static str, is_broken: bool| html! { p.hint.late[is_broken] { (say(id)) } };
-    html! {
-        @match code.reach.known() {
-            Some(CodeReach::Relay) => {},
-            Some(CodeReach::Internet) => (line("page-code-reach-internet", false)),
-            Some(CodeReach::Network) => (line("page-code-reach-network", false)),
-            Some(CodeReach::Computer) => (line("page-code-reach-computer", true)),
-            Some(CodeReach::Nowhere) | None => (line("page-code-reach-nowhere", true)),
+
+    // A code that no customer can use has that one problem.
+    match code.reach.known() {
+        Some(CodeReach::Computer) if locale().in_demo => {
+            return line("page-code-reach-demo", false);
         }
+        Some(CodeReach::Computer) => return line("page-code-reach-computer", true),
+        Some(CodeReach::Nowhere) | None => return line("page-code-reach-nowhere", true),
+        Some(CodeReach::Relay | CodeReach::Internet | CodeReach::Network) => {}
+    }
+
+    html! {
+        @if code.reach == CodeReach::Internet { (line("page-code-reach-internet", false)) }
+        @if code.reach == CodeReach::Network { (line("page-code-reach-network", false)) }
         @match code.risk.as_ref().and_then(Word::known) {
             Some(CodeRisk::Unfiled) => (line("code-risk-unfiled", true)),
             Some(CodeRisk::Down) => (line("page-code-risk-down", true)),
