@@ -135,7 +135,7 @@ commands! {
         #[command(subcommand)]
         Request(RequestCommand) => RequestCommand::run,
             HelpNotes::group(RequestCommand::notes);
-        #[command(visible_alias = "grant")]
+        #[command(alias = "grant")]
         Lend(grants::GrantArgs) => grants::grant,
             HelpNotes::json::<GrantedJson>()
                 .example("allod lend 'Corner Shop' contact/me/phone --purpose delivery")
@@ -143,7 +143,7 @@ commands! {
         Loans(VerbOr<grants::GrantsArgs, LoansCommand>) => loans,
             HelpNotes::items::<GrantJson>().example("allod loans").with_ask_reminder()
                 .with_subcommands(LoansCommand::notes);
-        #[command(visible_alias = "revoke")]
+        #[command(alias = "revoke")]
         TakeBack(grants::revoke::RevokeArgs) => grants::revoke::revoke,
             HelpNotes::json::<RevokedJson>()
                 .example("allod take-back 'Corner Shop' contact/me/phone")

@@ -1,9 +1,9 @@
 //! Builds help, shell completions and man pages from clap's description and the message catalogue.
 //!
 //! A command's text is `help-COMMAND`, with hyphens between its words. An option's text is
-//! `help-COMMAND-OPTION`, or `help-any-OPTION` if several commands share it. `--help` adds the JSON
-//! keys for scripts, and says whether the command is stable. The exit codes are listed below
-//! `allod --help` and on each man page.
+//! `help-COMMAND-OPTION`, or `help-any-OPTION` if several commands share it. `--help` also says
+//! whether the command is stable, and its man page adds the JSON keys for scripts. The exit codes are
+//! listed below `allod --help` and on each man page.
 
 use std::{
     fs,
@@ -104,7 +104,7 @@ fn takes_name(arg: &Arg) -> bool {
 pub fn localized_command(lang: Lang) -> Command {
     let command = grammar();
     let messages = Messages::of(lang);
-    let template = overview_template(&command, messages);
+    let template = overview_template(messages);
     let footer = ["help-subcommands", "help-first-steps", "help-exit-codes"]
         .map(|id| messages.text(id))
         .join("\n\n");
@@ -153,18 +153,13 @@ pub(super) fn print_help(help: &StyledStr) -> CliResult {
 
 /// The template of a list of commands. Clap lists all commands under one heading, so each group is
 /// rendered by itself.
-fn overview_template(all: &Command, messages: &Messages) -> String {
+fn overview_template(messages: &Messages) -> String {
     let style = *Styles::default().get_header();
     let heading = |id: &str| format!("{style}{}:{style:#}", messages.text(id));
     let verbs = HEADINGS.iter().flat_map(|(_, verbs)| verbs.split(' '));
-    let width = verbs
-        .map(|verb| name_with_aliases(verb, all).len())
-        .max()
-        .unwrap_or_default();
-    let row = |verb: &str| {
-        let names = name_with_aliases(verb, all);
-        Command::new(format!("{names:width$}")).about(messages.text(help_id(&[verb])))
-    };
+    let width = verbs.map(str::len).max().unwrap_or_default();
+    let row =
+        |verb: &str| Command::new(format!("{verb:width$}")).about(messages.text(help_id(&[verb])));
 
     let mut sections = String::new();
     for (id, verbs) in HEADINGS {
@@ -181,14 +176,6 @@ fn overview_template(all: &Command, messages: &Messages) -> String {
         "{{about-with-newline}}\n{usage} {{usage}}\n\n\
          {sections}{options}\n{{options}}{{after-help}}"
     )
-}
-
-/// A command's name with its aliases, such as `lend, grant`.
-fn name_with_aliases(verb: &str, all: &Command) -> String {
-    let command = all
-        .find_subcommand(verb)
-        .expect("a test checks that the groups name only commands");
-    command.get_name_and_visible_aliases().join(", ")
 }
 
 /// Adds the catalogue's texts under this id to a command and to its arguments.
@@ -250,15 +237,10 @@ fn help_id(names: &[&str]) -> String {
     format!("help-{}", names.join("-"))
 }
 
-/// The text below a command's help, with further notes, its JSON keys and whether it is stable.
+/// The text below a command's help, with further notes and whether it is stable.
 fn after_help(command: &Command, words: &[&str], messages: &Messages) -> String {
     let mut parts = Vec::new();
     parts.extend(messages.find(&help_id(&[words, &["more"]].concat())));
-
-    let keys = allod_cli::CliCommand::notes(words).json_keys();
-    if !keys.is_empty() {
-        parts.push(messages.text(msg!("help-json", keys)));
-    }
 
     if allod_cli::stable::is_stable(words) {
         parts.push(messages.text("help-stable"));
@@ -268,17 +250,36 @@ fn after_help(command: &Command, words: &[&str], messages: &Messages) -> String 
     parts.join("\n\n").trim_end().to_owned()
 }
 
+/// The whole command as the manual has it, with the JSON keys of each command.
+fn manual_command(lang: Lang) -> Command {
+    detailed_command(lang).mut_subcommands(|below| add_json_keys(below, &[], Messages::of(lang)))
+}
+
+fn add_json_keys(mut command: Command, parents: &[&str], messages: &Messages) -> Command {
+    let name = command.get_name().to_owned();
+    let words = [parents, &[&name]].concat();
+    let keys = allod_cli::CliCommand::notes(&words).json_keys();
+    if !keys.is_empty() {
+        command = with_paragraph(command, &messages.text(msg!("help-json", keys)));
+    }
+    command.mut_subcommands(|below| add_json_keys(below, &words, messages))
+}
+
 /// Adds the exit codes to a command's man page. The main page has them already.
 fn with_exit_codes(command: Command, messages: &Messages) -> Command {
     if command.get_name() == "allod" {
         return command;
     }
+    with_paragraph(command, &messages.text("help-exit-codes"))
+}
 
+/// Adds a paragraph at the end of a command's long help.
+fn with_paragraph(command: Command, paragraph: &str) -> Command {
     let after = command
         .get_after_long_help()
         .map(ToString::to_string)
         .unwrap_or_default();
-    let text = format!("{after}\n\n{}", messages.text("help-exit-codes"));
+    let text = format!("{after}\n\n{paragraph}");
     command.after_long_help(text.trim_start().to_owned())
 }
 
@@ -296,7 +297,7 @@ pub(super) fn print_completions(args: Completions) -> CliResult {
 
 /// Runs `man`, which prints one page or writes all of them into a directory.
 pub(super) fn run_man(args: Man) -> CliResult {
-    let mut all = detailed_command(lang());
+    let mut all = manual_command(lang());
     all.build();
     if let Some(directory) = args.to {
         return write_man_pages(&all, &directory, "allod");
@@ -436,9 +437,10 @@ mod tests {
     }
 
     #[test]
-    fn only_grant_and_revoke_are_second_names() {
+    fn only_grant_and_revoke_are_second_names_and_help_shows_none() {
         let mut aliases = Vec::new();
         each(&grammar(), "allod", &mut |id, command| {
+            assert_eq!(command.get_visible_aliases().count(), 0, "{id}");
             aliases.extend(
                 command
                     .get_all_aliases()
@@ -496,6 +498,13 @@ mod tests {
             !verb.is_subcommand_required_set() && !["completions", "man"].contains(&verb.get_name())
         };
         for verb in all.get_subcommands().filter(has_json) {
+            let after = verb.get_after_long_help().unwrap().to_string();
+            assert!(!after.contains("{\""), "{verb}");
+        }
+        for verb in manual_command(Lang::English)
+            .get_subcommands()
+            .filter(has_json)
+        {
             let after = verb.get_after_long_help().unwrap().to_string();
             assert!(
                 after.contains("{\"") && after.contains("This command is"),

@@ -106,7 +106,7 @@ impl HelpNotes {
         }
     }
 
-    /// The keys as `--help` shows them, or an empty text if the command prints no JSON.
+    /// The keys as the manual shows them, or an empty text if the command prints no JSON.
     pub fn json_keys(&self) -> String {
         let mut shapes = self
             .shapes
