@@ -400,7 +400,7 @@ mod tests {
 
         for lang in Lang::iter() {
             let messages = Messages::of(lang);
-            let template = overview_template(&arguments, messages);
+            let template = overview_template(messages);
             let help = localized_command(lang)
                 .help_template(template)
                 .render_help()
