@@ -83,7 +83,7 @@ pub struct DocumentContent {
     pub payable: Option<Decimal>,
     /// The last day of each discount for paying early, and what it takes off.
     pub discounts: Vec<(Date, Decimal)>,
-    /// The days of a schedule, and what is debited on each.
+    /// The days of a schedule or of a bill in instalments, and what is to pay on each.
     pub instalments: Vec<(Date, Decimal)>,
     /// The price before a notice.
     pub former_amount: Option<Decimal>,
@@ -97,6 +97,8 @@ pub struct DocumentContent {
     pub asks_transfer: bool,
     /// Whether the seller collects the money.
     pub direct_debit: bool,
+    /// Whether it asks the reader to pay, so that no running direct debit covers it.
+    pub is_paid_by_hand: bool,
     /// Whether the values come from XML. Otherwise each of them is a guess.
     pub is_exact: bool,
     /// Whether exact values leave open who owes whom.
@@ -292,9 +294,8 @@ impl DocumentContent {
         let day = |day: Option<Date>| day.map(|day| Value::Scalar(Scalar::Date(day)));
         let money =
             |amount: Option<Decimal>| amount.map(|amount| Value::Scalar(Scalar::Decimal(amount)));
-        let direct_debit = self
-            .direct_debit
-            .then_some(Value::Scalar(Scalar::Boolean(true)));
+        let direct_debit = (self.direct_debit || self.is_paid_by_hand)
+            .then_some(Value::Scalar(Scalar::Boolean(self.direct_debit)));
         let details = &self.details;
         let values = [
             ("category", text_value(self.category.as_str())),
@@ -395,6 +396,7 @@ impl DocumentContent {
         self.iban = None;
         self.asks_transfer = false;
         self.direct_debit = false;
+        self.is_paid_by_hand = false;
         self.discounts.clear();
     }
 
@@ -494,17 +496,24 @@ fn amounts_by_day(amounts: &[(Date, Decimal)]) -> Option<Value> {
     (!amounts.is_empty()).then(|| Value::Map(entries.collect()))
 }
 
+fn to_civil(date: Date) -> Option<jiff::civil::Date> {
+    date.to_string().parse().ok()
+}
+
+fn add_span(date: Date, span: jiff::Span) -> Option<Date> {
+    Date::parse(&to_civil(date)?.checked_add(span).ok()?.to_string())
+}
+
 fn add_days(date: Date, days: u16) -> Option<Date> {
-    let date: jiff::civil::Date = date.to_string().parse().ok()?;
-    let later = date
-        .checked_add(jiff::Span::new().days(i64::from(days)))
-        .ok()?;
-    Date::parse(&later.to_string())
+    add_span(date, jiff::Span::new().days(i64::from(days)))
+}
+
+fn add_months(date: Date, months: u16) -> Option<Date> {
+    add_span(date, jiff::Span::new().months(i64::from(months)))
 }
 
 fn end_of_month(date: Date) -> Option<Date> {
-    let date: jiff::civil::Date = date.to_string().parse().ok()?;
-    Date::parse(&date.last_of_month().to_string())
+    Date::parse(&to_civil(date)?.last_of_month().to_string())
 }
 
 fn text_value(text: &str) -> Option<Value> {

@@ -3,7 +3,9 @@
 //! A value comes after its label or below it. No rule knows one company's layout. A document is
 //! taken for a bill only if it calls itself one and has a total.
 
+mod collection;
 mod details;
+mod instalments;
 mod labels;
 pub(super) mod mail;
 pub(super) mod terms;
@@ -19,7 +21,7 @@ use allod_protocol::model::value::{Date, Decimal};
 use allod_text::account;
 use itertools::Itertools;
 
-use self::{labels::Role, values::Money};
+use self::{collection::Collection, labels::Role, values::Money};
 use super::{
     Category, Details, DocumentContent,
     rows::{self, Cell, Row},
@@ -118,6 +120,14 @@ impl Label<'_> {
             .count()
     }
 
+    /// Whether it says "statement date", which a bank's statement does too.
+    fn is_of_statement(&self) -> bool {
+        labels::has_any_word(
+            &self.cell.text[self.range.clone()],
+            "statement notice bescheid*",
+        )
+    }
+
     /// Whether the number after this label is that of an earlier invoice, as after "replaces
     /// invoice".
     fn refers_to_replaced(&self) -> bool {
@@ -153,14 +163,35 @@ impl<'r> LabelledRows<'r> {
             return None;
         }
 
-        let mut total = self.total();
+        let mut total = self.total().or_else(|| collection::find_demand(text));
         let mut category = self.category();
         // A reminder is often a letter, with its amount in a sentence.
         if self.subtype() == Some(Subtype::Reminder) {
             total = total.or_else(|| mail::find_billed_amount(text));
             category = category.or(Some(Category::Bill));
         }
-        Some(self.to_content(category?, total?, text.to_owned()))
+
+        let mut bill = self.to_content(category?, total?, text.to_owned());
+        let issued = bill.date;
+        let is_month_first = self.is_month_first_with(bill.currency.as_deref());
+        self.complete_terms(&mut bill, issued, is_month_first);
+        Some(bill)
+    }
+
+    /// Adds to a bill of the day `issued` what its words say about when it is paid.
+    fn complete_terms(
+        &self,
+        bill: &mut DocumentContent,
+        issued: Option<Date>,
+        is_month_first: bool,
+    ) {
+        if bill.direct_debit && bill.lacks_due_day() {
+            let mut renewals = self.labelled_dates(Role::Renewal, is_month_first);
+            bill.due = renewals.find(|day| Some(*day) >= issued);
+        }
+        if bill.category == Category::Bill {
+            instalments::add_to(bill, issued, is_month_first);
+        }
     }
 
     /// The document as a schedule, a payslip, a quote, a pro forma invoice or a receipt.
@@ -323,6 +354,8 @@ impl<'r> LabelledRows<'r> {
         let former = self.largest_amount(&[Role::Former]);
         let (accounts, asks_transfer) = transfer::find_accounts(&text);
 
+        let collection = collection::read(&text);
+
         let mut reading = DocumentContent {
             category,
             subtype,
@@ -337,7 +370,8 @@ impl<'r> LabelledRows<'r> {
             asks_transfer: asks_transfer && !is_credit,
             iban: account::join(accounts),
             payment_reference: self.payment_reference(),
-            direct_debit: self.labels_with_role(Role::Collected).next().is_some(),
+            direct_debit: collection == Collection::Automatic,
+            is_paid_by_hand: collection == Collection::ByHand,
             text,
             ..DocumentContent::default()
         };
@@ -432,7 +466,9 @@ impl<'r> LabelledRows<'r> {
                 | Role::Schedule
                 | Role::Payslip
                 | Role::ProForma => is_short,
-                Role::Reference | Role::Issued => true,
+                Role::Reference => true,
+                Role::Issued => !label.is_of_statement() || self.asks_for_payment(),
+                Role::Statement => is_short && self.asks_for_payment(),
                 Role::CreditNote | Role::Quote | Role::Receipt | Role::NoBill => {
                     is_short && label.range.start == 0
                 }
@@ -451,7 +487,9 @@ impl<'r> LabelledRows<'r> {
                 .is_some_and(|left| left.amount.millionths() > Some(0))
         };
         match self.heading()?.role {
-            Role::Bill | Role::Correction | Role::Reference | Role::Issued => Some(Category::Bill),
+            Role::Bill | Role::Statement | Role::Correction | Role::Reference | Role::Issued => {
+                Some(Category::Bill)
+            }
             Role::CreditNote | Role::SelfBilled => Some(Category::CreditNote),
             // The receipt for a deposit may ask for the rest.
             Role::Receipt if has_balance() => Some(Category::Bill),
@@ -459,12 +497,21 @@ impl<'r> LabelledRows<'r> {
         }
     }
 
+    /// Whether it names an amount that is due, or a premium. The balance of a credit card is
+    /// neither, since each purchase is a payment already.
+    fn asks_for_payment(&self) -> bool {
+        let is_of_credit_card = self.labels_with_role(Role::CreditCard).next().is_some();
+        let asked = self.largest_amount(&[Role::Payable, Role::Left, Role::Premium]);
+        asked.is_some() && !is_of_credit_card
+    }
+
     /// The bill's total: the largest amount that is labelled as including tax, or else as a total
-    /// or as payable, or else as a premium or a debit.
+    /// or as payable, or else as a premium or a debit, or else as a tax.
     fn total(&self) -> Option<Money> {
         self.largest_amount(&[Role::Gross])
             .or_else(|| self.largest_amount(&[Role::Total, Role::Payable, Role::Left]))
             .or_else(|| self.largest_amount(&[Role::Premium, Role::Collected]))
+            .or_else(|| self.largest_amount(&[Role::Tax]))
     }
 
     /// The amount with the largest absolute value that has a label with one of these roles. The
@@ -482,7 +529,7 @@ impl<'r> LabelledRows<'r> {
 
     /// The amounts after a label, or else those below it.
     fn amounts_for(&self, label: &Label<'r>) -> Vec<Money> {
-        let after = values::find_amounts(&self.texts_after(label).collect::<Vec<_>>().join("\t"));
+        let after = values::find_amounts_among_dates(&self.texts_after(label).join("\t"));
         if !after.is_empty() {
             return after;
         }
@@ -529,6 +576,7 @@ impl<'r> LabelledRows<'r> {
             .chain(self.labels_with_role(Role::OtherDay))
             .chain(self.labels_with_role(Role::Renewal))
             .chain(self.labels_with_role(Role::Collected))
+            .chain(self.labels_with_role(Role::Mandate))
             .map(|label| label.row)
             .collect();
 

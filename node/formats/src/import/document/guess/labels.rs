@@ -2,11 +2,16 @@
 
 use std::{collections::HashMap, ops::Range, sync::LazyLock};
 
+use itertools::Itertools;
 use serde::Deserialize;
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
 /// The most words of an entry, when a bill splits them further than the list does.
 const WORDS_MAX: usize = 5;
+/// A line of at least this length that ends no sentence was wrapped.
+const WRAPPED_LINE_MIN_BYTES: usize = 55;
+/// A longer passage is a table or small print.
+const PASSAGE_MAX_BYTES: usize = 600;
 
 static ROLES: LazyLock<HashMap<String, Role>> = LazyLock::new(|| {
     let lists: HashMap<Role, Vec<String>> =
@@ -22,6 +27,7 @@ static ROLES: LazyLock<HashMap<String, Role>> = LazyLock::new(|| {
 #[serde(rename_all = "snake_case")]
 pub(super) enum Role {
     Bill,
+    Statement,
     CreditNote,
     Reminder,
     Correction,
@@ -47,8 +53,12 @@ pub(super) enum Role {
     Left,
     Refund,
     Discount,
+    Tax,
     OtherSum,
+    CreditCard,
     Collected,
+    Mandate,
+    Transfer,
     Paid,
     PaymentReference,
     Buyer,
@@ -92,6 +102,9 @@ pub(super) fn find(text: &str) -> Vec<(Role, Range<usize>)> {
 fn is_compound_bill(word: &str) -> bool {
     word.strip_suffix("rechnung")
         .is_some_and(|noun| noun.len() > 3)
+        || ["gebuhrenbescheid", "abgabenbescheid", "beitragsbescheid"]
+            .iter()
+            .any(|notice| word.ends_with(notice))
 }
 
 /// Splits a text into its runs of letters and its runs of digits. Each is returned in lower case
@@ -139,6 +152,28 @@ pub(super) fn split_sentences(paragraph: &str) -> Vec<String> {
     sentences
 }
 
+/// Splits a text into its sentences, which may be wrapped, and the rows of its tables.
+pub(super) fn split_passages(text: &str) -> Vec<String> {
+    let mut passages: Vec<String> = Vec::new();
+    let mut is_wrapped = false;
+    for line in text.lines().map(str::trim) {
+        let is_continuation = is_wrapped || line.starts_with(char::is_lowercase);
+        match passages.last_mut() {
+            Some(last) if is_continuation && !line.contains('\t') => last.extend([" ", line]),
+            _ => passages.push(line.to_owned()),
+        }
+        is_wrapped = line.len() >= WRAPPED_LINE_MIN_BYTES
+            && !line.contains('\t')
+            && !line.ends_with(['.', '!', '?']);
+    }
+
+    passages
+        .iter()
+        .flat_map(|passage| split_sentences(passage))
+        .filter(|sentence| !sentence.is_empty() && sentence.len() <= PASSAGE_MAX_BYTES)
+        .collect()
+}
+
 /// Whether a text has one of the words in `list`, regardless of case and accents.
 pub(super) fn has_any_word(text: &str, list: &str) -> bool {
     split_words(text)
@@ -154,6 +189,16 @@ pub(super) fn is_listed(word: &str, list: &str) -> bool {
             Some(stem) => word.starts_with(stem),
             None => word == entry,
         })
+}
+
+/// Whether a text has one of the phrases, which are in lower case and begin with a blank.
+pub(super) fn has_phrase(text: &str, phrases: &[&str]) -> bool {
+    let words = split_words(text)
+        .into_iter()
+        .map(|(word, _)| word)
+        .join(" ");
+    let padded = format!(" {words} ");
+    phrases.iter().any(|phrase| padded.contains(*phrase))
 }
 
 pub(super) fn has_role(text: &str, role: Role) -> bool {

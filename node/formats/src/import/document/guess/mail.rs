@@ -9,7 +9,9 @@ use allod_text::account;
 use itertools::Itertools;
 
 use super::{
-    LabelledRows, VAGUE_REMINDERS, first_date,
+    LabelledRows, VAGUE_REMINDERS,
+    collection::{self, Collection},
+    first_date, instalments,
     labels::{self, Role, has_any_word, has_role, split_sentences, split_words},
     terms, transfer,
     values::{self, Money},
@@ -36,6 +38,10 @@ const CHANGES: &str = "chang* updat* adjust* evolu* modifi* jour revis* revalori
     actualiz* aggiorn*";
 const MONTHLY: &str = "monthly month instalment* mensu* mois monat* abschlag* maand* termijn*";
 const DONATIONS: &str = "donat* spende* dons";
+const COMING_PAYMENTS: &str = "renew* autopay payment statement due debit verlanger* \
+    lastschrift* abbuchung* fallig* jahresbeitrag renouvel* prelevement";
+const CONFIRMATIONS: &str =
+    "thank* confirm* success* processed posted complete* renewed bestatig* eingegangen merci";
 /// How many words may stand between "bill" and its amount.
 const WORDS_BETWEEN_MAX: usize = 14;
 
@@ -45,6 +51,38 @@ pub fn is_about_money(subject: &str) -> bool {
     category_of_subject(subject).is_some()
         || other_subtype_of_subject(subject).is_some()
         || is_about_a_price(subject)
+        || may_announce_payment(subject)
+}
+
+/// Whether a subject speaks of a payment or a renewal. Only the mail's text shows if it is a bill.
+fn may_announce_payment(subject: &str) -> bool {
+    has_any_word(subject, COMING_PAYMENTS)
+        && !has_any_word(subject, ADVERTISING)
+        && !has_any_word(subject, PAID)
+        && !has_any_word(subject, CONFIRMATIONS)
+}
+
+/// The amount that a mail says is due, or will be taken.
+fn find_announced_payment(sheet: &LabelledRows<'_>, text: &str) -> Option<Money> {
+    // A price alone may be that of an offer to renew.
+    let is_automatic = collection::read(text) == Collection::Automatic;
+    let is_due = sheet.largest_amount(&[Role::Payable, Role::Left]).is_some();
+    if sheet.asks_for_payment() && (is_due || is_automatic) {
+        return sheet.total();
+    }
+    if has_role(text, Role::CreditCard) {
+        return None;
+    }
+    if !is_automatic {
+        return collection::find_demand(text);
+    }
+
+    let prices = |sentence: String| find_prices(&sentence).into_iter().next();
+    let mut debits = sentences(text).filter(|sentence| collection::announces_debit(sentence));
+    let mut renewals = sentences(text).filter(|sentence| has_any_word(sentence, COMING_PAYMENTS));
+    debits
+        .find_map(prices)
+        .or_else(|| renewals.find_map(prices))
 }
 
 /// Whether the subject of a private person's mail, or the name of a file in it, makes it look like
@@ -144,9 +182,16 @@ pub(in crate::import::document) fn guess_content(
     } else {
         sentences(&text).find(|sentence| names_readers_bill(sentence))
     };
+    let announced = if may_announce_payment(subject) {
+        find_announced_payment(&sheet, &text)
+    } else {
+        None
+    };
     let category = match category_of_subject(subject) {
         Some(category) => category,
-        None if bill_sentence.is_some() || demanded.is_some() => Category::Bill,
+        None if bill_sentence.is_some() || announced.is_some() || demanded.is_some() => {
+            Category::Bill
+        }
         None => return DocumentContent::default(),
     };
 
@@ -154,9 +199,11 @@ pub(in crate::import::document) fn guess_content(
     let total = bill_sentence
         .as_deref()
         .and_then(find_billed_amount)
+        .or(announced)
         .or_else(|| find_billed_amount(&text))
         .or_else(|| sheet.total())
-        .or(demanded);
+        .or(demanded)
+        .or_else(|| collection::find_demand(&text));
     let Some(total) = total else {
         return DocumentContent {
             subtype: (!is_paid).then_some(Subtype::Unread),
@@ -172,7 +219,9 @@ pub(in crate::import::document) fn guess_content(
     reading.date = sheet.labelled_dates(Role::Issued, is_month_first).next();
     reading.due = sheet.labelled_due_dates(is_month_first).next().or_else(|| {
         let context = sentences(&text).find_map(|sentence| direct_debit_context(&sentence))?;
-        first_date(&context, is_month_first)
+        values::find_dates_from(&context, sent, terms::PERIOD_MAX_DAYS)
+            .first()?
+            .resolve(is_month_first)
     });
     if is_paid {
         reading.payable = Some(Decimal::new(0, 0));
@@ -182,6 +231,8 @@ pub(in crate::import::document) fn guess_content(
     {
         reading.due = terms::due_by_text(&text, issued, is_month_first);
     }
+    let issued = reading.date.or(sent);
+    sheet.complete_terms(&mut reading, issued, is_month_first);
     reading.details = sheet.details(None, is_month_first);
 
     let is_overdue = has_role(subject, Role::Reminder)
@@ -228,9 +279,14 @@ fn is_receipt(subject: &str) -> bool {
 /// For a sentence that announces a direct debit, returns the text in which to look for its date:
 /// the part after the verb, and then the part before it. Returns `None` for any other sentence.
 fn direct_debit_context(sentence: &str) -> Option<String> {
-    let (_, verb) = labels::find(sentence)
-        .into_iter()
-        .find(|(role, _)| *role == Role::Collected)?;
+    if !collection::announces_debit(sentence) {
+        return None;
+    }
+    let mut labels = labels::find(sentence).into_iter();
+    let Some((_, verb)) = labels.find(|(role, _)| *role == Role::Collected) else {
+        return Some(sentence.to_owned());
+    };
+
     // The day may stand before the verb, but one before the amount is that of the bill.
     let before = sentence[..verb.start].rsplit(['€', '£', '$']).next()?;
     let after = &sentence[verb.end..];
@@ -263,7 +319,10 @@ fn amount_after_bill_word(sentence: &str) -> Option<Money> {
         }
     };
 
-    let following = sentence[range.end..]
+    // An amount after "12 monthly payments" is that of one of them.
+    let rest = &sentence[range.end..];
+    let end = instalments::find_count(rest).map_or(rest.len(), |count| count.start);
+    let following = rest[..end]
         .split_whitespace()
         .take(WORDS_BETWEEN_MAX + 2)
         .join(" ");
@@ -557,6 +616,21 @@ mod tests {
                 "Action needed",
                 "Please wire $212.40 to routing 021000021, account 483920175.",
                 "announcement 212.4 USD",
+            ),
+            (
+                "Your membership renews soon",
+                "It renews on 2 April 2027. We’ll charge £95.00 to the card ending 4417.",
+                "announcement 95 GBP 2027-04-02",
+            ),
+            (
+                "Your statement is ready",
+                "Previous balance: $140.00\nAmount due by Apr 2, 2027 $88.10",
+                "announcement 88.1 USD 2027-04-02",
+            ),
+            (
+                "Your statement is ready",
+                "New balance: $1,240.00\nMinimum payment due: $35.00",
+                "",
             ),
             ("Payment received for your invoice", "Thank you.", ""),
             ("Cut your bill by £100", "Your bill could be £10.00.", ""),

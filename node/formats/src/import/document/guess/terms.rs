@@ -4,10 +4,9 @@
 //! penalty, gives the day: as a date, as a period, or as "at once".
 
 use allod_protocol::model::value::Date;
-use itertools::Itertools;
 
 use super::{
-    labels::{Role, has_any_word, has_role, is_listed, split_sentences, split_words},
+    labels::{Role, has_any_word, has_phrase, has_role, is_listed, split_sentences, split_words},
     values,
 };
 use crate::import::document::{add_days, end_of_month};
@@ -21,8 +20,8 @@ const OTHER_MATTERS: &str = "if late overdue interest refund* return* next last 
     deliver* cancel* warranty si retard penalit* rembours* retract* prochain* dernier* recu livr* \
     garantie verzug* erstatt* widerr* nachste* letzte* erhalten liefer* indien volgende";
 const NEGATIONS: &str = "no without sans pas aucun neant ohne kein* geen zonder sin senza";
-const BEFORE_A_DATE: &str =
-    "by before until on due date le avant echeance bis zum am voor op el entro il";
+const BEFORE_A_DATE: &str = "by before until on due date after around about le avant echeance \
+    bis zum am voor op el entro il";
 const BEFORE_A_PERIOD: &str = "within in a sous dans delai innerhalb binnen von plazo entro";
 const DAYS: &str = "day days jour jours j tag tage tagen dag dagen dia dias giorni gg";
 const WEEKS: &str = "week weeks semaine* woche* weken semana* settiman*";
@@ -51,7 +50,7 @@ const AT_ONCE: [&str; 12] = [
     " per omgaande ",
 ];
 /// A longer period is that of something else, such as a contract.
-const PERIOD_MAX_DAYS: u16 = 120;
+pub(super) const PERIOD_MAX_DAYS: u16 = 120;
 /// A longer clause is a table or small print.
 const CLAUSE_MAX_BYTES: usize = 400;
 const LABEL_WORDS_MAX: usize = 4;
@@ -74,6 +73,7 @@ pub(in crate::import::document) fn due_by_text(
         .filter(|clause| {
             has_any_word(clause, PAYING)
                 || has_role(clause, Role::Collected)
+                || has_role(clause, Role::Mandate)
                 || has_phrase(clause, &MONTH_END)
         })
         .find_map(|clause| due_by_clause(clause, issued, is_month_first))
@@ -111,12 +111,15 @@ fn due_by_clause(clause: &str, issued: Date, is_month_first: bool) -> Option<Dat
 
 /// The first date from `issued` on that follows a word such as "by".
 fn stated_date(clause: &str, issued: Date, is_month_first: bool) -> Option<Date> {
-    values::find_dates(clause)
+    values::find_dates_from(clause, Some(issued), PERIOD_MAX_DAYS)
         .into_iter()
         .filter(|date| {
-            split_words(&clause[..date.range.start])
-                .last()
-                .is_some_and(|(word, _)| is_listed(word, BEFORE_A_DATE))
+            let before = split_words(&clause[..date.range.start]);
+            let mut last_words = before.iter().rev().map(|(word, _)| word.as_str());
+            match last_words.next() {
+                Some("for") => last_words.next() == Some("scheduled"),
+                last => last.is_some_and(|word| is_listed(word, BEFORE_A_DATE)),
+            }
         })
         .filter_map(|date| date.resolve(is_month_first))
         .find(|date| *date >= issued)
@@ -199,15 +202,6 @@ fn is_continued_by(line: &str, next: &str) -> bool {
             || is_label())
 }
 
-fn has_phrase(text: &str, phrases: &[&str]) -> bool {
-    let words = split_words(text)
-        .into_iter()
-        .map(|(word, _)| word)
-        .join(" ");
-    let padded = format!(" {words} ");
-    phrases.iter().any(|phrase| padded.contains(*phrase))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -232,6 +226,9 @@ mod tests {
             ("Terms: Net 30", "2026-04-09"),
             ("Please pay £80.00 within 2 weeks.", "2026-03-24"),
             ("Kindly settle before April 2, 2026.", "2026-04-02"),
+            ("Please pay by April 2nd.", "2026-04-02"),
+            ("AutoPay is scheduled for Apr 5", "2026-04-05"),
+            ("It will be collected on or after 4 May.", "2026-05-04"),
             ("Zahlbar innerhalb 30 Tagen netto", "2026-04-09"),
             ("Bitte überweisen Sie bis zum\n2. April 2026.", "2026-04-02"),
             ("Den Betrag buchen wir am 06.04.2026 ab.", "2026-04-06"),

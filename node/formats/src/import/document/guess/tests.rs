@@ -356,3 +356,21 @@ fn only_the_use_of_a_whole_year_counts() {
         );
     }
 }
+
+#[test]
+fn a_total_is_found_beside_a_date_in_a_sentence_and_on_a_tax_bill() {
+    for (text, expected) in [
+        ("Invoice\nTotal due by Jan 20, 2027\t$112.40", "112.4"),
+        ("Zahlungsaufforderung\nBitte zahlen Sie 55,08 EUR.", "55.08"),
+        ("Real Estate Tax Bill\nTotal tax\t$5,120.40", "5120.4"),
+        ("Invoice\nTotal tax\t$8.00\nTotal\t$108.00", "108"),
+        ("Council Tax 2026/27\nAmount to pay\t£1,683.36", "1683.36"),
+        (
+            "Statement\nNew balance $900.00\nMinimum payment $35.00",
+            "-",
+        ),
+        ("Statement date 03/04/2026\nTotal deposits $900.00", "-"),
+    ] {
+        assert_eq!(shown(guess(text).amount), expected, "{text}");
+    }
+}

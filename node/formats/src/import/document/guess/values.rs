@@ -4,8 +4,10 @@ use std::ops::Range;
 
 use allod_protocol::model::value::{Date, Decimal};
 use allod_text::vocabulary::{WORDS, is_currency, is_date_filler, parse_measure, parse_month};
+use itertools::Itertools;
 
 use super::labels::split_words;
+use crate::import::document::{add_days, to_civil};
 
 const MINUSES: [char; 3] = ['-', '−', '–'];
 /// What may stand between the thousands of a number, and before its cents.
@@ -105,6 +107,15 @@ fn parse_money(before: &str, number: &str, after: &str) -> Option<Money> {
         return None;
     }
 
+    // In "2027 $112.40" the sign is that of the next number.
+    let rest = after.trim_start();
+    let is_unit_of_next = rest.len() < after.len()
+        && !unit.is_empty()
+        && rest
+            .strip_prefix(unit)
+            .is_some_and(|next| next.starts_with(|letter: char| letter.is_ascii_digit()));
+    let unit = if is_unit_of_next { "" } else { unit };
+
     let leading = parse_measure(sign).filter(|sign| is_currency(sign));
     let currency = leading.or_else(|| parse_measure(unit));
     let groups: Vec<&str> = number.split(NUMBER_SEPARATORS).collect();
@@ -125,7 +136,9 @@ fn parse_money(before: &str, number: &str, after: &str) -> Option<Money> {
         && after
             .strip_prefix('-')
             .is_some_and(|rest| !rest.trim_start().starts_with(char::is_numeric));
+    let is_in_credit = unit == "CR" || rest.starts_with("in credit");
     let is_negative = before.ends_with(MINUSES)
+        || is_in_credit
         || has_minus_behind
         || (leading.is_some() && has_minus_at_symbol());
     let magnitude = Decimal::parse(&format!("{}.{cents}", whole.concat()))?;
@@ -227,6 +240,68 @@ pub(super) fn find_dates(text: &str) -> Vec<WrittenDate> {
         }
     }
     found
+}
+
+/// The days in a text in its order, with those that lack a year. Such a one counts if it is
+/// at most `ahead_days` after `earliest`.
+pub(super) fn find_dates_from(
+    text: &str,
+    earliest: Option<Date>,
+    ahead_days: u16,
+) -> Vec<WrittenDate> {
+    let mut found = find_dates(text);
+    let Some(earliest) = earliest else {
+        return found;
+    };
+
+    let mut taken = vec![false; text.len()];
+    for date in &found {
+        taken[date.range.clone()].fill(true);
+    }
+    let mut words = split_words(text);
+    words.retain(|(word, _)| !is_date_filler(word));
+    for ((first, first_range), (second, second_range)) in words.iter().tuple_windows() {
+        let range = first_range.start..second_range.end;
+        let after = &text[range.end..];
+        let is_in_number = text[..range.start].ends_with(['.', ',', '/', '£', '$', '€'])
+            || after
+                .strip_prefix(['.', ','])
+                .is_some_and(|rest| rest.starts_with(char::is_numeric));
+        if is_in_number || taken[range.clone()].contains(&true) {
+            continue;
+        }
+
+        let between = &text[first_range.end..second_range.start];
+        let month_and_day = match (parse_day_or_month(first), parse_day_or_month(second)) {
+            (Some(day), Some(month)) if between == "." && after.starts_with('.') => {
+                Some((month, day))
+            }
+            (Some(day), None) => parse_month(second).map(|month| (month, day)),
+            (None, Some(day)) => parse_month(first).map(|month| (month, day)),
+            _ => None,
+        };
+        if let Some(date) = month_and_day.and_then(|(month, day)| next_date(month, day, earliest))
+            && Some(date) <= add_days(earliest, ahead_days)
+        {
+            taken[range.clone()].fill(true);
+            found.push(WrittenDate {
+                range,
+                day_first: Some(date),
+                month_first: Some(date),
+            });
+        }
+    }
+    found.sort_by_key(|date| date.range.start);
+    found
+}
+
+/// The first date with this month and day from `earliest` on.
+fn next_date(month: u8, day: u8, earliest: Date) -> Option<Date> {
+    let year = to_civil(earliest)?.year();
+    [year, year + 1]
+        .into_iter()
+        .filter_map(|year| Date::new(year, month, day))
+        .find(|date| *date >= earliest)
 }
 
 fn parse_day_or_month(number: &str) -> Option<u8> {
