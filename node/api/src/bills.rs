@@ -2,6 +2,7 @@
 
 mod paper_bill;
 mod transfer;
+mod upcoming;
 
 use std::collections::BTreeMap;
 
@@ -10,7 +11,7 @@ use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
 
-pub use self::{paper_bill::*, transfer::*};
+pub use self::{paper_bill::*, transfer::*, upcoming::*};
 use crate::{Items, Standing};
 
 /// The kind of the records of bills and other documents.
@@ -70,7 +71,7 @@ operations! {
         rest_is_right: bool,
     } -> DocumentJson;
 
-    /// Marks a bill as paid, or as not paid.
+    /// Marks a bill as paid, or as not paid. Of a bill in instalments, it marks those that are due.
     POST "/v1/documents/{id}/paid" PayDocument[id] {
         /// The `transaction` record that paid it. If it is the offered one and less than what is
         /// left, the rest stays to pay.
@@ -187,19 +188,25 @@ json_structs! {
         /// When its mail arrived.
         received?: Option<String>,
         date?: Option<String>,
+        /// For a bill in instalments, the day of the first open one.
         due?: Option<String>,
         /// It is due, and its day has passed. A direct debit is overdue only after a reminder or a
         /// payment that fell short.
         overdue: bool,
         /// It is not settled, but waits for the person's answer about its sender, its bank account
-        /// or `maybe_part_of`.
+        /// or another document: `maybe_part_of` or `maybe_parts`.
         in_doubt: bool,
         /// With tax, and negative for a credit.
         amount?: Option<String>,
         /// What the bill itself says is left to pay.
         payable?: Option<String>,
         /// What is owed after all documents and payments. It is negative if money is due back.
+        /// Of a bill in instalments, it has only those that are due.
         left?: Option<String>,
+        /// What its later instalments come to.
+        later?: Option<String>,
+        /// Its instalments, in order.
+        instalments?: Vec<InstalmentJson>,
         /// The VAT in a shop's invoice.
         vat?: Option<String>,
         /// The price before a notice. `amount` is then the new one, and `due` the day from which it
@@ -219,7 +226,8 @@ json_structs! {
         transfer?: Option<TransferJson>,
         /// Those of its accounts that cause the warning `account_changed`.
         changed_accounts?: Vec<String>,
-        /// The seller says that it collects the money itself.
+        /// It is paid automatically: by direct debit, from a stored card or by standing order. That
+        /// ends with a reminder or a returned payment.
         direct_debit: bool,
         /// The members that are guesses.
         guessed: Vec<String>,
@@ -241,6 +249,8 @@ json_structs! {
         part_of?: Option<String>,
         /// A bill that it may belong to. The person is asked.
         maybe_part_of?: Option<DocumentSummaryJson>,
+        /// Up to three documents that may belong to it. The person is asked.
+        maybe_parts?: Vec<DocumentSummaryJson>,
         /// The day of a reminder that came after it was paid.
         reminded?: Option<String>,
         /// The person said that it is paid.
@@ -309,7 +319,7 @@ impl DocumentJson {
         self.due.as_ref()?.parse().ok()
     }
 
-    /// Whether it is a part of [`OwedJson::total`].
+    /// Whether it is a part of [`OwedJson::total`] or of [`OwedJson::by_debit`].
     pub fn is_owed(&self) -> bool {
         self.state == BillState::Due && !self.in_doubt
     }
@@ -317,6 +327,12 @@ impl DocumentJson {
     /// Whether it is paid, by payments that the statements show.
     pub fn is_settled(&self) -> bool {
         self.state == BillState::Paid && !self.payments.is_empty()
+    }
+
+    /// Whether the person marked some of its instalments as paid.
+    pub fn has_marked_instalments(&self) -> bool {
+        let mut states = self.instalments.iter().map(|instalment| instalment.state);
+        states.any(|state| state == InstalmentState::MarkedPaid)
     }
 
     /// The ids of its documents that wait to be accepted.
@@ -394,11 +410,13 @@ json_structs! {
     /// What the person owes and is owed. A scam is in none of these sums.
     #[derive(Default)]
     pub struct OwedJson {
-        /// What is left of all bills that are due and not in doubt, direct debits included.
+        /// What the person has to pay by hand, on all bills that are due and not in doubt.
         total: OwedSumJson,
         /// The part of `total` that is overdue.
         overdue: OwedSumJson,
-        /// The part of `total` that the companies collect themselves, and that is not overdue.
+        /// The later instalments of the bills in `total`, which that does not include.
+        later: OwedSumJson,
+        /// What is left of the bills that are paid automatically, with all their instalments.
         by_debit: OwedSumJson,
         /// The bills that are due, but wait for an answer of the person.
         in_doubt: OwedSumJson,
@@ -437,6 +455,16 @@ json_structs! {
         bills: u64,
     }
 
+    /// One instalment of a bill.
+    #[derive(Clone)]
+    pub struct InstalmentJson {
+        /// Absent if neither the bill nor a payment shows the day.
+        due?: Option<String>,
+        amount: String,
+        left: String,
+        state: InstalmentState,
+    }
+
     /// A discount for paying early.
     #[derive(Clone)]
     pub struct DiscountJson {
@@ -461,6 +489,28 @@ json_structs! {
     /// How many waiting documents were accepted.
     pub struct AcceptedDocumentsJson {
         accepted: u64,
+    }
+}
+
+json_enums! {
+    /// Where an instalment stands.
+    pub enum InstalmentState {
+        /// Its day is before the person's statements, so it is taken as paid.
+        Earlier,
+        Paid,
+        /// The person marked it as paid, and no statement shows that yet.
+        MarkedPaid,
+        /// Its day has come, or it is the first that is open.
+        Due,
+        Later,
+    }
+}
+
+impl InstalmentState {
+    /// Whether something is left of it.
+    #[must_use]
+    pub const fn is_open(self) -> bool {
+        matches!(self, Self::Due | Self::Later)
     }
 }
 

@@ -91,6 +91,7 @@ pub enum Action {
         #[arg(long, value_name = "WHO")]
         company: Option<String>,
     },
+    Upcoming,
     Earlier {
         #[arg(value_parser = ["paid", "unpaid"])]
         answer: String,
@@ -148,10 +149,8 @@ pub async fn documents(session: &Session, action: Action) -> CliResult {
             let bill = session.call_or_print_json(request).await?;
             let success = if undo {
                 "documents-noted-unpaid"
-            } else if bill.state == BillState::Due {
-                "documents-noted-part-paid"
             } else {
-                "documents-noted-paid"
+                Worded::new(&bill, locale()).noted_paid_id()
             };
             print(&Worded::new(&bill, locale()).text(success))?;
             print_warnings(&bill)
@@ -173,6 +172,7 @@ pub async fn documents(session: &Session, action: Action) -> CliResult {
         Action::Questions(args) => senders::list(session, &args).await,
         Action::Sender(args) => senders::show_or_answer(session, args).await,
         Action::Owed { company } => owed::show(session, company).await,
+        Action::Upcoming => owed::show_upcoming(session).await,
         Action::Earlier { answer, except } => owed::answer_earlier(session, &answer, &except).await,
         Action::Statement { statement, undo } => {
             owed::accept_statement(session, &statement, undo).await
@@ -224,6 +224,7 @@ async fn show(session: &Session, document: &str) -> CliResult {
         print("")?;
         show_table(table_from_rows(history_rows(&bill)))?;
     }
+    owed::print_instalments(&bill)?;
     print_changes(&Worded::new(&bill, locale()))?;
     print_warnings(&bill)
 }
@@ -286,7 +287,14 @@ fn print_warnings(bill: &DocumentJson) -> CliResult {
         ("documents-join-next", duplicate_id.is_some()),
     ];
     let other = short_id(duplicate_id.map_or("", String::as_str));
-    print_notes(&notes, &facts!(id = short_id(&bill.document), other))
+    print_notes(&notes, &facts!(id = short_id(&bill.document), other))?;
+
+    for part in &bill.maybe_parts {
+        let id = short_id(&part.document);
+        let other = short_id(&bill.document);
+        print_notes(&[("documents-part-next", true)], &facts!(id, other))?;
+    }
+    Ok(())
 }
 
 /// The id of a document, abbreviated if it is a fingerprint.
@@ -312,9 +320,7 @@ pub fn summary_row(bill: &DocumentJson) -> Row {
     let has_balance = bill.state == BillState::Credit || worded.has_other_rest();
 
     let mut warnings = vec![worded.short_warnings()];
-    if bill.maybe_part_of.is_some() {
-        warnings.push(translate("documents-short-maybe-part"));
-    }
+    warnings.extend(worded.join_note_id().map(|id| worded.text(id)));
     warnings.retain(|warning| !warning.is_empty());
 
     row! {

@@ -17,8 +17,8 @@ use allod_api::{
     QuoteRequestJson, QuoteRequestSentJson, ReachJson, ReceivedQuoteRequestJson, RecordJson,
     RelayJson, RelocationJson, RemovedJson, ReportedBreachJson, RequestJson, ResumedJson,
     ReviewJson, RevokedJson, RuleJson, SavedFileJson, SenderJson, StaffPageJson, StatusJson,
-    StoppedJson, SumJson, SystemJson, TermsJson, ThreadJson, UndoneJson, UnsubscribeJson, UsedJson,
-    VaultJson, VerifiedJson, WrittenFileJson, WrittenJson,
+    StoppedJson, SumJson, SystemJson, TermsJson, ThreadJson, UndoneJson, UnsubscribeJson,
+    UpcomingJson, UsedJson, VaultJson, VerifiedJson, WrittenFileJson, WrittenJson,
 };
 
 use crate::{
@@ -178,6 +178,7 @@ commands! {
             HelpNotes::items::<DocumentJson>()
                 .with_option::<SavedFileJson>("save")
                 .with_option::<OwedJson>("owed, earlier, statement")
+                .with_option::<UpcomingJson>("upcoming")
                 .with_option::<AcceptedDocumentsJson>("accept")
                 .with_option::<SenderJson>("sender")
                 .with_option::<allod_api::TransferJson>("transfer")

@@ -23,8 +23,8 @@ help-bill-correct-author = The seller printed on it
 help-bill-correct-reference = The bill number
 help-bill-correct-iban = The bank account to pay: an IBAN, or a bank code with the account number
 help-bill-correct-category = What it is: bill, credit_note or other
-help-bill-correct-direct-debit = Whether the company takes the money by direct debit
-help-bill-paid = Mark a bill as paid
+help-bill-correct-direct-debit = Whether it’s paid automatically, such as by direct debit
+help-bill-paid = Mark a bill as paid, or its instalments that are due
 help-bill-paid-by = The payment, by its record in allod spending payments --json
 help-bill-paid-undo = Mark it as unpaid, or with --by, say that one payment isn’t for this bill
 help-bill-confirm = Confirm the sender and bank account on a bill you’ve checked
@@ -34,6 +34,7 @@ help-bill-join = Say that a document is about the same bill as another, or witho
 help-bill-join-other = The other document’s id
 help-bill-owed = Show what you owe in all, and what is owed to you
 help-bill-owed-company = Only for this company
+help-bill-upcoming = Show what will leave your account in the next 30 days
 help-bill-earlier = Say whether the bills from before your statements are paid
 help-bill-earlier-answer = Your answer for all of them
 help-bill-earlier-except = A bill for which the opposite is true; can be repeated
@@ -57,7 +58,7 @@ documents-label-date = Date
 documents-label-due = Due
 documents-label-reference = Number
 documents-label-iban = Bank account
-documents-label-direct_debit = Direct debit
+documents-label-direct_debit = Paid automatically
 documents-label-warning = Warning
 documents-label-state = Status
 documents-label-payment = Payment
@@ -68,7 +69,7 @@ documents-status-due = due
 documents-status-overdue = overdue
 documents-status-earlier = older
 documents-status-scam = scam
-documents-status-debit = direct debit
+documents-status-debit = automatic
 documents-status-paid = paid
 documents-status-settled = nothing to pay
 documents-status-credit = owed to you
@@ -137,6 +138,7 @@ documents-separate = Separate it
 documents-joined = They’re now shown as one bill.
 documents-separated = It’s shown as a separate bill.
 documents-join-next = It may be the same bill as { $other }. If so: allod bill join { $id } { $other }. If not: allod bill join { $id }
+documents-part-next = { $id } may belong to this bill. If so: allod bill join { $id } { $other }. If not: allod bill join { $id }
 node-documents-not-joined = Only two different bills, reminders or credit notes in the same currency can be joined.
     .try = allod bill correct ID --category bill
 documents-mark-settled = Mark as settled
@@ -156,6 +158,7 @@ documents-maybe-partly-paid = { $payees ->
        *[other] A payment of { $payment } to { $payee } on { $paid } may be part of it.
     }
 documents-noted-paid = The bill from { $name } is marked as paid.
+documents-noted-instalment-paid = The instalment to { $name } is marked as paid.
 documents-noted-unpaid = Noted: the bill from { $name } wasn’t paid that way.
 documents-mark-paid = Mark as paid
 documents-mark-unpaid = Mark as unpaid
@@ -207,7 +210,8 @@ documents-other-account = Not the usual bank account of { $name }
 documents-ask-account = Is the bank account right?
 documents-short-unconfirmed = sender not confirmed
 documents-short-account = different bank account
-documents-short-maybe-part = may belong to another bill
+documents-short-maybe-part = may belong to { $other }
+documents-short-maybe-whole = may be changed by { $other }
 documents-confirm-open = I’ve checked this bill
 documents-confirm-bill = { $accounts ->
         [0] You confirm that this bill comes from { $name }.
@@ -269,9 +273,21 @@ documents-count = { $count ->
         [one] 1 bill
        *[other] { $count } bills
     }
-documents-by-debit = Of which by direct debit
+documents-by-debit = Paid automatically, still to come
 documents-total = Total to pay
-documents-with-debits = Including direct debits
+documents-tag-automatic = Automatic
+documents-later = Later instalments
+documents-instalments = Instalments
+documents-instalment = Instalment { $number } of { $total }
+documents-instalment-earlier = Before your statements
+documents-instalment-later = Later
+documents-upcoming = Next 30 days
+documents-upcoming-contract = Estimated
+documents-upcoming-none = Allod expects no payment in the next 30 days.
+documents-upcoming-count = { $count ->
+        [one] 1 payment expected
+       *[other] { $count } payments expected
+    }
 documents-of-total = of { $amount }
 documents-not-counted = not counted
 documents-uncounted = { $count ->
@@ -342,16 +358,16 @@ documents-news-back = Owes you { $left }
 documents-news-reminded = Sent a reminder for a bill that looks paid
 documents-news-left = { $amount } left to pay
 documents-news-debit = { $guesses ->
-        [0] { $amount } by direct debit
-       *[other] { $amount }, probably by direct debit
+        [0] { $amount }, paid automatically
+       *[other] { $amount }, probably paid automatically
     }
 documents-news-more = { $count ->
         [one] One more bill
        *[other] { $count } more bills
     }
 documents-news-debits = { $count ->
-        [one] 1 direct debit expected
-       *[other] { $count } direct debits expected
+        [one] 1 automatic payment expected
+       *[other] { $count } automatic payments expected
     }
 documents-news-senders = { $count ->
         [one] 1 new sender

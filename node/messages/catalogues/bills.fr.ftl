@@ -24,7 +24,7 @@ help-bill-correct-reference = Le numéro de la facture
 help-bill-correct-iban = Le compte à créditer : un IBAN, ou un code de banque suivi du numéro de compte
 help-bill-correct-category = Ce que c’est : bill, credit_note ou other
 help-bill-correct-direct-debit = Si l’entreprise prélève le montant
-help-bill-paid = Marquer une facture comme payée
+help-bill-paid = Marquer comme payée une facture, ou ses échéances à régler
 help-bill-paid-by = Le paiement, par sa fiche dans allod spending payments --json
 help-bill-paid-undo = La marquer comme non payée ; avec --by, indiquer que ce paiement n’est pas le sien
 help-bill-confirm = Confirmer l’expéditeur et le compte bancaire d’une facture que vous avez vérifiée
@@ -34,6 +34,7 @@ help-bill-join = Indiquer qu’un document concerne la même facture qu’un aut
 help-bill-join-other = L’identifiant de l’autre document
 help-bill-owed = Donner le total de ce que vous devez, et de ce qu’on vous doit
 help-bill-owed-company = Seulement pour cette entreprise
+help-bill-upcoming = Afficher ce qui sortira de votre compte dans les 30 prochains jours
 help-bill-earlier = Indiquer si les factures antérieures à vos relevés sont payées
 help-bill-earlier-answer = Votre réponse pour toutes
 help-bill-earlier-except = Une facture qui fait exception ; peut être répété
@@ -57,7 +58,7 @@ documents-label-date = Date
 documents-label-due = Échéance
 documents-label-reference = Numéro
 documents-label-iban = Compte bancaire
-documents-label-direct_debit = Prélèvement
+documents-label-direct_debit = Paiement automatique
 documents-label-warning = Attention
 documents-label-state = État
 documents-label-payment = Paiement
@@ -68,7 +69,7 @@ documents-status-due = à payer
 documents-status-overdue = en retard
 documents-status-earlier = ancienne
 documents-status-scam = arnaque
-documents-status-debit = prélèvement
+documents-status-debit = automatique
 documents-status-paid = payée
 documents-status-settled = rien à payer
 documents-status-credit = on vous doit
@@ -137,6 +138,7 @@ documents-separate = Le séparer
 documents-joined = Ils forment désormais une seule facture.
 documents-separated = Ce document est une facture à part.
 documents-join-next = C’est peut-être la même facture que { $other }. Si oui : allod bill join { $id } { $other }. Sinon : allod bill join { $id }
+documents-part-next = { $id } concerne peut-être cette facture. Si oui : allod bill join { $id } { $other }. Sinon : allod bill join { $id }
 node-documents-not-joined = Seuls deux factures, relances ou avoirs distincts, dans la même devise, peuvent être réunis.
     .try = allod bill correct ID --category bill
 documents-mark-settled = Marquer comme réglé
@@ -156,6 +158,7 @@ documents-maybe-partly-paid = { $payees ->
        *[other] Un paiement de { $payment } à { $payee }, le { $paid }, en a peut-être réglé une partie.
     }
 documents-noted-paid = { $name } : la facture est marquée comme payée.
+documents-noted-instalment-paid = { $name } : l’échéance est marquée comme payée.
 documents-noted-unpaid = { $name } : c’est noté, la facture n’a pas été payée ainsi.
 documents-mark-paid = Marquer comme payée
 documents-mark-unpaid = Marquer comme non payée
@@ -207,7 +210,8 @@ documents-other-account = Ce n’est pas le compte habituel de { $name }
 documents-ask-account = Le compte bancaire est-il le bon ?
 documents-short-unconfirmed = expéditeur non confirmé
 documents-short-account = autre compte bancaire
-documents-short-maybe-part = concerne peut-être une autre facture
+documents-short-maybe-part = concerne peut-être : { $other }
+documents-short-maybe-whole = peut-être modifiée par : { $other }
 documents-confirm-open = J’ai vérifié cette facture
 documents-confirm-bill = { $accounts ->
         [0] Vous confirmez que cette facture a été envoyée par { $name }.
@@ -269,9 +273,21 @@ documents-count = { $count ->
         [one] 1 facture
        *[other] { $count } factures
     }
-documents-by-debit = Dont prélèvements
+documents-by-debit = Paiements automatiques à venir
 documents-total = Total à payer
-documents-with-debits = Prélèvements compris
+documents-tag-automatic = Automatique
+documents-later = Échéances suivantes
+documents-instalments = Échéances
+documents-instalment = Échéance { $number } sur { $total }
+documents-instalment-earlier = Avant vos relevés
+documents-instalment-later = Plus tard
+documents-upcoming = 30 prochains jours
+documents-upcoming-contract = Estimation
+documents-upcoming-none = Allod n’attend aucun paiement dans les 30 prochains jours.
+documents-upcoming-count = { $count ->
+        [one] 1 paiement attendu
+       *[other] { $count } paiements attendus
+    }
 documents-of-total = sur { $amount }
 documents-not-counted = non compté
 documents-uncounted = { $count ->
@@ -342,16 +358,16 @@ documents-news-back = Vous doit { $left }
 documents-news-reminded = Relance une facture qui semble payée
 documents-news-left = Reste { $amount } à payer
 documents-news-debit = { $guesses ->
-        [0] { $amount } par prélèvement
-       *[other] { $amount }, sans doute par prélèvement
+        [0] { $amount } en paiement automatique
+       *[other] { $amount }, sans doute en paiement automatique
     }
 documents-news-more = { $count ->
         [one] Une autre facture
        *[other] { $count } autres factures
     }
 documents-news-debits = { $count ->
-        [one] 1 prélèvement attendu
-       *[other] { $count } prélèvements attendus
+        [one] 1 paiement automatique attendu
+       *[other] { $count } paiements automatiques attendus
     }
 documents-news-senders = { $count ->
         [one] 1 nouvel expéditeur

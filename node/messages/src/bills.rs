@@ -4,8 +4,8 @@ use std::ops::Deref;
 
 use allod_api::{
     ACCOUNT_SEPARATOR, BillChangeJson, BillState, BillWarning, DOCUMENT_CATEGORIES,
-    DOCUMENT_FIELDS, DocumentCategory, DocumentJson, DocumentSummaryJson, SettlingPaymentJson,
-    Standing, Subtype, TransferJson, Url,
+    DOCUMENT_FIELDS, DocumentCategory, DocumentJson, DocumentSummaryJson, InstalmentJson,
+    InstalmentState, SettlingPaymentJson, Standing, Subtype, TransferJson, UpcomingKind, Url,
 };
 use allod_finance::days_between;
 use allod_protocol::model::value::Type;
@@ -186,6 +186,52 @@ impl<'w> Worded<'w> {
             })
     }
 
+    /// The id of a few words that name the document with which it may be one bill.
+    pub fn join_note_id(&self) -> Option<&'static str> {
+        if self.maybe_part_of.is_some() {
+            Some("documents-short-maybe-part")
+        } else if self.maybe_parts.is_empty() {
+            None
+        } else {
+            Some("documents-short-maybe-whole")
+        }
+    }
+
+    /// The id of the sentence that answers "Mark as paid".
+    pub fn noted_paid_id(&self) -> &'static str {
+        if self.state != BillState::Due {
+            "documents-noted-paid"
+        } else if self.has_marked_instalments() {
+            "documents-noted-instalment-paid"
+        } else {
+            "documents-noted-part-paid"
+        }
+    }
+
+    /// An instalment's day, its state and its amount, which is what is left while it is open.
+    pub fn instalment_words(&self, instalment: &InstalmentJson) -> [String; 3] {
+        let id = match instalment.state {
+            InstalmentState::Earlier => "documents-instalment-earlier",
+            InstalmentState::Paid => "documents-tag-paid",
+            InstalmentState::MarkedPaid => "documents-paid-marked",
+            InstalmentState::Due | InstalmentState::Later if self.direct_debit => {
+                "documents-tag-automatic"
+            }
+            InstalmentState::Due => "documents-tag-to-pay",
+            InstalmentState::Later => "documents-instalment-later",
+        };
+        let amount = if instalment.state.is_open() {
+            &instalment.left
+        } else {
+            &instalment.amount
+        };
+        [
+            self.day(instalment.due.as_deref().unwrap_or_default()),
+            self.locale.text(id),
+            self.money(amount, self.currency.as_deref()),
+        ]
+    }
+
     /// The id of the sentence that offers a payment.
     pub fn offer_id(&self) -> &'static str {
         if self.payment_is_part {
@@ -364,6 +410,7 @@ impl<'w> Worded<'w> {
         let [other, other_day, other_amount] = self
             .maybe_part_of
             .as_ref()
+            .or(self.maybe_parts.first())
             .map(|it| self.paper_words(it))
             .unwrap_or_default();
         let discount = self.discount.as_ref();
@@ -518,6 +565,15 @@ pub fn transfer_fields(transfer: &TransferJson, locale: &Locale) -> Vec<Transfer
         ));
     }
     fields
+}
+
+/// The id of the words for the reason why a payment is expected.
+pub const fn upcoming_kind_id(kind: UpcomingKind) -> &'static str {
+    match kind {
+        UpcomingKind::ByHand => "documents-tag-to-pay",
+        UpcomingKind::Automatic => "documents-tag-automatic",
+        UpcomingKind::Contract => "documents-upcoming-contract",
+    }
 }
 
 #[cfg(test)]

@@ -5,16 +5,19 @@
 
 pub mod attachments;
 pub(crate) mod collected_statements;
+mod collection;
 pub(crate) mod contract_document;
 mod corrections;
 mod debts;
 pub mod details;
 pub mod document;
+mod doubts;
 mod earlier_answers;
 mod fraud_warnings;
 mod identity;
+mod instalments;
 pub mod listing;
-mod owed;
+pub(crate) mod owed;
 pub mod paper_bill;
 mod payment_history;
 mod payment_matching;

@@ -5,3 +5,4 @@ mod health;
 mod names;
 pub mod routes;
 pub(crate) mod sql;
+mod upcoming;

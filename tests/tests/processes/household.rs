@@ -1,5 +1,7 @@
 //! A household's year of bills: tradesmen, direct debits, a price rise and two forgeries.
 
+mod countries;
+
 use std::time::{Duration, SystemTime};
 
 use allod_harness::{Engine, Node, World, mail::MailServer};
@@ -15,14 +17,14 @@ use crate::{
 const WATER_ACCOUNT: &str = "GB29NWBK60161331926819";
 const SECOND_FORGED_ACCOUNT: &str = "NL91ABNA0417164300";
 const FORGED_DOMAIN: &str = "eauvive-regularisation.example";
-/// What is left to pay to each company, which adds up to [`TOTAL`].
+/// What is left to pay to each company. Without Ondelle's direct debit, it adds up to [`TOTAL`].
 const OWED: [(&str, &str); 4] = [
     ("Brunel", "€660.00"),
     ("Eauvive", "€28.40"),
     ("Ondelle", "€34.90"),
     ("Roux", "€148.50"),
 ];
-const TOTAL: &str = "871.80";
+const TOTAL: &str = "836.90";
 
 fn mailed(domain: &str, bill: &Invoice) -> Vec<u8> {
     mail(&bill.seller, domain, "pass", &bill.factur_x())
@@ -88,10 +90,10 @@ fn text_of(value: &Value) -> &str {
 fn assert_all_screens_agree(ana: &Node) {
     assert_eq!(
         ana.run("bill owed")["total"],
-        json!({ "count": 4, "amounts": [{ "amount": TOTAL, "currency": "EUR" }] })
+        json!({ "count": 3, "amounts": [{ "amount": TOTAL, "currency": "EUR" }] })
     );
 
-    let figure = format!("To pay€{TOTAL} 4 bills");
+    let figure = format!("To pay€{TOTAL} 3 bills");
     let today = Today::of(ana);
     today.says(&figure, 1);
     today.says("Overdue€660.00 1 bill", 1);

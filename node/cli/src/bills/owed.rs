@@ -1,14 +1,18 @@
-//! The commands about what the person owes in all: `bill owed`, `bill earlier` and
-//! `bill statement`.
+//! The commands about what the person owes in all: `bill owed`, `bill upcoming`,
+//! `bill earlier` and `bill statement`.
 
-use allod_api::{AcceptStatement, AnswerEarlierBills, OwedJson, OwedSumJson, ShowOwed};
-use allod_messages::bills::id_of;
+use allod_api::{
+    AcceptStatement, AnswerEarlierBills, DocumentJson, InstalmentJson, OwedAmountJson, OwedJson,
+    OwedSumJson, ShowOwed, ShowUpcoming, UpcomingPaymentJson,
+};
+use allod_messages::bills::{Worded, id_of, upcoming_kind_id};
 use itertools::Itertools;
 
 use crate::terminal::{
     CliResult, Session,
-    formatting::format_money,
-    screen::{print, print_message, print_paragraph, print_properties, translate},
+    formatting::{fit_cell, format_money},
+    row::print_table,
+    screen::{locale, print, print_message, print_paragraph, print_properties, translate},
 };
 
 pub async fn show(session: &Session, company: Option<String>) -> CliResult {
@@ -21,6 +25,41 @@ pub async fn print_below_list(session: &Session, company: Option<&String>) -> Cl
     let owed = session.call(ShowOwed::new().company(company)).await?;
     print("")?;
     print_owed(&owed)
+}
+
+pub async fn show_upcoming(session: &Session) -> CliResult {
+    let upcoming = session.call_or_print_json(ShowUpcoming::new()).await?;
+    if upcoming.payments.is_empty() {
+        return print_message("documents-upcoming-none");
+    }
+
+    print_table(&upcoming.payments, |payment: &UpcomingPaymentJson| {
+        row! {
+            "documents-label-date" => &payment.date,
+            "label-company" => fit_cell(&payment.name),
+            "column-amount" => format_money(&payment.amount, &payment.currency),
+            "documents-label-payment" => translate(upcoming_kind_id(payment.kind)),
+        }
+    })?;
+    print("")?;
+    print_properties(&[("documents-upcoming", format_amounts(&upcoming.total))])
+}
+
+/// Prints a table of a bill's instalments, if it has any.
+pub fn print_instalments(bill: &DocumentJson) -> CliResult {
+    if bill.instalments.is_empty() {
+        return Ok(());
+    }
+
+    print("")?;
+    print_table(&bill.instalments, |instalment: &InstalmentJson| {
+        let [_, state, amount] = Worded::new(bill, locale()).instalment_words(instalment);
+        row! {
+            "documents-label-due" => instalment.due,
+            "documents-instalments" => state,
+            "column-amount" => amount,
+        }
+    })
 }
 
 /// Says that the earlier bills are `paid` or `unpaid`, and the opposite of those in `except`.
@@ -56,6 +95,7 @@ fn print_owed(owed: &OwedJson) -> CliResult {
     print_properties(&[
         ("documents-total", total),
         ("label-overdue", format_sum(&owed.overdue)),
+        ("documents-later", format_sum(&owed.later)),
         ("documents-by-debit", format_sum(&owed.by_debit)),
         ("documents-tag-check", format_sum(&owed.in_doubt)),
         ("documents-tab-older", format_sum(&owed.earlier)),
@@ -82,13 +122,16 @@ fn format_sum(sum: &OwedSumJson) -> String {
     }
 
     let count = translate(msg!("documents-count", count = sum.count));
-    let amounts = sum
-        .amounts
-        .iter()
-        .map(|part| format_money(&part.amount, &part.currency))
-        .join(", ");
+    let amounts = format_amounts(&sum.amounts);
     if amounts.is_empty() {
         return count;
     }
     format!("{amounts} ({count})")
+}
+
+fn format_amounts(amounts: &[OwedAmountJson]) -> String {
+    amounts
+        .iter()
+        .map(|part| format_money(&part.amount, &part.currency))
+        .join(", ")
 }

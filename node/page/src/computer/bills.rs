@@ -11,10 +11,11 @@ mod questions;
 mod senders;
 mod table;
 mod totals;
+mod upcoming;
 
 use allod_api::{
     AcceptDocuments, DOCUMENT_KIND, DocumentJson, INVOICE_KIND, ListDocuments, ShowDocument,
-    ShowOwed, Standing, Url, WAITING_DOCUMENT_KIND,
+    ShowOwed, ShowUpcoming, Standing, UpcomingJson, Url, WAITING_DOCUMENT_KIND,
 };
 use allod_messages::fields::split_path;
 use axum::response::Response;
@@ -58,13 +59,20 @@ pub fn routes() -> Routes {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum View {
     Unpaid,
+    Upcoming,
     Paid,
     Older,
     Other,
 }
 
 impl View {
-    const ALL: [Self; 4] = [Self::Unpaid, Self::Paid, Self::Older, Self::Other];
+    const ALL: [Self; 5] = [
+        Self::Unpaid,
+        Self::Upcoming,
+        Self::Paid,
+        Self::Older,
+        Self::Other,
+    ];
 
     const fn of(status: Status) -> Self {
         match status {
@@ -79,6 +87,7 @@ impl View {
     const fn word_and_name(self) -> (&'static str, &'static str) {
         match self {
             Self::Unpaid => ("unpaid", "documents-tab-unpaid"),
+            Self::Upcoming => ("upcoming", "documents-upcoming"),
             Self::Paid => ("paid", "documents-tab-paid"),
             Self::Older => ("older", "documents-tab-older"),
             Self::Other => ("other", "documents-tab-other"),
@@ -112,21 +121,27 @@ async fn show_list(context: PageContext, query: FormData) -> PageResult {
 
     let documents = call_with_index(&context, ListDocuments::new()).await?.items;
     let owed = context.call(ShowOwed::new()).await?;
+    let upcoming = context.call(ShowUpcoming::new()).await?;
     let sender_questions = senders::render_questions(&context).await?;
     let locale = locale();
     let bills = Bill::all(&documents, &locale);
     let waiting_count = bills.iter().filter(|bill| bill.waiting).count();
     let view = View::from_query(&query);
+    let mut sums = totals::main_figures(&owed);
+    sums.extend(upcoming::build_figure(&upcoming));
 
     context.screen(Tab::Bills, "documents-place").show(html! {
         (PageHeader::new("documents-place").action(secondary_button_to(paper_bill::PATH, "paper-bill-add")))
         @if bills.is_empty() {
             (card(empty_state(Icon::Bill, "documents-empty", button_to("/mail", "page-mail-account-add"))))
+            @if !upcoming.payments.is_empty() {
+                (Card::new("documents-upcoming").part(upcoming::render_table(&upcoming)))
+            }
         } @else {
             @if waiting_count > 0 { (render_waiting_notice(waiting_count)) }
-            (figures(totals::all_figures(&owed)))
+            (figures(sums))
             (questions::build_card(&context, &owed))
-            (render_view(&context, &bills, view, totals::table_lines(&owed)))
+            (render_view(&context, &bills, view, totals::table_lines(&owed), &upcoming))
             (sender_questions)
             (footnote(help_link(Topic::Bills)))
         }
@@ -144,6 +159,7 @@ fn render_view(
     bills: &[Bill<'_>],
     view: View,
     mut totals: Vec<TableLine>,
+    upcoming: &UpcomingJson,
 ) -> Markup {
     // A new sender's unpaid bills are behind its question.
     let is_listed =
@@ -161,7 +177,9 @@ fn render_view(
     let views = View::ALL
         .into_iter()
         .filter(|other| *other != View::Older || has_older);
-    let content = if !listed.is_empty() {
+    let content = if view == View::Upcoming {
+        upcoming::render_table(upcoming)
+    } else if !listed.is_empty() {
         render_table(context, context.current_page(&listed), layout, totals)
     } else if view != View::Unpaid {
         empty_state(Icon::Bill, "documents-nothing-here", Markup::default())

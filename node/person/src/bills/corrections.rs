@@ -1,7 +1,7 @@
 //! The person's changes to documents: correcting values, joining documents, and marking a bill as
 //! paid.
 
-use allod_api::{CorrectDocument, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS};
+use allod_api::{CorrectDocument, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS, InstalmentState};
 use allod_app::{
     index::with_index,
     server::{Api, Reply, bad_parameter, input::parse_record_path},
@@ -70,6 +70,11 @@ pub async fn correct_values(
         remove_field(api, &record, "due").await?;
     }
 
+    // The same holds for the way to pay, in which the person's word overrules the payments.
+    if document.is_paid_by_hand && values.iter().any(|(name, _)| *name == "direct_debit") {
+        remove_field(api, &record, "direct_debit").await?;
+    }
+
     stored_record::set_fields(api, &record, values).await?;
     for name in emptied {
         remove_field(api, &record, name).await?;
@@ -90,7 +95,8 @@ fn read_typed_accounts(text: &str) -> String {
     list.unwrap_or_default()
 }
 
-/// Marks a bill as paid, by the `transaction` record `payment` if one is named.
+/// Marks a bill as paid, by the `transaction` record `payment` if one is named. Of a bill with
+/// later instalments, it marks those that are due.
 pub async fn mark_paid(api: &Api, bill: &ListedDocument, payment: Option<String>) -> Reply<()> {
     let payment = match payment {
         Some(payment) => {
@@ -110,6 +116,7 @@ pub async fn mark_paid(api: &Api, bill: &ListedDocument, payment: Option<String>
             }
             record
         }
+        None if bill.json.later.is_some() => return mark_due_instalments(api, bill).await,
         None => PAID_BY_HAND.to_owned(),
     };
 
@@ -124,9 +131,40 @@ pub async fn mark_paid(api: &Api, bill: &ListedDocument, payment: Option<String>
     .await
 }
 
+async fn mark_due_instalments(api: &Api, bill: &ListedDocument) -> Reply<()> {
+    let states = bill.json.instalments.iter().map(|it| it.state);
+    let count = states
+        .take_while(|it| *it != InstalmentState::Later)
+        .count();
+    let entry = Confirmations::paid_instalments(&bill.document.id, count);
+    let mark = move |row: &mut Confirmations| row.confirmed.extend([entry]);
+    api.change_row(mark).await.map(drop)
+}
+
+/// Takes back the person's last mark on the instalments of a bill.
+async fn unmark_instalments(api: &Api, bill: &ListedDocument) -> Reply<()> {
+    let id = bill.document.id.clone();
+    let count = bill.json.instalments.len();
+    let unmark = move |row: &mut Confirmations| {
+        for count in (1..=count).rev() {
+            if row
+                .confirmed
+                .remove(&Confirmations::paid_instalments(&id, count))
+            {
+                break;
+            }
+        }
+    };
+    api.change_row(unmark).await.map(drop)
+}
+
 /// Records that the named payment, or else the guessed one, did not pay a bill. With neither, it
-/// rules out all of its payments and removes the person's mark.
+/// takes back a mark on instalments, or else rules out all payments and removes the person's mark.
 pub async fn mark_unpaid(api: &Api, bill: &ListedDocument, payment: Option<String>) -> Reply<()> {
+    if payment.is_none() && bill.json.has_marked_instalments() && !bill.json.is_guessed("paid_by") {
+        return unmark_instalments(api, bill).await;
+    }
+
     let named = payment.map(|id| {
         format!(
             "transaction/{}",
@@ -138,8 +176,11 @@ pub async fn mark_unpaid(api: &Api, bill: &ListedDocument, payment: Option<Strin
         named => named,
     };
 
+    let is_last_instalment_marked = bill.json.marked_paid && bill.json.instalments.len() > 1;
     let payments = match &selected {
         Some(selected) => vec![selected.clone()],
+        // A mark on the last instalment says nothing about the payments of the others.
+        None if is_last_instalment_marked => Vec::new(),
         None => Vec::from_iter(
             bill.json
                 .payments
@@ -167,7 +208,7 @@ pub async fn mark_unpaid(api: &Api, bill: &ListedDocument, payment: Option<Strin
     }
 
     // This also answers the question about the bills from before the statements.
-    if selected.is_none() {
+    if selected.is_none() && !is_last_instalment_marked {
         let ids = Vec::from_iter(bill.documents.iter().map(|document| document.id.clone()));
         let change = move |answers: &mut EarlierAnswers| {
             for id in ids {

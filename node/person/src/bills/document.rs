@@ -17,6 +17,7 @@ use allod_text::{
     account::{self, Account},
     sender_names::name_key,
 };
+use itertools::Itertools;
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
@@ -32,6 +33,8 @@ pub const BILL: &str = "bill";
 pub const CREDIT_NOTE: &str = "credit_note";
 /// The category of any other document.
 pub const OTHER: &str = "other";
+/// The most instalments or discounts that are read from one document.
+const AMOUNTS_BY_DAY_MAX: usize = 24;
 /// A company's name is looked for in this many words.
 const NAME_WORDS_MAX: usize = 6;
 
@@ -134,6 +137,8 @@ pub struct Document {
     pub former_amount: Option<Decimal>,
     /// The last day of each discount, and what it takes off.
     pub discounts: Vec<(Date, Decimal)>,
+    /// The day and the amount of each instalment, in order.
+    pub instalments: Vec<(Date, Decimal)>,
     pub currency: String,
     /// Its number, such as an invoice number.
     pub reference: String,
@@ -147,6 +152,10 @@ pub struct Document {
     pub asks_transfer: bool,
     /// Whether it is paid by direct debit.
     pub is_direct_debit: bool,
+    /// Whether it asks the person to pay.
+    pub is_paid_by_hand: bool,
+    /// Whether the person said which of the two holds.
+    pub is_collection_typed: bool,
     /// The names of the fields whose values were guessed from its text.
     pub guessed: Vec<String>,
     /// A `transaction` record or [`PAID_BY_HAND`], if the person marked it as paid.
@@ -175,14 +184,6 @@ impl Document {
             } else {
                 text(name)
             }
-        };
-        let discounts: BTreeMap<String, serde_json::Value> =
-            serde_json::from_str(record.short_text("discounts")).unwrap_or_default();
-        let discount = |(until, amount): (String, serde_json::Value)| {
-            Some((
-                until.parse().ok()?,
-                parse_amount(amount.to_string().trim_matches('"'))?,
-            ))
         };
         let is_other = ["", OTHER].contains(&record.short_text("category"));
         let subtype = Subtype::parse(record.short_text("subtype"));
@@ -228,7 +229,8 @@ impl Document {
             amount: parse_amount(record.short_text("amount")),
             payable: parse_amount(record.short_text("payable")),
             former_amount: parse_amount(record.short_text("former_amount")),
-            discounts: discounts.into_iter().filter_map(discount).collect(),
+            discounts: parse_amounts_by_day(record.short_text("discounts")),
+            instalments: parse_amounts_by_day(record.text("instalments")),
             refers_to: text("refers_to"),
             currency: text("currency"),
             reference: text("reference"),
@@ -236,6 +238,8 @@ impl Document {
             payment_reference: text("payment_reference"),
             asks_transfer: record.text("asks_transfer") == "true",
             is_direct_debit: record.text("direct_debit") == "true",
+            is_paid_by_hand: record.text("direct_debit") == "false",
+            is_collection_typed: record.is_typed("direct_debit"),
             guessed,
             paid_by: trusted_text("paid_by"),
             size_bytes: record.parse("bytes").unwrap_or(0),
@@ -300,6 +304,7 @@ impl Document {
             amount,
             payable,
             discounts: Vec::new(),
+            instalments: Vec::new(),
             is_direct_debit: base.is_direct_debit && record.is_typed("direct_debit"),
             // Its shop could add these after the person has checked it.
             payment_reference: String::new(),
@@ -453,6 +458,18 @@ pub fn parse_amount(text: &str) -> Option<Decimal> {
         .filter(|amount| amount.abs() < 1_000_000_000_000_000_i64.into())
 }
 
+/// Parses a JSON object that maps days to amounts. It returns the first of them, in order.
+fn parse_amounts_by_day(json: &str) -> Vec<(Date, Decimal)> {
+    let entries: BTreeMap<String, serde_json::Value> =
+        serde_json::from_str(json).unwrap_or_default();
+    let parse = |(day, amount): (String, serde_json::Value)| {
+        let amount = parse_amount(amount.to_string().trim_matches('"'))?;
+        Some((day.parse().ok()?, amount))
+    };
+    let entries = entries.into_iter().take(AMOUNTS_BY_DAY_MAX);
+    entries.filter_map(parse).sorted().collect()
+}
+
 /// What the person confirmed and denied. It is not a record, so no file and no gift can add to it.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Confirmations {
@@ -473,6 +490,11 @@ impl Confirmations {
     /// The entry which says that a `transaction` record paid a part of the document with this id.
     pub fn part_payment(id: &str, record: &str) -> (String, String) {
         (format!("part of {id}"), record.to_owned())
+    }
+
+    /// The entry which says that the first `count` instalments of the bill with this id are paid.
+    pub fn paid_instalments(id: &str, count: usize) -> (String, String) {
+        (format!("instalments of {id}"), count.to_string())
     }
 
     /// Whether the person confirmed anything under this key.

@@ -31,6 +31,7 @@ use tokio::sync::Mutex;
 use super::{
     debts::{self, Joins},
     document::{Confirmations, Document, DocumentOrigin, PAID_BY_HAND},
+    doubts,
     earlier_answers::EarlierAnswers,
     fraud_warnings, identity,
     payment_history::{self, AcceptedStatements, Statements},
@@ -248,40 +249,43 @@ async fn build_listing(
             !verdict.is_trusted || verdict.warnings.iter().any(BillWarning::is_grave)
         });
         let suggestions = debts::suggest_joins(&debts, &is_doubtful.collect_vec(), &joins);
-        let suggestions = suggestions
-            .into_iter()
-            .map(|whole| Some(debts[whole?].bill.clone()))
-            .collect_vec();
         let context = StateContext {
             earlier_answers: &earlier_answers,
             statements_begin: statements.first_day(),
             today,
         };
-        let listed = izip!(debts, verdicts, suggestions).map(|(debt, verdict, whole)| {
-            let mut json = views::describe_debt(&debt, &verdict, &context);
-            json.maybe_part_of = whole.as_ref().map(views::summarize_document);
-            json.in_doubt = views::is_in_doubt(&debt.bill, whole.as_ref(), &json);
-            if let Some(account) = &verdict.sender.account_to_pay {
-                json.transfer = transfer::offer(&debt.bill, account, &json);
-            }
-            ListedDocument {
-                json,
+        let accounts_to_pay = verdicts
+            .iter()
+            .map(|verdict| verdict.sender.account_to_pay.clone())
+            .collect_vec();
+        let mut listed = izip!(debts, verdicts)
+            .map(|(debt, verdict)| ListedDocument {
+                json: views::describe_debt(&debt, &verdict, &context),
                 is_trusted: verdict.is_trusted,
                 awaited_statements: verdict.ledger.awaited_statements(),
                 document: debt.bill,
                 documents: debt.documents,
+            })
+            .collect_vec();
+        doubts::mark(&mut listed, &suggestions);
+        for (bill, account) in listed.iter_mut().zip(accounts_to_pay) {
+            if let Some(account) = account {
+                bill.json.transfer = transfer::offer(&bill.document, &account, &bill.json);
             }
-        });
+        }
 
         // A date in the future must not keep a stranger's bill at the top.
-        let listed = listed.sorted_by_cached_key(|ListedDocument { document, .. }| {
-            Reverse((
-                document
-                    .day()
-                    .map(|day| day.min(document.received_on().unwrap_or(day))),
-                document.received,
-            ))
-        });
+        let listed =
+            listed
+                .into_iter()
+                .sorted_by_cached_key(|ListedDocument { document, .. }| {
+                    Reverse((
+                        document
+                            .day()
+                            .map(|day| day.min(document.received_on().unwrap_or(day))),
+                        document.received,
+                    ))
+                });
         Listing {
             documents: listed.collect(),
             statements_begin: context.statements_begin,

@@ -54,7 +54,8 @@ pub async fn answer_earlier(
 /// Sums up what is left of the listed bills.
 pub fn sum_up(listing: &Listing) -> OwedJson {
     let bills = || listing.documents.iter().map(|listed| &listed.json);
-    let owed = || bills().filter(|bill| bill.is_owed());
+    let owed = || bills().filter(|bill| bill.is_owed() && !bill.direct_debit);
+    let automatic = bills().filter(|bill| bill.is_owed() && bill.direct_debit);
     let with_state = |state: BillState| bills().filter(move |bill| bill.state == state);
 
     let statements = listing
@@ -73,10 +74,11 @@ pub fn sum_up(listing: &Listing) -> OwedJson {
     OwedJson {
         total: sum_to_pay(owed()),
         overdue: sum_to_pay(owed().filter(|bill| bill.overdue)),
-        by_debit: sum_to_pay(owed().filter(|bill| bill.direct_debit && !bill.overdue)),
+        later: sum_bills(owed().filter(|bill| bill.later.is_some()), later_of),
+        by_debit: sum_bills(automatic, |bill| left_of(bill) + later_of(bill)),
         in_doubt: sum_to_pay(with_state(BillState::Due).filter(|bill| bill.in_doubt)),
         earlier: sum_to_pay(with_state(BillState::Earlier)),
-        credit: sum_with_sign(credits, Decimal::NEGATIVE_ONE),
+        credit: sum_bills(credits, |bill| -left_of(bill)),
         statements_begin: listing.statements_begin.map(|day| day.to_string()),
         statements: statements.collect(),
     }
@@ -84,32 +86,53 @@ pub fn sum_up(listing: &Listing) -> OwedJson {
 
 /// Counts bills, and adds up in each currency what is left to pay.
 pub fn sum_to_pay<'b>(bills: impl Iterator<Item = &'b DocumentJson>) -> OwedSumJson {
-    sum_with_sign(bills, Decimal::ONE)
+    sum_bills(bills, left_of)
 }
 
-/// Counts bills, and adds up in each currency what is left of those whose balance has this sign.
-fn sum_with_sign<'b>(bills: impl Iterator<Item = &'b DocumentJson>, sign: Decimal) -> OwedSumJson {
-    let mut count = 0;
-    let mut by_currency = BTreeMap::<String, Decimal>::new();
-    for bill in bills {
-        count += 1;
-        let left = bill.left.as_deref().unwrap_or_default();
-        let left = left.parse::<Decimal>().unwrap_or_default() * sign;
-        if left > Decimal::ZERO {
-            let currency = bill.currency.clone().unwrap_or_default();
-            let sum = by_currency.entry(currency).or_default();
-            *sum = sum.saturating_add(left);
-        }
+/// Counts bills, and adds up in each currency their amounts that are positive.
+fn sum_bills<'b>(
+    bills: impl Iterator<Item = &'b DocumentJson>,
+    amount_of: impl Fn(&DocumentJson) -> Decimal,
+) -> OwedSumJson {
+    let amounts = bills
+        .map(|bill| {
+            (
+                bill.currency.as_deref().unwrap_or_default(),
+                amount_of(bill),
+            )
+        })
+        .collect_vec();
+    OwedSumJson {
+        count: amounts.len() as u64,
+        amounts: sum_by_currency(amounts.into_iter()),
+    }
+}
+
+/// Adds up the positive amounts in each currency.
+pub fn sum_by_currency<'c>(
+    amounts: impl Iterator<Item = (&'c str, Decimal)>,
+) -> Vec<OwedAmountJson> {
+    let mut sums = BTreeMap::<&str, Decimal>::new();
+    for (currency, amount) in amounts.filter(|(_, amount)| *amount > Decimal::ZERO) {
+        let sum = sums.entry(currency).or_default();
+        *sum = sum.saturating_add(amount);
     }
 
-    let amounts = by_currency
-        .into_iter()
-        .map(|(currency, amount)| OwedAmountJson {
-            amount: format_with_cents(amount),
-            currency,
-        });
-    OwedSumJson {
-        count,
-        amounts: amounts.collect(),
-    }
+    let describe = |(currency, sum): (&str, Decimal)| OwedAmountJson {
+        amount: format_with_cents(sum),
+        currency: currency.to_owned(),
+    };
+    sums.into_iter().map(describe).collect()
+}
+
+fn left_of(bill: &DocumentJson) -> Decimal {
+    parse_or_zero(bill.left.as_deref())
+}
+
+fn later_of(bill: &DocumentJson) -> Decimal {
+    parse_or_zero(bill.later.as_deref())
+}
+
+fn parse_or_zero(amount: Option<&str>) -> Decimal {
+    amount.unwrap_or_default().parse().unwrap_or_default()
 }

@@ -12,7 +12,7 @@ use allod_api::{Means, PAYMENT_PREFIX};
 use allod_app::server::rows::{SingletonRow, short_digest};
 use allod_finance::{
     Books, Payment, days_between,
-    payee::brands,
+    payee::{self, brands},
     row::{compact_reference, truncate_label},
 };
 use allod_protocol::model::{codec::Coded, time::Timestamp};
@@ -38,6 +38,21 @@ const DEBITS_MIN: usize = 2;
 const QUOTED_MIN: usize = 3;
 /// The most runs of letters or of digits that a quoted number consists of.
 const PARTS_MAX: usize = 6;
+/// The words with which banks label a payment that repeats by itself. `ppd` is the American code
+/// for a prearranged debit.
+const RECURRING_LABELS: [&str; 11] = [
+    " standing order ",
+    " sto ",
+    " stdo ",
+    " repeatpmt ",
+    " autopay ",
+    " auto pay ",
+    " recurring ",
+    " ppd ",
+    " dauerauftrag ",
+    " vir permanent ",
+    " virement permanent ",
+];
 
 /// The part of the person's payments that matters for bills.
 #[derive(Default)]
@@ -245,7 +260,9 @@ pub fn build_history(
     }
 
     let documents = || debts.iter().flat_map(|debt| &debt.documents);
-    let amounts: HashSet<Decimal> = debts.iter().flat_map(Debt::settling_amounts).collect();
+    let instalments = debts.iter().flat_map(|debt| &debt.bill.instalments);
+    let mut amounts: HashSet<Decimal> = debts.iter().flat_map(Debt::settling_amounts).collect();
+    amounts.extend(instalments.map(|(_, amount)| *amount));
     let marked_payments: HashSet<&str> = documents()
         .filter_map(|document| document.paid_by.strip_prefix(PAYMENT_PREFIX))
         .collect();
@@ -329,6 +346,8 @@ fn to_transaction(payment: &Payment, sign: Decimal, index: &Index) -> Transactio
     Transaction {
         account,
         is_card_payment: payment.means == Some(Means::Card),
+        is_direct_debit: payment.means == Some(Means::DirectDebit),
+        is_recurring: is_labelled_as_recurring(index, &record),
         label: texts
             .map(|name| compact_text(index, &record, name))
             .join(" "),
@@ -343,6 +362,14 @@ fn to_transaction(payment: &Payment, sign: Decimal, index: &Index) -> Transactio
         payee: payment.payee_name().to_owned(),
         ..Transaction::default()
     }
+}
+
+fn is_labelled_as_recurring(index: &Index, record: &str) -> bool {
+    let words_of = |field| payee::key(&index.field_text(record, field).unwrap_or_default());
+    let texts = ["booking_text", "counterparty", "description"].map(words_of);
+    let padded = format!(" {} ", texts.join(" "));
+    // As a word of a description, "so" means nothing.
+    texts[0] == "so" || RECURRING_LABELS.iter().any(|label| padded.contains(label))
 }
 
 /// The texts of the payments that were not made by card, by their records. They are cached with the

@@ -30,11 +30,21 @@ pub struct Transaction {
     pub account: String,
     /// Whether it was paid by card.
     pub is_card_payment: bool,
+    /// Whether its payee took it from the account.
+    pub is_direct_debit: bool,
+    /// Whether the bank marks it as a standing order or as another payment that repeats by itself.
+    pub is_recurring: bool,
     /// The name of the collected statement that it is from, until the person accepts that.
     pub collected_from: Option<String>,
 }
 
 impl Transaction {
+    /// Whether it was made without the person doing anything. In the United States, a payment that
+    /// the person orders on a company's website is a debit too.
+    pub fn is_automatic_for(&self, bill: &Document) -> bool {
+        self.is_recurring || self.is_direct_debit && bill.currency != "USD"
+    }
+
     /// Whether its account or its label is one of the bill's bank accounts.
     pub fn went_to_account_of(&self, bill: &Document) -> bool {
         bill.accounts().any(|account| {

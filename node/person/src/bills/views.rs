@@ -1,19 +1,21 @@
 //! Computes the state of a debt, and converts it and its documents to JSON.
 
 use allod_api::{
-    BillChangeJson, BillState, DiscountJson, DocumentJson, DocumentSummaryJson,
-    SettlingPaymentJson, invoice::format_with_cents,
+    BillChangeJson, BillState, DiscountJson, DocumentJson, DocumentSummaryJson, InstalmentJson,
+    InstalmentState, SettlingPaymentJson, invoice::format_with_cents,
 };
-use allod_finance::days_between;
+use allod_finance::{add_days, days_between};
 use allod_text::time_text;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 use super::{
-    debts::{Change, Debt, is_follow_up},
+    collection,
+    debts::{Change, Debt},
     document::{BILL, CREDIT_NOTE, Document, DocumentOrigin},
     earlier_answers::EarlierAnswers,
     fraud_warnings::Assessment,
+    instalments::{Instalment, Progress},
     payment_matching::{Ledger, Settlement},
 };
 use crate::non_empty;
@@ -43,12 +45,14 @@ pub fn describe_debt(
     }: &Assessment<'_>,
     context: &StateContext<'_>,
 ) -> DocumentJson {
-    let bill = &debt.bill;
-    let left = account.remaining(debt);
-    let state = compute_state(debt, account, context);
-    // A company that collects its money itself is late only if that has failed.
-    let is_collected_by_company =
-        bill.is_direct_debit && debt.reminder.is_none() && account.payments.is_empty();
+    let progress = find_progress(debt, account, context);
+    let bill = &with_current_terms(debt, account, progress.as_ref());
+    let left = match &progress {
+        Some(progress) => Some(progress.sum(InstalmentState::Due)),
+        None => account.remaining(debt),
+    };
+    let state = compute_state(debt, account, left, context);
+    let is_collected_by_company = bill.is_direct_debit;
     let is_past_due = bill.due.is_some_and(|due| due < context.today);
     let last_payment = account
         .payments
@@ -115,6 +119,15 @@ pub fn describe_debt(
             until: until.to_string(),
             amount: format_with_cents(left - deduction),
         }),
+        later: progress
+            .as_ref()
+            .map(|progress| progress.sum(InstalmentState::Later))
+            .filter(|later| !later.is_zero())
+            .map(format_with_cents),
+        instalments: progress
+            .as_ref()
+            .map(describe_instalments)
+            .unwrap_or_default(),
         warnings: warnings.clone(),
         guessed,
         state,
@@ -144,8 +157,40 @@ pub fn describe_debt(
     json
 }
 
-/// Decides where a debt stands. It is open until something settles it, whatever its age.
-fn compute_state(debt: &Debt, account: &Ledger<'_>, context: &StateContext<'_>) -> BillState {
+/// Works out where the instalments of a debt stand, if it has some and nothing is due back.
+fn find_progress(debt: &Debt, ledger: &Ledger<'_>, context: &StateContext<'_>) -> Option<Progress> {
+    let plan = ledger.plan.clone()?;
+    let remaining = ledger
+        .remaining(debt)
+        .filter(|left| *left >= Decimal::ZERO)?;
+    let first_paid_on = ledger.payments.first().map(|(by, _)| by.transaction.day);
+
+    let known_from = context
+        .statements_begin
+        .unwrap_or_else(|| add_days(stored_on(debt, context), -EARLIER_DAYS));
+    // If all instalments are earlier, the person is asked about the bill as a whole.
+    let counts_all = plan.last_day() < known_from || is_known_unpaid(debt, context);
+    let known_from = if counts_all { Date::MIN } else { known_from };
+    Some(plan.progress(remaining, first_paid_on, known_from, context.today))
+}
+
+/// The debt's main document, with the due day and the way to pay that hold after its payments.
+fn with_current_terms(debt: &Debt, ledger: &Ledger<'_>, progress: Option<&Progress>) -> Document {
+    Document {
+        due: progress.and_then(Progress::due).or(debt.bill.due),
+        is_direct_debit: debt.bill.category == BILL && collection::is_automatic(debt, ledger),
+        ..debt.bill.clone()
+    }
+}
+
+/// Decides where a debt stands of which `left` is to pay. It is open until something settles it,
+/// whatever its age.
+fn compute_state(
+    debt: &Debt,
+    account: &Ledger<'_>,
+    left: Option<Decimal>,
+    context: &StateContext<'_>,
+) -> BillState {
     let bill = &debt.bill;
     if bill.is_scam() {
         return BillState::Scam;
@@ -155,7 +200,7 @@ fn compute_state(debt: &Debt, account: &Ledger<'_>, context: &StateContext<'_>) 
     }
 
     let has_payment = debt.marked_paid.is_some() || !account.payments.is_empty();
-    match account.remaining(debt) {
+    match left {
         Some(left) if left.is_zero() => BillState::Paid,
         None if has_payment => BillState::Paid,
         None if bill.category == CREDIT_NOTE => BillState::None,
@@ -169,43 +214,43 @@ fn compute_state(debt: &Debt, account: &Ledger<'_>, context: &StateContext<'_>) 
 /// said so or denied it. It goes by the day on which Allod got it, so no bill turns earlier by
 /// lying unpaid.
 fn is_earlier(debt: &Debt, context: &StateContext<'_>) -> bool {
-    let is_known_unpaid = |document: &Document| {
-        document.origin == DocumentOrigin::Typed || context.earlier_answers.is_unpaid(document)
-    };
-    let Some(last_day) = debt.last_day() else {
+    let last_instalment = debt.bill.instalments.last().map(|(day, _)| *day);
+    let Some(last_day) = debt.last_day().max(last_instalment) else {
         return false;
     };
-    if debt.documents.iter().any(is_known_unpaid) {
+    if is_known_unpaid(debt, context) {
         return false;
     }
 
-    let stored_on = debt.documents.iter().filter_map(Document::stored_on).min();
     let time_to_pay_ends = debt.bill.due.map_or(last_day, |due| due.max(last_day));
-    let late_days = days_between(time_to_pay_ends, stored_on.unwrap_or(context.today));
+    let late_days = days_between(time_to_pay_ends, stored_on(debt, context));
     match context.statements_begin {
         Some(first_day) => last_day < first_day && late_days > 0,
         None => late_days > EARLIER_DAYS,
     }
 }
 
-/// Whether an unsettled bill stays out of the total until the person has answered a question about
-/// it. `bill` is its main document, `whole` is that of the debt which it may be a part of, and
-/// `json` describes its debt.
-pub fn is_in_doubt(bill: &Document, whole: Option<&Document>, json: &DocumentJson) -> bool {
-    // Sellers reuse numbers, so an invoice that the person imported and that asks for another
-    // amount is a debt of its own until they join it.
-    let asks_the_same = |whole: &Document| {
-        let is_exact = !bill.is_guessed("amount") && !whole.is_guessed("amount");
-        whole.amount == bill.amount && (!is_exact || whole.balance() == bill.balance())
+/// Whether the person typed a debt, or said that it is not paid.
+fn is_known_unpaid(debt: &Debt, context: &StateContext<'_>) -> bool {
+    debt.documents.iter().any(|document| {
+        document.origin == DocumentOrigin::Typed || context.earlier_answers.is_unpaid(document)
+    })
+}
+
+/// The day on which Allod got the first document of a debt.
+fn stored_on(debt: &Debt, context: &StateContext<'_>) -> Date {
+    let days = debt.documents.iter().filter_map(Document::stored_on);
+    days.min().unwrap_or(context.today)
+}
+
+fn describe_instalments(progress: &Progress) -> Vec<InstalmentJson> {
+    let describe = |instalment: &Instalment| InstalmentJson {
+        due: progress.is_dated.then(|| instalment.day.to_string()),
+        amount: format_with_cents(instalment.amount),
+        left: format_with_cents(instalment.left),
+        state: instalment.state,
     };
-    let may_be_counted_already = whole.is_some_and(|whole| {
-        bill.origin != DocumentOrigin::File || is_follow_up(bill) || asks_the_same(whole)
-    });
-    let is_unsettled = matches!(
-        json.state,
-        BillState::Due | BillState::Earlier | BillState::Credit
-    );
-    is_unsettled && (may_be_counted_already || !json.is_trusted())
+    progress.instalments.iter().map(describe).collect()
 }
 
 fn describe_change(change: &Change) -> BillChangeJson {

@@ -4,7 +4,8 @@ use std::{cmp::Reverse, ops::RangeInclusive};
 
 use allod_api::{
     ContractJson, CorrectContract, InsightsJson, Items, LEFT_OUT, ListContracts, ListSums,
-    MeterJson, MeterSourceJson, ShowInsights, SumGroup, SumJson, SumPeriod,
+    MeterJson, MeterSourceJson, ShowInsights, ShowUpcoming, SumGroup, SumJson, SumPeriod,
+    UpcomingJson,
 };
 use allod_app::{
     books::books,
@@ -20,7 +21,7 @@ use allod_messages::insights::decimal_text;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
-use super::{contracts, health};
+use super::{contracts, health, upcoming};
 
 pub fn routes() -> Routes {
     routes!(
@@ -29,9 +30,14 @@ pub fn routes() -> Routes {
             insights_sums,
             insights_contracts,
             insights_correct,
+            insights_upcoming,
             insights_overview
         ]
     )
+}
+
+async fn insights_upcoming(api: Api, _: ShowUpcoming) -> Reply<UpcomingJson> {
+    upcoming::load(&api).await
 }
 
 /// Describes a total, with its period cut to the days that were asked for.

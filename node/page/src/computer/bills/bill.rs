@@ -4,7 +4,7 @@
 
 use std::ops::Deref;
 
-use allod_api::{BillState, DocumentJson, Standing};
+use allod_api::{BillState, DocumentJson, InstalmentState, Standing};
 use allod_finance::days_between;
 use allod_messages::{bills::Worded, insights::figures::parse_number};
 use jiff::civil::Date;
@@ -191,11 +191,21 @@ impl<'b> Bill<'b> {
 
     /// Renders in a few words why it is suspect or has to be checked.
     pub fn render_doubt(&self) -> Markup {
-        match self.suspicion() {
-            Some(reason) => say(reason),
-            None if self.maybe_part_of.is_some() => say("documents-short-maybe-part"),
-            None => html! { (self.short_warnings()) },
+        match (self.suspicion(), self.join_note_id()) {
+            (Some(reason), _) => say(reason),
+            (None, Some(id)) => self.say(id),
+            (None, None) => html! { (self.short_warnings()) },
         }
+    }
+
+    /// Renders which of its instalments is due, if it has some.
+    pub fn render_due_instalment(&self) -> Markup {
+        let mut states = self.instalments.iter().map(|instalment| instalment.state);
+        let Some(position) = states.position(InstalmentState::is_open) else {
+            return Markup::default();
+        };
+        let total = self.instalments.len();
+        say(msg!("documents-instalment", number = position + 1, total))
     }
 
     /// Renders what its newest document changed, if any did.
@@ -229,7 +239,7 @@ impl<'b> Bill<'b> {
             Status::ToPay => (Tone::Plain, "documents-tag-to-pay"),
             Status::ToCheck => (Tone::Ask, "documents-tag-check"),
             Status::NewSender => (Tone::Ask, "documents-tag-new-sender"),
-            Status::DirectDebit => (Tone::Good, "documents-label-direct_debit"),
+            Status::DirectDebit => (Tone::Good, "documents-tag-automatic"),
             Status::Credit => (Tone::Good, "documents-tag-credit"),
             Status::Paid if self.paid_id() == Some("documents-paid-on") || self.marked_paid => {
                 (Tone::Good, "documents-tag-paid")

@@ -61,6 +61,7 @@ async fn show_document(
             (details)
         }
         (debt::render_join_question(context, &bill))
+        (debt::render_instalments(context, &bill))
         (debt::render_history(context, &bill))
     };
 
@@ -109,6 +110,7 @@ fn build_header(context: &PageContext, bill: &Bill<'_>) -> PageHeader {
         _ if bill.is_to_pay() => {
             header = header.action(paid_form(main_button("documents-mark-paid")))
         }
+        _ if bill.direct_debit => menu = menu.item(paid_form(main_button("documents-mark-paid"))),
         _ => header = header.action(paid_form(secondary_button("documents-mark-paid"))),
     }
 
@@ -160,6 +162,8 @@ fn build_figures(bill: &Bill<'_>) -> Vec<Figure> {
     if let Some(amount) = bill.formatted(bill.main_field()) {
         let label = match bill.state {
             BillState::Credit => "documents-tag-credit",
+            BillState::Due if bill.direct_debit => "documents-label-direct_debit",
+            BillState::Due if bill.later.is_some() => "documents-tag-to-pay",
             BillState::Due => "documents-label-payable",
             BillState::Earlier if bill.has_other_rest() => "documents-label-payable",
             _ => "documents-label-amount",
@@ -167,6 +171,8 @@ fn build_figures(bill: &Bill<'_>) -> Vec<Figure> {
         let figure = Figure::new(label, bdi(&amount));
         figures.push(if bill.is_uncounted() {
             figure.hint("documents-not-counted")
+        } else if bill.state == BillState::Due && !bill.instalments.is_empty() {
+            figure.hint(link_to("#instalments", bill.render_due_instalment()))
         } else if bill.changes.is_empty() {
             figure
         } else {
@@ -414,10 +420,8 @@ pub async fn mark_paid(context: PageContext, id: String, form: FormData) -> Page
     let bill = Worded::new(&document, &locale);
     let message = bill.say(if undo {
         "documents-noted-unpaid"
-    } else if document.state == BillState::Due {
-        "documents-noted-part-paid"
     } else {
-        "documents-noted-paid"
+        bill.noted_paid_id()
     });
     if !form.has("then") {
         return Ok(context.redirect_with_success(bill.path(), message));

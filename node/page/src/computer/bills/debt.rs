@@ -1,7 +1,9 @@
-//! The cards of a bill's screen that show its documents and payments, its own words, and the bill
-//! that it may belong to.
+//! The cards of a bill's screen that show its documents, payments and instalments, its own words,
+//! and the bill that it may belong to.
 
-use allod_api::{DocumentSummaryJson, JoinDocument, SettlingPaymentJson, Text, Url};
+use allod_api::{
+    BillState, DocumentSummaryJson, InstalmentState, JoinDocument, SettlingPaymentJson, Text, Url,
+};
 use allod_messages::bills::id_of;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
@@ -83,6 +85,46 @@ pub async fn join(context: PageContext, id: String, form: FormData) -> PageResul
         "documents-separated"
     };
     Ok(context.redirect_with_success(document_path(&bill.document), message))
+}
+
+/// Renders the instalments of a bill that is still open.
+pub fn render_instalments(context: &PageContext, bill: &Bill<'_>) -> Markup {
+    if bill.instalments.is_empty() || bill.state != BillState::Due || bill.is_distrusted() {
+        return Markup::default();
+    }
+
+    let total = bill.instalments.len();
+    let lines = bill.instalments.iter().enumerate().map(|(position, it)| {
+        let [day, state, amount] = bill.instalment_words(it);
+        let name = if it.due.is_some() {
+            bdi(&day)
+        } else {
+            say(msg!("documents-instalment", number = position + 1, total))
+        };
+        let tone = match it.state {
+            InstalmentState::Paid | InstalmentState::MarkedPaid => Tone::Good,
+            _ => Tone::Plain,
+        };
+        TableLine::new(name)
+            .tag(tone, bdi(&state))
+            .number(bdi(&amount))
+    });
+    let table = Table::new("documents-instalments", "documents-label-due")
+        .state_column("page-status")
+        .number_column("documents-label-amount")
+        .lines(lines);
+
+    let mut card = Card::new("documents-instalments")
+        .id("instalments")
+        .part(table);
+    if bill.has_marked_instalments() {
+        let undo = html! {
+            (hidden_field("undo", "true"))
+            (secondary_button("documents-mark-unpaid"))
+        };
+        card = card.footer(context.post_form(bill.path() + "/paid", undo));
+    }
+    card.render()
 }
 
 /// Renders the documents and the payments in the order of time, unless the details have said it

@@ -105,9 +105,10 @@ fn render_subline(bill: &Bill<'_>, layout: Layout) -> Markup {
         parts.push(bill.render_doubt());
     } else if let Some(id) = bill.payment_note_id() {
         parts.push(say(id));
-    } else if bill.maybe_part_of.is_some() {
-        parts.push(say("documents-short-maybe-part"));
+    } else if let Some(id) = bill.join_note_id() {
+        parts.push(bill.say(id));
     } else {
+        parts.push(bill.render_due_instalment());
         parts.push(bill.render_last_change());
     }
     if bill.is_owed() {
@@ -143,7 +144,7 @@ fn add_amount(line: TableLine, bill: &Bill<'_>) -> TableLine {
 
 fn build_menu(context: &PageContext, bill: &Bill<'_>, name: Markup) -> Menu {
     let mut menu = Menu::new(name);
-    if bill.is_owed() || bill.status == Status::Earlier {
+    if bill.is_to_pay() || bill.status == Status::Earlier {
         let fields = html! {
             (hidden_field("then", context.current_uri.to_string()))
             (main_button("documents-mark-paid"))

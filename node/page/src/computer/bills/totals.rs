@@ -1,16 +1,19 @@
 //! Shows what the person owes. Every sum comes from the API, so that all screens agree.
 
-use allod_api::{OwedJson, OwedSumJson};
+use allod_api::{OwedAmountJson, OwedJson, OwedSumJson};
 use allod_messages::insights::figures::parse_number;
-use maud::{Markup, html};
+use maud::Markup;
 
 use super::bill::{LIST_PATH, join_with_dots};
 use crate::framework::parts::*;
 
 /// Renders a sum's amounts, one for each currency.
 pub fn render_amounts(sum: &OwedSumJson) -> Markup {
-    let amounts = sum
-        .amounts
+    render_money(&sum.amounts)
+}
+
+pub fn render_money(amounts: &[OwedAmountJson]) -> Markup {
+    let amounts = amounts
         .iter()
         .map(|part| locale().money(parse_number(&part.amount), &part.currency));
     join_short_list(amounts)
@@ -53,20 +56,12 @@ pub fn main_figures(owed: &OwedJson) -> Vec<Figure> {
     figures
 }
 
-/// The main figures, and that of the direct debits if there are any.
-pub fn all_figures(owed: &OwedJson) -> Vec<Figure> {
-    let mut figures = main_figures(owed);
-    if owed.by_debit.count > 0 {
-        figures.push(build_figure("documents-by-debit", &owed.by_debit, 0));
-    }
-    figures
-}
-
-/// The lines below a table of bills: what is to pay, and what is owed to the person.
+/// The lines below a table of bills: what is to pay by hand, and what stands apart from that.
 pub fn table_lines(owed: &OwedJson) -> Vec<TableLine> {
-    let scope = html! { @if owed.by_debit.count > 0 { (say("documents-with-debits")) } };
     let lines = [
-        (TableLine::new("documents-total").line(scope), &owed.total),
+        (TableLine::new("documents-total"), &owed.total),
+        (TableLine::new("documents-later"), &owed.later),
+        (TableLine::new("documents-by-debit"), &owed.by_debit),
         (TableLine::new("documents-tag-credit"), &owed.credit),
     ];
     lines

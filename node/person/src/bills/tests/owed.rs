@@ -1,5 +1,7 @@
 //! Where a debt stands, what changed it, and what all debts come to.
 
+mod instalments;
+
 use allod_api::{BillState, BillWarning, DocumentJson, OwedSumJson, Standing, Subtype};
 use allod_finance::row::{Cell, Row};
 
@@ -8,13 +10,14 @@ use crate::bills::{
     contract_document::{ContractDocument, ContractDocumentKind},
     debts::{Joins, group_into_debts, suggest_joins},
     document::{CREDIT_NOTE, Confirmations, Document, DocumentOrigin, OTHER},
+    doubts,
     earlier_answers::EarlierAnswers,
     fraud_warnings::assess_debts,
     listing::{ListedDocument, Listing},
     owed::{sum_to_pay, sum_up},
     senders::unpaid_after_yes,
     transaction::Transaction,
-    views::{StateContext, describe_debt, is_in_doubt, summarize_document},
+    views::{StateContext, describe_debt, summarize_document},
 };
 
 /// The day on which Allod stores each document.
@@ -56,8 +59,12 @@ impl Household {
                 is_trusted: true,
                 awaited_statements: assessment.ledger.awaited_statements(),
             });
+        let mut documents = Vec::from_iter(documents);
+        let is_doubtful = Vec::from_iter(assessments.iter().map(|it| !it.is_trusted));
+        let suggestions = suggest_joins(&debts, &is_doubtful, &Joins::default());
+        doubts::mark(&mut documents, &suggestions);
         Listing {
-            documents: documents.collect(),
+            documents,
             statements_begin: context.statements_begin,
         }
     }
@@ -179,7 +186,7 @@ fn the_total_has_what_is_left_in_each_currency_and_no_credit() {
     ];
 
     let owed = sum_up(&household.list(&documents));
-    assert_eq!(shown(&owed.total), "3: 50.00 CHF, 87.00 EUR");
+    assert_eq!(shown(&owed.total), "2: 50.00 CHF, 80.00 EUR");
     assert_eq!(shown(&owed.overdue), "1: 80.00 EUR");
     assert_eq!(shown(&owed.by_debit), "1: 7.00 EUR");
     assert_eq!(shown(&owed.credit), "2: 215.00 EUR");
@@ -470,13 +477,66 @@ fn of_imported_files_with_one_number_only_a_copy_stays_out_of_the_total() {
     let debts = group_into_debts(files.to_vec(), &joins);
     assert_eq!(suggest_joins(&debts, &[false; 3], &joins)[2], Some(0));
 
-    let json = DocumentJson {
-        state: BillState::Due,
-        standing: Standing::Confirmed,
-        ..DocumentJson::default()
+    let is_second_in_doubt = |first: &Document| {
+        let bills = [first.clone(), files[2].clone()];
+        Household::default().list(&bills).documents[1].json.in_doubt
     };
-    assert!(is_in_doubt(&files[2], Some(&files[0]), &json));
-    assert!(!is_in_doubt(&files[2], Some(&files[1]), &json));
+    assert!(is_second_in_doubt(&files[0]));
+    assert!(!is_second_in_doubt(&files[1]));
+}
+
+#[test]
+fn a_question_that_would_change_a_bill_puts_both_in_doubt_unless_a_stranger_raises_it() {
+    let credit = Document {
+        category: CREDIT_NOTE.to_owned(),
+        ..invoice(92, -96)
+    };
+    let mut bills = Household::default()
+        .list(&[invoice(90, 96), credit])
+        .documents;
+    assert!(bills[0].json.in_doubt && bills[1].json.in_doubt);
+    assert_eq!(
+        bills[0].json.maybe_parts[0].document,
+        bills[1].json.document
+    );
+    let named = bills[1].json.maybe_part_of.as_ref().unwrap();
+    assert_eq!(named.document, bills[0].json.document);
+
+    bills[1].json.standing = Standing::Unanswered;
+    doubts::mark(&mut bills, &[None, Some(0)]);
+    assert!(bills[0].json.is_owed());
+
+    // Whether or not the second mail is about the first, that one is to pay.
+    let again = Document {
+        reference: String::new(),
+        ..due_on(120, invoice(115, 96))
+    };
+    let owed = sum_up(&Household::default().list(&[due_on(120, invoice(90, 96)), again]));
+    assert_eq!(shown(&owed.total), "1: 96.00 EUR");
+    assert_eq!(shown(&owed.in_doubt), "1: 96.00 EUR");
+}
+
+#[test]
+fn a_balance_that_the_next_bill_carries_over_counts_once() {
+    let next = Document {
+        payable: Some(130.into()),
+        ..invoice(90, 70)
+    };
+    let documents = [invoice(60, 60), next];
+    let mut household = Household::default();
+    assert_eq!(
+        household.describe(&documents).left.as_deref(),
+        Some("130.00")
+    );
+
+    household.payments = vec![Transaction {
+        amount: 60.into(),
+        ..debit(92, COMPANY, "")
+    }];
+    assert_eq!(
+        household.describe(&documents).left.as_deref(),
+        Some("70.00")
+    );
 }
 
 #[test]

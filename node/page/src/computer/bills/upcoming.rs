@@ -1,0 +1,56 @@
+//! Shows what will leave the person's account in the next 30 days.
+
+use allod_api::{UpcomingJson, UpcomingKind, UpcomingPaymentJson, Url};
+use allod_messages::{bills::upcoming_kind_id, insights::figures::parse_number};
+use maud::{Markup, Render};
+
+use super::{bill::LIST_PATH, totals::render_money};
+use crate::framework::{bdi, parts::*};
+
+const PATH: &str = "/documents?show=upcoming";
+
+/// The figure with the sum of the payments, unless there are none.
+pub fn build_figure(upcoming: &UpcomingJson) -> Option<Figure> {
+    if upcoming.payments.is_empty() {
+        return None;
+    }
+
+    let label = link_to(PATH, "documents-upcoming");
+    let hint = msg!("documents-upcoming-count", count = upcoming.payments.len());
+    Some(Figure::new(label, render_money(&upcoming.total)).hint(hint))
+}
+
+pub fn render_table(upcoming: &UpcomingJson) -> Markup {
+    if upcoming.payments.is_empty() {
+        return empty_state(Icon::Check, "documents-upcoming-none", Markup::default());
+    }
+
+    let total = TableLine::new("page-total").cell("").cell("");
+    Table::new("documents-upcoming", "label-company")
+        .column("documents-label-date")
+        .state_column("documents-label-payment")
+        .number_column("documents-label-amount")
+        .lines(upcoming.payments.iter().map(build_line))
+        .totals([total.number(render_money(&upcoming.total))])
+        .render()
+}
+
+fn build_line(payment: &UpcomingPaymentJson) -> TableLine {
+    let locale = locale();
+    let path = match &payment.bill {
+        Some(id) => Url::new(LIST_PATH).segment(id),
+        None => Url::new("/contracts"),
+    };
+    let day = payment.date.parse().ok().map(|day| locale.date_text(day));
+    let tone = match payment.kind {
+        UpcomingKind::Automatic => Tone::Good,
+        UpcomingKind::ByHand | UpcomingKind::Contract => Tone::Plain,
+    };
+    let amount = locale.money(parse_number(&payment.amount), &payment.currency);
+
+    TableLine::new(link_to(path, bdi(&payment.name)))
+        .badge(letter_badge(&payment.name))
+        .cell(day.unwrap_or_default())
+        .tag(tone, upcoming_kind_id(payment.kind))
+        .number(bdi(&amount))
+}

@@ -1,0 +1,251 @@
+//! Decides which documents are about one debt.
+//!
+//! Allod joins two documents by itself only if they have the same proven issuer or came in one
+//! mail, so that no stranger's document changes a bill. The person's own decisions come last.
+
+use std::collections::{BTreeMap, HashMap};
+
+use allod_app::server::rows::SingletonRow;
+use allod_finance::row::compact_reference;
+use allod_protocol::model::codec::Coded;
+use itertools::Itertools;
+use rust_decimal::Decimal;
+use serde::{Deserialize, Serialize};
+
+use super::{
+    comparison::{
+        COMPARED_MAX, FOLLOWS_WITHIN_DAYS, SAME_WITHIN_DAYS, came_in_one_mail, days_after,
+        differ_in_currency, differ_in_seller, has_number, has_same_number, may_be_grouped,
+        names_another_account, refers_to,
+    },
+    is_follow_up,
+};
+use crate::bills::document::{Document, DocumentOrigin};
+
+/// A bill with the same number is a new version of an earlier one within this time. Numbers may
+/// begin anew each year.
+const REISSUED_WITHIN_DAYS: i64 = 120;
+/// A bill carries over the balance of the one before within this time, which covers a quarter.
+const CARRIED_WITHIN_DAYS: i64 = 100;
+
+/// The person's decisions on grouping. The id of a document maps to that of another document about
+/// the same debt, or to `None` if it stands alone.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Joins(pub BTreeMap<String, Option<String>>);
+
+impl Coded for Joins {}
+
+impl SingletonRow for Joins {
+    const NAME: &'static str = "documents.joins";
+}
+
+impl Joins {
+    /// Whether the person joined this document to another.
+    pub(super) fn is_joined(&self, document: &Document) -> bool {
+        matches!(self.0.get(&document.id), Some(Some(_)))
+    }
+
+    /// Whether the person said that this document is a bill of its own.
+    pub(super) fn is_separated(&self, document: &Document) -> bool {
+        matches!(self.0.get(&document.id), Some(None))
+    }
+}
+
+/// Splits documents into those of each debt, in the order of each debt's first document.
+pub(super) fn group(documents: Vec<Document>, joins: &Joins) -> Vec<Vec<Document>> {
+    let mut group_of = group_by_rules(&documents, joins);
+    apply_joins(&mut group_of, &documents, joins);
+
+    let mut groups = BTreeMap::<usize, Vec<Document>>::new();
+    for (group, document) in group_of.into_iter().zip(documents) {
+        groups.entry(group).or_default().push(document);
+    }
+    groups.into_values().collect()
+}
+
+/// What a document shares with the earlier ones that it is compared with.
+#[derive(PartialEq, Eq, Hash)]
+enum Key {
+    /// A proven issuer, and a number.
+    Number(String, String),
+    /// A proven issuer, and what a bill asks for.
+    Balance(String, Decimal),
+    /// Where a mail came from, and its digest.
+    Mail(String, String),
+}
+
+impl Key {
+    /// The keys under which later documents find this one.
+    fn of(document: &Document) -> impl Iterator<Item = Self> {
+        let keys = [
+            Self::mail(document),
+            Self::number(document, &document.reference),
+            Self::balance(document, document.owed()),
+        ];
+        keys.into_iter().flatten()
+    }
+
+    /// The keys under which this document looks for earlier ones, the best first.
+    fn sought_by(document: &Document) -> impl Iterator<Item = Self> {
+        let keys = [
+            Self::number(document, &document.refers_to),
+            Self::mail(document),
+            Self::number(document, &document.reference),
+            Self::balance(document, carried_balance(document)),
+        ];
+        keys.into_iter().flatten()
+    }
+
+    fn number(document: &Document, number: &str) -> Option<Self> {
+        let number = compact_reference(number);
+        if number.is_empty() {
+            return None;
+        }
+        Some(Self::Number(document.proven_issuer()?, number))
+    }
+
+    fn balance(document: &Document, amount: Option<Decimal>) -> Option<Self> {
+        Some(Self::Balance(document.proven_issuer()?, amount?))
+    }
+
+    fn mail(document: &Document) -> Option<Self> {
+        if document.mail_digest.is_empty() {
+            return None;
+        }
+        let origin = format!("{:?}", document.origin);
+        Some(Self::Mail(origin, document.mail_digest.clone()))
+    }
+}
+
+/// Gives each document the number of its group, which is the position of that group's first.
+fn group_by_rules(documents: &[Document], joins: &Joins) -> Vec<usize> {
+    // Bills come first, since what follows them may arrive earlier or be backdated.
+    let order = documents
+        .iter()
+        .enumerate()
+        .filter(|(_, document)| may_be_grouped(document))
+        .sorted_by_cached_key(|(_, it)| (is_follow_up(it), it.day(), it.received));
+
+    let mut group_of = Vec::from_iter(0..documents.len());
+    let mut earlier = HashMap::<Key, Vec<usize>>::new();
+    for (index, document) in order {
+        let same_debt = Key::sought_by(document)
+            .filter_map(|key| earlier.get(&key))
+            .flat_map(|others| others.iter().rev().take(COMPARED_MAX))
+            .find(|other| is_same_debt(document, &documents[**other]));
+        if let Some(other) = same_debt
+            && !joins.0.contains_key(&document.id)
+        {
+            group_of[index] = group_of[*other];
+        }
+
+        for key in Key::of(document) {
+            earlier.entry(key).or_default().push(index);
+        }
+    }
+    group_of
+}
+
+/// Merges the groups of the documents that the person joined, unless one is a scam.
+fn apply_joins(group_of: &mut [usize], documents: &[Document], joins: &Joins) {
+    let index_by_id: HashMap<&String, usize> = documents
+        .iter()
+        .enumerate()
+        .filter(|(_, document)| !document.is_scam())
+        .map(|(index, document)| (&document.id, index))
+        .collect();
+    let pairs = joins.0.iter().filter_map(|(part, whole)| {
+        Some((*index_by_id.get(part)?, *index_by_id.get(whole.as_ref()?)?))
+    });
+
+    for (part, whole) in pairs {
+        let from = group_of[part];
+        let to = group_of[whole];
+        for group in group_of.iter_mut().filter(|group| **group == from) {
+            *group = to;
+        }
+    }
+}
+
+/// Whether a document is certainly about the same debt as an earlier one of the same issuer or
+/// mail.
+fn is_same_debt(document: &Document, earlier: &Document) -> bool {
+    if must_stay_apart(document, earlier) {
+        false
+    } else if came_in_one_mail(document, earlier) && document.category == earlier.category {
+        is_copy_in_one_mail(document, earlier)
+    } else if is_follow_up(document) {
+        follows_up(document, earlier)
+    } else {
+        is_new_version(document, earlier) || carries_over(document, earlier)
+    }
+}
+
+/// Whether joining the two would be wrong or unsafe, whatever their numbers say.
+fn must_stay_apart(document: &Document, earlier: &Document) -> bool {
+    // A sender's mail account may be in other hands. The real bill then stays as it is.
+    let is_redirected = !came_in_one_mail(document, earlier)
+        && !earlier.account_list.is_empty()
+        && names_another_account(document, earlier);
+    // Any employee sends a shop's invoices. Only its owner changes one, by a correction or a
+    // credit note.
+    let is_plain_shop_invoice =
+        matches!(document.origin, DocumentOrigin::Shop(_)) && !is_follow_up(document);
+    // A billing service writes for many sellers, whose numbers may coincide.
+    let is_of_other_seller = differ_in_seller(document, earlier);
+
+    is_redirected
+        || is_plain_shop_invoice
+        || is_of_other_seller
+        || differ_in_currency(document, earlier)
+}
+
+/// Whether two files of one mail are one invoice. If one is XML and the other a PDF, Allod may have
+/// misread either the number or the amount of the PDF.
+fn is_copy_in_one_mail(document: &Document, other: &Document) -> bool {
+    let has_same_amount = document.amount == other.amount;
+    let is_one_exact = document.is_guessed("amount") != other.is_guessed("amount");
+    let is_number_sure = |it: &Document| has_number(it) && !it.is_guessed("reference");
+
+    if refers_to(document, other) {
+        true
+    } else if has_same_number(document, other) {
+        has_same_amount || is_one_exact || is_follow_up(document)
+    } else {
+        has_same_amount && is_one_exact && !(is_number_sure(document) && is_number_sure(other))
+    }
+}
+
+/// Whether a reminder, a correction or a credit note names the earlier bill, and came in time.
+fn follows_up(document: &Document, earlier: &Document) -> bool {
+    let is_named = refers_to(document, earlier) || has_same_number(document, earlier);
+    is_named && (-SAME_WITHIN_DAYS..=FOLLOWS_WITHIN_DAYS).contains(&days_after(document, earlier))
+}
+
+/// Whether a bill is the earlier one, sent again.
+fn is_new_version(document: &Document, earlier: &Document) -> bool {
+    if !has_same_number(document, earlier) {
+        return false;
+    }
+
+    let gap_days = days_after(document, earlier);
+    if !document.is_guessed("reference") && !earlier.is_guessed("reference") {
+        return gap_days <= REISSUED_WITHIN_DAYS;
+    }
+
+    // A guessed number may be the customer's, which each month's bill has.
+    let is_announced_bill = document.subtype != earlier.subtype && gap_days <= SAME_WITHIN_DAYS;
+    document.amount == earlier.amount && (gap_days == 0 || is_announced_bill)
+}
+
+/// Whether a bill asks for the earlier one's balance on top of its own charges.
+fn carries_over(document: &Document, earlier: &Document) -> bool {
+    carried_balance(document).is_some_and(|carried| earlier.owed() == Some(carried))
+        && (1..=CARRIED_WITHIN_DAYS).contains(&days_after(document, earlier))
+}
+
+/// What a bill asks for beyond its own total.
+fn carried_balance(document: &Document) -> Option<Decimal> {
+    let carried = document.owed()? - document.amount?;
+    (carried > Decimal::ZERO).then_some(carried)
+}

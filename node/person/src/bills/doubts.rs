@@ -1,0 +1,77 @@
+//! Decides which bills stay out of the total until the person has answered a question.
+//!
+//! The question whether two documents are one debt puts both in doubt, and each names the other.
+//! The bill itself keeps counting in two cases: a yes would not change its amount, or the other
+//! document is a stranger's, who must not be able to take a bill out of the total.
+
+use allod_api::{BillState, DocumentJson};
+
+use super::{
+    debts::{asked_by, is_follow_up},
+    document::{Document, DocumentOrigin},
+    listing::ListedDocument,
+    views::summarize_document,
+};
+
+/// The most documents that a bill names as its possible parts. Anybody can send more.
+const PARTS_MAX: usize = 3;
+
+/// Marks the bills that are in doubt. `suggestions` has, for each, the position of the bill that it
+/// may be a part of.
+pub fn mark(bills: &mut [ListedDocument], suggestions: &[Option<usize>]) {
+    for bill in bills.iter_mut() {
+        bill.json.in_doubt = is_unsettled(&bill.json) && !bill.json.is_trusted();
+    }
+
+    let mut pairs = Vec::new();
+    for (part, whole) in suggestions.iter().enumerate() {
+        pairs.extend(whole.map(|whole| (part, whole)));
+    }
+    pairs.sort_by_key(|(part, _)| !bills[*part].json.is_trusted());
+
+    for (part, whole) in pairs {
+        if let Ok([part, whole]) = bills.get_disjoint_mut([part, whole]) {
+            link(part, whole);
+        }
+    }
+}
+
+fn link(part: &mut ListedDocument, whole: &mut ListedDocument) {
+    part.json.maybe_part_of = Some(summarize_document(&whole.document));
+    if !part.json.is_suspect() && whole.json.maybe_parts.len() < PARTS_MAX {
+        let summary = summarize_document(&part.document);
+        whole.json.maybe_parts.push(summary);
+    }
+    if !is_unsettled(&part.json) || is_debt_of_its_own(&part.document, &whole.document) {
+        return;
+    }
+
+    part.json.in_doubt = true;
+    let may_doubt_whole =
+        part.json.is_trusted() && is_unsettled(&whole.json) && !whole.json.in_doubt;
+    if may_doubt_whole && would_change_amount(part, whole) {
+        whole.json.in_doubt = true;
+    }
+}
+
+fn is_unsettled(json: &DocumentJson) -> bool {
+    matches!(
+        json.state,
+        BillState::Due | BillState::Earlier | BillState::Credit
+    )
+}
+
+/// Whether `bill` counts by itself until the person joins it. Sellers reuse numbers, so that holds
+/// for an invoice that the person imported, and that asks for another amount.
+fn is_debt_of_its_own(bill: &Document, whole: &Document) -> bool {
+    let is_exact = !bill.is_guessed("amount") && !whole.is_guessed("amount");
+    let asks_the_same =
+        whole.amount == bill.amount && (!is_exact || whole.balance() == bill.balance());
+    bill.origin == DocumentOrigin::File && !is_follow_up(bill) && !asks_the_same
+}
+
+/// A plain copy that the person joins does not replace the bill, so only a follow-up can.
+fn would_change_amount(part: &ListedDocument, whole: &ListedDocument) -> bool {
+    let joined = || [&whole.documents[..], &part.documents[..]].concat();
+    is_follow_up(&part.document) && asked_by(joined()) != asked_by(whole.documents.clone())
+}
