@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use allod_protocol::model::time::Timestamp;
 use allod_text::sender_names::name_key;
 
-use crate::{CorrectionJson, FieldJson, ImportedJson, Items, Means, OrText, Sender, Time, Word};
+use crate::{CorrectionJson, FieldJson, Items, Means, OrText, Sender, Time, Word};
 
 /// The prefix of a company's id, unless the company is only a peer. A petname cannot contain `/`.
 pub const ID_PREFIX: &str = "company/";
@@ -27,17 +27,6 @@ const PRIVACY_MAILBOXES: [&str; 10] = [
 ];
 
 operations! {
-    /// Adds what the headers of a mail archive show to the register. Repeating it changes nothing.
-    POST "/v1/senders" ImportSenders(
-        /// The name of the archive.
-        name: String,
-        senders: Vec<Sender>,
-    ) {
-        /// The whole id of an import that they belong to.
-        import: Option<String>,
-        dry_run: bool,
-    } -> ImportedJson;
-
     /// Who has something of the person: contracts first and shops last, each by name.
     GET "/v1/companies" ListCompanies {
         /// Only those that have or may have this: a word like `address`, or a path

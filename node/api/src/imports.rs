@@ -6,7 +6,8 @@ use allod_protocol::step::command::{
 use serde_json::{Map, Value};
 
 use crate::{
-    Items, Time, Word, field::IntoField, file_format::Format, table::Understood, to_texts,
+    Items, MailSkippedJson, Time, Word, field::IntoField, file_format::Format, table::Understood,
+    to_texts,
 };
 
 /// The word for an export with its originals, and the ending of its file.
@@ -18,6 +19,8 @@ pub const SUMMED_RECORDS_MAX: u64 = 200_000;
 pub const FILE_STOPPED: &str = "node-file-stopped";
 /// The refusal of a file that contradicts known values.
 pub const IMPORT_CONTRADICTS: &str = "node-import-contradicts";
+/// How many skipped mails an answer lists.
+const SKIPPED_MAILS_MAX: usize = 20;
 
 operations! {
     /// Reads a file into records. The body is the file as it is.
@@ -105,8 +108,13 @@ json_structs! {
         other_documents?: Option<u64>,
         /// How many files of an export went back to their records.
         originals?: Option<u64>,
-        /// The command adds how many mails it read.
+        /// How many mails were read.
         mails?: Option<u64>,
+        /// How many new documents and new replies to letters they brought.
+        mail_documents?: Option<u64>,
+        mail_replies?: Option<u64>,
+        /// The first of those mails that could not be read in full.
+        skipped_mails?: Vec<MailSkippedJson>,
         /// The command adds its files, unless it was given a single one.
         files?: Vec<ImportedFileJson>,
     }
@@ -125,9 +133,9 @@ impl ImportedJson {
         self.format == Format::AppleHealth.as_str()
     }
 
-    /// Whether it is that of mail, whose senders were read.
-    pub fn is_mail(&self) -> bool {
-        self.format == "mail"
+    /// Whether it is that of mail.
+    pub const fn is_mail(&self) -> bool {
+        self.mails.is_some()
     }
 
     /// Adds the answer for one more file.
@@ -156,6 +164,10 @@ impl ImportedJson {
         self.originals = sum(self.originals, more.originals);
         self.other_documents = sum(self.other_documents, more.other_documents);
         self.mails = sum(self.mails, more.mails);
+        self.mail_documents = sum(self.mail_documents, more.mail_documents);
+        self.mail_replies = sum(self.mail_replies, more.mail_replies);
+        self.skipped_mails.extend(more.skipped_mails);
+        self.skipped_mails.truncate(SKIPPED_MAILS_MAX);
     }
 }
 

@@ -3,7 +3,7 @@
 mod sender;
 
 pub use self::sender::Sender;
-use crate::{Items, Secret, Time};
+use crate::{ImportedJson, Items, Secret, Time};
 
 /// The limit for the certificates of one mail account, in bytes.
 pub const MAIL_ACCOUNT_CA_MAX_BYTES: usize = 16 << 10;
@@ -15,6 +15,18 @@ operations! {
         /// An address; without it, all mail accounts.
         mail_account: Option<String>,
     } -> Items<MailSyncedJson>;
+
+    /// Reads saved mail as a mail account is read, but confirms no sender. The body is an mbox.
+    /// Repeating it changes nothing.
+    POST "/v1/mail/import" ImportMail(
+        /// The name of its file or folder.
+        name: String,
+    ) {
+        /// The whole id of an import that it belongs to.
+        import: Option<String>,
+        /// Says what would happen, and writes nothing.
+        dry_run: bool,
+    } -> ImportedJson, is_upload = true;
 
     /// The connected mail accounts.
     GET "/v1/mail" ListMailAccounts -> Items<MailAccountJson>;

@@ -13,9 +13,8 @@ use allod_api::{
 use allod_core::failure::Failure;
 use allod_filing::imports::{
     files::{Content, file_name_of},
-    survey::{SurveyMode, send_survey},
+    mail::MailUpload,
 };
-use allod_formats::import::mail::Survey;
 use allod_messages::{
     corrections::{category_name, correction_message, merge_consequences},
     plain,
@@ -530,20 +529,17 @@ async fn update(session: &Session, mut from: Option<String>) -> CliResult {
 async fn discover(session: &Session, paths: &[PathBuf]) -> CliResult {
     // Fail on a stopped or locked node before reading gigabytes of mail.
     session.call_raw(ListImports::new().limit(1)).await?;
-    let survey = survey_mail(paths).await?;
-    if let Some(name) = paths.first().map(|path| file_name_of(path)) {
-        if survey.mails == 0 {
-            return Err(no_mail_error(&name));
-        }
-        send_survey(&session.client, &name, &survey, None, SurveyMode::Store)
-            .await
-            .explain_error(session)?;
+    let mail_count = import_mail(session, paths).await?;
+    if let Some(path) = paths.first()
+        && mail_count == 0
+    {
+        return Err(no_mail_error(&file_name_of(path)));
     }
 
     let mut answer = session.call_raw(DiscoverCompanies::new()).await?;
     let all: Vec<CompanyJson> = response::parse_items(&answer)?;
     let new = all.iter().filter(|it| it.new == Some(true)).collect_vec();
-    answer["mails"] = survey.mails.into();
+    answer["mails"] = mail_count.into();
     answer["new"] = new.len().into();
     end_if_json(&answer)?;
     if all.is_empty() {
@@ -555,17 +551,21 @@ async fn discover(session: &Session, paths: &[PathBuf]) -> CliResult {
     print_message(summary)
 }
 
-/// Counts the mails in these files and folders by sender.
-async fn survey_mail(paths: &[PathBuf]) -> CliResult<Survey> {
+/// Imports the mail in these files and folders, and returns the number of mails.
+async fn import_mail(session: &Session, paths: &[PathBuf]) -> CliResult<u64> {
     for path in paths {
         std::fs::metadata(path).at_path(path)?;
     }
 
-    let mut survey = Survey::default();
+    let mut mail = MailUpload::default();
+    let mut import = None;
     let mut files = FileQueue::new(paths);
     while let Some(file) = files.next().await? {
         match file.content {
-            Content::Mail(mail) => survey.add(mail),
+            Content::Mail(piece) => mail
+                .add(&session.client, &file.name, &piece, &mut import)
+                .await
+                .explain_error(session)?,
             Content::Stopped(why) => {
                 return Err(Failure::from_stopped_reader(why, &file.name).into());
             }
@@ -573,7 +573,10 @@ async fn survey_mail(paths: &[PathBuf]) -> CliResult<Survey> {
             _ => {}
         }
     }
-    Ok(survey)
+
+    let imported = mail.finish(&session.client, &mut import).await;
+    let imported = imported.explain_error(session)?;
+    Ok(imported.and_then(|(_, answer)| answer.mails).unwrap_or(0))
 }
 
 fn no_mail_error(name: &str) -> CliError {

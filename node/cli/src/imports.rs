@@ -308,6 +308,16 @@ fn print_counts(args: &ImportArgs, answer: &ImportedJson) -> CliResult {
         print_message(msg!("files-returned", count))?;
     }
 
+    if let Some(count) = answer.mail_documents.filter(|count| *count > 0) {
+        print_message(msg!("companies-mail-documents", count))?;
+    }
+    if let Some(count) = answer.mail_replies.filter(|count| *count > 0) {
+        print_message(msg!("companies-mail-replies", count))?;
+    }
+    for skipped in &answer.skipped_mails {
+        print_message(msg!(skipped.why.message_id(), where = &skipped.place))?;
+    }
+
     if let Some(count) = answer.other_documents
         && answer.new > 0
     {
@@ -320,6 +330,9 @@ fn print_counts(args: &ImportArgs, answer: &ImportedJson) -> CliResult {
 fn print_next_step(args: &ImportArgs, answer: &ImportedJson) -> CliResult {
     if args.dry_run {
         return print_message("import-dry");
+    }
+    if answer.mail_documents > Some(0) {
+        return print_message("companies-next-senders");
     }
     if answer.is_mail() {
         return print_message("companies-next-list");

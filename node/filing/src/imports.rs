@@ -1,4 +1,4 @@
 //! Finds and opens the files that are sent to a node for import.
 
 pub mod files;
-pub mod survey;
+pub mod mail;

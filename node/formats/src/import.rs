@@ -32,6 +32,10 @@ mod green_button;
 pub mod health;
 mod json;
 pub mod limits;
+#[cfg_attr(
+    target_arch = "wasm32",
+    expect(dead_code, reason = "a phone reads no mail")
+)]
 pub mod mail;
 mod mail_fields;
 mod markup;

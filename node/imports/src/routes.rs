@@ -57,8 +57,9 @@ pub use self::{
 use super::{health, mailed::MailImports};
 
 /// The fields of a document that only the mail reader or the person may write.
-const ORIGIN_FIELDS: [&str; 5] = [
+const ORIGIN_FIELDS: [&str; 6] = [
     "received_at",
+    "claimed_sender",
     "sender",
     "sender_host",
     "mail_digest",

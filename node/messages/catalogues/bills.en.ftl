@@ -263,7 +263,6 @@ documents-no-file = { $path } has no original file.
 ## The page.
 
 documents-place = Bills
-documents-not-from-emails = For a bill, choose its PDF. A saved email (.eml) adds no bill.
 documents-tab-unpaid = Unpaid
 documents-tab-paid = Paid
 documents-tab-older = Older

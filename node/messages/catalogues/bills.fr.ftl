@@ -263,7 +263,6 @@ documents-no-file = { $path } n’a pas de fichier d’origine.
 ## The page.
 
 documents-place = Factures
-documents-not-from-emails = Pour une facture, choisissez son PDF. Un e-mail enregistré (.eml) n’en ajoute aucune.
 documents-tab-unpaid = À régler
 documents-tab-paid = Payées
 documents-tab-older = Anciennes

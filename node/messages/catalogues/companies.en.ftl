@@ -53,11 +53,18 @@ companies-updated = The public list on this computer has { $count } { $count ->
    *[other] companies
  }, as of { $day }.
 companies-not-listed = That company isn’t on the public list. To add it manually: allod company add { SHELL($name) } --email EMAIL
-companies-mail-read = Allod looked at { $count } { $count ->
-    [one] email
-   *[other] emails
- }. It doesn’t keep their subjects or text.
-companies-mail-no-bills = Attachments weren’t imported. To add your bills, connect your email account or import the bills themselves.
+companies-mail-read = { $count ->
+    [one] Allod read { $count } email.
+   *[other] Allod read { $count } emails.
+ } It only keeps companies, their documents and replies to your letters.
+companies-mail-documents = { $count ->
+    [one] It found one new bill or other document.
+   *[other] It found { $count } new bills and other documents.
+ }
+companies-mail-replies = { $count ->
+    [one] It found one new email about your letters.
+   *[other] It found { $count } new emails about your letters.
+ }
 companies-discovered = Your emails and payments show { $count } { $count ->
     [one] company
    *[other] companies
@@ -67,6 +74,7 @@ companies-discovered = Your emails and payments show { $count } { $count ->
    *[other] { $new } are new.
  }
 companies-next-list = To see who has what: allod company list
+companies-next-senders = To see your bills: allod bill list
 companies-next-check = Allod guessed where to send your letters. To confirm or correct it: allod company add { SHELL($who) } --email EMAIL
 companies-next-address = To set where your letters go: allod company add { SHELL($who) } --email EMAIL
 companies-next-choose = Several senders use the name { $name }: { $claims }. Anyone can use that name, so Allod won’t guess. Check a bill, then: allod company add { SHELL($who) } --email EMAIL
@@ -202,7 +210,7 @@ page-having-sure = Definitely
 page-having-maybe = Maybe
 page-find-title = Find your companies
 page-find-mail = Your emails, as a file
-page-find-only = Allod only reads headers, such as sender and subject. Nothing leaves this computer.
+page-find-only = Allod also imports the bills in it. Nothing leaves this computer.
 page-find-how = How to get this file
 page-find-payments = { $count } already imported
 page-find-do = Find companies
@@ -218,10 +226,6 @@ page-found-writing = Only in your emails
 page-found-untick = Untick any that aren’t companies.
 page-found-keep = Keep ticked
 page-found-keep-none = Keep none
-page-found-people = { $count ->
-    [one] One person left out
-   *[other] { $count } people left out
- }
 page-directory-search = Search the public list
 page-directory-known = On your list
 page-directory-newest = Update

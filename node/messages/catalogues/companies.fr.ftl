@@ -53,11 +53,18 @@ companies-updated = La liste publique sur cet ordinateur compte { $count } { $co
    *[other] entreprises
  }, à la date du { $day }.
 companies-not-listed = Cette entreprise n’est pas dans la liste publique. Pour l’ajouter à la main : allod company add { SHELL($name) } --email EMAIL
-companies-mail-read = Allod a parcouru { $count } { $count ->
-    [one] e-mail
-   *[other] e-mails
- } et n’en garde ni l’objet ni le texte.
-companies-mail-no-bills = Les pièces jointes n’ont pas été importées. Pour ajouter vos factures, reliez votre boîte mail ou importez-les directement.
+companies-mail-read = { $count ->
+    [one] Allod a lu { $count } e-mail.
+   *[other] Allod a lu { $count } e-mails.
+ } Il ne garde que les entreprises, leurs documents et les réponses à vos lettres.
+companies-mail-documents = { $count ->
+    [one] Il y a trouvé une nouvelle facture ou un autre document.
+   *[other] Il y a trouvé { $count } nouvelles factures et autres documents.
+ }
+companies-mail-replies = { $count ->
+    [one] Il y a trouvé un nouvel e-mail au sujet de vos lettres.
+   *[other] Il y a trouvé { $count } nouveaux e-mails au sujet de vos lettres.
+ }
 companies-discovered = Vos e-mails et vos paiements montrent { $count } { $count ->
     [one] entreprise
    *[other] entreprises
@@ -67,6 +74,7 @@ companies-discovered = Vos e-mails et vos paiements montrent { $count } { $count
    *[other] { $new } sont nouvelles.
  }
 companies-next-list = Pour voir qui a quoi : allod company list
+companies-next-senders = Pour voir vos factures : allod bill list
 companies-next-check = Allod a deviné où envoyer vos lettres. Pour confirmer ou corriger : allod company add { SHELL($who) } --email EMAIL
 companies-next-address = Pour dire où envoyer vos lettres : allod company add { SHELL($who) } --email EMAIL
 companies-next-choose = Plusieurs expéditeurs signent { $name } : { $claims }. N’importe qui peut utiliser ce nom : Allod n’en choisit aucun. Vérifiez sur une facture, puis : allod company add { SHELL($who) } --email EMAIL
@@ -202,7 +210,7 @@ page-having-sure = C’est certain
 page-having-maybe = C’est possible
 page-find-title = Trouver vos entreprises
 page-find-mail = Vos e-mails, dans un fichier
-page-find-only = Allod ne lit que les en-têtes, comme l’expéditeur et l’objet. Rien ne quitte cet ordinateur.
+page-find-only = Allod importe aussi les factures qui s’y trouvent. Rien ne quitte cet ordinateur.
 page-find-how = Comment obtenir ce fichier
 page-find-payments = { $count ->
     [one] { $count } déjà importé
@@ -221,10 +229,6 @@ page-found-writing = Seulement dans vos e-mails
 page-found-untick = Décochez ce qui n’est pas une entreprise.
 page-found-keep = Garder les cochées
 page-found-keep-none = N’en garder aucune
-page-found-people = { $count ->
-    [one] Une personne écartée
-   *[other] { $count } personnes écartées
- }
 page-directory-search = Chercher dans la liste publique
 page-directory-known = Sur votre liste
 page-directory-newest = Mettre à jour

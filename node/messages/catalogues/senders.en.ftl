@@ -35,6 +35,7 @@ senders-payments = { $count ->
     }
 senders-no-payments = None of its bills matches a payment to { $name }.
 senders-by-service = It uses an invoicing service, where anyone can choose this name. Allod asks again if the bank account isn’t the same.
+senders-by-saved-mail = A saved email doesn’t prove who sent it. Allod asks again if a later one asks you to pay in another way.
 senders-by-connection = It chose its own name. Your answer only covers its bills: it gets none of your letters to { $name }.
 senders-by-file = Anyone can print a name on a file.
 senders-account = Bank account: { $accounts }

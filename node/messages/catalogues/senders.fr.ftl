@@ -35,6 +35,7 @@ senders-payments = { $count ->
     }
 senders-no-payments = Aucune de ses factures ne correspond à un paiement à { $name }.
 senders-by-service = L’envoi passe par un service de facturation, où n’importe qui peut prendre ce nom. Allod redemande si le compte n’est pas le même.
+senders-by-saved-mail = Un e-mail enregistré ne prouve pas qui l’a envoyé. Allod redemande si un autre vous demande de payer autrement.
 senders-by-connection = Elle a choisi son nom elle-même. Votre réponse ne vaut que pour ses factures : elle ne recevra pas vos lettres à { $name }.
 senders-by-file = N’importe qui peut mettre un nom sur un fichier.
 senders-account = Compte bancaire : { $accounts }

@@ -72,6 +72,9 @@ pub fn evidence(sender: &SenderJson) -> Vec<Message> {
     match sender.kind {
         SenderKind::Mail => {}
         SenderKind::Service => evidence.push("senders-by-service".into()),
+        SenderKind::UnconfirmedMail if sender.address.is_some() => {
+            evidence.push("senders-by-saved-mail".into());
+        }
         SenderKind::UnconfirmedMail => evidence.push("documents-warning-unconfirmed".into()),
         SenderKind::Connected => evidence.push(msg!("senders-by-connection", name)),
         SenderKind::File => evidence.push("senders-by-file".into()),

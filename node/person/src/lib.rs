@@ -38,7 +38,6 @@ use allod_protocol::model::path::Kind;
 
 use self::companies::{
     directory_files::{companies_find, companies_lists, companies_update},
-    mail_senders::companies_senders,
     uncategorized_payees::{unknown_payees, unknown_payees_answer},
     unsubscribe::{companies_unsubscribe, companies_unsubscribed},
 };
@@ -62,7 +61,6 @@ pub fn routes() -> Routes {
                 companies_find,
                 companies_update,
                 companies_lists,
-                companies_senders,
                 unknown_payees,
                 unknown_payees_answer,
                 companies_unsubscribe,

@@ -9,7 +9,7 @@ use allod_finance::{offer, payee};
 use allod_formats::{
     import::{
         self, Archive, Hints, Records, health,
-        mail::{HeaderSummary, Provider, ResultsHeader, Survey},
+        mail::{HeaderSummary, Provider, ResultsHeader, mbox},
     },
     reply,
 };
@@ -204,7 +204,7 @@ pub fn archive(bytes: &[u8]) {
 
 /// Mail archives, and the headers of one mail. The node accepts each head, and no mail is counted
 /// for two senders.
-pub fn mail(mut bytes: &[u8]) {
+pub fn mail(bytes: &[u8]) {
     assert!(
         HeaderSummary::parse(
             bytes,
@@ -213,15 +213,16 @@ pub fn mail(mut bytes: &[u8]) {
         .is_well_formed()
     );
 
-    let survey = Survey::read(&mut bytes).expect("memory can be read");
-    assert!(
-        survey
-            .senders
-            .values()
-            .map(|sender| u64::from(sender.mails))
-            .sum::<u64>()
-            <= survey.mails
-    );
+    let provider = Provider::of_saved_mail("ana@post.example");
+    let mut on_piece = |piece: &[u8]| {
+        assert!(piece.starts_with(b"From ") && piece.ends_with(b"\n"));
+        for mail in mbox::split(piece) {
+            let summary = HeaderSummary::parse(&mail, &provider);
+            assert!(summary.is_well_formed() && summary.confirmed.is_empty());
+        }
+        Ok(())
+    };
+    mbox::read_pieces(bytes, &mut on_piece).expect("memory can be read");
 }
 
 /// A mail's `Authentication-Results`. A header that is accepted leaves nothing open, so it neither

@@ -41,7 +41,7 @@ pub struct Sender {
 }
 
 impl Sender {
-    /// Merges another survey's summary of the same sender into this one. If their periods are
+    /// Merges another summary of the same sender into this one. If their periods are
     /// disjoint, the counts are added. Otherwise both may have seen the same mails, so the larger
     /// count is kept.
     pub fn merge(&mut self, other: Self) {

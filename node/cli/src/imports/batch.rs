@@ -20,7 +20,7 @@ use allod_client::Body;
 use allod_core::failure::Failure;
 use allod_filing::imports::{
     files::{Content, InputFile},
-    survey::{SurveyMode, send_survey},
+    mail::MailUpload,
 };
 use allod_formats::import::LooksLike;
 use allod_messages::{imports::UNSURE, plain};
@@ -110,10 +110,18 @@ impl<'c> ImportBatch<'c> {
         let mut totals = ImportedJson::default();
         let mut failures = Failures::default();
         let mut files = FileQueue::new(&self.args.file);
+        let mut mail = MailUpload::new(self.args.dry_run);
+        let session = self.session;
         for index in 0.. {
             let Some(file) = files.next().await? else {
                 break;
             };
+            if let Content::Mail(piece) = &file.content {
+                mail.add(&session.client, &file.name, piece, &mut totals.import)
+                    .await
+                    .explain_error(session)?;
+                continue;
+            }
 
             let answer = self
                 .import_file(index, &file, totals.import.as_deref())
@@ -157,6 +165,25 @@ impl<'c> ImportBatch<'c> {
                 state: state.into(),
                 records,
                 table,
+            });
+        }
+
+        let mail = mail.finish(&session.client, &mut totals.import).await;
+        if let Some((name, answer)) = mail.explain_error(session)? {
+            let records = answer.records;
+            totals.add(&name, answer);
+            if totals.files.is_empty() && self.args.file.len() == 1 {
+                return Ok(BatchOutcome {
+                    totals: Some(totals),
+                    first_failure: None,
+                });
+            }
+
+            totals.files.push(ImportedFileJson {
+                name,
+                state: ImportedFileState::Read.into(),
+                records,
+                table: None,
             });
         }
 
@@ -380,23 +407,12 @@ impl<'c> ImportBatch<'c> {
         sending: Attempt<'_>,
         import: Option<&str>,
     ) -> CliResult<ImportedJson> {
-        let Self { session, args, .. } = self;
         let request = self.build_request(file, sending, import)?;
 
         match &file.content {
             Content::OnDisk(path) => self.upload_from_disk(&request, path).await,
-            Content::Unpacked(bytes) => {
+            Content::Unpacked(bytes) | Content::Mail(bytes) => {
                 self.upload(&request, Body::from_bytes(bytes.clone())).await
-            }
-            Content::Mail(survey) => {
-                let mode = if args.dry_run {
-                    SurveyMode::DryRun
-                } else {
-                    SurveyMode::Store
-                };
-                send_survey(&session.client, &file.name, survey, import, mode)
-                    .await
-                    .explain_error(session)
             }
             Content::Stopped(why) => Err(Failure::from_stopped_reader(*why, &file.name).into()),
             Content::LeftOut(format) => Err(CliError::failed(

@@ -7,7 +7,7 @@ use std::{
 };
 
 use allod_filing::imports::files::{Content, InputFile, InputFiles, UnopenedFile, file_name_of};
-use allod_formats::import::{mail::Survey, opening::Opener};
+use allod_formats::import::opening::Opener;
 use tokio::task::spawn_blocking;
 
 use crate::terminal::{CliError, CliResult, progress::with_progress};
@@ -40,7 +40,16 @@ impl FileQueue {
             let contents = files
                 .into_iter()
                 .flat_map(move |file| file.open(&opener, &counter));
-            opened.push(with_mails_joined(Box::new(contents), file_name_of(path)));
+
+            // The mails of a Maildir are listed under its name.
+            let name = file_name_of(path);
+            let contents = contents.map(move |mut file| {
+                if matches!(file.content, Content::Mail(_)) {
+                    file.name.clone_from(&name);
+                }
+                file
+            });
+            opened.push(contents);
         }
 
         Self {
@@ -65,24 +74,4 @@ impl FileQueue {
         self.remaining = Some(remaining);
         Ok(file)
     }
-}
-
-/// Joins the one-message files of a Maildir into one mail survey, which comes last.
-fn with_mails_joined(mut files: InputFiles, name: String) -> impl Iterator<Item = InputFile> {
-    let mut mails: Option<Survey> = None;
-    std::iter::from_fn(move || {
-        for file in files.by_ref() {
-            match file.content {
-                Content::Mail(mail) if mail.mails == 1 && !file.is_named => {
-                    mails.get_or_insert_default().add(mail)
-                }
-                _ => return Some(file),
-            }
-        }
-        mails.take().map(|mails| InputFile {
-            name: name.clone(),
-            content: Content::Mail(mails),
-            is_named: false,
-        })
-    })
 }

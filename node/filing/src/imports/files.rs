@@ -3,7 +3,7 @@
 use std::{
     fs::{self, File},
     io::{self, Read, Seek, SeekFrom},
-    iter::once,
+    iter::{empty, once},
     ops::Range,
     path::{Path, PathBuf},
     sync::{
@@ -14,7 +14,7 @@ use std::{
 
 use allod_formats::import::{
     LooksLike, Member,
-    mail::Survey,
+    mail::mbox::PIECE_BYTES,
     opening::{Opened, Opener},
 };
 use allod_mail::Role;
@@ -39,8 +39,8 @@ pub enum Content {
     OnDisk(PathBuf),
     /// It was unpacked or condensed into memory.
     Unpacked(Vec<u8>),
-    /// Mail, whose headers have been read.
-    Mail(Survey),
+    /// A piece of a file of mail. A large file comes as many of these.
+    Mail(Vec<u8>),
     /// It looks like something that can't be imported.
     LeftOut(LooksLike),
     /// The sandbox stopped while it inspected or unpacked the file.
@@ -144,6 +144,9 @@ impl UnopenedFile {
             name,
             is_named,
         } = self;
+        let is_small = range
+            .as_ref()
+            .is_some_and(|range| range.end - range.start.min(range.end) < PIECE_BYTES as u64);
         let inside = range.and_then(|range| {
             let file = CountingFile(File::open(&path).ok()?, Arc::clone(read_bytes));
             Some(opener.open(&name, file, Some(range.end), range.start))
@@ -156,7 +159,22 @@ impl UnopenedFile {
                 ));
             }
             Some(Ok(Opened::Condensed(bytes))) => Content::Unpacked(bytes),
-            Some(Ok(Opened::Mail(mail))) => Content::Mail(mail),
+            Some(Ok(Opened::Mail(pieces))) => {
+                let pieces = pieces.map(move |piece| InputFile {
+                    name: name.clone(),
+                    is_named,
+                    ..InputFile::from_member(&name, is_named, piece)
+                });
+                if !is_small {
+                    return Inspected::Archive(Box::new(pieces));
+                }
+
+                // Reading to the end keeps the child for the next file.
+                return match pieces.last() {
+                    Some(only) => Inspected::One(only),
+                    None => Inspected::Archive(Box::new(empty())),
+                };
+            }
             Some(Ok(Opened::Plain(Some(what)))) if !is_named => Content::LeftOut(what),
             Some(Ok(Opened::Plain(_))) | None => Content::OnDisk(path),
             Some(Err(why)) => Content::Stopped(why),
@@ -174,7 +192,7 @@ impl UnopenedFile {
 pub enum Inspected {
     /// A file that is no archive.
     One(InputFile),
-    /// The members of an archive.
+    /// The members of an archive, or the pieces of a large file of mail.
     Archive(InputFiles),
 }
 
@@ -227,8 +245,9 @@ fn should_skip(path: &Path) -> bool {
         .trim_end_matches(char::is_numeric)
         .trim_end_matches('-');
     let role = Role::guess_from_name(folder_name);
-    // These mail folders say nothing about the person's companies.
-    if matches!(role, Role::Junk | Role::Sent | Role::Drafts) && (is_maildir() || path.is_file()) {
+    // A mail account's folders of these kinds give no bills or companies either.
+    let is_unread = matches!(role, Role::Junk | Role::Trash | Role::Sent | Role::Drafts);
+    if is_unread && (is_maildir() || path.is_file()) {
         return true;
     }
 
@@ -274,12 +293,16 @@ mod tests {
             should_skip(&folder.path().join(name))
         };
         assert_eq!(
-            ["Junk", "Junk Email", "Courrier indésirable", "Sent-1"].map(is_skipped),
-            [true; 4]
+            [
+                "Junk",
+                "Junk Email",
+                "Courrier indésirable",
+                "Sent-1",
+                "Trash"
+            ]
+            .map(is_skipped),
+            [true; 5]
         );
-        assert_eq!(
-            ["INBOX", "Trash", "sent.csv", "2026"].map(is_skipped),
-            [false; 4]
-        );
+        assert_eq!(["INBOX", "sent.csv", "2026"].map(is_skipped), [false; 3]);
     }
 }

@@ -14,13 +14,16 @@ use super::{
     detect::WORKBOOK,
     health,
     limits::{ARCHIVE_MAX_BYTES, FILE_MAX_BYTES, RATIO_MAX, SNIFF_MAX_BYTES},
-    mail::Survey,
+    mail::mbox,
 };
 
 /// The signature with which a ZIP file and each of its entries begin.
 pub const ZIP_SIGNATURE: &[u8] = b"PK\x03\x04";
 /// Members that mark a ZIP file as an office document.
 const OFFICE_MEMBERS: [&str; 3] = [WORKBOOK, "[Content_Types].xml", "mimetype"];
+
+/// Takes the name of a member that is mail, and one of its [`mbox`] pieces.
+pub type OnMail<'f> = &'f mut dyn FnMut(&str, &[u8]) -> io::Result<()>;
 
 /// An archive that is being read.
 pub struct Archive<R> {
@@ -59,9 +62,16 @@ impl UnpackBudget {
     /// unsupported, it is damaged or it exceeds the budget, the member carries that reason instead
     /// of its bytes.
     ///
-    /// Mail is only summarised, and an export of Apple Health is condensed. `claimed_bytes` is the
-    /// size that the archive states. It serves only to reject a member early, and is not trusted.
-    pub fn unpack(&mut self, file: &mut dyn Read, name: String, claimed_bytes: u64) -> Member {
+    /// Mail goes to `on_mail` instead, and an export of Apple Health is condensed. `claimed_bytes`
+    /// is the size that the archive states. It serves only to reject a member early, and is not
+    /// trusted.
+    pub fn unpack(
+        &mut self,
+        file: &mut dyn Read,
+        name: String,
+        claimed_bytes: u64,
+        on_mail: OnMail<'_>,
+    ) -> Member {
         let limit = self
             .unpacked_bytes
             .min(self.retained_bytes)
@@ -69,16 +79,17 @@ impl UnpackBudget {
         // The extra byte shows an excess: `file.limit()` reaches 0 only beyond the budget.
         let mut file = file.take(self.unpacked_bytes.saturating_add(1));
         let mut bytes = Vec::new();
-        let mut mail = None;
         let rejection = match sniff_unsupported(&mut file, &name, &mut bytes) {
-            Some(LooksLike::Mail) => Some(match Survey::read(&mut bytes.chain(&mut file)) {
-                Ok(_) if file.limit() == 0 => LooksLike::TooLarge,
-                Ok(survey) => {
-                    mail = Some(survey);
-                    LooksLike::Mail
-                }
-                Err(_) => LooksLike::Damaged,
-            }),
+            Some(LooksLike::Mail) => {
+                let mail = bytes.chain(FailingAtLimit(&mut file));
+                let read = mbox::read_pieces(mail, &mut |piece| on_mail(&name, piece));
+                bytes.clear();
+                Some(match read {
+                    Ok(()) => LooksLike::Mail,
+                    Err(_) if file.limit() == 0 => LooksLike::TooLarge,
+                    Err(_) => LooksLike::Damaged,
+                })
+            }
             None if health::is_medical_record(&name) => Some(LooksLike::MedicalRecord),
             None if detect::is_health_export(&bytes, &name) => {
                 // The checksum is compared at the member's end, so the rest is read too.
@@ -109,8 +120,20 @@ impl UnpackBudget {
         Member {
             name,
             content: rejection.map_or(Ok(bytes), Err),
-            mail,
+            mail: None,
         }
+    }
+}
+
+/// Fails where a [`io::Take`] would end, so that the beginning of a bomb does not pass for a mail.
+struct FailingAtLimit<'r, R>(&'r mut io::Take<R>);
+
+impl<R: Read> Read for FailingAtLimit<'_, R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        if self.0.limit() == 0 {
+            return Err(io::ErrorKind::FileTooLarge.into());
+        }
+        self.0.read(buffer)
     }
 }
 
@@ -118,8 +141,8 @@ impl UnpackBudget {
 pub struct Member {
     pub name: String,
     pub content: Result<Vec<u8>, LooksLike>,
-    /// The summary of its headers, if it is mail.
-    pub mail: Option<Survey>,
+    /// One [`mbox`] piece, if it is mail. A large file of mail comes as many members.
+    pub mail: Option<Vec<u8>>,
 }
 
 impl Member {
@@ -156,14 +179,10 @@ impl<R: Read + Seek> Archive<R> {
             budget: UnpackBudget::for_size(size_bytes),
         })
     }
-}
-
-impl<R: Read + Seek> Iterator for Archive<R> {
-    type Item = Member;
 
     /// Unpacks the next file of the archive. Folders and the metadata that macOS adds are passed
     /// over.
-    fn next(&mut self) -> Option<Member> {
+    pub fn next_member(&mut self, on_mail: OnMail<'_>) -> Option<Member> {
         loop {
             let name = self
                 .zip
@@ -179,8 +198,17 @@ impl<R: Read + Seek> Iterator for Archive<R> {
             };
 
             let claimed = file.size();
-            return Some(self.budget.unpack(&mut file, name, claimed));
+            return Some(self.budget.unpack(&mut file, name, claimed, on_mail));
         }
+    }
+}
+
+/// The members, without the contents of those that are mail.
+impl<R: Read + Seek> Iterator for Archive<R> {
+    type Item = Member;
+
+    fn next(&mut self) -> Option<Member> {
+        self.next_member(&mut |_, _| Ok(()))
     }
 }
 

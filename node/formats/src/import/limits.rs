@@ -57,12 +57,10 @@ pub(crate) const RATIO_MAX: u64 = 200;
 pub(crate) const ARCHIVE_MAX_BYTES: u64 = 4 * 1024 * 1024 * 1024;
 /// The size of one mail's headers. Those of large providers reach 20 KiB.
 pub(crate) const MAIL_HEAD_MAX_BYTES: usize = 64 * 1024;
-/// The size of the blocks in which an mbox or a health export is read. One fits the processor's
-/// cache.
-pub(crate) const MAIL_BLOCK_BYTES: usize = 512 * 1024;
-/// The most companies in one survey of mail, and the most people. Twenty years of mail have a few
-/// thousand.
-pub(crate) const SENDERS_MAX: usize = 20_000;
+/// The largest mail that is read. The largest document takes 44 MiB in Base64.
+pub const MAIL_MAX_BYTES: usize = 48 << 20;
+/// The size of the blocks in which a health export is read. One fits the processor's cache.
+pub(crate) const HEALTH_BLOCK_BYTES: usize = 512 * 1024;
 /// The longest address for unsubscribing. Those of mailing services reach 1,000 bytes.
 pub(crate) const UNSUBSCRIBE_MAX_BYTES: usize = 2_000;
 /// The most samples that are kept of a health export, each in about four bytes. A gigabyte of XML

@@ -1,14 +1,12 @@
-//! Opens a file in the sandbox to unpack it if it is an archive, summarise it if it is mail, or
-//! else detect its type.
+//! Opens a file in the sandbox to unpack it if it is an archive, cut it into pieces if it is mail,
+//! or else detect its type.
 //!
-//! The child sends a [`FileAnnouncement`]. For mail, a count follows, and then one frame for each
-//! sender and person. For an archive, an [`MemberAnnouncement`] follows for each member, and then
-//! that member's bytes or mail. A health export is streamed too, and its condensed bytes take the
-//! place of its own, whether it is a member or not.
+//! The child sends a [`FileAnnouncement`]. For an archive or mail, a [`MemberAnnouncement`] follows
+//! for each member or piece, and then its bytes. A health export is streamed too, and its condensed
+//! bytes take the place of its own, whether it is a member or not.
 
 use std::io::{self, Read, Seek, SeekFrom};
 
-use allod_api::Sender;
 use allod_platform::sandbox::{Job, Parent, Sandbox, Stopped, Stream};
 use serde::{Deserialize, Serialize};
 
@@ -16,11 +14,8 @@ use super::{
     Archive, LooksLike, Member,
     archive::{sniff_unsupported, streaming},
     detect, health,
-    limits::{
-        FILE_MAX_BYTES, MEMBER_NAME_MAX_BYTES, OPENER_LIMITS, SENDER_MAX_BYTES, SENDERS_MAX,
-        SNIFF_MAX_BYTES,
-    },
-    mail::Survey,
+    limits::{FILE_MAX_BYTES, MEMBER_NAME_MAX_BYTES, OPENER_LIMITS, SNIFF_MAX_BYTES},
+    mail::mbox,
     mail_fields,
 };
 
@@ -58,7 +53,8 @@ enum MemberAnnouncement {
 pub enum Opened<F> {
     /// An ordinary file. It has its apparent type if no reader supports it.
     Plain(Option<LooksLike>),
-    Mail(Survey),
+    /// Its pieces, each as a member.
+    Mail(Members<F>),
     /// A file to import in its place, since it may be too large itself.
     Condensed(Vec<u8>),
     Archive(Members<F>),
@@ -120,7 +116,7 @@ impl<F: Read + Seek> Iterator for Members<F> {
 pub fn receive<F: Read + Seek>(mut stream: Stream<F>) -> Result<Opened<F>, Stopped> {
     let opened = match stream.require_json(ANNOUNCEMENT_MAX_BYTES)? {
         FileAnnouncement::Plain(looks_like) => Opened::Plain(looks_like),
-        FileAnnouncement::Mail => Opened::Mail(receive_survey(&mut stream)?),
+        FileAnnouncement::Mail => return Ok(Opened::Mail(Members(Some(stream)))),
         FileAnnouncement::Condensed => Opened::Condensed(stream.require_frame(FILE_MAX_BYTES)?),
         FileAnnouncement::Archive => return Ok(Opened::Archive(Members(Some(stream)))),
     };
@@ -140,7 +136,7 @@ fn receive_member(stream: &mut Stream<impl Read + Seek>) -> Result<Option<Member
         Some(MemberAnnouncement::Mail(name)) => Member {
             name,
             content: Err(LooksLike::Mail),
-            mail: Some(receive_survey(stream)?),
+            mail: Some(stream.require_frame(FILE_MAX_BYTES)?),
         },
         Some(MemberAnnouncement::LeftOut(name, looks_like)) => Member::skipped(name, looks_like),
     };
@@ -151,39 +147,15 @@ fn receive_member(stream: &mut Stream<impl Read + Seek>) -> Result<Option<Member
     }
 }
 
-/// Receives a survey of mail from the child: its counts, then each sender, then each private
-/// person's name.
-fn receive_survey(stream: &mut Stream<impl Read + Seek>) -> Result<Survey, Stopped> {
-    // The count of mails is a `u32`, so that no sum of them overflows.
-    let (mails, senders, people): (u32, usize, usize) =
-        stream.require_json(ANNOUNCEMENT_MAX_BYTES)?;
-    if senders.max(people) > SENDERS_MAX {
-        return Err(Stopped::Output);
-    }
-
-    let mut survey = Survey {
-        mails: mails.into(),
-        ..Survey::default()
-    };
-    for _ in 0..senders {
-        let sender: Sender = stream.require_json(SENDER_MAX_BYTES)?;
-        survey.senders.insert(sender.sender.clone(), sender);
-    }
-
-    for _ in 0..people {
-        survey.people.insert(stream.require_json(SENDER_MAX_BYTES)?);
-    }
-    Ok(survey)
-}
-
 /// The main function of the sandboxed child. It detects whether the file is mail, a health export,
-/// an archive or an ordinary file, announces that, and then sends the survey, the condensed bytes
+/// an archive or an ordinary file, announces that, and then sends the pieces, the condensed bytes
 /// or the members.
 fn run_in_child(parent: &Parent) -> io::Result<()> {
     let OpenRequest { name, known_bytes } = parent.parameters()?;
     let mut file = parent.file();
     let mut beginning = Vec::new();
     let looks_like = sniff_unsupported(&mut file, &name, &mut beginning);
+    let mut on_mail = |name: &str, piece: &[u8]| send_mail(parent, name, piece);
 
     if looks_like == Some(LooksLike::Mail) {
         let start = &beginning[..beginning.len().min(SNIFF_MAX_BYTES)];
@@ -192,12 +164,10 @@ fn run_in_child(parent: &Parent) -> io::Result<()> {
             // The rest may begin inside a mail. An empty one in front keeps it an mbox.
             beginning = b"From \n\n".to_vec();
         }
-        let Ok(survey) = Survey::read(&mut beginning.chain(file)) else {
-            return parent.send_json(&FileAnnouncement::Plain(Some(LooksLike::Damaged)));
-        };
 
         parent.send_json(&FileAnnouncement::Mail)?;
-        return send_survey(parent, &survey);
+        let read = mbox::read_pieces(beginning.chain(file), &mut |piece| on_mail(&name, piece));
+        return read.or_else(|_| send_member(parent, Member::skipped(name, LooksLike::Damaged)));
     }
 
     if looks_like.is_none() && detect::is_health_export(&beginning, &name) {
@@ -215,14 +185,16 @@ fn run_in_child(parent: &Parent) -> io::Result<()> {
             file.rewind()?;
             if let Some(mut archive) = Archive::open(file, size_bytes) {
                 parent.send_json(&FileAnnouncement::Archive)?;
-                return archive.try_for_each(|member| send_member(parent, member));
+                while let Some(member) = archive.next_member(&mut on_mail) {
+                    send_member(parent, member)?;
+                }
+                return Ok(());
             }
         }
         None if streaming::recognises(&beginning) => {
             parent.send_json(&FileAnnouncement::Archive)?;
-            let read = streaming::read(beginning.chain(file), &mut |member| {
-                send_member(parent, member)
-            });
+            let mut on_member = |member| send_member(parent, member);
+            let read = streaming::read(beginning.chain(file), &mut on_member, &mut on_mail);
             return read
                 .or_else(|_| send_member(parent, Member::skipped(name, LooksLike::Damaged)));
         }
@@ -231,36 +203,30 @@ fn run_in_child(parent: &Parent) -> io::Result<()> {
     parent.send_json(&FileAnnouncement::Plain(looks_like))
 }
 
-/// Sends one member of an archive to the node: its name, and then its survey of mail, its bytes, or
-/// the reason why it is left out.
+/// Sends one member of an archive to the node: its name, and then its bytes or the reason why it is
+/// left out.
 fn send_member(parent: &Parent, member: Member) -> io::Result<()> {
-    // Shorten a long name from the front, since its end says more than its folders.
-    let mut name = member.name;
-    let excess = name.len().saturating_sub(MEMBER_NAME_MAX_BYTES);
-    name.drain(..name.ceil_char_boundary(excess));
-
-    match (member.mail, member.content) {
-        (Some(survey), _) => {
-            parent.send_json(&MemberAnnouncement::Mail(name))?;
-            send_survey(parent, &survey)
-        }
-        (None, Ok(bytes)) => {
+    let name = shorten(&member.name);
+    match member.content {
+        Ok(bytes) => {
             parent.send_json(&MemberAnnouncement::File(name))?;
             parent.send(&bytes)
         }
-        (None, Err(looks_like)) => parent.send_json(&MemberAnnouncement::LeftOut(name, looks_like)),
+        // Its pieces were sent while it was read.
+        Err(LooksLike::Mail) => Ok(()),
+        Err(looks_like) => parent.send_json(&MemberAnnouncement::LeftOut(name, looks_like)),
     }
 }
 
-fn send_survey(parent: &Parent, survey: &Survey) -> io::Result<()> {
-    parent.send_json(&(survey.mails, survey.senders.len(), survey.people.len()))?;
-    for sender in survey.senders.values() {
-        parent.send_json(sender)?;
-    }
-    for name in &survey.people {
-        parent.send_json(name)?;
-    }
-    Ok(())
+fn send_mail(parent: &Parent, name: &str, piece: &[u8]) -> io::Result<()> {
+    parent.send_json(&MemberAnnouncement::Mail(shorten(name)))?;
+    parent.send(piece)
+}
+
+/// Shortens a long name from the front, since its end says more than its folders.
+fn shorten(name: &str) -> String {
+    let excess = name.len().saturating_sub(MEMBER_NAME_MAX_BYTES);
+    name[name.ceil_char_boundary(excess)..].to_owned()
 }
 
 #[cfg(test)]
@@ -281,22 +247,9 @@ mod tests {
     fn members_and_mail_beyond_their_limits_are_refused() {
         let file = br#"{"File":"a"}"#;
         let mail = br#"{"Mail":"b"}"#;
-        assert_eq!(
-            members(&[file, b"x", mail, b"[1,1,0]", b"{}"]).unwrap(),
-            ["a", "b"]
-        );
+        assert_eq!(members(&[file, b"x", mail, b"From "]).unwrap(), ["a", "b"]);
         assert_eq!(members(&[file]), Err(Stopped::Crashed));
-        assert_eq!(
-            members(&[mail, b"[18446744073709551615,0,0]"]),
-            Err(Stopped::Crashed)
-        );
-        assert_eq!(members(&[mail, b"[1,20001,0]"]), Err(Stopped::Output));
-
-        let person = format!("{:?}", "x".repeat(SENDER_MAX_BYTES));
-        assert_eq!(
-            members(&[mail, b"[1,0,1]", person.as_bytes()]),
-            Err(Stopped::Output)
-        );
+        assert_eq!(members(&[mail]), Err(Stopped::Crashed));
 
         let long = format!(r#"{{"File":"{}"}}"#, "x".repeat(2_000));
         assert_eq!(members(&[long.as_bytes(), b"x"]), Err(Stopped::Crashed));

@@ -9,13 +9,11 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_core::country;
-use allod_filing::imports::survey::{SurveyMode, send_survey};
 use allod_protocol::model::refusal::Code;
 use axum::extract::{DefaultBodyLimit, Request};
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 
-use super::importing::LastUpload;
 use crate::{
     computer::{
         companies::{
@@ -26,8 +24,8 @@ use crate::{
     },
     framework::{
         Choice, Field, FormData, PageContext, PageError, PageResult, Routes, Tab, TextArea, bdi,
-        company_path, get, labelled_control, load_own_details, locked, own_detail, parts::*,
-        redirect, set_own_detail_request, warning_span,
+        company_path, get, labelled_control, load_own_details, own_detail, parts::*, redirect,
+        set_own_detail_request, warning_span,
     },
     server::Upload,
 };
@@ -87,19 +85,11 @@ async fn read_mail(context: PageContext, form: Request) -> PageResult {
         mail,
         aborted,
         ..
-    } = Upload::read(form).await;
-    if let Some((name, survey)) = mail {
-        send_survey(
-            context.page.client(),
-            &name,
-            &survey,
-            None,
-            SurveyMode::Store,
-        )
+    } = Upload::read_and_import_mail(form, context.page.client())
         .await
         .map_err(|error| context.error_screen(&error))?;
-        context.set_flash(msg!("companies-mail-read", count = survey.mails));
-        *locked(&context.page.screen_state::<LastUpload>().people) = survey.people;
+    if let Some(count) = mail.and_then(|(_, answer)| answer.mails) {
+        context.set_flash(msg!("companies-mail-read", count));
     } else if !files.is_empty() && aborted.is_empty() {
         return Ok(
             context.redirect_with_message("/companies/find", failure_text("page-find-no-mail"))
@@ -139,7 +129,6 @@ async fn found_screen(context: PageContext) -> PageResult {
         @if context.page_offset() == 0 { (paid_card) }
         (senders_form(&context, &senders))
         (context.pager(senders.len()))
-        (people_card(&context))
     })
 }
 
@@ -166,20 +155,6 @@ fn senders_form(context: &PageContext, senders: &[CompanyJson]) -> Markup {
         @for company in shown { (hidden_field("shown", &company.who.handle)) }
         @if context.page_offset() + shown.len() < senders.len() { (hidden_field("skipped", context.page_offset())) }
     })
-}
-
-/// Renders the senders of the last upload that were left out, since they look like people.
-fn people_card(context: &PageContext) -> Markup {
-    let people = locked(&context.page.screen_state::<LastUpload>().people).clone();
-    if people.is_empty() {
-        return Markup::default();
-    }
-
-    let content = html! { p { (join_short_names(&people)) } (link_line("/companies/add", "page-register-add-do")) };
-    card(fold(
-        msg!("page-found-people", count = people.len()),
-        content,
-    ))
 }
 
 async fn keep_ticked(context: PageContext, sent: FormData) -> PageResult {

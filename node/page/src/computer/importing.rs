@@ -7,14 +7,13 @@ mod results;
 mod table;
 mod undo;
 
-use std::{collections::BTreeSet, sync::Mutex};
+use std::sync::Mutex;
 
 use allod_api::{
     IMPORT_CONTRADICTS, ImportFile, ImportJson, ImportedJson, ListImports,
     file_format::PhotoFormat, table::Understood,
 };
 use allod_client::{Body, ClientError};
-use allod_filing::imports::survey::{SurveyMode, send_survey};
 use allod_formats::{export::is_original, import::Member};
 use allod_messages::fields;
 use axum::{
@@ -79,8 +78,6 @@ pub fn routes() -> Routes {
 #[derive(Default)]
 pub struct LastUpload {
     outcomes: Mutex<Vec<Outcome>>,
-    /// The private senders of the mail among them.
-    pub people: Mutex<BTreeSet<String>>,
 }
 
 /// A file and the result of importing it.
@@ -220,7 +217,6 @@ fn render_file_form(context: &PageContext) -> Markup {
     html! {
         form.part method="post" enctype="multipart/form-data" action=(context.form_action("/import")) {
             (labelled_control("file", &say("page-import-choose"), input))
-            @if !context.is_company() { (footnote("documents-not-from-emails")) }
             (kind)
             (footnote("page-import-lead"))
             (submit("label-import"))
@@ -229,7 +225,10 @@ fn render_file_form(context: &PageContext) -> Markup {
 }
 
 async fn import_upload(context: PageContext, form: Request) -> PageResult {
-    let outcomes = import_all(&context, Upload::read(form).await)
+    let upload = Upload::read_and_import_mail(form, context.page.client())
+        .await
+        .map_err(|error| context.error_screen(&error))?;
+    let outcomes = import_all(&context, upload)
         .await
         .map_err(|error| context.error_screen(&error))?;
     if outcomes.is_empty() {
@@ -275,6 +274,9 @@ fn next_of(outcomes: &[Outcome]) -> ImportFile {
 
 async fn import_all(context: &PageContext, upload: Upload) -> Result<Vec<Outcome>, ClientError> {
     let mut outcomes = Vec::new();
+    if let Some((name, answer)) = upload.mail {
+        outcomes.push(Outcome::new(name, Ok(answer)));
+    }
     for (name, why) in upload.aborted {
         let read = Err(locale().stopped_text(&name, why));
         outcomes.push(Outcome::new(name, read));
@@ -302,19 +304,6 @@ async fn import_all(context: &PageContext, upload: Upload) -> Result<Vec<Outcome
             is_packed,
             ..outcome
         });
-    }
-
-    if let Some((name, survey)) = upload.mail {
-        let read = Ok(send_survey(
-            context.page.client(),
-            &name,
-            &survey,
-            import_of(&outcomes),
-            SurveyMode::Store,
-        )
-        .await?);
-        outcomes.push(Outcome::new(name, read));
-        *locked(&context.page.screen_state::<LastUpload>().people) = survey.people;
     }
     Ok(outcomes)
 }

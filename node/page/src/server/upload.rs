@@ -4,9 +4,11 @@
 
 use std::io::{self, Cursor, Read, Seek};
 
+use allod_api::ImportedJson;
+use allod_client::{Client, ClientError};
+use allod_filing::imports::mail::MailUpload;
 use allod_formats::import::{
     LooksLike, Member, ZIP_SIGNATURE,
-    mail::Survey,
     opening::{Opened, Opener},
 };
 use allod_platform::sandbox::{ForwardOnly, Stopped};
@@ -15,7 +17,7 @@ use axum::{
     extract::{FromRequest, Multipart, Request, multipart::Field},
 };
 use futures::{StreamExt, stream};
-use tokio::runtime::Handle;
+use tokio::{runtime::Handle, sync::mpsc};
 
 /// The most bytes of one form's files that are held in memory together.
 const BUFFERED_MAX_BYTES: usize = 512 * 1024 * 1024;
@@ -33,8 +35,10 @@ const FILES_MAX: usize = 1_000_000;
 pub struct Upload {
     /// All files but mail, each with whether it came inside an archive.
     pub files: Vec<(Member, bool)>,
-    /// The survey of all mail together, under the name of its first file.
-    pub mail: Option<(String, Survey)>,
+    /// What the import of all mail did, under the name of its first file.
+    pub mail: Option<(String, ImportedJson)>,
+    /// Takes each piece of mail with its file's name. Without it, mail is left out.
+    mail_sink: Option<mpsc::Sender<(String, Vec<u8>)>>,
     /// The names of the files whose inspection was aborted, each with the reason.
     pub aborted: Vec<(String, Stopped)>,
     /// The form's field `kind`, which is empty if there is none.
@@ -50,21 +54,54 @@ enum Origin {
 }
 
 impl Upload {
-    /// Reads a multipart form. If the form is malformed, the upload has what was read until then.
+    /// Reads a multipart form, and leaves out its mail. If the form is malformed, the upload has
+    /// what was read until then.
     pub async fn read(request: Request) -> Self {
+        Self::default().fill(request).await
+    }
+
+    /// Works like [`Self::read`], but imports the mail as it arrives.
+    ///
+    /// # Errors
+    /// The node refuses a piece of mail. Those before it are imported.
+    pub async fn read_and_import_mail(
+        request: Request,
+        client: &Client,
+    ) -> Result<Self, ClientError> {
+        let (sink, mut pieces) = mpsc::channel::<(String, Vec<u8>)>(1);
+        let empty = Self {
+            mail_sink: Some(sink),
+            ..Self::default()
+        };
+        let importing = async move {
+            let mut mail = MailUpload::default();
+            let mut import = None;
+            while let Some((name, piece)) = pieces.recv().await {
+                mail.add(client, &name, &piece, &mut import).await?;
+            }
+            mail.finish(client, &mut import).await
+        };
+
+        let (upload, mail) = tokio::join!(empty.fill(request), importing);
+        Ok(Self {
+            mail: mail?,
+            ..upload
+        })
+    }
+
+    async fn fill(self, request: Request) -> Self {
         let request = request.map(yielding_between_chunks);
         let Ok(form) = Multipart::from_request(request, &()).await else {
             return Self::default();
         };
 
         let runtime = Handle::current();
-        tokio::task::spawn_blocking(move || Self::read_blocking(form, &runtime))
+        tokio::task::spawn_blocking(move || self.read_blocking(form, &runtime))
             .await
             .unwrap_or_default()
     }
 
-    fn read_blocking(mut form: Multipart, runtime: &Handle) -> Self {
-        let mut upload = Self::default();
+    fn read_blocking(mut self, mut form: Multipart, runtime: &Handle) -> Self {
         let opener = Opener::default();
 
         while let Ok(Some(field)) = runtime.block_on(form.next_field()) {
@@ -77,12 +114,14 @@ impl Upload {
             };
 
             if is_kind {
-                upload.kind = io::read_to_string(body.take(256)).unwrap_or_default();
-            } else if upload.read_file(&opener, &name, &mut body).is_err() {
-                upload.add_member(Member::skipped(name, LooksLike::Damaged), Origin::Form);
+                self.kind = io::read_to_string(body.take(256)).unwrap_or_default();
+            } else if self.read_file(&opener, &name, &mut body).is_err() {
+                self.add_member(Member::skipped(name, LooksLike::Damaged), Origin::Form);
             }
         }
-        upload
+
+        self.mail_sink = None;
+        self
     }
 
     /// Adds one file of the form. A large archive is unpacked as it arrives.
@@ -124,7 +163,7 @@ impl Upload {
     }
 
     /// Adds what the inspection of a file has found. Returns `false` for an ordinary file, whose
-    /// bytes the caller still has to add. After an error, nothing is added.
+    /// bytes the caller still has to add. After an error, no file is added.
     fn unpack(
         &mut self,
         name: &str,
@@ -137,20 +176,19 @@ impl Upload {
             }
             Opened::Plain(_) => return Ok(false),
             Opened::Condensed(bytes) => self.add_bytes(name, bytes),
-            Opened::Mail(survey) => self.add_mail(name.to_owned(), survey),
-            Opened::Archive(members) => self.add_archive(name, members)?,
+            Opened::Mail(members) | Opened::Archive(members) => self.add_archive(name, members)?,
         }
         Ok(true)
     }
 
-    /// Adds all members of an archive, or none if reading one of them is aborted.
+    /// Adds all members of an archive, or none if reading one of them is aborted. Its mail is
+    /// passed on at once.
     fn add_archive(
         &mut self,
         name: &str,
         members: impl IntoIterator<Item = Result<Member, Stopped>>,
     ) -> Result<(), Stopped> {
         let old_file_count = self.files.len();
-        let old_mail = self.mail.clone();
         let old_buffered_bytes = self.buffered_bytes;
 
         for member in members {
@@ -160,7 +198,6 @@ impl Upload {
                 Ok(member) => self.add_member(member, Origin::Archive),
                 Err(reason) => {
                     self.files.truncate(old_file_count);
-                    self.mail = old_mail;
                     self.buffered_bytes = old_buffered_bytes;
                     return Err(reason);
                 }
@@ -178,16 +215,14 @@ impl Upload {
         self.add_member(member, Origin::Form);
     }
 
-    fn add_mail(&mut self, name: String, survey: Survey) {
-        let (_, total) = self.mail.get_or_insert((name, Survey::default()));
-        total.add(survey);
-    }
-
     /// Adds a file. Beyond the limit of bytes it is marked as too large, and beyond the limit of
     /// files it is dropped.
     fn add_member(&mut self, member: Member, origin: Origin) {
-        if let Some(survey) = member.mail {
-            self.add_mail(member.name, survey);
+        if let Some(piece) = member.mail {
+            // This fails only after the import has failed, which reports that itself.
+            if let Some(sink) = &self.mail_sink {
+                let _ = sink.blocking_send((member.name, piece));
+            }
             return;
         }
         if self.files.len() == FILES_MAX {
@@ -245,6 +280,7 @@ impl Read for BlockingFieldReader<'_> {
 mod tests {
     use std::io::Write;
 
+    use allod_formats::import::mail::mbox;
     use zip::{ZipWriter, write::SimpleFileOptions};
 
     use super::*;
@@ -275,21 +311,36 @@ mod tests {
         bytes
     }
 
-    fn whole(bytes: &[u8]) -> Upload {
-        let mut upload = Upload::default();
-        upload
-            .read_file(&opener(), "file", &mut &bytes[..])
-            .unwrap();
-        upload
+    /// Returns what `read` makes of an empty upload, and how many mails it passed on.
+    fn counting_mails(read: impl FnOnce(&mut Upload)) -> (Upload, usize) {
+        let (sink, mut pieces) = mpsc::channel(100);
+        let mut upload = Upload {
+            mail_sink: Some(sink),
+            ..Upload::default()
+        };
+        read(&mut upload);
+
+        let mut count = 0;
+        while let Ok((_, piece)) = pieces.try_recv() {
+            count += mbox::split(&piece).count();
+        }
+        (upload, count)
     }
 
-    fn streamed(bytes: &[u8]) -> Upload {
-        let mut upload = Upload::default();
-        let unpacked = upload.unpack("file", opener().open("file", ForwardOnly(bytes), None, 0));
-        upload
-            .aborted
-            .extend(unpacked.err().map(|why| ("file".to_owned(), why)));
-        upload
+    fn whole(bytes: &[u8]) -> (Upload, usize) {
+        counting_mails(|upload| {
+            let read = upload.read_file(&opener(), "file", &mut &bytes[..]);
+            read.unwrap();
+        })
+    }
+
+    fn streamed(bytes: &[u8]) -> (Upload, usize) {
+        counting_mails(|upload| {
+            let opened = opener().open("file", ForwardOnly(bytes), None, 0);
+            if let Err(why) = upload.unpack("file", opened) {
+                upload.aborted.push(("file".to_owned(), why));
+            }
+        })
     }
 
     fn contents(upload: Upload) -> Vec<Result<Vec<u8>, LooksLike>> {
@@ -304,18 +355,15 @@ mod tests {
     fn an_archive_is_read_the_same_whole_and_as_it_arrives() {
         for is_zip64 in [false, true] {
             let bytes = archive(&[b"GIF8", &MAIL.repeat(3), b"a;b\n1;2\n"], is_zip64);
-            for mut upload in [whole(&bytes), streamed(&bytes)] {
-                assert_eq!(
-                    upload.mail.take().unwrap().1.senders["shop.example"].mails,
-                    3
-                );
+            for (upload, mail_count) in [whole(&bytes), streamed(&bytes)] {
+                assert_eq!(mail_count, 3);
                 assert_eq!(
                     contents(upload),
                     [Err(LooksLike::Picture), Ok(b"a;b\n1;2\n".to_vec())]
                 );
             }
             assert_eq!(
-                contents(streamed(&bytes[..120])).last(),
+                contents(streamed(&bytes[..120]).0).last(),
                 Some(&Err(LooksLike::Damaged))
             );
         }
@@ -326,27 +374,27 @@ mod tests {
         let table: Vec<u8> = (0..100_000)
             .flat_map(|row| format!("{row};x\n").into_bytes())
             .collect();
-        assert!(contents(whole(&table)) == [Ok(table)]);
-        assert_eq!(whole(&MAIL.repeat(20_000)).mail.unwrap().1.mails, 20_000);
+        assert!(contents(whole(&table).0) == [Ok(table)]);
+        assert_eq!(whole(&MAIL.repeat(20_000)).1, 20_000);
     }
 
     #[test]
     fn a_bomb_that_begins_like_mail_is_not_read_to_its_end() {
         let bytes = archive(&[&[MAIL, &vec![b'x'; 24 << 20]].concat()], false);
-        assert!(whole(&bytes).mail.is_none() && streamed(&bytes).mail.is_none());
+        assert_eq!([whole(&bytes).1, streamed(&bytes).1], [0, 0]);
     }
 
     #[test]
-    fn an_archive_of_many_small_bombs_is_given_up_and_leaves_nothing() {
+    fn an_archive_of_many_small_bombs_is_given_up_and_leaves_no_file() {
         let table = [b"1;1\n".repeat(20_000), vec![b'x'; 8 << 20]].concat();
         let bytes = archive(&[&[MAIL][..], &[&table[..]; 10]].concat(), false);
-        let upload = streamed(&bytes);
+        let (upload, _) = streamed(&bytes);
         assert_eq!(
             upload.aborted,
             [("file".to_owned(), Stopped::Output)],
             "{} bytes",
             bytes.len()
         );
-        assert!(upload.files.is_empty() && upload.mail.is_none());
+        assert!(upload.files.is_empty());
     }
 }

@@ -10,8 +10,8 @@ use std::{
 };
 
 use allod_api::{
-    AcceptDocuments, AcceptedDocumentsJson, DOCUMENT_KIND, Sender, Subtype, WAITING_DOCUMENT_KIND,
-    safe_name,
+    AcceptDocuments, AcceptedDocumentsJson, DOCUMENT_KIND, ImportedJson, Sender, Subtype,
+    WAITING_DOCUMENT_KIND, safe_name,
 };
 use allod_app::{
     files,
@@ -24,11 +24,11 @@ use allod_app::{
         rows::{SingletonRow, short_digest},
     },
 };
-use allod_core::{computer::blocking, failure::Failure};
+use allod_core::{computer::blocking, failure::Failure, system::locked};
 use allod_formats::import::document::{self, Category, DocumentContent, DocumentFile};
 use allod_imports::{
     mailed,
-    routes::{ImportWriter, parse_import_id, would_disclose},
+    routes::{ImportWriter, would_disclose},
 };
 use allod_protocol::{
     model::{
@@ -39,11 +39,19 @@ use allod_protocol::{
     },
     step::command::{self, FieldView, ImportItem},
 };
+use itertools::Itertools;
 use serde::{Deserialize, Serialize};
 use tokio::sync::Mutex;
 
-use super::{listing, quota::Quota};
-use crate::companies::{mail_senders::is_removed, register::RegisterSources};
+use super::{
+    listing,
+    quota::{self, Quota},
+};
+use crate::companies::{
+    mail_senders::{is_removed, mail_writer},
+    register::RegisterSources,
+    stored_record::set_fields,
+};
 
 /// The source of the values that came by mail.
 const SOURCE: &str = "mail";
@@ -104,11 +112,64 @@ pub fn last_quota_rejection(api: &Api) -> Option<Timestamp> {
 pub struct SourceMail<'m> {
     /// It describes this mail alone, so that `proven` says whether the provider confirmed it.
     pub sender: &'m Sender,
-    /// When the provider received it, which the sender can't choose.
+    /// When the provider received it, which the sender can't choose unless the mail is saved.
     pub arrived: Timestamp,
     /// The digest that identifies the mail.
     pub digest: u64,
+    /// The digest that it shares with its copies, confirmed or not.
+    pub shared_digest: u64,
     pub subject: &'m str,
+    /// The import that reads it from a file. `None` for a mail in a mail account.
+    pub saved: Option<&'m SavedMailImport>,
+    /// Whether the document is inside an attached mail, and so not its sender's own.
+    pub is_enclosed: bool,
+}
+
+impl SourceMail<'_> {
+    /// The sender that a saved mail names.
+    fn claimed_sender(&self) -> Option<&str> {
+        let is_claimed = self.saved.is_some() && !self.is_enclosed;
+        is_claimed.then_some(&self.sender.sender)
+    }
+}
+
+/// The import to which saved mail adds its records.
+pub struct SavedMailImport {
+    /// The name of the file or folder.
+    pub name: String,
+    pub is_dry_run: bool,
+    total: std::sync::Mutex<ImportedJson>,
+}
+
+impl SavedMailImport {
+    /// `import` is the whole id of an import to add to. Without it, the first write begins one.
+    pub fn new(name: String, import: Option<String>, is_dry_run: bool) -> Self {
+        let total = ImportedJson {
+            import,
+            format: SOURCE.to_owned(),
+            ..ImportedJson::default()
+        };
+        Self {
+            name,
+            is_dry_run,
+            total: total.into(),
+        }
+    }
+
+    /// A writer whose result belongs in [`Self::add`].
+    pub fn writer(&self) -> Reply<ImportWriter> {
+        let import = locked(&self.total).import.clone();
+        mail_writer(&self.name, import, self.is_dry_run)
+    }
+
+    pub fn add(&self, imported: ImportedJson) {
+        locked(&self.total).add(&self.name, imported);
+    }
+
+    /// The sum of all that was added.
+    pub fn total(&self) -> ImportedJson {
+        locked(&self.total).clone()
+    }
 }
 
 /// A document that came by mail.
@@ -170,7 +231,10 @@ pub async fn import_document(
         sender,
         arrived,
         digest,
+        shared_digest,
         subject,
+        saved,
+        ..
     } = mail;
     let import_lock = api.state::<ImportLock>();
     let mut guard = import_lock.0.lock().await;
@@ -183,8 +247,10 @@ pub async fn import_document(
             document.size_bytes,
         ),
         MailedDocument::Body(body) => {
+            // A mail program may save a mail with other line ends.
+            let words = body.text.split_whitespace().join(" ");
             let body_fingerprint = document::fingerprint(
-                format!("mail {} {digest} {}", sender.sender, body.text).as_bytes(),
+                format!("mail {} {shared_digest} {words}", sender.sender).as_bytes(),
             );
             let title = if subject.is_empty() {
                 &sender.name
@@ -200,6 +266,11 @@ pub async fn import_document(
         }
     };
 
+    if sender.proven && confirm_saved_copy(api, &item.record, mail).await? {
+        mark_seen(api, Some(short_digest(original.as_bytes())), None).await?;
+        return Ok(ImportOutcome::Known);
+    }
+
     // Whoever sends a company's file first must not make it theirs, so another confirmed sender's
     // copy is kept too.
     if sender.proven && came_from_other_sender(api, &item.record, &sender.sender).await? {
@@ -210,12 +281,7 @@ pub async fn import_document(
 
     let seen_digest = short_digest(original.as_bytes());
     let record = document::record_path_for(&original);
-    if api
-        .load_row::<SeenFiles>()
-        .await?
-        .files
-        .contains(&seen_digest)
-    {
+    if saved.is_none() && was_seen(api, seen_digest).await? {
         return Ok(ImportOutcome::Known);
     }
 
@@ -224,20 +290,28 @@ pub async fn import_document(
         id: record.id.clone(),
     };
     if document_exists(api, &record).await? || document_exists(api, &waiting).await? {
-        return mark_seen(api, Some(seen_digest), None)
-            .await
-            .map(|()| ImportOutcome::Known);
+        match saved {
+            Some(import) => import.add(ImportedJson {
+                records: 1,
+                unchanged: 1,
+                ..ImportedJson::default()
+            }),
+            None => mark_seen(api, Some(seen_digest), None).await?,
+        }
+        return Ok(ImportOutcome::Known);
     }
 
     let Some(company) = find_company_name(api, sender).await? else {
         return Ok(ImportOutcome::SenderIgnored);
     };
 
+    let claimed_key = mail.claimed_sender().map(quota::claimed_sender_key);
     let confirmed_sender = sender.proven.then_some(sender.sender.as_str());
+    let quota_key = confirmed_sender.or(claimed_key.as_deref());
     // Counting reads every document, so it is done again only before a file is rejected.
     if !quota
         .as_ref()
-        .is_some_and(|quota| quota.has_capacity_for(confirmed_sender, size))
+        .is_some_and(|quota| quota.has_capacity_for(quota_key, size))
     {
         let all = listing::load_listing(api).await?;
         let documents = Vec::from_iter(all.documents.iter().flat_map(|listed| {
@@ -246,7 +320,7 @@ pub async fn import_document(
         }));
         if !quota
             .insert(Quota::from_documents(&documents))
-            .has_capacity_for(confirmed_sender, size)
+            .has_capacity_for(quota_key, size)
         {
             api.state::<LastQuotaRejection>()
                 .0
@@ -262,9 +336,6 @@ pub async fn import_document(
     } else {
         millis
     };
-    let received = i64::try_from(*last_arrival_millis)
-        .ok()
-        .and_then(|millis| Moment::from_micros(millis.checked_mul(1_000)?));
 
     let mut add_field = |name, value| {
         item.fields.push((
@@ -274,12 +345,7 @@ pub async fn import_document(
     };
     add_field("company", Value::text(company));
     add_field("mail_digest", Value::text(format!("{digest:016x}")));
-    add_field(
-        "received_at",
-        Value::Scalar(Scalar::Instant(
-            received.ok_or_else(|| internal_failure("clock"))?,
-        )),
-    );
+    add_field("received_at", instant(*last_arrival_millis)?);
     if sender.proven {
         add_field("sender", Value::text(&sender.sender));
         if !sender.host.is_empty() {
@@ -287,25 +353,74 @@ pub async fn import_document(
         }
     }
 
+    if let Some(claimed) = mail.claimed_sender() {
+        add_field("claimed_sender", Value::text(claimed));
+    }
+
     if would_disclose(api, &BTreeSet::from([record.kind])).await? {
         item = ImportItem::new(waiting, item.fields);
     }
     if let Some(quota) = quota {
-        quota.add_file(confirmed_sender, size);
+        quota.add_file(quota_key, size);
     }
 
     // The file is deleted unless this guard or a record names it.
+    let is_dry_run = saved.is_some_and(|import| import.is_dry_run);
     let _file = match &content {
-        MailedDocument::File(document, bytes) => {
+        MailedDocument::File(document, bytes) if !is_dry_run => {
             Some(files::store_file(api, &document.file_name, bytes).await?)
         }
-        MailedDocument::Body(_) => None,
+        _ => None,
     };
-    Ok(if write_record(api, item, Some(seen_digest)).await? {
+    let is_new = match saved {
+        Some(import) => write_saved_record(api, item, import).await?,
+        None => write_record(api, item, Some(seen_digest)).await?,
+    };
+    Ok(if is_new {
         ImportOutcome::New
     } else {
         ImportOutcome::Known
     })
+}
+
+async fn was_seen(api: &Api, digest: u64) -> Reply<bool> {
+    Ok(api.load_row::<SeenFiles>().await?.files.contains(&digest))
+}
+
+/// Notes the confirmed sender on a document that came before in a saved mail under that sender's
+/// name. Returns whether there is such a document.
+async fn confirm_saved_copy(api: &Api, record: &RecordPath, mail: &SourceMail<'_>) -> Reply<bool> {
+    let id = record.id.to_string();
+    let sender = mail.sender.sender.clone();
+    let copy = with_index(api, move |index| {
+        let paths = [DOCUMENT_KIND, WAITING_DOCUMENT_KIND].map(|kind| format!("{kind}/{id}"));
+        paths.into_iter().find(|path| {
+            index.field_text(path, "claimed_sender").as_ref() == Some(&sender)
+                && index.field_text(path, "sender").is_none()
+        })
+    });
+    let Some(path) = copy.await? else {
+        return Ok(false);
+    };
+
+    // The provider's time replaces the one that the file stated.
+    let mut fields = vec![
+        ("sender", Value::text(&mail.sender.sender)),
+        ("received_at", instant(mail.arrived.as_millis())?),
+    ];
+    if !mail.sender.host.is_empty() {
+        fields.push(("sender_host", Value::text(&mail.sender.host)));
+    }
+    set_fields(api, &path, fields).await?;
+    Ok(true)
+}
+
+fn instant(millis: u64) -> Reply<Value> {
+    let moment = i64::try_from(millis)
+        .ok()
+        .and_then(|millis| Moment::from_micros(millis.checked_mul(1_000)?))
+        .ok_or_else(|| internal_failure("clock"))?;
+    Ok(Value::Scalar(Scalar::Instant(moment)))
 }
 
 /// Turns waiting documents into documents, which the holders of a grant on documents then receive.
@@ -396,22 +511,19 @@ async fn find_company_name(api: &Api, sender: &Sender) -> Reply<Option<String>> 
     ))
 }
 
-/// Writes a record as a part of the mail's import, and returns whether it is new.
+/// Writes a record as a part of a file's import, and returns whether it is new.
+async fn write_saved_record(api: &Api, item: ImportItem, import: &SavedMailImport) -> Reply<bool> {
+    let records = [item].into_iter().collect();
+    let imported = import.writer()?.write(api, SOURCE, None, records).await?;
+    let is_new = imported.new > 0;
+    import.add(imported);
+    Ok(is_new)
+}
+
+/// Writes a record as a part of the mail accounts' import, and returns whether it is new.
 async fn write_record(api: &Api, item: ImportItem, seen_digest: Option<u64>) -> Reply<bool> {
-    let import = api
-        .load_row::<SeenFiles>()
-        .await?
-        .import
-        .map(parse_import_id)
-        .transpose()?;
-    let writer = ImportWriter {
-        name: SOURCE.to_owned(),
-        import,
-        dry_run: false,
-        may_change_lent: false,
-        is_collected: false,
-    };
-    let imported = writer
+    let import = api.load_row::<SeenFiles>().await?.import;
+    let imported = mail_writer(SOURCE, import, false)?
         .write(api, SOURCE, None, [item].into_iter().collect())
         .await?;
     mailed::record_import(api, imported.import.clone(), mailed::BILLS).await?;

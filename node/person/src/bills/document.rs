@@ -104,6 +104,8 @@ pub struct Document {
     pub origin: DocumentOrigin,
     /// The whole host of a confirmed sender, where that is more than its registered domain.
     pub sender_host: String,
+    /// The sender in the `From` line of the saved mail that brought it.
+    pub saved_from: String,
     pub received: Option<jiff::Timestamp>,
     /// When Allod stored it.
     pub stored: Option<jiff::Timestamp>,
@@ -212,6 +214,7 @@ impl Document {
             is_waiting,
             origin,
             sender_host: trusted_text("sender_host"),
+            saved_from: trusted_text("claimed_sender"),
             received,
             mail_digest: trusted_text("mail_digest"),
             title: text_or("title", &record.id),
@@ -351,6 +354,17 @@ impl Document {
         }
     }
 
+    /// The sender that a saved mail names. Anybody can write that line.
+    pub fn claimed_sender(&self) -> Option<&str> {
+        let is_claimed = self.origin == DocumentOrigin::Unconfirmed && !self.saved_from.is_empty();
+        is_claimed.then_some(&self.saved_from)
+    }
+
+    /// The confirmed sender, or else the claimed one.
+    pub fn mail_sender(&self) -> Option<&str> {
+        self.confirmed_sender().or_else(|| self.claimed_sender())
+    }
+
     /// The path of its record.
     pub fn record_path(&self) -> String {
         let kind = if self.is_waiting {
@@ -415,13 +429,14 @@ impl Document {
 
     /// A key that no document of anybody else can have: its confirmed sender, its shop, or the
     /// company that the person typed. What a file prints proves nothing, so a file has none. A
-    /// document that came through a service has one only if the person vouched for it.
+    /// document that came through a service or as saved mail has one only if the person vouched for it.
     pub fn proven_issuer(&self) -> Option<String> {
         match &self.origin {
             DocumentOrigin::Mail(sender) if !is_shared_sender(sender) => {
                 Some(format!("mail {sender}"))
             }
             DocumentOrigin::Mail(_) if self.identity.is_vouched_for => Some(self.sender_key()),
+            DocumentOrigin::Unconfirmed if self.identity.is_vouched_for => self.claim_key(),
             DocumentOrigin::Shop(shop) => Some(format!("shop {shop}")),
             DocumentOrigin::Typed if !self.company_id.is_empty() => {
                 Some(format!("typed {}", self.company_id))

@@ -85,6 +85,10 @@ impl SenderVerdict {
             return Some(answer.id.clone());
         }
 
+        if let Some(claim) = bill.claim_key() {
+            return Some(digest(&claim));
+        }
+
         let key = bill.sender_key();
         let is_alone = key == bill.document_key();
         if is_alone && self.standing == Standing::Unanswered && !bill.company_id.is_empty() {
@@ -259,7 +263,7 @@ impl<'h> SenderHistory<'h> {
                 company.debiting_origin.get_or_insert(&document.origin);
             }
         }
-        if let Some(sender) = document.confirmed_sender()
+        if let Some(sender) = document.mail_sender()
             && is_confirmed
             && !company.senders.contains(&sender)
         {
@@ -378,12 +382,12 @@ impl<'h> SenderHistory<'h> {
     /// or a sender whose bills the person keeps paying.
     fn imitated_sender<'s>(&'s self, bill: &'s Document) -> Option<&'s str> {
         let claim = bill.identity.claim.as_ref()?;
-        let sender = bill.confirmed_sender();
+        let sender = bill.mail_sender();
         if bill.sender_kind() == SenderKind::File || self.standing(bill) != Standing::Unanswered {
             return None;
         }
 
-        let is_listed_domain = bill.has_proven_sender()
+        let is_listed_domain = (bill.has_proven_sender() || bill.claimed_sender().is_some())
             && sender.is_some_and(|sender| {
                 !sender.contains('@') && brands::find_by_domain(sender).is_some()
             });
@@ -629,7 +633,8 @@ fn is_file(document: &Document) -> bool {
 }
 
 /// A key for the bills whose accounts are compared with that of the first one. Files and
-/// unconfirmed mails have none, since a stranger could make his own the first.
+/// unconfirmed mails have none, since a stranger could make his own the first. Saved mail has one,
+/// but only a yes confirms the first account.
 fn account_holder(document: &Document) -> Option<String> {
     match document.sender_kind() {
         SenderKind::Mail | SenderKind::Connected => Some(document.sender_key()),
@@ -638,6 +643,7 @@ fn account_holder(document: &Document) -> Option<String> {
             document.confirmed_sender()?,
             document.company_id
         )),
-        SenderKind::UnconfirmedMail | SenderKind::File => None,
+        SenderKind::UnconfirmedMail => document.claim_key(),
+        SenderKind::File => None,
     }
 }

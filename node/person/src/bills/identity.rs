@@ -57,6 +57,13 @@ impl Document {
     /// with a bank account, and otherwise for this document alone.
     pub fn sender_key(&self) -> String {
         let accounts = &self.account_list;
+        // A forger gains nothing by a bill that is paid to the real account, or collected.
+        if let Some(claim) = self.claim_key()
+            && (!accounts.is_empty() || self.is_direct_debit)
+        {
+            return format!("{claim} {accounts}");
+        }
+
         match &self.origin {
             DocumentOrigin::Mail(sender) if !is_shared_sender(sender) => format!("mail {sender}"),
             DocumentOrigin::Shop(shop) => format!("shop {shop}"),
@@ -70,16 +77,22 @@ impl Document {
         }
     }
 
+    /// What all saved mail with one `From` line has in common. It proves nothing.
+    pub fn claim_key(&self) -> Option<String> {
+        Some(format!("saved {}", self.claimed_sender()?))
+    }
+
     /// The sender key that covers this document alone.
     pub fn document_key(&self) -> String {
         format!("document {}", self.id)
     }
 
-    /// The key by which a yes to a user of a service vouches for this very document. Anybody can
-    /// send a later one under that name and with that account.
+    /// The key by which a yes to a user of a service, or to saved mail, vouches for this very
+    /// document. Anybody can send a later one under that name and with that account.
     pub fn vouching_key(&self) -> Option<String> {
         let is_shared = self.sender_kind() == SenderKind::Service && !self.account_list.is_empty();
-        is_shared.then(|| format!("vouched {}", self.id))
+        let is_forgeable = is_shared || self.claimed_sender().is_some();
+        is_forgeable.then(|| format!("vouched {}", self.id))
     }
 
     /// The seller that it prints. A guessed one can be any line of the bill, so it counts only if
@@ -95,7 +108,7 @@ impl Document {
         };
         let is_sure = !self.is_guessed("author")
             || self.sender_kind() == SenderKind::File
-            || self.confirmed_sender().is_some_and(is_in_address);
+            || self.mail_sender().is_some_and(is_in_address);
         (is_sure && !name_key(&self.author).is_empty()).then_some(self.author.as_str())
     }
 
@@ -261,7 +274,7 @@ fn mailbox_key(document: &Document) -> Option<String> {
 /// Files a document under the register's entry of its sender, or else under that of its name.
 fn file_by_sender_or_name(document: &mut Document, register: &Register) {
     let name = document.given_name().to_owned();
-    let sender = document.confirmed_sender();
+    let sender = document.mail_sender();
     let own_entry = sender.and_then(|sender| register.find_by_sender(sender));
     let imitated = sender.and_then(|sender| register.find_imitated_by(sender));
     let peer_id = match &document.origin {
@@ -455,7 +468,7 @@ impl KnownNames<'_> {
     /// Finds a company anywhere in the sender's host, as in `relation-client-edf.fr`. The provider
     /// of a private address and a service say nothing about who wrote.
     fn find_in_address(&self, document: &Document) -> Option<KnownCompany> {
-        let sender = document.confirmed_sender()?;
+        let sender = document.mail_sender()?;
         let host = match sender.split_once('@') {
             Some((mailbox, _)) => mailbox,
             None if is_shared_sender(sender) => return None,

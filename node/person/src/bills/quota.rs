@@ -37,6 +37,12 @@ impl Usage {
     }
 }
 
+/// The sender under which saved mail is counted. A forged file must not use up the quota of the
+/// real sender's confirmed mail.
+pub fn claimed_sender_key(sender: &str) -> String {
+    format!("saved {sender}")
+}
+
 /// The storage that files from mail use. In its methods, a sender is `None` if the provider did not
 /// confirm it.
 #[derive(Default)]
@@ -60,7 +66,10 @@ impl Quota {
         for (document, _) in documents {
             match &document.origin {
                 DocumentOrigin::Mail(sender) => quota.add_file(Some(sender), document.size_bytes),
-                DocumentOrigin::Unconfirmed => quota.add_file(None, document.size_bytes),
+                DocumentOrigin::Unconfirmed => {
+                    let key = document.claimed_sender().map(claimed_sender_key);
+                    quota.add_file(key.as_deref(), document.size_bytes);
+                }
                 DocumentOrigin::Typed
                 | DocumentOrigin::File
                 | DocumentOrigin::Collected

@@ -127,6 +127,10 @@ impl<'d> Sender<'d> {
             let is_first = own_documents(bill).any(|document| Some(&document.id) == first_id);
             (!is_first, bill.document.received)
         });
+        // A forger can backdate a saved mail, but he can't have it paid.
+        if bills[0].document.claimed_sender().is_some() {
+            bills.sort_by_key(|bill| !bill.json.is_bill_or_credit() || bill.json.payment.is_none());
+        }
 
         let first = bills[0];
         let kind = first.document.sender_kind();
@@ -156,6 +160,7 @@ impl<'d> Sender<'d> {
         let address = match &identity.answer {
             // A single forged bill does not make its sender a scam.
             Some(answer) if answer.is_scam => non_empty(&answer.address),
+            _ if first.document.claimed_sender().is_some() => non_empty(&first.document.saved_from),
             _ => first.json.sender.clone().or(non_empty(&identity.petname)),
         };
         let described = || bills.iter().map(|bill| &bill.json);
@@ -263,6 +268,7 @@ impl<'d> Sender<'d> {
                 Some(sender.clone())
             }
             DocumentOrigin::Shop(id) => Some(id.clone()),
+            DocumentOrigin::Unconfirmed => bill.claimed_sender().map(str::to_owned),
             _ => None,
         }
     }
@@ -289,7 +295,10 @@ impl<'d> Sender<'d> {
         // That a sender is real does not explain a change of account. A direct debit may print the
         // account that pays.
         let is_direct_debit = self.bills.iter().all(|bill| bill.json.direct_debit);
-        let is_unexplained = self.json.kind.is_proven()
+        let is_saved_mail = bills
+            .iter()
+            .any(|bill| bill.document.claimed_sender().is_some());
+        let is_unexplained = (self.json.kind.is_proven() || is_saved_mail)
             && self.json.account_changed
             && !is_direct_debit
             && target.id == self.suggestion.id;
@@ -477,8 +486,9 @@ pub(super) fn unpaid_after_yes(
         let is_joined_by_yes =
             bill.json.standing == Standing::Unanswered && bill.document.vouching_key().is_some();
         // Saying who a sender is confirms no other account, so such a bill stays out of the total.
-        let is_redirected =
-            bill.document.has_proven_sender() && is_only_payment_suspect(&bill.json.warnings);
+        let has_one_sender =
+            bill.document.has_proven_sender() || bill.document.claimed_sender().is_some();
+        let is_redirected = has_one_sender && is_only_payment_suspect(&bill.json.warnings);
         match &bill.json.maybe_part_of {
             _ if is_redirected => {}
             Some(whole) if is_joined_by_yes && paths.contains(&whole.document) => {

@@ -17,14 +17,14 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_api::{CollectWhy, ImportSenders, ImportedJson, file_format::Format};
+use allod_api::{CollectWhy, ImportedJson, file_format::Format};
 use allod_app::server::{Api, Reply, rows::short_digest};
 use allod_core::{computer::blocking, limits::IMPORT_MAX_BYTES};
 use allod_filing::imports::files::{Content, InputFile, InputFiles, Inspected, file_name_of};
 use allod_formats::{
     export::is_original,
     import::{
-        self, Budget, EncodedImport, Hints, ImportError, Imported, TableMaps, mail::Survey,
+        self, Budget, EncodedImport, Hints, ImportError, Imported, TableMaps, mail::mbox,
         opening::Opener,
     },
 };
@@ -50,7 +50,10 @@ use super::{
     given_up::UnfinishedFiles,
     scan::{self, ScannedFile},
 };
-use crate::companies::mail_senders::companies_senders;
+use crate::{
+    bills::attachments::SavedMailImport,
+    mail::saved::{Repeats, read_saved_mail},
+};
 
 /// The most records that one folder adds without the person: thirty years of meter readings.
 /// Further files wait for a decision.
@@ -179,9 +182,9 @@ struct FolderScan<'a> {
     folder: CollectedFolder,
     /// `folder` as it is in the store.
     saved: CollectedFolder,
-    /// The mail from files that hold one message each. These are too many to mark, and are written
+    /// The mail from files that hold one message each. These are too many to mark, and are read
     /// together.
-    mails: Survey,
+    mails: Vec<u8>,
     opener: Opener,
     /// The files of which [`UnfinishedFiles`] has a note.
     unfinished: HashSet<String>,
@@ -204,7 +207,7 @@ impl<'a> FolderScan<'a> {
             path,
             saved: folder.clone(),
             folder,
-            mails: Survey::default(),
+            mails: Vec::new(),
             opener: Opener::default(),
             unfinished: HashSet::new(),
         }
@@ -246,7 +249,7 @@ impl<'a> FolderScan<'a> {
         }
 
         let mails = std::mem::take(&mut self.mails);
-        self.import_senders(mails).await?;
+        self.import_mail(mails).await?;
         self.save().await?;
         Ok(state)
     }
@@ -289,8 +292,12 @@ impl<'a> FolderScan<'a> {
             Inspected::One(InputFile {
                 content: Content::Mail(mail),
                 ..
-            }) if mail.mails == 1 && earlier_mark.is_none() => {
-                self.mails.add(mail);
+            }) if mbox::split(&mail).nth(1).is_none() && earlier_mark.is_none() => {
+                self.mails.extend(mail);
+                if self.mails.len() >= mbox::PIECE_BYTES {
+                    let mails = std::mem::take(&mut self.mails);
+                    self.import_mail(mails).await?;
+                }
                 return self.clear_unfinished(&file).await;
             }
             Inspected::One(InputFile {
@@ -369,7 +376,7 @@ impl<'a> FolderScan<'a> {
             let is_whole_file = name == scanned.file.name;
             let bytes = match content {
                 Content::Mail(mail) => {
-                    self.import_senders(mail).await?;
+                    self.import_mail(mail).await?;
                     continue;
                 }
                 Content::Stopped(stopped) => {
@@ -554,19 +561,15 @@ impl<'a> FolderScan<'a> {
         self.folder.record_count.saturating_add(records as u64) <= FOLDER_RECORDS_MAX
     }
 
-    /// Adds the senders of these mails to the register of companies.
-    async fn import_senders(&mut self, survey: Survey) -> Reply<()> {
-        if survey.senders.is_empty() {
+    /// Reads the new mails of an [`mbox`] piece.
+    async fn import_mail(&mut self, piece: Vec<u8>) -> Reply<()> {
+        if piece.is_empty() {
             return Ok(());
         }
 
-        let request = ImportSenders {
-            name: file_name_of(Path::new(&self.path)),
-            senders: survey.senders.into_values().collect(),
-            import: self.folder.mail_import.clone(),
-            dry_run: false,
-        };
-        let imported = companies_senders(self.api.clone(), request).await?;
+        let name = file_name_of(Path::new(&self.path));
+        let import = SavedMailImport::new(name, self.folder.mail_import.clone(), false);
+        let imported = read_saved_mail(self.api, piece, import, Repeats::Skip).await?;
 
         self.count_import(&imported);
         self.folder.mail_import = imported.import;

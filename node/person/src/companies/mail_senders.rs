@@ -1,10 +1,10 @@
-//! Adds the senders of a mail archive to the register.
+//! Adds the senders of mail to the register.
 //!
 //! They are written as an import, which can be undone like any other.
 
 use std::collections::HashMap;
 
-use allod_api::{ImportSenders, ImportedJson, Sender};
+use allod_api::{ImportedJson, Sender};
 use allod_app::{
     books::books,
     server::{
@@ -58,15 +58,19 @@ pub fn is_removed(books: &Books, sender: &Sender) -> bool {
 }
 
 /// Adds senders to the register, and merges each with what is already stored about it.
-pub async fn companies_senders(api: Api, request: ImportSenders) -> Reply<ImportedJson> {
-    let _lock = lock_register(&api).await;
-    let stored_senders = load_stored_senders(&api).await?;
-    let books = books(&api).await?;
-    let own_email = load_own_email(&api).await?;
+pub async fn import_senders(
+    api: &Api,
+    senders: Vec<Sender>,
+    writer: ImportWriter,
+) -> Reply<ImportedJson> {
+    let _lock = lock_register(api).await;
+    let stored_senders = load_stored_senders(api).await?;
+    let books = books(api).await?;
+    let own_email = load_own_email(api).await?;
 
     let mut items = Vec::new();
     let mut unchanged = 0;
-    for mut sender in request.senders {
+    for mut sender in senders {
         if is_own_mail(&sender, own_email.as_deref()) || is_removed(&books, &sender) {
             continue;
         }
@@ -91,15 +95,8 @@ pub async fn companies_senders(api: Api, request: ImportSenders) -> Reply<Import
         }
     }
 
-    let writer = ImportWriter {
-        name: request.name,
-        import: request.import.map(parse_import_id).transpose()?,
-        dry_run: request.dry_run,
-        may_change_lent: false,
-        is_collected: false,
-    };
     let mut imported = writer
-        .write(&api, "mail", None, items.into_iter().collect())
+        .write(api, "mail", None, items.into_iter().collect())
         .await?;
     imported.records += unchanged;
     imported.unchanged += unchanged;
@@ -116,7 +113,7 @@ async fn load_stored_senders(api: &Api) -> Reply<HashMap<String, Sender>> {
 }
 
 /// Loads the person's email address in lower case, if there is one.
-async fn load_own_email(api: &Api) -> Reply<Option<String>> {
+pub async fn load_own_email(api: &Api) -> Reply<Option<String>> {
     let get = command::Get::new(vec![parse_path("contact/me/email")?], None);
     let Ok(fields) = api.output(get).await else {
         return Ok(None);
@@ -154,4 +151,16 @@ fn to_import_item(sender: Sender) -> Reply<ImportItem> {
         record,
         filled.filter_map(to_field).collect(),
     ))
+}
+
+/// A writer for what mail brings. It changes nothing that is lent. `import` is the whole id of the
+/// import that it adds to.
+pub fn mail_writer(name: &str, import: Option<String>, dry_run: bool) -> Reply<ImportWriter> {
+    Ok(ImportWriter {
+        name: name.to_owned(),
+        import: import.map(parse_import_id).transpose()?,
+        dry_run,
+        may_change_lent: false,
+        is_collected: false,
+    })
 }

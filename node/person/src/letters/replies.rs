@@ -318,9 +318,15 @@ pub async fn file_reply(
     mail: Vec<u8>,
     is_whole: bool,
 ) -> Reply<FilingOutcome> {
-    let reply_id = format!("{:010x}", headers.digest >> 24);
+    let reply_id = reply_id_of(headers.digest);
+    let twin_id = reply_id_of(headers.twin_digest);
     let open = load_open_requests(api).await?;
-    let has_reply = |request: &Proceeding| request.find_reply(&reply_id).is_some();
+    // An unconfirmed copy, such as a saved one, adds nothing to the confirmed mail.
+    let has_reply = |request: &Proceeding| {
+        let twin = request.find_reply(&twin_id);
+        request.find_reply(&reply_id).is_some()
+            || twin.is_some_and(|twin| twin.sure || headers.confirmed.is_empty())
+    };
     if open.requests.iter().any(has_reply) {
         return Ok(FilingOutcome::Known);
     }
@@ -358,6 +364,21 @@ pub async fn file_reply(
         reply.message_id.clone_from(&headers.message_id);
     }
 
+    let is_copy = |stored: &LetterReply| stored.reply == twin_id && stored.text == reply.text;
+    if let Some(index) = request.replies.iter().position(is_copy) {
+        if reply.sure {
+            let copy = &request.replies[index];
+            reply.reply.clone_from(&copy.reply);
+            reply.aside = copy.aside;
+            if is_whole {
+                store_reply_files(api, &mut reply, contents.files).await?;
+            }
+            request.replies[index] = reply;
+            store::save_items(api, &request, &[ListItem::Reply(index)]).await?;
+        }
+        return Ok(FilingOutcome::Known);
+    }
+
     let bounced = if reply.kind == ReplyKind::Bounce {
         mailing
     } else {
@@ -387,6 +408,10 @@ pub async fn file_reply(
     request.replies.push(reply);
     store::save_items(api, &request, &changed).await?;
     Ok(FilingOutcome::New)
+}
+
+fn reply_id_of(digest: u64) -> String {
+    format!("{:010x}", digest >> 24)
 }
 
 /// Parses a mail in a child process, and searches it for `search_terms`. A mail that the parser

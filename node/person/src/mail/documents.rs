@@ -33,6 +33,8 @@ pub enum Wanted {
     AllDocuments,
     /// Somebody who bills the person from a private address also writes about other things.
     AttachedBills,
+    /// The same, or else a bill in the text. Nothing else is kept of a stranger's private mail.
+    Bills,
 }
 
 /// A document that a mail brings: an attachment, or the mail's own text.
@@ -83,8 +85,12 @@ pub async fn import_mail(
         content.add_covering_letter(&body.text);
     }
 
-    if wanted == Wanted::AttachedBills {
+    if wanted != Wanted::AllDocuments {
         documents.retain(|document| document.content.is_bill());
+        let is_bill = body.category != Category::Other && body.has_values();
+        if wanted == Wanted::Bills && documents.is_empty() && is_bill {
+            documents.push(Document::from_mail_text(MailedDocument::Body(body)));
+        }
         return store_documents(api, documents, envelope).await;
     }
 
@@ -101,9 +107,9 @@ pub async fn import_mail(
             body.category != Category::Other || body.subtype == Some(Subtype::PriceNotice);
         is_unread |= body.subtype == Some(Subtype::Unread);
 
-        // Anybody can write "your bill is €500" in a company's name, so values need a proven
-        // sender.
-        if body.has_values() && envelope.sender.proven {
+        // Anybody can write "your bill is €500" in a company's name, so values need a sender that
+        // the provider confirmed. No provider checks saved mail, for which the person answers.
+        if body.has_values() && (envelope.sender.proven || envelope.saved.is_some()) {
             documents.push(Document::from_mail_text(MailedDocument::Body(body)));
         } else if may_ask_for_money || is_unread {
             is_unread = true;
@@ -176,6 +182,7 @@ async fn store_documents(
         };
         let envelope = SourceMail {
             sender: &sender,
+            is_enclosed: document.is_enclosed,
             ..*envelope
         };
 

@@ -246,6 +246,21 @@ pub async fn find_known_digests(api: &Api, digests: Vec<u64>) -> Reply<BTreeSet<
     .await
 }
 
+/// Remembers the digests of mails that belong to no mail account.
+pub async fn remember_digests(api: &Api, digests: Vec<u64>) -> Reply<()> {
+    api.step(move |tx| {
+        let mut buckets = BucketCache::default();
+        for digest in digests {
+            buckets.insert_digest(tx, digest)?;
+        }
+        for (number, bucket) in &buckets.0 {
+            tx.put(&BucketCache::key(*number), bucket);
+        }
+        Ok(())
+    })
+    .await
+}
+
 /// Stores a batch together with its folder's cursor. Returns how many mails of this mail account
 /// were counted so far.
 pub async fn commit_batch(

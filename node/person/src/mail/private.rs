@@ -277,6 +277,11 @@ impl Decisions {
     pub fn get(&self, sender: &Sender, digest: u64) -> Option<Decision> {
         self.0.get(&question_key(sender, digest)).copied()
     }
+
+    /// Whether the person said no to all mail from this address.
+    pub fn ignores(&self, sender: &Sender) -> bool {
+        self.0.get(&address_digest(&sender.sender)) == Some(&Decision::Ignore)
+    }
 }
 
 /// Stores questions. Storing one again changes nothing.

@@ -7,45 +7,31 @@
 //! blame stands alone. If the server's answer about it can't be read, it is skipped. If no answer
 //! came, the next readings try it again.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    time::Duration,
-};
+use std::collections::{BTreeMap, BTreeSet};
 
-use allod_api::{ImportSenders, MailAccountState, MailSkippedJson, MailWhy, Sender};
+use allod_api::{MailAccountState, MailSkippedJson, MailWhy, Sender};
 use allod_app::server::{Api, Reply, rows::short_digest};
-use allod_core::{computer::blocking, failure::Failure};
-use allod_formats::import::{
-    document::{is_named_like_invoice, looks_like_bill, mail::MAIL_MAX_BYTES},
-    mail::{HeaderReader, HeaderSummary, Provider, as_company},
-};
+use allod_core::failure::Failure;
+use allod_formats::import::mail::{HeaderReader, Provider};
 use allod_imports::mailed;
 use allod_mail::{Account, BATCH_MAX, Error, Folder, FolderStatus, Imap, MailSummary, Role};
 use allod_protocol::model::time::Timestamp;
-use allod_text::{time_text::format_sortable, untrusted::plain};
+use allod_text::untrusted::plain;
 use itertools::Itertools;
 
 use super::{
-    documents::{self, Wanted},
-    ledger::{self, Batch, FolderCursor, Ledger},
-    private::{self, Decision, Decisions, Question},
+    intake::{self, Findings, Incoming, Intake, MailBody, Place},
+    ledger::{self, FolderCursor, Ledger},
+    private,
 };
 use crate::{
-    bills::{attachments::SourceMail, listing::load_listing},
-    companies::mail_senders::companies_senders,
-    letters::replies::{self, FilingOutcome, OpenRequests},
+    companies::mail_senders::{import_senders, mail_writer},
+    letters::replies,
     mail_accounts::{self, MailAccount, Service},
 };
 
-/// The text of a mail without files is read only if the mail is younger than this, since each costs
-/// a download.
-const TEXT_AGE_MAX: Duration = Duration::from_secs(400 * 86_400);
-/// The text of this many of a folder's newest mails is read whatever their subject, if they are no
-/// larger than [`SMALL_MAIL_MAX_BYTES`].
+/// The text of this many of a folder's newest mails is read whatever their subject.
 const NEWEST_COUNT: usize = 200;
-const SMALL_MAIL_MAX_BYTES: u32 = 256 << 10;
-/// How many characters of its subject identify a skipped mail.
-const SUBJECT_SHOWN_CHARS: usize = 60;
 /// How many readings try a mail for which the server gives no answer.
 const TRIES_MAX: u8 = 10;
 /// With this many such mails in a folder, the server is to blame, and the reading ends.
@@ -142,51 +128,54 @@ impl Connection<'_> {
     }
 }
 
+/// One mail of the connection's current folder.
+struct RemoteMail<'m, 'l> {
+    connection: &'m mut Connection<'l>,
+    uid: u32,
+}
+
+impl MailBody for RemoteMail<'_, '_> {
+    type Error = ReadError;
+
+    async fn fetch(&mut self, max_bytes: usize) -> Result<Vec<u8>, ReadError> {
+        self.connection.fetch_mail(self.uid, max_bytes).await
+    }
+}
+
 /// A folder while it is read.
 struct OpenFolder {
     /// The key of its cursor in the ledger.
     id: u64,
-    /// The name that the person sees.
-    name: String,
     is_junk: bool,
     /// The lowest UID among its newest mails.
     newest_from: u32,
     cursor: FolderCursor,
-    /// The results that are not committed yet.
-    batch: Batch,
-    /// The questions about private mail that are not stored yet.
-    questions: Vec<Question>,
-}
-
-/// What is known before the mails of a batch are handled.
-struct BatchContext {
-    awaited: OpenRequests,
-    /// The digests of the mails that were imported before.
-    known_digests: BTreeSet<u64>,
-    decisions: Decisions,
-    /// The senders that bill the person. It is empty if no mail of the batch may be their clerk's.
-    billers: BTreeSet<String>,
+    findings: Findings,
 }
 
 impl OpenFolder {
     fn new(id: u64, folder: &Folder, cursor: FolderCursor) -> Self {
         Self {
             id,
-            name: plain(&folder.display_name()).chars().take(100).collect(),
             is_junk: folder.role == Role::Junk,
             newest_from: 0,
             cursor,
-            batch: Batch::default(),
-            questions: Vec::new(),
+            findings: Findings {
+                name: plain(&folder.display_name()).chars().take(100).collect(),
+                ..Findings::default()
+            },
         }
     }
 
-    /// Notes for the person that a mail was not read. `description` says which one.
-    fn report_skipped(&mut self, description: &str, reason: MailWhy) {
-        self.batch.skipped.push(MailSkippedJson {
-            place: format!("{}, {description}", self.name),
-            why: reason,
-        });
+    fn place_of(&self, uid: u32) -> Place<'static> {
+        if self.is_junk {
+            return Place::Junk;
+        }
+        Place::Folder {
+            id: self.id,
+            uid,
+            is_newest: uid >= self.newest_from,
+        }
     }
 
     /// Moves the cursor past a mail at which the server failed. A later reading tries it again,
@@ -196,9 +185,11 @@ impl OpenFolder {
         let tries = self.cursor.retries.remove(&uid).unwrap_or_default() + 1;
 
         if matches!(error, Error::Misbehaved) {
-            self.report_skipped(&format!("UID {uid}"), MailWhy::Unreadable);
+            self.findings
+                .report_skipped(&format!("UID {uid}"), MailWhy::Unreadable);
         } else if tries >= TRIES_MAX {
-            self.report_skipped(&format!("UID {uid}"), MailWhy::Refused);
+            self.findings
+                .report_skipped(&format!("UID {uid}"), MailWhy::Refused);
         } else {
             self.cursor.retries.insert(uid, tries);
         }
@@ -331,39 +322,8 @@ fn arrival_time(mail: &MailSummary, now: Timestamp) -> Timestamp {
     millis.map_or(now, Timestamp::from_millis).min(now)
 }
 
-/// The day of a time in UTC, such as `2026-03-14`.
-fn day_text(time: Timestamp) -> String {
-    let text = format_sortable(time);
-    text.split('T').next().unwrap_or_default().to_owned()
-}
-
-/// Sets the times of a sender that describes a single mail.
-fn set_mail_times(sender: &mut Sender, arrived: Timestamp) {
-    let arrived = format_sortable(arrived);
-
-    // The author writes the date, and with one in the future could stay the newest for ever.
-    if sender.last.is_empty() || sender.last > arrived {
-        sender.last.clone_from(&arrived);
-    }
-    sender.first.clone_from(&sender.last);
-    sender.last_ad = if sender.ads > 0 {
-        arrived
-    } else {
-        String::new()
-    };
-}
-
-fn source_mail<'m>(
-    sender: &'m Sender,
-    header: &'m HeaderSummary,
-    arrived: Timestamp,
-) -> SourceMail<'m> {
-    SourceMail {
-        sender,
-        arrived,
-        digest: header.digest,
-        subject: &header.subject,
-    }
+fn provider_of(account: &Account) -> Provider {
+    Provider::new(&account.address, &account.imap.host)
 }
 
 /// Merges the tallies of each sender. It has one of its confirmed mail, and one of the rest.
@@ -391,7 +351,7 @@ impl<'r> MailAccountReader<'r> {
                 imap: None,
                 folder: None,
             },
-            header_reader: HeaderReader::new(Provider::new(&account.address, &account.imap.host)),
+            header_reader: HeaderReader::new(provider_of(account)),
             batch_count: 0,
             unfinished: Vec::new(),
         }
@@ -415,7 +375,7 @@ impl<'r> MailAccountReader<'r> {
                 Err(error) => return Err(error),
             };
             self.unfinished.push(MailSkippedJson {
-                place: open.name,
+                place: open.findings.name,
                 why: reason,
             });
         }
@@ -544,8 +504,8 @@ impl<'r> MailAccountReader<'r> {
     /// so far.
     async fn commit_folder(&self, folder: &mut OpenFolder) -> Reply<u64> {
         let address = self.mail_account.account.address.clone();
-        private::add_questions(self.api, std::mem::take(&mut folder.questions)).await?;
-        let batch = std::mem::take(&mut folder.batch);
+        private::add_questions(self.api, std::mem::take(&mut folder.findings.questions)).await?;
+        let batch = std::mem::take(&mut folder.findings.batch);
         ledger::commit_batch(self.api, address, folder.id, folder.cursor.clone(), batch).await
     }
 
@@ -560,22 +520,10 @@ impl<'r> MailAccountReader<'r> {
             .iter_mut()
             .map(|mail| std::mem::take(&mut mail.header))
             .collect();
-        let headers = self.parse_headers(raw_headers).await?;
-
-        let mut digests = Vec::new();
-        for header in headers.iter().flatten() {
-            if header.company.is_some() {
-                digests.push(header.digest);
-            } else if header.person.is_some() {
-                digests.push(ledger::kept_digest(header.digest));
-            }
-        }
-        let context = BatchContext {
-            known_digests: ledger::find_known_digests(self.api, digests).await?,
-            awaited: replies::load_open_requests(self.api).await?,
-            decisions: Decisions::load(self.api).await?,
-            billers: self.load_billers(&headers).await?,
-        };
+        let account = &self.mail_account.account;
+        let address = &account.address;
+        let headers = intake::parse_headers(&self.header_reader, raw_headers, address).await?;
+        let intake = Intake::load(self.api, provider_of(account), address, &headers).await?;
 
         let mut by_uid = BTreeMap::new();
         for (mail, header) in mails.into_iter().zip(headers) {
@@ -585,7 +533,17 @@ impl<'r> MailAccountReader<'r> {
         for (index, &uid) in uids.iter().enumerate() {
             let outcome = match by_uid.remove(&uid) {
                 Some((mail, Some(header))) => {
-                    self.handle_mail(mail, header, &context, folder).await
+                    let incoming = Incoming {
+                        header,
+                        arrived: arrival_time(&mail, self.api.now()),
+                        size_bytes: mail.size_bytes as usize,
+                        may_have_files: mail.may_have_files,
+                        file_names: mail.file_names,
+                        place: folder.place_of(uid),
+                    };
+                    let connection = &mut self.connection;
+                    let mut body = RemoteMail { connection, uid };
+                    intake.read(incoming, &mut body, &mut folder.findings).await
                 }
                 Some((_, None)) => Err(ReadError::Fetch(Error::Misbehaved)),
                 None => Err(ReadError::Moved),
@@ -605,221 +563,6 @@ impl<'r> MailAccountReader<'r> {
         Ok(uids.len())
     }
 
-    /// The company at whose domain a private sender has their mail account.
-    fn employer_of(&self, person: &Sender) -> Option<Sender> {
-        let account = &self.mail_account.account;
-        as_company(person, &Provider::new(&account.address, &account.imap.host))
-    }
-
-    /// Loads [`BatchContext::billers`] from the stored bills and from the batch itself.
-    async fn load_billers(&self, headers: &[Option<HeaderSummary>]) -> Reply<BTreeSet<String>> {
-        let mut billers = BTreeSet::new();
-        let mut may_have_clerk = false;
-        for header in headers.iter().flatten() {
-            if let Some(person) = &header.person {
-                may_have_clerk |= self.employer_of(person).is_some();
-            } else if let Some(company) = &header.company
-                && company.proven
-                && header.is_about_money
-            {
-                billers.insert(company.sender.clone());
-            }
-        }
-        if !may_have_clerk {
-            return Ok(BTreeSet::new());
-        }
-
-        let listing = load_listing(self.api).await?;
-        for bill in &listing.documents {
-            if bill.json.is_bill_or_credit() {
-                billers.extend(bill.json.sender.clone());
-            }
-        }
-        Ok(billers)
-    }
-
-    /// Parses headers in a child process. One that can't be read gives `None`.
-    async fn parse_headers(&self, raw_headers: Vec<Vec<u8>>) -> Reply<Vec<Option<HeaderSummary>>> {
-        let reader = self.header_reader.clone();
-        let address = self.mail_account.account.address.clone();
-
-        blocking(move || {
-            let raw_headers = raw_headers.iter().map(Vec::as_slice).collect_vec();
-            let headers = reader
-                .read(&raw_headers)
-                .map_err(|stopped| Failure::from_stopped_reader(stopped, &address))?;
-            Ok(headers.into_iter().map(Result::ok).collect())
-        })
-        .await
-    }
-
-    /// Files one mail as a reply, or else imports its documents unless its digest is known. Then it
-    /// adds the mail to the folder's batch.
-    async fn handle_mail(
-        &mut self,
-        mail: MailSummary,
-        mut header: HeaderSummary,
-        context: &BatchContext,
-        folder: &mut OpenFolder,
-    ) -> Result<(), ReadError> {
-        let now = self.api.now();
-        let arrived = arrival_time(&mail, now);
-
-        let filing = if context.awaited.needs_full_mail(&header, arrived) {
-            self.file_as_reply(mail.uid, &header, arrived).await?
-        } else {
-            FilingOutcome::NoReply
-        };
-        match filing {
-            FilingOutcome::New => folder.batch.replies += 1,
-            FilingOutcome::TooMany => {
-                folder.report_skipped(&day_text(arrived), MailWhy::RequestFull)
-            }
-            FilingOutcome::Known | FilingOutcome::NoReply => {}
-        }
-
-        // Junk gets no digest, so that a mail counts once the person takes it out of there.
-        if folder.is_junk {
-            return Ok(());
-        }
-        if let Some(sender) = header.company.as_mut().or(header.person.as_mut()) {
-            set_mail_times(sender, arrived);
-        }
-
-        let is_new_and_small =
-            mail.uid >= folder.newest_from && mail.size_bytes <= SMALL_MAIL_MAX_BYTES;
-        let is_proven = header
-            .company
-            .as_ref()
-            .is_some_and(|company| company.proven);
-        let has_useful_text = header.is_about_money || (is_proven && is_new_and_small);
-        let is_recent = arrived.after(TEXT_AGE_MAX) > now;
-        let is_worth_fetching = mail.may_have_files || (has_useful_text && is_recent);
-        let is_reply = filing != FilingOutcome::NoReply;
-        if let Some(company) = &header.company
-            && is_worth_fetching
-            && !is_reply
-            && !context.known_digests.contains(&header.digest)
-        {
-            let envelope = source_mail(company, &header, arrived);
-            self.import_documents(&mail, &envelope, Wanted::AllDocuments, folder)
-                .await?;
-        }
-        if let Some(person) = &header.person
-            && is_recent
-            && !is_reply
-        {
-            let envelope = source_mail(person, &header, arrived);
-            self.handle_private_mail(&mail, &envelope, context, folder)
-                .await?;
-        }
-
-        folder.batch.mails.push((header.digest, header.company));
-        Ok(())
-    }
-
-    /// Asks about a private mail that looks like a bill. It is fetched only after the person's yes.
-    async fn handle_private_mail(
-        &mut self,
-        mail: &MailSummary,
-        envelope: &SourceMail<'_>,
-        context: &BatchContext,
-        folder: &mut OpenFolder,
-    ) -> Result<(), ReadError> {
-        let &SourceMail {
-            sender,
-            arrived,
-            digest,
-            subject,
-        } = envelope;
-        let kept_digest = ledger::kept_digest(digest);
-        // Gmail lists the person's own mail with the rest.
-        let is_own = sender
-            .sender
-            .eq_ignore_ascii_case(&self.mail_account.account.address);
-        if is_own {
-            return Ok(());
-        }
-
-        let is_like_bill = looks_like_bill(subject, mail.may_have_files)
-            || mail
-                .file_names
-                .iter()
-                .any(|name| looks_like_bill(name, true) || is_named_like_invoice(name));
-        let is_new = !context.known_digests.contains(&kept_digest);
-        // A clerk's reminder must have the sender of its invoice, or it could not change it.
-        let biller = self
-            .employer_of(sender)
-            .filter(|company| context.billers.contains(&company.sender));
-        match context.decisions.get(sender, digest) {
-            None if is_like_bill || (biller.is_some() && mail.may_have_files) => {
-                let question = Question::new(sender, digest, subject, arrived, folder.id, mail.uid);
-                folder.questions.push(question);
-            }
-            Some(Decision::Keep) if is_new && (is_like_bill || mail.may_have_files) => {
-                let wanted = if is_like_bill {
-                    Wanted::AllDocuments
-                } else {
-                    Wanted::AttachedBills
-                };
-                let issuer = biller.unwrap_or_else(|| sender.clone());
-                let envelope = SourceMail {
-                    sender: &issuer,
-                    arrived,
-                    digest,
-                    subject,
-                };
-                self.import_documents(mail, &envelope, wanted, folder)
-                    .await?;
-                folder.batch.kept.push((kept_digest, issuer));
-            }
-            _ => {}
-        }
-        Ok(())
-    }
-
-    /// Fetches a mail, and files it with the letter that it answers, if there is one.
-    async fn file_as_reply(
-        &mut self,
-        uid: u32,
-        header: &HeaderSummary,
-        arrived: Timestamp,
-    ) -> Result<FilingOutcome, ReadError> {
-        let raw_mail = self
-            .connection
-            .fetch_mail(uid, replies::MAIL_MAX_BYTES)
-            .await?;
-        let is_whole = raw_mail.len() < replies::MAIL_MAX_BYTES;
-        Ok(replies::file_reply(self.api, header, arrived, raw_mail, is_whole).await?)
-    }
-
-    /// Fetches a mail, imports its documents, and adds the outcome to the folder's batch.
-    async fn import_documents(
-        &mut self,
-        mail: &MailSummary,
-        envelope: &SourceMail<'_>,
-        wanted: Wanted,
-        folder: &mut OpenFolder,
-    ) -> Result<(), ReadError> {
-        let outcome = if mail.size_bytes as usize <= MAIL_MAX_BYTES {
-            let raw_mail = self.connection.fetch_mail(mail.uid, MAIL_MAX_BYTES).await?;
-            documents::import_mail(self.api, raw_mail, envelope, wanted).await?
-        } else if wanted == Wanted::AllDocuments {
-            documents::skip_oversized_mail(self.api, envelope).await?
-        } else {
-            return Ok(());
-        };
-
-        folder.batch.documents += outcome.new_documents;
-        let subject: String = envelope.subject.chars().take(SUBJECT_SHOWN_CHARS).collect();
-        let day = day_text(envelope.arrived);
-        let description = format!("{day}, {}: {subject}", envelope.sender.sender);
-        for reason in outcome.skipped {
-            folder.report_skipped(&description, reason);
-        }
-        Ok(())
-    }
-
     /// Writes the pending tallies to the register, a page at a time. The register can't be granted
     /// to anybody, so this discloses nothing.
     async fn write_senders_to_register(&self) -> Reply<()> {
@@ -833,13 +576,8 @@ impl<'r> MailAccountReader<'r> {
             let (tallies, last_bucket) = ledger::load_pending_senders(api, first_bucket).await?;
             next_bucket = last_bucket.checked_add(1);
 
-            let request = ImportSenders {
-                name: address.clone(),
-                senders: merge_by_sender(tallies),
-                import: import.clone(),
-                dry_run: false,
-            };
-            let imported = companies_senders(api.clone(), request).await?;
+            let writer = mail_writer(address, import.clone(), false)?;
+            let imported = import_senders(api, merge_by_sender(tallies), writer).await?;
             mailed::record_import(api, imported.import.clone(), mailed::COMPANIES).await?;
             ledger::clear_pending_senders(api, first_bucket, last_bucket).await?;
             import = imported.import.or(import);

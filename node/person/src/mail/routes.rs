@@ -1,14 +1,14 @@
-//! The route that reads mail accounts at once.
+//! The routes that read mail accounts at once, and saved mail.
 
 use allod_api::{Items, MailNewJson, MailSyncedJson, SyncMail};
 use allod_app::server::{Api, Reply, Routes};
 use itertools::Itertools;
 
-use super::{ledger::Ledger, polling, polling::Trigger, private};
+use super::{ledger::Ledger, polling, polling::Trigger, private, saved::import_mail};
 use crate::mail_accounts;
 
 pub fn routes() -> Routes {
-    routes!("records", [mail_sync])
+    routes!("records", [mail_sync, import_mail])
 }
 
 /// Reads one mail account or all, and reports what has come since the person last asked.

@@ -954,8 +954,8 @@ pub fn refused_rows() -> Vec<Row> {
             ),
             5,
             "needs_oauth",
-            "ana@hotmail.fr needs its provider’s sign-in (OAuth), which Allod doesn’t support. Allod can read the \
-             Thunderbird email app’s folder to see who writes to you, but gets no bills.",
+            "ana@hotmail.fr needs its provider’s sign-in (OAuth), which Allod doesn’t support. Allod can read your \
+             bills from the Thunderbird email app’s folder instead.",
             "allod import folder add FOLDER, with the ImapMail folder in Thunderbird’s profile folder",
         ),
         row(

@@ -7,7 +7,7 @@ use std::io::{self, BufRead, BufReader, Read};
 
 use flate2::{CrcReader, bufread::DeflateDecoder};
 
-use super::{Member, UnpackBudget, ZIP_SIGNATURE};
+use super::{Member, OnMail, UnpackBudget, ZIP_SIGNATURE};
 use crate::import::limits::SNIFF_MAX_BYTES;
 
 /// Whether a file that begins like this is an archive and not an office document.
@@ -20,6 +20,7 @@ pub(crate) fn recognises(beginning: &[u8]) -> bool {
 pub fn read(
     file: impl Read,
     on_member: &mut dyn FnMut(Member) -> io::Result<()>,
+    on_mail: OnMail<'_>,
 ) -> io::Result<()> {
     const SIZES_FOLLOW: u64 = 1 << 3;
     const DEFLATE: u64 = 8;
@@ -45,7 +46,7 @@ pub fn read(
             DEFLATE => Box::new(BoundedInflater(DeflateDecoder::new(&mut *zip))),
             _ => Box::new(zip.take(stored_bytes)),
         });
-        let member = UnpackBudget::for_size(u64::MAX).unpack(&mut entry, name, 0);
+        let member = UnpackBudget::for_size(u64::MAX).unpack(&mut entry, name, 0, on_mail);
         io::copy(&mut entry, &mut io::sink())?;
         let actual_crc = entry.crc().sum();
         drop(entry);

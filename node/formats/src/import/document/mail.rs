@@ -17,10 +17,9 @@ use serde::{Deserialize, Serialize};
 use zip::ZipArchive;
 
 use super::{DOCUMENT_MAX_BYTES, DocumentContent, guess};
+pub use crate::import::limits::MAIL_MAX_BYTES;
 use crate::{import::budget::truncate_label, mime};
 
-/// The largest mail that is read. A file of [`DOCUMENT_MAX_BYTES`] takes 44 MiB in Base64.
-pub const MAIL_MAX_BYTES: usize = 48 << 20;
 /// The most documents of one mail. A hostile one takes ten seconds.
 pub const FILES_MAX: usize = 10;
 /// How many wrappings are opened around a document, and how many members of one archive.

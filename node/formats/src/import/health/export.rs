@@ -24,7 +24,7 @@ use super::{
 use crate::import::{
     budget::truncate_label,
     limits::{
-        HEALTH_DAYS_MAX, HEALTH_NAMES_MAX, HEALTH_SAMPLES_MAX, MAIL_BLOCK_BYTES, SNIFF_MAX_BYTES,
+        HEALTH_BLOCK_BYTES, HEALTH_DAYS_MAX, HEALTH_NAMES_MAX, HEALTH_SAMPLES_MAX, SNIFF_MAX_BYTES,
     },
 };
 
@@ -90,7 +90,7 @@ fn visit_elements(
     };
 
     let mut reader = Reader::from_reader(BufReader::with_capacity(
-        MAIL_BLOCK_BYTES,
+        HEALTH_BLOCK_BYTES,
         beginning[start..].chain(file),
     ));
     let mut buffer = Vec::new();

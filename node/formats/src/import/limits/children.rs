@@ -2,18 +2,17 @@
 
 use allod_platform::sandbox::{Allowance, Limits, MIB};
 
-use super::{ARCHIVE_MAX_BYTES, PRODUCED_BYTES, RATIO_MAX};
+use super::{PRODUCED_BYTES, RATIO_MAX};
 
 /// The size of an encoded record without its fields. Its identifier and its subject come from a
 /// cell each.
 pub(crate) const HEAD_MAX_BYTES: usize = 1024 * 1024;
-/// The size of one sender or person of a survey as JSON, several times the longest names and
-/// addresses.
-pub(crate) const SENDER_MAX_BYTES: usize = 8 * 1024;
 /// The longest name of a file in an archive, including its folders.
 pub(crate) const MEMBER_NAME_MAX_BYTES: usize = 1024;
 /// The size of a reader's result as JSON, without the records. Most of it is the listed skips.
 pub(crate) const OUTCOME_MAX_BYTES: usize = 8 * 1024 * 1024;
+/// All that is passed on from one archive or file of mail. A large provider stores a third of it.
+const OPENED_MAX_BYTES: u64 = 64 * 1024 * MIB;
 
 /// In an optimised build, a MiB of rows takes under a second, and a MiB of a workbook a few
 /// seconds.
@@ -37,7 +36,7 @@ pub(crate) const READER_LIMITS: Limits = Limits {
     },
     children: 2,
 };
-/// The limits of the child that unpacks archives and summarises mail. It holds one member, in a
+/// The limits of the child that unpacks archives and cuts up mail. It holds one member, in a
 /// buffer that doubles as it grows.
 pub(crate) const OPENER_LIMITS: Limits = Limits {
     memory_bytes: Allowance::fixed(1_536 * MIB),
@@ -45,11 +44,11 @@ pub(crate) const OPENER_LIMITS: Limits = Limits {
     output_bytes: Allowance {
         base: 16 * MIB,
         per_mib: RATIO_MAX * MIB,
-        max: 2 * ARCHIVE_MAX_BYTES,
+        max: OPENED_MAX_BYTES,
     },
     children: 4,
 };
-/// The limits of the child that reads the headers of the mails in a mail account. A MiB of them
+/// The limits of the child that reads the headers of mails. A MiB of them
 /// takes a few milliseconds.
 pub(crate) const MAIL_HEADER_LIMITS: Limits = Limits {
     memory_bytes: Allowance::fixed(512 * MIB),

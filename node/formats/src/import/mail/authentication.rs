@@ -4,8 +4,8 @@
 //! one is the sender's. So in a connected mail account a result is trusted only if it bears the
 //! provider's name, and is placed where no sender can write: above the `Received` of the hop by
 //! which the mail came in from outside. A few providers write theirs below that hop, but on every
-//! mail, so that the topmost is theirs. The provider of an archive is unknown, so its topmost
-//! result is trusted. A malformed header confirms nothing, and neither do those beside it. Nor does
+//! mail, so that the topmost is theirs. Anybody can have written all of a file, so no
+//! result in one is trusted. A malformed header confirms nothing, and neither do those beside it. Nor does
 //! a result that the sender may have slipped into the provider's header.
 //!
 //! Checking DKIM here would need each mail's body, and keys that may have changed since it was
@@ -60,12 +60,13 @@ const KNOWN_PROVIDERS: [(&str, &str, ResultPosition); 12] = [
     ),
 ];
 
-/// The mail provider that hosts a connected mail account.
+/// The mail provider that received a mail.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Provider {
     /// The registered domains of the person's address and of the IMAP server.
     address: String,
-    server: String,
+    /// `None` for mail from a file.
+    server: Option<String>,
 }
 
 impl Provider {
@@ -78,8 +79,24 @@ impl Provider {
         };
         Self {
             address: domain(address.rsplit('@').next().unwrap_or_default()),
-            server: domain(host),
+            server: Some(domain(host)),
         }
+    }
+
+    /// Stands for the provider of mail that was saved as a file. It confirms no sender. `address`
+    /// is the person's own, and may be empty.
+    #[must_use]
+    pub fn of_saved_mail(address: &str) -> Self {
+        Self {
+            server: None,
+            ..Self::new(address, "")
+        }
+    }
+
+    /// Whether the mail comes from a file, and not from the provider itself.
+    #[must_use]
+    pub const fn is_of_saved_mail(&self) -> bool {
+        self.server.is_none()
     }
 
     /// Whether this is the domain of the person's own address, at which other people have theirs.
@@ -91,12 +108,13 @@ impl Provider {
     /// `host`. Returns `None` if `host` is not one of the provider's.
     fn result_position(&self, host: &str) -> Option<ResultPosition> {
         let domain = registered_domain(host)?;
+        let own_server = self.server.as_deref()?;
         let known = KNOWN_PROVIDERS
             .iter()
-            .find(|(server, named, _)| *server == self.server && *named == domain);
+            .find(|(server, named, _)| *server == own_server && *named == domain);
         match known {
             Some((.., position)) => Some(*position),
-            None if domain == self.address || domain == self.server => {
+            None if domain == self.address || domain == own_server => {
                 Some(ResultPosition::AboveEntry)
             }
             None => None,
@@ -211,10 +229,9 @@ pub(super) struct AuthenticationResults {
 }
 
 impl AuthenticationResults {
-    /// Reads a mail's `Authentication-Results` headers, and decides which are trusted. With a
-    /// `provider` these are its own, and without one, as in an archive, the topmost. None is
+    /// Reads a mail's `Authentication-Results` headers, and trusts those of the `provider`. None is
     /// trusted unless the mail has exactly one `From`.
-    pub(super) fn parse(fields: &HeaderFields<'_>, provider: Option<&Provider>) -> Self {
+    pub(super) fn parse(fields: &HeaderFields<'_>, provider: &Provider) -> Self {
         let author = fields
             .mailbox("from")
             .map(|from| from.address)
@@ -242,14 +259,12 @@ impl AuthenticationResults {
 
         // With two authors, the provider may have checked the other one.
         let has_one_author = fields.unique_value("from").is_some();
-        let trusted = match provider {
-            _ if echoes::has_semicolon_to_repeat(fields) => Vec::new(),
-            None if has_one_author => topmost.clone(),
-            Some(provider) if has_one_author && fields.is_complete => {
+        let trusted =
+            if has_one_author && fields.is_complete && !echoes::has_semicolon_to_repeat(fields) {
                 provider.own_results(fields, &headers)
-            }
-            _ => Vec::new(),
-        };
+            } else {
+                Vec::new()
+            };
         Self {
             trusted,
             topmost,

@@ -62,6 +62,9 @@ const NO_REPLY: [&str; 3] = ["noreply", "donotreply", "nepasrepondre"];
 /// How the subject of a reply or of a forwarded mail begins.
 const REPLY_PREFIXES: [&str; 8] = ["re:", "re :", "aw:", "fw:", "fwd:", "tr:", "tr :", "wg:"];
 
+/// The flag of a deleted mail, which stays in Thunderbird's file until that is compacted.
+const THUNDERBIRD_DELETED: u16 = 0x0008;
+
 /// The most characters in a company's name.
 pub(super) const NAME_MAX_CHARS: usize = 60;
 
@@ -76,24 +79,14 @@ pub(super) enum Author {
     Company(Sender),
     /// A private person, who is identified by their whole address.
     Person(Sender),
-    /// The mail is forged, spam, a bounce, or the person's own.
-    Ignored,
-}
-
-/// The author of a mail, or `None` if the bytes are not a mail.
-pub(super) fn parse_author(mail: &[u8]) -> Option<Author> {
-    let fields = HeaderFields::parse(mail);
-    fields.get("from")?;
-    let results = AuthenticationResults::parse(&fields, None);
-    Some(classify_author(&fields, &results, None).unwrap_or(Author::Ignored))
 }
 
 /// Decides whether a company or a private person wrote a mail. Returns `None` for a mail that is
-/// ignored. `provider` is known for a connected mail account, and not for an archive.
+/// forged, spam, a bounce, or the person's own.
 pub(super) fn classify_author(
     fields: &HeaderFields<'_>,
     results: &AuthenticationResults,
-    provider: Option<&Provider>,
+    provider: &Provider,
 ) -> Option<Author> {
     let outer = fields.mailbox("from")?;
     let original = alias::original_sender(fields);
@@ -105,7 +98,7 @@ pub(super) fn classify_author(
     if evidence.is_ignored(fields) {
         return None;
     }
-    if evidence.is_private_person(fields, provider) {
+    if evidence.is_private_person(fields) {
         let sender = evidence.into_private_sender(fields, results, is_confirmed);
         return Some(Author::Person(sender));
     }
@@ -172,13 +165,8 @@ struct AuthorEvidence<'m> {
 
 impl<'m> AuthorEvidence<'m> {
     /// Gathers the signs of a company or a private person from a mail's headers and its author's
-    /// `mailbox`. `provider` is known only for a connected account. Returns `None` if the address
-    /// has no registered domain.
-    fn new(
-        fields: &HeaderFields<'_>,
-        mailbox: &'m Mailbox,
-        provider: Option<&Provider>,
-    ) -> Option<Self> {
+    /// `mailbox`. Returns `None` if the address has no registered domain.
+    fn new(fields: &HeaderFields<'_>, mailbox: &'m Mailbox, provider: &Provider) -> Option<Self> {
         let (local, host) = mailbox.address.rsplit_once('@')?;
         let domain = registered_domain(host)?;
         let local_key = name_key(local);
@@ -206,7 +194,7 @@ impl<'m> AuthorEvidence<'m> {
             || AUTOMATED_MAILBOXES.contains(local)
             || NO_REPLY.contains(&local.replace(['-', '_'], "").as_str());
         let is_provider_itself = is_reserved && (domain_name.is_some() || name.is_empty());
-        let is_neighbour = provider.is_some_and(|provider| provider.is_own_domain(domain));
+        let is_neighbour = provider.is_own_domain(domain);
         let display_name = if name_key(&name).is_empty() {
             mailbox.address.clone()
         } else {
@@ -232,15 +220,17 @@ impl<'m> AuthorEvidence<'m> {
         })
     }
 
-    /// Whether the mail is a bounce, spam, or the user's own.
+    /// Whether the mail is a bounce, spam, deleted, or the user's own.
     fn is_ignored(&self, fields: &HeaderFields<'_>) -> bool {
         let is_ignored_folder = |folder: &str| {
             matches!(
                 folder.trim(),
-                "spam" | "sent" | "drafts" | "envoyé" | "messages envoyés"
+                "spam" | "trash" | "corbeille" | "sent" | "drafts" | "envoyé" | "messages envoyés"
             )
         };
+        let flags = u16::from_str_radix(&fields.lowercase("x-mozilla-status"), 16);
         matches!(self.local_key.as_str(), "mailerdaemon" | "postmaster")
+            || flags.is_ok_and(|flags| flags & THUNDERBIRD_DELETED != 0)
             || fields.lowercase("x-spam-flag") == "yes"
             || fields
                 .lowercase("x-gmail-labels")
@@ -276,9 +266,8 @@ impl<'m> AuthorEvidence<'m> {
                 .any(|word| FOLLOW_UP_WORDS.contains(&word))
     }
 
-    /// Whether a private person wrote the mail, rather than a company. `provider` is given for a
-    /// connected account, where a doubtful author is taken for a private person.
-    fn is_private_person(&self, fields: &HeaderFields<'_>, provider: Option<&Provider>) -> bool {
+    /// Whether a private person wrote the mail, rather than a company.
+    fn is_private_person(&self, fields: &HeaderFields<'_>) -> bool {
         if !self.seems_personal {
             return false;
         }
@@ -304,8 +293,8 @@ impl<'m> AuthorEvidence<'m> {
             return false;
         }
 
-        // Nobody reviews the senders of a connected mail account before they are stored, so there a
-        // doubtful author is taken for a private person.
+        // Nobody reviews the senders before they are stored, so a doubtful author is taken for a
+        // private person.
         let is_business = if is_named_mailbox {
             self.names_invoice()
         } else {
@@ -314,7 +303,7 @@ impl<'m> AuthorEvidence<'m> {
         let has_no_sign_of_company = self.domain_name.is_none()
             && (!is_business || is_reply)
             && fields.lowercase("auto-submitted") != "auto-generated";
-        provider.is_some() && (self.is_neighbour || has_no_sign_of_company)
+        self.is_neighbour || has_no_sign_of_company
     }
 
     /// Summarises this one mail of a private person. Others write from the same domain, so the
@@ -343,8 +332,8 @@ impl<'m> AuthorEvidence<'m> {
     }
 
     /// Summarises this one mail of a company. The sender is identified by its domain, by its whole
-    /// address at a mail provider, or by its name at a mailing service. The unsubscribe link and
-    /// the reply address are kept only if the provider confirmed the sender.
+    /// address at a mail provider, or by its name at a mailing service. The unsubscribe link is kept
+    /// only if the provider confirmed the sender.
     fn into_sender(
         self,
         fields: &HeaderFields<'_>,
@@ -404,10 +393,12 @@ impl<'m> AuthorEvidence<'m> {
         }
         if is_confirmed {
             sender.unsubscribe = results.one_click_link(fields, domain).unwrap_or_default();
-            let takes_replies = self.is_staffed || sender.sender == address;
-            if takes_replies && !self.is_automated && !is_via_service {
-                sender.reply = address.to_owned();
-            }
+        }
+
+        // This address is within the sender's own domain, so a forger gains nothing by naming it.
+        let takes_replies = self.is_staffed || sender.sender == address;
+        if takes_replies && !self.is_automated && !is_via_service {
+            sender.reply = address.to_owned();
         }
         sender
     }

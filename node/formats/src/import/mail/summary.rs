@@ -1,14 +1,15 @@
-//! What the headers of one mail in a connected mail account say, and the sandbox job that reads
-//! them.
+//! What the headers of one mail say, and the sandbox job that reads them.
 //!
 //! The child gets the headers of many mails in one file, with their lengths, and sends one
-//! [`HeaderSummary`] for each.
+//! [`HeaderSummary`] for each. Of saved mail it gets the bodies too, since no server lists
+//! their files.
 
 use std::io::{self, Cursor, Read, Seek};
 
 use allod_api::Sender;
 use allod_platform::sandbox::{Job, Parent, Sandbox, Stopped, Stream};
 use allod_text::{sender_names::registered_domain, untrusted::plain};
+use mail_parser::{MimeHeaders, PartType};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
@@ -17,10 +18,13 @@ use super::{
     authentication::{AuthenticationResults, Provider, is_https},
     author::{Author, NAME_MAX_CHARS, classify_author},
 };
-use crate::import::{
-    document,
-    limits::{MAIL_HEAD_MAX_BYTES, MAIL_HEADER_LIMITS},
-    mail_fields::{ADDRESS_MAX_BYTES, HeaderFields},
+use crate::{
+    import::{
+        document,
+        limits::{MAIL_HEAD_MAX_BYTES, MAIL_HEADER_LIMITS, MAIL_MAX_BYTES},
+        mail_fields::{ADDRESS_MAX_BYTES, HeaderFields},
+    },
+    mime,
 };
 
 /// The sandbox job that reads the headers of mails.
@@ -31,6 +35,9 @@ const THREAD_MAX: usize = 32;
 /// The most bytes in a message id, and the most characters in a subject.
 const ID_MAX_BYTES: usize = 250;
 const SUBJECT_MAX: usize = 300;
+/// The most files that are listed of a saved mail, and the most characters in a name.
+const FILES_MAX: usize = 10;
+const FILE_NAME_MAX: usize = 120;
 /// The size of the largest head as JSON.
 const FRAME_MAX_BYTES: usize = 32 * 1024;
 
@@ -57,6 +64,13 @@ pub struct HeaderSummary {
     pub is_report: bool,
     /// The same for one mail in any folder and under any number. A forged copy has another.
     pub digest: u64,
+    /// The digest of an unconfirmed copy if this mail is confirmed, and else that of a confirmed
+    /// one. A saved mail is such a copy of the one in the mail account.
+    pub twin_digest: u64,
+    /// Only of a saved mail: when it says that it arrived, in RFC 3339.
+    pub arrived: Option<String>,
+    /// Only of a saved mail: the names of its first parts that are neither its text nor pictures.
+    pub files: Vec<String>,
     /// `None` for a private person, a forgery, spam or a bounce.
     pub company: Option<Sender>,
     /// The private person who wrote it, unless it came through a discussion list.
@@ -67,9 +81,9 @@ impl HeaderSummary {
     /// Summarises the headers of one mail in this process. The node uses [`HeaderReader`] instead,
     /// which runs this in the sandbox.
     #[must_use]
-    pub fn parse(headers: &[u8], provider: &Provider) -> Self {
-        let fields = HeaderFields::parse(&headers[..headers.len().min(MAIL_HEAD_MAX_BYTES)]);
-        let results = AuthenticationResults::parse(&fields, Some(provider));
+    pub fn parse(mail: &[u8], provider: &Provider) -> Self {
+        let fields = HeaderFields::parse(&mail[..mail.len().min(MAIL_HEAD_MAX_BYTES)]);
+        let results = AuthenticationResults::parse(&fields, provider);
 
         let outer = fields
             .mailbox("from")
@@ -107,7 +121,7 @@ impl HeaderSummary {
             || has("x-failed-recipients")
             || (first_value(&fields, "return-path") == "<>" && thread.is_empty());
         let is_discussion = fields.lowercase("list-post").contains("mailto:");
-        let (company, person) = match classify_author(&fields, &results, Some(provider)) {
+        let (company, person) = match classify_author(&fields, &results, provider) {
             Some(Author::Company(sender)) => (Some(sender), None),
             Some(Author::Person(sender)) if !is_discussion && ends_with_domain(&sender.sender) => {
                 (None, Some(sender))
@@ -119,7 +133,7 @@ impl HeaderSummary {
             .into_iter()
             .next();
         let subject = fields.get("subject").unwrap_or_default();
-        Self {
+        let mut summary = Self {
             from: original.map_or_else(|| outer.clone(), |original| original.address),
             has_failed: verdict.is_none(),
             message_id: message_id.unwrap_or_default(),
@@ -129,9 +143,28 @@ impl HeaderSummary {
             is_automatic,
             is_report,
             digest: mail_digest(&fields, &confirmed),
+            twin_digest: mail_digest(&fields, if confirmed.is_empty() { domain } else { "" }),
+            arrived: None,
+            files: Vec::new(),
             confirmed,
             company,
             person,
+        };
+
+        if provider.is_of_saved_mail() {
+            summary.arrived = fields.received_at().or_else(|| fields.written_at());
+            summary.files = list_files(mail);
+        }
+        summary
+    }
+
+    /// A digest that a mail shares with its copies, confirmed or not.
+    #[must_use]
+    pub const fn shared_digest(&self) -> u64 {
+        if self.confirmed.is_empty() {
+            self.digest
+        } else {
+            self.twin_digest
         }
     }
 
@@ -149,6 +182,7 @@ impl HeaderSummary {
         is_plain_text(&self.from, ADDRESS_MAX_BYTES)
             && is_plain_text(&self.subject, SUBJECT_MAX)
             && is_confirmation_valid
+            && self.files.len() <= FILES_MAX
             && (self.message_id.is_empty() || is_message_id(&self.message_id))
             && self.thread.len() <= THREAD_MAX
             && self.thread.iter().all(|id| is_message_id(id))
@@ -180,6 +214,27 @@ impl HeaderSummary {
             && times.iter().all(is_time)
             && (sender.unsubscribe.is_empty() || (sender.proven && is_https(&sender.unsubscribe)))
     }
+}
+
+/// Lists what a server would report as a mail's files.
+fn list_files(mail: &[u8]) -> Vec<String> {
+    let Some(mail) = mime::parse(mail) else {
+        return Vec::new();
+    };
+
+    let files = mail.parts.iter().filter(|part| {
+        let media_type = mime::media_type(part);
+        match media_type.split_once('/').unwrap_or_default() {
+            _ if matches!(part.body, PartType::Multipart(_)) => false,
+            ("text", "plain" | "html") => part.attachment_name().is_some(),
+            (kind, _) => !["image", "audio", "video"].contains(&kind),
+        }
+    });
+    files
+        .take(FILES_MAX)
+        .map(|part| plain(part.attachment_name().unwrap_or_default()))
+        .map(|name| name.chars().take(FILE_NAME_MAX).collect())
+        .collect()
 }
 
 /// Whether an address ends with its registered domain, and not with a point after it.
@@ -234,8 +289,7 @@ fn is_message_id(id: &str) -> bool {
     (3..=ID_MAX_BYTES).contains(&id.len()) && id.bytes().all(|byte| byte.is_ascii_graphic())
 }
 
-/// Reads the headers of the mails in one mail account, in a child that starts with the first of
-/// them.
+/// Reads the headers of one provider's mails, in a child that starts with the first of them.
 #[derive(Clone)]
 pub struct HeaderReader {
     provider: Provider,
@@ -259,9 +313,14 @@ impl HeaderReader {
     /// # Errors
     /// [`Stopped::NotStarted`], which is no mail's fault.
     pub fn read(&self, mails: &[&[u8]]) -> Result<Vec<Result<HeaderSummary, Stopped>>, Stopped> {
+        let max_bytes = if self.provider.is_of_saved_mail() {
+            MAIL_MAX_BYTES
+        } else {
+            MAIL_HEAD_MAX_BYTES
+        };
         let mails: Vec<&[u8]> = mails
             .iter()
-            .map(|mail| &mail[..mail.len().min(MAIL_HEAD_MAX_BYTES)])
+            .map(|mail| &mail[..mail.len().min(max_bytes)])
             .collect();
         let lengths = mails.iter().map(|mail| mail.len()).collect::<Vec<_>>();
         let file = mails.concat();

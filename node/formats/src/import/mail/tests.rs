@@ -1,21 +1,31 @@
-//! Tests of the reader of mail archives.
+//! Tests of what the headers of a mail say about its author.
+
+use allod_api::Sender;
 
 use super::*;
 
 const PASS: &str = "Authentication-Results: mx.example; dmarc=pass\n";
 
-fn mail(top: &str, from: &str, day: u8) -> String {
-    format!(
-        "From x Mon Jan  1 00:00:00 2024\n{top}From: {from}\nDate: {day} Mar 2024 10:00:00 +0000\n\nHello\n\n"
-    )
-}
-
-fn read(text: &str) -> Survey {
-    Survey::read(&mut text.as_bytes()).unwrap()
-}
-
+/// The company of a mail at a provider that names its results `mx.example`.
 fn sender(top: &str, from: &str) -> Option<Sender> {
-    read(&mail(top, from, 1)).senders.into_values().next()
+    let provider = Provider::new("ana@post.example", "imap.mx.example");
+    let mail = format!("{top}From: {from}\nDate: 1 Mar 2024 10:00:00 +0000\n\n");
+    HeaderSummary::parse(mail.as_bytes(), &provider).company
+}
+
+#[test]
+fn a_saved_mail_confirms_no_sender_and_is_the_twin_of_the_confirmed_one() {
+    let mail = format!("{OWN}From: info@shop.example\nDate: 1 Mar 2024 10:00:00 +0000\n");
+    let provider = Provider::of_saved_mail("ana@post.example");
+    let saved = HeaderSummary::parse(format!("{mail}\n").as_bytes(), &provider);
+    let fetched = head(&mail);
+
+    assert_eq!(fetched.confirmed, "shop.example");
+    assert_eq!(saved.confirmed, "");
+    assert_eq!(saved.twin_digest, fetched.digest);
+    assert_eq!(saved.shared_digest(), fetched.shared_digest());
+    assert!(saved.arrived.unwrap().starts_with("2024-03-01T10"));
+    assert!(!saved.company.unwrap().proven);
 }
 
 #[test]
@@ -36,7 +46,7 @@ fn only_the_topmost_result_proves_a_sender_and_only_for_its_own_domain() {
     ] {
         let found = sender(
             &format!("Authentication-Results: mx.example; {results}\n{PASS}"),
-            "a@news.shop.co.uk",
+            "info@news.shop.co.uk",
         );
         assert_eq!(found.map(|found| found.proven), expected, "{results}");
     }
@@ -191,7 +201,12 @@ fn the_headers_of_real_providers_confirm() {
         "mx.example; spf=none (mx.example: domain of \"a=b@c.example\" has no SPF policy) \
          smtp.mailfrom=; dmarc=pass (policy=none) header.from=\"shop.example\"",
     ] {
-        assert_eq!(verdict(results), Some(true), "{results}");
+        // Each is read as if it bore the name of this provider.
+        let (first, rest) = results.split_once(';').unwrap();
+        let unnamed = if first.contains('=') { results } else { rest };
+        let header = format!("mx.example;{unnamed}");
+        assert!(ResultsHeader::parse(results).is_some(), "{results}");
+        assert_eq!(verdict(&header), Some(true), "{results}");
     }
 }
 
@@ -206,6 +221,7 @@ fn a_sender_at_a_mail_provider_is_a_company_only_with_bulk_headers_or_an_address
             "chloe@yahoo.co.uk",
             None,
         ),
+        ("X-Mozilla-Status: 0009\n", "info@shop.example", None),
         ("X-Gmail-Labels: Spam,Unread\n", "info@shop.example", None),
         (
             bulk,
@@ -213,7 +229,7 @@ fn a_sender_at_a_mail_provider_is_a_company_only_with_bulk_headers_or_an_address
             Some("fournil@gmail.com"),
         ),
         ("", "Orange <no-reply@orange.fr>", Some("orange.fr")),
-        ("", "a@news.shop.co.uk", Some("shop.co.uk")),
+        ("", "info@news.shop.co.uk", Some("shop.co.uk")),
     ] {
         assert_eq!(
             sender(top, from).map(|found| found.sender).as_deref(),
@@ -230,18 +246,15 @@ fn shops_at_one_mailing_service_stay_apart_and_give_no_address() {
         "Le Fournil <contact@1.brevosend.com>",
         "Brevo <info@brevo.com>",
     ];
-    let survey = read(&froms.map(|from| mail(PASS, from, 1)).concat());
-    let found: Vec<_> = survey
-        .senders
-        .values()
-        .map(|one| (&*one.name, &*one.reply))
-        .collect();
+    let senders = froms.map(|from| sender(PASS, from).unwrap());
+    assert_ne!(senders[0].sender, senders[1].sender);
+    let found = senders.each_ref().map(|one| (&*one.name, &*one.reply));
     assert_eq!(
         found,
         [
-            ("Brevo", "info@brevo.com"),
             ("Cave Dupont", ""),
-            ("Le Fournil", "")
+            ("Le Fournil", ""),
+            ("Brevo", "info@brevo.com")
         ]
     );
 }
@@ -293,38 +306,20 @@ fn a_display_name_counts_only_where_it_spells_the_domain() {
 }
 
 #[test]
-fn no_mail_is_lost_or_doubled_at_the_edge_of_a_block() {
-    let one = mail(PASS, "info@shop.example", 1).replace('\n', "\r\n");
-    for edge in [MAIL_BLOCK_BYTES, MAIL_BLOCK_BYTES + MAIL_HEAD_MAX_BYTES] {
-        for before in (0..8).chain([50, 100]) {
-            let text = "x".repeat(edge + 1 - one.len() - before);
-            let survey = read(&format!(
-                "{one}{text}\n{one}From here on\n>From x\nFrom: a@quoted.example\n{text}"
-            ));
-            assert_eq!(
-                (survey.mails, survey.senders["shop.example"].mails),
-                (2, 2),
-                "{edge} - {before}"
-            );
-        }
-    }
-}
-
-#[test]
 fn mails_that_are_read_again_or_unconfirmed_do_not_add_up() {
-    let days =
-        |top, days: [u8; 2]| read(&days.map(|day| mail(top, "info@shop.example", day)).concat());
-    let mut survey = days(PASS, [3, 2]);
-    for (top, more, mails) in [(PASS, [2, 3], 2), (PASS, [4, 5], 4), ("", [1, 9], 4)] {
-        survey.add(days(top, more));
-        assert_eq!(survey.senders["shop.example"].mails, mails);
+    let days = |proven, [first, last]: [u8; 2]| Sender {
+        proven,
+        mails: 2,
+        first: format!("2024-03-0{first}"),
+        last: format!("2024-03-0{last}"),
+        ..Sender::default()
+    };
+    let mut shop = days(true, [2, 3]);
+    for (proven, more, mails) in [(true, [2, 3], 2), (true, [4, 5], 4), (false, [1, 9], 4)] {
+        shop.merge(days(proven, more));
+        assert_eq!(shop.mails, mails);
     }
-
-    let shop = &survey.senders["shop.example"];
-    assert_eq!(
-        (&shop.first[..10], &shop.last[..10]),
-        ("2024-03-02", "2024-03-05")
-    );
+    assert_eq!((&*shop.first, &*shop.last), ("2024-03-02", "2024-03-05"));
 }
 
 const OWN: &str = "Authentication-Results: mx.post.example; dmarc=pass header.from=shop.example\n";

@@ -96,9 +96,10 @@ fn render_header(
         return header;
     }
 
-    let has_documents = answers
-        .iter()
-        .any(|answer| Format::parse(&answer.format).is_some_and(Format::is_document));
+    let has_documents = answers.iter().any(|answer| {
+        answer.mail_documents > Some(0)
+            || Format::parse(&answer.format).is_some_and(Format::is_document)
+    });
     let see = if has_documents && !context.is_company() {
         secondary_button_to("/documents", "documents-place")
     } else {
@@ -232,8 +233,12 @@ fn render_remarks(outcome: &Outcome, answer: &ImportedJson) -> Markup {
     html! {
         @if let Some(count) = answer.numbered { (paragraph(msg!("customer-list-numbered", count))) }
         @if let Some(count) = answer.mails { (paragraph(msg!("companies-mail-read", count))) }
+        @if let Some(count @ 1..) = answer.mail_documents { (paragraph(msg!("companies-mail-documents", count))) }
+        @if let Some(count @ 1..) = answer.mail_replies { (paragraph(msg!("companies-mail-replies", count))) }
+        @for skipped in &answer.skipped_mails {
+            (footnote(msg!(skipped.why.message_id(), where = &skipped.place)))
+        }
         @if !locale().for_company {
-            @if answer.is_mail() { (footnote("companies-mail-no-bills")) }
             @if answer.other_documents.is_some() && !outcome.is_packed {
                 (link_line("/import/how/bank", "page-import-pdf"))
             }
