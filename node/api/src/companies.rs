@@ -466,7 +466,7 @@ impl CompanyJson {
 
 states! {
     /// The evidence that a company knows the person.
-    pub enum KnownBy { Mail = "mail", Bank = "bank", Typed = "typed", Peer = "peer" }
+    pub enum KnownBy { Mail = "mail", Bank = "bank", Typed = "typed", Peer = "peer", Bill = "bill" }
 
     /// What a company was told of the person's move.
     pub enum MoveNotice {
@@ -487,7 +487,7 @@ json_structs! {
         since: Option<String>,
         sure: bool,
         lent: bool,
-        /// `mail`, `bank`, `typed` or `peer`.
+        /// `mail`, `bank`, `typed`, `peer`, or `bill` if one of its bills prints it.
         by: Word<KnownBy> as String,
         /// For the address of a company that was told of a move: `announced` before the move, and
         /// `moved` after it.

@@ -167,10 +167,43 @@ json_structs! {
         /// Where one request is shown: the mail that Allod can send, if a letter waits and has an
         /// email address.
         outgoing?: Option<OutgoingMail>,
+        /// Where a draft is shown: an earlier request for the same thing that the company has yet
+        /// to answer.
+        earlier?: Option<EarlierRequest>,
+    }
+
+    /// An open request that a new one would repeat.
+    #[derive(Clone)]
+    pub struct EarlierRequest {
+        /// Its short id.
+        request: String,
+        /// The day on which it was sent, or else written.
+        on: Day,
+        sent: bool,
     }
 }
 
 impl LetterJson {
+    /// Describes this request if it is still open, and asks the company with one of these ids for
+    /// this right.
+    pub fn as_earlier(&self, company_ids: &[String], right: RightWord) -> Option<EarlierRequest> {
+        let proceeding = &self.proceeding;
+        let is_open = self.standing.next != NextStep::Nothing && proceeding.last_answer().is_none();
+        if !is_open || proceeding.right != right || !company_ids.contains(&proceeding.addressee()) {
+            return None;
+        }
+
+        let sent = proceeding.last_posted(StepKind::Request);
+        let step = sent
+            .map(|posted| posted.sent)
+            .or(proceeding.steps.first())?;
+        Some(EarlierRequest {
+            request: proceeding.reference(),
+            on: step.on,
+            sent: sent.is_some(),
+        })
+    }
+
     /// Whether the day of the next step has passed.
     pub fn is_next_step_due(&self) -> bool {
         self.standing.today > self.standing.next_on

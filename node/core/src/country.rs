@@ -48,11 +48,8 @@ pub fn find_code(name_or_code: &str) -> Option<&'static str> {
 /// The currency to propose where nothing else tells. `area` begins with a country's code, in any
 /// case.
 pub fn usual_currency(area: &str) -> &'static str {
-    match area.to_ascii_lowercase().get(..2) {
-        Some("gb" | "uk") => "GBP",
-        Some("us") => "USD",
-        Some("ch") => "CHF",
-        Some("ca") => "CAD",
-        _ => "EUR",
+    match area.to_ascii_uppercase().get(..2) {
+        Some("UK") => "GBP",
+        code => code.and_then(address::currency_of).unwrap_or("EUR"),
     }
 }

@@ -3,7 +3,10 @@
 #[cfg(test)]
 mod tests;
 
-use std::{collections::BTreeSet, sync::OnceLock};
+use std::{
+    collections::BTreeSet,
+    sync::{Arc, OnceLock},
+};
 
 use allod_protocol::{sharing::gift::SOURCE_PREFIX, step::command::ImportItem, wire::offer::Price};
 use jiff::{civil::Date, tz::TimeZone};
@@ -25,7 +28,7 @@ use crate::{
     row::{self, Row},
     sums::{INCOME, Sums},
     tariff::{self, Cost, PricingError, ReadingYear},
-    transfers,
+    transfers, variants,
 };
 
 /// The record kinds from which [`Books`] are made.
@@ -118,7 +121,7 @@ impl Books {
         });
         books.corrections = Corrections::replay(corrections);
 
-        books.add_movements(movements, today);
+        books.add_movements(movements, today, owner.currency);
         books.contracts =
             contracts::find(&books.payments, |key| books.corrections.is_contract(key));
         books
@@ -142,18 +145,20 @@ impl Books {
     }
 
     /// Classifies the movements, and sorts them into payments, refunds, income and exclusions.
-    fn add_movements(&mut self, movements: Movements, today: Date) {
+    /// One whose file names no currency gets `home_currency`, which may be empty.
+    fn add_movements(&mut self, movements: Movements, today: Date, home_currency: &str) {
         let Movements {
             all: mut movements,
             ledgers,
             ..
         } = movements;
+        variants::unify(&mut movements, &self.corrections);
         self.corrections.apply(&mut movements);
 
         // A plain stable sort would copy half of the movements, which are large.
         movements.sort_by_cached_key(|movement| (movement.payment.day, movement.is_credit));
         let past_count = movements.partition_point(|movement| movement.payment.day <= today);
-        let future = movements.split_off(past_count);
+        let mut future = movements.split_off(past_count);
 
         drop_duplicates_of_bank_rows(&mut movements);
         corrections::assign_corrected_roles(&mut movements);
@@ -161,6 +166,14 @@ impl Books {
         // Matching the two ends of a transfer is a guess too, so the corrections override it.
         corrections::assign_corrected_roles(&mut movements);
         refunds::mark_refunds(&mut movements, &ledgers);
+
+        // This comes last, since a movement without a currency may match one in any.
+        let home_currency = Arc::<str>::from(home_currency);
+        for movement in movements.iter_mut().chain(&mut future) {
+            if movement.payment.currency.is_empty() {
+                movement.payment.currency = Arc::clone(&home_currency);
+            }
+        }
 
         // Collecting reuses the memory of the movements.
         let spending = movements

@@ -32,6 +32,7 @@ pub mod row;
 pub mod sums;
 pub mod tariff;
 mod transfers;
+mod variants;
 
 pub use self::{
     books::{BOOK_KINDS, Books, OWNER_FIELDS},

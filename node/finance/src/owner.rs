@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::row::{compact_reference, truncate_label};
+use allod_text::address;
+
 use crate::payee::{brands::Country, key};
 
 /// The length of the shortest IBAN. A shorter number may appear in a label by chance.
@@ -18,6 +20,8 @@ pub(super) struct Owner {
     ibans: Vec<String>,
     /// Where the owner lives, if Allod knows that country's brands.
     pub(super) country: Option<Country>,
+    /// The currency of the owner's country. It is empty if Allod does not know it.
+    pub(super) currency: &'static str,
 }
 
 /// The words of one name. Those in the middle may be left out.
@@ -103,6 +107,13 @@ impl Owner {
             | "royaume uni" => Some(Country::Britain),
             _ => None,
         };
+
+        let code = match self.country {
+            Some(Country::Britain) => Some("GB"),
+            Some(Country::UnitedStates) => Some("US"),
+            _ => address::Country::find(country).map(|country| country.code),
+        };
+        self.currency = code.and_then(address::currency_of).unwrap_or_default();
     }
 
     pub(super) fn has_name(&self) -> bool {

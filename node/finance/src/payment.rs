@@ -15,7 +15,7 @@ pub struct Payment {
     pub day: Date,
     /// Always positive.
     pub amount: Decimal,
-    /// Empty if the file names no currency.
+    /// If the file names none, it is that of the person's country, or else empty.
     pub currency: Arc<str>,
     pub payee: Option<Arc<Payee>>,
     pub category: &'static str,

@@ -113,10 +113,16 @@ impl MailContents {
 
         contents.collect_text_and_files(&mail);
         for part in mail.parts.iter().filter(|part| !part.is_multipart()) {
-            contents.record_quotes(
-                search_terms,
-                &mime::part_bytes(&mail, part).unwrap_or_default(),
-            );
+            let bytes = mime::part_bytes(&mail, part).unwrap_or_default();
+            contents.record_quotes(search_terms, &bytes);
+
+            // A report returns a mail or its headers, whose subject may be encoded.
+            if let Some(subject) = mime::parse(&bytes)
+                .as_ref()
+                .and_then(|inner| inner.subject())
+            {
+                contents.record_quotes(search_terms, subject.as_bytes());
+            }
         }
 
         // Mail servers often cut or garble the mail that they return, and their report must still

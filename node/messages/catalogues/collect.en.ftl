@@ -81,7 +81,7 @@ import-how-vdirsyncer =
     Type: allod import folder add ~/Collected
 import-from-mbsync = Find companies in a copy of your emails with mbsync
 import-how-mbsync =
-    For most email accounts, allod mail add ADDRESS is simpler, and it also imports bills and replies.
+    For most email accounts, allod mail add ADDRESS is simpler, and your provider then confirms who sent each bill.
     Otherwise, install isync (on Windows, in WSL). In ~/.mbsyncrc, set up a channel that only pulls your inbox into a Maildir in ~/Collected/mail.
     Run mbsync -a, then schedule it to run every hour.
     Type: allod import folder add ~/Collected

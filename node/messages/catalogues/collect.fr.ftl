@@ -81,7 +81,7 @@ import-how-vdirsyncer =
     Tapez : allod import folder add ~/Collected
 import-from-mbsync = Trouver les entreprises dans une copie de vos e-mails, avec mbsync
 import-how-mbsync =
-    Pour la plupart des boîtes, allod mail add ADRESSE est plus simple, et importe aussi factures et réponses.
+    Pour la plupart des boîtes, allod mail add ADRESSE est plus simple, et votre messagerie confirme alors qui envoie chaque facture.
     Sinon, installez isync (sous Windows, dans WSL). Dans ~/.mbsyncrc, configurez un canal qui se contente de copier votre boîte de réception vers un Maildir dans ~/Collected/mail.
     Lancez mbsync -a, puis programmez son lancement toutes les heures.
     Tapez : allod import folder add ~/Collected

@@ -126,7 +126,7 @@ companies-your-phone = your phone number
 companies-your-address = your address
 companies-your-birthday = your date of birth
 companies-your-bank_account = your bank account
-import-from-mail = Get your emails to see which companies have your data
+import-from-mail = Get your emails, to find your bills and the companies that have your data
 import-how-mail =
     Connect your email account, and skip the other steps. On the page, choose Connect an email account. In a terminal: allod mail add ADDRESS
     If you’d rather not, get a file. With Gmail, go to takeout.google.com. Select only Mail, and download the archive when it’s ready.
@@ -245,6 +245,7 @@ page-register-shops = { $count ->
  } where you only paid by card
 page-register-shop-lead = Nothing known. You only paid there by card.
 page-register-debit = It takes direct debits
+page-register-printed = Printed on its bills
 page-register-salary = It pays your salary
 page-register-former = Changed since
 page-register-country = The country you live in

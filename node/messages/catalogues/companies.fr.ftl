@@ -126,7 +126,7 @@ companies-your-phone = votre numéro de téléphone
 companies-your-address = votre adresse
 companies-your-birthday = votre date de naissance
 companies-your-bank_account = votre compte bancaire
-import-from-mail = Récupérer vos e-mails, pour voir quelles entreprises vous connaissent
+import-from-mail = Récupérer vos e-mails, pour trouver vos factures et les entreprises qui ont vos données
 import-how-mail =
     Reliez votre boîte mail, et passez les autres étapes. Sur la page, choisissez Relier une boîte mail. Dans un terminal : allod mail add ADRESSE
     Sinon, récupérez un fichier. Avec Gmail, ouvrez takeout.google.com. Ne cochez que Messagerie, et téléchargez l’archive quand elle est prête.
@@ -248,6 +248,7 @@ page-register-shops = { $count ->
  } où vous n’avez payé que par carte
 page-register-shop-lead = Rien de connu. Vous n’y avez payé que par carte.
 page-register-debit = Elle fait des prélèvements
+page-register-printed = Imprimée sur ses factures
 page-register-salary = Elle verse votre salaire
 page-register-former = Modifié depuis
 page-register-country = Le pays où vous vivez

@@ -1,7 +1,7 @@
 //! The routes that list and show the register's companies, with what each holds of the person.
 //!
-//! The register knows which details a company has, and since when. This module adds what the
-//! company was told of a move, and the values that those details had then.
+//! The register knows which details a company has, and since when. This module adds what its
+//! bills print, what it was told of a move, and the values that those details had then.
 
 use allod_api::{
     ADDRESS_PATH, CompanyJson, HoldJson, Items, KnownBy, ListCompanies, MaybeTime, MoveNotice,
@@ -18,6 +18,7 @@ use allod_text::time_text::format_sortable;
 use crate::{
     companies::{lookup, register::Register},
     moving::routes::show_move,
+    suggestions::ConfirmedBills,
 };
 
 pub fn routes() -> Routes {
@@ -34,6 +35,7 @@ async fn companies_list(api: Api, request: ListCompanies) -> Reply<Items<Company
             lookup::describe_entries(&api, &register.listed()).await?
         }
     };
+    add_printed_addresses(&api, &mut companies).await?;
     add_move_notices(&api, &mut companies).await?;
     Ok(Items::single_page(companies))
 }
@@ -47,6 +49,7 @@ async fn companies_show(api: Api, request: ShowCompany) -> Reply<CompanyJson> {
         lookup::find_company(&api, &request.who).await?
     };
 
+    add_printed_addresses(&api, std::slice::from_mut(&mut company)).await?;
     add_move_notices(&api, std::slice::from_mut(&mut company)).await?;
     if request.values {
         add_values(&api, &mut company.holds).await?;
@@ -57,6 +60,29 @@ async fn companies_show(api: Api, request: ShowCompany) -> Reply<CompanyJson> {
 /// Whether this is the person's address, which the company has other than by a loan.
 fn is_unlent_address(hold: &HoldJson) -> bool {
     hold.by != KnownBy::Peer && matches_query(&hold.what, ADDRESS_PATH)
+}
+
+/// Marks the address as certain at each company whose own bills print it.
+async fn add_printed_addresses(api: &Api, companies: &mut [CompanyJson]) -> Reply<()> {
+    let is_guess = |hold: &HoldJson| !hold.sure && is_unlent_address(hold);
+    let mut holds = companies.iter().flat_map(|company| &company.holds);
+    if !holds.any(is_guess) {
+        return Ok(());
+    }
+
+    let bills = ConfirmedBills::load(api).await?;
+    let printing = bills.find_printing_address(api).await?;
+    for company in companies {
+        if !company.ids.iter().any(|id| printing.contains(id)) {
+            continue;
+        }
+        for hold in company.holds.iter_mut().filter(|hold| is_guess(hold)) {
+            hold.sure = true;
+            hold.by = KnownBy::Bill.into();
+        }
+        company.holds.sort_by_key(|hold| !hold.sure);
+    }
+    Ok(())
 }
 
 /// Marks the address of each company that was told of the move, by a letter or by the person. After
@@ -101,7 +127,12 @@ async fn add_values(api: &Api, holds: &mut [HoldJson]) -> Reply<()> {
         let mut values = Vec::new();
         for field in &own_fields {
             if matches_query(&hold.what, &field.path) {
-                let then = load_version_at(api, field, hold.since.timestamp()).await?;
+                // A bill was compared with the present address.
+                let then = if hold.by == KnownBy::Bill {
+                    field.clone()
+                } else {
+                    load_version_at(api, field, hold.since.timestamp()).await?
+                };
                 hold.changed |= then.value != field.value;
                 values.push(then);
             }

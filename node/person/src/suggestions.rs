@@ -4,18 +4,20 @@
 //! value names its bill, and nothing is stored: a recipient counts once the person has seen it and
 //! added it to the register.
 
-use std::cmp::Reverse;
+use std::{cmp::Reverse, collections::HashSet};
 
 use allod_api::{
     CompanyJson, Day, ShowSuggestions, SuggestionJson, SuggestionsJson, YEARLY_KWH_RANGE,
     is_shared_sender,
 };
 use allod_app::{
+    index::with_index,
     records::sender::{LetterSender, load_sender},
     server::{Api, Reply, Routes},
 };
 use allod_formats::import::{document::Details, mail::is_no_reply};
 use allod_text::{address::Line, sender_names::name_key};
+use itertools::Itertools;
 use rust_decimal::{Decimal, prelude::ToPrimitive};
 
 use crate::{
@@ -108,7 +110,7 @@ impl ConfirmedBills {
                 ..
             } = load_details(api, &confirmed.document).await?;
 
-            let sender = confirmed.document.confirmed_sender();
+            let sender = confirmed.document.mail_sender();
             let own_mail = company
                 .mail
                 .iter()
@@ -126,6 +128,36 @@ impl ConfirmedBills {
             found.address = found.address.or(suggest(address));
         }
         Ok(found)
+    }
+
+    /// The ids of the companies whose recent documents print the person's present street and
+    /// postcode.
+    pub async fn find_printing_address(&self, api: &Api) -> Reply<HashSet<String>> {
+        let lines = [Line::Street, Line::Postcode].map(|line| self.person.address.get(line));
+        let wanted = lines.map(address_key);
+        if wanted[0].is_empty() {
+            return Ok(HashSet::new());
+        }
+
+        let by_company = self.documents.iter().map(|confirmed| {
+            let record = confirmed.document.record_path();
+            (confirmed.company_id.clone(), record)
+        });
+        let mut by_company = by_company.into_group_map();
+        with_index(api, move |index| {
+            let prints_address = |record: &String| {
+                let text = address_key(&index.field_text(record, "text").unwrap_or_default());
+                wanted.iter().all(|line| text.contains(line))
+            };
+            by_company.retain(|_, records| {
+                records
+                    .iter()
+                    .take(COMPANY_DOCUMENTS_MAX)
+                    .any(prints_address)
+            });
+            by_company.into_keys().collect()
+        })
+        .await
     }
 
     /// Suggests the electricity that the person uses in a year, in whole kWh.
@@ -171,6 +203,20 @@ fn is_recipient(email: &str, sender: Option<&str>, own_email: &str) -> bool {
         is_same && !is_shared_sender(sender)
     });
     is_senders && !is_no_reply(&email) && !email.eq_ignore_ascii_case(own_email)
+}
+
+/// The letters and digits of a text, with the usual words for a street written short.
+fn address_key(text: &str) -> String {
+    let shorten = |word: String| match word.as_str() {
+        "street" | "saint" => "st".to_owned(),
+        "road" => "rd".to_owned(),
+        "lane" => "ln".to_owned(),
+        "drive" => "dr".to_owned(),
+        "avenue" | "ave" => "av".to_owned(),
+        "boulevard" | "blvd" => "bd".to_owned(),
+        _ => word.replace("straße", "str").replace("strasse", "str"),
+    };
+    text.split_whitespace().map(name_key).map(shorten).collect()
 }
 
 /// Whether a printed address has this street, so that it is the customer's own.

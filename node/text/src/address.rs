@@ -26,7 +26,7 @@ use std::collections::BTreeMap;
 pub use allod_protocol::model::postal::Line;
 use itertools::Itertools;
 
-pub use self::country::Country;
+pub use self::country::{Country, currency_of};
 use self::country::{USUAL_LAYOUT, fold};
 use crate::lang::Lang;
 

@@ -47,6 +47,28 @@ pub static FILLERS: WordSet = LazyLock::new(|| {
     )
 });
 
+/// What a company adds to its name for the domain from which it sends mail.
+const MAIL_AFFIXES: [&str; 16] = [
+    "mail",
+    "mails",
+    "email",
+    "emails",
+    "mailer",
+    "mailing",
+    "news",
+    "newsletter",
+    "info",
+    "online",
+    "service",
+    "services",
+    "billing",
+    "alerts",
+    "notifications",
+    "my",
+];
+/// The endings of the domains that only a public body can register.
+const GOVERNMENT_SUFFIXES: [&str; 5] = [".gov", ".gov.uk", ".nhs.uk", ".gouv.fr", ".bund.de"];
+
 pub fn word_set(list: &'static str) -> HashSet<&'static str> {
     list.split_whitespace().collect()
 }
@@ -88,6 +110,22 @@ pub fn is_provider(domain: &str) -> bool {
 pub fn is_mailing_service(domain: &str) -> bool {
     let label = first_label(domain);
     MAILERS.contains(label) || INVOICING_SERVICES.contains(label)
+}
+
+/// Whether only a public body can have this registered domain.
+#[must_use]
+pub fn is_government(domain: &str) -> bool {
+    let dotted = format!(".{domain}");
+    !domain.contains('@') && GOVERNMENT_SUFFIXES.iter().any(|end| dotted.ends_with(end))
+}
+
+/// Whether a domain is this name with a word such as "mail", as `shopmail.com` is for Shop.
+#[must_use]
+pub fn is_mail_domain_of(name: &str, domain: &str) -> bool {
+    let label = name_key(first_label(domain));
+    let name = short_name_key(name);
+    let affix = label.strip_prefix(&name).or(label.strip_suffix(&name));
+    !name.is_empty() && affix.is_some_and(|affix| MAIL_AFFIXES.contains(&affix))
 }
 
 /// Whether a word like "SAS" or "Newsletter" can be left out of a company's name.

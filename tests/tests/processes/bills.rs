@@ -5,6 +5,7 @@ mod debts;
 mod forgeries;
 mod owed;
 mod paper_bill;
+mod saved_mail;
 mod senders;
 mod suggestions;
 

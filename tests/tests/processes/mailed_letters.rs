@@ -107,6 +107,38 @@ fn hidden(screen: &str) -> String {
 }
 
 #[test]
+fn a_letter_that_she_sent_herself_bounces_and_a_second_request_names_the_open_one() {
+    let server = MailServer::start(&[ANA]);
+    let world = World::new(Engine::Sled);
+    let ana = tenant(&world);
+    server.connect(&ana, ANA);
+    let id = draft(&world, &ana, "Perrin");
+    ana.run(&format!("letter sent {id} --by email"));
+    let second = draft(&world, &ana, "Perrin");
+    assert_eq!(shown(&ana, &second)["letter"]["earlier"]["request"], *id);
+
+    let bounce = |subject: &str, to: &str| {
+        let returned = format!("<1@her.example>\nTo: {to}\nSubject: My request {id}");
+        report(subject, "failed", &returned)
+    };
+    server.put(ANA, "INBOX", &bounce("A copy", "friend@post.example"));
+    assert_eq!(shown(&ana, &id)["state"], "waiting");
+
+    let saved = world.directory().join("bounce.eml");
+    std::fs::write(&saved, bounce("Undelivered", AGENCY)).unwrap();
+    let imported = ana.run(&format!("import {}", saved.display()));
+    assert_eq!(imported["mail_replies"], 1);
+    server.put(ANA, "INBOX", &bounce("Undelivered", AGENCY));
+    let request = shown(&ana, &id);
+    assert_eq!(request["state"], "draft");
+    assert_eq!(replies(&request), ["bounce thread false"]);
+    assert_eq!(request["replies"][0]["undelivered_to"], AGENCY);
+
+    ana.run(&format!("letter sent {id} --by post"));
+    assert_eq!(shown(&ana, &id)["state"], "waiting");
+}
+
+#[test]
 fn her_reply_goes_once_as_it_was_shown_and_never_to_a_stranger() {
     const CLERK: &str = "jo@perrin.example";
     const THIEF: &str = "jo@perrin-help.example";

@@ -108,8 +108,8 @@ fn mail_payments_notes_and_loans_answer_who_has_the_address() {
     assert_eq!(
         holds(&ondelle),
         json!([
-            ["email", true, false],
             ["bank_account", true, false],
+            ["email", false, false],
             ["address", false, false]
         ])
     );

@@ -3,39 +3,41 @@
 use std::fs;
 
 use allod_harness::{Engine, Node, World, require_tools};
-use jiff::{SignedDuration, Timestamp, fmt::rfc2822::DateTimePrinter};
+use jiff::{SignedDuration, Timestamp};
 
 use crate::{
     domain::{home, web},
     insights::{clock_at, enter, read},
 };
 
-const BOTH: &str = "from:subject:list-unsubscribe:list-unsubscribe-post";
+const LEAVE_URL: &str = "https://shop.example/leave?id=7";
 
 fn days_ahead(days: i64) -> Timestamp {
     Timestamp::now() + SignedDuration::from_hours(24 * days)
 }
 
-/// A newsletter as a provider keeps it. Its signature covers the headers in `signed`.
-fn newsletter(name: &str, url: &str, signed: &str, day: i64) -> String {
+/// Stores what a mail account's newsletter of this day leaves in the register. `url` is empty unless
+/// a confirmed signature covers it, which `allod-formats` tests.
+fn receive_newsletter(node: &Node, name: &str, url: &str, day: i64) {
     let domain = format!("{}.example", name.to_lowercase());
-    let date = days_ahead(day);
-    let date = DateTimePrinter::new().timestamp_to_string(&date).unwrap();
-    format!(
-        "From x Mon Jan  1 00:00:00 2024\n\
-         Authentication-Results: mx.post.example; dkim=pass header.d={domain} header.s=one header.b=c2lnbmVk; \
-         dmarc=pass header.from={domain}\n\
-         Received: from out.{domain} by mx.post.example; {date}\n\
-         DKIM-Signature: v=1; d={domain}; s=one; h={signed}; b=c2lnbmVk\n\
-         From: {name} <news@{domain}>\nTo: ana@post.example\nDate: {date}\nMessage-ID: <{day}@{domain}>\n\
-         Subject: Our news\nList-Unsubscribe: <{url}>\nList-Unsubscribe-Post: List-Unsubscribe=One-Click\n\nHello.\n\n"
-    )
-}
+    let at = days_ahead(day)
+        .strftime("%Y-%m-%dT%H:%M:%S.000Z")
+        .to_string();
+    let mut fields = vec![
+        ("name", name),
+        ("sender", &domain),
+        ("to", "ana@post.example"),
+    ];
+    fields.extend(["first", "last", "last_ad"].map(|field| (field, at.as_str())));
+    fields.extend([("mails", "1"), ("ads", "1"), ("proven", "true")]);
+    if !url.is_empty() {
+        fields.push(("unsubscribe", url));
+    }
 
-fn bring(world: &World, node: &Node, mails: &[String]) {
-    let file = world.directory().join("inbox.mbox");
-    fs::write(&file, mails.concat()).unwrap();
-    node.run(&format!("import {}", file.display()));
+    let pairs = fields
+        .iter()
+        .map(|(field, value)| format!("'company/{domain}/{field}={value}'"));
+    node.run(&format!("set {}", Vec::from_iter(pairs).join(" ")));
 }
 
 #[test]
@@ -44,19 +46,10 @@ fn one_yes_unsubscribes_and_advertising_that_goes_on_is_news() {
     require_tools(&["faketime"]);
     let web = web(&world);
     let mut ana = home(&world, &web, "ana", "person").started();
-    let belvoir = |day| newsletter("Belvoir", "https://shop.example/leave?id=7", BOTH, day);
-    let others = [
-        belvoir(-1),
-        newsletter(
-            "Perrin",
-            "https://shop.example/unsigned",
-            "from:subject",
-            -1,
-        ),
-        newsletter("Tilleul", "https://inside.example/router", BOTH, -1),
-        newsletter("Clairval", "https://moved.example/away", BOTH, -1),
-    ];
-    bring(&world, &ana, &others);
+    receive_newsletter(&ana, "Belvoir", LEAVE_URL, -1);
+    receive_newsletter(&ana, "Perrin", "", -1);
+    receive_newsletter(&ana, "Tilleul", "https://inside.example/router", -1);
+    receive_newsletter(&ana, "Clairval", "https://moved.example/away", -1);
     let posts = || fs::read_to_string(world.directory().join("posts")).unwrap_or_default();
 
     assert_eq!(
@@ -100,12 +93,12 @@ fn one_yes_unsubscribes_and_advertising_that_goes_on_is_news() {
     ana.environment = clock_at(&days_ahead(5).to_string()[..10]);
     ana.start();
     let mut page = enter(&ana);
-    bring(&world, &ana, &[belvoir(1)]);
+    receive_newsletter(&ana, "Belvoir", LEAVE_URL, 1);
     assert!(
         !read(&mut page, "/").contains("still emailing"),
         "a company has two days"
     );
-    bring(&world, &ana, &[belvoir(4)]);
+    receive_newsletter(&ana, "Belvoir", LEAVE_URL, 4);
     let today = read(&mut page, "/");
     assert!(
         today.contains("Belvoir")

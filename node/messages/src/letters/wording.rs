@@ -1,9 +1,9 @@
 //! Puts the state and deadlines of a request by letter into sentences and calendar events.
 
 use allod_api::{
-    AnswerFile, ClockStart, Day, Law, LetterJson, LetterReply, LetterStep, MailingOutcome, Medium,
-    MoveRole, NextStep, OwnReply, Proceeding, ReplyKind, ReplyMatch, RequestState, RightWord,
-    StepKind, Word, is_privacy_mailbox, placeholder_id,
+    AnswerFile, ClockStart, Day, EarlierRequest, Law, LetterJson, LetterReply, LetterStep,
+    MailingOutcome, Medium, MoveRole, NextStep, OwnReply, Proceeding, ReplyKind, ReplyMatch,
+    RequestState, RightWord, StepKind, Word, is_privacy_mailbox, placeholder_id,
 };
 use allod_protocol::model::{
     path::{FieldPath, Path},
@@ -239,6 +239,9 @@ pub fn warnings(view: &LetterJson, lang: Lang, step: &LetterStep) -> Vec<String>
     let tables = [proceeding.topic(), proceeding.family()];
     match step.what {
         StepKind::Request => {
+            if let Some(earlier) = &view.earlier {
+                notes.insert(0, earlier_note(&proceeding.who, earlier, lang));
+            }
             notes.extend(law::find_text(proceeding.law, lang, &tables, "warning"));
             notes.extend(contract_end_note(view, lang));
         }
@@ -272,6 +275,18 @@ fn consequence_id(proceeding: &Proceeding) -> Option<&'static str> {
         RightWord::Restrict => Some("letter-warn-restrict"),
         _ => None,
     }
+}
+
+/// Names the open request to the company `peer` that a new one would repeat.
+#[must_use]
+pub fn earlier_note(peer: &str, earlier: &EarlierRequest, lang: Lang) -> String {
+    let sentence = if earlier.sent {
+        "letter-earlier-sent"
+    } else {
+        "letter-earlier-draft"
+    };
+    let day = long_date(earlier.on.0, lang);
+    Messages::of(lang).text(msg!(sentence, peer, day, id = &earlier.request))
 }
 
 /// A sentence about a failed attempt to mail the letter, if the mail bounced or its outcome is

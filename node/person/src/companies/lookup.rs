@@ -334,7 +334,7 @@ fn infer_holdings(entry: &CompanyEntry, grants: &[&GrantView]) -> Vec<HoldJson> 
 
     for sender in &entry.senders {
         holds.push(HoldJson {
-            sure: sender.proven,
+            sure: sender.proven || entry.has_answered_sender(),
             ..guessed_holding("email", &sender.first, KnownBy::Mail)
         });
         let sends_more_than_ads = sender.ads < sender.mails;

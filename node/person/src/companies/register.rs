@@ -29,7 +29,7 @@ use allod_protocol::step::command::{self, NodeKind, PeerState, PeerView};
 pub use allod_text::sender_names::short_name_key;
 use allod_text::{
     look_alike::look_alike_key,
-    sender_names::{first_label, name_key},
+    sender_names::{first_label, is_government, is_mail_domain_of, name_key},
 };
 use itertools::Itertools;
 use tokio::sync::Mutex;
@@ -144,6 +144,11 @@ fn brand_of(sender: &Sender) -> Option<&'static str> {
         return None;
     }
     brands::find_by_domain(&sender.sender).map(|brand| brand.name)
+}
+
+/// Whether a sender's name is only a part of its domain, as Shop is of `shopmail.com`.
+fn has_borrowed_name(sender: &Sender) -> bool {
+    !is_single_address(sender) && is_mail_domain_of(&sender.name, &sender.sender)
 }
 
 /// Whether a sender is one address at a mail provider, and has no domain of its own.
@@ -332,6 +337,7 @@ impl Register {
         for summary in sources.cached.payees.iter() {
             register.add_payee(summary, corrections);
         }
+        register.unmask_lookalikes();
         register.add_orphaned_corrections(corrections);
 
         for entry in &mut register.entries {
@@ -441,6 +447,12 @@ impl Register {
         let domain_label = first_label(&sender.sender);
         let mut name = brand.unwrap_or(&sender.name).to_owned();
 
+        // Anybody can register a company's name with "mail" behind it, so that name joins nothing.
+        if brand.is_none() && has_borrowed_name(sender) {
+            let keys = [name_key(domain_label), name_key(&sender.sender)];
+            return self.upsert_entry(self.index_of_keys(&keys), &name, &keys);
+        }
+
         let mut index = self.index_of_keys(&[name_key(brand.unwrap_or(domain_label))]);
         if index.is_none() {
             // Anybody can open a mail account under the name of a company that writes from its own
@@ -482,6 +494,44 @@ impl Register {
         }
 
         self.upsert_entry(index, &name, &keys)
+    }
+
+    /// Lists a sender under its bare domain if its name would pass for another company's. It joins
+    /// that company once the person says that it is the same.
+    fn unmask_lookalikes(&mut self) {
+        for index in 0..self.entries.len() {
+            let entry = &self.entries[index];
+            let Some(sender) = entry.senders.first() else {
+                continue;
+            };
+            let is_settled = entry.is_known() || entry.name == sender.sender;
+            let has_own_name = brand_of(sender).is_some() || is_government(&sender.sender);
+            if is_settled || has_own_name || is_single_address(sender) {
+                continue;
+            }
+
+            let brand = brands::find(&entry.name, None).map(|brand| brand.name);
+            let names = brand.into_iter().chain([entry.name.as_str()]);
+            let keys = names.map(short_name_key).collect_vec();
+            let company = self.index_of_keys(&keys).filter(|other| *other != index);
+            let domain = sender.sender.clone();
+            match company {
+                Some(company) => {
+                    self.by_imitator.insert(domain.clone(), company);
+                }
+                None if brand.is_some() && has_borrowed_name(sender) => {}
+                None => {
+                    // Its bills find it by this name.
+                    let key = name_key(&entry.name);
+                    self.upsert_entry(Some(index), "", &[key]);
+                    continue;
+                }
+            }
+
+            let entry = &mut self.entries[index];
+            entry.original_name.clone_from(&domain);
+            entry.name = domain;
+        }
     }
 
     /// Whether this is the name of a known brand, or of an entry that already has mail.

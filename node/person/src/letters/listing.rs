@@ -2,7 +2,7 @@
 
 use allod_api::{
     Day, ExplanationJson, Items, LetterJson, LetterStep, MailingOutcome, NextStep, NextStepJson,
-    Proceeding, RequestDirection, RequestJson, RightOutcomeJson, StepKind, Time,
+    Proceeding, RequestDirection, RequestJson, RequestState, RightOutcomeJson, StepKind, Time,
 };
 use allod_app::server::{Api, Reply};
 use allod_messages::letters::{refusal::LetterRefusal, standing};
@@ -10,6 +10,7 @@ use allod_protocol::{exchanges::rights, model::refusal::Refusal, step::command::
 use allod_text::time_text::parse_rfc3339;
 
 use super::store;
+use crate::companies::lookup;
 
 /// How a request reached the company.
 #[derive(Clone, Copy, PartialEq)]
@@ -87,8 +88,40 @@ pub(super) fn describe_request(
             standing,
             over_allod: channel == RequestChannel::Allod,
             outgoing: None,
+            earlier: None,
         }),
     }
+}
+
+/// Notes on a draft the open request by letter that it would repeat, if there is one.
+pub(super) async fn add_earlier_request(api: &Api, request: &mut RequestJson) -> Reply<()> {
+    let Some(draft) = &mut request.letter else {
+        return Ok(());
+    };
+    if draft.standing.state != RequestState::Draft {
+        return Ok(());
+    }
+
+    // The person may have merged the company with another since.
+    let addressee = draft.proceeding.addressee();
+    let ids = match lookup::find_name_and_ids(api, &addressee).await {
+        Ok((_, ids)) => ids,
+        Err(_) => vec![addressee],
+    };
+
+    let contract = |it: &Proceeding| it.notice.as_ref().map(|notice| notice.number.clone());
+    let mut others = store::load_all(api).await?;
+    others.retain(|other| {
+        other.request != draft.proceeding.request
+            && other.written <= draft.proceeding.written
+            && contract(other) == contract(&draft.proceeding)
+    });
+    draft.earlier = others
+        .into_iter()
+        .filter_map(|other| describe_request(other, today(api), RequestChannel::Letter).letter)
+        .filter_map(|other| other.as_earlier(&ids, draft.proceeding.right))
+        .max_by_key(|earlier| (earlier.sent, earlier.on));
+    Ok(())
 }
 
 /// Describes what the company wrote with an answer or an extension.

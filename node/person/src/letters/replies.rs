@@ -1,14 +1,15 @@
 //! Finds the request that an incoming mail answers, and stores the mail with it.
 //!
 //! A mail matches by the Message-ID of a letter or by the request's reference, and never by its
-//! sender alone. Storing it imports nothing and leaves the deadline running. Only a bounce that
-//! quotes a Message-ID changes the request's state.
+//! sender alone. Storing it imports nothing and leaves the deadline running. Only a bounce changes the
+//! request's state. It quotes a Message-ID, or else the reference and the recipient of a letter that
+//! the person sent by hand, since their mail program chose its Message-ID.
 
 use std::time::Duration;
 
 use allod_api::{
-    LetterReply, LetterStep, Mailing, MailingOutcome, Proceeding, ReplyKind, ReplyMatch,
-    RequestJson, SetReplyAside, StepKind,
+    LetterReply, LetterStep, MAILINGS_MAX, Mailing, MailingOutcome, Proceeding, ReplyKind,
+    ReplyMatch, RequestJson, SetReplyAside, StepKind,
 };
 use allod_app::{
     files,
@@ -41,6 +42,9 @@ const CLOCK_SLACK: Duration = Duration::from_secs(86_400);
 const DELIVERY_REPORT_WINDOW: Duration = Duration::from_secs(30 * 86_400);
 /// The limit for the stored files of a mail that anybody could have written.
 const DOUBTFUL_MAX_BYTES: usize = 4 * 1024 * 1024;
+
+/// How the made-up Message-ID begins under which a letter that was sent by hand has bounced.
+const BY_HAND: &str = "by-hand.";
 
 /// How the subjects of automatic replies begin. Not all of them have a header that says so.
 const AUTO_REPLY_PREFIXES: [&str; 6] = [
@@ -76,7 +80,7 @@ pub enum FilingOutcome {
 struct RequestMatch<'r> {
     request: &'r Proceeding,
     /// The last mailing whose Message-ID the mail names. It is `None` for a match by reference.
-    mailing: Option<&'r Mailing>,
+    mailing: Option<Mailing>,
 }
 
 /// Loads the requests that may get a reply. Call it after fetching the mails to test, so that it
@@ -142,7 +146,9 @@ impl OpenRequests {
             parse_time_before(&mailing.at, arrived)
                 .is_some_and(|mailed_at| arrived <= mailed_at.after(DELIVERY_REPORT_WINDOW))
         };
-        if may_be_delivery_report(headers) && request.all_mailings().any(was_mailed_recently) {
+        let may_have_bounced = request.all_mailings().any(was_mailed_recently)
+            || mailing_by_hand(request).is_some_and(|mailing| was_mailed_recently(&mailing));
+        if may_be_delivery_report(headers) && may_have_bounced {
             return true;
         }
 
@@ -152,7 +158,7 @@ impl OpenRequests {
         awaits_answer && !is_ad && is_from_recipient(request, &headers.from, &self.own_addresses)
     }
 
-    /// The Message-ID tokens and the references by which a mail's text can name a letter.
+    /// The Message-ID tokens, the references and the recipients by which a mail's text can name a letter.
     fn search_terms(&self) -> Vec<String> {
         let tokens = self
             .requests
@@ -160,7 +166,9 @@ impl OpenRequests {
             .flat_map(Proceeding::all_mailings)
             .map(|mailing| message_id_token(mailing).to_owned());
         let references = self.requests.iter().map(Proceeding::reference);
-        tokens.chain(references).collect()
+        let by_hand = self.requests.iter().filter_map(mailing_by_hand);
+        let recipients = by_hand.map(|mailing| mailing.to.to_lowercase());
+        tokens.chain(references).chain(recipients).collect()
     }
 
     /// Finds the request that a mail is about. Its thread counts first, then a reference in its
@@ -172,12 +180,16 @@ impl OpenRequests {
     ) -> Option<RequestMatch<'_>> {
         let is_quoted = |term: &str| contents.quotes.iter().any(|quote| quote == term);
 
-        // A delivery report never matches by reference: the report about a later reply carries the
-        // reference too, although the letter itself arrived.
-        if contents.delivery.is_some() {
-            return self.find_by_mailing(|mailing| {
+        // If Allod sent the letter, a report never matches by reference: the report about a later
+        // reply carries the reference too, although the letter itself arrived.
+        if let Some(delivery) = &contents.delivery {
+            let by_message_id = self.find_by_mailing(|mailing| {
                 is_in_thread(mailing, headers) || is_quoted(message_id_token(mailing))
             });
+            if by_message_id.is_some() || *delivery != Delivery::Failed {
+                return by_message_id;
+            }
+            return self.find_sent_by_hand(is_quoted);
         }
         if headers.has_failed {
             return None;
@@ -194,6 +206,18 @@ impl OpenRequests {
             let mailing = request.all_mailings().rfind(|mailing| is_named(mailing))?;
             Some(RequestMatch {
                 request,
+                mailing: Some(mailing.clone()),
+            })
+        })
+    }
+
+    /// Finds the request whose reference and recipient a bounce quotes.
+    fn find_sent_by_hand(&self, is_quoted: impl Fn(&str) -> bool) -> Option<RequestMatch<'_>> {
+        self.requests.iter().find_map(|request| {
+            let mailing = mailing_by_hand(request)?;
+            let is_named = is_quoted(&request.reference()) && is_quoted(&mailing.to.to_lowercase());
+            is_named.then_some(RequestMatch {
+                request,
                 mailing: Some(mailing),
             })
         })
@@ -209,6 +233,40 @@ impl OpenRequests {
             mailing: None,
         })
     }
+}
+
+/// Describes the mail in which the person may have sent the newest letter by hand. A bounce can come
+/// before they say that they sent it. There is none if Allod sent that letter, or if the company has
+/// shown that it got it.
+fn mailing_by_hand(request: &Proceeding) -> Option<Mailing> {
+    let index = request.newest_letter_index();
+    let step = request.steps.get(index)?;
+    let letter = step.letter.as_ref()?;
+    let has_arrived = request.steps[index..]
+        .iter()
+        .any(|later| later.what.is_answer());
+    let is_mailed = request.last_mailing().is_some_and(|last| !is_by_hand(last));
+    let has_room = request.mailings.len() < MAILINGS_MAX;
+    if letter.email.is_empty() || has_arrived || is_mailed || !has_room {
+        return None;
+    }
+
+    let day = request.sent_step(index).map_or(step.on, |sent| sent.on);
+    Some(Mailing {
+        message_id: format!(
+            "<{BY_HAND}{}.{}@allod.invalid>",
+            request.reference(),
+            request.mailings.len()
+        ),
+        to: letter.email.clone(),
+        at: format_sortable(day.noon().0),
+        letter: index as u64,
+        ..Mailing::default()
+    })
+}
+
+fn is_by_hand(mailing: &Mailing) -> bool {
+    message_id_token(mailing).starts_with(BY_HAND)
 }
 
 /// Parses a stored time. Returns `None` if it lies after `arrived` by more than clocks can differ.
@@ -284,13 +342,15 @@ pub(super) fn is_from_recipient(
 ) -> bool {
     let answers_for = |to: &str| may_answer_for(from, &to.to_lowercase(), own_addresses);
 
-    // Without a mailing, the person sent the letters by hand.
-    if request.mailings.is_empty() {
+    // Without a mailing of Allod's, the person sent the letters by hand.
+    if request.mailings.iter().all(is_by_hand) {
         return request
             .steps
             .iter()
             .filter_map(|step| step.letter.as_ref())
-            .any(|letter| answers_for(&letter.email));
+            .any(|letter| {
+                request.outcome_at(&letter.email).is_none() && answers_for(&letter.email)
+            });
     }
 
     // An address that was corrected before sending, or that bounced, may be a stranger's.
@@ -364,7 +424,10 @@ pub async fn file_reply(
         reply.message_id.clone_from(&headers.message_id);
     }
 
-    let is_copy = |stored: &LetterReply| stored.reply == twin_id && stored.text == reply.text;
+    let is_copy = |stored: &LetterReply| {
+        let names = contents.files.iter().map(|file| &file.name);
+        stored.reply == twin_id && stored.text == reply.text && stored.files.iter().eq(names)
+    };
     if let Some(index) = request.replies.iter().position(is_copy) {
         if reply.sure {
             let copy = &request.replies[index];
@@ -380,10 +443,19 @@ pub async fn file_reply(
     }
 
     let bounced = if reply.kind == ReplyKind::Bounce {
-        mailing
+        mailing.as_ref()
     } else {
         None
     };
+    if let Some(by_hand) = bounced.filter(|bounced| is_by_hand(bounced)) {
+        let is_repeated = request.is_unsent() && request.last_mailing().is_some();
+        let is_earlier = parse_time_before(&by_hand.at, arrived).is_none();
+        if is_repeated || is_earlier {
+            return Ok(FilingOutcome::Known);
+        }
+        request.mailings.push(by_hand.clone());
+    }
+
     let is_repeated_bounce = bounced.is_some_and(|bounced| {
         !request
             .all_mailings()

@@ -24,7 +24,7 @@ use allod_text::time_text::format_sortable;
 use super::{
     cancellations::{self, letter_contracts},
     composer::{Composer, Correction, check_text_length, recipient_for_letter},
-    listing::{RequestChannel, describe_request, find_request, today},
+    listing::{RequestChannel, add_earlier_request, describe_request, find_request, today},
     move_plan::MovePlan,
     own_reply::{hold_attachment, preview_reply, send_reply},
     replies::set_reply_aside,
@@ -224,11 +224,10 @@ async fn write_letter(api: Api, input: WriteLetter) -> Reply<SentRequestJson> {
     if !input.dry_run {
         store::insert(&api, &proceeding).await?;
     }
-    Ok(letter_response(describe_request(
-        proceeding,
-        today,
-        RequestChannel::Letter,
-    )))
+
+    let mut request = describe_request(proceeding, today, RequestChannel::Letter);
+    add_earlier_request(&api, &mut request).await?;
+    Ok(letter_response(request))
 }
 
 /// The customer number that the person typed, or else the one in the register. It may be empty.

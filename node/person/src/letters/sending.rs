@@ -18,7 +18,7 @@ use sha2::{Digest, Sha256};
 
 use super::{
     composer::recipient_for_letter,
-    listing::{RequestChannel, describe_request, find_request, today},
+    listing::{RequestChannel, add_earlier_request, describe_request, find_request, today},
     store::{self, ListItem},
 };
 use crate::{
@@ -30,6 +30,7 @@ use crate::{
 /// mail that Allod would send.
 pub async fn find_with_outgoing_mail(api: &Api, id: &str) -> Reply<RequestJson> {
     let mut request = find_request(api, id).await?;
+    add_earlier_request(api, &mut request).await?;
     if let Some(letter) = &mut request.letter {
         letter.outgoing = prepare_outgoing_mail(api, &mut letter.proceeding).await?;
     }

@@ -171,3 +171,29 @@ pub(super) fn fold(name: &str) -> String {
         .flat_map(char::to_lowercase)
         .collect()
 }
+
+/// The ISO 4217 code of the currency in the country with this code, in capitals. Allod knows those
+/// of Europe and of the large countries that speak English.
+#[must_use]
+pub fn currency_of(code: &str) -> Option<&'static str> {
+    const EURO_COUNTRIES: &str =
+        "AD AT BE BG CY DE EE ES FI FR GR HR IE IT LT LU LV MC MT NL PT SI SK SM VA";
+    Some(match code {
+        "GB" => "GBP",
+        "US" => "USD",
+        "CA" => "CAD",
+        "AU" => "AUD",
+        "NZ" => "NZD",
+        "CH" | "LI" => "CHF",
+        "CZ" => "CZK",
+        "DK" => "DKK",
+        "HU" => "HUF",
+        "IS" => "ISK",
+        "NO" => "NOK",
+        "PL" => "PLN",
+        "RO" => "RON",
+        "SE" => "SEK",
+        _ if EURO_COUNTRIES.split(' ').any(|euro| euro == code) => "EUR",
+        _ => return None,
+    })
+}

@@ -410,6 +410,44 @@ fn a_letter_with_values_goes_to_no_guess_and_to_neither_of_two_domains() {
 }
 
 #[test]
+fn a_company_is_listed_once_and_a_lookalike_only_under_its_domain() {
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    let senders = [
+        "Facebook <notification@facebookmail.com>",
+        "DGFiP <ne-pas-repondre@dgfip.finances.gouv.fr>",
+        "Kiosque <news@kiosquemail.example>",
+        "Ondelle <news@ondelle-mail.example>",
+        "Relation Client EDF <contact@relation-client-edf.example>",
+    ];
+    let statement = "Date;Libellé;Montant\n\
+                     02/03/2024;PRLV SEPA EDF;-50,00\n\
+                     03/03/2024;PRLV SEPA DGFIP;-90,00\n\
+                     04/03/2024;PRLV SEPA ONDELLE;-20,00\n\
+                     05/03/2024;CB PHIE DU MARCHE 04/03;-7,00\n\
+                     16/03/2024;CB PHARMACIE DU MARCHE 15/03;-8,00\n";
+    ana.run(&format!(
+        "import {} {}",
+        put(&world, "inbox", &mbox(&senders, 1)),
+        put(&world, "bank.csv", statement)
+    ));
+
+    let mut listed = names(&ana, "company list");
+    listed.sort_by_key(ToString::to_string);
+    let expected = [
+        "DGFiP",
+        "EDF",
+        "Facebook",
+        "Kiosque",
+        "Ondelle",
+        "Pharmacie du Marche",
+        "ondelle-mail.example",
+        "relation-client-edf.example",
+    ];
+    assert_eq!(listed, expected);
+}
+
+#[test]
 fn a_company_cannot_draw_anothers_letters_by_signing_a_mail_with_its_name() {
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);

@@ -8,8 +8,9 @@ use std::sync::LazyLock;
 use allod_api::Sender;
 use allod_text::{
     sender_names::{
-        FILLERS, INVOICING_SERVICES, WordSet, first_label, is_filler, is_mailing_service,
-        is_provider, name_key, name_of_domain, registered_domain, word_set,
+        FILLERS, INVOICING_SERVICES, WordSet, first_label, is_filler, is_government,
+        is_mail_domain_of, is_mailing_service, is_provider, name_key, name_of_domain,
+        registered_domain, word_set,
     },
     untrusted::plain,
 };
@@ -306,6 +307,22 @@ impl<'m> AuthorEvidence<'m> {
         self.is_neighbour || has_no_sign_of_company
     }
 
+    /// The name of the company that has the domain. Any display name may be anybody's, so it must
+    /// spell the domain, unless no stranger can have that.
+    fn company_name(&self) -> String {
+        let is_public_body =
+            is_government(self.domain) && !self.seems_personal && self.display_name != self.address;
+        if is_public_body {
+            return self.display_name.clone();
+        }
+
+        match &self.domain_name {
+            Some(name) => name.clone(),
+            None if is_mail_domain_of(&self.display_name, self.domain) => self.display_name.clone(),
+            None => name_of_domain(self.domain),
+        }
+    }
+
     /// Summarises this one mail of a private person. Others write from the same domain, so the
     /// sender is the whole address.
     fn into_private_sender(
@@ -360,8 +377,7 @@ impl<'m> AuthorEvidence<'m> {
         } else if self.is_at_provider && !self.is_provider_itself {
             (address.to_owned(), self.display_name)
         } else {
-            let name = self.domain_name.unwrap_or_else(|| name_of_domain(domain));
-            (domain.to_owned(), name)
+            (domain.to_owned(), self.company_name())
         };
 
         let time = fields

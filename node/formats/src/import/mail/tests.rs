@@ -298,6 +298,10 @@ fn a_display_name_counts_only_where_it_spells_the_domain() {
         ),
         ("Assurances Belvoir <info@belvoir.fr>", "Assurances Belvoir"),
         ("Ondelle, service client <info@ondelle.fr>", "Ondelle"),
+        ("Kiosque <info@kiosquemail.com>", "Kiosque"),
+        ("Kiosque <info@kiosquepay.com>", "Kiosquepay"),
+        ("Elm City Council <noreply@elm.gov.uk>", "Elm City Council"),
+        ("Elm City Council <noreply@elm-gov.uk>", "Elm Gov"),
         ("Votre conseiller EDF <info@edf.fr>", "EDF"),
         ("\"Amazon.de\" <info@amazon.de>", "Amazon"),
     ] {

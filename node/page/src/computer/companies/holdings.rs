@@ -110,6 +110,7 @@ fn render_evidence(company: &CompanyJson, hold: &HoldJson) -> Markup {
     let source = match (hold.by.known(), &company.bank) {
         (Some(KnownBy::Bank), Some(paid)) if paid.salaries > 0 => "page-register-salary",
         (Some(KnownBy::Bank), Some(_)) => "page-register-debit",
+        (Some(KnownBy::Bill), _) => "page-register-printed",
         _ => "page-register-you-noted",
     };
     html! { span.hint { (say(source)) } }

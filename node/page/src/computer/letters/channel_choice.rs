@@ -1,11 +1,14 @@
 //! Sends a new request over Allod if possible, and otherwise makes it a letter.
 
 use allod_api::{
-    AddCompany, ErrorId, FieldJson, Law, RequestRight, RightWord, SentRequestJson, SuggestionsJson,
-    Text, Url, Who,
+    AddCompany, ErrorId, FieldJson, Law, ListRights, RequestDirection, RequestJson, RequestRight,
+    RightWord, SentRequestJson, SuggestionsJson, Text, Url, Who,
 };
 use allod_client::ClientError;
-use allod_messages::{letters::law, rights::path};
+use allod_messages::{
+    letters::law,
+    rights::{path, subject},
+};
 use maud::{Markup, html};
 
 use super::{
@@ -22,9 +25,9 @@ use crate::{
         suggestions,
     },
     framework::{
-        Field, FormData, PageContext, PageResult, Select, TextArea, as_strs, company_path,
-        load_own_details, own_detail, parse_choice, parts::*, redirect, set_own_detail_request,
-        warning_span,
+        Field, FormData, PageContext, PageError, PageResult, Select, TextArea, as_strs,
+        company_path, load_own_details, own_detail, parse_choice, parts::*, redirect,
+        set_own_detail_request, warning_span,
     },
     rights::new_request::{choose_company, choose_right},
 };
@@ -140,7 +143,9 @@ async fn show_form(context: &PageContext, chosen: &FormData) -> PageResult {
     if peer.is_none() && !recipient.is_confirmed() && recipient.legal_name.is_none() {
         suggested = suggestions::load(context, &recipient).await?;
     }
+    let open_requests = render_open_requests(context, &recipient, chosen).await?;
     let by_letter = html! {
+        (open_requests)
         @if is_too_old { (footnote(say_about("letter-too-old", who))) }
         @if peer.is_none() { (render_letter_fields(chosen, &recipient, &suggested, &card)) }
     };
@@ -152,6 +157,30 @@ async fn show_form(context: &PageContext, chosen: &FormData) -> PageResult {
         peer.as_ref(),
         &by_letter,
     ))
+}
+
+/// Names the letters that the company has yet to answer, so that the user does not ask twice.
+async fn render_open_requests(
+    context: &PageContext,
+    company: &Who,
+    chosen: &FormData,
+) -> Result<Markup, PageError> {
+    let requests: Vec<RequestJson> = context
+        .list_all(ListRights::new().direction(RequestDirection::Out))
+        .await?;
+    let open = requests.iter().filter_map(|request| {
+        let letter = request.letter.as_ref()?;
+        let earlier = letter.as_earlier(std::slice::from_ref(&company.id), request.right)?;
+        (request.request != chosen.value("draft")).then_some((request, earlier))
+    });
+
+    Ok(html! {
+        @for (request, earlier) in open {
+            @let what = subject(request, lang());
+            @let day = locale().date_text(earlier.on.0);
+            (link_line(path(&request.request), msg!("letter-earlier-open", what, day)))
+        }
+    })
 }
 
 fn render_letter_fields(

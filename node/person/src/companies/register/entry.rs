@@ -282,6 +282,11 @@ impl CompanyEntry {
         !self.typed_records.is_empty() || self.corrected.is_some() || self.is_answered
     }
 
+    /// Whether the person said that one of its senders is this company.
+    pub fn has_answered_sender(&self) -> bool {
+        self.is_answered && self.has_confirmed_address
+    }
+
     /// Whether it is known from more than what a stranger can send.
     pub fn is_known(&self) -> bool {
         self.paid.is_some() || self.is_vouched_for() || self.has_confirmed_address
