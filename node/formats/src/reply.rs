@@ -113,10 +113,12 @@ impl MailContents {
 
         contents.collect_text_and_files(&mail);
         for part in mail.parts.iter().filter(|part| !part.is_multipart()) {
-            let bytes = mime::part_bytes(&mail, part).unwrap_or_default();
+            let mut bytes = mime::part_bytes(&mail, part).unwrap_or_default();
             contents.record_quotes(search_terms, &bytes);
 
-            // A report returns a mail or its headers, whose subject may be encoded.
+            // A report returns a mail or its headers, whose subject may be encoded. The last line
+            // has lost its end to the boundary.
+            bytes.extend_from_slice(b"\n\n");
             if let Some(subject) = mime::parse(&bytes)
                 .as_ref()
                 .and_then(|inner| inner.subject())

@@ -29,7 +29,11 @@ fn receive_newsletter(node: &Node, name: &str, url: &str, day: i64) {
         ("to", "ana@post.example"),
     ];
     fields.extend(["first", "last", "last_ad"].map(|field| (field, at.as_str())));
-    fields.extend([("mails", "1"), ("ads", "1"), ("proven", "true")]);
+    fields.extend([
+        ("mails:integer", "1"),
+        ("ads:integer", "1"),
+        ("proven:boolean", "true"),
+    ]);
     if !url.is_empty() {
         fields.push(("unsubscribe", url));
     }

@@ -2,7 +2,7 @@
 
 use std::{pin::pin, sync::Arc};
 
-use allod_api::{AddPaperBill, ImportFile, Operation, UploadAttachment, UploadFile};
+use allod_api::{AddPaperBill, ImportFile, ImportMail, Operation, UploadAttachment, UploadFile};
 use allod_core::{
     failure::{Failure, NodeRefusal},
     limits::BODY_MAX_BYTES,
@@ -106,6 +106,7 @@ async fn read_body<F: Future<Output = Failure>>(
 fn is_upload(parts: &Parts) -> bool {
     let uploads = [
         ImportFile::ROUTE,
+        ImportMail::ROUTE,
         UploadFile::ROUTE,
         UploadAttachment::ROUTE,
         AddPaperBill::ROUTE,

@@ -96,6 +96,24 @@ fn one_mail_is_one_bill_however_it_comes_and_undoing_its_import_removes_it() {
 }
 
 #[test]
+fn an_mbox_of_several_pieces_is_one_import() {
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    let text = "word\n".repeat(100_000);
+    let letters =
+        (0..20).map(|number| format!("From -\nFrom: news@shop{number}.example\n\n{text}"));
+    let import = ana.run(&save(
+        &world,
+        "Inbox",
+        String::from_iter(letters).as_bytes(),
+    ));
+    assert_eq!([&import["mails"], &import["new"]], [20, 20]);
+
+    undo(&ana, &import);
+    assert!(ana.items("company list").is_empty());
+}
+
+#[test]
 fn a_collected_folder_gives_bills_and_does_not_repeat_what_was_undone() {
     let world = World::new(Engine::Sled);
     let mut ana = world.person("ana");
@@ -108,7 +126,7 @@ fn a_collected_folder_gives_bills_and_does_not_repeat_what_was_undone() {
     undo(&ana, &ana.items("import list")[0]);
 
     ana.kill_and_restart();
-    let mbox = [b"From -\n", &bill_mail("F-2", -8, ACCOUNT)[..]].concat();
+    let mbox = [&b"From -\n"[..], &bill_mail("F-2", -8, ACCOUNT)[..]].concat();
     save(&world, "Inbox", &mbox);
     until("the new mail is read", 60, || {
         !ana.items("bill list").is_empty()
