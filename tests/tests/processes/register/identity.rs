@@ -440,7 +440,7 @@ fn a_company_is_listed_once_and_a_lookalike_only_under_its_domain() {
         "Facebook",
         "Kiosque",
         "Ondelle",
-        "Pharmacie du Marche",
+        "Pharmacie Du Marche",
         "ondelle-mail.example",
         "relation-client-edf.example",
     ];
