@@ -299,17 +299,12 @@ fn the_page_finds_companies_in_dropped_mail_and_keeps_what_the_person_says() {
             "/companies/find",
             "didn’t find any emails",
         ),
-        (
-            "/import",
-            &file(&inbox()),
-            "/import/done",
-            "looked at 4 emails",
-        ),
+        ("/import", &file(&inbox()), "/import/done", "read 4 emails"),
         (
             "/companies/find",
             &file(&inbox()),
             "/companies/found",
-            "Chloé Besson",
+            "Sondage",
         ),
         (
             "/companies/found",

@@ -94,6 +94,10 @@ fn the_screens_agree_on_who_has_what_also_after_a_move() {
         put(&world, "bank.csv", STATEMENT),
         put(&world, "inbox", &inbox())
     ));
+    // A file confirms no sender, as a mail account would have.
+    for sender in ["ondelle.example", "sondage.example"] {
+        ana.run(&format!("set company/{sender}/proven:boolean=true"));
+    }
     pair(&shop, &ana);
     ana.run("grant shop contact/me/phone --purpose delivery --yes");
     ana.run("revoke shop --yes");
