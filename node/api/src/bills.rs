@@ -190,9 +190,13 @@ json_structs! {
         date?: Option<String>,
         /// For a bill in instalments, the day of the first open one.
         due?: Option<String>,
-        /// It is due, and its day has passed. A direct debit is overdue only after a reminder or a
-        /// payment that fell short.
+        /// It is due, and the statements go on past its day. A direct debit is overdue only after a
+        /// reminder or a payment that fell short.
         overdue: bool,
+        /// It would be overdue, but the statements end before they could show its payment.
+        awaits_statement?: bool,
+        /// The day on which the statements end, if it is due. It may have been paid since.
+        as_of?: Option<String>,
         /// It is not settled, but waits for the person's answer about its sender, its bank account
         /// or another document: `maybe_part_of` or `maybe_parts`.
         in_doubt: bool,
@@ -426,7 +430,11 @@ json_structs! {
         credit: OwedSumJson,
         /// The day of the first payment in the person's statements.
         statements_begin?: Option<String>,
-        /// The statements that Allod collected, and that would settle bills.
+        /// The day on which the statements end. The sums hold as of that day.
+        as_of?: Option<String>,
+        /// The part of `total` that fell due after that day, and so may be paid or overdue.
+        awaiting_statement: OwedSumJson,
+        /// The statements that Allod collected, and that wait for the person's yes.
         statements: Vec<CollectedStatementJson>,
     }
 
@@ -446,12 +454,13 @@ json_structs! {
         currency: String,
     }
 
-    /// A statement from a collected folder. It changes no bill or contract until it is accepted.
+    /// A statement from a collected folder. It changes no bill, contract or sum until it is
+    /// accepted.
     pub struct CollectedStatementJson {
         id: String,
         /// The name of its file.
         name: String,
-        /// For how many bills it has a payment. With none, it is listed for the sake of contracts.
+        /// For how many bills it has a payment.
         bills: u64,
     }
 

@@ -10,7 +10,15 @@ operations! {
     POST "/v1/collect" AddFolder(
         /// An absolute path.
         folder: String,
-    ) -> Items<CollectedJson>;
+    ) {
+        /// The name of a bank statement in the folder. Only files like it are then read: tables
+        /// with the same columns, or other statements of the same account. Adding the folder again
+        /// with another one adds that bank, and adding it without any reads all its files.
+        like: Option<String>,
+    } -> Items<CollectedJson>;
+
+    /// The downloads folders that hold an imported statement, and are not read for its bank yet.
+    GET "/v1/collect/offers" ListFolderOffers -> Items<FolderOfferJson>;
 
     /// Stops reading a folder. What it brought stays.
     POST "/v1/collect/remove" RemoveFolder(
@@ -76,6 +84,15 @@ json_structs! {
         /// Whether the folder can be opened now.
         readable: bool,
         waiting: Vec<CollectWaitingJson>,
+        /// Only statements like these files are read. Without any, all files are.
+        like?: Vec<String>,
+    }
+
+    /// A folder in which the next statements of a bank will probably appear. Its members are those
+    /// of the request that adds it.
+    pub struct FolderOfferJson {
+        folder: String,
+        like: String,
     }
 
     /// A file that waits until the person imports it, has it tried again, or takes it out of the

@@ -67,7 +67,7 @@ operations! {
         notice: Option<String>,
     } -> ContractJson;
 
-    /// The last week of spending, the contracts, and each meter against the year before.
+    /// The contracts and their changes, and each meter against the year before.
     GET "/v1/insights/overview" ShowInsights -> InsightsJson;
 }
 
@@ -159,6 +159,11 @@ json_structs! {
         to: String,
         /// A bill states that day.
         day_is_stated?: bool,
+        /// The statements of its account go on past that day, and don't show the payment.
+        missed?: bool,
+        /// Offers could replace it, and the person has a market or a connected company from which
+        /// they can come.
+        offers_can_come?: bool,
         /// What one payment is. It is 0 if `source` is `unknown`.
         value: String,
         unit: String,
@@ -369,17 +374,25 @@ json_structs! {
     /// The latest figures.
     #[derive(Default)]
     pub struct InsightsJson {
-        /// The seven days up to the last payment or refund, for each currency. The group is who got
-        /// most, if known.
-        week: Vec<SumJson>,
-        /// The refunds that were taken off in these days, for each currency.
-        refunded: Vec<SumJson>,
         /// Records that are in no sum because there were too many meters, units or currencies.
         skipped: u64,
         contracts: Vec<ContractJson>,
         /// All cancellations, also of contracts whose payments have stopped.
         cancelled: Vec<CancelledJson>,
+        /// The direct debits that have started or stopped in the last two months.
+        debit_changes: Vec<DebitChangeJson>,
         meters: Vec<MeterJson>,
+    }
+
+    /// A direct debit that has started or stopped.
+    pub struct DebitChangeJson {
+        company: String,
+        amount: String,
+        currency: String,
+        /// The day of the first debit if it has started, and of the last if it has stopped.
+        date: String,
+        /// The day on which the next debit was expected, if it has stopped.
+        missed?: Option<String>,
     }
 
     /// One thing that is measured, in its latest year against the year before. Only days that both

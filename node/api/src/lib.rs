@@ -84,6 +84,7 @@ mod rules;
 mod selling;
 mod senders;
 mod staff;
+mod statements;
 mod suggestions;
 pub mod table;
 mod terms;
@@ -102,6 +103,6 @@ pub use self::{
     imports::*, insights::*, keys::*, letters::*, log::*, mail::*, mirror::*, node::*,
     operation::*, or_text::*, pairing::*, payments::*, peers::*, reach::*, recipients::*,
     records::*, relays::*, relocation::*, reply::*, review::*, rights::*, route::*, rules::*,
-    selling::*, senders::*, staff::*, suggestions::*, terms::*, text::*, threads::*, time::*,
-    today::*, url::*, word::*,
+    selling::*, senders::*, staff::*, statements::*, suggestions::*, terms::*, text::*, threads::*,
+    time::*, today::*, url::*, word::*,
 };

@@ -1,4 +1,4 @@
-//! The items of Today that the person marked as done or put off.
+//! The items of Today that the person marked as done or put off, or was notified of.
 
 use crate::{DoneJson, Items};
 
@@ -14,9 +14,23 @@ operations! {
         /// Puts it back now.
         undo: bool,
     } -> DoneJson;
+
+    /// The ids of the items that the person has been notified of.
+    GET "/v1/today/notified" ShowNotifiedItems -> NotifiedItemsJson;
+
+    /// Replaces these ids, so that no notification is repeated after a restart.
+    POST "/v1/today/notified" SetNotifiedItems(
+        /// Ids of 16 hexadecimal digits. The first 1,000 are stored.
+        ids: Vec<String>,
+    ) -> DoneJson;
 }
 
 json_structs! {
+    /// The items that the person has been notified of.
+    pub struct NotifiedItemsJson {
+        ids: Vec<String>,
+    }
+
     /// An item that is done or put off.
     pub struct HiddenItemJson {
         item: String,

@@ -1,6 +1,9 @@
-//! Routes under `/v1/today`, which remember the items that are done or put off.
+//! Routes under `/v1/today`, which remember the items that are done, put off or notified.
 
-use allod_api::{Day, DoneJson, HiddenItemJson, HideItem, Items, ListHiddenItems};
+use allod_api::{
+    Day, DoneJson, HiddenItemJson, HideItem, Items, ListHiddenItems, NotifiedItemsJson,
+    SetNotifiedItems, ShowNotifiedItems,
+};
 use allod_protocol::model::codec::Coded;
 use serde::{Deserialize, Serialize};
 
@@ -9,6 +12,8 @@ use crate::server::{Api, Reply, Routes, input::bad_parameter, rows::SingletonRow
 /// The most hidden items, which is enough for years of use. Beyond it the oldest is dropped, which
 /// only makes that item appear again.
 const HIDDEN_MAX: usize = 1_000;
+/// The most items whose notification is remembered. Today never has as many.
+const NOTIFIED_MAX: usize = 1_000;
 
 /// The news items that the user has hidden from Today, newest first. Each is the item's digest,
 /// with the day on which it comes back, or `None` if it is hidden for good.
@@ -43,8 +48,49 @@ impl HiddenItems {
     }
 }
 
+/// The digests of the news items that the user has been notified of.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+struct NotifiedItems(Vec<u64>);
+
+impl Coded for NotifiedItems {}
+
+impl SingletonRow for NotifiedItems {
+    const NAME: &'static str = "today.notified";
+}
+
 pub fn routes() -> Routes {
-    routes!("today", [list_hidden_items, hide_item])
+    routes!(
+        "today",
+        [
+            list_hidden_items,
+            hide_item,
+            show_notified_items,
+            set_notified_items
+        ]
+    )
+}
+
+fn parse_item_id(parameter: &'static str, id: &str) -> Reply<u64> {
+    u64::from_str_radix(id, 16).map_err(|_| bad_parameter(parameter, "is not the id of an item"))
+}
+
+/// Handles `GET /v1/today/notified`.
+async fn show_notified_items(api: Api, _: ShowNotifiedItems) -> Reply<NotifiedItemsJson> {
+    let NotifiedItems(items) = api.load_row().await?;
+    let ids = items.iter().map(|item| format!("{item:016x}"));
+    Ok(NotifiedItemsJson { ids: ids.collect() })
+}
+
+/// Handles `POST /v1/today/notified`.
+async fn set_notified_items(api: Api, request: SetNotifiedItems) -> Reply<DoneJson> {
+    let mut items = Vec::new();
+    for id in request.ids.iter().take(NOTIFIED_MAX) {
+        items.push(parse_item_id("ids", id)?);
+    }
+
+    api.note_in_row(move |row: &mut NotifiedItems| row.0 = items)
+        .await?;
+    Ok(DoneJson::done())
 }
 
 /// Handles `GET /v1/today/hidden`.
@@ -62,8 +108,7 @@ async fn list_hidden_items(api: Api, _: ListHiddenItems) -> Reply<Items<HiddenIt
 /// Handles `POST /v1/today/hidden/{id}`, which hides a news item until a day or for good. With
 /// `undo` it shows the item again.
 async fn hide_item(api: Api, HideItem { id, until, undo }: HideItem) -> Reply<DoneJson> {
-    let item = u64::from_str_radix(&id, 16)
-        .map_err(|_| bad_parameter("id", "is not the id of an item"))?;
+    let item = parse_item_id("id", &id)?;
     let until = until
         .map(|day| Day::parse(&day).ok_or_else(|| bad_parameter("until", "is not a day")))
         .transpose()?;

@@ -422,6 +422,7 @@ fn status_cell(bill: &DocumentJson) -> Option<String> {
         _ if bill.is_guessed("paid_by") && !bill.payment_is_part => ("documents-status-paid", true),
         BillState::Earlier => ("documents-status-earlier", false),
         _ if bill.overdue => ("documents-status-overdue", false),
+        _ if bill.awaits_statement => ("statements-status-unknown", false),
         _ if bill.direct_debit => ("documents-status-debit", bill.is_guessed("direct_debit")),
         BillState::Due => ("documents-status-due", false),
     };

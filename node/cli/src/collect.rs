@@ -3,7 +3,7 @@
 
 use std::path::PathBuf;
 
-use allod_api::{AddFolder, ListFolders, RemoveFolder, RetryFile};
+use allod_api::{AddFolder, ListFolderOffers, ListFolders, RemoveFolder, RetryFile};
 use clap::Subcommand;
 
 use crate::{
@@ -11,25 +11,37 @@ use crate::{
     terminal::{
         CliResult, PagingArgs, Session,
         row::print_table,
-        screen::{print_message, print_next_page_hint},
+        screen::{print_message, print_next_page_hint, print_paragraph},
     },
 };
 
 #[derive(Subcommand)]
 pub enum Action {
-    Add { folder: PathBuf },
+    Add {
+        folder: PathBuf,
+        #[arg(long, value_name = "FILE")]
+        like: Option<String>,
+    },
     List(PagingArgs),
-    Remove { folder: PathBuf },
-    Retry { file: PathBuf },
+    Remove {
+        folder: PathBuf,
+    },
+    Retry {
+        file: PathBuf,
+    },
 }
 
 pub async fn collect(session: &Session, action: Action) -> CliResult {
     match action {
         Action::List(page) => list(session, &page).await,
-        Action::Add { folder } => {
+        Action::Add { folder, like } => {
             let folder = absolute_path(&folder)?;
+            let success = match &like {
+                Some(file) => msg!("statements-watching", folder = &folder, file),
+                None => msg!("collect-added", folder = &folder),
+            };
             session
-                .call_and_report(AddFolder::new(&folder), msg!("collect-added", folder))
+                .call_and_report(AddFolder::new(&folder).like(like), success)
                 .await
         }
         Action::Remove { folder } => {
@@ -47,12 +59,29 @@ pub async fn collect(session: &Session, action: Action) -> CliResult {
     }
 }
 
+/// Offers to watch the folder that an imported statement was downloaded to. The import is done, so
+/// it must not fail if the offer can't be fetched.
+pub async fn print_offers(session: &Session) -> CliResult {
+    let Ok(offers) = session.call(ListFolderOffers::new()).await else {
+        return Ok(());
+    };
+    for offer in offers.items {
+        print_paragraph(msg!(
+            "statements-offer-next",
+            folder = offer.folder,
+            file = offer.like
+        ))?;
+    }
+    Ok(())
+}
+
 async fn list(session: &Session, page: &PagingArgs) -> CliResult {
     let mut pages = session.unpaged_listing(ListFolders::new(), page);
     let folders = pages.fetch_nonempty_or_end("collect-none").await?;
     print_table(&folders, |folder| {
         row! {
             "collect-folder" => folder.folder,
+            "statements-column-like" => folder.like,
             "collect-last" => folder.last,
             "collect-records" => folder.records,
         }

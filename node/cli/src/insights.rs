@@ -6,7 +6,8 @@ use std::{collections::HashMap, num::NonZeroUsize};
 
 use allod_api::{
     AVERAGED, ContractJson, FoundJson, IN_BED, Items, LEFT_OUT, ListContracts, ListDocuments,
-    MeterJson, RunQuery, Search, ShowInsights, Standing, SumJson, SumPeriod, Text, value_text,
+    MeterJson, RunQuery, Search, ShowInsights, ShowStatements, Standing, SumJson, SumPeriod, Text,
+    value_text,
 };
 use allod_finance::{CARD, sums::INCOME};
 use allod_messages::{
@@ -20,6 +21,7 @@ use allod_messages::{
         found::ContractSummary,
     },
     record_text::record_summary,
+    statements::describe_end,
 };
 use clap::Args;
 use itertools::Itertools;
@@ -28,6 +30,7 @@ use rust_decimal::Decimal;
 use serde_json::Value;
 
 use crate::{
+    collect,
     imports::{self, batch::ImportArgs},
     terminal::{
         CliResult, PagingArgs, Row, Session, Table,
@@ -233,8 +236,23 @@ pub async fn insights(session: &Session, args: InsightsArgs) -> CliResult {
     print(&tables.into_iter().map(render_table).join("\n\n"))?;
 
     print_caveats(what, &sums, by, overview.skipped)?;
+    if topic != Topic::Readings {
+        print_statements_end(session).await?;
+    }
     print_next_page_hint(pages.next_cursor());
     Ok(())
+}
+
+/// Prints when the statements end, if there are any.
+async fn print_statements_end(session: &Session) -> CliResult {
+    let statements = session.call(ShowStatements::new()).await?;
+    if statements.accounts.is_empty() {
+        return Ok(());
+    }
+    print(&format!(
+        "{}.",
+        translate(describe_end(locale(), &statements))
+    ))
 }
 
 /// Prints where the sums are guessed or incomplete. `skipped` counts the records that are in no
@@ -387,7 +405,11 @@ fn contract_status(contract: &ContractJson) -> Option<String> {
 /// Handles `import`, which ends by listing the contracts. It is here so that `imports` does not
 /// depend on this module.
 pub async fn import(session: &Session, args: ImportArgs) -> CliResult {
-    imports::import(session, args, print_running_contracts(session)).await
+    let after_payments = async {
+        print_running_contracts(session).await?;
+        collect::print_offers(session).await
+    };
+    imports::import(session, args, after_payments).await
 }
 
 /// Prints the contracts that the payments show. The import is done, so it must not fail if they

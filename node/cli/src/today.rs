@@ -1,12 +1,16 @@
 //! The command `today`, which shows what waits for the user, the most urgent first.
 
 use allod_api::{
-    AskJson, AskWay, BreachJson, ContractJson, DocumentJson, ListAsks, ListBreaches, ListContracts,
-    ListDocuments, ListPeers, ListRights, ListThreads, ListUndeliveredRevocations, PeerJson,
-    RequestJson, ShowBackups, ShowCustomerNews, ShowPeer, ShowStatus, StatusJson, ThreadJson,
+    AskJson, AskWay, BreachJson, CollectedStatementJson, ContractJson, DocumentJson, ListAsks,
+    ListBreaches, ListContracts, ListDocuments, ListPeers, ListRights, ListThreads,
+    ListUndeliveredRevocations, PeerJson, RequestJson, ShowBackups, ShowCustomerNews, ShowOwed,
+    ShowPeer, ShowStatements, ShowStatus, StatementsJson, StatusJson, ThreadJson,
     UndeliveredPeerJson,
 };
-use allod_messages::insights::figures::{CONTRACT_NEAR_DAYS, days_until};
+use allod_messages::{
+    insights::figures::{CONTRACT_NEAR_DAYS, days_until},
+    statements::describe_end,
+};
 use allod_protocol::step::command::NodeKind;
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -20,7 +24,7 @@ use crate::{
         arguments::NoArgs,
         formatting::print_with_hint,
         row::print_table,
-        screen::{end_if_json, locale, print, print_message},
+        screen::{end_if_json, locale, print, print_message, translate},
     },
     threads,
 };
@@ -31,6 +35,10 @@ pub struct TodayJson {
     doubted: Vec<PeerJson>,
     undelivered_revocations: Vec<UndeliveredPeerJson>,
     breaches: Vec<BreachJson>,
+    /// How far the bank statements go. The bills and contracts hold as of that day.
+    statements: StatementsJson,
+    /// The collected statements that wait for the person's yes.
+    collected_statements: Vec<CollectedStatementJson>,
     bills: Vec<DocumentJson>,
     requests: Vec<AskJson>,
     letters: Vec<RequestJson>,
@@ -57,7 +65,9 @@ pub async fn today(session: &Session, _: NoArgs) -> CliResult {
     }
     today.breaches.iter().try_for_each(breaches::print_breach)?;
     let has_backup_problem = print_backup_problem(session).await?;
+    let has_statement_news = print_statements(&today)?;
     let mut is_first = !has_backup_problem
+        && !has_statement_news
         && today.doubted.is_empty()
         && today.undelivered_revocations.is_empty()
         && today.breaches.is_empty();
@@ -122,10 +132,37 @@ async fn fetch(session: &Session, status: &StatusJson) -> CliResult<TodayJson> {
     today.doubted.retain(|peer| !peer.doubts.is_empty());
     today.breaches = session.call(ListBreaches::new()).await?.items;
     today.breaches.retain(|breach| !breach.done);
+    today.statements = session.call(ShowStatements::new()).await?;
+    today.collected_statements = session.call(ShowOwed::new()).await?.statements;
     today.bills = session.call(ListDocuments::new().due(true)).await?.items;
     today.contracts = session.call(ListContracts::new()).await?.items;
     today.contracts.retain(needs_decision_soon);
     Ok(today)
+}
+
+/// Says when the statements end if that matters, and asks for a newer one if it is needed. Returns
+/// whether it printed anything.
+fn print_statements(today: &TodayJson) -> CliResult<bool> {
+    let statements = &today.statements;
+    let is_end_shown = statements.end().is_some() && (statements.needed || !today.bills.is_empty());
+    if is_end_shown {
+        print(&format!(
+            "{}.",
+            translate(describe_end(locale(), statements))
+        ))?;
+    }
+
+    for statement in &today.collected_statements {
+        print_message(msg!(
+            "documents-statement-next",
+            name = &statement.name,
+            id = &statement.id
+        ))?;
+    }
+    if statements.needed {
+        print_message("statements-import-next")?;
+    }
+    Ok(is_end_shown || statements.needed || !today.collected_statements.is_empty())
 }
 
 /// Says why automatic backups fail. Returns whether they do.

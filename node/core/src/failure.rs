@@ -328,6 +328,7 @@ allod_protocol::refusals! {
     NoOwnCard { cards: Number } = "node-no-own-card", Invalid;
     SeveralOwnCards { fits: Text } = "node-several-own-cards", Invalid;
     NoFolder { folder: Text } = "node-no-folder", NotFound;
+    NoExampleStatement { file: Text } = "node-no-example-statement", Invalid;
     NotCollected { folder: Text } = "node-not-collected", NotFound;
     NotGivenUp { file: Text } = "node-not-given-up", NotFound;
     TooManyFolders { most: Number } = "node-too-many-folders", Conflict;

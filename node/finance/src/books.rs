@@ -15,8 +15,9 @@ use rust_decimal::Decimal;
 use crate::{
     calendar::add_days,
     categories::{CARD, FUTURE, OWN_TRANSFER, REPAID},
-    contracts::{self, Contract},
+    contracts::{self, Contract, DebitChange},
     corrections::{self, Correction, Corrections},
+    coverage::Coverage,
     derived,
     movement::{Movement, Movements, Role},
     offer::HourRange,
@@ -71,6 +72,10 @@ pub struct Books {
     /// [`FUTURE`].
     pub excluded: Vec<Payment>,
     pub contracts: Vec<Contract>,
+    /// The direct debits that have lately started or stopped.
+    pub debit_changes: Vec<DebitChange>,
+    /// How far the statements go.
+    pub coverage: Coverage,
     pub usage: Vec<Usage>,
     /// The number of records that are in no sum because they exceeded a limit.
     pub skipped: u64,
@@ -122,8 +127,9 @@ impl Books {
         books.corrections = Corrections::replay(corrections);
 
         books.add_movements(movements, today, owner.currency);
-        books.contracts =
-            contracts::find(&books.payments, |key| books.corrections.is_contract(key));
+        let found = contracts::find(&books.payments, |key| books.corrections.is_contract(key));
+        books.debit_changes = contracts::changes::find(&books.payments, &found.ended, today);
+        books.contracts = found.running;
         books
             .corrections
             .drop_denied_contracts(&mut books.contracts);
@@ -166,6 +172,7 @@ impl Books {
         // Matching the two ends of a transfer is a guess too, so the corrections override it.
         corrections::assign_corrected_roles(&mut movements);
         refunds::mark_refunds(&mut movements, &ledgers);
+        self.coverage = Coverage::assign(&mut movements, &ledgers);
 
         // This comes last, since a movement without a currency may match one in any.
         let home_currency = Arc::<str>::from(home_currency);

@@ -1,8 +1,10 @@
 //! Detects contracts from payments that recur at a steady interval and price.
 //!
 //! A payee's payments are split into series (see `series`), so one insurer may have three policies,
-//! and a shop a subscription among its purchases. A series whose next payment is overdue has ended.
+//! and a shop a subscription among its purchases. A series has ended if the statements of its own
+//! account go on well past the day of its next payment.
 
+pub(crate) mod changes;
 mod rhythm;
 mod series;
 #[cfg(test)]
@@ -13,9 +15,9 @@ use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 use self::series::{Evidence, Series};
-pub use self::{rhythm::Rhythm, series::is_within_percent};
+pub use self::{changes::DebitChange, rhythm::Rhythm, series::is_within_percent};
 use super::{Payment, days_between};
-use crate::payee::category::OTHER;
+use crate::{coverage::IN_USE_DAYS, payee::category::OTHER};
 
 /// A contract has ended if the statements continue for more than this many days after a missed
 /// payment.
@@ -46,6 +48,8 @@ pub struct Contract {
     pub is_variable: bool,
     pub last_day: Date,
     pub next_day: Date,
+    /// The last day that the statements of the account that last paid it cover.
+    pub statements_end: Date,
     /// The previous price and the first day of the new one, if the last change was a rise.
     pub price_rise: Option<(Decimal, Date)>,
     /// The positions of its payments in `Books::payments`, oldest first.
@@ -77,16 +81,24 @@ impl Contract {
     }
 }
 
-/// Finds the running contracts among payments that are sorted by day. The next to renew comes
-/// first.
+/// The contracts that payments show.
+#[derive(Default)]
+pub(super) struct FoundContracts {
+    /// The next to renew comes first.
+    pub(super) running: Vec<Contract>,
+    /// Those whose next payment the statements should show, and don't.
+    pub(super) ended: Vec<Contract>,
+}
+
+/// Finds the contracts among payments that are sorted by day.
 ///
 /// `is_contract` gives, for the key of a payee, whether the person marked it as a contract.
 pub(super) fn find(
     payments: &[Payment],
     is_contract: impl Fn(&str) -> Option<bool>,
-) -> Vec<Contract> {
+) -> FoundContracts {
     let Some(newest) = payments.last() else {
-        return Vec::new();
+        return FoundContracts::default();
     };
 
     // A company's rows do not show that the person's statements continue.
@@ -104,7 +116,7 @@ pub(super) fn find(
         })
         .into_group_map();
 
-    let mut contracts = Vec::new();
+    let mut found = FoundContracts::default();
     for ((key, _), positions) in by_payee_and_currency {
         let evidence = match is_contract(key) {
             Some(false) => continue,
@@ -114,25 +126,37 @@ pub(super) fn find(
 
         let latest = &positions[positions.len().saturating_sub(PAYMENTS_MAX)..];
         for mut series in series::find(payments, latest, evidence) {
-            // A payment is overdue only if the data goes on well past its due day.
-            let known_until = if series.last().is_from_company {
+            // An account that was given up pays nothing more, and neither a company's rows nor a
+            // typed payment come with statements. Then all other payments are the measure.
+            let last = series.last();
+            let statements_end = *last.statements.end();
+            let known_until = if last.is_from_company {
                 newest.day
-            } else {
+            } else if days_between(statements_end, newest_own.day) > IN_USE_DAYS {
                 newest_own.day
+            } else {
+                statements_end
             };
             if days_between(series.next_due_day(), known_until) > MISSED_DAYS {
                 series.pause_after_tax_year();
             }
-            let days_overdue = days_between(series.next_due_day(), known_until);
-            if days_overdue <= MISSED_DAYS.max(series.rhythm.tolerance_days()) {
-                contracts.extend(to_contract(&series));
+
+            let grace_days = MISSED_DAYS.max(series.rhythm.tolerance_days());
+            let is_missed_by = |day| days_between(series.next_due_day(), day) > grace_days;
+            if !is_missed_by(known_until) {
+                found.running.extend(to_contract(&series));
+            } else if is_missed_by(statements_end) {
+                found.ended.extend(to_contract(&series));
             }
         }
     }
 
-    contracts
-        .sort_by(|a, b| (a.next_day, &a.key, &a.payments).cmp(&(b.next_day, &b.key, &b.payments)));
-    contracts
+    for contracts in [&mut found.running, &mut found.ended] {
+        contracts.sort_by(|a, b| {
+            (a.next_day, &a.key, &a.payments).cmp(&(b.next_day, &b.key, &b.payments))
+        });
+    }
+    found
 }
 
 /// Describes a series as a contract. Returns `None` if its last payment has no payee.
@@ -151,6 +175,7 @@ fn to_contract(series: &Series<'_>) -> Option<Contract> {
         is_variable: series.has_varying_price(),
         last_day: last.day,
         next_day: series.next_due_day(),
+        statements_end: *last.statements.end(),
         price_rise: rise,
         payments: series.positions.clone(),
     })

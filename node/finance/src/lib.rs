@@ -7,6 +7,7 @@
 //!
 //! - [`payee`] finds out from a bank's label who was paid.
 //! - [`sums`] adds payments up, and [`contracts`] finds those that recur.
+//! - [`coverage`] says how far the statements of each account go.
 //! - [`readings`] sums meter readings by day, and [`tariff`] prices an [`offer`] with them.
 //! - [`computed`] rounds all this to answers that can be shared, such as a yearly consumption.
 //!
@@ -18,6 +19,7 @@ mod categories;
 pub mod computed;
 pub mod contracts;
 pub mod corrections;
+pub mod coverage;
 mod derived;
 mod label;
 mod label_cache;

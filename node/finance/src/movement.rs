@@ -1,6 +1,9 @@
 //! Reads the rows of bank statements, and classifies each as spending, income or a transfer.
 
-use std::{collections::HashMap, sync::Arc};
+use std::{
+    collections::{BTreeSet, HashMap},
+    sync::Arc,
+};
 
 use allod_api::Means;
 use jiff::tz::TimeZone;
@@ -13,7 +16,7 @@ use super::{
     label_cache::{LabelCache, ParsedTexts},
     owner::Owner,
     parse_amount, parse_day,
-    row::{Row, compact_reference},
+    row::{Row, compact_reference, file_of_source},
 };
 use crate::payee::{self, Payee, PaymentTexts};
 
@@ -119,6 +122,15 @@ pub(super) struct Ledger {
     pub(super) account: String,
     /// The account as it is written, and the file that first showed it.
     pub(super) names: [String; 2],
+    /// Where its rows came from.
+    pub(super) sources: BTreeSet<String>,
+}
+
+impl Ledger {
+    /// Whether any of its rows came from a file.
+    pub(super) fn is_imported(&self) -> bool {
+        self.sources.iter().any(|it| file_of_source(it).is_some())
+    }
 }
 
 /// Collects the rows of all statements.
@@ -234,6 +246,7 @@ impl Movements {
                 category: typed.unwrap_or(reading.category),
                 is_guessed: typed.is_none(),
                 is_from_company: company.is_some(),
+                statements: day..=day,
                 means: reading.paid_by,
             },
             is_credit,
@@ -286,6 +299,10 @@ impl Movements {
             &account
         };
         if let Some(index) = self.ledger_by_name.get(name) {
+            let sources = &mut self.ledgers[*index].sources;
+            if !sources.contains(&row.source) {
+                sources.insert(row.source.clone());
+            }
             return *index;
         }
 
@@ -297,6 +314,7 @@ impl Movements {
         self.ledgers.push(Ledger {
             account,
             names: [account_text.to_owned(), row.source.clone()],
+            sources: BTreeSet::from([row.source.clone()]),
         });
         self.ledgers.len() - 1
     }

@@ -1,6 +1,6 @@
 //! One payment, after its label has been read.
 
-use std::sync::Arc;
+use std::{ops::RangeInclusive, sync::Arc};
 
 use allod_api::Means;
 use jiff::civil::Date;
@@ -24,6 +24,9 @@ pub struct Payment {
     /// Whether a company listed it, in a gift or an answer. Such a payment says nothing about where
     /// the person's statements end.
     pub is_from_company: bool,
+    /// The days that the statements of its account cover. If it is from no statement, that is only
+    /// its own day.
+    pub statements: RangeInclusive<Date>,
     /// How it was paid. A credit has none, unless it is a salary.
     pub means: Option<Means>,
 }

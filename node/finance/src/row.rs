@@ -86,12 +86,20 @@ impl From<&ImportItem> for Row {
     }
 }
 
+/// The name of the file that a value with this source was imported or collected from. It is empty
+/// for a file without a name.
+pub fn file_of_source(source: &str) -> Option<&str> {
+    if source == "import" {
+        return Some("");
+    }
+    source
+        .strip_prefix("import:")
+        .or_else(|| source.strip_prefix(COLLECTED_PREFIX))
+}
+
 /// The folder of an imported file. An answer to a letter is imported as `COMPANY/FILE`.
 pub fn import_folder(source: &str) -> Option<&str> {
-    let name = source
-        .strip_prefix("import:")
-        .or_else(|| source.strip_prefix(COLLECTED_PREFIX))?;
-    let (folder, _file) = name.split_once('/')?;
+    let (folder, _file) = file_of_source(source)?.split_once('/')?;
     Some(folder)
 }
 

@@ -181,14 +181,14 @@ documents-earlier-paid = Your older bills are marked as paid, apart from any you
 documents-earlier-unpaid = Your answer about the older bills is saved. Unpaid ones now count.
 documents-ask-statement = Is { $name } your bank statement?
 documents-statement-pays = { $count ->
-        [0] Allod collected it. It only counts for your contracts once you say yes.
+        [0] Allod collected it. It only counts once you say yes.
         [one] Allod collected it. It has a payment for 1 bill.
        *[other] Allod collected it. It has payments for { $count } bills.
     }
 documents-statement-yes = Yes, it’s mine
 documents-see-imports = See your imports
-documents-statement-accepted = This statement now counts for your bills and contracts.
-documents-statement-undone = This statement no longer counts for your bills and contracts.
+documents-statement-accepted = This statement now counts for your bills, contracts and spending.
+documents-statement-undone = This statement no longer counts.
 
 ## Warnings.
 
@@ -247,7 +247,7 @@ documents-guess-sign = ? marks a guess. To correct one: allod bill correct ID --
 documents-warning-next = If a bill has a warning, check it before you pay it: allod bill show { $id }
 documents-waiting-next = Some arrived while you were lending all your documents. No one gets them until you add them: allod bill accept
 documents-earlier-next = Say whether the older bills are paid: allod bill earlier paid, or allod bill earlier unpaid
-documents-statement-next = Allod collected { $name }, which doesn’t count for your bills and contracts yet. If it’s yours: allod bill statement { $id }
+documents-statement-next = Allod collected { $name }, which doesn’t count yet. If it’s yours: allod bill statement { $id }
 documents-confirm-next = Once you’ve checked it: allod bill confirm { $id }
 documents-bad-amount = Enter an amount like 34.95.
 documents-saved = The original is in { $file }.
@@ -326,7 +326,6 @@ documents-tag-settled = Settled
 documents-claims = Claims to be
 documents-asks-for = Asks for
 documents-usually = Usually { $usual }
-documents-no-payment = None found in your statements
 documents-lent-to = Details lent to
 documents-ask-paid = Is this its payment?
 documents-ask-same = Is this the same bill?
@@ -376,9 +375,15 @@ documents-news-waiting = { $count ->
         [one] One document is waiting for your approval
        *[other] { $count } documents are waiting for your approval
     }
-documents-notice-new = A new bill has arrived.
-documents-notice-due = A bill is due.
-documents-notice-line = Open Allod to see the amount and date.
+documents-notice-count = { $count ->
+        [one] 1 bill to pay
+       *[other] { $count } bills to pay
+    }{ $overdue ->
+        [0] {""}
+       *[other] , { $overdue } overdue
+    }
+documents-notice-as-of = As of { $day }. Open Allod for the details.
+documents-notice-line = Open Allod for the details.
 documents-warning-unanswered = You haven’t confirmed who sent this.
 documents-warning-imitation = { $name } writes from { $usual }. This is from somewhere else.
 documents-short-imitation = uses another company’s name

@@ -181,14 +181,14 @@ documents-earlier-paid = Vos anciennes factures sont marquées comme payées, sa
 documents-earlier-unpaid = Votre réponse est enregistrée. Les anciennes factures impayées sont désormais comptées.
 documents-ask-statement = { $name } est-il bien votre relevé ?
 documents-statement-pays = { $count ->
-        [0] Allod l’a collecté. Il ne compte pour vos contrats qu’avec votre accord.
+        [0] Allod l’a collecté. Il ne compte qu’avec votre accord.
         [one] Allod l’a collecté. Il contient le paiement d’une facture.
        *[other] Allod l’a collecté. Il contient les paiements de { $count } factures.
     }
 documents-statement-yes = Oui, c’est le mien
 documents-see-imports = Voir vos imports
-documents-statement-accepted = Ce relevé compte désormais pour vos factures et vos contrats.
-documents-statement-undone = Ce relevé ne compte plus pour vos factures ni pour vos contrats.
+documents-statement-accepted = Ce relevé compte désormais pour vos factures, vos contrats et vos dépenses.
+documents-statement-undone = Ce relevé ne compte plus.
 
 ## Warnings.
 
@@ -247,7 +247,7 @@ documents-guess-sign = Un point d’interrogation marque ce qui est deviné. Pou
 documents-warning-next = Vérifiez une facture signalée avant de la payer : allod bill show { $id }
 documents-waiting-next = Certains sont arrivés pendant que vous prêtiez tous vos documents, et ne sont transmis à personne avant votre accord : allod bill accept
 documents-earlier-next = Indiquez si les anciennes factures sont payées : allod bill earlier paid, ou allod bill earlier unpaid
-documents-statement-next = Allod a collecté { $name }, qui ne compte pas encore pour vos factures et vos contrats. Si c’est votre relevé : allod bill statement { $id }
+documents-statement-next = Allod a collecté { $name }, qui ne compte pas encore. Si c’est votre relevé : allod bill statement { $id }
 documents-confirm-next = Une fois vérifiée : allod bill confirm { $id }
 documents-bad-amount = Écrivez le montant ainsi : 34,95.
 documents-saved = L’original est dans { $file }.
@@ -326,7 +326,6 @@ documents-tag-settled = Soldée
 documents-claims = Se présente comme
 documents-asks-for = Demande
 documents-usually = D’habitude { $usual }
-documents-no-payment = Aucun dans vos relevés
 documents-lent-to = Informations prêtées à
 documents-ask-paid = Est-ce son paiement ?
 documents-ask-same = Est-ce la même facture ?
@@ -376,9 +375,15 @@ documents-news-waiting = { $count ->
         [one] Un document attend votre accord
        *[other] { $count } documents attendent votre accord
     }
-documents-notice-new = Une nouvelle facture est arrivée.
-documents-notice-due = Une facture est à payer.
-documents-notice-line = Ouvrez Allod pour voir le montant et la date.
+documents-notice-count = { $count ->
+        [one] 1 facture à payer
+       *[other] { $count } factures à payer
+    }{ $overdue ->
+        [0] {""}
+       *[other] , dont { $overdue } en retard
+    }
+documents-notice-as-of = Situation au { $day }. Ouvrez Allod pour le détail.
+documents-notice-line = Ouvrez Allod pour le détail.
 documents-warning-unanswered = Vous n’avez pas confirmé qui l’a envoyé.
 documents-warning-imitation = { $name } écrit depuis { $usual }. Ce message vient d’ailleurs.
 documents-short-imitation = utilise le nom d’une autre entreprise

@@ -35,7 +35,7 @@ collect-records = Records
 ## The page.
 
 page-collect-title = Folders
-page-collect-lead = Allod imports and believes the statements and bills that arrive here. Websites can put files in Downloads.
+page-collect-lead = Allod imports the files that arrive here. Websites can put files in Downloads, so a statement or bill waits for your yes.
 page-collect-add = Add a folder
 page-collect-unreadable = Not available
 page-collect-empty = Allod can import new files from a folder automatically.

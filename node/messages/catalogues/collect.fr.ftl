@@ -35,7 +35,7 @@ collect-records = Fiches
 ## The page.
 
 page-collect-title = Dossiers
-page-collect-lead = Allod importe et croit les relevés et factures qui arrivent ici. Un site web peut déposer des fichiers dans Téléchargements.
+page-collect-lead = Allod importe les fichiers qui arrivent ici. Un site web peut en déposer dans Téléchargements : un relevé ou une facture attend donc votre accord.
 page-collect-add = Ajouter un dossier
 page-collect-unreadable = Indisponible
 page-collect-empty = Allod peut importer automatiquement les nouveaux fichiers d’un dossier.

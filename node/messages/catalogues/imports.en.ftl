@@ -568,7 +568,7 @@ import-how-bank =
     Go to your bank’s website and log in. Type the address yourself. Allod never asks for your bank’s password.
     Choose your account, then Download or Export. It’s usually above or below the list of payments.
     Choose CSV and the longest period. OFX, QIF, MT940, CAMT and Excel (.xlsx) work too, but PDF doesn’t.
-    Do this again every few months, in the same format. Banks keep 3 to 24 months, and it’s fine if files overlap.
+    Do this again when Today asks, in the same format. It’s fine if files overlap, and Allod can pick them up from Downloads.
 import-from-contacts = Get your contacts from your phone
 import-how-contacts =
     Open Contacts and choose Export. On an iPhone, open Lists and press and hold All Contacts.

@@ -567,7 +567,7 @@ import-how-bank =
     Connectez-vous au site de votre banque. Tapez l’adresse vous-même. Allod ne demande jamais vos codes bancaires.
     Choisissez votre compte, puis « Télécharger les opérations ». Le lien est en général en haut ou en bas de la liste.
     Choisissez CSV et la période la plus longue. OFX, QIF, MT940, CAMT et Excel (.xlsx) conviennent aussi, mais pas le PDF.
-    Recommencez de temps en temps, dans le même format. Les banques gardent 3 à 24 mois, et les fichiers peuvent se recouper.
+    Recommencez quand Allod le demande, dans le même format. Les fichiers peuvent se recouper, et Allod peut les récupérer dans Téléchargements.
 import-from-contacts = Récupérer les contacts de votre téléphone
 import-how-contacts =
     Ouvrez Contacts et choisissez Exporter. Sur un iPhone, ouvrez Listes et gardez le doigt sur Tous les contacts.

@@ -83,8 +83,6 @@ insights-skipped = { $count ->
        *[other] { $count } records are
     } left out of these figures: there are more meters, units or currencies than Allod can add up.
 insights-got-back = Got back, net
-insights-stale-title = Bank statements
-insights-stale-since = No payments after { $day }
 
 ## Contracts
 

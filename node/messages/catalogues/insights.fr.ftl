@@ -83,8 +83,6 @@ insights-skipped = { $count ->
        *[other] { $count } fiches n’entrent
     } dans aucun de ces chiffres : il y a plus de compteurs, d’unités ou de devises qu’Allod n’en additionne.
 insights-got-back = Récupéré, au total
-insights-stale-title = Relevés bancaires
-insights-stale-since = Aucun paiement après le { $day }
 
 ## Contracts
 

@@ -23,6 +23,8 @@ pub fn contract_json(contract: &Contract) -> ContractJson {
         from: contract.last_day.to_string(),
         to: contract.next_day.to_string(),
         day_is_stated: false,
+        missed: contract.next_day < contract.statements_end,
+        offers_can_come: false,
         value: decimal_text(contract.price),
         unit: contract.currency.clone(),
         group: contract.name.clone(),

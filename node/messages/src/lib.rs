@@ -56,6 +56,7 @@ mod request_state;
 pub mod rights;
 pub mod selling;
 pub mod senders;
+pub mod statements;
 pub mod terms;
 #[cfg(test)]
 mod tests;

@@ -36,6 +36,7 @@ mod selling;
 mod settings;
 mod setup;
 mod staff;
+mod statements;
 mod suggestions;
 mod tabs;
 mod unlocking;
@@ -147,6 +148,8 @@ impl Features for Computer {
         let mut sources = screens::news::of_lending(reader);
         sources.extend([
             bills::news::news(reader).boxed(),
+            statements::news(reader).boxed(),
+            collected_folders::offer_news(reader).boxed(),
             insights::news::news(reader).boxed(),
             letters::news::news(reader).boxed(),
             moving::news(reader).boxed(),

@@ -86,9 +86,6 @@ pub(crate) struct PageSettings {
     keyring: bool,
     /// When the weekly notification was last sent, RFC 3339.
     pub(crate) reminded: Option<String>,
-    /// Checksums of the weekly notifications that must not be sent again.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub(crate) told: Vec<u16>,
 }
 
 impl PageSettings {

@@ -12,3 +12,5 @@ pub(crate) mod routes;
 mod sellers;
 pub(crate) mod switches;
 mod views;
+
+pub(crate) use self::views::has_offer_source;

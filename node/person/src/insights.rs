@@ -5,4 +5,5 @@ mod health;
 mod names;
 pub mod routes;
 pub(crate) mod sql;
+mod statements;
 mod upcoming;

@@ -10,7 +10,6 @@ use allod_api::{
     PaymentsTotalJson,
 };
 use allod_app::{
-    books::books,
     index::with_index,
     server::{Api, Reply, Routes, bad_parameter, parse_page},
 };
@@ -26,6 +25,7 @@ use allod_text::sender_names::name_key;
 use itertools::Itertools;
 
 use crate::{
+    bills::collected_statements::believed_books,
     companies::register::Register,
     excerpt,
     insights::{contracts::bank_label, routes::parse_day_range},
@@ -40,7 +40,7 @@ pub fn routes() -> Routes {
 async fn list_payments(api: Api, mut request: ListPayments) -> Reply<PaymentsJson> {
     let limit = parse_page(request.limit, None)?.limit;
     let skip = request.after.unwrap_or(0);
-    let books = books(&api).await?;
+    let books = believed_books(&api).await?;
     let records = std::mem::take(&mut request.record);
     let filter = build_filter(&api, &books, request).await?;
 

@@ -429,7 +429,7 @@ fn the_persons_word_makes_a_bill_due_and_what_mail_brought_is_not_undone_by_mist
     assert_eq!(ana.items("bill list --due").len(), 3);
     assert_eq!(find(&ana, "U-3")["state"], "earlier");
     let news = today(&ana);
-    assert_eq!(news[0], "Ondelle €30.00 left to pay 20 days late");
+    assert!(news[0].starts_with("Ondelle €30.00, was due"), "{news:?}");
     assert!(
         news[1].starts_with("Is one older bill paid?") && news[2].contains("really from Ondelle?"),
         "{news:?}"

@@ -542,6 +542,46 @@ fn the_weekly_notification_names_no_company_no_amount_and_nothing_that_is_done_o
 }
 
 #[test]
+fn all_bills_share_one_notification_which_a_restart_does_not_repeat() {
+    use super::bills::{ACCOUNT, day, invoice};
+
+    let world = World::new(Engine::Sled);
+    let mut desktop = Desktop::new(&world, "ana");
+    let session = Session::begin(&mut desktop);
+    desktop.node.init(&["--no-passphrase"]);
+    desktop.node.start();
+    super::today::Today::of(&desktop.node);
+    super::insights::bring_recent_statement(&world, &desktop.node, -60);
+    for (seller, due) in [("Belvoir", -9), ("Perrin", 2), ("Vidal", 3)] {
+        let file = world.directory().join("bill.xml");
+        let bill = invoice(seller, seller, "30.00", [day(-20), day(due)], ACCOUNT);
+        fs::write(&file, bill.cii()).unwrap();
+        desktop
+            .node
+            .run(&format!("import {} --yes", file.display()));
+    }
+    desktop.node.stop();
+
+    restart(&desktop);
+    let told = session.click();
+    assert!(
+        told.starts_with("3 bills to pay, 1 overdue | As of "),
+        "{told}"
+    );
+
+    // A repeated notification would come before that of the loan, since a loan's end is no hurry.
+    let shop = world.company("shop");
+    pair(&shop, &desktop.node);
+    desktop.node.run("set contact/me/city=Lyon");
+    desktop
+        .node
+        .run("grant shop contact/me/city --purpose delivery --until 2d --yes");
+    restart(&desktop);
+    let told = session.click();
+    assert!(told.starts_with("A loan to shop ends on"), "{told}");
+}
+
+#[test]
 fn a_notification_tells_that_a_deadline_is_near() {
     let world = World::new(Engine::Sled);
     let mut desktop = Desktop::new(&world, "ana");

@@ -34,6 +34,7 @@ fn mailed(domain: &str, bill: &Invoice) -> Vec<u8> {
 fn deliver_year(server: &MailServer) -> String {
     let mut mails = Vec::new();
     let mut statement = format!("{};CB BOULANGERIE DU PONT;-4,80;EUR\n", day(-360));
+    statement += &format!("{};CB BOULANGERIE DU PONT;-5,20;EUR\n", day(-1));
 
     // The telephone's price goes up in the tenth month, and its last debit is still to come.
     for month in 0..12 {

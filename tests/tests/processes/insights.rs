@@ -36,6 +36,12 @@ pub fn bring_statement(world: &World, node: &Node, lines: &str) {
     );
 }
 
+/// Imports a statement that begins `first_day` days from today, ends yesterday, and pays no bill.
+pub fn bring_recent_statement(world: &World, node: &Node, first_day: i64) {
+    let line = |days| format!("{};CB BOULANGERIE;-1,10;EUR\n", crate::bills::day(days));
+    bring_statement(world, node, &[first_day, -1].map(line).concat());
+}
+
 pub fn enter(node: &Node) -> Http {
     Http::from_login_link(node.run("open --print")["url"].as_str().unwrap())
 }
@@ -568,10 +574,15 @@ fn on_four_mondays_today_says_something_new_and_true() {
     ana.start();
     let mut page = enter(&ana);
     let today = read(&mut page, "/");
-    assert!(today.contains("No payments after 26 January"), "{today}");
+    assert!(
+        today.contains("Your statements end on 26 January"),
+        "{today}"
+    );
     assert!(
         !today.contains("updates this week") && !today.contains("update this week"),
         "{today}"
     );
+    assert!(!read(&mut page, "/contracts").contains("Was expected"));
+    bring_statement(&world, &ana, "2031-02-09;CB MONOPRIX;-3,00;EUR\n");
     assert!(read(&mut page, "/contracts").contains("Was expected 5 February"));
 }

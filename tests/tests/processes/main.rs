@@ -74,6 +74,7 @@ mod session_limits;
 mod shared_shard_settings;
 mod staff;
 mod standby;
+mod statements;
 mod store_migration;
 mod terms;
 mod today;

@@ -8,7 +8,7 @@ use jiff::{Span, civil::Date};
 
 use crate::{
     bills::{ACCOUNT, day, invoice},
-    insights::{bring_statement, clock_at, enter, household},
+    insights::{bring_recent_statement, bring_statement, clock_at, enter, household},
 };
 
 /// Today's HTML, once all sources have answered.
@@ -91,7 +91,7 @@ impl Today {
     }
 
     #[track_caller]
-    fn begins_with(&self, titles: &[&str]) {
+    pub fn begins_with(&self, titles: &[&str]) {
         let items = Vec::from_iter(self.items().into_iter().map(text));
         assert!(
             titles
@@ -213,16 +213,23 @@ fn over_two_months_the_most_urgent_item_is_first_and_none_is_stale() {
     bring_statement(&world, &ana, "2031-01-11;VIR SEPA PERRIN;-211,88;EUR\n");
 
     let today = on(&mut ana, "2031-02-06");
-    today.begins_with(&["Tilleul €15.00", "Salle Ourcq Renews"]);
+    let outdated = [
+        "Import a newer statement",
+        "Tilleul €15.00",
+        "Salle Ourcq Renews",
+    ];
+    today.begins_with(&outdated);
     assert!(!today.lists("Perrin") && !today.lists("Belvoir"));
     assert!(!today.lists("Up from"));
 
-    on(&mut ana, "2031-02-22").begins_with(&["Tilleul €15.00", "Salle Ourcq Renews"]);
+    on(&mut ana, "2031-02-22").begins_with(&outdated);
+    Today::of(&ana).says("Overdue", 0);
+    bring_statement(&world, &ana, "2031-02-21;CB MONOPRIX;-3,00;EUR\n");
     Today::of(&ana).says("Overdue€15.00 1 bill", 1);
     bring_statement(&world, &ana, "2031-02-21;VIR SEPA TILLEUL;-15,00;EUR\n");
     Today::of(&ana).begins_with(&["Salle Ourcq Renews"]);
-    let today = on(&mut ana, "2031-03-14");
-    assert!(today.lists("No payments after 21 February"));
+    let today = on(&mut ana, "2031-03-25");
+    assert!(today.lists("Your statements end on 21 February"));
     assert!(!today.lists("Renews") && !today.lists("left to pay") && !today.lists("Up from"));
     let paid = "2031-02-05;PRLV SEPA ONDELLE REF 20312;-26,99;EUR\n2031-03-05;PRLV SEPA ONDELLE REF 20313;-29,99;EUR\n";
     bring_statement(&world, &ana, paid);
@@ -240,6 +247,8 @@ fn overdue_money_comes_first_and_one_click_hides_all_items_of_a_row() {
         let bill = import_bill(&world, &ana, seller, total, due, ACCOUNT);
         ana.run(&format!("bill confirm {bill} --yes"));
     }
+    Today::of(&ana).begins_with(&["Import a bank statement", "Brunel €660.00, was due"]);
+    bring_recent_statement(&world, &ana, -60);
     let today = Today::of(&ana);
     today.begins_with(&["Brunel €660.00 left to pay 17 days late", "Belvoir €28.40"]);
     assert_eq!(today.count(), 2);

@@ -100,8 +100,15 @@ fn print_owed(owed: &OwedJson) -> CliResult {
         ("documents-tag-check", format_sum(&owed.in_doubt)),
         ("documents-tab-older", format_sum(&owed.earlier)),
         ("documents-tag-credit", format_sum(&owed.credit)),
+        (
+            "statements-label-end",
+            owed.as_of.clone().unwrap_or_default(),
+        ),
     ])?;
 
+    if owed.awaiting_statement.count > 0 {
+        print_paragraph("statements-import-next")?;
+    }
     for statement in &owed.statements {
         print_paragraph(msg!(
             "documents-statement-next",

@@ -10,10 +10,10 @@ use allod_protocol::model::{refusal::Code, value::Type};
 use clap::{Args, Subcommand};
 use itertools::Itertools;
 
-use super::{contract_row, contract_status};
+use super::{contract_row, contract_status, print_statements_end};
 use crate::terminal::{
     CliError, CliResult, PagingArgs, Session,
-    screen::{end_if_json, lang, locale, print_properties, translate},
+    screen::{end_if_json, is_json, lang, locale, print_properties, translate},
 };
 
 #[derive(Subcommand)]
@@ -42,12 +42,17 @@ pub async fn contract(session: &Session, action: Action) -> CliResult {
     match action {
         Action::List(page) => {
             let pages = session.unpaged_listing(ListContracts::new(), &page);
-            pages.print("insights-none-renews", contract_row).await
+            pages.print("insights-none-renews", contract_row).await?;
+            if is_json() {
+                return Ok(());
+            }
+            print_statements_end(session).await
         }
         Action::Show { which } => {
             let contract = find(session, &which).await?;
             end_if_json(&contract)?;
-            print_contract(&contract)
+            print_contract(&contract)?;
+            print_statements_end(session).await
         }
         Action::Correct(args) => correct(session, args).await,
     }

@@ -462,3 +462,64 @@ fn a_giver_makes_only_so_many_currencies_and_never_crowds_out_ones_own() {
     assert_eq!((books.payments.len(), books.skipped), (49, 152));
     assert!(books.payments.iter().any(|paid| &*paid.currency == "EUR"));
 }
+
+/// Each account in use, as its newest file and the day on which its statements end.
+fn covered(books: &Books) -> Vec<String> {
+    let describe = |account: &crate::coverage::CoveredAccount| {
+        format!("{} {}", account.files.last().unwrap(), account.end)
+    };
+    books.coverage.accounts.iter().map(describe).collect()
+}
+
+/// A direct debit to `payee` on the 5th of each of these months.
+fn debits(payee: &str, months: std::ops::RangeInclusive<u8>) -> String {
+    let line = |month| format!("{month:02}-05;-29.90;PRLV SEPA {payee}\n");
+    months.map(line).collect::<Vec<_>>().concat()
+}
+
+#[test]
+fn the_statements_end_with_the_account_in_use_that_is_furthest_behind() {
+    let lines = debits("ONDELLE", 6..=10)
+        + "09-20;-12.00;CB FNAC;source=import:card.csv
+        12-20;-15.00;CB ZORVAL;source=import:card.csv
+        12-21;-15.00;CB ZORVAL;source=import:card.csv
+        09-30;3.10;INTERETS;source=import:savings.csv
+        02-01;-5.00;CB DARTY;source=import:closed.csv
+        02-02;-5.00;CB DARTY;source=import:closed.csv
+        12-24;-9.00;CB BOULANGERIE;source=typed\n";
+    let behind = books(&lines);
+    assert_eq!(
+        covered(&behind),
+        ["bank.csv 2026-10-05", "card.csv 2026-12-21"]
+    );
+    // The card's statement says nothing about a debit from the bank account.
+    assert_eq!(behind.contracts.len(), 1);
+    assert!(behind.debit_changes.is_empty());
+
+    let next_file = "11-05;-29.90;PRLV SEPA ONDELLE;source=collected:Downloads/november.csv";
+    assert_eq!(
+        covered(&books(&(lines + next_file))),
+        ["Downloads/november.csv 2026-11-05", "card.csv 2026-12-21"]
+    );
+    assert_eq!(books("").coverage.end(), None);
+}
+
+#[test]
+fn a_later_file_of_another_account_does_not_continue_the_statements() {
+    let lines = debits("ONDELLE", 6..=10)
+        + "12-20;-15.00;CB ZORVAL;source=import:card.csv
+        12-21;-15.00;CB ZORVAL;source=import:card.csv";
+    assert_eq!(covered(&books(&lines))[0], "bank.csv 2026-10-05");
+}
+
+#[test]
+fn a_direct_debit_that_starts_or_stops_is_a_change_and_the_first_statement_is_none() {
+    let changes = |lines: &str| {
+        let describe = |change: &DebitChange| format!("{} {:?}", change.payee, change.missed_day);
+        Vec::from_iter(books(lines).debit_changes.iter().map(describe))
+    };
+
+    let lines = debits("ONDELLE", 1..=12) + &debits("QUINEL", 1..=10) + &debits("ZORVAL", 12..=12);
+    assert_eq!(changes(&lines), ["Zorval None", "Quinel Some(2026-11-05)"]);
+    assert!(changes(&debits("ONDELLE", 11..=12)).is_empty());
+}

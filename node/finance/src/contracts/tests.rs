@@ -23,6 +23,7 @@ fn payment(day: Date, cents: i64, means: Means, category: &'static str) -> Payme
         category,
         is_guessed: true,
         is_from_company: false,
+        statements: date("25-01-01")..=date("26-12-31"),
         means: Some(means),
     }
 }
@@ -81,7 +82,7 @@ impl Payee {
                 .unwrap_or_default();
             format!("{} x {}{rise}", one.per_year, one.price)
         };
-        let mut found: Vec<_> = find(&all, |_| said).iter().map(text).collect();
+        let mut found: Vec<_> = find(&all, |_| said).running.iter().map(text).collect();
         found.sort();
         found.join(", ")
     }

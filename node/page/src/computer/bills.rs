@@ -17,7 +17,7 @@ use allod_api::{
     AcceptDocuments, DOCUMENT_KIND, DocumentJson, INVOICE_KIND, ListDocuments, ShowDocument,
     ShowOwed, ShowUpcoming, Standing, UpcomingJson, Url, WAITING_DOCUMENT_KIND,
 };
-use allod_messages::fields::split_path;
+use allod_messages::{fields::split_path, statements::as_of};
 use axum::response::Response;
 use itertools::{Itertools, chain};
 use maud::{Markup, Render, html};
@@ -365,6 +365,9 @@ pub async fn of_company(context: &PageContext, id: &str) -> Result<Markup, PageE
     let totals = totals::table_lines(&owed);
     let table = render_table(context, &bills, Layout::OfCompany, totals);
     let mut card = Card::new("documents-place").id("documents").part(table);
+    if owed_count > 0 {
+        card = card.hint(as_of(&locale, owed.as_of.as_deref()));
+    }
     if bills.len() < documents.len() {
         card = card.link(
             Url::new(LIST_PATH).with_param("company", id),

@@ -1,9 +1,11 @@
 //! The folders that Allod imports from by itself: their card, the choice of one, and their news.
 
 use allod_api::{
-    AddFolder, CollectWaitingJson, CollectedJson, ListFolders, RemoveFolder, RetryFile,
+    AddFolder, CollectWaitingJson, CollectedJson, FolderOfferJson, ListFolderOffers, ListFolders,
+    RemoveFolder, RetryFile,
 };
 use allod_client::ClientError;
+use allod_finance::coverage::name_pattern;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 
@@ -15,6 +17,7 @@ use crate::framework::{
 
 const ADD_PATH: &str = "/collect";
 const REMOVE_PATH: &str = "/collect/remove";
+const WATCH_PATH: &str = "/collect/watch";
 const RETRY_PATH: &str = "/collect/retry";
 const CARD_PATH: &str = "/import#folders";
 
@@ -37,6 +40,7 @@ const USUAL_PLACES: [(&str, &str); 9] = [
 pub fn routes() -> Routes {
     Routes::new()
         .get_post(ADD_PATH, show_folders, add)
+        .post(WATCH_PATH, accept_offer)
         .post(REMOVE_PATH, remove)
         .post(RETRY_PATH, retry)
 }
@@ -75,6 +79,9 @@ fn render_folder(context: &PageContext, folder: &CollectedJson) -> Row {
         .badge(icon_badge(Tone::Plain, Icon::Folder))
         .line(bdi(&folder.folder))
         .line(msg!("page-collect-brought", count = folder.records, day));
+    if !folder.like.is_empty() {
+        row = row.line(msg!("statements-only-like", files = folder.like.join(", ")));
+    }
     if !folder.readable {
         row = row.tag(Tone::Bad, "page-collect-unreadable");
     }
@@ -131,6 +138,45 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
         .call_or_redirect(AddFolder::new(folder), ADD_PATH)
         .await?;
     Ok(context.redirect_with_success("/import", msg!("collect-added", folder)))
+}
+
+/// Watches a folder for one bank's statements.
+async fn accept_offer(context: PageContext, sent: FormData) -> PageResult {
+    let folder = sent.untrimmed("folder");
+    let file = sent.untrimmed("like");
+    context
+        .call_or_redirect(AddFolder::new(folder).like(file), "/")
+        .await?;
+
+    let message = msg!("statements-watching", folder = file_name(folder), file);
+    Ok(context.redirect_with_success("/", message))
+}
+
+/// Returns an item for each bank whose next statements Allod could pick up by itself.
+pub async fn offer_news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
+    let offers = reader.list_first_page(ListFolderOffers::new()).await?;
+    Ok(offers
+        .iter()
+        .map(|offer| build_offer(reader, offer))
+        .collect())
+}
+
+fn build_offer(reader: &NewsContext, offer: &FolderOfferJson) -> NewsItem {
+    let name = msg!("statements-offer", folder = file_name(&offer.folder));
+    let line = msg!("statements-offer-how", file = &offer.like);
+    let form = html! {
+        form method="post" action=(reader.form_action(WATCH_PATH)) {
+            (hidden_field("folder", &offer.folder))
+            (hidden_field("like", &offer.like))
+            (row_button("statements-offer-yes", bdi(&offer.like)))
+        }
+    };
+
+    // A "no" also holds for the bank's next file.
+    NewsItem::new(Rank::Ends, name, CARD_PATH, line)
+        .icon(Icon::Folder)
+        .action_control(form)
+        .cause(name_pattern(&offer.like))
 }
 
 async fn remove(context: PageContext, sent: FormData) -> PageResult {

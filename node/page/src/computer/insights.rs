@@ -22,7 +22,7 @@ use self::{
     spending::Spending,
 };
 use crate::{
-    computer::corrections::unknown_payees,
+    computer::{corrections::unknown_payees, statements},
     framework::{PageContext, PageResult, Routes, Tab, Topic, call_with_index, parts::*},
 };
 
@@ -45,6 +45,7 @@ async fn show_spending(context: PageContext) -> PageResult {
         .skipped;
     let spending = Spending::load(&context).await?;
     let question = unknown_payees(&context).await?;
+    let statements_end = statements::load_line(&context).await?;
     let tabs = render_tabs(&context, SPENDING_PATH).await?;
 
     context.screen(Tab::Spending, "insights-place").show(html! {
@@ -53,7 +54,9 @@ async fn show_spending(context: PageContext) -> PageResult {
             (tabs)
             (render_import_hint("insights-empty", "/import"))
         } @else {
-            (PageHeader::new("insights-place").action(secondary_button_to("/import", "label-import-a-file")))
+            (PageHeader::new("insights-place")
+                .line(statements_end)
+                .action(secondary_button_to("/import", "label-import-a-file")))
             (tabs)
             (spending.render(&context, &question))
             p.hint { (say("insights-guessed")) " " (help_link(Topic::Figures)) }

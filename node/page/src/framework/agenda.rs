@@ -219,7 +219,7 @@ fn lift_first_request(matters: &mut [Matter], today: Date) {
     };
 
     let unpaid_count =
-        matters.partition_point(|matter| matter.shown.urgency(today) == Urgency::Unpaid);
+        matters.partition_point(|matter| matter.shown.urgency(today) <= Urgency::Unpaid);
     let new_place = unpaid_count.max(ROWS_ABOVE_REQUEST_MAX);
     if new_place < place {
         matters[new_place..=place].rotate_right(1);

@@ -28,8 +28,7 @@ pub type NewsSource<'r> = PendingAnswer<'r, Vec<NewsItem>>;
 
 /// What kind of news an item is. It decides the order where deadline and money do not.
 ///
-/// The variants' names are part of the ids under which hidden items are stored, and their order is
-/// part of the checksums in `page.toml`.
+/// The variants' names are part of the ids under which hidden items are stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Rank {
     /// A rule lent something.
@@ -51,7 +50,9 @@ pub enum Rank {
     Renews,
     /// A price went up.
     Dearer,
-    /// Money is overdue. Such items come before all others.
+    /// The figures need a newer bank statement. Such an item comes before all others.
+    Outdated,
+    /// Money is overdue.
     Unpaid,
     /// Nothing is asked of the person, as when a company still has time to answer.
     Ends,
@@ -73,6 +74,7 @@ impl Rank {
             Self::Overdue | Self::Due | Self::Ends => Icon::Clock,
             Self::Mail => Icon::Mail,
             Self::Waits => Icon::Question,
+            Self::Outdated => Icon::Upload,
             Self::NewBill | Self::Unpaid => Icon::Bill,
             Self::Renews | Self::Dearer => Icon::Contract,
         }
@@ -82,6 +84,8 @@ impl Rank {
 /// The parts of the list, from top to bottom.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Urgency {
+    /// What stands below may no longer be true.
+    Outdated,
     /// The person owes money, and its day has passed.
     Unpaid,
     /// The person's deadline is close or has passed.
@@ -307,8 +311,8 @@ impl NewsItem {
         }
     }
 
-    /// A digest of the cause, under which a hidden item is stored.
-    pub(super) fn id(&self) -> String {
+    /// A digest of the cause, under which a hidden or notified item is stored.
+    pub fn id(&self) -> String {
         let cause = match &self.cause {
             Some(cause) => cause.clone(),
             None => format!("{} {}", self.name.0, self.line.0),
@@ -334,6 +338,9 @@ impl NewsItem {
 
     /// The part of the list in which the item stands today.
     pub(super) fn urgency(&self, today: Date) -> Urgency {
+        if self.rank == Rank::Outdated {
+            return Urgency::Outdated;
+        }
         if self.rank.is_pressing() {
             if self.is_untrusted {
                 return Urgency::ToCheck;
@@ -554,6 +561,7 @@ mod tests {
     #[test]
     fn the_deadline_decides_and_then_the_money_unless_a_stranger_chose_them() {
         let mut items = [
+            item(Rank::Outdated, "statement"),
             item(Rank::Unpaid, "unpaid").deadline(day(-1)).money(1),
             item(Rank::Due, "late").deadline(day(-2)).money(5),
             item(Rank::Renews, "large").deadline(day(6)).money("561.80"),

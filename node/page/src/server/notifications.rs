@@ -4,15 +4,14 @@
 //! is asked for.
 
 use std::{
-    collections::HashMap,
+    collections::{BTreeSet, HashMap},
     hash::{BuildHasher, RandomState},
-    mem::take,
     time::{Duration, Instant},
 };
 
 use allod_api::{
     AskDetailJson, AskWay, EventJson, EventKind, GrantDirection, ListDownloads, ListGrants,
-    ShowAsk, ShowStatus, Text, Url, VaultState,
+    SetNotifiedItems, ShowAsk, ShowNotifiedItems, ShowStatus, Text, Url, VaultState,
 };
 use allod_client::ClientError;
 use allod_platform::desktop::{self, notification::Notification};
@@ -91,11 +90,6 @@ impl Page {
 
     /// Checks Today's items every hour, and notifies of the new ones. It never returns.
     async fn notify_of_news(&self) {
-        let mut notified = NotifiedNews {
-            weekly: self.settings().told.clone(),
-            ..NotifiedNews::default()
-        };
-
         loop {
             let reader = NewsContext::for_notifications(self);
             let Ok(ending_grant) = self.locale().scope(next_ending_grant(&reader)).await else {
@@ -116,7 +110,8 @@ impl Page {
                 .collect();
             let agenda = self.locale().scope(Agenda::build(&reader, items)).await;
 
-            for item in self.select_and_record(&mut notified, agenda.open, is_complete) {
+            let selected = self.select_and_record(agenda.open, is_complete).await;
+            for item in selected.unwrap_or_default() {
                 if let Some((title, line)) = item.notification {
                     self.notify(title, line, item.link);
                 }
@@ -125,14 +120,12 @@ impl Page {
         }
     }
 
-    /// Returns the items to notify of now, and records the weekly one in `page.toml`, so that a
-    /// restart does not repeat it.
-    fn select_and_record(
+    /// Returns the items to notify of now, and records them, so that a restart repeats none.
+    async fn select_and_record(
         &self,
-        notified: &mut NotifiedNews,
         items: Vec<NewsItem>,
         is_complete: bool,
-    ) -> Vec<NewsItem> {
+    ) -> Result<Vec<NewsItem>, ClientError> {
         let now = time_text::now();
         let last_weekly = self
             .settings()
@@ -141,15 +134,17 @@ impl Page {
             .and_then(time_text::parse_rfc3339);
         let is_week_over = last_weekly.is_none_or(|last| now >= last.after(WEEK));
 
+        let stored = self.client().call(ShowNotifiedItems::new()).await?;
+        let mut notified = NotifiedNews(stored.ids.into_iter().collect());
         let selected = notified.select_new(items, is_complete, is_week_over);
+        let request = SetNotifiedItems::new(Vec::from_iter(notified.0));
+        self.client().call(request).await?;
+
         if selected.iter().any(|item| !item.rank.is_pressing()) {
             self.settings().reminded = Some(time_text::rfc3339(now));
-        }
-        if self.settings().told != notified.weekly {
-            self.settings().told.clone_from(&notified.weekly);
             self.save_settings();
         }
-        selected
+        Ok(selected)
     }
 
     /// Watches the node's events, and notifies of asks, messages and rights requests. It never
@@ -308,88 +303,74 @@ async fn next_ending_grant(reader: &NewsContext) -> Result<Option<NewsItem>, Cli
         Markup::default(),
     );
     let title = msg!("page-notice-ends", peer, day = end);
+    let item = item.cause(time_text::rfc3339(end));
     Ok(Some(item.notification(title, "page-notice-ends-then")))
 }
 
-/// The news that was notified and is still current.
+/// The ids of the items that were notified and are still current.
 #[derive(Default)]
-struct NotifiedNews {
-    hasher: RandomState,
-    /// Hashed, so that no name stays in memory when the node is locked.
-    pressing: Vec<u64>,
-    /// These are stored unencrypted, so they are checksums of the rank and the line alone, which
-    /// name no company.
-    weekly: Vec<u16>,
-}
+struct NotifiedNews(BTreeSet<String>);
 
 impl NotifiedNews {
-    /// Returns what to notify now: all new pressing items, and the first of the rest if a week has
-    /// passed. If a source failed, `items` is incomplete, and weekly news that it lacks may still
-    /// be current.
+    /// Returns what to notify now: the new pressing items, and the first of the rest if a week has
+    /// passed. Items whose notifications say the same share one, which leads to Today.
+    ///
+    /// If a source failed, `items` is incomplete, and news that it lacks may still be current.
     fn select_new(
         &mut self,
-        items: Vec<NewsItem>,
+        mut items: Vec<NewsItem>,
         is_complete: bool,
         mut is_week_over: bool,
     ) -> Vec<NewsItem> {
-        let old_pressing = take(&mut self.pressing);
-        let mut old_weekly = take(&mut self.weekly);
+        items.retain(|item| item.notification.is_some());
+        if is_complete {
+            let current: BTreeSet<String> = items.iter().map(NewsItem::id).collect();
+            self.0.retain(|id| current.contains(id));
+        }
+        items.retain(|item| !self.0.contains(&item.id()));
+        items.sort_by_key(|item| !item.rank.is_pressing());
 
-        let mut selected = Vec::new();
+        let mut selected = Vec::<NewsItem>::new();
         for item in items {
-            let Some((title, line)) = &item.notification else {
-                continue;
-            };
-
-            if item.rank.is_pressing() {
-                let hash = self.hasher.hash_one((item.rank as u8, &item.link, title));
-                self.pressing.push(hash);
-                if !old_pressing.contains(&hash) {
-                    selected.push(item);
-                }
-                continue;
-            }
-
-            let checksum = weekly_checksum(item.rank, line);
-            if let Some(index) = old_weekly.iter().position(|old| *old == checksum) {
-                // Several items can have the same line, so each checksum stands for only one.
-                old_weekly.remove(index);
-                self.weekly.push(checksum);
+            let id = item.id();
+            let says_the_same = |other: &&mut NewsItem| other.notification == item.notification;
+            if let Some(shared) = selected.iter_mut().find(says_the_same) {
+                shared.link = "/".to_owned();
+            } else if item.rank.is_pressing() {
+                selected.push(item);
             } else if is_week_over {
                 is_week_over = false;
-                self.weekly.push(checksum);
                 selected.push(item);
+            } else {
+                continue;
             }
-        }
-
-        if !is_complete {
-            self.weekly.extend(old_weekly);
+            self.0.insert(id);
         }
         selected
     }
-}
-
-fn weekly_checksum(rank: Rank, line: &str) -> u16 {
-    let [high, low, ..] = allod_crypto::sha256(&[&[rank as u8], line.as_bytes()]);
-    u16::from_be_bytes([high, low])
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    fn item(rank: Rank, link: &str, title: &str) -> NewsItem {
+        NewsItem::new(rank, Markup::default(), link, Markup::default())
+            .notification(title.to_owned(), String::new())
+    }
+
     #[test]
     fn pressing_news_is_told_once_and_of_the_rest_the_best_each_week() {
-        let item = |rank| NewsItem::new(rank, Markup::default(), String::new(), Markup::default());
         let mut told = NotifiedNews::default();
         let mut choose = |is_week_over| {
-            let items = [Rank::Due, Rank::Renews, Rank::Dearer]
-                .map(|rank| item(rank).notification(String::new(), String::new()));
-            let items = items.into_iter().chain([item(Rank::Ends)]).collect();
-            told.select_new(items, true, is_week_over)
-                .iter()
-                .map(|item| item.rank)
-                .collect::<Vec<_>>()
+            let items = vec![
+                item(Rank::Due, "", "due"),
+                item(Rank::Renews, "", "renews"),
+                item(Rank::Dearer, "", "rise"),
+                NewsItem::new(Rank::Ends, Markup::default(), "", Markup::default()),
+            ];
+            let selected = told.select_new(items, true, is_week_over);
+            Vec::from_iter(selected.iter().map(|item| item.rank))
         };
         assert_eq!(choose(true), [Rank::Due, Rank::Renews]);
         assert_eq!(choose(false), []);
@@ -398,17 +379,29 @@ mod tests {
     }
 
     #[test]
-    fn weekly_news_is_not_repeated_after_a_restart_or_a_failed_source() {
-        let item = || {
-            NewsItem::new(
-                Rank::Dearer,
-                Markup::default(),
-                String::new(),
-                Markup::default(),
-            )
-        };
-        let mut stored = Vec::new();
+    fn bills_share_one_notification_and_only_a_new_or_overdue_one_causes_another() {
+        use Rank::{Due, NewBill, Unpaid};
 
+        let mut told = NotifiedNews::default();
+        let mut count_notifications = |bills: &[(Rank, &str)]| {
+            let title = format!("{} bills", bills.len());
+            let items = bills.iter().map(|(rank, id)| item(*rank, id, &title));
+            told.select_new(items.collect(), true, true).len()
+        };
+        for (bills, expected) in [
+            (&[(NewBill, "a"), (Due, "b"), (Unpaid, "c")][..], 1),
+            (&[(NewBill, "a"), (Due, "b"), (Unpaid, "c")], 0),
+            (&[(NewBill, "a"), (Due, "b")], 0),
+            (&[(NewBill, "a"), (Unpaid, "b")], 1),
+            (&[(Due, "d"), (Unpaid, "b")], 1),
+        ] {
+            assert_eq!(count_notifications(bills), expected, "{bills:?}");
+        }
+    }
+
+    #[test]
+    fn news_is_not_repeated_after_a_failed_source() {
+        let mut told = NotifiedNews::default();
         for (current, is_complete, chosen) in [
             (1, true, 1),
             (0, false, 0),
@@ -416,15 +409,14 @@ mod tests {
             (2, true, 1),
             (2, true, 0),
         ] {
-            let mut told = NotifiedNews {
-                weekly: stored,
-                ..NotifiedNews::default()
-            };
-            let items = (0..current)
-                .map(|_| item().notification(String::new(), String::new()))
-                .collect();
-            assert_eq!(told.select_new(items, is_complete, true).len(), chosen);
-            stored = told.weekly;
+            let items = ["a", "b"]
+                .iter()
+                .take(current)
+                .map(|link| item(Rank::Dearer, link, "rise"));
+            assert_eq!(
+                told.select_new(items.collect(), is_complete, true).len(),
+                chosen
+            );
         }
     }
 }

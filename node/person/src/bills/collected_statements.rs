@@ -1,7 +1,8 @@
-//! Keeps the collected statements that the person has not accepted out of their contracts.
+//! Keeps the collected statements that the person has not accepted out of their contracts and
+//! their spending, and from moving the day on which their statements end.
 //!
-//! Contracts are found in a second set of books, without those statements. It is built only while
-//! there is one, and is cached with the full books.
+//! These come from a second set of books, without those statements. It is built only while there is
+//! one, and is cached with the full books.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -11,11 +12,11 @@ use allod_app::{
     index::with_index,
     server::{Api, Reply},
 };
-use allod_finance::{Books, contracts::Contract};
+use allod_finance::Books;
 use allod_search::Index;
 use tokio::sync::Mutex;
 
-use super::payment_history::{AcceptedStatements, Statements, statement_id};
+use super::payment_history::{AcceptedStatements, statement_id};
 
 /// The books without the statements that wait for the person's yes.
 #[derive(Clone)]
@@ -28,17 +29,22 @@ struct BelievedBooks {
 }
 
 impl BelievedBooks {
-    fn build(all: &Books, accepted: AcceptedStatements, index: &Index) -> Self {
-        // Summarising the statements looks up each payment in the index, which is slow.
-        let awaited = if index.has_collected("transaction") {
-            Statements::new(all, &accepted, index).awaited_files()
-        } else {
-            BTreeSet::new()
+    fn build(accepted: AcceptedStatements, index: &Index) -> Self {
+        let awaited_file = |record: &str| {
+            let (name, written_at) = index.collected_from(record)?;
+            (!accepted.covers(name, written_at)).then_some(name)
         };
-        let is_awaited = |record: &str| {
-            let source = index.collected_from(record);
-            source.is_some_and(|(name, at)| awaited.contains(name) && !accepted.covers(name, at))
-        };
+
+        // Looking up each payment in the index is slow.
+        let mut awaited = BTreeSet::new();
+        if index.has_collected("transaction") {
+            index.for_each_row("transaction", &mut |row| {
+                let file = awaited_file(&format!("transaction/{}", row.id));
+                awaited.extend(file.map(str::to_owned));
+            });
+        }
+
+        let is_awaited = |record: &str| awaited_file(record).is_some();
         let books = (!awaited.is_empty()).then(|| Arc::new(index.books_without(is_awaited)));
         Self {
             accepted,
@@ -55,8 +61,7 @@ impl BelievedBooks {
             return Ok(cached.clone());
         }
 
-        let all = Arc::clone(all);
-        let built = with_index(api, move |index| Self::build(&all, accepted, index)).await?;
+        let built = with_index(api, move |index| Self::build(accepted, index)).await?;
         Ok(slot.insert(built).clone())
     }
 }
@@ -68,20 +73,9 @@ pub async fn believed_books(api: &Api) -> Reply<Arc<Books>> {
     Ok(believed.books.unwrap_or(all))
 }
 
-/// Adds the statements that pay no bill to those that are asked about, if accepting would change a
-/// contract.
-pub(super) async fn ask_for_contracts(api: &Api, owed: &mut OwedJson) -> Reply<()> {
-    let all = books(api).await?;
-    let believed = BelievedBooks::load(api, &all).await?;
-    let Some(books) = believed.books else {
-        return Ok(());
-    };
-    let terms = |contract: &Contract| (contract.key.clone(), contract.price, contract.next_day);
-    let before = books.contracts.iter().map(terms);
-    if before.eq(all.contracts.iter().map(terms)) {
-        return Ok(());
-    }
-
+/// Adds the statements that pay no bill to those that are asked about.
+pub(super) async fn add_other_statements(api: &Api, owed: &mut OwedJson) -> Reply<()> {
+    let believed = BelievedBooks::load(api, &books(api).await?).await?;
     for name in believed.awaited {
         if owed.statements.iter().all(|asked| asked.name != name) {
             owed.statements.push(CollectedStatementJson {

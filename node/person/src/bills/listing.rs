@@ -29,6 +29,7 @@ use rust_decimal::Decimal;
 use tokio::sync::Mutex;
 
 use super::{
+    collected_statements::believed_books,
     debts::{self, Joins},
     document::{Confirmations, Document, DocumentOrigin, PAID_BY_HAND},
     doubts,
@@ -115,6 +116,8 @@ pub struct Listing {
     pub documents: Vec<ListedDocument>,
     /// The day of the first payment in the person's statements, unless there is no document.
     pub statements_begin: Option<Date>,
+    /// The last day that the statements of all accounts cover, unless there is no document.
+    pub statements_end: Option<Date>,
 }
 
 /// All that a listing depends on, besides the books.
@@ -225,6 +228,7 @@ async fn build_listing(
         return Ok(Listing::default());
     }
 
+    let statements_end = believed_books(api).await?.coverage.end();
     let listing = with_index(api, move |index| {
         let register = sources.register();
         let statements = Statements::new(&sources.books, &accepted, index);
@@ -252,6 +256,7 @@ async fn build_listing(
         let context = StateContext {
             earlier_answers: &earlier_answers,
             statements_begin: statements.first_day(),
+            statements_end,
             today,
         };
         let accounts_to_pay = verdicts
@@ -289,6 +294,7 @@ async fn build_listing(
         Listing {
             documents: listed.collect(),
             statements_begin: context.statements_begin,
+            statements_end,
         }
     });
     listing.await

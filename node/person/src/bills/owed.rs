@@ -80,6 +80,8 @@ pub fn sum_up(listing: &Listing) -> OwedJson {
         earlier: sum_to_pay(with_state(BillState::Earlier)),
         credit: sum_bills(credits, |bill| -left_of(bill)),
         statements_begin: listing.statements_begin.map(|day| day.to_string()),
+        as_of: listing.statements_end.map(|day| day.to_string()),
+        awaiting_statement: sum_to_pay(owed().filter(|bill| bill.awaits_statement)),
         statements: statements.collect(),
     }
 }

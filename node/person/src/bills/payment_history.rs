@@ -189,15 +189,6 @@ impl<'s> Statements<'s> {
             .collect()
     }
 
-    /// The names of the collected statements that the person has not accepted.
-    pub fn awaited_files(&self) -> BTreeSet<String> {
-        let sources = self.summaries.0.keys().flatten();
-        sources
-            .filter(|(name, written_at)| !self.accepted.covers(name, *written_at))
-            .map(|(name, _)| name.clone())
-            .collect()
-    }
-
     /// The summaries of what the person imported or accepted.
     fn believed(&self) -> impl Iterator<Item = &Summary> {
         let summaries = self.summaries.0.iter();

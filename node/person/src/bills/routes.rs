@@ -218,11 +218,12 @@ async fn show_owed(api: Api, request: ShowOwed) -> Reply<OwedJson> {
         return Ok(owed::sum_up(&listing::Listing {
             documents: of_company.cloned().collect(),
             statements_begin: all.statements_begin,
+            statements_end: all.statements_end,
         }));
     }
 
     let mut summed = owed::sum_up(&all);
-    collected_statements::ask_for_contracts(&api, &mut summed).await?;
+    collected_statements::add_other_statements(&api, &mut summed).await?;
     Ok(summed)
 }
 

@@ -31,6 +31,8 @@ pub struct StateContext<'c> {
     pub earlier_answers: &'c EarlierAnswers,
     /// The day of the first payment in the person's bank statements.
     pub statements_begin: Option<Date>,
+    /// The last day that the statements of all accounts cover.
+    pub statements_end: Option<Date>,
     pub today: Date,
 }
 
@@ -54,6 +56,8 @@ pub fn describe_debt(
     let state = compute_state(debt, account, left, context);
     let is_collected_by_company = bill.is_direct_debit;
     let is_past_due = bill.due.is_some_and(|due| due < context.today);
+    let seems_overdue = state == BillState::Due && is_past_due && !is_collected_by_company;
+    let is_due_day_covered = bill.due < context.statements_end;
     let last_payment = account
         .payments
         .iter()
@@ -109,7 +113,12 @@ pub fn describe_debt(
         .filter(|day| state == BillState::Paid && !is_newest_marked_paid && is_after_payment(day));
 
     let mut json = DocumentJson {
-        overdue: state == BillState::Due && is_past_due && !is_collected_by_company,
+        overdue: seems_overdue && is_due_day_covered,
+        awaits_statement: seems_overdue && !is_due_day_covered,
+        as_of: match state {
+            BillState::Due => context.statements_end.map(|day| day.to_string()),
+            _ => None,
+        },
         left: if matches!(state, BillState::None | BillState::Scam) {
             None
         } else {

@@ -78,6 +78,18 @@ pub async fn load_own_relays(api: &Api) -> Reply<Vec<OwnRelay>> {
     Ok(own_relays)
 }
 
+/// Whether offers can come: from the market of a relay, or from a connected company.
+pub async fn has_offer_source(api: &Api) -> Reply<bool> {
+    if !relays::own_relays::clients(api).await?.is_empty() {
+        return Ok(true);
+    }
+
+    let peers = api.output(command::Peers {}).await?;
+    Ok(peers.iter().any(|peer| {
+        peer.kind == Some(command::NodeKind::Company) && peer.state == command::PeerState::Paired
+    }))
+}
+
 /// Turns a failure into a usage error with the message `id`, which gets the same facts.
 pub fn usage_error(id: &'static str, failure: impl Into<Failure>) -> Failure {
     Failure {

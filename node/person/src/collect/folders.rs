@@ -2,9 +2,9 @@
 //!
 //! It is one sealed row, so a program that can only write files cannot add a folder.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use allod_api::CollectWhy;
+use allod_api::{CollectWhy, table::DayOrder};
 use allod_app::server::rows::SingletonRow;
 use allod_core::failure::Failure;
 use allod_platform::sandbox::Stopped;
@@ -18,6 +18,8 @@ pub const FOLDERS_MAX: usize = 10;
 pub const MARKS_MAX: usize = 500;
 /// How many files of a folder are listed as waiting. The newest are kept.
 pub const WAITING_MAX: usize = 20;
+/// For how many banks a folder is read. The newest are kept.
+pub const BANKS_MAX: usize = 8;
 
 /// The collected folders, by their canonical path.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -43,6 +45,21 @@ pub struct CollectedFolder {
     pub marks: BTreeMap<u64, ReadMark>,
     /// The files that need the person's decision, newest first.
     pub waiting: Vec<WaitingFile>,
+    /// The banks whose statements are read. Without any, all files are.
+    #[serde(default)]
+    pub only: Vec<BankFiles>,
+}
+
+/// What the statements of one bank look like.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub struct BankFiles {
+    /// The name of the statement that the person chose as an example.
+    pub example: String,
+    /// The digest of a table's columns. For another format, the digests of the accounts that it
+    /// names, or else of the pattern of its name.
+    pub marks: BTreeSet<u64>,
+    /// The order of day and month in a table, which one of the first twelve days doesn't show.
+    pub day_order: Option<DayOrder>,
 }
 
 /// The state of a file when it was read, by which a later scan sees whether it changed or grew.

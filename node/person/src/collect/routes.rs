@@ -1,25 +1,37 @@
 //! Handlers that manage the collected folders, and list the files that wait for the person.
 
-use std::{collections::BTreeMap, fs, path::Path};
+use std::{
+    collections::BTreeMap,
+    fs,
+    path::{Path, PathBuf},
+};
 
 use allod_api::{
-    AddFolder, CollectWaitingJson, CollectWhy, CollectedJson, Items, ListFolders, RemoveFolder,
-    RetryFile, Time,
+    AddFolder, CollectWaitingJson, CollectWhy, CollectedJson, FolderOfferJson, Items,
+    ListFolderOffers, ListFolders, RemoveFolder, RetryFile, Time,
 };
 use allod_app::server::{Api, Reply, Routes};
 use allod_core::{computer::blocking, failure::NodeRefusal, limits::PAGE_MAX};
 use allod_protocol::{operations::import::ListImports, step::command::Page};
 
 use super::{
-    folders::{CollectedFolder, CollectedFolders, FOLDERS_MAX, WaitingFile},
+    bank_files::find_offer,
+    folders::{BANKS_MAX, BankFiles, CollectedFolder, CollectedFolders, FOLDERS_MAX, WaitingFile},
     given_up::{GivenUpNote, UnfinishedFiles},
     watcher,
 };
+use crate::bills::collected_statements::believed_books;
 
 pub fn routes() -> Routes {
     routes!(
         "records",
-        [collect_list, collect_add, collect_remove, collect_retry]
+        [
+            collect_list,
+            collect_offers,
+            collect_add,
+            collect_remove,
+            collect_retry
+        ]
     )
 }
 
@@ -82,6 +94,7 @@ fn folder_json((path, folder): (String, CollectedFolder)) -> CollectedJson {
             .into_iter()
             .filter_map(|waiting| waiting_json(&path, waiting))
             .collect(),
+        like: folder.only.into_iter().map(|bank| bank.example).collect(),
         folder: path,
     }
 }
@@ -112,17 +125,65 @@ fn canonical_folder(folder: &str) -> Option<String> {
     canonical.into_os_string().into_string().ok()
 }
 
+/// Lists the folder and an example for each account whose statements could be collected.
+async fn collect_offers(api: Api, _: ListFolderOffers) -> Reply<Items<FolderOfferJson>> {
+    let books = believed_books(&api).await?;
+    let collected: CollectedFolders = api.load_row().await?;
+    blocking(move || {
+        let accounts = books.coverage.accounts.iter();
+        Ok(accounts
+            .filter_map(|account| find_offer(&account.files, &collected))
+            .collect())
+    })
+    .await
+}
+
+/// Finds out from the statement `file` in `folder` what its bank's files look like.
+async fn learn_bank_files(api: &Api, folder: &str, file: String) -> Reply<BankFiles> {
+    let home = api.home().to_owned();
+    let folder = PathBuf::from(folder);
+    blocking(move || {
+        let bank = BankFiles::learn(&home, &folder, &file);
+        Ok(bank.ok_or(NodeRefusal::NoExampleStatement { file })?)
+    })
+    .await
+}
+
+/// Adds a folder for one bank's files, or for all files. A folder that is read whole stays so.
+fn add_folder(
+    folders: &mut BTreeMap<String, CollectedFolder>,
+    path: String,
+    bank: Option<BankFiles>,
+) {
+    let is_new = !folders.contains_key(&path);
+    if is_new && folders.len() >= FOLDERS_MAX {
+        return;
+    }
+
+    let only = &mut folders.entry(path).or_default().only;
+    match bank {
+        None => only.clear(),
+        Some(bank) if is_new || !only.is_empty() => {
+            only.retain(|known| *known != bank);
+            only.insert(0, bank);
+            only.truncate(BANKS_MAX);
+        }
+        Some(_) => {}
+    }
+}
+
 async fn collect_add(api: Api, request: AddFolder) -> Reply<Items<CollectedJson>> {
     let folder = canonical_folder(&request.folder).ok_or(NodeRefusal::NoFolder {
         folder: request.folder,
     })?;
 
-    let new_folder = folder.clone();
-    let add = |CollectedFolders(folders): &mut CollectedFolders| {
-        if folders.len() < FOLDERS_MAX {
-            folders.entry(new_folder).or_default();
-        }
+    let bank = match request.like {
+        Some(file) => Some(learn_bank_files(&api, &folder, file).await?),
+        None => None,
     };
+
+    let path = folder.clone();
+    let add = |CollectedFolders(folders): &mut CollectedFolders| add_folder(folders, path, bank);
     let CollectedFolders(before) = api.change_row(add).await?;
 
     if before.len() >= FOLDERS_MAX && !before.contains_key(&folder) {

@@ -9,7 +9,7 @@ use allod_app::server::rows::short_digest;
 use allod_filing::imports::files::UnopenedFile;
 use allod_platform::file::{Positioned, canonical, modified_time};
 
-use super::folders::ReadMark;
+use super::folders::{BankFiles, ReadMark};
 
 /// The depth of the scan, which is enough for
 /// `.thunderbird/PROFILE/ImapMail/SERVER/Archives.sbd/2024/cur`.
@@ -37,9 +37,20 @@ pub struct ScannedFile {
 }
 
 /// Lists the files of a folder, except unfinished downloads and the files of the node's own home.
-pub fn list_files(folder: &Path, home: &Path) -> impl Iterator<Item = ScannedFile> {
+/// If it is read `only` for some banks, subfolders and other types of files are left out.
+pub fn list_files(
+    folder: &Path,
+    home: &Path,
+    only: &[BankFiles],
+) -> impl Iterator<Item = ScannedFile> {
     let home = canonical(home).unwrap_or_else(|_| home.to_owned());
-    UnopenedFile::walk(folder, LEVELS_MAX)
+    let levels = if only.is_empty() { LEVELS_MAX } else { 0 };
+    let is_wanted = |file: &UnopenedFile| {
+        only.is_empty() || only.iter().any(|bank| bank.has_extension_of(&file.name))
+    };
+
+    UnopenedFile::walk(folder, levels)
+        .filter(is_wanted)
         .filter(move |file| !file.path.starts_with(&home) && !is_unfinished(&file.name))
         .filter_map(ScannedFile::stat)
 }

@@ -17,7 +17,11 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_api::{CollectWhy, ImportedJson, file_format::Format};
+use allod_api::{
+    CollectWhy, ImportedJson,
+    file_format::Format,
+    table::{TableMap, Topic},
+};
 use allod_app::server::{Api, Reply, rows::short_digest};
 use allod_core::{computer::blocking, limits::IMPORT_MAX_BYTES};
 use allod_filing::imports::files::{Content, InputFile, InputFiles, Inspected, file_name_of};
@@ -44,8 +48,8 @@ use tokio::sync::Notify;
 
 use super::{
     folders::{
-        CollectedFolder, CollectedFolders, MARKS_MAX, ReadMark, WAITING_MAX, WaitingFile,
-        give_up_reason,
+        BankFiles, CollectedFolder, CollectedFolders, MARKS_MAX, ReadMark, WAITING_MAX,
+        WaitingFile, give_up_reason,
     },
     given_up::UnfinishedFiles,
     scan::{self, ScannedFile},
@@ -58,6 +62,8 @@ use crate::{
 /// The most records that one folder adds without the person: thirty years of meter readings.
 /// Further files wait for a decision.
 const FOLDER_RECORDS_MAX: u64 = 1_000_000;
+/// A larger file is no statement that a person has just downloaded: ten years take about 5 MiB.
+const STATEMENT_MAX_BYTES: u64 = 16 * 1024 * 1024;
 /// The pause between two scans. A file is read once two scans in a row find it unchanged.
 const PAUSE: Duration = Duration::from_secs(1);
 /// A large folder is scanned less often. The pause is this many times the scan's duration, up to a
@@ -140,13 +146,19 @@ struct Listing {
 
 /// Walks through a folder, and compares its files with the `previous` scan and with the ids of the
 /// `marked` files. It reads the disk, and so may block.
-fn list_folder(path: &Path, home: &Path, previous: &ScanState, marked: HashSet<u64>) -> Listing {
+fn list_folder(
+    path: &Path,
+    home: &Path,
+    only: &[BankFiles],
+    previous: &ScanState,
+    marked: HashSet<u64>,
+) -> Listing {
     let started = Instant::now();
     let mut state = ScanState::default();
     let mut ready = Vec::new();
     let mut missing = marked;
 
-    for scanned in scan::list_files(path, home) {
+    for scanned in scan::list_files(path, home, only) {
         missing.remove(&scanned.name_digest());
         if previous.done.contains(&scanned.stamp) {
             state.done.insert(scanned.stamp);
@@ -227,12 +239,13 @@ impl<'a> FolderScan<'a> {
 
         let path = PathBuf::from(&self.path);
         let home = self.api.home().to_owned();
+        let only = self.folder.only.clone();
         let marked = self.folder.marks.keys().copied().collect();
         let Listing {
             mut state,
             ready,
             missing,
-        } = blocking(move || Ok(list_folder(&path, &home, &previous, marked))).await?;
+        } = blocking(move || Ok(list_folder(&path, &home, &only, &previous, marked))).await?;
 
         if self.folder.marks.len() >= MARKS_MAX {
             self.folder.marks.retain(|id, _| !missing.contains(id));
@@ -266,7 +279,9 @@ impl<'a> FolderScan<'a> {
         let folder = self.folder.clone();
         let update = move |CollectedFolders(folders): &mut CollectedFolders| {
             if let Some(stored) = folders.get_mut(&path) {
-                *stored = folder;
+                // The person may have added a bank during the scan.
+                let only = std::mem::take(&mut stored.only);
+                *stored = CollectedFolder { only, ..folder };
             }
         };
         let CollectedFolders(before) = self.api.change_row(update).await?;
@@ -275,6 +290,10 @@ impl<'a> FolderScan<'a> {
 
     /// Inspects a new or changed file, and imports it if Allod can use it.
     async fn collect_file(&mut self, scanned: &ScannedFile) -> Reply<()> {
+        if !self.is_wanted(scanned).await? {
+            return Ok(());
+        }
+
         let Inspection {
             mark,
             earlier_mark,
@@ -322,6 +341,34 @@ impl<'a> FolderScan<'a> {
             Some(given_up) => self.mark_unfinished(scanned, given_up).await,
             None => self.clear_unfinished(&file).await,
         }
+    }
+
+    /// Whether the folder is read for this file. If it is read only for some banks, a child process
+    /// parses the file to tell. A table that leaves a question open is wanted if its name is like a
+    /// statement's, so that the person hears of it.
+    async fn is_wanted(&self, scanned: &ScannedFile) -> Reply<bool> {
+        if self.folder.only.is_empty() {
+            return Ok(true);
+        }
+        if scanned.size_bytes > STATEMENT_MAX_BYTES {
+            return Ok(false);
+        }
+        let Some(bytes) = read_if_unchanged(scanned.clone(), scanned.file.path.clone()).await?
+        else {
+            return Ok(false);
+        };
+
+        let home = self.api.home().to_owned();
+        let banks = self.folder.only.clone();
+        let name = scanned.file.name.clone();
+        blocking(move || {
+            Ok(match parse_file(&home, &name, bytes, &banks) {
+                Ok(file) => banks.iter().any(|bank| bank.includes(&name, &file.parsed)),
+                Err(ImportError::Unsure(_)) => banks.iter().any(|bank| bank.has_name_like(&name)),
+                Err(_) => false,
+            })
+        })
+        .await
     }
 
     /// Finds out what a file holds. If it only grew since it was read, this looks at the new part.
@@ -478,7 +525,8 @@ impl<'a> FolderScan<'a> {
 
         let home = self.api.home().to_owned();
         let file_name = name.to_owned();
-        let outcome = blocking(move || Ok(parse_file(&home, &file_name, bytes))).await;
+        let banks = self.folder.only.clone();
+        let outcome = blocking(move || Ok(parse_file(&home, &file_name, bytes, &banks))).await;
         let ParsedFile {
             mut parsed,
             original,
@@ -601,15 +649,35 @@ struct ParsedFile {
     original: Option<Vec<u8>>,
 }
 
-/// Parses a file in a child process, and blocks until that is done.
-fn parse_file(home: &Path, name: &str, bytes: Vec<u8>) -> Result<ParsedFile, ImportError> {
+/// Parses a file in a child process, and blocks until that is done. If a table doesn't show the
+/// order of day and month, and is named like a statement of one of these `banks`, it is read
+/// in that bank's order.
+fn parse_file(
+    home: &Path,
+    name: &str,
+    bytes: Vec<u8>,
+    banks: &[BankFiles],
+) -> Result<ParsedFile, ImportError> {
     let maps = TableMaps::load(home);
     let hints = Hints {
         maps: Some(&maps),
         ..Hints::new(name, None, None)
     };
 
-    let parsed = import::confined::read(&bytes, hints)?;
+    let bank = banks.iter().find(|bank| bank.has_name_like(name));
+    let days = bank.and_then(|bank| bank.day_order);
+    let parsed = match import::confined::read(&bytes, hints) {
+        Err(ImportError::Unsure(table)) if table.unsure == [Topic::Days] && days.is_some() => {
+            let map = TableMap {
+                days,
+                ..TableMap::parse(&table.map).unwrap_or_default()
+            };
+            let map = Some(&map);
+            import::confined::read(&bytes, Hints { map, ..hints })?
+        }
+        outcome => outcome?,
+    };
+
     let original = parsed.format.is_document().then_some(bytes);
     Ok(ParsedFile { parsed, original })
 }

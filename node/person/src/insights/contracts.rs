@@ -33,7 +33,7 @@ use crate::{
         contract_document::{ContractDocument, printed_renewal},
         listing::load_listing,
     },
-    buying::switches::load_chosen_offers,
+    buying::{has_offer_source, switches::load_chosen_offers},
     companies::register::RegisterSources,
     contract_notes::{self, NoteSubject},
     excerpt,
@@ -57,6 +57,7 @@ pub async fn load_overview(api: &Api) -> Reply<ContractOverview> {
     let mut labels = load_ambiguous_labels(api, books).await?;
     let mut guessed_names = guess_names(books, &labels);
     let cancellations = Cancellation::load_all(api, books).await?;
+    let has_offer_source = has_offer_source(api).await?;
 
     // The records begin with the contracts of the books, in their order.
     let mut contracts = Vec::new();
@@ -70,6 +71,7 @@ pub async fn load_overview(api: &Api) -> Reply<ContractOverview> {
             label: label.filter(|label| !label.is_empty()),
             name: json.name.clone().or_else(|| guessed_names.remove(&index)),
             cancelled: cancellation.map(|cancellation| cancellation_json(cancellation, books)),
+            offers_can_come: has_offer_source && json.can_compare(),
             ..json
         });
     }

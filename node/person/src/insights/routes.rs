@@ -3,25 +3,24 @@
 use std::{cmp::Reverse, ops::RangeInclusive};
 
 use allod_api::{
-    ContractJson, CorrectContract, InsightsJson, Items, LEFT_OUT, ListContracts, ListSums,
-    MeterJson, MeterSourceJson, ShowInsights, ShowUpcoming, SumGroup, SumJson, SumPeriod,
+    ContractJson, CorrectContract, DebitChangeJson, InsightsJson, Items, LEFT_OUT, ListContracts,
+    ListSums, MeterJson, MeterSourceJson, ShowInsights, ShowUpcoming, SumGroup, SumJson, SumPeriod,
     UpcomingJson,
 };
-use allod_app::{
-    books::books,
-    server::{Api, Reply, Routes, bad_parameter},
-};
+use allod_app::server::{Api, Reply, Routes, bad_parameter};
 use allod_core::failure::NodeRefusal;
 use allod_finance::{
-    Books, add_days,
+    Books,
+    contracts::DebitChange,
     readings::Usage,
-    sums::{Filter, Flow, GroupBy, INCOME, PeriodLength, REFUNDS, Total, Totals},
+    sums::{Filter, Flow, GroupBy, INCOME, PeriodLength, Total, Totals},
 };
 use allod_messages::insights::decimal_text;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
-use super::{contracts, health, upcoming};
+use super::{contracts, health, statements::show_statements, upcoming};
+use crate::bills::collected_statements::believed_books;
 
 pub fn routes() -> Routes {
     routes!(
@@ -31,7 +30,8 @@ pub fn routes() -> Routes {
             insights_contracts,
             insights_correct,
             insights_upcoming,
-            insights_overview
+            insights_overview,
+            show_statements
         ]
     )
 }
@@ -133,7 +133,7 @@ async fn insights_sums(api: Api, request: ListSums) -> Reply<Items<SumJson>> {
         return Ok(means.iter().map(|mean| sum_json(mean, &days)).collect());
     }
 
-    let books = books(&api).await?;
+    let books = believed_books(&api).await?;
     let mut totals = match subject {
         SumSubject::Payments(flow) => {
             books.totals(&Filter::new(flow, days.clone()), period, group_by)
@@ -249,63 +249,25 @@ fn compare_with_previous_year(usage: &Usage) -> Option<MeterJson> {
     })
 }
 
-/// The sums of one week, for each currency.
-#[derive(Default)]
-struct WeekSums {
-    spending: Vec<SumJson>,
-    refunds: Vec<SumJson>,
-}
-
-/// Sums the seven days up to the last payment or refund.
-fn sum_last_week(books: &Books) -> WeekSums {
-    let newest = books
-        .payments
-        .last()
-        .into_iter()
-        .chain(books.refunds.last());
-    let Some(last_day) = newest.map(|payment| payment.day).max() else {
-        return WeekSums::default();
-    };
-
-    let days = add_days(last_day, -6)..=last_day;
-    let spending = Filter::new(Flow::Spending, days.clone());
-    let refunds = Filter {
-        category: Some(REFUNDS.to_owned()),
-        ..Filter::new(Flow::Excluded, days)
-    };
-    WeekSums {
-        spending: sums_with_largest_payee(books, &spending),
-        refunds: sums_with_largest_payee(books, &refunds),
+fn debit_change_json(change: &DebitChange) -> DebitChangeJson {
+    DebitChangeJson {
+        company: change.payee.clone(),
+        amount: decimal_text(change.amount),
+        currency: change.currency.clone(),
+        date: change.day.to_string(),
+        missed: change.missed_day.map(|day| day.to_string()),
     }
-}
-
-/// Sums the payments that pass a filter for each currency, with the largest payee as the group.
-fn sums_with_largest_payee(books: &Books, filter: &Filter) -> Vec<SumJson> {
-    let by_payee = books.totals(filter, PeriodLength::Whole, GroupBy::Payee);
-
-    let mut sums = Vec::new();
-    for total in books.totals(filter, PeriodLength::Whole, GroupBy::Nothing) {
-        let largest = by_payee
-            .iter()
-            .filter(|payee| payee.currency == total.currency && payee.amount > Decimal::ZERO)
-            .max_by_key(|payee| payee.amount);
-        let group = largest.map_or("", |payee| payee.group);
-        sums.push(sum_json(&Total { group, ..total }, &filter.days));
-    }
-    sums
 }
 
 async fn insights_overview(api: Api, _: ShowInsights) -> Reply<InsightsJson> {
-    let books = books(&api).await?;
-    let week = sum_last_week(&books);
+    let books = believed_books(&api).await?;
     let overview = contracts::load_overview(&api).await?;
 
     Ok(InsightsJson {
-        week: week.spending,
-        refunded: week.refunds,
         skipped: books.skipped,
         contracts: overview.contracts,
         cancelled: overview.cancellations,
+        debit_changes: books.debit_changes.iter().map(debit_change_json).collect(),
         meters: books
             .usage
             .iter()

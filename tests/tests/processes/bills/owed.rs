@@ -76,8 +76,9 @@ fn collected_files_change_a_bill_only_after_her_yes() {
     fs::write(folder.join("bank.csv"), statement).unwrap();
     ana.run(&format!("import folder add {}", folder.display()));
     until("both files are collected", 60, || {
-        ana.items("bill list").len() == 2 && ana.items("spending payments").len() == 1
+        ana.items("bill list").len() == 2 && ana.items("data list transaction").len() == 1
     });
+    assert!(ana.items("spending payments").is_empty());
     assert_eq!(sum(&ana, "total"), "1 249.00");
     assert_eq!(sum(&ana, "in_doubt"), "1 749.00");
 
@@ -114,7 +115,7 @@ fn a_collected_statement_changes_a_contract_only_after_her_yes() {
     fs::write(folder.join("bank.csv"), statement).unwrap();
     ana.run(&format!("import folder add {}", folder.display()));
     until("the statement is collected", 60, || {
-        ana.items("spending payments").len() == 6
+        ana.items("data list transaction").len() == 6
     });
     assert_eq!(payment_count(), 5);
 

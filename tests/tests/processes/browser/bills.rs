@@ -106,6 +106,7 @@ fn a_bill_is_checked_corrected_paid_and_found() {
         std::fs::write(&file, bill.factur_x()).unwrap();
         ana.run(&format!("import {} --yes", file.display()));
     }
+    crate::insights::bring_recent_statement(&world, &ana, -2);
     browser.go("/documents");
     assert_eq!(
         browser.texts("tbody .tag"),

@@ -263,6 +263,9 @@ impl Visit {
         ));
         browser.wait_for_text("#todo", "Lumen");
         browser.audit_screen("today-offer");
+        // The offers stay on Today until she has chosen.
+        browser.follow("#todo a[href^='/buy/i-']");
+        browser.go("/");
         self.step("#todo a[href^='/buy/i-']", "offers-no-hours");
         browser.fill("#hours", "22:00-06:00");
         browser.follow("form[action*=hours] button");

@@ -6,7 +6,11 @@ use std::ops::Deref;
 
 use allod_api::{BillState, DocumentJson, InstalmentState, Standing};
 use allod_finance::days_between;
-use allod_messages::{bills::Worded, insights::figures::parse_number};
+use allod_messages::{
+    Message,
+    bills::Worded,
+    insights::figures::{parse_day, parse_number},
+};
 use jiff::civil::Date;
 use maud::{Markup, Render, html};
 use rust_decimal::Decimal;
@@ -15,6 +19,9 @@ use crate::framework::{Locale, bdi, parts::*, timestamp_of};
 
 pub const LIST_PATH: &str = "/documents";
 pub const WAITING_PATH: &str = "/documents?waiting=true";
+/// Statements that end at most this many days ago are up to date, since a bank takes as long to
+/// book a payment.
+const UP_TO_DATE_DAYS: i64 = 3;
 
 /// Where a document stands, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -51,6 +58,7 @@ impl Status {
             _ if document.in_doubt => Self::ToCheck,
             BillState::Credit => Self::Credit,
             BillState::Due if document.overdue => Self::Overdue,
+            BillState::Due if document.awaits_statement => Self::ToPay,
             BillState::Due if document.direct_debit => Self::DirectDebit,
             BillState::Due => Self::ToPay,
         }
@@ -103,6 +111,17 @@ impl<'b> Bill<'b> {
     /// Whether it is overdue, and no payment may have settled it. Only then is it shown in red.
     pub fn is_surely_late(&self) -> bool {
         self.status == Status::Overdue && (self.payment_is_part || !self.is_guessed("paid_by"))
+    }
+
+    /// Says how late it is. If the statements end earlier, it may have been paid since, and this
+    /// says on which day it was still unpaid.
+    pub fn lateness(&self, days: i64) -> Message {
+        match self.as_of.as_deref().map(parse_day) {
+            Some(end) if self.age_of(end) > UP_TO_DATE_DAYS => {
+                msg!("statements-overdue-on", day = self.locale.date_text(end))
+            }
+            _ => msg!("documents-days-late", count = days.unsigned_abs()),
+        }
     }
 
     /// Whether it may be forged, or the person said that it is.
@@ -236,6 +255,7 @@ impl<'b> Bill<'b> {
             Status::Scam => (Tone::Plain, "documents-tag-reported"),
             Status::Overdue if self.is_surely_late() => (Tone::Bad, "label-overdue"),
             Status::Overdue => (Tone::Plain, "label-overdue"),
+            Status::ToPay if self.awaits_statement => (Tone::Ask, "documents-tag-earlier"),
             Status::ToPay => (Tone::Plain, "documents-tag-to-pay"),
             Status::ToCheck => (Tone::Ask, "documents-tag-check"),
             Status::NewSender => (Tone::Ask, "documents-tag-new-sender"),

@@ -7,7 +7,9 @@ use allod_api::{
 use allod_messages::{
     bills::{Worded, as_taken, id_of, print_accounts},
     fields::split_path,
+    insights::figures::parse_day,
     plain,
+    statements::as_of,
 };
 use maud::{Markup, Render, html};
 
@@ -168,8 +170,8 @@ fn build_figures(bill: &Bill<'_>) -> Vec<Figure> {
             BillState::Earlier if bill.has_other_rest() => "documents-label-payable",
             _ => "documents-label-amount",
         };
-        let figure = Figure::new(label, bdi(&amount));
-        figures.push(if bill.is_uncounted() {
+        let mut figure = Figure::new(label, bdi(&amount));
+        figure = if bill.is_uncounted() {
             figure.hint("documents-not-counted")
         } else if bill.state == BillState::Due && !bill.instalments.is_empty() {
             figure.hint(link_to("#instalments", bill.render_due_instalment()))
@@ -177,15 +179,17 @@ fn build_figures(bill: &Bill<'_>) -> Vec<Figure> {
             figure
         } else {
             figure.hint(link_to("#documents", bill.render_last_change()))
-        });
+        };
+        if bill.is_owed() {
+            figure = figure.remark(as_of(bill.locale, bill.as_of.as_deref()));
+        }
+        figures.push(figure);
     }
 
     if let (BillState::Due | BillState::Earlier, Some(day)) = (bill.state, bill.formatted("due")) {
         let figure = Figure::new("documents-label-due", day);
         figures.push(match bill.days_left() {
-            Some(days) if bill.is_surely_late() => figure
-                .late()
-                .hint(msg!("documents-days-late", count = days.unsigned_abs())),
+            Some(days) if bill.is_surely_late() => figure.late().hint(bill.lateness(days)),
             _ => figure,
         });
     }
@@ -337,7 +341,13 @@ fn render_payment_fact(bill: &Bill<'_>) -> Markup {
         }
         (Some(id), _) => bill.say(id),
         _ if is_unpaid && bill.direct_debit => say("documents-label-direct_debit"),
-        (_, None) if is_unpaid && !bill.is_distrusted() => say("documents-no-payment"),
+        (_, None) if is_unpaid && !bill.is_distrusted() => match &bill.as_of {
+            Some(end) => say(msg!(
+                "statements-no-payment",
+                day = bill.locale.date_text(parse_day(end))
+            )),
+            None => link_to("/import", "statements-ask-first"),
+        },
         _ => return Markup::default(),
     };
     fact("documents-label-payment", value)

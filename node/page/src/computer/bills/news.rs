@@ -7,19 +7,22 @@ use std::{cmp::Reverse, collections::HashSet};
 
 use allod_api::{
     BillState, DOCUMENT_NEW_DAYS, ListDocuments, ListSenders, OwedJson, SenderJson, ShowOwed,
-    Standing, Subtype, Text,
+    ShowStatements, Standing, Subtype, Text,
 };
 use allod_client::ClientError;
-use allod_messages::bills::id_of;
+use allod_messages::{Message, bills::id_of, insights::figures::parse_day};
 use itertools::Itertools;
 use maud::{Markup, html};
 
 use super::{
     bill::{Bill, LIST_PATH, Status, WAITING_PATH, join_with_dots, render_optional},
-    questions::{self, EARLIER_PATH, QUESTIONS_PATH, STATEMENTS_MAX},
+    questions::{self, EARLIER_PATH, STATEMENTS_MAX},
     senders, totals,
 };
-use crate::framework::{NewsContext, NewsItem, Rank, bdi, news::interleave_by_sender, parts::*};
+use crate::{
+    computer::statements,
+    framework::{NewsContext, NewsItem, Rank, bdi, news::interleave_by_sender, parts::*},
+};
 
 /// A bill is pressing from a week before its due day, so that one visit a week misses none.
 const PRESSING_DAYS: i64 = 7;
@@ -58,7 +61,8 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     items.extend(build_counted_items(reader, &bills));
     // It is the first of its kind, so that it is never folded away.
     items.extend(build_senders_item(senders, &bills));
-    items.extend(build_question_items(&owed));
+    items.extend(build_earlier_item(&owed));
+    items.extend(load_statement_items(reader, &owed).await?);
     items.extend(build_doubtful_items(&bills));
     items.extend(build_other_items(&bills));
     items.extend(build_waiting_item(&bills));
@@ -150,12 +154,17 @@ fn build_counted_items(reader: &NewsContext, bills: &[Bill<'_>]) -> Vec<NewsItem
         .filter(|document| document.status == Status::ToCheck)
         .filter_map(|document| Some(document.maybe_part_of.as_ref()?.document.as_str()))
         .collect();
+    let summary = count_bills_to_pay(bills);
     let mut items = Vec::new();
     for (rank, bills) in [(Rank::Unpaid, overdue), (Rank::NewBill, others)] {
         let (named, rest) = bills.split_at(bills.len().min(NAMED_MAX));
         for bill in named {
             let is_questioned = questioned.contains(bill.document.as_str());
-            items.push(build_counted_item(reader, bill, is_questioned));
+            let mut item = build_counted_item(reader, bill, is_questioned);
+            if is_worth_notifying(bill) {
+                item = item.notification(summary.clone(), notification_line(bill));
+            }
+            items.push(item);
         }
         if !rest.is_empty() {
             let name = say(msg!("documents-news-more", count = rest.len()));
@@ -168,6 +177,25 @@ fn build_counted_items(reader: &NewsContext, bills: &[Bill<'_>]) -> Vec<NewsItem
         items.push(build_shared_item(Rank::Ends, name, &debits));
     }
     items
+}
+
+/// The title of the one notification that all bills share, such as "6 bills to pay, 2 overdue".
+fn count_bills_to_pay(bills: &[Bill<'_>]) -> String {
+    let count = bills.iter().filter(|bill| bill.is_to_pay()).count();
+    let overdue = bills.iter().filter(|bill| bill.is_surely_late()).count();
+    say_text(msg!("documents-notice-count", count, overdue))
+}
+
+/// The line of that notification, which says when the statements end.
+fn notification_line(bill: &Bill<'_>) -> Message {
+    match bill.as_of.as_deref().map(parse_day) {
+        Some(end) => msg!("documents-notice-as-of", day = bill.locale.date_text(end)),
+        None => "documents-notice-line".into(),
+    }
+}
+
+fn is_worth_notifying(bill: &Bill<'_>) -> bool {
+    bill.is_to_pay() && (is_pressing(bill) || is_new(bill))
 }
 
 fn is_changed(bill: &Bill<'_>) -> bool {
@@ -204,11 +232,8 @@ fn build_counted_item(reader: &NewsContext, bill: &Bill<'_>, is_questioned: bool
     }
 
     let (tone, state) = match (bill.days_left(), bill.formatted("due")) {
-        (Some(days), _) if bill.is_surely_late() => (
-            Tone::Bad,
-            say(msg!("documents-days-late", count = days.unsigned_abs())),
-        ),
-        (_, Some(day)) if bill.state == BillState::Due => {
+        (Some(days), _) if bill.is_surely_late() => (Tone::Bad, say(bill.lateness(days))),
+        (_, Some(day)) if bill.state == BillState::Due && !bill.awaits_statement => {
             (Tone::Plain, say(msg!("request-due", day)))
         }
         _ => bill.status_tag(),
@@ -229,19 +254,15 @@ fn build_counted_item(reader: &NewsContext, bill: &Bill<'_>, is_questioned: bool
         });
     }
 
-    match rank {
-        Rank::Unpaid | Rank::Due if bill.due.is_some() => {
-            item.notification("documents-notice-due", "documents-notice-line")
-        }
-        Rank::Due | Rank::NewBill if is_new(bill) => {
-            item.notification("documents-notice-new", "documents-notice-line")
-        }
-        _ => item,
-    }
+    item
 }
 
 fn render_counted_line(bill: &Bill<'_>, is_questioned: bool) -> Markup {
     let what = match bill.formatted(bill.main_field()) {
+        Some(amount) if bill.awaits_statement => {
+            let day = bill.formatted("due").unwrap_or_default();
+            say(msg!("statements-was-due", amount, day))
+        }
         Some(amount) if bill.is_to_pay() => say(msg!("documents-news-left", amount)),
         Some(amount) if bill.status == Status::DirectDebit => say(msg!(
             "documents-news-debit",
@@ -358,27 +379,60 @@ fn build_sender_item(sender: &SenderJson) -> NewsItem {
         .action(&path, "documents-review")
 }
 
-/// Returns one item for all earlier bills, and one for each collected statement.
-fn build_question_items(owed: &OwedJson) -> Vec<NewsItem> {
-    let mut items = Vec::new();
-    if owed.earlier.count > 0 {
-        let name = questions::earlier_question(owed);
-        let line = questions::render_earlier_summary(owed);
-        let item = NewsItem::new(Rank::Waits, name, EARLIER_PATH, line)
-            .action(EARLIER_PATH, "documents-review")
-            .cause(owed.earlier.count);
-        items.push(item.without_done_button());
+/// Returns one item for all earlier bills.
+fn build_earlier_item(owed: &OwedJson) -> Option<NewsItem> {
+    if owed.earlier.count == 0 {
+        return None;
     }
 
+    let name = questions::earlier_question(owed);
+    let line = questions::render_earlier_summary(owed);
+    let item = NewsItem::new(Rank::Waits, name, EARLIER_PATH, line)
+        .action(EARLIER_PATH, "documents-review")
+        .cause(owed.earlier.count);
+    Some(item.without_done_button())
+}
+
+/// Returns an item for each collected statement. If a newer statement is needed, the first of them
+/// stands at the top, and shares the row of the request for one.
+async fn load_statement_items(
+    reader: &NewsContext,
+    owed: &OwedJson,
+) -> Result<Vec<NewsItem>, ClientError> {
+    if owed.statements.is_empty() {
+        return Ok(Vec::new());
+    }
+    let is_needed = reader.call(ShowStatements::new()).await?.needed;
+
+    let mut items = Vec::new();
     for statement in owed.statements.iter().take(STATEMENTS_MAX) {
+        let is_first = is_needed && items.is_empty();
+        let rank = if is_first {
+            Rank::Outdated
+        } else {
+            Rank::Waits
+        };
         let name = questions::statement_question(statement);
         let line = questions::statement_summary(statement);
-        let item = NewsItem::new(Rank::Waits, name, QUESTIONS_PATH, line)
-            .action(QUESTIONS_PATH, "documents-review")
-            .cause(format!("{} {}", statement.id, statement.bills));
-        items.push(item.untrusted());
+        let path = questions::statement_path(&statement.id);
+        let yes = html! {
+            form method="post" action=(reader.form_action(path)) {
+                (hidden_field("then", "/"))
+                (row_button("documents-statement-yes", bdi(&statement.name)))
+            }
+        };
+
+        let mut item = NewsItem::new(rank, name, "/import", line)
+            .icon(Icon::Question)
+            .action_control(yes)
+            .cause(format!("{} {}", statement.id, statement.bills))
+            .untrusted();
+        if is_first {
+            item = item.matter(statements::MATTER);
+        }
+        items.push(item);
     }
-    items
+    Ok(items)
 }
 
 /// Whether it asks for no payment, and can be news all the same.

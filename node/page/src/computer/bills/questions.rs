@@ -18,8 +18,6 @@ use crate::framework::{
 };
 
 pub const EARLIER_PATH: &str = "/documents/earlier";
-/// Where Bills asks these questions.
-pub const QUESTIONS_PATH: &str = "/documents#questions";
 /// How many earlier bills, the newest first, can be kept open in the answer.
 const CHOICES_MAX: usize = 200;
 /// With more of them, the list starts folded, so that the answer stays in view.
@@ -61,7 +59,7 @@ pub fn statement_summary(statement: &CollectedStatementJson) -> Message {
     msg!("documents-statement-pays", count = statement.bills)
 }
 
-fn statement_path(id: &str) -> Url {
+pub fn statement_path(id: &str) -> Url {
     Url::new("/statements").segment(id)
 }
 
@@ -152,14 +150,22 @@ async fn answer_earlier(context: PageContext, form: FormData) -> PageResult {
 async fn accept_statement(context: PageContext, id: String, form: FormData) -> PageResult {
     let undo = form.has("undo");
     context.call(AcceptStatement::new(&id).undo(undo)).await?;
+    let then = if form.has("then") {
+        form.return_path()
+    } else {
+        LIST_PATH.to_owned()
+    };
     if undo {
-        return Ok(context.redirect_with_success(LIST_PATH, "documents-statement-undone"));
+        return Ok(context.redirect_with_success(then, "documents-statement-undone"));
     }
 
-    let undo_button = html! { button.plain name="undo" value="yes" { (say("page-undo")) } };
+    let undo_button = html! {
+        (hidden_field("then", &then))
+        button.plain name="undo" value="yes" { (say("page-undo")) }
+    };
     let message = html! {
         (success_text("documents-statement-accepted"))
         (context.post_form(statement_path(&id), undo_button))
     };
-    Ok(context.redirect_with_message(LIST_PATH, message))
+    Ok(context.redirect_with_message(then, message))
 }

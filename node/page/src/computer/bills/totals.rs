@@ -1,7 +1,7 @@
 //! Shows what the person owes. Every sum comes from the API, so that all screens agree.
 
 use allod_api::{OwedAmountJson, OwedJson, OwedSumJson};
-use allod_messages::insights::figures::parse_number;
+use allod_messages::{insights::figures::parse_number, statements::as_of};
 use maud::Markup;
 
 use super::bill::{LIST_PATH, join_with_dots};
@@ -41,7 +41,7 @@ fn build_figure(label: impl Phrase, sum: &OwedSumJson, uncounted: u64) -> Figure
     Figure::new(label, value).hint(join_with_dots(hints))
 }
 
-/// The figure "To pay", and "Overdue" unless only bills that are not counted yet may be.
+/// The figure "To pay", and "Overdue" unless Allod can't tell whether any bill is.
 pub fn main_figures(owed: &OwedJson) -> Vec<Figure> {
     let uncounted = owed.in_doubt.count + owed.earlier.count;
     let to_pay = link_to(LIST_PATH, "documents-tag-to-pay");
@@ -50,10 +50,12 @@ pub fn main_figures(owed: &OwedJson) -> Vec<Figure> {
     let overdue = build_figure(link_to(LIST_PATH, "label-overdue"), &owed.overdue, 0);
     if owed.overdue.count > 0 {
         figures.push(overdue.late());
-    } else if uncounted == 0 {
+    } else if uncounted == 0 && owed.awaiting_statement.count == 0 {
         figures.push(overdue);
     }
-    figures
+
+    let dated = |figure: Figure| figure.remark(as_of(&locale(), owed.as_of.as_deref()));
+    figures.into_iter().map(dated).collect()
 }
 
 /// The lines below a table of bills: what is to pay by hand, and what stands apart from that.

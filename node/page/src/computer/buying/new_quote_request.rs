@@ -1,8 +1,11 @@
 //! The form for a new quote request. A contract whose price went up fills it in, with `from`,
-//! `category` and `currency`. If the user is already looking in that category, it leads to the
-//! existing request instead.
+//! `contract`, `category` and `currency`. If the user is already looking in that category, it leads
+//! to the existing request instead.
 
-use allod_api::{AddQuoteRequest, ListQuoteRequests, ListTerms, QuoteRequestJson, Text, Url, Word};
+use allod_api::{
+    AddQuoteRequest, ContractJson, ListContracts, ListQuoteRequests, ListTerms, QuoteRequestJson,
+    Text, TypeOffer, Url, Word,
+};
 use allod_core::country;
 use allod_messages::{buying, terms::title};
 use allod_protocol::model::relay::{Area, Category};
@@ -13,9 +16,13 @@ use strum::IntoEnumIterator;
 
 use super::parts::{pass_on, quote_request_path, typed_currency};
 use crate::{
-    computer::offer_form::{FilledForm, Input, Mistake, typed_price},
+    computer::{
+        offer_file::{OfferFile, Price},
+        offer_form::{FilledForm, Input, Mistake, typed_price},
+    },
     framework::{
-        FormData, PageContext, PageResult, load_own_details, own_detail, parts::*, redirect,
+        FormData, PageContext, PageError, PageResult, load_own_details, own_detail, parts::*,
+        redirect,
     },
 };
 
@@ -46,6 +53,7 @@ pub async fn show_form(context: PageContext, wanted: FormData) -> PageResult {
         ("category", wanted.value("category")),
         ("from", from),
         ("guessed", from),
+        ("contract", wanted.value("contract")),
         ("area", &area),
         (
             "currency",
@@ -83,7 +91,7 @@ async fn render_form(
     context.sheet("quote-requests-page-new").show(html! {
         (heading("quote-requests-page-new", "quote-requests-page-new-lead"))
         (context.form("/buy/new", html! {
-            (pass_on(typed, &["guessed"]))
+            (pass_on(typed, &["guessed", "contract"]))
             div.fields {
                 (form.text("text", "quote-requests-page-text"))
                 (form.select("category", "quote-requests-column-category", categories))
@@ -148,17 +156,61 @@ pub async fn save(context: PageContext, sent: FormData) -> PageResult {
     let mistake = match read_request(&sent) {
         Ok(request) => match context.try_call(request).await {
             Ok(quote_request) => {
-                return Ok(redirect_to_new_quote_request(
-                    &context,
-                    quote_request_path(&quote_request.quote_request),
-                    &sent,
-                ));
+                let path = quote_request_path(&quote_request.quote_request);
+                if add_current_price(&context, &quote_request, &sent).await? {
+                    return Ok(context.redirect_with_success(path, "page-saved"));
+                }
+                return Ok(redirect_to_new_quote_request(&context, path, &sent));
             }
             Err(error) => Mistake::refused(&context, &error)?,
         },
         Err(mistake) => mistake,
     };
     render_form(context, &sent, Some(mistake)).await
+}
+
+/// Adds the price of the contract that the form came from as what the user pays now. Returns whether
+/// it did. Energy is compared by its price per kWh, which no payment shows.
+async fn add_current_price(
+    context: &PageContext,
+    quote_request: &QuoteRequestJson,
+    sent: &FormData,
+) -> Result<bool, PageError> {
+    if !sent.has("contract") || quote_request.category == Category::Energy {
+        return Ok(false);
+    }
+
+    let contracts = context.list_first_page(ListContracts::new()).await?;
+    let is_named = |contract: &&ContractJson| {
+        contract.record == sent.value("contract") && contract.group == sent.value("from")
+    };
+    let Some(contract) = contracts.iter().find(is_named) else {
+        return Ok(false);
+    };
+
+    let mut price = Price {
+        currency: match contract.unit.as_str() {
+            "" => sent.value("currency").to_owned(),
+            unit => unit.to_owned(),
+        },
+        ..Price::default()
+    };
+    if contract.per_year == 12 {
+        price.monthly = Some(contract.value.clone());
+    } else {
+        price.once = Some(contract.yearly(&contract.value).to_string());
+    }
+    let file = OfferFile {
+        name: Some(contract.group.clone()),
+        price,
+        ..OfferFile::default()
+    };
+
+    // If it is refused, as without a currency, the user is asked for the price.
+    let request = TypeOffer::new(&quote_request.quote_request, &contract.group)
+        .file(file.to_json().to_string())
+        .current(true);
+    Ok(context.try_call(request).await.is_ok())
 }
 
 /// Leads to the new quote request, or to the form for the price that the user pays now.

@@ -1,4 +1,4 @@
-//! News for Today: offers that the user has not looked at, and what follows a choice. No relay is
+//! News for Today: offers that wait for the user's choice, and what follows a choice. No relay is
 //! asked for it.
 
 use allod_api::{CompareOffers, ComparedJson, ListQuoteRequests, QuoteRequestJson, SwitchStage};
@@ -6,10 +6,7 @@ use allod_client::ClientError;
 use itertools::Itertools;
 use maud::html;
 
-use super::{
-    parts::{card_id, chosen_seller, failed_choice, quote_request_path, seller},
-    visits,
-};
+use super::parts::{card_id, chosen_seller, failed_choice, quote_request_path, seller};
 use crate::{
     framework::{NewsContext, NewsItem, Rank, bdi, parts::*},
     rights::summary::contract_matter,
@@ -30,9 +27,10 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
         let comparison = reader
             .call(CompareOffers::new(&quote_request.quote_request).offline(true))
             .await?;
-        let unseen = visits::unseen(reader.page(), comparison);
-        if !unseen.is_empty() {
-            news.push(new_offers_item(quote_request, &unseen));
+        let mut offers = comparison.items;
+        offers.retain(|offer| !offer.is_typed());
+        if !offers.is_empty() {
+            news.push(offers_item(quote_request, &offers));
         }
     }
 
@@ -62,12 +60,12 @@ fn failed_choice_item(quote_request: &QuoteRequestJson) -> Option<NewsItem> {
     Some(item)
 }
 
-fn new_offers_item(quote_request: &QuoteRequestJson, unseen: &[ComparedJson]) -> NewsItem {
+fn offers_item(quote_request: &QuoteRequestJson, offers: &[ComparedJson]) -> NewsItem {
     let path = quote_request_path(&quote_request.quote_request);
-    let sellers = join_short_names(unseen.iter().map(seller).sorted().dedup());
-    let count = unseen.iter().map(card_id).unique().count();
+    let sellers = join_short_names(offers.iter().map(seller).sorted().dedup());
+    let count = offers.iter().map(card_id).unique().count();
     // The user waits for a quote. A standing offer is no reason to disturb them.
-    let has_quote = unseen.iter().any(|offer| offer.quote);
+    let has_quote = offers.iter().any(|offer| offer.quote);
     let rank = if has_quote { Rank::Waits } else { Rank::Dearer };
 
     let item = NewsItem::new(
@@ -85,7 +83,7 @@ fn new_offers_item(quote_request: &QuoteRequestJson, unseen: &[ComparedJson]) ->
             day = locale().day(&quote_request.until)
         ),
     )
-    .cause(unseen.iter().map(card_id).sorted().join(" "))
+    .cause(offers.iter().map(card_id).sorted().join(" "))
     .action(&path, "quote-requests-page-compare-offers");
     if has_quote {
         item.notification(

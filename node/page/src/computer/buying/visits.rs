@@ -1,63 +1,26 @@
-//! What the user saw at the last visit to each quote request. It lives in memory, and is dropped
-//! when Allod is locked.
+//! What each relay did when it was last asked for a quote request's offers. It lives in memory, and
+//! is dropped when Allod is locked.
 
-use std::{
-    collections::{HashMap, HashSet},
-    sync::Mutex,
-};
+use std::{collections::HashMap, sync::Mutex};
 
-use allod_api::{ComparedJson, ComparisonJson, QuoteRequestJson, RelayUseJson};
+use allod_api::{ComparisonJson, RelayUseJson};
 
 use crate::framework::{Page, locked};
 
+/// The relays' answers, by the id of the quote request.
 #[derive(Default)]
-struct Visit {
-    offers: HashSet<String>,
-    /// What each relay did when it was asked. A screen that refreshes itself asks none, and must
-    /// still say it.
-    relays: Vec<RelayUseJson>,
-}
+struct Visits(Mutex<HashMap<String, Vec<RelayUseJson>>>);
 
-type Visits = Mutex<HashMap<String, Visit>>;
-
-fn with_visit<T>(
-    page: &Page,
-    quote_request: &QuoteRequestJson,
-    work: impl FnOnce(&mut Visit) -> T,
-) -> T {
-    work(
-        locked(&page.screen_state::<Visits>())
-            .entry(quote_request.quote_request.clone())
-            .or_default(),
-    )
-}
-
-/// Notes that the user saw these offers. Returns what each relay did when it was last asked.
+/// Returns what each relay did when it was last asked. A screen that refreshes itself asks none,
+/// and must still say it.
 pub fn note(page: &Page, comparison: &ComparisonJson, has_asked_relays: bool) -> Vec<RelayUseJson> {
-    with_visit(page, &comparison.quote_request, |visit| {
-        visit.offers = comparison
-            .items
-            .iter()
-            .map(|offer| offer.offer.clone())
-            .collect();
-        if has_asked_relays {
-            visit.relays.clone_from(&comparison.relays);
-        }
-        visit.relays.clone()
-    })
-}
+    let visits = page.screen_state::<Visits>();
+    let mut visits = locked(&visits.0);
+    let id = comparison.quote_request.quote_request.clone();
 
-/// The offers of companies that were not there at the last visit.
-pub fn unseen(
-    page: &Page,
-    ComparisonJson {
-        quote_request,
-        mut items,
-        ..
-    }: ComparisonJson,
-) -> Vec<ComparedJson> {
-    with_visit(page, &quote_request, |visit| {
-        items.retain(|offer| !offer.is_typed() && !visit.offers.contains(&offer.offer))
-    });
-    items
+    let relays = visits.entry(id).or_default();
+    if has_asked_relays {
+        relays.clone_from(&comparison.relays);
+    }
+    relays.clone()
 }

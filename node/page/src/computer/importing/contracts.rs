@@ -1,4 +1,4 @@
-//! Shows the contracts that were found in imported payments.
+//! Shows the contracts that were found in imported payments, and offers to import the next ones.
 
 use std::time::Duration;
 
@@ -7,12 +7,24 @@ use allod_messages::insights::found::ContractSummary;
 use maud::{Markup, html};
 
 use crate::{
-    computer::insights::detected_contracts::sections,
-    framework::{PageContext, parts::*},
+    computer::{collected_folders::offer_news, insights::detected_contracts::sections},
+    framework::{NewsContext, PageContext, news::render_list, parts::*},
 };
 
 /// How long the screen waits for the contracts. After a large import, it shows the rest first.
 const CONTRACTS_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// Renders the offer to pick up the bank's next statements, if Allod finds where this one lies.
+pub(super) async fn render_folder_offer(context: &PageContext) -> Markup {
+    let reader = NewsContext::for_screen(context);
+    match context
+        .with_timeout(CONTRACTS_TIMEOUT, offer_news(&reader))
+        .await
+    {
+        Some(Ok(offers)) if !offers.is_empty() => card(render_list(&offers)),
+        _ => Markup::default(),
+    }
+}
 
 /// Renders the contracts, or says that there are none yet.
 pub(super) async fn render(context: &PageContext) -> Markup {

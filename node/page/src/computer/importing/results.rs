@@ -62,7 +62,12 @@ pub(super) async fn show(context: PageContext) -> PageResult {
             (Notice::new(Icon::Question, msg!("page-import-held", count = held_count))
                 .link(held_values::PATH, "label-compare"))
         }
-        @if has_payments { (even_sides(files, contracts::render(&context).await)) } @else { (files) }
+        @if has_payments {
+            (contracts::render_folder_offer(&context).await)
+            (even_sides(files, contracts::render(&context).await))
+        } @else {
+            (files)
+        }
     })
 }
 

@@ -22,7 +22,7 @@ use super::{
     cancelled_contracts::{describe_end, describe_late_debit},
 };
 use crate::{
-    computer::{corrections::not_a_contract_button, tabs::contracts_tabs},
+    computer::{corrections::not_a_contract_button, statements, tabs::contracts_tabs},
     framework::{
         LINES_PER_PAGE, PageContext, PageResult, Tab, Topic, bdi, call_with_index, parts::*,
         payee_company_path,
@@ -39,13 +39,14 @@ pub(super) async fn show_all(context: PageContext) -> PageResult {
     // next to be paid.
     contracts.sort_by_cached_key(|contract| (!contract.is_running(), !is_within(&contract.to, 0)));
 
+    let statements_end = statements::load_line(&context).await?;
     let locale = locale();
     let summary = ContractSummary::new(&locale, &contracts);
     let page = context.current_page(&contracts);
     let (running, ended) = page.split_at(page.partition_point(ContractJson::is_running));
 
     context.screen(Tab::Contracts, "contracts-place").show(html! {
-        (headline("contracts-place"))
+        (heading("contracts-place", statements_end))
         (contracts_tabs(&context, HERE).await?)
         @if let Some(summary) = &summary {
             (figures(build_figures(summary)))
@@ -191,8 +192,11 @@ fn render_next_payment(contract: &ContractJson) -> Markup {
     if contract.count == 0 && contract.bill.is_none() {
         return say("contracts-not-paid-yet");
     }
-    if !is_within(&contract.to, 0) {
+    if contract.missed {
         return say(msg!("contracts-missed", day = date(&contract.to)));
+    }
+    if !is_within(&contract.to, 0) {
+        return with_hint(describe_next_day(contract), "statements-not-covered");
     }
 
     let when = describe_next_day(contract);
@@ -287,7 +291,7 @@ fn render_end_tag(contract: &ContractJson) -> Markup {
 }
 
 /// The link to the offer that was chosen or to those that could replace it, and the id of its text.
-/// What has no offers has none.
+/// There is none where no offers can come.
 pub(super) fn offers_link(contract: &ContractJson) -> Option<(Url, &'static str)> {
     let choice = if contract.count == 0 {
         &contract.chosen_for
@@ -296,7 +300,7 @@ pub(super) fn offers_link(contract: &ContractJson) -> Option<(Url, &'static str)
     };
     match choice {
         Some(quote_request) => Some((quote_request_path(quote_request), "contracts-see-choice")),
-        None if contract.can_compare() => Some((compare_path(contract), "contracts-compare")),
+        None if contract.offers_can_come => Some((compare_path(contract), "contracts-compare")),
         None => None,
     }
 }
@@ -422,6 +426,7 @@ fn compare_path(contract: &ContractJson) -> Url {
     let currency = (!contract.unit.is_empty()).then_some(contract.unit.as_str());
     Url::new("/buy/new")
         .with_param("from", &contract.group)
+        .with_param("contract", &contract.record)
         .with_param("category", &contract.category)
         .with_optional_param("currency", currency)
 }

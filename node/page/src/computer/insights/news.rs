@@ -1,30 +1,33 @@
-//! What Today says about contracts and bank statements.
+//! What Today says about contracts and direct debits.
 //!
 //! A notification names neither a company nor an amount, because whom one pays can be sensitive.
 
 use std::cmp::Reverse;
 
-use allod_api::{ContractJson, PriceSource, ShowInsights, SumJson};
+use allod_api::{ContractJson, DebitChangeJson, PriceSource, ShowInsights, ShowStatements};
 use allod_client::ClientError;
-use allod_messages::insights::{
-    figures::{
-        CONTRACT_NEAR_DAYS, days_until, full_name, parse_day, price, price_at, rose_within,
-        yearly_rise,
+use allod_messages::{
+    insights::{
+        figures::{
+            CONTRACT_NEAR_DAYS, days_until, full_name, parse_day, price, price_at, rose_within,
+            yearly_rise,
+        },
+        found::ContractSummary,
     },
-    found::ContractSummary,
+    statements::as_of,
 };
 use itertools::Itertools;
 use maud::html;
 use rust_decimal::Decimal;
 
 use super::{
-    amounts::{date, is_within, money},
+    amounts::{date, money},
     cancelled_contracts,
     contracts::{self, cancel_path, describe_next_day, edit_path, near_notice_day, offers_link},
 };
 use crate::{
     computer::corrections::not_a_contract_button,
-    framework::{NewsContext, NewsItem, Rank, bdi, parts::*},
+    framework::{NewsContext, NewsItem, Rank, bdi, parts::*, payee_company_path},
     rights::summary::contract_matter,
 };
 
@@ -33,8 +36,8 @@ const URGENT_DAYS: i64 = 14;
 /// A higher price is news for this many days, so that a first import or a quarterly statement still
 /// brings it.
 const RISE_DAYS: i64 = 92;
-/// After this many days without a payment, Today asks for a newer statement.
-const STALE_DAYS: i64 = 14;
+/// How many direct debits that have started or stopped get a row.
+const DEBIT_CHANGES_MAX: usize = 10;
 
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let insights = reader.call(ShowInsights::new()).await?;
@@ -68,14 +71,25 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
             .iter()
             .filter_map(cancelled_contracts::build_item),
     );
-    items.extend(insights.week.first().and_then(build_stale_item));
+    // The person expects the debits of a contract that they cancelled to stop.
+    let is_cancelled = |company: &str| insights.cancelled.iter().any(|it| it.company == company);
+    let changes = insights
+        .debit_changes
+        .iter()
+        .filter(|change| !is_cancelled(&change.company));
+    items.extend(changes.take(DEBIT_CHANGES_MAX).map(build_debit_change));
 
     if let Some(summary) = ContractSummary::new(&locale, contracts) {
         let figure = Figure::new(
             link_to(contracts::HERE, "contracts-place"),
             summary.monthly_cost(),
         );
-        items.push(NewsItem::figure(figure.hint("contracts-a-month")));
+        let statements = reader.call(ShowStatements::new()).await?;
+        let mut figure = figure.hint("contracts-a-month");
+        if statements.end().is_some() {
+            figure = figure.remark(as_of(&locale, statements.end()));
+        }
+        items.push(NewsItem::figure(figure));
     }
     Ok(items)
 }
@@ -280,16 +294,28 @@ fn add_rise(item: NewsItem, contract: &ContractJson, rise: Decimal) -> NewsItem 
         .notification("insights-notice", "insights-notice-dearer")
 }
 
-/// Asks for a newer statement, if the last week with a payment is long ago.
-fn build_stale_item(last_week: &SumJson) -> Option<NewsItem> {
-    if is_within(&last_week.to, STALE_DAYS) {
-        return None;
-    }
+/// Announces a direct debit that has started or stopped.
+fn build_debit_change(change: &DebitChangeJson) -> NewsItem {
+    let day = date(&change.date);
+    let (line, notification) = match &change.missed {
+        Some(missed) => (
+            msg!("statements-debit-stopped", day, missed = date(missed)),
+            "statements-notice-stopped",
+        ),
+        None => (
+            msg!(
+                "statements-debit-started",
+                day,
+                amount = money(&change.amount, &change.currency)
+            ),
+            "statements-notice-started",
+        ),
+    };
 
-    let line = msg!("insights-stale-since", day = date(&last_week.to));
-    let item = NewsItem::new(Rank::Ends, "insights-stale-title", "/import", line)
-        .icon(Icon::Upload)
-        .action("/import", "label-import")
-        .cause(&last_week.to);
-    Some(item)
+    let path = payee_company_path(&change.company);
+    NewsItem::new(Rank::Dearer, bdi(&change.company), path, line)
+        .matter(contract_matter(&change.company))
+        .money(&change.amount)
+        .cause(&change.date)
+        .notification("insights-notice", notification)
 }

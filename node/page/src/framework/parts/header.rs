@@ -101,6 +101,12 @@ impl Figure {
         }
     }
 
+    /// Adds a few words after the hint, such as "as of 31 December".
+    pub fn remark(self, remark: impl Phrase) -> Self {
+        let hint = html! { (self.hint) @if !self.hint.0.is_empty() { " · " } (remark.markup()) };
+        Self { hint, ..self }
+    }
+
     /// Shows the value in red, since it is overdue.
     pub fn late(self) -> Self {
         Self {

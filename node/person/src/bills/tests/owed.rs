@@ -30,6 +30,8 @@ struct Household {
     answers: EarlierAnswers,
     statements_begin: Option<i64>,
     days_since_storing: i64,
+    /// How many days before today the statements end.
+    statements_age: i64,
     part_payments: Vec<(String, String)>,
 }
 
@@ -46,6 +48,7 @@ impl Household {
         let context = StateContext {
             earlier_answers: &self.answers,
             statements_begin: self.statements_begin.map(day),
+            statements_end: Some(day(STORED + self.days_since_storing - self.statements_age)),
             today: day(STORED + self.days_since_storing),
         };
 
@@ -66,6 +69,7 @@ impl Household {
         Listing {
             documents,
             statements_begin: context.statements_begin,
+            statements_end: context.statements_end,
         }
     }
 
@@ -134,6 +138,27 @@ fn a_bill_stays_due_with_or_without_a_due_day_however_old_it_gets() {
             let json = years_later.describe(&[document]);
             assert_eq!((json.state, json.overdue), (BillState::Due, is_overdue));
         }
+    }
+}
+
+#[test]
+fn a_bill_is_overdue_only_if_the_statements_go_on_past_its_due_day() {
+    let three_weeks_later = Household {
+        days_since_storing: 21,
+        statements_age: 21,
+        ..Household::default()
+    };
+
+    for (due, is_overdue, awaits_statement) in [
+        (STORED - 1, true, false),
+        (STORED, false, true),
+        (STORED + 20, false, true),
+        (STORED + 21, false, false),
+    ] {
+        let json = three_weeks_later.describe(&[due_on(due, invoice(90, 20))]);
+        assert_eq!(json.overdue, is_overdue, "{due}");
+        assert_eq!(json.awaits_statement, awaits_statement, "{due}");
+        assert_eq!(json.as_of, Some(day(STORED).to_string()));
     }
 }
 

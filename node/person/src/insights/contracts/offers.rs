@@ -278,6 +278,7 @@ fn build_unpaid(
         is_variable: false,
         last_day: offer.chosen_on,
         next_day: Rhythm::Months(1).add_intervals(offer.chosen_on, 1),
+        statements_end: offer.chosen_on,
         price_rise: None,
         payments: Vec::new(),
     });

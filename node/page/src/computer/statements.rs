@@ -1,0 +1,45 @@
+//! What the page says about the person's bank statements: when they end, and that a newer one is
+//! needed.
+
+use allod_api::{ShowStatements, StatementsJson};
+use allod_client::ClientError;
+use allod_messages::statements::describe_end;
+use maud::Markup;
+
+use crate::framework::{NewsContext, NewsItem, PageContext, PageError, Rank, parts::*};
+
+/// The matter of the request for a statement.
+pub const MATTER: &str = "statements";
+
+/// Renders the line below a screen's title that says when the statements end. It is empty if there
+/// are none.
+pub async fn load_line(context: &PageContext) -> Result<Markup, PageError> {
+    let statements = context.call(ShowStatements::new()).await?;
+    if statements.accounts.is_empty() {
+        return Ok(Markup::default());
+    }
+    Ok(say(describe_end(&locale(), &statements)))
+}
+
+/// Asks for a statement if one is needed.
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
+    let statements = reader.call(ShowStatements::new()).await?;
+    if !statements.needed {
+        return Ok(Vec::new());
+    }
+    Ok(vec![build_request(&statements)])
+}
+
+fn build_request(statements: &StatementsJson) -> NewsItem {
+    let name = match statements.end() {
+        Some(_) => "statements-ask-newer",
+        None => "statements-ask-first",
+    };
+    let line = describe_end(&locale(), statements);
+    let end = statements.end().unwrap_or_default();
+
+    NewsItem::new(Rank::Outdated, name, "/import", line)
+        .action("/import", "label-import")
+        .matter(MATTER)
+        .cause(format!("{end} {}", statements.bills_waiting))
+}
