@@ -19,7 +19,7 @@ mod words;
 
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
-pub use self::guess::{Guess, PaymentTexts};
+pub use self::guess::{Guess, PaymentTexts, TYPE_FIELDS};
 
 /// The counterparty of a payment.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -17,7 +17,7 @@ use super::{
 
 /// The fields in which a file names the type of a payment. The first may hold the whole label
 /// instead.
-const TYPE_FIELDS: [&str; 7] = [
+pub const TYPE_FIELDS: [&str; 7] = [
     "booking_text",
     "type_code",
     "type",

@@ -357,10 +357,13 @@ fn to_transaction(payment: &Payment, sign: Decimal, index: &Index) -> Transactio
 
 fn is_labelled_as_recurring(index: &Index, record: &str) -> bool {
     let words_of = |field| payee::key(&index.field_text(record, field).unwrap_or_default());
-    let texts = ["booking_text", "counterparty", "description"].map(words_of);
-    let padded = format!(" {} ", texts.join(" "));
+    let types = payee::TYPE_FIELDS.map(words_of);
+    let texts = ["counterparty", "description"].map(words_of);
+    let padded = format!(" {} {} ", types.join(" "), texts.join(" "));
+
     // As a word of a description, "so" means nothing.
-    texts[0] == "so" || RECURRING_LABELS.iter().any(|label| padded.contains(label))
+    types.iter().any(|words| words == "so")
+        || RECURRING_LABELS.iter().any(|label| padded.contains(label))
 }
 
 /// The texts of the payments that were not made by card, by their records. They are cached with the

@@ -18,7 +18,7 @@ use crate::import::document::{DocumentContent, INSTALMENTS_MAX, add_days, add_mo
 const PAYMENTS: &str = "instalments installments payments debits raten monatsraten teilbetrag* \
     teilzahlung* abschlage* mensualites echeances versements prelevements fois termijnen";
 /// Only a text with one of these has instalments. In another, the same numbers are its items.
-const PLANS: &str = "instalment* installment* payments debits plan schedule half halves quarterly \
+const PLANS: &str = "instalment* installment* payments debit* plan schedule half halves quarterly \
     rate raten* monatsrate* teilbetr* teilzahlung* abschlage* falligkeit* zahlungsplan viertelj* \
     zahlungstermin* mensualite* echeances echeancier versements prelevements fois termijn*";
 /// With one of these, instalments are only one way to pay.
