@@ -128,7 +128,7 @@ fn add_amount(line: TableLine, bill: &Bill<'_>) -> TableLine {
     let mut hints = Vec::new();
     // With a fee, more is left than the total was. The line about that change says so.
     let total = parse_number(bill.amount.as_deref().unwrap_or_default());
-    if bill.has_other_rest() && bill.main_amount() < total {
+    if bill.has_other_rest() && bill.main_amount() < total && bill.instalments.is_empty() {
         hints.extend(
             bill.formatted("amount")
                 .map(|amount| say(msg!("documents-of-total", amount))),
