@@ -1,7 +1,6 @@
 //! The words and the row for an invoice that a connected company sent.
 
 use allod_api::{INVOICE_KIND, InvoiceJson, InvoiceState};
-use allod_finance::days_between;
 use jiff::civil::Date;
 use maud::{Markup, html};
 use rust_decimal::Decimal;
@@ -32,10 +31,10 @@ pub fn deadline(invoice: &InvoiceJson) -> Option<Date> {
     }
 }
 
-/// By how many days it is overdue, if it is.
-pub fn days_late(invoice: &InvoiceJson) -> Option<u64> {
-    let days = days_between(deadline(invoice)?, locale().day_ahead(0));
-    u64::try_from(days).ok().filter(|days| *days > 0)
+/// Whether its due day has passed. No statement shows whether it was paid, so it is never called
+/// late.
+pub fn is_past_due(invoice: &InvoiceJson) -> bool {
+    deadline(invoice).is_some_and(|day| day < locale().day_ahead(0))
 }
 
 /// Renders what it comes to, such as "€86.40 to pay".
@@ -71,11 +70,8 @@ pub fn state_tag(invoice: &InvoiceJson) -> Option<(Tone, Markup)> {
         InvoiceState::Replaced => (Tone::Plain, say("invoices-replaced")),
         InvoiceState::Repeated => (Tone::Ask, say("invoices-repeated")),
         _ if !invoice.accepted => (Tone::Ask, say("invoices-not-accepted")),
-        InvoiceState::Due => {
-            let count = days_late(invoice)?;
-            (Tone::Bad, say(msg!("documents-days-late", count)))
-        }
-        InvoiceState::Credit => return None,
+        InvoiceState::Due if is_past_due(invoice) => (Tone::Ask, say("documents-tag-earlier")),
+        InvoiceState::Due | InvoiceState::Credit => return None,
     })
 }
 

@@ -1,8 +1,9 @@
 //! A phone's bills, which are the invoices that connected companies sent: the list, one bill, and
 //! what Today says of them.
 //!
-//! A phone has no bank statements, so a bill is paid when the person says so. Anybody who is
-//! connected can send one, so it is neither late nor urgent until she has accepted its sender's bills.
+//! A phone has no bank statements, so a bill is paid when the person says so, and none is called
+//! late. Anybody who is connected can send one, so it is not urgent until she has accepted its
+//! sender's bills.
 
 use allod_api::{
     DOCUMENT_NEW_DAYS, INVOICE_KIND, InvoiceJson, InvoiceState, ListInvoices, OwedSumJson,
@@ -28,7 +29,7 @@ use crate::{
         parts::*, record_path, removal_path,
     },
     gifts::{self, ITEMS_PER_GIVER},
-    invoices::{self, day_of, days_late, deadline, format_amount, record_of},
+    invoices::{self, day_of, deadline, format_amount, is_past_due, record_of},
     transfer,
 };
 
@@ -83,7 +84,7 @@ fn is_news(bill: &InvoiceJson) -> bool {
 fn bill_item(reader: &NewsContext, bill: &InvoiceJson) -> NewsItem {
     let rank = match bill.state {
         InvoiceState::Due if !bill.accepted => Rank::Waits,
-        InvoiceState::Due if days_late(bill).is_some() => Rank::Unpaid,
+        InvoiceState::Due if is_past_due(bill) => Rank::Unpaid,
         InvoiceState::Due => Rank::Due,
         _ => Rank::NewBill,
     };
@@ -225,14 +226,8 @@ fn render_figures(bill: &InvoiceJson) -> Markup {
     };
     let amount = format_amount(bill, amount.as_deref()).map(|amount| Figure::new(label, amount));
 
-    let due = deadline(bill).map(|day| {
-        let figure = Figure::new("page-label-invoice-due", locale().date_text(day));
-        if bill.accepted && days_late(bill).is_some() {
-            figure.late()
-        } else {
-            figure
-        }
-    });
+    let due =
+        deadline(bill).map(|day| Figure::new("page-label-invoice-due", locale().date_text(day)));
     figures(amount.into_iter().chain(due))
 }
 

@@ -52,7 +52,7 @@ fn each_invoice_reaches_today_with_its_amount_and_she_accepts_once_and_saves_its
 
     send_invoice(&counter, "2020/2", "12.00", "2020-02-01");
     phone.wait_for_text("#todo", "€12.00 to pay");
-    phone.wait_for_text("#todo", "days late");
+    phone.wait_for_text("#todo", "Paid or not?");
     phone.follow("#todo a[data-to^='/documents/']");
     phone.follow("form[action*='/paid'] button");
     phone.wait_for_text("main .rows", "Paid");
