@@ -4,7 +4,6 @@
 //! documents about one bill, and is matched with payments to find what is left to pay.
 
 pub mod attachments;
-pub(crate) mod collected_statements;
 mod collection;
 pub(crate) mod contract_document;
 mod corrections;

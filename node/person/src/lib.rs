@@ -22,6 +22,7 @@ mod answers;
 pub mod bills;
 pub mod buying;
 pub mod collect;
+mod collected_statements;
 pub mod companies;
 mod contract_notes;
 mod holdings;

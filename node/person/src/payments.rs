@@ -25,7 +25,7 @@ use allod_text::sender_names::name_key;
 use itertools::Itertools;
 
 use crate::{
-    bills::collected_statements::believed_books,
+    collected_statements::believed_books,
     companies::register::Register,
     excerpt,
     insights::{contracts::bank_label, routes::parse_day_range},

@@ -121,6 +121,7 @@ fn only_that_banks_next_statement_is_picked_up_and_it_counts_after_one_yes() {
     today.begins_with(&["Is Downloads/export-2031.csv your bank statement?"]);
     today.says("2 bills · as of 31 December 2030", 1);
     assert!(!today.lists("Zorval"));
+    assert!(!ana.run("company list").to_string().contains("Zorval"));
 
     let owed = ana.run("bill owed");
     let id = owed["statements"][0]["id"].as_str().unwrap();

@@ -13,6 +13,7 @@ use allod_api::{
     BillWarning, DOCUMENT_KIND, Day, DocumentJson, INVOICE_KIND, WAITING_DOCUMENT_KIND,
 };
 use allod_app::{
+    books::books,
     index::with_index,
     server::{Api, Reply},
 };
@@ -29,17 +30,20 @@ use rust_decimal::Decimal;
 use tokio::sync::Mutex;
 
 use super::{
-    collected_statements::believed_books,
     debts::{self, Joins},
     document::{Confirmations, Document, DocumentOrigin, PAID_BY_HAND},
     doubts,
     earlier_answers::EarlierAnswers,
     fraud_warnings, identity,
-    payment_history::{self, AcceptedStatements, Statements},
+    payment_history::{self, Statements},
     transfer,
     views::{self, StateContext},
 };
-use crate::{companies::register::RegisterSources, excerpt};
+use crate::{
+    collected_statements::{AcceptedStatements, believed_books},
+    companies::register::RegisterSources,
+    excerpt,
+};
 
 /// The fewest characters of an id that name a document.
 const ID_MIN: usize = 4;
@@ -229,9 +233,11 @@ async fn build_listing(
     }
 
     let statements_end = believed_books(api).await?.coverage.end();
+    // A statement that waits for a yes may suggest payments.
+    let all_books = books(api).await?;
     let listing = with_index(api, move |index| {
         let register = sources.register();
-        let statements = Statements::new(&sources.books, &accepted, index);
+        let statements = Statements::new(&all_books, &accepted, index);
         // A bill that is paid by direct debit prints the user's own account.
         let own_accounts = statements.own_accounts(index);
         for document in &mut documents {

@@ -15,8 +15,8 @@ use rust_decimal::Decimal;
 use super::{
     earlier_answers::EarlierAnswers,
     listing::{ListedDocument, Listing},
-    payment_history::statement_id,
 };
+use crate::collected_statements::statement_id;
 
 /// Records that all earlier bills are paid, or that all are due. The opposite holds for those whose
 /// id or path is in `except`.

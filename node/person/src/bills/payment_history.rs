@@ -4,30 +4,29 @@
 //! the person accepts it, and its payments are only suggested.
 
 use std::{
-    collections::{BTreeMap, BTreeSet, HashMap, HashSet},
+    collections::{BTreeSet, HashMap, HashSet},
     sync::Arc,
 };
 
 use allod_api::{Means, PAYMENT_PREFIX};
-use allod_app::server::rows::{SingletonRow, short_digest};
 use allod_finance::{
     Books, Payment, days_between,
     payee::{self, brands},
     row::{compact_reference, truncate_label},
 };
-use allod_protocol::model::{codec::Coded, time::Timestamp};
+use allod_protocol::model::time::Timestamp;
 use allod_search::Index;
 use allod_text::{account::Account, sender_names::name_key};
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
-use serde::{Deserialize, Serialize};
 
 use super::{
     debts::Debt,
     document::{DocumentOrigin, OTHER},
     transaction::Transaction,
 };
+use crate::collected_statements::AcceptedStatements;
 use crate::companies::register::Register;
 
 /// A prepayment lies at most this long before its bill.
@@ -67,30 +66,6 @@ pub struct PaymentHistory {
     pub brands: HashSet<String>,
     /// The payments and refunds that may belong to a bill.
     pub transactions: Vec<Transaction>,
-}
-
-/// The collected statements that the person accepted, by their [`statement_id`], each with the time
-/// of that answer. It does not cover what a file of the same name brings later.
-#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct AcceptedStatements(pub BTreeMap<String, Timestamp>);
-
-impl Coded for AcceptedStatements {}
-
-impl SingletonRow for AcceptedStatements {
-    const NAME: &'static str = "documents.statements";
-}
-
-impl AcceptedStatements {
-    /// Whether the person accepted what the file of this name wrote at that time.
-    pub fn covers(&self, name: &str, written_at: Timestamp) -> bool {
-        let accepted_at = self.0.get(&statement_id(name));
-        accepted_at.is_some_and(|accepted_at| written_at <= *accepted_at)
-    }
-}
-
-/// The id of the collected statement with this file name.
-pub fn statement_id(name: &str) -> String {
-    format!("{:016x}", short_digest(name.as_bytes()))
 }
 
 /// A text of a payment's record, made [`compact_reference`]. It is empty if the record has none.

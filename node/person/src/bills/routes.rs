@@ -14,14 +14,15 @@ use allod_protocol::model::refusal::Code;
 use allod_text::sender_names::{name_key, short_name_key};
 
 use super::{
-    collected_statements, corrections,
+    corrections,
     document::DocumentOrigin,
     listing::{self, ListedDocument},
-    owed,
-    payment_history::AcceptedStatements,
-    senders, views,
+    owed, senders, views,
 };
-use crate::companies::register::Register;
+use crate::{
+    collected_statements::{self, AcceptedStatements},
+    companies::register::Register,
+};
 
 /// A notice of a higher price is current for this many days, since most come a month before the
 /// change.

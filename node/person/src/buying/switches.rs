@@ -11,12 +11,9 @@ use allod_api::{
     ChoiceJson, ChoiceState, Day, NoteSwitch, OldContractJson, SwitchJson, SwitchStage,
     addressee_id,
 };
-use allod_app::{
-    books::books,
-    server::{
-        Api, Reply, bad_parameter,
-        rows::{SingletonRow, short_digest},
-    },
+use allod_app::server::{
+    Api, Reply, bad_parameter,
+    rows::{SingletonRow, short_digest},
 };
 use allod_finance::{
     Books,
@@ -41,7 +38,9 @@ use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 
 use super::{ranking::Ranker, sellers::seller_label};
-use crate::{companies::lookup, letters::cancellations::Cancellation};
+use crate::{
+    collected_statements::believed_books, companies::lookup, letters::cancellations::Cancellation,
+};
 
 /// In these categories an offer usually replaces a contract. In the others it is more often a
 /// purchase.
@@ -248,7 +247,7 @@ async fn load_old_contract(
         return Ok(None);
     };
 
-    let books = books(api).await?;
+    let books = believed_books(api).await?;
     let cancellations = Cancellation::load_all(api, &books).await?;
     let mut json = OldContractJson {
         guessed: switch.is_guessed,
@@ -295,7 +294,7 @@ async fn guess_replaced_contract(
     api: &Api,
     quote_request: &QuoteRequestView,
 ) -> Reply<Option<ReplacedContract>> {
-    let books = books(api).await?;
+    let books = believed_books(api).await?;
     let current_company = find_current_company(api, quote_request).await?;
 
     let has_quote_request_category =
@@ -417,7 +416,7 @@ pub async fn update_switch(api: &Api, request: NoteSwitch) -> Reply<QuoteRequest
         None | Some(OldContractJson::NONE) => None,
         Some(OldContractJson::CURRENT) => Some(ReplacedContract::Current),
         Some(payment_id) => {
-            let books = books(api).await?;
+            let books = believed_books(api).await?;
             let replaced = ReplacedContract::from_payment(payment_id);
             if replaced.find_in(&books).is_none() {
                 return Err(bad_parameter("replaces", "names no contract"));

@@ -20,7 +20,7 @@ use super::{
     given_up::{GivenUpNote, UnfinishedFiles},
     watcher,
 };
-use crate::bills::collected_statements::believed_books;
+use crate::collected_statements::believed_books;
 
 pub fn routes() -> Routes {
     routes!(

@@ -6,10 +6,7 @@ use allod_api::{
     CorrectionJson, CorrectionKind, Items, ListCorrections, OWN, PaymentGuessJson,
     SetPaymentCategory, ShowPaymentCategory, Time, UndoCorrection,
 };
-use allod_app::{
-    books::books,
-    server::{Api, Reply},
-};
+use allod_app::server::{Api, Reply};
 use allod_core::failure::NodeRefusal;
 use allod_finance::{
     Books, Payment,
@@ -24,6 +21,7 @@ use super::{
     register::{CompanyEntry, RegisterSources, undo_correction},
     stored_record::{lock_register, set_fields},
 };
+use crate::collected_statements::believed_books;
 
 /// Describes a correction, without the currency of its price.
 pub fn correction_json(correction: &Correction) -> CorrectionJson {
@@ -136,7 +134,7 @@ pub async fn store_corrections(
 
 /// Lists all corrections, newest first.
 pub async fn corrections_list(api: Api, _: ListCorrections) -> Reply<Items<CorrectionJson>> {
-    let books = books(&api).await?;
+    let books = believed_books(&api).await?;
     let newest_first = books.corrections.all().iter().rev();
     Ok(newest_first
         .map(|correction| describe_correction(correction, &books))
@@ -149,7 +147,7 @@ pub async fn corrections_undo(
     UndoCorrection { id }: UndoCorrection,
 ) -> Reply<CorrectionJson> {
     let _lock = lock_register(&api).await;
-    let books = books(&api).await?;
+    let books = believed_books(&api).await?;
     let correction = books
         .corrections
         .all()
@@ -197,7 +195,7 @@ pub async fn payment_guess(
     api: Api,
     ShowPaymentCategory { id }: ShowPaymentCategory,
 ) -> Reply<PaymentGuessJson> {
-    let books = books(&api).await?;
+    let books = believed_books(&api).await?;
     find_payment_guess(&books, &id)
 }
 

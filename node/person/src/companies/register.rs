@@ -15,7 +15,6 @@ use std::{
 
 use allod_api::{ID_PREFIX, Sender, SenderKind};
 use allod_app::{
-    books::books,
     index::with_index,
     server::{Api, Reply},
 };
@@ -41,6 +40,7 @@ use super::{
     sender_answers::{SenderAnswer, SenderAnswers},
     stored_record::StoredRecord,
 };
+use crate::collected_statements::believed_books;
 
 /// The data from which the register is built.
 pub struct RegisterSources {
@@ -164,7 +164,7 @@ impl RegisterSources {
 
     /// Loads the books and the `company` records, from the cache if they have not changed.
     pub async fn load_without_peers(api: &Api) -> Reply<Self> {
-        let books = books(api).await?;
+        let books = believed_books(api).await?;
         let revision = with_index(api, |index| index.revision("company")).await?;
 
         let shared = books.get_or_derive(|_| Mutex::<Option<Arc<CachedSources>>>::default());

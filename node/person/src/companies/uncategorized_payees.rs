@@ -6,10 +6,7 @@ use allod_api::{
     AnswerUnknownPayees, CorrectionJson, Items, LEAVE, ListUnknownPayees, UnknownPayeeJson,
     UnknownPayeesJson,
 };
-use allod_app::{
-    books::books,
-    server::{Api, Reply},
-};
+use allod_app::server::{Api, Reply};
 use allod_core::failure::NodeRefusal;
 use allod_finance::{
     Books,
@@ -28,6 +25,7 @@ use super::{
     register::RegisterSources,
     stored_record::lock_register,
 };
+use crate::collected_statements::believed_books;
 
 /// How many payees Allod asks about at a time.
 const ASKED_MAX: usize = 10;
@@ -142,7 +140,9 @@ fn is_skipped(books: &Books, payee: &Payee) -> bool {
 
 /// Lists the largest payees without a category. The list is cached with the books.
 pub async fn unknown_payees(api: Api, _: ListUnknownPayees) -> Reply<UnknownPayeesJson> {
-    let cached = books(&api).await?.get_or_derive(largest_uncategorized);
+    let cached = believed_books(&api)
+        .await?
+        .get_or_derive(largest_uncategorized);
     Ok(UnknownPayeesJson::clone(&cached))
 }
 

@@ -29,11 +29,11 @@ use self::record::Record;
 use super::names;
 use crate::{
     bills::{
-        collected_statements::believed_books,
         contract_document::{ContractDocument, printed_renewal},
         listing::load_listing,
     },
     buying::{has_offer_source, switches::load_chosen_offers},
+    collected_statements::believed_books,
     companies::register::RegisterSources,
     contract_notes::{self, NoteSubject},
     excerpt,

@@ -20,7 +20,7 @@ use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 use super::{contracts, health, statements::show_statements, upcoming};
-use crate::bills::collected_statements::believed_books;
+use crate::collected_statements::believed_books;
 
 pub fn routes() -> Routes {
     routes!(

@@ -4,7 +4,7 @@ use allod_api::{Day, ShowStatements, StatementAccountJson, StatementsJson};
 use allod_app::server::{Api, Reply};
 use allod_finance::{coverage::CoveredAccount, row::compact_reference};
 
-use crate::bills::{collected_statements::believed_books, listing::load_listing};
+use crate::{bills::listing::load_listing, collected_statements::believed_books};
 
 /// How many of the last characters of an account's number name it.
 const NUMBER_SHOWN: usize = 4;

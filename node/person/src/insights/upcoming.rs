@@ -16,8 +16,9 @@ use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 use super::contracts::load_overview;
-use crate::bills::{
-    collected_statements::believed_books, listing::load_listing, owed::sum_by_currency,
+use crate::{
+    bills::{listing::load_listing, owed::sum_by_currency},
+    collected_statements::believed_books,
 };
 
 /// A payment of a contract and one of a bill may be the same if they lie this close.

@@ -8,7 +8,6 @@ use allod_api::{
     RequestJson, RightWord, RunningJson, ShowCancelling, StepKind, addressee_id,
 };
 use allod_app::{
-    books::books,
     index::with_index,
     records::sender::load_sender,
     server::{Api, Reply},
@@ -33,6 +32,7 @@ use crate::{
         contract_document::{ContractDocument, printed_renewal},
         listing::load_listing,
     },
+    collected_statements::believed_books,
     companies::lookup,
     contract_notes::{self, NoteSubject},
 };
@@ -47,7 +47,7 @@ pub async fn letter_contracts(
     ShowCancelling { who }: ShowCancelling,
 ) -> Reply<CancellingJson> {
     let company = lookup::find_company(&api, &who).await?;
-    let books = books(&api).await?;
+    let books = believed_books(&api).await?;
     let sender = load_sender(&api).await?;
 
     let category = company.guess.category.as_deref();
@@ -139,7 +139,7 @@ pub async fn build_contract_notice(
     company: &CompanyJson,
     country: String,
 ) -> Reply<ContractNotice> {
-    let books = books(api).await?;
+    let books = believed_books(api).await?;
     let candidates = contracts_with_company(&company.ids, &books);
     let contract = select_contract(&candidates, &request.price, company)?;
 

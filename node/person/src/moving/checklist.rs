@@ -10,10 +10,7 @@ use allod_api::{
     MoveTick, Proceeding, RequestJson, RequestState, RightWord, StepKind, SuggestionsJson,
     data_categories::matches_query,
 };
-use allod_app::{
-    books::books,
-    server::{Api, Reply, input::parse_field_path, rows::short_digest},
-};
+use allod_app::server::{Api, Reply, input::parse_field_path, rows::short_digest};
 use allod_messages::{Lang, Messages, fields::ME, letters::moving::public_bodies};
 use allod_protocol::{
     model::{path::FieldPath, refusal::Code, time::Timestamp},
@@ -24,6 +21,7 @@ use itertools::Itertools;
 
 use super::need::AddressNeed;
 use crate::{
+    collected_statements::believed_books,
     companies::{lookup, peer_cache},
     insights::contracts::load_overview,
     letters::{
@@ -216,7 +214,7 @@ struct ChecklistSources<'p> {
 
 impl<'p> ChecklistSources<'p> {
     async fn load(api: &Api, plan: Option<&'p MovePlan>, current: &CurrentAddress) -> Reply<Self> {
-        let books = books(api).await?;
+        let books = believed_books(api).await?;
         let connected_peers = peer_cache::load_peers(api, &books)
             .await?
             .iter()

@@ -1,22 +1,52 @@
-//! Keeps the collected statements that the person has not accepted out of their contracts and
-//! their spending, and from moving the day on which their statements end.
+//! Keeps the collected statements that the person has not accepted out of their companies, their
+//! contracts and their spending, and from moving the day on which their statements end.
 //!
 //! These come from a second set of books, without those statements. It is built only while there is
 //! one, and is cached with the full books.
 
-use std::{collections::BTreeSet, sync::Arc};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 use allod_api::{CollectedStatementJson, OwedJson};
 use allod_app::{
     books::books,
     index::with_index,
-    server::{Api, Reply},
+    server::{
+        Api, Reply,
+        rows::{SingletonRow, short_digest},
+    },
 };
 use allod_finance::Books;
+use allod_protocol::model::{codec::Coded, time::Timestamp};
 use allod_search::Index;
+use serde::{Deserialize, Serialize};
 use tokio::sync::Mutex;
 
-use super::payment_history::{AcceptedStatements, statement_id};
+/// The collected statements that the person accepted, by their [`statement_id`], each with the time
+/// of that answer. It does not cover what a file of the same name brings later.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct AcceptedStatements(pub BTreeMap<String, Timestamp>);
+
+impl Coded for AcceptedStatements {}
+
+impl SingletonRow for AcceptedStatements {
+    const NAME: &'static str = "documents.statements";
+}
+
+impl AcceptedStatements {
+    /// Whether the person accepted what the file of this name wrote at that time.
+    pub fn covers(&self, name: &str, written_at: Timestamp) -> bool {
+        let accepted_at = self.0.get(&statement_id(name));
+        accepted_at.is_some_and(|accepted_at| written_at <= *accepted_at)
+    }
+}
+
+/// The id of the collected statement with this file name.
+pub fn statement_id(name: &str) -> String {
+    format!("{:016x}", short_digest(name.as_bytes()))
+}
 
 /// The books without the statements that wait for the person's yes.
 #[derive(Clone)]
@@ -74,7 +104,7 @@ pub async fn believed_books(api: &Api) -> Reply<Arc<Books>> {
 }
 
 /// Adds the statements that pay no bill to those that are asked about.
-pub(super) async fn add_other_statements(api: &Api, owed: &mut OwedJson) -> Reply<()> {
+pub async fn add_other_statements(api: &Api, owed: &mut OwedJson) -> Reply<()> {
     let believed = BelievedBooks::load(api, &books(api).await?).await?;
     for name in believed.awaited {
         if owed.statements.iter().all(|asked| asked.name != name) {
