@@ -28,6 +28,12 @@ const SORT_CODE: BankCode = BankCode {
     groups: &[2, 2, 2],
     number_digits: 7..=8,
 };
+const ROUTING: BankCode = BankCode {
+    name: "Routing",
+    labels: &["routing", "aba", "rtn", "rtg"],
+    groups: &[9],
+    number_digits: 5..=17,
+};
 /// Canada's five digits of the branch, followed by three of the institution.
 const TRANSIT: BankCode = BankCode {
     name: "Transit",
@@ -45,12 +51,7 @@ const IFSC: BankCode = BankCode {
 /// Of two codes with the same length, the first is taken where no label tells them apart.
 const BANK_CODES: [&BankCode; 6] = [
     &SORT_CODE,
-    &BankCode {
-        name: "Routing",
-        labels: &["routing", "aba", "rtn", "rtg"],
-        groups: &[9],
-        number_digits: 5..=17,
-    },
+    &ROUTING,
     &BankCode {
         name: "BSB",
         labels: &["bsb"],
@@ -99,6 +100,9 @@ const FILLERS: [&str; 11] = [
 ];
 /// After these words, an account's number is the customer's.
 const CUSTOMER_WORDS: [&str; 6] = ["your", "customer", "quote", "quoting", "ref", "reference"];
+/// After these words, a sort code or a routing number that has its account's number behind it
+/// needs no label.
+const PAYING_WORDS: [&str; 8] = ["pay", "to", "into", "use", "details", "bacs", "ach", "wire"];
 /// A bank's code follows its label within this many tokens, which leaves room for a table's head.
 const CODE_TOKENS_MAX: usize = 10;
 /// An account's number is this near to its bank's code.
@@ -231,6 +235,9 @@ impl Tokens {
         if let Some(sort_code) = self.bare_sort_code(index) {
             return Some((&SORT_CODE, sort_code));
         }
+        if PAYING_WORDS.contains(&word) {
+            return self.code_to_pay(index);
+        }
 
         // "SC" is also a state, and "S/C" is split into two.
         let is_short_label = word == "sc" || word == "s" && self.word(index + 1) == "c";
@@ -278,6 +285,26 @@ impl Tokens {
             return None;
         }
         Some(value)
+    }
+
+    /// The code without a label that follows the word at `index` on its line, as in
+    /// "pay 204577 / 41928365". Neither it nor the number has blanks, as a telephone number would.
+    fn code_to_pay(&self, index: usize) -> Option<(&'static BankCode, Value)> {
+        let start = index + 1;
+        if self.0.get(start)?.line != self.0[index].line {
+            return None;
+        }
+
+        [&SORT_CODE, &ROUTING].into_iter().find_map(|code| {
+            let mut bank = self.hyphenated(start, &[code.length()]);
+            // "To 05-01-27" ends a period.
+            if bank.is_none() && self.word(index) != "to" {
+                bank = self.hyphenated(start, code.groups);
+            }
+            let bank = bank?;
+            let number = self.number_after(&bank, code)?;
+            (number == self.word(bank.tokens.end)).then_some((code, bank))
+        })
     }
 
     /// The number that follows a bank's code on its line, with no word between them.
@@ -460,6 +487,8 @@ mod tests {
             ("Sort code: 20-45-77  Account number: 41928365", BRITISH),
             ("Account no. 4192 8365\nSort Code 20 45 77", BRITISH),
             ("S/C 204577 A/C 41928365", BRITISH),
+            ("Please pay 204577 / 41928365", BRITISH),
+            ("Send it to 021000021 / 483920175", AMERICAN),
             ("Please pay Barclays 20-45-77 41928365.", BRITISH),
             ("Sort code\tAccount\n20-45-77\t41928365", BRITISH),
             ("Account\tSort code\n41928365\t20-45-77", BRITISH),
@@ -502,11 +531,27 @@ mod tests {
     }
 
     #[test]
+    fn an_account_without_labels_is_found_beside_the_one_that_it_replaces() {
+        let found = find(
+            "Our old account (sort code 20-45-77, account number 41928365) is closed.\n\
+             Please pay 04-03-12 / 41882003",
+        );
+        assert_eq!(
+            found.iter().join(", "),
+            "Sort code 20-45-77 / 41928365, Sort code 04-03-12 / 41882003"
+        );
+    }
+
+    #[test]
     fn a_customers_number_a_date_and_a_masked_account_are_no_accounts() {
         for text in [
             "Account number: 41928365",
             "Bill date 05-01-27 Account number 41928365",
             "Sort code 20-45-77, account ****8365",
+            "Please pay invoice 202601 / 41928365",
+            "Meter from 05-12-26 to 05-01-27 4192836",
+            "Amount to pay\n000012345 0004192836",
+            "Talk to 020794 600 0123",
             "Columbia, SC 29201\nAccount 41928365",
             "Account number 41928365\nCall 01.42.68.53.00",
             "IBAN DE89 XXXX XXXX XXXX XX30 00",
