@@ -23,6 +23,17 @@ pub fn look_alike_key(name: &str) -> String {
         .replace("vv", "w")
 }
 
+/// Works like [`look_alike_key`], and also ignores how a bank or a domain spells `ä`, `ö`, `ü` and
+/// `ß`. Only whole names can be compared by it, since it also drops an `e` between two words.
+#[must_use]
+pub fn spelling_key(name: &str) -> String {
+    look_alike_key(name)
+        .replace('ß', "ss")
+        .replace("ae", "a")
+        .replace("oe", "o")
+        .replace("ue", "u")
+}
+
 /// A petname without the number that tells it from an earlier one, such as the `-2` of `Shop-2`.
 #[must_use]
 pub fn without_number(petname: &str) -> &str {

@@ -5,11 +5,11 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use allod_api::{ID_PREFIX, SenderKind, is_shared_sender};
+use allod_api::{ID_PREFIX, Means, SenderKind, is_shared_sender};
 use allod_finance::payee::brands;
 use allod_text::{
-    look_alike::{look_alike_key, to_latin, without_number},
-    sender_names::{first_label, is_mailing_service, name_key, short_name_key},
+    look_alike::{spelling_key, to_latin, without_number},
+    sender_names::{first_label, is_filler, is_mailing_service, name_key, short_name_key},
 };
 use itertools::Itertools;
 use jiff::Timestamp;
@@ -99,12 +99,12 @@ impl Document {
     /// it is a file's, or has a word of its sender's address.
     pub fn printed_seller(&self) -> Option<&str> {
         let is_in_address = |sender: &str| {
-            let address = name_key(first_label(sender));
-            let is_in_name = name_key(&self.author).contains(&address);
+            let address = spelling_key(first_label(sender));
+            let is_in_name = spelling_key(&self.author).contains(&address);
             is_in_name
                 || words_of(&self.author)
                     .iter()
-                    .any(|word| word.len() > PART_MIN && address.contains(word.as_str()))
+                    .any(|word| word.len() > PART_MIN && address.contains(&spelling_key(word)))
         };
         let is_sure = !self.is_guessed("author")
             || self.sender_kind() == SenderKind::File
@@ -146,6 +146,7 @@ pub fn identify(
         register,
         confirmed_names: HashMap::new(),
         confirmed_mailboxes: HashMap::new(),
+        debiting: find_debiting(register),
     };
     let mut unanswered = Vec::new();
     for document in documents {
@@ -213,6 +214,17 @@ pub fn identify(
     }
 }
 
+/// The companies that have made a direct debit, by the first word of their names.
+fn find_debiting(register: &Register) -> HashMap<String, Vec<&CompanyEntry>> {
+    let debiting = register.listed().into_iter().filter(|entry| {
+        let paid = entry.paid.as_ref();
+        paid.is_some_and(|paid| paid.means.contains(&Means::DirectDebit))
+    });
+    debiting
+        .filter_map(|entry| Some((telling_words(&entry.name).into_iter().next()?, entry)))
+        .into_group_map()
+}
+
 /// Marks the documents of connected companies whose names look the same. All of them are asked
 /// about, since the forger may have been first.
 fn mark_shops_with_one_name(documents: &mut [Document], answers: &SenderAnswers) {
@@ -224,7 +236,7 @@ fn mark_shops_with_one_name(documents: &mut [Document], answers: &SenderAnswers)
             answer.is_none_or(|answer| !answer.is_scam)
         });
     let by_name = from_shops.into_group_map_by(|document| {
-        look_alike_key(&short_name_key(without_number(&document.company)))
+        spelling_key(&short_name_key(without_number(&document.company)))
     });
 
     for documents in by_name.into_values() {
@@ -242,7 +254,7 @@ fn mark_shops_with_one_name(documents: &mut [Document], answers: &SenderAnswers)
 fn name_keys(document: &Document) -> Vec<String> {
     [&document.company, &document.author]
         .into_iter()
-        .map(|name| look_alike_key(&short_name_key(name)))
+        .map(|name| spelling_key(&short_name_key(name)))
         .filter(|key| !key.is_empty())
         .collect()
 }
@@ -267,7 +279,7 @@ fn mailbox_key(document: &Document) -> Option<String> {
         return None;
     }
     let (mailbox, _) = document.confirmed_sender()?.split_once('@')?;
-    let key = look_alike_key(mailbox.trim_end_matches(|letter: char| !letter.is_alphabetic()));
+    let key = spelling_key(mailbox.trim_end_matches(|letter: char| !letter.is_alphabetic()));
     (key.len() >= MAILBOX_MIN).then_some(key)
 }
 
@@ -333,6 +345,8 @@ struct KnownNames<'r> {
     confirmed_names: HashMap<String, KnownCompany>,
     /// Those that write from a private address, by its [`mailbox_key`].
     confirmed_mailboxes: HashMap<String, KnownCompany>,
+    /// What [`find_debiting`] found.
+    debiting: HashMap<String, Vec<&'r CompanyEntry>>,
 }
 
 impl KnownNames<'_> {
@@ -351,7 +365,7 @@ impl KnownNames<'_> {
         for key in [document.company.as_str(), printed].map(short_name_key) {
             if !key.is_empty() {
                 self.confirmed_names
-                    .entry(look_alike_key(&key))
+                    .entry(spelling_key(&key))
                     .or_insert_with(|| company.clone());
             }
         }
@@ -422,6 +436,7 @@ impl KnownNames<'_> {
             })
             .or_else(|| names.iter().find_map(|name| self.find_brand(name)))
             .or_else(|| names.iter().find_map(|name| self.find_rotated(name)))
+            .or_else(|| names.iter().find_map(|name| self.find_debiting(name)))
             .or_else(|| self.find_in_address(document))
             .or(unless_printed)
     }
@@ -432,7 +447,7 @@ impl KnownNames<'_> {
         }
         match self.register.find_known(key) {
             Some(entry) => Some(KnownCompany::of(entry)),
-            None => self.confirmed_names.get(&look_alike_key(key)).cloned(),
+            None => self.confirmed_names.get(&spelling_key(key)).cloned(),
         }
     }
 
@@ -442,7 +457,7 @@ impl KnownNames<'_> {
         let is_company = |key: &String| {
             let entry = self.register.find_known(key);
             entry.is_some_and(|entry| entry.is_listed)
-                || self.confirmed_names.contains_key(&look_alike_key(key))
+                || self.confirmed_names.contains_key(&spelling_key(key))
         };
         (1..=words.len())
             .rev()
@@ -458,6 +473,13 @@ impl KnownNames<'_> {
             let (first, last) = words.split_at(count);
             self.find(&[last, first].concat().concat())
         })
+    }
+
+    /// Finds a company that collects its money, by a longer or a shorter form of its name.
+    fn find_debiting(&self, name: &str) -> Option<KnownCompany> {
+        let mut entries = self.debiting.get(telling_words(name).first()?)?.iter();
+        let entry = entries.find(|entry| is_form_of(name, &entry.name))?;
+        Some(KnownCompany::of(entry))
     }
 
     /// Finds a company by another spelling of its name in the list of brands.
@@ -480,6 +502,36 @@ impl KnownNames<'_> {
     }
 }
 
+/// Whether a printed name is a payee's, with words spelled out that the bank cut short, or with
+/// some left out. One word in common is not enough, since it may be a town.
+fn is_form_of(printed: &str, payee: &str) -> bool {
+    let printed = telling_words(printed);
+    let payee = telling_words(payee);
+    if payee.len() < 2 || printed.first() != payee.first() {
+        return false;
+    }
+    if printed.len() == 1 {
+        return payee[1..].iter().all(|word| word.len() < PART_MIN);
+    }
+
+    // Of two words, the second is as likely to be whole, like the "Gas" that begins "Gaskets".
+    let stands_for = |(long, short): (&String, &String)| {
+        let may_be_cut = short.len() < PART_MIN || payee.len() > 2;
+        long == short || may_be_cut && long.starts_with(short.as_str())
+    };
+    let mut pairs = printed.iter().zip(&payee);
+    let spells_out = printed.len() >= payee.len() && pairs.all(stands_for);
+    let mut remaining = payee.iter();
+    let leaves_out = printed.iter().all(|word| remaining.contains(word));
+    spells_out || leaves_out
+}
+
+/// The words of a name without those like "Ltd" or "Billing", each as its [`spelling_key`].
+fn telling_words(name: &str) -> Vec<String> {
+    let words = words_of(name).into_iter().filter(|word| !is_filler(word));
+    words.map(|word| spelling_key(&word)).collect()
+}
+
 /// The keys of the first words of a name, as they look.
 pub fn words_of(name: &str) -> Vec<String> {
     name.split(|letter: char| !letter.is_alphanumeric())
@@ -487,4 +539,26 @@ pub fn words_of(name: &str) -> Vec<String> {
         .take(NAME_WORDS_MAX)
         .map(|word| name_key(&word.chars().map(to_latin).collect::<String>()))
         .collect_vec()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_payees_name_is_known_spelled_out_or_shortened_but_not_by_its_town() {
+        for (printed, payee, expected) in [
+            ("Midshire Building Society", "Midshire B S", true),
+            ("Midshire Building Society Arrears", "Midshire B S", true),
+            ("Midshire", "Midshire B S", true),
+            ("Leeds Council Billing", "Leeds City Council", true),
+            ("Midshire Roofing", "Midshire B S", false),
+            ("Leeds City Plumbing", "Leeds City Council", false),
+            ("Midshire Gaskets", "Midshire Gas", false),
+            ("Leeds Ltd", "Leeds City Council", false),
+            ("York Council", "Leeds City Council", false),
+        ] {
+            assert_eq!(is_form_of(printed, payee), expected, "{printed}");
+        }
+    }
 }

@@ -27,7 +27,7 @@ use allod_finance::{
 use allod_protocol::step::command::{self, NodeKind, PeerState, PeerView};
 pub use allod_text::sender_names::short_name_key;
 use allod_text::{
-    look_alike::look_alike_key,
+    look_alike::spelling_key,
     sender_names::{first_label, is_government, is_mail_domain_of, name_key},
 };
 use itertools::Itertools;
@@ -640,7 +640,7 @@ impl Register {
         }
 
         let known_by_look = self.known_by_look.get_or_init(|| self.index_known_looks());
-        let index = *known_by_look.get(&look_alike_key(key))?;
+        let index = *known_by_look.get(&spelling_key(key))?;
         Some(&self.entries[index])
     }
 
@@ -649,7 +649,7 @@ impl Register {
         let entries = self.entries.iter().enumerate();
         for (index, entry) in entries.filter(|(_, entry)| entry.is_known()) {
             for key in &entry.keys {
-                by_look.entry(look_alike_key(key)).or_insert(index);
+                by_look.entry(spelling_key(key)).or_insert(index);
             }
         }
         by_look

@@ -121,6 +121,21 @@ fn a_known_name_from_elsewhere_is_an_imitation_in_any_spelling() {
 }
 
 #[test]
+fn an_umlaut_makes_no_other_name_however_it_is_spelled() {
+    for (known, printed) in [
+        ("Maler Köhler", "Maler Koehler"),
+        ("Weiss Mueller", "Weiß Müller"),
+    ] {
+        let real = printing(known, "maler.example", 0, OURS);
+        let mut home = Home::default();
+        home.answer(&real.sender_key(), false, &[OURS]);
+
+        let described = home.describe(&[real, printing(printed, "other.example", 1, HIS)]);
+        assert_eq!(described[1].warnings, [Imitation, AccountChanged]);
+    }
+}
+
+#[test]
 fn a_stranger_cannot_make_another_sender_look_like_a_scam() {
     let first = printing("Aqua Loire", "aqua-bills.example", -1, HIS);
     let described = Home::default().describe(&[first, genuine()]);
