@@ -297,9 +297,15 @@ impl DocumentJson {
         self.standing == Standing::Scam || self.warnings.iter().any(BillWarning::is_grave)
     }
 
-    /// Whether it is from a confirmed sender, and not suspect. Only then does it count.
+    /// Whether it is from a confirmed sender, is not suspect, and has no disputed account. Only
+    /// then does it count.
     pub fn is_trusted(&self) -> bool {
-        self.standing == Standing::Confirmed && !self.is_suspect()
+        self.standing == Standing::Confirmed && !self.is_suspect() && !self.is_disputed()
+    }
+
+    /// Whether its sender's bills differ in their accounts, and nothing shows which is right.
+    pub fn is_disputed(&self) -> bool {
+        self.warnings.contains(&BillWarning::AccountDisputed)
     }
 
     /// The confirmed sender with its whole host.
@@ -532,6 +538,9 @@ json_enums! {
         Imitation,
         /// A bank account differs from those that its sender or its company had.
         AccountChanged,
+        /// Saved mails of its sender differ in their accounts, and nothing shows which is the usual
+        /// one.
+        AccountDisputed,
         /// It asks for a transfer, in the name of a company that the person pays by direct debit.
         TransferDemand,
         /// Its sender gave a bank account before, and none can be read on this bill.

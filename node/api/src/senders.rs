@@ -127,8 +127,8 @@ json_structs! {
         usual_sender?: Option<String>,
         /// One of its unpaid documents is a possible scam.
         suspect: bool,
-        /// It is unanswered, nobody else can write as it, the person's payments bear its bills out,
-        /// and nothing speaks against it. A yes to it confirms none of its `odd_bills`.
+        /// It is unanswered, it sent confirmed or saved mail, the person's payments bear its bills
+        /// out, and nothing speaks against it. A yes to it confirms none of its `odd_bills`.
         harmless: bool,
         /// Its unpaid bills that name other accounts than `iban`, or suddenly demand a transfer. At
         /// most five are listed.

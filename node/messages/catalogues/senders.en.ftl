@@ -89,7 +89,7 @@ senders-yes-checked = Yes, I’ve asked the company
 senders-and-more = and { $count } more
 senders-account-debited = Account named (may be yours)
 senders-yes-why = Its bills will count as bills from { $name }, and Allod may suggest its address for your letters.
-senders-usual-account = Its first bill named another one: { $accounts }
+senders-usual-account = Its usual one is different: { $accounts }
 senders-odd-demand = Asks for a transfer instead of the direct debit
 senders-harmless = { $count ->
         [one] 1 sender matches your payments

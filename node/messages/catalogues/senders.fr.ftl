@@ -92,7 +92,7 @@ senders-and-more = { $count ->
     }
 senders-account-debited = Compte cité (peut-être le vôtre)
 senders-yes-why = Ses factures compteront comme celles de l’entreprise { $name }, et Allod pourra proposer son adresse pour vos lettres.
-senders-usual-account = Sa première facture en indiquait un autre : { $accounts }
+senders-usual-account = Son compte habituel est différent : { $accounts }
 senders-odd-demand = Demande un virement au lieu du prélèvement
 senders-harmless = { $count ->
         [one] 1 expéditeur correspond à vos paiements

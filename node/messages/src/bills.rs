@@ -339,6 +339,9 @@ impl<'w> Worded<'w> {
             ),
             BillWarning::Imitation => ("documents-short-imitation", "documents-warning-imitation"),
             BillWarning::AccountChanged => ("documents-short-account", "documents-warning-account"),
+            BillWarning::AccountDisputed => {
+                ("documents-short-disputed", "documents-warning-disputed")
+            }
             BillWarning::TransferDemand => ("documents-short-demand", "documents-warning-demand"),
             BillWarning::AccountMissing => {
                 ("documents-short-no-account", "documents-warning-no-account")

@@ -22,6 +22,7 @@ mod payment_history;
 mod payment_matching;
 mod quota;
 pub mod routes;
+mod saved_mail;
 pub mod senders;
 mod track_record;
 mod transaction;

@@ -365,6 +365,14 @@ impl Document {
         self.confirmed_sender().or_else(|| self.claimed_sender())
     }
 
+    /// When it came, by a clock that its sender can't set. A saved mail's own date is no such clock.
+    pub fn arrival(&self) -> Option<jiff::Timestamp> {
+        match self.claimed_sender() {
+            Some(_) => self.stored,
+            None => self.received,
+        }
+    }
+
     /// The path of its record.
     pub fn record_path(&self) -> String {
         let kind = if self.is_waiting {

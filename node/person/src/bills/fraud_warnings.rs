@@ -7,6 +7,7 @@
 //! 2. An unanswered sender that uses the name of a company which writes from elsewhere imitates it,
 //!    unless the person's payments bear its bills out.
 //! 3. A bank account that differs from the company's is a warning until it is paid or confirmed.
+//!    Where saved mails differ and nothing shows which is the company's, all of them are in doubt.
 //! 4. So is a sudden demand for a transfer, in the name of a company that collects its money.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
@@ -23,6 +24,7 @@ use super::{
     identity::accepted_key,
     payment_history::PaymentHistory,
     payment_matching::{self, ClaimPriority, Ledger},
+    saved_mail::{self, UsualAccount},
     track_record::TrackRecord,
 };
 use crate::{companies::sender_answers::digest, non_empty};
@@ -106,13 +108,16 @@ pub fn assess_debts<'p>(
     payment_history: &'p PaymentHistory,
     confirmations: &Confirmations,
 ) -> Vec<Assessment<'p>> {
-    let mut history = SenderHistory::new(debts, payment_history, confirmations);
+    let unmatched = SenderHistory::new(debts, &[], payment_history, confirmations);
     let priorities = debts
         .iter()
-        .map(|debt| history.claim_priority(debt))
+        .map(|debt| unmatched.claim_priority(debt))
         .collect_vec();
     let ledgers =
         payment_matching::match_payments(debts, &priorities, payment_history, confirmations);
+
+    // The matched payments may show which account on a sender's saved mails is the usual one.
+    let mut history = SenderHistory::new(debts, &ledgers, payment_history, confirmations);
     history.records = TrackRecord::of_all(debts, &ledgers, |debt| history.is_odd(debt));
 
     let assess = |(debt, ledger): (&Debt, Ledger<'p>)| {
@@ -145,7 +150,7 @@ pub fn assess_debts<'p>(
     debts.iter().zip(ledgers).map(assess).collect()
 }
 
-/// Finds the one of a sender's documents that has its usual account. The provider's time of arrival
+/// Finds the one of a sender's documents that has its usual account. [`Document::arrival`]
 /// decides, so that neither repeating nor backdating makes a new account the usual one.
 pub fn find_first<'d>(documents: impl IntoIterator<Item = &'d Document>) -> Option<&'d Document> {
     let documents = Vec::from_iter(documents);
@@ -156,9 +161,9 @@ pub fn find_first<'d>(documents: impl IntoIterator<Item = &'d Document>) -> Opti
     let earlier = documents.into_iter().filter(|document| {
         document.category == BILL
             && !document.account_list.is_empty()
-            && document.received < first.received
+            && document.arrival() < first.arrival()
     });
-    earlier.min_by_key(|it| it.received).or(Some(first))
+    earlier.min_by_key(|it| it.arrival()).or(Some(first))
 }
 
 /// Orders documents by their arrival, with those last that may omit the account.
@@ -168,7 +173,7 @@ fn precedence(document: &Document) -> impl Ord + use<> {
     (
         document.category == OTHER,
         may_omit_account,
-        document.received,
+        document.arrival(),
     )
 }
 
@@ -197,16 +202,21 @@ struct CompanyHistory<'h> {
 struct SenderHistory<'h> {
     payments: &'h PaymentHistory,
     confirmations: &'h Confirmations,
-    /// The first bill of each sender, by [`account_holder`].
+    /// The first bill of each sender, by [`account_holder`]. For saved mail, it is the one with the
+    /// usual account.
     first_bills: HashMap<String, &'h Document>,
+    /// The senders of saved mail that have none, each with the accounts that all its bills name.
+    disputes: HashMap<String, BTreeSet<Account>>,
     companies: HashMap<&'h str, CompanyHistory<'h>>,
     /// By [`Document::sender_key`]. It is empty until the payments are matched.
     records: HashMap<String, TrackRecord>,
 }
 
 impl<'h> SenderHistory<'h> {
+    /// `ledgers` are in the order of `debts`, or empty before the payments are matched.
     fn new(
         debts: &'h [Debt],
+        ledgers: &[Ledger<'_>],
         payments: &'h PaymentHistory,
         confirmations: &'h Confirmations,
     ) -> Self {
@@ -217,24 +227,49 @@ impl<'h> SenderHistory<'h> {
             .filter(|document| document.category != OTHER)
             .filter_map(|document| Some((account_holder(document)?, document)))
             .into_group_map();
-        let first_bills = by_holder
-            .into_iter()
-            .filter_map(|(holder, bills)| Some((holder, find_first(bills)?)))
-            .collect();
 
         let mut history = Self {
             payments,
             confirmations,
-            first_bills,
+            first_bills: HashMap::new(),
+            disputes: HashMap::new(),
             companies: HashMap::new(),
             records: HashMap::new(),
         };
-        let by_arrival = |document: &&Document| (document.category == OTHER, document.received);
+        let paid = saved_mail::find_paid(debts, ledgers);
+        for (holder, bills) in by_holder {
+            history.add_holder(holder, bills, &paid);
+        }
+
+        let by_arrival = |document: &&Document| (document.category == OTHER, document.arrival());
         for document in documents.sorted_by_key(by_arrival) {
             history.add(document);
         }
         history.companies.remove("");
         history
+    }
+
+    /// Notes which of the bills of an [`account_holder`] has its usual account.
+    fn add_holder(&mut self, holder: String, bills: Vec<&'h Document>, paid: &HashSet<&str>) {
+        if bills.iter().all(|bill| bill.claimed_sender().is_none()) {
+            self.first_bills
+                .extend(find_first(bills).map(|first| (holder, first)));
+            return;
+        }
+
+        let is_known = |bill: &Document, account: &Account| {
+            let paid_accounts = self.payments.companies.get(&bill.company_id);
+            paid_accounts.is_some_and(|accounts| accounts.contains(account))
+                || self.is_confirmed_account(bill, account)
+        };
+        match UsualAccount::find(&bills, paid, is_known) {
+            UsualAccount::On(bill) => {
+                self.first_bills.insert(holder, bill);
+            }
+            UsualAccount::Disputed { shared } => {
+                self.disputes.insert(holder, shared);
+            }
+        }
     }
 
     fn add(&mut self, document: &'h Document) {
@@ -252,9 +287,11 @@ impl<'h> SenderHistory<'h> {
             let accounts = document.accounts().collect();
             company.accounts_in_files.insert(accounts);
         }
+        if is_bill {
+            company.holders.extend(account_holder(document));
+        }
         if is_bill && let Some(first) = first {
             company.first_bill.get_or_insert(first);
-            company.holders.extend(account_holder(document));
             if is_confirmed {
                 company.first_confirmed.get_or_insert(first);
                 company.first_accounts.extend(first.accounts());
@@ -367,6 +404,7 @@ impl<'h> SenderHistory<'h> {
         let account_warning = match () {
             () if !is_settled && self.is_sudden_demand(debt) => Some(BillWarning::TransferDemand),
             () if !self.changed_accounts(debt).is_empty() => Some(BillWarning::AccountChanged),
+            () if self.is_disputed(bill) => Some(BillWarning::AccountDisputed),
             () if sender_warning.is_some() || is_settled || bill.owed().is_none() => None,
             () if self.is_left_to_company(debt) || self.paid_account(bill).is_some() => None,
             () if self.omits_usual_account(bill) => Some(BillWarning::AccountMissing),
@@ -545,6 +583,16 @@ impl<'h> SenderHistory<'h> {
         self.records.get(&bill.sender_key())
     }
 
+    /// Whether a bill names an unknown account that another one of its sender lacks, while none of
+    /// them is known to be the usual one.
+    fn is_disputed(&self, bill: &Document) -> bool {
+        let shared = account_holder(bill).and_then(|holder| self.disputes.get(&holder));
+        shared.is_some_and(|shared| {
+            bill.accounts()
+                .any(|account| !shared.contains(&account) && !self.is_known_account(bill, &account))
+        })
+    }
+
     /// Whether a bill names no account although its sender had one. It may show one in a way that
     /// can't be read.
     fn omits_usual_account(&self, bill: &Document) -> bool {
@@ -617,10 +665,11 @@ const fn is_only_collected(bill: &Document) -> bool {
 }
 
 /// Whether the `first` bill of a debt's sender lacked one of the debt's accounts. A footer on a
-/// direct debit changes nothing if that bill had no account.
+/// direct debit changes nothing if that bill had no account, unless anybody can have written it.
 fn is_new_since(first: &Document, debt: &Debt, account: &Account) -> bool {
     if first.account_list.is_empty() {
-        return !debt.bill.is_direct_debit || asks_transfer(debt);
+        let bill = &debt.bill;
+        return !bill.is_direct_debit || asks_transfer(debt) || bill.claimed_sender().is_some();
     }
     first.is_added_later("iban") || !first.accounts().contains(account)
 }

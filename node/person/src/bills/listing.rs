@@ -256,7 +256,9 @@ async fn build_listing(
         let history = payment_history::build_history(&debts, &statements, &register, index);
         let verdicts = fraud_warnings::assess_debts(&debts, &history, &confirmations);
         let is_doubtful = verdicts.iter().map(|verdict| {
-            !verdict.is_trusted || verdict.warnings.iter().any(BillWarning::is_grave)
+            !verdict.is_trusted
+                || verdict.warnings.iter().any(BillWarning::is_grave)
+                || verdict.warnings.contains(&BillWarning::AccountDisputed)
         });
         let suggestions = debts::suggest_joins(&debts, &is_doubtful.collect_vec(), &joins);
         let context = StateContext {

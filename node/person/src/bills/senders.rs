@@ -8,16 +8,16 @@ use std::{
 use allod_api::{
     ACCOUNT_SEPARATOR, AnswerSender, BillState, BillWarning, ConfirmHarmlessSenders, DocumentJson,
     Items, ListSenders, OddBillJson, SenderJson, SenderKind, ShowSender, Standing, Subtype,
-    UndoSenderAnswer, invoice::format_with_cents,
+    UndoSenderAnswer, invoice::format_with_cents, is_shared_sender,
 };
 use allod_app::server::{Api, Reply, Routes, bad_parameter};
 use allod_protocol::model::refusal::Refusal;
-use allod_text::sender_names::{name_key, short_name_key};
+use allod_text::sender_names::{is_provider, name_key, short_name_key};
 use itertools::Itertools;
 use rust_decimal::Decimal;
 
 use super::{
-    debts::asked_by,
+    debts::{asked_by, is_follow_up},
     document::{Confirmations, Document, DocumentOrigin, parse_amount},
     fraud_warnings::find_first,
     identity::{accepted_key, words_of},
@@ -121,15 +121,27 @@ impl<'d> Sender<'d> {
         if bills.iter().any(is_unanswered) {
             bills.retain(is_unanswered);
         }
-        let first_document = find_first(bills.iter().copied().flat_map(own_documents));
+        let mut first_document = find_first(bills.iter().copied().flat_map(own_documents));
         let first_id = first_document.map(|document| &document.id);
         bills.sort_by_key(|bill| {
             let is_first = own_documents(bill).any(|document| Some(&document.id) == first_id);
-            (!is_first, bill.document.received)
+            (!is_first, bill.document.arrival())
         });
-        // A forger can backdate a saved mail, but he can't have it paid.
-        if bills[0].document.claimed_sender().is_some() {
-            bills.sort_by_key(|bill| !bill.json.is_bill_or_credit() || bill.json.payment.is_none());
+        // Among saved mails, the warnings tell which have the usual account.
+        let is_saved_mail = bills[0].document.claimed_sender().is_some();
+        if is_saved_mail {
+            bills.sort_by_key(|bill| {
+                (
+                    is_payment_doubted(&bill.json),
+                    !bill.json.is_bill_or_credit(),
+                    bill.document.account_list.is_empty(),
+                    !bill.json.sender_fits_payments,
+                    bill.json.payment.is_none(),
+                    is_follow_up(&bill.document),
+                    bill.document.printed_seller().is_none(),
+                )
+            });
+            first_document = own_documents(bills[0]).max_by_key(|it| it.asks_transfer);
         }
 
         let first = bills[0];
@@ -160,7 +172,7 @@ impl<'d> Sender<'d> {
         let address = match &identity.answer {
             // A single forged bill does not make its sender a scam.
             Some(answer) if answer.is_scam => non_empty(&answer.address),
-            _ if first.document.claimed_sender().is_some() => non_empty(&first.document.saved_from),
+            _ if is_saved_mail => non_empty(&first.document.saved_from),
             _ => first.json.sender.clone().or(non_empty(&identity.petname)),
         };
         let described = || bills.iter().map(|bill| &bill.json);
@@ -201,7 +213,7 @@ impl<'d> Sender<'d> {
             json.odd_bills = find_odd_bills(&bills, accounts);
         }
         json.harmless = standing == Standing::Unanswered
-            && kind == SenderKind::Mail
+            && (kind == SenderKind::Mail || is_saved_mail && are_like_paid_bills(&bills))
             && json.payments > 0
             && first.json.sender_fits_payments
             && !described().any(DocumentJson::is_suspect);
@@ -295,13 +307,18 @@ impl<'d> Sender<'d> {
         // That a sender is real does not explain a change of account. A direct debit may print the
         // account that pays.
         let is_direct_debit = self.bills.iter().all(|bill| bill.json.direct_debit);
-        let is_saved_mail = bills
-            .iter()
-            .any(|bill| bill.document.claimed_sender().is_some());
-        let is_unexplained = (self.json.kind.is_proven() || is_saved_mail)
-            && self.json.account_changed
-            && !is_direct_debit
-            && target.id == self.suggestion.id;
+        let is_unexplained = match self.bills.first() {
+            // A forger chooses the wording of a saved mail, and the company that it suggests.
+            Some(first) if first.document.claimed_sender().is_some() => {
+                is_payment_doubted(&first.json)
+            }
+            _ => {
+                self.json.kind.is_proven()
+                    && self.json.account_changed
+                    && !is_direct_debit
+                    && target.id == self.suggestion.id
+            }
+        };
         let mut accounts = Vec::new();
         if !is_unexplained && !self.json.demands_transfer {
             let list = self.json.iban.as_deref().unwrap_or_default();
@@ -432,6 +449,63 @@ fn own_documents(bill: &ListedDocument) -> impl Iterator<Item = &Document> {
     documents.filter(|document| document.origin == bill.document.origin)
 }
 
+/// Whether the way in which a bill asks to be paid is suspect or disputed.
+fn is_payment_doubted(bill: &DocumentJson) -> bool {
+    bill.is_disputed()
+        || bill.warnings.contains(&BillWarning::AccountChanged)
+        || bill.warnings.contains(&BillWarning::TransferDemand)
+}
+
+/// Whether each of these bills asks to be paid like one that the person's payments bear out.
+/// Anybody can add a saved mail to those of a real sender.
+fn are_like_paid_bills(bills: &[&ListedDocument]) -> bool {
+    let way_to_pay = |bill: &Document| (bill.account_list.clone(), bill.is_direct_debit);
+    let paid_ways: HashSet<_> = bills
+        .iter()
+        .filter(|bill| bill.json.sender_fits_payments && bill.json.payment.is_some())
+        .map(|bill| way_to_pay(&bill.document))
+        .collect();
+
+    bills.iter().all(|bill| {
+        let document = &bill.document;
+        let asks_nothing_new = document.account_list.is_empty()
+            && (is_follow_up(document) && document.owed().is_none()
+                || !bill.json.is_bill_or_credit());
+        !bill.json.is_disputed() && (asks_nothing_new || paid_ways.contains(&way_to_pay(document)))
+    })
+}
+
+/// Takes a sender of saved mail off the harmless ones if another may be the same company. One of
+/// them may have copied the other's bills, and no date tells which.
+fn exclude_rivals(senders: &mut [&mut SenderJson]) {
+    let counts = senders
+        .iter()
+        .filter(|sender| sender.standing != Standing::Scam && !sender.is_suspect_itself())
+        .filter_map(|sender| Some((sender.company_id.clone()?, sender.address.as_ref()?)))
+        .unique()
+        .counts_by(|(company, _)| company);
+    for sender in senders {
+        let count = sender.company_id.as_ref().and_then(|id| counts.get(id));
+        if sender.kind == SenderKind::UnconfirmedMail && count.is_some_and(|count| *count > 1) {
+            sender.harmless = false;
+        }
+    }
+}
+
+/// Whether a sender's mail comes from this domain or address.
+fn writes_from(sender: &SenderJson, typed: &str) -> bool {
+    let is_at = |address: &str, domain: &str| {
+        let host = address.split_once('@').map(|(_, host)| host);
+        host == Some(domain) && !is_provider(domain) && !is_shared_sender(domain)
+    };
+    let typed = typed.to_lowercase();
+    let is_mail = matches!(sender.kind, SenderKind::Mail | SenderKind::UnconfirmedMail);
+    is_mail
+        && sender.address.as_deref().is_some_and(|address| {
+            address == typed || is_at(address, &typed) || is_at(&typed, address)
+        })
+}
+
 /// The unpaid bills that name other accounts than their sender's `usual_accounts`, or that suddenly
 /// demand a transfer.
 fn find_odd_bills(bills: &[&ListedDocument], usual_accounts: &str) -> Vec<OddBillJson> {
@@ -488,7 +562,9 @@ pub(super) fn unpaid_after_yes(
         // Saying who a sender is confirms no other account, so such a bill stays out of the total.
         let has_one_sender =
             bill.document.has_proven_sender() || bill.document.claimed_sender().is_some();
-        let is_redirected = has_one_sender && is_only_payment_suspect(&bill.json.warnings);
+        let is_redirected = has_one_sender
+            && is_payment_doubted(&bill.json)
+            && !bill.json.warnings.contains(&BillWarning::Imitation);
         match &bill.json.maybe_part_of {
             _ if is_redirected => {}
             Some(whole) if is_joined_by_yes && paths.contains(&whole.document) => {
@@ -522,10 +598,6 @@ pub(super) fn unpaid_after_yes(
         (left > Decimal::ZERO).then_some(json)
     };
     wholes.into_iter().filter_map(describe).collect()
-}
-
-fn is_only_payment_suspect(warnings: &[BillWarning]) -> bool {
-    warnings.iter().any(BillWarning::is_grave) && !warnings.contains(&BillWarning::Imitation)
 }
 
 /// The payee of the payment that settled a bill, or that may have.
@@ -622,10 +694,11 @@ impl Senders {
                 .map(|(id, bills)| Sender::new(id, bills, &self.register)),
         );
 
+        exclude_rivals(&mut senders.iter_mut().map(|it| &mut it.json).collect_vec());
         senders.sort_by_cached_key(|sender| {
             let arrivals = sender.bills.iter();
             let arrivals =
-                arrivals.filter_map(|bill| bill.document.received.or(bill.document.stored));
+                arrivals.filter_map(|bill| bill.document.arrival().or(bill.document.stored));
             (
                 sender.json.unpaid.count == 0,
                 arrivals.min(),
@@ -635,15 +708,23 @@ impl Senders {
         senders
     }
 
-    /// Finds the only sender whose id starts with `id`, or that is proven to have this address.
+    /// Finds the only sender whose id starts with `id`, or that writes from this domain or address.
+    /// Saved mail counts only if no sender is proven to.
     fn find(&self, id: &str) -> Reply<Sender<'_>> {
         let is_named = |sender: &Sender<'_>| {
             let json = &sender.json;
-            id.len() >= ID_MIN && json.id.starts_with(id)
-                || json.kind == SenderKind::Mail && json.address.as_deref() == Some(id)
+            id.len() >= ID_MIN && json.id.starts_with(id) || writes_from(json, id)
         };
-        let found = self.all().into_iter().filter(is_named);
-        found.exactly_one().map_err(|_| {
+        let named = self.all().into_iter().filter(is_named);
+        let mut found = named.max_set_by_key(|sender| sender.json.kind == SenderKind::Mail);
+        if found.len() > 1 {
+            return Err(bad_parameter(
+                "id",
+                "fits several senders, so give the id of one",
+            ));
+        }
+
+        found.pop().ok_or_else(|| {
             let record = format!("sender/{}", excerpt(id));
             Refusal::NoRecord { record }.into()
         })
@@ -818,4 +899,103 @@ async fn accept(api: &Api, sender_key: &str, accounts: String) -> Reply<()> {
     let entry = (accepted_key(sender_key), accounts);
     let change = move |row: &mut Confirmations| row.confirmed.extend([entry]);
     api.change_row(change).await.map(drop)
+}
+
+#[cfg(test)]
+mod tests {
+    use allod_api::SettlingPaymentJson;
+
+    use super::*;
+    use crate::bills::{document::BILL, views::describe_document};
+
+    const OURS: &str = "FR7630006000011234567890189";
+
+    fn saved(account: &str, warnings: &[BillWarning]) -> ListedDocument {
+        let document = Document {
+            origin: DocumentOrigin::Unconfirmed,
+            saved_from: "roux.example".to_owned(),
+            category: BILL.to_owned(),
+            account_list: account.to_owned(),
+            ..Document::default()
+        };
+        ListedDocument {
+            json: DocumentJson {
+                standing: Standing::Unanswered,
+                warnings: warnings.to_vec(),
+                ..describe_document(&document)
+            },
+            documents: vec![document.clone()],
+            document,
+            is_trusted: false,
+            awaited_statements: Vec::new(),
+        }
+    }
+
+    fn sender(address: &str) -> SenderJson {
+        SenderJson {
+            kind: SenderKind::UnconfirmedMail,
+            standing: Standing::Unanswered,
+            address: Some(address.to_owned()),
+            company_id: Some("company/roux".to_owned()),
+            harmless: true,
+            ..SenderJson::default()
+        }
+    }
+
+    #[test]
+    fn a_yes_to_saved_mail_confirms_no_doubted_account_even_under_another_name() {
+        let register = Register::default();
+        let confirmed = |bill: ListedDocument| {
+            let sender = Sender::new("id", vec![&bill], &register);
+            let other = Target::named("Blanc", &register);
+            sender.yes(&other, &sender.bills).accounts
+        };
+        assert_eq!(confirmed(saved(OURS, &[])), [OURS]);
+        for warning in [BillWarning::AccountChanged, BillWarning::AccountDisputed] {
+            assert!(confirmed(saved(OURS, &[warning])).is_empty());
+        }
+    }
+
+    #[test]
+    fn saved_bills_are_harmless_only_if_each_is_paid_like_a_paid_one() {
+        let mut paid = saved(OURS, &[]);
+        paid.json.sender_fits_payments = true;
+        paid.json.payment = Some(SettlingPaymentJson {
+            record: "transaction/1".to_owned(),
+            amount: "20.00".to_owned(),
+            currency: "EUR".to_owned(),
+            date: "2027-01-05".to_owned(),
+            payee: "Roux".to_owned(),
+        });
+
+        assert!(are_like_paid_bills(&[&paid, &saved(OURS, &[])]));
+        assert!(!are_like_paid_bills(&[&paid, &saved("", &[])]));
+        assert!(!are_like_paid_bills(&[&saved(OURS, &[])]));
+    }
+
+    #[test]
+    fn of_two_saved_senders_in_one_name_neither_is_harmless_unless_one_is_a_possible_scam() {
+        for demands_transfer in [false, true] {
+            let mut real = sender("roux.example");
+            let mut copy = SenderJson {
+                demands_transfer,
+                ..sender("roux-bills.example")
+            };
+            exclude_rivals(&mut [&mut real, &mut copy]);
+            assert_eq!(real.harmless, demands_transfer);
+        }
+    }
+
+    #[test]
+    fn a_sender_of_saved_mail_is_found_by_its_domain_or_address_but_not_by_its_provider() {
+        for (address, typed, expected) in [
+            ("roux.example", "Roux.example", true),
+            ("roux.example", "bills@roux.example", true),
+            ("bills@roux.example", "roux.example", true),
+            ("roux@gmail.com", "gmail.com", false),
+            ("roux.example", "roux", false),
+        ] {
+            assert_eq!(writes_from(&sender(address), typed), expected, "{typed}");
+        }
+    }
 }

@@ -6,8 +6,8 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use allod_finance::{days_between, row::compact_reference};
-use allod_text::account::Account;
+use allod_finance::{days_between, payee::brands, row::compact_reference};
+use allod_text::{account::Account, sender_names::is_government};
 
 use super::{
     debts::Debt,
@@ -30,9 +30,8 @@ pub struct TrackRecord {
     payments: HashSet<String>,
     /// Whether one of those is more than a suggestion.
     has_sure_payment: bool,
-    /// Whether a bill that asks for a transfer fits only a payment from before it came, by its
-    /// amount. Anybody can write such a bill.
-    has_backdated_demand: bool,
+    /// Whether one of the bills [`may_be_written_to_fit`].
+    may_be_backdated: bool,
     /// The accounts that those bills name.
     accounts: BTreeSet<Account>,
     asks_for_transfers: bool,
@@ -88,11 +87,8 @@ impl TrackRecord {
         let records = payments.iter().map(|payment| payment.record.clone());
         self.payments.extend(records);
         self.accounts.extend(bill.accounts());
-        if bill.asks_transfer {
-            self.asks_for_transfers = true;
-            let mut payments = payments.iter();
-            self.has_backdated_demand |= !payments.any(|payment| was_made_for(payment, bill));
-        }
+        self.asks_for_transfers |= bill.asks_transfer;
+        self.may_be_backdated |= may_be_written_to_fit(bill, payments);
     }
 
     /// Whether several payments fit its bills, and at least half of them have one.
@@ -107,7 +103,7 @@ impl TrackRecord {
 
     /// Works like [`Self::was_paid`], unless the sender may have written its bills to fit.
     pub fn was_paid_beyond_doubt(&self) -> bool {
-        self.was_paid() && !self.has_backdated_demand
+        self.was_paid() && !self.may_be_backdated
     }
 
     /// Whether a bill that the person paid named this account.
@@ -126,11 +122,27 @@ fn sure_payments<'l>(ledger: &'l Ledger<'_>) -> impl Iterator<Item = &'l Transac
     payments.map(|(settlement, _)| settlement.transaction)
 }
 
-/// Whether a payment followed a bill, or names its number or its account.
-fn was_made_for(payment: &Transaction, bill: &Document) -> bool {
-    let came_first = bill
-        .received_on()
-        .is_some_and(|day| days_between(payment.day, day) <= BILLED_AFTER_DAYS);
+/// Whether a forger who knew the amount can have written a bill after its payments, and gains by it.
+fn may_be_written_to_fit(bill: &Document, payments: &[&Transaction]) -> bool {
     let number = compact_reference(&bill.reference);
-    came_first || payment.quoted_numbers.contains(&number) || payment.went_to_account_of(bill)
+    let is_named = payments.iter().any(|payment| {
+        payment.quoted_numbers.contains(&number) || payment.went_to_account_of(bill)
+    });
+    if is_named {
+        return false;
+    }
+
+    // A saved mail's date proves nothing. But a company's own address, without an account, leads
+    // neither money nor letters to a forger.
+    if let Some(sender) = bill.claimed_sender() {
+        let is_official = is_government(sender)
+            || !sender.contains('@') && brands::find_by_domain(sender).is_some();
+        return !is_official || !bill.account_list.is_empty();
+    }
+
+    let came_first = bill.received_on().is_some_and(|day| {
+        let mut payments = payments.iter();
+        payments.any(|payment| days_between(payment.day, day) <= BILLED_AFTER_DAYS)
+    });
+    bill.asks_transfer && !came_first
 }

@@ -5,7 +5,7 @@ use std::fs;
 use allod_harness::{Engine, Node, World, mail::MailServer, until};
 use serde_json::{Value, json};
 
-use super::{ACCOUNT, ANA, OTHER_ACCOUNT, day, find, invoice, mail};
+use super::{ACCOUNT, ANA, OTHER_ACCOUNT, day, find, id, invoice, mail};
 
 fn bill_mail(number: &str, written: i64, account: &str) -> Vec<u8> {
     let days = [day(written), day(written + 20)];
@@ -49,8 +49,13 @@ fn one_answer_makes_saved_bills_count_and_covers_no_other_account() {
 
     let questions = ana.items("bill questions");
     assert_eq!(questions.len(), 1);
-    let id = questions[0]["id"].as_str().unwrap();
-    ana.run(&format!("bill sender {id} --confirm --yes"));
+    ana.run("bill sender ondelle.example --confirm --yes");
+    for number in ["F-2", "X-1"] {
+        assert_eq!(find(&ana, number)["warnings"], json!(["account_disputed"]));
+        assert_eq!(find(&ana, number)["in_doubt"], true);
+    }
+
+    ana.run(&format!("bill confirm {} --yes", id(&ana, "F-2")));
     assert_eq!(verdict(&ana, "F-2"), json!(["confirmed", false]));
     assert_eq!(verdict(&ana, "X-1")[1], true);
 

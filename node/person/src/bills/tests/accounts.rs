@@ -5,7 +5,7 @@ use allod_api::{BillWarning::*, DocumentJson, Subtype};
 use super::{COMPANY, HIS, OURS, account, answered, bill, confirming, debit, paying, warnings};
 use crate::bills::{
     debts::{Joins, group_into_debts},
-    document::{Confirmations, Document, KnownCompany},
+    document::{Confirmations, Document, DocumentOrigin, KnownCompany},
     fraud_warnings::assess_debts,
     payment_history::PaymentHistory,
     transaction::Transaction,
@@ -144,4 +144,83 @@ fn no_payment_bears_out_a_copy_or_a_backdated_demand() {
         ..asking("x.example", on, HIS)
     });
     assert_eq!(fitting(&backdated, &paid), [false, false]);
+}
+
+/// The bill as a saved mail that Allod stored on this day.
+fn saved(document: Document, stored_on: i64) -> Document {
+    Document {
+        saved_from: document.confirmed_sender().unwrap().to_owned(),
+        origin: DocumentOrigin::Unconfirmed,
+        stored: bill("", stored_on, "").received,
+        ..document
+    }
+}
+
+#[test]
+fn the_saved_mail_that_was_stored_first_has_the_usual_account_whatever_its_date() {
+    let bills = [
+        saved(asking("vet.example", 30, OURS), 40),
+        saved(asking("vet.example", 0, HIS), 41),
+    ];
+    assert_eq!(
+        warnings(&bills, &paying(Vec::new()), &Confirmations::default()),
+        [
+            vec![UnconfirmedSender],
+            vec![UnconfirmedSender, AccountChanged]
+        ]
+    );
+}
+
+#[test]
+fn saved_mails_of_one_import_are_both_in_doubt_until_one_is_paid_or_checked() {
+    let bills = [(100, OURS), (0, HIS)].map(|(on, to)| {
+        let document = Document {
+            amount: Some((120 - on).into()),
+            ..asking("vet.example", on, to)
+        };
+        answered(&saved(document, 110), "")
+    });
+    let none = Confirmations::default();
+    let unpaid = paying(Vec::new());
+    assert_eq!(warnings(&bills, &unpaid, &none), [[AccountDisputed]; 2]);
+
+    let decided = [vec![], vec![AccountChanged]];
+    assert_eq!(warnings(&bills, &unpaid, &confirming(&bills[0])), decided);
+    let paid = paying(vec![debit(105, COMPANY, "")]);
+    assert_eq!(warnings(&bills, &paid, &none), decided);
+}
+
+#[test]
+fn a_backdated_copy_of_a_paid_bill_does_not_make_its_account_the_usual_one() {
+    let bills = [(3, OURS), (0, HIS)]
+        .map(|(on, to)| answered(&saved(asking("vet.example", on, to), 40), ""));
+    let paid = paying(vec![debit(5, COMPANY, "")]);
+    assert_eq!(
+        warnings(&bills, &paid, &Confirmations::default()),
+        [[AccountDisputed]; 2]
+    );
+}
+
+#[test]
+fn a_new_account_on_a_saved_mail_is_a_change_even_if_it_speaks_of_a_direct_debit() {
+    let forged = Document {
+        amount: Some(306.into()),
+        ..collected("ondelle.fr", 90, HIS)
+    };
+    let bills = [collected("ondelle.fr", 0, ""), forged].map(|bill| answered(&saved(bill, 95), ""));
+    assert_eq!(
+        warnings(&bills, &debited(&[5]), &Confirmations::default()),
+        [vec![], vec![AccountChanged]]
+    );
+}
+
+#[test]
+fn a_payment_bears_out_a_saved_mail_by_its_account_and_never_by_its_date() {
+    let bills = [saved(asking("vet.example", 0, OURS), 40)];
+    let paying_with = |label| paying(vec![debit(5, COMPANY, label)]);
+    assert_eq!(fitting(&bills, &paying_with(OURS)), [true]);
+    assert_eq!(fitting(&bills, &paying_with("")), [false]);
+
+    let guessed = [0, 30].map(|on| saved(collected("x.example", on, ""), 40));
+    assert_eq!(fitting(&guessed, &debited(&[5, 35])), [false, false]);
 }
