@@ -34,7 +34,8 @@ const CHANGING: &str = "new changed updated switched moved neue* geandert* gewec
     nouvel* change nieuw*";
 const BANKS: &str = "bank banking bankverbindung konto kontodaten iban rib bancaire*";
 
-/// The words after which a bill names the account that pays it, and how far after them it stands.
+/// The words after which a bill names the account that pays it, and how far after them it stands in
+/// their sentence.
 const READERS_ACCOUNT: [&str; 8] = [
     "from your",
     "ihrem konto",
@@ -61,7 +62,9 @@ pub(in crate::import::document) fn find_accounts(text: &str) -> (Vec<Account>, b
         .filter_map(|words| lowercase.find(*words));
     for start in mentions {
         let end = text.floor_char_boundary(start + READERS_ACCOUNT_BYTES);
-        let readers = account::find(&text[start..end]);
+        // The point of "Nr." ends no sentence.
+        let passage = text[start..end].replace('\n', " ").replace("Nr.", "Nr");
+        let readers = account::find(&split_sentences(&passage)[0]);
         accounts.retain(|account| Some(account) != readers.first());
     }
     (accounts, false)
@@ -157,6 +160,18 @@ mod tests {
         );
         assert_eq!(accounts.iter().join(", "), "DE89370400440532013000");
         assert!(!asks);
+    }
+
+    #[test]
+    fn an_account_is_the_readers_only_in_the_sentence_that_says_so() {
+        for (before, count) in [
+            ("Wir buchen von Ihrem Konto ab.\nKonto des Empfängers", 1),
+            ("Wir buchen ab von Ihrem Konto\nIBAN", 0),
+            ("Wir buchen ab von Ihrem Konto Nr.", 0),
+        ] {
+            let (accounts, _) = find_accounts(&format!("{before} DE89 3704 0044 0532 0130 00"));
+            assert_eq!(accounts.len(), count, "{before}");
+        }
     }
 
     #[test]
