@@ -362,7 +362,14 @@ impl KnownNames<'_> {
             domain: None,
         };
         let printed = document.printed_seller().unwrap_or_default();
-        for key in [document.company.as_str(), printed].map(short_name_key) {
+        // A domain of several words is a name too. One of a single word may be a town.
+        let label = document
+            .mail_sender()
+            .filter(|sender| !sender.contains('@') && !is_shared_sender(sender))
+            .map(first_label)
+            .filter(|label| label.contains('-'))
+            .unwrap_or_default();
+        for key in [document.company.as_str(), printed, label].map(short_name_key) {
             if !key.is_empty() {
                 self.confirmed_names
                     .entry(spelling_key(&key))

@@ -136,6 +136,17 @@ fn an_umlaut_makes_no_other_name_however_it_is_spelled() {
 }
 
 #[test]
+fn a_domain_that_adds_a_word_to_a_confirmed_one_is_an_imitation() {
+    let real = printing("Peintures Roux", "atelier-roux.example", 0, OURS);
+    let mut home = Home::default();
+    home.answer(&real.sender_key(), false, &[OURS]);
+
+    let forged = printing("Comptabilité", "atelier-roux-sarl.example", 1, HIS);
+    let described = home.describe(&[real, forged]);
+    assert_eq!(described[1].warnings, [Imitation, AccountChanged]);
+}
+
+#[test]
 fn a_stranger_cannot_make_another_sender_look_like_a_scam() {
     let first = printing("Aqua Loire", "aqua-bills.example", -1, HIS);
     let described = Home::default().describe(&[first, genuine()]);
