@@ -579,6 +579,8 @@ pub enum Subtype {
     Announcement,
     /// The customer wrote it, so an invoice is money that is owed to the person.
     SelfBilled,
+    /// A statement of a running account that is in the person's favour. The next one replaces it.
+    Balance,
     /// A mail or a letter that says that a price goes up.
     PriceNotice,
     /// It lists the payments that are to come.
@@ -598,7 +600,11 @@ impl Subtype {
     pub const fn is_other(self) -> bool {
         !matches!(
             self,
-            Self::Reminder | Self::Correction | Self::Announcement | Self::SelfBilled
+            Self::Reminder
+                | Self::Correction
+                | Self::Announcement
+                | Self::SelfBilled
+                | Self::Balance
         )
     }
 

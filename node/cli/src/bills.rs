@@ -328,7 +328,7 @@ pub fn summary_row(bill: &DocumentJson) -> Row {
         "documents-label-date" => date_cell(bill),
         "documents-label-what" => mark_guess(fit_cell(&name), is_name_guessed),
         "column-amount" => field_cell(bill, "amount"),
-        "column-left-to-pay" => has_balance.then(|| field_cell(bill, "left")),
+        "column-left-to-pay" => has_balance.then(|| left_cell(bill)),
         "documents-label-due" => field_cell(bill, "due"),
         "documents-label-state" => status_cell(bill),
         "documents-label-warning" => warnings,
@@ -398,6 +398,15 @@ fn field_cell(bill: &DocumentJson, name: &str) -> String {
         (_, Some(value)) => value.to_owned(),
     };
     mark_guess(text, bill.is_guessed(name))
+}
+
+/// What is left to pay now, and what follows in later instalments.
+fn left_cell(bill: &DocumentJson) -> String {
+    let now = field_cell(bill, "left");
+    match &bill.later {
+        Some(later) => format!("{now} + {}", format_money(later, bill.currency.as_text())),
+        None => now,
+    }
 }
 
 /// The date on a document, or else the day on which it arrived.

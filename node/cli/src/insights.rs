@@ -384,7 +384,7 @@ pub fn contract_row(contract: &ContractJson) -> Row {
         "insights-column-company" => full_name(locale(), contract),
         "column-amount" => money(&contract.value),
         "column-per-year" => usize::from(contract.per_year),
-        "insights-column-next" => contract.is_running().then_some(&contract.to),
+        "insights-column-next" => next_payment_day(contract),
         "insights-column-rose" => contract.since,
         "column-former-price" => contract.before.as_ref().map(money),
         "contracts-notice-by" => contract.notice_by,
@@ -392,12 +392,23 @@ pub fn contract_row(contract: &ContractJson) -> Row {
     }
 }
 
-/// How a contract has ended, or a warning if it was charged after its cancellation.
+/// The day of a running contract's next payment, unless that day has passed.
+fn next_payment_day(contract: &ContractJson) -> Option<String> {
+    let today = jiff::ZonedDateTime::now().date();
+    let has_passed = contract.to.parse().is_ok_and(|day: Date| day < today);
+    (contract.is_running() && !has_passed).then(|| contract.to.clone())
+}
+
+/// How a contract has ended, a warning if it was charged after its cancellation, or the past day
+/// on which a payment was expected.
 fn contract_status(contract: &ContractJson) -> Option<String> {
     match &contract.cancelled {
         Some(cancelled) => late_debit_warning(locale(), cancelled)
             .or_else(|| Some(translate("insights-cancelled-short"))),
         None if contract.switched => Some(translate("contracts-switched-short")),
+        None if next_payment_day(contract).is_none() => {
+            Some(translate(msg!("contracts-missed", day = &contract.to)))
+        }
         None => None,
     }
 }

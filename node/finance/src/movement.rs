@@ -226,6 +226,11 @@ impl Movements {
             .find_map(|field| parse_day(row.short_text(field), zone))?;
         let currency = self.intern_currency(row.short_text("currency"), company.is_some())?;
 
+        // Where the owner's country is unknown, a sort code shows a British account.
+        if company.is_none() && owner.currency.is_empty() && !row.text("sort_code").is_empty() {
+            owner.currency = "GBP";
+        }
+
         let is_credit = signed > Decimal::ZERO;
         let texts =
             PaymentTexts::from_fields(|field| row.short_text(field), is_credit, owner.country);

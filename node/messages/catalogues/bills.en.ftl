@@ -80,6 +80,7 @@ documents-category-reminder = Reminder
 documents-category-correction = Corrected bill
 documents-category-announcement = Bill by email
 documents-category-price_notice = Price change
+documents-category-balance = Account balance
 documents-category-self_billed = Self-billed invoice
 documents-category-schedule = Payment schedule
 documents-category-payslip = Payslip
@@ -129,6 +130,7 @@ documents-price-notice = { $prices ->
        *[other] {" "}It starts on { $start }.
     }
 documents-unread-mail = This email may contain a bill, but Allod couldn’t read one. Look for it in your email account.
+documents-unread-credit = Allod couldn’t read the amount of this credit note. Enter it, so that the bill that it names can count again.
 documents-unread-file = This file may be a bill, but Allod couldn’t read its amount. You can enter it yourself.
 documents-is-part = Yes, the same
 documents-is-not-part = No, another
@@ -274,7 +276,7 @@ documents-count = { $count ->
         [one] 1 bill
        *[other] { $count } bills
     }
-documents-by-debit = Paid automatically, still to come
+documents-by-debit = Automatic, not on a statement yet
 documents-total = Total to pay
 documents-tag-automatic = Automatic
 documents-later = Later instalments
@@ -357,6 +359,7 @@ documents-news-unread = May contain a bill: “{ $title }”
 documents-news-back = Owes you { $left }
 documents-news-reminded = Sent a reminder for a bill that looks paid
 documents-news-left = { $amount } left to pay
+documents-news-instalment = { $amount } for now, { $later } in later instalments
 documents-news-debit = { $guesses ->
         [0] { $amount }, paid automatically
        *[other] { $amount }, probably paid automatically
@@ -366,8 +369,8 @@ documents-news-more = { $count ->
        *[other] { $count } more bills
     }
 documents-news-debits = { $count ->
-        [one] 1 automatic payment expected
-       *[other] { $count } automatic payments expected
+        [one] 1 automatic payment not on a statement yet
+       *[other] { $count } automatic payments not on a statement yet
     }
 documents-news-senders = { $count ->
         [one] 1 new sender

@@ -80,6 +80,7 @@ documents-category-reminder = Relance
 documents-category-correction = Facture rectificative
 documents-category-announcement = Facture annoncée par e-mail
 documents-category-price_notice = Changement de prix
+documents-category-balance = Solde du compte
 documents-category-self_billed = Autofacturation
 documents-category-schedule = Échéancier
 documents-category-payslip = Bulletin de paie
@@ -129,6 +130,7 @@ documents-price-notice = { $prices ->
        *[other] {" "}À partir du { $start }.
     }
 documents-unread-mail = Cet e-mail contient peut-être une facture, mais Allod n’a pas pu la lire. Ouvrez-le dans votre boîte mail.
+documents-unread-credit = Allod n’a pas pu lire le montant de cet avoir. Saisissez-le pour que la facture concernée soit de nouveau comptée.
 documents-unread-file = Ce fichier est peut-être une facture, mais Allod n’a pas pu en lire le montant. Vous pouvez le saisir.
 documents-is-part = Oui, la même
 documents-is-not-part = Non, une autre
@@ -274,7 +276,7 @@ documents-count = { $count ->
         [one] 1 facture
        *[other] { $count } factures
     }
-documents-by-debit = Paiements automatiques à venir
+documents-by-debit = Automatique, pas encore sur un relevé
 documents-total = Total à payer
 documents-tag-automatic = Automatique
 documents-later = Échéances suivantes
@@ -357,6 +359,7 @@ documents-news-unread = Contient peut-être une facture : « { $title } »
 documents-news-back = Vous doit { $left }
 documents-news-reminded = Relance une facture qui semble payée
 documents-news-left = Reste { $amount } à payer
+documents-news-instalment = { $amount } pour l’instant, { $later } aux échéances suivantes
 documents-news-debit = { $guesses ->
         [0] { $amount } en paiement automatique
        *[other] { $amount }, sans doute en paiement automatique
@@ -366,8 +369,8 @@ documents-news-more = { $count ->
        *[other] { $count } autres factures
     }
 documents-news-debits = { $count ->
-        [one] 1 paiement automatique attendu
-       *[other] { $count } paiements automatiques attendus
+        [one] 1 paiement automatique pas encore sur un relevé
+       *[other] { $count } paiements automatiques pas encore sur un relevé
     }
 documents-news-senders = { $count ->
         [one] 1 nouvel expéditeur

@@ -110,7 +110,8 @@ impl<'w> Worded<'w> {
         Some(formatted)
     }
 
-    fn money(&self, amount: &str, currency: Option<&str>) -> String {
+    /// Formats an amount in a currency.
+    pub fn money(&self, amount: &str, currency: Option<&str>) -> String {
         self.locale
             .money(parse_number(amount), currency.unwrap_or_default())
     }
@@ -513,6 +514,7 @@ pub(crate) const fn subtype_id(subtype: Subtype) -> &'static str {
         Subtype::Correction => "documents-category-correction",
         Subtype::Announcement => "documents-category-announcement",
         Subtype::PriceNotice => "documents-category-price_notice",
+        Subtype::Balance => "documents-category-balance",
         Subtype::SelfBilled => "documents-category-self_billed",
         Subtype::Schedule => "documents-category-schedule",
         Subtype::Payslip => "documents-category-payslip",

@@ -494,7 +494,10 @@ fn a_direct_debit_that_is_only_guessed_keeps_its_reminder_and_can_be_corrected()
             .starts_with("Belvoir Ltd €64.20 left to pay Due")
     );
     ana.run(&format!("bill correct {id} --direct-debit true"));
-    assert_eq!(today(&ana), ["1 automatic payment expected Belvoir Ltd"]);
+    assert_eq!(
+        today(&ana),
+        ["1 automatic payment not on a statement yet Belvoir Ltd"]
+    );
 }
 
 #[test]
@@ -605,7 +608,7 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
         monday(3, &|_| ()),
         [
             format!("Ondelle €34.90 left to pay Due {}", named(33)),
-            "1 automatic payment expected Belvoir".to_owned(),
+            "1 automatic payment not on a statement yet Belvoir".to_owned(),
         ]
     );
 }

@@ -10,7 +10,7 @@ use allod_protocol::model::{refusal::Code, value::Type};
 use clap::{Args, Subcommand};
 use itertools::Itertools;
 
-use super::{contract_row, contract_status, print_statements_end};
+use super::{contract_row, contract_status, next_payment_day, print_statements_end};
 use crate::terminal::{
     CliError, CliResult, PagingArgs, Session,
     screen::{end_if_json, is_json, lang, locale, print_properties, translate},
@@ -128,7 +128,7 @@ fn print_contract(contract: &ContractJson) -> CliResult {
     });
     let overruled = contract.overruled.as_ref();
     let overruled = overruled.map(|amount| price_at(locale(), contract, amount));
-    let next_payment = contract.is_running().then(|| contract.to.clone());
+    let next_payment = next_payment_day(contract);
 
     print_properties(&[
         ("contracts-one", full_name(locale(), contract)),

@@ -463,6 +463,13 @@ fn a_giver_makes_only_so_many_currencies_and_never_crowds_out_ones_own() {
     assert!(books.payments.iter().any(|paid| &*paid.currency == "EUR"));
 }
 
+#[test]
+fn a_sort_code_shows_pounds_where_nothing_names_a_currency() {
+    let currency = |line| books(line).payments[0].currency.to_string();
+    assert_eq!(currency("11-05;-9;CORNER SHOP;sort_code=20-45-77"), "GBP");
+    assert_eq!(currency("11-05;-9;CORNER SHOP"), "");
+}
+
 /// Each account in use, as its newest file and the day on which its statements end.
 fn covered(books: &Books) -> Vec<String> {
     let describe = |account: &crate::coverage::CoveredAccount| {

@@ -48,6 +48,8 @@ fn a_bookshop_a_petrol_station_and_an_accounts_fee_are_not_mistaken() {
         CB TOTAL COIFFURE => Total Coiffure, care
         PAY||CLUB LLOYDS FEE => ?Club Lloyds Fee, bank
         BLUE REWARDS FEE => ?Blue Rewards Fee, bank
+        AVON WATER DD => Avon Water
+        AVON WATER D/D 4417 => Avon Water
         DD||ASHDOWN TENNIS CLUB FEE => Ashdown Tennis Club Fee",
     );
 }

@@ -374,6 +374,25 @@ impl DocumentContent {
             self.asks_transfer = true;
         }
         self.iban = account::join(self.accounts().chain(named));
+
+        let says_how = self.direct_debit || self.is_paid_by_hand || self.asks_transfer;
+        if !says_how {
+            self.direct_debit = guess::says_collected(text);
+        }
+    }
+
+    /// Whether it is a credit note whose amount could not be read.
+    #[must_use]
+    pub fn lacks_credited_amount(&self) -> bool {
+        self.category == Category::CreditNote && self.amount.is_none()
+    }
+
+    /// Gives a credit note without an amount the one that the `mail` which brought it names.
+    pub fn take_credited_amount(&mut self, mail: &Self) {
+        if self.lacks_credited_amount() && mail.category == Category::CreditNote {
+            self.amount = mail.amount;
+            self.currency.clone_from(&mail.currency);
+        }
     }
 
     fn accounts(&self) -> impl Iterator<Item = Account> {

@@ -21,6 +21,10 @@ use super::{
 /// The shortest `FITID` that is trusted. A shorter one is a counter, which the next download may
 /// restart.
 const IDENTIFIER_MIN_BYTES: usize = 8;
+/// The most characters of a `NAME`. Some banks put the rest of a longer label into `MEMO`.
+const NAME_MAX_CHARS: usize = 32;
+/// A memo that has this many of the name's first characters repeats the name.
+const REPEATED_CHARS: usize = 12;
 /// The values of `TRNTYPE` that mean money out where amounts have no sign.
 const DEBIT_TYPES: [&str; 9] = [
     "DEBIT",
@@ -47,6 +51,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportE
     let mut payments = Vec::new();
     let mut account = "";
     let mut currency = "";
+    let memos = Memos::of_file(document.root());
     for part in document
         .root()
         .find_all(&["CURDEF", "ACCTID", "STMTTRN", "STMTTRNP", "INVTRAN"])
@@ -55,7 +60,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportE
         match part.name() {
             "CURDEF" => currency = text,
             "ACCTID" => account = text,
-            "STMTTRN" => payments.push(read_payment(part, account, currency)),
+            "STMTTRN" => payments.push(read_payment(part, account, currency, &memos)),
             "STMTTRNP" => entries.skip(part.line(), Reason::Pending {}),
             other => {
                 let what = other.to_owned();
@@ -161,10 +166,82 @@ fn set_sign_by_type(payment: &mut ImportItem) {
     }
 }
 
+/// The `NAME` and the `MEMO` of a payment, with the blanks at which they may have been cut.
+#[derive(Default)]
+struct Label {
+    name: String,
+    memo: String,
+}
+
+impl Label {
+    fn of(payment: Tree<'_>) -> Self {
+        let mut label = Self::default();
+        for leaf in payment.leaves() {
+            let line = leaf.text.lines().find(|line| !line.trim().is_empty());
+            let line = line.unwrap_or_default();
+            match leaf.name.as_str() {
+                "NAME" => line.trim_start().clone_into(&mut label.name),
+                "MEMO" => line.trim_end().clone_into(&mut label.memo),
+                _ => {}
+            }
+        }
+        label
+    }
+
+    /// Whether the name is as long as it may be. The bank may have dropped a final blank.
+    fn is_full(&self) -> bool {
+        let length = self.name.trim_end().chars().count();
+        (NAME_MAX_CHARS - 1..=NAME_MAX_CHARS).contains(&length)
+    }
+
+    /// Whether it has a memo that does not repeat its name.
+    fn has_further_text(&self) -> bool {
+        let beginning: String = self.name.chars().take(REPEATED_CHARS).collect();
+        !self.memo.is_empty() && !self.memo.contains(&beginning)
+    }
+}
+
+/// How a bank uses `MEMO`: for the rest of a long name, or for a remark.
+struct Memos {
+    /// Whether most of them follow a name of full length.
+    continue_names: bool,
+    /// Those that also follow a short name.
+    remarks: HashSet<String>,
+}
+
+impl Memos {
+    fn of_file(root: Tree<'_>) -> Self {
+        let (full, short): (Vec<_>, Vec<_>) = root
+            .find_all(&["STMTTRN"])
+            .into_iter()
+            .map(Label::of)
+            .filter(Label::has_further_text)
+            .partition(Label::is_full);
+        Self {
+            continue_names: full.len() > short.len(),
+            remarks: short.into_iter().map(|label| label.memo).collect(),
+        }
+    }
+
+    /// The name with its rest, if the bank has cut it in two.
+    fn whole_label(&self, label: &Label) -> Option<String> {
+        let is_rest = label.has_further_text() && !self.remarks.contains(&label.memo);
+        if !self.continue_names || !label.is_full() || !is_rest {
+            return None;
+        }
+
+        let name = label.name.trim_end();
+        let is_cut_at_blank = name.chars().count() < NAME_MAX_CHARS || label.memo.starts_with(' ');
+        let gap = if is_cut_at_blank { " " } else { "" };
+        Some(format!("{name}{gap}{}", label.memo.trim_start()))
+    }
+}
+
 /// Converts a `STMTTRN` element to a payment. `currency` is the statement's, which the payment's
 /// own overrides. An unknown element is kept as text under its name.
-fn read_payment(part: Tree<'_>, account: &str, currency: &str) -> Entry {
+fn read_payment(part: Tree<'_>, account: &str, currency: &str, memos: &Memos) -> Entry {
     let mut entry = Entry::at_line(part.line());
+    let whole_label = memos.whole_label(&Label::of(part));
     let own_currency = part.text_at("CURRENCY/CURSYM");
     entry.add_text("account", account).add_text(
         "currency",
@@ -180,7 +257,8 @@ fn read_payment(part: Tree<'_>, account: &str, currency: &str) -> Entry {
             "DTPOSTED" => entry.add_date("date", parse_compact_date(text)),
             "DTAVAIL" => entry.add_date("value_date", parse_compact_date(text)),
             "TRNAMT" => entry.add_number("amount", parse_plain_number(text)),
-            "NAME" => entry.add_text("counterparty", text),
+            "NAME" => entry.add_text("counterparty", whole_label.as_deref().unwrap_or(text)),
+            "MEMO" if whole_label.is_some() => continue,
             "MEMO" => entry.add_text("description", text),
             "TRNTYPE" => entry.add_text("booking_text", text),
             "REFNUM" => entry.add_text("reference", text),
@@ -190,4 +268,52 @@ fn read_payment(part: Tree<'_>, account: &str, currency: &str) -> Entry {
         };
     }
     entry
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The joined label of each payment of a file that has these names and memos.
+    fn whole_labels(labels: &[(&str, &str)]) -> Vec<Option<String>> {
+        let mut file = "<OFX>".to_owned();
+        for (name, memo) in labels {
+            file.extend([
+                "<STMTTRN>\n<NAME>",
+                name,
+                "\n<MEMO>",
+                memo,
+                "\n</STMTTRN>\n",
+            ]);
+        }
+        let document = Document::parse(&(file + "</OFX>")).unwrap();
+        let memos = Memos::of_file(document.root());
+        let payments = document.root().find_all(&["STMTTRN"]);
+        payments
+            .into_iter()
+            .map(|payment| memos.whole_label(&Label::of(payment)))
+            .collect()
+    }
+
+    #[test]
+    fn a_name_that_goes_on_in_the_memo_is_joined() {
+        for whole in [
+            "Online Payment 21440981 To FENWICK OARS",
+            "Online Payment 21440981 To CITY OF ASHBY",
+            "Online Payment 21440981 To MAPLE LAWN",
+        ] {
+            let labels = whole_labels(&[whole.split_at(NAME_MAX_CHARS)]);
+            assert_eq!(labels, [Some(whole.to_owned())]);
+        }
+    }
+
+    #[test]
+    fn a_remark_and_a_repeated_name_are_not_joined() {
+        let full = "Online Payment 21440981 To FENWI";
+        let with_remarks = [(full, "Rent"), ("CORNER SHOP", "Card 4417")];
+        assert_eq!(whole_labels(&with_remarks), [None, None]);
+
+        let repeated = [(full, "Online Payment 21440981 To FENWICK OARS")];
+        assert_eq!(whole_labels(&repeated), [None]);
+    }
 }

@@ -9,8 +9,10 @@
 //! 3. Reminders may add a fee, and move the due day.
 //! 4. Each account that a later bill names is one of the debt's.
 //!
-//! `changes` tells the person what each further document did. Payments are no part of a debt.
+//! `changes` tells the person what each further document did, and `balances` finds the statements
+//! that a later one has replaced. Payments are no part of a debt.
 
+mod balances;
 mod changes;
 mod comparison;
 mod grouping;
@@ -54,6 +56,8 @@ pub struct Debt {
     /// What its further documents changed, in the order in which they came, and then what its shop
     /// added to them.
     pub changes: Vec<Change>,
+    /// Whether it is the balance of a running account, which a later document has replaced.
+    pub is_outdated: bool,
 }
 
 /// What a reminder asks for, after the payments that its issuer had got.
@@ -91,6 +95,7 @@ impl Debt {
             reminder_sums: list_reminder_sums(main, &reminders),
             marked_paid: find_marked_amount(&documents, joins),
             changes: Vec::new(),
+            is_outdated: false,
             bill,
             documents,
         }
@@ -156,7 +161,9 @@ pub fn group_into_debts(documents: Vec<Document>, joins: &Joins) -> Vec<Debt> {
         ..Debt::from_documents(documents, joins)
     };
     let groups = grouping::group(documents, joins);
-    groups.into_iter().map(sum_up).collect()
+    let mut debts = groups.into_iter().map(sum_up).collect_vec();
+    balances::mark_outdated(&mut debts);
+    debts
 }
 
 /// What these documents ask for as one debt, with a reminder's fee. There must be at least one.

@@ -146,6 +146,8 @@ pub struct Document {
     pub reference: String,
     /// The number of the invoice that it corrects or credits.
     pub refers_to: String,
+    /// The number under which its company knows the person.
+    pub customer_number: String,
     /// The accounts that it names, as they are stored. Compare them by [`Self::accounts`].
     pub account_list: String,
     /// What it asks to be quoted with a transfer.
@@ -235,6 +237,7 @@ impl Document {
             discounts: parse_amounts_by_day(record.short_text("discounts")),
             instalments: parse_amounts_by_day(record.text("instalments")),
             refers_to: text("refers_to"),
+            customer_number: text("customer_number"),
             currency: text("currency"),
             reference: text("reference"),
             account_list: account::join(account::split(record.text("iban"))).unwrap_or_default(),
@@ -415,6 +418,11 @@ impl Document {
             }
         }
         ids
+    }
+
+    /// Whether it is a credit note whose amount could not be read.
+    pub fn lacks_credited_amount(&self) -> bool {
+        self.category == CREDIT_NOTE && self.balance().is_none()
     }
 
     /// What a bill asks the person to pay, if anything.

@@ -3,6 +3,8 @@
 //! The question whether two documents are one debt puts both in doubt, and each names the other.
 //! The bill itself keeps counting in two cases: a yes would not change its amount, or the other
 //! document is a stranger's, who must not be able to take a bill out of the total.
+//!
+//! A credit note whose amount could not be read keeps its bill in doubt until the person enters it.
 
 use allod_api::{BillState, DocumentJson};
 
@@ -21,6 +23,14 @@ const PARTS_MAX: usize = 3;
 pub fn mark(bills: &mut [ListedDocument], suggestions: &[Option<usize>]) {
     for bill in bills.iter_mut() {
         bill.json.in_doubt = is_unsettled(&bill.json) && !bill.json.is_trusted();
+
+        let mut documents = bill.documents.iter();
+        if let Some(credit) = documents.find(|document| document.lacks_credited_amount())
+            && is_unsettled(&bill.json)
+        {
+            bill.json.in_doubt = true;
+            bill.json.maybe_parts.push(summarize_document(credit));
+        }
     }
 
     let mut pairs = Vec::new();
@@ -41,6 +51,10 @@ fn link(part: &mut ListedDocument, whole: &mut ListedDocument) {
     if !part.json.is_suspect() && whole.json.maybe_parts.len() < PARTS_MAX {
         let summary = summarize_document(&part.document);
         whole.json.maybe_parts.push(summary);
+    }
+    if part.document.lacks_credited_amount() {
+        whole.json.in_doubt |= part.json.is_trusted() && is_unsettled(&whole.json);
+        return;
     }
     if !is_unsettled(&part.json) || is_debt_of_its_own(&part.document, &whole.document) {
         return;

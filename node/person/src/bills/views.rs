@@ -204,7 +204,7 @@ fn compute_state(
     if bill.is_scam() {
         return BillState::Scam;
     }
-    if ![BILL, CREDIT_NOTE].contains(&bill.category.as_str()) {
+    if ![BILL, CREDIT_NOTE].contains(&bill.category.as_str()) || debt.is_outdated {
         return BillState::None;
     }
 

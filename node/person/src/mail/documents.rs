@@ -83,6 +83,7 @@ pub async fn import_mail(
     for document in &mut documents {
         let content = document.content.content_mut();
         content.add_covering_letter(&body.text);
+        content.take_credited_amount(&body);
     }
 
     if wanted != Wanted::AllDocuments {
@@ -124,6 +125,9 @@ pub async fn import_mail(
         }
     }
 
+    is_unread |= documents
+        .iter()
+        .any(|document| document.content.content().lacks_credited_amount());
     let mut outcome = store_documents(api, documents, envelope).await?;
     if is_unread {
         outcome.skipped.push(MailWhy::Unreadable);

@@ -38,6 +38,20 @@ const FEE_ROWS: usize = 4;
 const NAME_WORDS_MAX: usize = 6;
 /// These words also head a list of appointments, or a summary of the last bill.
 const VAGUE_REMINDERS: [&str; 3] = ["reminder", "rappel", "herinnering"];
+/// What a company calls the balance of an account that runs on from one statement to the next.
+const RUNNING_BALANCES: [&str; 11] = [
+    " in credit ",
+    " new balance ",
+    " account balance ",
+    " current balance ",
+    " closing balance ",
+    " credit balance ",
+    " your balance ",
+    " kontostand ",
+    " neuer saldo ",
+    " aktueller saldo ",
+    " nouveau solde ",
+];
 /// A larger percentage near the word is the tax.
 const DISCOUNT_MAX_PERCENT: i128 = 5;
 /// The legal forms with which the name of a company ends, without their points.
@@ -70,6 +84,11 @@ pub(super) fn guess_content(rows: &[Row]) -> DocumentContent {
         text,
         ..content
     }
+}
+
+/// Whether a text says that its bill is paid automatically.
+pub(super) fn says_collected(text: &str) -> bool {
+    collection::read(text) == Collection::Automatic
 }
 
 /// Guesses the details of a document that `author` issued.
@@ -171,11 +190,33 @@ impl<'r> LabelledRows<'r> {
             category = category.or(Some(Category::Bill));
         }
 
+        if total.is_none() && category == Some(Category::CreditNote) {
+            return self.as_credit_without_amount(text);
+        }
+
         let mut bill = self.to_content(category?, total?, text.to_owned());
         let issued = bill.date;
         let is_month_first = self.is_month_first_with(bill.currency.as_deref());
         self.complete_terms(&mut bill, issued, is_month_first);
         Some(bill)
+    }
+
+    /// The document as a credit note whose amount can't be read, if it names a bill. That bill is
+    /// then not to be paid as it stands.
+    fn as_credit_without_amount(&self, text: &str) -> Option<DocumentContent> {
+        let is_of_bill = |label: &&Label<'r>| {
+            matches!(label.role, Role::Bill | Role::Reference)
+                && !labels::has_any_word(&label.cell.text[label.range.clone()], "credit")
+        };
+        let mut bill_labels = self.labels.iter().filter(is_of_bill);
+        let refers_to = bill_labels.find_map(|label| self.reference_for(label))?;
+        Some(DocumentContent {
+            category: Category::CreditNote,
+            reference: self.references().find(|own| *own != refers_to),
+            refers_to: Some(refers_to),
+            text: text.to_owned(),
+            ..DocumentContent::default()
+        })
     }
 
     /// Adds to a bill of the day `issued` what its words say about when it is paid.
@@ -198,11 +239,12 @@ impl<'r> LabelledRows<'r> {
     fn as_other(&self, text: &str) -> Option<DocumentContent> {
         let heading = self.heading();
         let heading = match heading.filter(|label| other_subtype(label.role).is_some()) {
-            None if self.denies_being_bill() => self.labels_with_role(Role::Schedule).next(),
+            None if self.denies_being_bill() => self.schedule_heading(text),
             heading => heading,
         }?;
 
-        let other = self.to_other(other_subtype(heading.role)?, self.total(), text.to_owned());
+        let subtype = other_subtype(heading.role).unwrap_or(Subtype::Schedule);
+        let other = self.to_other(subtype, self.total(), text.to_owned());
         let title = if heading.word_count() <= HEADING_WORDS_MAX {
             heading.cell.text.as_str()
         } else {
@@ -213,6 +255,19 @@ impl<'r> LabelledRows<'r> {
             reference: self.reference_for(heading),
             ..other
         })
+    }
+
+    /// The heading of a paper that says that it is no bill, if it is a schedule: it calls itself
+    /// one, or it lists the days on which money is collected.
+    fn schedule_heading(&self, text: &str) -> Option<&Label<'r>> {
+        let named = self.labels_with_role(Role::Schedule).next();
+        let lists_debits = collection::read(text) == Collection::Automatic
+            && self.instalments(self.is_month_first_with(None)).len() > 1;
+        if named.is_none() && lists_debits {
+            self.heading()
+        } else {
+            named
+        }
     }
 
     /// The document as a letter that announces a higher price.
@@ -377,6 +432,8 @@ impl<'r> LabelledRows<'r> {
         };
         if self.is_self_billed() {
             reading.mark_self_billed();
+        } else if self.category() != Some(Category::CreditNote) && is_running_credit(&reading) {
+            reading.subtype = Some(Subtype::Balance);
         }
         if reading.lacks_due_day() {
             reading.due = self.due(date, is_month_first, &reading.text);
@@ -505,10 +562,25 @@ impl<'r> LabelledRows<'r> {
         asked.is_some() && !is_of_credit_card
     }
 
-    /// The bill's total: the largest amount that is labelled as including tax, or else as a total
-    /// or as payable, or else as a premium or a debit, or else as a tax.
+    /// The amount that a credit note says it credits, unless a total follows, which adds the tax.
+    fn credited_amount(&self) -> Option<Money> {
+        let has_amount = |label: &&Label<'r>| !self.amounts_for(label).is_empty();
+        let last_sum = self
+            .labels
+            .iter()
+            .filter(|label| matches!(label.role, Role::Credited | Role::Gross | Role::Total))
+            .rfind(has_amount)?;
+        if last_sum.role != Role::Credited || self.category() != Some(Category::CreditNote) {
+            return None;
+        }
+        self.largest_amount(&[Role::Credited])
+    }
+
+    /// The bill's total: what it credits, or else the largest amount that is labelled as including
+    /// tax, or else as a total or as payable, or else as a premium or a debit, or else as a tax.
     fn total(&self) -> Option<Money> {
-        self.largest_amount(&[Role::Gross])
+        self.credited_amount()
+            .or_else(|| self.largest_amount(&[Role::Gross]))
             .or_else(|| self.largest_amount(&[Role::Total, Role::Payable, Role::Left]))
             .or_else(|| self.largest_amount(&[Role::Premium, Role::Collected]))
             .or_else(|| self.largest_amount(&[Role::Tax]))
@@ -720,6 +792,17 @@ const fn other_subtype(role: Role) -> Option<Subtype> {
         Role::Receipt => Some(Subtype::Receipt),
         _ => None,
     }
+}
+
+/// Whether what a document leaves in the reader's favour is the balance of a running account.
+fn is_running_credit(content: &DocumentContent) -> bool {
+    let balance = content.payable.or(content.amount);
+    let states_balance = |line: &str| {
+        let amounts = values::find_amounts_among_dates(line);
+        amounts.iter().any(|money| Some(money.amount) == balance)
+            && labels::has_phrase(line, &RUNNING_BALANCES)
+    };
+    balance.is_some_and(|balance| balance.is_negative()) && content.text.lines().any(states_balance)
 }
 
 /// The most frequent amount of a schedule. Of equally frequent ones, the last is taken.

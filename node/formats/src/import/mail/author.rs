@@ -55,6 +55,14 @@ const INVOICE_WORDS: [&str; 8] = [
     "stornorechnung",
     "rechnungskorrektur",
 ];
+/// With a word for "your", these announce a renewal, as a company does and a friend hardly.
+static RENEWAL_WORDS: WordSet = LazyLock::new(|| {
+    word_set(
+        "renew renews renewal renewing autopay membership subscription premium renouvellement \
+         abonnement verlängerung verlängert mitgliedschaft abo",
+    )
+});
+const POSSESSIVES: [&str; 6] = ["your", "votre", "ihr", "ihre", "dein", "deine"];
 /// These name a credit note or a reminder only beside a document's number.
 const FOLLOW_UP_WORDS: [&str; 5] = ["credit", "reminder", "avoir", "relance", "rappel"];
 /// The fewest digits of such a number. A year has fewer.
@@ -253,6 +261,14 @@ impl<'m> AuthorEvidence<'m> {
             .any(|word| INVOICE_WORDS.contains(&word))
     }
 
+    /// Whether the subject is like "Your membership will renew soon".
+    fn names_renewal(&self) -> bool {
+        self.subject_words().any(|word| POSSESSIVES.contains(&word))
+            && self
+                .subject_words()
+                .any(|word| RENEWAL_WORDS.contains(word))
+    }
+
     /// Whether the subject is like "Avoir AV-2026-31". Such a mail must get the sender of its
     /// invoice, or it could not change it.
     fn names_numbered_follow_up(&self) -> bool {
@@ -279,7 +295,8 @@ impl<'m> AuthorEvidence<'m> {
             .iter()
             .any(|prefix| self.subject.starts_with(prefix));
         let is_named_mailbox = is_named_after_person(&self.display_name, &self.local_key);
-        let is_about_trade = self.is_about_purchase() || self.names_invoice();
+        let is_about_trade =
+            self.is_about_purchase() || self.names_invoice() || self.names_renewal();
         let is_at_work =
             self.domain_name.is_none() && is_named_mailbox && (!is_about_trade || is_reply);
         if self.is_at_provider || self.is_discussion || is_at_work {
@@ -297,7 +314,7 @@ impl<'m> AuthorEvidence<'m> {
         // Nobody reviews the senders before they are stored, so a doubtful author is taken for a
         // private person.
         let is_business = if is_named_mailbox {
-            self.names_invoice()
+            self.names_invoice() || self.names_renewal()
         } else {
             is_about_trade || self.names_numbered_follow_up()
         };

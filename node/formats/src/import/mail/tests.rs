@@ -428,6 +428,12 @@ fn in_a_mail_account_a_doubtful_sender_is_a_private_person() {
         ),
         ("Comptabilité <cpt@morel.example>", "Votre facture", true),
         ("Morel <atelier@morel.example>", "Devis", true),
+        (
+            "Morel Plus <plus@morel.example>",
+            "Your plan will renew soon",
+            true,
+        ),
+        ("Jo Blanc <jo@morel.example>", "Passport renewal", false),
     ] {
         assert_eq!(
             head(&format!("From: {from}\nSubject: {subject}\n"))

@@ -152,6 +152,7 @@ fn find_notice(bill: &Bill<'_>) -> Option<Notice> {
     let id = match bill.subtype {
         _ if bill.reminded.is_some() => "documents-reminded",
         Some(Subtype::PriceNotice) if bill.state == BillState::None => "documents-price-notice",
+        _ if bill.category == "credit_note" && bill.amount.is_none() => "documents-unread-credit",
         Some(Subtype::Unread) if bill.original.is_some() => "documents-unread-file",
         Some(Subtype::Unread) => "documents-unread-mail",
         _ => return None,

@@ -263,7 +263,13 @@ fn render_counted_line(bill: &Bill<'_>, is_questioned: bool) -> Markup {
             let day = bill.formatted("due").unwrap_or_default();
             say(msg!("statements-was-due", amount, day))
         }
-        Some(amount) if bill.is_to_pay() => say(msg!("documents-news-left", amount)),
+        Some(amount) if bill.is_to_pay() => match &bill.later {
+            Some(later) => {
+                let later = bill.money(later, bill.currency.as_deref());
+                say(msg!("documents-news-instalment", amount, later))
+            }
+            None => say(msg!("documents-news-left", amount)),
+        },
         Some(amount) if bill.status == Status::DirectDebit => say(msg!(
             "documents-news-debit",
             amount,

@@ -1,5 +1,6 @@
 //! What two documents have in common. Grouping and suggesting both build on this.
 
+use allod_api::Subtype;
 use allod_finance::{days_between, row::compact_reference};
 use itertools::Itertools;
 
@@ -13,9 +14,12 @@ pub(super) const FOLLOWS_WITHIN_DAYS: i64 = 330;
 /// Two bills of one amount that lie further apart are those of two months.
 pub(super) const SAME_WITHIN_DAYS: i64 = 20;
 
-/// Whether a document is a bill or a credit note, and no scam.
+/// Whether a document is a bill or a credit note, and neither a scam nor the balance of a running
+/// account.
 pub(super) fn may_be_grouped(document: &Document) -> bool {
-    [BILL, CREDIT_NOTE].contains(&document.category.as_str()) && !document.is_scam()
+    [BILL, CREDIT_NOTE].contains(&document.category.as_str())
+        && !document.is_scam()
+        && document.subtype != Some(Subtype::Balance)
 }
 
 /// The days from `earlier` to `document`, or zero if one has no day.

@@ -123,7 +123,7 @@ fn group_by_rules(documents: &[Document], joins: &Joins) -> Vec<usize> {
     let order = documents
         .iter()
         .enumerate()
-        .filter(|(_, document)| may_be_grouped(document))
+        .filter(|(_, document)| may_be_grouped(document) && !document.lacks_credited_amount())
         .sorted_by_cached_key(|(_, it)| (is_follow_up(it), it.day(), it.received));
 
     let mut group_of = Vec::from_iter(0..documents.len());

@@ -35,7 +35,8 @@ pub fn suggest_joins(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec
             debt,
             is_doubtful,
         })
-        .filter(|it| it.debt.owed.is_some() && may_be_grouped(it.bill()))
+        .filter(|it| it.debt.owed.is_some() || it.bill().lacks_credited_amount())
+        .filter(|it| may_be_grouped(it.bill()))
         .sorted_by_cached_key(|it| {
             (
                 is_follow_up(it.bill()),

@@ -614,3 +614,45 @@ fn a_forgery_beside_the_real_account_has_one_changed_account_and_is_not_left_to_
     let unpaid = unpaid_after_yes(&Vec::from_iter(&bills), |_| false);
     assert_eq!(shown(&sum_to_pay(unpaid.iter())), "1: 100.00 EUR");
 }
+
+#[test]
+fn only_the_last_balance_of_a_running_account_is_owed_to_the_person() {
+    let balance = |on, amount, account: &str| Document {
+        category: CREDIT_NOTE.to_owned(),
+        subtype: Some(Subtype::Balance),
+        customer_number: account.to_owned(),
+        ..invoice(on, amount)
+    };
+    let credit = |documents: &[Document]| {
+        let owed = sum_up(&Household::default().list(documents));
+        shown(&owed.credit)
+    };
+
+    let both = [balance(60, -212, ""), balance(90, -128, "")];
+    assert_eq!(credit(&both), "1: 128.00 EUR");
+    let two_accounts = [balance(60, -212, "1"), balance(90, -128, "2")];
+    assert_eq!(credit(&two_accounts), "2: 340.00 EUR");
+    let used_up = Household::default().list(&[balance(60, -212, ""), invoice(90, 30)]);
+    assert_eq!(sum_up(&used_up).credit.count, 0);
+}
+
+#[test]
+fn a_credit_note_without_an_amount_puts_its_bill_in_doubt() {
+    let unread = Document {
+        category: CREDIT_NOTE.to_owned(),
+        amount: None,
+        refers_to: "F-2027-090".to_owned(),
+        ..invoice(95, 0)
+    };
+    let listing = Household::default().list(&[invoice(90, 100), unread.clone()]);
+    let bill = &listing.documents[0].json;
+    assert!(bill.in_doubt);
+    assert_eq!(bill.maybe_parts[0].document, unread.record_path());
+
+    let entered = Document {
+        amount: Some(10.into()),
+        ..unread
+    };
+    let owed = sum_up(&Household::default().list(&[invoice(90, 100), entered]));
+    assert_eq!(shown(&owed.total), "1: 90.00 EUR");
+}

@@ -24,6 +24,16 @@ const DOING_NOTHING: &str = "cancel happy nothing renew continue hear kundig* re
 const PENALTIES: &str = "late interest penalt* surcharge verzug* mahngebuhr* saumnis* penalit*";
 const FAILURES: &str = "failed unable unsuccessful returned declined bounced cancelled canceled \
     couldn rucklastschrift* zuruckgegeben fehlgeschlagen widerrufen rejet*";
+const INABILITIES: [&str; 6] = [
+    " could not ",
+    " couldn t ",
+    " unable to ",
+    " not able to ",
+    " pas pu ",
+    " weren t able to ",
+];
+const COLLECTING: &str = "collect* debit* charge charged withdraw* eingezogen einziehen abgebucht \
+    abbuchen eingelost einlosen lastschrift* prelev*";
 const NEGATIONS: &str = "not no off inactive nicht nichts kein* pas";
 /// A negation before one of these is about that word, as in "do not pay".
 const NEGATED_ALONE: &str = "pay need action payment earlier sooner later";
@@ -87,7 +97,7 @@ pub(super) fn announces_debit(sentence: &str) -> bool {
     let names_mandate = affirms(sentence, Role::Mandate) && has_any_word(sentence, AFFIRMING);
     let is_offer = has_role(sentence, Role::Mandate) && has_any_word(sentence, OFFERING);
     let is_stated = affirms(sentence, Role::Collected) || names_mandate || takes_money(sentence);
-    is_stated && !is_offer && !is_hypothetical(sentence)
+    is_stated && !is_offer && !is_hypothetical(sentence) && !reports_failure(sentence)
 }
 
 /// Whether a sentence has the form of "we'll take £31 from your account".
@@ -99,7 +109,18 @@ fn takes_money(sentence: &str) -> bool {
 
 fn reports_failure(sentence: &str) -> bool {
     let is_small_print = has_any_word(sentence, "any each subject per");
-    has_role(sentence, Role::Mandate) && has_any_word(sentence, FAILURES) && !is_small_print
+    let has_failed = has_role(sentence, Role::Mandate) && has_any_word(sentence, FAILURES);
+    (has_failed || could_not_collect(sentence)) && !is_small_print
+}
+
+/// Whether a sentence has the form of "the amount could not be collected".
+fn could_not_collect(sentence: &str) -> bool {
+    let clause_has = |clause: &str| {
+        let was_unable = has_any_word(clause, "konnte konnten") && has_any_word(clause, "nicht")
+            || has_phrase(clause, &INABILITIES);
+        was_unable && has_any_word(clause, COLLECTING)
+    };
+    sentence.split([',', ';']).any(clause_has)
 }
 
 /// Whether a sentence is about what would happen in another case.
@@ -154,6 +175,7 @@ mod tests {
             "Unless you cancel, we’ll charge the card ending 4417.",
             "Please pay this amount\t$88.10\nDO NOT PAY - AutoPay is scheduled for 05/04/2026",
             "You’re enrolled in Auto Pay.",
+            "We will collect it by Direct Debit on 4 May 2026.",
             "Your payment will be automatically withdrawn on May 4.",
             "Zahlungsart: SEPA-Lastschrift",
             "Der Betrag wird abgebucht. Bitte überweisen Sie nicht.",
@@ -182,6 +204,10 @@ mod tests {
             "Please pay by 4 May.",
             "Bitte überweisen Sie die Nachzahlung.\nDie neuen Abschläge buchen wir monatlich ab.",
             "Your Direct Debit was returned by your bank.",
+            "Die Lastschrift konnte nicht eingezogen werden.",
+            "Die Lastschrift konnte von Ihrem Konto leider nicht eingezogen werden.",
+            "Wir konnten den Betrag nicht abbuchen.",
+            "Your payment could not be collected.",
         ];
         assert_all(&texts, Collection::ByHand);
     }

@@ -8,7 +8,7 @@ use itertools::{Itertools, iproduct};
 
 use super::{
     collection,
-    labels::{has_any_word, is_listed, split_passages, split_words},
+    labels::{Role, has_any_word, has_role, is_listed, split_passages, split_words},
     values,
 };
 use crate::import::document::{DocumentContent, INSTALMENTS_MAX, add_days, add_months};
@@ -24,6 +24,8 @@ const PLANS: &str = "instalment* installment* payments debit* plan schedule half
 /// With one of these, instalments are only one way to pay.
 const OFFERING: &str = "or can could option* prefer alternatively why spread konnen oder \
     wahlweise moglich alternativ ou pouvez possible";
+/// What stands between the first and the last day of a period.
+const PERIOD_LINKS: &str = "to until through bis au - –";
 /// The numbers from two to twelve.
 const NUMBERS: [&str; 11] = [
     "two zwei deux",
@@ -73,8 +75,13 @@ pub(super) fn add_to(bill: &mut DocumentContent, issued: Option<Date>, is_month_
         due: bill.due,
         is_month_first,
     };
-    let Some(plan) = search.find_listed().or_else(|| search.find_counted()) else {
-        return;
+    // A list has the exact days, but items may add up too. So a stated number has the last word.
+    let plan = match (search.find_listed(), search.find_counted()) {
+        (Some(listed), Some(counted)) if listed.instalments.len() < counted.instalments.len() => {
+            counted
+        }
+        (Some(plan), _) | (None, Some(plan)) => plan,
+        (None, None) => return,
     };
 
     let sum: Millionths = plan.instalments.iter().map(|(_, amount)| amount).sum();
@@ -164,13 +171,33 @@ impl Search<'_> {
 
     fn read_lines<'l>(&self, lines: impl Iterator<Item = &'l str>) -> Vec<Line> {
         let read = |line: &str| Line {
-            days: self.find_days(line),
+            days: self.find_days_to_pay(line),
             amounts: find_amounts(line)
                 .into_iter()
                 .filter(|amount| *amount < self.total)
                 .collect(),
         };
         lines.take(LINES_MAX).map(read).collect()
+    }
+
+    /// The days in a line on which something may be due. The date of the bill and the two ends of a
+    /// period are none.
+    fn find_days_to_pay(&self, line: &str) -> Vec<Date> {
+        let written = values::find_dates_from(line, self.issued, AHEAD_DAYS_MAX);
+        let mut rest = line.to_owned();
+        for (first, last) in written.iter().tuple_windows() {
+            let between = line[first.range.end..last.range.start].trim();
+            if is_listed(&between.to_lowercase(), PERIOD_LINKS) {
+                let period = first.range.start..last.range.end;
+                rest.replace_range(period.clone(), &";".repeat(period.len()));
+            }
+        }
+
+        let mut days = self.find_days(&rest);
+        if has_role(line, Role::Issued) {
+            days.retain(|day| Some(*day) != self.issued);
+        }
+        days
     }
 
     /// The days in a text that are not before the bill.
@@ -366,6 +393,11 @@ mod tests {
                 "2026-04-01 12: 47 to 47 2027-03-01",
             ),
             (
+                "Charges for 1 April 2026 to 31 March 2027\nWater\t£264.00\nSewerage\t£300.00\n\
+                 Total £564.00\nWe will collect 12 monthly payments of £47.00 from 15 April 2026.",
+                "2026-04-15 12: 47 to 47 2027-03-15",
+            ),
+            (
                 "Total £564.00\nTwelve monthly payments of £47.00",
                 "- 12: 47 to 47 2027-03-10",
             ),
@@ -424,6 +456,8 @@ mod tests {
             "Summe 1.224,20 €\nNachzahlung 84,20 €\n\
              Künftig 11 Abschläge zu 105,00 € ab 01.04.2026",
             "Total £60.00\nLesson on 12 April 2026\t£30.00\nLesson on 19 April 2026\t£30.00",
+            "1 April 2026 to 30 June 2026\t£25.00\n1 July 2026 to 31 July 2026\t£35.00\n\
+             Total £60.00\nYou pay by Direct Debit.",
             "Total £60.00\n2 x £30.00",
             "Total £60.00\nPayments\n1 Jan 2026\t£30.00\n1 Feb 2026\t£30.00",
         ] {

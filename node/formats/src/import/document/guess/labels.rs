@@ -48,6 +48,7 @@ pub(super) enum Role {
     Gross,
     Total,
     Payable,
+    Credited,
     Premium,
     Former,
     Left,
@@ -84,8 +85,8 @@ pub(super) fn find(text: &str) -> Vec<(Role, Range<usize>)> {
         }
 
         let (first_word, first_range) = &words[first];
-        if longest.is_none() && is_compound_bill(first_word) {
-            longest = Some((Role::Bill, first));
+        if longest.is_none() {
+            longest = role_of_compound(first_word).map(|role| (role, first));
         }
         if let Some((role, last)) = longest {
             let (_, last_range) = &words[last];
@@ -95,6 +96,27 @@ pub(super) fn find(text: &str) -> Vec<(Role, Range<usize>)> {
         first += 1;
     }
     found
+}
+
+/// The role of a German compound in lower case, of which there are too many to list.
+fn role_of_compound(word: &str) -> Option<Role> {
+    const CREDITS: [&str; 6] = [
+        "gutschrift",
+        "erstattung",
+        "ruckzahlung",
+        "storno",
+        "korrektur",
+        "guthaben",
+    ];
+
+    let is_sum = word.ends_with("betrag") || word.ends_with("summe");
+    if is_sum && CREDITS.iter().any(|credit| word.contains(credit)) {
+        Some(Role::Credited)
+    } else if is_compound_bill(word) {
+        Some(Role::Bill)
+    } else {
+        None
+    }
 }
 
 /// Whether a lowercase word is a German compound for a bill, such as "Stromrechnung". After a

@@ -205,6 +205,11 @@ pub(in crate::import::document) fn guess_content(
         .or(demanded)
         .or_else(|| collection::find_demand(&text));
     let Some(total) = total else {
+        if category == Category::CreditNote
+            && let Some(credit) = sheet.as_credit_without_amount(&text)
+        {
+            return credit;
+        }
         return DocumentContent {
             subtype: (!is_paid).then_some(Subtype::Unread),
             text,

@@ -374,3 +374,63 @@ fn a_total_is_found_beside_a_date_in_a_sentence_and_on_a_tax_bill() {
         assert_eq!(shown(guess(text).amount), expected, "{text}");
     }
 }
+
+#[test]
+fn a_credit_notes_own_word_for_its_total_is_read() {
+    for text in [
+        "Gutschrift\nNachlass\t50,00 €\nGutschriftsbetrag\t59,50 €",
+        "Teilgutschrift\nRechnungsbetrag\t700,00 €\nErstattungsbetrag\t59,50 €",
+        "Gutschrift\nGutschriftbetrag netto\t50,00 €\nGesamtbetrag\t59,50 €",
+        "Credit note\nAmount credited\t£59.50",
+    ] {
+        assert_eq!(shown(guess(text).amount), "-59.5", "{text}");
+    }
+
+    let bill = guess("Invoice\nTotal\t£90.00\nCredit amount\t£5.00");
+    assert_eq!(shown(bill.amount), "90");
+}
+
+#[test]
+fn a_credit_note_without_a_readable_amount_still_names_its_bill() {
+    let credit = guess("Gutschrift Nr. G-19\nzu Rechnung 2026-388\nNachlass wie besprochen");
+    assert!(credit.lacks_credited_amount());
+    assert_eq!(shown(credit.refers_to), "2026-388");
+    assert_eq!(guess("Gutschrift Nr. G-19").category, Category::Other);
+}
+
+#[test]
+fn an_account_in_credit_is_a_balance_and_a_credit_note_is_not() {
+    let is_balance = |text| guess(text).subtype == Some(allod_api::Subtype::Balance);
+    assert!(is_balance(
+        "Your bill\nYour new balance is\t£12.80 in credit"
+    ));
+    assert!(is_balance(
+        "Your bill\nTotal\t£90.00\nNew balance\t£12.80 CR"
+    ));
+    assert!(!is_balance("Your bill\nNew balance\t£12.80"));
+    assert!(!is_balance(
+        "Credit note\nTotal\t£12.80\nNew balance\t-£12.80"
+    ));
+}
+
+#[test]
+fn a_renewal_that_is_no_bill_and_lists_its_debits_is_a_schedule() {
+    let renewal = guess(
+        "Auto Renewal\nTotal premium\t$237.00\n\
+         This is not a bill. Your premium is paid by automatic withdrawal.\n\
+         10/14/2026\t$118.50\n11/14/2026\t$118.50",
+    );
+    assert_eq!(renewal.subtype, Some(allod_api::Subtype::Schedule));
+    assert_eq!(shown(renewal.amount), "118.5");
+}
+
+#[test]
+fn a_covering_letter_says_how_a_bill_is_paid_unless_the_bill_does() {
+    let is_collected = |text| {
+        let mut bill = guess(text);
+        bill.add_covering_letter("We will collect it by Direct Debit on 4 May 2026.");
+        bill.direct_debit
+    };
+    assert!(is_collected("Invoice\nTotal £90.00"));
+    assert!(!is_collected("Invoice\nTotal £90.00\nPlease pay by 4 May."));
+}

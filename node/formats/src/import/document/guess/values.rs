@@ -136,7 +136,11 @@ fn parse_money(before: &str, number: &str, after: &str) -> Option<Money> {
         && after
             .strip_prefix('-')
             .is_some_and(|rest| !rest.trim_start().starts_with(char::is_numeric));
-    let is_in_credit = unit == "CR" || rest.starts_with("in credit");
+    let is_in_credit = unit == "CR"
+        || rest.starts_with("in credit")
+        || unsigned[..unsigned.len() - sign.len()]
+            .trim_end()
+            .ends_with("in credit by");
     let is_negative = before.ends_with(MINUSES)
         || is_in_credit
         || has_minus_behind
