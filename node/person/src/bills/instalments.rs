@@ -87,7 +87,11 @@ impl Plan {
     /// The instalments that the `payments` to a debt's company show: they are equal, and some
     /// number of them makes up the debt. The first may be another amount.
     pub fn shown_by(debt: &Debt, mut payments: Vec<&Transaction>) -> Option<Self> {
-        let owed = debt.owed.filter(|_| debt.bill.category == BILL)?;
+        if debt.bill.category != BILL {
+            return None;
+        }
+
+        let owed = debt.owed?;
         payments
             .retain(|payment| payment.amount_in_currency_of(&debt.bill) == Some(payment.amount));
         payments.sort_by_key(|payment| payment.day);

@@ -205,7 +205,8 @@ fn the_headers_of_real_providers_confirm() {
         let (first, rest) = results.split_once(';').unwrap();
         let unnamed = if first.contains('=') { results } else { rest };
         let header = format!("mx.example;{unnamed}");
-        assert!(ResultsHeader::parse(results).is_some(), "{results}");
+        let unfolded = results.replace('\n', "");
+        assert!(ResultsHeader::parse(&unfolded).is_some(), "{results}");
         assert_eq!(verdict(&header), Some(true), "{results}");
     }
 }
