@@ -10,7 +10,6 @@ mod corrections;
 mod debts;
 pub mod details;
 pub mod document;
-mod doubts;
 mod earlier_answers;
 mod fraud_warnings;
 mod identity;

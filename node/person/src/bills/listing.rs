@@ -3,6 +3,8 @@
 //! One screen asks for the listing several times, so it is cached with all that it was made from.
 //! The cache is attached to the books, so locking the node drops it.
 
+pub(super) mod doubts;
+
 use std::{
     cmp::Reverse,
     collections::{HashMap, HashSet},
@@ -32,7 +34,6 @@ use tokio::sync::Mutex;
 use super::{
     debts::{self, Joins},
     document::{Confirmations, Document, DocumentOrigin, PAID_BY_HAND},
-    doubts,
     earlier_answers::EarlierAnswers,
     fraud_warnings, identity,
     payment_history::{self, Statements},

@@ -8,10 +8,10 @@
 
 use allod_api::{BillState, DocumentJson};
 
-use super::{
+use super::ListedDocument;
+use crate::bills::{
     debts::{asked_by, is_follow_up},
     document::{Document, DocumentOrigin},
-    listing::ListedDocument,
     views::summarize_document,
 };
 
