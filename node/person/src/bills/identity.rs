@@ -15,7 +15,7 @@ use itertools::Itertools;
 use jiff::Timestamp;
 
 use crate::{
-    bills::document::{Confirmations, Document, DocumentOrigin, KnownCompany},
+    bills::document::{CREDIT_NOTE, Confirmations, Document, DocumentOrigin, KnownCompany},
     companies::{
         register::{CompanyEntry, Register},
         sender_answers::{SenderAnswer, SenderAnswers},
@@ -57,8 +57,10 @@ impl Document {
     /// with a bank account, and otherwise for this document alone.
     pub fn sender_key(&self) -> String {
         let accounts = &self.account_list;
-        // A forger gains nothing by a bill that is paid to the real account, or collected.
+        // A forger gains nothing by a bill that is paid to the real account, or collected. His
+        // credit note would hide a real bill, whatever account it names.
         if let Some(claim) = self.claim_key()
+            && self.category != CREDIT_NOTE
             && (!accounts.is_empty() || self.is_direct_debit)
         {
             return format!("{claim} {accounts}");

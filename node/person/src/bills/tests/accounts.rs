@@ -5,7 +5,7 @@ use allod_api::{BillWarning::*, DocumentJson, Subtype};
 use super::{COMPANY, HIS, OURS, account, answered, bill, confirming, debit, paying, warnings};
 use crate::bills::{
     debts::{Joins, group_into_debts},
-    document::{Confirmations, Document, DocumentOrigin, KnownCompany},
+    document::{CREDIT_NOTE, Confirmations, Document, DocumentOrigin, KnownCompany},
     fraud_warnings::assess_debts,
     payment_history::PaymentHistory,
     transaction::Transaction,
@@ -199,6 +199,18 @@ fn a_backdated_copy_of_a_paid_bill_does_not_make_its_account_the_usual_one() {
         warnings(&bills, &paid, &Confirmations::default()),
         [[AccountDisputed]; 2]
     );
+}
+
+#[test]
+fn a_yes_to_saved_bills_covers_no_credit_note_that_copies_their_account() {
+    let genuine = saved(bill("ondelle.fr", 0, OURS), 5);
+    let next = saved(bill("ondelle.fr", 30, OURS), 35);
+    let credit = Document {
+        category: CREDIT_NOTE.to_owned(),
+        ..next.clone()
+    };
+    assert_eq!(next.sender_key(), genuine.sender_key());
+    assert_eq!(credit.sender_key(), credit.document_key());
 }
 
 #[test]
