@@ -204,7 +204,7 @@ fn the_headers_of_real_providers_confirm() {
         // Each is read as if it bore the name of this provider.
         let (first, rest) = results.split_once(';').unwrap();
         let unnamed = if first.contains('=') { results } else { rest };
-        let header = format!("mx.example;{unnamed}");
+        let header = format!("mx.example;{unnamed}").replace("outlook.com", "mx.example");
         let unfolded = results.replace('\n', "");
         assert!(ResultsHeader::parse(&unfolded).is_some(), "{results}");
         assert_eq!(verdict(&header), Some(true), "{results}");

@@ -22,8 +22,9 @@ const PLANS: &str = "instalment* installment* payments debit* plan schedule half
     rate raten* monatsrate* teilbetr* teilzahlung* abschlage* falligkeit* zahlungsplan viertelj* \
     zahlungstermin* mensualite* echeances echeancier versements prelevements fois termijn*";
 /// With one of these, instalments are only one way to pay.
-const OFFERING: &str = "or can could option* prefer alternatively why spread konnen oder \
-    wahlweise moglich alternativ ou pouvez possible";
+const OFFERING: &str = "or can could option* prefer alternatively why spread ask call contact \
+    available eligible qualify apply offer* konnen oder wahlweise moglich alternativ fragen \
+    beantrag* wunsch ou pouvez possible demandez contactez";
 /// What stands between the first and the last day of a period.
 const PERIOD_LINKS: &str = "to until through bis au - –";
 /// The numbers from two to twelve.
@@ -453,6 +454,8 @@ mod tests {
     fn an_offer_advance_payments_and_items_are_no_instalments() {
         for text in [
             "Total £300.00\nYou can also pay in 3 instalments of £100.00.",
+            "Total $90.00\nShort of money? Ask about 3 monthly payments of $30.00.",
+            "Summe 90,00 €\nAuf Wunsch in 3 Raten zu 30,00 €.",
             "Summe 1.224,20 €\nNachzahlung 84,20 €\n\
              Künftig 11 Abschläge zu 105,00 € ab 01.04.2026",
             "Total £60.00\nLesson on 12 April 2026\t£30.00\nLesson on 19 April 2026\t£30.00",
