@@ -399,15 +399,16 @@ fn next_payment_day(contract: &ContractJson) -> Option<String> {
     (contract.is_running() && !has_passed).then(|| contract.to.clone())
 }
 
-/// How a contract has ended, a warning if it was charged after its cancellation, or the past day
-/// on which a payment was expected.
+/// How a contract has ended, a warning if it was charged after its cancellation, or what is known
+/// of a payment whose day has passed.
 fn contract_status(contract: &ContractJson) -> Option<String> {
     match &contract.cancelled {
         Some(cancelled) => late_debit_warning(locale(), cancelled)
             .or_else(|| Some(translate("insights-cancelled-short"))),
         None if contract.switched => Some(translate("contracts-switched-short")),
+        None if contract.missed => Some(translate(msg!("contracts-missed", day = &contract.to))),
         None if next_payment_day(contract).is_none() => {
-            Some(translate(msg!("contracts-missed", day = &contract.to)))
+            Some(translate(msg!("contracts-not-covered", day = &contract.to)))
         }
         None => None,
     }

@@ -25,6 +25,7 @@ contracts-next = { $sure ->
         [1] On { $day }
        *[other] Around { $day }
     }
+contracts-not-covered = No statement for { $day } yet
 contracts-missed = Was expected { $day }
 contracts-estimated = Estimated from your payments, unless a bill, an offer or you say otherwise.
 contracts-with-others = { $count ->

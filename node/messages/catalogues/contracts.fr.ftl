@@ -25,6 +25,7 @@ contracts-next = { $sure ->
         [1] Le { $day }
        *[other] Vers le { $day }
     }
+contracts-not-covered = Pas encore de relevé pour le { $day }
 contracts-missed = Était attendu le { $day }
 contracts-estimated = Estimé d’après vos paiements, à défaut de facture, d’offre ou de saisie.
 contracts-with-others = { $count ->

@@ -102,7 +102,11 @@ fn the_screens_agree_on_who_has_what_also_after_a_move() {
     ana.run("grant shop contact/me/phone --purpose delivery --yes");
     ana.run("revoke shop --yes");
     let mut page = Http::from_login_link(ana.run("open")["url"].as_str().unwrap());
-    has(&page.get("/").body, &["You aren’t lending anything."]);
+    let today = page.get("/").body;
+    let (_, holders) = today.split_once("Who has what").unwrap();
+    let (holders, _) = holders.split_once("Activity").unwrap();
+    assert!(holders.contains("Ondelle"), "{holders}");
+    assert!(!holders.contains(">shop<"), "{holders}");
     has(&page.get("/data").body, &["With 3 companies"]);
     has(
         &page.get("/search?q=example").body,

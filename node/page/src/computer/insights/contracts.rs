@@ -196,8 +196,7 @@ fn render_next_payment(contract: &ContractJson) -> Markup {
         return say(msg!("contracts-missed", day = date(&contract.to)));
     }
     if !is_within(&contract.to, 0) {
-        let was_expected = msg!("contracts-missed", day = date(&contract.to));
-        return with_hint(was_expected, "statements-not-covered");
+        return with_hint(describe_next_day(contract), "statements-not-covered");
     }
 
     let when = describe_next_day(contract);
