@@ -55,20 +55,22 @@ pub(super) async fn show(context: PageContext) -> PageResult {
     let has_payments = answers.iter().any(|answer| answer.has_payments()) && !context.is_company();
     let held_count = held_values::waiting_values(&outcomes).len();
 
-    context.screen(context.import_tab(), "label-import").show(html! {
-        (back_link("/import", "label-import"))
-        (render_header(&context, &outcomes, &answers))
-        @if held_count > 0 {
-            (Notice::new(Icon::Question, msg!("page-import-held", count = held_count))
-                .link(held_values::PATH, "label-compare"))
-        }
-        @if has_payments {
-            (contracts::render_folder_offer(&context).await)
-            (even_sides(files, contracts::render(&context).await))
-        } @else {
-            (files)
-        }
-    })
+    context
+        .screen(context.import_tab(), "label-import")
+        .show(html! {
+            (back_link("/import", "label-import"))
+            (render_header(&context, &outcomes, &answers))
+            @if held_count > 0 {
+                (Notice::new(Icon::Question, msg!("page-import-held", count = held_count))
+                    .link(held_values::PATH, "label-compare"))
+            }
+            @if has_payments {
+                (contracts::render_folder_offer(&context).await)
+                (even_sides(files, contracts::render(&context).await))
+            } @else {
+                (files)
+            }
+        })
 }
 
 /// Whether it is the original file of a document, from an export.
