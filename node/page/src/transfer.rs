@@ -38,7 +38,8 @@ fn render_copyable(label: &str, printed: &str, value: &str) -> Markup {
     html! {
         span.copyable {
             (bdi(printed))
-            button.quiet type="button" data-copy-value=(value) data-copied=(say_text("documents-copied")) aria-live="polite" {
+            button.quiet type="button" data-copy-value=(value)
+                data-copied=(say_text("documents-copied")) aria-live="polite" {
                 (with_screen_reader_text("documents-copy", bdi(label)))
             }
         }

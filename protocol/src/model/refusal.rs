@@ -111,7 +111,7 @@ pub enum Fact {
 /// | a fact's kind | its field | what it is |
 /// |---|---|---|
 /// | `Text` | `String` | a name, an id or a path |
-/// | `Word` | `&'static str` | one of a few fixed words, by which the message chooses its wording. It becomes a [`Fact::Text`]. |
+/// | `Word` | `&'static str` | a fixed word that selects the message's wording, kept as a [`Fact::Text`] |
 /// | `Number` | `u64` | a count or a limit |
 /// | `Time` | [`Timestamp`] | a point in time |
 #[macro_export]

@@ -89,7 +89,10 @@ async fn render_screen(context: PageContext, id: String, wrong_kwh: Option<&str>
         (context.pager_with_size(items.len(), OFFERS_PER_PAGE))
         (monthly_chart::render(&context, &comparison, shown).unwrap_or_default())
         @if quote_request.is_open() {
-            (even_sides(more_offers_card(&comparison, can_publish).part(companies_to_follow).render(), details.render()))
+            (even_sides(
+                more_offers_card(&comparison, can_publish).part(companies_to_follow).render(),
+                details.render(),
+            ))
         } @else {
             (details)
         }
