@@ -10,6 +10,7 @@ pub mod limit;
 pub mod limits;
 pub mod local_network;
 pub mod lookup;
+pub mod parcel_code;
 pub mod pass;
 pub mod path;
 pub mod postal;

@@ -13,6 +13,15 @@ use crate::{
 
 /// The id of the refusal that says that an invitation has no preview, and must be accepted.
 pub const NO_PREVIEW: &str = "no-preview";
+/// The id of the refusal of a checkout whose website does not vouch for its code.
+pub const CHECKOUT_UNVERIFIED: &str = "checkout-unverified";
+/// The id of the refusal of a checkout under terms that the shop has not signed in advance.
+pub const CHECKOUT_TERMS_UNSIGNED: &str = "checkout-terms-unsigned";
+/// The id of the refusal of a checkout that reached neither the shop nor a relay. Its loan has been
+/// taken back.
+pub const CHECKOUT_NOT_SENT: &str = "checkout-not-sent";
+/// The id of the refusal of a checkout to a saved address that has no `recipient`.
+pub const CHECKOUT_NEEDS_RECIPIENT: &str = "checkout-needs-recipient";
 
 operations! {
     /// Fetches what a company's code or invitation asks for, from the company or from its relays,
@@ -36,6 +45,10 @@ operations! {
     /// Connects with the company of a preview unless it is known, tells it that the person is
     /// there, and lends. It answers once that is stored, and `delivery` says how far it has come.
     /// The invitation of an unknown company is refused, since its words must be compared.
+    ///
+    /// A checkout makes a new loan for each preview, and `mode` and `end` don't count. It answers
+    /// once the shop or a relay has the loan. Otherwise it is refused with the id
+    /// `checkout-not-sent` or `checkout-terms-unsigned`, and nothing leaves later.
     POST "/v1/previews/{id}/check-in" CheckIn[id] {
         /// The selectors of the request that are lent. Without any, nothing is. An address is
         /// completed as in `POST /v1/asks/{id}/answer`.
@@ -101,6 +114,36 @@ json_structs! {
         request?: Option<AskDetailJson>,
         /// The selectors of `request` that it has already, for that purpose and those recipients.
         lent?: Vec<String>,
+        /// Present if it is a web shop's checkout, where a check-in lends for one order.
+        checkout?: Option<OrderPreviewJson>,
+    }
+
+    /// What a checkout does with an address.
+    #[derive(Clone)]
+    pub struct OrderPreviewJson {
+        /// The verified domain of the website.
+        site: String,
+        /// The `town` of the home address, which is lent unless another is chosen.
+        town?: Option<String>,
+        /// The shop may put name and address on an invoice.
+        invoices: bool,
+        /// The addresses that the order can go to, the home first.
+        addresses: Vec<OrderAddressJson>,
+        /// `PAGE#allod=STATE`, which leads back to the checkout and fills nothing in. It is missing
+        /// if the link had no STATE, and the parcel code must then be typed.
+        back_to_type?: Option<String>,
+    }
+
+    /// An address that an order can go to.
+    #[derive(Clone)]
+    pub struct OrderAddressJson {
+        /// `contact/me`, or a saved address such as `address/office`.
+        record: String,
+        /// The name on the label. A saved address can't be lent without its field `recipient`.
+        recipient?: Option<String>,
+        /// What the website will keep, such as `69002 Lyon`. A postcode that would name the street
+        /// is blurred, as in `BS1 0ZZ Bristol`.
+        town: String,
     }
 
     /// A check-in of our own.
@@ -128,6 +171,14 @@ json_structs! {
         lend: Vec<String>,
         until: Option<Time>,
         grants: Vec<String>,
+        /// For a checkout: the parcel code, while the loan runs and the shop or a relay has it.
+        parcel?: Option<String> = None,
+        /// With `parcel`: the only site at which the code is to be typed.
+        site?: Option<String> = None,
+        /// With `parcel`: the postcode and the town that the website is to get.
+        town?: Option<String> = None,
+        /// With `parcel`, if the link had a STATE: the page to open, which fills in the checkout.
+        back?: Option<String> = None,
     }
 
     /// A relay that the person accepted for a code.

@@ -75,6 +75,8 @@ json_structs! {
         /// Present if its addresses were given as the company's front. Allod does not know where
         /// they lead.
         front?: bool,
+        /// Present if it is the code of the web shop's checkout, and so no sign for the counter.
+        checkout?: bool,
         /// The shards that give out one of its addresses.
         shards?: Vec<u8>,
         /// Why the code may fail. `unfiled` means that a relay did not take its card at the last

@@ -6,8 +6,8 @@ use allod_protocol::{
     operations::held_values::{self, HeldValue},
     sharing::usage::totals::TotalsView,
     step::command::{
-        Answer, Delivery, GrantState, GrantView, GrantedView, Mode, PurgeState, RevokedGrant,
-        RevokedView, UnconfirmedPurge, UnusualUse, UsedView,
+        Answer, Delivery, GrantState, GrantView, GrantedView, Mode, Parcel, PurgeState,
+        RevokedGrant, RevokedView, UnconfirmedPurge, UnusualUse, UsedView,
     },
 };
 
@@ -171,6 +171,15 @@ impl CopyAccess {
 }
 
 json_structs! {
+    /// What makes a grant the loan of one order at a web shop.
+    #[derive(Clone)]
+    pub struct LoanParcelJson from parcel: Parcel {
+        /// The parcel code, `XXXX-XXXX-XXXX`, which the order holds in place of name and street.
+        code: String = parcel.code.to_string(),
+        /// The shop's number of the order, once its staff have used the code.
+        order?: Option<String>,
+    }
+
     /// One grant.
     #[derive(Clone)]
     pub struct GrantJson from grant: GrantView {
@@ -231,6 +240,8 @@ json_structs! {
         /// It is a running grant of ours that lacks lines of its address, and no other gives the
         /// holder that address whole for its purpose. Of several, only the oldest has this.
         can_complete_address?: bool,
+        /// Present if it is the loan of one order at a web shop.
+        parcel?: Option<LoanParcelJson>,
     }
 }
 

@@ -51,6 +51,7 @@ fn code_json(code: CodeView, members: &[Member]) -> CodeJson {
     CodeJson {
         id: code.id.to_full_string(),
         front: code.is_front,
+        checkout: code.is_checkout,
         dead_for_phones: code.is_unusable_for_phones(),
         too_much_for_phones: code.ask.as_ref().and_then(beyond_phones).is_some(),
         replaces: None,

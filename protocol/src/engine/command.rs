@@ -67,6 +67,7 @@ fn needs_disk_space(command: &AnyCommand) -> bool {
             | AnyCommand::UndoImport { .. }
             | AnyCommand::Invite { .. }
             | AnyCommand::AddCode { .. }
+            | AnyCommand::AddCheckoutCode { .. }
             | AnyCommand::Accept { .. }
             | AnyCommand::CheckIn { .. }
             | AnyCommand::Ask { .. }
@@ -197,7 +198,10 @@ impl EngineState {
                 self.create_invitation(tx, invite)?
             }
             AnyCommand::AddCode { ask, at } => {
-                command::AddCode::box_output(self.add_code(tx, ask, at)?)
+                command::AddCode::box_output(self.add_code(tx, ask, at, false)?)
+            }
+            AnyCommand::AddCheckoutCode { ask, at } => {
+                command::AddCheckoutCode::box_output(self.add_code(tx, Some(ask), at, true)?)
             }
             AnyCommand::Codes {} => command::Codes::box_output(self.list_codes(tx)?),
             AnyCommand::Accept { text, petname } => {

@@ -90,6 +90,8 @@ pub struct Ask {
     pub answers_grant: Option<GrantId>,
     /// Who else would get some of it.
     pub recipients: Vec<Recipient>,
+    /// Whether a check-in on a checkout code has opened it.
+    pub is_for_order: bool,
 }
 
 impl Coded for Ask {}
@@ -126,6 +128,7 @@ impl Ask {
             end_reason: String::new(),
             grant: None,
             answers_grant: None,
+            is_for_order: false,
             terms: planned
                 .clauses
                 .map(|clauses| sets::with_random_salt(tx, clauses)),
@@ -660,6 +663,7 @@ impl EntryHandler for Asked {
             end_reason: String::new(),
             grant: None,
             answers_grant: None,
+            is_for_order: false,
             terms: entry.extras().get(),
         };
 

@@ -27,7 +27,7 @@ use crate::{
     sharing::recipients,
     step::{
         command::{
-            Direction, GrantState, GrantView, Mode, PurgeState, Recipient, UnconfirmedPurge,
+            Direction, GrantState, GrantView, Mode, Parcel, PurgeState, Recipient, UnconfirmedPurge,
         },
         store::StoreResult,
         table::Key,
@@ -35,7 +35,7 @@ use crate::{
     },
     wire::{
         body::{CellContext, CellRef, Granted},
-        extras::{AddressNumber, Extras},
+        extras::{AddressNumber, Extras, ForOrder},
         header::Hash,
     },
 };
@@ -120,6 +120,8 @@ pub struct Grant {
     pub address: Option<RecordPath>,
     /// Grants of one lender with the same number fill those lines from the same record.
     pub address_number: u32,
+    /// Present if it is the loan of one order at a web shop.
+    pub parcel: Option<Parcel>,
 }
 
 /// Whether a system of the holder retains a grant's values, and whether the lender was notified.
@@ -259,6 +261,7 @@ impl Grant {
             granted_in: None,
             address: None,
             address_number: 0,
+            parcel: None,
             revoked_in: None,
             lost: Vec::new(),
         }
@@ -316,7 +319,9 @@ impl Grant {
         let selectors = self.selectors.iter().map(|lent| &lent.selector);
         let recipients = recipients::to_extra(&self.recipients, selectors);
         let number = (self.address_number > 0).then_some(AddressNumber(self.address_number));
-        Extras::from_option(recipients.as_ref()).with_optional(number)
+        Extras::from_option(recipients.as_ref())
+            .with_optional(number)
+            .with_optional(self.parcel.as_ref().map(|_| ForOrder))
     }
 
     /// The record that fills the lines of `contact/me` under a grant of ours.
@@ -546,6 +551,7 @@ impl Grant {
         let shows_purge = self.mode != Mode::Give;
 
         GrantView {
+            parcel: self.parcel.clone(),
             address: self.address.as_ref().map(ToString::to_string),
             address_number: self.address_number,
             can_replace_address: false,

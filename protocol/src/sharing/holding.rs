@@ -35,7 +35,7 @@ use crate::{
         grant_history, purges, recipients, sweeps,
     },
     step::{
-        command::{Direction, EventKind, Mode, NodeKind, PurgeState},
+        command::{Direction, EventKind, Mode, NodeKind, Parcel, PurgeState},
         job::Job,
         secret::StoredKey,
         store::StoreResult,
@@ -44,7 +44,7 @@ use crate::{
     },
     wire::{
         body::{CellRef, Cells, CellsPayload, Granted, KeysChanged, KeysPayload, Purged, Revoked},
-        extras::{AddressNumber, SpentSweeps},
+        extras::{AddressNumber, ForOrder, SpentSweeps},
     },
 };
 
@@ -87,6 +87,9 @@ pub fn apply_granted(
     grant.recipients = listed_recipients;
     let AddressNumber(address_number) = entry.extras().get().unwrap_or_default();
     grant.address_number = address_number;
+    if entry.extras().get::<ForOrder>().is_some() {
+        grant.parcel = Some(Parcel::new(&relationship.tag, grant.id));
+    }
 
     if let Some(payload) = entry.payload() {
         store_first_keys(tx, &grant, payload)?;

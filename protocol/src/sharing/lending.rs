@@ -32,7 +32,7 @@ use crate::{
         terms::{choice::agreement_for, receipt},
     },
     step::{
-        command::{Direction, Mode},
+        command::{Direction, Mode, Parcel},
         secret::StoredKey,
         store::StoreResult,
         table::Key,
@@ -70,9 +70,11 @@ pub fn create_grant(
     };
     // The grant names those recipients of its ask that get any of the lent selectors.
     let mut named = Vec::new();
+    let mut is_for_order = false;
     if let Some(id) = terms.ask
         && let Some(ask) = Ask::find(tx, relationship.id, id)?
     {
+        is_for_order = ask.is_for_order;
         named =
             recipients::narrow_to_selectors(&recipients::widen(ask.recipients), &terms.selectors);
     }
@@ -115,6 +117,9 @@ pub fn create_grant(
     };
     let mut grant = Grant::new(relationship.id, Direction::Given, body.clone());
     grant.recipients = named;
+    if is_for_order {
+        grant.parcel = Some(Parcel::new(&relationship.tag, grant.id));
+    }
     if lends_address {
         grant.address_number = lent_address::number_for(tx, relationship.id, &terms.address)?;
         grant.address = Some(terms.address).filter(|record| *record != postal::home());

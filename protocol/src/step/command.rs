@@ -480,6 +480,14 @@ commands! {
         /// The addresses that the code names.
         at: CodeAddresses,
     } -> CodeView;
+    /// Makes a checkout code: a counter code on which each check-in is the loan of one order.
+    AddCheckoutCode {
+        /// What each order asks for. It must have the name and the address of `contact/me`, and a
+        /// `duration`.
+        ask: Box<PairingAsk>,
+        /// The addresses that the code names.
+        at: CodeAddresses,
+    } -> CodeView;
     /// The counter codes that are not withdrawn, newest first.
     Codes {} -> Vec<CodeView>;
     /// Accepts an invitation.

@@ -104,6 +104,7 @@ extras! {
     43 => AddressNumber, on [7];
     45 => CardProof, on [1, 2];
     47 => Admission, on [1];
+    49 => ForOrder, on [7];
     #[cfg(test)]
     9_000 => made_up::Condition, on made_up::kinds_with_condition();
 }
@@ -221,6 +222,17 @@ pub struct SpentSweeps(pub Vec<Sweep>);
 impl WithinLimits for SpentSweeps {
     fn is_within_limits(&self) -> bool {
         (1..=SWEEPS_NAMED_MAX).contains(&self.0.len())
+    }
+}
+
+/// Says that a grant is the loan of one order at a web shop (`docs/protocol/checkout.md`). The grant
+/// says so itself, since a holder that was restored gets it again without its check-in.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ForOrder;
+
+impl WithinLimits for ForOrder {
+    fn is_within_limits(&self) -> bool {
+        true
     }
 }
 

@@ -38,6 +38,8 @@ pub struct PreviewBody {
     pub accepted_terms: AcceptedTerms,
     /// What it asks for.
     pub ask: ShownAsk,
+    /// Whether the code is a web shop's checkout code, so that each check-in lends for one order.
+    pub checkout: bool,
 }
 
 /// The ask of a preview.

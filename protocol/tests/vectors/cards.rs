@@ -497,6 +497,7 @@ fn preview(scanned: [u8; 16]) -> PreviewBody {
         name: "Shop".to_owned(),
         invitation: None,
         account: None,
+        checkout: false,
         accepted_terms: AcceptedTerms(vec!["SD-BASE-DP".to_owned()]),
         ask: ShownAsk::Here {
             asked: Box::new(asked),

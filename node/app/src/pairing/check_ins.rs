@@ -278,6 +278,7 @@ async fn describe(api: &Api, fetched: Fetched, preview: PreviewView) -> Reply<Pr
         new_relays: to_texts(find_new(api, fetched.relays).await?),
         request,
         lent: to_texts(preview.lent),
+        checkout: None,
     })
 }
 

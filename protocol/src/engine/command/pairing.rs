@@ -76,9 +76,10 @@ impl EngineState {
         tx: &mut Tx<'_>,
         ask: Option<Box<PairingAsk>>,
         at: CodeAddresses,
+        is_checkout: bool,
     ) -> StepResult<CodeView> {
         let ask = plan_ask(tx, ask, tx.wall())?;
-        let row = CodeRow::add(tx, &self.addresses.dialable(), at, ask)?;
+        let row = CodeRow::add(tx, &self.addresses.dialable(), at, ask, is_checkout)?;
         self.code_view(tx, row)
     }
 
@@ -112,6 +113,7 @@ impl EngineState {
             text: code.to_text(),
             made: row.created_at,
             is_front: row.is_front,
+            is_checkout: row.is_checkout,
             app: app_address::load(tx)?,
             addresses: code.addresses().iter().map(to_multiaddr).collect(),
             still_ours: code

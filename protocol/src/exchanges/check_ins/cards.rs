@@ -92,6 +92,7 @@ impl Issuer {
             account: source.account.clone(),
             accepted_terms: sets::announced(tx)?.unwrap_or_default(),
             ask,
+            checkout: source.is_checkout,
         };
         let entrance = match source.invitation {
             None => Some(self.make_entrance(tx)?),

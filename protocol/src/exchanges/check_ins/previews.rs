@@ -64,6 +64,7 @@ pub(super) fn shown_ask(
         end_reason: String::new(),
         grant: None,
         answers_grant: None,
+        is_for_order: preview.checkout,
         terms: terms.clone(),
         recipients: recipients::from_extra(recipients.clone(), selectors()),
     })

@@ -33,6 +33,7 @@ pub(crate) struct CardSource {
     pub(crate) invitation: Option<InvitationId>,
     pub(crate) account: Option<Account>,
     pub(crate) ask: Option<PlannedAsk>,
+    pub(crate) is_checkout: bool,
 }
 
 impl CardSource {
@@ -68,6 +69,7 @@ impl CardSource {
             invitation: None,
             account: None,
             ask: row.ask.map(|ask| *ask),
+            is_checkout: row.is_checkout,
         }))
     }
 
@@ -91,6 +93,7 @@ impl CardSource {
             invitation: Some(id),
             account: row.account.take(),
             ask: row.ask.take().map(|ask| *ask),
+            is_checkout: false,
         }))
     }
 }

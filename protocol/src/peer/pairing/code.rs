@@ -49,6 +49,8 @@ pub(crate) struct CodeRow {
     pub(crate) ask: Option<Box<PlannedAsk>>,
     /// Whether its addresses are the company's front, which no node gives out as its own.
     pub(crate) is_front: bool,
+    /// Whether it is for a web shop's checkout, where each check-in lends for one order.
+    pub(crate) is_checkout: bool,
 }
 
 impl Coded for CodeRow {}
@@ -84,6 +86,7 @@ impl CodeRow {
         own_addresses: &[String],
         addresses: CodeAddresses,
         ask: Option<Box<PlannedAsk>>,
+        is_checkout: bool,
     ) -> StepResult<Self> {
         if !subject::is_company(tx)? {
             return Err(Refusal::OnlyCompaniesHaveCodes {}.into());
@@ -106,7 +109,7 @@ impl CodeRow {
             }
         };
         let is_front = matches!(addresses, CodeAddresses::Front(_));
-        let row = Self::create(tx, ways, is_front, ask)?;
+        let row = Self::create(tx, ways, is_front, ask, is_checkout)?;
         Ok(row.ok_or(Refusal::NoAddress {})?)
     }
 
@@ -128,6 +131,7 @@ impl CodeRow {
         ways: Ways,
         is_front: bool,
         ask: Option<Box<PlannedAsk>>,
+        is_checkout: bool,
     ) -> StoreResult<Option<Self>> {
         let printed_id = tx.random_bytes();
         // The code must still fit if the company proves the longest domain later.
@@ -151,6 +155,7 @@ impl CodeRow {
             withdrawn_at: None,
             ask,
             is_front,
+            is_checkout,
         };
         row.save(tx);
         Ok(Some(row))
@@ -289,7 +294,7 @@ impl Task for ReplaceCodes {
         let mut replaced = Vec::new();
         for mut old in CodeRow::load_active(tx)? {
             let ways = CodeRow::ways_with_addresses(tx, &old.addresses)?;
-            let new = CodeRow::create(tx, ways, old.is_front, old.ask.take())?;
+            let new = CodeRow::create(tx, ways, old.is_front, old.ask.take(), old.is_checkout)?;
             old.withdraw(tx);
             replaced.push((old.id, new.map(|new| new.id)));
         }

@@ -3,7 +3,9 @@
 use strum::{EnumIter, EnumString, IntoStaticStr};
 
 use crate::{
-    model::{path::Selector, purpose::Purpose, time::Timestamp},
+    model::{
+        id::GrantId, parcel_code::ParcelCode, path::Selector, purpose::Purpose, time::Timestamp,
+    },
     step::answer::Delivery,
     wire::body::Mode,
 };
@@ -268,9 +270,30 @@ impl UnconfirmedPurge {
     }
 }
 
+/// What makes a grant the loan of one order at a web shop.
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub struct Parcel {
+    /// The code that the order holds in place of her name and street.
+    pub code: ParcelCode,
+    /// The shop's number of the order, once its staff have used the code.
+    pub order: Option<String>,
+}
+
+impl Parcel {
+    /// That of a new grant, in the relationship that has this `tag`.
+    pub(crate) fn new(tag: &[u8; 32], grant: GrantId) -> Self {
+        Self {
+            code: ParcelCode::derive(tag, grant),
+            order: None,
+        }
+    }
+}
+
 /// A grant, as it is listed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GrantView {
+    /// Present if it is the loan of one order.
+    pub parcel: Option<Parcel>,
     /// For a grant of ours: the record that fills its lines of `contact/me`, if that is another.
     pub address: Option<String>,
     /// Grants of one lender with the same number fill those lines from the same record.

@@ -208,6 +208,8 @@ pub struct CodeView {
     pub addresses: Vec<String>,
     /// Whether they are the company's front, which no node gives out as its own.
     pub is_front: bool,
+    /// Whether it is a web shop's checkout code.
+    pub is_checkout: bool,
     /// Those of its addresses that are still ours.
     pub still_ours: Vec<String>,
     /// The relays at which it names a mailbox, as far as they are still ours.
