@@ -33,6 +33,7 @@ shell-elsewhere = Allod is now open in another tab. You can close this one.
 shell-not-saved = Allod couldn’t save to this phone, so it has stopped. Free up some space if it’s full. Then open Allod again, and check whether your last step was saved.
 shell-crashed = Allod has stopped unexpectedly. Open it again, and check whether your last step was saved.
 shell-unreadable = Allod can’t open the data on this phone, and hasn’t changed it.
+shell-back = Go back and type it
 shell-again = Open Allod again
 phone-checking = Checking for messages…
 phone-quiet = Allod hasn’t checked for messages, so your companies can’t tell when you scan a code.

@@ -33,6 +33,7 @@ shell-elsewhere = Allod est maintenant ouvert dans un autre onglet. Vous pouvez 
 shell-not-saved = Allod n’a pas pu enregistrer sur ce téléphone et s’est arrêté. Libérez de l’espace s’il est plein. Rouvrez ensuite Allod et vérifiez si votre dernière action a été enregistrée.
 shell-crashed = Allod s’est arrêté de façon inattendue. Rouvrez-le et vérifiez si votre dernière action a été enregistrée.
 shell-unreadable = Allod ne peut pas ouvrir les données de ce téléphone et ne les a pas modifiées.
+shell-back = Revenir et saisir l’adresse
 shell-again = Rouvrir Allod
 phone-checking = Recherche de nouveaux messages…
 phone-quiet = Allod n’a pas relevé vos messages, pour que vos entreprises ne sachent pas quand vous scannez un code.

@@ -22,7 +22,7 @@ use crate::{
         company_path, concerns::describe_unconfirmed_purge, list_held_details, list_own_details,
         marked, parts::*, redirect, revoke_path, timestamp_of,
     },
-    other_devices,
+    orders, other_devices,
     peers::undelivered_revocations::describe_failed_paths,
     recipients, relays,
 };
@@ -135,7 +135,8 @@ async fn confirm(context: PageContext, query: FormData) -> PageResult {
         values.any(|value| value.grants.contains(&grant.grant))
     };
     let ending = given.iter().filter(is_ending).collect_vec();
-    let mut consequences = usual_consequences(peer, &ending);
+    let mut consequences = orders::before_taking_back(peer, &ending);
+    consequences.extend(usual_consequences(peer, &ending));
     if has_unlisted {
         consequences.push(consequence(Icon::TakeBack, "page-take-back-unlisted"));
     }
@@ -326,7 +327,8 @@ async fn show_progress(context: PageContext, query: FormData) -> PageResult {
         revocation.delivery_step(),
         revocation.deletion_step(query.value("until")),
     ];
-    let mut leftovers = recipients::recipient_rows(&context, peer, &grants, &what);
+    let mut leftovers = orders::leftovers(&grants.iter().collect_vec(), revocation.is_confirmed());
+    leftovers.extend(recipients::recipient_rows(&context, peer, &grants, &what));
     let sources = sources_under(&grants, &what);
     leftovers.extend(download_row(peer, &totals, &as_strs(&sources)));
     let (title, badge) = if revocation.is_delivered() {

@@ -29,6 +29,7 @@ pub mod framework;
 mod gifts;
 mod grants;
 mod invoices;
+mod orders;
 mod other_devices;
 mod pairing;
 mod peers;

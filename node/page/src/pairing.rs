@@ -4,6 +4,7 @@
 //! A person who scans a counter code, or the invitation of a company that she knows, compares no
 //! words. She goes from [`scan`] through one sheet to her [`receipt`].
 
+pub mod checkout;
 pub mod receipt;
 mod request_sheet;
 
@@ -98,6 +99,11 @@ pub fn routes() -> Routes {
 
 async fn connect(context: PageContext, query: FormData) -> PageResult {
     let typed = query.untrimmed("text").trim_start_matches("web+allod:");
+    // She has already said, at the shop, that she wants to use Allod.
+    if checkout::is_from_checkout(typed) && !context.is_company() {
+        return scan::open(&context, typed, Source::Link, &[]).await;
+    }
+
     match query.non_empty("moved") {
         Some(peer) => show_reconnect_screen(&context, peer, typed, None).await,
         None => show_connect_screen(&context, typed, None).await,
@@ -284,6 +290,9 @@ async fn use_code(
 /// Shows the form for a code again, with what was wrong.
 pub async fn refuse(context: &PageContext, typed: &str, aim: Aim<'_>, why: String) -> PageResult {
     match aim {
+        Aim::Company if checkout::is_from_checkout(typed) => {
+            checkout::show_failure(context, bdi(&why), Markup::default())
+        }
         Aim::Company => show_connect_screen(context, typed, Some(why)).await,
         Aim::Moved(peer) => show_reconnect_screen(context, peer, typed, Some(why)).await,
         Aim::Device => Ok(context.redirect_with_message(DEVICES, warning_span(why))),
@@ -303,7 +312,12 @@ async fn relays_question(
         (named_relays(context, typed, relays).await?)
         @if let Aim::Moved(peer) = aim { (hidden_field("moved", peer)) }
         @if aim == Aim::Device { (hidden_field("device", "yes")) }
-        (submit_or("page-go-on", back_path, "page-not-now"))
+        @if checkout::is_from_checkout(typed) {
+            (decision(Markup::default(), checkout::history_button(), main_button("page-go-on")))
+            (checkout::other_tab_line())
+        } @else {
+            (submit_or("page-go-on", back_path, "page-not-now"))
+        }
     };
     context
         .sheet(&title)

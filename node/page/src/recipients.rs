@@ -30,7 +30,12 @@ pub fn passed_to_fact(recipients: &[RecipientJson]) -> Markup {
     html! { @if !recipients.is_empty() { (fact("recipients-passed-to", value)) } }
 }
 
-fn name_and_site(recipient: &RecipientJson) -> Markup {
+/// The recipients that are other companies. The shop's own invoice is none.
+pub fn carriers(recipients: &[RecipientJson]) -> impl Iterator<Item = &RecipientJson> {
+    recipients.iter().filter(|it| !it.is_invoice())
+}
+
+pub fn name_and_site(recipient: &RecipientJson) -> Markup {
     html! { (bdi(&recipient.name)) " (" (bdi(&recipient.site)) ")" }
 }
 
@@ -57,7 +62,7 @@ pub fn recipient_rows<'g>(
     let is_wanted = |selector: &str| only.is_empty() || only.contains(&selector);
     let mut named = Vec::new();
     for loan in loans {
-        let recipients = loan.recipients.iter().cloned();
+        let recipients = carriers(&loan.recipients).cloned();
         for mut recipient in recipients.filter_map(|it| it.restricted_to(is_wanted)) {
             recipient.selectors = sources_of(&recipient.selectors, loan.address.as_deref());
             recipient.passed = sources_of(&recipient.passed, loan.address.as_deref());

@@ -8,10 +8,14 @@ const CONTACT_SCHEMA: &str = "../../../protocol/schemas/contact.v1.toml";
 
 /// The messages that the sheet shows, besides the purposes. Each is one line, and has no argument
 /// but `peer`.
-const IDS: [&str; 21] = [
+const IDS: [&str; 25] = [
     "address-extra",
     "address-region",
     "label-say-no",
+    "order-recipient",
+    "order-send",
+    "order-title",
+    "order-type-it",
     "page-ask-by-code",
     "page-ask-choice",
     "page-ask-details",

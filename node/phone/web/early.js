@@ -7,8 +7,9 @@ import load, { draw } from "./sheet.js";
 // The addresses that both modules fetch for a code.
 const FETCHED_BY_BOTH = /\/v1\/cards\/[0-9a-f/]+$|\/\.well-known\/allod\.json$/;
 
-// Begins to load the module. `web` has the shell's timers and HTTP, and `notes` is the shell's own screen.
-export function earlySheet(web, notes) {
+// Begins to load the module. `web` has the shell's timers and HTTP, and `notes` is the shell's own screen. If a
+// shop's checkout has opened the app, saying no leads back there.
+export function earlySheet(web, notes, isFromCheckout) {
   const loaded = load();
   // The engine shows the sheet all the same.
   loaded.catch(() => {});
@@ -43,6 +44,7 @@ export function earlySheet(web, notes) {
     if (!markup || closed.signal.aborted) return;
     sheet = new DOMParser().parseFromString(markup, "text/html").querySelector("main");
     sheet.querySelector("#no").onclick = () => {
+      if (isFromCheckout) return history.back();
       [sheet, wasDeclined] = [null, true];
       document.body.replaceChildren(notes);
     };

@@ -36,7 +36,8 @@ export function screens(request) {
     page.querySelectorAll("script").forEach((script) => script.remove());
     for (const link of page.querySelectorAll("a[href]")) {
       const to = link.getAttribute("href");
-      if (/^[a-z]+:/i.test(to)) link.target = "_blank";
+      // A shop knows its checkout only in the tab that left it.
+      if (/^[a-z]+:/i.test(to)) link.target = link.matches("[data-leave]") ? "_self" : "_blank";
       else Object.assign(link, { href: to.startsWith("#") ? to : "#" }).dataset.to = to;
     }
     return page;
@@ -119,7 +120,9 @@ export function screens(request) {
       return go(url);
     }
     const hasFiles = form.getAttribute("enctype") === "multipart/form-data";
-    go(url, { method: "POST", body: hasFiles ? fields : new URLSearchParams(fields) });
+    // The history must not lead back to a form that would lend a second time.
+    const step = form.closest("[data-once]") ? "replaceState" : "pushState";
+    go(url, { method: "POST", body: hasFiles ? fields : new URLSearchParams(fields) }, step);
   });
   addEventListener("popstate", ({ state }) => state?.path && go(state.path, {}, "replaceState"));
 

@@ -139,13 +139,18 @@ async function main() {
   document.addEventListener("visibilitychange", noteVisibility);
   document.documentElement.lang = navigator.language.startsWith("fr") ? "fr" : "en";
   notes.querySelector("#again").onclick = () => location.reload();
+  // Somebody who comes from a shop's checkout can go back to it, also if the app never starts.
+  const isFromCheckout = location.hash.includes("&checkout=");
+  Object.assign(notes.querySelector("#back"), { hidden: !isFromCheckout, onclick: () => history.back() });
+  // A page that the browser has kept for its Back button may have lost the database to another tab.
+  addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
   // Every page of an origin can read its storage, and a frame can be covered by another site's buttons.
   if (top !== self || !["/", "/index.html"].includes(location.pathname)) return end("shared-address");
   const needed = [self.WebAssembly, self.indexedDB, navigator.locks, navigator.serviceWorker, crypto.randomUUID];
   if (!needed.every(Boolean) || !CSS.supports("selector(:has(a))")) return end("lacking");
   const loaded = load().catch((error) => end(error instanceof WebAssembly.CompileError ? "lacking" : "not-loaded"));
   const hasCode = location.hash.length > 1;
-  if (hasCode) early = earlySheet(web, notes);
+  if (hasCode) early = earlySheet(web, notes, isFromCheckout);
   // A camera opens each link in a new tab, so the newest tab wins. The lock tells the older one at once.
   navigator.locks.request("allod", { steal: true }, () => new Promise(() => {})).catch(() => end("elsewhere"));
   const home = await open().catch(() => end("no-storage"));

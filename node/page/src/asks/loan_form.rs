@@ -133,6 +133,9 @@ impl<'f> LoanForm<'f> {
             return Ok(Err(failure_text("page-ask-no-day")));
         }
         let chosen = match self.chosen_details(sent) {
+            Ok(chosen) if chosen.is_empty() => {
+                return Ok(Err(failure_text("page-ask-nothing-ticked")));
+            }
             Ok(chosen) => chosen,
             Err(mistake) => return Ok(Err(failure_text(mistake))),
         };
@@ -189,6 +192,12 @@ impl<'f> LoanForm<'f> {
         }))
     }
 
+    /// Whether she has neither ticked nor filled in any detail.
+    pub fn is_left_empty(&self, sent: &FormData) -> bool {
+        self.chosen_details(sent)
+            .is_ok_and(|chosen| chosen.is_empty())
+    }
+
     /// The mode that she has chosen, if it is not the one that was asked for.
     fn chosen_mode(&self, sent: &FormData) -> Option<Mode> {
         let is_once = self.detail.ask.mode == Mode::Follow && !sent.has("follow");
@@ -236,9 +245,6 @@ impl<'f> LoanForm<'f> {
 
         let typed = sent.values(IF_TYPED).into_iter().map(split);
         chosen.extend(typed.filter(|detail| !is_empty(detail)));
-        if chosen.is_empty() {
-            return Err(say("page-ask-nothing-ticked"));
-        }
         Ok(chosen)
     }
 
@@ -286,7 +292,7 @@ impl<'f> LoanForm<'f> {
     }
 
     /// Renders each detail, and what must be said about computed answers.
-    async fn render_details(&self, sent: Option<&FormData>) -> Result<Markup, PageError> {
+    pub async fn render_details(&self, sent: Option<&FormData>) -> Result<Markup, PageError> {
         let values = &self.detail.values;
         let has_fields = self
             .groups

@@ -60,6 +60,21 @@ function enhance(browser) {
     setTimeout(() => (leaving = false), 10000);
   });
 
+  // The content policy lets no form lead to another site, so an order's screen leaves by its link. The shop's page
+  // takes that screen's place in the history.
+  function returnToShop() {
+    const link = main.querySelector("a[data-leave=now]");
+    if (link) location.replace(link.href);
+  }
+  returnToShop();
+
+  // Goes back to the page that opened Allod, past Allod's own screens. A new tab has none, and then a line says so.
+  on(main, "click", ({ target }) => {
+    if (!target.closest("[data-back]")) return;
+    history.go(-1 - (self.navigation?.currentEntry?.index ?? 0));
+    setTimeout(() => main.querySelector("#other-tab")?.removeAttribute("hidden"), 1000);
+  });
+
   // Rows must not move under an open menu, so a newer page waits until it closes. Lent values never wait, since they
   // may have been taken back.
   const lentValues = (root) => [...root.querySelectorAll("[data-refresh] mark")].map((one) => one.textContent).join();
@@ -74,6 +89,7 @@ function enhance(browser) {
     patch(main, page.querySelector("main"));
     document.title = page.title;
     document.body.className = page.body.className;
+    returnToShop();
   }
   // This event does not bubble.
   main.addEventListener("toggle", () => waiting && show(waiting), { capture: true, signal: browser.left });

@@ -16,6 +16,7 @@ use allod_messages::{
 use allod_protocol::step::command::{Delivery, GrantState, NodeKind, PeerState};
 use maud::{Markup, html};
 
+use super::checkout;
 use crate::{
     asks::ask_path,
     framework::{
@@ -37,7 +38,7 @@ pub fn routes() -> Routes {
 }
 
 /// The path of the receipt of the relationship with this id.
-fn path(person: &str) -> String {
+pub(super) fn path(person: &str) -> String {
     Url::new("/receipt").segment(person).as_str().to_owned()
 }
 
@@ -166,6 +167,10 @@ async fn show(context: PageContext, person: String) -> PageResult {
         }
         return receipt.show_running().await;
     };
+    if check_in.parcel.is_some() {
+        let backup = context.section(Section::OnReceipt(&company)).await?;
+        return checkout::show_parcel_code(&context, check_in, backup, done_button());
+    }
     match check_in.state.known() {
         Some(CheckInState::Sent) => receipt.show_running().await,
         Some(CheckInState::AwaitingTerms) => {

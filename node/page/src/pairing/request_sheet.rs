@@ -14,7 +14,10 @@ use allod_messages::Message;
 use allod_protocol::step::command::PeerState;
 use maud::{Markup, html};
 
-use super::receipt;
+use super::{
+    checkout::{self, OrderSheet},
+    receipt,
+};
 use crate::{
     asks::loan_form::{Loan, LoanForm, render_namesake},
     domain,
@@ -44,8 +47,8 @@ pub fn path(id: &str) -> Url {
 }
 
 /// A preview, without the part of its request that the company has already.
-struct Sheet {
-    preview: PreviewJson,
+pub(super) struct Sheet {
+    pub(super) preview: PreviewJson,
     /// The company, if the person knows it.
     company: Option<PeerJson>,
 }
@@ -69,7 +72,10 @@ impl Sheet {
             .into());
         };
 
-        if let Some(request) = &mut preview.request {
+        // Each order is a loan of its own.
+        if let Some(request) = &mut preview.request
+            && preview.checkout.is_none()
+        {
             let asked = &mut request.ask.selectors;
             asked.retain(|asked| !preview.lent.contains(&asked.selector));
         }
@@ -104,6 +110,12 @@ impl Sheet {
         LoanForm::load(context, request, peer).await
     }
 
+    /// Whether a shop's checkout has opened it in this browser.
+    fn is_from_checkout(&self) -> bool {
+        let order = self.preview.checkout.as_ref();
+        order.is_some_and(|order| order.back_to_type.is_some())
+    }
+
     /// Says what is known about who asks.
     fn render_identity(&self) -> Markup {
         let site = self.preview.domain.as_ref();
@@ -117,7 +129,7 @@ impl Sheet {
     }
 
     /// Renders what holds up a known company's loans.
-    fn render_notices(&self, context: &PageContext) -> Markup {
+    pub(super) fn render_notices(&self, context: &PageContext) -> Markup {
         let doubt = self.company.as_ref().and_then(|company| {
             resume::waiting_notice(company)
                 .or_else(|| peers::doubt_notice(context, company, peers::Place::BesideLoan))
@@ -168,10 +180,13 @@ async fn show(context: PageContext, id: String) -> PageResult {
     let sheet = Sheet::load(&context, &id).await?;
     let company = sheet.company.as_ref();
     if company.is_some_and(|company| company.state == PeerState::Restored) {
-        return Ok(redirect(resume::HERE));
+        return checkout::redirect_or_offer(&context, sheet.is_from_checkout(), resume::HERE);
     }
     if let Some(peer) = &sheet.preview.unproven {
-        return show_unproven(&context, &id, &context.load_peer(peer).await?);
+        return show_unproven(&context, &sheet, &context.load_peer(peer).await?);
+    }
+    if let Some(order) = OrderSheet::load(&context, &sheet).await? {
+        return order.show(None).await;
     }
 
     match sheet.request() {
@@ -184,11 +199,12 @@ async fn show(context: PageContext, id: String) -> PageResult {
 
 /// Says that a code claims to be that of a known company, which has not confirmed it. A thief of
 /// the company's backup can make such a code, so nothing of it is shown.
-fn show_unproven(context: &PageContext, id: &str, company: &PeerJson) -> PageResult {
+fn show_unproven(context: &PageContext, sheet: &Sheet, company: &PeerJson) -> PageResult {
     let peer = &company.peer;
     // One that has never answered may have lost her first loan, and then can't confirm anything.
     let may_never_confirm = company.number.is_none();
-    let no = secondary_button_to("/", "page-not-now");
+    let no = checkout::back_to_type_button(&sheet.preview)
+        .unwrap_or_else(|| secondary_button_to("/", "page-not-now"));
     let line = say_about("page-unproven-how", peer);
     let buttons = decision(line, no, main_button("phone-quiet-check"));
 
@@ -196,7 +212,7 @@ fn show_unproven(context: &PageContext, id: &str, company: &PeerJson) -> PageRes
         (headline("page-unproven-title"))
         div #unproven role="alert" { (Notice::warning(say_about("page-unproven", peer))) }
         @if may_never_confirm { (link_line(peers::claims::reconnect_path(company), "page-again-ask")) }
-        (context.form(path(id).segment("check"), buttons))
+        (context.form(path(&sheet.preview.id).segment("check"), buttons))
     })
 }
 
@@ -270,7 +286,7 @@ fn render_welcome(context: &PageContext) -> Markup {
 
 /// Names the app's host and the relays, unless the screen before has just done so. Each that is new
 /// to her comes with what it can see.
-fn render_carriers(context: &PageContext, preview: &PreviewJson) -> Markup {
+pub(super) fn render_carriers(context: &PageContext, preview: &PreviewJson) -> Markup {
     if !context.is_phone() || context.query.has("agreed") {
         return Markup::default();
     }
@@ -297,7 +313,7 @@ fn render_carriers(context: &PageContext, preview: &PreviewJson) -> Markup {
 }
 
 /// Says more about a relay that is new to her.
-fn render_relay_help(preview: &PreviewJson) -> Markup {
+pub(super) fn render_relay_help(preview: &PreviewJson) -> Markup {
     if preview.new_relays.is_empty() {
         return Markup::default();
     }
@@ -367,6 +383,13 @@ async fn show_arrival(context: &PageContext, sheet: &Sheet) -> PageResult {
 
 async fn answer(mut context: PageContext, id: String, sent: FormData) -> PageResult {
     let sheet = Sheet::load(&context, &id).await?;
+    if let Some(order) = OrderSheet::load(&context, &sheet).await? {
+        return match order.answer(&sent).await? {
+            Ok(screen) => Ok(screen),
+            Err(mistake) => ask_for_order_again(context, &id, &sent, mistake).await,
+        };
+    }
+
     let request = match sheet.request() {
         Some(request) if !sent.has("here") => request,
         // A form that is sent twice finds nothing left to lend.
@@ -395,6 +418,21 @@ async fn answer(mut context: PageContext, id: String, sent: FormData) -> PageRes
     match sheet.request() {
         Some(request) => show_request(&context, &sheet, request, Some(&sent)).await,
         None => show_arrival(&context, &sheet).await,
+    }
+}
+
+/// Shows an order's sheet with what went wrong. What she has typed may be stored by now.
+async fn ask_for_order_again(
+    mut context: PageContext,
+    id: &str,
+    sent: &FormData,
+    mistake: Markup,
+) -> PageResult {
+    context.flash = Some(mistake);
+    let sheet = Sheet::load(&context, id).await?;
+    match OrderSheet::load(&context, &sheet).await? {
+        Some(order) => order.show(Some(sent)).await,
+        None => Ok(redirect(path(id))),
     }
 }
 

@@ -20,7 +20,7 @@ use crate::{
         redirect,
     },
     pairing::{
-        self, Aim,
+        self, Aim, checkout,
         scan::{self, Source},
     },
     recovery::{RESTORE, why_failed},
@@ -50,9 +50,14 @@ fn home_name() -> String {
 
 async fn scanned(context: PageContext, given: FormData) -> PageResult {
     let code = given.untrimmed("text");
+    let is_from_checkout = checkout::is_from_checkout(code);
+    if is_from_checkout && let Err(why) = check_code(code) {
+        return pairing::refuse(&context, code, Aim::Company, why).await;
+    }
+
     if context.page.host().is_first_visit() {
         if context.phone().has_staged_home() {
-            return Ok(redirect(arrival::HERE));
+            return checkout::redirect_or_offer(&context, is_from_checkout, arrival::HERE);
         }
         if let Err(why) = check_code(code) {
             return Ok(show_welcome(
@@ -61,12 +66,15 @@ async fn scanned(context: PageContext, given: FormData) -> PageResult {
             ));
         }
         if let Err(failure) = context.phone().create_home_for_look(home_name()).await {
+            if is_from_checkout {
+                return checkout::show_failure(&context, why_failed(failure), Markup::default());
+            }
             return Ok(context.redirect_with_message("/first", why_failed(failure)));
         }
     }
 
     if context.call(ShowStatus::new().brief(true)).await?.moving {
-        return Ok(redirect(RELOCATION_PATH));
+        return checkout::redirect_or_offer(&context, is_from_checkout, RELOCATION_PATH);
     }
     match check_code(code) {
         Ok(()) => scan::open(&context, code, Source::Link, &[]).await,

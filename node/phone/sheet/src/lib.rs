@@ -33,6 +33,7 @@ pub async fn draw(
         lang: Lang::from_locale(&lang),
         region,
         is_first_visit,
+        is_from_checkout: text.contains("&checkout="),
     };
     Some(sheet.render().into_string())
 }

@@ -22,6 +22,8 @@ pub struct Sheet {
     pub region: String,
     /// Only a newcomer gets fields. Anybody else may have her details saved, or lent already.
     pub is_first_visit: bool,
+    /// A shop's page has opened the app in this browser, so saying no leads back there.
+    pub is_from_checkout: bool,
 }
 
 /// What the person can type as one.
@@ -43,22 +45,32 @@ impl Sheet {
             "phone-sheet-opening"
         };
 
+        let no = if self.is_from_checkout {
+            "order-type-it"
+        } else {
+            "label-say-no"
+        };
+        let is_order = self.request.is_checkout;
+        let yes = if is_order { "order-send" } else { "page-ask-lend" };
+
         html! {
             main #early {
-                @if self.is_first_visit {
+                @if self.is_first_visit && !is_order {
                     p.hint.centred { (self.say("phone-welcome-line")) br; (self.say("phone-scan-there")) }
                 }
                 header.top { div { h1 { (self.render_title()) } p.hint { (self.render_identity()) } } }
                 form.stack {
                     @if self.is_first_visit { (self.render_details()) }
-                    section.card {
-                        dl.facts { div { dt { (self.say("page-ask-for")) } dd { bdi { (purpose) } } } }
+                    @if !is_order {
+                        section.card {
+                            dl.facts { div { dt { (self.say("page-ask-for")) } dd { bdi { (purpose) } } } }
+                        }
                     }
                     div.decide {
                         p role="status" { (self.say(status)) }
                         div.actions {
-                            button.second #no type="button" { (self.say("label-say-no")) }
-                            button disabled { (self.say("page-ask-lend")) }
+                            button.second #no type="button" { (self.say(no)) }
+                            button disabled { (self.say(yes)) }
                         }
                     }
                 }
@@ -72,6 +84,10 @@ impl Sheet {
 
     /// The question depends on what she has lent already, so only a newcomer is asked it.
     fn render_title(&self) -> Markup {
+        if self.request.is_checkout {
+            return html! { (self.say("order-title")) };
+        }
+
         let around = self.say("page-lend-title").split_once("{ $peer }");
         let (before, after) = around.filter(|_| self.is_first_visit).unwrap_or_default();
         html! { (before) bdi { (self.request.name) } (after) }
@@ -79,6 +95,7 @@ impl Sheet {
 
     fn render_identity(&self) -> Markup {
         html! {
+            @if self.request.is_checkout { bdi { (self.request.name) } " " }
             @if let Some(site) = &self.request.site {
                 span.tag.good {
                     svg.icon viewBox="0 0 24 24" aria-hidden="true" { path d="M5 12.5l4.5 4.5L19 7.5" {} }
@@ -141,7 +158,11 @@ impl Sheet {
     fn own_text(&self, selector: &Selector, is_required: bool) -> Option<Detail> {
         let path = selector.to_string();
         let field = path.strip_prefix(OWN_DETAILS)?;
-        let label = texts::label(self.lang, field)?;
+        let label = if self.request.is_checkout && field == "name" {
+            self.say("order-recipient")
+        } else {
+            texts::label(self.lang, field)?
+        };
         let (input_type, autocomplete) = match field {
             "name" => ("text", "name"),
             "given_name" => ("text", "given-name"),

@@ -29,6 +29,8 @@ pub struct Request {
     /// The site that has confirmed the card.
     pub site: Option<String>,
     pub asked: Box<Asked>,
+    /// Whether the code is that of a web shop's checkout.
+    pub is_checkout: bool,
 }
 
 impl Request {
@@ -70,10 +72,16 @@ impl Request {
             Some(_) => return None,
         };
 
+        // The app refuses a checkout that no site has confirmed.
+        let is_checkout = card.body.preview.checkout;
+        if is_checkout && site.is_none() {
+            return None;
+        }
+
         let ShownAsk::Here { asked, .. } = card.body.preview.ask else {
             return None;
         };
         let name = strip_badges(&plain(&card.body.preview.name));
-        Some(Self { name, site, asked })
+        Some(Self { name, site, asked, is_checkout })
     }
 }

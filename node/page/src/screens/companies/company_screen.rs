@@ -19,7 +19,7 @@ use crate::{
         LINES_PER_PAGE, PageContext, PageError, PageResult, ReplaceableScreen, Tab, as_strs, bdi,
         company_path, history, not_found_screen, parts::*,
     },
-    grants, pairing, recipients,
+    grants, orders, pairing, recipients,
     rights::{self, new_request::request_path},
     screens::lending,
     threads,
@@ -79,6 +79,7 @@ async fn show_company(context: &PageContext, peer: &PeerJson) -> PageResult {
     };
     let main = html! {
         @if !open_asks.is_empty() { (card(asks::needs(&open_asks))) }
+        (orders::load_card(context, peer, &given).await?)
         (loans::load_card(context, peer, &given, &totals).await?)
         (grants::downloads(name, &totals, &[]))
         (recipients::reached(context, name, &given, &[]))

@@ -33,7 +33,10 @@ pub(super) async fn load_card(
     totals: &UseTotalsJson,
 ) -> Result<Card, PageError> {
     let name = &peer.peer;
-    let lent = OpenGrants::load_for_peer(context, name).await?;
+    let mut lent = OpenGrants::load_for_peer(context, name).await?;
+    // Orders have a card of their own.
+    let has_orders = lent.grants.iter().any(|grant| grant.parcel.is_some());
+    lent.grants.retain(|grant| grant.parcel.is_none());
     let holding = lent.by_company().pop();
     let parts = lent.split_by_address();
     let shared_conditions = match &holding {
@@ -81,6 +84,7 @@ pub(super) async fn load_card(
             @if let Some(conditions) = &shared_conditions { (conditions) }
             (take_back("page-take-back-all"))
         },
+        None if has_orders => html! { (footnote("order-only")) (take_back("page-take-back-all")) },
         // The other copy may be a thief's, and can lend again.
         None if peer.all_taken_back.is_some() => html! {
             (footnote(msg!("loans-all-taken-back", peer = name, day = locale().day(&peer.all_taken_back))))

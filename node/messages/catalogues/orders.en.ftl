@@ -1,0 +1,44 @@
+# A person's orders at a web shop
+
+order-title = Send this order to this address?
+order-recipient = Name on the parcel
+order-no-recipient = Fill in the name that goes on the parcel. Nothing has been lent yet.
+order-not-home = This isn’t my home address
+order-reads = { $peer } reads it for the label, { $until }.
+order-carriers = { $count ->
+    [one] { $names } gets it.
+   *[other] { $names } may get it.
+}
+order-site-keeps = The website keeps only a code and { $town }.
+order-site-keeps-town = The website keeps only a code, the postcode and the town.
+order-invoice = An invoice may keep your name and address for as long as tax law requires.
+order-follows = If you move, an open order to your home gets your new address. An order to another address stays as it is.
+order-send = Send here
+order-type-it = Go back and type it
+order-other-tab = Switch to the shop’s tab, and type your address there.
+order-failed = This order can’t use Allod
+order-not-ready = Allod needs you first: it is being moved or has been restored.
+order-open-allod = Open Allod
+order-code = Your parcel code
+order-copy = Copy the code
+order-copied = Copied
+order-type-only = Type this only at { $site }.
+order-town = Town to type
+order-finish = You still have to finish your order on the website.
+order-back = Back to { $site }
+order-list = Your orders
+order-only = Only what your orders need
+order-ended-list = Ended ({ $count })
+order-lent = Lent { $until }
+order-no-label = No label has been made yet.
+order-read = Read for order { $number }.
+order-given = Given to { $names } for order { $number }.
+order-invoiced = Your address is on an invoice.
+order-ended = Ended on { $day }
+order-taken-back = Taken back on { $day }
+order-given-back = Given back on { $day }
+order-cannot-send = { $peer } can’t send your parcel without this.
+order-not-cancelled = It doesn’t cancel your order.
+order-label-made = The label has been made already.
+order-removed = Its Allod has removed your address.
+order-site-still-keeps = The website keeps your town and what you typed there.

@@ -1,0 +1,44 @@
+# A person's orders at a web shop
+
+order-title = Envoyer cette commande à cette adresse ?
+order-recipient = Nom sur le colis
+order-no-recipient = Indiquez le nom à mettre sur le colis. Rien n’a encore été prêté.
+order-not-home = Ce n’est pas mon domicile
+order-reads = { $peer } la lit pour l’étiquette, { $until }.
+order-carriers = { $count ->
+    [one] { $names } la reçoit.
+   *[other] { $names } peuvent la recevoir.
+}
+order-site-keeps = Le site ne garde qu’un code et { $town }.
+order-site-keeps-town = Le site ne garde qu’un code, le code postal et la ville.
+order-invoice = Une facture peut garder votre nom et votre adresse aussi longtemps que la loi fiscale l’exige.
+order-follows = Si vous déménagez, une commande en cours pour votre domicile reçoit votre nouvelle adresse. Une commande pour une autre adresse ne change pas.
+order-send = Envoyer ici
+order-type-it = Revenir et la saisir
+order-other-tab = Retournez à l’onglet de la boutique, et saisissez-y votre adresse.
+order-failed = Cette commande ne peut pas passer par Allod
+order-not-ready = Allod a d’abord besoin de vous : il est en cours de transfert ou vient d’être restauré.
+order-open-allod = Ouvrir Allod
+order-code = Votre code colis
+order-copy = Copier le code
+order-copied = Copié
+order-type-only = Ne le saisissez que sur { $site }.
+order-town = Ville à saisir
+order-finish = Il vous reste à terminer votre commande sur le site.
+order-back = Revenir sur { $site }
+order-list = Vos commandes
+order-only = Seulement ce qu’il faut pour vos commandes
+order-ended-list = Terminées ({ $count })
+order-lent = Prêt { $until }
+order-no-label = Aucune étiquette n’a encore été faite.
+order-read = Adresse lue pour la commande { $number }.
+order-given = Adresse transmise à { $names } pour la commande { $number }.
+order-invoiced = Votre adresse figure sur une facture.
+order-ended = Prêt terminé le { $day }
+order-taken-back = Prêt repris le { $day }
+order-given-back = Prêt rendu le { $day }
+order-cannot-send = { $peer } ne peut pas envoyer votre colis sans ces informations.
+order-not-cancelled = Cela n’annule pas votre commande.
+order-label-made = L’étiquette est déjà faite.
+order-removed = Son Allod a supprimé votre adresse.
+order-site-still-keeps = Le site garde votre ville et ce que vous y avez saisi.

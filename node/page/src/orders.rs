@@ -1,0 +1,139 @@
+//! The parts that show a person's orders at a web shop. Each order is a loan of its own.
+
+use allod_api::{GrantJson, HeldValueJson, ListHeldValues, PeerJson, Url};
+use allod_messages::fields::group_fields;
+use allod_protocol::step::command::GrantState;
+use maud::{Markup, Render, html};
+
+use crate::{
+    framework::{LINES_PER_PAGE, PageContext, PageError, bdi, marked, parts::*, timestamp_of},
+    recipients,
+};
+
+/// Loads the card with her orders at a company, newest first. `given` are all her loans to it.
+pub async fn load_card(
+    context: &PageContext,
+    company: &PeerJson,
+    given: &[GrantJson],
+) -> Result<Markup, PageError> {
+    let mut orders = Vec::from_iter(given.iter().filter(|loan| loan.parcel.is_some()));
+    orders.sort_by_key(|order| std::cmp::Reverse(order.from));
+    let (open, ended): (Vec<_>, Vec<_>) = orders.into_iter().partition(|order| order.is_open());
+
+    let mut open_rows = Vec::new();
+    for order in open {
+        let request = ListHeldValues::new(&company.id).grants([order.grant.as_str()]);
+        let held = context.call(request).await?.items;
+        open_rows.push(open_row(order, &held));
+    }
+
+    let mut card = Card::new("order-list").id("orders").part(rows(open_rows));
+    if !ended.is_empty() {
+        let latest = ended.iter().copied().take(LINES_PER_PAGE);
+        let summary = msg!("order-ended-list", count = ended.len());
+        card = card.part(fold(summary, rows(latest.map(ended_row))));
+    }
+    Ok(card.render())
+}
+
+fn render_code(order: &GrantJson) -> Markup {
+    html! { @if let Some(parcel) = &order.parcel { span translate="no" { (parcel.code) } } }
+}
+
+fn open_row(order: &GrantJson, held: &[HeldValueJson]) -> Row {
+    let values = held.iter().map(|it| (it.selector.as_str(), it.field.as_ref()));
+    let mut groups = group_fields(&locale(), values.collect());
+    groups.retain(|group| !group.value.is_empty());
+
+    let until = locale().until(timestamp_of(&order.until));
+    let take_back = Url::new("/take-back")
+        .with_param("from", &order.peer)
+        .with_param("loan", &order.grant);
+    let mut row = Row::new(render_code(order))
+        .below(html! { @for group in &groups { p { (marked(bdi(&group.value))) } } })
+        .line(html! { span.sentence { (msg!("order-lent", until)) } })
+        .line(describe_use(order));
+    if order.state == GrantState::Suspended {
+        row = row.tag(Tone::Ask, "page-company-is-paused");
+    }
+    row.action(row_link(take_back, "page-take-back", render_code(order)))
+}
+
+fn ended_row(order: &GrantJson) -> Row {
+    let id = if order.given_back {
+        "order-given-back"
+    } else if order.state == GrantState::Revoked {
+        "order-taken-back"
+    } else {
+        "order-ended"
+    };
+    let day = locale().day(&order.ended_at.or(order.until));
+    Row::new(render_code(order))
+        .line(say(msg!(id, day)))
+        .line(describe_use(order))
+}
+
+/// The shop's number of an order, which it sends when it makes the label.
+fn number_of(loan: &GrantJson) -> Option<&str> {
+    loan.parcel.as_ref()?.order.as_deref()
+}
+
+/// Says for which order the shop has used a loan, and who got the address.
+fn describe_use(order: &GrantJson) -> Markup {
+    let Some(number) = number_of(order) else {
+        return html! { @if order.is_open() { (say("order-no-label")) } };
+    };
+
+    let mut reached = Vec::from_iter(recipients::carriers(&order.recipients));
+    reached.retain(|carrier| !carrier.passed.is_empty());
+    let names = join_all_names(reached.iter().map(|carrier| &carrier.name));
+    html! {
+        @if reached.is_empty() { (msg!("order-read", number)) } @else { (msg!("order-given", names, number)) }
+        @if is_invoiced(order) { " " (say("order-invoiced")) }
+    }
+}
+
+/// Whether the shop has reported that it put the address on an invoice.
+fn is_invoiced(loan: &GrantJson) -> bool {
+    let mut recipients = loan.recipients.iter();
+    recipients.any(|recipient| recipient.is_invoice() && !recipient.passed.is_empty())
+}
+
+fn consequence(icon: Icon, text: impl Phrase) -> Row {
+    Row::new(text).badge(icon_badge(Tone::Plain, icon))
+}
+
+/// Says what taking these loans back would do to their orders.
+pub fn before_taking_back(peer: &str, ending: &[&GrantJson]) -> Vec<Row> {
+    let mut orders = ending.to_vec();
+    orders.retain(|loan| loan.parcel.is_some());
+
+    let mut consequences = Vec::new();
+    if orders.iter().any(|order| number_of(order).is_none()) {
+        let row = Row::new(say_about("order-cannot-send", peer));
+        let badge = icon_badge(Tone::Ask, Icon::Warning);
+        consequences.push(row.badge(badge).line("order-not-cancelled"));
+    } else if !orders.is_empty() {
+        let row = consequence(Icon::Truck, "order-label-made");
+        consequences.push(row.line("order-not-cancelled"));
+    }
+    consequences.extend(leftovers(&orders, false));
+    consequences
+}
+
+/// Says what stays of the orders among these loans. `is_removed` says that the shop has confirmed
+/// that it removed its copies.
+pub fn leftovers(loans: &[&GrantJson], is_removed: bool) -> Vec<Row> {
+    let mut leftovers = Vec::new();
+    if loans.iter().any(|loan| loan.parcel.is_some()) {
+        leftovers.push(if is_removed {
+            consequence(Icon::Shop, "order-removed").line("order-site-still-keeps")
+        } else {
+            consequence(Icon::Shop, "order-site-still-keeps")
+        });
+    }
+    if loans.iter().copied().any(is_invoiced) {
+        leftovers.push(consequence(Icon::Bill, "order-invoiced").line("order-invoice"));
+    }
+    leftovers
+}
