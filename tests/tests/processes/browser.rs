@@ -19,6 +19,7 @@ mod health;
 mod letters;
 mod moved_company;
 mod older_loans;
+pub mod orders;
 mod other_screens;
 mod register;
 mod relocation;

@@ -9,6 +9,7 @@ mod hostile;
 mod interruptions;
 mod new_phone;
 mod notifications;
+mod orders;
 mod push_service;
 mod relocation;
 mod returning;

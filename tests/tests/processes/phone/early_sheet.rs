@@ -6,7 +6,7 @@ const SITE: &str = "shop.example";
 const VERIFIED: &str = ".tag.good";
 
 /// Holds the engine's download back until the page calls `release`.
-const SLOW_ENGINE: &str = "{
+pub const SLOW_ENGINE: &str = "{
     const send = fetch, held = new Promise((done) => (window.release = done));
     window.fetch = (url, options) =>
       (String(url).endsWith('app_bg.wasm') ? held : Promise.resolve()).then(() => send(url, options));
