@@ -70,6 +70,12 @@ json_structs! {
 }
 
 impl RecipientJson {
+    /// In the loan of an order: whether it stands for the shop's own invoices.
+    #[must_use]
+    pub fn is_invoice(&self) -> bool {
+        self.name == "invoice"
+    }
+
     /// Lists each recipient once, with all that these grants allow it and have passed to it.
     pub fn merge_all<'r>(recipients: impl IntoIterator<Item = &'r Self>) -> Vec<Self> {
         let mut merged = Vec::<Self>::new();

@@ -41,7 +41,9 @@ fn render_code(order: &GrantJson) -> Markup {
 }
 
 fn open_row(order: &GrantJson, held: &[HeldValueJson]) -> Row {
-    let values = held.iter().map(|it| (it.selector.as_str(), it.field.as_ref()));
+    let values = held
+        .iter()
+        .map(|it| (it.selector.as_str(), it.field.as_ref()));
     let mut groups = group_fields(&locale(), values.collect());
     groups.retain(|group| !group.value.is_empty());
 

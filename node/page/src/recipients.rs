@@ -30,7 +30,7 @@ pub fn passed_to_fact(recipients: &[RecipientJson]) -> Markup {
     html! { @if !recipients.is_empty() { (fact("recipients-passed-to", value)) } }
 }
 
-/// The recipients that are other companies. The shop's own invoice is none.
+/// The recipients of an order that are other companies. The shop's own invoice is none.
 pub fn carriers(recipients: &[RecipientJson]) -> impl Iterator<Item = &RecipientJson> {
     recipients.iter().filter(|it| !it.is_invoice())
 }
@@ -62,7 +62,10 @@ pub fn recipient_rows<'g>(
     let is_wanted = |selector: &str| only.is_empty() || only.contains(&selector);
     let mut named = Vec::new();
     for loan in loans {
-        let recipients = carriers(&loan.recipients).cloned();
+        let mut recipients = loan.recipients.clone();
+        // An order's invoice is named only once it is made.
+        recipients.retain(|it| loan.parcel.is_none() || !it.is_invoice());
+        let recipients = recipients.into_iter();
         for mut recipient in recipients.filter_map(|it| it.restricted_to(is_wanted)) {
             recipient.selectors = sources_of(&recipient.selectors, loan.address.as_deref());
             recipient.passed = sources_of(&recipient.passed, loan.address.as_deref());

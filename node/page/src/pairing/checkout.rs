@@ -155,7 +155,10 @@ impl<'s> OrderSheet<'s> {
 
     /// Lends what the form says, and leads back to the shop or to the parcel code. The inner error
     /// is the message with which the sheet must be shown again.
-    pub(super) async fn answer(&self, sent: &FormData) -> Result<Result<Response, Markup>, PageError> {
+    pub(super) async fn answer(
+        &self,
+        sent: &FormData,
+    ) -> Result<Result<Response, Markup>, PageError> {
         let context = self.context;
         let preview = self.preview();
         let here = request_sheet::path(&preview.id);
@@ -255,19 +258,26 @@ pub fn other_tab_line() -> Markup {
 
 /// Says why an order can't use Allod, and offers the way back. `remedy` may be a further button.
 pub fn show_failure(context: &PageContext, why: impl Phrase, remedy: Markup) -> PageResult {
-    context.sheet("order-failed").bad_request_if(true).show(html! {
-        (heading("order-failed", "page-connect-nothing-lent"))
-        div #failed role="alert" data-still { (Notice::warning(why)) }
-        (decision(Markup::default(), history_button(), remedy))
-        (other_tab_line())
-    })
+    context
+        .sheet("order-failed")
+        .bad_request_if(true)
+        .show(html! {
+            (heading("order-failed", "page-connect-nothing-lent"))
+            div #failed role="alert" data-still { (Notice::warning(why)) }
+            (decision(Markup::default(), history_button(), remedy))
+            (other_tab_line())
+        })
 }
 
 /// Leads to the screen that must be dealt with before anything can be lent. Somebody who comes from a
 /// checkout may go back instead.
 pub fn redirect_or_offer(context: &PageContext, is_from_checkout: bool, path: &str) -> PageResult {
     if is_from_checkout {
-        show_failure(context, "order-not-ready", button_to(path, "order-open-allod"))
+        show_failure(
+            context,
+            "order-not-ready",
+            button_to(path, "order-open-allod"),
+        )
     } else {
         Ok(redirect(path))
     }

@@ -51,7 +51,11 @@ impl Sheet {
             "label-say-no"
         };
         let is_order = self.request.is_checkout;
-        let yes = if is_order { "order-send" } else { "page-ask-lend" };
+        let yes = if is_order {
+            "order-send"
+        } else {
+            "page-ask-lend"
+        };
 
         html! {
             main #early {

@@ -82,6 +82,11 @@ impl Request {
             return None;
         };
         let name = strip_badges(&plain(&card.body.preview.name));
-        Some(Self { name, site, asked, is_checkout })
+        Some(Self {
+            name,
+            site,
+            asked,
+            is_checkout,
+        })
     }
 }

@@ -68,7 +68,11 @@ pub fn label(shop: &Node, code: &str, options: &str) -> String {
 
 /// Chooses the text of the browser's language.
 pub fn pick<'t>(browser: &Browser, english: &'t str, french: &'t str) -> &'t str {
-    if browser.habits.french { french } else { english }
+    if browser.habits.french {
+        french
+    } else {
+        english
+    }
 }
 
 /// Types another address with its recipient into an order's sheet.
@@ -166,12 +170,13 @@ impl Checkout<'_> {
     }
 
     fn visit(&self, path: &str) {
-        self.browser.go(self.ana.run("open")["url"].as_str().unwrap());
+        self.browser
+            .go(self.ana.run("open")["url"].as_str().unwrap());
         self.browser.go(path);
     }
 
     fn count_loans(&self) -> usize {
-        self.ana.items("grant list").len()
+        self.ana.items("loans").len()
     }
 
     /// Returns the parcel code.
@@ -184,13 +189,21 @@ impl Checkout<'_> {
 
         self.use_allod();
         browser.wait_for_text(".tag.good", SITE);
-        for truth in [SHOP, "DPD", "69002 Lyon", pick(browser, "tax law", "loi fiscale")] {
+        for truth in [
+            SHOP,
+            "DPD",
+            "69002 Lyon",
+            pick(browser, "tax law", "loi fiscale"),
+        ] {
             browser.wait_for_text("#consequences", truth);
         }
         browser.audit_screen("order");
         browser.click("#lend");
         let fragment = wait_for_shop(browser);
-        assert!(fragment.starts_with(&format!("#allod={STATE}&")), "{fragment}");
+        assert!(
+            fragment.starts_with(&format!("#allod={STATE}&")),
+            "{fragment}"
+        );
         assert!(!fragment.contains("Perrache") && !fragment.contains("Martin"));
 
         // The browser's Back button leads to the sheet, where another tap lends nothing more.
@@ -274,8 +287,15 @@ impl Checkout<'_> {
             browser.go(browser.run_script(&script).as_str().unwrap());
             let said = browser.texts("main").remove(0);
             assert_eq!(said.contains(cannot_send), code == gift, "{said}");
-            assert!(!said.contains(pick(browser, "invoice", "facture")), "{said}");
-            browser.audit_screen(if code == gift { "order-take-back" } else { "order-take-back-late" });
+            assert!(
+                !said.contains(pick(browser, "invoice", "facture")),
+                "{said}"
+            );
+            browser.audit_screen(if code == gift {
+                "order-take-back"
+            } else {
+                "order-take-back-late"
+            });
 
             browser.follow(BUTTON);
             let removed = pick(browser, "Its Allod has removed", "Son Allod a supprimé");

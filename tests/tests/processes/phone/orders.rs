@@ -19,7 +19,11 @@ impl WebShop {
         let folder = counter.world.directory().join("well-known");
         let code = open_checkout(&counter.shop, &folder);
         let file = fs::read_to_string(folder.join("allod.json")).unwrap();
-        Self { counter, code, file }
+        Self {
+            counter,
+            code,
+            file,
+        }
     }
 
     /// Lets the shop's site answer the app. Returns what ends that.
@@ -75,7 +79,9 @@ fn one_tap_sends_an_order_and_leads_back_to_the_shop() {
         shop.use_allod(&phone, &state);
         phone.find("#lend");
         phone.run_script("document.querySelector('main').left = true; location.reload()");
-        phone.wait_for_value("document.querySelector('#lend') && !document.querySelector('main').left");
+        phone.wait_for_value(
+            "document.querySelector('#lend') && !document.querySelector('main').left",
+        );
         phone.wait_for_text("#consequences", "69002 Villeurbanne");
         phone.audit_screen("phone-order");
         phone.click("#lend");
@@ -113,7 +119,9 @@ fn a_scanned_code_shows_a_parcel_code_that_outlasts_a_reload_and_a_gift_is_not_h
         let code = phone.texts("#parcel .value");
 
         phone.run_script("document.querySelector('main').left = true; location.reload()");
-        phone.wait_for_value("document.querySelector('#parcel') && !document.querySelector('main').left");
+        phone.wait_for_value(
+            "document.querySelector('#parcel') && !document.querySelector('main').left",
+        );
         assert_eq!(phone.texts("#parcel .value"), code);
 
         // She has no home yet, and is offered the gift's address beside the form.
@@ -133,7 +141,10 @@ fn a_scanned_code_shows_a_parcel_code_that_outlasts_a_reload_and_a_gift_is_not_h
         phone.find("#parcel");
         let gift = phone.texts("#parcel .value").remove(0);
         let printed = label(&shop.counter.shop, &gift, "--order 7");
-        assert!(printed.contains("Ben Okafor") && !printed.contains(ANA), "{printed}");
+        assert!(
+            printed.contains("Ben Okafor") && !printed.contains(ANA),
+            "{printed}"
+        );
     }
 }
 
@@ -155,7 +166,10 @@ fn whatever_fails_she_can_go_back_and_type_her_address() {
     go_back("#no");
 
     // The link is damaged.
-    phone.go(&format!("{}/#ALLOD:AAAA&checkout={STATE}", shop.counter.site.url));
+    phone.go(&format!(
+        "{}/#ALLOD:AAAA&checkout={STATE}",
+        shop.counter.site.url
+    ));
     phone.find("#failed");
     go_back("#no");
 
