@@ -3,7 +3,7 @@
 //! An order never changes a name or a home that she has saved. Any other address is a record of its
 //! own, with its recipient.
 
-use allod_api::{ListAddresses, OrderPreviewJson, SetAddress};
+use allod_api::{ListAddresses, OrderPreviewJson, SetAddress, Text};
 use allod_messages::fields::ME;
 use allod_text::address::Address;
 use maud::{Markup, html};
