@@ -6,9 +6,10 @@
 use std::{env, fs, io, path::Path};
 
 /// The catalogues of features that no screen of a phone names. A test checks that.
-const OF_COMPUTERS: [&str; 32] = [
+const OF_COMPUTERS: [&str; 33] = [
     "buying",
     "buying.page",
+    "checkout.shop",
     "collect",
     "corrections",
     "counter",

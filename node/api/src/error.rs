@@ -11,6 +11,11 @@ states! {
     /// The refusals that an interface tells apart from the others with their code. Each compares
     /// equal to its [`ErrorBody::id`].
     pub enum ErrorId {
+        CheckoutBadPage = "node-checkout-bad-page",
+        CheckoutNeedsApp = "node-checkout-needs-app",
+        CheckoutNeedsRelay = "node-checkout-needs-relay",
+        CheckoutOtherSite = "node-checkout-other-site",
+        CheckoutOutdated = "node-checkout-outdated",
         AlreadyRunning = "node-already-running",
         BadOffer = "node-bad-offer",
         BillKnown = "node-bill-known",
@@ -18,6 +23,7 @@ states! {
         ImportCutShort = "node-import-cut-short",
         InvitationNewer = "invitation-newer",
         LetterUnconfirmed = "letter-unconfirmed",
+        NoCheckout = "node-checkout-none",
         NoDomain = "domain-none",
         NotADevice = "not-a-device",
         NotConnected = "node-not-connected",

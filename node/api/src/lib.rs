@@ -39,6 +39,7 @@ mod breaches;
 mod buying;
 mod call;
 mod check_ins;
+mod checkout;
 mod checks;
 mod codes;
 mod collect;
@@ -97,10 +98,10 @@ mod url;
 // All names are distinct, as the OpenAPI document needs them to be.
 pub use self::{
     addresses::*, answers::*, app_address::*, asks::*, assistants::*, backups::*, bills::*,
-    breaches::*, buying::*, call::*, check_ins::*, checks::*, codes::*, collect::*, companies::*,
-    corrections::*, counter::*, customer_list::*, customers::*, described::*, devices::*,
-    domain::*, error::*, events::*, field::*, files::*, gateway::*, gifts::*, grants::*,
-    imports::*, insights::*, keys::*, letters::*, log::*, mail::*, mirror::*, node::*,
+    breaches::*, buying::*, call::*, check_ins::*, checkout::*, checks::*, codes::*, collect::*,
+    companies::*, corrections::*, counter::*, customer_list::*, customers::*, described::*,
+    devices::*, domain::*, error::*, events::*, field::*, files::*, gateway::*, gifts::*,
+    grants::*, imports::*, insights::*, keys::*, letters::*, log::*, mail::*, mirror::*, node::*,
     operation::*, or_text::*, pairing::*, payments::*, peers::*, reach::*, recipients::*,
     records::*, relays::*, relocation::*, reply::*, review::*, rights::*, route::*, rules::*,
     selling::*, senders::*, staff::*, statements::*, suggestions::*, terms::*, text::*, threads::*,

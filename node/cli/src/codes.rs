@@ -183,6 +183,10 @@ async fn replace(session: &Session, consent: &Consent) -> CliResult {
         "code-replaced"
     })?;
 
+    if codes.iter().any(|code| code.checkout) {
+        return print_message("checkout-upload-again");
+    }
+
     // The published file names the card key and the counter's mailboxes, which have changed.
     let Ok(own) = session.call(ShowDomain::new().unchecked(true)).await else {
         return Ok(());
@@ -190,10 +194,11 @@ async fn replace(session: &Session, consent: &Consent) -> CliResult {
     print_message(msg!("code-replaced-publish", site = &own.domain))
 }
 
-/// Finds the code whose id has this prefix. Without a prefix, there must be only one code.
+/// Finds the code whose id has this prefix. Without a prefix, there must be only one code for the
+/// counter.
 async fn find_code(session: &Session, beginning: Option<&str>) -> CliResult<Value> {
     let mut codes = session.call(ListCodes::new()).await?.items;
-    codes.retain(|code| code.id.starts_with(beginning.unwrap_or_default()));
+    codes.retain(|code| beginning.map_or(!code.checkout, |prefix| code.id.starts_with(prefix)));
     let fits = join_first_ids(codes.iter().map(|code| code.id.clone()));
 
     match (&codes[..], beginning.map(str::to_owned)) {
@@ -210,7 +215,9 @@ async fn find_code(session: &Session, beginning: Option<&str>) -> CliResult<Valu
 
 fn code_row(code: &CodeJson) -> Row {
     let mut asked = Vec::new();
-    if let Some(ask) = &code.ask {
+    if code.checkout {
+        asked.push(translate("checkout-code-asks"));
+    } else if let Some(ask) = &code.ask {
         asked.extend(ask.selectors.iter().map(safe_text));
         for selector in &ask.optional {
             asked.push(translate(msg!("optional", selector)));

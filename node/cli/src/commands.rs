@@ -7,25 +7,26 @@
 use allod_api::{
     AcceptedDocumentsJson, AddedKeyJson, AddedLoginJson, AddedSystemJson, AddressesJson, AgentJson,
     AgreementJson, AppJson, AskJson, AskedJson, AuditJson, BackupsJson, BreachJson,
-    ChangedWebhookJson, ChoiceJson, CodeJson, CollectedJson, CompanyJson, ComparedJson,
-    ComputedAnswerJson, ContractJson, CorrectionJson, DeviceJson, DirectoryJson, DoctorJson,
-    DocumentJson, DoneJson, DownloadJson, EntryJson, FieldJson, ForgottenJson, FoundJson,
-    GaveBackJson, GiftJson, GrantJson, GrantedJson, ImportJson, ImportedJson, InvitationJson,
-    Items, KeyJson, ListedCustomerJson, LoginJson, MailAccountJson, MailQuestionsJson,
-    MailSyncedJson, MessageJson, MirrorJson, MirrorRemovedJson, OpenedJson, OwedJson,
-    OwnDomainJson, OwnOfferJson, OwnRecipientJson, PaymentJson, PeerJson, ProtectionJson,
+    ChangedWebhookJson, CheckoutJson, ChoiceJson, CodeJson, CollectedJson, CompanyJson,
+    ComparedJson, ComputedAnswerJson, ContractJson, CorrectionJson, DeviceJson, DirectoryJson,
+    DoctorJson, DocumentJson, DoneJson, DownloadJson, EntryJson, FieldJson, ForgottenJson,
+    FoundJson, GaveBackJson, GiftJson, GrantJson, GrantedJson, ImportJson, ImportedJson,
+    InvitationJson, Items, KeyJson, ListedCustomerJson, LoginJson, MailAccountJson,
+    MailQuestionsJson, MailSyncedJson, MessageJson, MirrorJson, MirrorRemovedJson, OpenedJson,
+    OwedJson, OwnDomainJson, OwnOfferJson, OwnRecipientJson, PaymentJson, PeerJson, ProtectionJson,
     QuoteRequestJson, QuoteRequestSentJson, ReachJson, ReceivedQuoteRequestJson, RecordJson,
-    RelayJson, RelocationJson, RemovedJson, ReportedBreachJson, RequestJson, ResumedJson,
-    ReviewJson, RevokedJson, RuleJson, SavedFileJson, SenderJson, StaffPageJson, StatusJson,
-    StoppedJson, SumJson, SystemJson, TermsJson, ThreadJson, UndoneJson, UnsubscribeJson,
-    UpcomingJson, UsedJson, VaultJson, VerifiedJson, WrittenFileJson, WrittenJson,
+    RelayJson, RelocationJson, RemovedCheckoutJson, RemovedJson, ReportedBreachJson, RequestJson,
+    ResumedJson, ReviewJson, RevokedJson, RuleJson, SavedFileJson, SenderJson, StaffPageJson,
+    StatusJson, StoppedJson, SumJson, SystemJson, TermsJson, ThreadJson, UndoneJson,
+    UnsubscribeJson, UpcomingJson, UsedJson, VaultJson, VerifiedJson, WrittenFileJson, WrittenJson,
 };
 
 use crate::{
-    addresses, answers, app_address, asks, assistants, backup, bills, breaches, buying, codes,
-    collect, companies, customers, daily_backups, devices, domain, events, gateway, gifts, grants,
-    imports, insights, log, mail, mirror, node, pairing, payments, peers, reach, recipients,
-    records, relationships, relays, relocation, review, rights, rules, selling, staff, store,
+    addresses, answers, app_address, asks, assistants, backup, bills, breaches, buying, checkout,
+    codes, collect, companies, customers, daily_backups, devices, domain, events, gateway, gifts,
+    grants, imports, insights, log, mail, mirror, node, pairing, payments, peers, reach,
+    recipients, records, relationships, relays, relocation, review, rights, rules, selling, staff,
+    store,
     terminal::{
         CliResult, Session,
         arguments::{
@@ -224,6 +225,11 @@ commands! {
         Code(codes::CodeArgs) => codes::code,
             HelpNotes::items::<CodeJson>()
                 .example("allod code add --ask contact/me/email --purpose delivery --png code.png");
+        Checkout(checkout::CheckoutArgs) => checkout::checkout,
+            HelpNotes::json::<CheckoutJson>()
+                .with_option::<CheckoutJson>("set")
+                .with_option::<RemovedCheckoutJson>("remove")
+                .example("allod checkout set https://shop.example/checkout/");
         #[command(subcommand)]
         Customer(CustomerCommand) => CustomerCommand::run,
             HelpNotes::group(CustomerCommand::notes);

@@ -24,6 +24,7 @@ pub mod backup;
 mod bills;
 mod breaches;
 mod buying;
+mod checkout;
 mod codes;
 mod collect;
 mod commands;

@@ -172,7 +172,7 @@ fn beyond_phones(ask: &PairingAsk) -> Option<String> {
 
 /// Chooses the addresses of a new code: `front` if given, or else those of this node or of all
 /// shards.
-fn choose_addresses(front: &[String], mut members: Vec<Member>) -> Reply<CodeAddresses> {
+pub(crate) fn choose_addresses(front: &[String], mut members: Vec<Member>) -> Reply<CodeAddresses> {
     // A code holds few addresses, so those of the shards that have room come first.
     members.sort_by_key(|member| (!member.is_up, member.row.notice.customers));
     Ok(match (front, members.len()) {

@@ -16,6 +16,7 @@
 extern crate allod_app;
 
 mod ask_everybody;
+pub mod checkout;
 pub mod checks;
 pub mod codes;
 mod customer_list;
@@ -27,6 +28,7 @@ mod give;
 mod idempotency_key;
 mod lent_address;
 pub mod mirror;
+mod own_checkout;
 pub mod own_domain;
 mod recipients;
 pub mod review;
@@ -41,6 +43,7 @@ use allod_app::server::Routes;
 pub fn routes() -> Routes {
     Routes::from([
         ask_everybody::routes(),
+        checkout::routes(),
         checks::routes(),
         codes::routes(),
         customer_list::routes(),

@@ -23,6 +23,8 @@ use allod_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
+use crate::own_checkout;
+
 /// The routes of this module.
 pub fn routes() -> Routes {
     routes!("domain", [prove_domain, show_domain, remove_domain])
@@ -30,7 +32,7 @@ pub fn routes() -> Routes {
 
 /// Whether the domain's file is fetched, to see if it is published.
 #[derive(Clone, Copy)]
-enum FileCheck {
+pub(crate) enum FileCheck {
     Fetch,
     Skip,
 }
@@ -78,7 +80,11 @@ pub async fn check_card_key(api: &Api) -> Option<Check> {
 }
 
 /// Runs a task on the company's domain, and describes the file to publish and whether it is.
-async fn run_domain_task(api: &Api, task: ManageDomain, check: FileCheck) -> Reply<OwnDomainJson> {
+pub(crate) async fn run_domain_task(
+    api: &Api,
+    task: ManageDomain,
+    check: FileCheck,
+) -> Reply<OwnDomainJson> {
     let claim = api.output(task).await?.ok_or(Refusal::NoDomain {})?;
     let status = api.output(command::Status {}).await?;
     let mut restores = api.output(ListRecentKeys).await?;
@@ -109,7 +115,8 @@ async fn run_domain_task(api: &Api, task: ManageDomain, check: FileCheck) -> Rep
         card: &card_key,
         restores: &restore_keys,
     };
-    let (file, required_addresses) = domain_file::render(keys, addresses);
+    let checkout = own_checkout::listed_at(api, &claim.domain).await?;
+    let (file, required_addresses) = domain_file::render(keys, addresses, checkout.as_ref());
     let is_outdated = result == CheckResult::Named
         && !domain_file::covers(&published_file.addresses(), &required_addresses);
     let state = match result {

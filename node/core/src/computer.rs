@@ -18,7 +18,7 @@ use allod_platform::{
 pub use self::connection::HttpClient;
 use crate::{
     failure::{Failure, NodeRefusal},
-    http_client::{Connection, Reach, Route, WebError},
+    http_client::{Connection, CrossOriginAnswer, Reach, Route, WebError},
     system::{BoxFuture, Environment},
 };
 
@@ -57,6 +57,16 @@ impl Environment for NativeEnvironment {
             timeout,
             reach,
         ))
+    }
+
+    fn fetch_cross_origin<'a>(
+        &self,
+        url: &'a str,
+        app_origin: &'a str,
+        max_bytes: u64,
+        timeout: Duration,
+    ) -> BoxFuture<'a, Result<CrossOriginAnswer, WebError>> {
+        Box::pin(web::get_cross_origin(url, app_origin, max_bytes, timeout))
     }
 
     fn connect(&self, route: Route) -> Option<Box<dyn Connection>> {

@@ -115,6 +115,15 @@ pub struct FileKeys<'k> {
     pub restores: &'k [[u8; 32]],
 }
 
+/// What a company's file says about the checkout of its web shop.
+#[derive(Serialize)]
+pub struct ListedCheckout {
+    /// The URL to which a customer is sent back.
+    pub page: String,
+    /// `APP#CODE`, with the checkout code.
+    pub link: String,
+}
+
 #[derive(Serialize)]
 struct DomainFile<'l> {
     format: u8,
@@ -127,6 +136,8 @@ struct DomainFile<'l> {
     shards: &'l [Vec<String>],
     #[serde(skip_serializing_if = "Vec::is_empty")]
     relays: Vec<ListedMailbox>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    checkout: Option<&'l ListedCheckout>,
 }
 
 /// The mailbox of the company's counter at one relay.
@@ -162,17 +173,21 @@ pub async fn fetch(
     (file.find_key(&claim.key), file.addresses())
 }
 
-/// Writes the JSON file that a company publishes at its domain, with its keys and its addresses.
-/// Returns the text, and the part of `listed` that fitted into it.
+/// Writes the JSON file that a company publishes at its domain, with its keys, its addresses and its
+/// checkout. Returns the text, and the part of `listed` that fitted into it.
 ///
 /// Peers treat a file that is too large as not naming the key. So the shards of a very large
 /// company get fewer addresses each, and the last ones none.
 #[must_use]
-pub fn render(keys: FileKeys<'_>, mut listed: ListedAddresses) -> (String, ListedAddresses) {
+pub fn render(
+    keys: FileKeys<'_>,
+    mut listed: ListedAddresses,
+    checkout: Option<&ListedCheckout>,
+) -> (String, ListedAddresses) {
     let mut addresses_per_shard = ADDRESSES_MAX;
 
     loop {
-        let text = to_json(keys, &listed);
+        let text = to_json(keys, &listed, checkout);
         // An editor may add a line ending.
         if text.len() + 2 <= FILE_MAX_BYTES {
             return (text, listed);
@@ -189,7 +204,11 @@ pub fn render(keys: FileKeys<'_>, mut listed: ListedAddresses) -> (String, Liste
     }
 }
 
-fn to_json(keys: FileKeys<'_>, listed: &ListedAddresses) -> String {
+fn to_json(
+    keys: FileKeys<'_>,
+    listed: &ListedAddresses,
+    checkout: Option<&ListedCheckout>,
+) -> String {
     let listed_mailbox = |address: &MailboxAddress| ListedMailbox {
         relay: address.relay.to_string(),
         name: hex(&address.name.0),
@@ -202,6 +221,7 @@ fn to_json(keys: FileKeys<'_>, listed: &ListedAddresses) -> String {
         addresses: &listed.addresses,
         shards: &listed.shards,
         relays: listed.counter.iter().map(listed_mailbox).collect(),
+        checkout,
     };
     serde_json::to_string(&file).expect("it is plain data")
 }
@@ -308,7 +328,7 @@ mod tests {
             restores: &[[8; 32]; RESTORE_KEYS_MAX],
             ..KEYS
         };
-        let (text, _) = render(keys, listed);
+        let (text, _) = render(keys, listed, None);
         assert!(text.len() < FILE_MAX_BYTES);
 
         let file = PublishedFile::parse(text.as_bytes());
@@ -343,7 +363,7 @@ mod tests {
                 shards,
                 ..ListedAddresses::default()
             };
-            let (text, listed) = render(KEYS, all.clone());
+            let (text, listed) = render(KEYS, all.clone(), None);
             assert!(text.len() < FILE_MAX_BYTES && kept.contains(&listed.shards.len()));
 
             let read = parse_listed(&serde_json::from_str(&text).unwrap());

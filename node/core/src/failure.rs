@@ -230,6 +230,14 @@ allod_protocol::refusals! {
     CompanyUnread { } = "node-company-unread", Unreachable;
     CompanyUnconfirmed { } = "node-company-unconfirmed", Unreachable;
 
+    // The checkout of a web shop.
+    NoCheckout { } = "node-checkout-none", NotFound;
+    CheckoutBadPage { } = "node-checkout-bad-page", Usage;
+    CheckoutOtherSite { host: Text, site: Text } = "node-checkout-other-site", Usage;
+    CheckoutNeedsApp { } = "node-checkout-needs-app", Usage;
+    CheckoutNeedsRelay { } = "node-checkout-needs-relay", Usage;
+    CheckoutOutdated { page: Text } = "node-checkout-outdated", Conflict;
+
     // Choosing and calling a relay.
     BadApp { } = "node-bad-app", Usage;
     CodeBeyondPhones { what: Text } = "node-code-beyond-phones", Usage;

@@ -38,6 +38,13 @@ impl WebError {
     }
 }
 
+/// What a website answers to a web app of another origin.
+pub struct CrossOriginAnswer {
+    pub body: Vec<u8>,
+    /// Whether its CORS header lets that app read the body.
+    pub is_readable: bool,
+}
+
 /// One request of a [`Connection`].
 pub struct HttpCall {
     pub request: Request<Option<Vec<u8>>>,

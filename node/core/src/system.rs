@@ -20,7 +20,7 @@ pub use web_time::Instant;
 
 use crate::{
     failure::{Failure, NodeRefusal},
-    http_client::{Connection, Reach, Route, WebError},
+    http_client::{Connection, CrossOriginAnswer, Reach, Route, WebError},
 };
 
 /// A running node, as its handlers see it. It also has the methods of its [`Environment`].
@@ -78,6 +78,24 @@ pub trait Environment: Scheduler {
         timeout: Duration,
         reach: Reach,
     ) -> BoxFuture<'a, Result<Vec<u8>, WebError>>;
+
+    /// Fetches a public file as a web app at an origin such as `https://app.example` would, which
+    /// follows no redirect. By default that is [`Self::fetch`], since a browser applies CORS itself.
+    fn fetch_cross_origin<'a>(
+        &self,
+        url: &'a str,
+        _app_origin: &'a str,
+        max_bytes: u64,
+        timeout: Duration,
+    ) -> BoxFuture<'a, Result<CrossOriginAnswer, WebError>> {
+        let fetching = self.fetch(url, &[], max_bytes, timeout, Reach::PublicOnly);
+        Box::pin(async move {
+            Ok(CrossOriginAnswer {
+                body: fetching.await?,
+                is_readable: true,
+            })
+        })
+    }
 
     /// Prepares calls to one server, and contacts nobody yet. `None` if this route can't be used.
     fn connect(&self, route: Route) -> Option<Box<dyn Connection>>;

@@ -6,6 +6,7 @@ mod app_address;
 mod assistants;
 mod bills;
 mod buying;
+mod checkout;
 mod checks;
 mod codes;
 mod collected_folders;
@@ -80,6 +81,7 @@ impl Features for Computer {
             assistants::routes,
             bills::routes,
             buying::routes,
+            checkout::routes,
             checks::routes,
             codes::routes,
             counter::routes,

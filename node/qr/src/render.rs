@@ -142,6 +142,15 @@ impl Code {
             .build()
     }
 
+    /// The rows of modules with the quiet zone, in which `#` is dark and a space is light.
+    pub fn to_rows(&self) -> Vec<String> {
+        let side = self.side_modules(Margin::Standard);
+        let draw = |column, row| self.module(Margin::Standard, column, row).select('#', ' ');
+        (0..side)
+            .map(|row| (0..side).map(|column| draw(column, row)).collect())
+            .collect()
+    }
+
     /// Modules on a side, quiet zone included.
     fn side_modules(&self, margin: Margin) -> usize {
         self.0.width() + 2 * margin.modules()

@@ -20,7 +20,7 @@ use crate::{
     model::{codec::Coded, limits::STEP_MAX_BYTES},
     peer::{
         card_key, company_key, domain,
-        pairing::{app_address, code, invitation_mailboxes},
+        pairing::{app_address, checkout_settings, code, invitation_mailboxes},
         relays, restore_key, subject,
     },
     sharing::recipients,
@@ -47,6 +47,7 @@ const SORTS: &[SharedKind] = &[
     mirror::SHARED,
     relays::SHARED,
     app_address::SHARED,
+    checkout_settings::SHARED,
     invitation_mailboxes::SHARED,
     code::SHARED,
     offers::SHARED,

@@ -8,7 +8,7 @@ use allod_harness::{
 use serde_json::{Value, json};
 
 /// Serves the folder `www`, and notes each POST in `posts`. The certificate holds for all hosts but
-/// `wrong.example`.
+/// `wrong.example`. Like Apache, it sends the CORS header once the folder has an `.htaccess`.
 const WEB: &str = r#"
 set -e
 ip link set lo up
@@ -22,8 +22,12 @@ $new -subj /CN=web -keyout web.key -out web.pem -CA root.pem -CAkey root.key -ad
 mkdir -p www/.well-known
 cd www
 exec python3 -uc '
-import http.server, socketserver, ssl
+import http.server, os, socketserver, ssl
 class Handler(http.server.SimpleHTTPRequestHandler):
+    def end_headers(self):
+        if os.path.exists(".well-known/.htaccess"):
+            self.send_header("Access-Control-Allow-Origin", "*")
+        super().end_headers()
     def do_GET(self):
         if self.headers["Host"] != "moved.example":
             return super().do_GET()
@@ -73,7 +77,7 @@ pub fn home(world: &World, web: &BackgroundCommand, name: &str, kind: &str) -> N
 }
 
 /// Fetches the first screen of a node's page, which only its own network can reach.
-fn first_screen(node: &Node) -> String {
+pub fn first_screen(node: &Node) -> String {
     let opened = node.run("open --print");
     let link = opened["url"].as_str().unwrap();
     let host = link.split('/').nth(2).unwrap();

@@ -11,6 +11,7 @@ mod bill_parsing;
 mod bills;
 mod browser;
 mod buying;
+mod checkout_site;
 mod closed_output;
 mod company_page;
 mod computed_answers;

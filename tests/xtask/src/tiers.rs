@@ -189,6 +189,12 @@ pub static FULL: &[Group] = &[
         run: run_tests,
     },
     Group {
+        name: "website",
+        about: "A web shop's files, its script in Chromium, and its plugin in WordPress.",
+        tests: &["test(/^checkout_site::/)"],
+        run: run_tests,
+    },
+    Group {
         name: "clients",
         about: "Python and TypeScript clients, generated from the stable OpenAPI documents.",
         tests: &["test(/^generated_clients::/)"],

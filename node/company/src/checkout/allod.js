@@ -19,7 +19,7 @@
     en: {
       use: "Use Allod",
       lead: "This website then gets a code and your town, instead of your name and street.",
-      elsewhere: "My Allod is on another device, or installed",
+      elsewhere: "Allod is on another device, or installed on this computer",
       scan: "Scan this with your phone, and type the parcel code that Allod shows you.",
       picture: "QR code that opens Allod",
       paste: "Or paste this text into Allod",
@@ -32,7 +32,7 @@
       addTown: "The form has your parcel code. Add your country, postcode and town as Allod shows them.",
       incomplete: "The form didn’t accept everything. Check the address below before you order.",
       noCountry: "This form doesn’t offer the country of the address that you chose, so nothing was filled in.",
-      notOurs: "Nothing was filled in, because this tab didn’t ask Allod. If Allod shows you a parcel code, type it below.",
+      notOurs: "Nothing was filled in, because this tab didn’t ask Allod. If it shows you a code, type it below.",
       cleared: "A parcel code serves one order, so the earlier one was removed. Use Allod again, or type your address.",
       undo: "Type my address instead",
       undone: "The code was removed from the form. You can take your address back in Allod.",
@@ -40,7 +40,7 @@
     fr: {
       use: "Utiliser Allod",
       lead: "Ce site reçoit alors un code et votre ville, à la place de votre nom et de votre rue.",
-      elsewhere: "Mon Allod est sur un autre appareil, ou installé",
+      elsewhere: "Allod est sur un autre appareil, ou installé sur cet ordinateur",
       scan: "Scannez ceci avec votre téléphone, puis saisissez le code colis qu’Allod affiche.",
       picture: "Code QR qui ouvre Allod",
       paste: "Ou collez ce texte dans Allod",
@@ -53,8 +53,11 @@
       addTown: "Le formulaire contient votre code colis. Ajoutez le pays, le code postal et la ville qu’Allod affiche.",
       incomplete: "Le formulaire n’a pas tout accepté. Vérifiez l’adresse ci-dessous avant de commander.",
       noCountry: "Ce formulaire ne propose pas le pays de l’adresse choisie. Rien n’a donc été rempli.",
-      notOurs: "Rien n’a été rempli, car la demande ne vient pas de cet onglet. Si Allod affiche un code colis, saisissez-le ci-dessous.",
-      cleared: "Un code colis ne sert qu’à une commande, et le précédent a été retiré. Utilisez de nouveau Allod, ou saisissez votre adresse.",
+      notOurs:
+        "Rien n’a été rempli, car la demande ne vient pas de cet onglet. Si Allod affiche un code, saisissez-le.",
+      cleared:
+        "Un code colis ne sert qu’à une commande, et le précédent a été retiré. " +
+        "Utilisez de nouveau Allod, ou saisissez votre adresse.",
       undo: "Saisir plutôt mon adresse",
       undone: "Le code a été retiré du formulaire. Vous pouvez reprendre votre adresse dans Allod.",
     },
@@ -427,7 +430,7 @@
     const code = parseCode(value("parcel"));
     if (code) forget(storage, "trip");
 
-    const town = { country: value("country"), region: value("region"), postcode: value("postcode"), city: value("city") };
+    const town = Object.fromEntries(["country", "region", "postcode", "city"].map((name) => [name, value(name)]));
     store("sessionStorage", "answer", { code, town, typed, path: new URL(from).pathname });
     if (from !== location.href) location.replace(from);
   }
@@ -460,7 +463,13 @@
   const MAIN_BUTTON_STYLE = { ...BUTTON_STYLE, background: "#1c1c1c", color: "#fff", borderColor: "#fff" };
   const QUIET_BUTTON_STYLE = { ...BUTTON_STYLE, background: "#fff", color: "#1c1c1c" };
   const LINE_STYLE = { display: "block", margin: "0.6em 0 0" };
-  const INPUT_STYLE = { boxSizing: "border-box", minHeight: "44px", maxWidth: "100%", padding: "0 0.6em", font: "inherit" };
+  const INPUT_STYLE = {
+    boxSizing: "border-box",
+    minHeight: "44px",
+    maxWidth: "100%",
+    padding: "0 0.6em",
+    font: "inherit",
+  };
 
   /** The elements of the box, once there is a form. */
   let view = null;
@@ -628,7 +637,7 @@
     if (view.box.dataset.status !== shown) {
       view.box.dataset.status = shown;
       view.message.textContent = shown && text(shown);
-      view.message.style.marginBottom = shown && "0.6em";
+      view.message.style.marginBottom = shown ? "0.6em" : "0";
       if (shown === "notOurs") view.elsewhere.open = true;
     }
   }

@@ -5,7 +5,7 @@ use std::time::Duration;
 use http::{Request, Uri, header};
 
 use super::connection::HttpClient;
-use crate::http_client::{HttpCall, Reach, Route, WebError};
+use crate::http_client::{CrossOriginAnswer, HttpCall, Reach, Route, WebError};
 
 const REDIRECTS_MAX: usize = 3;
 
@@ -97,6 +97,36 @@ async fn fetch(
             .map_err(|_| WebError::Redirected)?;
     }
     Err(WebError::Redirected)
+}
+
+/// Fetches the body at a public `url` as a web app at `app_origin` would. It follows no redirect.
+pub(super) async fn get_cross_origin(
+    url: &str,
+    app_origin: &str,
+    max_bytes: u64,
+    timeout: Duration,
+) -> Result<CrossOriginAnswer, WebError> {
+    let request = Request::get(url)
+        .header(header::ORIGIN, app_origin)
+        .body(None);
+    let call = HttpCall {
+        request: request.map_err(|_| WebError::NotAllowed)?,
+        timeout,
+        answer_max_bytes: max_bytes + 1,
+    };
+
+    let client = HttpClient::new(Route::System(Reach::PublicOnly));
+    let (head, body) = client.call(call).await?.into_parts();
+    // A browser refuses a header that comes twice.
+    let allowed = Vec::from_iter(head.headers.get_all(header::ACCESS_CONTROL_ALLOW_ORIGIN));
+    let is_readable = matches!(allowed[..], [origin] if origin == "*" || origin == app_origin);
+
+    match head.status.as_u16() {
+        200..300 if body.len() as u64 > max_bytes => Err(WebError::TooLarge),
+        200..300 => Ok(CrossOriginAnswer { body, is_readable }),
+        300..400 => Err(WebError::Redirected),
+        status => Err(WebError::Status(status)),
+    }
 }
 
 /// Unsubscribes at `url` as RFC 8058 says: one POST with a fixed body, and no redirect. A stranger

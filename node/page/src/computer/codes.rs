@@ -8,7 +8,7 @@ use allod_messages::customers::{labels, purpose_name};
 use maud::{Markup, PreEscaped, Render, html};
 
 use crate::{
-    computer::{app_address, restore_review::load_codes_notice, tabs::for_a_company},
+    computer::{app_address, checkout, restore_review::load_codes_notice, tabs::for_a_company},
     framework::{
         FormData, PageContext, PageError, PageResult, Routes, Tab,
         ask_form::{self, AskDraft},
@@ -33,9 +33,15 @@ pub fn routes() -> Routes {
         .get_post("/code/{id}/withdraw", ask_to_withdraw, withdraw)
 }
 
+/// The codes for the counter. That of the web checkout has a screen of its own.
+async fn load_codes(context: &PageContext) -> Result<Vec<CodeJson>, PageError> {
+    let mut codes = context.list_first_page(ListCodes::new()).await?;
+    codes.retain(|code| !code.checkout);
+    Ok(codes)
+}
+
 async fn load_code(context: &PageContext, id: &str) -> Result<Option<CodeJson>, PageError> {
-    Ok(context
-        .list_first_page(ListCodes::new())
+    Ok(load_codes(context)
         .await?
         .into_iter()
         .find(|code| code.id == id))
@@ -47,7 +53,7 @@ pub fn code_path(code: &CodeJson) -> Url {
 
 async fn show_codes(context: PageContext) -> PageResult {
     for_a_company(&context, "/connect")?;
-    let codes = context.list_first_page(ListCodes::new()).await?;
+    let codes = load_codes(&context).await?;
     if codes.is_empty() {
         return show_form(&context, &FormData::default(), None).await;
     }
@@ -306,7 +312,7 @@ async fn ask_to_replace(context: PageContext) -> PageResult {
 }
 
 async fn replace(context: PageContext) -> PageResult {
-    context.call(ReplaceCodes::new()).await?;
+    let codes = context.call(ReplaceCodes::new()).await?.items;
     // The published file names the card key, which has changed.
     let has_domain = context
         .try_call(ShowDomain::new().unchecked(true))
@@ -314,7 +320,11 @@ async fn replace(context: PageContext) -> PageResult {
         .is_ok();
     let message = html! {
         (say("page-code-replaced"))
-        @if has_domain { " " (say("page-code-replaced-publish")) }
+        @if codes.iter().any(|code| code.checkout) {
+            " " (link_to(checkout::HERE, "page-checkout-upload"))
+        } @else if has_domain {
+            " " (say("page-code-replaced-publish"))
+        }
     };
     Ok(context.redirect_with_success("/code", message))
 }

@@ -44,7 +44,8 @@ pub async fn show(context: &PageContext) -> PageResult {
     let reader = NewsContext::for_screen(context);
     let status = context.call(ShowStatus::new().brief(true)).await?;
     let customers = context.call(ShowCustomerNews::new().so_far(true)).await?;
-    let codes = context.list_optional(ListCodes::new()).await?;
+    let mut codes = context.list_optional(ListCodes::new()).await?;
+    codes.retain(|code| !code.checkout);
     let (mut items, (selling_items, selling_card)) = futures::try_join!(
         load_news(&reader, &customers),
         selling::news::today(&reader)

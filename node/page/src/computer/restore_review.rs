@@ -13,6 +13,7 @@ use allod_protocol::{
 };
 use maud::{Markup, Render, html};
 
+use super::checkout;
 use crate::framework::{
     FormData, NewsContext, NewsItem, PageContext, PageResult, Rank, Routes, Tab, bdi, parts::*,
 };
@@ -44,13 +45,24 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
         );
     }
 
+    // A checkout's files include the one that proves the site, so one item asks for both.
+    let upload = if locale().for_company {
+        checkout::upload_news(reader).await
+    } else {
+        None
+    };
+    let asks_for_upload = upload.is_some();
+    items.extend(upload);
+
     let Some(customers) = waiting.customers.filter(|customers| customers.away > 0) else {
-        items.extend(stopped_codes_news(reader).await);
+        if !asks_for_upload {
+            items.extend(stopped_codes_news(reader).await);
+        }
         return Ok(items);
     };
 
     let key = NewKey::of(reader).await?;
-    if key == NewKey::Unpublished {
+    if key == NewKey::Unpublished && !asks_for_upload {
         items.push(
             NewsItem::new(Rank::Overdue, "review-publish", SITE, "review-publish-why")
                 .icon(Icon::Upload)

@@ -14,7 +14,7 @@ use crate::{
 };
 
 /// The screens of a company's settings: each one's path, and the id of its name.
-const COMPANY_SETTINGS: [(&str, &str); 8] = [
+const COMPANY_SETTINGS: [(&str, &str); 9] = [
     (super::app_address::IN_SETTINGS, "app-page-title"),
     ("/staff", "staff-title"),
     ("/audit", "audit-title"),
@@ -22,6 +22,7 @@ const COMPANY_SETTINGS: [(&str, &str); 8] = [
     ("/shop/terms", "page-serve-terms"),
     ("/shop/recipients", "page-settings-firm-recipients"),
     ("/shop/domain", "page-serve-site"),
+    (super::checkout::HERE, "page-checkout"),
     ("/shop/leak", "page-serve-leak"),
 ];
 

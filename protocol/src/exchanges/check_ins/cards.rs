@@ -9,15 +9,20 @@ use crate::{
     model::{
         codec::Coded,
         id::{AskId, RelationshipId},
-        limits::{CARD_MAX_BYTES, CARD_TERMS_MAX},
+        limits::{CARD_MAX_BYTES, CARD_TERMS_MAX, RECIPIENTS_MAX},
     },
     peer::{
         arrival::PlannedAsk,
         card_key, company_key, domain,
-        pairing::{card_source::CardSource, invitation_mailboxes, prekeys::Prekeys},
+        pairing::{
+            card_source::CardSource,
+            checkout_settings::{self, INVOICE_RECIPIENT},
+            invitation_mailboxes,
+            prekeys::Prekeys,
+        },
     },
     sharing::{ask::Ask, clauses::sets, recipients, terms},
-    step::{shared, store::StoreResult, tx::Tx},
+    step::{command::Recipient, shared, store::StoreResult, tx::Tx},
     wire::{
         card::{Card, CardAddress, CardBody, CardContent, CardTerms, Entrance, FiledCard, Filing},
         extras::Speaks,
@@ -70,7 +75,7 @@ impl Issuer {
     fn make_card(&self, tx: &mut Tx<'_>, source: &CardSource) -> StoreResult<Card> {
         let ask = match &source.ask {
             Some(planned) if planned.until.is_none_or(|until| until > tx.wall()) => {
-                show_ask(tx, planned.clone())?
+                show_ask(tx, planned.clone(), source)?
             }
             _ => ShownAsk::Nothing,
         };
@@ -126,11 +131,18 @@ impl Issuer {
 }
 
 /// A planned ask as a card shows it. Its duration counts from each customer's tap.
-fn show_ask(tx: &mut Tx<'_>, mut planned: PlannedAsk) -> StoreResult<ShownAsk> {
+fn show_ask(
+    tx: &mut Tx<'_>,
+    mut planned: PlannedAsk,
+    source: &CardSource,
+) -> StoreResult<ShownAsk> {
     let lasts = planned.duration.take();
     // Who scans is not known, and the ask is not stored.
     let mut ask = Ask::from_planned(tx, RelationshipId::from_bytes([0; 16]), planned)?;
     ask.id = AskId::from_bytes([0; 16]);
+    if source.is_checkout {
+        name_invoices(tx, &mut ask)?;
+    }
 
     Ok(ShownAsk::Here {
         asked: Box::new(ask.to_body()),
@@ -138,6 +150,25 @@ fn show_ask(tx: &mut Tx<'_>, mut planned: PlannedAsk) -> StoreResult<ShownAsk> {
         recipients: recipients::to_extra(&ask.recipients, ask.selectors()),
         terms: ask.terms,
     })
+}
+
+/// Adds the company's own invoices to the recipients of its checkout's ask, if it has chosen that.
+fn name_invoices(tx: &Tx<'_>, ask: &mut Ask) -> StoreResult<()> {
+    let has_invoices = checkout_settings::load(tx)?.is_some_and(|settings| settings.has_invoices);
+    let place = ask
+        .recipients
+        .binary_search_by_key(&INVOICE_RECIPIENT, |recipient| recipient.name.as_str());
+
+    if has_invoices
+        && ask.recipients.len() < RECIPIENTS_MAX
+        && let Err(place) = place
+        && let Some(site) = domain::own_name(tx)?
+    {
+        let selectors = ask.selectors().cloned().collect();
+        let invoices = Recipient::new(INVOICE_RECIPIENT.to_owned(), site, selectors);
+        ask.recipients.insert(place, invoices);
+    }
+    Ok(())
 }
 
 /// Signs our acceptance of the ask's own terms, and of the sets that we sign automatically.

@@ -161,13 +161,13 @@ impl CodeRow {
         Ok(Some(row))
     }
 
-    fn withdraw(&mut self, tx: &mut Tx<'_>) {
+    pub(super) fn withdraw(&mut self, tx: &mut Tx<'_>) {
         self.withdrawn_at = Some(tx.wall());
         self.ask = None;
         self.save(tx);
     }
 
-    fn save(&self, tx: &mut Tx<'_>) {
+    pub(super) fn save(&self, tx: &mut Tx<'_>) {
         tx.put(&Key::code(self.id), self);
         SHARED.note_changed(tx, &self.id.to_full_string());
         tx.note(Note::CardsChanged);

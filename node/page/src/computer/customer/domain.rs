@@ -2,14 +2,15 @@
 //! and checks.
 
 use allod_api::{
-    DomainState, ErrorId, ListCodes, OwnDomainJson, ProveDomain, RemoveDomain, ShowDomain,
+    DomainState, ErrorId, ListCodes, OwnDomainJson, ProveDomain, RemoveDomain, ShowCheckout,
+    ShowDomain,
 };
 use allod_client::ClientError;
 use allod_messages::letter_format::attachment;
 use maud::{Markup, Render, html};
 
 use crate::{
-    computer::tabs::for_a_company,
+    computer::{checkout, tabs::for_a_company},
     framework::{
         Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, parts::*, redirect,
         warning_span,
@@ -46,6 +47,10 @@ async fn show(context: PageContext) -> PageResult {
 /// `typed` is a name that was refused.
 async fn show_screen(context: &PageContext, typed: &str) -> PageResult {
     let own = load_own_domain(context).await?;
+    let has_checkout = context
+        .try_call(ShowCheckout::new().unchecked(true))
+        .await
+        .is_ok();
     let input = Field::text("site", "page-serve-site-name", typed)
         .render_invalid_if(context.flash.is_some() && !typed.is_empty());
 
@@ -61,6 +66,9 @@ async fn show_screen(context: &PageContext, typed: &str) -> PageResult {
                     (Notice::new(Icon::Upload, msg!("domain-own-stops-codes", site = &own.domain)))
                 }
                 (sides(render_steps(context, own), render_changes(context, input)))
+                @if has_checkout {
+                    (footnote(html! { (say("page-checkout-has-file")) " " (link_to(checkout::HERE, "page-checkout")) }))
+                }
             } @else {
                 (card(context.part_form(HERE, html! {
                     (input)

@@ -1,0 +1,138 @@
+//! What a company has set for the checkout of its web shop, beside the checkout code.
+//!
+//! The company has a checkout while it has both. The engine only stores the page: a customer learns
+//! it from the domain's file, and never from the company's node.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::code::CodeRow;
+use crate::{
+    model::codec::Coded,
+    peer::subject,
+    step::{
+        shared::{self, SharedKind},
+        store::StoreResult,
+        table::Key,
+        task::Task,
+        tx::{Note, StepResult, Tx},
+    },
+};
+
+/// The name of the recipient that stands for the company's own invoices.
+pub const INVOICE_RECIPIENT: &str = "invoice";
+
+/// The settings of a checkout.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CheckoutSettings {
+    /// The URL to which a customer's Allod sends her back.
+    pub page: String,
+    /// Whether the checkout's ask names [`INVOICE_RECIPIENT`]. No other ask does.
+    pub has_invoices: bool,
+}
+
+/// The settings' row. It holds `None` once the checkout was removed.
+#[derive(Default, Serialize, Deserialize)]
+struct SettingsRow(Option<CheckoutSettings>);
+
+impl Coded for SettingsRow {}
+
+impl SettingsRow {
+    fn key() -> Key {
+        Key::meta("checkout")
+    }
+
+    fn save(&self, tx: &mut Tx<'_>) {
+        tx.put(&Self::key(), self);
+        SHARED.note_changed(tx, "");
+        tx.note(Note::CardsChanged);
+    }
+}
+
+/// All shards of a company have one checkout.
+pub(crate) const SHARED: SharedKind = SharedKind {
+    prefix: "checkout",
+    rank: 56,
+    ids: |tx| {
+        let row: Option<SettingsRow> = tx.get(&SettingsRow::key())?;
+        Ok(row.iter().map(|_| String::new()).collect())
+    },
+    read: |tx, _| {
+        let row: Option<SettingsRow> = tx.get(&SettingsRow::key())?;
+        Ok(row.map(|row| row.encode()))
+    },
+    adopt: |tx, _, bytes| {
+        let row: SettingsRow = bytes.map(shared::decode).transpose()?.unwrap_or_default();
+        row.save(tx);
+        Ok(())
+    },
+};
+
+/// The settings, if there are any.
+pub(crate) fn load(tx: &Tx<'_>) -> StoreResult<Option<CheckoutSettings>> {
+    let SettingsRow(settings) = tx.get(&SettingsRow::key())?.unwrap_or_default();
+    Ok(settings)
+}
+
+fn load_checkout_codes(tx: &Tx<'_>) -> StoreResult<Vec<CodeRow>> {
+    let mut codes = CodeRow::load_active(tx)?;
+    codes.retain(|code| code.is_checkout);
+    Ok(codes)
+}
+
+/// Returns the settings, if there are any.
+#[derive(Debug)]
+pub struct ShowSettings;
+
+impl Task for ShowSettings {
+    type Output = Option<CheckoutSettings>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        Ok(load(tx)?)
+    }
+}
+
+/// Stores settings that the caller has checked. An existing checkout code keeps its text, so the
+/// files that the company has published go on working.
+#[derive(Debug)]
+pub struct SaveSettings {
+    /// The new settings.
+    pub settings: CheckoutSettings,
+    /// How long the loan of each later order lasts.
+    pub lasts: Duration,
+}
+
+impl Task for SaveSettings {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        subject::require_company(tx)?;
+        SettingsRow(Some(self.settings)).save(tx);
+
+        for mut code in load_checkout_codes(tx)? {
+            if let Some(ask) = &mut code.ask {
+                ask.duration = Some(self.lasts);
+            }
+            code.save(tx);
+        }
+        Ok(())
+    }
+}
+
+/// Removes the settings, and withdraws every checkout code. The loans of open orders go on.
+#[derive(Debug)]
+pub struct RemoveSettings;
+
+impl Task for RemoveSettings {
+    type Output = ();
+    const MAY_USE_RESERVE: bool = true;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        SettingsRow(None).save(tx);
+        for mut code in load_checkout_codes(tx)? {
+            code.withdraw(tx);
+        }
+        Ok(())
+    }
+}
