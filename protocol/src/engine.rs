@@ -491,6 +491,7 @@ impl EngineState {
             Job::ApplyBacklogs { after: None }.start(tx);
         }
 
+        self.end_abandoned_orders(tx, Timestamp::NEVER)?;
         if self.settings.kind == NodeKind::Person {
             self.resume_relationships(tx)?;
         }

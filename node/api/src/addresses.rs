@@ -19,6 +19,8 @@ operations! {
     ) {
         /// What the address is called, such as "Office".
         label: Option<String>,
+        /// For a saved address: the name on the label of an order that goes there.
+        recipient: Option<String>,
     } -> WrittenJson;
 
     /// The person's home address, and those that she has saved.

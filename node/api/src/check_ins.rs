@@ -3,8 +3,9 @@
 pub use allod_protocol::step::command::CheckInState;
 use allod_protocol::{
     model::time::Timestamp,
-    step::command::{Delivery, Mode, OwnCheckInView},
+    step::command::{Delivery, Mode, OrderView, OwnCheckInView},
 };
+use allod_text::address::{Address, Line, Town};
 
 use crate::{
     AskDetailJson, AskJson, DomainJson, DoneJson, Items, NamesakeJson, OrText, Time, Word,
@@ -171,20 +172,40 @@ json_structs! {
         lend: Vec<String>,
         until: Option<Time>,
         grants: Vec<String>,
-        /// For a checkout: the parcel code, while the loan runs and the shop or a relay has it.
-        parcel?: Option<String> = None,
+        /// For a checkout: the parcel code, once the shop or a relay has the loan, and while it runs.
+        parcel?: Option<String> = check_in.order.as_ref().map(|order| order.code.to_string()),
         /// With `parcel`: the only site at which the code is to be typed.
-        site?: Option<String> = None,
+        site?: Option<String> =
+            check_in.order.as_ref().map(|order| order.checkout.site().to_owned()),
         /// With `parcel`: the postcode and the town that the website is to get.
-        town?: Option<String> = None,
+        town?: Option<String> =
+            check_in.order.as_ref().map(|order| town_of(&order.lines).to_string()),
         /// With `parcel`, if the link had a STATE: the page to open, which fills in the checkout.
-        back?: Option<String> = None,
+        back?: Option<String> = check_in.order.as_ref().and_then(way_back),
     }
 
     /// A relay that the person accepted for a code.
     pub struct AcceptedRelayJson {
         relay: String,
     }
+}
+
+/// What a website may keep of the address with these lines.
+#[must_use]
+pub fn town_of(lines: &[(Line, String)]) -> Town {
+    Address::from_fields(lines.iter().map(|(line, text)| (line.name(), text))).town()
+}
+
+/// The shop's page, with the parcel code and the town for its form.
+fn way_back(order: &OrderView) -> Option<String> {
+    let town = town_of(&order.lines);
+    order.checkout.way_back(&[
+        ("parcel", &order.code.to_string()),
+        ("country", town.country),
+        ("region", &town.region),
+        ("postcode", &town.postcode),
+        ("city", &town.city),
+    ])
 }
 
 impl PreviewJson {

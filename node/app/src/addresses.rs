@@ -91,12 +91,13 @@ async fn set_address(api: Api, request: SetAddress) -> Reply<WrittenJson> {
     }
 
     let mut beside = Vec::new();
-    if let Some(label) = &request.label {
+    for (field, text) in [("label", &request.label), ("recipient", &request.recipient)] {
+        let Some(text) = text else { continue };
         beside.push(SetItem {
-            path: parse_field_path(&format!("{record}/label"))?,
+            path: parse_field_path(&format!("{record}/{field}"))?,
             explicit_type: None,
             schema_type: None,
-            input: Input::Typed(Value::text(label)),
+            input: Input::Typed(Value::text(text)),
         });
     }
 

@@ -3,6 +3,7 @@
 pub mod access;
 pub mod give_back;
 pub mod older;
+pub mod orders;
 mod other_devices;
 pub(crate) mod revoke;
 
@@ -296,9 +297,11 @@ fn detail_row(grant: &GrantJson) -> Row {
         "column-grant" => short_id(&grant.grant),
         "column-peer" => grant.peer,
         "column-direction" => describe_direction(grant),
-        "column-selectors" => sources_of(&grant.selectors, grant.address.as_deref()),
-        "column-taken-back" => sources_of(&grant.taken_back, grant.address.as_deref()),
+        "column-selectors" => orders::sources(grant, &grant.selectors),
+        "column-taken-back" => orders::sources(grant, &grant.taken_back),
         "column-purpose" => purpose_name(&grant.purpose),
+        "loan-column-parcel" => orders::parcel_code(grant),
+        "loan-column-order" => orders::order_number(grant),
         "column-until" => format_end_time(&grant.until),
         "column-state" => describe_state(grant),
         "column-purge" => purge_label(grant),
@@ -475,9 +478,11 @@ async fn show_grant(session: &Session, id: &str) -> CliResult {
         "column-grant" => short_id(&grant.grant),
         "column-peer" => grant.peer,
         "column-direction" => describe_direction(&grant),
-        "column-selectors" => sources_of(&grant.selectors, grant.address.as_deref()),
-        "column-taken-back" => sources_of(&grant.taken_back, grant.address.as_deref()),
+        "column-selectors" => orders::sources(&grant, &grant.selectors),
+        "column-taken-back" => orders::sources(&grant, &grant.taken_back),
         "column-purpose" => purpose_name(&grant.purpose),
+        "loan-column-parcel" => orders::parcel_code(&grant),
+        "loan-column-order" => orders::order_number(&grant),
         "column-mode" => translate_word(&grant.mode, mode_id),
         "column-from" => grant.from,
         "column-until" => format_end_time(&grant.until),
@@ -495,6 +500,7 @@ async fn show_grant(session: &Session, id: &str) -> CliResult {
         for line in crate::recipients::describe_for_grant(&grant.peer, &grant.recipients) {
             print(&line)?;
         }
+        orders::print_order(&grant)?;
     }
     if !entries.is_empty() {
         print("")?;

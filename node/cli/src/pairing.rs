@@ -1,6 +1,7 @@
 //! Invitations, and the pairing of two nodes.
 
 mod check_in;
+mod order;
 pub(crate) mod qr_output;
 
 use std::{
@@ -23,6 +24,7 @@ use allod_protocol::{
         limits::INVITATION_LIFETIME_MAX,
         refusal::{Code, Refusal},
     },
+    peer::pairing::checkout_link::CheckoutState,
     peer::{
         pairing::invitation::{Scanned, parse_scanned},
         platform::Platform,
@@ -388,7 +390,10 @@ pub async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
 
     // The node gets the invitation without the message around it.
     let text = match parse_scanned(&text) {
-        Ok(scanned) => scanned.to_text(),
+        Ok(scanned) => match CheckoutState::find(&text) {
+            Some(state) => state.append_to(&scanned.to_text()),
+            None => scanned.to_text(),
+        },
         // A bad invitation is reported before the missing `--yes`. Otherwise the node reports it.
         Err(refusal) if consent.is_missing() => return Err(refusal.into()),
         Err(_) => text,
@@ -482,6 +487,9 @@ async fn accept_code(
     }
     if !is_json() && !preview.known {
         mention_unreachable_peers(session).await;
+    }
+    if let Some(checkout) = &preview.checkout {
+        return order::order(session, &preview, checkout, &args.lending, consent).await;
     }
     let name = args.name.as_deref();
     check_in::check_in(session, &preview, &args.lending, name, consent).await

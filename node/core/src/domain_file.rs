@@ -10,7 +10,7 @@ use allod_protocol::{
     },
     peer::{
         domain::{CheckResult, DomainClaim, ListedAddresses, usable_addresses},
-        pairing::card_check::SiteKey,
+        pairing::{card_check::SiteKey, checkout_link::ListedCheckout},
     },
     sharing::grant::hex,
 };
@@ -80,6 +80,20 @@ impl PublishedFile {
         };
         let key = file["card"].as_str().and_then(parse_key);
         key.map_or(SiteKey::Missing, SiteKey::Named)
+    }
+
+    /// The checkout that it lists, if it names this `key` as one of the domain's.
+    #[must_use]
+    pub fn checkout_under(&self, key: &[u8; 32]) -> Option<ListedCheckout> {
+        if self.find_key(key) != CheckResult::Named {
+            return None;
+        }
+
+        let listed = &self.0.as_ref()?["checkout"];
+        Some(ListedCheckout {
+            page: listed["page"].as_str()?.to_owned(),
+            link: listed["link"].as_str()?.to_owned(),
+        })
     }
 
     /// The keys that it publishes for restores from a backup. They are listed apart from `keys`,

@@ -233,6 +233,30 @@ check-in-needs-words = You have to compare six words before you can lend with th
     .try = the same command without --lend, then allod request list
 help-peer-accept-lend = Also lend the details that the code requires, after showing them
 help-peer-accept-their-terms = Sign the company’s own terms, if the code has any
+help-peer-accept-address = At a web shop’s checkout: the saved address that the order goes to, in place of your home
+accept-address-only-for-order = --address is only for a web shop’s checkout. Nothing was sent.
+    .try = the same command without it
+accept-order-needs-lend = This is the checkout of { $site }, which needs an address for your order. Nothing was sent.
+    .try = the same command with --lend
+accept-order-ask = Send this order to { $address }?
+accept-order-reads = { $peer } reads the address for the label, until { $day }.
+accept-order-also = { $peer } also gets { $things }.
+accept-order-carriers = { $count ->
+        [one] { $names } gets it.
+       *[other] One of these gets it: { $names }.
+    }
+accept-order-site-keeps = The website keeps only a code and { $town }.
+accept-order-invoice = An invoice may keep your name and address for as long as tax law requires.
+accept-order-code = Your parcel code is { $code }.
+accept-order-type = Type this only at { $site }, with { $town } as your town.
+accept-order-back = Or open this link in the tab of your order:
+loan-column-parcel = Parcel code
+loan-column-order = Order
+loan-order-given = Given to { $name } for order { $order }.
+loan-order-no-label = { $peer } can’t send your parcel without this. It doesn’t cancel your order.
+loan-order-removed = Its Allod has removed your address for this order.
+loan-order-site-keeps = The website keeps your town and what you typed there.
+loan-order-invoiced = An invoice keeps your name and address for as long as tax law requires.
 no-preview = This invitation has no request to show before you connect.
     .try = allod peer accept with the same invitation
 preview-damaged = This request can’t be read.

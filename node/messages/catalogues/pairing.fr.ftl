@@ -233,6 +233,30 @@ check-in-needs-words = Avec cette invitation, il faut comparer six mots avant de
     .try = la même commande sans --lend, puis allod request list
 help-peer-accept-lend = Prêter aussi les informations que le code exige, après les avoir affichées
 help-peer-accept-their-terms = Signer les conditions de l’entreprise, si le code en contient
+help-peer-accept-address = Pour une commande en ligne : l’adresse enregistrée où la livrer, à la place de votre domicile
+accept-address-only-for-order = --address ne sert que pour une commande en ligne. Rien n’a été envoyé.
+    .try = la même commande sans cette option
+accept-order-needs-lend = C’est la page de commande de { $site }, qui a besoin d’une adresse. Rien n’a été envoyé.
+    .try = relancer avec --lend
+accept-order-ask = Envoyer cette commande à { $address } ?
+accept-order-reads = { $peer } lit l’adresse pour l’étiquette, jusqu’au { $day }.
+accept-order-also = { $peer } reçoit aussi { $things }.
+accept-order-carriers = { $count ->
+        [one] { $names } la reçoit.
+       *[other] L’un de ceux-ci la reçoit : { $names }.
+    }
+accept-order-site-keeps = Le site ne garde qu’un code et { $town }.
+accept-order-invoice = Une facture peut garder votre nom et votre adresse aussi longtemps que le droit fiscal l’exige.
+accept-order-code = Votre code colis est { $code }.
+accept-order-type = Ne le saisissez que sur { $site }, avec { $town } comme ville.
+accept-order-back = Ou ouvrez ce lien dans l’onglet de votre commande :
+loan-column-parcel = Code colis
+loan-column-order = Commande
+loan-order-given = Remise à { $name } pour la commande { $order }.
+loan-order-no-label = { $peer } ne peut pas envoyer votre colis sans cette adresse. Votre commande n’est pas annulée pour autant.
+loan-order-removed = Son Allod a supprimé votre adresse pour cette commande.
+loan-order-site-keeps = Le site garde votre ville et ce que vous y avez saisi.
+loan-order-invoiced = Une facture garde votre nom et votre adresse aussi longtemps que le droit fiscal l’exige.
 no-preview = Cette invitation n’a aucune demande à afficher avant de vous relier.
     .try = allod peer accept avec la même invitation
 preview-damaged = Cette demande est illisible.

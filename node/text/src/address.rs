@@ -20,14 +20,18 @@
 //! ```
 
 mod country;
+mod town;
 
 use std::collections::BTreeMap;
 
 pub use allod_protocol::model::postal::Line;
 use itertools::Itertools;
 
-pub use self::country::{Country, currency_of};
 use self::country::{USUAL_LAYOUT, fold};
+pub use self::{
+    country::{Country, currency_of},
+    town::Town,
+};
 use crate::lang::Lang;
 
 /// The field names of the parts of a vCard's `ADR`, in their order (RFC 6350, section 6.3.1).

@@ -13,6 +13,7 @@ use crate::{
     model::{
         id::{InvitationId, RelationshipId},
         refusal::Refusal,
+        time::Timestamp,
     },
     peer::{
         arrival,
@@ -56,6 +57,10 @@ impl EngineState {
             Acquaintance::Stranger => self.connect_by_card(tx, &seen)?,
         };
 
+        // Her tap replaces the receipt, from which alone she could get an earlier order's code.
+        if let Some(earlier) = OwnCheckIn::find(tx, peer.id)? {
+            self.end_order_without_code(tx, &earlier)?;
+        }
         if let Some(terms) = tap::append(tx, &peer, &seen, tap)? {
             self.lend(tx, &peer, terms)?;
         }
@@ -63,7 +68,37 @@ impl EngineState {
         self.replace_post(tx, &peer);
 
         let receipt = OwnCheckIn::find(tx, peer.id)?.expect("her tap has stored it");
+        if receipt.awaits_code() {
+            self.due_times.add_order(receipt.code_deadline());
+        }
         Ok(receipt.view(tx)?)
+    }
+
+    /// Takes back the loans of the checkouts whose parcel code she has not got, and that were due by
+    /// the time `due_by`. She has gone on without them, so they must not leave later.
+    pub(super) fn end_abandoned_orders(
+        &mut self,
+        tx: &mut Tx<'_>,
+        due_by: Timestamp,
+    ) -> StepResult<()> {
+        self.due_times.on_orders_checked();
+        for receipt in OwnCheckIn::load_awaiting_code(tx)? {
+            if receipt.code_deadline() <= due_by {
+                self.end_order_without_code(tx, &receipt)?;
+            } else {
+                self.due_times.add_order(receipt.code_deadline());
+            }
+        }
+        Ok(())
+    }
+
+    fn end_order_without_code(&mut self, tx: &mut Tx<'_>, receipt: &OwnCheckIn) -> StepResult<()> {
+        if receipt.awaits_code()
+            && let Some(loan) = receipt.running_order_loan(tx)?
+        {
+            self.end_grant(tx, loan)?;
+        }
+        Ok(())
     }
 
     /// Makes a paired relationship with the company of a code's card.

@@ -4,13 +4,16 @@ use std::time::Duration;
 
 use crate::{exchanges::rekey, model::time::Timestamp};
 
-/// The timers of stored deadlines and of key changes. Their work has no other state in memory.
+/// The timers of stored deadlines, checkouts and key changes. Their work has no other state in
+/// memory.
 #[derive(Debug)]
 pub(super) struct DueTimes {
     /// No stored deadline is earlier than this. `None` if there are none.
     deadline: Option<Timestamp>,
     /// When to check for due key changes and send delayed use reports, on the monotonic clock.
     rekey_check: Duration,
+    /// When the first checkout is given up whose parcel code she may not have got.
+    order: Option<Timestamp>,
 }
 
 impl DueTimes {
@@ -19,6 +22,7 @@ impl DueTimes {
         Self {
             deadline: Some(Timestamp::from_millis(0)),
             rekey_check: running + rekey::CHECK_INTERVAL,
+            order: None,
         }
     }
 
@@ -35,6 +39,20 @@ impl DueTimes {
     /// Records a check for key changes, and schedules the next.
     pub(super) fn on_rekey_checked(&mut self, running: Duration) {
         self.rekey_check = running + rekey::CHECK_INTERVAL;
+    }
+
+    /// Records until when she can get the parcel code of a checkout.
+    pub(super) fn add_order(&mut self, at: Timestamp) {
+        self.order = Some(self.order.map_or(at, |earliest| earliest.min(at)));
+    }
+
+    /// Records that all checkouts are being looked at. Those that still wait are added again.
+    pub(super) fn on_orders_checked(&mut self) {
+        self.order = None;
+    }
+
+    pub(super) fn next_order(&self) -> Option<Timestamp> {
+        self.order
     }
 
     pub(super) fn next_deadline(&self) -> Option<Timestamp> {

@@ -39,6 +39,11 @@ enum Runs {
 const TIMERS: &[Timer] = &[
     CENSUS,
     Timer {
+        runs: Runs::WhenDue,
+        due_in: |state, now| until_wall_time(state.due_times.next_order(), now),
+        work: |state, tx| state.end_abandoned_orders(tx, tx.wall()),
+    },
+    Timer {
         runs: Runs::EveryTick,
         due_in: |state, now| state.pairings.time_until_tick(now),
         work: EngineState::expire_pairings,

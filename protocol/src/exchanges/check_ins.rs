@@ -5,6 +5,7 @@
 //! answers exactly what she saw, without waiting for the company, and any shard can take it.
 
 pub(crate) mod cards;
+pub(crate) mod orders;
 mod previews;
 pub(crate) mod receipt;
 pub(crate) mod seen_card;
@@ -47,6 +48,7 @@ use crate::{
 };
 
 pub use self::{
+    orders::TakeParcelCode,
     receipt::{ListOwnCheckIns, ShowOwnCheckIn},
     seen_card::{ReadCard, ReadPreview},
 };

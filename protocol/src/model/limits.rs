@@ -81,6 +81,8 @@ pub const CARD_RETENTION: Duration = Duration::from_secs(60 * 86_400);
 /// Bytes of the largest opening, as a post. It holds a header and a relayed message of the third
 /// size of padding.
 pub const OPENING_MAX_BYTES: usize = 64 * 1024;
+/// How long after her tap at a checkout she can get its parcel code. The loan is then taken back.
+pub const ORDER_PATIENCE: Duration = Duration::from_secs(30);
 /// How long an opening may be unanswered before the customer is told to scan again. A company keeps
 /// a replaced prekey for as long.
 pub const OPENING_PATIENCE: Duration = Duration::from_secs(3 * 86_400);

@@ -163,6 +163,23 @@ pub fn source_of(address: &RecordPath, path: &FieldPath) -> FieldPath {
     }
 }
 
+/// Her name, `contact/me/name`.
+#[must_use]
+pub fn home_name() -> FieldPath {
+    home().field(FieldName::from_literal("name"))
+}
+
+/// Like [`source_of`] for the loan of an order, where a saved address also brings its recipient in
+/// place of her name.
+#[must_use]
+pub fn source_for_order(address: &RecordPath, path: &FieldPath) -> FieldPath {
+    if *path == home_name() && *address != home() {
+        address.field(FieldName::from_literal("recipient"))
+    } else {
+        source_of(address, path)
+    }
+}
+
 /// The selectors of all lines of the home address.
 #[must_use]
 pub fn own_selectors() -> Vec<Selector> {

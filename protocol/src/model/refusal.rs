@@ -679,6 +679,18 @@ refusals! {
     CodeNotProved { } = "code-not-proved", Declined;
     /// The domain of a counter code does not name the key of its card.
     CodeNotOfSite { site: Text } = "code-not-of-site", Declined;
+    /// No verified website lists this code as its checkout.
+    CheckoutUnverified { } = "checkout-unverified", Declined;
+    /// The tap at a checkout lacks the name or a line of the address.
+    CheckoutNeedsAddress { } = "checkout-needs-address", Conflict;
+    /// The saved address of an order has no recipient.
+    CheckoutNeedsRecipient { record: Text } = "checkout-needs-recipient", NotFound;
+    /// The shop's card does not accept her terms, and an order can't wait for its signature.
+    CheckoutTermsUnsigned { peer: Text } = "checkout-terms-unsigned", Conflict;
+    /// The loan of an order reached neither the shop nor a relay in time, and has ended.
+    CheckoutNotSent { } = "checkout-not-sent", Unreachable;
+    /// The loan of an order can't be made anew, since the order holds its parcel code.
+    OrderIsFixed { } = "order-is-fixed", Conflict;
     /// The company has replaced the key of this code's card.
     CodeOutdated { peer: Text } = "code-outdated", Expired;
     /// The company has issued no card for two weeks, so nobody new can connect.

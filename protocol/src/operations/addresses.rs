@@ -27,6 +27,8 @@ pub struct SavedAddress {
     pub record: RecordPath,
     /// What she calls it. It may be empty.
     pub label: String,
+    /// The name on the label of an order: hers at home, and otherwise its `recipient`.
+    pub recipient: Option<String>,
     /// The lines that have a value.
     pub lines: Vec<(Line, String)>,
 }
@@ -76,7 +78,7 @@ impl Task for ListAddresses {
     }
 }
 
-fn load(tx: &Tx<'_>, record: RecordPath) -> StoreResult<SavedAddress> {
+pub(crate) fn load(tx: &Tx<'_>, record: RecordPath) -> StoreResult<SavedAddress> {
     let text_of = |name: &str| -> StoreResult<Option<String>> {
         let present = record::current_value(tx, &record.field(FieldName::from_literal(name)))?;
         Ok(present.map(|present| present.value.to_string()))
@@ -87,8 +89,11 @@ fn load(tx: &Tx<'_>, record: RecordPath) -> StoreResult<SavedAddress> {
         lines.extend(text_of(line.name())?.map(|text| (line, text)));
     }
     let label = text_of("label")?.unwrap_or_default();
+    let name = postal::source_for_order(&record, &postal::home_name());
+    let recipient = record::current_value(tx, &name)?.map(|present| present.value.to_string());
     Ok(SavedAddress {
         record,
+        recipient,
         label,
         lines,
     })

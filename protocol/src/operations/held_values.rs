@@ -12,7 +12,6 @@ use crate::{
         answer::SOURCE_COMPUTED,
         lookup::PeerLookup,
         path::{FieldPath, ONLY_FOR, RecordPath, Selector},
-        postal,
         relay::ComputedAnswer,
     },
     operations::view,
@@ -173,7 +172,7 @@ fn list(tx: &Tx<'_>, open: &[OpenGrant]) -> StepResult<Vec<HeldValue>> {
             let key = (selector.text(), source.text());
             let place = *places.entry(key).or_insert(values.len());
             if place == values.len() {
-                let is_line = postal::selects_home_line(selector);
+                let is_line = source != *selector;
                 values.push(HeldValue {
                     selector: selector.clone(),
                     address: grant.address.clone().filter(|_| is_line),

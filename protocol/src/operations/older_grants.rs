@@ -25,7 +25,8 @@ use crate::{
 
 /// Lists our running grants to a peer that share a field with a new grant and outlast it, oldest
 /// first. A grant outlasts the new one if it ends later, if it is kept up to date while the new one
-/// is not, or if it goes on lending another address for the same purpose.
+/// is not, or if it goes on lending another address for the same purpose. The loan of an order is
+/// never listed, since its parcel needs it.
 #[derive(Clone, Debug)]
 pub struct ListOlderGrants {
     /// The peer's name or id.
@@ -56,6 +57,7 @@ impl Task for ListOlderGrants {
         grants.retain(|older| {
             older.is_lending(tx.wall())
                 && older.mode != Mode::Give
+                && older.parcel.is_none()
                 && self.is_outlasted_by(older, &address)
         });
         grants.sort_by_key(|grant| (grant.not_before, grant.id));

@@ -86,6 +86,7 @@ impl Task for ReadPeerOverview {
 
 fn list_asks(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<AskView>> {
     let mut asks = Ask::load_all_with(tx, peer.id)?;
+    asks.retain(|ask| !ask.is_own_order());
     asks.sort_by_key(|ask| (ask.is_over(), Reverse(ask.at)));
     asks.truncate(LISTED_MAX);
     Ok(asks

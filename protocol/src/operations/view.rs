@@ -566,7 +566,7 @@ impl<'a, 'tx> PeerCache<'a, 'tx> {
             view.lapses = None;
             view.ended_at = None;
         } else if grant.is_lending(self.tx.wall()) {
-            view.can_replace_address = lent_address::is_followed(grant);
+            view.can_replace_address = lent_address::can_be_replaced(grant);
             view.can_complete_address = lent_address::needs_completion(self.tx, grant)?;
         }
         Ok(Some(view))
@@ -625,7 +625,7 @@ fn end_delivery(view: &GrantView, delivery: Delivery) -> Option<Delivery> {
     }
 }
 
-/// Lists grants, oldest first.
+/// Lists grants, oldest first. Of her ended orders at a shop it has only the latest.
 #[derive(Debug)]
 pub struct ListGrants {
     /// Only the grants that we gave, or only those that we hold. `None` lists both.
@@ -648,6 +648,7 @@ impl Task for ListGrants {
             self.direction
                 .is_none_or(|direction| direction == grant.direction)
         });
+        crate::exchanges::check_ins::orders::drop_old_orders(&mut grants);
         grants.sort_by_key(|grant| (grant.not_before, grant.id));
         let Listing { items, next } = self
             .page
@@ -677,8 +678,19 @@ pub fn field_access(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<Vec<GrantView>
 }
 
 /// The path under which a grant would lend the field at `path`. A line of the grant's address is
-/// lent as a line of the home, whose own lines are then not lent: `None`.
+/// lent as a line of the home, whose own lines are then not lent: `None`. So it is with the recipient
+/// of an order and her name.
 fn lent_as(grant: &Grant, path: &FieldPath) -> Option<FieldPath> {
+    let name = postal::home_name();
+    if grant.source_of(&name) != name {
+        if *path == name {
+            return None;
+        }
+        if *path == grant.source_of(&name) {
+            return Some(name);
+        }
+    }
+
     let home_line = postal::home().field(path.field.clone());
     if Line::at(path).is_none() || !grant.names(&home_line) {
         return Some(path.clone());
@@ -759,6 +771,7 @@ impl Task for ListAsks {
         } else {
             Ask::load_all(tx)?
         };
+        asks.retain(|ask| !ask.is_own_order());
         asks.sort_by_key(|ask| (ask.at, ask.id));
         asks.retain(|ask| {
             self.direction

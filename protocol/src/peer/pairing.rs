@@ -20,6 +20,7 @@ pub mod app_address;
 pub(crate) mod by_offer;
 pub mod card_check;
 pub(crate) mod card_source;
+pub mod checkout_link;
 pub mod checkout_settings;
 pub mod code;
 pub mod counter;

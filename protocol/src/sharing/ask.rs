@@ -135,6 +135,11 @@ impl Ask {
         })
     }
 
+    /// Whether we have answered it by an order's loan. Lists leave it out, since they have that.
+    pub(crate) fn is_own_order(&self) -> bool {
+        self.is_for_order && self.direction == AskDirection::In && self.grant.is_some()
+    }
+
     /// Everything that it asks for, required first.
     pub fn selectors(&self) -> impl Iterator<Item = &Selector> {
         self.required.iter().chain(&self.optional)

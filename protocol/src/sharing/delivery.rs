@@ -686,11 +686,12 @@ impl CellBatch {
         let selector = grant.selector(index);
         let may_receive = subject::load_audience(tx, record)?.may_go_to(relationship.id, selector)
             && !gift::is_withheld(tx, grant, selector, record)?;
-        let source = match selector {
-            Selector::Field(path) => grant.source_of(path).record,
-            Selector::Column { .. } => record.clone(),
+        let source = grant.source_selector(selector);
+        let source_record = match &source {
+            Selector::Field(path) => &path.record,
+            Selector::Column { .. } => record,
         };
-        match self.value_to_lend(tx, relationship, (index, selector), &source, None)? {
+        match self.value_to_lend(tx, relationship, (index, &source), source_record, None)? {
             Some(present) if may_receive => {
                 self.add_value(tx, relationship, grant, index, record, present)
             }

@@ -334,6 +334,7 @@ impl Grant {
     #[must_use]
     pub fn source_of(&self, path: &FieldPath) -> FieldPath {
         match &self.address {
+            Some(record) if self.parcel.is_some() => postal::source_for_order(record, path),
             Some(record) => postal::source_of(record, path),
             None => path.clone(),
         }

@@ -6,7 +6,7 @@ use crate::{
     model::{
         answer::includes_computed_answer,
         id::{GrantId, RelationshipId},
-        limits::{READS_PER_HOUR, SELECTORS_MAX},
+        limits::{LEASE_MAX, LEASE_MIN, READS_PER_HOUR, SELECTORS_MAX},
         path::{RecordPath, Selector},
         postal,
         refusal::Refusal,
@@ -52,7 +52,17 @@ pub fn create_grant(
     relationship: &Relationship,
     terms: GrantTerms,
 ) -> StepResult<Grant> {
-    let platform = check_new_grant(tx, relationship, &terms)?;
+    let ask = match terms.ask {
+        Some(id) => Ask::find(tx, relationship.id, id)?,
+        None => None,
+    };
+    let is_for_order = ask.as_ref().is_some_and(|ask| ask.is_for_order);
+    let terms = if is_for_order {
+        terms_for_order(tx, terms)?
+    } else {
+        terms
+    };
+    let platform = check_new_grant(tx, relationship, &terms, is_for_order)?;
     let lease = match (terms.mode, terms.lease) {
         (Mode::Follow, lease) => Some(lease.unwrap_or(platform.default_lease())),
         (Mode::Once | Mode::Reference | Mode::Give, None) => None,
@@ -70,11 +80,7 @@ pub fn create_grant(
     };
     // The grant names those recipients of its ask that get any of the lent selectors.
     let mut named = Vec::new();
-    let mut is_for_order = false;
-    if let Some(id) = terms.ask
-        && let Some(ask) = Ask::find(tx, relationship.id, id)?
-    {
-        is_for_order = ask.is_for_order;
+    if let Some(ask) = ask {
         named =
             recipients::narrow_to_selectors(&recipients::widen(ask.recipients), &terms.selectors);
     }
@@ -121,8 +127,8 @@ pub fn create_grant(
         grant.parcel = Some(Parcel::new(&relationship.tag, grant.id));
     }
     if lends_address {
-        grant.address_number = lent_address::number_for(tx, relationship.id, &terms.address)?;
         grant.address = Some(terms.address).filter(|record| *record != postal::home());
+        grant.address_number = lent_address::number_for(tx, &grant)?;
     }
     grant.gifts_before = gift::load_counter(tx)?;
     let indexes = grant.live_indexes();
@@ -147,12 +153,45 @@ pub fn create_grant(
     Ok(grant)
 }
 
+/// Makes these terms those of an order's loan (`docs/protocol/checkout.md`). It ends within the
+/// longest lease. Her home follows a move, under a lease as long as the loan, so that the shop can
+/// print the label while her phone stays closed. A saved address is lent once.
+///
+/// # Errors
+/// [`Refusal::CheckoutNeedsRecipient`] if a saved address has no name for the label.
+pub(crate) fn terms_for_order(tx: &Tx<'_>, terms: GrantTerms) -> StepResult<GrantTerms> {
+    let latest = tx.wall().after(LEASE_MAX);
+    let end = terms.until.map_or(latest, |until| until.min(latest));
+    if terms.address == postal::home() {
+        return Ok(GrantTerms {
+            mode: Mode::Follow,
+            until: Some(end),
+            lease: Some(end.since(tx.wall()).max(LEASE_MIN)),
+            ..terms
+        });
+    }
+
+    let path = postal::source_for_order(&terms.address, &postal::home_name());
+    let recipient = record::current_value(tx, &path)?;
+    if recipient.is_none_or(|present| present.value.to_string().trim().is_empty()) {
+        let record = terms.address.to_string();
+        return Err(Refusal::CheckoutNeedsRecipient { record }.into());
+    }
+    Ok(GrantTerms {
+        mode: Mode::Once,
+        until: Some(end),
+        lease: None,
+        ..terms
+    })
+}
+
 /// Refuses a new grant if we may not lend to this peer, or not on these terms. Returns the platform
 /// that we run on, which decides the default lease.
 fn check_new_grant(
     tx: &Tx<'_>,
     relationship: &Relationship,
     terms: &GrantTerms,
+    is_for_order: bool,
 ) -> StepResult<Platform> {
     if tx.has(&Key::device(relationship.id))? {
         let peer = relationship.petname.clone();
@@ -176,7 +215,13 @@ fn check_new_grant(
         return Err(Refusal::AnswersOnce {}.into());
     }
 
+    let name = Selector::Field(postal::home_name());
+    let has_recipient = is_for_order && terms.address != postal::home();
     for selector in &terms.selectors {
+        // `terms_for_order` has checked the recipient, who takes the place of her name.
+        if has_recipient && *selector == name {
+            continue;
+        }
         check_lendable(
             tx,
             Some(relationship.id),
@@ -347,8 +392,11 @@ pub(crate) fn terms_with_address(
     })
 }
 
-/// The terms on which a grant of ours lends now. It refuses one that has ended.
+/// The terms on which a grant of ours lends now. It refuses one that has ended, or is an order's.
 fn terms_of_running(tx: &Tx<'_>, grant: &Grant) -> StepResult<GrantTerms> {
+    if grant.parcel.is_some() {
+        return Err(Refusal::OrderIsFixed {}.into());
+    }
     if !grant.is_lending(tx.wall()) {
         return Err(Refusal::GrantIsOver {
             id: grant.shown_id.to_string(),

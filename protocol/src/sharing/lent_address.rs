@@ -57,7 +57,7 @@ pub(crate) fn resolve(
 /// default.
 ///
 /// Grants for the same purpose come first, then running ones, then those that are kept up to date,
-/// and then the latest.
+/// and then the latest. The loans of orders don't count, since each has an address of its own.
 pub(crate) fn proposed(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,
@@ -76,20 +76,20 @@ pub(crate) fn proposed(
             grant.granted_in.map(|(_, sequence)| sequence),
         )
     };
-    let closest = load_earlier(tx, peer)?.into_iter().max_by_key(rank);
+    let mut earlier = load_earlier(tx, peer)?;
+    earlier.retain(|grant| grant.parcel.is_none());
+    let closest = earlier.into_iter().max_by_key(rank);
     Ok(closest.map_or_else(postal::home, |grant| grant.address_record()))
 }
 
-/// The number under which a peer knows the address in this record. Addresses are numbered in the
-/// order in which the peer first gets them, so a number does not show which one is her home.
-pub(crate) fn number_for(
-    tx: &Tx<'_>,
-    peer: RelationshipId,
-    record: &RecordPath,
-) -> StoreResult<u32> {
+/// The number under which its holder knows the address of a `new` grant. Addresses are numbered in
+/// the order in which the peer first gets them, so a number does not show which one is her home. An
+/// order to a saved address shares its number with no grant, since it has its own recipient.
+pub(crate) fn number_for(tx: &Tx<'_>, new: &Grant) -> StoreResult<u32> {
+    let stands_alone = |grant: &Grant| grant.parcel.is_some() && grant.address.is_some();
     let mut next = 0;
-    for grant in load_earlier(tx, peer)? {
-        if grant.address_record() == *record {
+    for grant in load_earlier(tx, new.relationship)? {
+        if grant.address == new.address && !stands_alone(&grant) && !stands_alone(new) {
             return Ok(grant.address_number);
         }
         next = next.max(grant.address_number + 1);
@@ -97,9 +97,11 @@ pub(crate) fn number_for(
     Ok(next)
 }
 
-/// Whether a grant keeps a line of the home address up to date.
-pub(crate) fn is_followed(grant: &Grant) -> bool {
+/// Whether another address can take the place of a grant's: it keeps a line of the home address up
+/// to date, and is not an order's.
+pub(crate) fn can_be_replaced(grant: &Grant) -> bool {
     matches!(grant.mode, Mode::Follow | Mode::Reference)
+        && grant.parcel.is_none()
         && grant.live_selectors().any(postal::selects_home_line)
 }
 
@@ -118,6 +120,7 @@ pub(crate) fn needs_completion(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> 
     let mut alike = Grant::load_open_with(tx, grant.relationship)?;
     alike.retain(|other| {
         other.is_lending(tx.wall())
+            && other.parcel.is_none()
             && other.purpose == grant.purpose
             && other.address == grant.address
             && names_address(other)

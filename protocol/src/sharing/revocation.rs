@@ -11,7 +11,7 @@ use crate::{
         recalls::Recalls,
     },
     step::{
-        command::{Direction, EventKind, Mode, PurgeState, RevokedGrant},
+        command::{EventKind, Mode, PurgeState, RevokedGrant},
         job::Job,
         store::StoreResult,
         table::Key,
@@ -140,15 +140,16 @@ fn drop_pending_delivery(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
 }
 
 /// Lists the active grants to this peer that overlap these selectors, as pairs of grant id and
-/// selector.
+/// selector. `skips_orders` leaves out the loans of orders, which don't overlap each other.
 pub(crate) fn find_overlapping(
     tx: &Tx<'_>,
     relationship: RelationshipId,
     selectors: &[Selector],
+    skips_orders: bool,
 ) -> StoreResult<Vec<(String, Selector)>> {
     let mut found = Vec::new();
     for grant in Grant::load_open_with(tx, relationship)? {
-        if grant.direction != Direction::Given || !grant.is_active(tx.wall()) {
+        if !grant.is_lending(tx.wall()) || (skips_orders && grant.parcel.is_some()) {
             continue;
         }
         for index in grant.live_indexes() {

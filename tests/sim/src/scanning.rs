@@ -2,9 +2,13 @@
 //! read it.
 
 use allod_protocol::{
-    exchanges::check_ins::ReadCard,
-    model::{refusal::Refusal, relay::RelayUrl},
-    peer::pairing::{card_check::SiteKey, invitation::parse_scanned},
+    exchanges::check_ins::{ReadCard, TakeParcelCode},
+    model::{limits::ORDER_PATIENCE, refusal::Refusal, relay::RelayUrl},
+    peer::pairing::{
+        card_check::SiteKey,
+        checkout_link::ListedCheckout,
+        invitation::{Scanned, parse_scanned},
+    },
     step::command::{CheckIn, CheckInTerms, FetchCard, OwnCheckInView, PreviewView},
     wire::card::CardAddress,
 };
@@ -31,6 +35,48 @@ impl World {
         text: &str,
         site: SiteKey,
     ) -> Result<PreviewView, Refusal> {
+        self.scan_with_file(scanner, text, site, None)
+    }
+
+    /// Scans a checkout code, whose shop has published it in the file of its domain.
+    ///
+    /// # Errors
+    /// Why it shows no request.
+    pub fn scan_checkout(&mut self, scanner: NodeId, text: &str) -> Result<PreviewView, Refusal> {
+        let (site, listed) = published_checkout(text);
+        self.scan_with_file(scanner, text, site, Some(&listed))
+    }
+
+    /// Orders by a checkout code, to her home or to the saved `address`. It returns the check-in
+    /// with its parcel code.
+    ///
+    /// # Panics
+    /// If that is refused, or the loan does not leave.
+    pub fn order(&mut self, scanner: NodeId, text: &str, address: Option<&str>) -> OwnCheckInView {
+        let seen = self.scan_checkout(scanner, text).expect("it is a checkout");
+        let tap = CheckIn {
+            address: address.map(|record| record.parse().expect("it is a record")),
+            ..tap(&seen)
+        };
+        let tapped = self.run_ok(scanner, tap);
+
+        self.run_for(ORDER_PATIENCE / 3);
+        let check_in = self.run_ok(scanner, take_parcel_code(&tapped));
+        assert!(check_in.order.is_some(), "the loan has not left");
+        check_in
+    }
+
+    /// Like [`Self::scan_with_site`], where the domain's file may also list a checkout.
+    ///
+    /// # Errors
+    /// Why it shows no request.
+    pub fn scan_with_file(
+        &mut self,
+        scanner: NodeId,
+        text: &str,
+        site: SiteKey,
+        checkout: Option<&ListedCheckout>,
+    ) -> Result<PreviewView, Refusal> {
         let scanned = parse_scanned(text)?;
         let card = scanned.card_address(site)?;
         let platform = self.nodes[scanner.0].platform;
@@ -38,6 +84,7 @@ impl World {
             text: text.to_owned(),
             filed,
             site,
+            checkout: checkout.cloned(),
             relays,
         };
 
@@ -99,5 +146,32 @@ pub fn tap(seen: &PreviewView) -> CheckIn {
         terms: CheckInTerms::Default,
         address: None,
         account: seen.account.clone(),
+    }
+}
+
+/// What a shop's file says of its card key and its checkout, if this is its checkout code.
+///
+/// # Panics
+/// If the text has no counter code.
+#[must_use]
+pub fn published_checkout(text: &str) -> (SiteKey, ListedCheckout) {
+    let Ok(Scanned::Code(code)) = parse_scanned(text) else {
+        panic!("{text} is no counter code")
+    };
+    let identity = code.identity();
+    let domain = identity.domain.as_deref().unwrap_or_default();
+    let listed = ListedCheckout {
+        page: format!("https://{domain}/checkout"),
+        link: format!("https://app.example/#{}", code.to_text()),
+    };
+    (SiteKey::Named(identity.card_key.to_bytes()), listed)
+}
+
+/// The task that gives her the parcel code after this tap at a checkout.
+#[must_use]
+pub fn take_parcel_code(tapped: &OwnCheckInView) -> TakeParcelCode {
+    TakeParcelCode {
+        person: tapped.person,
+        grant: tapped.grants[0].clone(),
     }
 }

@@ -52,6 +52,7 @@ use rand_core::Rng;
 
 use super::{
     card_fetch::{CardFetch, Dial, ValidCard},
+    orders,
     relay_consent::{
         CardRelays, accept_relays, allow_card_fetch, ask_for_consent, explain_silence, find_new,
     },
@@ -126,8 +127,10 @@ async fn preview_code(api: Api, request: PreviewCode) -> Reply<PreviewJson> {
     let relays = allow_card_fetch(&api, &scanned, &request.relays).await?;
     let (ValidCard { filed, card }, file) = fetch_card(&api, &scanned, &relays).await?;
 
+    let claim = card.domain.as_ref();
     let read = check_ins::ReadCard {
-        text: scanned.to_text(),
+        text: request.text.clone(),
+        checkout: claim.and_then(|claim| file.checkout_under(&claim.key)),
         filed,
         site: file.card_key(),
         relays: relays.allowed.clone(),
@@ -263,6 +266,7 @@ async fn describe(api: &Api, fetched: Fetched, preview: PreviewView) -> Reply<Pr
         }),
         None => None,
     };
+    let checkout = orders::describe(api, &preview).await?;
     Ok(PreviewJson {
         id: fetched.id,
         person: preview.person.to_full_string(),
@@ -278,7 +282,7 @@ async fn describe(api: &Api, fetched: Fetched, preview: PreviewView) -> Reply<Pr
         new_relays: to_texts(find_new(api, fetched.relays).await?),
         request,
         lent: to_texts(preview.lent),
-        checkout: None,
+        checkout,
     })
 }
 
@@ -375,9 +379,14 @@ async fn choose_terms(
 }
 
 /// Handles `POST /v1/previews/{id}/check-in`.
-async fn check_in(api: Api, request: CheckIn) -> Reply<OwnCheckInJson> {
+async fn check_in(api: Api, mut request: CheckIn) -> Reply<OwnCheckInJson> {
     let fetched = api.state::<Previews>().find(&request.id)?;
-    let view = match tap(&api, &fetched.token, &request).await {
+    let is_checkout = fetched.card.body.preview.checkout;
+    if is_checkout {
+        request.end.clear();
+    }
+
+    let mut view = match tap(&api, &fetched.token, &request).await {
         Err(failure) if is_unproven(&failure) => {
             wait_for_proof(&api, &fetched.token).await?;
             tap(&api, &fetched.token, &request).await?
@@ -388,6 +397,9 @@ async fn check_in(api: Api, request: CheckIn) -> Reply<OwnCheckInJson> {
     // The loan is made even if this fails, and she is then shown the relays as new once more.
     if let Ok(new) = find_new(&api, fetched.relays).await {
         let _ = accept_relays(&api, new).await;
+    }
+    if is_checkout {
+        view = orders::wait_for_code(&api, view).await?;
     }
     Ok(view.into())
 }

@@ -71,6 +71,7 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> CliResult {
             .await?
     };
     print_revoked(&answer)?;
+    super::orders::print_revoked_orders(session, &answer).await?;
     print_why_unsent(session, args.consent, &answer.deliveries).await?;
     if answer.moving {
         return print_with_hint("relocation-revoked");

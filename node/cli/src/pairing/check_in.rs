@@ -48,7 +48,9 @@ pub struct LendArgs {
     #[arg(long, conflicts_with_all = ["name", "moved"])]
     pub lend: bool,
     #[arg(long, requires = "lend")]
-    their_terms: bool,
+    pub their_terms: bool,
+    #[arg(long, value_name = "RECORD", requires = "lend")]
+    pub address: Option<String>,
     #[arg(long, value_name = "LABEL", conflicts_with = "moved")]
     pub account: Option<String>,
 }
@@ -85,6 +87,9 @@ pub async fn check_in(
     name: Option<&str>,
     consent: Consent,
 ) -> CliResult {
+    if args.address.is_some() {
+        return Err(CliError::usage("accept-address-only-for-order"));
+    }
     if let Some(name) = name {
         require_free_name(session, preview, name).await?;
     }
@@ -208,7 +213,7 @@ pub async fn agree_to_account(
 
 /// The required selectors that the company does not have. A sensitive one is never among them,
 /// since it needs a yes of its own.
-fn lacking_selectors(preview: &PreviewJson) -> Vec<String> {
+pub fn lacking_selectors(preview: &PreviewJson) -> Vec<String> {
     let asked = preview.request.iter().flat_map(|it| &it.ask.selectors);
     let required = asked.filter(|asked| asked.required && !asked.delicate);
     let mut lacking = Vec::from_iter(required.map(|asked| asked.selector.clone()));
@@ -217,7 +222,7 @@ fn lacking_selectors(preview: &PreviewJson) -> Vec<String> {
 }
 
 /// Fails if a detail has no value, or if the company's own terms were not accepted.
-fn require_lendable(detail: &AskDetailJson, lacking: &[String], args: &LendArgs) -> CliResult {
+pub fn require_lendable(detail: &AskDetailJson, lacking: &[String], args: &LendArgs) -> CliResult {
     for group in groups_of_selectors(&Locale::new(lang()), lacking) {
         if group.selectors.iter().any(|it| detail.missing.contains(it)) {
             let missing = group.selectors.iter().map(safe_text).join(", ");

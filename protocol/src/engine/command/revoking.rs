@@ -138,7 +138,11 @@ impl EngineState {
     }
 
     /// Revokes a running grant of ours, in the step of a command that replies for itself.
-    pub(super) fn end_grant(&mut self, tx: &mut Tx<'_>, mut grant: Grant) -> StepResult<()> {
+    pub(in crate::engine) fn end_grant(
+        &mut self,
+        tx: &mut Tx<'_>,
+        mut grant: Grant,
+    ) -> StepResult<()> {
         let relationship = Relationship::load(tx, grant.relationship)?;
         let indices = grant.live_indexes();
         revoke(tx, &relationship, &mut grant, &indices)?;
@@ -264,7 +268,8 @@ impl EngineState {
                     .map(|lent| grant.source_selector(lent)),
             );
         }
-        let still_lent = find_overlapping(tx, relationship.id, &sources)?;
+        let ends_only_orders = revoked.iter().all(|(grant, _)| grant.parcel.is_some());
+        let still_lent = find_overlapping(tx, relationship.id, &sources, ends_only_orders)?;
 
         // Another copy of this home may have lent for longer, or may renew the lease.
         let may_hold_unlisted = recalls::may_lack_grants(tx, relationship)?;

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use super::orders;
 use crate::{
     model::{
         id::{AskId, RelationshipId},
@@ -47,7 +48,7 @@ pub(super) fn shown_ask(
         _ => asked.mode,
     };
     let (relationship, id) = key;
-    Some(Ask {
+    let ask = Ask {
         id,
         shown_id: id,
         relationship,
@@ -67,7 +68,11 @@ pub(super) fn shown_ask(
         is_for_order: preview.checkout,
         terms: terms.clone(),
         recipients: recipients::from_extra(recipients.clone(), selectors()),
-    })
+    };
+    if preview.checkout {
+        return orders::to_order_ask(ask, at);
+    }
+    Some(ask)
 }
 
 /// The ask with only the selectors at these indexes, required first. `None` if there are none.
@@ -84,19 +89,27 @@ pub(super) fn narrow(mut ask: Ask, indexes: &[u16]) -> Option<Ask> {
 
 /// The selectors of an ask that its company can read already, for the same purpose and with the
 /// same recipients. What was lent once may be out of date, and an address counts only as a whole.
-/// It must be the `chosen` address, or else the one that would be proposed.
+/// It must be the `chosen` address, or else the one that would be proposed. Each order has a loan of
+/// its own, which neither counts here nor needs another.
 pub(super) fn lent_already(
     tx: &Tx<'_>,
     ask: &Ask,
     chosen: Option<&RecordPath>,
 ) -> StoreResult<Vec<Selector>> {
+    if ask.is_for_order {
+        return Ok(Vec::new());
+    }
+
     let address = match chosen {
         Some(record) => record.clone(),
         None => lent_address::proposed(tx, Some(ask.relationship), Some(&ask.purpose))?,
     };
     let mut grants = Grant::load_open_with(tx, ask.relationship)?;
     grants.retain(|grant| {
-        grant.is_lending(tx.wall()) && grant.purpose == ask.purpose && grant.mode != Mode::Once
+        grant.is_lending(tx.wall())
+            && grant.purpose == ask.purpose
+            && grant.mode != Mode::Once
+            && grant.parcel.is_none()
     });
     let lends = |grant: &Grant, selector: &Selector| {
         let is_live = grant

@@ -1,16 +1,16 @@
 //! The receipt of a person's latest check-in at each company.
 //!
 //! It only says what she tapped. How far that has come is read from her log, her ask and her
-//! grants, and nothing is ever sent because of it.
+//! grants. Nothing is ever lent because of it.
 
 use serde::{Deserialize, Serialize};
 
-use super::{previews, seen_card::SeenCard};
+use super::{orders::Order, previews, seen_card::SeenCard};
 use crate::{
     model::{
         codec::Coded,
         id::{AskId, LogId, RelationshipId},
-        limits::OPENING_PATIENCE,
+        limits::{OPENING_PATIENCE, ORDER_PATIENCE},
         path::{RecordPath, Selector},
         postal,
         time::Timestamp,
@@ -51,6 +51,8 @@ pub(crate) struct OwnCheckIn {
     pub(super) until: Option<Timestamp>,
     /// The record whose address it lends.
     pub(super) address: Option<RecordPath>,
+    /// Present if it was a checkout.
+    pub(super) order: Option<Order>,
 }
 
 impl Coded for OwnCheckIn {}
@@ -58,6 +60,39 @@ impl Coded for OwnCheckIn {}
 impl OwnCheckIn {
     pub(crate) fn find(tx: &Tx<'_>, person: RelationshipId) -> StoreResult<Option<Self>> {
         tx.get(&Key::own_check_in(person))
+    }
+
+    /// The receipts of the checkouts whose parcel code she has not got.
+    pub(crate) fn load_awaiting_code(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+        let mut receipts: Vec<Self> = tx.scan_values(&Key::table(Table::OwnCheckIns))?;
+        receipts.retain(Self::awaits_code);
+        Ok(receipts)
+    }
+
+    /// Whether it is a checkout whose parcel code she has not got.
+    pub(crate) fn awaits_code(&self) -> bool {
+        let order = self.order.as_ref();
+        order.is_some_and(|order| !order.is_code_given)
+    }
+
+    /// Until when she can get the parcel code of a checkout.
+    pub(crate) fn code_deadline(&self) -> Timestamp {
+        self.at.after(ORDER_PATIENCE)
+    }
+
+    pub(super) fn mark_code_given(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        if let Some(order) = &mut self.order {
+            order.is_code_given = true;
+        }
+        let peer = Relationship::load(tx, self.person)?;
+        self.save(tx, &peer);
+        Ok(())
+    }
+
+    /// The loan of a checkout, unless it has ended.
+    pub(crate) fn running_order_loan(&self, tx: &Tx<'_>) -> StoreResult<Option<Grant>> {
+        let mut grants = self.load_grants(tx)?.into_iter();
+        Ok(grants.find(|grant| grant.parcel.is_some() && grant.is_active(tx.wall())))
     }
 
     /// Deletes the receipt of a company that she leaves.
@@ -85,6 +120,12 @@ impl OwnCheckIn {
             return Ok(false);
         }
 
+        if self.order.is_some() {
+            let address = tap.address.clone().unwrap_or_else(postal::home);
+            let is_same = self.address == Some(address) && self.lend == tap.lend;
+            return Ok(is_same && self.running_order_loan(tx)?.is_some());
+        }
+
         // With other terms, a second tap may lend what the first could not.
         let has_lent = !self.load_grants(tx)?.is_empty();
         let lent = match self.whole_ask() {
@@ -108,7 +149,13 @@ impl OwnCheckIn {
             None => Vec::new(),
         };
 
+        let order = match (&self.order, grants.first()) {
+            (Some(order), Some(loan)) => order.view(tx, loan)?,
+            _ => None,
+        };
+
         Ok(OwnCheckInView {
+            order,
             person: self.person,
             number: peer.number,
             words,

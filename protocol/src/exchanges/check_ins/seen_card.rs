@@ -18,6 +18,7 @@ use crate::{
         card_key, company_key, domain, pairing,
         pairing::{
             card_check::SiteKey,
+            checkout_link::{Checkout, CheckoutState, ListedCheckout},
             invitation::{Scanned, parse_scanned},
         },
         petname,
@@ -41,6 +42,8 @@ pub(crate) struct Fetched {
     #[serde(with = "serde_bytes")]
     filed: Vec<u8>,
     site: SiteKey,
+    listed: Option<ListedCheckout>,
+    state: Option<CheckoutState>,
     /// The relays of the code that she has accepted.
     pub(crate) relays: Vec<RelayUrl>,
     /// Tells this scan from every other.
@@ -54,6 +57,8 @@ pub(crate) struct SeenCard {
     pub(crate) fetched: Fetched,
     pub(crate) scanned: Scanned,
     pub(crate) card: Card,
+    /// Present exactly if the card is a checkout's.
+    pub(crate) checkout: Option<Checkout>,
 }
 
 /// How a person stands with the company of a card.
@@ -82,10 +87,20 @@ impl SeenCard {
     fn verify(fetched: Fetched) -> Result<Self, Refusal> {
         let scanned = parse_scanned(&fetched.text)?;
         let card = scanned.open_card(&fetched.filed, fetched.site)?;
+
+        let checkout = fetched.listed.as_ref().and_then(|listed| {
+            Checkout::verify(&scanned, &card, fetched.site, listed, fetched.state.clone())
+        });
+        let claims_checkout = card.body.preview.checkout || fetched.state.is_some();
+        if claims_checkout && checkout.is_none() {
+            return Err(Refusal::CheckoutUnverified {});
+        }
+
         Ok(Self {
             fetched,
             scanned,
             card,
+            checkout,
         })
     }
 
@@ -214,8 +229,12 @@ impl SeenCard {
             }
             _ => None,
         };
+        if self.checkout.is_some() && (ask.is_none() || domain.is_none()) {
+            return Err(Refusal::CheckoutUnverified {}.into());
+        }
 
         Ok(PreviewView {
+            checkout: self.checkout.clone(),
             token: hex(&self.fetched.encode()),
             person,
             ask: ask
@@ -240,14 +259,17 @@ impl SeenCard {
 ///
 /// # Errors
 /// Those of [`Scanned::open_card`], and a refusal of a card that is our own or too old.
+/// [`Refusal::CheckoutUnverified`] if card or link is a checkout's, and its site does not list it.
 #[derive(Debug)]
 pub struct ReadCard {
-    /// A text that contains the code or invitation.
+    /// A text that contains the code or invitation, and the state if it is a checkout's link.
     pub text: String,
     /// The filed card, from a relay or from [`crate::step::command::FetchCard`].
     pub filed: Vec<u8>,
     /// What its domain has said, as [`Scanned::open_card`] takes it.
     pub site: SiteKey,
+    /// The checkout in that domain's file, if the file also names the domain's key of the card.
+    pub checkout: Option<ListedCheckout>,
     /// The relays that our person has accepted. Those count that the code names.
     pub relays: Vec<RelayUrl>,
 }
@@ -265,6 +287,8 @@ impl Task for ReadCard {
             text: scanned.to_text(),
             filed: self.filed,
             site: self.site,
+            listed: self.checkout,
+            state: CheckoutState::find(&self.text),
             relays,
             nonce: tx.random_bytes(),
         };

@@ -2,9 +2,12 @@
 //!
 //! All of it happens in the step of her tap, whether the company is online or not. Nothing is left
 //! to do later. If the company has yet to sign her terms, its ask stays open, and she lends by
-//! answering that.
+//! answering that. An order can't wait so, and is refused.
 
-use super::{previews, previews::lent_already, receipt::OwnCheckIn, seen_card::SeenCard};
+use super::{
+    orders, orders::Order, previews, previews::lent_already, receipt::OwnCheckIn,
+    seen_card::SeenCard,
+};
 use crate::{
     model::{
         id::AskId,
@@ -71,6 +74,10 @@ pub(crate) fn append(
             .unwrap_or_default(),
         until: loan.as_ref().and_then(|loan| loan.terms.until),
         address: loan.as_ref().map(|loan| loan.terms.address.clone()),
+        order: seen.checkout.clone().map(|checkout| Order {
+            checkout,
+            is_code_given: false,
+        }),
     };
     receipt.save(tx, peer);
 
@@ -79,6 +86,10 @@ pub(crate) fn append(
     };
     ask.insert(tx)?;
     let agreement = agree_on_terms(tx, peer, &ask, &seen.card, &tap.terms)?;
+    if agreement.is_none() && ask.is_for_order {
+        let peer = seen.name();
+        return Err(Refusal::CheckoutTermsUnsigned { peer }.into());
+    }
     Ok(agreement.map(|agreement| GrantTerms {
         agreement: Some(agreement),
         ..terms
@@ -86,13 +97,13 @@ pub(crate) fn append(
 }
 
 /// What a tap lends.
-struct Loan {
+pub(super) struct Loan {
     /// The preview's ask, without what she lends already.
-    ask: Ask,
+    pub(super) ask: Ask,
     /// The indexes of that ask's selectors in the preview.
-    open: Vec<u16>,
+    pub(super) open: Vec<u16>,
     /// The grant, whose agreement is not settled yet.
-    terms: GrantTerms,
+    pub(super) terms: GrantTerms,
 }
 
 /// Validates what a tap lends of the `whole` ask. `None` if that is nothing, or only what she lends
@@ -109,6 +120,9 @@ fn plan_loan(tx: &Tx<'_>, whole: Option<Ask>, tap: &CheckIn) -> StepResult<Optio
     let Some(whole) = whole else {
         return Ok(None);
     };
+    if whole.is_for_order {
+        return orders::plan_loan(tx, whole, tap).map(Some);
+    }
 
     let peer = Some(whole.relationship);
     let purpose = Some(&whole.purpose);

@@ -91,7 +91,8 @@ pub(super) fn load_precedents(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<V
 
     let mut precedents = Vec::new();
     for grant in given.iter().filter(|grant| grant.not_before > since) {
-        if RuleAnswer::exists_for(tx, peer.id, grant.ask)? {
+        // What she lent for one order is no consent to more.
+        if grant.parcel.is_some() || RuleAnswer::exists_for(tx, peer.id, grant.ask)? {
             continue;
         }
 

@@ -5,7 +5,10 @@ use strum::{EnumIter, EnumString, IntoStaticStr};
 
 use super::{AskView, Delivery};
 use crate::{
-    model::{id::RelationshipId, path::Selector, time::Timestamp},
+    model::{
+        id::RelationshipId, parcel_code::ParcelCode, path::Selector, postal::Line, time::Timestamp,
+    },
+    peer::pairing::checkout_link::Checkout,
     wire::extras::Clause,
 };
 
@@ -40,6 +43,19 @@ pub struct PreviewView {
     pub accepted_terms: Vec<String>,
     /// The selectors of the ask that we lend it already, for that purpose and those recipients.
     pub lent: Vec<Selector>,
+    /// Present if it is a web shop's checkout.
+    pub checkout: Option<Checkout>,
+}
+
+/// What she needs to finish an order on the shop's website.
+#[derive(Clone, Debug)]
+pub struct OrderView {
+    /// The code of its loan.
+    pub code: ParcelCode,
+    /// The website.
+    pub checkout: Checkout,
+    /// The lines of its address, of which the website gets only the town.
+    pub lines: Vec<(Line, String)>,
 }
 
 /// The terms under which a check-in lends.
@@ -108,4 +124,6 @@ pub struct OwnCheckInView {
     pub until: Option<Timestamp>,
     /// The ids of the grants that it made: none, one, or a second for computed answers.
     pub grants: Vec<String>,
+    /// For a checkout: present once she has taken its parcel code, and while its loan runs.
+    pub order: Option<OrderView>,
 }

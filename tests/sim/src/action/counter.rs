@@ -107,6 +107,7 @@ fn scan(actors: &mut Actors<'_>, scanner: NodeId, code: &CodeView) -> Option<Pre
         text: code.text.clone(),
         filed,
         site: SiteKey::Unknown,
+        checkout: None,
         relays,
     };
     Some(actors.command(scanner, read).answer?.ok()?.0)

@@ -801,6 +801,7 @@ fn preview_refiled(
         text: text.to_owned(),
         filed: FiledCard::sign(filing, &filing_key(invitation)).encode(),
         site: SiteKey::Unknown,
+        checkout: None,
         relays: scanned.named_relays(),
     };
     world.run_ok(reader, read)
@@ -918,6 +919,7 @@ fn a_closed_phone_learns_the_new_key_from_a_sleeping_shop_and_the_former_never_r
         text,
         filed: filed.unwrap(),
         site: SiteKey::Unknown,
+        checkout: None,
         relays: Vec::new(),
     };
     let peer = "shop".to_owned();

@@ -1,0 +1,71 @@
+//! What a preview and a check-in add at a web shop's checkout (`docs/protocol/checkout.md`).
+
+use std::time::Duration;
+
+use allod_api::{OrderAddressJson, OrderPreviewJson, town_of};
+use allod_protocol::{
+    exchanges::check_ins::TakeParcelCode,
+    model::{postal, refusal::Refusal},
+    operations::addresses::ListAddresses,
+    step::command::{self, OwnCheckInView, PreviewView},
+};
+
+use crate::server::{Api, Reply};
+
+/// The recipient that stands for the shop's own invoices.
+const INVOICE_RECIPIENT: &str = "invoice";
+/// How often a checkout looks whether its loan has left, and the pause after each look. Together
+/// they stay well below the engine's `ORDER_PATIENCE`.
+const LOOKS_MAX: usize = 120;
+const LOOK_PAUSE: Duration = Duration::from_millis(100);
+
+/// Says what the website would keep of each of her addresses. `None` unless it is a checkout.
+pub(super) async fn describe(api: &Api, preview: &PreviewView) -> Reply<Option<OrderPreviewJson>> {
+    let Some(checkout) = &preview.checkout else {
+        return Ok(None);
+    };
+
+    let list = ListAddresses {
+        peer: None,
+        purpose: None,
+    };
+    let (saved, _) = api.output(list).await?;
+    let home = saved.iter().find(|saved| saved.record == postal::home());
+    let town = home.map(|home| town_of(&home.lines).to_string());
+    let addresses = saved.into_iter().map(|saved| OrderAddressJson {
+        record: saved.record.to_string(),
+        town: town_of(&saved.lines).to_string(),
+        recipient: saved.recipient,
+    });
+
+    let mut recipients = preview.ask.iter().flat_map(|ask| &ask.recipients);
+    Ok(Some(OrderPreviewJson {
+        site: checkout.site().to_owned(),
+        town,
+        invoices: recipients.any(|recipient| recipient.name == INVOICE_RECIPIENT),
+        addresses: addresses.collect(),
+        back_to_type: checkout.way_back(&[]),
+    }))
+}
+
+/// Waits until the shop or a relay has the loan of a checkout, and returns the check-in with its
+/// parcel code. Otherwise it takes the loan back, so that she can type her address instead.
+pub(super) async fn wait_for_code(api: &Api, tapped: OwnCheckInView) -> Reply<OwnCheckInView> {
+    let grant = tapped.grants.first().ok_or(Refusal::CheckoutNotSent {})?;
+    for _ in 0..LOOKS_MAX {
+        let take = TakeParcelCode {
+            person: tapped.person,
+            grant: grant.clone(),
+        };
+        let check_in = api.output(take).await?;
+        if check_in.order.is_some() {
+            return Ok(check_in);
+        }
+        api.system().sleep(LOOK_PAUSE).await;
+    }
+
+    // If this fails, the loan has ended already or the engine ends it in a moment.
+    let grant = grant.clone();
+    let _ = api.output(command::RevokeGrant { grant }).await;
+    Err(Refusal::CheckoutNotSent {}.into())
+}

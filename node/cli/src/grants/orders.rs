@@ -1,0 +1,80 @@
+//! What the terminal says about her loan for an order at a web shop.
+
+use allod_api::{GrantJson, RevokedJson, ShowGrant};
+use allod_messages::fields::sources_of;
+use allod_protocol::{
+    model::postal,
+    step::command::{GrantState, PurgeState},
+};
+
+use crate::terminal::{CliResult, Session, screen::print_message};
+
+/// The recipient that stands for the shop's own invoices.
+pub const INVOICE: &str = "invoice";
+
+/// Says who was given the address of an order, and what has become of it if the loan has ended. It
+/// prints nothing for another grant.
+pub fn print_order(grant: &GrantJson) -> CliResult {
+    let Some(parcel) = &grant.parcel else {
+        return Ok(());
+    };
+    let peer = &grant.peer;
+
+    let given = grant.recipients.iter().filter(|one| !one.passed.is_empty());
+    let (invoices, carriers): (Vec<_>, Vec<_>) = given.partition(|one| one.name == INVOICE);
+    if let Some(order) = &parcel.order {
+        for carrier in &carriers {
+            print_message(msg!("loan-order-given", name = &carrier.name, order))?;
+        }
+    }
+
+    let is_taken_back = grant.state == GrantState::Revoked && !grant.given_back;
+    if is_taken_back && parcel.order.is_none() && carriers.is_empty() {
+        print_message(msg!("loan-order-no-label", peer))?;
+    }
+    if !grant.is_open() && grant.purge == PurgeState::Confirmed {
+        print_message("loan-order-removed")?;
+    }
+    if !grant.is_open() {
+        print_message("loan-order-site-keeps")?;
+    }
+    if !invoices.is_empty() {
+        print_message("loan-order-invoiced")?;
+    }
+    Ok(())
+}
+
+/// Says what taking back has done to each order among these grants.
+pub async fn print_revoked_orders(session: &Session, answer: &RevokedJson) -> CliResult {
+    for revoked in &answer.revoked {
+        // A locked home may refuse to show the grant.
+        let shown = session.call(ShowGrant::new(&revoked.grant).brief(true));
+        if let Ok(shown) = shown.await {
+            print_order(&shown.grant)?;
+        }
+    }
+    Ok(())
+}
+
+/// The parcel code of an order's loan.
+pub fn parcel_code(grant: &GrantJson) -> Option<String> {
+    grant.parcel.as_ref().map(|parcel| parcel.code.clone())
+}
+
+/// The shop's number of the order that a loan is for, once it has used the code.
+pub fn order_number(grant: &GrantJson) -> Option<String> {
+    grant.parcel.as_ref()?.order.clone()
+}
+
+/// Where the values of these selectors of a grant come from. An order to a saved address lends its
+/// recipient in place of her name.
+pub fn sources(grant: &GrantJson, selectors: &[String]) -> Vec<String> {
+    let mut sources = sources_of(selectors, grant.address.as_deref());
+    if let (Some(_), Some(record)) = (&grant.parcel, &grant.address) {
+        let name = postal::home_name().text();
+        for source in sources.iter_mut().filter(|source| **source == name) {
+            *source = format!("{record}/recipient");
+        }
+    }
+    sources
+}
