@@ -177,7 +177,7 @@ async fn replace(session: &Session, consent: &Consent) -> CliResult {
         ))?;
     }
 
-    print_message(if codes.is_empty() {
+    print_message(if codes.iter().all(|code| code.checkout) {
         "code-replaced-none"
     } else {
         "code-replaced"

@@ -105,7 +105,7 @@ async fn show_screen(
         _ => Draft::from_form(sent),
     };
     let is_page_wrong = refusal.is_some_and(|error| has_id(error, ErrorId::CheckoutBadPage));
-    let form = render_form(context, &draft, is_page_wrong);
+    let form = |button| render_form(context, &draft, is_page_wrong, button);
 
     let screen = context.screen(Tab::Settings, "page-checkout");
     screen.bad_request_if(refusal.is_some()).show(html! {
@@ -116,12 +116,12 @@ async fn show_screen(
             @if let Ok(checkout) = &shown {
                 (sides(render_steps(context, checkout), card(html! {
                     (render_facts(checkout))
-                    (fold_open_if("page-checkout-change", refusal.is_some(), form))
+                    (fold_open_if("page-checkout-change", refusal.is_some(), form(secondary_submit("page-save"))))
                     (render_removal(context))
                 })))
             } @else {
                 (card(html! {
-                    (form)
+                    (form(submit("page-go-on")))
                     @if obstacle.is_some() { (render_removal(context)) }
                 }))
             }
@@ -151,7 +151,12 @@ fn describe_duration(seconds: u64) -> Markup {
     say(msg!("page-code-days", count = seconds.div_ceil(DAY_S)))
 }
 
-fn render_form(context: &PageContext, draft: &Draft<'_>, is_page_wrong: bool) -> Markup {
+fn render_form(
+    context: &PageContext,
+    draft: &Draft<'_>,
+    is_page_wrong: bool,
+    button: Markup,
+) -> Markup {
     let mut offered = Vec::from(OFFERED_DAYS.map(|days| days * DAY_S));
     if let Err(place) = offered.binary_search(&draft.lasts_s) {
         offered.insert(place, draft.lasts_s);
@@ -168,7 +173,7 @@ fn render_form(context: &PageContext, draft: &Draft<'_>, is_page_wrong: bool) ->
             (Choice::checkbox("invoices", "invoices", "yes")
                 .checked(draft.has_invoices)
                 .label("page-checkout-invoices-how"))
-            (secondary_submit("page-save"))
+            (button)
         },
     )
 }
@@ -185,8 +190,12 @@ fn render_facts(checkout: &CheckoutJson) -> Markup {
         "page-checkout-invoices-unnamed"
     };
 
+    // The card beside this one has the host as its title.
+    let origin = format!("https://{}", checkout.site);
+    let path = checkout.page.trim_start_matches(&origin);
+
     facts(html! {
-        (fact("page-checkout-page", bdi(&checkout.page)))
+        (fact("page-checkout-page", bdi(path)))
         (fact("page-checkout-lasts", describe_duration(checkout.lasts_s)))
         (fact("page-checkout-carriers", carriers))
         (fact("page-checkout-invoices", say(invoices)))
@@ -222,10 +231,9 @@ fn render_steps(context: &PageContext, checkout: &CheckoutJson) -> Markup {
     let steps = [
         Row::new("page-checkout-put")
             .badge(letter_badge("1"))
-            .below(html! {
-                p.code { (bdi(&format!("https://{}/.well-known/", checkout.site))) }
-                div.actions { @for file in served { (download_link(&file.name)) } }
-            }),
+            .below(html! { p.code { (bdi(&format!("https://{}/.well-known/", checkout.site))) } })
+            .line("page-checkout-put-how")
+            .action(html! { @for file in served { (download_link(&file.name)) } }),
         Row::new("page-checkout-tag")
             .badge(letter_badge("2"))
             .below(html! { p.code { (checkout.tag) } }),
