@@ -15,23 +15,16 @@ operations! {
         lasts_s: Option<u64>,
         /// Also asks to put name and address on an invoice.
         invoices: bool,
-        /// Adds `wordpress` to the answer.
-        wordpress: bool,
     } -> CheckoutJson;
 
     /// The checkout, and whether its files are published. They are fetched as a phone would.
     GET "/v1/checkout" ShowCheckout {
         /// Answers at once, without looking at the website.
         unchecked: bool,
-        /// Adds `wordpress` to the answer.
-        wordpress: bool,
     } -> CheckoutJson;
 
     /// Withdraws the checkout code. The domain stays, and the loans of open orders go on.
-    POST "/v1/checkout/remove" RemoveCheckout {
-        /// Adds `wordpress` to the answer.
-        wordpress: bool,
-    } -> RemovedCheckoutJson;
+    POST "/v1/checkout/remove" RemoveCheckout -> RemovedCheckoutJson;
 }
 
 states! {
@@ -57,8 +50,6 @@ json_structs! {
         tag: String,
         /// What the website is to publish in `/.well-known/`.
         files: Vec<SiteFileJson>,
-        /// The ZIP file of a WordPress plugin that serves `files` and adds `tag`, in Base64.
-        wordpress?: Option<String>,
         /// The host of `page`.
         site: String,
         /// How long the loan of an order lasts, in seconds.
@@ -76,8 +67,6 @@ json_structs! {
         page: String,
         /// Files that still prove the domain, and add no button. There are none without a domain.
         files: Vec<SiteFileJson>,
-        /// The WordPress plugin with these files, as in `GET /v1/checkout`.
-        wordpress?: Option<String>,
     }
 
     /// A file that a website publishes.

@@ -7,14 +7,13 @@ use std::{
 };
 
 use allod_api::{CheckoutJson, RemoveCheckout, SetCheckout, ShowCheckout, SiteFileJson};
-use allod_protocol::model::refusal::Code;
+use allod_filing::wordpress_plugin;
 use clap::{Args, Subcommand};
-use data_encoding::BASE64;
 
 use crate::{
     review,
     terminal::{
-        CliError, CliResult, Consent, Session,
+        CliResult, Consent, Session,
         error::AtPath,
         formatting::{parse_duration_option, safe_text},
         new_file::reject_home_file,
@@ -60,7 +59,6 @@ enum Action {
 
 pub async fn checkout(session: &Session, args: CheckoutArgs) -> CliResult {
     let mut places = args.places;
-    let with_plugin = places.wordpress.is_some();
 
     let checkout = match args.action {
         Some(Action::Remove { consent }) => return remove(session, &consent, &places).await,
@@ -69,21 +67,18 @@ pub async fn checkout(session: &Session, args: CheckoutArgs) -> CliResult {
             lasts,
             invoices,
         }) => {
-            if !with_plugin {
+            if places.wordpress.is_none() {
                 places.folder.get_or_insert_with(|| DEFAULT_FOLDER.into());
             }
             let lasts = parse_duration_option("--for", lasts.as_deref())?;
             let request = SetCheckout::new(page)
                 .lasts_s(lasts.map(|lasts| lasts.as_secs()))
                 .invoices(invoices);
-            session.call(request.wordpress(with_plugin)).await?
+            session.call(request).await?
         }
-        None => {
-            let request = ShowCheckout::new().unchecked(true);
-            session.call(request.wordpress(with_plugin)).await?
-        }
+        None => session.call(ShowCheckout::new().unchecked(true)).await?,
     };
-    places.write(&checkout.files, checkout.wordpress.as_deref())?;
+    places.write(&checkout.files)?;
 
     // The folder may be the website's own, so the check comes after the writing.
     let checkout = session.call_or_print_json(ShowCheckout::new()).await?;
@@ -95,9 +90,8 @@ pub async fn checkout(session: &Session, args: CheckoutArgs) -> CliResult {
 
 async fn remove(session: &Session, consent: &Consent, places: &Places) -> CliResult {
     consent.confirm("checkout-remove-ask").await?;
-    let request = RemoveCheckout::new().wordpress(places.wordpress.is_some());
-    let mut removed = session.call(request).await?;
-    places.write(&removed.files, removed.wordpress.take().as_deref())?;
+    let removed = session.call(RemoveCheckout::new()).await?;
+    places.write(&removed.files)?;
     end_if_json(&removed)?;
 
     print_message("checkout-removed")?;
@@ -142,8 +136,11 @@ fn print_check(checkout: &CheckoutJson, places: &Places) -> CliResult {
 }
 
 impl Places {
-    /// Writes the files, and the plugin from its Base64.
-    fn write(&self, files: &[SiteFileJson], plugin: Option<&str>) -> CliResult {
+    fn write(&self, files: &[SiteFileJson]) -> CliResult {
+        if files.is_empty() {
+            return Ok(());
+        }
+
         if let Some(folder) = &self.folder {
             fs::create_dir_all(folder).at_path(folder)?;
             for file in files {
@@ -151,12 +148,9 @@ impl Places {
             }
         }
 
-        if let (Some(path), Some(plugin)) = (&self.wordpress, plugin) {
-            let archive = BASE64
-                .decode(plugin.as_bytes())
-                .map_err(|_| CliError::failed(Code::Failed, "checkout-plugin-damaged"))?;
+        if let Some(path) = &self.wordpress {
             reject_home_file(path)?;
-            fs::write(path, archive).at_path(path)?;
+            fs::write(path, wordpress_plugin::pack(files)).at_path(path)?;
         }
         Ok(())
     }

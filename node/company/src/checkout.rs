@@ -79,7 +79,7 @@ async fn set_checkout(api: Api, request: SetCheckout) -> Reply<CheckoutJson> {
     };
     api.output(SaveSettings { settings, lasts }).await?;
     ensure_code(&api, ask).await?;
-    describe(&api, FileCheck::Skip, request.wordpress).await
+    describe(&api, FileCheck::Skip).await
 }
 
 fn ask_of_an_order(lasts: Duration) -> Reply<Box<PairingAsk>> {
@@ -114,11 +114,11 @@ async fn show_checkout(api: Api, request: ShowCheckout) -> Reply<CheckoutJson> {
     } else {
         FileCheck::Fetch
     };
-    describe(&api, check, request.wordpress).await
+    describe(&api, check).await
 }
 
 /// Describes the checkout. It refuses one that can't work, and says what that one needs.
-async fn describe(api: &Api, check: FileCheck, with_plugin: bool) -> Reply<CheckoutJson> {
+async fn describe(api: &Api, check: FileCheck) -> Reply<CheckoutJson> {
     let checkout = Checkout::load(api).await?;
     let checkout = checkout.ok_or(NodeRefusal::NoCheckout {})?;
     if checkout.code.relays.is_empty() || api.output(ManageDomain::Show).await?.is_none() {
@@ -140,7 +140,6 @@ async fn describe(api: &Api, check: FileCheck, with_plugin: bool) -> Reply<Check
         page: listed.page,
         link: listed.link,
         tag: files::TAG.to_owned(),
-        wordpress: with_plugin.then(|| files.to_plugin_base64()),
         needs_upload: !published::were_seen(api, &files).await?,
         files: files.into_list(),
         site: own.domain,
@@ -150,20 +149,17 @@ async fn describe(api: &Api, check: FileCheck, with_plugin: bool) -> Reply<Check
     })
 }
 
-async fn remove_checkout(api: Api, request: RemoveCheckout) -> Reply<RemovedCheckoutJson> {
+async fn remove_checkout(api: Api, _: RemoveCheckout) -> Reply<RemovedCheckoutJson> {
     let settings = api.output(ShowSettings).await?;
     let mut removed = RemovedCheckoutJson {
         page: settings.ok_or(NodeRefusal::NoCheckout {})?.page,
         files: Vec::new(),
-        wordpress: None,
     };
     api.output(RemoveSettings).await?;
 
     if api.output(ManageDomain::Show).await?.is_some() {
         let own = own_domain::run_domain_task(&api, ManageDomain::Show, FileCheck::Skip).await?;
-        let files = SiteFiles::without_button(&own);
-        removed.wordpress = request.wordpress.then(|| files.to_plugin_base64());
-        removed.files = files.into_list();
+        removed.files = SiteFiles::without_button(&own).into_list();
     }
     Ok(removed)
 }
@@ -173,7 +169,7 @@ pub async fn check_checkout(api: &Api) -> Option<Check> {
     const NAME: &str = "checkout";
 
     Checkout::load(api).await.ok()??;
-    let checkout = match describe(api, FileCheck::Fetch, false).await {
+    let checkout = match describe(api, FileCheck::Fetch).await {
         Ok(checkout) => checkout,
         Err(failure) => return Some(Check::from_failure(NAME, failure)),
     };

@@ -4,8 +4,10 @@
 //!
 //! - [`imports`] finds and opens the files to import, and [`export`] writes a full export.
 //! - [`letter_file`] writes a letter as a PDF or a mail, and [`letters`] files a company's answer.
+//! - [`wordpress_plugin`] packs the files of a web shop's checkout.
 
 pub mod export;
 pub mod imports;
 pub mod letter_file;
 pub mod letters;
+pub mod wordpress_plugin;

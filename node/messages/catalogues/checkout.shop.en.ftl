@@ -11,9 +11,7 @@ node-checkout-needs-app = A web checkout needs the address of the app that its b
 node-checkout-needs-relay = A web checkout needs a relay, because phones reach you through it.
     .try = allod relay add relay.example
 node-checkout-outdated = Your web checkout stopped working when you removed its relay or your verified website. Set it up again.
-    .try = allod checkout set '{ $page }'
-checkout-plugin-damaged = The plugin arrived damaged, and wasn’t saved.
-    .try = allod restart, then the same command
+    .try = allod checkout set { $page }
 
 ## The check of the published files.
 
@@ -81,6 +79,8 @@ page-checkout-upload = Upload your web checkout’s files
 page-checkout-upload-why = Allod hasn’t seen the current files on your website yet. Upload them, then check.
 page-checkout-broken = Customers can’t order with Allod until you set it up again.
 page-checkout-has-file = This file is part of your web checkout, whose files you upload together.
+audit-operation-set-checkout = the web checkout
+audit-operation-remove-checkout = removing the web checkout
 
 ## Help.
 

@@ -11,9 +11,7 @@ node-checkout-needs-app = La commande en ligne a besoin de l’adresse de l’ap
 node-checkout-needs-relay = La commande en ligne a besoin d’un relais, car c’est par lui que les téléphones vous joignent.
     .try = allod relay add relais.example
 node-checkout-outdated = La commande en ligne ne fonctionne plus depuis que vous avez retiré son relais ou votre site vérifié. Configurez-la de nouveau.
-    .try = allod checkout set '{ $page }'
-checkout-plugin-damaged = L’extension est arrivée endommagée, et n’a pas été enregistrée.
-    .try = allod restart, puis la même commande
+    .try = allod checkout set { $page }
 
 ## The check of the published files.
 
@@ -81,6 +79,8 @@ page-checkout-upload = Déposez les fichiers de la commande en ligne
 page-checkout-upload-why = Allod n’a pas encore vu les fichiers actuels sur votre site. Déposez-les, puis vérifiez.
 page-checkout-broken = Vos clients ne pourront commander avec Allod qu’après une nouvelle configuration.
 page-checkout-has-file = Ce fichier fait partie de votre commande en ligne, dont les fichiers se déposent ensemble.
+audit-operation-set-checkout = la commande en ligne
+audit-operation-remove-checkout = le retrait de la commande en ligne
 
 ## Help.
 

@@ -1,13 +1,9 @@
-//! The files that a web shop publishes, and the WordPress plugin that serves them.
-
-use std::io::{Cursor, Write};
+//! The files that a web shop publishes.
 
 use allod_api::{OwnDomainJson, SiteFileJson, SiteFileState};
 use allod_app::server::{Reply, internal_failure};
 use allod_core::domain_file::ListedCheckout;
-use data_encoding::BASE64;
 use serde_json::json;
-use zip::{ZipWriter, result::ZipResult, write::SimpleFileOptions};
 
 /// The HTML that loads the script.
 pub const TAG: &str = r#"<script src="/.well-known/allod.js"></script>"#;
@@ -17,9 +13,6 @@ const SCRIPT: &str = include_str!("allod.js");
 const SHOP_STATEMENT: &str = "const SHOP = {};";
 const SCRIPT_WITHOUT_BUTTON: &str = "// This shop has removed Allod from its checkout.\n";
 const HTACCESS: &str = include_str!("htaccess");
-const PLUGIN: &str = include_str!("allod-checkout.php");
-/// WordPress replaces a plugin by an upload whose folder has the same name.
-const PLUGIN_FOLDER: &str = "allod-checkout";
 
 /// The two files that a website serves.
 pub struct SiteFiles {
@@ -64,29 +57,6 @@ impl SiteFiles {
             text: HTACCESS.to_owned(),
         };
         vec![self.proof, self.script, htaccess]
-    }
-
-    /// The plugin's ZIP file, in Base64.
-    pub fn to_plugin_base64(&self) -> String {
-        let archive = self.zip_plugin().expect("a vector takes every byte");
-        BASE64.encode(&archive)
-    }
-
-    fn zip_plugin(&self) -> ZipResult<Vec<u8>> {
-        let plugin = PLUGIN.replace("{version}", env!("CARGO_PKG_VERSION"));
-        let members = [
-            ("allod-checkout.php", &plugin),
-            (self.proof.name.as_str(), &self.proof.text),
-            (self.script.name.as_str(), &self.script.text),
-        ];
-
-        let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
-        for (name, text) in members {
-            let path = format!("{PLUGIN_FOLDER}/{name}");
-            archive.start_file(path, SimpleFileOptions::default())?;
-            archive.write_all(text.as_bytes())?;
-        }
-        Ok(archive.finish()?.into_inner())
     }
 }
 

@@ -29,7 +29,7 @@ impl Coded for LastSeen {}
 
 impl LastSeen {
     fn key() -> Key {
-        Key::meta("checkout-files")
+        Key::meta("checkout/files")
     }
 }
 

@@ -3,8 +3,8 @@
 
 use allod_api::{CheckoutJson, ErrorId, RemoveCheckout, SetCheckout, ShowCheckout, SiteFileJson};
 use allod_client::ClientError;
+use allod_filing::wordpress_plugin;
 use allod_messages::letter_format::attachment;
-use data_encoding::BASE64;
 use maud::{Markup, Render, html};
 
 use crate::{
@@ -271,14 +271,11 @@ async fn save(context: PageContext, sent: FormData) -> PageResult {
 }
 
 async fn download(context: PageContext, name: String) -> PageResult {
-    let request = ShowCheckout::new()
-        .unchecked(true)
-        .wordpress(name == PLUGIN_NAME);
+    let request = ShowCheckout::new().unchecked(true);
     let checkout = context.call_or_redirect(request, HERE).await?;
 
-    if let Some(plugin) = checkout.wordpress
-        && let Ok(archive) = BASE64.decode(plugin.as_bytes())
-    {
+    if name == PLUGIN_NAME {
+        let archive = wordpress_plugin::pack(&checkout.files);
         return Ok(attachment(PLUGIN_NAME, "application/zip", archive));
     }
     match checkout.files.into_iter().find(|file| file.name == name) {
