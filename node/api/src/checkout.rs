@@ -11,7 +11,8 @@ operations! {
         /// domain, that must be its host.
         page: String,
     ) {
-        /// How long the loan of an order lasts, in seconds. It is 30 days unless given.
+        /// How long the loan of an order lasts, in seconds. It is 30 days unless given, and no
+        /// longer than the longest lease.
         lasts_s: Option<u64>,
         /// Also asks to put name and address on an invoice.
         invoices: bool,

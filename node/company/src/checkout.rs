@@ -20,7 +20,7 @@ use allod_app::{
 use allod_core::{doctor::Check, failure::NodeRefusal};
 use allod_daemon::HasNode;
 use allod_protocol::{
-    model::{postal, refusal::Refusal},
+    model::{limits::LEASE_MAX, postal, refusal::Refusal},
     peer::{
         domain::ManageDomain,
         pairing::{
@@ -83,6 +83,12 @@ async fn set_checkout(api: Api, request: SetCheckout) -> Reply<CheckoutJson> {
 }
 
 fn ask_of_an_order(lasts: Duration) -> Reply<Box<PairingAsk>> {
+    // A customer's Allod would end the loan earlier than the company expects.
+    if lasts > LEASE_MAX {
+        let days = LEASE_MAX.as_secs() / 86_400;
+        return Err(NodeRefusal::CheckoutTooLong { days }.into());
+    }
+
     parse_planned_ask(PlannedAskJson {
         selectors: vec!["contact/me/name".to_owned(), postal::WHOLE.to_owned()],
         purpose: OrText::Text(DELIVERY.to_owned()),

@@ -4,16 +4,16 @@ use allod_app::{
     pairing::links::app_link,
     server::{Api, Reply},
 };
-use allod_core::{domain_file::ListedCheckout, failure::NodeRefusal};
+use allod_core::failure::NodeRefusal;
 use allod_protocol::{
     model::address::is_domain,
-    peer::pairing::checkout_settings::{CheckoutSettings, ShowSettings},
+    peer::pairing::{
+        checkout_link::{ListedCheckout, is_page_of},
+        checkout_settings::{CheckoutSettings, ShowSettings},
+    },
     step::command::{self, CodeView},
 };
 use axum::http::Uri;
-
-/// The page shares the domain's file with the company's addresses.
-const PAGE_MAX_BYTES: usize = 512;
 
 /// The page of a checkout.
 #[derive(Debug, PartialEq, Eq)]
@@ -23,30 +23,22 @@ pub struct Page {
 }
 
 impl Page {
-    /// Reads an `https` URL whose host is a domain. It has no login, and no fragment, since the
-    /// customer's answer goes there.
+    /// Reads a URL that a customer's Allod would open, and writes it as a browser would.
     pub fn parse(typed: &str) -> Option<Self> {
         let typed = typed.trim();
         let uri: Uri = typed.parse().ok()?;
-        let authority = uri.authority()?.as_str().to_ascii_lowercase();
         let host = uri.host()?.to_ascii_lowercase();
-        let has_only_host_and_port = match uri.port_u16() {
-            Some(port) => authority == format!("{host}:{port}"),
-            None => authority == host,
-        };
-        if uri.scheme_str() != Some("https") || !has_only_host_and_port || !is_domain(&host) {
+        if !is_domain(&host) || !is_page_of(typed, &host) {
             return None;
         }
 
-        let query = uri.query().map(|query| format!("?{query}"));
-        let url = format!(
-            "https://{}{}{}",
-            authority.trim_end_matches(":443"),
-            uri.path(),
-            query.unwrap_or_default()
-        );
-        if typed.contains(['#', '\\']) || !url.is_ascii() || url.len() > PAGE_MAX_BYTES {
-            return None;
+        let mut url = format!("https://{host}");
+        if let Some(port) = uri.port_u16().filter(|port| *port != 443) {
+            url += &format!(":{port}");
+        }
+        url += uri.path();
+        if let Some(query) = uri.query() {
+            url += &format!("?{query}");
         }
         Some(Self { url, host })
     }
@@ -119,7 +111,7 @@ mod tests {
             assert_eq!([page.url, page.host], [url, "shop.example"]);
         }
 
-        let long = format!("https://shop.example/{}", "a".repeat(PAGE_MAX_BYTES));
+        let long = format!("https://shop.example/{}", "a".repeat(2_000));
         for typed in [
             "",
             "shop.example/checkout",

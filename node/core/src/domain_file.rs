@@ -129,15 +129,6 @@ pub struct FileKeys<'k> {
     pub restores: &'k [[u8; 32]],
 }
 
-/// What a company's file says about the checkout of its web shop.
-#[derive(Serialize)]
-pub struct ListedCheckout {
-    /// The URL to which a customer is sent back.
-    pub page: String,
-    /// `APP#CODE`, with the checkout code.
-    pub link: String,
-}
-
 #[derive(Serialize)]
 struct DomainFile<'l> {
     format: u8,

@@ -234,6 +234,7 @@ allod_protocol::refusals! {
     NoCheckout { } = "node-checkout-none", NotFound;
     CheckoutBadPage { } = "node-checkout-bad-page", Usage;
     CheckoutOtherSite { host: Text, site: Text } = "node-checkout-other-site", Usage;
+    CheckoutTooLong { days: Number } = "node-checkout-too-long", Usage;
     CheckoutNeedsApp { } = "node-checkout-needs-app", Usage;
     CheckoutNeedsRelay { } = "node-checkout-needs-relay", Usage;
     CheckoutOutdated { page: Text } = "node-checkout-outdated", Conflict;

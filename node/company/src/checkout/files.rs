@@ -2,7 +2,7 @@
 
 use allod_api::{OwnDomainJson, SiteFileJson, SiteFileState};
 use allod_app::server::{Reply, internal_failure};
-use allod_core::domain_file::ListedCheckout;
+use allod_protocol::peer::pairing::checkout_link::ListedCheckout;
 use serde_json::json;
 
 /// The HTML that loads the script.

@@ -44,6 +44,7 @@ fn a_checkout_says_what_it_lacks_and_keeps_its_link_when_it_is_changed() {
 
     assert_eq!(shop.expect_refusal("checkout").exit, 4);
     lacks(&set("http://shop.localhost/"), "https://");
+    lacks(&set(&format!("{PAGE} --for 20y")), "--for");
     lacks(&set(PAGE), "admin app");
     shop.run("admin app https://app.example");
     lacks(&set(PAGE), "relay add");
