@@ -13,12 +13,16 @@ use std::{
 
 use allod::runtime::daemon::{Daemon, DaemonConfig};
 use allod_cli::{
-    demo::{Actor, HostJson, KEEP_LINE, PagesJson},
+    demo::{Actor, HostJson, KEEP_LINE, PagesJson, checkout},
     terminal::screen::{lang, print_json},
 };
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_home::{InitOptions, logging};
-use allod_page::{Computer, framework::Page};
+use allod_page::{
+    Computer,
+    framework::Page,
+    server::{DemoShop, DemoShopSetup},
+};
 use allod_platform::{
     file::make_directory_private,
     home::Home,
@@ -60,10 +64,8 @@ pub async fn run_host() -> Result<(), Failure> {
         daemons.push(daemon);
         pages.push((actor, page));
     }
-    let pages = PagesJson {
-        ana: page_link(Actor::Ana, &pages).await?,
-        shop: page_link(Actor::Shop, &pages).await?,
-    };
+    let pages = open_pages(&pages).await?;
+    fence.set_web_shop(&pages.web_shop);
 
     let ending = watch::Sender::new(false);
     let announcement = HostJson {
@@ -140,13 +142,35 @@ async fn start_node(actor: Actor, folder: &Path, fence: &Fence) -> Result<(Daemo
     Ok((daemon, page))
 }
 
-/// The link that opens the page of one actor's node in the demo.
-async fn page_link(wanted: Actor, pages: &[(Actor, Page)]) -> Result<String, Failure> {
+/// Opens the two pages that the user gets, and the shop's website.
+async fn open_pages(pages: &[(Actor, Page)]) -> Result<PagesJson, Failure> {
+    let shop_page = page_of(Actor::Shop, pages);
+    let shop = shop_page.demo_link().await?;
+    let ana = page_of(Actor::Ana, pages).demo_link().await?;
+
+    let web_shop = DemoShop::start(DemoShopSetup {
+        lang: lang(),
+        company: shop_page.client().clone(),
+        app: checkout::APP,
+        customer_link: ana.clone(),
+        company_link: shop.clone(),
+    });
+    let web_shop = web_shop.await.map_err(|error| NodeRefusal::Internal {
+        what: format!("the web shop can't listen: {error}"),
+    })?;
+    Ok(PagesJson {
+        ana,
+        shop,
+        web_shop,
+    })
+}
+
+fn page_of(wanted: Actor, pages: &[(Actor, Page)]) -> &Page {
     let (_, page) = pages
         .iter()
         .find(|(actor, _)| *actor == wanted)
         .expect("each actor has a node");
-    page.demo_link().await
+    page
 }
 
 /// Ends the demo when stdin closes before the line [`KEEP_LINE`].

@@ -1,10 +1,10 @@
 //! The web as a demo's nodes see it: the made-up sites of its companies, and nothing else.
 //!
-//! Each site always has the file that its company would publish, so the usual check verifies it.
+//! Each site always has the files that its company would publish, so the usual checks verify it.
 
 use std::{collections::BTreeMap, sync::Mutex, time::Duration};
 
-use allod_api::ShowDomain;
+use allod_api::{ShowCheckout, ShowDomain};
 use allod_client::Client;
 use allod_core::{
     computer::COMPUTER,
@@ -41,6 +41,18 @@ impl DemoWeb {
     }
 }
 
+/// The text that this company would publish at `url`.
+async fn find_file(owner: &Client, url: &str) -> Option<String> {
+    let domain = owner.call(ShowDomain::new().unchecked(true)).await.ok()?;
+    if domain.url == url {
+        return Some(domain.file);
+    }
+
+    let checkout = owner.call(ShowCheckout::new().unchecked(true)).await.ok()?;
+    let mut files = checkout.files.into_iter();
+    Some(files.find(|file| file.url.as_deref() == Some(url))?.text)
+}
+
 impl Scheduler for DemoWeb {
     fn sleep(&self, time: Duration) -> BoxFuture<'static, ()> {
         COMPUTER.sleep(time)
@@ -67,11 +79,13 @@ impl Environment for DemoWeb {
         let owner = self.find_owner(url);
         Box::pin(async move {
             let owner = owner.ok_or(WebError::Unreachable)?;
-            match owner.call(ShowDomain::new().unchecked(true)).await {
-                Ok(domain) if domain.url == url => Ok(domain.file.into_bytes()),
-                _ => Err(WebError::Status(404)),
-            }
+            let file = find_file(&owner, url).await;
+            file.map(String::into_bytes).ok_or(WebError::Status(404))
         })
+    }
+
+    fn is_demo(&self) -> bool {
+        true
     }
 
     fn connect(&self, route: Route) -> Option<Box<dyn Connection>> {

@@ -2,22 +2,25 @@
 //! demo.
 //!
 //! The page and the commands both go through the control API, so its routes are the one place to
-//! refuse these.
+//! refuse these. It is also where a checkout's way back is turned to the demo's own web shop.
 
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, OnceLock};
 
 use allod_api::{
     AcceptInvitation, AddKey, AddMailAccount, AddRelay, AddSystem, BeginRelocation, ChangeWebhook,
-    FindMailServers, LetOthersReach, OpenStaffPage, Operation, PreviewCode, ProveDomain,
-    ReportMove, RevokeWithSheet, Route, ScheduleBackups, SetMirror, SetReach, SetRelayBackup,
-    Unsubscribe, UpdateDirectory,
+    CheckIn, FindMailServers, LetOthersReach, ListOwnCheckIns, OpenStaffPage, Operation,
+    PreviewCode, ProveDomain, ReportMove, RevokeWithSheet, Route, ScheduleBackups, SetMirror,
+    SetReach, SetRelayBackup, ShowPreview, Unsubscribe, UpdateDirectory,
 };
 use allod_app::server::{ApiError, input::BufferedBody};
+use allod_cli::demo::checkout::PAGE;
 use allod_core::{failure::NodeRefusal, system::locked};
 use allod_protocol::peer::pairing::invitation::parse_scanned;
 use axum::{
     Router,
+    body::{Body, to_bytes},
     extract::{MatchedPath, Request, State},
+    http::header::CONTENT_LENGTH,
     middleware::{self, Next},
     response::Response,
 };
@@ -49,11 +52,21 @@ const REFUSED: [Route; 18] = [
 /// The operations that dial the addresses of the invitation or code in their `text`.
 const DIALLING: [Route; 2] = [AcceptInvitation::ROUTE, PreviewCode::ROUTE];
 
+/// The operations whose answers can have a link back to a checkout's page.
+const LEADING_BACK: [Route; 4] = [
+    CheckIn::ROUTE,
+    ListOwnCheckIns::ROUTE,
+    PreviewCode::ROUTE,
+    ShowPreview::ROUTE,
+];
+
 /// The fence that all nodes of one demo share.
 #[derive(Clone, Default)]
 pub struct Fence {
     /// The multiaddrs at which they listen.
     member_addresses: Arc<Mutex<Vec<String>>>,
+    /// The address at which a browser finds the demo's web shop.
+    web_shop: Arc<OnceLock<String>>,
 }
 
 impl Fence {
@@ -65,6 +78,12 @@ impl Fence {
     /// Lets the other nodes accept invitations of the node that listens at these multiaddrs.
     pub fn admit(&self, addresses: Vec<String>) {
         locked(&self.member_addresses).extend(addresses);
+    }
+
+    /// Lets the links back to the shop's checkout lead to this address, since no browser finds the
+    /// made-up site.
+    pub fn set_web_shop(&self, address: &str) {
+        self.web_shop.get_or_init(|| address.to_owned());
     }
 
     /// Puts the fence in front of all routes.
@@ -99,6 +118,23 @@ impl Fence {
             .is_some_and(|site| !DEMO_WEB.has_site(site));
         names_relay || names_stranger || names_real_site
     }
+
+    /// Points the links in an answer of [`LEADING_BACK`] at the demo's web shop.
+    async fn lead_to_web_shop(&self, response: Response) -> Result<Response, ApiError> {
+        let Some(web_shop) = self.web_shop.get() else {
+            return Ok(response);
+        };
+        let (mut head, body) = response.into_parts();
+        let body = to_bytes(body, usize::MAX).await;
+        let body = body.map_err(|error| NodeRefusal::Internal {
+            what: error.to_string(),
+        })?;
+
+        let json = String::from_utf8_lossy(&body)
+            .replace(&format!("\"{PAGE}#"), &format!("\"{web_shop}#"));
+        head.headers.remove(CONTENT_LENGTH);
+        Ok(Response::from_parts(head, Body::from(json)))
+    }
 }
 
 /// Middleware that refuses the operations in [`REFUSED`], and those in [`DIALLING`] if they lead
@@ -122,5 +158,11 @@ async fn enforce_fence(
     if is_refused {
         return Err(NodeRefusal::NotInDemo {}.into());
     }
-    Ok(next.run(request).await)
+
+    let leads_back = LEADING_BACK.iter().any(|route| route.matches(method, path));
+    let response = next.run(request).await;
+    if leads_back {
+        return fence.lead_to_web_shop(response).await;
+    }
+    Ok(response)
 }

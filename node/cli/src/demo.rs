@@ -6,6 +6,7 @@
 //! reason. The folder is removed however the demo ends.
 
 mod actors;
+pub mod checkout;
 pub mod customer;
 mod host;
 mod household;
@@ -135,7 +136,8 @@ fn run_steps(progress: &mut DemoProgress, folder: &Path) -> DemoResult {
     lending::check_lending(progress, folder)?;
     household::populate(progress, folder)?;
     offers::collect_offers(progress, folder)?;
-    lending::open_counter(progress, folder)
+    lending::open_counter(progress, folder)?;
+    checkout::open(progress, folder)
 }
 
 fn print_ended(steps: Vec<Step>) -> CliResult {
@@ -175,12 +177,19 @@ fn print_page_links(pages: &PagesJson) -> CliResult {
     for (label, link) in [
         ("demo-page-ana", &pages.ana),
         ("demo-page-shop", &pages.shop),
+        ("demo-page-web-shop", &pages.web_shop),
     ] {
         print(&format!("  {}\n    {link}", translate(label)))?;
     }
 
     print("")?;
-    for (number, step) in (1..).zip(["demo-try-lend", "demo-try-see", "demo-try-take-back"]) {
+    let steps = [
+        "demo-try-lend",
+        "demo-try-see",
+        "demo-try-take-back",
+        "demo-try-order",
+    ];
+    for (number, step) in (1..).zip(steps) {
         print(&format!("  {number}. {}", translate(step)))?;
     }
     Ok(())

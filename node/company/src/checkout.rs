@@ -62,7 +62,7 @@ async fn set_checkout(api: Api, request: SetCheckout) -> Reply<CheckoutJson> {
     if api.output(ShowAppAddress).await?.is_none() {
         return Err(NodeRefusal::CheckoutNeedsApp {}.into());
     }
-    if own_relays::clients(&api).await?.is_empty() {
+    if needs_relay(&api) && own_relays::clients(&api).await?.is_empty() {
         return Err(NodeRefusal::CheckoutNeedsRelay {}.into());
     }
 
@@ -80,6 +80,16 @@ async fn set_checkout(api: Api, request: SetCheckout) -> Reply<CheckoutJson> {
     api.output(SaveSettings { settings, lasts }).await?;
     ensure_code(&api, ask).await?;
     describe(&api, FileCheck::Skip).await
+}
+
+/// Phones reach a shop only through a relay. A demo's customers are all on its own computer.
+fn needs_relay(api: &Api) -> bool {
+    !api.system().environment().is_demo()
+}
+
+/// Whether every customer can reach the shop by this code.
+fn is_usable(api: &Api, code: &CodeView) -> bool {
+    !needs_relay(api) || !code.relays.is_empty()
 }
 
 fn ask_of_an_order(lasts: Duration) -> Reply<Box<PairingAsk>> {
@@ -100,7 +110,7 @@ fn ask_of_an_order(lasts: Duration) -> Reply<Box<PairingAsk>> {
 /// Leaves the company with one checkout code, which phones can use.
 async fn ensure_code(api: &Api, ask: Box<PairingAsk>) -> Reply<()> {
     let mut others = load_codes(api).await?;
-    if let Some(usable) = others.iter().position(|code| !code.relays.is_empty()) {
+    if let Some(usable) = others.iter().position(|code| is_usable(api, code)) {
         others.remove(usable);
     } else {
         let at = codes::choose_addresses(&[], api.node().shards_with_addresses()?)?;
@@ -127,7 +137,7 @@ async fn show_checkout(api: Api, request: ShowCheckout) -> Reply<CheckoutJson> {
 async fn describe(api: &Api, check: FileCheck) -> Reply<CheckoutJson> {
     let checkout = Checkout::load(api).await?;
     let checkout = checkout.ok_or(NodeRefusal::NoCheckout {})?;
-    if checkout.code.relays.is_empty() || api.output(ManageDomain::Show).await?.is_none() {
+    if !is_usable(api, &checkout.code) || api.output(ManageDomain::Show).await?.is_none() {
         let page = checkout.settings.page;
         return Err(NodeRefusal::CheckoutOutdated { page }.into());
     }

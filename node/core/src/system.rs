@@ -100,6 +100,11 @@ pub trait Environment: Scheduler {
     /// Prepares calls to one server, and contacts nobody yet. `None` if this route can't be used.
     fn connect(&self, route: Route) -> Option<Box<dyn Connection>>;
 
+    /// Whether this is the closed world of `allod demo`, which has neither phones nor relays.
+    fn is_demo(&self) -> bool {
+        false
+    }
+
     /// Whether this is the phone's app as a server on the same machine provides it. Only then may a
     /// code name a relay on this machine.
     fn is_served_locally(&self) -> bool {

@@ -26,15 +26,18 @@ demo-verify = Both have a complete, signed history of this.
 demo-import = Ana imports a year of payments and her bills, and writes to a company.
 demo-offers = She asks two electricity suppliers for a quote, and gets two offers.
 demo-counter = She scans the shop’s counter code. Its request is waiting for her.
+demo-checkout = The shop adds Allod to its website’s checkout.
 
 ## The end.
 
-demo-your-turn = Your turn. Open both links:
+demo-your-turn = Your turn. Open these links:
 demo-page-ana = Ana’s page:
 demo-page-shop = The shop’s page:
+demo-page-web-shop = The shop’s website:
 demo-try-lend = On Ana’s page, open Corner Shop’s request, and choose Lend.
 demo-try-see = On the shop’s page, open the last customer who is waiting to see her address.
 demo-try-take-back = On Ana’s page, open Corner Shop, and choose Take back everything. Her address leaves the shop’s page.
+demo-try-order = On the shop’s website, choose Use Allod, and order. See what the website has stored, and paste the code on the shop’s page.
 demo-stays = Press Ctrl-C to end the demo and delete its data.
 demo-stopped = The demo has ended, because one of its Allods was stopped.
 demo-kept = To end the demo and delete its data: { $stop }
@@ -49,9 +52,29 @@ demo-tariff-current = Standard
 demo-tariff-fixed = Two-year fix
 demo-tariff-green = All green
 
+## The web shop.
+
+demo-web-banner = <b>This is a demo.</b> You are Ana, at a made-up website. Nothing is paid or sent.
+demo-web-checkout = Checkout
+demo-web-product = Basket of fruit, delivered
+demo-web-price = €24.00
+demo-web-name = Name
+demo-web-street = Street
+demo-web-postcode = Postcode
+demo-web-city = Town
+demo-web-country = Country
+demo-web-order = Place order
+demo-web-opening = Opening Ana’s Allod…
+demo-web-stored = All that this website has stored
+demo-web-paste = Now pack the parcel. Copy the street below, and paste it at the shop’s counter with the order number { $order }.
+demo-web-typed = You typed this address, so the website keeps it. Order again with Allod to see the difference.
+demo-web-order-number = Order { $order }
+demo-web-again = Order again
+demo-web-counter = Open the counter
+
 ## Help.
 
 help-demo = Try Allod with a made-up household and shop
 help-demo-keep = Leave the demo running in the background
-help-demo-more = In a terminal, the demo gives you links to Ana’s page and the shop’s, and runs until you press Ctrl-C. Without a terminal, or with --json, it only checks each step. It never opens your own data.
+help-demo-more = In a terminal, the demo gives you links to Ana’s page, the shop’s page and its website, and runs until you press Ctrl-C. Without a terminal, or with --json, it only checks each step. It never opens your own data.
 help-demo-host = Run the people and companies of a demo

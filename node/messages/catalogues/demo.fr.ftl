@@ -26,15 +26,18 @@ demo-verify = Chacun en garde un historique complet et signé.
 demo-import = Ana importe un an de paiements et ses factures, puis écrit à une entreprise.
 demo-offers = Elle demande un devis à deux fournisseurs d’électricité, qui répondent.
 demo-counter = Elle scanne le code du comptoir. La demande de la boutique l’attend.
+demo-checkout = La boutique ajoute Allod à la page de commande de son site.
 
 ## La fin.
 
-demo-your-turn = À vous. Ouvrez les deux liens :
+demo-your-turn = À vous. Ouvrez ces liens :
 demo-page-ana = La page d’Ana :
 demo-page-shop = La page de la boutique :
+demo-page-web-shop = Le site de la boutique :
 demo-try-lend = Sur la page d’Ana, ouvrez la demande de la boutique, et choisissez Prêter.
 demo-try-see = Sur la page de la boutique, ouvrez le dernier client en attente pour voir son adresse.
 demo-try-take-back = Sur la page d’Ana, ouvrez la boutique, et choisissez Tout reprendre. Son adresse disparaît de la page de la boutique.
+demo-try-order = Sur le site, choisissez Utiliser Allod, et commandez. Voyez ce que le site a enregistré, puis collez le code sur la page de la boutique.
 demo-stays = Appuyez sur Ctrl-C pour arrêter la démonstration et supprimer ses données.
 demo-stopped = La démonstration est terminée, car l’un de ses Allod a été arrêté.
 demo-kept = Pour arrêter la démonstration et supprimer ses données : { $stop }
@@ -49,9 +52,29 @@ demo-tariff-current = Tarif de base
 demo-tariff-fixed = Prix fixe deux ans
 demo-tariff-green = Tout vert
 
+## La boutique en ligne.
+
+demo-web-banner = <b>Ceci est une démonstration.</b> Vous êtes Ana, sur un site fictif. Rien n’est payé ni expédié.
+demo-web-checkout = Votre commande
+demo-web-product = Panier de fruits, livré
+demo-web-price = 24,00 €
+demo-web-name = Nom
+demo-web-street = Rue
+demo-web-postcode = Code postal
+demo-web-city = Ville
+demo-web-country = Pays
+demo-web-order = Commander
+demo-web-opening = Ouverture de l’Allod d’Ana…
+demo-web-stored = Tout ce que ce site a enregistré
+demo-web-paste = Préparez maintenant le colis. Copiez la rue ci-dessous, et collez-la au comptoir de la boutique avec le numéro de commande { $order }.
+demo-web-typed = Vous avez saisi cette adresse, et le site la garde. Commandez de nouveau avec Allod pour voir la différence.
+demo-web-order-number = Commande { $order }
+demo-web-again = Autre commande
+demo-web-counter = Ouvrir le comptoir
+
 ## Aide.
 
 help-demo = Essayer Allod avec un foyer et une boutique fictifs
 help-demo-keep = Laisser la démonstration tourner en arrière-plan
-help-demo-more = Dans un terminal, la démonstration donne un lien vers la page d’Ana et un vers celle de la boutique, puis tourne jusqu’à Ctrl-C. Sans terminal, ou avec --json, elle vérifie seulement chaque étape. Elle n’ouvre jamais vos propres données.
+help-demo-more = Dans un terminal, la démonstration donne des liens vers la page d’Ana, celle de la boutique et son site, puis tourne jusqu’à Ctrl-C. Sans terminal, ou avec --json, elle vérifie seulement chaque étape. Elle n’ouvre jamais vos propres données.
 help-demo-host = Faire tourner les personnes et les entreprises d’une démonstration

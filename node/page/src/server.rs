@@ -6,6 +6,7 @@
 //! employees, whose requests `staff` checks.
 
 pub(crate) mod auth;
+mod demo_shop;
 pub(crate) mod first_visit;
 mod notifications;
 mod shards;
@@ -63,7 +64,11 @@ use zeroize::Zeroizing;
 
 use self::auth::Auth;
 pub(crate) use self::upload::Upload;
-pub use self::{first_visit::FirstVisit, shards::Shards};
+pub use self::{
+    demo_shop::{DemoShop, DemoShopSetup},
+    first_visit::FirstVisit,
+    shards::Shards,
+};
 use crate::framework::{Features, Host, Page, Visit, locked, random_token};
 
 /// The file in the home that holds the page's address and settings.

@@ -27,7 +27,8 @@ fn the_kept_world_has_a_household_and_a_shop_whose_request_waits() {
     assert_eq!(ana.items("request list --in")[0]["state"], "open");
     assert_eq!(ana.items("loans"), [json!(null); 0]);
     assert_eq!(shop.items("customer list").len(), 4);
-    assert_eq!(shop.items("code list").len(), 1);
+    assert_eq!(shop.items("code list").len(), 2);
+    assert_eq!(shop.run("checkout")["needs_upload"], false);
 
     for link in [&demo.ana_link, &demo.shop_link, &demo.ana_link] {
         let mut tab = Http::from_login_link(link);
@@ -73,6 +74,30 @@ fn nothing_in_the_kept_world_is_marked_as_doubtful() {
     assert!(customers.contains("until") && !customers.contains("Lapses on"));
     let code = shop.get("/code").body;
     assert!(code.contains("only works inside the demo") && !code.contains("hint late"));
+}
+
+#[test]
+fn the_web_shop_answers_only_to_its_own_name_and_anas_order_leads_back_to_it() {
+    let world = World::new(Engine::Sled);
+    let demo = Demo::start(&world, "en");
+    let link = demo.shop.run("checkout")["link"].take();
+    let link = format!("{}&checkout=0123456789abcdef", link.as_str().unwrap());
+
+    let order = demo.ana.run(&format!("peer accept '{link}' --lend --yes"));
+    let back = order["back"].as_str().unwrap();
+    assert!(
+        back.starts_with(&format!("{}#allod=", demo.web_shop_link)),
+        "{back}"
+    );
+
+    // Its pages have the link to Ana's, so a stranger who only finds the port must get none.
+    let (_, port) = demo
+        .web_shop_link
+        .trim_end_matches('/')
+        .rsplit_once(':')
+        .unwrap();
+    let mut stranger = Http::to(&format!("127.0.0.1:{port}")).unwrap();
+    assert_eq!(stranger.get("/").status, 404);
 }
 
 #[test]

@@ -14,6 +14,8 @@ pub struct Demo {
     pub ana_link: String,
     /// The link to the shop's page.
     pub shop_link: String,
+    /// The address of the shop's website.
+    pub web_shop_link: String,
     /// The folder that has all its homes.
     pub folder: PathBuf,
 }
@@ -53,6 +55,7 @@ impl Demo {
             shop: node("shop"),
             ana_link: text(&pages["ana"]),
             shop_link: text(&pages["shop"]),
+            web_shop_link: text(&pages["web_shop"]),
             folder,
         }
     }

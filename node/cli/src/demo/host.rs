@@ -31,11 +31,12 @@ pub struct HostJson {
     pub pages: PagesJson,
 }
 
-/// The links to the two pages, which work as long as the demo runs.
+/// The links to the two pages and the web shop, which work as long as the demo runs.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct PagesJson {
     pub ana: String,
     pub shop: String,
+    pub web_shop: String,
 }
 
 /// The running host. Dropping it ends the demo, and waits until the folder is removed.

@@ -18,6 +18,7 @@ pub enum Step {
     Import,
     Offers,
     Counter,
+    Checkout,
 }
 
 impl Step {
@@ -32,6 +33,7 @@ impl Step {
             Self::Import => "demo-import",
             Self::Offers => "demo-offers",
             Self::Counter => "demo-counter",
+            Self::Checkout => "demo-checkout",
         }
     }
 }

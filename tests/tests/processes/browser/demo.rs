@@ -57,6 +57,7 @@ fn tour(habits: BrowserSetup, lang: &str) {
     tour.change();
     tour.take_back();
     tour.see_the_shop();
+    tour.order_online();
     tour.cancel_a_contract();
     tour.choose_an_offer();
     tour.plan_a_move();
@@ -143,6 +144,31 @@ impl Tour {
         shop.click("#address_needed");
         shop.click("option[value=DeliveryOfGoods]");
         look(shop, "code");
+    }
+
+    /// She orders on the shop's website, and the shop turns what that has stored into her label.
+    fn order_online(&self) {
+        let Self { ana, shop, .. } = self;
+        ana.go(&self.demo.web_shop_link);
+        ana.click("#allod-use");
+        ana.wait_for_text("#consequences", "69003 Lyon");
+        look(ana, "order");
+        ana.click("#lend");
+        ana.find("#allod-checkout[data-status=filled]");
+        ana.follow("#order");
+
+        let stored = ana.texts(".facts dd");
+        assert_eq!(stored[0], "Allod Customer");
+        assert_eq!(stored[2..], ["69003", "Lyon", "FR"]);
+        let counter = ana.wait_for_value("document.querySelector('#counter').href");
+        shop.go(counter.as_str().unwrap());
+        shop.fill("#parcel #code", &stored[1]);
+        shop.fill("#parcel #order", "1042");
+        shop.follow("#parcel button");
+        shop.wait_for_text("#label", ANA);
+        shop.wait_for_text("#label", "8 rue des Glycines");
+        look(shop, "parcel");
+        ana.go(&self.demo.ana_link);
     }
 
     fn cancel_a_contract(&self) {
