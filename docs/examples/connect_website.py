@@ -3,6 +3,9 @@
 
     ALLOD_GATEWAY=http://127.0.0.1:8470 ALLOD_KEY=allod_… python3 connect_website.py 8080
 
+This links a customer's account with her Allod. It is not for checkouts: an address that you copy into an order stays in
+your database and mails after she takes it back. For those, use `allod checkout` (docs/reference/checkout.md).
+
 The key needs the scopes `connect` and `feed`. It stays on this server, and the browser never talks to Allod.
 
 Whoever shows this page's code to somebody else gets that person connected to his own account. So the customer signs in
