@@ -106,6 +106,27 @@ impl Browser {
     /// Like [`Self::start`], with a profile that outlives it.
     #[must_use]
     pub fn start_with(place: &Path, habits: BrowserSetup, profile: Option<&Path>) -> Self {
+        Self::start_chromium(place, habits, profile, None)
+    }
+
+    /// Like [`Self::start_with`]. Each host under `.example` leads to the HTTPS server at this port
+    /// of loopback, whose certificate is not checked.
+    #[must_use]
+    pub fn start_with_web(
+        place: &Path,
+        habits: BrowserSetup,
+        profile: Option<&Path>,
+        port: u16,
+    ) -> Self {
+        Self::start_chromium(place, habits, profile, Some(port))
+    }
+
+    fn start_chromium(
+        place: &Path,
+        habits: BrowserSetup,
+        profile: Option<&Path>,
+        web_port: Option<u16>,
+    ) -> Self {
         require_tools(&["chromium", "chromedriver"]);
         let habits = if pictured_documents().is_some() {
             BrowserSetup {
@@ -135,11 +156,18 @@ impl Browser {
         let (driver, port) = started.expect("chromedriver starts");
         let camera = place.join("camera.mjpeg");
 
+        let web = web_port.map_or_else(String::new, |port| {
+            format!("MAP *.example 127.0.0.1:{port}, ")
+        });
+        let hosts = format!(
+            "{web}MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE *.localhost, EXCLUDE 127.0.0.1"
+        );
+
         let mut options = json!({
             "args": [
                 "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--hide-scrollbars",
                 "--no-proxy-server",
-                "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE *.localhost, EXCLUDE 127.0.0.1",
+                format!("--host-resolver-rules={hosts}"),
                 "--disable-features=RenderDocument,BackForwardCache", "--remote-debugging-pipe",
                 "--use-fake-ui-for-media-stream", "--use-fake-device-for-media-stream",
                 format!("--use-file-for-fake-video-capture={}", camera.display()),
@@ -165,6 +193,9 @@ impl Browser {
         let arguments = options["args"].as_array_mut().expect("a list");
         arguments
             .extend(profile.map(|profile| json!(format!("--user-data-dir={}", profile.display()))));
+        if web_port.is_some() {
+            arguments.push(json!("--ignore-certificate-errors"));
+        }
         let wanted = json!({ "goog:chromeOptions": options, "timeouts": { "script": 120_000 } });
         let browser = Self::driven_by(driver, &port, habits, camera, &wanted);
         browser.resize(800);

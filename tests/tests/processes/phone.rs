@@ -16,6 +16,7 @@ mod returning;
 mod shipped;
 mod sleeping_shop;
 mod trace;
+mod web_shop;
 
 use std::{
     env, fs,

@@ -126,6 +126,12 @@ pub static FULL: &[Group] = &[
         run: |tests| run_with_app(tests, Build::Shipped),
     },
     Group {
+        name: "checkout",
+        about: "Orders with the phone's app in a real web shop, django-oscar.",
+        tests: &["test(/^phone::web_shop::/)"],
+        run: |tests| run_with_app(tests, Build::Quick),
+    },
+    Group {
         name: "phone",
         about: "The phone's app in Chromium, and its notifications in Firefox.",
         tests: &["test(/^phone::/)"],
