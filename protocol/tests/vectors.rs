@@ -18,6 +18,8 @@ mod broken;
 mod cards;
 #[path = "vectors/cells.rs"]
 mod cells;
+#[path = "vectors/checkout.rs"]
+mod checkout;
 #[path = "vectors/codec.rs"]
 mod codec;
 #[path = "vectors/extras.rs"]
@@ -244,8 +246,8 @@ fn stored(name: &str) -> Option<String> {
         };
     }
     let all = all!(
-        "announcements" "bodies" "cards" "cells" "codec" "extras" "frames" "heads" "hints" "log" "opening"
-        "pairing" "posts" "reach" "rekey" "rights" "session" "terms"
+        "announcements" "bodies" "cards" "cells" "checkout" "codec" "extras" "frames" "heads" "hints"
+        "log" "opening" "pairing" "posts" "reach" "rekey" "rights" "session" "terms"
     );
     all.iter()
         .find(|(known, _)| *known == name)

@@ -21,6 +21,7 @@ import frames
 import pairing
 import posts
 from announcements import protocol_announcements  # noqa: F401 (found by its name)
+from checkout import protocol_checkout  # noqa: F401 (found by its name)
 from codec import (BODIES, CAPS, CELL_CONTENT, CONTENTS, PAIR_ANSWER, PAIR_REQUEST, PROFILE, RESUMPTION, SELECTOR, SESSION_ANSWER,
                    SESSION_REQUEST, SYNC, WIRE_BODY, Reader, decode, encode, is_canonical, raw, read_body, selector_text, write_body)
 from gossip import relay_gossip  # noqa: F401 (found by its name)

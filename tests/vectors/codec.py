@@ -388,7 +388,8 @@ COMPANY_PROOF = Struct(key=HASH, signature=OPEN)
 MAILBOXES = Many(Struct(relay=STRING, name=ID))
 SHOWN_ASK = Enum(Nothing=None, Follows=None,
                  Here=Struct(asked=BODIES[5], lasts_ms=Maybe(U64), terms=Maybe(TERMS_TEXT), recipients=Maybe(RECIPIENTS)))
-PREVIEW_BODY = Struct(scanned=ID, at=U64, name=STRING, invitation=Maybe(ID), account=Maybe(STRING), accepted_terms=Many(STRING), ask=SHOWN_ASK)
+PREVIEW_BODY = Struct(scanned=ID, at=U64, name=STRING, invitation=Maybe(ID), account=Maybe(STRING), accepted_terms=Many(STRING), ask=SHOWN_ASK,
+                      checkout=Bool())
 ENTRANCE = Struct(prekey=OPEN, addresses=Many(STRING), mailboxes=MAILBOXES, counter=MAILBOXES, speaks=SPEAKS)
 CARD_BODY = Struct(preview=PREVIEW_BODY, proof=COMPANY_PROOF, entrance=Maybe(ENTRANCE))
 CARD = Struct(body=CARD_BODY, keys=Many(COMPANY_PROOF), domain=Maybe(DOMAIN_PROOF),
@@ -657,6 +658,7 @@ EXTRAS = {
     43: Extra((7,), U32, lambda number: number > 0),
     45: Extra((1, 2), COMPANY_PROOF, lambda proof: len(proof["signature"]) == 64),
     47: Extra((1,), Struct(number=U16, salt=HASH), lambda admission: 1000 <= admission["number"] <= 9999),
+    49: Extra((7,), Struct(), lambda _: True),
 }
 
 

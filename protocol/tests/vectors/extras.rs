@@ -19,8 +19,8 @@ use allod_protocol::{
     },
     wire::{
         extras::{
-            AddressNumber, Admission, CardProof, CompanyProof, CounterList, LiveKey, LiveProof,
-            UndeliveredGrant, UndeliveredGrants,
+            AddressNumber, Admission, CardProof, CompanyProof, CounterList, ForOrder, LiveKey,
+            LiveProof, UndeliveredGrant, UndeliveredGrants,
         },
         session::LogOffer,
     },
@@ -216,6 +216,7 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         on("RightAnswered", &covered(&"x".repeat(257)), "malformed"),
         on("Granted, follow", &AddressNumber(1), "read"),
         on("Granted, follow", &AddressNumber(0), "malformed"),
+        on("Granted, follow", &ForOrder, "read"),
         on("Paired", &speaks(), "read"),
         on("Resumed", &speaks(), "read"),
         on(

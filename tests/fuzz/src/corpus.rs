@@ -10,6 +10,7 @@ type Target = fn(&[u8]);
 const TARGETS: &[(&str, Target)] = &[
     ("invitation", wire::invitation),
     ("counter_code", wire::counter_code),
+    ("checkout", wire::checkout),
     ("relocation", crate::relocation::relocation),
     ("card", wire::card),
     ("opening", wire::opening),

@@ -15,6 +15,7 @@ use allod_protocol::{
         codec::Coded,
         id::LogId,
         limits::{CHOICE_BYTES, QUOTE_BYTES, QUOTE_REQUEST_BYTES},
+        parcel_code::ParcelCode,
         path::{FieldPath, Path, RecordPath, Selector},
         purpose::Purpose,
         time::Timestamp,
@@ -22,7 +23,10 @@ use allod_protocol::{
     },
     peer::{
         log::{OwnLog, PeerLog},
-        pairing::invitation::parse_scanned,
+        pairing::{
+            checkout_link::{CheckoutState, is_page_of},
+            invitation::parse_scanned,
+        },
         relationship::{PeerRef, Relationship},
     },
     record::Counts,
@@ -73,6 +77,32 @@ pub fn invitation(bytes: &[u8]) {
     if let Ok(read) = found {
         let again = Invitation::parse(&read.to_text()).expect("what we write, we read");
         assert_eq!(again.hash(), read.hash());
+    }
+}
+
+/// A parcel code as staff paste it, the link of a checkout, and the page in a domain's file.
+pub fn checkout(bytes: &[u8]) {
+    let text = String::from_utf8_lossy(bytes);
+    if let Ok(code) = text.parse::<ParcelCode>() {
+        assert_eq!(code.to_string().parse(), Ok(code), "what we write, we read");
+    }
+    if let Some(state) = CheckoutState::find(&text) {
+        let link = state.append_to("");
+        assert!(!link[1..].contains(['&', '#', '%']), "a state adds a value");
+        assert_eq!(CheckoutState::find(&link), Some(state));
+    }
+
+    if is_page_of(&text, "shop.example") {
+        let lower = text.to_ascii_lowercase();
+        let rest = lower.strip_prefix("https://shop.example");
+        let rest = rest.expect("a page begins with its host");
+        let path = rest.trim_start_matches(|letter: char| letter == ':' || letter.is_ascii_digit());
+        assert!(!rest.starts_with(|letter: char| letter.is_ascii_digit()));
+        assert!(
+            path.is_empty() || path.starts_with(['/', '?']),
+            "another host"
+        );
+        assert!(!path.contains(['#', '\\', '"', '<']));
     }
 }
 

@@ -2,6 +2,7 @@
 
 mod address_change;
 mod announcements;
+mod checkout;
 mod counter;
 mod delivery_check;
 mod devices;
@@ -153,6 +154,7 @@ pub const SIDE_ACTIONS: &[SideAction] = &[
     ("resuming", 2, early_resume::act),
     ("relocating", 30, relocation::act),
     ("nearby", 12, local_network::act),
+    ("ordering", 10, checkout::act),
 ];
 
 /// The context in which actions run.

@@ -88,6 +88,8 @@ pub struct GrantFacts {
     pub selectors: Vec<Selector>,
     /// The record that filled its lines of the home address when it was made.
     pub address: RecordPath,
+    /// Whether it is the loan of an order, which only its parcel code reads.
+    pub is_for_order: bool,
     pub mode: Mode,
     pub not_after: Option<Timestamp>,
     pub lease_us: Option<u64>,
@@ -558,6 +560,7 @@ impl Model {
                     .map(|lent| lent.selector.clone())
                     .collect(),
                 address: row.address_record(),
+                is_for_order: row.parcel.is_some(),
                 mode: row.mode,
                 not_after: row.not_after,
                 lease_us: row.lease_ms.map(|lease| lease * 1_000),

@@ -1,15 +1,23 @@
 //! Scans a company's code or invitation, as the app does: it fetches the card, and has the engine
 //! read it.
 
+use std::time::Duration;
+
 use allod_protocol::{
     exchanges::check_ins::{ReadCard, TakeParcelCode},
-    model::{limits::ORDER_PATIENCE, refusal::Refusal, relay::RelayUrl},
+    model::{
+        limits::ORDER_PATIENCE, path::Selector, postal, purpose::Purpose, refusal::Refusal,
+        relay::RelayUrl,
+    },
     peer::pairing::{
         card_check::SiteKey,
         checkout_link::ListedCheckout,
         invitation::{Scanned, parse_scanned},
     },
-    step::command::{CheckIn, CheckInTerms, FetchCard, OwnCheckInView, PreviewView},
+    step::command::{
+        AddCheckoutCode, CheckIn, CheckInTerms, CodeAddresses, FetchCard, Mode, OwnCheckInView,
+        PairingAsk, PreviewView,
+    },
     wire::card::CardAddress,
 };
 
@@ -173,5 +181,27 @@ pub fn take_parcel_code(tapped: &OwnCheckInView) -> TakeParcelCode {
     TakeParcelCode {
         person: tapped.person,
         grant: tapped.grants[0].clone(),
+    }
+}
+
+/// The command that makes a checkout code, which asks for name and address for 30 days.
+#[must_use]
+pub fn checkout_code() -> AddCheckoutCode {
+    let mut required = vec![Selector::Field(postal::home_name())];
+    required.extend(postal::own_selectors());
+    let ask = PairingAsk {
+        required,
+        optional: Vec::new(),
+        purpose: Purpose::parse("DeliveryOfGoods").expect("a known purpose"),
+        reason: None,
+        benefit: None,
+        until: None,
+        duration: Some(Duration::from_secs(30 * 86_400)),
+        mode: Mode::Follow,
+        terms: None,
+    };
+    AddCheckoutCode {
+        ask: Box::new(ask),
+        at: CodeAddresses::Here,
     }
 }

@@ -872,7 +872,7 @@ impl Simulation {
                         && other.taken.contains(&None)
                 });
                 // A value that was lent once stays readable after its owner removes it.
-                if own.is_some() && !has_other_address {
+                if own.is_some() && !has_other_address && !facts.is_for_order {
                     let read = self.world.peek_named(peer, petname, &path.to_string());
                     assert_eq!(
                         read, own,

@@ -8,6 +8,7 @@ mod scenarios {
     mod budgets;
     mod bulk_asks;
     mod check_ins;
+    mod checkout;
     mod clocks;
     mod company_specific_fields;
     mod computed_answers;

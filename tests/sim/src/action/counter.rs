@@ -7,7 +7,7 @@ use allod_protocol::{
     peer::pairing::{
         card_check::SiteKey,
         code::{RemoveCode, ReplaceCodes},
-        invitation::parse_scanned,
+        invitation::{Scanned, parse_scanned},
     },
     step::{
         command,
@@ -63,6 +63,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
 /// A code of the company, which makes one if it has none.
 fn ensure_code(actors: &mut Actors<'_>, shop: NodeId) -> Option<CodeView> {
     let (mut codes, _) = actors.command(shop, command::Codes {}).answer?.ok()?;
+    codes.retain(|code| !code.is_checkout);
     if let Some(code) = codes.pop() {
         return Some(code);
     }
@@ -88,27 +89,32 @@ fn ensure_code(actors: &mut Actors<'_>, shop: NodeId) -> Option<CodeView> {
 }
 
 /// Fetches the card of a code from one of its relays, or else from the company.
-fn scan(actors: &mut Actors<'_>, scanner: NodeId, code: &CodeView) -> Option<PreviewView> {
-    let scanned = parse_scanned(&code.text).expect("it is a code");
+pub(super) fn fetch_card(
+    actors: &mut Actors<'_>,
+    scanner: NodeId,
+    scanned: &Scanned,
+) -> Option<Vec<u8>> {
     let card = scanned
         .card_address(SiteKey::Unknown)
         .expect("it is a code");
     let relays = scanned.named_relays();
+    if let Some(filed) = actors.world.fetch_at_relays(scanner, &relays, card) {
+        return Some(filed);
+    }
 
-    let filed = match actors.world.fetch_at_relays(scanner, &relays, card) {
-        Some(filed) => filed,
-        None => {
-            let addresses = scanned.addresses();
-            let fetch = command::FetchCard { card, addresses };
-            actors.command(scanner, fetch).answer?.ok()?.0
-        }
-    };
+    let addresses = scanned.addresses();
+    let fetch = command::FetchCard { card, addresses };
+    Some(actors.command(scanner, fetch).answer?.ok()?.0)
+}
+
+fn scan(actors: &mut Actors<'_>, scanner: NodeId, code: &CodeView) -> Option<PreviewView> {
+    let scanned = parse_scanned(&code.text).expect("it is a code");
     let read = ReadCard {
         text: code.text.clone(),
-        filed,
+        filed: fetch_card(actors, scanner, &scanned)?,
         site: SiteKey::Unknown,
         checkout: None,
-        relays,
+        relays: scanned.named_relays(),
     };
     Some(actors.command(scanner, read).answer?.ok()?.0)
 }
