@@ -143,8 +143,8 @@ impl Task for TakeParcelCode {
 /// How many of her ended orders at one shop a list of grants has.
 const ENDED_LISTED_MAX: usize = 3;
 
-/// Leaves out of `grants` our ended loans for orders, except for the latest
-/// at each shop. One whose removal is still awaited always stays.
+/// Leaves out of `grants` our ended loans for orders, except for the latest at each shop. One whose
+/// removal is still awaited always stays.
 pub(crate) fn drop_old_orders(grants: &mut Vec<Grant>) {
     let mut counts = BTreeMap::new();
     let mut old = BTreeSet::new();
