@@ -241,21 +241,12 @@ accept-order-needs-lend = This is the checkout of { $site }, which needs an addr
 accept-order-ask = Send this order to { $address }?
 accept-order-reads = { $peer } reads the address for the label, until { $day }.
 accept-order-also = { $peer } also gets { $things }.
-accept-order-carriers = { $count ->
-        [one] { $names } gets it.
-       *[other] One of these gets it: { $names }.
-    }
-accept-order-site-keeps = The website keeps only a code and { $town }.
-accept-order-invoice = An invoice may keep your name and address for as long as tax law requires.
 accept-order-code = Your parcel code is { $code }.
 accept-order-type = Type this only at { $site }, with { $town } as your town.
 accept-order-back = Or open this link in the tab of your order:
 loan-column-parcel = Parcel code
 loan-column-order = Order
-loan-order-given = Given to { $name } for order { $order }.
-loan-order-no-label = { $peer } can’t send your parcel without this. It doesn’t cancel your order.
 loan-order-removed = Its Allod has removed your address for this order.
-loan-order-site-keeps = The website keeps your town and what you typed there.
 loan-order-invoiced = An invoice keeps your name and address for as long as tax law requires.
 no-preview = This invitation has no request to show before you connect.
     .try = allod peer accept with the same invitation

@@ -241,21 +241,12 @@ accept-order-needs-lend = C’est la page de commande de { $site }, qui a besoin
 accept-order-ask = Envoyer cette commande à { $address } ?
 accept-order-reads = { $peer } lit l’adresse pour l’étiquette, jusqu’au { $day }.
 accept-order-also = { $peer } reçoit aussi { $things }.
-accept-order-carriers = { $count ->
-        [one] { $names } la reçoit.
-       *[other] L’un de ceux-ci la reçoit : { $names }.
-    }
-accept-order-site-keeps = Le site ne garde qu’un code et { $town }.
-accept-order-invoice = Une facture peut garder votre nom et votre adresse aussi longtemps que le droit fiscal l’exige.
 accept-order-code = Votre code colis est { $code }.
 accept-order-type = Ne le saisissez que sur { $site }, avec { $town } comme ville.
 accept-order-back = Ou ouvrez ce lien dans l’onglet de votre commande :
 loan-column-parcel = Code colis
 loan-column-order = Commande
-loan-order-given = Remise à { $name } pour la commande { $order }.
-loan-order-no-label = { $peer } ne peut pas envoyer votre colis sans cette adresse. Votre commande n’est pas annulée pour autant.
 loan-order-removed = Son Allod a supprimé votre adresse pour cette commande.
-loan-order-site-keeps = Le site garde votre ville et ce que vous y avez saisi.
 loan-order-invoiced = Une facture garde votre nom et votre adresse aussi longtemps que le droit fiscal l’exige.
 no-preview = Cette invitation n’a aucune demande à afficher avant de vous relier.
     .try = allod peer accept avec la même invitation

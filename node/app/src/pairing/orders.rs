@@ -7,13 +7,12 @@ use allod_protocol::{
     exchanges::check_ins::TakeParcelCode,
     model::{postal, refusal::Refusal},
     operations::addresses::ListAddresses,
+    peer::pairing::checkout_settings::INVOICE_RECIPIENT,
     step::command::{self, OwnCheckInView, PreviewView},
 };
 
 use crate::server::{Api, Reply};
 
-/// The recipient that stands for the shop's own invoices.
-const INVOICE_RECIPIENT: &str = "invoice";
 /// How often a checkout looks whether its loan has left, and the pause after each look. Together
 /// they stay well below the engine's `ORDER_PATIENCE`.
 const LOOKS_MAX: usize = 120;

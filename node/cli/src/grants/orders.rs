@@ -9,9 +9,6 @@ use allod_protocol::{
 
 use crate::terminal::{CliResult, Session, screen::print_message};
 
-/// The recipient that stands for the shop's own invoices.
-pub const INVOICE: &str = "invoice";
-
 /// Says who was given the address of an order, and what has become of it if the loan has ended. It
 /// prints nothing for another grant.
 pub fn print_order(grant: &GrantJson) -> CliResult {
@@ -21,22 +18,25 @@ pub fn print_order(grant: &GrantJson) -> CliResult {
     let peer = &grant.peer;
 
     let given = grant.recipients.iter().filter(|one| !one.passed.is_empty());
-    let (invoices, carriers): (Vec<_>, Vec<_>) = given.partition(|one| one.name == INVOICE);
-    if let Some(order) = &parcel.order {
+    let (invoices, carriers): (Vec<_>, Vec<_>) = given.partition(|one| one.is_invoice());
+    if let Some(number) = &parcel.order {
         for carrier in &carriers {
-            print_message(msg!("loan-order-given", name = &carrier.name, order))?;
+            print_message(msg!("order-given", names = &carrier.name, number))?;
         }
     }
 
     let is_taken_back = grant.state == GrantState::Revoked && !grant.given_back;
     if is_taken_back && parcel.order.is_none() && carriers.is_empty() {
-        print_message(msg!("loan-order-no-label", peer))?;
+        print_message(msg!("order-cannot-send", peer))?;
+    }
+    if is_taken_back {
+        print_message("order-not-cancelled")?;
     }
     if !grant.is_open() && grant.purge == PurgeState::Confirmed {
         print_message("loan-order-removed")?;
     }
     if !grant.is_open() {
-        print_message("loan-order-site-keeps")?;
+        print_message("order-site-still-keeps")?;
     }
     if !invoices.is_empty() {
         print_message("loan-order-invoiced")?;

@@ -14,7 +14,6 @@ use itertools::Itertools;
 
 use super::check_in::{LendArgs, lacking_selectors, require_lendable};
 use crate::{
-    grants::orders::INVOICE,
     peers::descriptions::describe_stranger,
     rules::warn_of_flags,
     terminal::{
@@ -115,16 +114,16 @@ fn explain(
         eprint_message(msg!("accept-order-also", peer, things));
     }
 
-    let carriers = ask.recipients.iter().filter(|one| one.name != INVOICE);
+    let carriers = ask.recipients.iter().filter(|one| !one.is_invoice());
     let carriers = carriers.map(|carrier| &carrier.name).collect_vec();
     if !carriers.is_empty() {
         let names = carriers.iter().join(", ");
-        eprint_message(msg!("accept-order-carriers", names, count = carriers.len()));
+        eprint_message(msg!("order-carriers", names, count = carriers.len()));
     }
 
-    eprint_message(msg!("accept-order-site-keeps", town = &chosen.town));
+    eprint_message(msg!("order-site-keeps", town = &chosen.town));
     if checkout.invoices {
-        eprint_message("accept-order-invoice");
+        eprint_message("order-invoice");
     }
 }
 
