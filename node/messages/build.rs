@@ -6,7 +6,7 @@
 use std::{env, fs, io, path::Path};
 
 /// The catalogues of features that no screen of a phone names. A test checks that.
-const OF_COMPUTERS: [&str; 33] = [
+const OF_COMPUTERS: [&str; 34] = [
     "buying",
     "buying.page",
     "checkout.shop",
@@ -26,6 +26,7 @@ const OF_COMPUTERS: [&str; 33] = [
     "moving",
     "offer_file",
     "paper_bills",
+    "parcels.shop",
     "payments",
     "reach",
     "recipients.shop",

@@ -71,6 +71,7 @@ pub mod lending;
 pub(crate) mod lent_address;
 pub(crate) mod live_read;
 pub mod lost_mailboxes;
+pub mod parcels;
 pub mod purges;
 pub mod reading;
 pub(crate) mod reassign;

@@ -148,6 +148,9 @@ json_structs! {
         purpose: String,
         reason: Option<String>,
         benefit: Option<String>,
+        /// Present if a web shop asks for this order, which holds a parcel code that does not serve
+        /// it. Somebody else may have placed it, so no rule lends for it.
+        order?: Option<String>,
         mode: Word<Mode> as String,
         until: Option<Time>,
         /// The asker's terms, if it brings any: the code of a ready set, or `own`.

@@ -178,6 +178,10 @@ json_structs! {
         code: String = parcel.code.to_string(),
         /// The shop's number of the order, once its staff have used the code.
         order?: Option<String>,
+        /// The shop has made a label, for itself or for a carrier.
+        labelled?: bool = parcel.is_labelled,
+        /// The shop has put the name and address on an invoice, which outlives the loan.
+        invoiced?: bool = parcel.is_invoiced,
     }
 
     /// One grant.

@@ -70,6 +70,7 @@ mod mirror;
 mod node;
 mod or_text;
 mod pairing;
+mod parcels;
 mod payments;
 mod peers;
 mod reach;
@@ -102,8 +103,8 @@ pub use self::{
     companies::*, corrections::*, counter::*, customer_list::*, customers::*, described::*,
     devices::*, domain::*, error::*, events::*, field::*, files::*, gateway::*, gifts::*,
     grants::*, imports::*, insights::*, keys::*, letters::*, log::*, mail::*, mirror::*, node::*,
-    operation::*, or_text::*, pairing::*, payments::*, peers::*, reach::*, recipients::*,
-    records::*, relays::*, relocation::*, reply::*, review::*, rights::*, route::*, rules::*,
-    selling::*, senders::*, staff::*, statements::*, suggestions::*, terms::*, text::*, threads::*,
-    time::*, today::*, url::*, word::*,
+    operation::*, or_text::*, pairing::*, parcels::*, payments::*, peers::*, reach::*,
+    recipients::*, records::*, relays::*, relocation::*, reply::*, review::*, rights::*, route::*,
+    rules::*, selling::*, senders::*, staff::*, statements::*, suggestions::*, terms::*, text::*,
+    threads::*, time::*, today::*, url::*, word::*,
 };

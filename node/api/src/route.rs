@@ -46,6 +46,8 @@ pub enum Routing {
     Feed,
     /// Each shard that the feed's cursor names, for its own position.
     FeedDone,
+    /// The one shard that has a loan with the parcel code in the path.
+    Parcel,
     /// The shards that have a part in this.
     Selling(SellingSubject),
 }

@@ -24,7 +24,7 @@ use allod_api::{
 use crate::{
     addresses, answers, app_address, asks, assistants, backup, bills, breaches, buying, checkout,
     codes, collect, companies, customers, daily_backups, devices, domain, events, gateway, gifts,
-    grants, imports, insights, log, mail, mirror, node, pairing, payments, peers, reach,
+    grants, imports, insights, log, mail, mirror, node, pairing, parcels, payments, peers, reach,
     recipients, records, relationships, relays, relocation, review, rights, rules, selling, staff,
     store,
     terminal::{
@@ -230,6 +230,10 @@ commands! {
                 .with_option::<CheckoutJson>("set")
                 .with_option::<RemovedCheckoutJson>("remove")
                 .example("allod checkout set https://shop.example/checkout/");
+        Parcel(parcels::ParcelArgs) => parcels::parcel,
+            HelpNotes::json::<allod_api::ParcelLabelJson>()
+                .with_option::<allod_api::ParcelGivenBackJson>("--give-back")
+                .example("allod parcel 7KQ4-M2XD-9FRT --order 1042 --for DPD");
         #[command(subcommand)]
         Customer(CustomerCommand) => CustomerCommand::run,
             HelpNotes::group(CustomerCommand::notes);

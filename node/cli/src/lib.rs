@@ -47,6 +47,7 @@ mod mail;
 mod mirror;
 pub mod node;
 mod pairing;
+mod parcels;
 mod payments;
 mod peers;
 mod reach;

@@ -82,9 +82,14 @@ pub fn join_names(recipients: &[RecipientJson]) -> String {
         .join(", ")
 }
 
-/// Who else would get what is asked for, and what that means for the terms.
+/// Who else would get what is asked for, and what that means for the terms. If it is for an order,
+/// that may be a stranger's.
 pub fn describe_for_ask(ask: &AskJson) -> Vec<String> {
-    describe_for_new_loan(&ask.peer, &ask.recipients)
+    let mut lines = describe_for_new_loan(&ask.peer, &ask.recipients);
+    if let Some(order) = &ask.order {
+        lines.push(translate(msg!("parcel-ask-warning", order)));
+    }
+    lines
 }
 
 /// Describes what these recipients would get under a new loan to `peer`.

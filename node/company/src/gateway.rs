@@ -15,6 +15,7 @@ mod idempotency;
 pub mod listener;
 mod metrics;
 mod openapi;
+mod parcels;
 mod people;
 mod probes;
 mod rights;

@@ -95,7 +95,10 @@ fn is_temporary(failure: &Failure) -> bool {
     is_node_unavailable(failure)
         || lacks_shared_rows
         || responses::is_lease_refusal(failure)
-        || failure.id == "node-gateway-shard-away"
+        || matches!(
+            failure.id,
+            "node-gateway-shard-away" | "parcel-relays-unread"
+        )
 }
 
 /// Replaces a failure by the gateway's own version of it, and a customer's name by the id.

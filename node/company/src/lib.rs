@@ -30,6 +30,7 @@ mod lent_address;
 pub mod mirror;
 mod own_checkout;
 pub mod own_domain;
+mod parcels;
 mod recipients;
 pub mod review;
 pub mod selling;
@@ -54,6 +55,7 @@ pub fn routes() -> Routes {
         give::routes(),
         mirror::routes::routes(),
         own_domain::routes(),
+        parcels::routes(),
         recipients::routes(),
         review::routes(),
         selling::routes::routes(),

@@ -14,11 +14,13 @@ mod feed;
 mod listing;
 mod lookup;
 mod offers;
+mod parcels;
 pub(crate) mod remote_key_lookup;
 pub mod returning;
 pub mod router;
 pub(crate) mod routes;
 mod selling;
+mod transport;
 
 use std::{
     collections::BTreeMap,

@@ -156,6 +156,12 @@ impl Locale {
             .then(|| abbreviate_ids(&self.messages().two_lines(message).0))
     }
 
+    /// What to try after this error, as plain text.
+    #[must_use]
+    pub fn advice(&self, message: impl Into<Message>) -> String {
+        self.messages().two_lines(message).1
+    }
+
     /// Why the sandbox stopped reading a file, as plain text.
     #[must_use]
     pub fn stopped_text(&self, file: &str, why: Stopped) -> String {

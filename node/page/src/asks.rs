@@ -108,6 +108,7 @@ async fn show_question(context: PageContext, id: String, sent: Option<&FormData>
     let form = html! {
         (loan_form.render(sent).await?)
         (render_namesake(detail.namesake.as_ref()))
+        @if let Some(order) = &ask.order { (Notice::warning(msg!("parcel-ask-warning", order))) }
         (context.section(Section::BeforeLending(&company.hosts())).await?)
         (loan_form.render_decision(no.clone()))
         div #no { (fold("page-no-why", html! { (reason) (no) })) }

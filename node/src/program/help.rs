@@ -44,7 +44,7 @@ const HEADINGS: [Group; 7] = [
         "company letter peer message terms quote offer",
     ),
     ("help-group-safe", "backup device passphrase relay"),
-    ("help-group-company", "code checkout customer admin"),
+    ("help-group-company", "code checkout parcel customer admin"),
     ("help-group-tools", "assistant completions man"),
 ];
 

@@ -4,6 +4,7 @@ mod choosing;
 mod giving;
 mod logins;
 mod pairing;
+mod parcels;
 mod people;
 mod reads;
 mod records;
@@ -425,6 +426,18 @@ impl EngineState {
                 )?;
                 command::ReadPerson::box_output(view)
             }
+            AnyCommand::FindParcel { code } => {
+                command::FindParcel::box_output(self.find_parcel(tx, code)?)
+            }
+            AnyCommand::ReadParcel {
+                code,
+                order,
+                recipient,
+            } => {
+                let outcome = self.read_parcel(tx, code, &order, recipient.as_deref())?;
+                command::ReadParcel::box_output(outcome)
+            }
+            AnyCommand::GiveBackParcel { code } => return self.give_back_parcel(tx, ticket, code),
             AnyCommand::ReportUse {
                 peer,
                 paths,

@@ -168,7 +168,10 @@ pub(crate) fn decide(
         if !rule.lends {
             return Ok(Some((id, None)));
         }
-        if let Some(terms) = precedents::terms_to_lend(tx, peer, &rule, ask)? {
+        // Only she knows whether an order is hers.
+        if !ask.is_for_order
+            && let Some(terms) = precedents::terms_to_lend(tx, peer, &rule, ask)?
+        {
             return Ok(Some((id, Some(terms))));
         }
     }

@@ -100,6 +100,12 @@ pub const CODES_MAX: usize = 32;
 pub const MAILBOXES_A_DAY: u64 = 500;
 /// Most open asks from one peer. More are refused, so that nobody can flood a person.
 pub const OPEN_ASKS_MAX: usize = 32;
+/// The longest number of an order, in bytes. A UUID fits.
+pub const ORDER_NUMBER_MAX_BYTES: usize = 40;
+/// The most orders for which a shop asks a customer because of one parcel code.
+pub const PARCEL_ASKS_MAX: usize = 32;
+/// The most of those asks that she has not lent for, so that a thief of her code can't pester her.
+pub const PARCEL_UNLENT_ASKS_MAX: usize = 3;
 /// Most recipients of one purpose, ask or grant. A person has to read them all before consenting.
 pub const RECIPIENTS_MAX: usize = 8;
 /// Most selectors that one recipient gets.

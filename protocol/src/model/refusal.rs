@@ -280,6 +280,28 @@ refusals! {
     NoRecipient { name: Text } = "recipient-unknown", NotFound;
     /// No active grant of this customer names the recipient.
     RecipientNotNamed { name: Text } = "recipient-not-named", NoGrant;
+    /// The text is no parcel code, or a character of it is wrong.
+    BadParcelCode { } = "parcel-bad-code", Usage;
+    /// An order's number is empty, too long, or more than one word.
+    BadOrderNumber { most: Number } = "parcel-bad-order", Usage;
+    /// No loan has this parcel code.
+    ParcelUnknown { code: Text } = "parcel-unknown", NotFound;
+    /// No loan here has this parcel code, but it may wait at a relay that we have not read.
+    ParcelRelaysUnread { code: Text } = "parcel-relays-unread", Unreachable;
+    /// Several loans have this parcel code.
+    ParcelAmbiguous { code: Text } = "parcel-ambiguous", Conflict;
+    /// The code does not serve this order, so its customer was asked, and has not answered.
+    ParcelAsked { order: Text } = "parcel-asked", NoGrant;
+    /// She was asked for this order, and said no.
+    ParcelDeclined { order: Text } = "parcel-declined", Declined;
+    /// She lends nothing for this order, and can't be asked for it again.
+    ParcelGone { order: Text } = "parcel-gone", NoGrant;
+    /// The code was used for too many other orders, so she is asked for no further one.
+    ParcelOverused { code: Text } = "parcel-overused", NoGrant;
+    /// The loan runs, but its address can't be read until its lender is heard.
+    ParcelNotHeard { } = "parcel-not-heard", Unreachable;
+    /// The order's loan does not let this recipient have its address.
+    ParcelRecipientNotNamed { name: Text } = "parcel-recipient-not-named", NoGrant;
     /// The grants that name a recipient lend different addresses, and the read names none of them.
     SeveralAddresses { grants: Text } = "several-addresses", Conflict;
     /// No single grant that this read may take has an id that begins so.

@@ -75,6 +75,7 @@ pub fn export_row<'row>(
         | Table::GrantIds
         | Table::Followers
         | Table::Readable
+        | Table::Parcels
         | Table::Due
         | Table::Flights
         | Table::Deadlines

@@ -202,6 +202,7 @@ fn drop_held_grants(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
 
         delete_case(tx, &grant, grant.shown_id.into());
         cancel_expiry(tx, &grant);
+        crate::sharing::parcels::unregister(tx, &grant);
         for table in [Table::FieldKeys, Table::Cells] {
             delete_prefix(tx, &Key::table(table).join(grant.scoped().as_bytes()))?;
         }

@@ -249,6 +249,7 @@ fn prepare_home(tx: &mut Tx<'_>, kind: NodeKind) -> StoreResult<Option<SigningId
     }
 
     crate::operations::review::suspend_until_reviewed(tx)?;
+    crate::sharing::parcels::note_restore(tx);
 
     // A database that went back in time still has its prekeys, but not the list of the openings that it
     // has taken. A replayed one would revive its loan.

@@ -53,7 +53,7 @@ use crate::{
         command::{
             AskDirection, AskView, Delivery, Direction, DoubtView, EntryView, FieldView,
             GrantState, GrantView, Listing, Mode, OnMissingField, Page, PeerState, PeerView,
-            PurgeState, RecordSubject, UnconfirmedPurge, UndeliveredRevocations, Via,
+            PurgeState, Recipient, RecordSubject, UnconfirmedPurge, UndeliveredRevocations, Via,
         },
         store::StoreResult,
         table::{Key, Table},
@@ -83,6 +83,9 @@ const LINES: LogMessages = &[
         &["selectors", "purpose", "mode", "recipients"],
     ),
     ("log-passed", &["selectors", "recipients"]),
+    ("log-order-label", &["order"]),
+    ("log-order-passed", &["order", "recipients"]),
+    ("log-order-invoice", &["order"]),
     ("log-purged-naming", &["selectors", "recipients"]),
     ("log-gift", &["selectors"]),
     ("log-gift-stopped", &["selectors"]),
@@ -1000,6 +1003,7 @@ fn entry_view(
         line.id = gift::log_message_id(&grant, line.id);
         line.grant = Some(grant.shown_id);
         add_recipients(tx, &mut line, &grant, log, seq)?;
+        add_order(&mut line, &grant);
     }
 
     let answered_ask = match body {
@@ -1030,6 +1034,22 @@ fn entry_view(
         grant: line.grant.map(|grant| grant.to_string()),
         selectors: line.selectors,
     })
+}
+
+/// Changes the line of a report of use to one that names the order, if its grant is an order's loan.
+fn add_order(line: &mut LogLine, grant: &Grant) {
+    let Some(order) = grant.order_number() else {
+        return;
+    };
+
+    let to_invoice = ("recipients", Recipient::INVOICE.to_owned());
+    line.id = match line.id {
+        "log-used" => "log-order-label",
+        "log-passed" if line.facts.contains(&to_invoice) => "log-order-invoice",
+        "log-passed" => "log-order-passed",
+        _ => return,
+    };
+    line.facts.push(("order", order.to_owned()));
 }
 
 /// Changes the line of an entry to one that names recipients, if its grant has any for the entry's

@@ -45,7 +45,7 @@ use crate::{
     },
     wire::{
         body::{Answered, AskEnd, Asked},
-        extras::{AskTerms, Clause, Extras},
+        extras::{AskTerms, Clause, Extras, OrderNumber},
         statement::{ASK_CASE, OpenCase},
     },
 };
@@ -92,6 +92,8 @@ pub struct Ask {
     pub recipients: Vec<Recipient>,
     /// Whether a check-in on a checkout code has opened it.
     pub is_for_order: bool,
+    /// The number of that order, if the shop asks because a parcel code does not serve it.
+    pub order: Option<String>,
 }
 
 impl Coded for Ask {}
@@ -129,6 +131,7 @@ impl Ask {
             grant: None,
             answers_grant: None,
             is_for_order: false,
+            order: None,
             terms: planned
                 .clauses
                 .map(|clauses| sets::with_random_salt(tx, clauses)),
@@ -148,7 +151,8 @@ impl Ask {
     /// Appends the ask to our log, and returns the entry's sequence.
     fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<u64> {
         let extras = Extras::from_option(self.terms.as_ref())
-            .with_optional(recipients::to_extra(&self.recipients, self.selectors()));
+            .with_optional(recipients::to_extra(&self.recipients, self.selectors()))
+            .with_optional(self.order.clone().map(OrderNumber));
         log::append_with_extras(tx, peer, &self.to_body(), &extras, None)
     }
 
@@ -192,6 +196,7 @@ impl Ask {
             .map(|selector| (selector.clone(), false));
 
         AskView {
+            order: self.order.clone(),
             recipients: self.recipients.clone(),
             ask: self.shown_id.to_string(),
             peer: peer.to_owned(),
@@ -384,6 +389,17 @@ pub(crate) fn send_planned(
     relationship: &Relationship,
     planned: PlannedAsk,
 ) -> StepResult<(Ask, u64)> {
+    let mut ask = Ask::from_planned(tx, relationship.id, planned)?;
+    let sequence = send_new(tx, relationship, &mut ask)?;
+    Ok((ask, sequence))
+}
+
+/// Sends and stores a new ask of ours. Returns the sequence of its log entry.
+pub(crate) fn send_new(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    ask: &mut Ask,
+) -> StepResult<u64> {
     if tx.has(&Key::device(relationship.id))? {
         return Err(Refusal::LendingToDevice {
             peer: relationship.petname.clone(),
@@ -399,10 +415,9 @@ pub(crate) fn send_planned(
         .into());
     }
 
-    let mut ask = Ask::from_planned(tx, relationship.id, planned)?;
     let sequence = ask.send(tx, relationship)?;
     ask.insert(tx)?;
-    Ok((ask, sequence))
+    Ok(sequence)
 }
 
 /// Emits a watch event about an ask.
@@ -647,6 +662,7 @@ impl EntryHandler for Asked {
         } else {
             entry.extras().get()
         };
+        let order = entry.extras().get().map(|OrderNumber(order)| order);
         let mut ask = Ask {
             recipients: recipients::from_extra(
                 listed_recipients,
@@ -668,7 +684,8 @@ impl EntryHandler for Asked {
             end_reason: String::new(),
             grant: None,
             answers_grant: None,
-            is_for_order: false,
+            is_for_order: order.is_some(),
+            order,
             terms: entry.extras().get(),
         };
 

@@ -162,7 +162,7 @@ fn selectors_not_lent(
     let mut optional = question.optional.clone();
 
     for grant in Grant::load_open_with(tx, peer.id)? {
-        if grant.is_ours()
+        if !grant.is_open_to_reads()
             || grant.mode == Mode::Give
             || grant.purpose != question.purpose
             || !grant.is_active(tx.wall())

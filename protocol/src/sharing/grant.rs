@@ -379,6 +379,30 @@ impl Grant {
         true
     }
 
+    /// Whether we hold it, and reads may find it. Only its parcel code reads an order's loan.
+    pub(crate) fn is_open_to_reads(&self) -> bool {
+        self.direction == Direction::Held && self.parcel.is_none()
+    }
+
+    /// The shop's number of the order whose loan this is, once that is known.
+    pub(crate) fn order_number(&self) -> Option<&str> {
+        self.parcel.as_ref()?.order.as_deref()
+    }
+
+    /// Records that an order's loan was used for a label or an invoice. It keeps its first order.
+    pub(crate) fn mark_used_for_order(&mut self, order: &str, recipient: Option<&str>) {
+        let Some(parcel) = &mut self.parcel else {
+            return;
+        };
+
+        parcel.order.get_or_insert_with(|| order.to_owned());
+        if recipient == Some(Recipient::INVOICE) {
+            parcel.is_invoiced = true;
+        } else {
+            parcel.is_labelled = true;
+        }
+    }
+
     /// Whether anything is still lent under it at `now`.
     #[must_use]
     pub fn is_active(&self, now: Timestamp) -> bool {

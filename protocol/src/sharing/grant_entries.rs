@@ -12,7 +12,9 @@ use crate::{
         log,
         relationship::Relationship,
     },
-    sharing::{expiry, give_back, grant::Grant, grant_history, holding, revocation::stop_lending},
+    sharing::{
+        expiry, give_back, grant::Grant, grant_history, holding, parcels, revocation::stop_lending,
+    },
     step::{
         command::{Direction, Mode, PeerState},
         store::StoreResult,
@@ -41,6 +43,7 @@ impl EntryHandler for Granted {
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
         holding::apply_granted(tx, peer, entry)?;
+        parcels::register(tx, peer, entry.body().grant)?;
         if entry.body().mode == Mode::Give {
             give_back::refuse_unwanted(tx, peer, entry.body().grant)?;
         }
@@ -106,11 +109,13 @@ impl EntryHandler for Cells {
 
     fn apply(
         entry: &Authorized<Self>,
-        mut grant: Grant,
+        grant: Grant,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        holding::apply_cells(tx, peer, &mut grant, entry)
+        parcels::watch_for_move(tx, grant, |tx, grant| {
+            holding::apply_cells(tx, peer, grant, entry)
+        })
     }
 
     fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {

@@ -80,7 +80,9 @@ pub fn create_grant(
     };
     // The grant names those recipients of its ask that get any of the lent selectors.
     let mut named = Vec::new();
+    let mut order = None;
     if let Some(ask) = ask {
+        order = ask.order;
         named =
             recipients::narrow_to_selectors(&recipients::widen(ask.recipients), &terms.selectors);
     }
@@ -124,7 +126,10 @@ pub fn create_grant(
     let mut grant = Grant::new(relationship.id, Direction::Given, body.clone());
     grant.recipients = named;
     if is_for_order {
-        grant.parcel = Some(Parcel::new(&relationship.tag, grant.id));
+        grant.parcel = Some(Parcel {
+            order,
+            ..Parcel::new(&relationship.tag, grant.id)
+        });
     }
     if lends_address {
         grant.address = Some(terms.address).filter(|record| *record != postal::home());

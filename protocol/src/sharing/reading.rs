@@ -42,7 +42,7 @@ use crate::{
         holding::ReadableRow,
     },
     step::{
-        command::{Direction, FieldView, Listing, Mode, Page, PeerState, RecordView},
+        command::{FieldView, Listing, Mode, Page, PeerState, RecordView},
         store::{StoreFault, StoreResult},
         table::Key,
         tx::{Misbehaviour, StepResult, Tx},
@@ -202,7 +202,9 @@ fn find_candidates(
         let tag = tx.selector_tag(&selector);
         for (key, ReadableRow(index)) in tx.scan_all(&Key::readable_by(relationship.id, tag))? {
             let id = GrantId::from_bytes(key.third_id());
-            if let Some(grant) = Grant::find(tx, relationship.id, id)? {
+            if let Some(grant) = Grant::find(tx, relationship.id, id)?
+                && grant.is_open_to_reads()
+            {
                 found.push((grant, index, record));
             }
         }
@@ -318,7 +320,7 @@ pub fn open_served(
 }
 
 /// Whether the relationship is in a state in which what the peer lends may be listed.
-fn is_listable(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
+pub(crate) fn is_listable(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     Ok(match relationship.state {
         PeerState::Paired => true,
         PeerState::Restored => !incarnation::awaits_peer(tx, relationship)?,
@@ -380,12 +382,16 @@ pub fn list(
 
 /// Whether we hold this grant and may read under it now.
 fn is_readable(grant: &Grant, now: Timestamp, head: Option<KnownHead>) -> bool {
+    grant.is_open_to_reads() && is_in_force(grant, now, head)
+}
+
+/// Whether a grant has neither ended nor lapsed.
+fn is_in_force(grant: &Grant, now: Timestamp, head: Option<KnownHead>) -> bool {
     // Expiry and lease apply to the whole grant, so checking one unrevoked selector is enough.
-    grant.direction == Direction::Held
-        && grant
-            .live_indexes()
-            .first()
-            .is_some_and(|index| find_denial(grant, *index, now, head).is_none())
+    grant
+        .live_indexes()
+        .first()
+        .is_some_and(|index| find_denial(grant, *index, now, head).is_none())
 }
 
 /// The ids of the records that can be read under one selector of a grant.

@@ -46,7 +46,7 @@ use crate::{
     },
     wire::{
         body::{UseLine, Used, WireBody},
-        extras::{DownloadedLines, Extras, PassedTo, ReadReason, UseNote, UseNotes},
+        extras::{DownloadedLines, Extras, OrderNumber, PassedTo, ReadReason, UseNote, UseNotes},
         kind::EntryKind,
     },
 };
@@ -170,17 +170,18 @@ fn use_line(grant: &Grant, selector: u16, count: u64, at: Timestamp) -> UseLine 
     }
 }
 
-/// Reports to the lender that a grant's selectors at `indexes` are passed to the recipient `to`,
-/// and counts one use of each.
+/// Reports to the lender one use of each of a grant's selectors at `indexes`, with the recipient
+/// `to` that they are passed to, and the grant's order if it has one.
 ///
 /// The entry is written at once, even if the peer is offline. It is then durable before the values
 /// leave, and no confirmation of a purge overtakes it.
-pub(crate) fn report_passed(
+pub(crate) fn report_at_once(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     grant: &mut Grant,
     indexes: &[u16],
-    [to, reason]: [&str; 2],
+    to: Option<&str>,
+    reason: &str,
 ) -> StepResult<()> {
     let at = tx.wall();
     let note = UseNote {
@@ -189,7 +190,9 @@ pub(crate) fn report_passed(
     };
     let mut lines = Vec::new();
     for &selector in indexes {
-        grant.mark_passed_on(to, selector, at);
+        if let Some(to) = to {
+            grant.mark_passed_on(to, selector, at);
+        }
         lines.push(use_line(grant, selector, 1, at));
     }
 
@@ -198,7 +201,10 @@ pub(crate) fn report_passed(
     grant.save(tx);
 
     let notes = (!reason.is_empty()).then(|| UseNotes(vec![note.clone(); indexes.len()]));
-    let extras = Extras::from_option(notes.as_ref()).with(&PassedTo(to.to_owned()));
+    let order = grant.order_number().map(str::to_owned);
+    let extras = Extras::from_option(notes.as_ref())
+        .with_optional(to.map(|to| PassedTo(to.to_owned())))
+        .with_optional(order.map(OrderNumber));
     let body = Used { lines };
     let sequence = log::append_with_extras(tx, peer, &body, &extras, None)?;
 
@@ -208,7 +214,9 @@ pub(crate) fn report_passed(
         .map(|line| ReportLine {
             line,
             note: note.clone(),
-            destination: Destination::Recipient(to.to_owned()),
+            destination: to.map_or(Destination::Nowhere, |to| {
+                Destination::Recipient(to.to_owned())
+            }),
         })
         .collect();
     let log = log::load_own(tx, peer)?.log;
@@ -622,6 +630,7 @@ impl EntryHandler for Used {
         let UseNotes(notes) = entry.extras().get().unwrap_or_default();
         let DownloadedLines(downloaded) = entry.extras().get().unwrap_or_default();
         let passed_to = entry.extras().get().map(|PassedTo(name)| name);
+        let order = entry.extras().get().map(|OrderNumber(order)| order);
 
         let mut notes = notes.into_iter();
         let mut lines = Vec::new();
@@ -643,6 +652,9 @@ impl EntryHandler for Used {
                     && grant.mark_passed_on(name, line.selector, at)
                 {
                     destination = Destination::Recipient(name.clone());
+                }
+                if let Some(order) = &order {
+                    grant.mark_used_for_order(order, passed_to.as_deref());
                 }
                 grant.uses = grant.uses.saturating_add(line.count);
                 grant.last_use = Some(line.to.min(tx.wall()));

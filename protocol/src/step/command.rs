@@ -17,6 +17,7 @@ use crate::{
         audit::{Actor, AuditLineView},
         id::{AgentId, GrantId, InvitationId, RelationshipId},
         lookup::{Lookup, PeerLookup},
+        parcel_code::ParcelCode,
         path::{FieldName, FieldPath, Kind, Path, RecordPath, Selector},
         postal::Line,
         purpose::Purpose,
@@ -761,6 +762,26 @@ commands! {
         /// What happens to the values.
         usage: Usage,
     } -> PersonView;
+    /// Looks for the loans that have a parcel code. It reads no value.
+    FindParcel {
+        /// The code.
+        code: ParcelCode,
+    } -> ParcelSearch;
+    /// Reads the loan of one order, and tells its customer. If the code does not serve that order,
+    /// she is asked instead.
+    ReadParcel {
+        /// The code that the order holds.
+        code: ParcelCode,
+        /// The shop's number of the order.
+        order: String,
+        /// The name of the recipient to which the values are passed, if any.
+        recipient: Option<String>,
+    } -> ParcelOutcome;
+    /// Ends the loan that has a parcel code. There is no delivery if it had ended already.
+    GiveBackParcel {
+        /// The code.
+        code: ParcelCode,
+    } -> ();
     /// Who read, downloaded or answered what, newest first.
     ReadAudit {
         /// Only the lines about this customer.

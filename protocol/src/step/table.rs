@@ -296,6 +296,8 @@ tables! {
     NumbersToLink = 0xe3, Raw;
     /// When the first of each lender's loans to us may stop being readable.
     LoanChecks = 0xe8, Unpadded;
+    /// The loans of a web shop's orders, by their parcel codes.
+    Parcels = 0xec, Unpadded;
 }
 
 impl Table {
@@ -554,6 +556,10 @@ keys! {
     /// Whether the person accepts what a giver gives of a kind.
     decision(giver: RelationshipId, kind: [u8; 8]) = Acceptance[&[0; 16], giver.as_bytes(), &kind];
     identity(tag: [u8; 16]) = Identities[&tag];
+    parcel(code: [u8; 16], lender: RelationshipId, grant: GrantId) =
+        Parcels[&code, lender.as_bytes(), grant.as_bytes()];
+    /// All loans that have one parcel code.
+    parcels_of(code: [u8; 16]) = Parcels[&code];
     import(id: ImportId) = Imports[id.as_bytes()];
     /// All imports whose ids start with these bytes.
     imports(beginning: &[u8]) = Imports[beginning];

@@ -24,6 +24,7 @@ use crate::{
         id::{AskId, GrantId, InvitationId, Pseudonym, RelationshipId, Scoped},
         limit::Limit,
         limits::LIGHT_ROWS_BYTES,
+        parcel_code::ParcelCode,
         path::{FieldName, Kind, RecordPath, Selector},
         refusal::Refusal,
         relay::QuoteRequestId,
@@ -636,6 +637,11 @@ impl<'a> Tx<'a> {
     /// counter code.
     pub(crate) fn invitation_tag(&self, name: &[u8; 16]) -> [u8; 16] {
         self.blind(&[b"invitation", &[0], name])
+    }
+
+    /// A keyed hash of a parcel code, which replaces it in store keys.
+    pub(crate) fn parcel_tag(&self, code: ParcelCode) -> [u8; 16] {
+        self.blind(&[b"parcel", &[0], &code.to_bytes()])
     }
 
     /// A keyed hash, for store keys, of the reason that a holder gives for reading a lent value.

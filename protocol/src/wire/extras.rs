@@ -19,9 +19,9 @@ use crate::{
         limits::{
             CAPABILITY_KINDS_MAX, CLAUSES_MAX, DEVICE_GRANTS_MAX_BYTES, DOMAIN_MAX_BYTES,
             EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, NAME_MAX_BYTES,
-            PART_GROUND_MAX_BYTES, PART_KINDS_MAX, PARTS_MAX, PEER_MAILBOXES_MAX,
-            RECIPIENT_SELECTORS_MAX, RECIPIENTS_MAX, RELAYS_MAX, SELECTORS_MAX, SHORT_NUMBERS,
-            SHORT_TEXT_MAX_BYTES, SWEEPS_NAMED_MAX, SYSTEMS_MAX, TEXT_MAX_BYTES,
+            ORDER_NUMBER_MAX_BYTES, PART_GROUND_MAX_BYTES, PART_KINDS_MAX, PARTS_MAX,
+            PEER_MAILBOXES_MAX, RECIPIENT_SELECTORS_MAX, RECIPIENTS_MAX, RELAYS_MAX, SELECTORS_MAX,
+            SHORT_NUMBERS, SHORT_TEXT_MAX_BYTES, SWEEPS_NAMED_MAX, SYSTEMS_MAX, TEXT_MAX_BYTES,
         },
         path::{FieldName, Kind},
         relay::MailboxAddress,
@@ -105,6 +105,7 @@ extras! {
     45 => CardProof, on [1, 2];
     47 => Admission, on [1];
     49 => ForOrder, on [7];
+    51 => OrderNumber, on [5, 14];
     #[cfg(test)]
     9_000 => made_up::Condition, on made_up::kinds_with_condition();
 }
@@ -234,6 +235,24 @@ impl WithinLimits for ForOrder {
     fn is_within_limits(&self) -> bool {
         true
     }
+}
+
+/// A web shop's number of the order for which it asks, or for which it has used an order's loan
+/// (`docs/protocol/checkout.md`).
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OrderNumber(pub String);
+
+impl WithinLimits for OrderNumber {
+    fn is_within_limits(&self) -> bool {
+        is_order_number(&self.0)
+    }
+}
+
+pub(crate) fn is_order_number(text: &str) -> bool {
+    (1..=ORDER_NUMBER_MAX_BYTES).contains(&text.len())
+        && text
+            .bytes()
+            .all(|byte| byte.is_ascii_alphanumeric() || b"-_./".contains(&byte))
 }
 
 /// Which of its lender's addresses a grant lends as `contact/me` (`docs/protocol/lending.md`

@@ -36,6 +36,7 @@ mod scenarios {
     mod openings;
     mod overlapping_grants;
     mod pairing;
+    mod parcels;
     mod persistence;
     mod postal_addresses;
     mod published_restore_key;

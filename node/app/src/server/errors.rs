@@ -26,10 +26,11 @@ impl<E: Into<Failure>> From<E> for ApiError {
 
 impl IntoResponse for ApiError {
     fn into_response(self) -> Response {
-        // HTTP has specific statuses for these two.
+        // HTTP has specific statuses for these.
         let status = match self.0.id {
             "node-no-method" => StatusCode::METHOD_NOT_ALLOWED,
             "node-too-slow" => StatusCode::REQUEST_TIMEOUT,
+            "parcel-asked" => StatusCode::CONFLICT,
             _ => allod_messages::failure::http_status(self.0.code),
         };
         // The failure is attached, so that the gateway can rewrite the response.

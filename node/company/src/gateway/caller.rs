@@ -5,12 +5,13 @@ use allod_app::server::{Api, ApiError};
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_protocol::{
     back_office::{
-        api_keys::{ApiKey, SecretHash},
+        api_keys::{ApiKey, Scope, SecretHash},
         feed::FindPerson,
     },
     model::{
         audit::{Actor, ActorKind},
         id::RelationshipId,
+        purpose::Purpose,
         refusal::Refusal,
     },
     step::command::DeliveryStatus,
@@ -33,6 +34,17 @@ impl Caller {
             name: self.key.name.clone(),
             operation: None,
         }
+    }
+
+    /// Refuses a key that may not read for this purpose.
+    pub fn require_purpose(&self, purpose: Purpose) -> Result<(), NodeRefusal> {
+        let required = Scope::Read(purpose);
+        if self.key.scopes.contains(&required) {
+            return Ok(());
+        }
+        Err(NodeRefusal::LacksScope {
+            scope: required.to_string(),
+        })
     }
 
     /// The name of the system that the key belongs to. It refuses a key that belongs to none.

@@ -11,7 +11,7 @@ use std::{
     time::Duration,
 };
 
-use allod_api::{GatewayConfirm, GatewayPassed, Operation};
+use allod_api::{GatewayConfirm, GatewayPassed, Operation, ReadParcel, Route};
 use allod_app::server::{Api, ApiError, Reply, Routes, input::BufferedBody, internal_failure};
 use allod_core::{failure::NodeRefusal, system::locked};
 use allod_protocol::{
@@ -35,7 +35,11 @@ use crate::idempotency_key;
 
 /// The calls whose answers hold what a customer lends, or her account. None of it is stored: their
 /// handlers get [`RepeatedCall`], and read again.
-const UNSTORED_ROUTES: [&str; 2] = [GatewayPassed::ROUTE.path, GatewayConfirm::ROUTE.path];
+const UNSTORED_ROUTES: [Route; 3] = [
+    GatewayPassed::ROUTE,
+    GatewayConfirm::ROUTE,
+    ReadParcel::ROUTE,
+];
 /// The members of the other answers that an erasure would have to remove. They only repeat the
 /// request, so they are taken from that and never stored.
 const ECHOED_MEMBERS: [&str; 2] = ["text", "customer"];
@@ -99,7 +103,8 @@ async fn handle_call(
     }
 
     let call = idempotency_key::identify_call(&head)?;
-    let replay = if UNSTORED_ROUTES.contains(&route.as_str()) {
+    let is_this_route = |unstored: &Route| unstored.matches(head.method.as_str(), route.as_str());
+    let replay = if UNSTORED_ROUTES.iter().any(is_this_route) {
         Replay::RunHandler
     } else {
         Replay::StoredAnswer

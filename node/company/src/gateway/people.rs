@@ -173,13 +173,7 @@ pub async fn set_customer(api: Api, request: GatewaySetCustomer) -> Reply<Change
 /// Reports to a customer that lent fields were used (`docs/protocol/core.md` §14).
 pub async fn used(api: Api, caller: Caller, request: GatewayUsed) -> Reply<GivenJson> {
     let purpose = require_purpose(&request.purpose)?;
-    let required = Scope::Read(purpose.clone());
-    if !caller.key.scopes.contains(&required) {
-        return Err(NodeRefusal::LacksScope {
-            scope: required.to_string(),
-        }
-        .into());
-    }
+    caller.require_purpose(purpose.clone())?;
 
     let paths = request
         .paths

@@ -7,8 +7,8 @@ use allod_core::failure::NodeRefusal;
 use axum::{Router, http::Uri, middleware, routing::get};
 
 use super::{
-    api_key_check::require_scope, connect, feed, idempotency, metrics, openapi, people, rights,
-    selling, threads,
+    api_key_check::require_scope, connect, feed, idempotency, metrics, openapi, parcels, people,
+    rights, selling, threads,
 };
 use crate::{
     codes,
@@ -26,7 +26,7 @@ macro_rules! scope {
 }
 
 /// Each scope with the routes that need it.
-fn routes_by_scope() -> [(&'static str, Routes); 11] {
+fn routes_by_scope() -> [(&'static str, Routes); 12] {
     [
         scope!(
             "connect",
@@ -44,6 +44,7 @@ fn routes_by_scope() -> [(&'static str, Routes); 11] {
         scope!("ask", [connect::ask]),
         scope!("feed", [feed::list_people, feed::read_feed, feed::done]),
         scope!("read", [people::read_person, people::used, people::passed]),
+        scope!("read", [parcels::read_parcel, parcels::give_back_parcel]),
         scope!("give", [people::give_record, people::send_invoice]),
         scope!("rights", [rights::list_rights, rights::put_part]),
         scope!(
@@ -186,6 +187,7 @@ mod tests {
         {
             let is_named = match Vec::from_iter(route.path.split('/').skip(2))[..] {
                 ["people", "{person}", ..] => matches!(route.routing, Routing::Customer),
+                ["parcels", ..] => matches!(route.routing, Routing::Parcel),
                 ["pairings", ..] => matches!(route.routing, Routing::Pairing),
                 ["received-quote-requests" | "offers" | "selling", ..] => {
                     matches!(route.routing, Routing::Selling(_))

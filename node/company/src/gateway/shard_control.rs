@@ -44,6 +44,7 @@ const ALLOWED_SEGMENTS: &[&str] = &[
     "messages",
     "offers",
     "pairings",
+    "parcels",
     "parts",
     "peers",
     "preview",

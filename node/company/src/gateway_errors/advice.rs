@@ -72,6 +72,11 @@ fn specific_advice(id: &str) -> Option<&'static str> {
         "terms-unknown" => "leave \"terms\" out, or name terms that the company has",
         "give-taken" => "another id for the record",
         "give-refused" => "send it to the customer in another way",
+        "parcel-asked" | "parcel-not-heard" => {
+            "repeat this call later, and hold the order until then"
+        }
+        "parcel-relays-unread" => RETRY_LATER,
+        "parcel-recipient-not-named" => "leave \"to\" out, and read \"recipients\" in the answer",
         "several-addresses" => "name the loan of this order in \"grant\"",
         "no-readable-grant" => "GET /v1/people/{person} lists the loans that can be read",
         "no-grant" | "taken-back" | "grant-expired" | "recipient-not-named" => {

@@ -19,11 +19,10 @@ use allod_app::{
     shards::{CompanyWide, ShardClients},
 };
 use allod_client::{
-    Client, PendingAnswer, Transport,
+    Client,
     shards::{MISSING_HEADER, MissingShards, SHARD_HEADER, format_shards},
 };
 use allod_core::{computer::COMPUTER, failure::Failure};
-use allod_messages::failure::error_json;
 use axum::{
     Json,
     extract::{MatchedPath, Request, State},
@@ -37,7 +36,8 @@ pub use super::call::Port;
 use super::{
     HasShards, Shards, balancing,
     call::{ALONE_HEADER, ShardCall, ShardResult},
-    feed, listing, lookup, selling,
+    feed, listing, lookup, parcels, selling,
+    transport::ShardTransport,
 };
 use crate::idempotency_key;
 
@@ -111,8 +111,12 @@ async fn dispatch(
         missing,
     };
 
+    let is_forwarded = call.head.extensions.get::<FromShard>().is_some();
     let response = match named_shard {
         Some(shard) => call.forward_to(shard).await?,
+        None if matches!(routing, Routing::Parcel) && !is_forwarded => {
+            parcels::answer(&call).await?
+        }
         None if port == Port::Gateway => route_gateway_call(&call, routing).await?,
         None => answer_locally(&call, routing).await,
     };
@@ -180,7 +184,7 @@ async fn route_gateway_call(call: &ShardCall, routing: Routing) -> ShardResult {
             Routing::Rights => return listing::list_rights(call).await,
             Routing::Feed => return feed::read_merged(call).await,
             Routing::FeedDone => return feed::confirm_merged(call).await,
-            Routing::Own | Routing::Node | Routing::Selling(_) => {}
+            Routing::Own | Routing::Node | Routing::Parcel | Routing::Selling(_) => {}
         }
     }
 
@@ -233,21 +237,6 @@ async fn add_missing_shards(response: Response, missing: MissingShards) -> Shard
     parts.headers.insert(MISSING_HEADER, header);
     answer.insert("missing".to_owned(), missing.into());
     Ok((parts, Json(answer)).into_response())
-}
-
-/// The transport to the writer of a shard. It reaches only the routes that concern customers.
-struct ShardTransport {
-    shards: Arc<Shards>,
-    shard: u8,
-}
-
-impl Transport for ShardTransport {
-    fn send(&self, request: Request) -> PendingAnswer<'_, Response> {
-        Box::pin(async move {
-            let response = self.shards.send_control(self.shard, request).await;
-            response.map_err(|failure| error_json(&failure).into())
-        })
-    }
 }
 
 /// A client for each other shard, which calls with the login of this request.

@@ -4,19 +4,19 @@
 //! The screen's address names the customer who is served, so nothing that arrives changes whom its
 //! buttons are for, and each till has its own. Only that customer's values are read.
 
+mod parcels;
 mod queue;
 mod serving;
 
 use allod_api::{
     CustomerDeed, CustomerDeedJson, CustomerNewsJson, ListCodes, ShowAsk, ShowCustomerNews,
-    ShowPeer, ShowQueue, ShowStatus,
+    ShowParcels, ShowPeer, ShowQueue, ShowStatus,
 };
 use allod_client::{ClientError, JsonRequest};
 use allod_messages::customers::describe_deed;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 
-pub use self::queue::routes;
 use self::serving::{Serving, client_of_shard};
 use crate::{
     asks::ask_items,
@@ -25,7 +25,7 @@ use crate::{
         restore_review, selling,
     },
     framework::{
-        NewsContext, NewsItem, PageContext, PageError, PageResult, Tab,
+        NewsContext, NewsItem, PageContext, PageError, PageResult, Routes, Tab,
         agenda::Agenda,
         bdi,
         customer_names::{CustomerNames, shared_number_tag},
@@ -40,11 +40,17 @@ use crate::{
 /// How many customers are listed under "Earlier today".
 const EARLIER_SHOWN: usize = 6;
 
+pub fn routes() -> Routes {
+    queue::routes().merge([parcels::routes])
+}
+
 pub async fn show(context: &PageContext) -> PageResult {
     let reader = NewsContext::for_screen(context);
     let status = context.call(ShowStatus::new().brief(true)).await?;
     let customers = context.call(ShowCustomerNews::new().so_far(true)).await?;
     let mut codes = context.list_optional(ListCodes::new()).await?;
+    let has_web_orders =
+        codes.iter().any(|code| code.checkout) || context.call(ShowParcels::new()).await?.any;
     codes.retain(|code| !code.checkout);
     let (mut items, (selling_items, selling_card)) = futures::try_join!(
         load_news(&reader, &customers),
@@ -92,6 +98,7 @@ pub async fn show(context: &PageContext) -> PageResult {
     let aside = html! {
         // While Allod is still reading, the screen's one notice says that.
         @if !customers.partial { (notice) }
+        @if has_web_orders && context.may_serve() { (parcels::render_box(context)) }
         @if let Some(card) = &earlier { (card) }
         @if let Some(code) = codes.first() { (codes::counter_card(code)) }
         @if earlier.is_none() && !customers.deeds.is_empty() { (footnote(link_to("/activity", "customers-deeds"))) }

@@ -235,6 +235,10 @@ async fn load_use_note(context: &PageContext, report: &UseReport) -> Result<Mark
 
 /// Describes a log entry in a sentence. Returns `None` for entries that only concern the nodes.
 fn describe_entry(entry: &EntryJson) -> Option<HistoryEvent> {
+    if let Some(event) = describe_order_use(entry) {
+        return Some(event);
+    }
+
     let id = message_id(entry)?;
     let downloaded = list_fact(entry, "downloaded");
     if !downloaded.is_empty() {
@@ -277,6 +281,27 @@ fn describe_entry(entry: &EntryJson) -> Option<HistoryEvent> {
         at: entry.at,
         sentence,
         report,
+    })
+}
+
+/// Describes an entry in which a web shop reports what it did with an order's loan, if it is one.
+fn describe_order_use(entry: &EntryJson) -> Option<HistoryEvent> {
+    let id = match (entry.summary_of.id.as_str(), Direction::from_entry(entry)) {
+        ("log-order-label", Direction::Received) => "page-happened-order-label",
+        ("log-order-passed", Direction::Received) => "page-happened-order-passed",
+        ("log-order-invoice", Direction::Received) => "page-happened-order-invoice",
+        _ => return None,
+    };
+    let sentence = say(msg!(
+        id,
+        peer = peer_mention(&entry.peer),
+        order = text_fact(entry, "order"),
+        names = text_fact(entry, "recipients")
+    ));
+    Some(HistoryEvent {
+        at: entry.at,
+        sentence,
+        report: None,
     })
 }
 

@@ -334,7 +334,7 @@ impl EngineState {
                 unreported.is_news = true;
             }
             Usage::Passed { to, reason } => {
-                usage::report_passed(tx, peer, grant, selectors, [to, reason])?;
+                usage::report_at_once(tx, peer, grant, selectors, Some(to), reason)?;
                 self.add_to_waiting_list(tx, peer)?;
             }
             Usage::Downloaded(_) => {

@@ -66,6 +66,7 @@ pub(super) fn shown_ask(
         grant: None,
         answers_grant: None,
         is_for_order: preview.checkout,
+        order: None,
         terms: terms.clone(),
         recipients: recipients::from_extra(recipients.clone(), selectors()),
     };

@@ -32,7 +32,7 @@ use crate::{
         grant::Grant,
     },
     step::{
-        command::{Direction, FieldView, PeerState},
+        command::{FieldView, PeerState},
         store::{Batch, StoreFault, StoreResult},
         table::{Key, Table},
         tx::{StepError, Tx},
@@ -686,5 +686,5 @@ impl CachedKeys {
 }
 
 fn may_be_cached(grant: &Grant) -> bool {
-    grant.direction == Direction::Held && grant.ended.is_none()
+    grant.is_open_to_reads() && grant.ended.is_none()
 }

@@ -32,7 +32,7 @@ use crate::{
     },
     sharing::{grant::Grant, grant_history},
     step::{
-        command::{Direction, EventKind, Mode},
+        command::{EventKind, Mode},
         deadline::{Deadline, LOAN_CHECK},
         store::StoreResult,
         table::{Key, Table},
@@ -85,7 +85,7 @@ fn is_early_renewal(before: Option<KnownHead>, after: Option<KnownHead>, wall: T
 }
 
 fn is_held_loan(grant: &Grant) -> bool {
-    grant.direction == Direction::Held && grant.mode != Mode::Give
+    grant.is_open_to_reads() && grant.mode != Mode::Give
 }
 
 /// Emits the events about one lender's records, and keeps its [`LoanCheck`] in time. Returns the

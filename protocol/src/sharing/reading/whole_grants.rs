@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{is_listable, is_readable, open_held_cell, overlap, relationship_now};
+use super::{is_in_force, is_listable, is_readable, open_held_cell, overlap, relationship_now};
 use crate::{
     model::{
         id::{GrantId, Pseudonym, RelationshipId},
@@ -13,10 +13,14 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{case::Case, log, relationship::Relationship},
+    peer::{
+        case::Case,
+        log::{self, KnownHead},
+        relationship::Relationship,
+    },
     sharing::{cell::HeldCell, grant::Grant, purges, recipients},
     step::{
-        command::{Direction, HeldGrantView, Mode, Usage},
+        command::{HeldGrantView, Mode, Usage},
         store::StoreResult,
         table::{Key, Table},
         tx::{Tx, id_prefixes},
@@ -130,24 +134,12 @@ pub(crate) fn readable_grants(
     let mut views = Vec::new();
     for grant in Grant::load_open_with(tx, peer.id)? {
         let has_purpose = purposes.is_none_or(|purposes| purposes.contains(&grant.purpose));
-        if !has_purpose || grant.direction != Direction::Held {
+        if !has_purpose || !grant.is_open_to_reads() {
             continue;
         }
 
         let head_times = head.map(|head| (head.at, head.until));
-        let readable_until = grant.readable_until(head_times);
-        let view = HeldGrantView {
-            grant: grant.shown_id.to_full_string(),
-            purpose: grant.purpose.clone(),
-            mode: grant.mode,
-            as_of: (grant.mode == Mode::Once).then_some(grant.not_before),
-            ends: grant.not_after,
-            readable_until: readable_until
-                .or(grant.not_after)
-                .filter(|until| *until != Timestamp::NEVER),
-            selectors: grant.selectors_at(&grant.live_indexes()),
-            records: Vec::new(),
-        };
+        let view = empty_view(&grant, head);
         if is_readable(&grant, now, head) {
             views.push((grant, view));
         } else if grant.lapses_at(now, head_times).is_some_and(|at| at < now) {
@@ -165,6 +157,43 @@ pub(crate) fn readable_grants(
         .collect())
 }
 
+/// Like one item of [`readable_grants`], for the loan of an order. `None` if it may not be read now.
+pub(crate) fn readable_order_loan(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    grant: &Grant,
+    peer_now: Option<Timestamp>,
+) -> StoreResult<Option<(Grant, HeldGrantView, Vec<u16>)>> {
+    let head = log::load_peer(tx, peer)?.head;
+    let now = relationship_now(tx.wall(), head, peer_now);
+    if !is_listable(tx, peer)? || !is_in_force(grant, now, head) {
+        return Ok(None);
+    }
+    Ok(Some((
+        grant.clone(),
+        empty_view(grant, head),
+        grant.live_indexes(),
+    )))
+}
+
+/// The view of a grant that has no values yet. `head` is its lender's newest.
+fn empty_view(grant: &Grant, head: Option<KnownHead>) -> HeldGrantView {
+    let head_times = head.map(|head| (head.at, head.until));
+    let readable_until = grant.readable_until(head_times);
+    HeldGrantView {
+        grant: grant.shown_id.to_full_string(),
+        purpose: grant.purpose.clone(),
+        mode: grant.mode,
+        as_of: (grant.mode == Mode::Once).then_some(grant.not_before),
+        ends: grant.not_after,
+        readable_until: readable_until
+            .or(grant.not_after)
+            .filter(|until| *until != Timestamp::NEVER),
+        selectors: grant.selectors_at(&grant.live_indexes()),
+        records: Vec::new(),
+    }
+}
+
 /// Describes the grants from a peer that are not known to have ended, whether or not they may be
 /// read now. It leaves out grants from which the peer has removed a value that one of our systems
 /// may still have.
@@ -175,7 +204,7 @@ pub(crate) fn views_without_values(
 ) -> StoreResult<Vec<HeldGrantView>> {
     let mut grants = Grant::load_open_with(tx, peer.id)?;
     grants.retain(|grant| {
-        grant.direction == Direction::Held && grant.not_after.is_none_or(|end| tx.wall() < end)
+        grant.is_open_to_reads() && grant.not_after.is_none_or(|end| tx.wall() < end)
     });
 
     // A system that retained such a grant's copy would confirm the removal of a value that it still

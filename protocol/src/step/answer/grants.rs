@@ -123,9 +123,16 @@ pub struct Recipient {
     pub passed_at: Option<Timestamp>,
 }
 
+impl Recipient {
+    /// The name that stands for a web shop's own invoices, which outlive an order's loan.
+    pub const INVOICE: &str = "invoice";
+}
+
 /// An ask, as it is listed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AskView {
+    /// The number of the order for which a web shop asks, because its parcel code does not serve it.
+    pub order: Option<String>,
     /// Who else would get some of the fields.
     pub recipients: Vec<Recipient>,
     /// Its id.
@@ -277,6 +284,10 @@ pub struct Parcel {
     pub code: ParcelCode,
     /// The shop's number of the order, once its staff have used the code.
     pub order: Option<String>,
+    /// Whether the shop has made a label from it, for itself or for a carrier.
+    pub is_labelled: bool,
+    /// Whether the shop has put its name and address on an invoice.
+    pub is_invoiced: bool,
 }
 
 impl Parcel {
@@ -285,6 +296,8 @@ impl Parcel {
         Self {
             code: ParcelCode::derive(tag, grant),
             order: None,
+            is_labelled: false,
+            is_invoiced: false,
         }
     }
 }

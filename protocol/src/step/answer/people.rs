@@ -1,8 +1,9 @@
 //! A company's customers with all that they lend, as its screens and systems get them.
 
-use super::{Mode, PeerState};
+use super::{Mode, PeerState, Recipient};
 use crate::model::{
     id::{DownloadId, RelationshipId},
+    parcel_code::ParcelCode,
     path::{FieldName, RecordPath, Selector},
     purpose::Purpose,
     time::Timestamp,
@@ -105,4 +106,39 @@ pub struct HeldGrantView {
     /// purpose overlap, only one has the value, and no address mixes current parts with older ones.
     /// Grants that lend different addresses each have their own.
     pub records: Vec<(RecordPath, Vec<(FieldName, Value)>)>,
+}
+
+/// What a parcel code gives for an order.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ParcelOutcome {
+    /// The values for its label.
+    Label(Box<ParcelView>),
+    /// The code does not serve that order. Its customer is asked, and has not answered.
+    Asked,
+}
+
+/// The loan of one order, with its values.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ParcelView {
+    /// The customer.
+    pub person: RelationshipId,
+    /// The loan's own code. It differs from the order's if she was asked for the loan.
+    pub code: ParcelCode,
+    /// The loan, with its values of `contact/me`.
+    pub loan: HeldGrantView,
+    /// Whether its address has changed since it began.
+    pub has_moved: bool,
+    /// Those to whom its values may be passed.
+    pub recipients: Vec<Recipient>,
+}
+
+/// What one node knows of a parcel code.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ParcelSearch {
+    /// How many loans have it, counted up to two.
+    pub loans: usize,
+    /// Whether the node has a relay, at which a loan could wait.
+    pub has_relays: bool,
+    /// Whether it has taken every new customer's post that it has collected.
+    pub has_taken_all: bool,
 }

@@ -55,7 +55,7 @@ pub fn routes() -> Routes {
 
 /// What a customer lends now.
 pub struct Label {
-    /// The running loans.
+    /// The running loans, without those of web orders, which only their parcel codes read.
     loans: Vec<GrantJson>,
     /// Whether a loan was taken back or has run out.
     has_ended_loan: bool,
@@ -81,6 +81,7 @@ impl Label {
         let (loans, ended): (Vec<_>, Vec<_>) = load_loans(client, peer)
             .await?
             .into_iter()
+            .filter(|loan| loan.parcel.is_none())
             .partition(GrantJson::is_open);
         let mut label = Self {
             loans,
@@ -636,9 +637,9 @@ async fn load_loans(client: &Client, peer: &PeerJson) -> Result<Vec<GrantJson>, 
 }
 
 /// A digest of the customer's running loans, which changes when their values do.
-async fn loans_digest(context: &PageContext, peer: &PeerJson) -> Result<String, ClientError> {
+pub async fn loans_digest(client: &Client, peer: &PeerJson) -> Result<String, ClientError> {
     let mut digest = DefaultHasher::new();
-    for loan in load_running_loans(&context.client, peer).await? {
+    for loan in load_running_loans(client, peer).await? {
         let delivered = timestamp_of(&loan.last_delivery);
         (loan.grant, loan.selectors, delivered).hash(&mut digest);
     }
@@ -658,7 +659,7 @@ async fn show_sheet(context: PageContext, id: String, sent: FormData) -> PageRes
     let own_country = LabelValues { fields: own }.text(Line::Country.name());
 
     // It is taken before the values, so that a change in between is not missed.
-    let digest = loans_digest(&context, &peer)
+    let digest = loans_digest(&context.client, &peer)
         .await
         .map_err(|error| context.error_screen(&error))?;
     let carrier = sent.non_empty("to");
@@ -711,7 +712,7 @@ async fn show_sheet(context: PageContext, id: String, sent: FormData) -> PageRes
     })
 }
 
-fn render_printable(lines: &[String]) -> Markup {
+pub fn render_printable(lines: &[String]) -> Markup {
     html! {
         article.letter {
             p.value #label { @for (place, line) in lines.iter().enumerate() { @if place > 0 { br; } (bdi(line)) } }
@@ -720,7 +721,7 @@ fn render_printable(lines: &[String]) -> Markup {
     }
 }
 
-fn render_copyable(lines: &[String]) -> Markup {
+pub fn render_copyable(lines: &[String]) -> Markup {
     let area = html! { textarea #label readonly rows=(lines.len()) { (lines.join("\n")) } };
     html! {
         div.part data-copy=(say_text("counter-copy")) data-copied=(say_text("counter-copied")) {
@@ -737,7 +738,7 @@ async fn refresh_sheet(context: PageContext, id: String, shown: FormData) -> Pag
     }
 
     let peer = load_customer(&context, &id).await?;
-    let digest = loans_digest(&context, &peer)
+    let digest = loans_digest(&context.client, &peer)
         .await
         .map_err(|error| context.error_screen(&error))?;
     if digest == shown.value("shown") {

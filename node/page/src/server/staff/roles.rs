@@ -31,6 +31,10 @@ const VIEW_ROUTES: &[&str] = &[
 /// The further routes of an employee who serves customers.
 const SERVE_ROUTES: &[&str] = &[
     "POST /counter/served",
+    "GET /parcel",
+    "POST /parcel",
+    "GET /parcel/shown",
+    "POST /parcel/give-back",
     "GET /customers/{id}/ask",
     "POST /customers/{id}/ask",
     "POST /customers/{id}/withdraw",

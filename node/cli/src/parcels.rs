@@ -1,0 +1,62 @@
+//! The `parcel` command, which turns the parcel code of a web shop's order into a label.
+
+use allod_api::{GiveBackParcel, ReadParcel};
+use allod_messages::plain;
+use clap::Args;
+
+use crate::terminal::{
+    CliResult, Session,
+    screen::{eprint_message, print_lines, print_message},
+};
+
+/// The lent fields that a carrier may need beside the label.
+const CONTACT_FIELDS: [&str; 2] = ["phone", "email"];
+
+#[derive(Args)]
+pub struct ParcelArgs {
+    code: String,
+    #[arg(long, value_name = "NUMBER", required_unless_present = "give_back")]
+    order: Option<String>,
+    #[arg(long = "for", value_name = "RECIPIENT")]
+    recipient: Option<String>,
+    #[arg(long, conflicts_with_all = ["order", "recipient"])]
+    give_back: bool,
+}
+
+/// Prints the label of an order, or gives its loan back. Only the label goes to the standard
+/// output, so that it can be piped to a printer.
+pub async fn parcel(session: &Session, args: ParcelArgs) -> CliResult {
+    let Some(order) = args.order else {
+        return give_back(session, &args.code).await;
+    };
+
+    let request = ReadParcel::new(&args.code, &order).to(args.recipient.as_deref());
+    let parcel = session.call_or_print_json(request).await?;
+    print_lines(&parcel.address.label)?;
+
+    for name in CONTACT_FIELDS {
+        if let Some(value) = parcel.fields.get(name).and_then(|value| value.as_str()) {
+            eprint_message(msg!("parcel-contact", name, value = plain(value)));
+        }
+    }
+    if parcel.moved {
+        eprint_message("parcel-moved");
+    }
+    if args.recipient.is_none() && !parcel.recipients.is_empty() {
+        let names = plain(&parcel.recipients.join(", "));
+        eprint_message(msg!("parcel-name-recipient", names));
+    }
+    eprint_message(msg!("parcel-give-back-how", code = &parcel.parcel));
+    Ok(())
+}
+
+async fn give_back(session: &Session, code: &str) -> CliResult {
+    let answer = session
+        .call_or_print_json(GiveBackParcel::new(code))
+        .await?;
+    print_message(if answer.told {
+        "parcel-given-back"
+    } else {
+        "parcel-ended-before"
+    })
+}

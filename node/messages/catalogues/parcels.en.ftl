@@ -1,0 +1,9 @@
+# What a customer reads about a web shop’s use of her parcel code.
+
+parcel-ask-warning = Your parcel code was used on order { $order }. Say yes only if you placed that order: somebody else could get your address on their invoice.
+log-order-label = made a label for order { $order }
+log-order-passed = gave the address to { $recipients } for order { $order }
+log-order-invoice = put the name and address on the invoice for order { $order }
+page-happened-order-label = { $peer } made a label for order { $order }.
+page-happened-order-passed = { $peer } gave the address to { $names } for order { $order }.
+page-happened-order-invoice = { $peer } put the name and address on the invoice for order { $order }.

@@ -1,0 +1,520 @@
+//! A shop's side of an order's loan: turns its parcel code into a label (`docs/protocol/checkout.md`).
+//!
+//! A code is no secret, since the website, its mails and its payment provider all have it. So it
+//! serves only the first order for which staff use it. For any other order, or once the loan has
+//! ended, the customer is asked, and her yes is a new loan for that order alone.
+//!
+//! No other read takes an order's loan, so its address reaches no mirror, download or other label.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    back_office::audit,
+    model::{
+        audit::{AuditAction, AuditLine},
+        codec::Coded,
+        id::{AskId, GrantId},
+        limits::{NAME_MAX_BYTES, ORDER_NUMBER_MAX_BYTES, PARCEL_ASKS_MAX, PARCEL_UNLENT_ASKS_MAX},
+        parcel_code::ParcelCode,
+        path::Selector,
+        postal::{self, Line},
+        refusal::Refusal,
+        time::Timestamp,
+        value::Value,
+    },
+    peer::{arrival::PlannedAsk, case::Case, log, relationship::Relationship},
+    sharing::{
+        ask::{self, Ask},
+        grant::Grant,
+        reading::{
+            self,
+            whole_grants::{self, ReadBudget},
+        },
+        recipients, usage,
+    },
+    step::{
+        command::{AskState, Mode, Parcel, ParcelOutcome, ParcelView, PeerState, Recipient},
+        store::{StoreFault, StoreResult},
+        table::{Key, Table},
+        task::Task,
+        tx::{StepResult, Tx},
+    },
+    wire::extras::is_order_number,
+};
+
+/// How long the loan lasts that the customer is asked for.
+const ASKED_DURATION: Duration = Duration::from_secs(30 * 86_400);
+
+/// What a shop knows of one order's loan, beside its grant. It holds no value, and outlives the
+/// loan, so that a used code never looks new.
+#[derive(Debug, Serialize, Deserialize)]
+struct ParcelRow {
+    /// When the loan began or arrived, whichever is earlier.
+    since: Timestamp,
+    /// Whether its address has changed since it began.
+    has_moved: bool,
+    /// The orders that its code does not serve, each with our ask for it.
+    asks: Vec<(String, AskId)>,
+    /// The delivery whose values were last read.
+    reported_version: u64,
+    /// The reads of those values that she was told of, by their recipients. `None` is the shop.
+    reported: Vec<Option<String>>,
+}
+
+impl Coded for ParcelRow {}
+
+/// When this home was last restored.
+#[derive(Serialize, Deserialize)]
+struct RestoredAt(Timestamp);
+
+impl Coded for RestoredAt {}
+
+impl RestoredAt {
+    fn key() -> Key {
+        Key::meta("parcels/restored")
+    }
+}
+
+/// An order's loan that we hold or held.
+pub(crate) struct OrderLoan {
+    pub(crate) grant: Grant,
+    code: ParcelCode,
+    row: ParcelRow,
+}
+
+impl OrderLoan {
+    /// Finds the one loan that has this code.
+    pub(crate) fn find(tx: &Tx<'_>, code: ParcelCode) -> StepResult<Self> {
+        let rows = tx.scan_raw(&Key::parcels_of(tx.parcel_tag(code)), None, 2)?;
+        let code = code.to_string();
+        let key = match rows.as_slice() {
+            [] => return Err(Refusal::ParcelUnknown { code }.into()),
+            [(key, _)] => key,
+            _ => return Err(Refusal::ParcelAmbiguous { code }.into()),
+        };
+
+        let grant = Grant::find(tx, key.second_id().into(), key.third_id().into())?;
+        let loan = grant.map(|grant| Self::of(tx, grant)).transpose()?;
+        let missing = || StoreFault::damaged("the loan of a parcel code is missing");
+        Ok(loan.flatten().ok_or_else(missing)?)
+    }
+
+    /// A grant that we hold as an order's loan. `None` if it is none.
+    fn of(tx: &Tx<'_>, grant: Grant) -> StoreResult<Option<Self>> {
+        let Some(Parcel { code, .. }) = grant.parcel else {
+            return Ok(None);
+        };
+        let row = tx.get(&row_key(tx, code, &grant))?;
+        Ok(row.map(|row| Self { grant, code, row }))
+    }
+
+    /// Reads the label for an order, or asks the customer if this loan does not serve that order.
+    /// With a `recipient`, it reads only what the loan allows that one to get. `peer_now` is our
+    /// estimate of her clock.
+    pub(crate) fn label_for(
+        self,
+        tx: &mut Tx<'_>,
+        order: &str,
+        recipient: Option<&str>,
+        peer_now: Option<Timestamp>,
+    ) -> StepResult<ParcelOutcome> {
+        let peer = Relationship::load(tx, self.grant.relationship)?;
+        if peer.state == PeerState::Closed {
+            let order = order.to_owned();
+            return Err(Refusal::ParcelGone { order }.into());
+        }
+        if !reading::is_listable(tx, &peer)? {
+            return Err(Refusal::ParcelNotHeard {}.into());
+        }
+
+        let head = log::load_peer(tx, &peer)?.head;
+        let now = reading::relationship_now(tx.wall(), head, peer_now);
+        let asked = self.row.asks.iter().find(|(number, _)| number == order);
+        let loan = match asked {
+            Some((_, ask)) => match find_answer(tx, &peer, *ask, order, now)? {
+                Some(answer) => answer,
+                None => return Ok(ParcelOutcome::Asked),
+            },
+            None if self.is_running(now) && self.serves(tx, order)? => self,
+            None => {
+                self.ask_for(tx, &peer, order)?;
+                return Ok(ParcelOutcome::Asked);
+            }
+        };
+
+        let view = loan.read(tx, &peer, order, recipient, peer_now)?;
+        Ok(ParcelOutcome::Label(Box::new(view)))
+    }
+
+    /// Whether it still lends us a copy of an address.
+    fn is_running(&self, now: Timestamp) -> bool {
+        self.grant.is_active(now)
+            && matches!(self.grant.mode, Mode::Follow | Mode::Once)
+            && names_address(self.grant.live_selectors())
+    }
+
+    /// Whether it is this order's loan, or may become that. A restored shop can't know for which
+    /// order it used a code after its backup, so no earlier loan is free.
+    fn serves(&self, tx: &Tx<'_>, order: &str) -> StoreResult<bool> {
+        if let Some(own) = self.grant.order_number() {
+            return Ok(own == order);
+        }
+        let restored = tx.get::<RestoredAt>(&RestoredAt::key())?;
+        Ok(restored.is_none_or(|RestoredAt(at)| at < self.row.since))
+    }
+
+    /// Asks the customer to lend for this order what the checkout asked of her.
+    fn ask_for(mut self, tx: &mut Tx<'_>, peer: &Relationship, order: &str) -> StepResult<()> {
+        let mut unlent = 0;
+        for (_, id) in &self.row.asks {
+            let ask = Ask::find(tx, peer.id, *id)?;
+            unlent += usize::from(ask.is_none_or(|ask| ask.grant.is_none()));
+        }
+        if unlent >= PARCEL_UNLENT_ASKS_MAX || self.row.asks.len() >= PARCEL_ASKS_MAX {
+            let code = self.code.to_string();
+            return Err(Refusal::ParcelOverused { code }.into());
+        }
+
+        let first = match self.grant.ask {
+            Some(id) => Ask::find(tx, peer.id, id)?.filter(Ask::is_ours),
+            None => None,
+        };
+        let mut ask = Ask::from_planned(tx, peer.id, plan_like(first.as_ref(), &self.grant))?;
+        ask.is_for_order = true;
+        ask.order = Some(order.to_owned());
+
+        // Only the checkout's own ask is our word that its orders get invoices.
+        let earlier = first.iter().flat_map(|first| &first.recipients);
+        let invoice = earlier.filter(|recipient| recipient.name == Recipient::INVOICE);
+        ask.recipients
+            .retain(|recipient| recipient.name != Recipient::INVOICE);
+        ask.recipients.extend(invoice.cloned());
+        ask.recipients
+            .sort_by(|one, other| one.name.cmp(&other.name));
+        ask.recipients = recipients::narrow_to_selectors(&ask.recipients, ask.selectors());
+
+        ask::send_new(tx, peer, &mut ask)?;
+        audit::note_action(tx, peer.id, AuditAction::Asked);
+        self.row.asks.push((order.to_owned(), ask.id));
+        self.save(tx);
+        Ok(())
+    }
+
+    /// Reads the loan for its order. The customer is told once of each recipient, and again after
+    /// her values have changed.
+    fn read(
+        mut self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        order: &str,
+        recipient: Option<&str>,
+        peer_now: Option<Timestamp>,
+    ) -> StepResult<ParcelView> {
+        let whole = whole_grants::readable_order_loan(tx, peer, &self.grant, peer_now)?;
+        let mut readable = vec![whole.ok_or(Refusal::ParcelNotHeard {})?];
+        if let Some(name) = recipient {
+            readable = whole_grants::narrow_to_recipient(tx, readable, name)?;
+            readable.retain(|(_, view, _)| names_address(&view.selectors));
+        }
+        let Some((_, mut loan, mut indexes)) = readable.pop() else {
+            let name = recipient.unwrap_or_default();
+            let name = name.chars().take(NAME_MAX_BYTES).collect();
+            return Err(Refusal::ParcelRecipientNotNamed { name }.into());
+        };
+
+        let home = postal::home();
+        let grant = &mut self.grant;
+        indexes.retain(
+            |index| matches!(grant.selector(*index), Selector::Field(path) if path.record == home),
+        );
+        let budget = &mut ReadBudget::default();
+        let read = whole_grants::fill_values(tx, peer, (grant, indexes), &mut loan, budget)?;
+        let selectors = grant.selectors_at(&read);
+        if !selectors.iter().any(postal::selects_home_line) {
+            return Err(Refusal::ParcelNotHeard {}.into());
+        }
+
+        let deed = match recipient {
+            Some(_) => AuditAction::Passed,
+            None => AuditAction::Read,
+        };
+        let named = recipient.map(AuditLine::name_recipient);
+        let subjects = named
+            .into_iter()
+            .chain(selectors.iter().map(Selector::text));
+        audit::note(tx, peer.id, deed, Some(&grant.purpose), subjects);
+
+        if self.row.reported_version != grant.delivered_through {
+            self.row.reported_version = grant.delivered_through;
+            self.row.reported.clear();
+        }
+        let reader = recipient.map(str::to_owned);
+        if !self.row.reported.contains(&reader) {
+            self.row.reported.push(reader);
+            grant.mark_used_for_order(order, recipient);
+            usage::report_at_once(tx, peer, grant, &read, recipient, "")?;
+            self.save(tx);
+        }
+
+        Ok(ParcelView {
+            person: peer.id,
+            code: self.code,
+            loan,
+            has_moved: self.row.has_moved,
+            recipients: self.grant.recipients,
+        })
+    }
+
+    fn save(&self, tx: &mut Tx<'_>) {
+        tx.put(&row_key(tx, self.code, &self.grant), &self.row);
+    }
+}
+
+/// An order's number as both sides store it, without the `#` that many shops write before it.
+///
+/// # Errors
+/// [`Refusal::BadOrderNumber`] unless it is one short word. The customer's own program shows it in
+/// its sentences, so it must not be able to say anything.
+pub fn parse_order_number(text: &str) -> Result<&str, Refusal> {
+    let number = text.trim().trim_start_matches('#');
+    if is_order_number(number) {
+        Ok(number)
+    } else {
+        Err(Refusal::BadOrderNumber {
+            most: ORDER_NUMBER_MAX_BYTES as u64,
+        })
+    }
+}
+
+/// Says whether we hold or held the loan of any order.
+#[derive(Debug)]
+pub struct HasOrders;
+
+impl Task for HasOrders {
+    type Output = bool;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<bool> {
+        Ok(tx.count_up_to(&Key::table(Table::Parcels), 1)? > 0)
+    }
+}
+
+/// How many of our loans have this code, counted up to two.
+pub(crate) fn count_loans(tx: &Tx<'_>, code: ParcelCode) -> StoreResult<usize> {
+    tx.count_up_to(&Key::parcels_of(tx.parcel_tag(code)), 2)
+}
+
+/// Lets the code of a newly received grant be found, if that is an order's loan. One that answers
+/// our ask for an order serves only that order.
+pub(crate) fn register(tx: &mut Tx<'_>, peer: &Relationship, id: GrantId) -> StoreResult<()> {
+    let Some(mut grant) = Grant::find(tx, peer.id, id)? else {
+        return Ok(());
+    };
+    let Some(parcel) = &mut grant.parcel else {
+        return Ok(());
+    };
+
+    let code = parcel.code;
+    if let Some(id) = grant.ask
+        && let Some(ask) = Ask::find(tx, peer.id, id)?
+        && ask.is_ours()
+        && ask.order.is_some()
+    {
+        parcel.order = ask.order;
+        grant.save(tx);
+    }
+
+    let row = ParcelRow {
+        since: grant.not_before.min(tx.wall()),
+        has_moved: false,
+        asks: Vec::new(),
+        reported_version: 0,
+        reported: Vec::new(),
+    };
+    OrderLoan { grant, code, row }.save(tx);
+    Ok(())
+}
+
+/// Deletes the row of a grant that is itself deleted.
+pub(crate) fn unregister(tx: &mut Tx<'_>, grant: &Grant) {
+    if let Some(parcel) = &grant.parcel {
+        tx.delete(&row_key(tx, parcel.code, grant));
+    }
+}
+
+/// Runs `deliver`, which stores new cells of a grant, and notes whether an order's address moved.
+pub(crate) fn watch_for_move(
+    tx: &mut Tx<'_>,
+    mut grant: Grant,
+    deliver: impl FnOnce(&mut Tx<'_>, &mut Grant) -> StepResult<()>,
+) -> StepResult<()> {
+    if grant.parcel.is_none() {
+        return deliver(tx, &mut grant);
+    }
+
+    let is_first = grant.delivered_through == 0;
+    let before = stored_address(tx, &grant)?;
+    deliver(tx, &mut grant)?;
+    let after = stored_address(tx, &grant)?;
+
+    let has_moved = if is_first {
+        // She moved while we were away, and withdrew the first values on their way.
+        grant.delivered_through > 1
+    } else {
+        !before.is_empty() && before != after
+    };
+    if has_moved && let Some(mut loan) = OrderLoan::of(tx, grant)? {
+        loan.row.has_moved = true;
+        loan.save(tx);
+    }
+    Ok(())
+}
+
+/// Records that this home has just been restored.
+pub(crate) fn note_restore(tx: &mut Tx<'_>) {
+    tx.put(&RestoredAt::key(), &RestoredAt(tx.wall()));
+}
+
+/// The running loan with which she answered our ask for an order. `None` while the ask is open.
+fn find_answer(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    ask: AskId,
+    order: &str,
+    now: Timestamp,
+) -> StepResult<Option<OrderLoan>> {
+    let order = order.to_owned();
+    match Ask::find(tx, peer.id, ask)?.map(|ask| ask.state) {
+        Some(AskState::Open) => return Ok(None),
+        Some(AskState::Declined) => return Err(Refusal::ParcelDeclined { order }.into()),
+        Some(AskState::Granted | AskState::Partly | AskState::Withdrawn) | None => {}
+    }
+
+    let mut answers = Grant::load_open_with(tx, peer.id)?;
+    answers.retain(|grant| !grant.is_ours() && grant.ask == Some(ask));
+    if let Some(latest) = answers.into_iter().max_by_key(|grant| grant.order)
+        && let Some(loan) = OrderLoan::of(tx, latest)?
+        && loan.is_running(now)
+    {
+        return Ok(Some(loan));
+    }
+    Err(Refusal::ParcelGone { order }.into())
+}
+
+/// An ask like the `first` one that a loan answered. A restore may have lost that one, and then a
+/// name and an address are asked for.
+fn plan_like(first: Option<&Ask>, loan: &Grant) -> PlannedAsk {
+    let (required, optional) = match first {
+        Some(first) => (first.required.clone(), first.optional.clone()),
+        None => {
+            let name = "contact/me/name".parse().expect("it is a selector");
+            ([vec![name], postal::own_selectors()].concat(), Vec::new())
+        }
+    };
+    let terms = first.and_then(|first| first.terms.as_ref());
+
+    PlannedAsk {
+        required,
+        optional,
+        purpose: first.map_or(&loan.purpose, |first| &first.purpose).clone(),
+        reason: String::new(),
+        benefit: String::new(),
+        until: None,
+        duration: Some(ASKED_DURATION),
+        mode: Mode::Follow,
+        clauses: terms.map(|terms| terms.clauses.clone()),
+    }
+}
+
+/// The lines of the address that we hold under a grant, each with its index.
+fn stored_address(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Vec<(u16, Value)>> {
+    let mut lines = Vec::new();
+    for index in grant.live_indexes() {
+        if postal::selects_home_line(grant.selector(index))
+            && let Some(value) = reading::stored_value(tx, grant, index, None)?
+        {
+            lines.push((index, value));
+        }
+    }
+    Ok(lines)
+}
+
+/// Whether these selectors make up the postal address of `contact/me`.
+fn names_address<'s>(selectors: impl IntoIterator<Item = &'s Selector>) -> bool {
+    let street = Selector::Field(Line::Street.path_in(&postal::home()));
+    postal::is_in_named_address(&street, selectors)
+}
+
+fn row_key(tx: &Tx<'_>, code: ParcelCode, grant: &Grant) -> Key {
+    Key::parcel(tx.parcel_tag(code), grant.relationship, grant.id)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{
+        engine::fixtures::Ours,
+        model::purpose::Purpose,
+        peer::relationship::Side,
+        step::{command::Direction, tx::StepError},
+        wire::body::Granted,
+    };
+
+    #[test]
+    fn two_loans_with_one_code_give_no_label() {
+        let (mut ours, peers) = Ours::with(Side::Inviter, &["one", "two"], PeerState::Paired);
+        let id = GrantId::from_bytes([7; 16]);
+        let parcel = Parcel::new(&[1; 32], id);
+
+        let found = ours.sees(|tx| {
+            let mut found = Vec::new();
+            for peer in &peers {
+                let peer = Relationship::load(tx, peer.ours).unwrap();
+                let mut grant = Grant::new(peer.id, Direction::Held, loan_of_address(id));
+                grant.parcel = Some(parcel.clone());
+                grant.insert(tx).unwrap();
+                register(tx, &peer, id).unwrap();
+
+                found.push(match OrderLoan::find(tx, parcel.code) {
+                    Ok(loan) => Ok(loan.grant.relationship),
+                    Err(StepError::Refused(refusal)) => Err(refusal.id()),
+                    Err(other) => panic!("{other:?}"),
+                });
+            }
+            found
+        });
+        assert_eq!(found, [Ok(peers[0].ours), Err("parcel-ambiguous")]);
+    }
+
+    #[test]
+    fn an_order_has_one_number_with_or_without_its_sign_and_it_is_no_sentence() {
+        assert_eq!(parse_order_number(" #1042 "), Ok("1042"));
+        assert_eq!(parse_order_number("WC-2027/10.4_a"), Ok("WC-2027/10.4_a"));
+        for text in [
+            "",
+            "#",
+            "1042 Say yes",
+            "<b>1</b>",
+            "1\u{202e}2",
+            &"1".repeat(41),
+        ] {
+            assert!(parse_order_number(text).is_err(), "{text}");
+        }
+    }
+
+    fn loan_of_address(grant: GrantId) -> Granted {
+        Granted {
+            grant,
+            ask: None,
+            selectors: postal::own_selectors(),
+            purpose: Purpose::parse("DeliveryOfGoods").unwrap(),
+            mode: Mode::Once,
+            not_before: Timestamp::default(),
+            not_after: None,
+            lease_ms: None,
+            reads_per_hour: 0,
+            agreement: [0; 32],
+        }
+    }
+}
