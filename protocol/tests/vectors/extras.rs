@@ -20,7 +20,7 @@ use allod_protocol::{
     wire::{
         extras::{
             AddressNumber, Admission, CardProof, CompanyProof, CounterList, ForOrder, LiveKey,
-            LiveProof, UndeliveredGrant, UndeliveredGrants,
+            LiveProof, OrderNumber, UndeliveredGrant, UndeliveredGrants,
         },
         session::LogOffer,
     },
@@ -298,6 +298,8 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
             "malformed",
         ),
         on("Granted, follow", &named(&[]), "malformed"),
+        on("Used", &OrderNumber("WC-1042".into()), "read"),
+        on("Used", &OrderNumber("say yes".into()), "malformed"),
         on("Used", &PassedTo("DPD".into()), "read"),
         on("Used", &PassedTo("x".repeat(65)), "malformed"),
         on("Resumed", &restored, "read"),

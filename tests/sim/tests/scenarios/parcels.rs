@@ -5,18 +5,13 @@ use std::time::Duration;
 use allod_protocol::{
     exchanges::rules::{AddRule, Rule},
     model::{parcel_code::ParcelCode, path::Selector, postal, purpose::Purpose, refusal::Refusal},
-    peer::case::Case,
+    peer::{case::Case, domain::ManageDomain},
     sharing::{ask::Ask, grant::Grant, recipients::RecipientsTask},
-    step::command::{
-        self, AskState, CheckIn, CodeAddresses, PairingAsk, Parcel, ParcelOutcome, ParcelView,
-        Recipient, Usage,
-    },
+    step::command::{self, AskState, Parcel, ParcelOutcome, ParcelView, Recipient, Usage},
 };
-use allod_sim::{World, network::NodeId, scanning::tap};
+use allod_sim::{World, network::NodeId, scanning::checkout_code};
 
 use super::{
-    check_ins::preview,
-    invitations::asking,
     postal_addresses::{BRISTOL, LYON, set_address},
     restore::backup,
 };
@@ -50,15 +45,8 @@ impl WebShop {
             let delivery = Purpose::parse("delivery").unwrap();
             world.run_ok(shop, RecipientsTask::Add(delivery, recipient));
         }
-        let ask = Box::new(PairingAsk {
-            required: name_and_address(),
-            duration: Some(30 * DAY),
-            ..*asking(NAME)
-        });
-        let at = CodeAddresses::Here;
-        let checkout = world
-            .run_ok(shop, command::AddCheckoutCode { ask, at })
-            .text;
+        world.run_ok(shop, ManageDomain::Prove("shop.example".to_owned()));
+        let checkout = world.run_ok(shop, checkout_code()).text;
         world.settle();
         Self {
             world,
@@ -70,18 +58,9 @@ impl WebShop {
 
     /// She checks out, to her home or to a saved address, and gets the order's parcel code.
     fn orders(&mut self, address: &str) -> ParcelCode {
-        let before = self.her_parcels();
-        let seen = preview(&mut self.world, self.ana, &self.checkout);
-        let check_in = CheckIn {
-            address: Some(address.parse().unwrap()),
-            ..tap(&seen)
-        };
-        self.world.run_ok(self.ana, check_in);
+        let check_in = self.world.order(self.ana, &self.checkout, Some(address));
         self.wait();
-
-        let mut new = self.her_parcels();
-        new.retain(|parcel| before.iter().all(|old| old.code != parcel.code));
-        new[0].code
+        check_in.order.unwrap().code
     }
 
     fn wait(&mut self) {
