@@ -7,6 +7,7 @@ mod idempotency;
 mod idle_connections;
 mod invoices;
 mod message_threads;
+mod parcels;
 mod recipients;
 mod restore;
 mod retention_wording;

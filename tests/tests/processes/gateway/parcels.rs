@@ -1,0 +1,227 @@
+//! Staff and programs turn the parcel code of a web order into its label, on any shard.
+
+use std::{fs, process::Command};
+
+use allod_harness::{
+    BackgroundCommand, Company, Engine, Node, Postgres, World, eventually, free_port,
+    require_tools, until,
+};
+use serde_json::{Value, json};
+
+use super::{Shop, idempotency::named, refusal, text};
+use crate::counter_codes::relay_of;
+
+/// A proxy that answers for `shop.example` itself, from the folder `www`. Its port is `$0`.
+const WEBSITE: &str = r#"
+set -e
+new='openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2'
+$new -subj /CN=root -keyout root.key -out root.pem
+$new -subj /CN=web -keyout web.key -out web.pem -CA root.pem -CAkey root.key \
+    -addext basicConstraints=CA:FALSE -addext subjectAltName=DNS:shop.example
+mkdir -p www/.well-known
+exec python3 -uc '
+import http.server, ssl, sys
+tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+tls.load_cert_chain("web.pem", "web.key")
+class Proxy(http.server.BaseHTTPRequestHandler):
+    def do_CONNECT(self):
+        self.wfile.write(b"HTTP/1.1 200 OK\r\n\r\n")
+        with tls.wrap_socket(self.connection, server_side=True) as inner:
+            http.server.SimpleHTTPRequestHandler(inner, self.client_address, self.server, directory="www")
+server = http.server.ThreadingHTTPServer(("127.0.0.1", int(sys.argv[1])), Proxy)
+print("ready")
+server.serve_forever()' "$0"
+"#;
+const STREET: &str = "8 rue Haute";
+
+/// A shop's website with its checkout, and a customer who can reach it.
+struct Checkout {
+    ana: Node,
+    link: String,
+    relay: BackgroundCommand,
+    _website: BackgroundCommand,
+}
+
+impl Checkout {
+    fn of(world: &World, shop: &Node) -> Self {
+        require_tools(&["openssl", "python3"]);
+        let port = free_port().to_string();
+        let mut command = Command::new("sh");
+        command
+            .args(["-c", WEBSITE, &port])
+            .current_dir(world.directory());
+        let mut website = BackgroundCommand::start(&mut command);
+        website.wait_for_line("ready");
+
+        let (relay, _) = relay_of(world, shop);
+        shop.run("admin app https://app.example");
+        shop.run(
+            "admin recipient add DPD --site dpd.example --purpose delivery \
+             --gets contact/me/name contact/me/address",
+        );
+        let files = world.directory().join("files");
+        let set = "checkout set https://shop.example/checkout --invoices";
+        let checkout = shop.run(&format!("{set} --to {}", files.display()));
+        let published = world.directory().join("www/.well-known/allod.json");
+        fs::write(published, text(&checkout["files"][0]["text"])).unwrap();
+
+        let mut ana = world.home("Ana", "person");
+        let root = world.directory().join("root.pem");
+        ana.environment.extend([
+            ("SSL_CERT_FILE".to_owned(), root.display().to_string()),
+            ("HTTPS_PROXY".to_owned(), format!("http://127.0.0.1:{port}")),
+        ]);
+        ana.start();
+        ana.run(&format!(
+            "set contact/me/name=Ana 'contact/me/street={STREET}' contact/me/postcode=69003 \
+             contact/me/city=Lyon contact/me/country=FR"
+        ));
+        Self {
+            ana,
+            link: text(&checkout["link"]),
+            relay,
+            _website: website,
+        }
+    }
+
+    /// She checks out, and gets the parcel code.
+    fn order(&self) -> String {
+        let accept = format!("peer accept '{}' --lend --yes", self.link);
+        let check_in = eventually("its card", 60, || self.ana.try_run(&accept).ok());
+        text(&check_in["parcel"])
+    }
+
+    /// The id of the request that she has got for this order.
+    fn request_for(&self, order: &str) -> String {
+        eventually("she is asked", 60, || {
+            let mut asks = self.ana.items("request list").into_iter();
+            asks.find(|ask| ask["order"] == order)
+                .map(|ask| text(&ask["ask"]))
+        })
+    }
+}
+
+#[test]
+fn a_program_gets_the_label_of_an_order_and_no_other_call_has_its_address() {
+    let world = World::new(Engine::Sled);
+    let mut shop = Shop::of(world.home("shop", "company"));
+    let checkout = Checkout::of(&world, &shop.node);
+    let key = shop.key("labels --scope read:delivery");
+    let code = checkout.order();
+    let post = format!("POST /v1/parcels/{code}");
+    let for_dpd = json!({ "order": "1042", "to": "DPD" });
+
+    let other = shop.key("news --scope read:marketing");
+    let lacks_scope = refusal(403, "node-gateway-lacks-scope");
+    assert_eq!(shop.refused(&other, &post, for_dpd.clone()), lacks_scope);
+
+    let once = named(&key, "1");
+    let label = shop.ok(&once, &post, for_dpd.clone());
+    assert_eq!(
+        label["address"]["label"],
+        json!(["Ana", STREET, "69003 LYON", "FRANCE"])
+    );
+    assert_eq!(label["recipients"], json!(["DPD", "invoice"]));
+    assert_eq!(shop.lent(&key, &text(&label["person"])), json!({}));
+    until("she reads who got it", 60, || {
+        let log = checkout.ana.run_text("log").stdout_text();
+        log.contains("to DPD for order 1042")
+    });
+
+    // A repetition reads again, so no stored answer outlives a move.
+    checkout.ana.run("set 'contact/me/street=3 quai Neuf'");
+    let moved = eventually("her move", 60, || {
+        Some(shop.ok(&once, &post, for_dpd.clone())).filter(|label| label["moved"] == true)
+    });
+    assert_eq!(moved["fields"]["street"], "3 quai Neuf");
+
+    let again = named(&key, "2");
+    let second = json!({ "order": "1043", "to": "invoice" });
+    assert_eq!(
+        shop.refused(&again, &post, second.clone()),
+        refusal(409, "parcel-asked")
+    );
+    let by_staff = format!("parcel 'Allod {code}' --order 1043");
+    assert_eq!(shop.node.expect_refusal(&by_staff).exit, 5);
+    let request = checkout.request_for("1043");
+    checkout.ana.run(&format!("request answer {request} --yes"));
+    until("her yes", 60, || {
+        shop.call(&again, &post, second.clone()).status == 200
+    });
+    assert_eq!(shop.node.run(&by_staff)["fields"]["name"], "Ana");
+
+    let delete = format!("DELETE /v1/parcels/{code}");
+    assert_eq!(shop.ok(&key, &delete, Value::Null), json!({ "told": true }));
+    assert_eq!(
+        shop.node.run(&format!("parcel {code} --give-back"))["told"],
+        false
+    );
+    assert_eq!(
+        shop.refused(&once, &post, for_dpd),
+        refusal(409, "parcel-asked")
+    );
+
+    // The first call after a start waits for the loan that lies at the relay.
+    shop.node.stop();
+    let asleep = checkout.order();
+    shop.start();
+    shop.node.run(&format!("parcel {asleep} --order 1044"));
+
+    let unknown = "parcel 0000-0000-0000 --order 1";
+    assert_eq!(shop.node.expect_refusal(unknown).exit, 4);
+    assert_eq!(
+        shop.node
+            .expect_refusal("parcel 0000-0000-0001 --order 1")
+            .exit,
+        2
+    );
+    drop(checkout.relay);
+    until("it can't know without its relay", 60, || {
+        shop.node.expect_refusal(unknown).exit == 8
+    });
+}
+
+#[test]
+fn a_parcel_code_serves_one_order_whichever_shard_is_asked() {
+    let postgres = Postgres::start();
+    let world = World::new(Engine::Sled);
+    let company = Company::at(&world, &postgres.url());
+    let first = company.start_first_shard("shop");
+    let checkout = Checkout::of(&world, &first);
+    let key = first.create_key("labels --scope read:delivery");
+    let code = checkout.order();
+    let mut second = company.new_shard("second").started();
+
+    let post = format!("POST /v1/parcels/{code}");
+    until("the other shard finds it", 60, || {
+        second
+            .gateway
+            .call(&key, &post, json!({ "order": "1042" }))
+            .status
+            == 200
+    });
+    let label = second.run(&format!("parcel {code} --order 1042"));
+    assert_eq!(label["fields"]["street"], STREET);
+    for shard in [&second, &first] {
+        let thief = format!("parcel {code} --order 666");
+        until("it is refused", 60, || {
+            shard.expect_refusal(&thief).exit == 5
+        });
+    }
+    checkout.request_for("666");
+    assert_eq!(
+        second
+            .expect_refusal("parcel 0000-0000-0000 --order 1")
+            .exit,
+        4
+    );
+
+    second.kill();
+    until("it could have a loan with that code too", 60, || {
+        first
+            .gateway
+            .call(&key, &post, json!({ "order": "1042" }))
+            .status
+            == 503
+    });
+}
