@@ -176,12 +176,11 @@ json_structs! {
     pub struct LoanParcelJson from parcel: Parcel {
         /// The parcel code, `XXXX-XXXX-XXXX`, which the order holds in place of name and street.
         code: String = parcel.code.to_string(),
-        /// The shop's number of the order, once its staff have used the code.
+        /// The shop's number of the order, once its staff have used the code or asked for it.
         order?: Option<String>,
-        /// The shop has made a label, for itself or for a carrier.
+        /// The shop has made a label, for itself or for a carrier. An invoice is among the
+        /// grant's `recipients`.
         labelled?: bool = parcel.is_labelled,
-        /// The shop has put the name and address on an invoice, which outlives the loan.
-        invoiced?: bool = parcel.is_invoiced,
     }
 
     /// One grant.

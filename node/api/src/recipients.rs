@@ -73,7 +73,7 @@ impl RecipientJson {
     /// In the loan of an order: whether it stands for the shop's own invoices.
     #[must_use]
     pub fn is_invoice(&self) -> bool {
-        self.name == "invoice"
+        self.name == Recipient::INVOICE
     }
 
     /// Lists each recipient once, with all that these grants allow it and have passed to it.

@@ -75,15 +75,19 @@ fn ended_row(order: &GrantJson) -> Row {
         .line(describe_use(order))
 }
 
-/// The shop's number of an order, which it sends when it makes the label.
+/// The shop's number of an order, once it has made the label.
 fn number_of(loan: &GrantJson) -> Option<&str> {
-    loan.parcel.as_ref()?.order.as_deref()
+    let parcel = loan.parcel.as_ref().filter(|parcel| parcel.labelled)?;
+    parcel.order.as_deref()
 }
 
 /// Says for which order the shop has used a loan, and who got the address.
 fn describe_use(order: &GrantJson) -> Markup {
     let Some(number) = number_of(order) else {
-        return html! { @if order.is_open() { (say("order-no-label")) } };
+        return html! {
+            @if order.is_open() { (say("order-no-label")) }
+            @if is_invoiced(order) { " " (say("order-invoiced")) }
+        };
     };
 
     let mut reached = Vec::from_iter(recipients::carriers(&order.recipients));

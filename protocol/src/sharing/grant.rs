@@ -396,11 +396,7 @@ impl Grant {
         };
 
         parcel.order.get_or_insert_with(|| order.to_owned());
-        if recipient == Some(Recipient::INVOICE) {
-            parcel.is_invoiced = true;
-        } else {
-            parcel.is_labelled = true;
-        }
+        parcel.is_labelled |= recipient != Some(Recipient::INVOICE);
     }
 
     /// Whether anything is still lent under it at `now`.

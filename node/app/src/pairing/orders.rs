@@ -7,8 +7,7 @@ use allod_protocol::{
     exchanges::check_ins::TakeParcelCode,
     model::{postal, refusal::Refusal},
     operations::addresses::ListAddresses,
-    peer::pairing::checkout_settings::INVOICE_RECIPIENT,
-    step::command::{self, OwnCheckInView, PreviewView},
+    step::command::{self, OwnCheckInView, PreviewView, Recipient},
 };
 
 use crate::server::{Api, Reply};
@@ -41,7 +40,7 @@ pub(super) async fn describe(api: &Api, preview: &PreviewView) -> Reply<Option<O
     Ok(Some(OrderPreviewJson {
         site: checkout.site().to_owned(),
         town,
-        invoices: recipients.any(|recipient| recipient.name == INVOICE_RECIPIENT),
+        invoices: recipients.any(|recipient| recipient.name == Recipient::INVOICE),
         addresses: addresses.collect(),
         back_to_type: checkout.way_back(&[]),
     }))

@@ -26,7 +26,7 @@ pub fn print_order(grant: &GrantJson) -> CliResult {
     }
 
     let is_taken_back = grant.state == GrantState::Revoked && !grant.given_back;
-    if is_taken_back && parcel.order.is_none() && carriers.is_empty() {
+    if is_taken_back && !parcel.labelled {
         print_message(msg!("order-cannot-send", peer))?;
     }
     if is_taken_back {

@@ -15,10 +15,7 @@ use crate::{
         arrival::PlannedAsk,
         card_key, company_key, domain,
         pairing::{
-            card_source::CardSource,
-            checkout_settings::{self, INVOICE_RECIPIENT},
-            invitation_mailboxes,
-            prekeys::Prekeys,
+            card_source::CardSource, checkout_settings, invitation_mailboxes, prekeys::Prekeys,
         },
     },
     sharing::{ask::Ask, clauses::sets, recipients, terms},
@@ -157,7 +154,7 @@ fn name_invoices(tx: &Tx<'_>, ask: &mut Ask) -> StoreResult<()> {
     let has_invoices = checkout_settings::load(tx)?.is_some_and(|settings| settings.has_invoices);
     let place = ask
         .recipients
-        .binary_search_by_key(&INVOICE_RECIPIENT, |recipient| recipient.name.as_str());
+        .binary_search_by_key(&Recipient::INVOICE, |recipient| recipient.name.as_str());
 
     if has_invoices
         && ask.recipients.len() < RECIPIENTS_MAX
@@ -165,7 +162,7 @@ fn name_invoices(tx: &Tx<'_>, ask: &mut Ask) -> StoreResult<()> {
         && let Some(site) = domain::own_name(tx)?
     {
         let selectors = ask.selectors().cloned().collect();
-        let invoices = Recipient::new(INVOICE_RECIPIENT.to_owned(), site, selectors);
+        let invoices = Recipient::new(Recipient::INVOICE.to_owned(), site, selectors);
         ask.recipients.insert(place, invoices);
     }
     Ok(())

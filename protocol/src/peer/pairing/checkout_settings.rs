@@ -20,15 +20,12 @@ use crate::{
     },
 };
 
-/// The name of the recipient that stands for the company's own invoices.
-pub const INVOICE_RECIPIENT: &str = "invoice";
-
 /// The settings of a checkout.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CheckoutSettings {
     /// The URL to which a customer's Allod sends her back.
     pub page: String,
-    /// Whether the checkout's ask names [`INVOICE_RECIPIENT`]. No other ask does.
+    /// Whether the checkout's ask names the recipient `invoice`.
     pub has_invoices: bool,
 }
 

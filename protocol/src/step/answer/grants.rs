@@ -282,12 +282,10 @@ impl UnconfirmedPurge {
 pub struct Parcel {
     /// The code that the order holds in place of her name and street.
     pub code: ParcelCode,
-    /// The shop's number of the order, once its staff have used the code.
+    /// The shop's number of the order, once its staff have used the code or asked her for it.
     pub order: Option<String>,
-    /// Whether the shop has made a label from it, for itself or for a carrier.
+    /// Whether the shop has made a label from it, for itself or for a carrier. An invoice is none.
     pub is_labelled: bool,
-    /// Whether the shop has put its name and address on an invoice.
-    pub is_invoiced: bool,
 }
 
 impl Parcel {
@@ -297,7 +295,6 @@ impl Parcel {
             code: ParcelCode::derive(tag, grant),
             order: None,
             is_labelled: false,
-            is_invoiced: false,
         }
     }
 }

@@ -166,14 +166,14 @@ fn a_code_gives_its_label_and_she_learns_the_order_and_who_got_it() {
     let told = web.her_grants().remove(0);
     let parcel = told.parcel.unwrap();
     assert_eq!(parcel.order.as_deref(), Some("1042"));
-    assert!(parcel.is_labelled && !parcel.is_invoiced);
+    assert!(parcel.is_labelled);
     assert!(!told.recipients[0].passed.is_empty());
 
     // A second print is no news to her, and an invoice is.
     web.read(code, "1042", Some("DPD")).unwrap();
     assert_eq!(web.her_grants()[0].uses, told.uses);
     web.read(code, "1042", Some(Recipient::INVOICE)).unwrap();
-    assert!(web.her_parcels()[0].is_invoiced);
+    assert!(!web.her_grants()[0].recipients[1].passed.is_empty());
 
     let unknown = ParcelCode::derive(&[0; 32], told.id);
     assert_eq!(web.street(unknown, "1042"), "parcel-unknown");
@@ -243,6 +243,11 @@ fn her_yes_is_a_loan_for_that_order_alone() {
     let second = web.read(code, "1043", Some(Recipient::INVOICE)).unwrap();
     assert_eq!(field(&second, "street"), HOME);
     assert_ne!(second.code, code);
+    let invoiced = web
+        .her_parcels()
+        .into_iter()
+        .find(|it| it.code == second.code);
+    assert!(!invoiced.unwrap().is_labelled, "an invoice is no label");
     assert_eq!(web.street(second.code, "666"), "asked");
 
     web.takes_back_all();
