@@ -34,6 +34,14 @@ operations! {
     } -> ParcelLoansJson;
 }
 
+impl ParcelLabelJson {
+    /// The text of one of its fields, such as `phone`, if that is lent.
+    #[must_use]
+    pub fn text(&self, field: &str) -> Option<&str> {
+        self.fields.get(field)?.as_str()
+    }
+}
+
 json_structs! {
     /// The name and address for one order. Use them, and keep no copy.
     #[schema(as = ParcelLabel)]

@@ -9,9 +9,6 @@ use crate::terminal::{
     screen::{eprint_message, print_lines, print_message},
 };
 
-/// The lent fields that a carrier may need beside the label.
-const CONTACT_FIELDS: [&str; 2] = ["phone", "email"];
-
 #[derive(Args)]
 pub struct ParcelArgs {
     code: String,
@@ -34,10 +31,11 @@ pub async fn parcel(session: &Session, args: ParcelArgs) -> CliResult {
     let parcel = session.call_or_print_json(request).await?;
     print_lines(&parcel.address.label)?;
 
-    for name in CONTACT_FIELDS {
-        if let Some(value) = parcel.fields.get(name).and_then(|value| value.as_str()) {
-            eprint_message(msg!("parcel-contact", name, value = plain(value)));
-        }
+    if let Some(phone) = parcel.text("phone") {
+        eprint_message(msg!("parcel-phone", value = plain(phone)));
+    }
+    if let Some(email) = parcel.text("email") {
+        eprint_message(msg!("parcel-email", value = plain(email)));
     }
     if parcel.moved {
         eprint_message("parcel-moved");

@@ -23,10 +23,8 @@ parcel-not-heard = The address of this order can’t be read until the customer�
 parcel-recipient-not-named = The customer didn’t agree that “{ $name }” gets the address of this order.
     .try = leave the recipient out, to see who may get it
 parcel-moved = The address has changed since the order. Throw away any earlier label, and check the shipping price.
-parcel-contact = { $name ->
-        [phone] Phone: { $value }
-       *[email] Email: { $value }
-    }
+parcel-phone = Phone: { $value }
+parcel-email = Email: { $value }
 parcel-name-recipient = Before you hand it over, repeat this with --for and one of these names: { $names }.
 parcel-give-back-how = Once it’s delivered: allod parcel { $code } --give-back
 parcel-given-back = You gave the address back. The customer is told.

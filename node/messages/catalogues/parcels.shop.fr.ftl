@@ -23,10 +23,8 @@ parcel-not-heard = L’adresse de cette commande ne sera lisible que lorsque l�
 parcel-recipient-not-named = Le client n’a pas accepté que « { $name } » reçoive l’adresse de cette commande.
     .try = n’indiquez pas de destinataire, pour voir qui peut la recevoir
 parcel-moved = L’adresse a changé depuis la commande. Jetez toute étiquette antérieure et vérifiez les frais de port.
-parcel-contact = { $name ->
-        [phone] Téléphone : { $value }
-       *[email] E-mail : { $value }
-    }
+parcel-phone = Téléphone : { $value }
+parcel-email = E-mail : { $value }
 parcel-name-recipient = Avant de la transmettre, relancez avec --for et l’un de ces noms : { $names }.
 parcel-give-back-how = Après la livraison : allod parcel { $code } --give-back
 parcel-given-back = Vous avez rendu l’adresse. Le client en est informé.

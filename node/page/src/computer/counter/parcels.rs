@@ -25,8 +25,6 @@ use crate::{
 const HERE: &str = "/parcel";
 const SHOWN_PATH: &str = "/parcel/shown";
 const GIVE_BACK_PATH: &str = "/parcel/give-back";
-/// The lent fields that a carrier may need beside the label.
-const CONTACT_FIELDS: [&str; 2] = ["phone", "email"];
 
 pub fn routes() -> Routes {
     Routes::new()
@@ -134,12 +132,15 @@ fn render_refusal(context: &PageContext, error: &ClientError) -> Result<Markup, 
 /// The lines of the label, and the contact details that were read with it. An invoice needs none.
 fn label_lines(parcel: &ParcelLabelJson, recipient: Option<&str>) -> Vec<String> {
     let mut lines = parcel.address.label.clone();
-    for name in CONTACT_FIELDS {
-        if let Some(value) = parcel.fields.get(name).and_then(|value| value.as_str())
-            && recipient != Some(Recipient::INVOICE)
-        {
-            lines.push(say_text(msg!("parcel-contact", name, value = plain(value))));
-        }
+    if recipient == Some(Recipient::INVOICE) {
+        return lines;
+    }
+
+    if let Some(phone) = parcel.text("phone") {
+        lines.push(say_text(msg!("parcel-phone", value = plain(phone))));
+    }
+    if let Some(email) = parcel.text("email") {
+        lines.push(say_text(msg!("parcel-email", value = plain(email))));
     }
     lines
 }
