@@ -3,6 +3,7 @@
 
 pub mod loan_form;
 pub mod older_loans;
+pub mod order_form;
 
 use allod_api::{AnswerAsk, AskDetailJson, AskJson, DeclineAsk, PeerJson, ShowAsk, ShowGrant};
 use allod_messages::{
@@ -13,17 +14,20 @@ use allod_protocol::step::command::AskState;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 
-use self::loan_form::{LoanForm, render_namesake};
 pub use self::loan_form::{
     chosen_end, detail_name, end_fact, follow_choice, other_day_field, purpose_fact,
     requested_groups,
 };
+use self::{
+    loan_form::{LoanForm, render_namesake},
+    order_form::OrderForm,
+};
 use crate::{
     domain::{identity, is_verified, load_unverified},
     framework::{
-        FormData, NewsItem, PageContext, PageResult, Rank, ReplaceableScreen, Routes, Section, Tab,
-        TextArea, back_to_company, bdi, company_path, list_own_details, marked, news, parts::*,
-        timestamp_of,
+        FormData, NewsItem, PageContext, PageError, PageResult, Rank, ReplaceableScreen, Routes,
+        Section, Tab, TextArea, back_to_company, bdi, company_path, list_own_details, marked, news,
+        parts::*, timestamp_of,
     },
     terms,
 };
@@ -101,6 +105,10 @@ async fn show_question(context: PageContext, id: String, sent: Option<&FormData>
         return Ok(terms_first);
     }
 
+    if let Some(number) = &ask.order {
+        return show_order_question(&context, &detail, &company, number, sent).await;
+    }
+
     let loan_form = LoanForm::load(&context, &detail, Some(&company.id)).await?;
     let decline_action = context.form_action(format!("{}/why", ask_path(&ask.ask)));
     let no = html! { button.second formnovalidate formaction=(decline_action) { (say("label-say-no")) } };
@@ -108,7 +116,6 @@ async fn show_question(context: PageContext, id: String, sent: Option<&FormData>
     let form = html! {
         (loan_form.render(sent).await?)
         (render_namesake(detail.namesake.as_ref()))
-        @if let Some(order) = &ask.order { (Notice::warning(msg!("parcel-ask-warning", order))) }
         (context.section(Section::BeforeLending(&company.hosts())).await?)
         (loan_form.render_decision(no.clone()))
         div #no { (fold("page-no-why", html! { (reason) (no) })) }
@@ -125,6 +132,37 @@ async fn show_question(context: PageContext, id: String, sent: Option<&FormData>
         })
 }
 
+/// Asks whether she has placed the order with this `number`, which holds one of her parcel codes.
+async fn show_order_question(
+    context: &PageContext,
+    detail: &AskDetailJson,
+    company: &PeerJson,
+    number: &str,
+    sent: Option<&FormData>,
+) -> PageResult {
+    let peer = &company.peer;
+    let here = ask_path(&detail.ask.ask);
+    let form = OrderForm::load(context, detail).await?;
+    let decline_action = context.form_action(format!("{here}/why"));
+    let no = html! { button.second #no formnovalidate formaction=(decline_action) { (say("order-not-mine")) } };
+    let fields = html! {
+        (form.render(peer, None, sent).await?)
+        (context.section(Section::BeforeLending(&company.hosts())).await?)
+        (form.render_decision(no, "order-mine"))
+    };
+
+    let title = msg!("order-question", number, peer);
+    context
+        .sheet(&title)
+        .bad_request_if(sent.is_some())
+        .show(html! {
+            (back_link("/", "page-ask-later"))
+            (heading(title, render_asker(company)))
+            (Notice::warning("order-question-risk").title("order-question-why"))
+            (context.form(here, fields))
+        })
+}
+
 /// Says what is known about who would get a loan.
 pub fn render_asker(company: &PeerJson) -> Markup {
     html! {
@@ -136,20 +174,12 @@ pub fn render_asker(company: &PeerJson) -> Markup {
 async fn lend(context: PageContext, id: String, sent: FormData) -> PageResult {
     let detail = context.call(ShowAsk::new(&id)).await?;
     let person = context.load_peer(&detail.ask.peer).await?.id;
-    let form = LoanForm::load(&context, &detail, Some(&person)).await?;
-    let loan = match form.save(&sent, &person, &ask_path(&id)).await? {
-        Ok(loan) => loan,
+    let answer = match read_answer(&context, &detail, &person, &sent).await? {
+        Ok(answer) => answer.terms(sent.non_empty("terms")),
         Err(mistake) => return ask_again(context, id, &sent, mistake).await,
     };
 
     let AskDetailJson { ask, .. } = detail;
-    let answer = AnswerAsk::new(&id)
-        .only(loan.selectors)
-        .address(loan.address)
-        .end(loan.ending)
-        .until(loan.until)
-        .mode(loan.mode)
-        .terms(sent.non_empty("terms"));
     let Err(error) = context.try_call(answer).await else {
         return report_loan(context.with_wording_for(&ask.peer).await, &id).await;
     };
@@ -161,6 +191,32 @@ async fn lend(context: PageContext, id: String, sent: FormData) -> PageResult {
         );
     }
     ask_again(context, id, &sent, failure_text(reason)).await
+}
+
+/// Reads an ask's form, and saves what was typed. The inner error says what to correct.
+async fn read_answer(
+    context: &PageContext,
+    detail: &AskDetailJson,
+    person: &str,
+    sent: &FormData,
+) -> Result<Result<AnswerAsk, Markup>, PageError> {
+    let answer = AnswerAsk::new(&detail.ask.ask);
+    let here = ask_path(&detail.ask.ask);
+    if detail.ask.order.is_some() {
+        let form = OrderForm::load(context, detail).await?;
+        let loan = form.save(sent, person, &here).await?;
+        return Ok(loan.map(|loan| answer.only(loan.selectors).address(loan.address)));
+    }
+
+    let form = LoanForm::load(context, detail, Some(person)).await?;
+    Ok(form.save(sent, person, &here).await?.map(|loan| {
+        answer
+            .only(loan.selectors)
+            .address(loan.address)
+            .end(loan.ending)
+            .until(loan.until)
+            .mode(loan.mode)
+    }))
 }
 
 async fn ask_again(
@@ -247,6 +303,10 @@ pub fn ask_items(asks: &[AskJson]) -> Vec<NewsItem> {
 
 /// Returns a line such as "Asks for 5 details to deliver your order".
 fn summary(ask: &AskJson) -> Markup {
+    if let Some(number) = &ask.order {
+        return say(msg!("order-question-line", number));
+    }
+
     let count = requested_groups(ask, &[]).len();
     msg!(
         "page-ask-summary",

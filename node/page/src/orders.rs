@@ -29,9 +29,8 @@ pub async fn load_card(
 
     let mut card = Card::new("order-list").id("orders").part(rows(open_rows));
     if !ended.is_empty() {
-        let latest = ended.iter().copied().take(LINES_PER_PAGE);
-        let summary = msg!("order-ended-list", count = ended.len());
-        card = card.part(fold(summary, rows(latest.map(ended_row))));
+        let latest = ended.into_iter().take(LINES_PER_PAGE);
+        card = card.part(fold("order-ended-list", rows(latest.map(ended_row))));
     }
     Ok(card.render())
 }

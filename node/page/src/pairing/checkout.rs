@@ -6,34 +6,28 @@
 //! type. No address is ever taken from the link: a way back is either one that the API has made from
 //! the verified site's file, or the browser's own history.
 
-mod destination;
-
 use allod_api::{
     AskDetailJson, CheckIn, OrderPreviewJson, OwnCheckInJson, PreviewJson, TermsState,
 };
 use allod_client::ClientError;
-use allod_messages::fields::is_home_line;
-use allod_protocol::model::refusal::Code;
+use allod_protocol::{model::refusal::Code, peer::pairing::checkout_link::CheckoutState};
 use axum::response::Response;
 use maud::{Markup, html};
 
-use self::destination::{Destination, NAME};
 use super::{
     receipt,
     request_sheet::{self, Sheet, render_carriers, render_relay_help},
 };
 use crate::{
-    asks::loan_form::{LoanForm, render_namesake},
+    asks::order_form::OrderForm,
     framework::{
-        FormData, PageContext, PageError, PageResult, Section, Topic, bdi, marked, parts::*,
-        redirect, timestamp_of,
+        FormData, PageContext, PageError, PageResult, Section, bdi, marked, parts::*, redirect,
     },
-    recipients, rules, terms,
 };
 
 /// Whether this text is a link that a shop's checkout has opened in this browser.
 pub fn is_from_checkout(link: &str) -> bool {
-    link.contains("&checkout=")
+    CheckoutState::find(link).is_some()
 }
 
 /// The sheet of one order.
@@ -42,67 +36,35 @@ pub(super) struct OrderSheet<'s> {
     sheet: &'s Sheet,
     order: &'s OrderPreviewJson,
     request: &'s AskDetailJson,
-    /// What the shop asks for besides the name and the address.
-    extras: AskDetailJson,
-    destination: Destination,
 }
 
 impl<'s> OrderSheet<'s> {
-    /// Loads the sheet, if the preview is that of a checkout.
-    pub(super) async fn load(
-        context: &'s PageContext,
-        sheet: &'s Sheet,
-    ) -> Result<Option<Self>, PageError> {
-        let (Some(order), Some(request)) = (&sheet.preview.checkout, &sheet.preview.request) else {
-            return Ok(None);
-        };
-
-        let mut ask = request.ask.clone();
-        ask.selectors.retain(|asked| !is_on_label(&asked.selector));
-        let extras = AskDetailJson {
-            values: request.values.clone(),
-            namesake: request.namesake.clone(),
-            ..AskDetailJson::new(ask)
-        };
-
-        Ok(Some(Self {
+    /// The sheet, if the preview is that of a checkout.
+    pub(super) fn of(context: &'s PageContext, sheet: &'s Sheet) -> Option<Self> {
+        Some(Self {
             context,
             sheet,
-            order,
-            request,
-            extras,
-            destination: Destination::load(context, order).await?,
-        }))
-    }
-
-    const fn preview(&self) -> &PreviewJson {
-        &self.sheet.preview
+            order: sheet.preview.checkout.as_ref()?,
+            request: sheet.preview.request.as_ref()?,
+        })
     }
 
     /// Shows the question. A form that comes back with a mistake is filled in as it was `sent`.
     pub(super) async fn show(&self, sent: Option<&FormData>) -> PageResult {
         let context = self.context;
-        let preview = self.preview();
-        let extras = LoanForm::load(context, &self.extras, None).await?;
+        let preview = &self.sheet.preview;
+        let form = OrderForm::load(context, self.request).await?;
+        let under = self.request.under.as_ref();
+        let has_other_terms = under.is_some_and(|under| under.state == TermsState::Differs);
 
         let no = back_to_type_button(preview)
             .unwrap_or_else(|| secondary_button_to("/", "label-say-no"));
-        let yes = html! { button #lend { (say("order-send")) } };
-        let line = if context.is_phone() {
-            "phone-lend-line"
-        } else {
-            "page-lend-line"
-        };
         let fields = html! {
-            (no_default_button())
-            (self.destination.render(sent))
-            @if !self.extras.ask.selectors.is_empty() { (extras.render_details(sent).await?) }
-            (self.render_consequences())
-            (rules::flags(&self.request.flags))
-            (render_namesake(preview.namesake.as_ref()))
+            (form.render(&preview.name, self.order.town.as_deref(), sent).await?)
+            @if has_other_terms { (hidden_field("accept_terms", "yes")) }
             (context.section(Section::BeforeLending(&preview.hosts())).await?)
             (render_carriers(context, preview))
-            (decision(line, no, yes))
+            (form.render_decision(no, "order-send"))
         };
 
         let identity = html! { (bdi(&preview.name)) " " (request_sheet::render_stranger(preview)) };
@@ -114,45 +76,6 @@ impl<'s> OrderSheet<'s> {
         })
     }
 
-    /// Renders who gets the address, what the website keeps, and the terms.
-    fn render_consequences(&self) -> Markup {
-        let ask = &self.request.ask;
-        let peer = &self.preview().name;
-        let until = locale().until(timestamp_of(&ask.until));
-        let carriers = Vec::from_iter(recipients::carriers(&ask.recipients));
-        let names = join_full_list(carriers.iter().copied().map(recipients::name_and_site));
-
-        let consequences = html! {
-            p {
-                (msg!("order-reads", peer, until))
-                @if !carriers.is_empty() { " " (msg!("order-carriers", names, count = carriers.len())) }
-            }
-            @if let Some(town) = &self.order.town {
-                p.if-home { (msg!("order-site-keeps", town)) }
-            }
-            p.if-elsewhere[self.order.town.is_some()] { (say("order-site-keeps-town")) }
-            @if self.order.invoices { p { (say("order-invoice")) } }
-        };
-
-        let under = self.request.under.as_ref();
-        let basic = under.filter(|under| under.state == TermsState::BuiltIn);
-        let risks = html! {
-            (footnote("order-follows"))
-            @if let Some(basic) = basic { (terms::basic_clauses(basic, &ask.recipients)) }
-            p.hint { (help_link(Topic::Verified)) " · " (help_link(Topic::WhoSeesWhat)) }
-        };
-        html! {
-            (Card::untitled()
-                .id("consequences")
-                .part(html! { div.part.small { (consequences) } })
-                .part(fold("page-ask-risks", risks)))
-            @if basic.is_none() && let Some(under) = under {
-                (terms::going_with(under, peer, &ask.recipients))
-                @if under.state == TermsState::Differs { (hidden_field("accept_terms", "yes")) }
-            }
-        }
-    }
-
     /// Lends what the form says, and leads back to the shop or to the parcel code. The inner error
     /// is the message with which the sheet must be shown again.
     pub(super) async fn answer(
@@ -160,36 +83,27 @@ impl<'s> OrderSheet<'s> {
         sent: &FormData,
     ) -> Result<Result<Response, Markup>, PageError> {
         let context = self.context;
-        let preview = self.preview();
+        let preview = &self.sheet.preview;
         let here = request_sheet::path(&preview.id);
-        let address = match self.destination.save(context, sent, here.as_str()).await? {
-            Ok(record) => record,
+        let form = OrderForm::load(context, self.request).await?;
+        let loan = match form.save(sent, &preview.person, here.as_str()).await? {
+            Ok(loan) => loan,
             Err(mistake) => return Ok(Err(mistake)),
         };
 
-        let asked = self.request.ask.selectors.iter();
-        let mut selectors = Vec::from_iter(asked.map(|asked| asked.selector.clone()));
-        selectors.retain(|selector| is_on_label(selector));
-        let extras = LoanForm::load(context, &self.extras, None).await?;
-        if !extras.is_left_empty(sent) {
-            match extras.save(sent, &preview.person, here.as_str()).await? {
-                Ok(loan) => selectors.extend(loan.selectors),
-                Err(mistake) => return Ok(Err(mistake)),
-            }
-        }
-
         let request = CheckIn::new(&preview.id)
-            .lend(selectors)
-            .address(address)
+            .lend(loan.selectors)
+            .address(loan.address)
             .terms(sent.non_empty("terms"))
             .accept_terms(sent.has("accept_terms"));
-        Ok(match context.try_call(request).await {
-            Ok(check_in) => Ok(self.show_sent(&check_in)?),
+        match context.try_call(request).await {
+            Ok(check_in) => self.show_sent(&check_in).map(Ok),
+            // The sheet has the way back, which the usual screen of an error lacks.
             Err(ClientError::Rejected(error)) if error.code != Code::Locked => {
-                Err(failure_text(bdi(&context.error_text(&error))))
+                Ok(Err(failure_text(bdi(&context.error_text(&error)))))
             }
-            Err(error) => return Err(context.error_screen(&error)),
-        })
+            Err(error) => Err(context.error_screen(&error)),
+        }
     }
 
     /// Leaves for the shop's page. Without a script, she takes the link herself.
@@ -202,11 +116,6 @@ impl<'s> OrderSheet<'s> {
         let link = html! { a.button href=(page) data-leave="now" { (back) } };
         show_parcel_code(self.context, check_in, Markup::default(), link)
     }
-}
-
-/// Whether a selector is one of those that the choice of an address settles.
-fn is_on_label(selector: &str) -> bool {
-    selector == NAME || is_home_line(selector)
 }
 
 /// Shows an order's parcel code and town, to be typed at the shop. `notices` stand above `buttons`.

@@ -72,10 +72,7 @@ impl Sheet {
             .into());
         };
 
-        // Each order is a loan of its own.
-        if let Some(request) = &mut preview.request
-            && preview.checkout.is_none()
-        {
+        if let Some(request) = &mut preview.request {
             let asked = &mut request.ask.selectors;
             asked.retain(|asked| !preview.lent.contains(&asked.selector));
         }
@@ -185,7 +182,7 @@ async fn show(context: PageContext, id: String) -> PageResult {
     if let Some(peer) = &sheet.preview.unproven {
         return show_unproven(&context, &sheet, &context.load_peer(peer).await?);
     }
-    if let Some(order) = OrderSheet::load(&context, &sheet).await? {
+    if let Some(order) = OrderSheet::of(&context, &sheet) {
         return order.show(None).await;
     }
 
@@ -383,7 +380,7 @@ async fn show_arrival(context: &PageContext, sheet: &Sheet) -> PageResult {
 
 async fn answer(mut context: PageContext, id: String, sent: FormData) -> PageResult {
     let sheet = Sheet::load(&context, &id).await?;
-    if let Some(order) = OrderSheet::load(&context, &sheet).await? {
+    if let Some(order) = OrderSheet::of(&context, &sheet) {
         return match order.answer(&sent).await? {
             Ok(screen) => Ok(screen),
             Err(mistake) => ask_for_order_again(context, &id, &sent, mistake).await,
@@ -430,7 +427,7 @@ async fn ask_for_order_again(
 ) -> PageResult {
     context.flash = Some(mistake);
     let sheet = Sheet::load(&context, id).await?;
-    match OrderSheet::load(&context, &sheet).await? {
+    match OrderSheet::of(&context, &sheet) {
         Some(order) => order.show(Some(sent)).await,
         None => Ok(redirect(path(id))),
     }

@@ -3,7 +3,7 @@
 //! An order never changes a name or a home that she has saved. Any other address is a record of its
 //! own, with its recipient.
 
-use allod_api::{ListAddresses, OrderPreviewJson, SetAddress, Text};
+use allod_api::{FieldJson, ListAddresses, SetAddress, Text};
 use allod_messages::fields::ME;
 use allod_text::address::Address;
 use maud::{Markup, html};
@@ -33,13 +33,6 @@ struct Saved {
     address: Address,
 }
 
-impl Saved {
-    /// The path of its recipient, which is also the name of the field that asks for one.
-    fn recipient_path(&self) -> String {
-        format!("{}/{RECIPIENT}", self.record)
-    }
-}
-
 /// The places that an order can go to.
 pub struct Destination {
     /// Her own name. It may be empty.
@@ -50,30 +43,28 @@ pub struct Destination {
 }
 
 impl Destination {
-    pub async fn load(context: &PageContext, order: &OrderPreviewJson) -> Result<Self, PageError> {
-        let details = load_own_details(context).await?;
-        let name = details.iter().find(|detail| detail.path == NAME);
+    pub async fn load(context: &PageContext) -> Result<Self, PageError> {
+        let name = text_at(&load_own_details(context).await?, NAME);
 
         let mut home = blank_address(context);
         let mut others = Vec::new();
         for saved in context.call(ListAddresses::new()).await?.items {
             let address = Address::from_fields(&saved.lines);
-            let offered = order.addresses.iter().find(|it| it.record == saved.record);
             if saved.record == ME {
                 home = address;
-            } else if let Some(offered) = offered
-                && address.missing().is_empty()
-            {
+            } else if address.missing().is_empty() {
+                let path = recipient_path(&saved.record);
+                let fields = context.load_fields_or_empty(&saved.record).await?;
                 others.push(Saved {
+                    recipient: text_at(&fields, &path),
                     record: saved.record,
-                    recipient: offered.recipient.clone(),
                     address,
                 });
             }
         }
 
         Ok(Self {
-            name: name.map_or("", |name| name.value.as_text()).to_owned(),
+            name: name.unwrap_or_default(),
             home,
             others,
         })
@@ -142,7 +133,7 @@ impl Destination {
                 @if let Some(recipient) = &saved.recipient {
                     (choice.detail(bdi(recipient), line))
                 } @else {
-                    @let path = saved.recipient_path();
+                    @let path = recipient_path(&saved.record);
                     @let typed = sent.map_or(self.name.as_str(), |sent| sent.value(&path));
                     (choice.label(line))
                     div.if-ticked { (Field::text(&path, "order-recipient", typed)) }
@@ -177,7 +168,7 @@ impl Destination {
             let path = if plan.record == ME {
                 NAME.to_owned()
             } else {
-                format!("{}/{RECIPIENT}", plan.record)
+                recipient_path(&plan.record)
             };
             write_fields(context, &[(path, name)], here).await?;
         }
@@ -202,7 +193,7 @@ impl Destination {
         if let Some(saved) = others.find(|saved| saved.record == sent.value("address")) {
             let mut plan = Plan::to_saved(&saved.record);
             if saved.recipient.is_none() {
-                plan.name = Some(typed_name(&saved.recipient_path())?);
+                plan.name = Some(typed_name(&recipient_path(&saved.record))?);
             }
             return Ok(plan);
         }
@@ -249,4 +240,15 @@ impl Plan<'_> {
 /// The form as it was `sent`, or else the `blank` one.
 fn address_form(sent: Option<&FormData>, blank: AddressForm) -> AddressForm {
     sent.map_or(blank, |sent| AddressForm::from_form(sent).with_mistake())
+}
+
+/// The path of a saved address's recipient, which is also the name of the field that asks for one.
+fn recipient_path(record: &str) -> String {
+    format!("{record}/{RECIPIENT}")
+}
+
+/// The text of the field at `path`, unless it is missing or empty.
+fn text_at(fields: &[FieldJson], path: &str) -> Option<String> {
+    let field = fields.iter().find(|field| field.path == path)?;
+    Some(field.value.as_text().to_owned()).filter(|text| !text.is_empty())
 }
