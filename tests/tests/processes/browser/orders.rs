@@ -298,7 +298,11 @@ impl Checkout<'_> {
             });
 
             browser.follow(BUTTON);
-            let removed = pick(browser, "Its Allod has removed", "Son Allod a supprimé");
+            let removed = pick(
+                browser,
+                "Its Allod has removed",
+                "Son Allod dit avoir supprimé",
+            );
             browser.wait_for_text("main", removed);
         }
         browser.audit_screen("order-taken-back");
