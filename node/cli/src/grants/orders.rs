@@ -18,9 +18,8 @@ pub fn print_order(grant: &GrantJson) -> CliResult {
     let peer = &grant.peer;
 
     let given = grant.recipients.iter().filter(|one| !one.passed.is_empty());
-    let (invoices, carriers): (Vec<_>, Vec<_>) = given.partition(|one| one.is_invoice());
     if let Some(number) = &parcel.order {
-        for carrier in &carriers {
+        for carrier in given.filter(|one| !one.is_invoice()) {
             print_message(msg!("order-given", names = &carrier.name, number))?;
         }
     }
@@ -38,7 +37,7 @@ pub fn print_order(grant: &GrantJson) -> CliResult {
     if !grant.is_open() {
         print_message("order-site-still-keeps")?;
     }
-    if !invoices.is_empty() {
+    if parcel.invoiced {
         print_message("loan-order-invoiced")?;
     }
     Ok(())
