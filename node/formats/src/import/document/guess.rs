@@ -434,6 +434,8 @@ impl<'r> LabelledRows<'r> {
             reading.mark_self_billed();
         } else if self.category() != Some(Category::CreditNote) && is_running_credit(&reading) {
             reading.subtype = Some(Subtype::Balance);
+        } else if !is_credit && collection::carries_balance_forward(&reading.text) {
+            reading.payable = Some(Decimal::new(0, 0));
         }
         if reading.lacks_due_day() {
             reading.due = self.due(date, is_month_first, &reading.text);

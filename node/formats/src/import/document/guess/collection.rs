@@ -48,6 +48,14 @@ const REQUESTS: [&str; 9] = [
     " veuillez regler ",
     " veuillez payer ",
 ];
+/// A "balance carried forward" without one of these is that of the last bill.
+const CARRYING_FORWARD: [&str; 5] = [
+    " ll carry ",
+    " will carry ",
+    " will be carried forward ",
+    " will be carried over ",
+    " ll be carried forward ",
+];
 /// A negation applies to a label that is at most this many words away.
 const NEGATION_REACH_WORDS: usize = 3;
 
@@ -77,6 +85,18 @@ pub(super) fn read(text: &str) -> Collection {
     } else {
         Collection::Unstated
     }
+}
+
+/// Whether a statement says that its balance goes on the next one, while a direct debit runs.
+pub(super) fn carries_balance_forward(text: &str) -> bool {
+    let carries = |passage: &String| {
+        has_phrase(passage, &CARRYING_FORWARD)
+            && has_any_word(passage, "balance")
+            && !is_hypothetical(passage)
+    };
+    read(text) != Collection::ByHand
+        && has_role(text, Role::Mandate)
+        && split_passages(text).iter().any(carries)
 }
 
 /// The amount in the first sentence that asks for one, as in "please pay £80".

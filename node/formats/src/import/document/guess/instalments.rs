@@ -173,12 +173,24 @@ impl Search<'_> {
     fn read_lines<'l>(&self, lines: impl Iterator<Item = &'l str>) -> Vec<Line> {
         let read = |line: &str| Line {
             days: self.find_days_to_pay(line),
-            amounts: find_amounts(line)
+            amounts: find_amounts(&self.without_days(line))
                 .into_iter()
                 .filter(|amount| *amount < self.total)
                 .collect(),
         };
         lines.take(LINES_MAX).map(read).collect()
+    }
+
+    /// A line without its days, since "15.05." would also read as an amount.
+    fn without_days(&self, line: &str) -> String {
+        let mut rest = line.to_owned();
+        let days = values::find_dates_from(line, self.issued, AHEAD_DAYS_MAX);
+        for day in days.into_iter().rev() {
+            if line[day.range.end..].starts_with('.') && !line[day.range.clone()].contains(' ') {
+                rest.replace_range(day.range, ";");
+            }
+        }
+        rest
     }
 
     /// The days in a line on which something may be due. The date of the bill and the two ends of a
@@ -439,6 +451,11 @@ mod tests {
                 "Summe 412,00 €\nFällig in Raten von je 103,00 € \
                  am 15.05., 15.08., 15.11. und 15.02.",
                 "2026-05-15 4: 103 to 103 2027-02-15",
+            ),
+            (
+                "Summe 480,40 €\nDie Raten von je 120,10 € \
+                 werden am 08.04., 08.07., 08.10. und 08.01.2027 abgebucht.",
+                "2026-04-08 4: 120.1 to 120.1 2027-01-08",
             ),
             (
                 "Total £41.00\nInstalments\n1 Apr 2026\t£11.00\t1 Jun 2026\t£10.00\n\

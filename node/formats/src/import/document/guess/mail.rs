@@ -62,6 +62,12 @@ fn may_announce_payment(subject: &str) -> bool {
         && !has_any_word(subject, CONFIRMATIONS)
 }
 
+/// The one payment that a mail calls due, if it also gives the larger balance of a loan.
+fn find_repayment(sheet: &LabelledRows<'_>, text: &str) -> Option<Money> {
+    let balance = sheet.largest_amount(&[Role::Left])?.amount.millionths();
+    collection::find_demand(text).filter(|due| due.amount.millionths() < balance)
+}
+
 /// The amount that a mail says is due, or will be taken.
 fn find_announced_payment(sheet: &LabelledRows<'_>, text: &str) -> Option<Money> {
     // A price alone may be that of an offer to renew.
@@ -182,11 +188,12 @@ pub(in crate::import::document) fn guess_content(
     } else {
         sentences(&text).find(|sentence| names_readers_bill(sentence))
     };
-    let announced = if may_announce_payment(subject) {
-        find_announced_payment(&sheet, &text)
-    } else {
-        None
-    };
+    let mut repayment = None;
+    let mut announced = None;
+    if may_announce_payment(subject) {
+        repayment = find_repayment(&sheet, &text);
+        announced = repayment.or_else(|| find_announced_payment(&sheet, &text));
+    }
     let category = match category_of_subject(subject) {
         Some(category) => category,
         None if bill_sentence.is_some() || announced.is_some() || demanded.is_some() => {
@@ -230,6 +237,8 @@ pub(in crate::import::document) fn guess_content(
     });
     if is_paid {
         reading.payable = Some(Decimal::new(0, 0));
+    } else if repayment.is_some_and(|due| due.amount == total.amount) {
+        reading.payable = None;
     }
     if reading.lacks_due_day()
         && let Some(issued) = reading.date.or(sent)
@@ -643,6 +652,18 @@ mod tests {
         ] {
             assert_eq!(said(subject, text), expected, "{subject}");
         }
+    }
+
+    #[test]
+    fn the_balance_of_a_loan_is_not_due_with_its_next_payment() {
+        let content = guess_content(
+            "Your payment is coming up",
+            "Your $61.25 payment for the sofa is due on Apr 7, 2027. AutoPay is on.\n\n\
+             Remaining balance\t$490.00",
+            Date::parse("2027-04-04"),
+        );
+        assert_eq!(content.amount, Decimal::parse("61.25"));
+        assert_eq!(content.payable, None);
     }
 
     #[test]

@@ -414,6 +414,23 @@ fn an_account_in_credit_is_a_balance_and_a_credit_note_is_not() {
 }
 
 #[test]
+fn a_balance_that_goes_on_the_next_statement_is_not_due() {
+    let is_due = |words: &str| {
+        let bill = guess(&format!("Your bill\nYour new balance\t£61.10\n{words}"));
+        bill.payable.or(bill.amount).unwrap().to_string() == "61.1"
+    };
+    assert!(!is_due(
+        "Your monthly Direct Debit spreads the cost. We will carry this balance forward."
+    ));
+    assert!(is_due(
+        "Balance carried forward\t£5.00\nYou pay by Direct Debit."
+    ));
+    assert!(is_due(
+        "Your Direct Debit has ended. If you pay less, we will carry the balance forward."
+    ));
+}
+
+#[test]
 fn a_renewal_that_is_no_bill_and_lists_its_debits_is_a_schedule() {
     let renewal = guess(
         "Auto Renewal\nTotal premium\t$237.00\n\

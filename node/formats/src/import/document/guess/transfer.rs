@@ -6,7 +6,7 @@
 use allod_text::account::{self, Account};
 use itertools::Itertools;
 
-use super::labels::{has_any_word, split_sentences, split_words};
+use super::labels::{has_any_word, has_phrase, split_sentences, split_words};
 
 // The words are in lower case without accents. One that ends with `*` is the beginning of a word.
 const TRANSFERS: &str = "transfer wire bacs chaps faster zelle venmo cashapp interac moneygram \
@@ -48,11 +48,37 @@ const READERS_ACCOUNT: [&str; 8] = [
 ];
 const READERS_ACCOUNT_BYTES: usize = 90;
 
+/// The words with which a bill says that an account is not to be paid.
+const FORMER_ACCOUNT: [&str; 13] = [
+    " old account ",
+    " old bank ",
+    " old iban ",
+    " former account ",
+    " no longer use ",
+    " do not use ",
+    " alte iban ",
+    " altes konto ",
+    " alte bankverbindung ",
+    " nicht mehr verwenden ",
+    " ancien iban ",
+    " ancien rib ",
+    " ancien compte ",
+];
+
 /// The accounts that a bill names, and whether it asks for a transfer. One that does not is without
 /// the account which it calls the reader's.
+///
+/// If the bill calls its only account the former one, it names none. Otherwise a forgery whose new account
+/// can't be read would seem to name only the usual one.
 pub(in crate::import::document) fn find_accounts(text: &str) -> (Vec<Account>, bool) {
     let mut accounts = account::find(text);
-    if asks_for_transfer(text, !accounts.is_empty()) {
+    let asks = asks_for_transfer(text, !accounts.is_empty());
+    if let [only] = &accounts[..]
+        && text.lines().any(|line| names_as_former(line, only))
+    {
+        accounts.clear();
+    }
+    if asks {
         return (accounts, true);
     }
 
@@ -68,6 +94,12 @@ pub(in crate::import::document) fn find_accounts(text: &str) -> (Vec<Account>, b
         accounts.retain(|account| Some(account) != readers.first());
     }
     (accounts, false)
+}
+
+fn names_as_former(line: &str, account: &Account) -> bool {
+    has_phrase(line, &FORMER_ACCOUNT)
+        && !has_any_word(line, CHANGING)
+        && account::find(line).contains(account)
 }
 
 /// Whether a bill with this text asks for a transfer: in words, or by naming an account and no way
@@ -168,6 +200,22 @@ mod tests {
             ("Wir buchen von Ihrem Konto ab.\nKonto des Empfängers", 1),
             ("Wir buchen ab von Ihrem Konto\nIBAN", 0),
             ("Wir buchen ab von Ihrem Konto Nr.", 0),
+        ] {
+            let (accounts, _) = find_accounts(&format!("{before} DE89 3704 0044 0532 0130 00"));
+            assert_eq!(accounts.len(), count, "{before}");
+        }
+    }
+
+    #[test]
+    fn a_bill_whose_only_account_is_called_the_former_one_names_none() {
+        for (before, count) in [
+            (
+                "Pay our account 1234 5678 at branch 01 02 03.\nOld account:",
+                0,
+            ),
+            ("Bitte nicht mehr verwenden: IBAN", 0),
+            ("Do not use our old account. The new one is", 1),
+            ("Our old account is closed.\nPlease pay", 1),
         ] {
             let (accounts, _) = find_accounts(&format!("{before} DE89 3704 0044 0532 0130 00"));
             assert_eq!(accounts.len(), count, "{before}");
