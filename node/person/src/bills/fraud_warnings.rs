@@ -408,6 +408,7 @@ impl<'h> SenderHistory<'h> {
             () if sender_warning.is_some() || is_settled || bill.owed().is_none() => None,
             () if self.is_left_to_company(debt) || self.paid_account(bill).is_some() => None,
             () if self.omits_usual_account(bill) => Some(BillWarning::AccountMissing),
+            () if self.has_paid_bills_with_its_accounts(bill) => None,
             () if bill.accounts().any(is_unknown) => Some(BillWarning::UnknownAccount),
             () => None,
         };
@@ -455,6 +456,16 @@ impl<'h> SenderHistory<'h> {
         let has_rival = company.is_some_and(|company| company.holders.len() > 1);
         self.record_of(bill).is_some_and(|record| {
             record.was_paid_beyond_doubt() && (!has_rival || record.is_established())
+        })
+    }
+
+    /// Whether the person keeps paying bills of this sender that name the same accounts. Many
+    /// statements show no accounts, so nothing else could vouch for them.
+    fn has_paid_bills_with_its_accounts(&self, bill: &Document) -> bool {
+        self.record_of(bill).is_some_and(|record| {
+            record.is_established()
+                && record.was_paid_beyond_doubt()
+                && bill.accounts().all(|account| record.has_account(&account))
         })
     }
 

@@ -13,6 +13,7 @@ use allod_text::{
 };
 use itertools::Itertools;
 use jiff::Timestamp;
+use rust_decimal::Decimal;
 
 use crate::{
     bills::document::{CREDIT_NOTE, Confirmations, Document, DocumentOrigin, KnownCompany},
@@ -28,6 +29,8 @@ const NAME_WORDS_MAX: usize = 6;
 const PART_MIN: usize = 3;
 /// The fewest letters of a private address that count as a name. Many people share a shorter one.
 const MAILBOX_MIN: usize = 8;
+/// Many prices end with these cents, so two bills may have such an amount by chance.
+const COMMON_CENTS: [i64; 5] = [0, 50, 90, 95, 99];
 
 impl Document {
     pub fn sender_kind(&self) -> SenderKind {
@@ -148,6 +151,7 @@ pub fn identify(
         register,
         confirmed_names: HashMap::new(),
         confirmed_mailboxes: HashMap::new(),
+        confirmed_amounts: HashMap::new(),
         debiting: find_debiting(register),
     };
     let mut unanswered = Vec::new();
@@ -347,6 +351,8 @@ struct KnownNames<'r> {
     confirmed_names: HashMap<String, KnownCompany>,
     /// Those that write from a private address, by its [`mailbox_key`].
     confirmed_mailboxes: HashMap<String, KnownCompany>,
+    /// The companies of confirmed senders, by each [`telling_amount`] that they billed.
+    confirmed_amounts: HashMap<Decimal, Vec<KnownCompany>>,
     /// What [`find_debiting`] found.
     debiting: HashMap<String, Vec<&'r CompanyEntry>>,
 }
@@ -377,6 +383,10 @@ impl KnownNames<'_> {
                     .entry(spelling_key(&key))
                     .or_insert_with(|| company.clone());
             }
+        }
+        if let Some(amount) = telling_amount(document) {
+            let companies = self.confirmed_amounts.entry(amount).or_default();
+            companies.push(company.clone());
         }
         if let Some(key) = mailbox_key(document) {
             self.confirmed_mailboxes.entry(key).or_insert(company);
@@ -447,6 +457,7 @@ impl KnownNames<'_> {
             .or_else(|| names.iter().find_map(|name| self.find_rotated(name)))
             .or_else(|| names.iter().find_map(|name| self.find_debiting(name)))
             .or_else(|| self.find_in_address(document))
+            .or_else(|| self.find_copied(document, &names))
             .or(unless_printed)
     }
 
@@ -496,6 +507,22 @@ impl KnownNames<'_> {
         self.find(&name_key(brands::find(name, None)?.name))
     }
 
+    /// Finds a company that billed the very same amount, and has a word in common with one of the
+    /// `names`. Neither sign is enough alone, since the word may be a town.
+    fn find_copied(&self, document: &Document, names: &[&str]) -> Option<KnownCompany> {
+        let mut companies = self
+            .confirmed_amounts
+            .get(&telling_amount(document)?)?
+            .iter();
+        let words = names.iter().flat_map(|name| telling_words(name));
+        let words = words.filter(|word| word.len() > PART_MIN).collect_vec();
+        let has_word = |company: &&KnownCompany| {
+            let own_words = telling_words(&company.name);
+            own_words.iter().any(|word| words.contains(word))
+        };
+        companies.find(has_word).cloned()
+    }
+
     /// Finds a company anywhere in the sender's host, as in `relation-client-edf.fr`. The provider
     /// of a private address and a service say nothing about who wrote.
     fn find_in_address(&self, document: &Document) -> Option<KnownCompany> {
@@ -533,6 +560,15 @@ fn is_form_of(printed: &str, payee: &str) -> bool {
     let mut remaining = payee.iter();
     let leaves_out = printed.iter().all(|word| remaining.contains(word));
     spells_out || leaves_out
+}
+
+/// What a document asks for, unless another company may ask for the same by chance.
+fn telling_amount(document: &Document) -> Option<Decimal> {
+    let is_common = |amount: &Decimal| {
+        let cents = amount.fract();
+        COMMON_CENTS.iter().any(|it| cents == Decimal::new(*it, 2))
+    };
+    document.owed().filter(|amount| !is_common(amount))
 }
 
 /// The words of a name without those like "Ltd" or "Billing", each as its [`spelling_key`].

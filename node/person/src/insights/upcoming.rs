@@ -11,7 +11,11 @@ use allod_api::{
     UpcomingKind, UpcomingPaymentJson, invoice::format_with_cents,
 };
 use allod_app::server::{Api, Reply};
-use allod_finance::{Books, add_days, contracts::Rhythm, days_between};
+use allod_finance::{
+    Books, add_days,
+    contracts::{Rhythm, is_within_percent},
+    days_between,
+};
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
@@ -23,6 +27,8 @@ use crate::{
 
 /// A payment of a contract and one of a bill may be the same if they lie this close.
 const SAME_WITHIN_DAYS: i64 = 12;
+/// The instalments of a new year's bill may differ from those of the last by this much.
+const RENEWAL_PERCENT: i64 = 25;
 
 /// Lists the payments from today on.
 pub async fn load(api: &Api) -> Reply<UpcomingJson> {
@@ -101,9 +107,12 @@ impl Expected<'_> {
         let follows_last_bill = bill.direct_debit
             && last_bill
                 .is_some_and(|last| last.sender_id.is_some() && last.sender_id == bill.sender_id);
+        let is_renewed_instalment = bill.direct_debit
+            && !bill.instalments.is_empty()
+            && is_within_percent(self.amount, other.amount, RENEWAL_PERCENT);
         let is_its_bill = contract.bill.as_deref() == Some(bill.id())
             || follows_last_bill
-            || is_of_same_company && self.amount == other.amount;
+            || is_of_same_company && (self.amount == other.amount || is_renewed_instalment);
         is_its_bill && days_between(self.day, other.day).abs() <= SAME_WITHIN_DAYS
     }
 

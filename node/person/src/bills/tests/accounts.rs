@@ -1,6 +1,7 @@
 //! Changed accounts and sudden demands for a transfer, and the genuine bills that look like them.
 
 use allod_api::{BillWarning::*, DocumentJson, Subtype};
+use allod_finance::row::compact_reference;
 
 use super::{COMPANY, HIS, OURS, account, answered, bill, confirming, debit, paying, warnings};
 use crate::bills::{
@@ -188,6 +189,22 @@ fn saved_mails_of_one_import_are_both_in_doubt_until_one_is_paid_or_checked() {
     assert_eq!(warnings(&bills, &unpaid, &confirming(&bills[0])), decided);
     let paid = paying(vec![debit(105, COMPANY, "")]);
     assert_eq!(warnings(&bills, &paid, &none), decided);
+}
+
+#[test]
+fn two_payments_that_quote_bills_vouch_for_their_account_and_an_amount_does_not() {
+    let bills = [0, 30, 60].map(|on| answered(&saved(asking("vet.example", on, ROOFER), 70), ""));
+    let quoting = |on: i64| Transaction {
+        quoted_numbers: [compact_reference(&format!("F-2027-{on:03}"))].into(),
+        ..debit(on + 5, COMPANY, "")
+    };
+    let last_warnings =
+        |payments| warnings(&bills, &paying(payments), &Confirmations::default()).remove(2);
+
+    assert_eq!(last_warnings(vec![quoting(0), quoting(30)]), []);
+    assert_eq!(last_warnings(vec![quoting(0)]), [UnknownAccount]);
+    let unnamed = vec![debit(5, COMPANY, ""), debit(35, COMPANY, "")];
+    assert_eq!(last_warnings(unnamed), [UnknownAccount]);
 }
 
 #[test]

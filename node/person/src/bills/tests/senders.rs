@@ -147,6 +147,28 @@ fn a_domain_that_adds_a_word_to_a_confirmed_one_is_an_imitation() {
 }
 
 #[test]
+fn a_sender_with_a_word_of_a_known_name_and_its_very_amount_is_an_imitation() {
+    let billing = |author, sender, account, amount: &str| Document {
+        amount: amount.parse().ok(),
+        ..printing(author, sender, 0, account)
+    };
+    let is_imitation = |author, real_amount, amount| {
+        let real = billing("City of Elmbrook", "cityhall.example", OURS, real_amount);
+        let mut home = Home::default();
+        home.answer(&real.sender_key(), false, &[OURS]);
+        let other = billing(author, "payments.example", HIS, amount);
+        home.describe(&[real, other])[1]
+            .warnings
+            .contains(&Imitation)
+    };
+
+    assert!(is_imitation("Elmbrook Water Billing", "87.14", "87.14"));
+    assert!(!is_imitation("Elmbrook Water Billing", "87.14", "61.37"));
+    assert!(!is_imitation("Elmbrook Roofing", "50.00", "50.00"));
+    assert!(!is_imitation("Oakley Roofing", "87.14", "87.14"));
+}
+
+#[test]
 fn a_stranger_cannot_make_another_sender_look_like_a_scam() {
     let first = printing("Aqua Loire", "aqua-bills.example", -1, HIS);
     let described = Home::default().describe(&[first, genuine()]);
