@@ -334,6 +334,14 @@ impl DocumentJson {
         self.state == BillState::Due && !self.in_doubt
     }
 
+    /// Whether it may hold a bill whose amount Allod couldn't read, and nobody has entered one.
+    #[must_use]
+    pub fn is_unread(&self) -> bool {
+        self.subtype == Some(Subtype::Unread)
+            && self.amount.is_none()
+            && self.standing != Standing::Scam
+    }
+
     /// Whether it is paid, by payments that the statements show.
     pub fn is_settled(&self) -> bool {
         self.state == BillState::Paid && !self.payments.is_empty()

@@ -292,7 +292,12 @@ fn print_warnings(bill: &DocumentJson) -> CliResult {
     for part in &bill.maybe_parts {
         let id = short_id(&part.document);
         let other = short_id(&bill.document);
-        print_notes(&[("documents-part-next", true)], &facts!(id, other))?;
+        let note = if part.category == "credit_note" && part.amount.is_none() {
+            "documents-unread-credit-next"
+        } else {
+            "documents-part-next"
+        };
+        print_notes(&[(note, true)], &facts!(id, other))?;
     }
     Ok(())
 }

@@ -39,7 +39,11 @@ pub struct TodayJson {
     statements: StatementsJson,
     /// The collected statements that wait for the person's yes.
     collected_statements: Vec<CollectedStatementJson>,
+    /// The bills that the person has to pay by hand.
     bills: Vec<DocumentJson>,
+    /// The bills that are in no total until the person has looked at them, and the mails and files
+    /// that may hold a bill which Allod couldn't read.
+    bills_to_check: Vec<DocumentJson>,
     requests: Vec<AskJson>,
     letters: Vec<RequestJson>,
     messages: Vec<ThreadJson>,
@@ -74,6 +78,10 @@ pub async fn today(session: &Session, _: NoArgs) -> CliResult {
 
     let sections = [
         ("today-bills", rows(&today.bills, bills::summary_row)),
+        (
+            "today-bills-to-check",
+            rows(&today.bills_to_check, bills::summary_row),
+        ),
         ("today-requests", rows(&today.requests, asks::summary_row)),
         ("today-letters", rows(&today.letters, rights::request_row)),
         ("today-messages", rows(&today.messages, threads::thread_row)),
@@ -134,7 +142,12 @@ async fn fetch(session: &Session, status: &StatusJson) -> CliResult<TodayJson> {
     today.breaches.retain(|breach| !breach.done);
     today.statements = session.call(ShowStatements::new()).await?;
     today.collected_statements = session.call(ShowOwed::new()).await?.statements;
-    today.bills = session.call(ListDocuments::new().due(true)).await?.items;
+    let unpaid = session.call(ListDocuments::new().due(true)).await?.items;
+    (today.bills, today.bills_to_check) = unpaid.into_iter().partition(DocumentJson::is_owed);
+    today.bills.retain(|bill| !bill.direct_debit);
+    let current = session.call(ListDocuments::new().current(true)).await?;
+    let unread = current.items.into_iter().filter(DocumentJson::is_unread);
+    today.bills_to_check.extend(unread);
     today.contracts = session.call(ListContracts::new()).await?.items;
     today.contracts.retain(needs_decision_soon);
     Ok(today)

@@ -141,6 +141,11 @@ documents-joined = They’re now shown as one bill.
 documents-separated = It’s shown as a separate bill.
 documents-join-next = It may be the same bill as { $other }. If so: allod bill join { $id } { $other }. If not: allod bill join { $id }
 documents-part-next = { $id } may belong to this bill. If so: allod bill join { $id } { $other }. If not: allod bill join { $id }
+documents-unread-credit-next = Allod couldn’t read the amount of credit note { $id }. Enter it: allod bill correct { $id } --amount AMOUNT
+documents-unread-next = { $count ->
+        [one] One email or file may contain a bill that Allod couldn’t read. To see it: allod today
+       *[other] { $count } emails or files may contain bills that Allod couldn’t read. To see them: allod today
+    }
 node-documents-not-joined = Only two different bills, reminders or credit notes in the same currency can be joined.
     .try = allod bill correct ID --category bill
 documents-mark-settled = Mark as settled

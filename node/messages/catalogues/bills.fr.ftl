@@ -141,6 +141,11 @@ documents-joined = Ils forment désormais une seule facture.
 documents-separated = Ce document est une facture à part.
 documents-join-next = C’est peut-être la même facture que { $other }. Si oui : allod bill join { $id } { $other }. Sinon : allod bill join { $id }
 documents-part-next = { $id } concerne peut-être cette facture. Si oui : allod bill join { $id } { $other }. Sinon : allod bill join { $id }
+documents-unread-credit-next = Allod n’a pas pu lire le montant de l’avoir { $id }. Saisissez-le : allod bill correct { $id } --amount MONTANT
+documents-unread-next = { $count ->
+        [one] Un e-mail ou un fichier contient peut-être une facture qu’Allod n’a pas pu lire. Pour le voir : allod today
+       *[other] { $count } e-mails ou fichiers contiennent peut-être des factures qu’Allod n’a pas pu lire. Pour les voir : allod today
+    }
 node-documents-not-joined = Seuls deux factures, relances ou avoirs distincts, dans la même devise, peuvent être réunis.
     .try = allod bill correct ID --category bill
 documents-mark-settled = Marquer comme réglé

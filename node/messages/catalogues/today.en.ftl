@@ -1,6 +1,7 @@
 ## The command `today`.
 
 today-bills = Bills to pay (allod bill show ID):
+today-bills-to-check = To check, and not in your total (allod bill show ID):
 today-requests = Requests for your details (allod request show ID):
 today-letters = Customers’ requests to answer (allod letter show ID):
 today-messages = Messages to answer (allod message list NAME):

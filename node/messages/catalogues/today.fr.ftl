@@ -1,6 +1,7 @@
 ## The command `today`.
 
 today-bills = Factures à payer (allod bill show ID) :
+today-bills-to-check = À contrôler, et hors de votre total (allod bill show ID) :
 today-requests = Demandes d’informations (allod request show ID) :
 today-letters = Demandes de clients à traiter (allod letter show ID) :
 today-messages = Messages sans réponse (allod message list NOM) :

@@ -2,8 +2,8 @@
 //! `bill earlier` and `bill statement`.
 
 use allod_api::{
-    AcceptStatement, AnswerEarlierBills, DocumentJson, InstalmentJson, OwedAmountJson, OwedJson,
-    OwedSumJson, ShowOwed, ShowUpcoming, UpcomingPaymentJson,
+    AcceptStatement, AnswerEarlierBills, DocumentJson, InstalmentJson, ListDocuments,
+    OwedAmountJson, OwedJson, OwedSumJson, ShowOwed, ShowUpcoming, UpcomingPaymentJson,
 };
 use allod_messages::bills::{Worded, id_of, upcoming_kind_id};
 use itertools::Itertools;
@@ -16,8 +16,16 @@ use crate::terminal::{
 };
 
 pub async fn show(session: &Session, company: Option<String>) -> CliResult {
-    let request = ShowOwed::new().company(company);
-    print_owed(&session.call_or_print_json(request).await?)
+    let request = ShowOwed::new().company(company.clone());
+    print_owed(&session.call_or_print_json(request).await?)?;
+
+    let request = ListDocuments::new().company(company).current(true);
+    let current = session.call(request).await?.items;
+    let count = current.iter().filter(|it| it.is_unread()).count();
+    if count > 0 {
+        print_paragraph(msg!("documents-unread-next", count = count))?;
+    }
+    Ok(())
 }
 
 /// Prints the sums below a table of bills.
