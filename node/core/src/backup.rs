@@ -43,7 +43,7 @@ const ROW_TAG: u8 = 1;
 /// The tag that precedes the final row count.
 const END_TAG: u8 = 0;
 /// The content version, which also stands for the layout of the rows. No other one is read.
-const VERSION: u32 = 10;
+const VERSION: u32 = 11;
 
 /// The metadata that precedes the rows.
 #[derive(Clone, Debug, PartialEq, Eq)]

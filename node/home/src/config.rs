@@ -47,7 +47,7 @@ pub const STORE: &str = "store";
 /// The name of the vault file in the home.
 pub(crate) const VAULT: &str = "vault";
 /// The home format that this program reads and writes.
-pub const FORMAT: u32 = 7;
+pub const FORMAT: u32 = 8;
 
 /// The end of a company's settings file.
 const GATEWAY_EXAMPLE: &str = "

@@ -30,7 +30,7 @@ const ARRIVAL_KEY: [u8; 2] = [RESERVED_TABLE, b'a'];
 /// The row of the secret key to which the file of a move is sealed. No home has it.
 const MOVE_KEY: [u8; 2] = [RESERVED_TABLE, b'k'];
 /// The layout of the home's rows. An app that finds another one leaves the home alone.
-const FORMAT: u64 = 6;
+const FORMAT: u64 = 7;
 
 /// What is known before the vault is open. Like a computer's settings, it is not sealed.
 #[derive(Clone, Serialize, Deserialize)]
