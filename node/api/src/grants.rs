@@ -249,6 +249,13 @@ json_structs! {
 }
 
 impl GrantJson {
+    /// For the loan of an order: whether the shop has reported that the address is on an invoice.
+    #[must_use]
+    pub fn is_invoiced(&self) -> bool {
+        let mut recipients = self.recipients.iter();
+        recipients.any(|recipient| recipient.is_invoice() && !recipient.passed.is_empty())
+    }
+
     /// For a grant of ours: the record that fills its lines of `contact/me`.
     #[must_use]
     pub fn address_record(&self) -> &str {

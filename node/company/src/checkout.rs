@@ -30,7 +30,7 @@ use allod_protocol::{
         },
     },
     sharing::recipients::RecipientsTask,
-    step::command::{self, PairingAsk},
+    step::command::{self, CodeView, PairingAsk},
 };
 
 use self::files::SiteFiles;

@@ -85,7 +85,7 @@ fn describe_use(order: &GrantJson) -> Markup {
     let Some(number) = number_of(order) else {
         return html! {
             @if order.is_open() { (say("order-no-label")) }
-            @if is_invoiced(order) { " " (say("order-invoiced")) }
+            @if order.is_invoiced() { " " (say("order-invoiced")) }
         };
     };
 
@@ -94,14 +94,8 @@ fn describe_use(order: &GrantJson) -> Markup {
     let names = join_all_names(reached.iter().map(|carrier| &carrier.name));
     html! {
         @if reached.is_empty() { (msg!("order-read", number)) } @else { (msg!("order-given", names, number)) }
-        @if is_invoiced(order) { " " (say("order-invoiced")) }
+        @if order.is_invoiced() { " " (say("order-invoiced")) }
     }
-}
-
-/// Whether the shop has reported that it put the address on an invoice.
-fn is_invoiced(loan: &GrantJson) -> bool {
-    let mut recipients = loan.recipients.iter();
-    recipients.any(|recipient| recipient.is_invoice() && !recipient.passed.is_empty())
 }
 
 fn consequence(icon: Icon, text: impl Phrase) -> Row {
@@ -137,7 +131,7 @@ pub fn leftovers(loans: &[&GrantJson], is_removed: bool) -> Vec<Row> {
             consequence(Icon::Shop, "order-site-still-keeps")
         });
     }
-    if loans.iter().copied().any(is_invoiced) {
+    if loans.iter().any(|loan| loan.is_invoiced()) {
         leftovers.push(consequence(Icon::Bill, "order-invoiced").line("order-invoice"));
     }
     leftovers

@@ -37,7 +37,7 @@ pub fn print_order(grant: &GrantJson) -> CliResult {
     if !grant.is_open() {
         print_message("order-site-still-keeps")?;
     }
-    if parcel.invoiced {
+    if grant.is_invoiced() {
         print_message("loan-order-invoiced")?;
     }
     Ok(())
