@@ -2,7 +2,7 @@
 
 pub use allod_protocol::step::command::Direction as GrantDirection;
 use allod_protocol::{
-    model::{path::Selector, purpose::Purpose, time::Timestamp},
+    model::{limits::OPENING_PATIENCE, path::Selector, purpose::Purpose, time::Timestamp},
     operations::held_values::{self, HeldValue},
     sharing::usage::totals::TotalsView,
     step::command::{
@@ -249,6 +249,18 @@ json_structs! {
 }
 
 impl GrantJson {
+    /// For our loan of an order: whether the shop has made no label, and may be unable to make one.
+    /// It has given the loan back, or has not received it for days.
+    #[must_use]
+    pub fn is_order_stranded(&self, now: Timestamp) -> bool {
+        let lacks_label = self.parcel.as_ref().is_some_and(|parcel| !parcel.labelled);
+        let delivery = self.delivery.as_ref().and_then(Word::known);
+        let is_overdue = self.is_open()
+            && delivery.is_some_and(|delivery| delivery < Delivery::Delivered)
+            && self.from.0.after(OPENING_PATIENCE) < now;
+        lacks_label && (self.given_back || is_overdue)
+    }
+
     /// For the loan of an order: whether the shop has reported that the address is on an invoice.
     #[must_use]
     pub fn is_invoiced(&self) -> bool {
@@ -504,6 +516,8 @@ json_structs! {
         selectors: Vec<String>,
         /// The record that fills its lines of `contact/me`, if that is another one.
         address?: Option<String>,
+        /// Present if it is the loan of an order at a web shop.
+        is_for_order?: bool,
         at: Time,
         /// The newest version that was handed over; 0 if none was.
         delivered_through: u64,

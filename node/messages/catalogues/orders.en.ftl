@@ -31,6 +31,7 @@ order-only = Only what your orders need
 order-ended-list = Latest ended orders
 order-lent = Lent { $until }
 order-no-label = No label has been made yet.
+order-stranded = The shop doesn’t have this address. If you’re waiting for the parcel, give it your address another way.
 order-read = Read for order { $number }.
 order-given = Given to { $names } for order { $number }.
 order-invoiced = Your address is on an invoice.

@@ -31,6 +31,7 @@ order-only = Seulement ce qu’il faut pour vos commandes
 order-ended-list = Dernières commandes terminées
 order-lent = Prêt { $until }
 order-no-label = Aucune étiquette n’a encore été faite.
+order-stranded = Le magasin n’a pas cette adresse. Si vous attendez le colis, donnez-la-lui autrement.
 order-read = Adresse lue pour la commande { $number }.
 order-given = Adresse transmise à { $names } pour la commande { $number }.
 order-invoiced = Votre adresse figure sur une facture.

@@ -2,7 +2,7 @@
 
 parcel-bad-code = That isn’t a parcel code, or one of its characters is wrong.
     .try = copy the order’s street line, which has twelve letters and digits
-parcel-bad-order = An order’s number is one word of at most { $most } letters, digits and - _ . /
+parcel-bad-order = An order’s number is one word of at most { $most } letters, digits, dashes, dots, slashes or underscores.
     .try = use the number that the customer got from your website, such as 1042
 parcel-unknown = No loan has the parcel code { $code }. It was made for another shop, or its loan was lost.
     .try = ask the customer for the address in another way, such as by email

@@ -2,7 +2,7 @@
 
 parcel-bad-code = Ce n’est pas un code colis, ou l’un de ses caractères est faux.
     .try = copiez la rue de la commande, qui comporte douze lettres et chiffres
-parcel-bad-order = Un numéro de commande est un seul mot d’au plus { $most } lettres, chiffres et - _ . /
+parcel-bad-order = Un numéro de commande est un seul mot d’au plus { $most } lettres, chiffres, tirets, points ou barres obliques.
     .try = indiquez le numéro que le client a reçu de votre site, par exemple 1042
 parcel-unknown = Aucun prêt ne porte le code colis { $code }. Il a été créé pour une autre boutique, ou son prêt a été perdu.
     .try = demandez l’adresse au client autrement, par exemple par e-mail

@@ -3,6 +3,7 @@
 use allod_api::{GrantJson, HeldValueJson, ListHeldValues, PeerJson, Url};
 use allod_messages::fields::group_fields;
 use allod_protocol::step::command::GrantState;
+use allod_text::time_text;
 use maud::{Markup, Render, html};
 
 use crate::{
@@ -84,7 +85,11 @@ fn number_of(loan: &GrantJson) -> Option<&str> {
 fn describe_use(order: &GrantJson) -> Markup {
     let Some(number) = number_of(order) else {
         return html! {
-            @if order.is_open() { (say("order-no-label")) }
+            @if order.is_order_stranded(time_text::now()) {
+                span.late { (say("order-stranded")) }
+            } @else if order.is_open() {
+                (say("order-no-label"))
+            }
             @if order.is_invoiced() { " " (say("order-invoiced")) }
         };
     };

@@ -78,16 +78,13 @@ impl Task for ListAddresses {
     }
 }
 
-pub(crate) fn load(tx: &Tx<'_>, record: RecordPath) -> StoreResult<SavedAddress> {
+fn load(tx: &Tx<'_>, record: RecordPath) -> StoreResult<SavedAddress> {
     let text_of = |name: &str| -> StoreResult<Option<String>> {
         let present = record::current_value(tx, &record.field(FieldName::from_literal(name)))?;
         Ok(present.map(|present| present.value.to_string()))
     };
 
-    let mut lines = Vec::new();
-    for line in Line::ALL {
-        lines.extend(text_of(line.name())?.map(|text| (line, text)));
-    }
+    let lines = lent_address::load_lines(tx, &record)?;
     let label = text_of("label")?.unwrap_or_default();
     let name = postal::source_for_order(&record, &postal::home_name());
     let recipient = record::current_value(tx, &name)?.map(|present| present.value.to_string());

@@ -191,6 +191,16 @@ fn load_earlier(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Grant>> {
     Ok(grants)
 }
 
+/// The lines of an address that have a value.
+pub(crate) fn load_lines(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Vec<(Line, String)>> {
+    let mut lines = Vec::new();
+    for line in Line::ALL {
+        let present = record::current_value(tx, &line.path_in(record))?;
+        lines.extend(present.map(|present| (line, present.value.to_string())));
+    }
+    Ok(lines)
+}
+
 /// Whether any line of the address in this record has a value.
 pub(crate) fn has_any_line(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<bool> {
     for line in Line::ALL {

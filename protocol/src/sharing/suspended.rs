@@ -166,6 +166,7 @@ pub(crate) fn revoke_for_good(
         grant: grant.id.to_string(),
         selectors,
         address: grant.address.as_ref().map(ToString::to_string),
+        is_for_order: grant.parcel.is_some(),
         at,
         delivered_through,
     };

@@ -1,6 +1,6 @@
 //! Tests in which a company proves its domain to a real node, over HTTPS in a private network.
 
-use std::{fs, process::Command};
+use std::{env, fs, path::PathBuf, process::Command, thread};
 
 use allod_harness::{
     BackgroundCommand, Engine, Node, Outcome, World, control::request, pair, require_tools, until,
@@ -61,6 +61,37 @@ pub fn web(world: &World) -> BackgroundCommand {
     );
     web.wait_for_line("ready");
     web
+}
+
+/// Lets a whole test run in the network of a [`web`] server, with trust in its root.
+///
+/// The first call runs the calling test again in that network, and returns `None` once it has passed.
+/// There, it returns the folder that has `root.pem` and `www`.
+pub fn beside_site() -> Option<PathBuf> {
+    const FOLDER: &str = "ALLOD_TEST_WEB";
+
+    if let Some(folder) = env::var_os(FOLDER) {
+        return Some(folder.into());
+    }
+
+    let world = World::new(Engine::Sled);
+    let web = web(&world);
+    let test = thread::current().name().unwrap().to_owned();
+    let mut again = Command::new("nsenter");
+    again
+        .args(["-n", "-m", "--wd=.", "-t", &web.id().to_string()])
+        .arg(env::current_exe().unwrap())
+        .args(["--exact", &test])
+        .env(FOLDER, world.directory())
+        .env("SSL_CERT_FILE", world.directory().join("root.pem"));
+    let output = again.output().unwrap();
+    let said = String::from_utf8_lossy(&output.stdout);
+    assert!(
+        said.contains("1 passed"),
+        "{said}{}",
+        String::from_utf8_lossy(&output.stderr)
+    );
+    None
 }
 
 /// A home whose node runs in the web server's network, and trusts its root.

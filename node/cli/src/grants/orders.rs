@@ -6,6 +6,7 @@ use allod_protocol::{
     model::postal,
     step::command::{GrantState, PurgeState},
 };
+use allod_text::time_text;
 
 use crate::terminal::{CliResult, Session, screen::print_message};
 
@@ -22,6 +23,10 @@ pub fn print_order(grant: &GrantJson) -> CliResult {
         for carrier in given.filter(|one| !one.is_invoice()) {
             print_message(msg!("order-given", names = &carrier.name, number))?;
         }
+    }
+
+    if grant.is_order_stranded(time_text::now()) {
+        print_message("order-stranded")?;
     }
 
     let is_taken_back = grant.state == GrantState::Revoked && !grant.given_back;
@@ -45,7 +50,7 @@ pub fn print_order(grant: &GrantJson) -> CliResult {
 
 /// Says what taking back has done to each order among these grants.
 pub async fn print_revoked_orders(session: &Session, answer: &RevokedJson) -> CliResult {
-    for revoked in &answer.revoked {
+    for revoked in answer.revoked.iter().filter(|it| it.is_for_order) {
         // A locked home may refuse to show the grant.
         let shown = session.call(ShowGrant::new(&revoked.grant).brief(true));
         if let Ok(shown) = shown.await {

@@ -18,7 +18,6 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    operations::addresses,
     peer::{case::Case, pairing::checkout_link::Checkout},
     sharing::{
         ask::{self, Ask},
@@ -103,7 +102,7 @@ impl Order {
         Ok(Some(OrderView {
             code: parcel.code,
             checkout: self.checkout.clone(),
-            lines: addresses::load(tx, loan.address_record())?.lines,
+            lines: lent_address::load_lines(tx, &loan.address_record())?,
         }))
     }
 }

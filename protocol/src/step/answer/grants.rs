@@ -380,6 +380,8 @@ pub struct RevokedGrant {
     pub selectors: Vec<Selector>,
     /// The record that fills its lines of `contact/me`, if that is another one.
     pub address: Option<String>,
+    /// Whether it is the loan of an order at a web shop.
+    pub is_for_order: bool,
     /// When they were revoked.
     pub at: Timestamp,
     /// The newest version of any of its fields that was delivered, 0 if none was.

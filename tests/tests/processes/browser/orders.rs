@@ -1,6 +1,6 @@
 //! Her screens at a web shop's checkout, with Allod on her computer.
 
-use std::{env, fs, path::Path, process::Command};
+use std::{fs, path::Path};
 
 use allod_harness::{
     Engine, Node, World,
@@ -18,8 +18,6 @@ pub const STATE: &str = "0123456789abcdef0123456789abcdef";
 pub const BASKET: &str = "data:text/html,<h1 id=basket>Basket</h1>";
 
 const SHOP: &str = "Corner Shop";
-/// Names the web server's folder, for a test that runs in that server's network.
-const WEB_FOLDER: &str = "ALLOD_TEST_WEB";
 
 /// Sets up a shop's checkout with a carrier and invoices, and writes its files to `folder`. Returns
 /// its code.
@@ -85,34 +83,17 @@ pub fn type_gift(browser: &Browser) {
     browser.fill("#city", "Bristol");
 }
 
-/// Runs a test again in the network of a web server for [`SITE`], so that its browser can reach a
-/// node that can reach the site.
-fn run_beside_site(test: &str) {
-    let world = World::new(Engine::Sled);
-    let web = crate::domain::web(&world);
-    let status = Command::new("nsenter")
-        .args(["-n", "-m", "--wd=.", "-t", &web.id().to_string()])
-        .arg(env::current_exe().unwrap())
-        .args(["--exact", test])
-        .env(WEB_FOLDER, world.directory())
-        .env("SSL_CERT_FILE", world.directory().join("root.pem"))
-        .status();
-    assert!(status.unwrap().success());
-}
-
 #[test]
 fn she_sends_two_orders_and_takes_them_back_in_both_languages() {
-    let Some(web) = env::var_os(WEB_FOLDER) else {
-        return run_beside_site(
-            "browser::orders::she_sends_two_orders_and_takes_them_back_in_both_languages",
-        );
+    let Some(web) = crate::domain::beside_site() else {
+        return;
     };
 
     for habits in [0b00000, 0b00110] {
         let world = World::new(Engine::Sled);
         let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));
         browser.audits = true;
-        let trust = Path::new(&web).join("root.pem").display().to_string();
+        let trust = web.join("root.pem").display().to_string();
         let mut ana = world.home("ana", "person");
         ana.environment.push(("SSL_CERT_FILE".to_owned(), trust));
         if browser.habits.french {
@@ -127,7 +108,7 @@ fn she_sends_two_orders_and_takes_them_back_in_both_languages() {
         shop.listen = vec!["/ip4/203.0.113.7/tcp/0".to_owned()];
         shop.start();
         let _relay = crate::counter_codes::relay_of(&world, &shop);
-        let published = Path::new(&web).join("www/.well-known");
+        let published = web.join("www/.well-known");
         let code = open_checkout(&shop, &published);
 
         let checkout = Checkout {
@@ -310,7 +291,7 @@ impl Checkout<'_> {
         self.visit(&company);
         browser.click("#orders summary");
         assert_eq!(browser.texts("#orders details li").len(), 2);
-        assert!(browser.texts("#orders > ul > li").is_empty());
+        assert_eq!(browser.texts("#orders li").len(), 2);
         browser.audit_screen("orders-ended");
     }
 }

@@ -1,8 +1,10 @@
 //! `allod checkout`, the check of its published files, and what asks for their upload.
 
-use std::fs;
+use std::{fs, process::Command};
 
-use allod_harness::{Company, Engine, Node, Postgres, World, http::Http, until};
+use allod_harness::{
+    BackgroundCommand, Company, Engine, Node, Postgres, World, binary, http::Http, until,
+};
 use serde_json::{Value, json};
 
 use super::{PAGE, shop_with_app};
@@ -91,10 +93,11 @@ fn the_files_are_checked_as_a_phone_reads_them_and_asked_for_after_new_keys() {
     let world = World::new(Engine::Sled);
     let web = web(&world);
     let mut shop = home(&world, &web, "shop", "company").started();
-    let mut relay = world.uninitialised_node("relay");
-    relay.inside.clone_from(&shop.inside);
-    let mut relay =
-        relay.spawn("relay serve --json --url http://127.0.0.1:81 --listen 127.0.0.1:81");
+    let mut serve = Command::new(&shop.inside[0]);
+    serve.args(&shop.inside[1..]).arg(binary()).arg("--home");
+    serve.arg(world.directory().join("relay"));
+    serve.args("relay serve --json --url http://127.0.0.1:81 --listen 127.0.0.1:81".split(' '));
+    let mut relay = BackgroundCommand::start(&mut serve);
     relay.next_json();
     shop.run("relay add http://127.0.0.1:81 --yes");
     shop.run("admin app https://app.example");

@@ -1,37 +1,13 @@
 //! Staff and programs turn the parcel code of a web order into its label, on any shard.
 
-use std::{fs, process::Command};
+use std::{fs, path::Path};
 
-use allod_harness::{
-    BackgroundCommand, Company, Engine, Node, Postgres, World, eventually, free_port,
-    require_tools, until,
-};
+use allod_harness::{BackgroundCommand, Company, Engine, Node, Postgres, World, eventually, until};
 use serde_json::{Value, json};
 
 use super::{Shop, idempotency::named, refusal, text};
-use crate::counter_codes::relay_of;
+use crate::{counter_codes::relay_of, domain::beside_site};
 
-/// A proxy that answers for `shop.example` itself, from the folder `www`. Its port is `$0`.
-const WEBSITE: &str = r#"
-set -e
-new='openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2'
-$new -subj /CN=root -keyout root.key -out root.pem
-$new -subj /CN=web -keyout web.key -out web.pem -CA root.pem -CAkey root.key \
-    -addext basicConstraints=CA:FALSE -addext subjectAltName=DNS:shop.example
-mkdir -p www/.well-known
-exec python3 -uc '
-import http.server, ssl, sys
-tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-tls.load_cert_chain("web.pem", "web.key")
-class Proxy(http.server.BaseHTTPRequestHandler):
-    def do_CONNECT(self):
-        self.wfile.write(b"HTTP/1.1 200 OK\r\n\r\n")
-        with tls.wrap_socket(self.connection, server_side=True) as inner:
-            http.server.SimpleHTTPRequestHandler(inner, self.client_address, self.server, directory="www")
-server = http.server.ThreadingHTTPServer(("127.0.0.1", int(sys.argv[1])), Proxy)
-print("ready")
-server.serve_forever()' "$0"
-"#;
 const STREET: &str = "8 rue Haute";
 
 /// A shop's website with its checkout, and a customer who can reach it.
@@ -39,20 +15,10 @@ struct Checkout {
     ana: Node,
     link: String,
     relay: BackgroundCommand,
-    _website: BackgroundCommand,
 }
 
 impl Checkout {
-    fn of(world: &World, shop: &Node) -> Self {
-        require_tools(&["openssl", "python3"]);
-        let port = free_port().to_string();
-        let mut command = Command::new("sh");
-        command
-            .args(["-c", WEBSITE, &port])
-            .current_dir(world.directory());
-        let mut website = BackgroundCommand::start(&mut command);
-        website.wait_for_line("ready");
-
+    fn of(world: &World, web: &Path, shop: &Node) -> Self {
         let (relay, _) = relay_of(world, shop);
         shop.run("admin app https://app.example");
         shop.run(
@@ -62,16 +28,10 @@ impl Checkout {
         let files = world.directory().join("files");
         let set = "checkout set https://shop.example/checkout --invoices";
         let checkout = shop.run(&format!("{set} --to {}", files.display()));
-        let published = world.directory().join("www/.well-known/allod.json");
+        let published = web.join("www/.well-known/allod.json");
         fs::write(published, text(&checkout["files"][0]["text"])).unwrap();
 
-        let mut ana = world.home("Ana", "person");
-        let root = world.directory().join("root.pem");
-        ana.environment.extend([
-            ("SSL_CERT_FILE".to_owned(), root.display().to_string()),
-            ("HTTPS_PROXY".to_owned(), format!("http://127.0.0.1:{port}")),
-        ]);
-        ana.start();
+        let ana = world.person("Ana");
         ana.run(&format!(
             "set contact/me/name=Ana 'contact/me/street={STREET}' contact/me/postcode=69003 \
              contact/me/city=Lyon contact/me/country=FR"
@@ -80,14 +40,13 @@ impl Checkout {
             ana,
             link: text(&checkout["link"]),
             relay,
-            _website: website,
         }
     }
 
     /// She checks out, and gets the parcel code.
     fn order(&self) -> String {
         let accept = format!("peer accept '{}' --lend --yes", self.link);
-        let check_in = eventually("its card", 60, || self.ana.try_run(&accept).ok());
+        let check_in = self.ana.run(&accept);
         text(&check_in["parcel"])
     }
 
@@ -103,9 +62,12 @@ impl Checkout {
 
 #[test]
 fn a_program_gets_the_label_of_an_order_and_no_other_call_has_its_address() {
+    let Some(web) = beside_site() else {
+        return;
+    };
     let world = World::new(Engine::Sled);
     let mut shop = Shop::of(world.home("shop", "company"));
-    let checkout = Checkout::of(&world, &shop.node);
+    let checkout = Checkout::of(&world, &web, &shop.node);
     let key = shop.key("labels --scope read:delivery");
     let code = checkout.order();
     let post = format!("POST /v1/parcels/{code}");
@@ -183,11 +145,14 @@ fn a_program_gets_the_label_of_an_order_and_no_other_call_has_its_address() {
 
 #[test]
 fn a_parcel_code_serves_one_order_whichever_shard_is_asked() {
+    let Some(web) = beside_site() else {
+        return;
+    };
     let postgres = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &postgres.url());
     let first = company.start_first_shard("shop");
-    let checkout = Checkout::of(&world, &first);
+    let checkout = Checkout::of(&world, &web, &first);
     let key = first.create_key("labels --scope read:delivery");
     let code = checkout.order();
     let mut second = company.new_shard("second").started();
