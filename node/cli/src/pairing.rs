@@ -21,10 +21,10 @@ use allod_messages::{Lang, connect::unchecked_relay};
 use allod_platform::{file::display_path, shell::quoted};
 use allod_protocol::{
     model::{
+        checkout::CheckoutState,
         limits::INVITATION_LIFETIME_MAX,
         refusal::{Code, Refusal},
     },
-    peer::pairing::checkout_link::CheckoutState,
     peer::{
         pairing::invitation::{Scanned, parse_scanned},
         platform::Platform,

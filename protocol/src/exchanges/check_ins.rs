@@ -5,6 +5,7 @@
 //! answers exactly what she saw, without waiting for the company, and any shard can take it.
 
 pub(crate) mod cards;
+mod order_ask;
 pub(crate) mod orders;
 mod previews;
 pub(crate) mod receipt;

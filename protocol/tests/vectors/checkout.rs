@@ -2,10 +2,11 @@
 
 use allod_protocol::{
     model::{
+        checkout::CheckoutState,
         id::GrantId,
         parcel_code::{ParcelCode, ParcelCodeError},
     },
-    peer::pairing::checkout_link::{CheckoutState, is_page_of},
+    peer::pairing::checkout_link::is_page_of,
 };
 use serde_json::{Value, json};
 

@@ -12,6 +12,7 @@ use allod_protocol::{
     dispatch::kinds::Body,
     exchanges::devices::DeviceState,
     model::{
+        checkout::CheckoutState,
         codec::Coded,
         id::LogId,
         limits::{CHOICE_BYTES, QUOTE_BYTES, QUOTE_REQUEST_BYTES},
@@ -23,10 +24,7 @@ use allod_protocol::{
     },
     peer::{
         log::{OwnLog, PeerLog},
-        pairing::{
-            checkout_link::{CheckoutState, is_page_of},
-            invitation::parse_scanned,
-        },
+        pairing::{checkout_link::is_page_of, invitation::parse_scanned},
         relationship::{PeerRef, Relationship},
     },
     record::Counts,

@@ -10,7 +10,7 @@ use allod_api::{
     AskDetailJson, CheckIn, OrderPreviewJson, OwnCheckInJson, PreviewJson, TermsState,
 };
 use allod_client::ClientError;
-use allod_protocol::{model::refusal::Code, peer::pairing::checkout_link::CheckoutState};
+use allod_protocol::model::{checkout::CheckoutState, refusal::Code};
 use axum::response::Response;
 use maud::{Markup, html};
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::orders;
+use super::order_ask;
 use crate::{
     model::{
         id::{AskId, RelationshipId},
@@ -71,7 +71,7 @@ pub(super) fn shown_ask(
         recipients: recipients::from_extra(recipients.clone(), selectors()),
     };
     if preview.checkout {
-        return orders::to_order_ask(ask, at);
+        return order_ask::to_order_ask(ask, at);
     }
     Some(ask)
 }

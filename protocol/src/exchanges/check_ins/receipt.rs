@@ -5,9 +5,10 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{orders::Order, previews, seen_card::SeenCard};
+use super::{previews, seen_card::SeenCard};
 use crate::{
     model::{
+        checkout::Checkout,
         codec::Coded,
         id::{AskId, LogId, RelationshipId},
         limits::{OPENING_PATIENCE, ORDER_PATIENCE},
@@ -19,12 +20,14 @@ use crate::{
     sharing::{
         ask::Ask,
         grant::{Ended, Grant},
+        lent_address,
         status::DeliveryEvidence,
         terms,
     },
     step::{
         command::{
-            AskDirection, CheckIn, CheckInState, Delivery, EventKind, OwnCheckInView, PeerState,
+            AskDirection, CheckIn, CheckInState, Delivery, EventKind, OrderView, OwnCheckInView,
+            PeerState,
         },
         store::StoreResult,
         table::{Key, Table},
@@ -268,5 +271,32 @@ impl Task for ShowOwnCheckIn {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let row = OwnCheckIn::find(tx, self.person)?;
         Ok(row.map(|row| row.view(tx)).transpose()?)
+    }
+}
+
+/// What a receipt keeps of a checkout.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Order {
+    pub(super) checkout: Checkout,
+    /// Whether she has got the parcel code, so that an order may hold it.
+    pub(super) is_code_given: bool,
+}
+
+impl Order {
+    /// What the website is to get of this `loan`. `None` until she has got its code, and after its
+    /// end.
+    fn view(&self, tx: &Tx<'_>, loan: &Grant) -> StoreResult<Option<OrderView>> {
+        let Some(parcel) = &loan.parcel else {
+            return Ok(None);
+        };
+        if !self.is_code_given || !loan.is_active(tx.wall()) {
+            return Ok(None);
+        }
+
+        Ok(Some(OrderView {
+            code: parcel.code,
+            checkout: self.checkout.clone(),
+            lines: lent_address::load_lines(tx, &loan.address_record())?,
+        }))
     }
 }

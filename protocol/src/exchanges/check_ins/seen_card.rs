@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::previews::{lent_already, shown_ask};
 use crate::{
     model::{
+        checkout::{Checkout, CheckoutState},
         codec::Coded,
         id::{AskId, RelationshipId},
         limits::{CARD_LIFETIME, CARD_LIFETIME_FOR_REGULARS},
@@ -18,7 +19,7 @@ use crate::{
         card_key, company_key, domain, pairing,
         pairing::{
             card_check::SiteKey,
-            checkout_link::{Checkout, CheckoutState, ListedCheckout},
+            checkout_link::ListedCheckout,
             invitation::{Scanned, parse_scanned},
         },
         petname,

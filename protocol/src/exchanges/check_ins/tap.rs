@@ -5,7 +5,10 @@
 //! answering that. An order can't wait so, and is refused.
 
 use super::{
-    orders, orders::Order, previews, previews::lent_already, receipt::OwnCheckIn,
+    order_ask::makes_label,
+    previews,
+    previews::lent_already,
+    receipt::{Order, OwnCheckIn},
     seen_card::SeenCard,
 };
 use crate::{
@@ -20,7 +23,7 @@ use crate::{
         agreement, ask,
         ask::Ask,
         grant::{GrantTerms, check_terms},
-        lending::check_lendable,
+        lending::{check_lendable, terms_for_order},
         lent_address,
         terms::{
             NegotiationState, by_card,
@@ -97,13 +100,13 @@ pub(crate) fn append(
 }
 
 /// What a tap lends.
-pub(super) struct Loan {
+struct Loan {
     /// The preview's ask, without what she lends already.
-    pub(super) ask: Ask,
+    ask: Ask,
     /// The indexes of that ask's selectors in the preview.
-    pub(super) open: Vec<u16>,
+    open: Vec<u16>,
     /// The grant, whose agreement is not settled yet.
-    pub(super) terms: GrantTerms,
+    terms: GrantTerms,
 }
 
 /// Validates what a tap lends of the `whole` ask. `None` if that is nothing, or only what she lends
@@ -121,7 +124,7 @@ fn plan_loan(tx: &Tx<'_>, whole: Option<Ask>, tap: &CheckIn) -> StepResult<Optio
         return Ok(None);
     };
     if whole.is_for_order {
-        return orders::plan_loan(tx, whole, tap).map(Some);
+        return plan_order_loan(tx, whole, tap).map(Some);
     }
 
     let peer = Some(whole.relationship);
@@ -158,6 +161,29 @@ fn plan_loan(tx: &Tx<'_>, whole: Option<Ask>, tap: &CheckIn) -> StepResult<Optio
     };
     let ask = previews::narrow(whole, &open).expect("what she lends is open");
     Ok(Some(Loan { ask, open, terms }))
+}
+
+/// Validates the loan of a tap at a checkout. No earlier loan has a part in it.
+fn plan_order_loan(tx: &Tx<'_>, ask: Ask, tap: &CheckIn) -> StepResult<Loan> {
+    if !makes_label(&tap.lend) {
+        return Err(Refusal::CheckoutNeedsAddress {}.into());
+    }
+    let address = lent_address::resolve(tx, None, None, &tap.lend, tap.address.clone())?;
+    ask::require_known_purpose(&ask)?;
+
+    let terms = GrantTerms {
+        selectors: tap.lend.clone(),
+        purpose: ask.purpose.clone(),
+        mode: ask.mode,
+        until: tap.until.or(ask.until),
+        lease: None,
+        ask: Some(ask.id),
+        agreement: None,
+        address,
+    };
+    let terms = terms_for_order(tx, terms)?;
+    let open = (0..).take(ask.selectors().count()).collect();
+    Ok(Loan { ask, open, terms })
 }
 
 /// The address that a tap has chosen, unless it lends no line of one.

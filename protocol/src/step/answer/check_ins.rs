@@ -6,9 +6,9 @@ use strum::{EnumIter, EnumString, IntoStaticStr};
 use super::{AskView, Delivery};
 use crate::{
     model::{
-        id::RelationshipId, parcel_code::ParcelCode, path::Selector, postal::Line, time::Timestamp,
+        checkout::Checkout, id::RelationshipId, parcel_code::ParcelCode, path::Selector,
+        postal::Line, time::Timestamp,
     },
-    peer::pairing::checkout_link::Checkout,
     wire::extras::Clause,
 };
 

@@ -19,7 +19,7 @@ struct Checkout {
 
 impl Checkout {
     fn of(world: &World, web: &Path, shop: &Node) -> Self {
-        let (relay, _) = relay_of(world, shop);
+        let (relay, relay_url) = relay_of(world, shop);
         shop.run("admin app https://app.example");
         shop.run(
             "admin recipient add DPD --site dpd.example --purpose delivery \
@@ -32,6 +32,8 @@ impl Checkout {
         fs::write(published, text(&checkout["files"][0]["text"])).unwrap();
 
         let ana = world.person("Ana");
+        // She calls a relay on this computer only if she has added it herself.
+        ana.run(&format!("relay add {relay_url} --yes"));
         ana.run(&format!(
             "set contact/me/name=Ana 'contact/me/street={STREET}' contact/me/postcode=69003 \
              contact/me/city=Lyon contact/me/country=FR"
