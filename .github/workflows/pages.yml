@@ -18,6 +18,7 @@ jobs:
         with:
           persist-credentials: false
       - run: rustup target add wasm32-unknown-unknown
+      - run: apt-get update && apt-get install -y --no-install-recommends brotli
       - run: cargo xtask web && cat target/web/SHA256SUMS
       - uses: actions/upload-pages-artifact@v3
         with:

@@ -32,6 +32,7 @@ jobs:
       - run: cargo xtask release
       - run: cargo xtask image target/release/allod
       - run: rustup target add wasm32-unknown-unknown
+      - run: apt-get update && apt-get install -y --no-install-recommends brotli
       - run: cargo xtask web
       - run: cargo xtask downloads
       - uses: actions/upload-artifact@v4

@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [units, simulation, systems, shipped, web, checkout, phone, browser, redb, faults, network, mail, postgres, company, website, clients, processes]
+        group: [units, simulation, systems, shipped, web, checkout, phone, browser, redb, faults, network, mail, postgres, company, website, hosting, clients, processes]
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     # The tests make networks and disks of their own, and the tools are those of Debian 12.

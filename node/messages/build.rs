@@ -6,7 +6,7 @@
 use std::{env, fs, io, path::Path};
 
 /// The catalogues of features that no screen of a phone names. A test checks that.
-const OF_COMPUTERS: [&str; 34] = [
+const OF_COMPUTERS: [&str; 35] = [
     "buying",
     "buying.page",
     "checkout.shop",
@@ -36,6 +36,7 @@ const OF_COMPUTERS: [&str; 34] = [
     "selling",
     "selling.page",
     "senders",
+    "sign_test",
     "staff",
     "starting",
     "store",

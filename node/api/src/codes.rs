@@ -1,6 +1,6 @@
 //! Counter codes, which a company prints so that anybody can connect with it.
 
-use crate::{Items, PlannedAskJson, Time, Word};
+use crate::{DoctorJson, Items, PlannedAskJson, Time, Word};
 
 operations! {
     /// Makes a counter code with the present addresses, or those of the emptiest shards. A company
@@ -21,6 +21,10 @@ operations! {
     /// counter to new mailboxes. Each code gets a successor with the same ask and addresses, and
     /// with the present relays. The answer lists these. A domain's file must be published again.
     POST "/v1/codes/replace" ReplaceCodes -> Items<CodeJson>;
+
+    /// Fetches the app, each relay with the cards of the codes, and the domain's file, as a phone
+    /// would. The checks are named `app`, `relay` and `domain`. It takes up to a minute.
+    GET "/v1/codes/test" TestSign -> DoctorJson;
 
     /// Withdraws a counter code. Those who came by it stay connected.
     DELETE "/v1/codes/{id}" RemoveCode[id] -> WithdrawnCodeJson, is_stable = true;

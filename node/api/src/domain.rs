@@ -117,6 +117,9 @@ json_structs! {
         /// When the domain last answered this node, it did not name the card key of `file`, which a
         /// restore and `POST /v1/codes/replace` change. Counter codes fail until it is published.
         lacks_card_key?: bool,
+        /// The file is published, but no phone can read it: it comes by a redirect, or without the
+        /// header `Access-Control-Allow-Origin`.
+        is_hidden_from_phones?: bool,
         /// For 30 days after a restore, `file` has a key that ends the customers' pauses once it is
         /// published.
         restore?: Option<RestoreKeyJson>,

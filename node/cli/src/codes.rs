@@ -1,24 +1,31 @@
-//! The `code` command, which makes, shows, replaces and withdraws a company's counter codes.
+//! The `code` command, which makes, shows, tests, replaces and withdraws a company's counter codes.
 
 use std::path::PathBuf;
 
 use allod_api::{
-    AddCode, CodeJson, CodeReach, CodeRisk, ListCodes, RemoveCode, ReplaceCodes, ShowDomain, Text,
-    Word, placeholder_id,
+    AddCode, CodeJson, CodeReach, CodeRisk, ListCodes, RemoveCode, ReplaceCodes, ShowDomain,
+    TestSign, Text, Word, placeholder_id,
 };
-use allod_protocol::model::{id::join_first_ids, refusal::Refusal};
+use allod_protocol::model::{
+    id::join_first_ids,
+    refusal::{Code, Refusal},
+};
 use clap::{Args, Subcommand};
 use itertools::Itertools;
 use serde_json::Value;
 
 use crate::{
+    node::print_check,
     pairing::{PlannedAskArgs, qr_output::QrOutput},
     review,
     terminal::{
         CliError, CliResult, Consent, PagingArgs, Row, Session,
         formatting::{fit_cell, format_utc_day, safe_text, short_id},
         response,
-        screen::{end_if_json, is_json, print_message, purpose_name, translate, translate_word},
+        screen::{
+            end_if_json, is_json, print_json, print_message, purpose_name, translate,
+            translate_word,
+        },
     },
 };
 
@@ -44,6 +51,7 @@ enum Action {
     Show {
         code: Option<String>,
     },
+    Test,
     Remove {
         code: String,
     },
@@ -71,6 +79,7 @@ async fn run_action(session: &Session, args: CodeArgs) -> CliResult {
                 .await;
         }
         Action::Replace { consent } => return replace(session, consent).await,
+        Action::Test => return test(session).await,
         Action::List(page) => return list(session, page).await,
     };
     show_code(session, &answer, &args).await
@@ -134,6 +143,28 @@ fn risk_sentence_id(risk: &Word<CodeRisk>) -> String {
         Word::Unknown(word) => return placeholder_id("code-risk", word),
     };
     id.to_owned()
+}
+
+/// Prints what a phone would find, and fails if something keeps it from using the sign.
+async fn test(session: &Session) -> CliResult {
+    let report = session.call(TestSign::new()).await?;
+    if is_json() {
+        print_json(&response::to_json(&report)?)?;
+    } else {
+        report.checks.iter().try_for_each(print_check)?;
+    }
+
+    let count = report.checks.iter().filter(|check| !check.ok).count();
+    if count > 0 {
+        return Err(CliError::failed(
+            Code::Failed,
+            msg!("sign-test-found", count),
+        ));
+    }
+    if is_json() {
+        return Ok(());
+    }
+    print_message("sign-scan-it")
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> CliResult {

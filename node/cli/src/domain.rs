@@ -95,6 +95,7 @@ fn stops_codes(own: &OwnDomainJson) -> bool {
 fn print_own_domain(own: &OwnDomainJson) -> CliResult {
     let state_id = match own.state.known() {
         Some(DomainState::Proven) if stops_codes(own) => "domain-own-old-file",
+        Some(DomainState::Proven) if own.is_hidden_from_phones => "domain-own-hidden",
         Some(DomainState::Proven) => "domain-own-proven",
         Some(DomainState::Denied) => "domain-own-denied",
         Some(DomainState::Unchecked) => "domain-own-unchecked",

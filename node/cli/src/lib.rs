@@ -54,6 +54,7 @@ mod reach;
 mod recipients;
 mod records;
 mod relationships;
+mod relay_install;
 mod relay_server;
 pub mod relays;
 pub mod relocation;

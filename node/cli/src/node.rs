@@ -473,7 +473,7 @@ fn is_damage(check: &CheckJson) -> bool {
 }
 
 /// Prints a check's name, whether it passed, what was found, and what to do.
-fn print_check(check: &CheckJson) -> CliResult {
+pub(crate) fn print_check(check: &CheckJson) -> CliResult {
     let (detail, hint) = if has_message(&check.id) {
         translate_with_hint(msg!(check.id, ..Facts::from_map(&check.facts)))
     } else {

@@ -1,4 +1,4 @@
-//! The commands of a relay's operator: `relay serve`, `allow`, `ban`, `link`, `unlink`,
+//! The commands of a relay's operator: `relay install`, `serve`, `allow`, `ban`, `link`, `unlink`,
 //! `restored` and `moved`.
 
 use std::{io::ErrorKind, net::SocketAddr, path::PathBuf, sync::Arc, time::Duration};
@@ -22,8 +22,8 @@ use allod_protocol::model::{
     relay::{Area, Category, QuoteRequestId, RelayUrl},
 };
 use allod_relay::{
-    Allowance, Ban, BoardFilter, Config, Internet, LinkState, Operator, PushService, Relay,
-    RelayError,
+    Allowance, Ban, BoardFilter, Config, Internet, LETS_ENCRYPT, LinkState, Operator, PushService,
+    Relay, RelayError, Tls,
     limits::{CUSTOMERS_MAX, LINKS_MAX, ROUND_MAX},
 };
 use clap::{Args, Subcommand};
@@ -31,10 +31,13 @@ use itertools::Itertools;
 use serde::Serialize;
 use tokio::time::{Instant, sleep};
 
-use crate::terminal::{
-    CliError, CliResult, Session,
-    formatting::parse_duration_option,
-    screen::{end_if_json, print_json_or_message, print_lines, print_message},
+use crate::{
+    relay_install::{self, InstallArgs, parse_authority},
+    terminal::{
+        CliError, CliResult, Session,
+        formatting::parse_duration_option,
+        screen::{end_if_json, print_json_or_message, print_lines, print_message},
+    },
 };
 
 /// How long `link` waits for the running relay to try a link.
@@ -42,6 +45,7 @@ const LINK_WAIT: Duration = Duration::from_secs(5);
 
 #[derive(Subcommand)]
 pub enum OperatorCommand {
+    Install(InstallArgs),
     Serve(Box<ServeArgs>),
     Allow {
         key: Option<String>,
@@ -73,6 +77,9 @@ pub struct ServeArgs {
     url: String,
     #[arg(long, value_name = "IP:PORT")]
     listen: SocketAddr,
+    #[arg(long, value_name = "URL", conflicts_with = "tls_cert")]
+    #[arg(num_args = 0..=1, default_missing_value = LETS_ENCRYPT)]
+    acme: Option<String>,
     #[arg(long, value_name = "FILE", requires = "tls_key")]
     tls_cert: Option<PathBuf>,
     #[arg(long, value_name = "FILE", requires = "tls_cert")]
@@ -101,6 +108,7 @@ pub async fn run(session: &Session, command: OperatorCommand) -> CliResult {
     let to_cli = |error| relay_error_to_cli(session, error);
     let open = || Operator::open(&session.home).map_err(to_cli);
     match command {
+        OperatorCommand::Install(args) => relay_install::install(args).await,
         OperatorCommand::Serve(args) => serve(session, build_config(session, *args)?).await,
         OperatorCommand::Allow {
             key: Some(key),
@@ -178,20 +186,25 @@ struct MovedJson {
 fn build_config(session: &Session, args: ServeArgs) -> CliResult<Config> {
     let is_valid = |round: &Duration| (Duration::from_secs(1)..=ROUND_MAX).contains(round);
     let round = parse_duration_option("--round", Some(&args.round))?.filter(is_valid);
-    if args.tls_key.is_some() {
+    if args.tls_key.is_some() || args.acme.is_some() {
         // The certificate's key must not reach a core dump.
         process::protect_memory().map_err(CliError::internal)?;
     }
+
+    let tls = match (args.acme, args.tls_cert.zip(args.tls_key)) {
+        (Some(directory), _) => {
+            parse_authority(&directory)?;
+            Tls::Acme { directory }
+        }
+        (None, Some((chain, key))) => Tls::Files(Certificate::load(chain, key)?),
+        (None, None) => Tls::Proxy,
+    };
 
     Ok(Config {
         home: session.home.clone(),
         url: parse_relay_url(&args.url)?,
         listen: args.listen,
-        certificate: args
-            .tls_cert
-            .zip(args.tls_key)
-            .map(|(chain, key)| Certificate::load(chain, key))
-            .transpose()?,
+        tls,
         round: round.ok_or_else(|| CliError::usage("relay-server-bad-round"))?,
         size_max_bytes: u64::from(args.size) << 20,
         carried: BoardFilter {
@@ -255,9 +268,9 @@ async fn serve(session: &Session, config: Config) -> CliResult {
     drop(std::panic::take_hook());
 
     let url = config.url.to_string();
-    let certificate = config.certificate.clone();
+    let tls = config.tls.clone();
     let reload = async move || {
-        if let Some(certificate) = &certificate {
+        if let Tls::Files(certificate) = &tls {
             certificate.reload("relay").await;
         }
     };

@@ -6,10 +6,11 @@ use allod_api::{
     AddRelay, FollowRelays, GrantDirection, ListCodes, ListGrants, ListLostMailboxes, ListPeers,
     ListRelays, LostMailboxJson, RelayJson, RemoveRelay, ShowPeer, Text,
 };
-use allod_messages::relays;
+use allod_messages::{publisher::Proposals, relays};
 use allod_platform::file::others_can_read;
 use allod_protocol::model::{limits::RELAYS_MAX, refusal::Code};
 use clap::{Args, Subcommand};
+use itertools::Itertools;
 
 use crate::{
     mail::read_secret_file,
@@ -61,7 +62,10 @@ impl RelayArgs {
 
 #[derive(Args)]
 struct AddArgs {
-    url: String,
+    #[arg(required_unless_present = "recommended")]
+    url: Option<String>,
+    #[arg(long, conflicts_with_all = ["url", "sell", "area", "proxy", "no_proxy"])]
+    recommended: bool,
     #[arg(long, value_name = "CATEGORY", num_args = 1.., value_delimiter = ',')]
     sell: Vec<String>,
     #[arg(long, value_delimiter = ',')]
@@ -230,15 +234,43 @@ fn incomplete_selling_error(relay: &str, sell: &[String], area: &[String]) -> Cl
     }
 }
 
+/// Adds the relays that this build's publisher proposes, after a confirmation.
+async fn add_proposed(session: &Session, consent: Consent) -> CliResult {
+    let relays = Proposals::of_this_build().relays;
+    let Some((last, others)) = relays.split_last() else {
+        return Err(CliError::usage("proposed-none"));
+    };
+
+    let names = relays.iter().join(", ");
+    let consent = consent.require_node_and_obtainable(session).await?;
+    eprint_unless_json("relays-sees");
+    consent
+        .confirm(msg!("relays-add-ask", relay = &names))
+        .await?;
+
+    for relay in others {
+        session.call(AddRelay::new(relay.as_str())).await?;
+    }
+    let done = msg!("relays-added", relay = &names);
+    session
+        .call_and_report(AddRelay::new(last.as_str()), done)
+        .await
+}
+
 async fn add(session: &Session, args: AddArgs) -> CliResult {
     let AddArgs {
         url,
+        recommended: _,
         sell,
         area,
         proxy,
         no_proxy,
         consent,
     } = args;
+    let Some(url) = url else {
+        return add_proposed(session, consent).await;
+    };
+
     let relay = parse_relay_url(&url)?.to_string();
     if sell.is_empty() != area.is_empty() {
         return Err(incomplete_selling_error(&relay, &sell, &area));
@@ -308,7 +340,7 @@ async fn list(session: &Session, page: PagingArgs) -> CliResult {
         } else {
             "relays-none-own"
         })?;
-        for relay in relays::shipped() {
+        for relay in Proposals::of_this_build().relays {
             print_message(msg!("relays-suggested", relay = relay.as_str()))?;
         }
     } else {

@@ -35,6 +35,7 @@ mod recipients;
 pub mod review;
 pub mod selling;
 pub mod shards;
+pub mod sign_test;
 pub mod staff;
 
 use allod_app::server::Routes;
@@ -59,6 +60,7 @@ pub fn routes() -> Routes {
         recipients::routes(),
         review::routes(),
         selling::routes::routes(),
+        sign_test::routes(),
         staff::routes(),
     ])
 }

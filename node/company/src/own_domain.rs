@@ -16,7 +16,10 @@ use allod_protocol::{
     peer::{
         card_key::ShowCardKey,
         domain::{CheckResult, ListedAddresses, ManageDomain, usable_addresses},
-        pairing::{card_check::SiteKey, invitation_mailboxes::ListCounterMailboxes},
+        pairing::{
+            app_address::ShowAppAddress, card_check::SiteKey,
+            invitation_mailboxes::ListCounterMailboxes,
+        },
         restore_key::{ListRecentKeys, MarkPublished},
     },
     step::{command, table::Key},
@@ -68,15 +71,31 @@ pub(crate) async fn note_new_card_key(api: &Api) -> Reply<()> {
     Ok(())
 }
 
-/// The line in `doctor` for a domain whose file does not name the card key, so that customers can't
-/// use the company's codes.
-pub async fn check_card_key(api: &Api) -> Option<Check> {
+/// The name of the check of the company's website.
+pub(crate) const CHECK_NAME: &str = "domain";
+/// Its finding if the website did not answer.
+pub(crate) const UNANSWERED: &str = "sign-site-unanswered";
+
+/// Checks that phones find the current file on the company's website, if it has named one.
+pub(crate) async fn check_site(api: &Api) -> Option<Check> {
     let own = run_domain_task(api, ManageDomain::Show, FileCheck::Fetch)
         .await
         .ok()?;
-    let problem = Check::problem("domain", "domain-own-stops-codes");
-    own.lacks_card_key
-        .then(|| problem.with_text("site", own.domain))
+    let check = if own.lacks_card_key || own.state == DomainState::Denied {
+        Check::problem(CHECK_NAME, "domain-own-stops-codes")
+    } else if own.is_hidden_from_phones {
+        Check::problem(CHECK_NAME, "domain-own-hidden")
+    } else if own.state == DomainState::Proven {
+        Check::passed(CHECK_NAME, "sign-site-ok")
+    } else {
+        Check::problem(CHECK_NAME, UNANSWERED)
+    };
+    Some(check.with_text("site", own.domain))
+}
+
+/// The origin of the app at this URL. Without one, it is an origin that no website can know.
+pub(crate) fn app_origin(url: Option<&str>) -> &str {
+    url.map_or("https://app.invalid", |url| url.trim_end_matches('/'))
 }
 
 /// Runs a task on the company's domain, and describes the file to publish and whether it is.
@@ -124,6 +143,10 @@ pub(crate) async fn run_domain_task(
         CheckResult::NotNamed => DomainState::Denied,
         CheckResult::NoAnswer => DomainState::Unchecked,
     };
+    let app = api.output(ShowAppAddress).await?;
+    let origin = app_origin(app.as_deref());
+    let is_hidden_from_phones = result == CheckResult::Named
+        && domain_file::is_hidden_from_app(api.system().environment(), &claim.domain, origin).await;
     let key = format_key(&claim.key);
     let url = domain_file::url(&claim);
 
@@ -135,6 +158,7 @@ pub(crate) async fn run_domain_task(
         state: state.into(),
         is_outdated,
         lacks_card_key,
+        is_hidden_from_phones,
         restore,
     })
 }

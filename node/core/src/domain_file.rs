@@ -169,6 +169,22 @@ fn url_for_domain(domain: &str) -> String {
     format!("https://{domain}/.well-known/allod.json")
 }
 
+/// Whether a domain answers for its file in a way that keeps an app at `app_origin` from reading it:
+/// by a redirect, or without the CORS header.
+pub async fn is_hidden_from_app(
+    environment: &dyn Environment,
+    domain: &str,
+    app_origin: &str,
+) -> bool {
+    let url = url_for_domain(domain);
+    let answer =
+        environment.fetch_cross_origin(&url, app_origin, FILE_MAX_BYTES as u64, FETCH_TIMEOUT);
+    match answer.await {
+        Ok(answer) => !answer.is_readable,
+        Err(error) => error == WebError::Redirected,
+    }
+}
+
 /// Fetches the domain's file. Returns whether it names the key, and the addresses that it lists.
 pub async fn fetch(
     environment: &dyn Environment,

@@ -42,9 +42,30 @@ relay-server-no-such-quote-request = { $name } matches no quote request on the b
     .try = enter the quote request’s full id
 relay-server-no-such-ban = { $name } isn’t banned here.
     .try = allod relay ban
+relay-server-bad-acme = "{ $name }" isn’t the address of a certificate authority’s ACME directory.
+    .try = leave it out to use Let’s Encrypt, or write it like https://ca.example/directory
+relay-install-bad-name = "{ $name }" isn’t a name that can get a certificate. It must be a domain, without a port.
+    .try = allod relay install relay.example
+relay-install-no-service = This command needs systemd and Allod’s package for Debian.
+    .try = install the .deb first, or start the relay yourself: allod relay serve --url https://relay.example --listen [::]:443 --acme
+relay-install-not-root = Only the administrator can install a service.
+    .try = sudo allod relay install { $name }
+relay-install-other = This computer already has a relay with another name. Nothing was changed.
+    .try = use the name in { $file }
+relay-install-not-started = The relay didn’t start. It said: { $why }
+    .try = if a web server has port 443, run the relay behind it, as “Use or run a relay” in the book says
+relay-install-no-certificate = { $name } got no certificate: { $why }
+    .try = check that { $name } points at this server and that port 443 is open, then type the same command again
+relay-install-too-slow = The relay got no certificate within four minutes.
+    .try = read journalctl -u allod-relay, then type the same command again
+relay-install-test-failed = The relay is running, but this computer can’t reach it at https://{ $name }.
+    .try = from another computer: curl https://{ $name }/v1/relay
 
 ## Results.
 
+relay-install-ask = This starts a relay at https://{ $name }, now and at each boot. It gets its certificate from { $authority }, which makes the name public and means that you accept that authority’s terms. Go on?
+relay-install-waiting = The relay has started, and is waiting for its certificate…
+relay-install-done = The relay works at https://{ $name }. Anybody can now use it: allod relay add { $name }
 relay-server-ready = The relay { $name } is open and listening on { $address }.
 relay-server-banned = { $name } is banned from this relay. { $count ->
     [0] There was nothing to remove.
@@ -75,10 +96,14 @@ relay-server-link = { $state ->
 
 ## Help.
 
-help-relay-serve = Run a relay, with your certificate or behind your own HTTPS proxy
+help-relay-install = Start a relay as a service on this Debian server, get its certificate, and test it
+help-relay-install-name = The name that points at this server, such as relay.example
+help-relay-install-acme = The ACME directory of another authority than Let’s Encrypt
+help-relay-serve = Run a relay, which gets its own certificate, uses yours, or sits behind your HTTPS proxy
+help-relay-serve-acme = Get and renew a certificate from Let’s Encrypt or this ACME directory, and accept its terms
 help-relay-serve-url = The address people use to reach it, such as https://relay.example
 help-relay-serve-listen = Where it listens, such as [::]:443, or 127.0.0.1:8400 for a proxy
-help-relay-serve-tls-cert = Its certificate with its chain, as PEM; without one, it needs a proxy for HTTPS
+help-relay-serve-tls-cert = Its certificate with its chain, as PEM; without this or --acme, it needs a proxy for HTTPS
 help-relay-serve-tls-key = That certificate’s private key, as PEM
 help-relay-serve-round = How often new quote requests are released, as a batch; 10m by default, 1h at most
 help-relay-serve-size = Stop accepting anything new after storing this many MiB; 16384 by default

@@ -42,9 +42,30 @@ relay-server-no-such-quote-request = Aucune demande de devis affichée ne commen
     .try = donnez l’identifiant entier de la demande de devis
 relay-server-no-such-ban = Aucune exclusion ne vise { $name } ici.
     .try = allod relay ban
+relay-server-bad-acme = « { $name } » n’est pas l’adresse du répertoire ACME d’une autorité de certification.
+    .try = omettez-la pour utiliser Let’s Encrypt, ou écrivez-la comme https://ca.example/directory
+relay-install-bad-name = « { $name } » ne peut pas recevoir de certificat. Il faut un nom de domaine, sans port.
+    .try = allod relay install relay.example
+relay-install-no-service = Cette commande a besoin de systemd et du paquet Debian d’Allod.
+    .try = installez d’abord le .deb, ou lancez le relais vous-même : allod relay serve --url https://relay.example --listen [::]:443 --acme
+relay-install-not-root = Seul l’administrateur peut installer un service.
+    .try = sudo allod relay install { $name }
+relay-install-other = Cet ordinateur a déjà un relais sous un autre nom. Rien n’a été modifié.
+    .try = utilisez le nom qui figure dans { $file }
+relay-install-not-started = Le relais n’a pas démarré. Son message : { $why }
+    .try = si un serveur web occupe le port 443, placez le relais derrière lui, comme l’explique « Use or run a relay » dans le manuel
+relay-install-no-certificate = { $name } n’a pas obtenu de certificat : { $why }
+    .try = vérifiez que { $name } mène à ce serveur et que le port 443 est ouvert, puis relancez la même commande
+relay-install-too-slow = Le relais n’a pas obtenu de certificat en quatre minutes.
+    .try = lisez journalctl -u allod-relay, puis relancez la même commande
+relay-install-test-failed = Le relais tourne, mais cet ordinateur ne parvient pas à le joindre à l’adresse https://{ $name }.
+    .try = depuis un autre ordinateur : curl https://{ $name }/v1/relay
 
 ## Results.
 
+relay-install-ask = Un relais va démarrer à l’adresse https://{ $name }, maintenant et à chaque démarrage. Son certificat viendra de { $authority } : le nom devient public, et vous acceptez les conditions de cette autorité. Continuer ?
+relay-install-waiting = Le relais a démarré et attend son certificat…
+relay-install-done = Le relais fonctionne à l’adresse https://{ $name }. Tout le monde peut l’utiliser : allod relay add { $name }
 relay-server-ready = Le relais { $name } est ouvert. Il écoute sur { $address }.
 relay-server-banned = Ce relais exclut désormais { $name }. { $count ->
     [0] Il n’y avait rien à retirer.
@@ -75,7 +96,11 @@ relay-server-link = { $state ->
 
 ## Help.
 
-help-relay-serve = Faire tourner un relais, avec votre certificat ou derrière votre propre proxy HTTPS
+help-relay-install = Installer un relais comme service sur ce serveur Debian, obtenir son certificat et le tester
+help-relay-install-name = Le nom qui mène à ce serveur, par exemple relay.example
+help-relay-install-acme = Le répertoire ACME d’une autre autorité que Let’s Encrypt
+help-relay-serve = Faire tourner un relais, qui obtient son certificat, utilise le vôtre ou se place derrière votre proxy HTTPS
+help-relay-serve-acme = Obtenir et renouveler un certificat de Let’s Encrypt ou de ce répertoire ACME, et accepter ses conditions
 help-relay-serve-url = L’adresse à laquelle on le joint, par exemple https://relay.example
 help-relay-serve-listen = Où il écoute, par exemple [::]:443, ou 127.0.0.1:8400 pour un proxy
 help-relay-serve-tls-cert = Son certificat et sa chaîne, en PEM. Sans certificat, il lui faut un proxy pour HTTPS

@@ -48,6 +48,7 @@ pub mod insights;
 pub mod letter_format;
 pub mod letters;
 pub mod locale;
+pub mod publisher;
 mod quoting;
 pub mod reach;
 pub mod record_text;

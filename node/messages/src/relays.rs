@@ -1,10 +1,8 @@
-//! Which connections a relay carries and which relays are suggested, for the commands and the
-//! page.
+//! Which connections a relay carries, for the commands and the page.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use allod_api::{CodeJson, GrantJson, PeerJson, RelayJson};
-use allod_protocol::model::relay::RelayUrl;
 
 /// The relays that we share with some peers but have not added ourselves, because an invitation
 /// named them. Each comes with the names of those peers.
@@ -92,11 +90,4 @@ pub fn holders(names: &[String], peers: &[PeerJson], given: &[GrantJson]) -> Vec
         .filter(|name| holding.contains(name.as_str()))
         .cloned()
         .collect()
-}
-
-/// The relays that come with Allod as suggestions. None is contacted before a person adds it.
-pub fn shipped() -> impl Iterator<Item = RelayUrl> {
-    include_str!("shipped_relays.txt")
-        .lines()
-        .filter_map(RelayUrl::parse)
 }

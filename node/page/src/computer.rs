@@ -36,6 +36,7 @@ mod search;
 mod selling;
 mod settings;
 mod setup;
+mod sign_test;
 mod staff;
 mod statements;
 mod suggestions;
@@ -82,6 +83,7 @@ impl Features for Computer {
             bills::routes,
             buying::routes,
             checkout::routes,
+            sign_test::routes,
             checks::routes,
             codes::routes,
             counter::routes,

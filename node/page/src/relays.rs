@@ -5,7 +5,7 @@ use allod_api::{
     AcceptedRelayJson, AddRelay, FollowRelays, ListAcceptedRelays, ListCodes, ListPeers,
     ListRelays, PeerJson, RelayJson, RemoveAcceptedRelay, RemoveRelay, ShowStatus, Text, Word,
 };
-use allod_messages::{relays, selling};
+use allod_messages::{publisher::Proposals, relays, selling};
 use allod_protocol::{
     model::relay::{Category, RelayUrl},
     step::command::Via,
@@ -294,7 +294,9 @@ fn render_add_form(context: &PageContext, given: &FormData, is_first_relay: bool
         form.part method="post" action=(context.form_action(HERE)) data-still {
             (Field::text("relay", "page-relays-address", given.value("relay")))
             @if is_first_relay {
-                @for relay in relays::shipped() { (footnote(msg!("relays-suggested", relay = relay.as_str()))) }
+                @for relay in Proposals::of_this_build().relays {
+                    (footnote(msg!("relays-suggested", relay = relay.as_str())))
+                }
             } @else {
                 (footnote("page-relays-replaces"))
             }

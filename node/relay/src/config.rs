@@ -16,8 +16,7 @@ pub struct Config {
     /// requests name it.
     pub url: RelayUrl,
     pub listen: SocketAddr,
-    /// Without one it speaks plain HTTP, to a proxy.
-    pub certificate: Option<Arc<Certificate>>,
+    pub tls: Tls,
     /// New quote requests and closings appear together, once in this time. It is cut to whole
     /// seconds, and to one at least.
     pub round: Duration,
@@ -37,6 +36,17 @@ impl Config {
     pub(crate) fn round_s(&self) -> u64 {
         self.round.as_secs().max(1)
     }
+}
+
+/// Where a relay's certificate comes from.
+#[derive(Clone, Debug)]
+pub enum Tls {
+    /// It has none, and speaks plain HTTP to a proxy.
+    Proxy,
+    /// The operator provides it.
+    Files(Arc<Certificate>),
+    /// The relay orders and renews it, from the authority whose ACME directory is at this URL.
+    Acme { directory: String },
 }
 
 /// The boards that a relay carries. An empty list means all.

@@ -8,11 +8,13 @@ use futures::future::BoxFuture;
 
 use crate::{
     config::Config, lookups::Lookups, outside::Outside, refusal::RequestResult, store::Store,
+    tls::Acceptor,
 };
 
 /// The settings, the outside world and the database of a running relay.
 pub(crate) struct Context {
     pub(crate) config: Config,
+    pub(crate) tls: Acceptor,
     pub(crate) outside: Arc<dyn Outside>,
     pub(crate) store: Store,
 }

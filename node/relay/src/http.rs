@@ -14,7 +14,6 @@ use std::{convert::Infallible, net::IpAddr, pin::pin, sync::Arc, time::Duration}
 
 use allod_core::{
     computer::proxy,
-    computer::tls,
     log_limiter::LogLimiter,
     relay::json::{RefusalBody, RelayInfo, WAIT_MAX_S},
 };
@@ -47,6 +46,7 @@ use crate::{
     quota::{ClientAddress, Pool, ReadSlots, Share},
     refusal::{Refusal, RequestResult},
     store::Watchers,
+    tls::Acceptor,
 };
 
 /// The pause after a failed `accept`, which usually means that too many files are open.
@@ -222,8 +222,8 @@ impl Server {
     async fn serve_requests(&self, stream: TcpStream, from: IpAddr) {
         // Without it an answer is only slower.
         let _ = stream.set_nodelay(true);
-        let handshake = tls::accept(self.context.config.certificate.as_deref(), stream);
-        let Ok(Ok(stream)) = timeout(CLIENT_DEADLINE, handshake).await else {
+        let handshake = self.context.tls.accept(stream);
+        let Ok(Ok(Some(stream))) = timeout(CLIENT_DEADLINE, handshake).await else {
             return;
         };
 
@@ -267,7 +267,7 @@ impl Server {
             _ => {}
         }
 
-        let is_proxied = self.context.config.certificate.is_none();
+        let is_proxied = matches!(self.context.tls, Acceptor::Plain);
         let caller = if is_proxied {
             proxy::caller_address(from, request.headers())
         } else {

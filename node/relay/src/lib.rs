@@ -1,7 +1,7 @@
 //! A relay: mailboxes for what can't go directly, and a market, which is the boards of quote
 //! requests and offers (`docs/protocol/relay.md` §25, §26).
 //!
-//! [`Relay::start`] serves plain HTTP from a home of its own, for a proxy that adds TLS.
+//! [`Relay::start`] serves HTTPS from a home of its own, or plain HTTP for a proxy that adds TLS.
 //! [`Operator`] changes the same home from another process, whether the relay runs or not. The
 //! clock, sellers' sites and other relays' routes are reached through [`Outside`], which tests
 //! replace.
@@ -9,6 +9,7 @@
 //! One thread owns the database, and answers a post only after its commit. No internet address is
 //! written to the disk or to the log. [`limits`] lists every bound.
 
+mod acme;
 pub mod catch_up;
 mod config;
 mod context;
@@ -27,8 +28,10 @@ mod relay;
 mod store;
 #[cfg(test)]
 mod tests;
+mod tls;
 
-pub use config::{BoardFilter, Config};
+pub use acme::{LETS_ENCRYPT, certificate_problem, has_certificate};
+pub use config::{BoardFilter, Config, Tls};
 pub use limits::Allowance;
 pub use operator::{Ban, Link, LinkState, Operator, RelayError};
 pub use outside::{Internet, Outside, Push};

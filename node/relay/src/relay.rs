@@ -24,6 +24,7 @@ use crate::{
     outside::Outside,
     push::{self, Signer},
     store::{Ledger, Store},
+    tls::Acceptor,
 };
 
 /// How often the clock is read. It is the wall clock, which may jump, so nothing sleeps until a
@@ -87,6 +88,7 @@ impl Relay {
         let (store, thread) =
             Store::start(ledger).map_err(|error| RelayError::Database(error.to_string()))?;
         let context = Arc::new(Context {
+            tls: Acceptor::new(&config),
             config,
             outside,
             store: store.clone(),
@@ -110,6 +112,9 @@ impl Relay {
         }
 
         tasks.spawn(server.serve(listener));
+        if let Acceptor::Managed(certificate) = &context.tls {
+            tasks.spawn(Arc::clone(certificate).keep_valid());
+        }
         tasks.spawn(push::send_forever(Arc::clone(&context), push_signer));
         let round_s = context.config.round_s();
         tasks.spawn(run_every(round_s, Arc::clone(&context), release_round));

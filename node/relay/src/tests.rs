@@ -118,7 +118,7 @@ impl World {
             home: place.path().join("home"),
             url: url(name),
             listen: ([127, 0, 0, 1], 0).into(),
-            certificate: None,
+            tls: crate::Tls::Proxy,
             round: ROUND,
             size_max_bytes: 1 << 30,
             carried: BoardFilter::default(),

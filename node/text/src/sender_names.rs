@@ -154,6 +154,23 @@ pub fn registered_domain(host: &str) -> Option<&str> {
     Some(if domain.is_ascii() { domain } else { host })
 }
 
+/// Whether two hosts are under one registered domain, or are one IP address.
+#[must_use]
+pub fn is_same_domain(host: &str, other: &str) -> bool {
+    let domain = |host: &str| {
+        let host = host
+            .trim_matches(['[', ']'])
+            .trim_end_matches('.')
+            .to_lowercase();
+        let is_name = host.parse::<std::net::IpAddr>().is_err();
+        match registered_domain(&host) {
+            Some(domain) if is_name => domain.to_owned(),
+            _ => host,
+        }
+    };
+    domain(host) == domain(other)
+}
+
 /// Makes a name from a domain, such as `Colis Hermine` from `colis-hermine.fr`.
 pub fn name_of_domain(domain: &str) -> String {
     let capitalise = |word: &str| {

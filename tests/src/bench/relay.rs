@@ -60,7 +60,7 @@ async fn child(home: PathBuf, port: &str) -> Result<(), String> {
         listen: format!("127.0.0.1:{port}")
             .parse()
             .map_err(|_| "not a port")?,
-        certificate: None,
+        tls: allod_relay::Tls::Proxy,
         round: Duration::from_secs(1),
         size_max_bytes: 16 << 30,
         carried: BoardFilter::default(),

@@ -35,6 +35,7 @@ mod generated_clients;
 mod gifts;
 mod health;
 mod home;
+mod hosting;
 mod household;
 mod ids;
 mod insights;

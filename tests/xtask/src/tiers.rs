@@ -201,6 +201,12 @@ pub static FULL: &[Group] = &[
         run: run_tests,
     },
     Group {
+        name: "hosting",
+        about: "A relay's certificate from Pebble, the app behind Caddy and nginx, and a sign's test.",
+        tests: &["test(/^hosting::/)"],
+        run: run_tests,
+    },
+    Group {
         name: "clients",
         about: "Python and TypeScript clients, generated from the stable OpenAPI documents.",
         tests: &["test(/^generated_clients::/)"],

@@ -4,7 +4,9 @@
 //! two versions.
 
 use std::{
-    env, fs,
+    env,
+    ffi::OsStr,
+    fs,
     path::{Path, PathBuf},
 };
 
@@ -212,9 +214,25 @@ fn with_sentences(page: &str, english: &str, french: &str) -> Done<String> {
     Ok(filled)
 }
 
+/// Writes a `.br` and a `.gz` beside each file that gains by it, for a web server to send as they are.
+/// `SHA256SUMS` leaves them out, since they depend on the compressors' versions.
+pub fn compress(app: &Path) -> Done {
+    let is_compressible = |file: &&PathBuf| {
+        let extension = file.extension().unwrap_or_default();
+        ["css", "html", "js", "svg", "wasm"]
+            .map(OsStr::new)
+            .contains(&extension)
+    };
+    let files = shell::files(app)?;
+    let files = Vec::from_iter(files.iter().filter(is_compressible));
+    shell::run(command("brotli", "--best --keep --force").args(&files))?;
+    shell::run(command("gzip", "--best --keep --force --no-name").args(&files))
+}
+
 /// `web`
 pub fn publish() -> Done {
     let out = build(Build::Shipped)?;
+    compress(&out)?;
     let compiler = output(&mut Tools::for_web()?.command("rustc", "--version"))?;
     println!(
         "The app is in {}. The same sources give the same SHA256SUMS with {compiler}.",

@@ -166,7 +166,8 @@ fn with_usual_headers(request: Request<Option<Vec<u8>>>) -> Request<Full<Bytes>>
     let headers = &mut head.headers;
     headers.insert(header::USER_AGENT, HeaderValue::from_static("allod"));
     headers.insert(header::ACCEPT, HeaderValue::from_static("*/*"));
-    headers.insert(header::ACCEPT_ENCODING, HeaderValue::from_static("gzip"));
+    let gzip = HeaderValue::from_static("gzip");
+    headers.entry(header::ACCEPT_ENCODING).or_insert(gzip);
     // hyper leaves it out for an empty body, and push services insist on it.
     if let Some(body) = &body {
         headers.insert(header::CONTENT_LENGTH, body.len().into());

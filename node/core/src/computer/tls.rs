@@ -114,6 +114,18 @@ impl Certificate {
         locked(&self.in_use).expires_within(time)
     }
 
+    /// The settings of a handshake that shows the certificate in use.
+    #[must_use]
+    pub fn server_config(&self) -> Arc<ServerConfig> {
+        Arc::clone(&locked(&self.in_use).config)
+    }
+
+    /// The certificate in use, without its chain.
+    #[must_use]
+    pub fn end_entity(&self) -> CertificateDer<'static> {
+        locked(&self.in_use).end_entity.clone()
+    }
+
     /// The SHA-256 of the certificate in use.
     #[must_use]
     pub fn hash(&self) -> [u8; 32] {
@@ -130,8 +142,7 @@ pub async fn accept(
     certificate: Option<&Certificate>,
     stream: impl Stream + 'static,
 ) -> io::Result<Box<dyn Stream>> {
-    let config = certificate.map(|certificate| Arc::clone(&locked(&certificate.in_use).config));
-    Ok(match config {
+    Ok(match certificate.map(Certificate::server_config) {
         Some(config) => Box::new(TlsAcceptor::from(config).accept(stream).await?),
         None => Box::new(stream),
     })

@@ -230,6 +230,12 @@ impl RelayClient {
         &self.state.access.url
     }
 
+    /// The way by which it calls the relay. `None` if the relay may not be contacted.
+    #[must_use]
+    pub fn route(&self) -> Option<Route> {
+        choose_route(&self.state.access, self.state.environment)
+    }
+
     /// Whether the relay answered the last call, if that ended within this time.
     #[must_use]
     pub fn answered_within(&self, time: Duration) -> Option<bool> {

@@ -361,7 +361,7 @@ async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
             // The checks above have already named a lock or an unreadable store.
             let company_checks = allod_company::checks::run_checks(&api).await;
             checks.extend(company_checks.unwrap_or_default());
-            checks.extend(allod_company::own_domain::check_card_key(&api).await);
+            checks.extend(allod_company::sign_test::check_for_doctor(&api).await);
             checks.extend(allod_company::checkout::check_checkout(&api).await);
         } else {
             checks.extend(allod_daemon::daily_backups::routes::check_backups(&api).await);

@@ -2,6 +2,7 @@
 //! Settings.
 
 use allod_api::{RemoveApp, SetApp, ShowApp};
+use allod_messages::publisher::Proposals;
 use axum::http::StatusCode;
 use maud::html;
 
@@ -11,6 +12,8 @@ use crate::framework::{
 };
 
 pub const IN_SETUP: &str = "/first/app";
+/// The test with which the setup ends.
+pub const AFTER_SETUP: &str = "/first/test";
 pub const IN_SETTINGS: &str = "/settings/app";
 
 pub fn routes() -> Routes {
@@ -38,7 +41,9 @@ async fn save_in_settings(context: PageContext, sent: FormData) -> PageResult {
 /// `refused` is what a refused form held.
 async fn show(context: &PageContext, here: &str, refused: Option<&str>) -> PageResult {
     let current = context.call(ShowApp::new()).await?.url;
-    let value = refused.or(current.as_deref()).unwrap_or_default();
+    let proposed = Proposals::of_this_build().app.map(|app| app.to_string());
+    let known = current.as_deref().or(proposed.as_deref());
+    let value = refused.or(known).unwrap_or_default();
     let question = html! {
         (paragraph("app-page-why"))
         (Field::text("url", "app-page-label", value).render_invalid_if(refused.is_some()))
@@ -79,7 +84,9 @@ async fn save(mut context: PageContext, here: &str, sent: &FormData) -> PageResu
 
     let typed = sent.value("url");
     match context.try_call(SetApp::new(typed)).await {
-        Ok(_) if here == IN_SETUP => Ok(context.redirect_with_success("/", "app-page-saved")),
+        Ok(_) if here == IN_SETUP => {
+            Ok(context.redirect_with_success(AFTER_SETUP, "app-page-saved"))
+        }
         Ok(_) => {
             let message = html! { (say("app-page-saved")) " " (say("app-print-again")) };
             Ok(context.redirect_with_success(here, message))

@@ -8,7 +8,9 @@ use allod_messages::customers::{labels, purpose_name};
 use maud::{Markup, PreEscaped, Render, html};
 
 use crate::{
-    computer::{app_address, checkout, restore_review::load_codes_notice, tabs::for_a_company},
+    computer::{
+        app_address, checkout, restore_review::load_codes_notice, sign_test, tabs::for_a_company,
+    },
     framework::{
         FormData, PageContext, PageError, PageResult, Routes, Tab,
         ask_form::{self, AskDraft},
@@ -60,6 +62,7 @@ async fn show_codes(context: PageContext) -> PageResult {
 
     let tabs = context.companies_tabs("/code").await?;
     let header = PageHeader::new("page-place-code")
+        .action(sign_test::render_button(&context))
         .action(secondary_button_to("/code/new", "page-code-another"))
         .menu(Menu::new("page-place-code").link("/code/replace", "page-code-replace"));
 

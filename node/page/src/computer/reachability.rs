@@ -2,16 +2,17 @@
 //! Settings.
 
 use allod_api::{
-    AddRelay, ListRelays, NodeReach, RelayJson, RouterState, SetReach, ShowStatus, StatusJson,
+    AddRelay, ListRelays, NodeReach, RelayJson, RouterState, SetApp, SetReach, ShowApp, ShowStatus,
+    StatusJson,
 };
-use allod_messages::{reach::host_and_port, relays};
+use allod_messages::{publisher::Proposals, reach::host_and_port};
 use allod_protocol::model::relay::RelayUrl;
 use axum::http::StatusCode;
 use maud::{Markup, Render, html};
 
 use super::app_address;
 use crate::framework::{
-    Field, FormData, PageContext, PageResult, Routes, Tab, document::bare_screen, parts::*,
+    Field, FormData, PageContext, PageResult, Routes, Tab, bdi, document::bare_screen, parts::*,
     redirect, warning_span,
 };
 
@@ -103,7 +104,12 @@ async fn show_ways(context: &PageContext, here: &str, typed: &FormData) -> PageR
         port,
     };
     let is_by_router = outside.router != RouterState::Off;
-    let relay = ways.render_relay(&ours);
+    let proposals = Proposals::of_this_build();
+    let relay = if ours.is_empty() && !proposals.relays.is_empty() {
+        ways.render_proposals(&proposals)
+    } else {
+        ways.render_relay(&ours)
+    };
     let others = Card::new("reach-other-ways")
         .part(ways.render_router(&status, is_by_router))
         .part(ways.render_address(if is_by_router {
@@ -144,6 +150,30 @@ struct Ways<'w> {
 }
 
 impl Ways<'_> {
+    /// Renders the publisher's app and relays with one button, and the form for another relay.
+    fn render_proposals(&self, proposals: &Proposals) -> Markup {
+        let relays = join_all_names(proposals.relays.iter().map(RelayUrl::host));
+        let count = proposals.relays.len();
+        let agree = html! {
+            (footnote("proposed-how"))
+            (footnote("page-relays-sees"))
+            div.actions { button name="way" value="proposed" { (say("proposed-use")) } }
+        };
+        let other = html! {
+            (Field::text("relay", "page-relays-address", self.typed.value("relay")))
+            div.actions { (value_button("way", "relay", "page-relays-do")) }
+        };
+
+        Card::new("proposed-title")
+            .part(facts(html! {
+                @if let Some(app) = &proposals.app { (fact("proposed-app", bdi(app.host()))) }
+                (fact(msg!("proposed-relays", count), relays))
+            }))
+            .part(self.context.part_form(self.here, agree))
+            .part(self.render_fold("proposed-other", self.typed.value("way") == "relay", other))
+            .render()
+    }
+
     fn render_relay(&self, ours: &[RelayJson]) -> Markup {
         let relay_rows = ours.iter().map(|relay| {
             let row = Row::new(html! { (relay.relay) });
@@ -161,7 +191,6 @@ impl Ways<'_> {
         if ours.len() < 2 {
             card = card.part(self.context.part_form(self.here, html! {
                 (paragraph(if ours.is_empty() { "reach-relay-how" } else { "reach-relay-second" }))
-                @for relay in relays::shipped() { (footnote(msg!("relays-suggested", relay = relay.as_str()))) }
                 (Field::text("relay", "page-relays-address", self.typed.value("relay")))
                 (footnote("page-relays-sees"))
                 div.actions { button name="way" value="relay" { (say("page-relays-do")) } }
@@ -213,8 +242,37 @@ impl Ways<'_> {
     }
 }
 
+/// Takes the publisher's relays, and its app unless the company has chosen one.
+async fn use_proposals(context: PageContext, here: &str) -> PageResult {
+    let proposals = Proposals::of_this_build();
+    let mut has_app = context.call(ShowApp::new()).await?.url.is_some();
+    if !has_app && let Some(app) = &proposals.app {
+        context.call(SetApp::new(app.as_str())).await?;
+        has_app = true;
+    }
+
+    // One relay that is down must not cost the company the others.
+    let mut said = Vec::new();
+    for relay in &proposals.relays {
+        said.push(
+            match context.try_call(AddRelay::new(relay.as_str())).await {
+                Ok(_) => success_text(msg!("relays-added", relay = relay.as_str())),
+                Err(error) => warning_span(context.refusal_text(&error)?),
+            },
+        );
+    }
+
+    let next = match here {
+        IN_SETUP if has_app => app_address::AFTER_SETUP,
+        IN_SETUP => app_address::IN_SETUP,
+        _ => here,
+    };
+    Ok(context.redirect_with_message(next, html! { @for line in said { (line) " " } }))
+}
+
 async fn apply(mut context: PageContext, here: &str, sent: &FormData) -> PageResult {
     let request = match sent.value("way") {
+        "proposed" => return use_proposals(context, here).await,
         "router" => Some(SetReach::new().router(true)),
         "address" => Some(SetReach::new().address(sent.value("address"))),
         "off" => Some(SetReach::new()),

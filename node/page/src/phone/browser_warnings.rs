@@ -5,7 +5,7 @@ use allod_api::{GrantJson, PeerJson, RelayBackupState, ShowRelayBackup};
 use allod_core::http_client::host_of;
 use allod_messages::delivery::Progress;
 use allod_protocol::step::command::{Delivery, GrantState};
-use allod_text::sender_names::registered_domain;
+use allod_text::sender_names;
 use itertools::Itertools;
 use maud::{Markup, html};
 
@@ -38,18 +38,7 @@ fn is_same_domain(host: &str, other: &str) -> bool {
         || host_of(other),
         |rest| rest.split('/').nth(1).map(Into::into),
     );
-    let domain = |host: &str| {
-        let host = host
-            .trim_matches(['[', ']'])
-            .trim_end_matches('.')
-            .to_lowercase();
-        let is_name = host.parse::<std::net::IpAddr>().is_err();
-        match registered_domain(&host) {
-            Some(domain) if is_name => domain.to_owned(),
-            _ => host,
-        }
-    };
-    other.is_some_and(|other| domain(&other) == domain(host))
+    other.is_some_and(|other| sender_names::is_same_domain(&other, host))
 }
 
 /// Warns if the app shares its domain with one of the company's `hosts`.

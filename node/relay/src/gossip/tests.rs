@@ -231,6 +231,7 @@ async fn only_the_first_copy_of_a_notice_counts_as_stored() {
     let store = Store::start(ledger).unwrap().0;
     let intake = Intake::new(
         Arc::new(Context {
+            tls: crate::tls::Acceptor::Plain,
             config,
             outside: world,
             store,

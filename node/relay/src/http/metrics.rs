@@ -34,6 +34,7 @@ use crate::{
     },
     refusal::Refusal,
     store::StorageStats,
+    tls::Acceptor,
 };
 
 /// How long a scrape waits for the database. After that it goes without what is stored.
@@ -164,6 +165,13 @@ async fn collect_metrics(server: &Server) -> Metrics {
         u64::from(server.is_ready()),
     );
     server.counters.add_to(&mut metrics);
+    if let Acceptor::Managed(certificate) = &server.context.tls {
+        metrics.add_gauge(
+            "relay_certificate_valid_seconds",
+            "How long the certificate that the relay renews by itself is still valid",
+            certificate.time_left().as_secs(),
+        );
+    }
 
     let in_use = server
         .pools()

@@ -139,6 +139,8 @@ fn render_check_result(own: &OwnDomainJson) -> Markup {
             (warning_span(msg!("restore-key-old-file", site = &own.domain)))
         } @else if own.lacks_card_key {
             (warning_span(msg!("domain-own-stops-codes", site = &own.domain)))
+        } @else if own.is_hidden_from_phones {
+            (warning_span(msg!("domain-own-hidden", site = &own.domain)))
         } @else {
             (success_text(said))
         }

@@ -1,0 +1,212 @@
+//! The command `relay install`, which starts a relay as a service of Debian's package, waits for its
+//! certificate, and tests it.
+//!
+//! A first installation that gets no certificate is undone, since a home keeps its name for good
+//! and that may be mistyped. A later one keeps the operator's options.
+
+use std::{
+    fs, io,
+    net::{Ipv6Addr, TcpListener},
+    path::Path,
+    time::Duration,
+};
+
+use allod_core::{
+    computer::web,
+    failure::Failure,
+    http_client::{Reach, host_of},
+    relay::json::RelayInfo,
+};
+use allod_platform::{
+    home::{own_user, replace_file},
+    service::RELAY,
+};
+use allod_protocol::model::{address::is_domain, refusal::Code, relay::RelayUrl};
+use allod_relay::{LETS_ENCRYPT, certificate_problem, has_certificate};
+use clap::Args;
+use serde::Serialize;
+use tokio::time::{Instant, sleep};
+
+use crate::terminal::{
+    CliError, CliResult, Consent,
+    screen::{eprint_unless_json, print_json_or_message},
+};
+
+/// An order gives up after less than this.
+const CERTIFICATE_WAIT: Duration = Duration::from_secs(240);
+const LOOK_PAUSE: Duration = Duration::from_millis(250);
+const TEST_TIMEOUT: Duration = Duration::from_secs(15);
+const ANSWER_MAX_BYTES: u64 = 64 * 1_024;
+
+#[derive(Args)]
+pub struct InstallArgs {
+    name: String,
+    #[arg(long, value_name = "URL")]
+    acme: Option<String>,
+    #[command(flatten)]
+    consent: Consent,
+}
+
+#[derive(Serialize)]
+struct InstalledJson<'a> {
+    url: &'a str,
+}
+
+pub async fn install(args: InstallArgs) -> CliResult {
+    let url = parse_name(&args.name)?;
+    let directory = args.acme.as_deref().unwrap_or(LETS_ENCRYPT);
+    let authority = parse_authority(directory)?;
+    if !RELAY.is_installed() {
+        return Err(CliError::failed(Code::Failed, "relay-install-no-service"));
+    }
+    if own_user().0 != "0" {
+        let message = msg!("relay-install-not-root", name = url.host());
+        return Err(CliError::failed(Code::Failed, message));
+    }
+
+    match fs::read_to_string(RELAY.options_file) {
+        Ok(options) => restart(&url, &options).await?,
+        Err(error) if error.kind() == io::ErrorKind::NotFound => {
+            let question = msg!("relay-install-ask", name = url.host(), authority);
+            args.consent.confirm(question).await?;
+            start_first(&url, directory).await?;
+        }
+        Err(error) => return Err(Failure::io(Path::new(RELAY.options_file), &error).into()),
+    }
+
+    test(&url).await?;
+    print_json_or_message(
+        &InstalledJson { url: url.as_str() },
+        msg!("relay-install-done", name = url.host()),
+    )
+}
+
+/// An authority checks only a domain, and only on the port of HTTPS.
+fn parse_name(typed: &str) -> CliResult<RelayUrl> {
+    let is_plain = |url: &RelayUrl| {
+        is_domain(url.host()) && url.as_str().strip_prefix("https://") == Some(url.host())
+    };
+    RelayUrl::parse(typed)
+        .filter(is_plain)
+        .ok_or_else(|| CliError::usage(msg!("relay-install-bad-name", name = typed)))
+}
+
+/// The host of an ACME directory. Its URL goes into a file of settings, so it must be plain.
+pub fn parse_authority(directory: &str) -> CliResult<String> {
+    let is_plain = |letter: char| letter.is_ascii_alphanumeric() || "-._~:/".contains(letter);
+    host_of(directory)
+        .filter(|_| directory.starts_with("https://") && directory.chars().all(is_plain))
+        .ok_or_else(|| CliError::usage(msg!("relay-server-bad-acme", name = directory)))
+}
+
+async fn start_first(url: &RelayUrl, directory: &str) -> CliResult {
+    let had_home = Path::new(RELAY.home).exists();
+    let has_ipv6 = TcpListener::bind((Ipv6Addr::UNSPECIFIED, 0)).is_ok();
+    let options = write_options(url, directory, has_ipv6);
+    let path = Path::new(RELAY.options_file);
+    replace_file(path, options.as_bytes()).map_err(|error| Failure::io(path, &error))?;
+
+    let outcome = start(url, true).await;
+    if outcome.is_err() {
+        // The error that counts is the first one.
+        let _ = RELAY.disable_and_stop();
+        let _ = fs::remove_file(path);
+        if !had_home {
+            let _ = fs::remove_dir_all(RELAY.home);
+        }
+    }
+    outcome
+}
+
+async fn restart(url: &RelayUrl, options: &str) -> CliResult {
+    let words = Vec::from_iter(options.split(['"', '=', ' ', '\n']));
+    if !words.contains(&url.as_str()) {
+        let message = msg!("relay-install-other", file = RELAY.options_file);
+        return Err(CliError::failed(Code::Conflict, message));
+    }
+    start(url, words.contains(&"--acme")).await
+}
+
+fn write_options(url: &RelayUrl, directory: &str, has_ipv6: bool) -> String {
+    let listen = if has_ipv6 { "[::]:443" } else { "0.0.0.0:443" };
+    format!(
+        "# The options of `allod relay serve`. After a change: systemctl restart allod-relay\n\
+         OPTIONS=\"--url {url} --listen {listen} --acme {directory}\"\n"
+    )
+}
+
+async fn start(url: &RelayUrl, orders_certificate: bool) -> CliResult {
+    if RELAY.enable_and_restart().is_err() {
+        let why = RELAY.last_error_lines();
+        let message = msg!("relay-install-not-started", why);
+        return Err(CliError::failed(Code::Failed, message));
+    }
+    if !orders_certificate {
+        return Ok(());
+    }
+
+    eprint_unless_json("relay-install-waiting");
+    let home = Path::new(RELAY.home);
+    let deadline = Instant::now() + CERTIFICATE_WAIT;
+    while !has_certificate(home) {
+        if let Some(why) = certificate_problem(home) {
+            let message = msg!("relay-install-no-certificate", name = url.host(), why);
+            return Err(CliError::failed(Code::Failed, message));
+        }
+        if Instant::now() >= deadline {
+            return Err(CliError::failed(Code::Failed, "relay-install-too-slow"));
+        }
+        sleep(LOOK_PAUSE).await;
+    }
+    Ok(())
+}
+
+/// Calls the relay by its name, as others will.
+async fn test(url: &RelayUrl) -> CliResult {
+    let get = async |path: &str| {
+        let url = format!("{url}{path}");
+        web::get(&url, ANSWER_MAX_BYTES, TEST_TIMEOUT, Reach::Any).await
+    };
+    let info = get("/v1/relay").await.unwrap_or_default();
+    let info = serde_json::from_slice::<RelayInfo>(&info);
+
+    if info.is_ok_and(|info| info.url == url.as_str()) && get("/ready").await.is_ok() {
+        return Ok(());
+    }
+    let message = msg!("relay-install-test-failed", name = url.host());
+    Err(CliError::failed(Code::Unreachable, message))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_plain_name_and_a_plain_directory_reach_the_settings() {
+        assert_eq!(
+            parse_name("Relay.Example").unwrap().as_str(),
+            "https://relay.example"
+        );
+        for typed in [
+            "",
+            "192.0.2.1",
+            "relay.example:8443",
+            "http://localhost",
+            "a b.example",
+        ] {
+            assert!(parse_name(typed).is_err(), "{typed}");
+        }
+
+        assert_eq!(
+            parse_authority("https://ca.example:14000/dir").unwrap(),
+            "ca.example"
+        );
+        for typed in [
+            "ca.example",
+            "http://ca.example/",
+            "https://ca.example/\"$x",
+        ] {
+            assert!(parse_authority(typed).is_err(), "{typed}");
+        }
+    }
+}

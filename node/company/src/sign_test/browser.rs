@@ -1,0 +1,98 @@
+//! Sends the requests of a phone's browser to one host, and says why one got no answer.
+
+use std::time::Duration;
+
+use allod_core::{
+    computer::HttpClient,
+    doctor::Check,
+    failed_path::{Cause, FailedPath},
+    http_client::{HttpCall, Reach, Route, WebError, host_of},
+};
+use axum::http::{HeaderName, Response, request};
+
+const TIMEOUT: Duration = Duration::from_secs(10);
+
+/// A phone that calls one host.
+pub(super) struct Browser {
+    /// The name of the check.
+    part: &'static str,
+    pub(super) host: String,
+    client: HttpClient,
+}
+
+impl Browser {
+    /// `proxy` is the one through which the company has chosen to reach this host.
+    pub(super) fn new(part: &'static str, url: &str, proxy: Option<Route>) -> Self {
+        let host = host_of(url).unwrap_or_default();
+        let reach = if is_this_computer(&host) {
+            Reach::Any
+        } else {
+            Reach::PublicOnly
+        };
+        let client = HttpClient::new(proxy.unwrap_or(Route::System(reach)));
+        Self { part, host, client }
+    }
+
+    /// Returns an answer of success, with up to `max_bytes` of its body.
+    pub(super) async fn send(
+        &self,
+        request: request::Builder,
+        max_bytes: u64,
+    ) -> Result<Response<Vec<u8>>, Check> {
+        let request = request.body(None);
+        let request = request.map_err(|_| self.problem("sign-unanswered"))?;
+        let url = request.uri().to_string();
+        let call = HttpCall {
+            request,
+            timeout: TIMEOUT,
+            answer_max_bytes: max_bytes,
+        };
+
+        let response = self.client.call(call).await;
+        let response = response.map_err(|error| self.problem(why_unanswered(&url, error)))?;
+        match response.status().as_u16() {
+            200..300 => Ok(response),
+            300..400 => Err(self.problem("sign-redirected")),
+            status => Err(self
+                .problem("sign-status")
+                .with_text("url", url)
+                .with_text("status", status.to_string())),
+        }
+    }
+
+    pub(super) fn problem(&self, id: &'static str) -> Check {
+        Check::problem(self.part, id).with_text("host", &self.host)
+    }
+
+    /// The finding for a host that works. One on this computer works only for a rehearsal.
+    pub(super) fn passed(&self, id: &'static str) -> Check {
+        let id = if is_this_computer(&self.host) {
+            "sign-this-computer"
+        } else {
+            id
+        };
+        Check::passed(self.part, id).with_text("host", &self.host)
+    }
+}
+
+/// The values of a header, in lower case and joined as a browser joins them.
+pub(super) fn header_of<T>(response: &Response<T>, name: HeaderName) -> String {
+    let values = response.headers().get_all(name).iter();
+    let texts = Vec::from_iter(values.map(|value| String::from_utf8_lossy(value.as_bytes())));
+    texts.join(", ").to_lowercase()
+}
+
+fn is_this_computer(host: &str) -> bool {
+    matches!(host, "localhost" | "127.0.0.1" | "[::1]")
+}
+
+fn why_unanswered(url: &str, error: WebError) -> &'static str {
+    if error == WebError::NotAllowed {
+        return "sign-not-public";
+    }
+    match FailedPath::to_site(url).map(|path| path.error.cause) {
+        Some(Cause::Lookup) => "sign-no-such-host",
+        Some(Cause::Certificate) => "sign-certificate",
+        _ => "sign-unanswered",
+    }
+}

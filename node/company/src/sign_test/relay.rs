@@ -1,0 +1,87 @@
+//! Checks that a phone's browser may call a relay, and finds each code's card there.
+
+use allod_app::{pairing::card_fetch::CardFetch, server::Api};
+use allod_core::{
+    doctor::Check,
+    http_client::Route,
+    relay::{client::RelayClient, json::RelayInfo},
+};
+use allod_protocol::{peer::pairing::invitation::parse_scanned, step::command::CodeView};
+use axum::http::{Request, Response, header};
+
+use super::browser::{Browser, header_of};
+
+pub(super) const NAME: &str = "relay";
+/// Many times the size of a relay's description.
+const INFO_MAX_BYTES: u64 = 64 * 1_024;
+
+/// `origin` is that of the app, and `codes` are those whose cards are looked for.
+pub(super) async fn check(
+    api: &Api,
+    client: &RelayClient,
+    origin: &str,
+    codes: &[CodeView],
+) -> Check {
+    let url = client.url();
+    let proxy = match client.route() {
+        Some(proxy @ Route::Proxy(_)) => Some(proxy),
+        Some(_) => None,
+        // Its proxy waits for a login, and the relay must not be called without that proxy.
+        None => return Check::problem(NAME, "sign-unanswered").with_text("host", url.host()),
+    };
+    let browser = Browser::new(NAME, url.as_str(), proxy);
+    if let Err(problem) = call(&browser, url.as_str(), origin).await {
+        return problem;
+    }
+
+    for code in codes.iter().filter(|code| code.relays.contains(url)) {
+        if !has_card(api, client, code).await {
+            return browser.problem("sign-relay-no-card");
+        }
+    }
+    browser.passed("sign-relay-ok")
+}
+
+async fn call(browser: &Browser, url: &str, origin: &str) -> Result<(), Check> {
+    let url_of_info = format!("{url}/v1/relay");
+    let request = Request::get(&url_of_info).header(header::ORIGIN, origin);
+    let answer = browser.send(request, INFO_MAX_BYTES).await?;
+    let info = serde_json::from_slice::<RelayInfo>(answer.body());
+    if !info.is_ok_and(|info| info.url == url) {
+        return Err(browser.problem("sign-relay-other"));
+    }
+
+    // A browser asks like this before it posts a loan.
+    let preflight = Request::options(&url_of_info)
+        .header(header::ORIGIN, origin)
+        .header(header::ACCESS_CONTROL_REQUEST_METHOD, "POST");
+    let preflight = browser.send(preflight, 0).await;
+    let may_post = preflight.is_ok_and(|answer| {
+        allows(&answer, origin)
+            && header_of(&answer, header::ACCESS_CONTROL_ALLOW_HEADERS).contains("authorization")
+    });
+    if allows(&answer, origin) && may_post {
+        Ok(())
+    } else {
+        Err(browser.problem("sign-relay-no-cors"))
+    }
+}
+
+fn allows<T>(answer: &Response<T>, origin: &str) -> bool {
+    let allowed = header_of(answer, header::ACCESS_CONTROL_ALLOW_ORIGIN);
+    allowed == "*" || allowed == origin
+}
+
+/// Whether the relay hands out a valid card for a code, by the very fetch that a scan starts.
+async fn has_card(api: &Api, client: &RelayClient, code: &CodeView) -> bool {
+    let Ok(scanned) = parse_scanned(&code.text) else {
+        return false;
+    };
+    let fetch = CardFetch {
+        environment: api.system().environment(),
+        scanned: &scanned,
+        relays: vec![client.clone()],
+        hosts: Vec::new(),
+    };
+    fetch.run().await.is_ok()
+}

@@ -1,0 +1,240 @@
+//! Gets the relay's certificate from an authority, and renews it (ACME, RFC 8555).
+//!
+//! The authority checks the name on the relay's own port (TLS-ALPN-01, RFC 8737), so no other port
+//! is needed. Until the first certificate has come, every other handshake fails. A certificate is
+//! renewed when a third of its life is left, whatever that life is.
+
+mod order;
+mod transport;
+
+use std::{
+    fs, io,
+    path::{Path, PathBuf},
+    sync::{Arc, Mutex},
+    time::{Duration, SystemTime},
+};
+
+use allod_core::{
+    computer::tls::{Certificate, Stream},
+    http_client::host_of,
+};
+use allod_platform::{home::replace_file, locked};
+use rustls::{ServerConfig, server::Acceptor};
+use tokio::{net::TcpStream, time::sleep};
+use tokio_rustls::LazyConfigAcceptor;
+
+use self::order::{CHALLENGE_PROTOCOL, OrderError};
+
+/// The directory of Let's Encrypt.
+pub const LETS_ENCRYPT: &str = "https://acme-v02.api.letsencrypt.org/directory";
+/// The file in the home that says why the last order failed.
+const PROBLEM_FILE: &str = "certificate-problem.txt";
+/// The pause after a first failure, which then doubles. Let's Encrypt allows five failures an hour.
+const RETRY_MIN: Duration = Duration::from_secs(5 * 60);
+const RETRY_MAX: Duration = Duration::from_secs(6 * 3_600);
+/// The wall clock may jump, so it is read at least this often.
+const SLEEP_MAX: Duration = Duration::from_secs(3_600);
+
+/// Why the relay in this home did not get the certificate that it last ordered, if it did not.
+#[must_use]
+pub fn certificate_problem(home: &Path) -> Option<String> {
+    fs::read_to_string(home.join(PROBLEM_FILE)).ok()
+}
+
+/// Whether the relay in this home has a certificate from an authority that has not expired.
+#[must_use]
+pub fn has_certificate(home: &Path) -> bool {
+    let files = fs::read_dir(home).into_iter().flatten().flatten();
+    files
+        .map(|entry| entry.path())
+        .filter(|path| path.extension().is_some_and(|extension| extension == "pem"))
+        .filter_map(|path| Issued::load(&path))
+        .any(|issued| issued.validity.until > SystemTime::now())
+}
+
+/// A certificate that the relay orders by itself.
+pub(crate) struct ManagedCertificate {
+    name: String,
+    directory: String,
+    /// It has the key and the chain, so that a crash can't leave them apart. Its name has the
+    /// authority's host, so that a trial's certificate is never taken for a real one.
+    file: PathBuf,
+    problem_file: PathBuf,
+    current: Mutex<Option<Issued>>,
+    /// What answers the authority while an order is open.
+    challenge: Mutex<Option<Arc<ServerConfig>>>,
+}
+
+struct Issued {
+    certificate: Arc<Certificate>,
+    validity: Validity,
+}
+
+#[derive(Clone, Copy)]
+struct Validity {
+    from: SystemTime,
+    until: SystemTime,
+}
+
+impl Validity {
+    fn of(certificate: &Certificate) -> Option<Self> {
+        let der = certificate.end_entity();
+        let (_, parsed) = x509_parser::parse_x509_certificate(&der).ok()?;
+        let to_time = |time: x509_parser::time::ASN1Time| {
+            let seconds = u64::try_from(time.timestamp()).ok()?;
+            SystemTime::UNIX_EPOCH.checked_add(Duration::from_secs(seconds))
+        };
+        Some(Self {
+            from: to_time(parsed.validity().not_before)?,
+            until: to_time(parsed.validity().not_after)?,
+        })
+    }
+
+    /// How long it is from `now` until the renewal. That is zero once it is due.
+    fn until_renewal(self, now: SystemTime) -> Duration {
+        let life = self.until.duration_since(self.from).unwrap_or_default();
+        let left = self.until.duration_since(now).unwrap_or_default();
+        left.saturating_sub(life / 3)
+    }
+}
+
+impl Issued {
+    fn load(file: &Path) -> Option<Self> {
+        let certificate = Certificate::load(file.to_owned(), file.to_owned()).ok()?;
+        Some(Self {
+            validity: Validity::of(&certificate)?,
+            certificate,
+        })
+    }
+}
+
+impl ManagedCertificate {
+    /// Takes up the certificate that the home has from the authority at `directory`, if any.
+    pub(crate) fn open(home: &Path, name: &str, directory: &str) -> Self {
+        let authority = host_of(directory).unwrap_or_default();
+        let file = home.join(format!("certificate-{authority}.pem"));
+        let problem_file = home.join(PROBLEM_FILE);
+        // It is about an earlier run.
+        let _ = fs::remove_file(&problem_file);
+
+        Self {
+            name: name.to_owned(),
+            directory: directory.to_owned(),
+            current: Mutex::new(Issued::load(&file)),
+            file,
+            problem_file,
+            challenge: Mutex::default(),
+        }
+    }
+
+    /// How long the certificate in use is still valid. That is zero without one.
+    pub(crate) fn time_left(&self) -> Duration {
+        let until = self.validity().map(|validity| validity.until);
+        let left = until.and_then(|until| until.duration_since(SystemTime::now()).ok());
+        left.unwrap_or_default()
+    }
+
+    /// Performs the server's side of a handshake. It returns no stream for the authority's check,
+    /// which ends with the handshake.
+    pub(crate) async fn accept(&self, stream: TcpStream) -> io::Result<Option<Box<dyn Stream>>> {
+        let handshake = LazyConfigAcceptor::new(Acceptor::default(), stream).await?;
+        let offered = handshake.client_hello().alpn();
+        let is_check = offered.is_some_and(|offered| offered.eq([CHALLENGE_PROTOCOL]));
+
+        let config = if is_check {
+            locked(&self.challenge).clone()
+        } else {
+            let current = locked(&self.current);
+            current.as_ref().map(|it| it.certificate.server_config())
+        };
+        let Some(config) = config else {
+            return Ok(None);
+        };
+
+        let stream = handshake.into_stream(config).await?;
+        Ok(if is_check {
+            None
+        } else {
+            Some(Box::new(stream))
+        })
+    }
+
+    /// Orders a certificate whenever one is due, until it is dropped.
+    pub(crate) async fn keep_valid(self: Arc<Self>) {
+        let mut retry = RETRY_MIN;
+        loop {
+            let wait = self.until_renewal();
+            if !wait.is_zero() {
+                sleep(wait.min(SLEEP_MAX)).await;
+                continue;
+            }
+
+            let outcome = self.renew().await;
+            locked(&self.challenge).take();
+            if let Err(error) = outcome {
+                self.report(&error);
+                sleep(retry).await;
+                retry = RETRY_MAX.min(retry * 2);
+            } else {
+                tracing::info!("the relay has a new certificate");
+                let _ = fs::remove_file(&self.problem_file);
+                retry = RETRY_MIN;
+            }
+        }
+    }
+
+    async fn renew(&self) -> Result<(), OrderError> {
+        let offer = |config| *locked(&self.challenge) = Some(config);
+        let pem = order::order(&self.directory, &self.name, offer).await?;
+        replace_file(&self.file, pem.as_bytes())?;
+
+        let issued = Issued::load(&self.file).ok_or(OrderError::Unusable)?;
+        *locked(&self.current) = Some(issued);
+        // Without this, a wrong clock would order without pause.
+        if self.until_renewal().is_zero() {
+            return Err(OrderError::DueAtOnce);
+        }
+        Ok(())
+    }
+
+    fn report(&self, error: &OrderError) {
+        let why = error.to_string();
+        tracing::error!(why, "the relay got no certificate, and will try again");
+        // The log has it too.
+        let _ = replace_file(&self.problem_file, why.as_bytes());
+    }
+
+    fn validity(&self) -> Option<Validity> {
+        locked(&self.current).as_ref().map(|issued| issued.validity)
+    }
+
+    fn until_renewal(&self) -> Duration {
+        let wait = self
+            .validity()
+            .map(|it| it.until_renewal(SystemTime::now()));
+        wait.unwrap_or_default()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_certificate_is_due_when_a_third_of_its_life_is_left() {
+        let day = |number: u64| SystemTime::UNIX_EPOCH + Duration::from_secs(number * 86_400);
+        let days_to_wait = |life: u64, now: u64| {
+            let validity = Validity {
+                from: day(100),
+                until: day(100 + life),
+            };
+            validity.until_renewal(day(100 + now)).as_secs() / 86_400
+        };
+
+        assert_eq!(
+            [0, 59, 60, 95].map(|now| days_to_wait(90, now)),
+            [60, 1, 0, 0]
+        );
+        assert_eq!(days_to_wait(6, 0), 4);
+    }
+}
