@@ -1,6 +1,6 @@
 //! Downloading a backup, the daily backups to a folder, and the backup at a relay.
 
-use crate::{Raw, Time, Word, placeholder_id};
+use crate::{DoneJson, Raw, Time, Word, placeholder_id};
 
 /// The header of a downloaded backup that says how many records are in it.
 pub const BACKUP_RECORDS_HEADER: &str = "allod-records";
@@ -15,13 +15,22 @@ pub const BACKUP_RECENT_DAYS: u32 = 7;
 
 operations! {
     /// A backup of this moment, which the recovery phrase opens. One is made or fetched at a time.
-    GET "/v1/backup" DownloadBackup -> Raw,
+    GET "/v1/backup" DownloadBackup {
+        /// It counts as the last backup only after `POST /v1/backup/saved`, and not once it is sent.
+        confirm_later: bool,
+    } -> Raw,
         media_type = "application/octet-stream",
         answer_headers = &[
             (BACKUP_RECORDS_HEADER, "integer", "How many records are in it"),
             (BACKUP_TIME_HEADER, "string", "The moment that it shows, RFC 3339"),
         ],
         is_stable = true;
+
+    /// Says that a backup which was downloaded with `confirm_later` is safely stored.
+    POST "/v1/backup/saved" ConfirmBackup(
+        /// The moment that it shows.
+        at: Time,
+    ) -> DoneJson, is_stable = true;
 
     /// Where the daily backups go, and those that are there.
     GET "/v1/backups" ShowBackups -> BackupsJson, is_stable = true;

@@ -5,7 +5,7 @@ pub mod restore;
 
 use std::path::{Path, PathBuf};
 
-use allod_api::{BACKUP_RECORDS_HEADER, BACKUP_TIME_HEADER, DownloadBackup};
+use allod_api::{BACKUP_RECORDS_HEADER, BACKUP_TIME_HEADER, ConfirmBackup, DownloadBackup, Time};
 use allod_core::disk_space::DiskSpace;
 use allod_home::config::Settings;
 use allod_messages::Argument;
@@ -57,7 +57,7 @@ pub async fn backup(session: &Session, args: BackupArgs) -> CliResult {
 
     let download = session
         .client
-        .download(DownloadBackup::new())
+        .download(DownloadBackup::new().confirm_later(true))
         .await
         .explain_error(session)?;
     let numeric_header = |name| {
@@ -81,6 +81,10 @@ pub async fn backup(session: &Session, args: BackupArgs) -> CliResult {
     }
 
     let size_bytes = files::write_download(session, download, file, destination).await?;
+    if let Some(at) = time_text::parse_rfc3339(&at) {
+        // The backup is good even if its time can't be recorded.
+        let _ = session.call(ConfirmBackup::new(Time(at))).await;
+    }
     let file_name = destination.display().to_string();
     end_if_json(&BackupJson {
         file: &file_name,

@@ -4,7 +4,9 @@
 
 use std::sync::Arc;
 
-use allod_api::{BACKUP_RECORDS_HEADER, BACKUP_TIME_HEADER, DownloadBackup};
+use allod_api::{
+    BACKUP_RECORDS_HEADER, BACKUP_TIME_HEADER, ConfirmBackup, DoneJson, DownloadBackup,
+};
 use allod_app::server::{Api, Reply, Routes};
 use allod_core::{failure::NodeRefusal, limits::BACKUPS_MAX};
 use allod_text::time_text::format_sortable;
@@ -42,14 +44,20 @@ fn acquire_permit(api: &Api) -> Result<OwnedSemaphorePermit, NodeRefusal> {
         .map_err(|_| NodeRefusal::BackupUnderWay {})
 }
 
-/// The route that downloads a backup.
+/// The routes that download a backup.
 pub fn routes() -> Routes {
-    routes!("node", [backup])
+    routes!("node", [backup, confirm_backup])
+}
+
+async fn confirm_backup(api: Api, request: ConfirmBackup) -> Reply<DoneJson> {
+    schedule::record_download(&api, request.at.0.min(api.now())).await?;
+    Ok(DoneJson::done())
 }
 
 /// Makes a backup and streams it to the caller. A company records the export in its audit log. The
-/// time of the backup is saved as that of the last one when its final piece has been read.
-async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
+/// time of the backup is saved as that of the last one when its final piece has been read, unless
+/// the caller will confirm that it has stored the file.
+async fn backup(api: Api, request: DownloadBackup) -> Reply<Response> {
     let permit = acquire_permit(&api)?;
     if api.is_company() {
         api.run(allod_protocol::back_office::audit::RecordExport)
@@ -72,6 +80,7 @@ async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
 
     // After an error the connection breaks off, so the caller sees that something is missing.
     let at = backup_file.metadata.created_at;
+    let confirm_later = request.confirm_later;
     let download = (
         File::from_std(backup_file.file),
         backup_file.size_bytes,
@@ -87,7 +96,7 @@ async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
                 return std::io::Result::Ok(None);
             }
 
-            if read_bytes == remaining_bytes {
+            if read_bytes == remaining_bytes && !confirm_later {
                 // The backup is good even if its time can't be recorded.
                 let _ = schedule::record_download(&api, at).await;
             }

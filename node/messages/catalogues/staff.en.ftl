@@ -135,6 +135,7 @@ audit-operation-grant = lending
 audit-operation-revoke-peer = taking back a loan
 audit-operation-give-back = giving back a loan
 audit-operation-resume = resuming paused loans
+audit-operation-confirm-backup = saving a backup
 audit-operation-accept-backup = confirming a customer’s restore
 audit-operation-decline-backup = saying no to a customer’s restore
 audit-operation-ask-everybody = a request to all customers

@@ -135,6 +135,7 @@ audit-operation-grant = un prêt
 audit-operation-revoke-peer = la reprise d’un prêt
 audit-operation-give-back = la restitution d’un prêt
 audit-operation-resume = la fin d’une pause
+audit-operation-confirm-backup = l’enregistrement d’une sauvegarde
 audit-operation-accept-backup = confirmation de la restauration d’un client
 audit-operation-decline-backup = refus de la restauration d’un client
 audit-operation-ask-everybody = une demande à tous les clients

@@ -362,3 +362,35 @@ fn a_node_whose_disk_turns_read_only_stops_and_says_so() {
     assert_eq!(exit, 1);
     assert!(said.contains("is read-only"), "{said}");
 }
+
+#[test]
+fn a_backup_that_found_no_room_does_not_count_as_made() {
+    let world = World::new(Engine::Sled);
+    let place = world.directory().join("stick");
+    fs::create_dir(&place).unwrap();
+    let shop = world.company("shop");
+    let has_backup = || {
+        !shop
+            .run_text("doctor")
+            .stdout_text()
+            .contains("no backup has been made")
+    };
+
+    // The command alone sees this disk, which has one full page.
+    let script = r#"mount -t tmpfs -o size=4k tmpfs "$0" && echo > "$0/other" && exec "$@""#;
+    let create = shop.command(&["backup", "create", place.join("b").to_str().unwrap()]);
+    let mut on_full_disk = Command::new("unshare");
+    on_full_disk.args(["-m", "sh", "-c", script]).arg(&place);
+    on_full_disk
+        .arg(create.get_program())
+        .args(create.get_args());
+    let output = on_full_disk.env("LC_ALL", "C.UTF-8").output().unwrap();
+    assert!(
+        String::from_utf8_lossy(&output.stderr).contains("space"),
+        "{output:?}"
+    );
+    assert!(!has_backup());
+
+    shop.run(&format!("backup create {}", place.join("b").display()));
+    assert!(has_backup());
+}
