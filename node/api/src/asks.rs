@@ -186,6 +186,9 @@ json_structs! {
         /// While the ask waits for us: its selectors that have no value. Such a field can't be
         /// lent, while a column can. An empty line of an address that can be lent is not listed.
         missing?: Vec<String>,
+        /// For an ask about an order: the record whose address a yes lends. Without it, the answer
+        /// must name one.
+        order_address?: Option<String>,
         /// When a grant that answers it now would lapse if the asker never heard from us again, if
         /// that is before its end.
         lapses?: Option<Time>,
@@ -259,6 +262,7 @@ impl AskDetailJson {
     #[must_use]
     pub const fn new(ask: AskJson) -> Self {
         Self {
+            order_address: None,
             ask,
             values: Vec::new(),
             chosen: Vec::new(),

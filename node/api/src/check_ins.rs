@@ -180,6 +180,9 @@ json_structs! {
         /// With `parcel`: the postcode and the town that the website is to get.
         town?: Option<String> =
             check_in.order.as_ref().map(|order| town_of(&order.lines).to_string()),
+        /// With `parcel`: the country of that town, by its code of ISO 3166-1.
+        country?: Option<String> =
+            check_in.order.as_ref().map(|order| town_of(&order.lines).country.to_owned()),
         /// With `parcel`, if the link had a STATE: the page to open, which fills in the checkout.
         back?: Option<String> = check_in.order.as_ref().and_then(way_back),
     }

@@ -261,6 +261,12 @@ impl GrantJson {
         lacks_label && (self.given_back || is_overdue)
     }
 
+    /// Its recipients, without the one that stands for the invoice of an order.
+    pub fn other_companies(&self) -> impl Iterator<Item = &RecipientJson> {
+        let recipients = self.recipients.iter();
+        recipients.filter(|recipient| self.parcel.is_none() || !recipient.is_invoice())
+    }
+
     /// For the loan of an order: whether the shop has reported that the address is on an invoice.
     #[must_use]
     pub fn is_invoiced(&self) -> bool {

@@ -497,7 +497,7 @@ async fn show_grant(session: &Session, id: &str) -> CliResult {
     })?;
 
     if !grant.is_held() {
-        for line in crate::recipients::describe_for_grant(&grant.peer, &grant.recipients) {
+        for line in crate::recipients::describe_for_grant(&grant.peer, grant.other_companies()) {
             print(&line)?;
         }
         orders::print_order(&grant)?;

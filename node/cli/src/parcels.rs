@@ -2,6 +2,7 @@
 
 use allod_api::{GiveBackParcel, ReadParcel};
 use allod_messages::plain;
+use allod_protocol::step::command::Recipient;
 use clap::Args;
 
 use crate::terminal::{
@@ -36,6 +37,9 @@ pub async fn parcel(session: &Session, args: ParcelArgs) -> CliResult {
     }
     if let Some(email) = parcel.text("email") {
         eprint_message(msg!("parcel-email", value = plain(email)));
+    }
+    if args.recipient.as_deref() == Some(Recipient::INVOICE) {
+        eprint_message("parcel-for-invoice");
     }
     if parcel.moved {
         eprint_message("parcel-moved");

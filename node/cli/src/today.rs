@@ -3,8 +3,8 @@
 use allod_api::{
     AskJson, AskWay, BreachJson, CollectedStatementJson, ContractJson, DocumentJson, ListAsks,
     ListBreaches, ListContracts, ListDocuments, ListPeers, ListRights, ListThreads,
-    ListUndeliveredRevocations, PeerJson, RequestJson, ShowBackups, ShowCustomerNews, ShowOwed,
-    ShowPeer, ShowStatements, ShowStatus, StatementsJson, StatusJson, ThreadJson,
+    ListUndeliveredRevocations, PeerJson, RequestJson, ShowBackups, ShowCheckout, ShowCustomerNews,
+    ShowOwed, ShowPeer, ShowStatements, ShowStatus, StatementsJson, StatusJson, ThreadJson,
     UndeliveredPeerJson,
 };
 use allod_messages::{
@@ -69,8 +69,10 @@ pub async fn today(session: &Session, _: NoArgs) -> CliResult {
     }
     today.breaches.iter().try_for_each(breaches::print_breach)?;
     let has_backup_problem = print_backup_problem(session).await?;
+    let needs_upload = status.kind == NodeKind::Company && print_checkout_problem(session).await?;
     let has_statement_news = print_statements(&today)?;
     let mut is_first = !has_backup_problem
+        && !needs_upload
         && !has_statement_news
         && today.doubted.is_empty()
         && today.undelivered_revocations.is_empty()
@@ -186,6 +188,17 @@ async fn print_backup_problem(session: &Session) -> CliResult<bool> {
     };
     print_message(msg!("node-backup-folder", why, folder))?;
     Ok(true)
+}
+
+/// Asks for the upload of a web checkout's files, if the website lacks them. Returns whether it does.
+async fn print_checkout_problem(session: &Session) -> CliResult<bool> {
+    // Most companies have no checkout, which is a refusal.
+    let checkout = session.call(ShowCheckout::new().unchecked(true)).await;
+    let needs_upload = checkout.is_ok_and(|checkout| checkout.needs_upload);
+    if needs_upload {
+        print_message("checkout-upload-again")?;
+    }
+    Ok(needs_upload)
 }
 
 /// Whether the last day for notice is near, or the renewal if that day is unknown.

@@ -24,6 +24,7 @@ order-copy = Copy the code
 order-copied = Copied
 order-type-only = Type this only at { $site }.
 order-town = Town to type
+order-country = Country
 order-finish = You still have to finish your order on the website.
 order-back = Back to { $site }
 order-list = Your orders

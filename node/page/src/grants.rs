@@ -365,7 +365,7 @@ fn shown_value(held: &HeldValueJson) -> Option<FieldJson> {
     held.field.clone()
 }
 
-/// Groups what a company holds. Each address is a group of its own.
+/// Groups what a company holds. Each address is a group of its own, with its recipient.
 fn group_by_address(held: &[HeldValueJson]) -> Vec<FieldGroup> {
     let is_line = |value: &HeldValueJson| is_home_line(&value.selector);
     let lines = held.iter().filter(|value| is_line(value));
@@ -375,10 +375,11 @@ fn group_by_address(held: &[HeldValueJson]) -> Vec<FieldGroup> {
     }
 
     let mut groups = Vec::new();
-    for (place, address) in addresses.into_iter().enumerate() {
+    for (place, address) in addresses.iter().enumerate() {
         let belongs = |value: &&HeldValueJson| {
-            if is_line(value) {
-                value.address == *address
+            let is_name = value.selector == "contact/me/name";
+            if is_line(value) || is_name && addresses.contains(&&value.address) {
+                value.address == **address
             } else {
                 place == 0
             }

@@ -62,10 +62,7 @@ pub fn recipient_rows<'g>(
     let is_wanted = |selector: &str| only.is_empty() || only.contains(&selector);
     let mut named = Vec::new();
     for loan in loans {
-        let mut recipients = loan.recipients.clone();
-        // An order's invoice is named only once it is made.
-        recipients.retain(|it| loan.parcel.is_none() || !it.is_invoice());
-        let recipients = recipients.into_iter();
+        let recipients = loan.other_companies().cloned();
         for mut recipient in recipients.filter_map(|it| it.restricted_to(is_wanted)) {
             recipient.selectors = sources_of(&recipient.selectors, loan.address.as_deref());
             recipient.passed = sources_of(&recipient.passed, loan.address.as_deref());

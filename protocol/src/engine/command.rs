@@ -618,8 +618,15 @@ impl EngineState {
         let chosen_terms = answer.terms.as_deref();
         let agreement = agreement_for(tx, &relationship, &ask.purpose, Some(ask.id), chosen_terms)?;
         let peer = Some(relationship.id);
-        let address =
-            lent_address::resolve(tx, peer, Some(&ask.purpose), &selectors, answer.address)?;
+        let chosen = match (answer.address, &ask.order) {
+            (None, Some(order)) => {
+                let known = lent_address::of_order(tx, relationship.id, order)?;
+                let order = order.clone();
+                Some(known.ok_or(Refusal::OrderNeedsAddress { order })?)
+            }
+            (chosen, _) => chosen,
+        };
+        let address = lent_address::resolve(tx, peer, Some(&ask.purpose), &selectors, chosen)?;
         let terms = GrantTerms {
             selectors,
             address,

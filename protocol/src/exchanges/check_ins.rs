@@ -133,6 +133,10 @@ impl EntryHandler for CheckedIn {
         if let Some(invitation) = invitation {
             tx.note(Note::InvitationClaimed(invitation, peer.id));
         }
+        // Somebody who orders online does not wait at the counter.
+        if preview.checkout {
+            return Ok(());
+        }
         let has_just_paired = came_by_it && tx.wall().since(peer.since) < PENDING_LIFETIME;
         Ok(show_visit(tx, peer, invitation, has_just_paired)?)
     }

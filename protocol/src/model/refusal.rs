@@ -707,6 +707,8 @@ refusals! {
     CheckoutNeedsAddress { } = "checkout-needs-address", Conflict;
     /// The saved address of an order has no recipient.
     CheckoutNeedsRecipient { record: Text } = "checkout-needs-recipient", NotFound;
+    /// Her orders at a shop went to several addresses, and she has chosen none for this one.
+    OrderNeedsAddress { order: Text } = "order-needs-address", Usage;
     /// The shop's card does not accept her terms, and an order can't wait for its signature.
     CheckoutTermsUnsigned { peer: Text } = "checkout-terms-unsigned", Conflict;
     /// The loan of an order reached neither the shop nor a relay in time, and has ended.

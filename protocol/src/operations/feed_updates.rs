@@ -14,9 +14,11 @@ use crate::{
     exchanges::rights::Request,
     model::{id::RelationshipId, time::Timestamp},
     peer::{
+        arrival::Arrival,
         case::{Case, CaseTable},
         chosen_labels::ChosenLabels,
         log,
+        pairing::card_source::CardSource,
         relationship::{Freeze, Relationship},
         subject,
     },
@@ -163,6 +165,13 @@ impl ShownState {
     }
 }
 
+fn came_by_checkout(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<bool> {
+    let Some(by_code) = Arrival::load_or_default(tx, person)?.by_code else {
+        return Ok(false);
+    };
+    Ok(CardSource::find(tx, &by_code.name)?.is_some_and(|source| source.is_checkout))
+}
+
 /// Reports that a customer joined, left or changed, if the step changed what the feed shows of the
 /// relationship. A customer's number counts from the step in which they join.
 fn apply_relationship_change(
@@ -180,7 +189,12 @@ fn apply_relationship_change(
         // One step took a whole relationship from its opening to its end, so nobody has come.
         (None, Some(new)) if new.state == PeerState::Closed => feed::mark_changed(tx, person)?,
         (None, _) => {
-            feed::record_activity(tx, person, ActivityKind::Joined, Vec::new())?;
+            // Somebody who orders online does not wait at the counter.
+            if came_by_checkout(tx, person)? {
+                feed::mark_changed(tx, person)?;
+            } else {
+                feed::record_activity(tx, person, ActivityKind::Joined, Vec::new())?;
+            }
             ChosenLabels::queue_linking(tx, person)?;
         }
         (Some(old), Some(new))

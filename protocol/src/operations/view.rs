@@ -1063,6 +1063,11 @@ fn add_recipients(
 ) -> StoreResult<()> {
     let mut names = Vec::new();
     for recipient in &grant.recipients {
+        // An order's invoice is no company. Only the report that one was made names it.
+        let is_invoice = grant.parcel.is_some() && recipient.name == Recipient::INVOICE;
+        if is_invoice && line.id != "log-used" {
+            continue;
+        }
         if recipient
             .selectors
             .iter()

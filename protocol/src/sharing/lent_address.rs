@@ -82,6 +82,25 @@ pub(crate) fn proposed(
     Ok(closest.map_or_else(postal::home, |grant| grant.address_record()))
 }
 
+/// The address of the order about which a shop asks again: that of her loan for this order's
+/// `number`, or else the only one to which her orders there have gone. The ask names no parcel code,
+/// so otherwise only she knows.
+pub(crate) fn of_order(
+    tx: &Tx<'_>,
+    peer: RelationshipId,
+    number: &str,
+) -> StoreResult<Option<RecordPath>> {
+    let mut orders = load_earlier(tx, peer)?;
+    orders.retain(|grant| grant.parcel.is_some());
+    if orders.iter().any(|it| it.order_number() == Some(number)) {
+        orders.retain(|it| it.order_number() == Some(number));
+    }
+
+    let mut addresses = orders.iter().map(Grant::address_record);
+    let first = addresses.next();
+    Ok(first.filter(|first| addresses.all(|other| other == *first)))
+}
+
 /// The number under which its holder knows the address of a `new` grant. Addresses are numbered in
 /// the order in which the peer first gets them, so a number does not show which one is her home. An
 /// order to a saved address shares its number with no grant, since it has its own recipient.

@@ -148,6 +148,20 @@ impl OrderLoan {
         Ok(ParcelOutcome::Label(Box::new(view)))
     }
 
+    /// The loans that end when its code is given back: itself, and those with which she answered our
+    /// asks about this code, once they have made a label. The website knows no other code for those.
+    pub(crate) fn into_delivered(self, tx: &Tx<'_>) -> StoreResult<Vec<Grant>> {
+        let mut loans = Grant::load_open_with(tx, self.grant.relationship)?;
+        loans.retain(|loan| {
+            !loan.is_ours()
+                && self.row.asks.iter().any(|(_, ask)| loan.ask == Some(*ask))
+                && loan.parcel.as_ref().is_some_and(|it| it.is_labelled)
+        });
+        loans.push(self.grant);
+        loans.retain(|loan| loan.ended.is_none());
+        Ok(loans)
+    }
+
     /// Whether it still lends us a copy of an address.
     fn is_running(&self, now: Timestamp) -> bool {
         self.grant.is_active(now)

@@ -148,7 +148,17 @@ async fn ask_detail(api: Api, request: ShowAsk) -> Reply<AskDetailJson> {
 
     let awaits_our_answer = ask.direction == AskDirection::In && ask.state == AskState::Open;
     if awaits_our_answer {
-        if let Some(record) = addresses::parse_choice(request.address.as_deref())? {
+        let mut address = addresses::parse_choice(request.address.as_deref())?;
+        if ask.order.is_some() {
+            let id = ask.ask.clone();
+            let known = api.output(view::OrderAddress { ask: id }).await?;
+            detail.order_address = known.as_ref().map(ToString::to_string);
+            address = address.or(known);
+        }
+        if let Some(record) = address {
+            if ask.order.is_some() {
+                replace_name(&api, &record, &mut values).await?;
+            }
             replace_address(&api, &ask, record, &mut values).await?;
         }
         if let Some(preview) = api.host.hooks.preview {
@@ -184,6 +194,27 @@ async fn ask_detail(api: Api, request: ShowAsk) -> Reply<AskDetailJson> {
         detail.chosen.retain(|path| !detail.missing.contains(path));
     }
     Ok(detail)
+}
+
+/// Replaces her name among the `values` of an ask about an order by the recipient of `record`.
+async fn replace_name(api: &Api, record: &RecordPath, values: &mut Vec<FieldView>) -> Reply<()> {
+    let name = postal::home_name();
+    let preview = view::Preview {
+        peer: None,
+        selectors: vec![Selector::Field(postal::source_for_order(record, &name))],
+        missing: OnMissingField::Skip,
+        purpose: None,
+        address: None,
+    };
+    let recipient = api.output(preview).await?.pop().map(|field| FieldView {
+        path: name.text(),
+        selector: Some(Selector::Field(name.clone())),
+        ..field
+    });
+
+    values.retain(|value| value.path != name.text());
+    values.splice(0..0, recipient);
+    Ok(())
 }
 
 /// Replaces the lines of the home address among the `values` of an ask by those of `record`.

@@ -55,7 +55,7 @@ async fn show_field_access(session: &Session, args: AccessArgs) -> CliResult {
         if !grant.is_held() {
             print_lines(crate::recipients::describe_for_grant(
                 &grant.peer,
-                &grant.recipients,
+                grant.other_companies(),
             ))?;
         }
 

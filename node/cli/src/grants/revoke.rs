@@ -144,10 +144,11 @@ fn print_revoked(answer: &RevokedJson) -> CliResult {
     }
 
     super::print_revocation_status(&answer.deliveries, Some(answer))?;
-    print_lines(crate::recipients::describe_for_grant(
-        peer,
-        &answer.recipients,
-    ))?;
+    // An order's invoice is no company, and has a sentence of its own.
+    let has_order = answer.revoked.iter().any(|revoked| revoked.is_for_order);
+    let companies = answer.recipients.iter();
+    let companies = companies.filter(|recipient| !has_order || !recipient.is_invoice());
+    print_lines(crate::recipients::describe_for_grant(peer, companies))?;
     if answer.downloaded {
         print_message(msg!("revoke-downloaded", peer))?;
     }

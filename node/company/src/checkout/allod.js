@@ -334,7 +334,7 @@
     }
 
     stopFilling();
-    setCurrentCode(answer.code);
+    setCurrentCode(answer.code, answer.town);
     say("filling");
     filling = setInterval(step, FILL_INTERVAL_MS);
     step();
@@ -353,8 +353,8 @@
 
   let current = null;
 
-  function setCurrentCode(code) {
-    current = code && { code, path: location.pathname };
+  function setCurrentCode(code, town) {
+    current = code && { code, town, path: location.pathname };
     if (current) {
       store("sessionStorage", "current", current);
     } else {
@@ -367,6 +367,21 @@
     const type = performance.getEntriesByType("navigation")[0]?.type;
     const [referrer] = document.referrer.split("?");
     return type === "reload" || type === "back_forward" || referrer === location.origin + location.pathname;
+  }
+
+  /** Whether the page has just loaded without a code that its form had, and that she has not sent yet. */
+  let mayHaveLostCode = false;
+
+  /** Fills that code in again. Otherwise she would tap a second time, and lend twice for one order. */
+  function restoreCode(address) {
+    if (mayHaveLostCode && current && !filling && address.street.value === "") fill(current);
+    mayHaveLostCode = false;
+  }
+
+  function onSubmit(event) {
+    if (current && event.target === findAddress()?.street.form) {
+      store("sessionStorage", "current", { ...current, isSent: true });
+    }
   }
 
   /** What she types herself is never overwritten, or taken for a remembered code. */
@@ -662,6 +677,7 @@
     const address = findAddress();
     if (address) {
       useAnswer();
+      restoreCode(address);
       checkStreet(address.street);
 
       const code = STREET_WITH_CODE.test(address.street.value) && parseCode(address.street.value);
@@ -680,12 +696,14 @@
 
   if (isSameVisit()) {
     current = load("sessionStorage", "current");
+    mayHaveLostCode = !current?.isSent;
   } else {
     setCurrentCode(null);
   }
   receiveAnswer();
   addEventListener("hashchange", receiveAnswer);
   addEventListener("input", onInput, true);
+  addEventListener("submit", onSubmit, true);
   if (document.readyState === "loading") {
     addEventListener("DOMContentLoaded", start);
   } else {

@@ -5,7 +5,7 @@
 mod destination;
 
 use allod_api::{AskDetailJson, RecipientJson, TermsState};
-use allod_messages::fields::is_home_line;
+use allod_messages::fields::{ME, is_home_line};
 use maud::{Markup, html};
 
 use self::destination::{Destination, NAME};
@@ -65,9 +65,15 @@ impl<'f> OrderForm<'f> {
         sent: Option<&FormData>,
     ) -> Result<Markup, PageError> {
         let extras = LoanForm::load(self.context, &self.extras, None).await?;
+        let known = self.request.order_address.as_deref();
+        let destination = if self.request.ask.order.is_none() || known == Some(ME) {
+            self.destination.render(sent)
+        } else {
+            self.destination.render_all(known, sent)
+        };
         Ok(html! {
             (no_default_button())
-            (self.destination.render(sent))
+            (destination)
             @if !self.extras.ask.selectors.is_empty() { (extras.render_details(sent).await?) }
             (self.render_consequences(peer, town))
             (rules::flags(&self.request.flags))

@@ -195,7 +195,7 @@ impl OpenGrants {
 
         let mut names = Vec::new();
         for grant in overview.companies.values().flat_map(|it| &it.grants) {
-            for recipient in &grant.recipients {
+            for recipient in grant.other_companies() {
                 let selectors = recipient.selectors.iter();
                 let mut sources =
                     selectors.map(|selector| source_of(selector, grant.address_record()));

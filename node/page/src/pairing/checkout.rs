@@ -1,121 +1,20 @@
-//! The screens of a web shop's checkout: the sheet that lends an address for one order, and the way
-//! back to the shop.
+//! The parcel code of an order, and the ways back to a web shop's checkout.
 //!
 //! A link with a STATE comes from the shop's page in this browser, and she returns there without a
 //! further tap. A code without one was scanned from another screen, so she gets her parcel code to
 //! type. No address is ever taken from the link: a way back is either one that the API has made from
 //! the verified site's file, or the browser's own history.
 
-use allod_api::{
-    AskDetailJson, CheckIn, OrderPreviewJson, OwnCheckInJson, PreviewJson, TermsState,
-};
-use allod_client::ClientError;
-use allod_protocol::model::{checkout::CheckoutState, refusal::Code};
-use axum::response::Response;
+use allod_api::{OwnCheckInJson, PreviewJson};
+use allod_protocol::model::checkout::CheckoutState;
+use allod_text::address::Country;
 use maud::{Markup, html};
 
-use super::{
-    receipt,
-    request_sheet::{self, Sheet, render_carriers, render_relay_help},
-};
-use crate::{
-    asks::order_form::OrderForm,
-    framework::{
-        FormData, PageContext, PageError, PageResult, Section, bdi, marked, parts::*, redirect,
-    },
-};
+use crate::framework::{PageContext, PageResult, bdi, marked, parts::*, redirect};
 
 /// Whether this text is a link that a shop's checkout has opened in this browser.
 pub fn is_from_checkout(link: &str) -> bool {
     CheckoutState::find(link).is_some()
-}
-
-/// The sheet of one order.
-pub(super) struct OrderSheet<'s> {
-    context: &'s PageContext,
-    sheet: &'s Sheet,
-    order: &'s OrderPreviewJson,
-    request: &'s AskDetailJson,
-}
-
-impl<'s> OrderSheet<'s> {
-    /// The sheet, if the preview is that of a checkout.
-    pub(super) fn of(context: &'s PageContext, sheet: &'s Sheet) -> Option<Self> {
-        Some(Self {
-            context,
-            sheet,
-            order: sheet.preview.checkout.as_ref()?,
-            request: sheet.preview.request.as_ref()?,
-        })
-    }
-
-    /// Shows the question. A form that comes back with a mistake is filled in as it was `sent`.
-    pub(super) async fn show(&self, sent: Option<&FormData>) -> PageResult {
-        let context = self.context;
-        let preview = &self.sheet.preview;
-        let form = OrderForm::load(context, self.request).await?;
-        let under = self.request.under.as_ref();
-        let has_other_terms = under.is_some_and(|under| under.state == TermsState::Differs);
-
-        let no = back_to_type_button(preview)
-            .unwrap_or_else(|| secondary_button_to("/", "label-say-no"));
-        let fields = html! {
-            (form.render(&preview.name, self.order.town.as_deref(), sent).await?)
-            @if has_other_terms { (hidden_field("accept_terms", "yes")) }
-            (context.section(Section::BeforeLending(&preview.hosts())).await?)
-            (render_carriers(context, preview))
-            (form.render_decision(no, "order-send"))
-        };
-
-        let identity = html! { (bdi(&preview.name)) " " (request_sheet::render_stranger(preview)) };
-        context.sheet("order-title").bad_request_if(sent.is_some()).show(html! {
-            (heading("order-title", identity))
-            (self.sheet.render_notices(context))
-            div data-still data-once { (context.form(request_sheet::path(&preview.id), fields)) }
-            (render_relay_help(preview))
-        })
-    }
-
-    /// Lends what the form says, and leads back to the shop or to the parcel code. The inner error
-    /// is the message with which the sheet must be shown again.
-    pub(super) async fn answer(
-        &self,
-        sent: &FormData,
-    ) -> Result<Result<Response, Markup>, PageError> {
-        let context = self.context;
-        let preview = &self.sheet.preview;
-        let here = request_sheet::path(&preview.id);
-        let form = OrderForm::load(context, self.request).await?;
-        let loan = match form.save(sent, &preview.person, here.as_str()).await? {
-            Ok(loan) => loan,
-            Err(mistake) => return Ok(Err(mistake)),
-        };
-
-        let request = CheckIn::new(&preview.id)
-            .lend(loan.selectors)
-            .address(loan.address)
-            .terms(sent.non_empty("terms"))
-            .accept_terms(sent.has("accept_terms"));
-        match context.try_call(request).await {
-            Ok(check_in) => self.show_sent(&check_in).map(Ok),
-            // The sheet has the way back, which the usual screen of an error lacks.
-            Err(ClientError::Rejected(error)) if error.code != Code::Locked => {
-                Ok(Err(failure_text(bdi(&context.error_text(&error)))))
-            }
-            Err(error) => Err(context.error_screen(&error)),
-        }
-    }
-
-    /// Leaves for the shop's page. Without a script, she takes the link herself.
-    fn show_sent(&self, check_in: &OwnCheckInJson) -> PageResult {
-        let Some(page) = &check_in.back else {
-            return Ok(redirect(receipt::path(&check_in.person)));
-        };
-
-        let back = msg!("order-back", site = &self.order.site);
-        let link = html! { a.button href=(page) data-leave="now" { (back) } };
-        show_parcel_code(self.context, check_in, Markup::default(), link)
-    }
 }
 
 /// Shows an order's parcel code and town, to be typed at the shop. `notices` stand above `buttons`.
@@ -129,6 +28,9 @@ pub(super) fn show_parcel_code(
     let site = bold(bdi(check_in.site.as_deref().unwrap_or_default()));
     let to_type = facts(html! {
         @if let Some(town) = &check_in.town { (fact("order-town", marked(bdi(town)))) }
+        @if let Some(country) = check_in.country.as_deref().and_then(Country::find) {
+            (fact("order-country", html! { (country.name(lang())) }))
+        }
     });
     let copy = html! {
         button.plain type="button" data-copy-value=(code) data-copied=(say_text("order-copied")) aria-live="polite" {

@@ -4,6 +4,8 @@
 //! Nothing has told the company who is looking. Only the sheet's button does, so saying no is a
 //! link.
 
+mod order_sheet;
+
 use std::time::Duration;
 
 use allod_api::{
@@ -14,10 +16,8 @@ use allod_messages::Message;
 use allod_protocol::step::command::PeerState;
 use maud::{Markup, html};
 
-use super::{
-    checkout::{self, OrderSheet},
-    receipt,
-};
+use self::order_sheet::OrderSheet;
+use super::{checkout, receipt};
 use crate::{
     asks::loan_form::{Loan, LoanForm, render_namesake},
     domain,
@@ -47,8 +47,8 @@ pub fn path(id: &str) -> Url {
 }
 
 /// A preview, without the part of its request that the company has already.
-pub(super) struct Sheet {
-    pub(super) preview: PreviewJson,
+struct Sheet {
+    preview: PreviewJson,
     /// The company, if the person knows it.
     company: Option<PeerJson>,
 }
@@ -126,7 +126,7 @@ impl Sheet {
     }
 
     /// Renders what holds up a known company's loans.
-    pub(super) fn render_notices(&self, context: &PageContext) -> Markup {
+    fn render_notices(&self, context: &PageContext) -> Markup {
         let doubt = self.company.as_ref().and_then(|company| {
             resume::waiting_notice(company)
                 .or_else(|| peers::doubt_notice(context, company, peers::Place::BesideLoan))
@@ -283,7 +283,7 @@ fn render_welcome(context: &PageContext) -> Markup {
 
 /// Names the app's host and the relays, unless the screen before has just done so. Each that is new
 /// to her comes with what it can see.
-pub(super) fn render_carriers(context: &PageContext, preview: &PreviewJson) -> Markup {
+fn render_carriers(context: &PageContext, preview: &PreviewJson) -> Markup {
     if !context.is_phone() || context.query.has("agreed") {
         return Markup::default();
     }
@@ -310,7 +310,7 @@ pub(super) fn render_carriers(context: &PageContext, preview: &PreviewJson) -> M
 }
 
 /// Says more about a relay that is new to her.
-pub(super) fn render_relay_help(preview: &PreviewJson) -> Markup {
+fn render_relay_help(preview: &PreviewJson) -> Markup {
     if preview.new_relays.is_empty() {
         return Markup::default();
     }

@@ -44,7 +44,7 @@ impl EngineState {
         Ok(outcome)
     }
 
-    /// Gives back the loan that has a code, unless it has ended.
+    /// Gives back the loans that a code has led to, unless they have ended.
     pub(super) fn give_back_parcel(
         &mut self,
         tx: &mut Tx<'_>,
@@ -52,14 +52,14 @@ impl EngineState {
         code: ParcelCode,
     ) -> StepResult<()> {
         subject::require_company(tx)?;
-        let grant = OrderLoan::find(tx, code)?.grant;
-        if grant.ended.is_none() {
-            return self.give_back(tx, ticket, &Lookup::Id(grant.shown_id));
+        let mut deliveries = Vec::new();
+        for grant in OrderLoan::find(tx, code)?.into_delivered(tx)? {
+            deliveries.push(self.end_held_grant(tx, &Lookup::Id(grant.shown_id))?);
         }
 
         let output = command::GiveBackParcel::box_output(());
         self.replies
-            .reply_when_delivered(tx, ticket, output, Vec::new());
+            .reply_when_delivered(tx, ticket, output, deliveries);
         Ok(())
     }
 }

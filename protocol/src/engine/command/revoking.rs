@@ -50,6 +50,19 @@ impl EngineState {
         ticket: Ticket,
         id: &Lookup<GrantId>,
     ) -> StepResult<()> {
+        let deliveries = vec![self.end_held_grant(tx, id)?];
+        let output = command::GiveBack::box_output(());
+        self.replies
+            .reply_when_delivered(tx, ticket, output, deliveries);
+        Ok(())
+    }
+
+    /// Gives a grant back, and returns the entry that tells its lender.
+    pub(super) fn end_held_grant(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: &Lookup<GrantId>,
+    ) -> StepResult<PendingDelivery> {
         let grant = give_back::find_held(tx, id)?;
         if grant.ended.is_some() {
             let state = if grant.given_back {
@@ -74,14 +87,7 @@ impl EngineState {
 
         let sequence = give_back::end(tx, &relationship, &mut give_back::find_held(tx, id)?)?;
         self.add_to_waiting_list(tx, &relationship)?;
-        let deliveries = vec![self.entry_delivery(&relationship, sequence)];
-        self.replies.reply_when_delivered(
-            tx,
-            ticket,
-            command::GiveBack::box_output(()),
-            deliveries,
-        );
-        Ok(())
+        Ok(self.entry_delivery(&relationship, sequence))
     }
 
     /// Revokes all selectors of one grant that are still lent. If the grant is suspended, it can no

@@ -99,6 +99,25 @@ impl Task for AskDetail {
     }
 }
 
+/// Finds the address that a yes lends to a web shop's ask about an order, unless she must choose one.
+#[derive(Debug)]
+pub struct OrderAddress {
+    /// The ask's id, or an unambiguous prefix of it.
+    pub ask: String,
+}
+
+impl Task for OrderAddress {
+    type Output = Option<RecordPath>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        let ask = Ask::find_by_prefix(tx, &self.ask)?;
+        match &ask.order {
+            Some(number) => Ok(lent_address::of_order(tx, ask.relationship, number)?),
+            None => Ok(None),
+        }
+    }
+}
+
 /// Reads the exact values that a peer would get under these selectors, or that anybody would if no
 /// peer is named.
 #[derive(Debug)]

@@ -275,7 +275,39 @@ fn after_the_end_of_its_loan_an_order_needs_her_yes() {
         assert_eq!(web.street(code, "1042"), "asked", "{end}");
         web.says_yes();
         assert_eq!(web.street(code, "1042"), HOME, "{end}");
+
+        web.world.run_ok(web.shop, command::GiveBackParcel { code });
+        web.wait();
+        assert!(web.her_grants().iter().all(Grant::is_dropped), "{end}");
     }
+}
+
+#[test]
+fn a_second_yes_goes_where_the_order_went_and_she_chooses_if_that_is_unknown() {
+    let mut web = WebShop::opens(100_409);
+    web.world
+        .run_ok(web.ana, set_address("address/mum", BRISTOL));
+    web.world.set(web.ana, "address/mum/recipient", "Mum");
+    let home = web.orders("contact/me");
+    let gift = web.orders("address/mum");
+    web.street(gift, "2");
+    web.takes_back_all();
+
+    assert_eq!(web.street(gift, "2"), "asked");
+    web.says_yes();
+    assert_eq!(field(&web.read(gift, "2", None).unwrap(), "name"), "Mum");
+
+    assert_eq!(web.street(home, "1"), "asked");
+    let yes = command::AnswerAsk {
+        ask: web.her_asks().remove(0).shown_id.to_string(),
+        only: Vec::new(),
+        until: None,
+        mode: None,
+        terms: None,
+        address: None,
+    };
+    let refused = web.world.try_run(web.ana, yes).err();
+    assert_eq!(refused.map(|it| it.id()), Some("order-needs-address"));
 }
 
 #[test]

@@ -5,7 +5,7 @@ use std::{fs, path::Path};
 use allod_harness::{
     Engine, Node, World,
     browser::{Browser, BrowserSetup},
-    until,
+    control, until,
 };
 use serde_json::json;
 
@@ -120,7 +120,9 @@ fn she_sends_two_orders_and_takes_them_back_in_both_languages() {
         let home = checkout.order_to_her_home();
         let gift = checkout.order_a_gift_by_typed_code();
         checkout.refuse_a_thiefs_order(&home);
+        checkout.see_each_name_before_taking_all_back();
         checkout.take_back(&home, &gift);
+        checkout.lend_the_gift_again(&gift);
 
         fs::remove_file(published.join("allod.json")).unwrap();
         checkout.use_allod();
@@ -237,6 +239,44 @@ impl Checkout<'_> {
         self.shop
             .expect_refusal(&format!("parcel {code} --order 666"));
         assert_eq!(self.count_loans(), 2);
+    }
+
+    fn see_each_name_before_taking_all_back(&self) {
+        self.visit(&format!("/take-back?from={SHOP}"));
+        let values = self.browser.texts(".facts").remove(0);
+        for value in ["Ana Martin", "Perrache", "Ben Okafor", "Weaver"] {
+            assert!(values.contains(value), "{values}");
+        }
+
+        let queue = control::request(self.shop, "GET", "/v1/customers/queue", "").body;
+        assert!(
+            queue.contains(r#""scans":[]"#),
+            "nobody is at the counter: {queue}"
+        );
+    }
+
+    /// The shop made no label for the gift, so only she knows where its order goes.
+    fn lend_the_gift_again(&self, code: &str) {
+        let browser = self.browser;
+        let parcel = format!("parcel {code} --order 1043");
+        self.shop.expect_refusal(&parcel);
+        until("she is asked", 60, || {
+            let asks = self.ana.items("request list");
+            asks.iter().any(|ask| ask["order"] == "1043")
+        });
+
+        self.visit("/");
+        browser.follow("main a[href^='/asks/']");
+        browser.find("#address_home");
+        let chosen = "return document.querySelectorAll('[name=address]:checked').length";
+        assert_eq!(browser.run_script(chosen), 0);
+        browser.audit_screen("order-question-where");
+        browser.click("#address0");
+        browser.follow("#lend");
+        until("the label has the gift's name", 60, || {
+            let label = self.shop.try_run(&parcel);
+            label.is_ok_and(|label| label["fields"]["name"] == "Ben Okafor")
+        });
     }
 
     fn take_back(&self, home: &str, gift: &str) {

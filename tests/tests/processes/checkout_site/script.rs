@@ -161,6 +161,14 @@ fn her_answer_fills_the_page_that_she_left_and_she_can_undo_it() {
         json!([mail, "", "", "", "", "<img src=x>", "2"])
     );
 
+    // A reload empties the form, and must not cost her a second loan.
+    site.answer(&site.tap(), &code(1), LYON);
+    site.wait_for_status("filled");
+    browser.run_script("document.forms.order.reset(); window.isOld = true; location.reload()");
+    browser.wait_for_value("!window.isOld");
+    site.wait_for_status("filled");
+    assert_eq!(site.values()[2], street);
+
     // A page in French, in another encoding, whose fields have only names.
     site.visit("/named.html");
     browser.wait_for_text("#allod-elsewhere", "votre téléphone");

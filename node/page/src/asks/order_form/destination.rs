@@ -118,13 +118,44 @@ impl Destination {
         }
     }
 
+    /// Renders her home as one choice among the others, for an earlier order that may have been a
+    /// gift. Only the record that is `known` to be that order's is chosen.
+    pub fn render_all(&self, known: Option<&str>, sent: Option<&FormData>) -> Markup {
+        let chosen = sent.map_or(known.unwrap_or_default(), |sent| sent.value("address"));
+        let name_field = if self.has_home() { RECIPIENT } else { NAME };
+        let recipient = sent.map_or("", |sent| sent.value(name_field));
+        let form = html! {
+            div.fields {
+                (Field::text(name_field, "order-recipient", recipient))
+                (address_form(sent.filter(|_| chosen == TYPED), AddressForm::near(&self.home)))
+            }
+        };
+
+        html! {
+            fieldset.asked.card {
+                legend.unseen { (say("page-thing-address")) }
+                (hidden_field(ELSEWHERE, "yes"))
+                @if self.has_home() && !self.name.is_empty() {
+                    (Choice::radio("address", "address_home", ME)
+                        .checked(chosen == ME)
+                        .required(true)
+                        .detail(bdi(&self.name), marked(bdi(&self.home.one_line(lang())))))
+                }
+                (self.render_choices(chosen, sent, form))
+            }
+        }
+    }
+
     /// Renders her other addresses to choose from, and the `form` for a new one.
     fn render_others(&self, sent: Option<&FormData>, form: Markup) -> Markup {
         if self.others.is_empty() {
             return form;
         }
-
         let chosen = sent.map_or(TYPED, |sent| sent.value_or("address", TYPED));
+        self.render_choices(chosen, sent, form)
+    }
+
+    fn render_choices(&self, chosen: &str, sent: Option<&FormData>, form: Markup) -> Markup {
         html! {
             @for (index, saved) in self.others.iter().enumerate() {
                 @let id = format!("address{index}");
@@ -181,7 +212,7 @@ impl Destination {
                 .ok_or_else(|| failure_text("order-no-recipient"))
         };
 
-        if self.has_home() && !sent.has(ELSEWHERE) {
+        if self.has_home() && (!sent.has(ELSEWHERE) || sent.value("address") == ME) {
             let mut plan = Plan::to_saved(ME);
             if self.name.is_empty() {
                 plan.name = Some(typed_name(NAME)?);

@@ -150,8 +150,7 @@ fn render_buttons(context: &PageContext, sent: &FormData, parcel: &ParcelLabelJs
         .recipients
         .iter()
         .partition(|name| *name == Recipient::INVOICE);
-    let button =
-        |output: &str, text: Markup| html! { button.second name=(output) value="yes" { (text) } };
+    let button = |output: &str, text: Markup| html! { button.second name=(output) value="yes" { span { (text) } } };
     let give_back = html! {
         (hidden_field("code", &parcel.parcel))
         (paragraph("parcel-give-back-lead"))
@@ -165,12 +164,10 @@ fn render_buttons(context: &PageContext, sent: &FormData, parcel: &ParcelLabelJs
                 (button("print", say(msg!("parcel-print-for", name = name.as_str()))))
             }))
         }
-        @if carriers.is_empty() {
-            (render_read_form(context, sent, None, html! {
-                (button("copy", say("counter-copy")))
-                (button("print", say("counter-print")))
-            }))
-        }
+        (render_read_form(context, sent, None, html! {
+            (button("copy", say("counter-copy")))
+            (button("print", say("counter-print")))
+        }))
         @if !invoices.is_empty() {
             (render_read_form(context, sent, Some(Recipient::INVOICE), button("copy", say("parcel-copy-for-invoice"))))
         }

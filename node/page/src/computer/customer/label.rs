@@ -59,6 +59,7 @@ pub struct Label {
     loans: Vec<GrantJson>,
     /// Whether a loan was taken back or has run out.
     has_ended_loan: bool,
+    has_open_order: bool,
     /// The purpose for which `values` are lent, if there are any.
     purpose: Option<String>,
     /// One for each address, the latest first. There is one even if she lends no address.
@@ -78,14 +79,13 @@ impl Label {
     ) -> Result<Self, ClientError> {
         // The loans are listed after the read, so that each value finds its own.
         let read = client.call(ShowLabel::new(&peer.id)).await;
-        let (loans, ended): (Vec<_>, Vec<_>) = load_loans(client, peer)
-            .await?
-            .into_iter()
-            .filter(|loan| loan.parcel.is_none())
-            .partition(GrantJson::is_open);
+        let all = load_loans(client, peer).await?.into_iter();
+        let (orders, others): (Vec<_>, Vec<_>) = all.partition(|loan| loan.parcel.is_some());
+        let (loans, ended): (Vec<_>, Vec<_>) = others.into_iter().partition(GrantJson::is_open);
         let mut label = Self {
             loans,
             has_ended_loan: !ended.is_empty(),
+            has_open_order: orders.iter().any(GrantJson::is_open),
             purpose: None,
             parts: vec![AddressPart::default()],
             refusal: None,
@@ -303,6 +303,8 @@ impl Label {
             html! { p { (lapse::state_tag(lapses)) } (lapse::line(lapses)) }
         } else if self.loans.iter().any(lends_stored_address) {
             paragraph(tag(Tone::Bad, "page-serve-unreadable"))
+        } else if self.has_open_order {
+            paragraph(muted_text("parcel-only-by-code"))
         } else {
             html! {
                 @if self.loans.is_empty() && self.has_ended_loan { p { (tag(Tone::Plain, "counter-ended")) } }

@@ -189,9 +189,17 @@ fn ended_row(grant: &GrantJson) -> Row {
         (render_purpose(&grant.purpose)) " · " (say(how))
         @if grant.ended_at.is_some() { " · " (locale().day(&grant.ended_at)) }
     });
+    if let Some(parcel) = &grant.parcel {
+        row = row.line(match &parcel.order {
+            Some(order) => msg!("parcel-of-order", code = &parcel.code, order),
+            None => msg!("parcel-of-web-order", code = &parcel.code),
+        });
+    }
+    if grant.is_invoiced() && grant.parcel.is_some() {
+        row = row.line("parcel-was-invoiced");
+    }
     for recipient in grant
-        .recipients
-        .iter()
+        .other_companies()
         .filter(|recipient| !recipient.passed.is_empty())
     {
         row = row.line(msg!(
