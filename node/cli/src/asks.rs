@@ -264,6 +264,13 @@ async fn show_ask(session: &Session, id: &str) -> CliResult {
     warn_of_flags(&detail.flags);
     descriptions::warn_of_namesake(detail.namesake.as_ref());
 
+    if let Some(order) = &ask.order
+        && is_open_and_incoming(ask)
+        && detail.order_address.is_none()
+    {
+        return print_paragraph(msg!("parcel-ask-where", order, ask = &ask.ask));
+    }
+
     let AskDetailJson {
         ask,
         mut values,

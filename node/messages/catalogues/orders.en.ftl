@@ -2,6 +2,7 @@
 
 order-title = Send this order to this address?
 order-recipient = Name on the parcel
+order-recipients-name = the recipient’s name
 order-no-recipient = Fill in the name that goes on the parcel. Nothing has been lent yet.
 order-not-home = This isn’t my home address
 order-reads = { $peer } reads it for the label, { $until }.

@@ -2,6 +2,7 @@
 
 order-title = Envoyer cette commande à cette adresse ?
 order-recipient = Nom sur le colis
+order-recipients-name = le nom du destinataire
 order-no-recipient = Indiquez le nom à mettre sur le colis. Rien n’a encore été prêté.
 order-not-home = Ce n’est pas mon domicile
 order-reads = { $peer } la lit pour l’étiquette, { $until }.

@@ -51,6 +51,7 @@ parcel-copy-for-invoice = Copy for the invoice
 parcel-back-to-order = Back to the order
 parcel-told = The customer is told. Don’t paste the address into your website.
 parcel-changed = The customer has changed or ended a loan. Get the label again.
+parcel-no-carrier = Delivering it yourself?
 parcel-delivered = Delivered?
 parcel-give-back-lead = For another label after this, the customer has to be asked.
 parcel-give-back = Give the address back

@@ -51,6 +51,7 @@ parcel-copy-for-invoice = Copier pour la facture
 parcel-back-to-order = Retour à la commande
 parcel-told = Le client en est informé. Ne collez pas l’adresse dans votre site.
 parcel-changed = Le client a modifié ou terminé un prêt. Redemandez l’étiquette.
+parcel-no-carrier = Vous livrez vous-même ?
 parcel-delivered = Commande livrée ?
 parcel-give-back-lead = Ensuite, il faudra l’accord du client pour toute nouvelle étiquette.
 parcel-give-back = Rendre l’adresse

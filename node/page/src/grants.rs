@@ -328,7 +328,14 @@ async fn show_progress(context: PageContext, query: FormData) -> PageResult {
         revocation.deletion_step(query.value("until")),
     ];
     let mut leftovers = orders::leftovers(&grants.iter().collect_vec(), revocation.is_confirmed());
-    leftovers.extend(recipients::recipient_rows(&context, peer, &grants, &what));
+    // A carrier that got the address for another order still has it.
+    let mut other_orders = Vec::new();
+    if grants.iter().any(|grant| grant.parcel.is_some()) {
+        other_orders = context.load_given_grants(Some(peer)).await?;
+        other_orders.retain(|grant| grant.parcel.as_ref().is_some_and(|it| it.labelled));
+    }
+    let known = grants.iter().chain(&other_orders);
+    leftovers.extend(recipients::recipient_rows(&context, peer, known, &what));
     let sources = sources_under(&grants, &what);
     leftovers.extend(download_row(peer, &totals, &as_strs(&sources)));
     let (title, badge) = if revocation.is_delivered() {

@@ -55,6 +55,8 @@ struct ParcelRow {
     since: Timestamp,
     /// Whether its address has changed since it began.
     has_moved: bool,
+    /// Whether she has restored a backup since, which may hold the address that she left.
+    is_outdated: bool,
     /// The orders that its code does not serve, each with our ask for it.
     asks: Vec<(String, AskId)>,
     /// The delivery whose values were last read.
@@ -148,23 +150,26 @@ impl OrderLoan {
         Ok(ParcelOutcome::Label(Box::new(view)))
     }
 
-    /// The loans that end when its code is given back: itself, and those with which she answered our
-    /// asks about this code, once they have made a label. The website knows no other code for those.
-    pub(crate) fn into_delivered(self, tx: &Tx<'_>) -> StoreResult<Vec<Grant>> {
+    /// The open loans of its order: itself, and the one with which she answered our ask about that
+    /// same order, whose code the website does not have. Another order's loan is none of them.
+    pub(crate) fn into_loans_of_order(self, tx: &Tx<'_>) -> StoreResult<Vec<Grant>> {
+        // A code that ended before its first label belongs to the first order that we asked about.
+        let first_asked = self.row.asks.first().map(|(order, _)| order.as_str());
+        let own_order = self.grant.order_number().or(first_asked);
+        let mut asks = self.row.asks.iter();
+        let ask = asks.find(|(order, _)| Some(order.as_str()) == own_order);
+
         let mut loans = Grant::load_open_with(tx, self.grant.relationship)?;
-        loans.retain(|loan| {
-            !loan.is_ours()
-                && self.row.asks.iter().any(|(_, ask)| loan.ask == Some(*ask))
-                && loan.parcel.as_ref().is_some_and(|it| it.is_labelled)
-        });
+        loans.retain(|loan| !loan.is_ours() && ask.is_some_and(|(_, id)| loan.ask == Some(*id)));
         loans.push(self.grant);
         loans.retain(|loan| loan.ended.is_none());
         Ok(loans)
     }
 
-    /// Whether it still lends us a copy of an address.
+    /// Whether it still lends us a copy of an address that we can rely on.
     fn is_running(&self, now: Timestamp) -> bool {
         self.grant.is_active(now)
+            && !self.row.is_outdated
             && matches!(self.grant.mode, Mode::Follow | Mode::Once)
             && names_address(self.grant.live_selectors())
     }
@@ -342,6 +347,7 @@ pub(crate) fn register(tx: &mut Tx<'_>, peer: &Relationship, id: GrantId) -> Sto
     let row = ParcelRow {
         since: grant.not_before.min(tx.wall()),
         has_moved: false,
+        is_outdated: false,
         asks: Vec::new(),
         reported_version: 0,
         reported: Vec::new(),
@@ -388,6 +394,21 @@ pub(crate) fn watch_for_move(
 /// Records that this home has just been restored.
 pub(crate) fn note_restore(tx: &mut Tx<'_>) {
     tx.put(&RestoredAt::key(), &RestoredAt(tx.wall()));
+}
+
+/// Records that a customer has restored a backup. A loan that has followed a move then gives no
+/// label, since her backup may be from before that move.
+pub(crate) fn note_lenders_restore(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+    for grant in Grant::load_open_with(tx, peer.id)? {
+        if !grant.is_ours()
+            && let Some(mut loan) = OrderLoan::of(tx, grant)?
+            && loan.row.has_moved
+        {
+            loan.row.is_outdated = true;
+            loan.save(tx);
+        }
+    }
+    Ok(())
 }
 
 /// The running loan with which she answered our ask for an order. `None` while the ask is open.

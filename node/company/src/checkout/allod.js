@@ -34,6 +34,7 @@
       noCountry: "This form doesn’t offer the country of the address that you chose, so nothing was filled in.",
       notOurs: "Nothing was filled in, because this tab didn’t ask Allod. If it shows you a code, type it below.",
       cleared: "A parcel code serves one order, so the earlier one was removed. Use Allod again, or type your address.",
+      sentBefore: "You’ve sent this parcel code before. If that order is placed, use Allod again for a new one.",
       undo: "Type my address instead",
       undone: "The code was removed from the form. You can take your address back in Allod.",
     },
@@ -58,6 +59,7 @@
       cleared:
         "Un code colis ne sert qu’à une commande, et le précédent a été retiré. " +
         "Utilisez de nouveau Allod, ou saisissez votre adresse.",
+      sentBefore: "Vous avez déjà envoyé ce code colis. Si cette commande est passée, utilisez de nouveau Allod.",
       undo: "Saisir plutôt mon adresse",
       undone: "Le code a été retiré du formulaire. Vous pouvez reprendre votre adresse dans Allod.",
     },
@@ -380,8 +382,18 @@
 
   function onSubmit(event) {
     if (current && event.target === findAddress()?.street.form) {
-      store("sessionStorage", "current", { ...current, isSent: true });
+      current.isSent = true;
+      store("sessionStorage", "current", current);
     }
+  }
+
+  /** Whether she came back by the browser's history. Only she knows if she has placed the order meanwhile. */
+  let hasGoneBack = performance.getEntriesByType("navigation")[0]?.type === "back_forward";
+
+  function onPageShow({ persisted }) {
+    if (!persisted) return;
+    hasGoneBack = true;
+    say(null);
   }
 
   /** What she types herself is never overwritten, or taken for a remembered code. */
@@ -645,10 +657,11 @@
 
     const code = parseCode(address.street.value);
     const hasCode = filling !== null || (code !== null && code === current?.code);
-    view.offer.hidden = hasCode;
+    const mayBeUsed = hasCode && hasGoneBack && current?.isSent;
+    view.offer.hidden = hasCode && !mayBeUsed;
     view.chosen.hidden = !hasCode;
 
-    const shown = status ?? (hasCode ? "filled" : "");
+    const shown = mayBeUsed ? "sentBefore" : (status ?? (hasCode ? "filled" : ""));
     if (view.box.dataset.status !== shown) {
       view.box.dataset.status = shown;
       view.message.textContent = shown && text(shown);
@@ -704,6 +717,7 @@
   addEventListener("hashchange", receiveAnswer);
   addEventListener("input", onInput, true);
   addEventListener("submit", onSubmit, true);
+  addEventListener("pageshow", onPageShow);
   if (document.readyState === "loading") {
     addEventListener("DOMContentLoaded", start);
   } else {

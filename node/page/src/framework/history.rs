@@ -525,6 +525,11 @@ fn name_as_yours(group: &FieldGroup) -> Markup {
         say(msg!("answers-mention", label))
     } else if let Some(address) = fields::describe_saved_address(&locale(), &group.selectors) {
         bdi(&address)
+    } else if let [path] = &group.selectors[..]
+        && path.starts_with("address/")
+        && path.ends_with("/recipient")
+    {
+        say("order-recipients-name")
     } else if is_about_owner(group) {
         fields::your_label(&locale(), &group.label).render()
     } else {

@@ -44,7 +44,7 @@ impl EngineState {
         Ok(outcome)
     }
 
-    /// Gives back the loans that a code has led to, unless they have ended.
+    /// Gives back the loans of the order that a code serves, unless they have ended.
     pub(super) fn give_back_parcel(
         &mut self,
         tx: &mut Tx<'_>,
@@ -53,7 +53,7 @@ impl EngineState {
     ) -> StepResult<()> {
         subject::require_company(tx)?;
         let mut deliveries = Vec::new();
-        for grant in OrderLoan::find(tx, code)?.into_delivered(tx)? {
+        for grant in OrderLoan::find(tx, code)?.into_loans_of_order(tx)? {
             deliveries.push(self.end_held_grant(tx, &Lookup::Id(grant.shown_id))?);
         }
 

@@ -16,7 +16,9 @@ use crate::{
         relationship::Relationship,
         watch_event,
     },
-    sharing::{grant::Grant, grant_case::resend_values, holding, revocation::revoke, sweeps},
+    sharing::{
+        grant::Grant, grant_case::resend_values, holding, parcels, revocation::revoke, sweeps,
+    },
     step::{
         command::{EventKind, Mode, PeerState},
         store::StoreResult,
@@ -67,6 +69,7 @@ pub(crate) fn apply_statement(
     if is_own_log_empty {
         let erased_through = rights::last_erasure(tx, relationship.id)?;
         threads::resend_lost(tx, relationship, erased_through)?;
+        parcels::note_lenders_restore(tx, relationship)?;
         watch_event::emit_for_peer(tx, relationship, EventKind::PeerRestored);
     }
     // A restored peer's first entry acknowledges the last entry of ours in its backup.

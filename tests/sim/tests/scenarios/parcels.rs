@@ -336,6 +336,36 @@ fn each_order_has_its_own_address_and_a_move_changes_only_the_one_to_her_home() 
 }
 
 #[test]
+fn her_restore_does_not_put_the_address_that_she_left_on_a_label() {
+    let mut web = WebShop::opens(100_414);
+    let code = web.orders("contact/me");
+    let saved = backup(&web.world, web.ana);
+    let nantes = "3 quai Neuf|||44000|Nantes||FR";
+    web.world.run_ok(web.ana, set_address("contact/me", nantes));
+    web.wait();
+    assert_eq!(web.street(code, "1"), "3 quai Neuf");
+
+    web.world.stop_and_restore(web.ana, saved);
+    web.world.settle();
+    web.world.resume(web.ana, web.shop);
+    web.wait();
+    assert_eq!(web.street(code, "1"), "asked");
+}
+
+#[test]
+fn giving_a_code_back_leaves_the_loan_of_another_order_that_used_it() {
+    let mut web = WebShop::opens(100_415);
+    let code = web.orders("contact/me");
+    web.street(code, "1");
+    web.street(code, "2");
+    web.says_yes();
+    assert_eq!(web.street(code, "2"), HOME);
+
+    web.world.run_ok(web.shop, command::GiveBackParcel { code });
+    assert_eq!(web.street(code, "2"), HOME);
+}
+
+#[test]
 fn a_move_while_the_shop_sleeps_is_shown_too() {
     let mut web = WebShop::opens(100_411);
     web.world.stop(web.shop);

@@ -289,6 +289,14 @@ fn order_by_typed_code(shop: &WebShop, phone: &Browser) -> Order {
     laptop.select("#id_country", "FR");
     laptop.fill("#id_postcode", "69002");
     laptop.fill("#id_line4", "Villeurbanne");
+
+    // After Back, the page can't know whether the order was placed, so it offers a new code too.
+    laptop.follow("#new_shipping_address [type=submit]");
+    laptop.run_script("history.back()");
+    laptop.find("#allod-checkout[data-status=sentBefore]");
+    laptop.run_script(
+        "document.querySelector('#new_shipping_address [type=submit]').disabled = false",
+    );
     shop.place_order(&laptop)
 }
 

@@ -109,10 +109,10 @@ async fn show_label(context: PageContext, sent: FormData) -> PageResult {
         div.stack.unprinted {
             @if is_output {
                 (render_read_form(&context, &sent, None, secondary_button("parcel-back-to-order")))
+                (footnote("parcel-told"))
             } @else {
                 (render_buttons(&context, &sent, &parcel))
             }
-            (footnote("parcel-told"))
         }
     })
 }
@@ -151,6 +151,9 @@ fn render_buttons(context: &PageContext, sent: &FormData, parcel: &ParcelLabelJs
         .iter()
         .partition(|name| *name == Recipient::INVOICE);
     let button = |output: &str, text: Markup| html! { button.second name=(output) value="yes" { span { (text) } } };
+    let outputs =
+        html! { (button("copy", say("counter-copy"))) (button("print", say("counter-print"))) };
+    let for_ourselves = render_read_form(context, sent, None, outputs);
     let give_back = html! {
         (hidden_field("code", &parcel.parcel))
         (paragraph("parcel-give-back-lead"))
@@ -164,13 +167,12 @@ fn render_buttons(context: &PageContext, sent: &FormData, parcel: &ParcelLabelJs
                 (button("print", say(msg!("parcel-print-for", name = name.as_str()))))
             }))
         }
-        (render_read_form(context, sent, None, html! {
-            (button("copy", say("counter-copy")))
-            (button("print", say("counter-print")))
-        }))
+        @if carriers.is_empty() { (for_ourselves) }
         @if !invoices.is_empty() {
             (render_read_form(context, sent, Some(Recipient::INVOICE), button("copy", say("parcel-copy-for-invoice"))))
         }
+        (footnote("parcel-told"))
+        @if !carriers.is_empty() { (fold("parcel-no-carrier", for_ourselves.clone())) }
         (fold("parcel-delivered", context.form(GIVE_BACK_PATH, give_back)))
     }
 }
