@@ -14,9 +14,12 @@ use allod_protocol::{
         pairing::{card_check::SiteKey, checkout_link::ListedCheckout},
         platform::Platform,
     },
-    step::command::{
-        self, CheckIn, CheckInTerms, Direction, GrantState, Mode, OwnCheckInView, ParcelOutcome,
-        ReadParcel,
+    step::{
+        command::{
+            self, CheckIn, CheckInTerms, Direction, GrantState, Mode, OwnCheckInView,
+            ParcelOutcome, ReadParcel,
+        },
+        table::Table,
     },
 };
 use allod_sim::{
@@ -261,9 +264,15 @@ fn a_loan_whose_code_she_never_got_does_not_leave_later() {
 
         it.world.set_relay_down("one", false);
         it.world.start(it.shop);
+        let has_heard = (0..100_000).any(|_| {
+            it.world.step();
+            assert_eq!(it.world.rows(it.shop, Table::Cells), 0);
+            let held = it.world.grants(it.shop, Direction::Held);
+            held.iter().any(|loan| loan.state == GrantState::Revoked)
+        });
+        assert!(has_heard);
         it.world.run_for(DAY);
-        let held = it.world.grants(it.shop, Direction::Held);
-        assert!(held.iter().all(|loan| loan.last_delivery.is_none()));
+        assert_eq!(it.world.rows(it.shop, Table::Cells), 0);
         assert_eq!(it.running_loans(it.shop, Direction::Held), 0);
 
         let again = it.order(HOME);
