@@ -20,8 +20,11 @@ operations! {
     /// Ends a rule. What it lent stays lent.
     POST "/v1/rules/{id}/remove" RemoveRule[id] -> DoneJson;
 
-    /// The companies to which a rule could lend.
-    GET "/v1/rules/candidates" ListRuleCandidates -> Items<RuleCandidateJson>;
+    /// The companies that no rule names and to which one could lend, by name.
+    GET "/v1/rules/candidates" ListRuleCandidates {
+        /// The most companies to list. All unless given.
+        limit: Option<usize>,
+    } -> Items<RuleCandidateJson>;
 
     /// What rules lent and the person has not yet looked at, newest first.
     GET "/v1/rules/loans" ListRuleLoans -> Items<RuleLoanJson>;

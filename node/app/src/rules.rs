@@ -119,8 +119,9 @@ async fn remove_rule(api: Api, RemoveRule { id }: RemoveRule) -> Reply<DoneJson>
 
 /// Handles `GET /v1/rules/candidates`, which lists the companies to which a rule could lend, each
 /// with the selectors that it would get.
-async fn rule_candidates(api: Api, _: ListRuleCandidates) -> Reply<Items<RuleCandidateJson>> {
-    let companies = api.output(rules::ListLendable).await?.into_iter();
+async fn rule_candidates(api: Api, request: ListRuleCandidates) -> Reply<Items<RuleCandidateJson>> {
+    let limit = request.limit.unwrap_or(usize::MAX);
+    let companies = api.output(rules::ListLendable { limit }).await?.into_iter();
     Ok(companies
         .map(|(who, lends)| RuleCandidateJson {
             who,

@@ -1,20 +1,21 @@
 //! The screen of rules, the news items for their loans, and the warnings above an ask.
 
 use allod_api::{
-    AddRule, AskFlag, AskFlagJson, KeepRuleLoan, ListPeers, ListRuleCandidates, ListRuleLoans,
-    ListRules, OptionalWord, PeerJson, RemoveRule, RuleAction, RuleJson, RuleLoanJson, Text, Url,
+    AddRule, AskFlag, AskFlagJson, KeepRuleLoan, ListRuleCandidates, ListRuleLoans, ListRules,
+    RemoveRule, RuleAction, RuleJson, RuleLoanJson, Text, Url,
 };
 use allod_client::ClientError;
 use allod_messages::fields::{kind_label, purpose};
-use allod_protocol::{model::purpose::Purpose, step::command::PeerState, wire::body::NodeKind};
+use allod_protocol::model::purpose::Purpose;
 use maud::{Markup, Render, html};
 
 use crate::{
     domain::identity,
     framework::{
-        Choice, FormData, NewsContext, NewsItem, PageContext, PageError, PageResult, Rank, Routes,
-        Tab, as_strs, bdi, company_path, labelled_control, list_held_details, list_own_details,
-        parts::*, peer_mention, revoke_path,
+        Choice, FormData, LINES_PER_PAGE, NewsContext, NewsItem, PageContext, PageError,
+        PageResult, Rank, Routes, Tab, as_strs, bdi, company_path, labelled_control,
+        list_held_details, list_own_details, overview::Overview, parts::*, peer_mention,
+        revoke_path,
     },
 };
 
@@ -40,7 +41,7 @@ pub fn routes() -> Routes {
 
 async fn rules_screen(context: PageContext) -> PageResult {
     let rules = context.list_first_page(ListRules::new()).await?;
-    let peers = context.list_first_page(ListPeers::new()).await?;
+    let overview = context.load_overview().await?;
     let rows_of = |action: RuleAction| {
         let of_action = rules.iter().filter(|rule| rule.action == action);
         rows(of_action.flat_map(|rule| rule_rows(&context, rule)))
@@ -48,10 +49,10 @@ async fn rules_screen(context: PageContext) -> PageResult {
 
     let refusing = Card::new("rules-refuses")
         .part(rows_of(RuleAction::Refuse))
-        .part(refuse_form(&context, &peers));
+        .part(refuse_form(&context, &overview));
     let lending = Card::new("rules-lends")
         .part(rows_of(RuleAction::Lend))
-        .part(lend_form(&context, &rules, &peers).await?);
+        .part(lend_form(&context).await?);
 
     context.screen(Tab::Companies, "page-rules").show(html! {
         (heading("page-rules", "page-rules-lead"))
@@ -146,14 +147,15 @@ fn rule_rows(context: &PageContext, rule: &RuleJson) -> Vec<Row> {
     lines
 }
 
-fn refuse_form(context: &PageContext, peers: &[PeerJson]) -> Markup {
-    let companies = peers
+fn refuse_form(context: &PageContext, overview: &Overview) -> Markup {
+    let companies = overview
+        .companies
         .iter()
-        .filter(|peer| peer.state != PeerState::Closed && !peer.kind.is(NodeKind::Agent));
+        .filter(|(_, company)| !company.is_closed && !company.is_device && !company.is_assistant);
     let select = html! {
         select #no name="no" required {
             option value="" { (say("label-choose")) }
-            @for peer in companies { option value={ "who " (peer.id) } { (peer.peer) } }
+            @for (name, company) in companies { option value={ "who " (company.id) } { (name) } }
             optgroup label=(say_text("page-rules-by-thing")) {
                 @for what in REFUSABLE_SELECTORS { option value={ "what " (what) } { (describe_selector(what)) } }
             }
@@ -170,38 +172,43 @@ fn refuse_form(context: &PageContext, peers: &[PeerJson]) -> Markup {
     context.folded_form("page-rules-add", "/rules", "page-rules-refuse-do", field)
 }
 
-/// Renders the choice among the companies that were lent something and have no rule yet.
-async fn lend_form(
-    context: &PageContext,
-    rules: &[RuleJson],
-    peers: &[PeerJson],
-) -> Result<Markup, PageError> {
-    let mut candidates = context.list_first_page(ListRuleCandidates::new()).await?;
-    candidates.retain(|candidate| {
-        rules
-            .iter()
-            .all(|rule| rule.who.as_ref() != Some(&candidate.who))
-    });
-    let choices = html! {
-        @for candidate in &candidates {
-            @if let Some(peer) = peers.iter().find(|peer| peer.peer == candidate.who) {
-                @let gets = msg!("page-rules-gets", things = list_held_details(&candidate.selectors));
-                (Choice::radio("again", &peer.id, &peer.id)
-                    .required(true)
-                    .label_with_title(bdi(&peer.peer), html! { (gets) ". " (identity(peer)) }))
-            }
-        }
-    };
-    if choices.0.is_empty() {
+/// Renders one page of the choice among the companies that were lent something and have no rule
+/// yet.
+async fn lend_form(context: &PageContext) -> Result<Markup, PageError> {
+    // One more than this page shows tells whether another page follows.
+    let limit = context.page_offset().saturating_add(LINES_PER_PAGE + 1);
+    let request = ListRuleCandidates::new().limit(limit);
+    let candidates = context.list_first_page(request).await?;
+    if candidates.is_empty() {
         return Ok(html! { div.part { (footnote("page-rules-lend-first")) } });
+    }
+
+    let mut choices = Vec::new();
+    for candidate in context.current_page(&candidates) {
+        let peer = context.load_peer(&candidate.who).await?;
+        let gets = msg!(
+            "page-rules-gets",
+            things = list_held_details(&candidate.selectors)
+        );
+        let choice = Choice::radio("again", &peer.id, &peer.id)
+            .required(true)
+            .label_with_title(bdi(&peer.peer), html! { (gets) ". " (identity(&peer)) });
+        choices.push(choice);
     }
 
     let fields = html! {
         (no_default_button())
-        (choice_group("label-company", choices))
+        (choice_group("label-company", html! { @for choice in choices { (choice) } }))
+        (context.pager(candidates.len()))
         (footnote("rules-limits"))
+        (secondary_submit("page-rules-lend-do"))
     };
-    Ok(context.folded_form("page-rules-add", "/rules", "page-rules-lend-do", fields))
+    Ok(html! {
+        details.fold open[context.query.has("skip")] {
+            summary { (say("page-rules-add")) }
+            (context.part_form("/rules", fields))
+        }
+    })
 }
 
 async fn add_rule(context: PageContext, sent: FormData) -> PageResult {

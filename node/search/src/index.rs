@@ -131,12 +131,6 @@ impl Index {
         self.tables.get(kind).map_or(0, |table| table.revision)
     }
 
-    /// Like [`Self::revision`], but it changes with a record of any kind.
-    #[must_use]
-    pub fn overall_revision(&self) -> u64 {
-        self.revision
-    }
-
     /// How many records each giver gave unasked, by kind.
     #[must_use]
     pub fn gift_counts(&self) -> Vec<(RelationshipId, String, u64)> {

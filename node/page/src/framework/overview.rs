@@ -7,10 +7,10 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use allod_api::{
-    AskJson, AskWay, DoubtJson, EntryJson, GrantJson, ListAsks, ListChanges, ListPeers, PeerJson,
-    ReadRecent,
+    AskJson, AskWay, DoubtJson, EntryJson, GrantJson, ListAsks, ListChanges, ListPeers,
+    OptionalWord, PeerJson, ReadRecent,
 };
-use allod_protocol::step::command::{AskState, PeerState};
+use allod_protocol::step::command::{AskState, NodeKind, PeerState};
 use tokio::sync::Mutex;
 
 use super::{context::PageContext, page_error::PageError};
@@ -25,6 +25,7 @@ pub struct CompanySummary {
     pub is_closed: bool,
     /// It is another device of the same person, and no company.
     pub is_device: bool,
+    pub is_assistant: bool,
     /// A restore has raised a doubt that belongs on the first screen.
     pub is_doubted: bool,
     /// Our own restore has paused the loans to it.
@@ -48,6 +49,7 @@ impl CompanySummary {
             id: peer.id.clone(),
             is_closed: peer.state == PeerState::Closed,
             is_device: peer.device,
+            is_assistant: peer.kind.is(NodeKind::Agent),
             is_doubted: !peer.device && has_notable_doubts(peer),
             is_restored: peer.state == PeerState::Restored,
             has_paused_us: peer.objection().is_some(),

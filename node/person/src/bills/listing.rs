@@ -48,6 +48,14 @@ use crate::{
 
 /// The fewest characters of an id that name a document.
 const ID_MIN: usize = 4;
+/// The kinds of records that a listing reads. It also reads the person's own IBAN, but a change of
+/// that drops the books, and the listing with them.
+const SOURCE_KINDS: [&str; 4] = [
+    DOCUMENT_KIND,
+    WAITING_DOCUMENT_KIND,
+    INVOICE_KIND,
+    "transaction",
+];
 
 /// A debt or another document, with all that is shown about it.
 #[derive(Clone)]
@@ -129,8 +137,8 @@ pub struct Listing {
 #[derive(Clone, PartialEq)]
 struct ListingInputs {
     today: Date,
-    /// The revision of all records in the index.
-    records_revision: u64,
+    /// The revision of each of the [`SOURCE_KINDS`].
+    revisions: [u64; SOURCE_KINDS.len()],
     /// That of the register's sources, which are read at another moment.
     register_revision: u64,
     /// The shops whose invoices the person accepted.
@@ -190,7 +198,7 @@ pub async fn load_listing(api: &Api) -> Reply<Arc<Listing>> {
     let sources = RegisterSources::load_without_peers(api).await?;
     let inputs = ListingInputs {
         today: Day::from_timestamp(api.now()).date(),
-        records_revision: with_index(api, |index| index.overall_revision()).await?,
+        revisions: with_index(api, |index| SOURCE_KINDS.map(|kind| index.revision(kind))).await?,
         register_revision: sources.revision(),
         shops,
         confirmations: api.load_row().await?,

@@ -2,6 +2,8 @@
 //!
 //! A rule ends when its record is removed.
 
+use std::collections::BTreeSet;
+
 use super::{Rule, RuleAnswer, precedents};
 use crate::{
     model::{id::AskId, path::Selector, refusal::Refusal, time::Timestamp, value::Value},
@@ -256,22 +258,34 @@ impl Task for MarkReviewed {
     }
 }
 
-/// The companies to which a rule could lend, by name, each with what it would get.
+/// The companies that no rule names and to which one could lend, by name, each with what it would
+/// get.
 #[derive(Debug)]
-pub struct ListLendable;
+pub struct ListLendable {
+    /// The most companies to list. The loans of the others are not read.
+    pub limit: usize,
+}
 
 impl Task for ListLendable {
     type Output = Vec<(String, Vec<Selector>)>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        let rules = Rule::load_all(tx)?.into_iter();
+        let named: BTreeSet<String> = rules.filter_map(|(_, rule)| rule.peer).collect();
+        let mut peers = Relationship::load_all(tx)?;
+        peers.retain(|peer| !named.contains(&peer.id.to_full_string()));
+        peers.sort_by(|one, other| one.petname.cmp(&other.petname));
+
         let mut companies = Vec::new();
-        for peer in Relationship::load_all(tx)? {
+        for peer in peers {
+            if companies.len() == self.limit {
+                break;
+            }
             let selectors = lendable_selectors(tx, &peer, &Rule::default())?;
             if !selectors.is_empty() {
                 companies.push((peer.petname, selectors));
             }
         }
-        companies.sort_by(|(a, _), (b, _)| a.cmp(b));
         Ok(companies)
     }
 }

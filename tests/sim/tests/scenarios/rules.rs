@@ -9,7 +9,7 @@ use allod_protocol::{
     exchanges::{
         breach::{self, NOTICES_MAX, NotifyBreach},
         rights::{Right, SendRequest},
-        rules::{AddRule, GetFlags, ListRules, Rule},
+        rules::{AddRule, GetFlags, ListLendable, ListRules, Rule},
     },
     model::{purpose::Purpose, refusal::Refusal},
     peer::domain::{CheckResult, ManageDomain, NextCheck, RecordCheck, State},
@@ -248,6 +248,27 @@ fn an_impostor_with_the_right_name_and_purpose_gets_nothing_at_night() {
         ),
         [("old shop", true)]
     );
+}
+
+#[test]
+fn the_first_companies_by_name_that_were_lent_to_and_have_no_rule_are_offered_for_one() {
+    let Night {
+        mut world, alice, ..
+    } = Night::falls(1);
+    for name in ["tailor", "baker", "grocer", "florist"] {
+        let company = world.company(name);
+        world.pair(alice, company);
+        if name != "florist" {
+            world.grant(alice, company, [CITY]);
+        }
+    }
+
+    let mut offered = |limit| {
+        let companies = world.try_run(alice, ListLendable { limit }).unwrap();
+        Vec::from_iter(companies.into_iter().map(|(name, _)| name))
+    };
+    assert_eq!(offered(2), ["baker", "grocer"]);
+    assert_eq!(offered(9), ["baker", "grocer", "tailor"]);
 }
 
 #[test]
