@@ -10,6 +10,7 @@ use std::{
     io,
     net::TcpListener,
     os::unix::fs::{DirBuilderExt, OpenOptionsExt},
+    path::Path,
 };
 
 use allod_harness::{Engine, Node, World, eventually, raw_store, root, until};
@@ -92,10 +93,15 @@ fn take_turn() -> TcpListener {
     })
 }
 
-/// A world with the files of this version's archive, which only their owner can read.
+/// A world with the files of this version's archive.
 fn unpacked(version: &str) -> World {
     let world = World::new(Engine::Sled);
-    let file = root().join(format!("tests/homes/{version}.zip"));
+    unpack(&root().join(format!("tests/homes/{version}.zip")), &world);
+    world
+}
+
+/// Writes an archive's files into a world's folder, where only their owner can read them.
+pub fn unpack(file: &Path, world: &World) {
     let mut archive = ZipArchive::new(File::open(file).unwrap()).unwrap();
     for index in 0..archive.len() {
         let mut entry = archive.by_index(index).unwrap();
@@ -113,7 +119,6 @@ fn unpacked(version: &str) -> World {
             .unwrap();
         io::copy(&mut entry, &mut file).unwrap();
     }
-    world
 }
 
 fn words(world: &World, name: &str) -> String {

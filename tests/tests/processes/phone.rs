@@ -9,6 +9,7 @@ mod hostile;
 mod interruptions;
 mod new_phone;
 mod notifications;
+mod older_home;
 mod orders;
 mod push_service;
 mod relocation;
@@ -62,8 +63,32 @@ struct Counter {
     traffic: Arc<Mutex<Vec<u8>>>,
     /// The clock of the shop and of the relay.
     clock: Clock,
-    _relay: BackgroundCommand,
+    relay: BackgroundCommand,
     world: World,
+}
+
+/// Where a relay listens, and where the others reach it.
+struct RelayPlace {
+    port: u16,
+    url: String,
+    /// The bytes that have passed, if a [`tap`] stands in between.
+    traffic: Arc<Mutex<Vec<u8>>>,
+}
+
+impl RelayPlace {
+    fn at(port: u16) -> Self {
+        Self {
+            port,
+            url: format!("http://127.0.0.1:{port}"),
+            traffic: Arc::default(),
+        }
+    }
+
+    fn behind_a_tap() -> Self {
+        let mut place = Self::at(free_port());
+        place.url = tap(place.port, place.traffic.clone());
+        place
+    }
 }
 
 fn app() -> PathBuf {
@@ -108,26 +133,38 @@ impl Counter {
 
     fn with_relay_options(options: &[&str]) -> Self {
         let world = World::new(Engine::Sled);
-        let port = free_port();
-        let traffic = Arc::<Mutex<Vec<u8>>>::default();
-        let relay_url = tap(port, traffic.clone());
-        let mut shop = world.home(SHOP, "company");
+        let shop = world.home(SHOP, "company");
+        let mut counter = Self::start(world, shop, RelayPlace::behind_a_tap(), 0, options);
+        counter.print_code();
+        counter
+    }
+
+    /// Starts the relay, the shop and the site, with the clock moved by so many days. There is no
+    /// code yet.
+    fn start(
+        world: World,
+        mut shop: Node,
+        place: RelayPlace,
+        shift_days: i32,
+        relay_options: &[&str],
+    ) -> Self {
         let (clock, environment) = Clock::beside(&shop.home);
+        clock.set(&format!("{shift_days:+}d"));
         let serve = [
             "relay",
             "serve",
             "--json",
             "--url",
-            &relay_url,
+            &place.url,
             "--listen",
-            &format!("127.0.0.1:{port}"),
+            &format!("127.0.0.1:{}", place.port),
         ];
 
         let mut relay = BackgroundCommand::start(
             world
                 .uninitialised_node("relay")
                 .command(&serve)
-                .args(options)
+                .args(relay_options)
                 .envs(environment.clone()),
         );
         relay.next_json();
@@ -137,20 +174,24 @@ impl Counter {
             "/dns4/shop.example.org/tcp/4001".to_owned(),
         ];
         shop.start();
-        shop.run(&format!("relay add {relay_url} --yes"));
-        let code = code_of(&shop, "");
-        let site = Site::serve(&app()).unwrap();
 
         Self {
             shop,
-            code,
-            site,
-            relay_url,
-            traffic,
+            code: String::new(),
+            site: Site::serve(&app()).unwrap(),
+            relay_url: place.url,
+            traffic: place.traffic,
             clock,
-            _relay: relay,
+            relay,
             world,
         }
+    }
+
+    /// Lets the shop use the relay, and makes its code.
+    fn print_code(&mut self) {
+        self.shop
+            .run(&format!("relay add {} --yes", self.relay_url));
+        self.code = code_of(&self.shop, "");
     }
 
     fn profile(&self) -> PathBuf {
@@ -283,8 +324,8 @@ fn type_city(phone: &Browser, city: &str) -> String {
     "form[action^='/address'] button".to_owned()
 }
 
-/// A script that moves the page's clock ahead. The global `shift` holds the milliseconds.
-fn shifted_clock(days: u32) -> String {
+/// A script that moves the page's clock by so many days. The global `shift` holds the milliseconds.
+fn shifted_clock(days: i32) -> String {
     format!(
         "var shift = {days} * 864e5, Real = Date;
          Date = class extends Real {{

@@ -35,7 +35,7 @@ const CI: &[&str] = &[
     "binary(claims) | binary(documents) | binary(second_implementation) | binary(sizes)",
     "test(a_node_killed_at_any_moment_has_whatever_it_acknowledged)",
     "test(after_a_power_cut_a_node_has_whatever_it_acknowledged)",
-    "test(older_home::)",
+    "test(/^older_home::/) | test(a_phone_and_a_relay_of_version_0_1_open)",
     // One main end-to-end test for each of these: the browser, the phone, routers, mail, and
     // PostgreSQL as a mirror and as a store.
     "test(browser::the_main_job_with_a_link_that_the_browser_opens)",

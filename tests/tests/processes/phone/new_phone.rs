@@ -7,7 +7,7 @@ use crate::{
 };
 
 /// Backs up at the shop's relay, and saves the recovery sheet. Returns its file.
-fn back_up(counter: &Counter, phone: &Browser) -> PathBuf {
+pub(super) fn back_up(counter: &Counter, phone: &Browser) -> PathBuf {
     jump(phone, "/");
     visit(phone, "/settings/backup");
     phone.audit_screen("phone-backup");
