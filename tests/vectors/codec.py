@@ -142,6 +142,16 @@ class Many:
         return [self.inner.read(reader) for _ in range(U64.read(reader))]
 
 
+class Unit:
+    """A value without any bytes."""
+
+    def write(self, _):
+        return b""
+
+    def read(self, _):
+        return None
+
+
 class Tuple:
     def __init__(self, *inner):
         self.inner = inner
@@ -658,7 +668,7 @@ EXTRAS = {
     43: Extra((7,), U32, lambda number: number > 0),
     45: Extra((1, 2), COMPANY_PROOF, lambda proof: len(proof["signature"]) == 64),
     47: Extra((1,), Struct(number=U16, salt=HASH), lambda admission: 1000 <= admission["number"] <= 9999),
-    49: Extra((7,), Struct(), lambda _: True),
+    49: Extra((7,), Unit(), lambda _: True),
     51: Extra((5, 14), STRING, lambda number: re.fullmatch(r"[A-Za-z0-9_./-]{1,40}", number) is not None),
 }
 
