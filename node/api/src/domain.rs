@@ -120,6 +120,8 @@ json_structs! {
         /// The file is published, but no phone can read it: it comes by a redirect, or without the
         /// header `Access-Control-Allow-Origin`.
         is_hidden_from_phones?: bool,
+        /// The domain redirects `url` to another host, so `state` is `denied` whatever is published.
+        is_redirected?: bool,
         /// For 30 days after a restore, `file` has a key that ends the customers' pauses once it is
         /// published.
         restore?: Option<RestoreKeyJson>,

@@ -97,6 +97,7 @@ fn print_own_domain(own: &OwnDomainJson) -> CliResult {
         Some(DomainState::Proven) if stops_codes(own) => "domain-own-old-file",
         Some(DomainState::Proven) if own.is_hidden_from_phones => "domain-own-hidden",
         Some(DomainState::Proven) => "domain-own-proven",
+        Some(DomainState::Denied) if own.is_redirected => "domain-own-redirected",
         Some(DomainState::Denied) => "domain-own-denied",
         Some(DomainState::Unchecked) => "domain-own-unchecked",
         _ => &placeholder_id("domain-own", own.state.as_str()),

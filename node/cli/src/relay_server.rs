@@ -202,7 +202,8 @@ fn build_config(session: &Session, args: ServeArgs) -> CliResult<Config> {
 
     Ok(Config {
         home: session.home.clone(),
-        url: parse_relay_url(&args.url)?,
+        url: RelayUrl::parse(&args.url)
+            .ok_or_else(|| CliError::usage(msg!("relay-server-bad-url", name = &args.url)))?,
         listen: args.listen,
         tls,
         round: round.ok_or_else(|| CliError::usage("relay-server-bad-round"))?,
@@ -290,11 +291,14 @@ async fn serve(session: &Session, config: Config) -> CliResult {
         metrics: relay.metrics_address(),
     };
 
+    let id = if relay.lacks_certificate() {
+        "relay-server-awaits-certificate"
+    } else {
+        "relay-server-ready"
+    };
+
     // A closed stdout is no reason to stop.
-    let _ = print_json_or_message(
-        &ready,
-        msg!("relay-server-ready", address = &listen, name = &url),
-    );
+    let _ = print_json_or_message(&ready, msg!(id, address = &listen, name = &url));
     service::report_ready();
 
     let farewell = tokio::select! {

@@ -81,7 +81,9 @@ pub(crate) async fn check_site(api: &Api) -> Option<Check> {
     let own = run_domain_task(api, ManageDomain::Show, FileCheck::Fetch)
         .await
         .ok()?;
-    let check = if own.lacks_card_key || own.state == DomainState::Denied {
+    let check = if own.is_redirected {
+        Check::problem(CHECK_NAME, "domain-own-redirected")
+    } else if own.lacks_card_key || own.state == DomainState::Denied {
         Check::problem(CHECK_NAME, "domain-own-stops-codes")
     } else if own.is_hidden_from_phones {
         Check::problem(CHECK_NAME, "domain-own-hidden")
@@ -159,6 +161,7 @@ pub(crate) async fn run_domain_task(
         is_outdated,
         lacks_card_key,
         is_hidden_from_phones,
+        is_redirected: published_file.is_redirected(),
         restore,
     })
 }

@@ -26,13 +26,22 @@ use crate::{
 const FILE_MAX_BYTES: usize = 16 * 1_024;
 const FETCH_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// What a domain has answered when it was asked for its file. The value is null if it has none.
+/// What a domain has answered when it was asked for its file.
 #[derive(Clone, Debug)]
-pub struct PublishedFile(Option<Value>);
+pub struct PublishedFile(Answer);
+
+#[derive(Clone, Debug)]
+enum Answer {
+    None,
+    /// It points to another host, which proves nothing about this one.
+    Redirect,
+    /// The value is null if it has no file.
+    File(Value),
+}
 
 impl PublishedFile {
     /// The domain did not answer, or was not asked.
-    pub const UNANSWERED: Self = Self(None);
+    pub const UNANSWERED: Self = Self(Answer::None);
 
     /// Fetches a domain's file.
     pub async fn fetch(environment: &dyn Environment, domain: &str) -> Self {
@@ -51,9 +60,10 @@ impl PublishedFile {
         );
         match request.await {
             Ok(bytes) => Self::parse(&bytes),
-            Err(WebError::Status(404 | 410) | WebError::Redirected | WebError::TooLarge) => {
-                Self(Some(Value::Null))
+            Err(WebError::Status(404 | 410) | WebError::TooLarge) => {
+                Self(Answer::File(Value::Null))
             }
+            Err(WebError::Redirected) => Self(Answer::Redirect),
             _ => Self::UNANSWERED,
         }
     }
@@ -63,7 +73,13 @@ impl PublishedFile {
     pub fn parse(bytes: &[u8]) -> Self {
         let file = serde_json::from_slice(bytes).ok();
         let known = file.filter(|file: &Value| file["format"] == 1);
-        Self(Some(known.unwrap_or_default()))
+        Self(Answer::File(known.unwrap_or_default()))
+    }
+
+    /// Whether the domain has pointed to another host, which counts as having no file.
+    #[must_use]
+    pub fn is_redirected(&self) -> bool {
+        matches!(self.0, Answer::Redirect)
     }
 
     /// Whether it names this key as one of the domain's.
@@ -75,7 +91,7 @@ impl PublishedFile {
     /// The card key that it names.
     #[must_use]
     pub fn card_key(&self) -> SiteKey {
-        let Some(file) = &self.0 else {
+        let Some(file) = self.content() else {
             return SiteKey::Unknown;
         };
         let key = file["card"].as_str().and_then(parse_key);
@@ -89,7 +105,7 @@ impl PublishedFile {
             return None;
         }
 
-        let listed = &self.0.as_ref()?["checkout"];
+        let listed = &self.content()?["checkout"];
         Some(ListedCheckout {
             page: listed["page"].as_str()?.to_owned(),
             link: listed["link"].as_str()?.to_owned(),
@@ -101,8 +117,8 @@ impl PublishedFile {
     #[must_use]
     pub fn restores(&self) -> Vec<[u8; 32]> {
         let listed = self
-            .0
-            .iter()
+            .content()
+            .into_iter()
             .flat_map(|file| parse_strings(&file["restores"]));
         listed.filter_map(|key| parse_key(&key)).collect()
     }
@@ -110,11 +126,20 @@ impl PublishedFile {
     /// The addresses that it lists.
     #[must_use]
     pub fn addresses(&self) -> ListedAddresses {
-        self.0.as_ref().map(parse_listed).unwrap_or_default()
+        self.content().map(parse_listed).unwrap_or_default()
+    }
+
+    /// The file, which is null if the domain has none, or `None` if the domain did not answer.
+    fn content(&self) -> Option<&Value> {
+        match &self.0 {
+            Answer::None => None,
+            Answer::Redirect => Some(&Value::Null),
+            Answer::File(file) => Some(file),
+        }
     }
 
     fn keys(&self) -> Option<Vec<String>> {
-        self.0.as_ref().map(|file| parse_strings(&file["keys"]))
+        self.content().map(|file| parse_strings(&file["keys"]))
     }
 }
 

@@ -22,7 +22,7 @@ relay-server-other-home = { $home } holds a person’s or company’s Allod. A r
     .try = choose another folder with --home
 relay-server-no-home = No relay has run from { $home }.
     .try = add the --home you used with allod relay serve
-relay-server-other-url = { $home } belongs to the relay { $name }, and its quote requests refer to that address.
+relay-server-other-url = { $home } belongs to the relay { $name }, and a relay’s address can’t change.
     .try = use that address with --url, or start a new relay in another folder with --home
 relay-server-other-format = The relay in { $home } was saved by another version of Allod, and this one can’t read it.
     .try = use the version that saved it, or start the relay in an empty folder
@@ -42,6 +42,8 @@ relay-server-no-such-quote-request = { $name } matches no quote request on the b
     .try = enter the quote request’s full id
 relay-server-no-such-ban = { $name } isn’t banned here.
     .try = allod relay ban
+relay-server-bad-url = "{ $name }" can’t be a relay’s address. It must use https, and have nothing after the name or the port.
+    .try = write it like https://relay.example
 relay-server-bad-acme = "{ $name }" isn’t the address of a certificate authority’s ACME directory.
     .try = leave it out to use Let’s Encrypt, or write it like https://ca.example/directory
 relay-install-bad-name = "{ $name }" isn’t a name that can get a certificate. It must be a domain, without a port.
@@ -67,6 +69,7 @@ relay-install-ask = This starts a relay at https://{ $name }, now and at each bo
 relay-install-waiting = The relay has started, and is waiting for its certificate…
 relay-install-done = The relay works at https://{ $name }. Anybody can now use it: allod relay add { $name }
 relay-server-ready = The relay { $name } is open and listening on { $address }.
+relay-server-awaits-certificate = The relay { $name } is listening on { $address }, and opens once it has its certificate.
 relay-server-banned = { $name } is banned from this relay. { $count ->
     [0] There was nothing to remove.
     [one] One message was removed.

@@ -22,7 +22,7 @@ relay-server-other-home = { $home } est l’Allod d’une personne ou d’une en
     .try = indiquez un autre dossier avec --home
 relay-server-no-home = Aucun relais n’a tourné dans { $home }.
     .try = ajoutez le --home que vous avez donné à allod relay serve
-relay-server-other-url = { $home } appartient au relais { $name }, et ses demandes de devis portent cette adresse.
+relay-server-other-url = { $home } appartient au relais { $name }, et l’adresse d’un relais ne peut pas changer.
     .try = donnez cette adresse à --url, ou ouvrez un nouveau relais dans un autre dossier avec --home
 relay-server-other-format = Le relais dans { $home } a été enregistré par une autre version d’Allod, et celle-ci ne peut pas le lire.
     .try = utilisez la version qui l’a enregistré, ou démarrez le relais dans un dossier vide
@@ -42,6 +42,8 @@ relay-server-no-such-quote-request = Aucune demande de devis affichée ne commen
     .try = donnez l’identifiant entier de la demande de devis
 relay-server-no-such-ban = Aucune exclusion ne vise { $name } ici.
     .try = allod relay ban
+relay-server-bad-url = « { $name } » ne peut pas être l’adresse d’un relais. Elle doit utiliser https, sans rien après le nom ou le port.
+    .try = écrivez-la comme https://relay.example
 relay-server-bad-acme = « { $name } » n’est pas l’adresse du répertoire ACME d’une autorité de certification.
     .try = omettez-la pour utiliser Let’s Encrypt, ou écrivez-la comme https://ca.example/directory
 relay-install-bad-name = « { $name } » ne peut pas recevoir de certificat. Il faut un nom de domaine, sans port.
@@ -67,6 +69,7 @@ relay-install-ask = Un relais va démarrer à l’adresse https://{ $name }, mai
 relay-install-waiting = Le relais a démarré et attend son certificat…
 relay-install-done = Le relais fonctionne à l’adresse https://{ $name }. Tout le monde peut l’utiliser : allod relay add { $name }
 relay-server-ready = Le relais { $name } est ouvert. Il écoute sur { $address }.
+relay-server-awaits-certificate = Le relais { $name } écoute sur { $address }. Il ouvrira dès qu’il aura son certificat.
 relay-server-banned = Ce relais exclut désormais { $name }. { $count ->
     [0] Il n’y avait rien à retirer.
     [one] Un message a été retiré.

@@ -8,8 +8,8 @@ sign-no-such-host = Allod can’t find { $host }. Check its spelling before you 
     .try = allod admin app, or allod relay list
 sign-not-public = { $host } is in a private network, so phones elsewhere can’t reach it. Use a public address.
     .try = allod admin app, or allod relay list
-sign-certificate = Phones won’t trust the certificate of { $host }. Ask whoever runs it to renew that.
-    .try = open https://{ $host } in a browser
+sign-certificate = Phones won’t trust the certificate of { $host }. It may have expired, or be for another name. Tell whoever runs it.
+    .try = open its address in a browser
 sign-unanswered = { $host } didn’t respond. Check its spelling and your connection, or ask whoever runs it.
     .try = allod code test
 sign-redirected = { $host } redirects to another address. Enter that address instead.
@@ -22,6 +22,10 @@ sign-app-none = You haven’t set an app address, so a phone’s camera opens no
     .try = allod admin app https://app.example
 sign-app-other = { $host } doesn’t serve Allod’s app. Check its spelling before you print anything.
     .try = allod admin app https://app.example
+sign-app-damaged = Some of the app’s files on { $host } are incomplete or changed. Its host should unpack the app again, and add nothing to it.
+    .try = send its host the page “Publish Allod” of the book
+sign-app-policy = { $host } adds a Content-Security-Policy, which can keep the app from starting. Its host should use the settings that come with Allod.
+    .try = send its host the page “Publish Allod” of the book
 sign-app-types = { $host } sends the app’s files with the wrong types, so phones can’t start it. Its host should use the settings that come with Allod.
     .try = send its host the page “Publish Allod” of the book
 sign-app-uncompressed = { $host } sends the app uncompressed, so a first visit takes three times as long. Its host should use the settings that come with Allod.
@@ -35,6 +39,8 @@ sign-relay-none = You have no relay, and phones can only reach you through one.
 sign-relay-other = { $host } isn’t a relay, or goes by another address. Check the address with whoever runs it.
     .try = allod relay list
 sign-relay-no-cors = Phones aren’t allowed to call { $host }. Its proxy must pass on OPTIONS requests, and add no CORS header of its own.
+    .try = send its operator the page “Use or run a relay” of the book
+sign-relay-read-only = Phones can’t send anything through { $host }. Its proxy must pass on POST, PUT and DELETE requests.
     .try = send its operator the page “Use or run a relay” of the book
 sign-relay-no-card = { $host } doesn’t have the request of one of your codes. Keep Allod running, and test again in a minute.
     .try = allod code list
@@ -53,7 +59,7 @@ sign-test-found = { $count ->
    *[other] { $count } things keep phones from using your sign as they should.
     }
     .try = fix what is named above, then allod code test
-sign-scan-it = Now scan your sign with a phone, as the last test.
+sign-scan-it = Now scan your printed sign with a phone, since Allod can’t see what is on the paper.
 help-code-test = Fetch the app, your relays and your website as a phone would, and say what to fix
 
 ## The page.

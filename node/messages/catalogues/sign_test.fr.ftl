@@ -8,8 +8,8 @@ sign-no-such-host = Allod ne trouve pas { $host }. Vérifiez l’orthographe ava
     .try = allod admin app, ou allod relay list
 sign-not-public = { $host } se trouve dans un réseau privé, hors de portée des autres téléphones. Utilisez une adresse publique.
     .try = allod admin app, ou allod relay list
-sign-certificate = Les téléphones refuseront le certificat de { $host }. Demandez à son responsable de le renouveler.
-    .try = ouvrez https://{ $host } dans un navigateur
+sign-certificate = Les téléphones refuseront le certificat de { $host }. Il a peut-être expiré, ou porte un autre nom. Prévenez son responsable.
+    .try = ouvrez son adresse dans un navigateur
 sign-unanswered = { $host } n’a pas répondu. Vérifiez l’orthographe et votre connexion, ou contactez son responsable.
     .try = allod code test
 sign-redirected = { $host } redirige vers une autre adresse. Saisissez plutôt celle-ci.
@@ -22,6 +22,10 @@ sign-app-none = Vous n’avez pas indiqué l’adresse de l’application : l’
     .try = allod admin app https://app.example
 sign-app-other = { $host } ne fournit pas l’application Allod. Vérifiez l’orthographe avant d’imprimer.
     .try = allod admin app https://app.example
+sign-app-damaged = Sur { $host }, des fichiers de l’application sont incomplets ou modifiés. Son hébergeur doit la décompresser de nouveau, sans rien y ajouter.
+    .try = envoyez à son hébergeur la page « Publish Allod » du manuel
+sign-app-policy = { $host } ajoute un en-tête Content-Security-Policy, qui peut empêcher l’application de démarrer. Son hébergeur doit utiliser les réglages fournis avec Allod.
+    .try = envoyez à son hébergeur la page « Publish Allod » du manuel
 sign-app-types = { $host } envoie les fichiers de l’application avec de mauvais types, et les téléphones ne peuvent pas la lancer. Son hébergeur doit utiliser les réglages fournis avec Allod.
     .try = envoyez à son hébergeur la page « Publish Allod » du manuel
 sign-app-uncompressed = { $host } envoie l’application sans compression : une première visite prend trois fois plus de temps. Son hébergeur doit utiliser les réglages fournis avec Allod.
@@ -35,6 +39,8 @@ sign-relay-none = Vous n’avez pas de relais, et les téléphones ne peuvent pa
 sign-relay-other = { $host } n’est pas un relais, ou porte une autre adresse. Vérifiez-la auprès de son responsable.
     .try = allod relay list
 sign-relay-no-cors = Les téléphones n’ont pas le droit d’appeler { $host }. Son proxy doit transmettre les requêtes OPTIONS, sans ajouter d’en-tête CORS.
+    .try = envoyez à son responsable la page « Use or run a relay » du manuel
+sign-relay-read-only = Les téléphones ne peuvent rien envoyer par { $host }. Son proxy doit transmettre les requêtes POST, PUT et DELETE.
     .try = envoyez à son responsable la page « Use or run a relay » du manuel
 sign-relay-no-card = { $host } n’a pas la demande de l’un de vos codes. Laissez Allod tourner, et refaites le test dans une minute.
     .try = allod code list
@@ -53,7 +59,7 @@ sign-test-found = { $count ->
    *[other] { $count } problèmes empêchent les téléphones d’utiliser normalement votre affiche.
     }
     .try = corrigez ce qui est indiqué ci-dessus, puis allod code test
-sign-scan-it = Pour finir, scannez votre affiche avec un téléphone.
+sign-scan-it = Pour finir, scannez votre affiche imprimée avec un téléphone : Allod ne voit pas ce qui est sur le papier.
 help-code-test = Appeler l’application, vos relais et votre site comme le ferait un téléphone, et dire quoi corriger
 
 ## The page.

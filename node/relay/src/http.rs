@@ -174,7 +174,9 @@ impl Server {
     /// Whether a post or a short read would be served now. A relay that is full, or has no room
     /// for waiting reads, still serves revocations.
     fn is_ready(&self) -> bool {
-        self.context.store.is_working() && !self.requests.pool.is_exhausted()
+        self.context.store.is_working()
+            && !self.requests.pool.is_exhausted()
+            && !self.context.tls.lacks_certificate()
     }
 
     /// Answers until it is dropped, which ends all its connections.

@@ -38,7 +38,7 @@ const RECHECKS_AT_ONCE: i64 = 16;
 pub struct Relay {
     address: SocketAddr,
     metrics_address: Option<SocketAddr>,
-    store: Store,
+    context: Arc<Context>,
     thread: JoinHandle<()>,
     tasks: JoinSet<()>,
     _home: Home,
@@ -91,7 +91,7 @@ impl Relay {
             tls: Acceptor::new(&config),
             config,
             outside,
-            store: store.clone(),
+            store,
         });
 
         let mut tasks = JoinSet::new();
@@ -119,12 +119,16 @@ impl Relay {
         let round_s = context.config.round_s();
         tasks.spawn(run_every(round_s, Arc::clone(&context), release_round));
         tasks.spawn(run_every(SWEEP_EVERY_S, Arc::clone(&context), sweep));
-        tasks.spawn(run_every(SWEEP_EVERY_S, context, recheck_sellers));
+        tasks.spawn(run_every(
+            SWEEP_EVERY_S,
+            Arc::clone(&context),
+            recheck_sellers,
+        ));
 
         Ok(Self {
             address,
             metrics_address,
-            store,
+            context,
             thread,
             tasks,
             _home: home,
@@ -143,10 +147,16 @@ impl Relay {
         self.metrics_address
     }
 
+    /// Whether it renews its own certificate, and has no valid one.
+    #[must_use]
+    pub fn lacks_certificate(&self) -> bool {
+        self.context.tls.lacks_certificate()
+    }
+
     /// Returns only if a part of the relay has ended, after which it should be stopped.
     pub async fn failed(&mut self) {
         tokio::select! {
-            () = self.store.ended() => {}
+            () = self.context.store.ended() => {}
             _ = self.tasks.join_next() => {}
         }
     }
@@ -154,7 +164,7 @@ impl Relay {
     /// Ends all connections, and closes the database.
     pub async fn stop(mut self) {
         self.tasks.shutdown().await;
-        self.store.stop().await;
+        self.context.store.stop().await;
         // A thread that panicked has said so already.
         let _ = tokio::task::spawn_blocking(|| self.thread.join()).await;
     }

@@ -29,6 +29,11 @@ impl Acceptor {
         }
     }
 
+    /// Whether it renews its own certificate, and has no valid one.
+    pub(crate) fn lacks_certificate(&self) -> bool {
+        matches!(self, Self::Managed(managed) if managed.time_left().is_zero())
+    }
+
     /// Returns the stream on which requests come, unless the connection is to end at once.
     pub(crate) async fn accept(&self, stream: TcpStream) -> io::Result<Option<Box<dyn Stream>>> {
         match self {

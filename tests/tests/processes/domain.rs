@@ -284,7 +284,7 @@ fn a_printed_code_follows_the_card_key_that_its_site_names_and_no_other() {
     };
     let stops_codes = |shop: &Node| {
         let said = shop.run_text("doctor").stdout_text();
-        said.contains("can’t use your counter codes")
+        said.contains("counter codes are refused")
     };
 
     let without_domain = shop.run("code add");

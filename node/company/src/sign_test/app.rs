@@ -1,17 +1,38 @@
 //! Checks that an address serves the phone's app in a way in which a browser can start it.
 
-use allod_core::doctor::Check;
+use std::time::Duration;
+
+use allod_core::{doctor::Check, relay::json::from_hex};
+use allod_crypto::sha256;
 use allod_text::sender_names::is_same_domain;
-use axum::http::{Request, header};
+use axum::http::{Request, Response, header};
+use tokio::time::timeout;
 
 use super::browser::{Browser, header_of};
 
 pub(super) const NAME: &str = "app";
-/// Many times the size of the app's page.
+/// Many times the size of the app's page, and of its list of files.
 const PAGE_MAX_BYTES: u64 = 64 * 1_024;
-/// The engine, which is nearly all of the download, and the script that starts it.
+/// Twice the size of the engine in a build for trials, which is three times that of a release.
+const FILE_MAX_BYTES: u64 = 64 << 20;
+/// The whole app takes this long at 0.6 Mbit/s. A command waits for the node half as long again.
+const DOWNLOAD_TIMEOUT: Duration = Duration::from_secs(60);
+/// The engine, which is nearly all of the download.
 const ENGINE: &str = "/app_bg.wasm";
-const SCRIPT: &str = "/shell.js";
+/// The endings of the files that a browser uses only if their type has this text.
+const TYPES: [(&str, &str); 4] = [
+    (".html", "text/html"),
+    (".css", "text/css"),
+    (".js", "javascript"),
+    (".wasm", "application/wasm"),
+];
+
+/// A line of the app's `SHA256SUMS`.
+#[derive(Debug, PartialEq, Eq)]
+struct ListedFile<'l> {
+    name: &'l str,
+    sum: [u8; 32],
+}
 
 /// `other_hosts` are those of the company's relays and of its website.
 pub(super) async fn check(url: Option<&str>, other_hosts: &[&str]) -> Check {
@@ -20,8 +41,10 @@ pub(super) async fn check(url: Option<&str>, other_hosts: &[&str]) -> Check {
     };
 
     let browser = Browser::new(NAME, url, None);
-    if let Err(problem) = load(&browser, url).await {
-        return problem;
+    match timeout(DOWNLOAD_TIMEOUT, load(&browser, url)).await {
+        Ok(Ok(())) => {}
+        Ok(Err(problem)) => return problem,
+        Err(_) => return browser.problem("sign-unanswered"),
     }
 
     let passed = browser.passed("sign-app-ok");
@@ -32,28 +55,87 @@ pub(super) async fn check(url: Option<&str>, other_hosts: &[&str]) -> Check {
     passed
 }
 
+/// Fetches the page, and then each file that the app lists.
 async fn load(browser: &Browser, url: &str) -> Result<(), Check> {
     let page = browser.send(Request::get(url), PAGE_MAX_BYTES).await?;
     let version = find_version(&String::from_utf8_lossy(page.body()));
     let version = version.ok_or_else(|| browser.problem("sign-app-other"))?;
-
-    // The headers tell all, so no body is read.
-    let fetch = |file: &str| {
-        let request = Request::get(format!("{url}{version}{file}"));
-        browser.send(request.header(header::ACCEPT_ENCODING, "gzip, br"), 0)
-    };
-    let script = fetch(SCRIPT).await?;
-    let engine = fetch(ENGINE).await?;
-
-    if !header_of(&script, header::CONTENT_TYPE).contains("javascript")
-        || header_of(&engine, header::CONTENT_TYPE) != "application/wasm"
-    {
-        return Err(browser.problem("sign-app-types"));
+    if restricts_the_app(&header_of(&page, header::CONTENT_SECURITY_POLICY)) {
+        return Err(browser.problem("sign-app-policy"));
     }
-    if header_of(&engine, header::CONTENT_ENCODING).is_empty() {
+
+    let engine_name = format!("{version}{ENGINE}");
+    let list = Request::get(format!("{url}SHA256SUMS"));
+    let list = browser.send(list, PAGE_MAX_BYTES).await?;
+    let list = String::from_utf8_lossy(list.body());
+    let files = parse_list(&list, &version).unwrap_or_default();
+    if files.iter().all(|file| file.name != engine_name) {
+        return Err(browser.problem("sign-app-damaged"));
+    }
+
+    for file in files {
+        if file.name == "index.html" {
+            check_file(browser, &file, &page)?;
+        } else {
+            let request = Request::get(format!("{url}{}", file.name));
+            let answer = browser.send_within(request, FILE_MAX_BYTES, DOWNLOAD_TIMEOUT);
+            check_file(browser, &file, &answer.await?)?;
+        }
+    }
+
+    // Only the headers are read, since a phone may get an encoding that this node can't undo.
+    let engine = Request::get(format!("{url}{engine_name}"));
+    let engine = engine.header(header::ACCEPT_ENCODING, "gzip, br");
+    if header_of(&browser.send(engine, 0).await?, header::CONTENT_ENCODING).is_empty() {
         return Err(browser.problem("sign-app-uncompressed"));
     }
     Ok(())
+}
+
+fn check_file(
+    browser: &Browser,
+    file: &ListedFile<'_>,
+    answer: &Response<Vec<u8>>,
+) -> Result<(), Check> {
+    if sha256(&[answer.body()]) != file.sum {
+        return Err(browser.problem("sign-app-damaged"));
+    }
+
+    let sent_type = header_of(answer, header::CONTENT_TYPE);
+    let needed = TYPES.iter().find(|(ending, _)| file.name.ends_with(ending));
+    match needed {
+        Some((_, needed_type)) if !sent_type.contains(needed_type) => {
+            Err(browser.problem("sign-app-types"))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Whether a host's own Content-Security-Policy limits what the app may load or do. It would apply
+/// on top of the policy in the app's page.
+fn restricts_the_app(policy: &str) -> bool {
+    let directives = policy.split([';', ',']);
+    directives
+        .filter_map(|directive| directive.split_whitespace().next())
+        .any(|name| name.contains("-src") || name.contains("trusted-types") || name == "sandbox")
+}
+
+/// Reads the app's `SHA256SUMS`. Each file lies at the top or in the folder `version`, so that a
+/// stranger's list can lead the test nowhere else.
+fn parse_list<'l>(list: &'l str, version: &str) -> Option<Vec<ListedFile<'l>>> {
+    let parse_line = |line: &'l str| {
+        let (sum, name) = line.split_once("  ")?;
+        let in_folder = name.strip_prefix(&format!("{version}/")).unwrap_or(name);
+        let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
+        if in_folder.starts_with('.') || !in_folder.bytes().all(is_plain) {
+            return None;
+        }
+        Some(ListedFile {
+            name,
+            sum: from_hex(sum)?,
+        })
+    };
+    list.lines().map(parse_line).collect()
 }
 
 /// The name of the folder from which the app's page loads its engine. It is hexadecimal, so that a
@@ -73,7 +155,6 @@ mod tests {
     fn the_apps_own_page_names_its_version_and_no_other_page_does() {
         let page = include_str!("../../../phone/web/index.html").replace("VERSION", "0a1b");
         assert_eq!(find_version(&page).as_deref(), Some("0a1b"));
-        assert!(page.contains(&format!("0a1b{SCRIPT}")));
 
         for other in [
             "<h1>For sale</h1>",
@@ -81,6 +162,28 @@ mod tests {
             "\"//x.example/app_bg.wasm",
         ] {
             assert_eq!(find_version(other), None, "{other}");
+        }
+    }
+
+    #[test]
+    fn a_list_that_names_a_file_outside_the_app_is_refused() {
+        let line = |name: &str| format!("{}  {name}\n", "07".repeat(32));
+        for name in ["sw.js", "0a1b/app_bg.wasm"] {
+            let file = ListedFile { name, sum: [7; 32] };
+            assert_eq!(parse_list(&line(name), "0a1b"), Some(vec![file]));
+        }
+        for name in ["0a1b/..", "../x", "/x", "admin/x", "x?y", "@x.example"] {
+            assert_eq!(parse_list(&line(name), "0a1b"), None, "{name}");
+        }
+    }
+
+    #[test]
+    fn only_a_policy_about_what_is_loaded_or_run_restricts_the_app() {
+        for policy in ["", "frame-ancestors 'none'; upgrade-insecure-requests"] {
+            assert!(!restricts_the_app(policy), "{policy}");
+        }
+        for policy in ["default-src 'self'", "frame-ancestors 'none', sandbox"] {
+            assert!(restricts_the_app(policy), "{policy}");
         }
     }
 }

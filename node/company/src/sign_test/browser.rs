@@ -8,9 +8,9 @@ use allod_core::{
     failed_path::{Cause, FailedPath},
     http_client::{HttpCall, Reach, Route, WebError, host_of},
 };
-use axum::http::{HeaderName, Response, request};
+use axum::http::{HeaderName, Response, Uri, request};
 
-const TIMEOUT: Duration = Duration::from_secs(10);
+pub(super) const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// A phone that calls one host.
 pub(super) struct Browser {
@@ -39,17 +39,18 @@ impl Browser {
         request: request::Builder,
         max_bytes: u64,
     ) -> Result<Response<Vec<u8>>, Check> {
-        let request = request.body(None);
-        let request = request.map_err(|_| self.problem("sign-unanswered"))?;
-        let url = request.uri().to_string();
-        let call = HttpCall {
-            request,
-            timeout: TIMEOUT,
-            answer_max_bytes: max_bytes,
-        };
+        self.send_within(request, max_bytes, TIMEOUT).await
+    }
 
-        let response = self.client.call(call).await;
-        let response = response.map_err(|error| self.problem(why_unanswered(&url, error)))?;
+    /// Works like [`Self::send`], for an answer that may take longer.
+    pub(super) async fn send_within(
+        &self,
+        request: request::Builder,
+        max_bytes: u64,
+        timeout: Duration,
+    ) -> Result<Response<Vec<u8>>, Check> {
+        let url = request.uri_ref().map(Uri::to_string).unwrap_or_default();
+        let response = self.exchange(request, max_bytes, timeout).await?;
         match response.status().as_u16() {
             200..300 => Ok(response),
             300..400 => Err(self.problem("sign-redirected")),
@@ -58,6 +59,26 @@ impl Browser {
                 .with_text("url", url)
                 .with_text("status", status.to_string())),
         }
+    }
+
+    /// Returns an answer of any status, with up to `max_bytes` of its body.
+    pub(super) async fn exchange(
+        &self,
+        request: request::Builder,
+        max_bytes: u64,
+        timeout: Duration,
+    ) -> Result<Response<Vec<u8>>, Check> {
+        let request = request.body(None);
+        let request = request.map_err(|_| self.problem("sign-unanswered"))?;
+        let url = request.uri().to_string();
+        let call = HttpCall {
+            request,
+            timeout,
+            answer_max_bytes: max_bytes,
+        };
+
+        let response = self.client.call(call).await;
+        response.map_err(|error| self.problem(why_unanswered(&url, error)))
     }
 
     pub(super) fn problem(&self, id: &'static str) -> Check {

@@ -4,12 +4,15 @@ use allod_app::{pairing::card_fetch::CardFetch, server::Api};
 use allod_core::{
     doctor::Check,
     http_client::Route,
-    relay::{client::RelayClient, json::RelayInfo},
+    relay::{
+        client::RelayClient,
+        json::{RefusalBody, RelayInfo},
+    },
 };
 use allod_protocol::{peer::pairing::invitation::parse_scanned, step::command::CodeView};
-use axum::http::{Request, Response, header};
+use axum::http::{Method, Request, Response, header};
 
-use super::browser::{Browser, header_of};
+use super::browser::{Browser, TIMEOUT, header_of};
 
 pub(super) const NAME: &str = "relay";
 /// Many times the size of a relay's description.
@@ -60,11 +63,22 @@ async fn call(browser: &Browser, url: &str, origin: &str) -> Result<(), Check> {
         allows(&answer, origin)
             && header_of(&answer, header::ACCESS_CONTROL_ALLOW_HEADERS).contains("authorization")
     });
-    if allows(&answer, origin) && may_post {
-        Ok(())
-    } else {
-        Err(browser.problem("sign-relay-no-cors"))
+    if !allows(&answer, origin) || !may_post {
+        return Err(browser.problem("sign-relay-no-cors"));
     }
+
+    // The relay refuses these and stores nothing. Its refusal shows that no proxy has stopped them.
+    for method in [Method::POST, Method::PUT, Method::DELETE] {
+        let request = Request::builder().method(method).uri(&url_of_info);
+        let request = request
+            .header(header::ORIGIN, origin)
+            .header(header::CONTENT_LENGTH, 0);
+        let answer = browser.exchange(request, INFO_MAX_BYTES, TIMEOUT).await?;
+        if serde_json::from_slice::<RefusalBody>(answer.body()).is_err() {
+            return Err(browser.problem("sign-relay-read-only"));
+        }
+    }
+    Ok(())
 }
 
 fn allows<T>(answer: &Response<T>, origin: &str) -> bool {

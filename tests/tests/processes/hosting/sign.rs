@@ -32,11 +32,18 @@ fn write_app(folder: &Path) {
     fs::write(folder.join("index.html"), page.replace("VERSION", VERSION)).unwrap();
     fs::write(files.join("shell.js"), "// The shell.").unwrap();
     fs::write(files.join("app_bg.wasm"), [0; 10_000]).unwrap();
+    write_sums(folder);
     for compressor in ["brotli", "gzip"] {
         let mut compress = Command::new(compressor);
         compress.arg("--keep").arg(files.join("app_bg.wasm"));
         assert_eq!(Outcome::from_command(&mut compress, b"").exit, 0);
     }
+}
+
+fn write_sums(folder: &Path) {
+    let mut list = Command::new("sh");
+    list.args(["-c", "sha256sum index.html */*.js */*.wasm > SHA256SUMS"]);
+    assert_eq!(Outcome::from_command(list.current_dir(folder), b"").exit, 0);
 }
 
 /// A web server with the app, on a port of this computer.
@@ -62,7 +69,11 @@ impl Host {
         let port = free_port();
         let site = book_settings("Caddyfile", app)
             .replace("app.example {", &format!("http://localhost:{port} {{"));
-        let file = world.directory().join("Caddyfile");
+        Self::caddy_from(world, port, &site)
+    }
+
+    fn caddy_from(world: &World, port: u16, site: &str) -> Self {
+        let file = world.directory().join(format!("Caddyfile-{port}"));
         fs::write(&file, format!("{{\n\tadmin off\n}}\n{site}")).unwrap();
 
         let mut caddy = Command::new("caddy");
@@ -88,6 +99,15 @@ impl Host {
         );
         fs::write(&file, whole).unwrap();
         Self::wait_for(port, Command::new("/usr/sbin/nginx").arg("-c").arg(file))
+    }
+
+    /// Runs Caddy with these directives alone.
+    fn caddy_with(world: &World, port: u16, directives: &str) -> Self {
+        Self::caddy_from(
+            world,
+            port,
+            &format!("http://localhost:{port} {{\n{directives}\n}}"),
+        )
     }
 
     /// The headers with which it sends a file to a browser, in lower case.
@@ -131,6 +151,7 @@ fn the_books_settings_serve_the_app_compressed_and_the_test_names_each_mistake()
     for (omitted, finding) in [
         ("_static", "sign-app-uncompressed"),
         ("application/wasm", "sign-app-types"),
+        ("text/html", "sign-app-types"),
     ] {
         assert_eq!(
             finding_for(&Host::nginx(&world, &app, omitted).url),
@@ -138,7 +159,16 @@ fn the_books_settings_serve_the_app_compressed_and_the_test_names_each_mistake()
         );
     }
 
+    let with_policy = format!(
+        "root * {}\nfile_server\nheader Content-Security-Policy \"default-src 'self'\"",
+        app.display()
+    );
+    let host = Host::caddy_with(&world, free_port(), &with_policy);
+    assert_eq!(finding_for(&host.url), "sign-app-policy");
+
     let host = Host::caddy(&world, &app);
+    fs::write(app.join(VERSION).join("shell.js"), "// The sh").unwrap();
+    assert_eq!(finding_for(&host.url), "sign-app-damaged");
     fs::remove_file(app.join(VERSION).join("shell.js")).unwrap();
     assert_eq!(finding_for(&host.url), "sign-status");
     fs::write(app.join("index.html"), "This domain is for sale.").unwrap();
@@ -176,6 +206,29 @@ fn a_sign_works_once_it_has_an_app_and_a_relay_and_doctor_repeats_the_test() {
 }
 
 #[test]
+fn a_relay_whose_proxy_has_begun_to_refuse_posts_fails_the_test() {
+    require_tools(&["caddy"]);
+    let world = World::new(Engine::Sled);
+    let shop = world.company("shop");
+    let (outer_port, inner_port) = (free_port(), free_port());
+    let pass_on = format!("reverse_proxy 127.0.0.1:{inner_port}");
+    let proxy = Host::caddy_with(&world, outer_port, &pass_on);
+    let serve = format!(
+        "relay serve --json --url {} --listen 127.0.0.1:{inner_port}",
+        proxy.url
+    );
+    let mut relay = world.uninitialised_node("relay").spawn(&serve);
+    relay.next_json();
+    shop.run(&format!("relay add {} --yes", proxy.url));
+    assert_eq!(findings(&shop, "code test").1[1], "sign-this-computer");
+
+    drop(proxy);
+    let read_only = format!("@writes method POST PUT\nrespond @writes 403\n{pass_on}");
+    let _proxy = Host::caddy_with(&world, outer_port, &read_only);
+    assert_eq!(findings(&shop, "code test").1[1], "sign-relay-read-only");
+}
+
+#[test]
 fn a_site_is_not_called_verified_while_phones_cannot_read_its_file() {
     let world = World::new(Engine::Sled);
     let web = web(&world);
@@ -206,4 +259,7 @@ fn a_site_is_not_called_verified_while_phones_cannot_read_its_file() {
         shop.run(&format!("admin app {app}"));
         assert_eq!(findings(&shop, "code test").1[0], finding, "{app}");
     }
+
+    shop.run("admin domain prove moved.example");
+    assert_eq!(findings(&shop, "code test").1[2], "domain-own-redirected");
 }

@@ -124,6 +124,7 @@ fn render_changes(context: &PageContext, site_input: Markup) -> Markup {
 fn render_check_result(own: &OwnDomainJson) -> Markup {
     let id = match own.state.known() {
         Some(DomainState::Proven) => "page-serve-site-proven",
+        Some(DomainState::Denied) if own.is_redirected => "domain-own-redirected",
         Some(DomainState::Denied | DomainState::Gone) => "page-serve-site-denied",
         _ => "page-serve-site-unchecked",
     };
