@@ -56,6 +56,8 @@ json_structs! {
     /// One entry of a log.
     pub struct EntryJson {
         at: Time,
+        /// For a report of uses, the time of the last one, which may be long before `at`.
+        used_at?: Option<Time>,
         peer: String,
         /// `sent` or `received`.
         direction: Word<EntryDirection> as String,

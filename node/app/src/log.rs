@@ -54,6 +54,7 @@ pub fn entry_json(entry: EntryView) -> EntryJson {
     let (summary, summary_of) = render_line(entry.summary);
     EntryJson {
         at: Time(entry.at),
+        used_at: entry.used_at.map(Time),
         peer: entry.peer,
         direction: Word::parse(entry.direction),
         log: entry.log,

@@ -1023,8 +1023,13 @@ fn entry_view(
     }
 
     line.facts.push(("selectors", line.selectors.join(", ")));
+    let last_use = match body {
+        Body::Used(used) => used.lines.iter().map(|line| line.to).max(),
+        _ => None,
+    };
     Ok(EntryView {
         at: wire.at,
+        used_at: last_use.map(|at| at.min(wire.at)),
         peer: relationship.petname.clone(),
         direction,
         log: log.to_full_string(),

@@ -73,6 +73,8 @@ pub struct StatusView {
 pub struct EntryView {
     /// When it was written.
     pub at: Timestamp,
+    /// For a report of uses, the time of the last one. A holder that was offline reports it later.
+    pub used_at: Option<Timestamp>,
     /// The peer's petname.
     pub peer: String,
     /// `sent` or `received`.

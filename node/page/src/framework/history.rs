@@ -1,6 +1,7 @@
 //! The history screen, which shows the logs of both sides as sentences.
 
 use std::{
+    cmp::Reverse,
     collections::{BTreeMap, BTreeSet},
     sync::Arc,
 };
@@ -183,7 +184,7 @@ fn describe_merging_reports(entries: &[Arc<EntryJson>], limit: usize) -> Vec<His
     let mut events = Vec::<HistoryEvent>::new();
     let mut report_counts = BTreeMap::<&str, usize>::new();
 
-    for entry in entries {
+    for entry in newest_first(entries.iter().map(Arc::as_ref)) {
         let is_report = entry.kind == EntryName::Used || entry.kind == EntryName::Read;
         let report_count = report_counts.get(entry.peer.as_str()).copied().unwrap_or(0);
         if is_report && report_count == MERGED_REPORTS_MAX {
@@ -233,6 +234,18 @@ async fn load_use_note(context: &PageContext, report: &UseReport) -> Result<Mark
     })
 }
 
+/// When the thing happened that an entry tells of. A use may be reported after the loan has ended.
+fn time_of(entry: &EntryJson) -> Time {
+    entry.used_at.unwrap_or(entry.at)
+}
+
+/// Puts entries that were written newest first into the order in which they happened.
+fn newest_first<'e>(
+    entries: impl Iterator<Item = &'e EntryJson>,
+) -> impl Iterator<Item = &'e EntryJson> {
+    entries.sorted_by_key(|entry| Reverse(time_of(entry)))
+}
+
 /// Describes a log entry in a sentence. Returns `None` for entries that only concern the nodes.
 fn describe_entry(entry: &EntryJson) -> Option<HistoryEvent> {
     if let Some(event) = describe_order_use(entry) {
@@ -278,7 +291,7 @@ fn describe_entry(entry: &EntryJson) -> Option<HistoryEvent> {
         since: None,
     });
     Some(HistoryEvent {
-        at: entry.at,
+        at: time_of(entry),
         sentence,
         report,
     })
@@ -299,7 +312,7 @@ fn describe_order_use(entry: &EntryJson) -> Option<HistoryEvent> {
         names = text_fact(entry, "recipients")
     ));
     Some(HistoryEvent {
-        at: entry.at,
+        at: time_of(entry),
         sentence,
         report: None,
     })
@@ -320,7 +333,7 @@ fn describe_download(entry: &EntryJson, selectors: Vec<&str>) -> HistoryEvent {
         since: None,
     };
     HistoryEvent {
-        at: entry.at,
+        at: time_of(entry),
         sentence,
         report: Some(report),
     }
@@ -590,9 +603,7 @@ impl HistoryPage {
         let entries = context.list_first_page(request).await?;
 
         Ok(Self {
-            events: entries
-                .iter()
-                .take(LINES_PER_PAGE)
+            events: newest_first(entries.iter().take(LINES_PER_PAGE))
                 .filter_map(describe_entry)
                 .dedup_by(HistoryEvent::repeats)
                 .collect(),
@@ -603,9 +614,8 @@ impl HistoryPage {
     /// Returns a page of the entries whose sentence contains this lowercase text.
     fn search(entries: &[Arc<EntryJson>], text: &str, skipped: usize) -> Self {
         let escaped = text.render().into_string();
-        let matches: Vec<HistoryEvent> = entries
-            .iter()
-            .filter_map(|entry| describe_entry(entry))
+        let matches: Vec<HistoryEvent> = newest_first(entries.iter().map(Arc::as_ref))
+            .filter_map(describe_entry)
             .dedup_by(HistoryEvent::repeats)
             .filter(|event| searchable_text(&event.sentence).contains(&escaped))
             .collect();

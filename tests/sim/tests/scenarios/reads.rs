@@ -102,6 +102,37 @@ fn uses_while_the_owner_is_away_are_reported_when_it_is_back_also_after_a_restar
 }
 
 #[test]
+fn a_use_that_is_reported_after_the_revocation_is_dated_before_it() {
+    let mut world = World::seeded(31);
+    let (alice, shop) = world.paired("alice", "shop");
+    world.set(alice, "contact/me/city", "Paris");
+    let grant = world.grant(alice, shop, ["contact/me/city"]);
+    world.settle();
+    world.stop(alice);
+    world.settle();
+    world.text(shop, alice, "contact/me/city");
+    world.stop(shop);
+
+    world.run_for(Duration::from_secs(3_600));
+    world.start(alice);
+    world.revoke(alice, &grant);
+    world.run_for(Duration::from_secs(3_600));
+    world.start(shop);
+    world.run_for(Duration::from_secs(3_600));
+
+    let latest = view::ListLatestEntries {
+        peer: None,
+        skip: 0,
+        limit: 100,
+    };
+    let entries = world.run_ok(alice, latest).items;
+    let of_kind = |kind: &str| entries.iter().find(|entry| entry.kind == kind).unwrap();
+    let (report, revocation) = (of_kind("Used"), of_kind("Revoked"));
+    assert!(report.at > revocation.at);
+    assert!(report.used_at.unwrap() < revocation.at);
+}
+
+#[test]
 fn the_company_reads_its_copy_until_the_lease_ends_and_again_when_the_owner_is_back() {
     let mut world = World::seeded(32);
     let (alice, shop) = world.paired("alice", "shop");
