@@ -123,4 +123,10 @@ impl CodeJson {
     pub fn app_host(&self) -> Option<&str> {
         self.link.as_deref()?.split('/').nth(2)
     }
+
+    /// Whether all its relays run on this computer, which only a relay without HTTPS does.
+    #[must_use]
+    pub fn has_only_trial_relays(&self) -> bool {
+        self.relays.iter().all(|url| url.starts_with("http://"))
+    }
 }

@@ -242,7 +242,7 @@ page-queue-further = Message and other options
 page-probable-own-word = Anyone can give any name or address. Check first, for example by writing to the address you have.
 page-queue-no-earlier = No earlier requests.
 page-queue-number = Customer number
-page-queue-unidentified = No customer number. They chose this name themselves.
+page-queue-unidentified = Not linked to any of your own records, so you may have to ask who this is.
 page-queue-customer = Customer
 
 ## The parts of a company's systems.

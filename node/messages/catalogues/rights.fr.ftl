@@ -242,7 +242,7 @@ page-queue-further = Message et autres options
 page-probable-own-word = N’importe qui peut donner un nom ou une adresse. Vérifiez d’abord, par exemple en écrivant à l’adresse que vous avez.
 page-queue-no-earlier = Aucune demande précédente.
 page-queue-number = Numéro client
-page-queue-unidentified = Pas de numéro client. Cette personne a choisi ce nom elle-même.
+page-queue-unidentified = Sans lien avec vos propres fiches : il faudra peut-être demander de qui il s’agit.
 page-queue-customer = Client
 
 ## The parts of a company's systems.

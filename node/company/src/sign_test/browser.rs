@@ -17,6 +17,8 @@ pub(super) struct Browser {
     /// The name of the check.
     part: &'static str,
     pub(super) host: String,
+    /// The host with its port, if the address has one. The findings name it.
+    authority: String,
     client: HttpClient,
 }
 
@@ -30,7 +32,13 @@ impl Browser {
             Reach::PublicOnly
         };
         let client = HttpClient::new(proxy.unwrap_or(Route::System(reach)));
-        Self { part, host, client }
+        let authority = url.split('/').nth(2).unwrap_or_default().to_owned();
+        Self {
+            part,
+            host,
+            authority,
+            client,
+        }
     }
 
     /// Returns an answer of success, with up to `max_bytes` of its body.
@@ -82,7 +90,7 @@ impl Browser {
     }
 
     pub(super) fn problem(&self, id: &'static str) -> Check {
-        Check::problem(self.part, id).with_text("host", &self.host)
+        Check::problem(self.part, id).with_text("host", &self.authority)
     }
 
     /// The finding for a host that works. One on this computer works only for a rehearsal.
@@ -92,7 +100,7 @@ impl Browser {
         } else {
             id
         };
-        Check::passed(self.part, id).with_text("host", &self.host)
+        Check::passed(self.part, id).with_text("host", &self.authority)
     }
 }
 

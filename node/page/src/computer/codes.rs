@@ -121,6 +121,9 @@ fn render_reach_tag(code: &CodeJson) -> Markup {
         _ if code.risk.is(CodeRisk::Down) => tag(Tone::Bad, "systems-webhook-failing"),
         _ if code.risk.is(CodeRisk::Unfiled) => tag(Tone::Doubt, "systems-webhook-failing"),
         Some(CodeReach::Internet) => tag(Tone::Doubt, "page-code-untested"),
+        Some(CodeReach::Relay) if code.has_only_trial_relays() => {
+            tag(Tone::Plain, "page-code-local")
+        }
         Some(CodeReach::Relay) if code.link.is_none() => tag(Tone::Doubt, "page-code-no-camera"),
         Some(CodeReach::Relay) => tag(Tone::Good, "page-code-reach-relay"),
         Some(CodeReach::Network) => tag(Tone::Plain, "page-code-local"),

@@ -92,7 +92,7 @@ fn after_one_review_the_gateway_is_back_says_paused_and_sends_invoices() {
         "{table}"
     );
     let screen = page.get(&format!("/customers/{id}")).body;
-    assert!(screen.contains("You haven’t heard from"), "{screen}");
+    assert!(screen.contains("hasn’t reconnected since"), "{screen}");
     assert!(!screen.contains("Sharing with") && !screen.contains("/resume"));
     assert_eq!(back.node.run("customer list")["items"][0]["paused"], true);
     back.ok(&key, &invoice(2), total());
