@@ -83,6 +83,8 @@ pub(crate) async fn check_site(api: &Api) -> Option<Check> {
         .ok()?;
     let check = if own.is_redirected {
         Check::problem(CHECK_NAME, "domain-own-redirected")
+    } else if own.lacks_card_key && own.state == DomainState::Unchecked {
+        Check::problem(CHECK_NAME, "sign-site-unanswered-since-change")
     } else if own.lacks_card_key || own.state == DomainState::Denied {
         Check::problem(CHECK_NAME, "domain-own-stops-codes")
     } else if own.is_hidden_from_phones {

@@ -49,7 +49,9 @@ sign-code-without-relay = One of your codes names none of your relays, so phones
 
 sign-site-ok = Phones show { $site } as your verified site.
 sign-site-none = Customers read “Not verified” until you verify your website.
-sign-site-unanswered = { $site } didn’t respond over HTTPS at a public address, so customers read “Not verified”.
+sign-site-unanswered-since-change = { $site } gave no usable answer. Your counter codes are refused unless its file has their current key, which Allod hasn’t seen there.
+    .try = open https://{ $site }/.well-known/allod.json in a browser, and compare it with allod admin domain
+sign-site-unanswered = { $site } gave no usable answer over HTTPS at a public address, so customers read “Not verified”.
     .try = open https://{ $site }/.well-known/allod.json in a browser
 
 ## Commands.

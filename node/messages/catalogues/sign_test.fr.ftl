@@ -49,7 +49,9 @@ sign-code-without-relay = L’un de vos codes ne cite aucun de vos relais, et le
 
 sign-site-ok = Les téléphones affichent { $site } comme votre site vérifié.
 sign-site-none = Vos clients lisent « Non vérifié » tant que vous n’avez pas fait vérifier votre site.
-sign-site-unanswered = { $site } n’a pas répondu en HTTPS à une adresse publique : vos clients lisent « Non vérifié ».
+sign-site-unanswered-since-change = { $site } n’a donné aucune réponse utilisable. Vos codes de comptoir sont refusés si son fichier n’a pas leur clé actuelle, et Allod ne l’y a pas vue.
+    .try = ouvrez https://{ $site }/.well-known/allod.json dans un navigateur, et comparez avec allod admin domain
+sign-site-unanswered = { $site } n’a donné aucune réponse utilisable en HTTPS à une adresse publique : vos clients lisent « Non vérifié ».
     .try = ouvrez https://{ $site }/.well-known/allod.json dans un navigateur
 
 ## Commands.

@@ -1,12 +1,16 @@
 //! Checks that an address serves the phone's app in a way in which a browser can start it.
 
-use std::time::Duration;
+use std::{
+    io::{self, Read},
+    time::Duration,
+};
 
 use allod_core::{doctor::Check, relay::json::from_hex};
 use allod_crypto::sha256;
 use allod_text::sender_names::is_same_domain;
 use axum::http::{Request, Response, header};
-use tokio::time::timeout;
+use brotli_decompressor::Decompressor;
+use tokio::{task::spawn_blocking, time::timeout};
 
 use super::browser::{Browser, header_of};
 
@@ -15,6 +19,8 @@ pub(super) const NAME: &str = "app";
 const PAGE_MAX_BYTES: u64 = 64 * 1_024;
 /// Twice the size of the engine in a build for trials, which is three times that of a release.
 const FILE_MAX_BYTES: u64 = 64 << 20;
+/// Three times as many files as the app has.
+const FILES_MAX: usize = 64;
 /// The whole app takes this long at 0.6 Mbit/s. A command waits for the node half as long again.
 const DOWNLOAD_TIMEOUT: Duration = Duration::from_secs(60);
 /// The engine, which is nearly all of the download.
@@ -57,7 +63,7 @@ pub(super) async fn check(url: Option<&str>, other_hosts: &[&str]) -> Check {
 
 /// Fetches the page, and then each file that the app lists.
 async fn load(browser: &Browser, url: &str) -> Result<(), Check> {
-    let page = browser.send(Request::get(url), PAGE_MAX_BYTES).await?;
+    let page = download(browser, url, PAGE_MAX_BYTES).await?;
     let version = find_version(&String::from_utf8_lossy(page.body()));
     let version = version.ok_or_else(|| browser.problem("sign-app-other"))?;
     if restricts_the_app(&header_of(&page, header::CONTENT_SECURITY_POLICY)) {
@@ -65,31 +71,65 @@ async fn load(browser: &Browser, url: &str) -> Result<(), Check> {
     }
 
     let engine_name = format!("{version}{ENGINE}");
-    let list = Request::get(format!("{url}SHA256SUMS"));
-    let list = browser.send(list, PAGE_MAX_BYTES).await?;
+    let list = download(browser, &format!("{url}SHA256SUMS"), PAGE_MAX_BYTES).await?;
     let list = String::from_utf8_lossy(list.body());
     let files = parse_list(&list, &version).unwrap_or_default();
-    if files.iter().all(|file| file.name != engine_name) {
+    if files.len() > FILES_MAX || files.iter().all(|file| file.name != engine_name) {
         return Err(browser.problem("sign-app-damaged"));
     }
 
+    let mut is_engine_compressed = false;
     for file in files {
         if file.name == "index.html" {
             check_file(browser, &file, &page)?;
-        } else {
-            let request = Request::get(format!("{url}{}", file.name));
-            let answer = browser.send_within(request, FILE_MAX_BYTES, DOWNLOAD_TIMEOUT);
-            check_file(browser, &file, &answer.await?)?;
+            continue;
+        }
+
+        let answer = download(browser, &format!("{url}{}", file.name), FILE_MAX_BYTES).await?;
+        check_file(browser, &file, &answer)?;
+        if file.name == engine_name {
+            is_engine_compressed = answer.headers().contains_key(header::CONTENT_ENCODING);
         }
     }
 
-    // Only the headers are read, since a phone may get an encoding that this node can't undo.
-    let engine = Request::get(format!("{url}{engine_name}"));
-    let engine = engine.header(header::ACCEPT_ENCODING, "gzip, br");
-    if header_of(&browser.send(engine, 0).await?, header::CONTENT_ENCODING).is_empty() {
-        return Err(browser.problem("sign-app-uncompressed"));
+    if is_engine_compressed {
+        Ok(())
+    } else {
+        Err(browser.problem("sign-app-uncompressed"))
     }
-    Ok(())
+}
+
+/// Fetches a file in the encodings that a phone accepts, and decodes up to `max_bytes` of it.
+async fn download(
+    browser: &Browser,
+    url: &str,
+    max_bytes: u64,
+) -> Result<Response<Vec<u8>>, Check> {
+    let request = Request::get(url).header(header::ACCEPT_ENCODING, "gzip, br");
+    let answer = browser
+        .send_within(request, max_bytes, DOWNLOAD_TIMEOUT)
+        .await?;
+    // The client has already undone gzip.
+    if header_of(&answer, header::CONTENT_ENCODING) != "br" {
+        return Ok(answer);
+    }
+
+    let (head, compressed) = answer.into_parts();
+    let decoding = spawn_blocking(move || decode_brotli(&compressed, max_bytes));
+    match decoding.await {
+        Ok(Ok(body)) => Ok(Response::from_parts(head, body)),
+        _ => Err(browser.problem("sign-app-damaged")),
+    }
+}
+
+fn decode_brotli(compressed: &[u8], max_bytes: u64) -> io::Result<Vec<u8>> {
+    const BUFFER_BYTES: usize = 64 * 1_024;
+
+    let mut body = Vec::new();
+    Decompressor::new(compressed, BUFFER_BYTES)
+        .take(max_bytes)
+        .read_to_end(&mut body)?;
+    Ok(body)
 }
 
 fn check_file(
@@ -114,10 +154,22 @@ fn check_file(
 /// Whether a host's own Content-Security-Policy limits what the app may load or do. It would apply
 /// on top of the policy in the app's page.
 fn restricts_the_app(policy: &str) -> bool {
+    /// The beginnings of the names of the directives about what the app uses.
+    const NEEDED: [&str; 8] = [
+        "child-src",
+        "connect-src",
+        "default-src",
+        "require-trusted-types",
+        "sandbox",
+        "script-src",
+        "style-src",
+        "worker-src",
+    ];
+
     let directives = policy.split([';', ',']);
     directives
         .filter_map(|directive| directive.split_whitespace().next())
-        .any(|name| name.contains("-src") || name.contains("trusted-types") || name == "sandbox")
+        .any(|name| NEEDED.iter().any(|needed| name.starts_with(needed)))
 }
 
 /// Reads the app's `SHA256SUMS`. Each file lies at the top or in the folder `version`, so that a
@@ -179,7 +231,7 @@ mod tests {
 
     #[test]
     fn only_a_policy_about_what_is_loaded_or_run_restricts_the_app() {
-        for policy in ["", "frame-ancestors 'none'; upgrade-insecure-requests"] {
+        for policy in ["", "frame-ancestors 'none'; object-src 'none'"] {
             assert!(!restricts_the_app(policy), "{policy}");
         }
         for policy in ["default-src 'self'", "frame-ancestors 'none', sandbox"] {

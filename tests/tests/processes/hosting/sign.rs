@@ -167,6 +167,10 @@ fn the_books_settings_serve_the_app_compressed_and_the_test_names_each_mistake()
     assert_eq!(finding_for(&host.url), "sign-app-policy");
 
     let host = Host::caddy(&world, &app);
+    let compressed = app.join(VERSION).join("shell.js.br");
+    fs::write(&compressed, "Not Brotli.").unwrap();
+    assert_eq!(finding_for(&host.url), "sign-app-damaged");
+    fs::remove_file(compressed).unwrap();
     fs::write(app.join(VERSION).join("shell.js"), "// The sh").unwrap();
     assert_eq!(finding_for(&host.url), "sign-app-damaged");
     fs::remove_file(app.join(VERSION).join("shell.js")).unwrap();
