@@ -230,6 +230,9 @@ mod tests {
         })
     }
 
+    /// The shortest text that passes for one of Allod's codes, in the smallest picture.
+    const SHORTEST: &str = "MOVE:A";
+
     fn drawn(text: &str) -> GrayImage {
         let file = Code::new(text).unwrap().to_png();
         image::load_from_memory(&file).unwrap().into_luma8()
@@ -270,14 +273,14 @@ mod tests {
         assert!(effort.candidates_left < CANDIDATES_MAX);
         effort.candidates_left = 0;
         assert!(matches!(
-            effort.search(&drawn("ALLOD:A")),
+            effort.search(&drawn(SHORTEST)),
             Detection::Undecoded { .. }
         ));
     }
 
     #[test]
     fn a_picture_beyond_what_is_left_is_not_looked_at() {
-        let code = drawn("ALLOD:A");
+        let code = drawn(SHORTEST);
         let pixels = u64::from(code.width() * code.height());
         let mut effort = SearchBudget::new(2 * pixels - 1);
         assert!(matches!(effort.search(&code), Detection::Text(_)));
@@ -288,10 +291,10 @@ mod tests {
     fn a_code_on_the_border_of_two_bands_is_read() {
         for top in (300..1_200).step_by(60) {
             let mut wall = GrayImage::from_pixel(300, 1_500, Luma([230]));
-            image::imageops::replace(&mut wall, &drawn("ALLOD:A"), 20, top);
+            image::imageops::replace(&mut wall, &drawn(SHORTEST), 20, top);
             let mut effort = SearchBudget::new(u64::MAX);
             assert!(
-                matches!(effort.search(&wall), Detection::Text(text) if *text == "ALLOD:A"),
+                matches!(effort.search(&wall), Detection::Text(text) if *text == SHORTEST),
                 "at {top}"
             );
         }

@@ -215,7 +215,6 @@ fn a_code_that_is_a_link_stays_one_and_connects_like_any_other() {
     let code = shop.run("code add");
     let said = shop.run_text(&format!("code show --png {picture}"));
     assert!(said.stdout_text().contains("camera will open nothing"));
-    assert!(read(&mut enter(&shop), "/code").contains("camera will open nothing"));
 
     shop.run("admin app App.example");
     let link = format!("https://app.example/#{}", code["code"].as_str().unwrap());
@@ -228,16 +227,6 @@ fn a_code_that_is_a_link_stays_one_and_connects_like_any_other() {
         said.contains(&link) && said.contains("Phones can’t use"),
         "{said}"
     );
-    let sheet = read(
-        &mut enter(&shop),
-        &format!("/code/{}", code["id"].as_str().unwrap()),
-    );
-    assert!(
-        sheet.contains("Opens app.example")
-            && !sheet.contains("ALLOD:")
-            && sheet.contains("Phones can’t use"),
-        "{sheet}"
-    );
     ana.run(&format!("peer accept --image {picture} --yes"));
 
     let mut inviting = shop.spawn("peer invite --yes --json");
@@ -248,6 +237,29 @@ fn a_code_that_is_a_link_stays_one_and_connects_like_any_other() {
 
     shop.run("admin app --remove");
     assert!(shop.items("code list")[0]["link"].is_null());
+}
+
+#[test]
+fn the_page_says_what_keeps_phones_from_a_code_that_computers_can_use() {
+    let world = World::new(Engine::Sled);
+    let mut shop = world.home("shop", "company");
+    shop.run_with = vec!["--announce".into(), "/dns4/shop.example/tcp/4001".into()];
+    shop.start();
+    let code = shop.run("code add");
+    let mut page = enter(&shop);
+    assert!(read(&mut page, "/code").contains("camera will open nothing"));
+
+    shop.run("admin app App.example");
+    let sheet = read(
+        &mut page,
+        &format!("/code/{}", code["id"].as_str().unwrap()),
+    );
+    assert!(
+        sheet.contains("Opens app.example")
+            && !sheet.contains("ALLOD:")
+            && sheet.contains("Phones can’t use"),
+        "{sheet}"
+    );
 }
 
 #[test]

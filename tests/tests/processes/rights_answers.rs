@@ -166,7 +166,8 @@ fn a_company_answers_on_its_page_and_the_person_goes_on_from_there() {
 fn a_companys_page_speaks_of_a_customer_as_a_person_and_of_a_gift_as_hers() {
     let world = World::new(Engine::Sled);
     let [alice, shop, _] = three(&world);
-    alice.run("grant shop contact/me/city --purpose delivery --yes");
+    // A loan that follows her changes has no row beside her label.
+    alice.run("grant shop contact/me/city --purpose delivery --mode once --yes");
     shop.wait_for_value("contact/me/city", "alice", "Lyon");
     shop.run("grant alice order/7/item --purpose care --mode give --yes");
     let its = Tab::of(&shop);

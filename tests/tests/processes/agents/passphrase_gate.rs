@@ -68,6 +68,8 @@ fn commands(node: &Node, words: &str, ask: &str) -> Vec<String> {
     // Their usage can't show that one of their options is needed.
     let line = if line.starts_with("company set") {
         line + " --contract no"
+    } else if line.starts_with("parcel") {
+        "parcel 7KQ4-M2XD-9FRT --order 1".to_owned()
     } else if line.starts_with("device move out") {
         "device move out --relay http://127.0.0.1:1 --yes".to_owned()
     } else {
@@ -122,6 +124,7 @@ fn no_command_of_the_help_and_no_route_of_the_document_shows_or_lends_a_value() 
     let apart = [
         "demo",
         "demo customer 1",
+        "relay install Max --yes",
         "relay serve --url 1 --listen 1",
         "lock",
         "stop",

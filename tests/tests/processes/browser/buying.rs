@@ -460,8 +460,12 @@ impl Visit {
             ".note:not(#said)",
             self.says("You cancelled your choice", "Vous avez annulé votre choix"),
         );
+
+        // She has no choice again, so Today has the offers, and reports no failure.
         browser.go("/");
-        let links = format!("return document.querySelector('main a[href*={quote_request}]')");
-        assert_eq!(browser.run_script(&links), Value::Null);
+        let item = format!("#todo li:has(a[href*={quote_request}])");
+        let compare = self.says("Compare offers", "Comparer les offres");
+        let items = browser.texts(&item);
+        assert!(items.len() == 1 && items[0].contains(compare), "{items:?}");
     }
 }

@@ -40,6 +40,7 @@ fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
         (0, 1)
     );
     browser.follow("#link a");
+    browser.click("#lent summary");
     browser.follow("#lent form.part button");
     browser.wait_for_text("#values", "3 quai des Tanneurs");
     browser.follow("main .back");

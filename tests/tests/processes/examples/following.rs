@@ -1,7 +1,7 @@
 //! Tests of the three programs with which a shop follows its customers' changes.
 
 use std::{
-    fs,
+    env, fs,
     path::{Path, PathBuf},
     process::Command,
 };
@@ -129,6 +129,12 @@ fn build_rust_example() -> PathBuf {
     let mut cargo = Command::new(env!("CARGO"));
     cargo.args(["build", "--package", "allod-client"]);
     cargo.args(["--example", "follow_customers", "--message-format", "json"]);
+    // Build scripts watch the variables that cargo set for this test, so all would be built again.
+    for (name, _) in env::vars() {
+        if name.starts_with("CARGO_MANIFEST_") || name.starts_with("CARGO_PKG_") {
+            cargo.env_remove(name);
+        }
+    }
     let built = cargo.current_dir(root()).output().unwrap();
     assert!(built.status.success(), "{built:?}");
 
