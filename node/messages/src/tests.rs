@@ -329,8 +329,9 @@ fn ids_in(text: &str, known: &BTreeSet<String>, is_of_commands: bool) -> Vec<Str
     // These also begin HTTP headers, options and codes.
     const COMMON: [&str; 5] = ["accept", "no", "not", "too", "unknown"];
     // Modes of PostgreSQL, values of HTML's `autocomplete`, the keyword of a clause, a media
-    // type, two stored rows, and the name of a letter's file.
-    const OF_OTHERS: [&str; 12] = [
+    // type, two stored rows, the name of a letter's file, and a directive of a browser's policy.
+    const OF_OTHERS: [&str; 13] = [
+        "connect-src",
         "verify-ca",
         "verify-full",
         "given-name",
