@@ -138,14 +138,13 @@ fn a_move_changes_only_the_orders_to_her_home_and_a_gift_has_its_recipients_name
 fn an_order_and_her_other_loans_leave_each_other_alone() {
     let mut it = WebShop::new(100_002);
     let counter = add_code(&mut it.world, it.shop, checkout_code().ask);
-    let order = it.order(HOME);
-    it.order(MUM);
-
     let list = ListAddresses {
-        peer: Some(order.name.clone()),
+        peer: Some(it.order(MUM).name),
         purpose: None,
     };
     assert_eq!(it.world.run_ok(it.alice, list).1, postal::home());
+
+    let order = it.order(HOME);
     let older = ListOlderGrants {
         peer: order.name.clone(),
         selectors: postal::own_selectors(),
