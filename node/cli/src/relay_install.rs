@@ -94,9 +94,14 @@ fn parse_name(typed: &str) -> CliResult<RelayUrl> {
 /// The host of an ACME directory. Its URL goes into a file of settings, so it must be plain.
 pub fn parse_authority(directory: &str) -> CliResult<String> {
     let is_plain = |letter: char| letter.is_ascii_alphanumeric() || "-._~:/".contains(letter);
-    host_of(directory)
-        .filter(|_| directory.starts_with("https://") && directory.chars().all(is_plain))
-        .ok_or_else(|| CliError::usage(msg!("relay-server-bad-acme", name = directory)))
+    let is_plain_https = directory.starts_with("https://") && directory.chars().all(is_plain);
+    match host_of(directory) {
+        Some(host) if is_plain_https => Ok(host),
+        _ => Err(CliError::usage(msg!(
+            "relay-server-bad-acme",
+            name = directory
+        ))),
+    }
 }
 
 async fn start_first(url: &RelayUrl, directory: &str) -> CliResult {

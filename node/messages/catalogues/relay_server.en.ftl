@@ -65,7 +65,7 @@ relay-install-test-failed = The relay is running, but this computer can’t reac
 
 ## Results.
 
-relay-install-ask = This starts a relay at https://{ $name }, now and at each boot. It gets its certificate from { $authority }, which makes the name public and means that you accept that authority’s terms. Go on?
+relay-install-ask = A relay will run at https://{ $name }, now and at each boot. Its certificate from { $authority } makes the name public. Accept that authority’s terms and go on?
 relay-install-waiting = The relay has started, and is waiting for its certificate…
 relay-install-done = The relay works at https://{ $name }. Anybody can now use it: allod relay add { $name }
 relay-server-ready = The relay { $name } is open and listening on { $address }.

@@ -65,7 +65,7 @@ relay-install-test-failed = Le relais tourne, mais cet ordinateur ne parvient pa
 
 ## Results.
 
-relay-install-ask = Un relais va démarrer à l’adresse https://{ $name }, maintenant et à chaque démarrage. Son certificat viendra de { $authority } : le nom devient public, et vous acceptez les conditions de cette autorité. Continuer ?
+relay-install-ask = Un relais va démarrer à l’adresse https://{ $name }, maintenant et à chaque démarrage. Son certificat, émis par { $authority }, rend le nom public. Accepter les conditions de cette autorité et continuer ?
 relay-install-waiting = Le relais a démarré et attend son certificat…
 relay-install-done = Le relais fonctionne à l’adresse https://{ $name }. Tout le monde peut l’utiliser : allod relay add { $name }
 relay-server-ready = Le relais { $name } est ouvert. Il écoute sur { $address }.

@@ -127,7 +127,8 @@ fn a_use_that_is_reported_after_the_revocation_is_dated_before_it() {
     };
     let entries = world.run_ok(alice, latest).items;
     let of_kind = |kind: &str| entries.iter().find(|entry| entry.kind == kind).unwrap();
-    let (report, revocation) = (of_kind("Used"), of_kind("Revoked"));
+    let report = of_kind("Used");
+    let revocation = of_kind("Revoked");
     assert!(report.at > revocation.at);
     assert!(report.used_at.unwrap() < revocation.at);
 }

@@ -35,7 +35,8 @@ impl Authority {
         keys.args(["-c", KEYS]).current_dir(folder);
         assert_eq!(Outcome::from_command(&mut keys, b"").exit, 0);
 
-        let (port, management) = (free_port(), free_port());
+        let port = free_port();
+        let management = free_port();
         let settings = json!({ "pebble": {
             "listenAddress": format!("127.0.0.1:{port}"),
             "managementListenAddress": format!("127.0.0.1:{management}"),

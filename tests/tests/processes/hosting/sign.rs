@@ -214,7 +214,8 @@ fn a_relay_whose_proxy_has_begun_to_refuse_posts_fails_the_test() {
     require_tools(&["caddy"]);
     let world = World::new(Engine::Sled);
     let shop = world.company("shop");
-    let (outer_port, inner_port) = (free_port(), free_port());
+    let outer_port = free_port();
+    let inner_port = free_port();
     let pass_on = format!("reverse_proxy 127.0.0.1:{inner_port}");
     let proxy = Host::caddy_with(&world, outer_port, &pass_on);
     let serve = format!(

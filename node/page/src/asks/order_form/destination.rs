@@ -124,10 +124,11 @@ impl Destination {
         let chosen = sent.map_or(known.unwrap_or_default(), |sent| sent.value("address"));
         let name_field = if self.has_home() { RECIPIENT } else { NAME };
         let recipient = sent.map_or("", |sent| sent.value(name_field));
+        let typed = if chosen == TYPED { sent } else { None };
         let form = html! {
             div.fields {
                 (Field::text(name_field, "order-recipient", recipient))
-                (address_form(sent.filter(|_| chosen == TYPED), AddressForm::near(&self.home)))
+                (address_form(typed, AddressForm::near(&self.home)))
             }
         };
 
